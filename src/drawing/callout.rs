@@ -33,6 +33,19 @@ impl Callout {
         Callout { title: title.into(), reason: reason.into(), is_violated: false }
     }
 
+    /// The callout whose bold line is a text's first sentence.
+    pub(crate) fn of_sentences(text: &str) -> Callout {
+        let end = [". ", "? "].into_iter().filter_map(|mark| text.find(mark)).min();
+        let (title, reason) = text.split_at(end.map_or(text.len(), |end| end + 1));
+        Callout::new(title, reason.trim())
+    }
+
+    /// The bold line in this font size, and the reason below it, in lines of this width.
+    pub(crate) fn label(&self, size: f64, width: f64) -> Label {
+        let title = Label::default().paragraph(&self.title, size, self.role(), true, width);
+        title.paragraph(&self.reason, size - 1.0, Role::Ink, false, width)
+    }
+
     /// The callout as one text for screen readers.
     pub(crate) fn text(&self) -> String {
         format!("{} {}", self.title, self.reason).trim().to_owned()
@@ -63,6 +76,9 @@ impl Callout {
     }
 
     fn draw_bare(&self, sheet: &mut Sheet, subjects: &[Area]) -> Option<Area> {
+        if sheet.callout_elsewhere {
+            return None;
+        }
         let labels = TIGHT_FORMS.map(|(size, width)| Label::default().paragraph(&self.title, size, self.role(), true, width));
         let place = |subject: &Area, gap: f64| {
             labels.iter().find_map(|label| {
@@ -94,6 +110,9 @@ impl Callout {
 
     /// The best free area, with the label that fits it. A short tail counts most, then few covered lines, then a large font.
     fn place(&self, sheet: &Sheet, subject: Area, reason: &str) -> Option<(Area, Label)> {
+        if sheet.callout_elsewhere {
+            return None;
+        }
         let label = |(size, width): (f64, f64)| {
             // A title that is slightly too long widens the first form, instead of leaving one word on a line.
             let whole = Text::width_of(&self.title, size * Text::BOLD) + 1.0;
@@ -131,7 +150,7 @@ fn around(subject: Area, (width, height): (f64, f64), gap: f64) -> impl Iterator
 }
 
 /// The root of the tail on the bubble's edge, and its tip at the subject.
-fn ends(area: Area, subject: Area) -> (Point, Point) {
+pub(crate) fn ends(area: Area, subject: Area) -> (Point, Point) {
     let (inner, middle) = (area.inset(13.0_f64.min(area.height / 2.0)).nearest(subject.middle()), subject.middle());
     let is_beside = area.left >= subject.right() || area.right() <= subject.left;
     let edge = area.nearest(middle);
@@ -140,7 +159,7 @@ fn ends(area: Area, subject: Area) -> (Point, Point) {
     (root, tip.along(tip.direction(root), 2.0))
 }
 
-fn draw_tail(sheet: &mut Sheet, area: Area, subject: Area, role: Role) {
+pub(crate) fn draw_tail(sheet: &mut Sheet, area: Area, subject: Area, role: Role) {
     let (root, tip) = ends(area, subject);
     let is_beside = root.x <= area.left || root.x >= area.right();
     let along = if is_beside { Point::new(0.0, 1.0) } else { Point::new(1.0, 0.0) };

@@ -129,6 +129,8 @@ pub struct ViewOptions {
     pub reduced_motion: bool,
     /// The host shows violations elsewhere, so no chip repeats them.
     pub verdicts_elsewhere: bool,
+    /// The caller adds a callout, so the view draws none of its own.
+    pub callout_elsewhere: bool,
     /// The language of all words in the picture.
     pub lang: Lang,
 }

@@ -13,6 +13,7 @@ pub(crate) struct Sheet {
     scene: Scene,
     naming: Naming,
     pub(super) marks_times: bool,
+    pub(super) callout_elsewhere: bool,
     pub(crate) room: Room,
     /// The texts, which are painted above all other shapes.
     texts: Vec<Shape>,
@@ -24,6 +25,7 @@ impl Sheet {
             scene: Scene::new(options.width, options.height, ""),
             naming: options.naming,
             marks_times: options.focus.as_deref() == Some(marks::FOCUS),
+            callout_elsewhere: options.callout_elsewhere,
             room: Room::new(Area { left: 0.0, top: 0.0, width: options.width, height: options.height }),
             texts: Vec::new(),
         }

@@ -36,6 +36,9 @@ impl Scenario {
             prediction_shuffle: None,
             captions: Vec::new(),
             subjects: Vec::new(),
+            claims: Vec::new(),
+            views: Vec::new(),
+            walkthrough: false,
             results: Vec::new(),
             what_if: self.what_if_among(&fix.steps),
             ..self.story.clone().unwrap_or_default()

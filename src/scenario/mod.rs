@@ -43,6 +43,7 @@ mod switch;
 pub mod toml;
 mod units;
 pub mod verify;
+pub(crate) mod walkthrough;
 mod what_if;
 pub mod write;
 

@@ -299,12 +299,24 @@ pub struct Story {
     pub captions: Vec<String>,
     /// The subject of each caption, up to the last that has one; empty for none. A file has it in the caption, as `about`.
     pub subjects: Vec<String>,
+    /// Likewise the condition that `verify` checks at each caption, its `claim`.
+    pub claims: Vec<String>,
+    /// Likewise the `view` of each stop.
+    pub views: Vec<String>,
+    /// Whether the captions are the stops of a walkthrough.
+    pub walkthrough: bool,
     /// The ways in which any run can end. The first one that holds is shown.
     pub outcomes: Vec<StoryOutcome>,
     /// The explanations for other positions of the switches.
     pub results: Vec<StoryResult>,
     /// The action that the ending invites the reader to move.
     pub what_if: Option<WhatIf>,
+}
+
+impl Story {
+    /// The keys of a caption in a file, besides its text, each with the field that lists its values.
+    pub(crate) const CAPTION_KEYS: [(&'static str, &'static str); 3] =
+        [("about", "subjects"), ("claim", "claims"), ("view", "views")];
 }
 
 /// An invitation to move a step's action to another time.

@@ -224,6 +224,7 @@ pub(super) fn view_options(read: Arguments, options: &JsValue, naming: Naming) -
         naming,
         reduced_motion: options.reduced_motion,
         verdicts_elsewhere: options.verdicts_elsewhere,
+        callout_elsewhere: false,
         lang: read.lang,
     };
     Ok((options, theme, dpr))

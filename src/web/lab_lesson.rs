@@ -65,6 +65,24 @@ impl Lab {
         self.get(JsValue::NULL, |opened| opened.playback.story())
     }
 
+    /// The reader's place in a walkthrough; null in any other run.
+    #[wasm_bindgen(unchecked_return_type = "Walkthrough | null")]
+    pub fn walkthrough(&self) -> JsValue {
+        self.get(JsValue::NULL, |opened| opened.playback.walkthrough())
+    }
+
+    /// Pauses at a walkthrough's stop, from 0, on a branch with only the steps' actions. The value is false if there is no such
+    /// stop, or the plan was changed.
+    #[wasm_bindgen(js_name = goToStop, unchecked_return_type = "Result<boolean>")]
+    pub fn go_to_stop(&self, #[wasm_bindgen(unchecked_param_type = "number")] stop: JsValue) -> JsValue {
+        answer(self.with(|opened, read| {
+            let stop = read.whole(&stop, "stop", 10_000)? as usize;
+            let is_there = opened.playback.go_to_stop(stop).map_err(|error| opened.problem(&error))?;
+            opened.remember_plan();
+            Ok(JsValue::from_bool(is_there))
+        }))
+    }
+
     /// The reader's actions that no step of the lesson asks for, with their result and repair; null if there are none.
     #[wasm_bindgen(unchecked_return_type = "Experiment | null")]
     pub fn experiment(&self) -> JsValue {

@@ -2770,5 +2770,21 @@ export interface ViewText {
   least_us: Microseconds;
 }
 
+/** The reader's place in a walkthrough. */
+export interface Walkthrough {
+  /** The time of each stop, microseconds. */
+  stops_us: Array<number>;
+  /** The view of each stop. */
+  views: Array<ViewName>;
+  /** The index of the last stop that the run has passed as scripted, or 0. */
+  stop: number;
+  /** The stop's text, if the cursor is exactly there. */
+  text: string | null;
+  /** True if the run up to the cursor differs from the scripted one. */
+  off_route: boolean;
+  /** True if the plan differs, so that only opening the scenario again leads back. */
+  other_plan: boolean;
+}
+
 /** One of the two runs of a plan. A plan's only run is the first. */
 export type Which = "first" | "second";

@@ -103,6 +103,7 @@ fn declarations() -> String {
         lab::playback { FaultBoard, QuickAction }
         lab::playback { MovableRow, MovedRow, PlaygroundRow, SetupControlRow, SweepRow }
         lab::playback { ProgramRow, ProvenanceRow, RequestForm, RouteRow, StoryRow, StoryStepRow, TickRow, TimeBarRow }
+        lab::playback { WalkthroughRow }
         lab::playback { OutageRow, ServiceRow }
         rows { Acted, Glance, Grafted, HistoryContents, RunWithLesson, ScenarioFile, StepState, TraceDifference, TraceOrigin }
         rows { SpaceTimeBetween, SpaceTimeDiff, SpaceTimeEvent, SpaceTimeFound, SpaceTimeHit, SpaceTimeLane<'static> }

@@ -28,6 +28,9 @@ pub(super) struct Arguments {
     /// Like --steps, for the lesson's fix
     #[arg(long, conflicts_with_all = ["link", "seed"])]
     fix: bool,
+    /// Draw this stop of a walkthrough, from 1
+    #[arg(long, conflicts_with_all = ["link", "at", "steps", "fix"], value_parser = clap::value_parser!(u16).range(1..))]
+    stop: Option<u16>,
     /// View to draw, such as cluster or log (default: the scenario's)
     #[arg(long)]
     view: Option<String>,
@@ -45,7 +48,7 @@ pub(super) struct Arguments {
 }
 
 pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
-    let (plan, start, own_view, scenario) = match arguments.source.link()? {
+    let (plan, start, mut own_view, scenario) = match arguments.source.link()? {
         Some((link, lesson)) => {
             old_version(&link.plan, arguments.lang.lang).iter().for_each(|notice| super::warn(&notice.text));
             (link.plan, Err(link.cursor), lesson.map(|own| own.view).filter(|view| !view.is_empty()), None)
@@ -56,7 +59,9 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
             let (plan, at_us) = if arguments.steps || arguments.fix {
                 (with_steps(&scenario)?, ends_us(&scenario)?)
             } else {
-                super::notices::mention_steps(&scenario);
+                if arguments.stop.is_none() {
+                    super::notices::mention_steps(&scenario);
+                }
                 (scenario.plan.clone(), scenario.lesson.start_us)
             };
             (plan, Ok(at_us), Some(scenario.lesson.view.clone()), Some(scenario))
@@ -73,6 +78,9 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
         Err(moment) => playback.seek_moment(moment),
     };
     playback.work(&mut |_| false);
+    if let Some(number) = arguments.stop {
+        own_view = Some(go_to_stop(&mut playback, number)?);
+    }
     let views: Vec<&str> = playback.system().view_texts.iter().map(|view| view.id).collect();
     let view = arguments.view.clone().or(own_view).unwrap_or_else(|| views.first().copied().unwrap_or_default().to_owned());
     let options = ViewOptions { lang, ..ViewOptions::sized(arguments.width.into(), arguments.height.into()) };
@@ -81,6 +89,18 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
         .ok_or_else(|| Diagnostic::at("--view", format!("unknown view `{view}`"), did_you_mean(&view, views.iter().copied())))?;
     out.write_all(to_svg(&scene, arguments.theme.palette()).as_bytes())?;
     Ok(())
+}
+
+/// Moves to the stop with this number, and returns its view.
+fn go_to_stop(playback: &mut Playback, number: u16) -> Result<String, Diagnostic> {
+    let Some(place) = playback.walkthrough() else {
+        return Err(Diagnostic::at("--stop", "this scenario is not a walkthrough", "use --at or --steps"));
+    };
+    let index = usize::from(number) - 1;
+    if !playback.go_to_stop(index).unwrap_or(false) {
+        return Err(Diagnostic::at("--stop", format!("the run reaches no stop {number}"), format!("1 to {}", place.views.len())));
+    }
+    Ok(place.views[index].clone())
 }
 
 fn theme(name: &str) -> Result<Theme, String> {

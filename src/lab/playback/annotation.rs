@@ -17,8 +17,7 @@ const MINOR_WEIGHT: usize = 8;
 pub(super) fn annotate(scene: &mut Scene, caption: &str, subject: &str) {
     let has_own = scene.find(callout::ID).or(scene.find(callout::BRIEF_ID)).is_some();
     let Some(subject) = find(scene, subject).filter(|_| !has_own) else { return };
-    let (title, reason) = caption.split_at(caption.find(". ").map_or(caption.len(), |end| end + 1));
-    let callout = Callout::new(title, reason.trim());
+    let callout = Callout::of_sentences(caption);
     let (major, minor) = obstacles(scene, subject);
     for keeps_all in [true, false] {
         let mut sheet = Sheet::new(&ViewOptions::sized(scene.width, scene.height));
@@ -40,7 +39,7 @@ fn is_message(shape: &Shape) -> bool {
 }
 
 /// The areas that must stay visible, and those that the callout may replace: plain labels and messages in flight.
-fn obstacles(scene: &Scene, subject: Area) -> (Vec<Area>, Vec<Area>) {
+pub(super) fn obstacles(scene: &Scene, subject: Area) -> (Vec<Area>, Vec<Area>) {
     let messages = scene.shapes.iter().filter(|shape| is_message(shape)).map(|shape| shape.area().inset(-4.0));
     let mut minor = Vec::from_iter(messages.filter(|area| !area.overlaps(subject)));
     let solids = scene.shapes.iter().filter(|shape| is_solid(shape, subject, scene)).map(Shape::area);
@@ -57,7 +56,7 @@ fn is_small(area: Area) -> bool {
 }
 
 /// The area of the shape with this id. `kind:` stands for the first shape of a kind.
-fn find(scene: &Scene, subject: &str) -> Option<Area> {
+pub(super) fn find(scene: &Scene, subject: &str) -> Option<Area> {
     let is_meant = |id: &str| id == subject || subject.strip_suffix(':') == id.split(':').next();
     let shape = scene.shapes.iter().find(|shape| shape.id.as_deref().is_some_and(is_meant))?;
     let area = match &shape.form {
@@ -87,7 +86,7 @@ fn is_solid(shape: &Shape, subject: Area, scene: &Scene) -> bool {
 }
 
 /// Adds points along a shape's lines.
-fn avoid_lines(shape: &Shape, avoided: &mut Vec<Point>) {
+pub(super) fn avoid_lines(shape: &Shape, avoided: &mut Vec<Point>) {
     let lines: Vec<(Point, Point)> = match &shape.form {
         Form::Line { points } | Form::Polygon { points } if shape.stroke.is_some() => {
             edges(points).take(points.len().saturating_sub(1)).collect()

@@ -32,6 +32,9 @@ const LABELED_NODES: usize = 12;
 impl Playback {
     /// The picture of a view at the cursor; `None` if no run has such a view.
     pub fn scene(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
+        if let Some(place) = self.walkthrough() {
+            return if place.off_route { self.bare_scene(view, options) } else { self.route_scene(&place, view, options) };
+        }
         let Some((caption, subject)) = self.caption_on_picture().filter(|_| options.draft.is_none()) else {
             return self.bare_scene(view, options);
         };
@@ -239,7 +242,7 @@ impl Playback {
             let words = words::format(lang, "headline.cost", &[("time", &time.text)]);
             messages.value.map(|_| (messages.text, words)).unwrap_or_default()
         });
-        let is_lesson = self.scenario.as_ref().is_some_and(|scenario| !scenario.lesson.takeaway.is_empty());
+        let is_lesson = self.scenario.as_ref().is_some_and(|it| !it.lesson.takeaway.is_empty() && !it.lesson.is_walkthrough());
         let is_ending = is_lesson && !self.playing && self.session.completed_at() == Some(self.session.point());
         let is_compared = self.scenario.as_ref().is_some_and(|it| it.lesson.is_fix && !it.lesson.story.written.figure.is_empty());
         Context { rival_costs, cost, is_compared, is_playing: self.playing, is_ending }

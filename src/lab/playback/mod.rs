@@ -26,12 +26,14 @@ mod rows;
 mod scale;
 mod second_run;
 mod service;
+mod stop_callout;
 mod story;
 mod subject;
 mod sweep;
 mod tally;
 mod time_bar;
 mod traitors;
+mod walkthrough;
 
 pub use crate::systems::service::ServiceState;
 pub use board::{ActiveFault, FaultBoard, FaultSlider, FaultSwitch, FaultSwitchRow, Press, QuickAction, SliderStop};
@@ -54,12 +56,14 @@ pub use service::{OutageRow, ServiceRow};
 pub use story::StoryRow;
 pub use sweep::{StretchRow, Sweep, SweepOptions, SweepRow};
 pub use time_bar::{RoleSpanRow, ShortMarkRow, TimeBarRow};
+pub use walkthrough::WalkthroughRow;
 
 use super::diagram::LiveDiagram;
 use super::groups::Groups;
 use crate::base::{EventId, Level, NodeId, RunSide, sorted};
 use crate::contract::inspect::{NodeBefore, NodeStatus, RequestWay};
 use crate::scenario::challenge::LastReplay;
+use crate::scenario::walkthrough::Route;
 use crate::scenario::{Compiled, Lesson};
 use crate::sim::plan::{Action, Intervention, Moment, Plan};
 use crate::systems::fault_log::FaultLog;
@@ -131,6 +135,8 @@ pub struct Playback {
     row_contexts: [RowContext; 2],
     /// The scenario whose lesson is played, with its own plan.
     scenario: Option<Box<Compiled>>,
+    /// The scripted run, if the scenario is a walkthrough.
+    route: OnceCell<Route>,
     /// Whether the plan is that of a playground, once a caller has asked.
     has_playground_plan: OnceCell<bool>,
     /// The texts of the playground's scenario, which may be a user's file.
@@ -230,6 +236,7 @@ impl Playback {
             space_time: None,
             row_contexts,
             scenario: None,
+            route: OnceCell::new(),
             has_playground_plan: OnceCell::new(),
             playground_texts: None,
             last_replay: LastReplay::default(),

@@ -67,6 +67,9 @@ impl Playback {
     }
 
     fn story_caption(&self, step: usize, next: NextMove) -> Option<String> {
+        if let Some(place) = self.walkthrough() {
+            return place.text;
+        }
         let scenario = self.scenario.as_deref()?;
         if next == NextMove::Stuck || self.is_at_outcome(scenario) {
             return Some(outcome(&Reading::here(&self.session, self.row_context().lang), &scenario.lesson).measured);
@@ -93,8 +96,12 @@ impl Playback {
         let step = self.session.step_marks().len();
         let (run, subject) = split_run(scenario.lesson.story.written.subjects.get(step)?.trim());
         let text = (run == self.focus() && !subject.is_empty()).then(|| self.written_caption(scenario, step))??;
-        let node = node_named(subject, self.session.run());
-        Some((text, node.map_or_else(|| subject.to_owned(), |node| Selectable::Node(node).id())))
+        Some((text, self.subject_id(subject)))
+    }
+
+    /// The id of the shape that a caption's `about` names.
+    pub(super) fn subject_id(&self, about: &str) -> String {
+        node_named(about, self.session.run()).map_or_else(|| about.to_owned(), |node| Selectable::Node(node).id())
     }
 
     /// Sets whether playing and stepping stop when they arrive where a step's action is due. They do not by default.

@@ -19,8 +19,15 @@ impl Compiler<'_> {
             self.error("view", format!("{} has no view `{}`", self.systems.either(), scenario.view), hint);
         }
         self.within("start_at", scenario.start_at, scenario.plan.end);
-        let steps = self.steps("steps", &scenario.steps);
-        let goal = if scenario.goal.is_empty() { None } else { self.predicate("goal", &scenario.goal) };
+        let mut steps = self.steps("steps", &scenario.steps);
+        let mut goal = if scenario.goal.is_empty() { None } else { self.predicate("goal", &scenario.goal) };
+        if scenario.story.as_ref().is_some_and(|story| story.walkthrough) {
+            // It ends with its last stop. Each stop has a time of its own, so the cursor alone says which one is shown.
+            goal = Some(Predicate::Time { at_us: 0 });
+            for step in &mut steps {
+                step.wait_us = step.wait_us.max(1);
+            }
+        }
         for (i, property) in scenario.plays_on.iter().enumerate() {
             if !properties.contains(&property.as_str()) {
                 let hint = did_you_mean(property, properties.iter().copied());

@@ -2,6 +2,7 @@
 
 use super::Compiler;
 use crate::base::RunSide;
+use crate::scenario::diagnostic::did_you_mean;
 use crate::scenario::lesson::LessonStep;
 use crate::scenario::measure::{Measure, measures_in, split_run};
 use crate::scenario::predicate::names_of;
@@ -28,6 +29,15 @@ impl Compiler<'_> {
         for (i, subject) in story.subjects.iter().enumerate().filter(|(_, subject)| !subject.is_empty()) {
             self.check_subject(&format!("story.captions[{i}].about"), subject);
         }
+        for (i, claim) in story.claims.iter().enumerate() {
+            self.check_condition(&format!("story.captions[{i}].claim"), claim);
+        }
+        for (i, view) in story.views.iter().enumerate().filter(|(_, view)| !view.is_empty()) {
+            self.check_stop_view(&format!("story.captions[{i}].view"), view, story);
+        }
+        if story.walkthrough {
+            self.check_walkthrough(scenario, story);
+        }
         for (i, outcome) in story.outcomes.iter().enumerate() {
             self.check_condition(&format!("story.outcomes[{i}].if"), &outcome.condition);
             self.check_template(&format!("story.outcomes[{i}].verdict"), &outcome.verdict);
@@ -46,6 +56,42 @@ impl Compiler<'_> {
             }
         };
         Story { written: story.clone(), positions: story.results.iter().enumerate().map(position).collect(), position: None }
+    }
+
+    fn check_stop_view(&mut self, path: &str, view: &str, story: &text::Story) {
+        let views = self.systems.views();
+        if !story.walkthrough {
+            self.error(path, "only a walkthrough changes its view", "add `walkthrough = true` to `[story]`");
+        } else if !views.contains(&view) {
+            let hint = did_you_mean(view, views.iter().copied());
+            self.error(path, format!("{} has no view `{view}`", self.systems.either()), hint);
+        }
+    }
+
+    fn check_walkthrough(&mut self, scenario: &text::Scenario, story: &text::Story) {
+        if scenario.steps.is_empty() || story.captions.len() != scenario.steps.len() + 1 {
+            let message = format!("there are {} captions for {} steps", story.captions.len(), scenario.steps.len());
+            self.error("story.walkthrough", message, "write at least two captions, and one step between each two");
+        }
+        for i in 0..story.captions.len() {
+            if story.claims.get(i).is_none_or(String::is_empty) {
+                self.error(format!("story.captions[{i}]"), "the stop has no claim", "add `claim`, a condition that holds there");
+            }
+        }
+        let other_parts = [
+            ("goal", !scenario.goal.is_empty()),
+            ("prediction", scenario.prediction.is_some()),
+            ("fix", scenario.fix.is_some()),
+            ("switches", !scenario.switches.is_empty()),
+            ("challenge", scenario.challenge.is_some()),
+            ("exercise", scenario.exercise.is_some()),
+            ("plan.second", scenario.plan.second.is_some()),
+        ];
+        for (key, is_there) in other_parts {
+            if is_there {
+                self.error(key, format!("a walkthrough has no `{key}`"), "remove it, or remove `story.walkthrough`");
+            }
+        }
     }
 
     fn check_what_if(&mut self, what_if: &text::WhatIf, steps: &[LessonStep]) {

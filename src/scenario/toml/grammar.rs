@@ -215,12 +215,15 @@ const STORY: Shape = Table(&[
     key("results", &List(&RESULT), "Explanations for other positions of the switches."),
     key("what_if", &WHAT_IF, "The action that the ending invites the reader to move to another time."),
     key("captions", &List(&CAPTION), "The captions at the start and after each step. Default: the latest event."),
+    key("walkthrough", &Switch, "Whether the captions are stops, with Next and Back between them. Default: false."),
     key("any_time", &Switch, "Whether the steps are right at any moment, so that time does not wait. Default: false."),
 ]);
 
 const CAPTION: Shape = TextOrTable(&[
     required("text", &PROSE, "The caption. A plain string stands for this key alone."),
     key("about", &NODE, "The node, role or shape at which the picture shows it as a callout. Default: none."),
+    key("claim", &CONDITION, "The condition that `netsplit verify` checks at its moment. A walkthrough's stop needs one."),
+    key("view", &Text("log"), "The view of a walkthrough's stop. Default: the scenario's."),
 ]);
 
 const BAR: Shape = Table(&[required("of", &MEASURE, "Its length."), key("hue", &Number(1, 4), "Its hue. Default: gray.")]);

@@ -2,7 +2,7 @@
 
 use super::diagnostic::{Diagnostic, did_you_mean, nearest};
 use super::grammar::{self, Key, Shape};
-use super::schema::Shift;
+use super::schema::{Shift, Story};
 use super::value::Value;
 use super::{MOST, Source, design};
 use toml_edit::{Item, TableLike};
@@ -179,22 +179,24 @@ pub(super) fn setting(name: &str, item: &Item) -> Option<i64> {
     }
 }
 
-/// Moves the subjects of a story's captions into a list of their own, as the schema has them.
+/// Moves each further key of a story's captions into a list of its own, as the schema has them.
 fn split_captions(story: &mut Vec<(String, Value)>) {
     let Some((_, Value::List(captions))) = story.iter_mut().find(|(name, _)| name == "captions") else { return };
-    let mut subjects = Vec::new();
+    let mut lists: [Vec<Value>; 3] = Default::default();
     for (n, caption) in captions.iter_mut().enumerate() {
         let Value::Table(entries) = caption else { continue };
         for (name, value) in std::mem::take(entries) {
-            if name == "text" {
-                *caption = value;
+            if let Some(index) = Story::CAPTION_KEYS.iter().position(|(key, _)| *key == name) {
+                lists[index].resize_with(n, || Value::Text(String::new()));
+                lists[index].push(value);
             } else {
-                subjects.resize_with(n, || Value::Text(String::new()));
-                subjects.push(value);
+                *caption = value;
             }
         }
     }
-    story.push(("subjects".to_owned(), Value::List(subjects)));
+    for ((_, field), list) in Story::CAPTION_KEYS.into_iter().zip(lists) {
+        story.push((field.to_owned(), Value::List(list)));
+    }
 }
 
 /// Moves the keys that say how a prediction is asked into the story, as the schema has them.

@@ -11,6 +11,7 @@
 //!
 //! A saved finding of the explorer demands only its expectations. Its run ends where the search stopped, whatever else fails by then.
 
+mod claims;
 mod parts;
 mod skipped;
 mod story;

@@ -20,6 +20,7 @@ pub(super) fn checks(scenario: &Compiled) -> Result<Vec<Check>, OpenError> {
         return Ok(Vec::new());
     }
     let mut checks = vec![check("the explanation is true".to_owned(), scenario, &scenario.plan)?];
+    checks.extend(super::claims::checks(scenario)?);
     checks.extend(super::what_if::checks(scenario)?);
     let mut positions = if story.positions.is_empty() { Vec::new() } else { vec![Vec::new()] };
     for switch in switches {

@@ -3,7 +3,7 @@
 use super::design;
 use crate::base::json::to_json;
 use crate::scenario::recorded::Recorded;
-use crate::scenario::schema::Scenario;
+use crate::scenario::schema::{Scenario, Story};
 use crate::scenario::toml::grammar::PREDICTION_IN_STORY;
 use serde::Serialize;
 use serde_json::{Map, Value, json};
@@ -44,14 +44,18 @@ pub(super) fn document(scenario: &Scenario, actions: &[Recorded]) -> String {
     text + &design::table("fix.plan", scenario.fix.as_ref().and_then(|fix| fix.plan.design.as_ref()))
 }
 
-/// Moves each subject into its caption, as a file has it.
+/// Moves each subject, claim and view into its caption, as a file has it.
 fn join_captions(story: &mut Map<String, Value>) {
-    let (Some(Value::Array(subjects)), Some(Value::Array(captions))) = (story.remove("subjects"), story.get_mut("captions"))
-    else {
-        return;
-    };
-    for (caption, about) in captions.iter_mut().zip(subjects).filter(|(_, about)| about != "") {
-        *caption = json!({ "text": caption.take(), "about": about });
+    story.retain(|key, value| key != "walkthrough" || value.as_bool() == Some(true));
+    for (key, field) in Story::CAPTION_KEYS {
+        let Some(Value::Array(values)) = story.remove(field) else { continue };
+        let Some(Value::Array(captions)) = story.get_mut("captions") else { continue };
+        for (caption, value) in captions.iter_mut().zip(values).filter(|(_, value)| value != "") {
+            if caption.is_string() {
+                *caption = json!({ "text": caption.take() });
+            }
+            caption[key] = value;
+        }
     }
 }
 

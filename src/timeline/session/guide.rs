@@ -161,6 +161,11 @@ impl Session {
     /// Makes a branch without the first extra action and all later actions, and begins a seek to that one's moment.
     pub(crate) fn undo_extra_actions(&mut self) -> Result<Undone, Error> {
         let first = *self.extra_indexes().0.first().ok_or(Error::NothingToUndo)?;
+        self.undo_from(first)
+    }
+
+    /// The same for the action with this index in the branch's script, which must have it.
+    pub(crate) fn undo_from(&mut self, first: usize) -> Result<Undone, Error> {
         let script = &self.tree.branch(self.here.branch).script;
         let (Intervention { at, action, .. }, count) = (script[first].clone(), script.len());
         let undone = self.undo_range(first..count)?;

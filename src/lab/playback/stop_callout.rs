@@ -1,0 +1,134 @@
+//! Adds the callout of a walkthrough's stop to a finished picture. It is always whole, and hides no label or message.
+
+use super::annotation::{avoid_lines, find, obstacles};
+use crate::drawing::callout::{self, Callout};
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::label::Label;
+use crate::drawing::layout::ViewOptions;
+use crate::drawing::scene::{Anchor, Role, Scene, Shape};
+use crate::drawing::sheet::{Sheet, rounded};
+
+/// The font sizes and the widths of the text beside a subject, best first.
+const FORMS: [(f64, f64); 5] = [(16.0, 300.0), (16.0, 230.0), (15.0, 420.0), (14.0, 250.0), (14.0, 180.0)];
+/// The width and the height below which a stage rarely has room beside a subject, pixels.
+const SMALL: (f64, f64) = (760.0, 300.0);
+/// The space between the text and the bubble's outline, pixels.
+const PADDING: f64 = 10.0;
+/// The space around the bubble, pixels.
+const MARGIN: f64 = 4.0;
+/// The distance between the places that are tried, and the least distance from the subject, pixels.
+const GRID: f64 = 14.0;
+/// The longest tail, pixels. A subject that is farther away gets a dotted line.
+const TAIL_MAX: f64 = 70.0;
+/// The distance between that line's dots, pixels.
+const DOT_GAP: f64 = 6.0;
+/// The distances, in pixels, that are as bad as the next form, as a covered point of a line, and as a blocked pointer.
+const FORM_COST: f64 = 20.0;
+const LINE_COST: f64 = 25.0;
+const BLOCKED_COST: f64 = 90.0;
+
+pub(super) fn is_small(options: &ViewOptions) -> bool {
+    options.width < SMALL.0 || options.height < SMALL.1
+}
+
+/// Adds the callout at the free place that is nearest to its subject. Returns false if there is no such place or subject.
+pub(super) fn add_beside(scene: &mut Scene, callout: &Callout, subject: &str) -> bool {
+    let Some(subject) = find(scene, subject) else { return false };
+    let sheet = sheet_over(scene, subject);
+    let mut best = None;
+    let mut least_cost = f64::INFINITY;
+    for (rank, (size, width)) in FORMS.into_iter().enumerate() {
+        let label = callout.label(size, width);
+        let bubble = bubble_of(&label);
+        for top in grid(scene.height - bubble.height) {
+            for left in grid(scene.width - bubble.width) {
+                let area = Area { left, top, ..bubble };
+                let mut cost = rank as f64 * FORM_COST + area.nearest(subject.middle()).distance(subject.middle());
+                if cost >= least_cost || area.overlaps(subject.inset(-GRID)) || !sheet.is_free(area.inset(-MARGIN)) {
+                    continue;
+                }
+                cost += sheet.room.covered(area) as f64 * LINE_COST;
+                if sheet.room.blocks(callout::ends(area, subject)) {
+                    cost += BLOCKED_COST;
+                }
+                if cost < least_cost {
+                    least_cost = cost;
+                    best = Some((area, label.clone()));
+                }
+            }
+        }
+    }
+    let Some((area, label)) = best else { return false };
+    scene.shapes.extend(paint(sheet, callout, &label, area, Some(subject)));
+    true
+}
+
+/// The height of the band that a callout needs on a stage of this width.
+pub(super) fn band_height(callout: &Callout, width: f64) -> f64 {
+    bubble_of(&band_label(callout, width)).height + 2.0 * MARGIN
+}
+
+/// Adds the callout in the lowest `band` pixels of the picture, which are empty.
+pub(super) fn add_in_band(scene: &mut Scene, callout: &Callout, subject: &str, band: f64) {
+    let label = band_label(callout, scene.width);
+    let top = scene.height - band + MARGIN;
+    let area = Area { left: MARGIN, top, width: scene.width - 2.0 * MARGIN, ..bubble_of(&label) };
+    let subject = find(scene, subject);
+    let sheet = sheet_over(scene, subject.unwrap_or(area));
+    scene.shapes.extend(paint(sheet, callout, &label, area, subject));
+}
+
+fn band_label(callout: &Callout, width: f64) -> Label {
+    let size = if width < SMALL.0 { 14.0 } else { 16.0 };
+    callout.label(size, (width - 2.0 * (MARGIN + PADDING)).max(size))
+}
+
+fn bubble_of(label: &Label) -> Area {
+    Area { left: 0.0, top: 0.0, width: label.width() + 2.0 * PADDING, height: label.height() + 1.5 * PADDING }
+}
+
+/// The coordinates that are tried, up to `end`.
+fn grid(end: f64) -> impl Iterator<Item = f64> {
+    (0..u16::MAX).map(|n| MARGIN + GRID * f64::from(n)).take_while(move |at| *at < end)
+}
+
+/// An empty sheet on which everything that the picture shows is reserved.
+fn sheet_over(scene: &Scene, subject: Area) -> Sheet {
+    let mut sheet = Sheet::new(&ViewOptions::sized(scene.width, scene.height));
+    let (major, minor) = obstacles(scene, subject);
+    for area in major.into_iter().chain(minor) {
+        sheet.reserve(area);
+    }
+    for shape in &scene.shapes {
+        avoid_lines(shape, &mut sheet.room.avoided);
+    }
+    sheet
+}
+
+fn paint(mut sheet: Sheet, callout: &Callout, label: &Label, area: Area, subject: Option<Area>) -> Vec<Shape> {
+    sheet.push(rounded(area, 8.0).filled(Role::Paper).outlined(Role::Ink, 1.5));
+    if let Some(subject) = subject {
+        point_at(&mut sheet, area, subject);
+    }
+    sheet.write(label, Point::new(area.left + PADDING, area.middle().y), Anchor::Start);
+    sheet.describe(area, || callout::ID.to_owned(), || callout.text());
+    sheet.finish(String::new()).shapes
+}
+
+/// Draws a tail or else a dotted line, which passes behind whatever is in its way and ends in a frame around the subject.
+fn point_at(sheet: &mut Sheet, area: Area, subject: Area) {
+    let (root, tip) = callout::ends(area, subject);
+    let length = root.distance(tip);
+    if length <= TAIL_MAX && !sheet.room.blocks((root, tip)) {
+        return callout::draw_tail(sheet, area, subject, Role::Ink);
+    }
+    let mut dots = Vec::new();
+    for n in 1..(length / DOT_GAP) as u16 {
+        let dot = root.along(root.direction(tip), DOT_GAP * f64::from(n));
+        if sheet.is_free(Area::around(dot, 1.0, 1.0)) {
+            dots.push(dot);
+        }
+    }
+    sheet.push(Shape::dots(dots, 1.3).filled(Role::Ink));
+    sheet.push(rounded(subject.inset(-MARGIN), 8.0).outlined(Role::Ink, 1.5));
+}

@@ -1,0 +1,37 @@
+//! Checks the claim of each caption at the moment at which the reader sees it.
+
+use super::Check;
+use crate::contract::validate::OpenError;
+use crate::scenario::Compiled;
+use crate::scenario::measure::{Reading, measures_in};
+use crate::timeline::Session;
+use crate::words::Lang;
+
+pub(super) fn checks(scenario: &Compiled) -> Result<Vec<Check>, OpenError> {
+    let story = &scenario.lesson.story.written;
+    if story.claims.is_empty() {
+        return Ok(Vec::new());
+    }
+    let mut session = scenario.performed(&scenario.plan, usize::MAX)?;
+    let noun = if story.walkthrough { "stop" } else { "caption" };
+    let mut checks = Vec::new();
+    for (index, (claim, caption)) in story.claims.iter().zip(&story.captions).enumerate() {
+        if !claim.is_empty() {
+            checks.push(Check {
+                what: format!("the claim of {noun} {} is true", index + 1),
+                at_us: session.findings().turn(index).map(|point| point.at_us),
+                failure: why_untrue(&mut session, index, claim, caption),
+            });
+        }
+    }
+    Ok(checks)
+}
+
+fn why_untrue(session: &mut Session, index: usize, claim: &str, caption: &str) -> Option<String> {
+    let Some(point) = session.findings().turn(index) else { return Some("the run does not get there".to_owned()) };
+    let Some(reading) = Reading::at(session, point, Lang::En).filter(|reading| reading.holds(claim)) else {
+        return Some(format!("not true: {claim}"));
+    };
+    let lacking = measures_in(caption).find(|measure| reading.value(measure).is_none())?;
+    Some(format!("`{lacking}` has no value"))
+}
