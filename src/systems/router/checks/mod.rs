@@ -117,7 +117,10 @@ impl<D: Deployment<Node = Role>> Checker<D> for RouterChecks {
         }
         let now_us = world.local_time(node).monotonic_us;
         match world.core(node) {
-            Role::Checker(checker) => self.health.checker(event, config, node, now_us, checker, violations),
+            Role::Checker(checker) => {
+                self.health.checker(event, config, node, now_us, checker, violations);
+                self.seconds.checker(checker);
+            }
             Role::Dns(dns) => {
                 let unsaved = world.hosts()[node.index()].disk.pending().map(|write| write.record.summary());
                 self.votes.step(event, config, now_us, (dns, unsaved.len() == 0), violations);

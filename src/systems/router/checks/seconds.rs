@@ -10,6 +10,7 @@ use crate::base::chunked::Chunked;
 use crate::base::sorted;
 use crate::base::time::SECOND;
 use crate::sim::trace::Event;
+use crate::systems::router::core::checker::Checker;
 use crate::systems::router::core::config::{Config, Regions};
 use crate::systems::router::core::role::Role;
 use crate::systems::router::core::users::{Step, Users};
@@ -45,6 +46,13 @@ pub struct Trouble {
     pub out_since_us: Option<u64>,
     /// When users last sent requests there.
     pub last_request_us: Option<u64>,
+}
+
+/// What health checkers and users have got from a region during its current trouble.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Tally {
+    pub(crate) passed_checks: u64,
+    pub(crate) failed_requests: u64,
 }
 
 /// The requests of one group of users to one region.
@@ -95,6 +103,7 @@ pub struct Seconds {
     /// Requests without an address, by user group: in this second, and in the last full one.
     unresolved: [Vec<u32>; 2],
     troubles: Vec<Trouble>,
+    tallies: Vec<Tally>,
     /// The regions that fail every health check.
     failing: Regions,
     outages: Outages,
@@ -121,6 +130,7 @@ impl Seconds {
             flows: vec![Flow::default(); config.users.len() * config.regions.len()],
             unresolved: [vec![0; config.users.len()], vec![0; config.users.len()]],
             troubles: vec![Trouble::default(); config.regions.len()],
+            tallies: vec![Tally::default(); config.regions.len()],
             failing: Regions::default(),
             outages: Outages::new(config.regions.len()),
             failures: Chunked::new(),
@@ -182,6 +192,12 @@ impl Seconds {
     /// The course of a region's current outage.
     pub fn trouble(&self, region: u8) -> Trouble {
         self.troubles.get(usize::from(region)).copied().unwrap_or_default()
+    }
+
+    /// The counts since a region's trouble began, if it is in trouble.
+    pub(crate) fn tally(&self, region: u8) -> Option<Tally> {
+        self.trouble(region).since_us?;
+        self.tallies.get(usize::from(region)).copied()
     }
 
     /// The latency of the last successful reply from a region to some users, microseconds.
@@ -258,10 +274,20 @@ impl Seconds {
             self.place_rates[column] = self.place_rates[column].and(rate);
             if let Some(region) = region.map(usize::from) {
                 self.rates[region] = self.rates[region].and(rate);
+                self.tallies[region].failed_requests += u64::from(rate.errors);
                 let flow = &mut self.flows[at * regions + region];
                 let served = if let Step::Gets { served, .. } = *step { served } else { 0 };
                 flow.sent = flow.sent.saturating_add(rate.requests);
                 flow.ended = flow.ended.and(Rate { requests: served + rate.errors, errors: rate.errors });
+            }
+        }
+    }
+
+    /// A health checker did something.
+    pub(super) fn checker(&mut self, checker: &Checker) {
+        for result in checker.results() {
+            if result.reply == Some(true) {
+                self.tallies[usize::from(result.region)].passed_checks += 1;
             }
         }
     }
@@ -279,6 +305,7 @@ impl Seconds {
         // A failover is not timed from a small delay that came before the outage.
         if trouble.since_us.is_none() || (is_failing && !self.failing.has(at) && trouble.out_since_us.is_none()) {
             trouble.since_us = Some(event.at_us);
+            self.tallies[usize::from(at)] = Tally::default();
         }
         self.failing = self.failing.set(at, is_failing);
         self.outages.set_failing(event.at_us, at, is_failing || percent > 0);

@@ -24,6 +24,7 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>) -> Option<Callout> {
     draw_dns(sheet, frame, grid.bottom());
     let end = draw_path(sheet, frame);
     draw_labels(sheet, frame);
+    draw_passed(sheet, frame);
     let callout = callout(frame)?;
     sheet.reserve(frame.panel.split_left(frame.panel.width - 3.0).1);
     callout.draw(sheet, &[end]);
@@ -127,11 +128,33 @@ fn draw_labels(sheet: &mut Sheet, frame: &Frame<'_>) {
     sheet.write(&votes, Point::new(x, frame.check_ys.1 + 6.0 + votes.height() / 2.0), Anchor::Middle);
 }
 
+/// Counts the checks that a running region has passed during its trouble, below their path.
+fn draw_passed(sheet: &mut Sheet, frame: &Frame<'_>) {
+    let Some(tally) = frame.tally else { return };
+    if frame.region.runs {
+        let label = frame.counter("passed", tally.passed_checks, HUE, frame.process.width - 2.0);
+        let at = Point::new(frame.process.middle().x, frame.check_ys.1 + 10.0 + label.height() / 2.0);
+        sheet.label(&label, &[(at, Anchor::Middle)]);
+    }
+}
+
+/// Whether requests fail, although the region has since passed as many checks as could have removed it.
+fn misses_fault(frame: &Frame<'_>) -> bool {
+    let enough: u64 = frame.config.checkers.iter().map(|checker| u64::from(checker.threshold)).sum();
+    frame.region.fails_percent > 0 && frame.tally.is_some_and(|tally| tally.passed_checks >= enough)
+}
+
 /// What the check makes of the region's fault.
 fn callout(frame: &Frame<'_>) -> Option<Callout> {
     if !frame.region.runs {
         return Some(Callout::new(frame.word("silent"), ""));
     }
-    let key = if fails(frame) { Some("fails") } else { (frame.region.fails_percent > 0).then_some("misses") }?;
+    let key = if fails(frame) {
+        "fails"
+    } else if misses_fault(frame) {
+        "misses"
+    } else {
+        return None;
+    };
     Some(Callout::new(frame.word(key), frame.word(&format!("{key}.reason"))))
 }

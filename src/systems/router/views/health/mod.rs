@@ -17,6 +17,7 @@ use crate::drawing::scene::{Anchor, Role, Scene};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::{Sheet, rounded};
 use crate::systems::router::Router;
+use crate::systems::router::checks::seconds::Tally;
 use crate::systems::router::core::config::Config;
 use crate::systems::router::traffic::RegionTraffic;
 use crate::systems::{Axis, View, ViewInput};
@@ -24,6 +25,9 @@ use crate::words::{self, render};
 
 /// The view.
 pub(crate) const VIEW: View = View { id: "health", axis: Axis::None, draw: |look| with_input(look, |input| draw(look, input)) };
+
+/// The height from which a picture has room for larger counts, pixels.
+const TALL: f64 = 420.0;
 
 /// One picture: its input, its region and its areas.
 struct Frame<'a> {
@@ -33,6 +37,8 @@ struct Frame<'a> {
     region: &'a RegionTraffic,
     at: u8,
     is_deep: bool,
+    /// The counts since its trouble began.
+    tally: Option<Tally>,
     /// The size of ordinary labels.
     font: f64,
     /// The column of checkers, DNS and users.
@@ -55,7 +61,7 @@ impl ViewFrame for Frame<'_> {
 }
 
 impl<'a> Frame<'a> {
-    fn new(input: &'a MapInput<'a>, config: &'a Config, at: u8) -> Frame<'a> {
+    fn new(input: &'a MapInput<'a>, config: &'a Config, at: u8, tally: Option<Tally>) -> Frame<'a> {
         let &ViewOptions { width, height, .. } = input.options;
         let font = (width / 60.0).min(height / 22.0).floor().clamp(12.0, 17.0);
         let (is_narrow, is_deep) = (width < NARROW, config.regions[usize::from(at)].deep_check);
@@ -72,6 +78,7 @@ impl<'a> Frame<'a> {
             region: &input.traffic.regions[usize::from(at)],
             at,
             is_deep,
+            tally,
             font,
             column: Area { left: 0.0, top: 0.0, width: width * column, height },
             panel,
@@ -84,6 +91,20 @@ impl<'a> Frame<'a> {
 
     fn counted(&self, key: &str, n: impl Into<u64>) -> String {
         self.say(key, &[("n", &render::count(self.lang(), n.into())), ("region", &self.name(self.region.node))])
+    }
+
+    /// A large count above the words that say what it counts.
+    fn counter(&self, key: &str, n: u64, role: Role, width: f64) -> Label {
+        let size = if self.column.height < TALL { self.font * 1.3 } else { self.font * 1.7 };
+        let number = Label::new(render::count(self.lang(), n), size, role).bold().within(width);
+        number.line(self.numbered(key, n), self.font - 2.0, Role::Ink).flowed(width)
+    }
+
+    fn spoken_tally(&self) -> Option<String> {
+        let tally = self.tally?;
+        let passed = render::count(self.lang(), tally.passed_checks);
+        let failed = render::count(self.lang(), tally.failed_requests);
+        Some(self.say("says.tally", &[("passed", &passed), ("failed", &failed)]))
     }
 
     /// Whether the link between a node and the region is cut in some direction.
@@ -112,8 +133,11 @@ fn subject(input: &MapInput<'_>, config: &Config) -> u8 {
 }
 
 fn draw(look: &ViewInput<'_>, input: &MapInput<'_>) -> Option<Scene> {
-    let config = CheckedWorld::<Router>::of(look.run)?.world().deployment().config();
-    let (frame, mut sheet) = (Frame::new(input, config, subject(input, config)), Sheet::new(input.options));
+    let run = CheckedWorld::<Router>::of(look.run)?;
+    let config = run.world().deployment().config();
+    let at = subject(input, config);
+    let frame = Frame::new(input, config, at, run.checks().seconds().tally(at));
+    let mut sheet = Sheet::new(input.options);
     draw_region(&mut sheet, &frame);
     draw_others(&mut sheet, &frame);
     users::draw(&mut sheet, &frame);
@@ -121,7 +145,10 @@ fn draw(look: &ViewInput<'_>, input: &MapInput<'_>) -> Option<Scene> {
     let summary = (input.options.naming == Naming::Full).then(|| {
         let depth = frame.word(if frame.is_deep { "says.deep" } else { "says.shallow" });
         let region = says::region(input, frame.region, input.status(frame.region.node));
-        Vec::from_iter([region, depth].into_iter().chain(finding.map(|callout| callout.text()))).join(" ")
+        let mut sentences = vec![region, depth];
+        sentences.extend(frame.spoken_tally());
+        sentences.extend(finding.map(|callout| callout.text()));
+        sentences.join(" ")
     });
     Some(sheet.finish(summary.unwrap_or_default()))
 }

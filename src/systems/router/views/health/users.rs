@@ -3,7 +3,7 @@
 use super::Frame;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
+use crate::drawing::label::{Label, fitting};
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::drawing::sheet::Sheet;
 use crate::systems::router::traffic::{UsersTraffic, place_name};
@@ -80,6 +80,18 @@ fn draw_band(sheet: &mut Sheet, frame: &Frame<'_>, tip: f64) {
     if let Some((_, note)) = notes.into_iter().find(|(applies, _)| *applies) {
         let note = Label::new(note, frame.font, Role::Ink).bold().flowed(frame.panel.left - at.x - 2.0);
         sheet.label(&note, &[(at.by(0.0, half + 4.0 + note.height() / 2.0), Anchor::Start)]);
+    } else {
+        draw_failed(sheet, frame, at.by(0.0, half + 2.0));
+    }
+}
+
+/// Counts the requests that have failed during the region's trouble, below `corner`.
+fn draw_failed(sheet: &mut Sheet, frame: &Frame<'_>, corner: Point) {
+    let Some(tally) = frame.tally else { return };
+    let width = frame.panel.left - corner.x - 2.0;
+    let wordings = ["failed", "failed.short"].map(|key| frame.counter(key, tally.failed_requests, TRAFFIC, width));
+    if let Some(label) = fitting(wordings, width, frame.column.height - corner.y) {
+        sheet.write(&label, corner.by(0.0, label.height() / 2.0), Anchor::Start);
     }
 }
 

@@ -82,7 +82,7 @@ pub(super) fn draw_idle(sheet: &mut Sheet, frame: &Frame<'_>) {
     let traffic = frame.input.traffic;
     let Some(users) = frame.headline.users.and_then(|at| traffic.users.get(at)) else { return };
     for (n, region) in (0..).zip(&traffic.regions) {
-        let is_compared = frame.headline.notes.iter().any(|(node, _)| *node == region.node);
+        let is_compared = frame.headline.routes.iter().any(|route| route.region == region.node);
         if is_compared && users.flows.iter().all(|(used, _)| *used != n) {
             let way = way(frame, users, region);
             sheet.room.avoided.extend(way.points());

@@ -72,7 +72,7 @@ fn draw_region(sheet: &mut Sheet, frame: &Frame<'_>, region: &RegionTraffic) -> 
     let (spot, is_subject) = (frame.spots[region.node.index()], frame.is_subject(region));
     let size = if frame.stage.is_large() { 14.0 } else { 12.0 };
     let mut large = region_card(frame, region, size + if is_subject && !frame.stage.is_narrow() { 5.0 } else { 0.0 });
-    let has_dots = is_subject && region.runs && frame.stage.is_large() && frame.headline.notes.is_empty();
+    let has_dots = is_subject && region.runs && frame.stage.is_large() && frame.headline.routes.is_empty();
     large.lines.extend(has_dots.then(|| Label::new(" ", 15.0, Role::Ink)));
     let small = region_card(frame, region, size);
     let cut = |lines: usize| Card { lines: small.lines[..lines].to_vec(), ..small.clone() };
@@ -132,7 +132,7 @@ fn draw_pointed(sheet: &mut Sheet, frame: &Frame<'_>, node: NodeId) -> (Point, P
     };
     let (spot, (width, height)) = (frame.spots[node.index()], card.size());
     let area = sheet.room.near(spot, (width, height), &GAPS).unwrap_or_else(|| {
-        let limits = frame.stage.area.split_top(frame.stage.bar.unwrap_or(frame.stage.figure).top).0.inset(3.0);
+        let limits = frame.stage.area.split_top(frame.stage.corner.top).0.inset(3.0);
         let below = Area { left: spot.center.x, top: spot.center.y + 14.0, width, height: height.min(limits.height) };
         let shift = limits.pull(below);
         Area { left: below.left + shift.x, top: below.top + shift.y, ..below }
@@ -159,9 +159,9 @@ fn region_card(frame: &Frame<'_>, region: &RegionTraffic, size: f64) -> Card {
             Label::new(words::status(input.lang(), frame.status(region.node)), size, Role::Paper),
         )
     };
-    let notes = frame.headline.notes.iter().filter(|(node, _)| *node == region.node);
+    let routes = frame.headline.routes.iter().filter(|route| route.region == region.node);
     let lines = region_lines(frame, region).into_iter().map(|line| Label::new(line, small, ink));
-    let lines = notes.map(|(_, note)| Label::new(note, small, ink).bold()).chain(lines).collect();
+    let lines = routes.map(|route| Label::new(route.text(input), small, ink).bold()).chain(lines).collect();
     Card { fill, title: Label::new(input.name(region.node), size, ink).bold(), value: value.bold(), lines }
 }
 
@@ -173,7 +173,7 @@ fn region_lines(frame: &Frame<'_>, region: &RegionTraffic) -> Vec<String> {
     let is_full = is_pointed || (has_room && !input.options.is_short());
     let before = input.traffic.regions.iter().zip(&frame.before).find(|(other, _)| other.node == region.node);
     let before = before.map(|(_, rate)| rate.requests).filter(|before| has_room && before.abs_diff(requests) > before / 8);
-    let is_judged = region.votes() < region.voters || (frame.is_subject(region) && frame.headline.notes.is_empty());
+    let is_judged = region.votes() < region.voters || (frame.is_subject(region) && frame.headline.routes.is_empty());
     let has_load = region.runs && requests > 0 && (is_full || region.is_overloaded());
     let lines = [
         Some(conditions::labels(input.lang(), region).join(", ")).filter(|line| !line.is_empty()),

@@ -1,5 +1,6 @@
 //! The headline of the map: the quantity that matters most at the cursor, and the parts that it consists of.
 
+use super::routes::{self, Route};
 use super::stage::Stage;
 use super::{MapInput, TRAFFIC, says, sum};
 use crate::base::NodeId;
@@ -36,9 +37,9 @@ pub(super) struct Headline {
     whole: u64,
     /// The region that the figure is about.
     pub(super) subject: Option<NodeId>,
-    /// Lines for the cards of regions.
-    pub(super) notes: Vec<(NodeId, String)>,
-    /// The index of the users whose routes those lines describe.
+    /// The routes that one group of users has taken.
+    pub(super) routes: Vec<Route>,
+    /// The index of those users.
     pub(super) users: Option<usize>,
 }
 
@@ -69,7 +70,7 @@ impl Headline {
     /// The figure and its parts as one text for screen readers.
     pub(super) fn text(&self, input: &MapInput<'_>) -> String {
         let text = self.parts.iter().fold(self.figure.text(), |text, part| format!("{text} {}.", part.label));
-        self.notes.iter().fold(text, |text, (region, note)| format!("{text} {}, {note}.", input.name(*region)))
+        self.routes.iter().fold(text, |text, route| format!("{text} {}, {}.", input.name(route.region), route.text(input)))
     }
 
     /// The rates of all regions in the last full second before the subject's trouble.
@@ -79,8 +80,15 @@ impl Headline {
         Some(CheckedWorld::<Router>::of(run)?.checks().seconds().since(second).next()?.1)
     }
 
-    /// Draws the figure, and above it the parts end to end.
-    pub(super) fn draw(&self, sheet: &mut Sheet, stage: &Stage) {
+    /// Draws the figure, and above it the parts end to end. A comparison of two routes takes their place.
+    pub(super) fn draw(&self, sheet: &mut Sheet, input: &MapInput<'_>, stage: &Stage) {
+        if let Some(pair) = routes::pair(&self.routes)
+            && stage.corner.height >= routes::HEIGHT_MIN
+        {
+            routes::draw(sheet, input, pair, stage.corner);
+            sheet.describe(stage.corner, || "figure".to_owned(), || self.text(input));
+            return;
+        }
         self.figure.draw(sheet, stage.figure);
         sheet.push(rounded(stage.figure, 6.0).outlined(Role::Line, 1.0));
         let Some(area) = stage.bar.filter(|_| self.parts.len() > 1) else { return };
@@ -243,20 +251,24 @@ impl Writer<'_> {
         let busiest = |(at, users): (usize, &UsersTraffic)| {
             Some((at, users.place, users.flows.iter().max_by_key(|(_, rate)| rate.requests)?.0))
         };
-        let routes = traffic.users.iter().enumerate().filter_map(busiest);
-        let (users, home, region) = routes.max_by_key(|&(_, home, region)| round_trip_us(home, place_of(region)))?;
+        let in_use = traffic.users.iter().enumerate().filter_map(busiest);
+        let (users, home, region) = in_use.max_by_key(|&(_, home, region)| round_trip_us(home, place_of(region)))?;
         let seconds = live.checks().seconds();
         let median_us = seconds.last(home).map(|second| u64::from(second.latency_us[0])).filter(|us| *us > 0);
         // The median of a place mixes all the regions that it uses.
         let current_us = median_us.filter(|_| traffic.users[users].flows.len() == 1).or(seconds.latency_us(users, region))?;
-        let note = |(at, to): (u8, &RegionTraffic)| {
-            let time = self.duration(if at == region { current_us } else { seconds.latency_us(users, at)? });
-            Some((to.node, self.say("route", &[("km", &self.count(distance_km(home, to.place))), ("time", &time)])))
-        };
+        let mut routes = Vec::new();
+        for (at, to) in (0..).zip(&traffic.regions) {
+            let is_current = at == region;
+            let measured_us = if is_current { Some(current_us) } else { seconds.latency_us(users, at) };
+            if let Some(latency_us) = measured_us {
+                routes.push(Route { region: to.node, km: distance_km(home, to.place), latency_us, is_current });
+            }
+        }
         let finding = self.say("from-to", &[("users", place_name(lang, home)), ("region", place_name(lang, place_of(region)))]);
         Some(Headline {
             figure: self.figure("latency", self.duration(current_us), finding, String::new()),
-            notes: (0..).zip(&traffic.regions).filter_map(note).collect(),
+            routes,
             users: Some(users),
             ..Headline::about(traffic.regions[usize::from(region)].node)
         })

@@ -12,6 +12,7 @@ mod headline;
 pub(crate) mod land;
 mod links;
 pub(crate) mod nodes;
+mod routes;
 pub(super) mod says;
 mod stage;
 pub(crate) mod way;
@@ -200,7 +201,7 @@ fn scene(input: &MapInput<'_>, run: Option<&dyn Run>) -> Scene {
         nodes::draw_region(&mut sheet, &frame, region);
     }
     links::draw_marks(&mut sheet, &frame);
-    frame.headline.draw(&mut sheet, &frame.stage);
+    frame.headline.draw(&mut sheet, input, &frame.stage);
     foot.draw(&mut sheet, &frame);
     cards::draw(&mut sheet, &frame, &routes, link_names);
     let summary = (options.naming == Naming::Full).then(|| format!("{} {}", says::map(input), frame.headline.text(input)));

@@ -8,6 +8,8 @@ use crate::drawing::layout::{NARROW, Placement, ViewOptions};
 
 /// The height of the headline's bar with its labels, pixels.
 const BAR: f64 = 38.0;
+/// The greatest height of a comparison of routes, pixels.
+const ROUTES: f64 = 180.0;
 
 /// The areas of the picture.
 pub(super) struct Stage {
@@ -16,6 +18,8 @@ pub(super) struct Stage {
     /// The headline's figure in the lower right corner, and its bar above it if there is room.
     pub(super) figure: Area,
     pub(super) bar: Option<Area>,
+    /// The area that is kept free for the headline.
+    pub(super) corner: Area,
     pub(super) atlas: Atlas,
     /// The left and right edge of the whole map, by which traffic crosses the Pacific.
     pub(super) edges: (f64, f64),
@@ -36,9 +40,15 @@ impl Stage {
             height: BAR - 4.0,
             ..figure
         });
-        let atlas = crop(input, area, figure.union(bar.unwrap_or(figure))).zoomed(input.options);
+        let mut corner = figure.union(bar.unwrap_or(figure));
+        if input.traffic.users.len() == 1 {
+            // A single group of users leaves room to compare its routes in large.
+            let height = (area.height * if width < NARROW { 0.3 } else { 0.44 }).min(ROUTES);
+            corner = corner.union(Area { top: figure.bottom() - height, height, ..figure });
+        }
+        let atlas = crop(input, area, corner).zoomed(input.options);
         let edge = |x: f64| camera.look(Point::new(x, 0.0), width, height).x;
-        Stage { area, figure, bar, atlas, edges: (edge(0.0), edge(width)) }
+        Stage { area, figure, bar, corner, atlas, edges: (edge(0.0), edge(width)) }
     }
 
     pub(super) fn is_narrow(&self) -> bool {
