@@ -6,7 +6,7 @@
 use super::ViewInput;
 use super::fault_log::{Change, Skew};
 use super::past::{Fate, Flight, Past};
-use crate::base::{NodeId, sorted};
+use crate::base::{NodeId, OpId, sorted};
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::lanes::chart::{Arrow, ArrowEnd, Bracket, Chart, Hatch, HatchPlace};
 use crate::drawing::scene::Role;
@@ -49,6 +49,14 @@ pub(crate) fn choose_involved<T: Copy>(candidates: &[(T, Interest)], most: usize
 /// The hue of the client with this index.
 pub(crate) fn hue(index: impl Into<u64>) -> Role {
     Role::epoch(index.into() + 1)
+}
+
+/// A write's position among those of a chart, if one client made them all. Added to that client's index, it gives each value a hue.
+pub(crate) fn rank_of_sole_writer(writes: &[OpId], write: OpId) -> Option<u64> {
+    if writes.iter().any(|other| other.client != write.client) {
+        return None;
+    }
+    writes.iter().position(|other| *other == write).map(|rank| rank as u64)
 }
 
 /// The times whose events a chart may show: from a time in its span to the end of the messages that leave the span.

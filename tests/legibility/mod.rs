@@ -6,7 +6,9 @@
 mod decisive;
 mod definition;
 mod moments;
+mod predictions;
 mod subjects;
+mod variants;
 
 use crate::support::legibility::text_faults;
 use crate::support::scenarios::built_in;

@@ -20,7 +20,7 @@ use crate::view::cluster::{Chip, ClusterInput, Context, draw_chips, run_scene};
 use crate::view::history::{HistoryView, Position};
 use crate::view::rows::RowContext;
 use crate::view::space_time;
-use crate::words::{self, Lang};
+use crate::words;
 
 /// The duration of the pulse animation after a role change, in milliseconds of real time.
 const PULSE_MS: f64 = 240.0;
@@ -175,15 +175,25 @@ impl Playback {
             let properties: Vec<&str> = violated.map(|verdict| verdict.property).collect();
             chips.push(Chip { text: words::violated_properties(lang, &properties), violated: true });
         }
-        match self.mutants() {
-            few if few.len() <= 2 => {
-                chips.extend(
-                    few.iter().map(|mutant| Chip { text: words::broken_rule(lang, names.system, mutant), violated: false }),
-                );
-            }
-            many => chips.push(Chip { text: words::broken_rules(lang, many.len()), violated: false }),
+        // The word "broken" would answer the prediction beside the picture.
+        let state = if options.verdicts_elsewhere && self.is_outcome_open() { "changed" } else { "broken" };
+        let mutants = self.mutants();
+        if mutants.len() > 2 {
+            let text = words::format(lang, &format!("chip.rules-{state}"), &[("n", &mutants.len().to_string())]);
+            chips.push(Chip { text, violated: false });
+            return chips;
+        }
+        for mutant in mutants {
+            let name = words::mutant_name(lang, names.system, mutant);
+            chips.push(Chip { text: words::format(lang, &format!("chip.rule-{state}"), &[("mutant", name)]), violated: false });
         }
         chips
+    }
+
+    /// Whether the lesson has a prediction that its run has not answered yet.
+    fn is_outcome_open(&self) -> bool {
+        let asks = self.scenario.as_ref().is_some_and(|scenario| scenario.lesson.prediction.is_some());
+        asks && self.session.completed_at().is_none() && self.session.run().fallen() == 0
     }
 
     fn cluster(&self, options: &ViewOptions) -> Scene {
@@ -209,7 +219,8 @@ impl Playback {
         let links = &if self.names_shared_fault() { shared_fault::remove(run, links) } else { links };
         if let Some(draw) = own_cluster(&self.view_input(options)) {
             let look = self.view_input(options);
-            let input = DiagramInput { look, past: Past::of(self), evidence, links, sides: &look.actors().sides(run) };
+            let shows_all = self.shows_all_nodes(options);
+            let input = DiagramInput { look, past: Past::of(self), evidence, shows_all, links, sides: &look.actors().sides(run) };
             return self.beneath_chips(options, |beneath| draw_diagram(draw, &input, beneath.height));
         }
         let sides = large.then(|| sides_of(run.cluster().nodes(), &run.cut_links(), &cuts));
@@ -228,10 +239,15 @@ impl Playback {
             witness: evidence,
             options,
         };
-        run_scene(&input, Some(run), Past::of(self), self.cluster_context(options.lang))
+        run_scene(&input, Some(run), Past::of(self), self.cluster_context(options))
     }
 
-    fn cluster_context(&self, lang: Lang) -> Context<'_> {
+    /// An ending explains the cause of a violation, which its evidence may not name. *Show evidence* selects a node, and still dims.
+    fn shows_all_nodes(&self, options: &ViewOptions) -> bool {
+        self.session.completed_at() == Some(self.session.point()) && options.selected.is_none()
+    }
+
+    fn cluster_context(&self, options: &ViewOptions) -> Context<'_> {
         let runs = [self.focus(), self.focus().other()];
         // Systems in one section of the catalog solve the same problem.
         let section = |run| entry(self.session.part(run).info().id).map(|entry| entry.shelf.id);
@@ -239,13 +255,13 @@ impl Playback {
         let rival_costs = rivals.and_then(|pair| Some([pair.cost(runs[0])?, pair.cost(runs[1])?]));
         let cost = self.session.pair().and_then(|pair| pair.cost(self.focus())).filter(|_| rival_costs.is_none()).map(|cost| {
             let [messages, _, time] = self.costs(cost);
-            let words = words::format(lang, "headline.cost", &[("time", &time.text)]);
+            let words = words::format(options.lang, "headline.cost", &[("time", &time.text)]);
             messages.value.map(|_| (messages.text, words)).unwrap_or_default()
         });
         let is_lesson = self.scenario.as_ref().is_some_and(|it| !it.lesson.takeaway.is_empty() && !it.lesson.is_walkthrough());
         let is_ending = is_lesson && !self.playing && self.session.completed_at() == Some(self.session.point());
         let is_compared = self.scenario.as_ref().is_some_and(|it| it.lesson.is_fix && !it.lesson.story.written.figure.is_empty());
-        Context { rival_costs, cost, is_compared, is_playing: self.playing, is_ending }
+        Context { rival_costs, cost, is_compared, is_playing: self.playing, shows_all: self.shows_all_nodes(options), is_ending }
     }
 
     /// The nodes whose role just changed, each with the fraction of its pulse that has passed. A pulse lasts the virtual time

@@ -84,7 +84,7 @@ impl<'a> Diagram<'a> {
     /// A body's opacity: below 1 if evidence is shown that involves none of its nodes.
     pub(crate) fn strength(&self, body: &Body) -> f64 {
         match self.input.evidence {
-            Some(evidence) if evidence.nodes.is_empty() => 1.0,
+            Some(evidence) if self.input.shows_all || evidence.nodes.is_empty() => 1.0,
             Some(evidence) if !body.nodes.iter().any(|node| evidence.nodes.contains(node)) => DIMMED,
             _ => 1.0,
         }

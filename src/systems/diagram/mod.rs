@@ -39,6 +39,8 @@ pub(crate) struct DiagramInput<'a> {
     pub(crate) past: Past<'a>,
     /// The evidence that is shown. Other nodes are dimmed.
     pub(crate) evidence: Option<&'a ViolationEvidence>,
+    /// True if the nodes outside the evidence are not dimmed.
+    pub(crate) shows_all: bool,
     /// The faulty links, without a fault that all links share.
     pub(crate) links: &'a [LinkView],
     /// The sides of the partition, or of the one that the user is drawing. A bridge is on none of them.

@@ -1,7 +1,7 @@
 //! State shared by all parts of one cluster picture, computed once.
 
 use super::votes::Election;
-use super::{ClusterInput, FEW, inscription};
+use super::{ClusterInput, DIMMED, FEW, inscription};
 use crate::base::NodeId;
 use crate::contract::byzantine::TraitorView;
 use crate::contract::inspect::{Fill, NodeView};
@@ -32,6 +32,7 @@ pub(super) struct Frame<'a> {
     pub(super) subject: Subject,
     pub(super) is_playing: bool,
     pub(super) is_ending: bool,
+    pub(super) shows_all: bool,
     pub(super) attention: Attention,
     /// Asked for the data of only those nodes that show it.
     pub(super) run: Option<&'a dyn Run>,
@@ -84,6 +85,7 @@ impl<'a> Frame<'a> {
             subject: Subject::Servers,
             is_playing: false,
             is_ending: false,
+            shows_all: false,
             attention: Attention::default(),
             run,
             elections,
@@ -97,6 +99,18 @@ impl<'a> Frame<'a> {
             focused: object(&input.options.focus),
             chosen,
         }
+    }
+
+    /// A node's opacity: below 1 if evidence is shown that does not involve it.
+    pub(super) fn strength(&self, node: NodeId) -> f64 {
+        match self.witness {
+            Some(evidence) if !self.shows_all && !evidence.nodes.contains(&node) => DIMMED,
+            _ => 1.0,
+        }
+    }
+
+    pub(super) fn strength_between(&self, a: NodeId, b: NodeId) -> f64 {
+        self.strength(a).min(self.strength(b))
     }
 
     pub(super) fn panel(&self, node: NodeId) -> &Panel {

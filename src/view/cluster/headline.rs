@@ -28,6 +28,8 @@ pub(crate) struct Context<'a> {
     pub(crate) is_playing: bool,
     /// True while playback rests at a lesson's ending.
     pub(crate) is_ending: bool,
+    /// True if the nodes outside the evidence are not dimmed.
+    pub(crate) shows_all: bool,
 }
 
 /// The most telling number.

@@ -101,18 +101,6 @@ impl ClusterInput<'_> {
     pub(super) fn kind(&self, message: &MessageView) -> Option<&'static MessageKind> {
         self.names.messages.get(message.kind as usize)
     }
-
-    /// A node's opacity: below 1 if evidence is shown that does not involve it.
-    pub(super) fn strength(&self, node: NodeId) -> f64 {
-        match self.witness {
-            Some(evidence) if !evidence.nodes.contains(&node) => DIMMED,
-            _ => 1.0,
-        }
-    }
-
-    fn strength_between(&self, a: NodeId, b: NodeId) -> f64 {
-        self.strength(a).min(self.strength(b))
-    }
 }
 
 /// Draws the cluster without stored data and results, which only a run has. Ids: `node:0`, `message:...`, `link:0:1`.
@@ -248,6 +236,7 @@ fn arrange<'a>(
     let mut frame = Frame::new(input, run, elections, arrangement);
     (frame.subject, frame.majorities, frame.is_playing) = (subject, majorities, context.is_playing);
     frame.is_ending = context.is_ending;
+    frame.shows_all = context.shows_all;
     frame
 }
 

@@ -2,6 +2,7 @@
 
 use super::lesson::lesson_text;
 use super::prose::{Phrase, paragraphs};
+use super::takeaway::Conclusion;
 use crate::base::RunSide;
 use crate::contract::inspect::{FieldValue, Status, Verdict};
 use crate::contract::pair::part;
@@ -92,7 +93,7 @@ impl EndingRow {
         });
         let takeaway = explanation.map(|_| match result.filter(|n| !story.results[*n].takeaway.is_empty()) {
             Some(n) => lesson_text(reading.lang, lesson, &format!("results.{}.takeaway", n + 1), &story.results[n].takeaway),
-            None => lesson_text(reading.lang, lesson, "takeaway", &lesson.takeaway),
+            None => Conclusion::of(reading.lang, lesson).takeaway,
         });
         let Outcome { verdict, harm, measured, ignores_figure } = outcome(reading, lesson);
         EndingRow {

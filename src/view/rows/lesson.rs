@@ -1,6 +1,7 @@
 //! The parts of a lesson that follow its steps or stand beside the stage.
 
 use super::prose::{Phrase, paragraphs};
+use super::takeaway::Conclusion;
 use crate::scenario::Lesson;
 use crate::scenario::predicate::Shown;
 use crate::scenario::schema::{Incident, Search};
@@ -94,9 +95,10 @@ impl LessonParts {
             options: (1..).zip(&switch.options).map(|(m, option)| text(&format!("switches.{n}.{m}"), &option.label)).collect(),
             chosen: switch.chosen(plan),
         });
+        let conclusion = Conclusion::of(lang, lesson);
         LessonParts {
-            paragraphs: paragraphs(&text("happened", &lesson.happened)),
-            takeaway: text("takeaway", &lesson.takeaway),
+            paragraphs: paragraphs(conclusion.explanation),
+            takeaway: conclusion.takeaway.to_owned(),
             leaves_out: text("leaves_out", &lesson.story.written.leaves_out),
             asks_after: lesson.asks_after(),
             answer_order: lesson.answer_order(),

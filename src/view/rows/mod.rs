@@ -15,6 +15,7 @@ mod lesson;
 mod nodes;
 mod prose;
 mod system;
+mod takeaway;
 mod traitors;
 
 pub use catalog::*;

@@ -33,7 +33,7 @@ impl Reader<'_> {
                 let ends = [write.region, region].map(|region| self.frame.config.node(region));
                 let mut batches = flights.iter().filter(|it| [it.from, it.to] == ends && it.sent_us >= write.written_us);
                 let first = batches.clone().find(|it| is_kind(it, "Replicate"));
-                let arrow = |to_us| Arrow::new((source, write.written_us), (lane, to_us), self.hue(write.version.op.client));
+                let arrow = |to_us| Arrow::new((source, write.written_us), (lane, to_us), self.hue(write.version.op));
                 let lost = first.filter(|it| matches!(it.fate, past::Fate::Lost(_)));
                 chart.arrows.extend(lost.map(|it| Arrow { end: ArrowEnd::Lost, message: Some(it.id), ..arrow(it.end_us) }));
                 let Some(change) = arrival else {

@@ -12,7 +12,7 @@ mod values;
 use self::requests::Request;
 use super::frame::Frame;
 use crate::base::time::SECOND;
-use crate::base::{NodeId, sorted};
+use crate::base::{NodeId, OpId, sorted};
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::lanes::chart::{Bracket, Chart, Lane};
 use crate::drawing::scene::{Role, Scene};
@@ -140,9 +140,11 @@ impl Reader<'_> {
         self.regions.iter().enumerate().filter_map(|(lane, region)| Some((lane, (*region)?)))
     }
 
-    /// The hue of a user's writes.
-    fn hue(&self, user: NodeId) -> Role {
-        lanes::hue(self.frame.config.routing.users_at(user).unwrap_or(0) as u64)
+    /// The hue of a request: that of its user, unless only that user writes.
+    fn hue(&self, request: OpId) -> Role {
+        let user = self.frame.config.routing.users_at(request.client).unwrap_or(0) as u64;
+        let writes: Vec<OpId> = self.requests.iter().filter(|it| !it.op.is_read()).map(|it| it.id).collect();
+        lanes::hue(user + lanes::rank_of_sole_writer(&writes, request).unwrap_or(0))
     }
 
     /// A bracket whose text takes its length as `time`, and a node's name as `name`.

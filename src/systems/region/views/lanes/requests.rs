@@ -56,6 +56,12 @@ impl<'a> Request<'a> {
         self.op.key().0
     }
 
+    /// The user's own write that a read has returned, or else this request.
+    pub(super) fn subject(&self) -> OpId {
+        let found = self.object.filter(|_| self.op.is_read()).and_then(|object| object.versions.last());
+        found.map(|version| version.op).filter(|write| write.client == self.user).unwrap_or(self.id)
+    }
+
     pub(super) fn is_acknowledged(&self) -> bool {
         !self.op.is_read() && self.object.is_some() && !self.is_refused
     }
@@ -93,7 +99,12 @@ impl Reader<'_> {
             event: request.event,
             short: render::capital(frame.say(&format!("{verb}.short"), &args)),
             answer,
-            ..Pin::new(request.at_us, self.pin_kind(request), self.hue(request.user), render::capital(frame.say(verb, &args)))
+            ..Pin::new(
+                request.at_us,
+                self.pin_kind(request),
+                self.hue(request.subject()),
+                render::capital(frame.say(verb, &args)),
+            )
         }
     }
 

@@ -43,7 +43,7 @@ impl Reader<'_> {
 
     /// Adds the arrows of one request. Returns the two messages of its outermost round trip.
     fn add_trip<'a>(&self, chart: &mut Chart, request: &Request<'_>, flights: &[&'a Flight]) -> Option<[&'a Flight; 2]> {
-        let (own, hue) = (self.frame.config.node(request.region), self.hue(request.user));
+        let (own, hue) = (self.frame.config.node(request.region), self.hue(request.subject()));
         let may_be_forwarded = request.write.is_none_or(|write| write.region != request.region);
         let Some(forward) = first(flights, "Forward", |from, _| from == own, 0).filter(|_| may_be_forwarded) else {
             return self.add_quorum(chart, request, flights, (own, 0));
@@ -70,7 +70,7 @@ impl Reader<'_> {
         let mut pending = self.frame.checks.journal.pending.iter();
         let logged = pending.find(|it| it.op == request.id && self.frame.config.node(it.region) == leader)?;
         let since_us = since_us.max(logged.from_us);
-        let (hue, mut trips) = (self.hue(request.user), Vec::new());
+        let (hue, mut trips) = (self.hue(request.subject()), Vec::new());
         for (_, region) in self.shown().filter(|_| !request.is_refused && !request.op.is_read()) {
             let follower = self.frame.config.node(region);
             let Some(entry) = first(flights, "AppendEntries", |from, to| (from, to) == (leader, follower), since_us) else {

@@ -86,7 +86,7 @@ impl<'a> Reader<'a> {
                 remark: if self.has_skewed_write() { self.timestamp(version) } else { String::new() },
                 loss: if is_lost { frame.word("lost") } else { String::new() },
                 short: value.clone(),
-                ..Band::new(from_us, self.hue(version.op.client), self.with_key(key, value))
+                ..Band::new(from_us, self.hue(version.op), self.with_key(key, value))
             }
         };
         if object.has_conflict() && object.versions.len() <= ROWS_MAX {
@@ -105,7 +105,7 @@ impl<'a> Reader<'a> {
         else {
             return vec![empty];
         };
-        let waiting = Band::new(pending.from_us, self.hue(pending.op.client), frame.word("pending"));
+        let waiting = Band::new(pending.from_us, self.hue(pending.op), frame.word("pending"));
         vec![
             Band { to_us: Some(pending.from_us), ..empty },
             Band { to_us, event: pending.event, state: BandState::Pending, ..waiting },

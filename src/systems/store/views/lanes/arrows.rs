@@ -127,7 +127,7 @@ impl<'a> Frame<'a> {
                 own.clone().take(index).filter(peers).any(|it| it.to == transfer.to && it.is_lost == transfer.is_lost);
             let ends = [transfer.from, transfer.to].map(|node| if node == client { write.replica } else { node });
             let arrow =
-                self.arrow(transfer, ends, self.hue(client)).filter(|_| !is_repeated && end_of_phase.is_none_or(is_in_time));
+                self.arrow(transfer, ends, self.hue(write.id())).filter(|_| !is_repeated && end_of_phase.is_none_or(is_in_time));
             let Some(mut arrow) = arrow else { continue };
             let label = self.word(if is_update(transfer) { "update" } else { "query" });
             if transfer.to == client {

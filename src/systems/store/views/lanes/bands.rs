@@ -7,6 +7,7 @@ use crate::contract::keys;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::lanes::chart::{Band, BandState, CONTEXT};
 use crate::drawing::scene::Role;
+use crate::systems::lanes::rank_of_sole_writer;
 use crate::systems::store::checks::journal::{Held, Value};
 use crate::systems::store::core::ap::{Content, Object};
 use crate::words::{self, operations};
@@ -131,9 +132,10 @@ impl Frame<'_> {
         if names.is_empty() { self.word("empty") } else { names }
     }
 
-    /// The hue of a value that holds writes of several clients: the first one that no client has.
+    /// The hue of a value that holds writes of several clients: the first one that no client or value has.
     pub(super) fn merged_hue(&self) -> Role {
-        if self.config().clients < 4 { Role::Epoch(self.config().clients as u8) } else { Role::Ink }
+        let has_value_hues = self.overwrites.get(1).is_some_and(|it| rank_of_sole_writer(&self.overwrites, *it).is_some());
+        if self.config().clients < 4 && !has_value_hues { Role::Epoch(self.config().clients as u8) } else { Role::Ink }
     }
 
     /// Whether a write is only context: in a calm run every one but the last, and otherwise one that all lanes had at the start.
@@ -145,16 +147,16 @@ impl Frame<'_> {
         }
     }
 
-    /// The hue of the client whose writes a value holds, apart from context.
+    /// The hue of the writes that a value holds, apart from context.
     pub(super) fn value_hue(&self, value: &Value) -> Role {
         // A broken rule leaves the writer out of the tag.
         let anonymous = value.cp().filter(|tagged| tagged.tag.writer.0 < self.config().replicas);
         let has_value = |request: &&Request<'_>| anonymous.is_some_and(|it| it.value == request.value());
         let named = self.record.requests.iter().filter(|request| request.is_write()).rfind(has_value).map(Request::id);
         let own = if anonymous.is_some() { named.into_iter().collect() } else { writes(Some(value)) };
-        let mut hues = own.into_iter().filter(|write| !self.is_context(*write)).map(|write| self.hue(write.client));
-        match hues.next() {
-            Some(hue) if hues.all(|other| other == hue) => hue,
+        let mut news = own.into_iter().filter(|write| !self.is_context(*write));
+        match news.next_back() {
+            Some(last) if news.all(|other| other.client == last.client) => self.hue(last),
             Some(_) => self.merged_hue(),
             None => CONTEXT,
         }

@@ -8,8 +8,8 @@ mod pins;
 mod record;
 mod result;
 
-use self::record::Record;
-use crate::base::{NodeId, sorted};
+use self::record::{Record, Request};
+use crate::base::{NodeId, OpId, sorted};
 use crate::contract::system::CheckedWorld;
 use crate::drawing::actors::Actors;
 use crate::drawing::frame::ViewFrame;
@@ -33,7 +33,8 @@ pub(crate) fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
     let mut chart = Chart { span_us: lanes::span(input, USUAL_SPAN_US), ..Chart::default() };
     if let Some(live) = CheckedWorld::<Store>::of(input.run) {
         let record = Record::read(live, chart.span_us);
-        let mut frame = Frame { input, live, record, replicas: Vec::new(), is_calm: true, start_us: chart.span_us.0 };
+        let mut frame =
+            Frame { input, live, record, replicas: Vec::new(), overwrites: Vec::new(), is_calm: true, start_us: chart.span_us.0 };
         frame.add_lanes(&mut chart, past);
         lanes::add_faults(&mut chart, input, past);
         let is_faultless = chart.hatches.is_empty() && frame.config().rules == Rules::RIGHT;
@@ -42,6 +43,7 @@ pub(crate) fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
         if frame.record.requests.iter().any(|request| matches!(request.operation.request.op, Op::Insert(_))) {
             frame.start_us = chart.hatches.iter().map(|hatch| hatch.from_us).min().unwrap_or(0).max(frame.start_us);
         }
+        frame.overwrites = frame.find_overwrites();
         for (lane, replica) in chart.lanes.iter_mut().zip(&frame.replicas) {
             lane.bands = frame.bands(*replica);
             lane.pins = frame.pins(*replica, &lane.bands);
@@ -57,6 +59,8 @@ struct Frame<'a> {
     record: Record<'a>,
     /// The replica of each lane.
     replicas: Vec<NodeId>,
+    /// The writes that replace the value and are more than context, oldest first.
+    overwrites: Vec<OpId>,
     /// True without faults, broken rules and conflicts. The picture is then about waiting times, and otherwise about values.
     is_calm: bool,
     /// The time at which the picture's story begins. The writes that all lanes had by then are context.
@@ -89,8 +93,14 @@ impl Frame<'_> {
         self.replicas.iter().position(|other| *other == replica)
     }
 
-    fn hue(&self, client: NodeId) -> Role {
-        lanes::hue(client.0.saturating_sub(self.config().replicas))
+    fn hue(&self, write: OpId) -> Role {
+        let client = u64::from(write.client.0.saturating_sub(self.config().replicas));
+        lanes::hue(client + lanes::rank_of_sole_writer(&self.overwrites, write).unwrap_or(0))
+    }
+
+    fn find_overwrites(&self) -> Vec<OpId> {
+        let replaces = |request: &&Request<'_>| matches!(request.operation.request.op, Op::Put(..) | Op::Delete);
+        self.record.requests.iter().filter(replaces).map(Request::id).filter(|write| !self.is_context(*write)).collect()
     }
 
     fn add_lanes(&mut self, chart: &mut Chart, past: Past<'_>) {

@@ -71,7 +71,7 @@ impl Frame<'_> {
             _ => self.outcome(request),
         };
         let kind = self.discard_reason(request).map_or(PinKind::Write, |key| PinKind::Discarded(self.word(key)));
-        Pin { short, answer, ..Pin::new(request.at_us, kind, self.hue(request.id().client), text) }
+        Pin { short, answer, ..Pin::new(request.at_us, kind, self.hue(request.id()), text) }
     }
 
     /// The reason for which a write that has arrived was never stored.
