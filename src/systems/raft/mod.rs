@@ -68,12 +68,17 @@ pub static ENTRY: Entry = Entry {
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
     words: crate::words::index::raft::TEXTS,
-    views: &[views::log::VIEW, views::members::VIEW, views::snapshot::VIEW],
+    views: &[views::log::VIEW, views::lanes::LANES, views::lanes::MEMBERS, views::snapshot::VIEW],
     controls: Controls {
         mode: views::offer::mode,
         commands: controls::commands,
         plan_for_command: controls::plan_for_command,
-        draw_past: &[("log", views::log::draw), ("snapshot", views::snapshot::draw)],
+        draw_past: &[
+            ("log", views::log::draw),
+            ("lanes", views::lanes::draw_lanes),
+            ("members", views::lanes::draw_members),
+            ("snapshot", views::snapshot::draw),
+        ],
         ..Controls::NONE
     },
     shelf: Category { id: "agree", broken_rules: false },

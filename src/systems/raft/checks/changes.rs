@@ -8,26 +8,23 @@ use crate::sim::{Deployment, World};
 use crate::systems::raft::core::{Index, Membership, Server, Term};
 use crate::systems::replicated::quorum::NodeSet;
 use std::cmp::Reverse;
-use std::collections::VecDeque;
 use std::sync::Arc;
 
 /// The time for which the record continues after its change.
 const TAIL_US: u64 = 250_000;
-/// The number of the latest log lengths that a record keeps.
-const LENGTHS_MAX: usize = 256;
 
 /// One change, as the leader of the highest term has seen it.
 #[derive(Clone, Debug)]
 pub(crate) struct ChangeRecord {
-    pub(crate) began_us: u64,
-    pub(crate) ended_us: Option<u64>,
+    /// The time of the previous change's last step, or 0.
+    pub(crate) old_since_us: u64,
+    ended_us: Option<u64>,
     pub(crate) old: NodeSet,
     /// The voters that the change aims at.
     pub(crate) new: NodeSet,
     /// The servers that have to copy the log.
-    pub(crate) newcomers: NodeSet,
+    newcomers: NodeSet,
     pub(crate) steps: Vec<Step>,
-    pub(crate) lengths: VecDeque<Lengths>,
     pub(crate) pauses: Vec<Pause>,
     leader: (Term, NodeId),
     /// The highest commit index, and the last time at which a leader reached it or had nothing more to commit.
@@ -43,14 +40,6 @@ pub(crate) struct Step {
     /// The servers that have confirmed the entry to the leader, up to its commit.
     pub(crate) confirmed: NodeSet,
     pub(crate) is_committed: bool,
-}
-
-/// The last indexes of the leader's log and of the shortest log among the newcomers.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Lengths {
-    pub(crate) at_us: u64,
-    pub(crate) leader: Index,
-    pub(crate) newcomer: Index,
 }
 
 /// The time from one leader's last commit, or the end of its idle time, to the next leader's first commit.
@@ -79,7 +68,8 @@ pub(super) fn follow<D: Deployment<Node: RunsRaft>>(
     let leads = server.is_leader() && matches!(world.process(server.id()), Process::Running | Process::Paused);
     if leads && record.as_ref().is_none_or(|record| record.is_superseded_by(server)) {
         let old = server.membership_at(server.membership_index().saturating_sub(1));
-        *record = Some(Arc::new(ChangeRecord::new(event.at_us, old.voters().clone(), server)));
+        let old_since_us = record.as_ref().and_then(|record| record.steps.last()).map_or(0, |step| step.at_us);
+        *record = Some(Arc::new(ChangeRecord::new(event.at_us, old.voters().clone(), old_since_us, server)));
     }
     let Some(record) = record.as_mut().filter(|record| event.at_us <= record.last_us()).map(Arc::make_mut) else { return };
     if leads && server.term() > record.leader.0 {
@@ -89,24 +79,22 @@ pub(super) fn follow<D: Deployment<Node: RunsRaft>>(
     if server.id() == record.leader.1 {
         record.follow_leader(event, server, leads);
     }
-    record.measure_logs(event.at_us, world);
-    if record.is_settled() && !record.is_paused() && !record.awaits_learner() {
+    if record.is_settled() && !record.is_paused() && !record.awaits_learner(world) {
         record.ended_us.get_or_insert(event.at_us);
     }
 }
 
 impl ChangeRecord {
     /// A change without steps, from these voters to the target of a leader's configuration.
-    pub(crate) fn new(at_us: u64, old: NodeSet, leader: &Server) -> ChangeRecord {
+    fn new(at_us: u64, old: NodeSet, old_since_us: u64, leader: &Server) -> ChangeRecord {
         let new = leader.membership().target().clone();
         ChangeRecord {
-            began_us: at_us,
+            old_since_us,
             ended_us: None,
             newcomers: if new == old { leader.membership().learners().clone() } else { new.difference(&old) },
             old,
             new,
             steps: Vec::new(),
-            lengths: VecDeque::new(),
             pauses: Vec::new(),
             leader: (leader.term(), leader.id()),
             commit: (leader.commit_index(), at_us),
@@ -114,7 +102,7 @@ impl ChangeRecord {
     }
 
     /// The last time that the record covers.
-    pub(crate) fn last_us(&self) -> u64 {
+    fn last_us(&self) -> u64 {
         self.ended_us.map_or(u64::MAX, |at_us| at_us + TAIL_US)
     }
 
@@ -138,8 +126,10 @@ impl ChangeRecord {
     }
 
     /// Whether the change only adds a learner, which does not have that entry yet.
-    fn awaits_learner(&self) -> bool {
-        self.old == self.new && self.lengths.back().zip(self.steps.last()).is_some_and(|(logs, step)| logs.newcomer < step.index)
+    fn awaits_learner<D: Deployment<Node: RunsRaft>>(&self, world: &World<D>) -> bool {
+        let Some(step) = self.steps.last() else { return false };
+        let mut newcomers = self.newcomers.iter().filter_map(|node| world.hosts().get(node.index())?.core.raft_server());
+        self.old == self.new && newcomers.any(|server| server.log().last_index() < step.index)
     }
 
     fn is_superseded_by(&self, leader: &Server) -> bool {
@@ -175,18 +165,6 @@ impl ChangeRecord {
     fn begin_pause(&mut self, removed: Option<NodeId>) {
         if self.ended_us.is_none() && !self.is_paused() {
             self.pauses.push(Pause { from_us: self.commit.1, removed, end: None });
-        }
-    }
-
-    /// Adds the lengths of the logs, if there are newcomers and a length has changed.
-    pub(crate) fn measure_logs<D: Deployment<Node: RunsRaft>>(&mut self, at_us: u64, world: &World<D>) {
-        let length = |node: NodeId| Some(world.hosts().get(node.index())?.core.raft_server()?.log().last_index());
-        let Some((leader, newcomer)) = length(self.leader.1).zip(self.newcomers.iter().filter_map(length).min()) else { return };
-        if self.lengths.back().is_none_or(|last| (last.leader, last.newcomer) != (leader, newcomer)) {
-            self.lengths.push_back(Lengths { at_us, leader, newcomer });
-        }
-        if self.lengths.len() > LENGTHS_MAX {
-            self.lengths.pop_front();
         }
     }
 }

@@ -25,6 +25,7 @@ pub(crate) mod log_matching;
 mod monotonic_index;
 pub(crate) mod monotonic_term;
 pub mod notes;
+pub(super) mod roles;
 pub(crate) mod server_change;
 pub(crate) mod state_machine_safety;
 #[cfg(test)]
@@ -48,6 +49,7 @@ use leader_completeness::LeaderCompleteness;
 use log_matching::LogMatching;
 use monotonic_index::MonotonicIndex;
 use monotonic_term::{DiskState, MonotonicTerm};
+use roles::{Periods, Roles};
 use server_change::{Digest, ServerChange};
 use state_machine_safety::StateMachineSafety;
 use std::sync::Arc;
@@ -76,6 +78,7 @@ pub struct RaftChecks {
     two_faced: Option<(NodeId, u64)>,
     change: Option<Arc<ChangeRecord>>,
     entries: EntryRecords,
+    roles: Roles,
     election_safety: ElectionSafety,
     leader_append_only: LeaderAppendOnly,
     log_matching: LogMatching,
@@ -102,6 +105,7 @@ impl RaftChecks {
             two_faced: None,
             change: None,
             entries: (cluster.servers <= entries::SERVERS_MAX).then(Arc::default),
+            roles: Roles::new(cluster.servers),
             election_safety: ElectionSafety::default(),
             leader_append_only: LeaderAppendOnly::default(),
             log_matching: LogMatching::default(),
@@ -128,6 +132,11 @@ impl RaftChecks {
     /// All entries so far. `None` unless the logs have always been short and all `executed` events were checked.
     pub(super) fn entries(&self, executed: u64) -> Option<&[EntryRecord]> {
         self.entries.as_deref().map(Vec::as_slice).filter(|_| self.events_seen.is_complete(executed))
+    }
+
+    /// The servers' roles over time. Empty in a large cluster, and if some of the `executed` events went unchecked.
+    pub(super) fn roles(&self, executed: u64) -> &[Periods] {
+        if self.events_seen.is_complete(executed) { self.roles.0.as_slice() } else { &[] }
     }
 
     /// In the order of [`PROPERTIES`].
@@ -214,6 +223,7 @@ impl<D: Deployment<Node: RunsRaft>> Checker<D> for RaftChecks {
         let Some(node) = event.node() else { return };
         let Some(known) = self.servers.get_mut(node.index()) else { return };
         let Some(server) = world.core(node).raft_server() else { return };
+        self.roles.follow(event, server, world.process(node));
         if server.membership_index() > 0 || self.change.is_some() {
             changes::follow(&mut self.change, event, server, world);
         }

@@ -7,9 +7,9 @@ use crate::systems::controls::Mode;
 use crate::systems::raft::core::{Admin, MAX_CHANGING_SERVERS};
 use crate::systems::raft::{Raft, actions};
 
-pub(in crate::systems::raft) const ALL: &[&str] = &["cluster", "members", "snapshot", "log", "space-time", "history"];
+pub(in crate::systems::raft) const ALL: &[&str] = &["cluster", "members", "snapshot", "log", "lanes", "space-time", "history"];
 
-const PLAIN: Mode = Mode { id: "raft", views: &["cluster", "log", "space-time", "history"], client_keys: &[] };
+const PLAIN: Mode = Mode { id: "raft", views: &["cluster", "log", "lanes", "space-time", "history"], client_keys: &[] };
 
 /// A setting counts if the plan names it, even as 0: a lesson keeps its view when its switch turns the feature off.
 pub(in crate::systems::raft) fn mode(run: &dyn Run) -> Option<&'static Mode> {
@@ -25,8 +25,8 @@ pub(in crate::systems::raft) fn mode(run: &dyn Run) -> Option<&'static Mode> {
     let compacts = names("snapshot_entries") || requests().any(|it| it == Admin::Snapshot);
     Some(match (changes && plan.cluster.servers <= MAX_CHANGING_SERVERS, compacts) {
         (false, false) => &PLAIN,
-        (true, false) => &Mode { views: &["cluster", "members", "log", "space-time", "history"], ..PLAIN },
-        (false, true) => &Mode { views: &["cluster", "snapshot", "log", "space-time", "history"], ..PLAIN },
+        (true, false) => &Mode { views: &["cluster", "members", "log", "lanes", "space-time", "history"], ..PLAIN },
+        (false, true) => &Mode { views: &["cluster", "snapshot", "log", "lanes", "space-time", "history"], ..PLAIN },
         (true, true) => &Mode { views: ALL, ..PLAIN },
     })
 }

@@ -14,8 +14,7 @@ use crate::systems::replicated::text::store_text;
 use crate::words::{self, render};
 
 /// The broken rules that mislead a leader about its followers' logs.
-pub(super) const MISLEADING: [Mutant; 4] =
-    [Mutant::AckLastIndex, Mutant::StaleAckOtherLeadership, Mutant::AckBeforeFsync, Mutant::SnapshotOffByOne];
+pub(super) const MISLEADING: [Mutant; 3] = [Mutant::AckLastIndex, Mutant::StaleAckOtherLeadership, Mutant::SnapshotOffByOne];
 
 pub(super) fn draw(look: &ViewInput<'_>) -> Scene {
     let world = CheckedWorld::<Raft>::of(look.run).map(CheckedWorld::world);

@@ -14,6 +14,7 @@ use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::Sheet;
 use crate::node::Outcome;
 use crate::systems::raft::checks::entries::EntryRecord;
+use crate::systems::raft::core::Mutant;
 use crate::systems::raft::members;
 use crate::words;
 
@@ -27,7 +28,9 @@ impl Frame<'_> {
         }
         self.draw_progress(sheet);
         let voter = || self.facts.voter.clone().map(|(server, callout)| (self.row_end(server), callout));
-        if let Some((subject, callout)) = self.replacement().or_else(voter).or_else(|| self.stalled_write()) {
+        if let Some((subject, callout)) =
+            self.replacement().or_else(|| self.unsaved_write()).or_else(voter).or_else(|| self.stalled_write())
+        {
             self.draw_callout(sheet, &callout, subject);
             sentences.push(callout.text());
         }
@@ -78,6 +81,20 @@ impl Frame<'_> {
         };
         let callout = Callout::new(self.word("replaced"), self.about(reason, record, record.holders.len()));
         Some((self.layout.cell(n, server.id()), Callout { is_violated: record.commit.is_some(), ..callout }))
+    }
+
+    /// The callout for a committed write that a server has confirmed early, and has only in memory or has lost.
+    fn unsaved_write(&self) -> Option<(Area, Callout)> {
+        if !self.facts.world.deployment().config.rules.has(Mutant::AckBeforeFsync) {
+            return None;
+        }
+        let n = self.facts.followed?;
+        let record = &self.facts.records[n];
+        let server =
+            self.facts.servers.iter().find(|it| record.holders.contains(it.id()) && it.persisted_index() < record.index)?;
+        let is_held = has(server, record) && members::is_up(self.facts.world, server);
+        let title = self.word(if is_held { "unsaved" } else { "unsaved.lost" });
+        Some((self.layout.cell(n, server.id()), Callout::new(title, self.about("unsaved.reason", record, 0))))
     }
 
     /// The callout for the latest write whose copies are all on a side without a majority.

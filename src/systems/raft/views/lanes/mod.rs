@@ -1,0 +1,209 @@
+//! Raft's two views over time. Both have a lane of roles for each server, and below them the clients' writes.
+//!
+//! Above these, the Lanes view shows the [`terms`], and the Members view the [`voters`]. They do not use the painter of the shared
+//! lane chart, which would enlarge the page's first download.
+
+mod servers;
+mod terms;
+mod voters;
+mod writes;
+
+use crate::contract::system::CheckedWorld;
+use crate::drawing::actors::Actors;
+use crate::drawing::chip::Fill;
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::label::Label;
+use crate::drawing::lanes::TimeAxis;
+use crate::drawing::layout::NARROW;
+use crate::drawing::scene::{Anchor, Role, Scene};
+use crate::drawing::sheet::Sheet;
+use crate::sim::World;
+use crate::systems::past::Past;
+use crate::systems::raft::Raft;
+use crate::systems::raft::checks::changes::ChangeRecord;
+use crate::systems::raft::checks::roles::Periods;
+use crate::systems::{Axis, View, ViewInput, lanes, partitions};
+use crate::words;
+
+pub(in crate::systems::raft) const LANES: View =
+    View { id: "lanes", axis: Axis::Ahead, draw: |input| draw_lanes(input, Past::default()) };
+pub(in crate::systems::raft) const MEMBERS: View =
+    View { id: "members", axis: Axis::Ahead, draw: |input| draw_members(input, Past::default()) };
+
+const USUAL_SPAN_US: u64 = 3_000_000;
+/// The hue of learners and of new voters.
+const NEW: Role = Role::Epoch(2);
+/// The least width of a band that lasts at the cursor, so that a new role can be read at once.
+const LASTING_WIDTH: f64 = 68.0;
+
+/// The subject of the top lane.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Subject {
+    Terms,
+    Voters,
+}
+
+/// The run at the cursor.
+struct Frame<'a> {
+    input: &'a ViewInput<'a>,
+    subject: Subject,
+    world: &'a World<Raft>,
+    roles: &'a [Periods],
+    /// The latest change of members. Only the Members view has it.
+    change: Option<&'a ChangeRecord>,
+    layout: Layout,
+    axis: TimeAxis,
+    now_us: u64,
+}
+
+impl ViewFrame for Frame<'_> {
+    const WORDS: &'static str = "raft.lanes.";
+
+    fn actors(&self) -> Actors<'_> {
+        self.input.actors()
+    }
+}
+
+/// The picture's parts from top to bottom. The plot holds all but the headline.
+struct Layout {
+    headline: Area,
+    plot: Area,
+    top_lane: Area,
+    partitions: Area,
+    servers: Area,
+    writes: Area,
+    font: f64,
+}
+
+impl Layout {
+    fn new(input: &ViewInput<'_>, subject: Subject) -> Layout {
+        let stage = Area { left: 0.0, top: 0.0, width: input.options.width, height: input.options.height };
+        let is_narrow = stage.width < NARROW;
+        let (headline, rest) = stage.split_top((stage.height * 0.1).clamp(32.0, 48.0));
+        let left = if is_narrow { 58.0 } else { 110.0 };
+        let plot = Area { left, top: rest.top, width: (rest.width - left - 6.0).max(1.0), height: (rest.height - 22.0).max(1.0) };
+        let writes_share = match subject {
+            Subject::Voters => 0.32,
+            Subject::Terms if input.run.cluster().clients > 0 => 0.25,
+            Subject::Terms => 0.02,
+        };
+        let (upper, writes) = plot.split_top(plot.height * (1.0 - writes_share));
+        let (top_lane, rest) = upper.split_top(upper.height * 0.14);
+        let (partitions, servers) = rest.split_top((rest.height * 0.16).min(26.0));
+        Layout { headline, plot, top_lane, partitions, servers, writes, font: if is_narrow { 12.0 } else { 17.0 } }
+    }
+}
+
+/// A period in a lane.
+struct Band {
+    from_us: u64,
+    /// `None` if it lasts at the cursor.
+    to_us: Option<u64>,
+    fill: Fill,
+    /// The wordings, longest first.
+    texts: Vec<String>,
+}
+
+pub(in crate::systems::raft) fn draw_lanes(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
+    draw(input, past, Subject::Terms)
+}
+
+pub(in crate::systems::raft) fn draw_members(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
+    draw(input, past, Subject::Voters)
+}
+
+fn draw(input: &ViewInput<'_>, past: Past<'_>, subject: Subject) -> Scene {
+    let mut sheet = Sheet::new(input.options);
+    let Some(frame) = Frame::of(input, subject) else { return sheet.finish(String::new()) };
+    let layout = &frame.layout;
+    // The page pans and zooms over the shape that has the view's name.
+    let view = if subject == Subject::Terms { LANES.id } else { MEMBERS.id };
+    sheet.describe(layout.plot, || view.to_owned(), || words::format(frame.lang(), &format!("view.{view}.name"), &[]));
+    frame.axis.draw(&mut sheet, frame.lang());
+    frame.axis.draw_cursor(&mut sheet, input.now_us);
+
+    frame.draw_pauses(&mut sheet);
+    let headline = match subject {
+        _ if frame.roles.is_empty() => frame.word("unrecorded"),
+        Subject::Terms => frame.draw_terms(&mut sheet),
+        Subject::Voters => frame.draw_voters(&mut sheet),
+    };
+    frame.draw_partitions(&mut sheet, past);
+    frame.draw_servers(&mut sheet);
+    frame.draw_writes(&mut sheet);
+    let label = Label::new(&headline, layout.font, Role::Ink).bold().flowed(layout.headline.width - 12.0);
+    sheet.write(&label, layout.headline.middle(), Anchor::Middle);
+    sheet.finish(headline)
+}
+
+impl<'a> Frame<'a> {
+    fn of(input: &'a ViewInput<'a>, subject: Subject) -> Option<Frame<'a>> {
+        let checked = CheckedWorld::<Raft>::of(input.run)?;
+        let executed = input.run.executed();
+        let layout = Layout::new(input, subject);
+        let (from_us, to_us) = lanes::span(input, USUAL_SPAN_US);
+        Some(Frame {
+            input,
+            subject,
+            world: checked.world(),
+            roles: checked.checks().roles(executed),
+            change: if subject == Subject::Voters { checked.checks().change(executed) } else { None },
+            axis: TimeAxis::new(layout.plot, (from_us as f64, to_us as f64)),
+            layout,
+            now_us: input.now_us as u64,
+        })
+    }
+
+    /// A text and then its shorter forms, if it has any.
+    fn wordings(&self, key: &str, args: &[(&str, &str)]) -> Vec<String> {
+        let mut wordings = Vec::new();
+        for form in ["", ".short", ".shortest"] {
+            if words::text(self.lang(), &[Self::WORDS, key, form].concat()).is_some() {
+                wordings.push(self.say(&[key, form].concat(), args));
+            }
+        }
+        wordings
+    }
+
+    fn share(&self, count: usize, all: usize) -> String {
+        self.say("share", &[("n", &count.to_string()), ("all", &all.to_string())])
+    }
+
+    /// The part of a lane that a period covers, if it is visible.
+    fn bar(&self, lane: Area, from_us: u64, to_us: Option<u64>) -> Option<Area> {
+        let until_us = to_us.unwrap_or(self.now_us.max(from_us));
+        self.axis.bar((from_us as f64, until_us as f64), lane.middle().y, lane.height)
+    }
+
+    /// Draws a band if it is visible. Its id is the lane's id and its start in milliseconds.
+    fn draw_band(&self, sheet: &mut Sheet, lane: Area, lane_id: &str, lane_name: &str, band: &Band) {
+        let Some(mut area) = self.bar(lane, band.from_us, band.to_us) else { return };
+        match band.to_us {
+            None => area.width = area.width.max(LASTING_WIDTH.min(lane.right() - area.left)),
+            Some(to_us) if band.fill == Fill::Hatched => sheet.mark_repair(to_us, area),
+            Some(_) => area.width = (area.width - 2.0).max(1.0),
+        }
+        sheet.span(area, band.fill, &Vec::from_iter(band.texts.iter().map(String::as_str)));
+        let text = || self.say("band", &[("lane", lane_name), ("from", &self.time(band.from_us)), ("text", &band.texts[0])]);
+        sheet.describe(area, || format!("{lane_id}:{}", band.from_us / 1_000), text);
+    }
+
+    /// Writes a name left of a lane, if there is room.
+    fn draw_name(&self, sheet: &mut Sheet, lane: Area, name: &str) {
+        let margin = self.layout.font - 8.0;
+        let label = Label::new(name, self.layout.font.min(lane.height * 0.75).floor(), Role::Ink).bold();
+        sheet.label(&label.within(lane.left - margin - 4.0), &[(Point::new(margin, lane.middle().y), Anchor::Start)]);
+    }
+
+    fn draw_partitions(&self, sheet: &mut Sheet, past: Past<'_>) {
+        let lane = self.layout.partitions.split_top(self.layout.partitions.height * 0.2).1;
+        let first_us = self.axis.span().0 as u64;
+        let nodes = self.input.run.cluster().nodes();
+        for partition in partitions::since(first_us, &past.actions(), nodes, self.lang(), self.input.names) {
+            let to_us = (partition.until_us < u64::MAX).then_some(partition.until_us);
+            let band = Band { from_us: partition.from_us, to_us, fill: Fill::Hatched, texts: vec![partition.text] };
+            self.draw_band(sheet, lane, "partition", words::word(self.lang(), "lanes.partition"), &band);
+        }
+    }
+}
