@@ -14,7 +14,7 @@ const MARGIN: f64 = 6.0;
 /// The greatest number of views that are shown only because they are new.
 const NEWEST_MAX: usize = 16;
 /// The greatest number of blocks in a chain that is shown whole, and the least width of its columns.
-pub(super) const WHOLE_MAX: usize = 10;
+const WHOLE_MAX: usize = 10;
 const SLIM: f64 = 20.0;
 /// The least height of a row with words in it.
 pub(super) const LETTERED: f64 = 15.0;
@@ -84,7 +84,14 @@ impl Layout {
         let names = if is_narrow { 48.0 } else { (stage.width * 0.155).floor().clamp(98.0, 124.0) };
         let (narrow, wide) = if is_narrow { (40.0, [44.0, 52.0]) } else { (44.0, [66.0, 92.0]) };
         let mut room = Widths { width: stage.width - names, narrow, wide };
+        // The first request's four blocks fill the picture, so that their jobs can be read.
+        let is_first_request =
+            rows.is_none() && frame.blocks.views_before(u64::MAX).next() <= Some(4) && frame.newest_view() <= 5;
         let columns = match whole_chain(frame).filter(|all| room.share(all) < wide[1] && SLIM * all.len() as f64 <= room.width) {
+            _ if is_first_request => {
+                room.narrow = if is_narrow { SLIM } else { narrow };
+                with_folds(frame, &(1..=4).collect())
+            }
             Some(all) => {
                 room.narrow = if room.share(&all) < narrow + 4.0 { SLIM } else { narrow };
                 all

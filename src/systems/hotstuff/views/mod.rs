@@ -4,6 +4,7 @@
 //! [`frame`] reads the run, [`reasons`] finds out why a block is committed or not, and [`layout`] gives everything its place.
 
 mod frame;
+mod jobs;
 mod layout;
 mod reasons;
 mod rows;
@@ -23,13 +24,14 @@ fn draw(input: &ViewInput<'_>) -> Scene {
     let mut sheet = Sheet::new(input.options);
     let Some(frame) = Frame::new(input) else { return sheet.finish(String::new()) };
     let has_pins = rows::need_pins(&frame);
-    let (reasons, mut rows) = (reasons::find(&frame, has_pins), rows::find(&frame));
+    let (reasons, mut rows) = (reasons::find(&frame), rows::find(&frame));
     if rows.len() > layout::rows_that_fit(input.options) {
         rows = rows::grouped(rows);
     }
     let layout = Layout::new(&frame, &reasons, has_pins.then_some(rows.len()));
 
-    tree::draw(&mut sheet, &frame, &layout);
+    let jobs = if has_pins { Vec::new() } else { jobs::find(&frame) };
+    tree::draw(&mut sheet, &frame, &layout, &jobs);
     reasons::draw(&mut sheet, &reasons, &layout);
     if has_pins {
         rows::draw(&mut sheet, &frame, &rows, &layout);

@@ -1,7 +1,7 @@
 //! The brackets below the tree. They say why a block is committed, why the next one is not, or that two commits conflict.
 
-use super::frame::{Frame, hue};
-use super::layout::{Layout, WHOLE_MAX};
+use super::frame::Frame;
+use super::layout::Layout;
 use crate::base::sorted;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
@@ -26,8 +26,6 @@ pub(super) struct Reason {
 enum Kind {
     Conflict,
     Committed,
-    /// The blocks of a request, in its color.
-    Request(Role),
     Waiting,
 }
 
@@ -37,32 +35,15 @@ impl Reason {
     }
 }
 
-/// The reasons, the most important first. A commit comes before a wait until a later block has a certificate. A picture without
-/// pins also counts the blocks of the first request.
-pub(super) fn find(frame: &Frame<'_>, has_pins: bool) -> Vec<Reason> {
+/// The reasons, the most important first. A commit comes before a wait until a later block has a certificate.
+pub(super) fn find(frame: &Frame<'_>) -> Vec<Reason> {
     let mut reasons: Vec<Reason> = frame.roots().filter_map(|root| committed(frame, root)).collect();
     let newest = frame.honest.iter().map(|replica| replica.position.highest.statement().view).max().unwrap_or(0);
     let fresh = reasons.iter().filter(|reason| reason.views.last() >= Some(&newest)).count();
     reasons.splice(fresh..fresh, waiting(frame).filter(|_| frame.conflict.is_none()));
     reasons.splice(0..0, conflict(frame));
-    let second = reasons.len().min(1);
-    reasons.splice(second..second, first_request(frame).filter(|_| !has_pins));
     reasons.extend(reasons.first().filter(|_| reasons.len() == 1).and_then(|reason| skipped(frame, reason.views[0])));
     reasons
-}
-
-/// The blocks of the first request, while the whole chain is shown: three that commit it, and one that carries the last certificate.
-fn first_request(frame: &Frame<'_>) -> Option<Reason> {
-    let chain = Vec::from_iter(frame.blocks.chain(frame.tip()?.id).take_while(|block| block.id.view > 0).take(WHOLE_MAX + 1));
-    let first = chain.iter().rposition(|block| block.id.digest.request.is_some()).filter(|_| chain.len() <= WHOLE_MAX)?;
-    let (block, last) = (chain[first].id, chain[first.checked_sub(3)?].id);
-    let is_whole = last.view == block.view + 3 && frame.is_committed(block) && chain.last()?.parent.view == 0;
-    let text = frame.say("took", &[("request", &frame.content(block))]);
-    is_whole.then(|| Reason {
-        views: (block.view..=last.view).collect(),
-        texts: [text.clone(), text],
-        kind: Kind::Request(hue(block)),
-    })
 }
 
 /// Explains a gap before the first view of a leader.
@@ -128,7 +109,6 @@ pub(super) fn draw(sheet: &mut Sheet, reasons: &[Reason], layout: &Layout) {
         let (role, width, dash) = match reason.kind {
             Kind::Conflict => (Role::Violated, 2.5, Dash::Solid),
             Kind::Committed => (Role::Ink, 2.0, Dash::Solid),
-            Kind::Request(hue) => (hue, 3.0, Dash::Solid),
             Kind::Waiting => (Role::Muted, 1.5, Dash::Dashed),
         };
         let Some(span) = reason.views.iter().map(|view| layout.column_of(*view)).reduce(Area::union) else { continue };
@@ -145,8 +125,5 @@ pub(super) fn draw(sheet: &mut Sheet, reasons: &[Reason], layout: &Layout) {
         let x = left.midpoint(right).min(area.right() - half).max(area.left + half);
         let at = Point::new(x, y.midpoint(area.bottom()));
         sheet.write(&label, at, Anchor::Middle);
-        if let Kind::Request(_) = reason.kind {
-            sheet.describe(label.area(at, Anchor::Middle), || format!("bracket:{}", reason.views[0]), || reason.texts[0].clone());
-        }
     }
 }

@@ -1,6 +1,7 @@
 //! The heads of the columns, the blocks, and the arrows to their parents.
 
 use super::frame::{Frame, hue};
+use super::jobs::Job;
 use super::layout::{Column, Layout, Placed};
 use crate::base::sorted;
 use crate::drawing::chip::Fill;
@@ -12,7 +13,7 @@ use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::drawing::sheet::{Sheet, rounded};
 use crate::words;
 
-pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
+pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout, jobs: &[Job]) {
     let titles = Label::new(frame.word("head.view"), 12.0, Role::Muted).line(frame.word("head.leader"), 12.0, Role::Muted);
     sheet.write(&titles, Point::new(layout.head.left + 3.0, layout.head.middle().y), Anchor::Start);
     for (index, column) in layout.columns.iter().enumerate() {
@@ -20,7 +21,9 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
     }
     // Dead branches lie below the others where arrows meet.
     layout.placed.iter().rev().for_each(|placed| draw_arrow(sheet, frame, layout, placed));
-    layout.placed.iter().for_each(|placed| draw_block(sheet, frame, placed, layout.block(placed)));
+    for placed in &layout.placed {
+        draw_block(sheet, frame, placed, layout.block(placed), jobs.iter().find(|job| job.block == placed.block.id));
+    }
 }
 
 fn draw_column(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout, column: Column, area: Area) {
@@ -80,7 +83,7 @@ fn draw_arrow(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout, placed: &Pl
     sheet.push(Shape::polyline([way(entry.by(-4.0, 0.0)), vec![tip]].concat()).stroked(role, 2.0, Dash::Dotted));
 }
 
-fn draw_block(sheet: &mut Sheet, frame: &Frame<'_>, placed: &Placed, area: Area) {
+fn draw_block(sheet: &mut Sheet, frame: &Frame<'_>, placed: &Placed, area: Area, job: Option<&Job>) {
     let (id, is_committed) = (placed.block.id, frame.is_committed(placed.block.id));
     let fill = match placed.block.is_certified {
         _ if is_committed => Fill::Solid(hue(id)),
@@ -105,11 +108,23 @@ fn draw_block(sheet: &mut Sheet, frame: &Frame<'_>, placed: &Placed, area: Area)
     }
     let states = state(frame, placed);
     let full = titles.iter().flat_map(|title| states.iter().map(|state| title.clone().line(state, 12.0, muted)));
-    if let Some(label) = fitting(full.chain(titles.clone()), area.width - 2.0, area.height + 1.0) {
+    let with_job = job.map(|job| job_labels(job, fill, area)).unwrap_or_default();
+    if let Some(label) = fitting(with_job.into_iter().chain(full).chain(titles.clone()), area.width - 2.0, area.height + 1.0) {
         sheet.write(&label, area.middle(), Anchor::Middle);
     }
     let shape_id = || format!("block:{}", frame.block_name(id));
-    sheet.describe(area, shape_id, || sentence(frame, placed, &states[0]));
+    sheet.describe(area, shape_id, || match job {
+        Some(job) => format!("{}. {}, {}", sentence(frame, placed, &states[0]), job.title, job.detail),
+        None => sentence(frame, placed, &states[0]),
+    });
+}
+
+/// The labels for a block with a job, largest first.
+fn job_labels(job: &Job, fill: Fill, area: Area) -> Vec<Label> {
+    let (hue, ink) = if matches!(fill, Fill::Solid(_)) { (fill.ink(), fill.ink()) } else { (job.hue, Role::Ink) };
+    let width = area.width * 0.9;
+    let title = Label::new(&job.title, 20.0, hue).bold().flowed(width);
+    vec![title.clone().paragraph(&job.detail, 14.0, ink, false, width), title, Label::new(&job.title, 12.0, hue).flowed(width)]
 }
 
 /// Alternative texts for how far a block has come, longest first. Votes count once the next leader has them.

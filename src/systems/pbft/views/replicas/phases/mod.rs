@@ -1,11 +1,12 @@
 //! The phases of one sequence number, or of a view change. Each replica has a lane and each phase a column, in which an arrow stays
 //! for every message that has arrived.
 
+mod dilemma;
 mod progress;
 
-use self::progress::{Outcome, Phase};
+use self::progress::{Outcome, Phase, Step};
 use super::story::Story;
-use super::view_change::entry_text;
+use super::view_change::{Change, entry_text};
 use super::{clients, heading, nodes, summary};
 use crate::base::NodeId;
 use crate::drawing::chip::Fill;
@@ -16,6 +17,7 @@ use crate::drawing::layout::{Naming, Placement};
 use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Role, Scene, Shape};
 use crate::drawing::sheet::{Sheet, rounded};
+use crate::drawing::tally::{STRIP, Tally};
 use crate::systems::past::Past;
 use crate::systems::pbft::core::message::Message;
 use crate::systems::pbft::views::frame::{Frame, hue_of};
@@ -28,6 +30,8 @@ pub(crate) const VIEW: View = View { id: "phases", axis: Axis::None, draw: |inpu
 const FEW: u16 = 7;
 /// Below this width, roles stand under the replicas and boxes have their least widths.
 const NARROW: f64 = 500.0;
+/// The least width of a stage with five phases.
+const FIVE_PHASES: f64 = 760.0;
 
 /// The areas of the picture.
 struct Grid {
@@ -39,26 +43,39 @@ struct Grid {
     lane: f64,
     names: f64,
     /// For each phase, the x of its arrows' start, of their end, and of its outcomes' right edge.
-    columns: [[f64; 3]; 3],
+    columns: Vec<[f64; 3]>,
+    /// The room for a tally: beside the lanes or, on a narrow stage, below them.
+    tally: Area,
     font: f64,
 }
 
 impl Grid {
-    fn new(frame: &Frame<'_>, is_change: bool) -> Grid {
+    fn new(frame: &Frame<'_>, phases: &[Phase], tally: Option<&Tally>) -> Grid {
         let stage = Area { left: 0.0, top: 0.0, width: frame.options.width, height: frame.options.height }.inset(4.0);
         let (is_narrow, font) = (stage.width < NARROW, (stage.width / 64.0).min(stage.height / 24.0).floor().clamp(12.0, 16.0));
         let (top, rest) = stage.split_top(42.0);
         let (heads, rest) = rest.split_top(font * 2.9);
         let (lanes, foot) = rest.split_top((rest.height - if is_narrow { 30.0 } else { font * 1.8 }).max(1.0));
-        let names = if is_narrow { 48.0 } else { font * 8.0 };
-        let least = if is_change { [72.0, 56.0, 84.0] } else { [28.0, 56.0, 84.0] };
-        let widths = least.map(|width| if is_narrow { width } else { width * font / 10.0 });
-        let (arrows, mut x) = (((stage.width - names - widths.iter().sum::<f64>()) / 3.0).max(1.0), stage.left + names);
-        let columns = widths.map(|width| {
-            x += arrows + width;
-            [x - width - arrows, x - width, x]
-        });
-        Grid { top, heads, lanes, foot, lane: lanes.height / f64::from(frame.config.group.replicas), names, columns, font }
+        let (lanes, tally) = match tally {
+            None => lanes.split_left(lanes.width),
+            Some(_) if is_narrow => lanes.split_top((lanes.height - STRIP).max(1.0)),
+            Some(_) => {
+                let (lanes, beside) = lanes.split_left(lanes.width * 0.68);
+                (lanes, beside.split_left(20.0).1)
+            }
+        };
+        let names = if lanes.width < NARROW { 48.0 } else { font * 8.0 };
+        let scale = if is_narrow { 1.0 } else { font / if phases.len() > 3 { 12.0 } else { 10.0 } };
+        let boxes = phases.iter().map(|phase| phase.width * scale).sum::<f64>();
+        let arrows = ((lanes.width - names - boxes) / phases.len() as f64).max(1.0);
+        let mut columns = Vec::new();
+        let mut left = stage.left + names;
+        for phase in phases {
+            let right = left + arrows + phase.width * scale;
+            columns.push([left, left + arrows, right]);
+            left = right;
+        }
+        Grid { top, heads, lanes, foot, lane: lanes.height / f64::from(frame.config.group.replicas), names, columns, tally, font }
     }
 
     fn y(&self, node: NodeId) -> f64 {
@@ -77,17 +94,39 @@ pub(crate) fn draw_past(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
     let Some(frame) = Frame::new(input) else { return sheet.finish(String::new()) };
     let story = Story::new(&frame);
     let change = story.change.as_ref().filter(|_| story.dispute.is_none());
-    let phases =
-        change.map_or_else(|| progress::of_number(&frame, &story), |change| progress::of_change(&frame, &story, change, past));
-    let grid = Grid::new(&frame, change.is_some());
+    let tally = if frame.config.group.replicas <= FEW { dilemma::tally(&frame, &story) } else { None };
+    let mut phases = match change {
+        Some(change) => phases_of_change(&frame, &story, change, past),
+        None => Vec::from(progress::of_number(&frame, &story)),
+    };
+    if tally.is_some() {
+        phases.retain(|phase| phase.step != Step::Commit || !phase.arrows.is_empty());
+    }
+    let grid = Grid::new(&frame, &phases, tally.as_ref());
 
     draw_top(&mut sheet, &frame, &story, grid.top);
     draw_lanes(&mut sheet, &frame, &story, &grid);
     phases.iter().enumerate().for_each(|(n, phase)| draw_phase(&mut sheet, &frame, &story, &grid, n, phase));
-    draw_flights(&mut sheet, &frame, &story, &grid, change.map(|change| change.view));
-    draw_foot(&mut sheet, &frame, &story, grid.foot, grid.font);
+    draw_flights(&mut sheet, &frame, &story, &grid, &phases, change.map(|change| change.view));
+    draw_foot(&mut sheet, &frame, &story, grid.foot, grid.font, tally.as_ref());
+    if let Some(tally) = tally {
+        Tally { remark: String::new(), ..tally }.draw(&mut sheet, grid.tally);
+    }
 
     sheet.finish(if input.options.naming == Naming::Full { summary(&frame, &story) } else { String::new() })
+}
+
+/// A view change and, once the new view has a proposal, the votes on it. A small stage then keeps only three of these phases.
+fn phases_of_change<'a>(frame: &Frame<'a>, story: &Story<'a>, change: &Change<'a>, past: Past<'_>) -> Vec<Phase> {
+    let [before, reports, start] = progress::of_change(frame, story, change, past);
+    let [_, prepares, commits] = progress::of_number(frame, story);
+    if start.results.is_empty() {
+        return vec![before, reports, start];
+    }
+    if frame.options.width < FIVE_PHASES {
+        return vec![start, prepares, commits];
+    }
+    vec![before, reports, start, prepares, commits]
 }
 
 /// Draws the clients side by side, after the sequence number if there is room.
@@ -134,7 +173,11 @@ fn draw_phase(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, grid: &Gr
     let head = Area { left, width: right - left, ..grid.heads };
     let title = Label::new(&phase.title, grid.font, Role::Ink).bold();
     let labels = [title.clone().line(&phase.note, grid.font - 2.0, Role::Muted), title];
-    sheet.write(&Label::first_within(labels, head.width + if n == 1 { 20.0 } else { -2.0 }), head.middle(), Anchor::Middle);
+    sheet.write(
+        &Label::first_within(labels, head.width + if n == 1 && grid.columns.len() == 3 { 20.0 } else { -2.0 }),
+        head.middle(),
+        Anchor::Middle,
+    );
     let text = || frame.say("phase.arrived", &[("phase", &phase.title), ("n", &phase.arrows.len().to_string())]);
     sheet.describe(head, || format!("phase:{n}"), text);
     for &(from, to, role) in &phase.arrows {
@@ -149,7 +192,7 @@ fn draw_phase(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, grid: &Gr
         let ([_, left, right], half) = (grid.columns[n], (grid.lane * 0.44).min(grid.font * 1.7));
         let area = Area { left, top: grid.y(outcome.node) - half, width: right - left, height: 2.0 * half };
         draw_outcome(sheet, outcome, area, grid.font);
-        if n == 2 && story.standings[outcome.node.index()].is_disputed(frame) {
+        if phase.step == Step::Commit && story.standings[outcome.node.index()].is_disputed(frame) {
             sheet.push(rounded(area.inset(-2.0), 8.0).outlined(Role::Violated, 2.5));
         }
         let text =
@@ -177,24 +220,26 @@ fn draw_outcome(sheet: &mut Sheet, Outcome { fill, value, word, .. }: &Outcome, 
     }
 }
 
-/// Draws the messages that are under way in the three phases. `next_view` is the view that a change leads to.
-fn draw_flights(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, grid: &Grid, next_view: Option<u64>) {
+/// Draws the messages that are under way in the phases. `next_view` is the view that a change leads to.
+fn draw_flights(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, grid: &Grid, phases: &[Phase], next_view: Option<u64>) {
     if frame.config.group.replicas > FEW {
         return;
     }
     for message in frame.run.messages() {
         let Some(payload) = frame.world.kernel().find(message.id).and_then(|slot| frame.world.payload(slot)) else { continue };
         let statement = payload.statement();
-        let request = statement.filter(|it| next_view.is_none() && it.number == story.number).map(|it| it.digest);
+        let request =
+            statement.filter(|it| next_view.unwrap_or(it.view) == it.view && it.number == story.number).map(|it| it.digest);
         let leads_there = next_view.is_some() && statement.map(|it| it.view) == next_view;
-        let phase = match payload {
-            Message::PrePrepare(_) if request.is_some() => 0,
-            Message::Prepare(_) if request.is_some() => 1,
-            Message::Commit(_) if request.is_some() => 2,
-            Message::ViewChange(report) if leads_there && message.to == frame.config.primary(report.view()) => 1,
-            Message::NewView(_) if leads_there => 2,
+        let step = match payload {
+            Message::PrePrepare(_) if request.is_some() => Step::PrePrepare,
+            Message::Prepare(_) if request.is_some() => Step::Prepare,
+            Message::Commit(_) if request.is_some() => Step::Commit,
+            Message::ViewChange(report) if leads_there && message.to == frame.config.primary(report.view()) => Step::ViewChange,
+            Message::NewView(_) if leads_there => Step::NewView,
             _ => continue,
         };
+        let Some(phase) = phases.iter().position(|phase| phase.step == step) else { continue };
         let ((from, to), hue) = (grid.arrow(phase, message.from, message.to), request.map_or(Role::Muted, hue_of));
         let at = from.towards(to, frame.actors.way(&message));
         sheet.push(Shape::line(from, at).outlined(hue, 1.2).faded(0.6));
@@ -203,7 +248,7 @@ fn draw_flights(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, grid: &
 }
 
 /// Writes the reason for a dispute, the state of a view change, or else the size of a quorum.
-fn draw_foot(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, area: Area, font: f64) {
+fn draw_foot(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, area: Area, font: f64, tally: Option<&Tally>) {
     let (text, role) = match (&story.dispute, &story.change) {
         (Some(dispute), _) => (dispute.reason(frame), Role::Violated),
         (_, Some(change)) => {
@@ -214,7 +259,8 @@ fn draw_foot(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, area: Area
         }
         _ => {
             let (quorum, all) = (frame.config.quorum().to_string(), frame.config.group.replicas.to_string());
-            (frame.say("phase.quorum", &[("n", &quorum), ("all", &all)]), Role::Ink)
+            let size = frame.say("phase.quorum", &[("n", &quorum), ("all", &all)]);
+            (if let Some(tally) = tally { format!("{size}. {}", tally.remark) } else { size }, Role::Ink)
         }
     };
     let label = Label::new(text + ".", font, role).bold().flowed(area.width - 8.0);

@@ -16,7 +16,21 @@ use crate::systems::pbft::views::standing::{SlotStatus, Stage};
 /// A view change shows the forgotten proposals of this last span of time, microseconds.
 const RECALLED_US: u64 = 2 * SECOND;
 
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Step {
+    PrePrepare,
+    Prepare,
+    Commit,
+    /// The state before a view change.
+    Before,
+    ViewChange,
+    NewView,
+}
+
 pub(super) struct Phase {
+    pub(super) step: Step,
+    /// The least width of its outcomes' boxes.
+    pub(super) width: f64,
     pub(super) title: String,
     pub(super) note: String,
     /// The messages that have arrived: sender, receiver and color.
@@ -34,8 +48,15 @@ pub(super) struct Outcome {
 }
 
 impl Phase {
-    fn new(title: impl Into<String>, note: String) -> Phase {
-        Phase { title: title.into(), note, arrows: Vec::new(), results: Vec::new() }
+    fn new(step: Step, title: impl Into<String>, note: String) -> Phase {
+        let width = match step {
+            Step::PrePrepare => 28.0,
+            Step::Prepare | Step::ViewChange => 56.0,
+            Step::Before => 72.0,
+            Step::Commit => 84.0,
+            Step::NewView => 92.0,
+        };
+        Phase { step, width, title: title.into(), note, arrows: Vec::new(), results: Vec::new() }
     }
 
     fn add(&mut self, node: NodeId, fill: Fill, value: String, word: String) {
@@ -54,9 +75,9 @@ fn of_all(frame: &Frame<'_>, count: usize) -> String {
 
 /// PRE-PREPARE, PREPARE and COMMIT. The primary's proposal counts as its vote in the second phase.
 pub(super) fn of_number(frame: &Frame<'_>, story: &Story<'_>) -> [Phase; 3] {
-    let [mut proposals, mut prepares, mut commits] =
-        [("PRE-PREPARE", "phase.proposal"), ("PREPARE", "phase.prepare"), ("COMMIT", "phase.commit")]
-            .map(|(title, key)| Phase::new(title, frame.word(key)));
+    let mut proposals = Phase::new(Step::PrePrepare, "PRE-PREPARE", frame.word("phase.proposal"));
+    let mut prepares = Phase::new(Step::Prepare, "PREPARE", frame.word("phase.prepare"));
+    let mut commits = Phase::new(Step::Commit, "COMMIT", frame.word("phase.commit"));
     for standing in judged(frame, story) {
         let (node, hue) = (standing.node, standing.request.map_or(Role::Muted, hue_of));
         if let Some(proposal) = standing.slot.and_then(|slot| slot.proposal.as_ref()) {
@@ -71,8 +92,11 @@ pub(super) fn of_number(frame: &Frame<'_>, story: &Story<'_>) -> [Phase; 3] {
         let count = |kind| standing.replica.zip(standing.slot).map_or(0, |(replica, slot)| replica.voters(slot, kind).count());
         if count(Kind::Prepare) > 0 {
             let is_prepared = standing.slot.is_some_and(|slot| slot.is_prepared());
-            let (fill, word) =
-                if is_prepared { (Fill::Tinted(hue), frame.word("key.prepared")) } else { (Fill::Dashed(hue), String::new()) };
+            let (fill, word) = if is_prepared {
+                (Fill::Tinted(hue), frame.word("key.prepared"))
+            } else {
+                (Fill::Dashed(hue), frame.word("phase.too-few"))
+            };
             prepares.add(node, fill, of_all(frame, count(Kind::Prepare) + 1), word);
         }
         // A replica's own COMMIT alone is no news.
@@ -91,9 +115,9 @@ pub(super) fn of_number(frame: &Frame<'_>, story: &Story<'_>) -> [Phase; 3] {
 /// What the replicas held before a view change, their reports to the next primary, and its NEW-VIEW.
 pub(super) fn of_change<'a>(frame: &Frame<'a>, story: &Story<'a>, change: &Change<'a>, past: Past<'_>) -> [Phase; 3] {
     let (primary, number) = (frame.config.primary(change.view), story.number);
-    let mut before = Phase::new(frame.numbered("phase.before", change.view), String::new());
-    let mut reports = Phase::new("VIEW-CHANGE", frame.about("phase.reports", primary, None, 0));
-    let mut start = Phase::new("NEW-VIEW", frame.numbered("phase.start", change.view));
+    let mut before = Phase::new(Step::Before, frame.numbered("phase.before", change.view), String::new());
+    let mut reports = Phase::new(Step::ViewChange, "VIEW-CHANGE", frame.about("phase.reports", primary, None, 0));
+    let mut start = Phase::new(Step::NewView, "NEW-VIEW", frame.numbered("phase.start", change.view));
     let accepted = accepted(frame, story, primary, past);
     for node in frame.config.group.ids() {
         let report = change.report(frame, node);
@@ -122,13 +146,13 @@ pub(super) fn of_change<'a>(frame: &Frame<'a>, story: &Story<'a>, change: &Chang
     }
     let fill = if reports.arrows.len() < frame.config.quorum() { Fill::Dashed(Role::Ink) } else { Fill::Tinted(Role::Ink) };
     reports.add(primary, fill, of_all(frame, reports.arrows.len()), frame.word("phase.reported"));
-    let kept = change.proposals().into_iter().find(|it| it.number == number).map_or(Role::Muted, |it| hue_of(it.digest));
+    let kept = change.proposals().into_iter().find(|it| it.number == number).map(|it| it.digest);
     let has_entered = |it: &&SlotStatus<'_>| it.replica.is_some_and(|it| it.view == change.view && !it.is_changing);
     for standing in judged(frame, story).filter(has_entered) {
-        start.arrows.push((primary, standing.node, kept));
-        if let Some(request) = standing.request {
-            let word = if standing.stage == Stage::Accepted { frame.word("key.accepted") } else { standing.text(frame) };
-            start.add(standing.node, standing.stage.fill(hue_of(request)), String::new(), word);
+        start.arrows.push((primary, standing.node, kept.map_or(Role::Muted, hue_of)));
+        if let Some(request) = kept.or(standing.request) {
+            let key = if kept.is_some_and(|kept| kept.request.is_some()) { "phase.again" } else { "phase.next" };
+            start.add(standing.node, Fill::Solid(hue_of(request)), name_of(request), frame.word(key));
         }
     }
     [before, reports, start]
