@@ -7,6 +7,7 @@ import { QuickJsEngine } from "../www/engine/engine.ts";
 
 export * from "../dist/netsplit.js";
 export { linkOf, openLink } from "./links.js";
+export { unwrap } from "./unwrap.js";
 
 let started;
 let engine;

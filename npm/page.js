@@ -87,6 +87,7 @@ function copy(folder) {
   console.log(
     `${earlier ? "Updated the lab in" : "Copied the lab to"} ${folder}. For lessons in Markdown, load its fence.js in your pages.`,
   );
+  if (!earlier) console.log("The folder is large. Copy it whenever you build your site, and keep it out of version control.");
 }
 
 try {

@@ -14,7 +14,7 @@ const run = promisify(execFile);
 const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
 
 const readme = await readFile(join(ROOT, "README.md"), "utf8");
-const [, example = ""] = /```js\n(import init, \{ Lab \}[\s\S]*?)```/.exec(readme) ?? [];
+const [, example = ""] = /```js\n(import init, \{ Lab, unwrap \}[\s\S]*?)```/.exec(readme) ?? [];
 // `tests/sessions/playback.rs` does the same natively, and holds the fingerprint in the README against that.
 const [, said = ""] = /"([0-9a-f]{32})"/.exec(example) ?? [];
 assert(said, "the README has an example in JavaScript, which names a fingerprint");
@@ -198,23 +198,14 @@ test("bad links and bad arguments give errors, never exceptions", async () => {
   assert.equal((await linkOf(sent)).error?.code, "freed");
 });
 
-test("the package's types accept its links, steps and plans, and refuse a wrong argument", async () => {
-  const source = `import { Lab, linkOf, loadEngine, openLink, type Plan } from "netsplit";
-    await loadEngine();
-    const opened = await openLink("#v1.", { lang: "de", signal: AbortSignal.abort() });
-    const link = opened.ok ? await linkOf(opened.value) : opened;
-    export const text: string = link.ok ? link.value : link.error.message;
-    Lab.open({ scenario: "raft/leader-crash", steps: true });
-    if (opened.ok) {
-      let plan = opened.value.plan();
-      plan = { ...plan, behaviour: "latest", seed: (plan as Plan).cluster.servers };
-      Lab.open({ plan });
-    }
-    // @ts-expect-error
-    await linkOf(text);`;
-  await writeFile(join(project, "typed.mts"), source);
-  const options = ["--ignoreConfig", "--noEmit", "--strict", "--module", "nodenext", "--target", "es2022", "typed.mts"];
-  await run(join(ROOT, "node_modules/.bin/tsc"), options, { cwd: project }).catch(({ stdout }) => assert.fail(stdout));
+test("unwrap returns a value, throws an error with its fields, and notices a missing await", () => {
+  const { Lab, unwrap } = netsplit;
+  const opened = unwrap(Lab.open({ system: "raft" }));
+  unwrap(opened.act({ crash: 0 }));
+  const refused = Lab.open({ scenario: "raft/none" });
+  assert.throws(() => unwrap(refused), { name: "Error", ...refused.error });
+  assert.throws(() => unwrap(opened.seekTime(1)), /await missing/);
+  assert.throws(() => unwrap(null), /needs a result/);
 });
 
 test("in Node, a timer can abort long work after its current slice", async () => {

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
+import { unwrap } from "../../../npm/unwrap.js";
 import { DIST } from "../support/harness.mjs";
 
 const glue = await readFile(join(DIST, "netsplit.js"));
@@ -14,10 +15,10 @@ const withSteps = (scenario) => Lab.open({ scenario, steps: true }).value;
 test("the manual's example of a sweep prints what its comments say", async () => {
   const manual = await readFile(new URL("../../../docs/javascript.md", import.meta.url), "utf8");
   const [, example] = /## Moving an action\n[\s\S]*?```js\n([\s\S]*?)```/.exec(manual);
-  const source = `export default async (Lab, console) => {\n${example}}`;
+  const source = `export default async (Lab, unwrap, console) => {\n${example.split("await init();")[1]}}`;
   const { default: run } = await import(`data:text/javascript,${encodeURIComponent(source)}`);
   const printed = [];
-  await run(Lab, { log: (line) => printed.push(line) });
+  await run(Lab, unwrap, { log: (line) => printed.push(line) });
   assert.equal(printed.length, 2);
   assert.deepEqual(
     printed,
