@@ -127,22 +127,22 @@ export class App {
 
   /**
    * Loads the wasm and opens the run in the URL.
-   * @param needsTools whether to start with the full module
+   * @param openFirst opens another run in its place, with the full module
    */
-  start(needsTools = false) {
-    return tracked(this.#start(needsTools));
+  start(openFirst?: () => Promise<unknown>) {
+    return tracked(this.#start(openFirst));
   }
 
-  async #start(needsTools: boolean) {
+  async #start(openFirst?: () => Promise<unknown>) {
     this.navigation.readAddress();
     try {
       // The course names the lesson files of a lecturer's track, and so must read them.
-      await this.wasm.load(needsTools || Boolean(openedTrack()?.items.some((item) => typeof item !== "string")));
+      await this.wasm.load(Boolean(openFirst || openedTrack()?.items.some((item) => typeof item !== "string")));
     } catch (error) {
       this.recovery.fail(error);
       return;
     }
-    await this.navigation.begin();
+    await this.navigation.begin(openFirst);
   }
 
   /** Switches the language. Elements that show text must be rebuilt. */

@@ -67,15 +67,16 @@ export class Navigation {
     document.addEventListener("click", (event) => this.#followLink(event));
   }
 
-  /** Opens the URL's run with its view settings. */
-  async begin() {
+  /** Opens the URL's run, unless `openFirst` opens another, and applies the URL's view settings. */
+  async begin(openFirst?: () => Promise<unknown>) {
     const { look, problems } = this.address.readLook();
     if (look.theme) this.settings.override("theme", look.theme);
     if (look.present) this.settings.override("present", true);
     if (look.level) this.look.level = look.level;
     if (look.filter) this.look.filter = look.filter;
     const opened = new Promise((opened) => (this.runs.isOpen = opened));
-    await this.openAddress();
+    if (openFirst) await openFirst();
+    if (!openFirst || !this.run.lab) await this.openAddress();
     // The user may have navigated meanwhile. The view settings then apply to the run that opens there.
     await opened;
     // Do not move the focus on page load.

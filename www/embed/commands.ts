@@ -21,6 +21,7 @@ export type Command =
   | { type: "step"; kind: "event" | "story"; way: 1 | -1 }
   | { type: "open"; address: string }
   | { type: "lesson"; text: string }
+  | { type: "offer"; text: string; title: string; question: string }
   | { type: "assign"; work: string }
   | { type: "theme"; theme: Theme };
 
@@ -56,6 +57,7 @@ const FIELDS: Record<Command["type"], string[]> = {
   step: ["kind", "way"],
   open: ["address"],
   lesson: ["text"],
+  offer: ["text", "title", "question"],
   assign: ["work"],
   theme: ["theme"],
 };
@@ -101,6 +103,15 @@ function fieldsOf(type: Command["type"], message: Record<string, unknown>, id: M
       const { text } = message;
       if (typeof text !== "string") return refuse(id, "malformed", "text");
       return text.length > LESSON_MAX ? refuse(id, "too-long", "text") : { ok: true, id, command: { type, text } };
+    }
+    case "offer": {
+      const { text, title, question = "" } = message;
+      if (typeof text !== "string") return refuse(id, "malformed", "text");
+      if (typeof title !== "string") return refuse(id, "malformed", "title");
+      if (typeof question !== "string") return refuse(id, "malformed", "question");
+      for (const [name, value] of Object.entries({ text, title, question }))
+        if (value.length > LESSON_MAX) return refuse(id, "too-long", name);
+      return { ok: true, id, command: { type, text, title, question } };
     }
     case "assign": {
       const { work = "" } = message;

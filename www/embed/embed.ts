@@ -70,10 +70,17 @@ export class Embed {
     return Promise.race([this.#loading, this.#failed.promise]);
   }
 
+  /** Lets `open` supply the first run, whenever the lab loads. Returns false if it is too late for that. */
+  openFirst(open: (app: App) => Promise<unknown>) {
+    if (this.#loading) return false;
+    this.#openFirst = open;
+    return true;
+  }
+
   /** Loads the lab if need be, and lets `open` replace its run. A lab that loads for this starts with the full module. */
   async loadWith<T>(open: (app: App) => Promise<T>): Promise<T> {
     let opened: Promise<T> | undefined;
-    if (!this.#loading) this.#openFirst = (app) => (opened = open(app));
+    this.openFirst((app) => (opened = open(app)));
     const app = await this.load();
     if (opened) return opened;
     const { toOpening } = await import("./lab.ts");

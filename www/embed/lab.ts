@@ -41,7 +41,7 @@ import "./prediction.ts";
 
 /**
  * Opens the URL's run, paused. Resolves once the run or an error screen is shown.
- * @param openFirst replaces that run with the help of the full module
+ * @param openFirst opens another run in its place, with the help of the full module
  * @param follow gets the wasm's download before it starts
  */
 export async function openLab(
@@ -80,9 +80,8 @@ export async function openLab(
     });
   }) as Promise<void>;
   follow(app.wasm.download);
-  await app.start(openFirst !== null);
+  await app.start(openFirst ? () => openFirst(app) : undefined);
   await drawn;
-  if (app.lab) await openFirst?.(app);
   await toOpening(app, options);
   const wrong = [...options.wrong, ...(hasUnknownAction(app) ? ["actions"] : [])];
   if (wrong.length > 0)

@@ -1,6 +1,7 @@
 /** Opens the text of a lesson file that the host page has sent. */
 
 import type { App } from "../app/app.ts";
+import { h } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { refusal } from "../ui/words.ts";
 
@@ -20,4 +21,11 @@ export async function openLesson(app: App, text: string): Promise<Refused | null
   const before = app.run.n;
   await app.runs.openWithoutAddress({ plan });
   return app.run.n === before ? { message: app.caption.current.text, mistakes: [] } : null;
+}
+
+/** Gives the poster a file's words. The parts that belong to the address go: its title, picture, question and link. */
+export function announceLesson({ title, question }: { title: string; question: string }) {
+  document.querySelector(".poster-head")?.replaceChildren();
+  document.querySelector(".poster-picture")?.replaceWith(h("div", { class: "poster-picture" }, h("h1", null, title)));
+  document.querySelector(".poster-question")?.replaceWith(h("p", { class: "poster-question" }, question));
 }

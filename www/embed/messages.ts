@@ -16,7 +16,7 @@ import { t } from "../ui/language.ts";
 import { refusal } from "../ui/words.ts";
 import { type Command, type MessageId, readCommand, VERSION } from "./commands.ts";
 import type { Embed } from "./embed.ts";
-import { openLesson } from "./lesson.ts";
+import { announceLesson, openLesson } from "./lesson.ts";
 import { addressOf, type EmbedOptions, partsOf } from "./options.ts";
 import { isComplete, RESULTS } from "./results.ts";
 
@@ -112,11 +112,19 @@ type Outcome = { code: string; message: string } | { answer?: object };
 
 async function obey(embed: Embed, command: Command, tell: Tell): Promise<Outcome> {
   if (command.type === "state" || command.type === "theme" || (command.type === "pause" && !embed.app)) return {};
+  if (command.type === "offer") {
+    announceLesson(command);
+    const isKept = embed.openFirst(async (app) => {
+      const refused = await openLesson(app, command.text);
+      if (refused) tell("refused", refused);
+    });
+    if (isKept) return {};
+  }
   // Out of view nothing is loaded, and nothing plays.
   if ((command.type === "play" || !embed.app) && !(await embed.visible())) {
     return { code: "out-of-view", message: t("The embed is out of view.") };
   }
-  if (command.type === "lesson") {
+  if (command.type === "lesson" || command.type === "offer") {
     const refused = await embed.loadWith((app) => openLesson(app, command.text));
     return refused ? { code: "refused", ...refused } : {};
   }

@@ -14,6 +14,7 @@ const TIME = [/^\d+(\.\d+)?(s|ms)?$/, "1.5s"] as const;
 const OPTIONS: Record<string, readonly [RegExp, string]> = {
   story: FLAG,
   actions: [/^([01]|[a-z][\w-]*(,[a-z][\w-]*)*)$/, "crash,restart"],
+  view: [/^[a-z][a-z-]*$/, "log"],
   views: FLAG,
   perform: FLAG,
   from: TIME,
@@ -46,14 +47,4 @@ export function readFence(text: string): Fence | Mistake {
     options[name] = value;
   }
   return { target, isFile, options };
-}
-
-/**
- * The addresses at which a lesson file may be, in the order to try. A path starts at the Markdown file, and a page that ends in
- * a slash was made either from `week/index.md` or from `week.md`, one folder up.
- */
-export function placesOf(path: string, page: string): string[] {
-  const isFolder = /\/(index\.html)?$/.test(new URL(page).pathname);
-  const bases = isFolder ? [page, new URL("..", page).href] : [page];
-  return [...new Set(bases.map((base) => new URL(path, base).href))];
 }

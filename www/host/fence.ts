@@ -1,9 +1,10 @@
 /** `fence.js`, a classic script for other sites: it replaces each `netsplit` code fence with an embed of the lab beside it. */
 
-import { textIn } from "../share/run-file.ts";
 import { h } from "../ui/dom.ts";
-import { type Fence, linesOf, type Mistake, placesOf, readFence } from "./fence-text.ts";
+import { isMissing, lessonAt, requireLab } from "./fence-files.ts";
+import { type Fence, linesOf, type Mistake, readFence } from "./fence-text.ts";
 import { ASK_MS, connect, type Message } from "./frame.ts";
+import { headOf } from "./lesson-head.ts";
 import { followTheme, themeAround } from "./theme.ts";
 import { language, t } from "./words.ts";
 
@@ -34,7 +35,7 @@ function embed(place: HTMLElement, { target, isFile, options: { height, ...optio
   for (const [name, value] of Object.entries(query)) url.searchParams.set(name, value);
 
   const refuse = (message: string) => showMistakes(place, [{ ...target, message }]);
-  const opening = isFile ? lessonCommand(target.source) : checkCommand(target.source);
+  const opening = openingOf(target.source, isFile);
   opening.catch(({ message }) => refuse(message));
   const open = () =>
     opening.then(
@@ -64,32 +65,29 @@ function embed(place: HTMLElement, { target, isFile, options: { height, ...optio
       void open();
     }
     if (message.type === "resize" && !height) frame.style.height = `${message.height}px`;
-    if (message.type === "error" && message.id === "open") void onRefusal(message);
+    if (message.id === "open") frame.style.opacity = "";
+    if (message.type === "refused" || (message.type === "error" && message.id === "open")) void onRefusal(message);
   });
   Object.assign(frame.style, { height: `${height ?? 560}px`, outline: "1px solid #8888" });
+  // Until the embed has the file, it has no title, and Play would start its default scenario.
+  if (isFile) frame.style.opacity = "0";
   place.append(frame, fullScreenButton(frame));
   followTheme(place, setTheme);
 }
 
-type Opening = { type: string; text?: string; address?: string } | null;
+type Opening = { type: string; text?: string; title?: string; question?: string; address?: string } | null;
 
-async function lessonCommand(path: string): Promise<Opening> {
-  const places = placesOf(path, location.href);
-  for (const place of places) {
-    const response = await fetch(place, { cache: "no-cache" }).catch(() => null);
-    // Some hosts answer with a page of their own for a missing file.
-    if (response?.ok && !response.headers.get("content-type")?.startsWith("text/html"))
-      return { type: "lesson", text: await textIn(await response.blob()) };
+/** The first message to the embed, if it needs one. */
+async function openingOf(target: string, isFile: boolean): Promise<Opening> {
+  await requireLab(SCRIPT);
+  if (isFile) {
+    const text = await lessonAt(target);
+    const { title, question } = headOf(text);
+    return { type: "offer", text, title: title || target, question };
   }
-  throw new Error(t("The lesson file could not be loaded from {places}.", { places: places.join(", ") }));
-}
-
-/** An id without a poster is probably misspelled. Only the lab can tell, so it is asked to open it. */
-async function checkCommand(address: string): Promise<Opening> {
-  const poster = new URL(`data/pictures/${address.replace("/", "-").replace(/\?.*/, "")}.json`, SCRIPT);
-  if (poster.origin !== location.origin) return null;
-  const response = await fetch(poster, { method: "HEAD" }).catch(() => null);
-  return response?.ok === false ? { type: "open", address } : null;
+  // An id without a poster is probably misspelled. Only the lab can tell, so it is asked to open it.
+  const poster = new URL(`data/pictures/${target.replace("/", "-").replace(/\?.*/, "")}.json`, SCRIPT);
+  return (await isMissing(poster)) ? { type: "open", address: target } : null;
 }
 
 function fullScreenButton(frame: HTMLIFrameElement) {

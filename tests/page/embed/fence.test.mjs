@@ -3,28 +3,33 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { laboratory, ROOT } from "../support/harness.mjs";
+import { DIST, laboratory, ROOT } from "../support/harness.mjs";
 
 const lab = laboratory();
 const LESSON = await readFile(join(ROOT, "examples/mkdocs/docs/raft/two-crashes.toml"), "utf8");
 
 /** Opens `/notes/week/` on the lab's host. `files` are in `/notes/`. */
-async function notes(t, body, files = {}, lang = "en") {
+async function notes(t, body, files = {}, { lang = "en", script = `${lab.url}fence.js` } = {}) {
   const html = `<!doctype html><html lang="${lang}"><title>Notes</title><link rel="icon" href="data:,">
-    <script src="${lab.url}fence.js"></script><main style="width: 700px"><h1>Notes</h1>${body}</main>`;
+    <script src="${script}"></script><main style="width: 700px"><h1>Notes</h1>${body}</main>`;
   const answer = (route) => {
-    const path = route.request().url().split("/notes/")[1];
+    const path = new URL(route.request().url()).pathname.replace("/notes/", "");
     // Like the host of a single-page app, this one answers every path.
     return route.fulfill(Object.hasOwn(files, path) ? { body: files[path] } : { body: html, contentType: "text/html" });
   };
   const visit = await lab.visit(t, { path: "about:blank", started: false });
   visit.expectComplaint(/404.*leader-crsh/);
-  await visit.page.route("**/notes/**", answer);
+  await visit.page.route(/\/notes\/|\.toml$/, answer);
   await visit.page.goto(new URL("/notes/week/", lab.url).href);
   return visit;
 }
 
 const mkdocs = (text) => `<pre><code class="language-netsplit">${text}\n</code></pre>`;
+
+async function play(embed, title) {
+  await embed.getByRole("heading", { name: title }).waitFor();
+  await embed.getByRole("button", { name: "Play", exact: true }).click();
+}
 
 test("the fences of each generator become embeds, which fit, follow the theme and need no full module", async (t) => {
   const visit = await notes(
@@ -66,7 +71,7 @@ test("the fences of each generator become embeds, which fit, follow the theme an
   await page.locator("iframe:fullscreen").waitFor();
 });
 
-test("each mistake shows in its place with its line, as text, and a lesson below them opens when it comes into view", async (t) => {
+test("each mistake shows in its place with its line, as text", async (t) => {
   const fences = [
     "",
     "raft/leader-crash\n\nstroy: 1",
@@ -74,10 +79,12 @@ test("each mistake shows in its place with its line, as text, and a lesson below
     "gone.toml",
     "wrong.toml",
     "raft/leader-crsh",
+    "../twice.toml",
   ];
-  const visit = await notes(t, `${fences.map(mkdocs).join("")}<p style="height: 200vh"></p>${mkdocs("my lesson.toml")}`, {
+  const visit = await notes(t, fences.map(mkdocs).join(""), {
     "wrong.toml": LESSON.replace('end = "450 ms"', 'end = "<b>soon</b>"').replaceAll("\n", "\r\n"),
-    "my%20lesson.toml": `\ufeff${LESSON.replaceAll("\n", "\r\n")}`,
+    "twice.toml": LESSON,
+    "/twice.toml": LESSON.replace("Two crashes", "Another lesson"),
   });
   const { page } = visit;
   const expected = [
@@ -87,18 +94,42 @@ test("each mistake shows in its place with its line, as text, and a lesson below
     /gone\.toml\n.*\/notes\/week\/gone\.toml, .*\/notes\/gone\.toml/,
     /Line 11 of wrong\.toml: end = "<b>soon<\/b>"/,
     /Line 1 of the netsplit block: raft\/leader-crsh\nThere is no scenario/,
+    /two different files: \/notes\/twice\.toml, \/twice\.toml/,
   ];
   for (const [n, pattern] of expected.entries()) {
     const place = page.locator(".netsplit-embed").nth(n);
     await place.scrollIntoViewIfNeeded();
+    if (fences[n] === "wrong.toml") await play(place.frameLocator("iframe"), "Two crashes");
     assert.match(await place.getByRole("alert").innerText(), pattern);
   }
-  await page.locator("iframe").scrollIntoViewIfNeeded();
-  await page.frameLocator("iframe").getByRole("button", { name: "Crash S2 and S3" }).waitFor();
+});
+
+test("a lesson file shows its title, loads no wasm before Play, and is then the first run, in the chosen view", async (t) => {
+  const title = 'Two <b>"crashes"</b> é';
+  const head = `# It's a comment.\nabout = '''\n[No table]\n'''\ntitle = """Two \\\n  <b>\\"crashes"</b> \\u00e9"""`;
+  const file = `\ufeff${LESSON.replace('title = "Two crashes"', head).replaceAll("\n", "\r\n")}`;
+  const visit = await notes(t, mkdocs("my lesson.toml\nview: space-time"), { "my%20lesson.toml": file });
+  const embed = visit.page.frameLocator("iframe");
+  await embed.getByText("Can the last one accept a write?").waitFor();
+  await visit.page.waitForFunction(() => getComputedStyle(document.querySelector("iframe")).opacity === "1");
+  await visit.page.waitForLoadState("networkidle");
+  assert.equal(await embed.getByRole("link").count(), 0, "the full lab would open another lesson");
+  assert.ok(!visit.requests.some((url) => url.includes(".wasm")));
+
+  await play(embed, title);
+  await embed.getByRole("button", { name: "Crash S2 and S3" }).waitFor();
+  const opened = await embed.locator("netsplit-lab").evaluate(({ app }) => [app.run.n, app.run.scenario.title, app.look.view]);
+  assert.deepEqual(opened, [1, title, "space-time"]);
+});
+
+test("a script that was moved away from the lab says so", async (t) => {
+  const files = { "moved.js": await readFile(join(DIST, "fence.js"), "utf8") };
+  const { page } = await notes(t, mkdocs("raft/leader-crash"), files, { script: "/notes/moved.js" });
+  assert.match(await page.getByRole("alert").innerText(), /no lab beside .*\/notes\/moved\.js/);
 });
 
 test("the script speaks the page's language", async (t) => {
-  const visit = await notes(t, mkdocs("?"), {}, "de-AT");
+  const visit = await notes(t, mkdocs("?"), {}, { lang: "de-AT" });
   await visit.page.getByText("Zeile 1 des netsplit-Blocks").waitFor();
   await visit.assertAccessible();
 });

@@ -86,6 +86,8 @@ test("the manual's lesson plays to its takeaway on a nested page of the MkDocs e
   const embed = visit.page.frameLocator("iframe");
   await embed.getByText("Are its acknowledged writes lost?").waitFor();
   await visit.page.getByRole("main").getByRole("link", { name: "Week 1" }).click();
+  await embed.getByRole("heading", { name: "Two crashes" }).waitFor();
+  await embed.getByRole("button", { name: "Play", exact: true }).click();
   await embed.getByRole("button", { name: "Crash S2 and S3" }).click();
   await embed.getByRole("button", { name: "Write x = 7" }).click();
   await embed.locator(":root[data-settled]").waitFor({ state: "attached" });
