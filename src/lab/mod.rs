@@ -9,6 +9,8 @@ pub mod diagram;
 #[allow(dead_code, unused_imports, reason = "only the page explores through a playback")]
 pub(crate) mod explore;
 pub mod failure;
+#[doc(hidden)] // Public only for the command line.
+pub mod file_notices;
 mod groups;
 #[cfg(feature = "cli")]
 #[doc(hidden)]
@@ -18,3 +20,5 @@ pub mod pair;
 pub mod pictures;
 pub mod playback;
 pub mod recorder;
+#[doc(hidden)] // Public only for the command line and the tests.
+pub mod verification;

@@ -13,7 +13,8 @@ use crate::sim::naming::NodeNames;
 use crate::sim::plan::Action;
 use crate::sim::trace::Event;
 use crate::sim::traitor::{self, TraitorAct};
-use crate::timeline::predicate::{Operand, Predicate, Test};
+use crate::systems::service::ServiceState;
+use crate::timeline::predicate::{Operand, Predicate, SERVICE, Test};
 
 type Known = Result<(), Diagnostic>;
 
@@ -44,6 +45,7 @@ fn check_with(predicate: &Predicate, cluster: &NodeNames, systems: Systems<'_>) 
             tests.iter().try_for_each(|test| tested_field(&test.field, info).and_then(|()| value(test, cluster, info)))
         }
         Predicate::Event { key, node, .. } => node.iter().try_for_each(exists).and_then(|()| event(key, info)),
+        Predicate::Verdict { property: id, status } if id == SERVICE => one_of("state", status, &ServiceState::NAMES),
         Predicate::Verdict { property: id, status } => property(id, info).and_then(|()| one_of("verdict", status, &STATUSES)),
         Predicate::Operations { outcome, .. } => one_of("outcome", outcome, &OUTCOMES),
         Predicate::Time { .. } => Ok(()),

@@ -90,7 +90,7 @@ impl Player {
     }
 
     /// The intervention that the next step will carry out, if it is one.
-    pub(super) fn next_action<'a>(&self, script: &'a [Intervention]) -> Option<&'a Intervention> {
+    pub(crate) fn next_action<'a>(&self, script: &'a [Intervention]) -> Option<&'a Intervention> {
         script.get(self.next).filter(|next| self.reaches(next, self.due_us()))
     }
 

@@ -5,6 +5,9 @@
 use crate::base::{NodeId, RunSide};
 use serde::{Deserialize, Serialize};
 
+/// The property of a [`Predicate::Verdict`] that asks for the state of the service.
+pub(crate) const SERVICE: &str = "service";
+
 /// Something that is true or false at a moment of a run.
 /// In a pair it is about the first run, unless its names start with `second:`; see [`Predicate::in_run`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -33,7 +36,7 @@ pub enum Predicate {
         /// The required number of occurrences.
         times: Count,
     },
-    /// A property has this verdict: `holds`, `violated`, `unknown`.
+    /// A property has this verdict: `holds`, `violated`, `unknown`. The property `service` is `up`, `partial`, `down` or `idle`.
     Verdict {
         /// Id of the property, or the name of a consistency model that is only measured.
         property: String,

@@ -1,6 +1,6 @@
 //! Evaluation of predicates, event by event.
 
-use super::predicate::{Compare, Count, Operand, Predicate, Test};
+use super::predicate::{Compare, Count, Operand, Predicate, SERVICE, Test};
 use crate::base::encode::digest;
 use crate::base::time::SECOND;
 use crate::base::{Encoder, NodeId, Note, RunSide};
@@ -12,6 +12,7 @@ use crate::contract::run::Run;
 use crate::contract::stored;
 use crate::judge::Model;
 use crate::sim::trace::{Event, EventKind};
+use crate::systems;
 use std::borrow::Cow;
 
 /// A predicate being watched along a run. It counts what happened, event by event, and looks at a node only when something
@@ -207,6 +208,9 @@ impl State {
             State::Second(part) => run.pair().is_some() && part.holds(pair::part(run, RunSide::Second), now_us),
             State::Nodes { of, count, pass, .. } => count.holds(pass.iter().filter(|pass| **pass).count(), of.len()),
             State::Event { times, seen, .. } => times.holds(*seen as usize, *seen as usize),
+            State::Verdict { property, status } if property == SERVICE => {
+                systems::service_at(pair::part(run, RunSide::First), now_us).is_some_and(|service| service.state.name() == status)
+            }
             State::Verdict { property, status } => {
                 let run = pair::part(run, RunSide::First);
                 // Fast path: the predicate usually waits for a violation, and there is none yet.

@@ -1,10 +1,12 @@
 //! Reads and writes scenario files, and keeps their lessons with the run.
 
 use super::answers::{Fallible, answer, row};
-use super::arguments::Arguments;
+use super::arguments::{Arguments, is_absent};
 use super::lab::{Lab, OpenLab};
 use super::rows::{RunWithLesson, ScenarioFile};
 use super::tools::read_lesson;
+use crate::lab::playback::LessonForm;
+use crate::lab::verification::{VerifyOptions, verify_file};
 use crate::scenario::schema::Scenario;
 use crate::scenario::{Compiled, Diagnostic, file, library, write};
 use crate::share::SavedRun;
@@ -53,8 +55,33 @@ pub fn read_scenario(
     }))
 }
 
+/// Plays a scenario file's steps and checks its expectations, as `netsplit verify` does. The call returns when the runs have ended.
+#[wasm_bindgen(js_name = verifyScenario, unchecked_return_type = "Result<Verification>")]
+pub fn verify_scenario(
+    #[wasm_bindgen(unchecked_param_type = "string")] name: JsValue,
+    #[wasm_bindgen(unchecked_param_type = "string")] text: JsValue,
+    #[wasm_bindgen(unchecked_optional_param_type = "VerifyOptions")] options: JsValue,
+) -> JsValue {
+    let read = Arguments { lang: Lang::En };
+    answer(read.text(&name, "name").and_then(|name| {
+        let text: String = read.data(&text, "text")?;
+        let options = if is_absent(&options) { VerifyOptions::default() } else { read.data(&options, "options")? };
+        Ok(row(&verify_file(&name, &text, options)?))
+    }))
+}
+
 #[wasm_bindgen]
 impl Lab {
+    /// Makes a lesson whose steps are your actions, and which ends at the cursor. Fails if an action cannot become a step.
+    #[wasm_bindgen(js_name = makeLesson, unchecked_return_type = "Result<MadeLesson>")]
+    pub fn make_lesson(&self, #[wasm_bindgen(unchecked_optional_param_type = "LessonForm")] form: JsValue) -> JsValue {
+        answer(self.with(|opened, read| {
+            let form: LessonForm = if is_absent(&form) { LessonForm::default() } else { read.data(&form, "form")? };
+            opened.playback.settle();
+            Ok(row(&opened.playback.make_lesson(&form)?))
+        }))
+    }
+
     /// This branch, with your actions, as a scenario file (TOML) that replays it. Fails if the format cannot express the plan.
     #[wasm_bindgen(js_name = scenarioFile, unchecked_return_type = "Result<string>")]
     pub fn scenario_file(&self) -> JsValue {

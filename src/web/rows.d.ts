@@ -484,6 +484,25 @@ export interface CutRow {
   spoken: string;
 }
 
+/** One error. */
+export interface Diagnostic {
+  /** The location of the error. */
+  place: {
+    /** The file's name, or empty. */
+    file: string;
+    /** The path to the value, e.g. `plan.faults[2].at`; empty if unknown. */
+    path: string;
+    /** Line from 1; 0 if it is not known. */
+    line: number;
+    /** Column from 1, in characters: of the line, or of the value itself while the line is not known. 0 if it is not known. */
+    column: number;
+  };
+  /** The error message. */
+  message: string;
+  /** A suggested fix; may be empty. */
+  hint: string;
+}
+
 /** The first request with different results in the two runs. */
 export interface Difference {
   /** The time of the later of the two results, microseconds. */
@@ -1150,6 +1169,30 @@ export interface LogPart {
   rows: number;
   /** The total number of rows. */
   of: number;
+}
+
+/** A lesson that replays a run. */
+export interface MadeLesson {
+  /** The verified scenario file (TOML). */
+  file: string;
+  /** Its title. */
+  title: string;
+  /** Its question. */
+  question: string;
+  /** Its steps. */
+  steps: Array<MadeStep>;
+  /** The service and the verdicts that it expects at its end, in sentences. */
+  expected: string;
+  /** The actions that the run refused, or that come after the cursor. */
+  left_out: Array<string>;
+}
+
+/** A step of a lesson that replays a run. */
+export interface MadeStep {
+  /** Its instruction. */
+  text: string;
+  /** The time of its actions. */
+  at_us: Microseconds;
 }
 
 /** A mark on the time bar. */
@@ -2756,6 +2799,22 @@ export interface VerdictRow {
     /** The log indexes involved. */
     indexes: Array<number>;
   } | null;
+}
+
+/** The result of verifying a scenario file. */
+export interface Verification {
+  /** True if the file has no errors and no failures. */
+  passed: boolean;
+  /** The number of checks, with those of a twin and a fix. */
+  checks: number;
+  /** Why only the form was checked: `code` for an exercise or code that may not run, `length` beyond `max_events`. */
+  skipped: "code" | "length" | null;
+  /** The errors that keep the file from being played. */
+  errors: Array<Diagnostic>;
+  /** The checks that failed. */
+  failures: Array<Diagnostic>;
+  /** The parts of the file that have no effect. */
+  notices: Array<Diagnostic>;
 }
 
 /** A view of the stage. */

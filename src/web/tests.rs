@@ -104,7 +104,8 @@ fn declarations() -> String {
         lab::playback { MovableRow, MovedRow, PlaygroundRow, SetupControlRow, SweepRow }
         lab::playback { ProgramRow, ProvenanceRow, RequestForm, RouteRow, StoryRow, StoryStepRow, TickRow, TimeBarRow }
         lab::playback { WalkthroughRow }
-        lab::playback { OutageRow, ServiceRow }
+        lab::playback { MadeLesson, OutageRow, ServiceRow }
+        lab::verification { Verification }
         rows { Acted, Glance, Grafted, HistoryContents, RunWithLesson, ScenarioFile, StepState, TraceDifference, TraceOrigin }
         rows { SpaceTimeBetween, SpaceTimeDiff, SpaceTimeEvent, SpaceTimeFound, SpaceTimeHit, SpaceTimeLane<'static> }
         rows { SpaceTimePainted, SpaceTimeRead, SpaceTimeSearch, SpaceTimeWhere }

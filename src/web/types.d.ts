@@ -34,6 +34,26 @@ export interface PanicReport {
   plan: object | null;
 }
 
+/** What `verifyScenario` may do. */
+export interface VerifyOptions {
+  /** Runs the code in the file, which needs an engine. Default: false. */
+  run_code?: boolean;
+  /** Skips a file with a search, or whose runs have more events. Default: no limit. */
+  max_events?: number;
+}
+
+/** The texts of `makeLesson`. The lab fills in a title, a question and instructions that are missing or empty. */
+export interface LessonForm {
+  title?: string;
+  question?: string;
+  /** `right` is the number of the right answer, from 1. */
+  prediction?: { question: string; answers: string[]; right: number } | null;
+  /** The instruction of each step. */
+  steps?: string[];
+  takeaway?: string;
+  view?: ViewName;
+}
+
 /**
  * `steps: true` adds the actions of the lesson's steps, at the same moments as `netsplit verify`. To find them, `open` simulates the
  * lesson once. It fails with `no-steps` for a challenge, a plan without a lesson, and a plan that already has actions.

@@ -5,6 +5,7 @@ mod command;
 mod demands;
 mod exercises;
 mod kit;
+mod made_lesson;
 mod maelstrom;
 mod picture;
 mod raft;

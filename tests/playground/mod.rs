@@ -3,6 +3,7 @@
 mod board;
 mod clock_cluster;
 mod lock_cluster;
+mod made_lessons;
 mod pictures;
 mod random_play;
 mod service;

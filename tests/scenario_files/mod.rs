@@ -7,6 +7,7 @@ mod manual;
 mod mistakes;
 mod reference;
 mod skipped;
+mod verification;
 
 use crate::support::command::netsplit_command;
 use netsplit::scenario::toml::grammar::{SCENARIO, Shape};

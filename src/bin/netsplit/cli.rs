@@ -37,7 +37,7 @@ use netsplit::scenario::{self, Compiled, Diagnostic, library, schema};
 use netsplit::share::{Link, LinkError};
 use netsplit::systems;
 use netsplit::words::Lang;
-use notices::{Origin, without_effect};
+use notices::{Origin, print_notices, without_effect};
 use output::{Escaping, json_line, warn};
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
@@ -255,7 +255,7 @@ fn load_changed(path: &Path, change: impl FnOnce(&mut schema::Scenario)) -> Resu
         if scenario == *built_in {
             return Ok((compiled, Origin::BuiltIn));
         }
-        Origin::Other.print(without_effect(&compiled));
+        print_notices(&Origin::Other, without_effect(&compiled));
         return Ok((compiled, Origin::Other));
     }
     let is_file = name.ends_with(".toml") || input::is_dash(path) || path.exists();
@@ -276,7 +276,7 @@ fn load_changed(path: &Path, change: impl FnOnce(&mut schema::Scenario)) -> Resu
     let text = input::text(path, input::Kind::Scenario)?;
     let (written, compiled) = scenario::file::read_changed(name, &text, change).map_err(Failure::Unusable)?;
     let origin = Origin::File { name: name.to_owned(), text, written: Box::new(written) };
-    origin.print(without_effect(&compiled));
+    print_notices(&origin, without_effect(&compiled));
     Ok((compiled, origin))
 }
 

@@ -1,81 +1,13 @@
-//! Prints the notices about the parts of a scenario that do nothing, each at its line in the file.
+//! Prints the notices about the parts of a scenario that do nothing.
 
 use super::warn;
-use netsplit::scenario::schema::{EACH_CLIENT, Scenario};
-use netsplit::scenario::{self, Compiled, Diagnostic};
-use netsplit::sim::plan::{Plan, PlannedAction};
-use netsplit::systems;
-use netsplit::view::notices::{NoticeRow, notices};
-use netsplit::view::skipped::{self, Extent};
-use netsplit::words::Lang;
-use std::collections::BTreeSet;
+use netsplit::scenario::Compiled;
+use netsplit::view::notices::NoticeRow;
 
-/// Where a scenario is written.
-pub(super) enum Origin {
-    /// An unchanged built-in scenario, which may show on purpose that a fault does nothing.
-    BuiltIn,
-    /// A changed built-in scenario, a link or a saved run.
-    Other,
-    File {
-        name: String,
-        text: String,
-        written: Box<Scenario>,
-    },
-}
+pub(super) use netsplit::lab::file_notices::{Origin, at_fix, without_effect};
 
-impl Origin {
-    /// The actions and requests that a plan skips.
-    pub(super) fn skipped_in_plan(&self, plan: &Plan, end_us: u64) -> Vec<NoticeRow> {
-        if matches!(self, Origin::BuiltIn) { Vec::new() } else { skipped::in_plan(plan, whole(end_us), Lang::En) }
-    }
-
-    /// The same for a reader who performs the lesson's steps.
-    pub(super) fn skipped_in_lesson(&self, scenario: &Compiled, end_us: u64) -> Vec<NoticeRow> {
-        if matches!(self, Origin::BuiltIn) { Vec::new() } else { skipped::in_lesson(scenario, whole(end_us), Lang::En) }
-    }
-
-    pub(super) fn print(&self, rows: Vec<NoticeRow>) {
-        let diagnostic = |row: NoticeRow| Diagnostic::at(row.path, format!("notice: {}", row.text), row.hint);
-        let mut notices = Vec::from_iter(rows.into_iter().map(diagnostic));
-        if let Origin::File { name, text, written } = self
-            && !notices.is_empty()
-        {
-            for notice in &mut notices {
-                if let Some(path) = written_operation(&notice.place.path, written) {
-                    notice.place.path = path;
-                }
-            }
-            scenario::toml::locate(name, text, &mut notices);
-            notices.sort_by_key(|notice| (notice.place.line, notice.place.column));
-        }
-        notices.iter().for_each(warn);
-    }
-}
-
-/// The notices of a lesson's fix, whose plan joins two tables of the file.
-pub(super) fn at_fix(mut rows: Vec<NoticeRow>) -> Vec<NoticeRow> {
-    for row in &mut rows {
-        row.path = "fix".to_owned();
-    }
-    rows
-}
-
-fn whole(end_us: u64) -> Extent {
-    Extent { until_us: end_us, is_end: true, events: u64::MAX }
-}
-
-/// The path of a compiled operation in the file, where one entry may stand for each client.
-fn written_operation(path: &str, written: &Scenario) -> Option<String> {
-    let n: usize = path.strip_prefix("plan.operations[")?.strip_suffix(']')?.parse().ok()?;
-    let mut compiled = 0;
-    for (i, operation) in written.plan.operations.iter().enumerate() {
-        let is_for_each = operation.client.eq_ignore_ascii_case(EACH_CLIENT);
-        compiled += if is_for_each { usize::from(written.plan.cluster.clients) } else { 1 };
-        if compiled > n {
-            return Some(format!("plan.operations[{i}]"));
-        }
-    }
-    None
+pub(super) fn print_notices(origin: &Origin, rows: Vec<NoticeRow>) {
+    origin.located(rows).iter().for_each(warn);
 }
 
 /// Says that a lesson is played without its reader's actions, if it has any.
@@ -83,20 +15,4 @@ pub(super) fn mention_steps(scenario: &Compiled) {
     if scenario.plan.interventions.is_empty() && scenario.lesson.steps.iter().any(|step| step.action_count() > 0) {
         warn("notice: this lesson asks the reader to act; add --steps to perform its steps");
     }
-}
-
-/// A notice for each setting, broken rule and fault that has no effect; for equal ones, only the first.
-pub(super) fn without_effect(scenario: &Compiled) -> Vec<NoticeRow> {
-    let plan = &scenario.plan;
-    let (names, info) = (systems::naming(plan).0, systems::info(&plan.system));
-    // A step's action is looked at as if it were the plan's only fault. One that names a role is left out.
-    let of_steps = scenario.lesson.steps.iter().enumerate().filter_map(|(i, step)| {
-        let action = scenario::compile::action(step.action.as_ref()?, names, info?, &[]).ok()?;
-        let alone = Plan { faults: vec![PlannedAction { at_us: 0, action }], ..plan.clone() };
-        let mut row = notices(&alone, Lang::En).into_iter().find(|row| row.path == "plan.faults[0]")?;
-        row.path = format!("steps[{i}].do");
-        Some(row)
-    });
-    let mut seen = BTreeSet::new();
-    notices(plan, Lang::En).into_iter().chain(of_steps).filter(|row| seen.insert(row.text.clone())).collect()
 }

@@ -1,10 +1,10 @@
 //! `netsplit verify`: checks that scenarios behave as expected.
 
-use super::notices::{Origin, at_fix, without_effect};
+use super::notices::print_notices;
 use super::output::counted;
-use super::{Done, Failure, json_line, load_changed, programs, seconds};
+use super::{Done, Failure, json_line, load_changed, programs};
 use netsplit::scenario::exercise::early_ends;
-use netsplit::scenario::{Compiled, Report, library, verify, verify_fix, verify_twin};
+use netsplit::scenario::{Check, Compiled, Report, library, verify, verify_fix, verify_twin};
 use serde::Serialize;
 use std::io::{self, Write};
 use std::path::PathBuf;
@@ -63,23 +63,10 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
             passed &= tell(&fix.scenario, id, false, &report, arguments, out)?;
         }
         out.flush()?;
-        print_skipped(&scenario, &origin);
+        print_notices(&origin, origin.skipped_with_fix(&scenario));
     }
     programs::notice("checked the form and skipped the runs of", &skipped);
     if passed { Ok(()) } else { Err(Failure::Failed) }
-}
-
-/// Names the actions and requests that the lesson skips, and the further parts that do nothing in its fix.
-fn print_skipped(scenario: &Compiled, origin: &Origin) {
-    let mut rows = origin.skipped_in_lesson(scenario, scenario.lesson.end_us);
-    if let Some(fix) = scenario.lesson.fix.as_ref().filter(|_| !matches!(origin, Origin::BuiltIn)) {
-        let known = without_effect(scenario);
-        let mut own = without_effect(&fix.scenario);
-        own.extend(origin.skipped_in_lesson(&fix.scenario, fix.scenario.lesson.end_us));
-        own.retain(|row| rows.iter().chain(&known).all(|other| other.text != row.text));
-        rows.extend(at_fix(own));
-    }
-    origin.print(rows);
 }
 
 fn tell(
@@ -90,15 +77,7 @@ fn tell(
     arguments: &Arguments,
     out: &mut impl Write,
 ) -> io::Result<bool> {
-    let failures: Vec<String> = report
-        .checks
-        .iter()
-        .filter_map(|check| {
-            let failure = check.failure.as_ref()?;
-            let at = check.at_us.map_or(String::new(), |at_us| format!(" at {}", seconds(at_us)));
-            Some(format!("{}{at}: {failure}", check.what))
-        })
-        .collect();
+    let failures: Vec<String> = report.checks.iter().filter_map(Check::sentence).collect();
     let row = Row {
         scenario: id,
         twin,

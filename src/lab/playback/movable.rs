@@ -98,7 +98,7 @@ impl Playback {
         }
     }
 
-    fn press_name(&self, own: &[Intervention]) -> String {
+    pub(super) fn press_name(&self, own: &[Intervention]) -> String {
         // The messages that are lost with a fault do not lengthen its name.
         let named = own.iter().filter(|done| done.n == own[0].n || done.action.emptied_link().is_none());
         let mut titles: Vec<String> = named.map(|done| self.action_title(&done.action)).collect();

@@ -117,7 +117,7 @@ impl Compiler<'_> {
                 Some(value) => settings.push(self.setting(&path, of, name, value as i64)),
                 None if self.info.settings.iter().all(|setting| setting.name != name) => _ = self.setting(&path, of, name, 0),
                 None if words.is_empty() => {
-                    self.error(path, format!("{name} takes a number, not a name"), "put it in `settings`")
+                    self.error(path, format!("{name} takes a number, not a name"), "put a number in `settings`")
                 }
                 None => self.error(path, format!("{name} cannot be `{word}`"), did_you_mean(word, words.iter().copied())),
             }

@@ -9,6 +9,7 @@
 //! 3 x event world.crashed                  at least three times; also: exactly 3 x, at most 3 x, no event ...
 //! verdict election-safety = violated       holds, violated, unknown
 //! verdict causal = holds                   any consistency model, promised or not
+//! service = down                           what the clients get: up, partial, down, idle
 //! 2 operations ok                          at least two; ok, fail, unknown, pending
 //! time >= 3 s
 //! second 1 operation ok                    in the second run of a pair; binds like `not`

@@ -9,7 +9,8 @@ use crate::scenario::diagnostic::{Diagnostic, did_you_mean};
 use crate::scenario::names;
 use crate::scenario::schema::Time;
 use crate::sim::naming::NodeNames;
-use crate::timeline::predicate::{Compare, Count, Operand, Predicate, Test};
+use crate::systems::service::ServiceState;
+use crate::timeline::predicate::{Compare, Count, Operand, Predicate, SERVICE, Test};
 
 /// Deeper than any person nests; keeps the stack from running out.
 const DEPTH_MAX: u32 = 64;
@@ -106,6 +107,10 @@ impl Parser<'_> {
             self.expect("=", "`= holds`, `= violated` or `= unknown`")?;
             return Ok(Predicate::Verdict { property, status: self.one_of(&STATUSES)? });
         }
+        if self.take(SERVICE) {
+            self.expect("=", "`service = up`")?;
+            return Ok(Predicate::Verdict { property: SERVICE.to_owned(), status: self.one_of(&ServiceState::NAMES)? });
+        }
         if self.take("event") {
             return self.event(Count::AtLeast(1));
         }
@@ -115,7 +120,7 @@ impl Parser<'_> {
         let column = self.column();
         let Some(count) = self.count()? else {
             let word = self.peek().map_or("", Token::text).to_owned();
-            let known = ["all", "any", "no", "at", "exactly", "event", "time", "verdict", "not", "second"];
+            let known = ["all", "any", "no", "at", "exactly", "event", "time", "verdict", "not", "second", SERVICE];
             let hint = match did_you_mean(&word, known) {
                 hint if hint.starts_with("did") => hint,
                 _ => "begin with a node (`S1.role = ...`), a count, `all`, `event`, `verdict`, `time` or `not`".to_owned(),

@@ -5,7 +5,7 @@ use crate::base::NodeId;
 use crate::scenario::schema::Time;
 use crate::sim::naming::NodeNames;
 use crate::sim::plan::Cluster;
-use crate::timeline::predicate::{Count, Operand, Predicate, Test};
+use crate::timeline::predicate::{Count, Operand, Predicate, SERVICE, Test};
 use std::fmt;
 
 /// A predicate with the names of a cluster: parsing its text gives it back.
@@ -64,6 +64,7 @@ impl fmt::Display for Text<'_> {
                 }
                 node.map_or(Ok(()), |node| write!(f, " at {}", self.cluster.word(node)))
             }
+            Predicate::Verdict { property, status } if property == SERVICE => write!(f, "service = {status}"),
             Predicate::Verdict { property, status } => write!(f, "verdict {property} = {status}"),
             Predicate::Operations { outcome, count } => {
                 let noun = if matches!(count, Count::AtLeast(1)) { "operation" } else { "operations" };

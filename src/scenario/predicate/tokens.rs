@@ -45,6 +45,8 @@ pub(super) fn tokens(text: &str, is_node: impl Fn(&str) -> bool) -> Result<Vec<T
         let kind = if first.is_whitespace() {
             at += 1;
             continue;
+        } else if let Some(word) = client_field(&chars[at..]) {
+            Kind::Word(word)
         } else if first.is_alphabetic() || (first.is_numeric() || first == '_') && starts_name() {
             let word = run(is_in_word);
             let is_value = tokens.last().is_some_and(|sign| sign.text().ends_with('='));
@@ -67,6 +69,16 @@ pub(super) fn tokens(text: &str, is_node: impl Fn(&str) -> bool) -> Result<Vec<T
         tokens.push(token);
     }
     Ok(tokens)
+}
+
+/// `client 2.read`, the only word with a space.
+fn client_field(chars: &[char]) -> Option<String> {
+    let rest = chars.strip_prefix(&['c', 'l', 'i', 'e', 'n', 't', ' '])?;
+    let digits = rest.iter().take_while(|c| c.is_ascii_digit()).count();
+    if digits == 0 || rest.get(digits) != Some(&'.') {
+        return None;
+    }
+    Some(format!("client {}", rest.iter().take_while(|c| is_in_word(**c)).collect::<String>()))
 }
 
 fn is_in_word(c: char) -> bool {

@@ -149,8 +149,8 @@ const LINKS: Shape = List(&Text("S1 -> S2"));
 const MESSAGE: Shape = Text("message 3 from S1 to S2");
 const MUTANTS: Shape = List(&Text("no_persist_vote"));
 
-const SETTINGS: Key = key("settings", &Map("pre_vote", &Setting), "The system's settings, by name.");
-const CHOICES: Key = key("choices", &Map("policy", &Text("latency")), "Settings whose values have names.");
+const SETTINGS: Key = key("settings", &Map("pre_vote", &Setting), "The system's settings: numbers, times or named values.");
+const CHOICES: Key = key("choices", &Map("policy", &Text("latency")), "Like `settings`, for named values only.");
 const AFFECTED: Key = required("node", &NODE, "The affected node.");
 const AT: Key = required("at", &TIME, "Time since the start of the run.");
 const ASK: Key = required("ask", &Text("put x 7"), "A verb, a key and any numbers.");

@@ -35,7 +35,6 @@ impl Reader<'_> {
             match shape {
                 Shape::List(Shape::Table(_)) if item.is_table() => hint = format!("use double brackets: `[[{path}]]`"),
                 Shape::Table(_) | Shape::Design if item.is_array_of_tables() => hint = format!("use single brackets: `[{path}]`"),
-                Shape::Setting => hint += "; a setting with named values goes in `choices`",
                 _ => {}
             }
             self.wrong(at, path, format!("{what} must be {}", shape.describe()), hint);
@@ -56,6 +55,7 @@ impl Reader<'_> {
                 Some(digits) => digits.parse().ok()?,
                 None => item.as_integer()?.try_into().ok()?,
             }),
+            Shape::Setting if is_named_value(path, item) => Value::Text(item.as_str()?.to_owned()),
             Shape::Setting => Value::Number(setting(last_key(path), item)?),
             Shape::Text(_) => Value::Text(item.as_str()?.to_owned()),
             Shape::Quantity(quantity) => match (quantity.problem)(item.as_str()?) {
@@ -130,6 +130,7 @@ impl Reader<'_> {
         if path.is_empty() {
             split_prediction(&mut entries);
         }
+        self.move_named_values(&mut entries, path);
         if path == "plan" {
             self.source.actions = entries.iter().position(|(name, _)| name == "actions").map(|at| entries.remove(at).1);
         }
@@ -137,6 +138,23 @@ impl Reader<'_> {
             split_captions(&mut entries);
         }
         Value::Table(entries)
+    }
+
+    /// Moves the named values among a table's `settings` to its `choices`, as the schema has them.
+    fn move_named_values(&mut self, entries: &mut Vec<(String, Value)>, path: &str) {
+        let Some((_, Value::Table(settings))) = entries.iter_mut().find(|(name, _)| name == "settings") else { return };
+        let named: Vec<(String, Value)> = settings.extract_if(.., |(_, value)| matches!(value, Value::Text(_))).collect();
+        if named.is_empty() {
+            return;
+        }
+        for (name, _) in &named {
+            let at = self.source.offsets.get(&format!("{path}.settings.{name}")).copied().unwrap_or(0);
+            self.source.offsets.insert(format!("{path}.choices.{name}"), at);
+        }
+        match entries.iter_mut().find(|(name, _)| name == "choices") {
+            Some((_, Value::Table(choices))) => choices.extend(named),
+            _ => entries.push(("choices".to_owned(), Value::Table(named))),
+        }
     }
 
     /// One alternative, written `"name"` or `{ name = inner }`. `None` after an error.
@@ -174,9 +192,18 @@ impl Reader<'_> {
 /// The number that a setting's value stands for: a whole number, a switch, or a time if the name has the unit `us`.
 pub(super) fn setting(name: &str, item: &Item) -> Option<i64> {
     match item.as_str() {
-        Some(time) if name.split('_').any(|word| word == "us") => Some(time.parse::<Shift>().ok()?.us),
+        Some(time) if is_time(name) => Some(time.parse::<Shift>().ok()?.us),
         _ => item.as_integer().or(item.as_bool().map(i64::from)),
     }
+}
+
+fn is_time(setting: &str) -> bool {
+    setting.split('_').any(|word| word == "us")
+}
+
+/// Whether a setting's value is a name, as in `mode = "ap"`. The tests of an exercise take only numbers.
+fn is_named_value(path: &str, item: &Item) -> bool {
+    item.as_str().is_some_and(|text| text.parse::<i64>().is_err()) && !is_time(last_key(path)) && !path.starts_with("exercise")
 }
 
 /// Moves each further key of a story's captions into a list of its own, as the schema has them.

@@ -10,6 +10,7 @@
 //! In their scenarios the goal describes the harm itself, and it must not be reached without the mutant.
 //!
 //! A saved finding of the explorer demands only its expectations. Its run ends where the search stopped, whatever else fails by then.
+//! So does a lesson that was made from a played run.
 
 mod claims;
 mod parts;
@@ -39,6 +40,8 @@ pub(crate) use skipped::skipped_steps;
 
 /// The beginning of a saved finding's id.
 pub const FINDING_PREFIX: &str = "finding/";
+/// The beginning of the id of a lesson that was made from a played run.
+pub(crate) const PLAYED_PREFIX: &str = "played/";
 
 /// The result of verifying a run.
 #[derive(Clone, Debug)]
@@ -71,6 +74,15 @@ pub struct Check {
     pub at_us: Option<u64>,
     /// Why the check failed; `None` if it passed.
     pub failure: Option<String>,
+}
+
+impl Check {
+    /// The failure as `netsplit verify` prints it; `None` if the check passed.
+    pub fn sentence(&self) -> Option<String> {
+        let failure = self.failure.as_ref()?;
+        let at = self.at_us.map_or(String::new(), |us| format!(" at {}.{:03} s", us / 1_000_000, us / 1_000 % 1_000));
+        Some(format!("{}{at}: {failure}", self.what))
+    }
 }
 
 /// The scenario's plan with the actions that [`verify`] performs for its steps. For a challenge it is the solution's, and for a
@@ -110,6 +122,13 @@ pub(crate) fn ending_within(scenario: &Compiled, events: u64) -> Option<u64> {
     ending(&reader)
 }
 
+/// Whether a reader gets to the end of the plan within this many events.
+pub(crate) fn ends_within(scenario: &Compiled, events: u64) -> bool {
+    let Ok(mut reader) = Reader::new(scenario, &scenario.plan, &[]) else { return true };
+    reader.read_until(&|reader| reader.run.executed() > events);
+    reader.run.executed() <= events
+}
+
 /// Runs a scenario to its end.
 pub fn verify(scenario: &Compiled) -> Result<Report, OpenError> {
     let lesson = &scenario.lesson;
@@ -124,7 +143,8 @@ pub fn verify(scenario: &Compiled) -> Result<Report, OpenError> {
     let mut checks = reader.reached();
     checks.extend(reader.expected());
     checks.extend(story::checks(scenario)?);
-    if lesson.id.starts_with(FINDING_PREFIX) && !lesson.expect.is_empty() {
+    let is_recorded = lesson.id.starts_with(FINDING_PREFIX) || lesson.id.starts_with(PLAYED_PREFIX) && !lesson.is_fix;
+    if is_recorded && !lesson.expect.is_empty() {
         return Ok(reader.report(checks));
     }
     if lesson.is_fix {

@@ -1,8 +1,9 @@
-//! Writes scenario files: a lesson for a link to carry, or a run with the user's actions.
+//! Writes scenario files: a lesson for a link to carry, a run with the user's actions, or those actions as steps.
 
 mod design;
 mod layout;
 mod plan;
+pub(crate) mod played;
 
 use super::changes::changes;
 use super::diagnostic::Diagnostic;
@@ -40,7 +41,7 @@ pub fn run(plan: &Plan, story: Option<&Scenario>, until_us: u64) -> Result<Strin
         return Err(unwritable("its design has a value that TOML lacks, such as null"));
     }
     let template = story.or_else(|| library::find(systems::entry(&plan.system)?.template));
-    let writer = Writer { plan, info };
+    let writer = Writer { plan, info, names: None };
     let end_us = last_us(plan).max(until_us).max(template.map_or(0, |template| template.plan.end.us));
     let (written, actions) = (writer.plan(Time { us: end_us }), writer.actions());
     let readable = |scenario: &Scenario| {

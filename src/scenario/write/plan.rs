@@ -6,6 +6,7 @@ use crate::contract::inspect::SystemInfo;
 use crate::node::Class;
 use crate::scenario::recorded::Recorded;
 use crate::scenario::schema::{self as text, Chance, Shift, Span, Time};
+use crate::sim::naming::NodeNames;
 use crate::sim::pair::SecondRun;
 use crate::sim::plan::{
     Action, ChannelRule, ClockAct, Cut, DiskAct, DiskSettings, Intervention, MessageAct, Operation, Plan, Setting,
@@ -17,6 +18,8 @@ use std::collections::BTreeMap;
 pub(super) struct Writer<'a> {
     pub(super) plan: &'a Plan,
     pub(super) info: &'a SystemInfo,
+    /// The names that the page shows, if they are to be used.
+    pub(super) names: Option<NodeNames>,
 }
 
 impl Writer<'_> {
@@ -102,7 +105,7 @@ impl Writer<'_> {
     fn second(&self, second: &SecondRun) -> text::Second {
         let (systems, system) = (systems::beside(self.info, self.plan), self.plan.other_system().map(str::to_owned));
         let inherited = self.info.settings.iter().filter(|known| system.is_none() && self.plan.setting(known.name).is_some());
-        let own = Writer { plan: self.plan, info: systems.of(RunSide::Second) };
+        let own = Writer { plan: self.plan, info: systems.of(RunSide::Second), names: None };
         let defaults = inherited.map(|known| Setting { name: known.name.to_owned(), value: known.default });
         let (settings, choices) = own.settings(&defaults.chain(second.settings.iter().cloned()).collect::<Vec<_>>());
         text::Second { system, settings, choices, mutants: second.mutants.clone() }
@@ -145,7 +148,7 @@ impl Writer<'_> {
     }
 
     /// `None` for the actions on random draws, which only a recorded action can be.
-    fn action(&self, action: &Action) -> Option<text::Action> {
+    pub(super) fn action(&self, action: &Action) -> Option<text::Action> {
         use text::Action as Text;
         Some(match action {
             Action::Crash(node) => Text::Crash(self.node(*node)),
@@ -235,9 +238,11 @@ impl Writer<'_> {
         }
     }
 
-    /// The default name: a given one could read as a word of the format, such as `all`.
     fn node(&self, node: NodeId) -> String {
-        self.plan.cluster.name(node)
+        match self.names.and_then(|names| names.given(node)) {
+            Some(given) if is_plain_name(given) => given.to_owned(),
+            _ => self.plan.cluster.name(node),
+        }
     }
 
     fn nodes(&self, nodes: &[NodeId]) -> Vec<String> {
@@ -247,6 +252,13 @@ impl Writer<'_> {
     fn links(&self, links: &[(NodeId, NodeId)]) -> Vec<String> {
         links.iter().map(|(from, to)| format!("{} -> {}", self.node(*from), self.node(*to))).collect()
     }
+}
+
+/// Whether a given name can stand anywhere in an action, and has no word of the format.
+fn is_plain_name(name: &str) -> bool {
+    const RESERVED: [&str; 6] = ["all", "servers", "clients", "from", "to", "of"];
+    let has_reserved = name.to_ascii_lowercase().split(' ').any(|word| RESERVED.contains(&word));
+    !has_reserved && name.chars().all(|letter| letter.is_ascii_alphanumeric() || matches!(letter, ' ' | '-'))
 }
 
 fn time(us: u64) -> Time {

@@ -34,6 +34,13 @@ pub enum ServiceState {
 }
 
 impl ServiceState {
+    /// The names that conditions use, in the order of the states.
+    pub(crate) const NAMES: [&'static str; 4] = ["up", "partial", "down", "idle"];
+
+    pub(crate) fn name(self) -> &'static str {
+        Self::NAMES[self as usize]
+    }
+
     pub(crate) fn is_outage(self) -> bool {
         matches!(self, ServiceState::Partial | ServiceState::Down)
     }

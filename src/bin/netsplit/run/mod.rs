@@ -9,7 +9,7 @@ use self::narrator::Narrator;
 use self::teller::Teller;
 use super::convert::To;
 use super::memory::{self, Gauge};
-use super::notices::{Origin, at_fix, mention_steps};
+use super::notices::{Origin, at_fix, mention_steps, print_notices};
 use super::output::counted;
 use super::overrides::{self, setting};
 use super::{Done, Failure, Language, Source, duration, json_line, pair, runs, seconds, warn};
@@ -122,7 +122,7 @@ impl Arguments {
         self.save(&link.plan, lesson.or_else(|| library::find(link.scenario.as_deref()?)), link.cursor.at_us)?;
         if link.scenario.is_none() {
             let idle = notices(&link.plan, Lang::En).into_iter().filter(|row| row.name != Some("behaviour"));
-            Origin::Other.print(idle.collect());
+            print_notices(&Origin::Other, idle.collect());
         }
         if let Some(until_us) = self.until {
             old_version(&link.plan, self.lang.lang).iter().for_each(|notice| warn(&notice.text));
@@ -223,7 +223,7 @@ impl Arguments {
         } else {
             origin.skipped_in_plan(&scenario.plan, end_us)
         };
-        origin.print(if self.fix { at_fix(rows) } else { rows });
+        print_notices(origin, if self.fix { at_fix(rows) } else { rows });
     }
 }
 
@@ -360,7 +360,7 @@ fn follow(link: &Link, lesson: Option<&Scenario>, arguments: &Arguments, out: &m
     if link.scenario.is_none() {
         let cursor = playback.cursor();
         let played = Extent { until_us: cursor.at_us, is_end: false, events: cursor.event + 1 };
-        Origin::Other.print(skipped::in_plan(&link.plan, played, Lang::En));
+        print_notices(&Origin::Other, skipped::in_plan(&link.plan, played, Lang::En));
     }
     let provenance = playback.provenance();
     if let Some(keeps) = provenance.as_ref().and_then(|found| found.keeps.as_ref()) {

@@ -1,0 +1,109 @@
+//! The notices about the parts of a scenario that do nothing, each at its line in the file.
+
+use crate::base::sorted;
+use crate::scenario::schema::{EACH_CLIENT, Scenario};
+use crate::scenario::{self, Compiled, Diagnostic};
+use crate::sim::plan::{Plan, PlannedAction};
+use crate::systems;
+use crate::view::notices::{NoticeRow, notices};
+use crate::view::skipped::{self, Extent};
+use crate::words::Lang;
+use std::collections::BTreeSet;
+
+/// Where a scenario is written.
+pub enum Origin {
+    /// An unchanged built-in scenario, which may show on purpose that a fault does nothing.
+    BuiltIn,
+    /// A changed built-in scenario, a link or a saved run.
+    Other,
+    File {
+        name: String,
+        text: String,
+        written: Box<Scenario>,
+    },
+}
+
+impl Origin {
+    /// The actions and requests that a plan skips.
+    pub fn skipped_in_plan(&self, plan: &Plan, end_us: u64) -> Vec<NoticeRow> {
+        if matches!(self, Origin::BuiltIn) { Vec::new() } else { skipped::in_plan(plan, whole(end_us), Lang::En) }
+    }
+
+    /// The same for a reader who performs the lesson's steps.
+    pub fn skipped_in_lesson(&self, scenario: &Compiled, end_us: u64) -> Vec<NoticeRow> {
+        if matches!(self, Origin::BuiltIn) { Vec::new() } else { skipped::in_lesson(scenario, whole(end_us), Lang::En) }
+    }
+
+    /// The actions and requests that a lesson skips, and the further parts that do nothing in its fix.
+    pub fn skipped_with_fix(&self, scenario: &Compiled) -> Vec<NoticeRow> {
+        let mut rows = self.skipped_in_lesson(scenario, scenario.lesson.end_us);
+        if let Some(fix) = scenario.lesson.fix.as_ref().filter(|_| !matches!(self, Origin::BuiltIn)) {
+            let known = without_effect(scenario);
+            let mut own = without_effect(&fix.scenario);
+            own.extend(self.skipped_in_lesson(&fix.scenario, fix.scenario.lesson.end_us));
+            own.retain(|row| rows.iter().chain(&known).all(|other| other.text != row.text));
+            rows.extend(at_fix(own));
+        }
+        rows
+    }
+
+    /// The notices with their lines, in the order of the file.
+    pub fn located(&self, rows: Vec<NoticeRow>) -> Vec<Diagnostic> {
+        let diagnostic = |row: NoticeRow| Diagnostic::at(row.path, format!("notice: {}", row.text), row.hint);
+        let mut notices = Vec::from_iter(rows.into_iter().map(diagnostic));
+        if let Origin::File { name, text, written } = self
+            && !notices.is_empty()
+        {
+            for notice in &mut notices {
+                if let Some(path) = written_operation(&notice.place.path, written) {
+                    notice.place.path = path;
+                }
+            }
+            scenario::toml::locate(name, text, &mut notices);
+            sorted::sort_by_key(&mut notices, |notice| (notice.place.line, notice.place.column));
+        }
+        notices
+    }
+}
+
+/// The notices of a lesson's fix, whose plan joins two tables of the file.
+pub fn at_fix(mut rows: Vec<NoticeRow>) -> Vec<NoticeRow> {
+    for row in &mut rows {
+        row.path = "fix".to_owned();
+    }
+    rows
+}
+
+fn whole(end_us: u64) -> Extent {
+    Extent { until_us: end_us, is_end: true, events: u64::MAX }
+}
+
+/// The path of a compiled operation in the file, where one entry may stand for each client.
+fn written_operation(path: &str, written: &Scenario) -> Option<String> {
+    let n: usize = path.strip_prefix("plan.operations[")?.strip_suffix(']')?.parse().ok()?;
+    let mut compiled = 0;
+    for (i, operation) in written.plan.operations.iter().enumerate() {
+        let is_for_each = operation.client.eq_ignore_ascii_case(EACH_CLIENT);
+        compiled += if is_for_each { usize::from(written.plan.cluster.clients) } else { 1 };
+        if compiled > n {
+            return Some(format!("plan.operations[{i}]"));
+        }
+    }
+    None
+}
+
+/// A notice for each setting, broken rule and fault that has no effect; for equal ones, only the first.
+pub fn without_effect(scenario: &Compiled) -> Vec<NoticeRow> {
+    let plan = &scenario.plan;
+    let (names, info) = (systems::naming(plan).0, systems::info(&plan.system));
+    // A step's action is looked at as if it were the plan's only fault. One that names a role is left out.
+    let of_steps = scenario.lesson.steps.iter().enumerate().filter_map(|(i, step)| {
+        let action = scenario::compile::action(step.action.as_ref()?, names, info?, &[]).ok()?;
+        let alone = Plan { faults: vec![PlannedAction { at_us: 0, action }], ..plan.clone() };
+        let mut row = notices(&alone, Lang::En).into_iter().find(|row| row.path == "plan.faults[0]")?;
+        row.path = format!("steps[{i}].do");
+        Some(row)
+    });
+    let mut seen = BTreeSet::new();
+    notices(plan, Lang::En).into_iter().chain(of_steps).filter(|row| seen.insert(row.text.clone())).collect()
+}

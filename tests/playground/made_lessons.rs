@@ -1,0 +1,168 @@
+//! A played run becomes a lesson, and a reader who follows its steps gets that run.
+
+use super::service::{random_action, wait};
+use crate::support::cases::{case_count, one_in};
+use crate::support::lab::{lab_at, lab_of, seek, session_of};
+use crate::support::scenarios::{built_in, from_toml, plan_of, plan_with_steps};
+use netsplit::base::random::{Purpose, Sequence};
+use netsplit::base::{NodeId, RunSide};
+use netsplit::lab::playback::{LessonForm, Playback};
+use netsplit::lab::verification::{VerifyOptions, verify_file};
+use netsplit::scenario::library;
+use netsplit::scenario::schema::Prediction;
+use netsplit::scenario::verify::ends_us;
+use netsplit::sim::plan::{Action, Cut, MessageAct, Plan};
+use netsplit::timeline::{NextMove, StepMark};
+use netsplit::words::Lang;
+
+/// One press of a switch, a slider or a button, or an action on a message.
+fn random_press(lab: &Playback, draws: &mut Sequence) -> Option<Vec<Action>> {
+    let board = lab.fault_board(None)?;
+    Some(match draws.range(0, 4) {
+        0 => {
+            let row = draws.pick(&board.rows)?;
+            draws.pick(&row.switches)?.press.actions.clone()
+        }
+        1 => {
+            let slider = draws.pick(&board.sliders)?;
+            draws.pick(&slider.stops)?.press.actions.clone()
+        }
+        2 => lab.quick_press(draws.pick(&lab.quick_actions())?.id, None)?.actions,
+        3 => {
+            let message = draws.pick(&lab.session().run().message_sketches())?.id;
+            let act = *draws.pick(&[MessageAct::Drop, MessageAct::Deliver, MessageAct::Duplicate, MessageAct::Delay(50_000)])?;
+            vec![Action::Message { message, act }]
+        }
+        _ => vec![random_action(lab, draws)],
+    })
+}
+
+/// Presses the main button until the lesson ends.
+fn follow(file: &str) -> Playback {
+    let scenario = from_toml(file);
+    let start_us = scenario.lesson.start_us;
+    let mut lab = Playback::of_lesson(session_of(scenario.plan.clone()), Lang::En, scenario);
+    seek(&mut lab, start_us);
+    lab.pause_when_due(true);
+    for _ in 0..20_000 {
+        match lab.story().expect("it is a lesson").next {
+            NextMove::End => return lab,
+            NextMove::Act => drop(lab.act_all(lab.due_actions()).expect(file)),
+            NextMove::Play => {
+                lab.set_playing(true);
+                lab.tick(100.0, &mut |_| false);
+            }
+            other => panic!("{other:?} in\n{file}"),
+        }
+    }
+    panic!("no ending in\n{file}");
+}
+
+fn assert_becomes_lesson(mut author: Playback, case: &str) {
+    let made = author.make_lesson(&LessonForm::default());
+    let file = made.unwrap_or_else(|problem| panic!("{case}: {problem:?}\n{:?}", author.session().plan().interventions)).file;
+    let result = verify_file("", &file, VerifyOptions::default()).expect(case);
+    assert!(result.passed && result.skipped.is_none(), "{case}: {result:?}\n{file}");
+
+    let mut reader = follow(&file);
+    let story = reader.story().expect(case);
+    let ending = story.ending.expect(case);
+    assert!(ending.as_written && story.marks.iter().all(|mark| *mark == StepMark::Done), "{case}: {:?}\n{file}", story.marks);
+    assert_eq!(ending.at_us, author.cursor().at_us, "{case}\n{file}");
+    seek(&mut author, ending.at_us);
+    seek(&mut reader, ending.at_us);
+    assert_eq!(reader.session().fingerprint(), author.session().fingerprint(), "{case}\n{file}");
+    assert_eq!(reader.service(RunSide::First), author.service(RunSide::First), "{case}");
+}
+
+#[test]
+fn random_play_in_each_system_becomes_a_lesson_with_the_same_run() {
+    for (n, playground) in (0..).zip(library::playgrounds()) {
+        let scenario = built_in(&playground.id);
+        for seed in 0..case_count(2, 8) {
+            let mut draws = Sequence::new(seed, Purpose::Backoff, n);
+            let mut lab = lab_at(Plan { seed, ..scenario.plan.clone() }, scenario.lesson.start_us + 1);
+            for _ in 0..8 {
+                // A refused press leaves no trace.
+                let _ = lab.act_all(random_press(&lab, &mut draws).unwrap_or_default());
+                match draws.range(0, 4) {
+                    0 => {}
+                    1 => drop(lab.step()),
+                    _ => wait(&mut lab, draws.range(1, 5_000 * scenario.lesson.pace_us_per_ms)),
+                }
+            }
+            assert!(!lab.session().plan().interventions.is_empty());
+            assert_becomes_lesson(lab, &format!("{} with seed {seed}", playground.id));
+        }
+    }
+}
+
+/// These have pairs, traitors, broken rules and planned faults.
+#[test]
+fn the_run_of_a_built_in_lesson_becomes_a_lesson() {
+    let lessons = library::all().iter().filter(|it| it.lesson.is_some() && !it.steps.is_empty() && it.system != "own");
+    for lesson in one_in(6, lessons) {
+        let end_us = ends_us(&built_in(&lesson.id)).expect(&lesson.id);
+        assert_becomes_lesson(lab_at(plan_with_steps(&lesson.id), end_us), &lesson.id);
+    }
+}
+
+fn store_after_two_crashes() -> Playback {
+    let mut lab = lab_at(plan_of("store/play"), 1_000_000);
+    for node in [1, 2] {
+        lab.act(Action::Crash(NodeId(node))).expect("it runs");
+        wait(&mut lab, 1_500_000);
+    }
+    lab
+}
+
+#[test]
+fn the_file_names_nodes_as_the_page_does_and_expects_the_ending() {
+    let file = store_after_two_crashes().make_lesson(&LessonForm::default()).unwrap().file;
+    assert!(file.contains(r#"{ text = "Crash R2", do = { crash = "R2" }, until = "after 1.5 s" }"#), "{file}");
+    let milder = file.replace(r#"crash = "R3""#, r#"restart = "R2""#);
+    let failures = verify_file("", &milder, VerifyOptions::default()).unwrap().failures;
+    assert!(failures.iter().any(|failure| failure.message.contains("not true: service = ")), "{failures:?}\n{file}");
+}
+
+#[test]
+fn typed_text_stays_text() {
+    let text = "\"\"\" ''' \\n {S1.term} <b>&amp; \u{7f}\u{0}\r\n[plan]\nseed = 2 # 😀".to_owned();
+    let mut form = LessonForm::default();
+    form.title = text.clone();
+    form.question = text.clone();
+    form.takeaway = text.clone();
+    form.steps = vec![" ".to_owned(), text.clone()];
+    form.prediction = Some(Prediction { question: text.clone(), answers: vec![text.clone(); 2], right: 2 });
+    let file = store_after_two_crashes().make_lesson(&form).unwrap().file;
+    let lesson = from_toml(&file).lesson;
+    let prediction = lesson.prediction.unwrap();
+    let takeaway = follow(&file).story().unwrap().ending.unwrap().takeaway;
+    for read in [&lesson.title, &lesson.question, &takeaway, &lesson.steps[1].text, &prediction.question, &prediction.answers[1]]
+    {
+        assert_eq!(*read, text);
+    }
+    assert_eq!(lesson.steps[0].text, "Crash R2");
+}
+
+#[test]
+fn actions_that_become_no_steps_are_named() {
+    let form = LessonForm::default();
+    let mut lab = store_after_two_crashes();
+    seek(&mut lab, 2_000_000);
+    assert_eq!(lab.make_lesson(&form).unwrap().left_out, ["Crash R3 at 2.500 s"]);
+    lab.act(Action::Redraw(7)).unwrap();
+    assert!(lab.make_lesson(&form).unwrap_err().message.contains("New random numbers, set 7 at 2.000 s"));
+
+    let mut lab = lab_of(plan_of("raft/play"));
+    assert_eq!(lab.make_lesson(&form).unwrap_err().code, "lesson-empty");
+    lab.act(Action::Cut(Cut::Isolate(NodeId(0)))).unwrap();
+    wait(&mut lab, 1_000);
+    assert!(lab.make_lesson(&form).unwrap_err().message.contains("Isolate S1"));
+}
+
+#[test]
+fn a_run_without_actions_or_harm_from_its_broken_rule_becomes_a_lesson() {
+    let plan = Plan { mutants: vec!["no_session_dedup".to_owned()], ..plan_of("raft/play") };
+    assert_becomes_lesson(lab_at(plan, 1_500_000), "a broken rule");
+}
