@@ -201,8 +201,8 @@ fn every_language_tells_every_scenario_in_all_its_parts_and_nothing_else() {
             let hints = scenario.challenge.as_ref().map_or(0, |challenge| challenge.hints.len());
             parts.extend((1..=hints).map(|n| format!("hints.{n}")));
             parts.extend(scenario.incident.iter().flat_map(|_| ["incident.report", "incident.leaves_out"].map(str::to_owned)));
+            parts.retain(|part| part != "happened" || !scenario.happened.is_empty());
             if let Some(exercise) = &scenario.exercise {
-                parts.retain(|part| part != "happened" || !scenario.happened.is_empty());
                 parts.push("exercise.goal".to_owned());
                 let lists = [
                     ("hints", exercise.hints.len()),

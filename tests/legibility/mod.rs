@@ -9,9 +9,10 @@ mod moments;
 mod predictions;
 mod subjects;
 mod variants;
+mod walkthroughs;
 
 use crate::support::legibility::text_faults;
-use crate::support::scenarios::built_in;
+use crate::support::scenarios::{built_in, is_walkthrough};
 use netsplit::base::RunSide;
 use netsplit::drawing::geometry::Point;
 use netsplit::drawing::layout::ViewOptions;
@@ -138,7 +139,7 @@ fn faults_of(id: &str) -> BTreeMap<String, Vec<String>> {
 }
 
 fn check(system: &str) {
-    let own = library::all().iter().filter(|it| it.id.split('/').next() == Some(system));
+    let own = library::all().iter().filter(|it| it.id.split('/').next() == Some(system) && !is_walkthrough(it));
     let taught = own.filter(|it| it.parent.is_none() || it.story.is_some() || it.challenge.is_some() || it.incident.is_some());
     let mut lines = Vec::new();
     for scenario in taught.filter(|it| it.id.contains(&std::env::var("NETSPLIT_SCENARIO").unwrap_or_default())) {

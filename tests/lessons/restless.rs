@@ -2,7 +2,7 @@
 
 use crate::support::cases::{case_count, one_in};
 use crate::support::lab::session_of;
-use crate::support::scenarios::built_in;
+use crate::support::scenarios::{built_in, is_walkthrough};
 use netsplit::base::NodeId;
 use netsplit::base::random::{Purpose, Sequence};
 use netsplit::lab::playback::{PauseOn, Playback, SPEED_MAX, StoryRow};
@@ -208,9 +208,10 @@ fn written_and_compiled(id: &str) -> (&'static Scenario, Compiled) {
     (library::find(id).expect("it is built in"), built_in(id))
 }
 
-/// Checks each scenario that has steps, and reports all that fail.
+/// Checks each scenario that has steps, and reports all that fail. `sessions/walkthrough.rs` has the readers of walkthroughs.
 fn check_all(is_chosen: impl Fn(&Scenario) -> bool, check: fn(&Scenario, &Compiled)) {
-    let chosen = library::all().iter().filter(|scenario| !scenario.steps.is_empty() && is_chosen(scenario));
+    let chosen =
+        library::all().iter().filter(|scenario| !scenario.steps.is_empty() && !is_walkthrough(scenario) && is_chosen(scenario));
     let fails = |id: &&str| std::panic::catch_unwind(|| check(written_and_compiled(id).0, &written_and_compiled(id).1)).is_err();
     assert_eq!(one_in(9, chosen).map(|scenario| scenario.id.as_str()).filter(fails).collect::<Vec<_>>(), [""; 0]);
 }

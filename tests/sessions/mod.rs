@@ -16,3 +16,4 @@ mod strips;
 mod time_bar;
 mod traitor_lesson;
 mod two_systems;
+mod walkthrough;

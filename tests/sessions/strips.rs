@@ -3,7 +3,7 @@
 use super::moves::{completed, sweep};
 use crate::support::cases::{all_cases, one_in};
 use crate::support::lab::session_of;
-use crate::support::scenarios::built_in;
+use crate::support::scenarios::{built_in, is_walkthrough};
 use netsplit::lab::playback::{MovableRow, Playback, SampleRow, SweepRow};
 use netsplit::scenario::{Compiled, library};
 use netsplit::view::rows::EndingRow;
@@ -80,7 +80,10 @@ fn check_flags(scenario: &Compiled) {
 
 #[test]
 fn every_flags_strip_agrees_with_fresh_runs_between_its_samples() {
-    let course = library::all().iter().filter(|scenario| scenario.lesson.is_some()).map(|scenario| built_in(&scenario.id));
+    let course = library::all()
+        .iter()
+        .filter(|scenario| scenario.lesson.is_some() && !is_walkthrough(scenario))
+        .map(|scenario| built_in(&scenario.id));
     let lessons = course
         .filter(|Compiled { lesson, .. }| lesson.challenge.is_none() && lesson.exercise.is_none() && lesson.search.is_none());
     let mut failed = Vec::new();

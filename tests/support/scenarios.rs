@@ -1,6 +1,7 @@
 //! Scenarios, built in or written in a test.
 
 use netsplit::scenario::compile::Compiled;
+use netsplit::scenario::schema::Scenario;
 use netsplit::scenario::verify::with_steps;
 use netsplit::scenario::{file, library};
 use netsplit::sim::plan::Plan;
@@ -8,6 +9,10 @@ use netsplit::sim::plan::Plan;
 #[track_caller]
 pub(crate) fn built_in(id: &str) -> Compiled {
     library::compiled(id).expect(id).expect(id)
+}
+
+pub(crate) fn is_walkthrough(scenario: &Scenario) -> bool {
+    scenario.story.as_ref().is_some_and(|story| story.walkthrough)
 }
 
 /// The plan of a built-in scenario, before the reader acts.

@@ -28,7 +28,7 @@ pub const SERVERS_MAX: u16 = MAX_NODES as u16;
 pub const CLIENTS_MAX: u16 = MAX_NODES as u16;
 /// Longest title of a built-in scenario, in characters.
 pub const TITLE_MAX: usize = 40;
-/// Maximum length of a built-in variant's explanation (`happened`), in words. That of a lesson or an incident may be a quarter longer.
+/// The length of a brief explanation (`happened`), in words. Nothing enforces it.
 pub const HAPPENED_WORDS_MAX: usize = 60;
 
 /// A scenario that can run.

@@ -6,7 +6,7 @@ use crate::legibility::decisive::shows;
 use crate::legibility::moments::{follow, opened};
 use crate::legibility::{WINDOWS, pictures};
 use crate::support::lab::seek;
-use crate::support::scenarios::built_in;
+use crate::support::scenarios::{built_in, is_walkthrough};
 use netsplit::lab::playback::SPEED_MAX;
 use netsplit::scenario::library;
 use netsplit::words::Lang;
@@ -15,7 +15,7 @@ use netsplit::words::Lang;
 fn each_stop_shows_what_its_caption_says() {
     let mut lines = Vec::from_iter(include_str!("stops.txt").lines().map(|line| Vec::from_iter(line.split(" | "))));
     let mut faults = Vec::new();
-    for written in library::all().iter().filter(|it| it.lesson.is_some() || it.incident.is_some()) {
+    for written in library::all().iter().filter(|it| it.lesson.is_some() && !is_walkthrough(it) || it.incident.is_some()) {
         let scenario = built_in(&written.id);
         let mut lab = opened(&scenario, scenario.plan.clone());
         lab.set_speed(SPEED_MAX);

@@ -1,0 +1,148 @@
+//! A walkthrough's claims, the ways between its stops, and a reader who breaks its run.
+
+use crate::support::cases::one_in;
+use crate::support::lab::{seek, session_of};
+use crate::support::scenarios::{built_in, from_toml, is_walkthrough};
+use netsplit::base::NodeId;
+use netsplit::drawing::layout::ViewOptions;
+use netsplit::lab::playback::{PauseOn, Playback, SPEED_MAX, WalkthroughRow};
+use netsplit::scenario::{Compiled, file, library, verify};
+use netsplit::sim::plan::{Action, Plan};
+use netsplit::words::Lang;
+
+const FILE: &str = r#"
+system = "raft"
+start_at = "10 ms"
+plan = { cluster = { servers = 3, clients = 1 }, end = "5 s" }
+steps = [
+    { text = "Election", until = "1 server with role = leader" },
+    { text = "Followers", until = "after 0 ms" },
+    { text = "Write", do = { request = { client = "client 1", ask = "put x 7" } }, until = "1 operation ok" },
+]
+
+[story]
+walkthrough = true
+captions = [
+    { text = "All follow.", about = "S1", claim = "all servers: role = follower" },
+    { text = "One leads.", about = "leader", claim = "1 server with role = leader" },
+    { text = "Two follow.", about = "follower", claim = "2 servers with role = follower" },
+    { text = "It is done.", about = "leader", claim = "exactly 1 operation ok", view = "log" },
+]
+"#;
+
+fn opened(scenario: &Compiled, plan: Plan) -> Playback {
+    let mut lab = Playback::of_lesson(session_of(plan), Lang::En, scenario.clone());
+    seek(&mut lab, scenario.lesson.start_us);
+    lab
+}
+
+fn at_stop(text: &str, stop: usize) -> Playback {
+    let scenario = from_toml(text);
+    let mut lab = opened(&scenario, scenario.plan.clone());
+    assert!(lab.go_to_stop(stop).unwrap());
+    lab
+}
+
+fn place(lab: &Playback) -> WalkthroughRow {
+    lab.walkthrough().expect("it is a walkthrough")
+}
+
+fn callout(lab: &Playback) -> Option<String> {
+    lab.scene("cluster", &ViewOptions::sized(1000.0, 470.0))?.find("callout")?.label.clone()
+}
+
+/// Takes the open step's actions and plays to its end, as Next does.
+fn next(lab: &mut Playback) {
+    lab.act_all(lab.due_actions()).expect("the step can be performed");
+    lab.set_speed(SPEED_MAX);
+    lab.set_pause_on(PauseOn { violation: false, step: true, goal: false });
+    lab.set_playing(true);
+    lab.tick(100.0, &mut |at| at > 1_000_000);
+}
+
+#[test]
+fn next_back_and_a_link_arrive_at_the_same_stops() {
+    let written = one_in(3, library::all().iter().filter(|scenario| is_walkthrough(scenario)));
+    for scenario in written.map(|scenario| built_in(&scenario.id)).chain([from_toml(FILE)]) {
+        let mut lab = opened(&scenario, scenario.plan.clone());
+        let mut seen = vec![place(&lab)];
+        for _ in &scenario.lesson.steps {
+            next(&mut lab);
+            seen.push(place(&lab));
+        }
+        for (stop, first) in seen.iter().enumerate().rev() {
+            assert!(first.stop == stop && first.text.is_some(), "{}, {stop}: {first:?}", scenario.lesson.id);
+            assert!(lab.go_to_stop(stop).unwrap());
+            assert_eq!(place(&lab), *first);
+        }
+        for first in &seen[1..] {
+            next(&mut lab);
+            assert_eq!(place(&lab), *first);
+        }
+        assert_eq!(lab.branches().len(), 1);
+        lab.go_to_stop(2).unwrap();
+        let link = lab.link(None);
+        let mut sent = opened(&scenario, link.plan.clone());
+        sent.follow(&link);
+        sent.work(&mut |_| false);
+        assert_eq!(place(&sent), seen[2]);
+    }
+}
+
+#[test]
+fn a_broken_run_shows_no_stop_and_is_kept_when_the_reader_returns() {
+    for stop in 0..4 {
+        let mut lab = at_stop(FILE, stop);
+        let before = place(&lab);
+        assert_eq!(callout(&lab), before.text);
+        lab.act(Action::Crash(NodeId(2))).unwrap();
+        for at_us in &before.stops_us[stop..] {
+            seek(&mut lab, *at_us);
+            let now = place(&lab);
+            assert_eq!((now.stop, now.off_route, now.text), (stop, true, None));
+            assert!(callout(&lab).is_none_or(|text| !FILE.contains(&text)));
+        }
+        assert!(lab.go_to_stop(stop).unwrap());
+        assert_eq!(place(&lab), before);
+        assert_eq!(lab.branches().len(), 2);
+        assert!(lab.go_to_stop(3).unwrap() && lab.goal_reached());
+    }
+}
+
+#[test]
+fn a_skipped_action_and_another_plan_leave_the_route() {
+    let mut lab = at_stop(FILE, 0);
+    let last_us = place(&lab).stops_us[3];
+    seek(&mut lab, last_us);
+    assert_eq!((place(&lab).stop, place(&lab).off_route), (2, true));
+    assert!(lab.go_to_stop(3).unwrap() && !lab.go_to_stop(4).unwrap());
+    assert_eq!(callout(&lab).as_deref(), Some("It is done."));
+
+    let scenario = from_toml(FILE);
+    let mut other = opened(&scenario, Plan { seed: 99, ..scenario.plan.clone() });
+    assert!(place(&other).other_plan && place(&other).text.is_none() && !other.go_to_stop(1).unwrap());
+}
+
+#[test]
+fn a_claim_is_checked_at_its_own_stop() {
+    assert!(verify(&from_toml(FILE)).unwrap().passed());
+    let too_early = FILE.replace("2 servers with role = follower", "1 operation ok");
+    let report = verify(&from_toml(&too_early)).unwrap();
+    let failed = Vec::from_iter(report.checks.iter().filter(|check| check.failure.is_some()).map(|check| check.what.as_str()));
+    assert_eq!(failed, ["the claim of stop 3 is true"]);
+    assert_eq!(place(&at_stop(&too_early, 2)).text, None);
+}
+
+#[test]
+fn mistakes_in_a_walkthrough_are_named() {
+    for (part, by, message) in [
+        (r#", claim = "all servers: role = follower""#, "", "the stop has no claim"),
+        (r#"{ text = "Followers", until = "after 0 ms" },"#, "", "there are 4 captions for 2 steps"),
+        (r#"view = "log""#, r#"view = "logs""#, "has no view `logs`"),
+        ("walkthrough = true", "", "only a walkthrough changes its view"),
+        ("start_at", "goal = 'time >= 1 s'\nstart_at", "a walkthrough has no `goal`"),
+    ] {
+        let mistakes = file::read("test.toml", &FILE.replace(part, by)).expect_err(message);
+        assert!(mistakes.len() == 1 && mistakes[0].message.contains(message), "{mistakes:?}");
+    }
+}
