@@ -500,10 +500,13 @@ fn the_page_holds_a_picture_of_its_opening_moment() {
 fn the_page_holds_the_beginning_of_its_story() {
     let scenario = opening();
     let compiled = compile(scenario, netsplit::systems::info(&scenario.system).expect("it is there")).expect("it compiles");
+    let mut parts = serde_json::json!(netsplit::view::rows::LessonParts::new(Lang::En, &compiled.lesson, &compiled.plan));
+    assert_eq!(parts["asks_after"], 0, "it asks before the first step");
+    let order: Vec<usize> = serde_json::from_value(parts["answer_order"].take()).expect("they are indexes");
     let Lesson { question, about, steps, prediction, .. } = compiled.lesson;
     let prediction = prediction.expect("it asks for a prediction");
     let option = |answer: &String| format!(r#"<label><input type="radio" name="opening-guess">{answer}</label>"#);
-    let (asked, options) = (&prediction.question, prediction.answers.iter().map(option).collect::<String>());
+    let (asked, options) = (&prediction.question, order.iter().map(|n| option(&prediction.answers[*n])).collect::<String>());
     let steps: Vec<&str> = steps.iter().map(|step| &*step.text).collect();
     assert!(!format!("{question}{about}{steps:?}{prediction:?}").contains(['<', '>', '&']), "it needs no escape");
     let (first, others) = steps.split_first().expect("there is something to do");

@@ -72,6 +72,30 @@ fn a_list_crashes_two_followers_and_waits_count_from_their_step() {
     assert_eq!(ends, [1_400_000, 1_650_000, 2_100_000, 2_000_000]);
 }
 
+fn with_prediction(keys: &str) -> String {
+    format!("{LESSON}[prediction]\nquestion = 'How many?'\nanswers = ['a', 'b', 'c', 'd', 'e']\nright = 2\n{keys}")
+}
+
+#[test]
+fn a_file_says_when_and_in_which_order_its_prediction_is_asked() {
+    let parts = |scenario: &Compiled| json!(LessonParts::new(Lang::En, &scenario.lesson, &scenario.plan));
+    let usual = parts(&from_toml(&with_prediction("")));
+    assert_eq!((&usual["asks_after"], &usual["answer_order"]), (&json!(0), &json!([0, 1, 2, 3, 4])));
+
+    let text = with_prediction("step = 3\nshuffle = true\n[story]\nleaves_out = 'Disks.'");
+    let (written, scenario) = file::read("test.toml", &text).unwrap();
+    let own = parts(&scenario);
+    assert_eq!((&own["asks_after"], &own["leaves_out"]), (&json!(2), &json!("Disks.")));
+    assert_ne!(own["answer_order"], usual["answer_order"]);
+    assert_eq!(scenario.lesson.prediction, from_toml(&with_prediction("")).lesson.prediction);
+    assert_eq!(parts(&from_toml(&write::lesson(&written))), own, "a link keeps all three");
+
+    for step in [0, 4] {
+        let errors = file::read("test.toml", &with_prediction(&format!("step = {step}"))).unwrap_err();
+        assert_eq!(errors[0].place.path, "prediction.step");
+    }
+}
+
 #[test]
 fn the_fix_is_verified_and_can_fail() {
     let passes = |text: &str| verify_fix(&from_toml(text)).unwrap().expect("a fix").passed();

@@ -24,7 +24,7 @@ import { silenceStopped } from "./core.ts";
 import { pressEarly } from "./early.ts";
 import { listenToKeys } from "./keys.ts";
 import { followWorker, keepOffline, onNewWorker } from "./offline.ts";
-import { loadFlags, loadParts, loadPlayground } from "./on-demand.ts";
+import { loadFlags, loadGlossary, loadParts, loadPlayground } from "./on-demand.ts";
 import { followPointer } from "./pointing.ts";
 import { LabRoot } from "./root.ts";
 import { followRun } from "./run-address.ts";
@@ -69,7 +69,7 @@ if (root instanceof LabRoot) {
 async function loadRest({ wasm }: App) {
   await new Promise((done) => setTimeout(done, HEAD_START_MS));
   // A failure is reported when the reader needs the file.
-  await Promise.allSettled([loadParts(), loadFlags(), loadPlayground()]);
+  await Promise.allSettled([loadParts(), loadFlags(), loadGlossary(), loadPlayground()]);
   if (!wasm.core) return;
   addEventListener("online", () => wasm.download.hasFailed && wasm.download.retry());
   // Without the full module, the lesson's own is still worth storing.

@@ -39,6 +39,10 @@ export const loadPlayground = () =>
     () => false,
   );
 
+/** Loads the links to the glossary and the bibliography. Without them, terms and sources stay plain text. */
+export const loadGlossary = () =>
+  tracked(Promise.allSettled([import("../glossary/links.ts"), loadStyles("styles/glossary.css")]));
+
 const reportFailure = () => openDialog(t("Loading the lab"), () => [notLoaded()]);
 
 /** The notice of a failed import. A browser remembers the failure, so only a reload can try again. */

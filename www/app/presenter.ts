@@ -5,6 +5,7 @@
 
 import type { SearchLesson } from "../explorer/lesson.ts";
 import type { Lab } from "../netsplit.js";
+import { stepsUntilPrediction } from "../story/prediction.ts";
 import type { Actions } from "./actions.ts";
 import { currentBranchOf } from "./branches.ts";
 import type { Frames } from "./frames.ts";
@@ -63,6 +64,11 @@ export class Presenter {
   /** Elsewhere the page keys scroll, or turn the slides around an embed. */
   get takesPageKeys() {
     return this.settings.values.present || (this.isOn && (this.hasSteps || this.#search !== null));
+  }
+
+  /** Whether a class sees the prediction, and Play waits for it. An embed has no room for it, and its page may expect an ending. */
+  get asksClass() {
+    return this.settings.values.present && !document.documentElement.hasAttribute("data-embed");
   }
 
   /** Whether the lesson's question is answered. */
@@ -204,6 +210,7 @@ export class Presenter {
     this.#playing = null;
     this.frames.changed("moment");
     if (!isDone || !all || this.run.need().goal()) return;
+    if (this.asksClass && stepsUntilPrediction(this.run) === 0) return;
     this.#playing = { step, all, haste: 1, limit_us: Infinity };
     this.#restMs = REST_MS;
     this.run.need().play();

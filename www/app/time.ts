@@ -1,6 +1,7 @@
 /** Playing, pausing, stepping and seeking. */
 
 import type { EventRow } from "../netsplit.js";
+import { answerTo, stepsUntilPrediction } from "../story/prediction.ts";
 import { t } from "../ui/language.ts";
 import { duration, nextSpeed, speeds, time } from "../ui/words.ts";
 import { currentBranchOf } from "./branches.ts";
@@ -32,6 +33,8 @@ export class Time {
   /** The place at which the reader was told that time waits for a step. */
   #heldAt = "";
   #stopsWhenDue = false;
+  /** Whether playback stops at the prediction. The lab then pauses after every step, and is restarted before that one. */
+  #awaitsPrediction = false;
   /** The time of the next event in the chain that is playing. */
   #nextDue: (() => number) | null = null;
   /** The number of violations when playback began. */
@@ -91,6 +94,10 @@ export class Time {
     const lab = this.run.need();
     if (this.#reachesLimit(elapsed)) return void this.#stopAtLimit();
     const [tick, wasWatched] = [lab.tick(Math.min(elapsed, this.#msUntilDue())), this.watched !== null];
+    if (tick.paused_by === "step" && this.#isBeforePrediction) {
+      tick.paused_by = null;
+      lab.play();
+    }
     if (tick.moved) this.run.moved();
     this.run.keepPlanIfDue();
     // On a pause, show the event now, because no further frame will.
@@ -128,6 +135,16 @@ export class Time {
     this.#watch(null);
     this.#nextDue = nextDue;
     this.play();
+  }
+
+  /** Whether a step has ended on the way to the prediction, with no other reason to stop. */
+  get #isBeforePrediction() {
+    return this.#awaitsPrediction && !this.isWaiting && this.#hasPredictionAhead;
+  }
+
+  get #hasPredictionAhead() {
+    const { scenario } = this.run;
+    return scenario !== null && (stepsUntilPrediction(this.run) ?? 0) > 0 && answerTo(scenario) === null;
   }
 
   /** The playing time up to the chain's next event. A chain that has ended, or that a step has replaced, is forgotten. */
@@ -211,6 +228,8 @@ export class Time {
     if (this.run.needsRun()) return;
     if (this.run.waits) return this.#askForTurn();
     this.#violations = this.caption.violatedCount;
+    this.#awaitsPrediction = this.#stopsWhenDue && this.watched === null && this.#hasPredictionAhead;
+    this.run.need().pauseOn("step", this.#awaitsPrediction || this.watched !== null);
     this.run.need().play();
     this.frames.changed("moment");
   }

@@ -10,6 +10,7 @@ import { listenToKeys } from "../app/keys.ts";
 import { ACTION_NAMES, Limits } from "../app/limits.ts";
 import { moduleOf } from "../app/modules.ts";
 import { onNewWorker } from "../app/offline.ts";
+import { loadGlossary } from "../app/on-demand.ts";
 import { LabRoot } from "../app/root.ts";
 import { offerNewVersion } from "../app/version.ts";
 import { followProgram } from "../code/load.ts";
@@ -83,6 +84,7 @@ export async function openLab(
   await app.start(openFirst ? () => openFirst(app) : undefined);
   await drawn;
   await toOpening(app, options);
+  void loadGlossary();
   const wrong = [...options.wrong, ...(hasUnknownAction(app) ? ["actions"] : [])];
   if (wrong.length > 0)
     void app.address.report([{ name: "", value: t("The embed's URL has an invalid value for {name}.", { name: list(wrong) }) }]);

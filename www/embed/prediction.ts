@@ -1,5 +1,6 @@
 /** `<netsplit-predict>`: the main button of a folded story until the reader has predicted. It unfolds the setup and the answers. */
 
+import { isPredictionDue } from "../story/prediction.ts";
 import { h } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
@@ -13,10 +14,9 @@ class Predict extends Part {
 
   /** The styles hide it while the story shows the prediction, or has none that is open. */
   #draw() {
-    const { lab, time, actions, searchLesson } = this.app;
+    const { searchLesson } = this.app;
     const hasSearched = searchLesson.isSearching || searchLesson.ownsSearch;
-    this.hidden =
-      hasSearched || lab?.story()?.marks.length !== 0 || time.watched !== null || actions.doneUntil(Infinity).length > 0;
+    this.hidden = hasSearched || !isPredictionDue(this.app);
   }
 
   #ask() {

@@ -17,6 +17,15 @@ function summary(failed: number, passed: number, unknown: number) {
   return [passed > 0 && t("No check violated"), unknown > 0 && t("{n} unknown", { n: unknown })].filter(Boolean).join(", ");
 }
 
+/** Names the violated property: the one that the lesson is about, or else the first. */
+function violation(lab: Lab, verdicts: VerdictRow[]) {
+  const violated = verdicts.filter(({ status }) => status === "violated");
+  if (violated.length === 0) return undefined;
+  const subject = lab.lessonParts()?.violates;
+  const named = violated.find(({ property }) => property === subject) ?? violated[0];
+  return named && t("Violated: {property}", { property: named.name });
+}
+
 const runWith = (runs: RunSummary[], figure: string) =>
   runs.find(({ tally }) => tally.some(({ id, value }) => value && id === figure));
 
@@ -168,7 +177,7 @@ class Views extends Part {
     const distracts = (shown !== "violated" && isQuiet(this.app)) || (!own && violated > 0 && areIncidental(lab, verdicts));
     const isHidden = verdicts.length === 0 || (distracts && !this.closest("[data-embed]"));
     // A harmless outcome cannot name a red chip.
-    const verdict = shown === "violated" && !own?.harm ? undefined : own?.verdict;
+    const verdict = shown === "violated" && !own?.harm ? violation(lab, verdicts) : own?.verdict;
     const count = verdict && violated > 0 && shown === "violated" && h("small", null, " ", checks);
     // In a playground, a tick would seem to say that the service works.
     const isPlain = shown === "holds" && Boolean(this.app.run.playground);

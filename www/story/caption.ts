@@ -58,7 +58,14 @@ class CaptionBar extends Part {
     return unbroken(this.#spoken);
   }
 
+  /** A lesson's own sentence gets links to the glossary. Those of events change too quickly. */
+  #offerTerms() {
+    const { run, caption } = this.app;
+    this.#text.toggleAttribute("data-terms", !run.playing && !run.failure && run.lab?.story()?.caption === caption.text);
+  }
+
   #drawText() {
+    this.#offerTerms();
     const text = this.#shown;
     if (text === this.#text.textContent) return;
     this.#text.textContent = text;
@@ -73,6 +80,7 @@ class CaptionBar extends Part {
   #draw() {
     const { text, event, verdict } = this.app.caption.current;
     setText(this.#text, this.#shown);
+    this.#offerTerms();
     this.classList.toggle("violated", verdict !== null);
     this.classList.toggle("retold", verdict !== null && verdict.text !== text);
     const seen = verdict?.witness ? verdict : null;

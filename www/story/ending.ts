@@ -46,6 +46,7 @@ export function endingOf(app: App, now: Finished, { above, steps, choices, wayBa
     ...inShort(app, now),
     document.createElement("netsplit-invitation"),
     choices,
+    leftOut(parts),
     recap(app),
     h(
       "div",
@@ -63,7 +64,7 @@ export function endingOf(app: App, now: Finished, { above, steps, choices, wayBa
         "setup",
         t("Setup, steps, variants and sources"),
         parts.incident && incidentReport(parts.incident),
-        h("p", null, unbroken(scenario.sentences)),
+        h("p", { "data-terms": true }, unbroken(scenario.sentences)),
         steps,
         related(app, scenario),
       ),

@@ -6,6 +6,7 @@ import { positionOf } from "../app/runs.ts";
 import type { Ending, LessonParts, Plan, ScenarioText } from "../netsplit.js";
 import { h } from "../ui/dom.ts";
 import { language, t } from "../ui/language.ts";
+import type { Asking } from "./prediction.ts";
 
 export type Finished = { scenario: ScenarioText; parts: LessonParts; ending: Ending };
 
@@ -13,6 +14,8 @@ export type Finished = { scenario: ScenarioText; parts: LessonParts; ending: End
 type FirstRun = Pick<ScenarioText, "sentences" | "prediction"> & {
   position: string[];
   plan: Plan;
+  /** Missing in a run that an earlier version has stored. */
+  asking?: Asking;
   hasEnded?: boolean;
   finished?: Finished;
 };
@@ -32,6 +35,7 @@ export function noteRun(app: App, scenario: ScenarioText, parts: LessonParts, en
   const { sentences, prediction } = scenario;
   const plan: Plan = { ...app.run.need().plan(), interventions: [] };
   const first = { ...firstRuns.get(keyOf(scenario)), sentences, prediction, position: positionOf(parts.switches), plan };
+  first.asking = { asks_after: parts.asks_after, answer_order: parts.answer_order };
   if (ending) first.hasEnded = true;
   if (ending?.as_written) first.finished = { scenario, parts, ending };
   firstRuns.set(keyOf(scenario), first);
@@ -69,6 +73,14 @@ export function withSetup(app: App, scenario: ScenarioText, parts: LessonParts):
   if (!first) return scenario;
   const change = t("Your change: {switches}.", { switches: first.moved.join(", ") });
   return { ...scenario, prediction: first.prediction, sentences: `${first.sentences} ${change}` };
+}
+
+/** How the open run asks its prediction, which may be borrowed from a first run with more steps. */
+export function askingOf(app: App, scenario: ScenarioText, parts: LessonParts): Asking {
+  const first = skipped(app, scenario, parts);
+  if (!first?.prediction) return parts;
+  const { asks_after = 0, answer_order = [...first.prediction.answers.keys()] } = first.asking ?? {};
+  return { asks_after: Math.min(asks_after, scenario.steps.length - 1), answer_order };
 }
 
 /** The button that leads to a skipped first run. */

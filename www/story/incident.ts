@@ -10,7 +10,7 @@ export function incidentReport({ report, source, url }: Incident) {
   return h(
     "blockquote",
     { class: "incident" },
-    h("div", null, unbroken(report)),
+    h("div", { "data-terms": true }, unbroken(report)),
     h(
       "cite",
       null,
@@ -21,8 +21,9 @@ export function incidentReport({ report, source, url }: Incident) {
   );
 }
 
-export function leftOut({ leaves_out }: Incident) {
+export function leftOut({ leaves_out }: { leaves_out: string }) {
   return (
-    leaves_out !== "" && h("p", { class: "left-out" }, h("b", null, t("What the model leaves out.")), " ", unbroken(leaves_out))
+    leaves_out !== "" &&
+    h("p", { class: "left-out", "data-terms": true }, h("b", null, t("What the model leaves out.")), " ", unbroken(leaves_out))
   );
 }

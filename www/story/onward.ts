@@ -36,8 +36,15 @@ export function related(app: App, scenario: ScenarioText): HTMLElement {
     "div",
     { class: "related" },
     app.run.offersLinks && otherWays(app, scenario),
-    titledList("sources", t("Sources"), scenario.sources),
+    titledList("sources", t("Sources"), scenario.id === "" ? scenario.sources : scenario.sources.map(linkedSource)),
   );
+}
+
+/** Only for a built-in scenario: a file may cite another work of the same author and year. */
+function linkedSource(citation: string) {
+  const source = document.createElement("netsplit-source");
+  source.textContent = citation;
+  return source;
 }
 
 /** At the end of the tour, the takeaway of each lesson. A skipped lesson shows its question, to keep its prediction open. */

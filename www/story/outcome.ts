@@ -36,11 +36,11 @@ export function currentEnding({ lab, searchLesson }: App): Ending | null {
 export const paragraph = (phrases: Phrase[]) =>
   h(
     "p",
-    null,
+    { "data-terms": true },
     phrases.map(({ text, hue }) => (hue ? h("b", { "data-hue": hue }, unbroken(text)) : unbroken(text))),
   );
 
-export const takeawayLine = (text: string) => text !== "" && h("p", { class: "takeaway" }, unbroken(text));
+export const takeawayLine = (text: string) => text !== "" && h("p", { class: "takeaway", "data-terms": true }, unbroken(text));
 
 /** Written paragraphs and their takeaway. */
 export function explanation(

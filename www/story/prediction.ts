@@ -1,12 +1,16 @@
-/** The reader's prediction: the form before the steps. Answers are kept in the browser. */
+/** The reader's prediction: when it is asked, and its form. Answers are kept in the browser. */
 
+import type { App } from "../app/app.ts";
 import { PREFIX } from "../app/drafts.ts";
-import type { ScenarioText } from "../netsplit.js";
+import type { OpenRun } from "../app/run.ts";
+import type { LessonParts, ScenarioText } from "../netsplit.js";
 import { h } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { unbroken } from "../ui/words.ts";
 
 type Prediction = NonNullable<ScenarioText["prediction"]>;
+
+export type Asking = Pick<LessonParts, "asks_after" | "answer_order">;
 
 const PLACE = `${PREFIX}predictions`;
 
@@ -39,18 +43,37 @@ export function saveAnswer(scenario: ScenarioText, answer: number) {
   }
 }
 
-export function predictionForm({ question, answers }: Prediction, chosen: number | null, choose: (answer: number) => void) {
-  const option = (answer: string, n: number) =>
+/** The number of steps that remain before the prediction, which is negative after its step; null if the run has none. */
+export function stepsUntilPrediction({ lab, scenario }: OpenRun) {
+  const parts = scenario?.prediction && lab?.lessonParts();
+  return parts ? parts.asks_after - (lab?.story()?.marks.length ?? 0) : null;
+}
+
+/** Whether the run rests before the prediction's step. */
+export function isPredictionDue({ run, time, actions }: App) {
+  if (stepsUntilPrediction(run) !== 0 || time.watched !== null) return false;
+  // An embed may play by itself before its first step.
+  return run.lab?.lessonParts()?.asks_after === 0 ? actions.doneUntil(Infinity).length === 0 : !run.playing;
+}
+
+/** @param order the indexes of the answers as they are shown */
+export function predictionForm(
+  { question, answers }: Prediction,
+  order: number[],
+  chosen: number | null,
+  choose: (answer: number) => void,
+) {
+  const option = (n: number) =>
     h(
       "label",
       null,
-      h("input", { type: "radio", name: "guess", key: `guess${n}`, checked: chosen === n, onchange: () => choose(n) }),
-      unbroken(answer),
+      h("input", { type: "radio", name: "guess", value: n, key: `guess${n}`, checked: chosen === n, onchange: () => choose(n) }),
+      unbroken(answers[n] ?? ""),
     );
   return h(
     "fieldset",
     { class: "choice" },
     h("legend", null, h("span", null, t("Make a prediction")), " ", unbroken(question)),
-    answers.map(option),
+    order.map(option),
   );
 }

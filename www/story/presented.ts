@@ -10,13 +10,34 @@ import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
 import { unbroken } from "../ui/words.ts";
 import { currentExperiment, type Offered, offerButton, presentOutcome } from "./experiment.ts";
+import { leftOut } from "./incident.ts";
 import { currentEnding, explanation, runAgainButton, unexplained } from "./outcome.ts";
+import { isPredictionDue } from "./prediction.ts";
 
 class Question extends Part {
   setUp() {
-    this.on(["open"], () => setText(this, this.#text));
+    this.on(["open", "moment", "settings"], () => this.#draw(), { slow: true });
     this.on(["open", "settings"], () => this.#fit());
     this.onWindow("resize", () => this.#fit());
+  }
+
+  #draw() {
+    const asked = this.#prediction;
+    const text = asked?.question ?? this.#text;
+    const answers = asked?.answers.map((answer) => h("li", null, answer));
+    if (redraw(this, [text, asked], () => [text, answers && h("ol", null, answers)])) this.#fit();
+  }
+
+  /** The prediction that replaces the lesson's question between two steps. */
+  get #prediction() {
+    const { presenter, run, runs } = this.app;
+    const prediction = run.scenario?.prediction;
+    const parts = presenter.asksClass && !runs.trace && isPredictionDue(this.app) && run.lab?.lessonParts();
+    if (!prediction || !parts || parts.asks_after === 0) return null;
+    return {
+      question: unbroken(prediction.question),
+      answers: parts.answer_order.map((n) => unbroken(prediction.answers[n] ?? "")),
+    };
   }
 
   get #text() {
@@ -135,7 +156,9 @@ class Step extends Part {
       wayBack ? offerButton(wayBack) : parts.fix !== null && runAgainButton(app, parts),
     ]);
     redraw(this.#explanation, [ending, paragraphs], () =>
-      paragraphs.length > 0 ? explanation(app, scenario, { paragraphs, takeaway: "" }) : [unexplained(app, scenario, ending)],
+      paragraphs.length > 0
+        ? [...explanation(app, scenario, { paragraphs, takeaway: "" }), leftOut(parts)]
+        : [unexplained(app, scenario, ending)],
     );
     if (!app.run.playing) tighten(this, () => this.#line.offsetHeight > this.#room);
   }

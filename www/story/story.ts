@@ -19,10 +19,10 @@ import { unbroken } from "../ui/words.ts";
 import { ChallengeStory } from "./challenge.ts";
 import { earlyExplanation, endingOf } from "./ending.ts";
 import { currentExperiment, drawAboveEnding, type Offered } from "./experiment.ts";
-import { noteRun, withSetup } from "./first-run.ts";
+import { askingOf, noteRun, withSetup } from "./first-run.ts";
 import { incidentReport } from "./incident.ts";
 import { currentEnding } from "./outcome.ts";
-import { answerTo, predictionForm, saveAnswer } from "./prediction.ts";
+import { answerTo, isPredictionDue, predictionForm, saveAnswer } from "./prediction.ts";
 import { type Move, noteOn, stepItems } from "./steps.ts";
 
 /** The space above and below the current step together, in pixels. */
@@ -96,7 +96,7 @@ class Story extends Part {
         h("span", { class: "question" }, unbroken(question)),
       ),
       incident && incidentReport(incident),
-      h("p", null, unbroken(sentences)),
+      h("p", { "data-terms": true }, unbroken(sentences)),
     ]);
   }
 
@@ -144,12 +144,15 @@ class Story extends Part {
     const advanced = redraw(this.#steps, [texts, marks, move, inStep, inStep && this.app.run.n], () =>
       stepItems(texts, marks, move, inStep, () => this.#press(marks.length, move)),
     );
-    const isNewGuess = this.#drawGuess(scenario, ending !== null);
+    const isNewGuess = this.#drawGuess(scenario, ending ? null : marks.length);
     // The opening page keeps its strip as low as the prerendered one.
     const isAtStart = texts.length > 0 && marks.length === 0 && this.app.actions.doneUntil(Infinity).length === 0;
-    this.toggleAttribute("data-asking", scenario.id !== HOME && isAtStart);
+    const asksMidway = marks.length > 0 && isPredictionDue(this.app);
+    this.toggleAttribute("data-asking", (scenario.id !== HOME && isAtStart) || asksMidway);
+    this.toggleAttribute("data-midway", asksMidway);
     this.#drawEnd(scenario, ending, experiment);
-    const note = `${inStep?.text ?? ""} ${noteOn(move)}`.trim();
+    const asked = asksMidway ? `${t("Make a prediction")}: ${scenario.prediction?.question}` : "";
+    const note = `${inStep?.text ?? ""} ${noteOn(move)} ${asked}`.trim();
     setText(this.#said, ending ? t('The scenario is complete. See "What happened" for the explanation.') : note);
     // The focused button disappears after the last step.
     const step = this.#steps.querySelector<HTMLElement>("[data-key=step]");
@@ -158,6 +161,7 @@ class Story extends Part {
     else if (lost || wasInEnding) step?.focus();
     if (advanced || isNewGuess) this.#fit();
     if (advanced && step && marks.length > 0) this.#reveal(step);
+    if (advanced && asksMidway) this.#revealGuess();
   }
 
   #progress(scenario: ScenarioText): { texts: string[]; marks: StepMark[]; move: Move } {
@@ -193,7 +197,7 @@ class Story extends Part {
 
   #drawFound(scenario: ScenarioText, found: FoundRun) {
     this.removeAttribute("data-asking");
-    this.#drawGuess(scenario, true);
+    this.#drawGuess(scenario, null);
     setText(this.#said, "");
     const step = drawFoundStory(this.app, found, { steps: this.#steps, end: this.#end }) && this.#steps.querySelector("button");
     if (step) this.#reveal(step);
@@ -246,11 +250,20 @@ class Story extends Part {
     this.scrollTop = 0;
   }
 
-  #drawGuess(scenario: ScenarioText, isOver: boolean) {
-    const prediction = isOver ? null : scenario.prediction;
+  /** @param stepsOver null once the lesson has ended */
+  #drawGuess(scenario: ScenarioText, stepsOver: number | null) {
+    const asking = this.#parts && askingOf(this.app, scenario, this.#parts);
+    const prediction = asking && stepsOver !== null && stepsOver >= asking.asks_after ? scenario.prediction : null;
+    const choose = (answer: number) => saveAnswer(scenario, answer);
     return redraw(this.#guess, [prediction, this.app.run.n], () => [
-      prediction && predictionForm(prediction, answerTo(scenario), (answer) => saveAnswer(scenario, answer)),
+      asking && prediction && predictionForm(prediction, asking.answer_order, answerTo(scenario), choose),
     ]);
+  }
+
+  /** Scrolls back to a prediction that the finished steps have pushed out of view. The open step stays pinned. */
+  #revealGuess() {
+    const hidden = this.getBoundingClientRect().top + STEP_MARGINS - this.#guess.getBoundingClientRect().top;
+    if (hidden > 0) this.scrollTop -= hidden;
   }
 
   #drawEnd(scenario: ScenarioText, ending: Ending | null, experiment: Offered | null) {

@@ -1,10 +1,11 @@
 /** The Help dialog: legend, glossary, links to the manual, and keyboard shortcuts. */
 
 import type { App } from "../app/app.ts";
+import { type Entry, Glossary } from "../glossary/glossary.ts";
 import { quickButtons } from "../stage/quick.ts";
 import { manualLink, openDialog } from "./dialog.ts";
 import { h } from "./dom.ts";
-import { t } from "./language.ts";
+import { language, t } from "./language.ts";
 import { legend } from "./legend.ts";
 
 const manual = () => [
@@ -68,8 +69,18 @@ const keys = (app: App): Shortcut[] => [
 
 function glossary({ lab, runs }: App) {
   if (!lab || runs.trace) return [];
-  const entries = lab.help().glossary.flatMap(({ term, text }) => [h("dt", null, term), h("dd", null, text)]);
-  return [h("h3", null, t("Glossary")), h("dl", { class: "glossary" }, entries)];
+  const own = lab.help().glossary;
+  const { general } = new Glossary(language(), own);
+  return [
+    h("h3", null, t("Glossary")),
+    definitions(own),
+    h("details", null, h("summary", null, t("General terms")), definitions(general)),
+  ];
+}
+
+function definitions(entries: Entry[]) {
+  const items = entries.flatMap(({ term, text }) => [h("dt", null, term), h("dd", null, text)]);
+  return h("dl", { class: "glossary" }, items);
 }
 
 export function openHelp(app: App) {

@@ -27,6 +27,16 @@ export function itemButton(item: Item): HTMLElement {
   return made;
 }
 
+/** Puts an open popover below a rectangle, or else above it. */
+export function placePopover(popover: HTMLElement, at: DOMRect) {
+  const { width, height } = popover.getBoundingClientRect();
+  const gap = 4;
+  const below = at.bottom + gap + height <= innerHeight;
+  const top = below ? at.bottom + gap : Math.max(gap, at.top - gap - height);
+  popover.style.top = `${Math.min(top, Math.max(gap, innerHeight - height - gap))}px`;
+  popover.style.left = `${Math.max(gap, Math.min(at.left, innerWidth - width - gap))}px`;
+}
+
 class Menu extends HTMLElement {
   #back: HTMLElement | null = null;
 
@@ -50,17 +60,8 @@ class Menu extends HTMLElement {
     const buttons = items.map((item) => button(item, { role: "menuitem", tabindex: -1 }, () => this.#run(item, at)));
     this.replaceChildren(h("p", { class: "menu-title", role: "presentation" }, title), ...buttons);
     this.showPopover();
-    this.#place(at);
+    placePopover(this, at);
     (buttons.find((each) => !each.ariaDisabled) ?? buttons[0])?.focus();
-  }
-
-  #place(at: DOMRect) {
-    const { width, height } = this.getBoundingClientRect();
-    const gap = 4;
-    const below = at.bottom + gap + height <= innerHeight;
-    const top = below ? at.bottom + gap : Math.max(gap, at.top - gap - height);
-    this.style.top = `${Math.min(top, Math.max(gap, innerHeight - height - gap))}px`;
-    this.style.left = `${Math.max(gap, Math.min(at.left, innerWidth - width - gap))}px`;
   }
 
   #run(item: Item, at: DOMRect) {

@@ -302,6 +302,8 @@ class Visit {
       () =>
         customElements.get("netsplit-flags") &&
         document.querySelector("link[href*='drag.css']")?.sheet &&
+        customElements.get("netsplit-source") &&
+        document.querySelector("link[href*='glossary.css']")?.sheet &&
         customElements.get("netsplit-playground") &&
         document.querySelector("link[href*='play.css']")?.sheet &&
         performance.getEntriesByName(new URL("netsplit_bg.wasm", location.href).href).length > 0,
