@@ -38,8 +38,8 @@ pub use registry::listed_choice;
 #[cfg(feature = "cli")]
 pub(crate) use registry::summary;
 pub(crate) use registry::{
-    board_spec, design_notices, entries, explanations, is_always_told, is_failure, is_refusal, log_ends, majorities, own_cluster,
-    playground_setup, program_facts, service_at, topology_of,
+    board_spec, design_notices, entries, explanations, is_always_told, is_close_up, is_failure, is_refusal, log_ends, majorities,
+    own_cluster, playground_setup, program_facts, service_at, topology_of,
 };
 pub use size::sized;
 pub(crate) use size::sized_by_name;
@@ -225,7 +225,7 @@ pub struct View {
 /// The axis along which a view pans and zooms.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Axis {
-    /// The whole view is always visible.
+    /// The view chooses what is visible. If it has a time axis, that still covers [`ViewOptions::span`].
     None,
     /// The stage, through a camera: [`ViewOptions::camera`].
     Stage,

@@ -35,6 +35,9 @@ pub(super) struct Hooks {
     pub(super) log_ends: fn(&dyn Run, &[NodeId]) -> Vec<LogEnd>,
     pub(super) topology: fn(&dyn Run) -> Option<Topology>,
     pub(super) cluster: fn(&ViewInput<'_>) -> Option<DrawCluster>,
+    /// The ids of the views that fit their time axis to the latest events. They take a requested span, but decide themselves
+    /// whether a lesson's span suits them.
+    pub(super) close_ups: &'static [&'static str],
     pub(super) program_facts: fn(&dyn Run) -> Option<&dyn ProgramFacts>,
     pub(super) explanations: fn(&dyn Run, &Event, Lang) -> Vec<Explanation>,
     pub(super) is_always_told: fn(&str) -> bool,
@@ -73,6 +76,7 @@ impl Hooks {
         log_ends: |_, _| Vec::new(),
         topology: |_| None,
         cluster: |_| None,
+        close_ups: &[],
         program_facts: |_| None,
         explanations: |_, _, _| Vec::new(),
         is_always_told: |_| false,
@@ -175,6 +179,11 @@ pub(crate) fn is_failure(key: &str) -> bool {
 #[cfg(feature = "cli")]
 pub(crate) fn summary(run: &dyn Run, lang: Lang) -> Option<Summary> {
     hooks().find_map(|hooks| (hooks.summary)(run, lang))
+}
+
+/// Whether a view fits its time axis to the latest events.
+pub(crate) fn is_close_up(view: &str) -> bool {
+    hooks().any(|hooks| hooks.close_ups.contains(&view))
 }
 
 /// Whether a note with this key, on an action or a client's command, says that the node does not carry it out.

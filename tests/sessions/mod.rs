@@ -1,5 +1,6 @@
 //! Sessions: playing and going back, branches, searches for a failure, and the texts shown during playback.
 
+mod axes;
 mod compare;
 mod failures;
 mod fork;

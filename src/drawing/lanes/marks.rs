@@ -8,17 +8,17 @@ use crate::drawing::sheet::Sheet;
 pub(crate) const FOCUS: &str = "time-axis";
 
 impl Sheet {
-    /// Marks a time at which the axis begins, ends or changes its scale.
-    pub(super) fn mark_time(&mut self, at_us: f64, x: f64, plot: Area) {
-        self.mark("axis-time", at_us as u64, Area { left: x, width: 0.0, ..plot });
+    /// Marks a time at which the axis begins, ends or changes its scale. An axis may begin before time zero.
+    pub(crate) fn mark_time(&mut self, at_us: f64, x: f64, plot: Area) {
+        self.mark("axis-time", at_us as i64, Area { left: x, width: 0.0, ..plot });
     }
 
     /// Marks the end of a fault's bar, where its repair can be grasped.
     pub(crate) fn mark_repair(&mut self, at_us: u64, bar: Area) {
-        self.mark("axis-repair", at_us, Area { left: bar.right(), width: 0.0, ..bar });
+        self.mark("axis-repair", at_us as i64, Area { left: bar.right(), width: 0.0, ..bar });
     }
 
-    fn mark(&mut self, kind: &str, at_us: u64, line: Area) {
+    fn mark(&mut self, kind: &str, at_us: i64, line: Area) {
         if self.marks_times {
             self.describe(line, || format!("{kind}:{at_us}"), String::new);
         }

@@ -47,7 +47,7 @@ impl Playback {
 
     /// The picture without the lesson's caption.
     pub(crate) fn bare_scene(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
-        let span = options.span.or_else(|| self.lesson_span(view).map(|(from_us, to_us)| (from_us as f64, to_us as f64)));
+        let span = options.span.or_else(|| self.default_span(view));
         let options = &ViewOptions { span, ..options.clone() };
         let mut scene = self.view_scene(view, options)?;
         if options.naming == Naming::Full {

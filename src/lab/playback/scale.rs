@@ -7,7 +7,7 @@ use crate::scenario::schema::Action;
 use crate::scenario::verify::ending_within;
 use crate::scenario::{Compiled, library};
 use crate::systems::past::{FindIdle, Past};
-use crate::systems::{Axis, entry};
+use crate::systems::{Axis, entry, is_close_up};
 
 /// The greatest number of events that are played ahead, for each of a lesson's runs, to find its ending.
 const EVENTS_MAX: u64 = 100_000;
@@ -24,8 +24,17 @@ impl Playback {
         match entries.iter().flatten().flat_map(|entry| entry.views).find(|own| own.id == view)?.axis {
             Axis::Time(least_us) => self.scripted_span(least_us, 100),
             Axis::Ahead => self.scripted_span(0, LANES_LEAD_PERCENT),
+            Axis::None if is_close_up(view) => self.scripted_span(0, LANES_LEAD_PERCENT),
             Axis::None | Axis::Stage | Axis::Positions => None,
         }
+    }
+
+    /// The span with which a view is drawn if the viewer asks for none.
+    pub(super) fn default_span(&self, view: &str) -> Option<(f64, f64)> {
+        if is_close_up(view) {
+            return None;
+        }
+        self.lesson_span(view).map(|(from_us, to_us)| (from_us as f64, to_us as f64))
     }
 
     /// A span of at least `least_us`. It begins at 0 unless the time before the lesson exceeds `lead_percent` of the lesson's.

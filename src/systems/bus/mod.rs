@@ -52,6 +52,7 @@ pub(super) const HOOKS: Hooks = Hooks {
     design_notices: explain::design_notices,
     playground: Some(&playground::SETUP),
     board: board::spec,
+    close_ups: &["saga"],
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     ..Hooks::NONE
 };

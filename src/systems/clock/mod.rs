@@ -54,6 +54,7 @@ pub(super) const HOOKS: Hooks = Hooks {
     },
     playground: Some(&playground::SETUP),
     board: board::spec,
+    close_ups: &["clocks", "intervals"],
     topology: views::cluster::topology,
     cluster: views::cluster::view,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),

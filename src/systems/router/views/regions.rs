@@ -3,11 +3,12 @@
 
 use crate::base::NodeId;
 use crate::base::sorted;
-use crate::drawing::geometry::Point;
+use crate::drawing::geometry::{Area, Point};
 use crate::drawing::layout::{NARROW, ViewOptions};
 use crate::drawing::scale::{mark_text, nice_step};
 use crate::drawing::scene::{Anchor, Role, Scene, Shape};
 use crate::drawing::selectable::Selectable;
+use crate::drawing::sheet::Sheet;
 use crate::systems::router::traffic::{Second, Traffic, place_name, seconds_of, traffic_of};
 use crate::systems::{Axis, View, ViewInput};
 use crate::words::{self, Names};
@@ -116,10 +117,19 @@ impl Panels {
 pub fn regions_scene(input: &RegionsInput<'_>) -> Scene {
     let panels = Panels::new(input);
     let columns = columns(input, &panels);
-    let mut scene = Scene::new(input.options.width, input.options.height, label(input));
+    let mut sheet = Sheet::new(input.options);
+    let plot = Area {
+        left: panels.left,
+        top: panels.shares.0,
+        width: panels.right - panels.left,
+        height: panels.bottom() - panels.shares.0,
+    };
+    for second in [panels.from, panels.from + panels.count] {
+        sheet.mark_time((second * 1e6).round(), panels.x(second), plot);
+    }
+    let mut scene = sheet.finish(label(input));
     // Where time is, for the time bar.
-    let height = panels.bottom() - panels.shares.0;
-    let ground = Shape::rect(Point::new(panels.left, panels.shares.0), panels.right - panels.left, height, 0.0);
+    let ground = Shape::rect(plot.corner(), plot.width, plot.height, 0.0);
     scene.push(ground.filled(Role::Paper).named(VIEW.id, label(input)));
     draw_shares(&mut scene, input, &panels, &columns);
     draw_errors(&mut scene, input, &panels, &columns);

@@ -37,8 +37,8 @@ impl Layout {
         let (stock, money) = rest.split_top(rest.height * 0.56);
         let cards = if is_wide { column(cards) } else { cards };
         let fixed = lesson_us.filter(|(from_us, _)| saga.placed_us.is_none_or(|at_us| at_us >= *from_us));
-        let axis =
-            fixed.map_or_else(|| axis(frame, saga, plot), |(from_us, to_us)| TimeAxis::new(plot, (from_us as f64, to_us as f64)));
+        let span = frame.input.options.span.or(fixed.map(|(from_us, to_us)| (from_us as f64, to_us as f64)));
+        let axis = span.map_or_else(|| axis(frame, saga, plot), |span| TimeAxis::new(plot, span));
         Layout { is_wide, stage, head, arcs, cards, figure, stock, money, axis }
     }
 

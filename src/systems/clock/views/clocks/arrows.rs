@@ -69,7 +69,8 @@ pub(super) fn arrows(frame: &Frame<'_>, past: Past<'_>, diagram: &Diagram<'_>) -
     };
     let flights = past.flights(run, start_us..=run.now_us()).into_iter().rev();
     let between_servers = flights.filter(|flight| flight.from.index().max(flight.to.index()) < frame.servers());
-    between_servers.filter(|flight| flight.end_us > start_us).filter_map(arrow).take(ARROWS_MAX).collect()
+    let visible = between_servers.filter(|flight| flight.end_us > start_us && !diagram.axis.ends_before(flight.sent_us));
+    visible.filter_map(arrow).take(ARROWS_MAX).collect()
 }
 
 /// The trace events whose messages start at a mark: its own event, and the disk write that its messages wait for.

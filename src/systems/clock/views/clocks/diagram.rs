@@ -53,6 +53,7 @@ pub(super) struct Diagram<'a> {
 /// Draws the lanes. Labels come last, the most important ones first.
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, past: Past<'_>, comparison: &Comparison, area: Area) {
     let mut diagram = Diagram::new(frame, past, area);
+    diagram.axis.mark(sheet, diagram.plot);
     diagram.arrows = arrows::arrows(frame, past, &diagram);
     arrows::draw_bands(sheet, frame, &diagram);
     diagram.draw_lanes(sheet, frame, area);
@@ -88,7 +89,11 @@ impl<'a> Diagram<'a> {
             };
             Mark { index, entry, at: Point::default(), radius, letter, is_origin, chip }
         };
-        let mut marks: Vec<Mark<'a>> = frame.log.since(first).map(mark).collect();
+        let asked = frame.input.options.span;
+        let entries = frame.log.since(if asked.is_some() { 0 } else { first });
+        let (from_us, to_us) = asked.unwrap_or((0.0, f64::MAX));
+        let mut marks: Vec<Mark<'a>> =
+            entries.filter(|(_, entry)| (from_us..=to_us).contains(&(entry.at_us as f64))).map(mark).collect();
         let stop = |mark: &Mark<'_>| {
             let width = mark.chip.as_ref().map_or(0.0, Cells::width).max(2.0 * mark.radius) + sized(4.0, 14.0);
             Stop { at_us: mark.entry.at_us, lane: mark.entry.node.index(), width }
@@ -98,7 +103,10 @@ impl<'a> Diagram<'a> {
         let start_us = first.checked_sub(1).and_then(|index| frame.log.get(index)).map_or(0, |entry| entry.at_us);
         let (stops, now_us, step) = (Vec::from_iter(marks.iter().map(stop)), frame.input.now_us, sized(10.0, 24.0));
         let fixed = past.lesson_span().filter(|_| first == 0).and_then(|span| OrderAxis::fixed(plot, &stops, span, now_us, step));
-        let axis = fixed.unwrap_or_else(|| OrderAxis::new(plot, &stops, (start_us, now_us), step));
+        let axis = match asked {
+            Some(span) => OrderAxis::linear(plot, &stops, span, now_us),
+            None => fixed.unwrap_or_else(|| OrderAxis::new(plot, &stops, (start_us, now_us), step)),
+        };
         marks.drain(..marks.len() - axis.stops().len());
         for (mark, x) in marks.iter_mut().zip(axis.stops()) {
             mark.at = Point::new(x, plot.top + pitch * (mark.entry.node.index() as f64 + 0.5));
@@ -172,10 +180,13 @@ impl<'a> Diagram<'a> {
             sheet.span(span(held.at.x, right, held.at.y), Fill::Tinted(held.letter.map_or(Role::Ink, hue)), &[]);
         }
         let mut labels = Vec::new();
-        for outage in outages {
+        for outage in outages.iter().filter(|outage| !self.axis.ends_before(outage.from_us)) {
             if outage.node.index() < frame.servers() && outage.to_us.is_none_or(|to_us| to_us > self.axis.start_us()) {
                 let area = self.period(outage.from_us, outage.to_us.unwrap_or(u64::MAX), self.y(outage.node), height);
                 sheet.span(area, Fill::Hatched, &[]);
+                if let Some(to_us) = outage.to_us {
+                    sheet.mark_repair(to_us, area);
+                }
                 let key = if outage.is_pause { "status.paused" } else { "status.crashed" };
                 labels.push((words::word(frame.lang(), key).to_owned(), area));
             }
@@ -195,7 +206,7 @@ impl<'a> Diagram<'a> {
         let height = self.sized(8.0, 14.0).min(self.pitch / 3.0);
         let all = partitions::since(self.axis.start_us(), &past.actions(), frame.servers(), frame.lang(), frame.input.names);
         let mut labels = Vec::new();
-        for (n, partition) in all.iter().enumerate() {
+        for (n, partition) in all.iter().filter(|partition| !self.axis.ends_before(partition.from_us)).enumerate() {
             let is_apart = |lane: u16| partition.apart.contains(&NodeId(lane));
             let below_walls = (1..frame.servers() as u16).filter(|lane| is_apart(lane - 1) != is_apart(*lane));
             let wall = |lane| self.period(partition.from_us, partition.until_us, self.y(NodeId(lane)) - self.pitch / 2.0, height);

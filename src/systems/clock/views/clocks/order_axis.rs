@@ -1,9 +1,10 @@
 //! A horizontal axis that keeps the order of time and gives every event room for its clock.
 //!
 //! The distance between two events grows with the square root of their time apart, so long waits stay short. In a lesson,
-//! each event keeps its place instead, as long as all of them fit.
+//! each event keeps its place instead, as long as all of them fit. A span that the viewer asks for is linear.
 
 use crate::drawing::geometry::Area;
+use crate::drawing::sheet::Sheet;
 
 /// The part of the plot that a fixed span takes. The rest is for events that others push to the right.
 const FIXED_SHARE: f64 = 0.95;
@@ -20,6 +21,8 @@ pub(super) struct Stop {
 pub(super) struct OrderAxis {
     /// Times in microseconds with their x: the left edge, each visible event, and the cursor.
     knots: Vec<(f64, f64)>,
+    /// The last time of the axis, with its x.
+    end: (f64, f64),
 }
 
 impl OrderAxis {
@@ -42,7 +45,16 @@ impl OrderAxis {
         let mut knots = vec![(start_us, plot.left)];
         knots.extend(stops.iter().map(|stop| stop.at_us as f64).zip(xs));
         knots.push((now_us, plot.right()));
-        OrderAxis { knots }
+        OrderAxis { knots, end: (now_us, plot.right()) }
+    }
+
+    /// Places `stops`, which lie within the span, in proportion to their times. No event moves this axis.
+    pub(super) fn linear(plot: Area, stops: &[Stop], (from_us, to_us): (f64, f64), now_us: f64) -> OrderAxis {
+        let knot = |at_us: f64| (at_us, plot.left + plot.width * FIXED_SHARE * (at_us - from_us) / (to_us - from_us).max(1.0));
+        let mut knots = vec![knot(from_us)];
+        knots.extend(stops.iter().map(|stop| knot(stop.at_us as f64)));
+        knots.push(knot(now_us.min(to_us).max(from_us)));
+        OrderAxis { knots, end: knot(to_us) }
     }
 
     /// Places `stops` in proportion to their times within a span, and further right where they lack room. `None` if they do not fit.
@@ -59,8 +71,20 @@ impl OrderAxis {
             knots.push((stop.at_us as f64, x));
         }
         knots.push((now_us, linear(now_us).max(x)));
-        let axis = OrderAxis { knots };
+        let axis = OrderAxis { knots, end: (to_us as f64, linear(to_us as f64).max(x + step)) };
         (axis.cursor() <= plot.right()).then_some(axis)
+    }
+
+    /// Tells the page where the times are.
+    pub(super) fn mark(&self, sheet: &mut Sheet, plot: Area) {
+        for (at_us, x) in self.knots.iter().chain([&self.end]) {
+            sheet.mark_time(*at_us, *x, plot);
+        }
+    }
+
+    /// Whether a time comes after the axis.
+    pub(super) fn ends_before(&self, at_us: u64) -> bool {
+        self.end.0 < at_us as f64
     }
 
     /// The x position of the cursor.

@@ -68,7 +68,8 @@ fn divide(options: &ViewOptions) -> (Columns, Option<Area>) {
 
 impl<'a> Picture<'a> {
     /// Starts a picture whose axis shows all of these times. `busy_us` is the length of the periods in which something happens; a
-    /// much longer gap between them is compressed. A `fixed` span is used instead if it holds all the times.
+    /// much longer gap between them is compressed. A `fixed` span is used instead if it holds all the times. A span that the
+    /// viewer asks for is widened until it does, because a reading must not be drawn at a wrong time.
     pub(super) fn new(moment: &'a Moment<'a>, times_us: &[f64], busy_us: f64, fixed: Option<(f64, f64)>) -> Picture<'a> {
         let options = moment.input.options;
         let (columns, strip) = divide(options);
@@ -78,7 +79,9 @@ impl<'a> Picture<'a> {
         let padding_us = PADDING * if has_gap { 1.6 * busy_us } else { busy_us.max(to_us - from_us) };
         let linear = TimeAxis::new(columns.plot, (from_us - padding_us, to_us + padding_us));
         let padded = times_us.iter().flat_map(|at| [at - padding_us / 2.0, at + padding_us / 2.0]).map(|at| at as u64);
-        let axis = match fixed.filter(|span| span.0 <= from_us && to_us <= span.1) {
+        let asked = options.span.map(|span| (span.0.min(from_us), span.1.max(to_us)));
+        let needed = asked.unwrap_or((from_us, to_us));
+        let axis = match fixed.filter(|span| span.0 <= needed.0 && needed.1 <= span.1).or(asked) {
             Some(span) => TimeAxis::new(columns.plot, span),
             None if has_gap => linear.compressed_by(padded, f64::INFINITY),
             None => linear,
@@ -149,6 +152,9 @@ impl<'a> Picture<'a> {
             let period = (outage.from_us as f64, outage.to_us.unwrap_or(self.moment.now_us) as f64);
             let Some(area) = self.axis.bar(period, lane.middle().y, lane.height.min(22.0)) else { continue };
             self.sheet.panel(area, Fill::Hatched);
+            if let Some(to_us) = outage.to_us {
+                self.sheet.mark_repair(to_us, area);
+            }
             let status = if outage.is_pause { NodeStatus::Paused } else { NodeStatus::Crashed };
             self.faults.push((area, words::status(self.moment.lang(), status).to_owned()));
         }

@@ -54,6 +54,9 @@ pub(super) struct Stamping {
 }
 
 pub(super) struct Chart {
+    /// The start of the axis.
+    pub(super) start_us: f64,
+    /// The start of the lines.
     pub(super) from_us: u64,
     /// The end of the lines: the cursor, unless the run has long been idle.
     pub(super) until_us: u64,
@@ -73,11 +76,12 @@ impl Chart {
     pub(super) fn new(moment: &Moment<'_>, events: &HybridEvents) -> Chart {
         let (mut marks, clocks) = (marks(moment, events), clocks(moment));
         let (from_us, until_us, end_us) = window(moment, &marks, &clocks, events.complete_from_us);
-        marks.retain(|mark| mark.event.at_us >= from_us);
+        let start_us = moment.input.options.span.map_or(from_us as f64, |span| span.0);
+        marks.retain(|mark| (from_us..=until_us).contains(&mark.event.at_us));
         let subject = subject(moment, &marks);
         let off_clock = marks.iter().filter(|mark| mark.event.node == subject && mark.distance_us() > 0);
         let featured = off_clock.max_by_key(|mark| mark.distance_us()).copied();
-        Chart { from_us, until_us, end_us, marks, subject, featured, clocks }
+        Chart { start_us, from_us, until_us, end_us, marks, subject, featured, clocks }
     }
 
     /// A server's wall clock from one time to a later one, with no change between them.
@@ -183,6 +187,11 @@ fn clocks(moment: &Moment<'_>) -> Vec<Vec<(u64, Clock)>> {
 
 /// The start of the latest events and faults that follow each other closely, the end of the lines, and the end of the axis.
 fn window(moment: &Moment<'_>, marks: &[Mark], clocks: &[Vec<(u64, Clock)>], complete_from_us: u64) -> (u64, u64, u64) {
+    if let Some(span) = moment.input.options.span {
+        let from_us = complete_from_us.max(span.0 as u64).min(moment.now_us);
+        let end_us = (span.1 as u64).max(from_us + 1);
+        return (from_us, moment.now_us.min(end_us), end_us);
+    }
     let mut busy_us: Vec<u64> = marks.iter().map(|mark| mark.event.at_us).collect();
     busy_us.extend(clocks.iter().flatten().map(|(since_us, _)| *since_us));
     busy_us.extend(moment.past.outages().iter().flat_map(|outage| [outage.from_us, outage.to_us.unwrap_or(0)]));
@@ -194,7 +203,9 @@ fn window(moment: &Moment<'_>, marks: &[Mark], clocks: &[Vec<(u64, Clock)>], com
     let until_us = moment.now_us.min(busy_us.last().unwrap_or(&from_us).saturating_add(IDLE_MAX_US));
     let least_us = if complete_from_us > 0 && after_idle.is_none() { 1_000 } else { SPAN_MIN_US };
     let span_us = (until_us - from_us).max(least_us);
-    (from_us, until_us, from_us.saturating_add(span_us + span_us / 10))
+    let end_us = from_us.saturating_add(span_us + span_us / 10);
+    let lesson = moment.past.lesson_span().filter(|span| from_us <= span.0 && span.1 <= until_us + IDLE_MAX_US);
+    (from_us, until_us, lesson.map_or(end_us, |span| end_us.max(span.1)))
 }
 
 /// The selected server, or else the latest to get the time that is furthest from a clock, or else the one with the slowest clock.

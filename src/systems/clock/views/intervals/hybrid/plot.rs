@@ -63,7 +63,7 @@ impl<'a> Plot<'a> {
     }
 
     fn x(&self, at_us: f64) -> f64 {
-        let (from_us, end_us) = (self.chart.from_us as f64, self.chart.end_us as f64);
+        let (from_us, end_us) = (self.chart.start_us, self.chart.end_us as f64);
         self.area.left + self.area.width * ((at_us - from_us) / (end_us - from_us).max(1.0)).clamp(0.0, 1.0)
     }
 
@@ -115,8 +115,10 @@ impl<'a> Plot<'a> {
         let label = |text: String| Label::new(text, 12.0, Role::Muted);
         self.sheet.label(&label(moment.word("reading")), &[(Point::new(8.0, 11.0), Anchor::Start)]);
         self.sheet.label(&label(moment.word("true-time")), &[(Point::new(area.right(), axis_y + 14.0), Anchor::End)]);
-        let (from_us, end_us) = (self.chart.from_us, self.chart.end_us);
-        let step_us = nice_step((end_us - from_us) as f64 * TICK_GAP.min(area.width / 4.0) / area.width) as u64;
+        self.sheet.mark_time(self.chart.start_us, area.left, area);
+        self.sheet.mark_time(self.chart.end_us as f64, area.right(), area);
+        let (from_us, end_us) = (self.chart.start_us as u64, self.chart.end_us);
+        let step_us = nice_step((end_us - from_us) as f64 * TICK_GAP.min(area.width / 4.0) / area.width).max(1.0) as u64;
         for at_us in (from_us.div_ceil(step_us)..=end_us / step_us).map(|n| n * step_us) {
             let at = Point::new(self.x(at_us as f64), axis_y);
             self.sheet.push(Shape::line(at, at.by(0.0, 4.0)).outlined(Role::Line, 1.0));
@@ -131,6 +133,9 @@ impl<'a> Plot<'a> {
         let (left, overhang) = (self.x(from_us as f64), if until_us == u64::MAX { 20.0 } else { 0.0 });
         let right = self.x(until_us.min(self.chart.until_us) as f64) + overhang;
         let strip = Area { left, top: y - 7.5, width: (right - left).max(2.0), height: 15.0 };
+        if until_us <= self.chart.until_us {
+            self.sheet.mark_repair(until_us, strip);
+        }
         if !self.sheet.span(strip, Fill::Hatched, &[text]) {
             let places = [(Point::new(strip.right() + 5.0, y), Anchor::Start), (Point::new(left - 5.0, y), Anchor::End)];
             self.sheet.label(&Label::new(text, 12.0, Role::Ink).bold(), &places);
@@ -164,7 +169,7 @@ fn faults(moment: &Moment<'_>, chart: &Chart) -> Vec<(u64, u64, String)> {
         let text = moment.say(if outage.is_pause { "is-paused" } else { "is-crashed" }, &[("node", &moment.name(outage.node))]);
         faults.push((outage.from_us, outage.to_us.unwrap_or(u64::MAX), words::render::capital(text)));
     }
-    faults.retain(|(_, until_us, _)| *until_us > chart.from_us);
+    faults.retain(|(from_us, until_us, _)| *from_us <= chart.end_us && *until_us > chart.from_us);
     sorted::sort_by_key(&mut faults, |(from_us, until_us, _)| (*until_us, *from_us));
     faults.split_off(faults.len().saturating_sub(FAULTS_MAX))
 }
