@@ -89,7 +89,8 @@ impl Lab {
         let begun = self.with(|opened, read| {
             let (signal, at_us) = (read.signal(options)?, read.whole(at_us, "at_us", SAFE_INTEGER_MAX)?);
             let until_us = option(read, options, "until_us", SAFE_INTEGER_MAX)?;
-            Ok((opened.playback.move_until_begin(&numbers(read, ids)?, at_us, is_kept, until_us)?, signal))
+            let limit_us = option(read, options, "limit_us", SAFE_INTEGER_MAX)?;
+            Ok((opened.playback.move_within_begin(&numbers(read, ids)?, at_us, is_kept, until_us, limit_us)?, signal))
         });
         let opened = Rc::clone(&self.opened);
         sliced(begun, move |(pending, signal), spent| {
@@ -119,6 +120,7 @@ fn sweep_options(read: Arguments, options: &JsValue) -> Fallible<SweepOptions> {
         from_us: number("from_us", SAFE_INTEGER_MAX)?,
         to_us: number("to_us", SAFE_INTEGER_MAX)?,
         until_us: number("until_us", SAFE_INTEGER_MAX)?,
+        limit_us: number("limit_us", SAFE_INTEGER_MAX)?,
         samples: number("samples", SAMPLES_MAX)?.map_or(SweepOptions::default().samples, |samples| samples as u32),
     })
 }

@@ -69,8 +69,8 @@ export interface LabOptions { lang?: Lang }
 export interface JobOptions { signal?: AbortSignal }
 /** `onProgress` gets the results so far after each run. The seeds of each test begin with `firstSeed`, 1 by default. */
 export interface TestOptions extends JobOptions { onProgress?: (report: TestReport) => void; firstSeed?: number }
-/** With `until_us`, the cursor goes to the moved run's ending, or to that time if the run has none. */
-export interface MoveOptions extends JobOptions { until_us?: Microseconds }
+/** With `until_us`, the cursor goes to the moved run's ending, or to that time if the run has none, but not beyond `limit_us`. */
+export interface MoveOptions extends JobOptions { until_us?: Microseconds; limit_us?: Microseconds }
 /** The range is that of the `Movable` by default. `samples`, 32 by default, does not count those that find the borders. */
 export interface SweepOptions extends JobOptions {
   from_us?: Microseconds;
@@ -78,6 +78,8 @@ export interface SweepOptions extends JobOptions {
   samples?: number;
   /** The time at which a run without a lesson's ending is judged. */
   until_us?: Microseconds;
+  /** The latest time at which any run is judged, even if its ending comes later. */
+  limit_us?: Microseconds;
   /** Gets the result so far, which always covers the whole range. */
   onProgress?: (sweep: Sweep) => void;
 }

@@ -401,3 +401,26 @@ fn an_action_in_idle_time_leaves_the_time_after_it_unplayed() {
     assert!(!acted.branched);
     assert_eq!(session.cursor().end_us, 130 * MS);
 }
+
+#[test]
+fn a_limit_before_the_ending_is_the_moment_of_both_the_sweep_and_the_move() {
+    let mut lab = completed(&built_in(LOCK));
+    let flag = invited(&lab);
+    let limit_us = 11_000 * MS;
+    let mut options = SweepOptions::default();
+    options.from_us = Some(limit_us - MS);
+    options.to_us = options.from_us;
+    let mut harms = Vec::new();
+    for limit in [Some(limit_us), None] {
+        options.limit_us = limit;
+        let mut sweep = lab.sweep_begin(&flag.ids, options).expect("it can move");
+        while !lab.sweep_work(&mut sweep, &mut |_| false).expect("the same run") {}
+        let point = sweep.row().points.remove(0);
+        let mut pending = lab.move_within_begin(&flag.ids, point.at_us, false, Some(limit_us), limit).expect("it can move");
+        let moved = lab.move_work(&mut pending, &mut |_| false).expect("no other move").expect("a row");
+        assert_eq!(lab.cursor().at_us == limit_us, limit.is_some());
+        harms.push(point.harm);
+        assert_eq!(moved.sample, Some(point));
+    }
+    assert_eq!(harms, [false, true], "the stale write arrives after the limit");
+}

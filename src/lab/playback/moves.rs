@@ -53,6 +53,8 @@ pub(super) struct Move {
     cursor: Moment,
     /// Set if the cursor goes to the ending: the time that stands in where the run has none.
     until_us: Option<u64>,
+    /// The time at which the cursor stops short of a later ending.
+    limit_us: Option<u64>,
 }
 
 /// A playback's previewed and kept moves.
@@ -82,6 +84,18 @@ impl Playback {
         is_kept: bool,
         until_us: Option<u64>,
     ) -> Result<PendingMove, Problem> {
+        self.move_within_begin(ids, at_us, is_kept, until_us, None)
+    }
+
+    /// Like [`move_until_begin`](Playback::move_until_begin). A run that would end after `limit_us` is shown and judged at that time.
+    pub fn move_within_begin(
+        &mut self,
+        ids: &[u32],
+        at_us: u64,
+        is_kept: bool,
+        until_us: Option<u64>,
+        limit_us: Option<u64>,
+    ) -> Result<PendingMove, Problem> {
         let source = self.move_source();
         let press = self.press(source, ids)?;
         self.settle();
@@ -92,7 +106,8 @@ impl Playback {
         let range = self.move_range(&press.script, press.indexes.clone(), self.horizon_us());
         let at_us = at_us.clamp(*range.start(), *range.end());
         let cursor = self.moves.preview.as_ref().map_or(self.session.cursor().moment, |(_, place)| place.moment());
-        let record = Move { source, n: ids[0], was_us: press.at_us(), at_us, actions: press.script.len(), cursor, until_us };
+        let record =
+            Move { source, n: ids[0], was_us: press.at_us(), at_us, actions: press.script.len(), cursor, until_us, limit_us };
         let is_shown = self.moves.preview.as_ref().is_some_and(|(shown, _)| *shown == record);
         let trial = if is_shown || at_us == record.was_us { None } else { self.trial_of(source, &press, at_us) };
         let cursor = if cursor.at_us < at_us.min(record.was_us) { cursor } else { all_of(cursor.at_us) };
@@ -134,14 +149,14 @@ impl Playback {
     /// Continues a move until the time budget is spent. Returns its row once the playback shows it. Fails with `replaced` after
     /// a later move, a cancellation, or another change of the run.
     pub fn move_work(&mut self, pending: &mut PendingMove, spent: Spent<'_>) -> Result<Option<MovedRow>, Problem> {
-        let Move { source, n, at_us, was_us, until_us, .. } = pending.record;
+        let Move { source, n, at_us, was_us, until_us, limit_us, .. } = pending.record;
         if !Arc::ptr_eq(&pending.ticket, &self.moves.ticket) {
             return Err(Problem::new(self.row_context().lang, "replaced", "", &[]));
         }
         if let Some(trial) = pending.trial.take() {
             let place = self.session.visit_trial(trial);
             let is_complete = match until_us {
-                Some(until_us) => self.play_to_ending(until_us, spent),
+                Some(until_us) => self.play_to_ending(until_us, limit_us, spent),
                 None => self.play_trial(source, &mut pending.seeks, spent),
             };
             pending.trial = self.session.leave(place);
@@ -166,8 +181,8 @@ impl Playback {
     }
 
     /// Plays the visited trial to its ending, or else to `until_us`. Returns false if the time budget is spent first.
-    pub(super) fn play_to_ending(&mut self, until_us: u64, spent: Spent<'_>) -> bool {
-        while !self.session.approach_ending(until_us, SLICE) {
+    pub(super) fn play_to_ending(&mut self, until_us: u64, limit_us: Option<u64>, spent: Spent<'_>) -> bool {
+        while !self.session.approach_ending(until_us, limit_us.unwrap_or(u64::MAX), SLICE) {
             if spent(self.session.cursor().position) {
                 return false;
             }

@@ -31,6 +31,8 @@ pub struct SweepOptions {
     pub samples: u32,
     /// The time at which a run without a lesson's ending is judged, microseconds.
     pub until_us: Option<u64>,
+    /// The latest time at which any run is judged, even if its ending comes later, microseconds.
+    pub limit_us: Option<u64>,
 }
 
 /// How a run ends for each time of an action, as far as that was sampled.
@@ -83,6 +85,7 @@ pub struct Sweep {
     from_us: u64,
     to_us: u64,
     until_us: u64,
+    limit_us: Option<u64>,
     parts: u32,
     /// Whether the lesson's words for the borders are about this press in this run.
     has_border_words: bool,
@@ -94,7 +97,7 @@ pub struct Sweep {
 
 impl Default for SweepOptions {
     fn default() -> SweepOptions {
-        SweepOptions { from_us: None, to_us: None, samples: 32, until_us: None }
+        SweepOptions { from_us: None, to_us: None, samples: 32, until_us: None, limit_us: None }
     }
 }
 
@@ -125,7 +128,8 @@ impl Playback {
             press,
             from_us,
             to_us,
-            until_us,
+            until_us: until_us.min(options.limit_us.unwrap_or(u64::MAX)),
+            limit_us: options.limit_us,
             parts: options.samples.max(1),
             lang: self.row_context().lang,
             samples: Vec::new(),
@@ -160,7 +164,9 @@ impl Playback {
                 }
             };
             let place = self.session.visit_trial(trial);
-            let sample = self.play_to_ending(sweep.until_us, spent).then(|| self.sample(sweep.press.actions()[0].n, sweep.lang));
+            let sample = self
+                .play_to_ending(sweep.until_us, sweep.limit_us, spent)
+                .then(|| self.sample(sweep.press.actions()[0].n, sweep.lang));
             let trial = self.session.leave(place);
             match sample {
                 Some(sample) => sweep.samples.insert(sweep.samples.partition_point(|known| known.at_us < at_us), sample),

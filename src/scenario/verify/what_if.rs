@@ -55,7 +55,7 @@ fn moved_to_ending(scenario: &Compiled, scripted: &Session, press: &Press, at_us
     let mut session = Session::open(moved, Default::default(), systems::open)?;
     session.set_steps(scenario.steps_of(plan));
     session.set_scripted_run(scripted);
-    while !session.approach_ending(scenario.lesson.end_us, u64::MAX) {}
+    while !session.approach_ending(scenario.lesson.end_us, u64::MAX, u64::MAX) {}
     Ok(session)
 }
 

@@ -79,16 +79,16 @@ impl Session {
     }
 
     /// Moves the cursor toward the lesson's ending by about this many events, and returns whether it has arrived. A branch that
-    /// does not have exactly the steps' actions goes to `otherwise_us` instead.
-    pub(crate) fn approach_ending(&mut self, otherwise_us: u64, events: u64) -> bool {
+    /// does not have exactly the steps' actions goes to `otherwise_us` instead. Neither goes beyond `limit_us`.
+    pub(crate) fn approach_ending(&mut self, otherwise_us: u64, limit_us: u64, events: u64) -> bool {
         let Some(due_us) = self.ending_due_us(self.script_on(self.here.branch)) else {
             if !self.busy() {
-                self.seek_time_begin(otherwise_us);
+                self.seek_time_begin(otherwise_us.min(limit_us));
             }
             return self.slice(events).stop.is_some();
         };
         let is_over = self.completed_at().is_some()
-            || matches!(self.play_slice(due_us, events, false).stop, Some(Stop::Reached | Stop::Quiet));
+            || matches!(self.play_slice(due_us.min(limit_us), events, false).stop, Some(Stop::Reached | Stop::Quiet));
         let Some(end) = self.completed_at() else { return is_over };
         if end != self.point() {
             self.seek(end.position);
