@@ -16,8 +16,9 @@ pub mod random;
 pub(crate) mod renaming;
 pub mod sorted;
 pub mod time;
-#[cfg(test)]
-pub(crate) mod visits;
+#[cfg(any(test, self_checks))]
+#[doc(hidden)]
+pub mod visits;
 
 pub use chunked::Chunked;
 pub use encode::{Encode, Encoder, Fingerprint, RunHash, digest, encode_fields};

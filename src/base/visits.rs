@@ -1,4 +1,4 @@
-//! The number of list items and events that a thread has read, for tests of a frame's cost.
+//! The number of list items and events that a thread has read, for tests of what a frame or a run costs.
 
 use std::cell::Cell;
 
@@ -11,7 +11,7 @@ pub(crate) fn add(count: usize) {
 }
 
 /// The number of items that a piece of work reads.
-pub(crate) fn during(work: impl FnOnce()) -> usize {
+pub fn during(work: impl FnOnce()) -> usize {
     let before = VISITS.get();
     work();
     VISITS.get() - before

@@ -155,3 +155,15 @@ fn broadcast() -> Plan {
 fn a_broadcast_backlog_is_resent_and_delivered_in_the_released_order() {
     assert_eq!(run(&broadcast(), 8 * SECOND).run_fingerprint().to_string(), "b6d4d263d6af1bfaa3b47ef19ef441dd");
 }
+
+#[cfg(self_checks)]
+#[test]
+fn causal_broadcast_does_linear_work_while_a_process_is_down_and_after_its_return() {
+    let settings = [("broadcast", 1), ("every_us_min", 50_000), ("every_us_max", 100_000)];
+    let mut plan = quiet("clock", Cluster { servers: 5, clients: 0 }, &settings, &[]);
+    let [short, long] = [4, 20].map(|seconds: u64| {
+        plan.faults = vec![at(100, Action::Crash(NodeId(4))), at(seconds * 600, restart(NodeId(4)))];
+        netsplit::base::visits::during(|| drop(run(&plan, seconds * SECOND)))
+    });
+    assert!(short > 1_000 && long < 7 * short, "five times the length took {long} looks at a message instead of {short}");
+}

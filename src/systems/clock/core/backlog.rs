@@ -1,6 +1,28 @@
 //! An index over a list of broadcasts. While a process is down such lists grow without limit, so no event may scan them.
 
+use super::causal::Broadcast;
 use std::collections::VecDeque;
+use std::ops::Deref;
+use std::sync::Arc;
+
+/// Counts a look at one broadcast of such a list, for the test of a run's cost.
+pub(super) fn count_visit() {
+    #[cfg(self_checks)]
+    crate::base::visits::add(1);
+}
+
+/// A kept copy of a broadcast. Every look at it counts as a visit.
+#[derive(Clone, Debug)]
+pub(super) struct Kept(pub(super) Arc<Broadcast<u64>>);
+
+impl Deref for Kept {
+    type Target = Broadcast<u64>;
+
+    fn deref(&self) -> &Broadcast<u64> {
+        count_visit();
+        &self.0
+    }
+}
 
 /// Finds the broadcasts of a list by origin and number. Its owner keeps the list, and repeats each change here.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -38,6 +60,6 @@ impl BacklogIndex {
     /// The positions in the list of an origin's broadcasts with numbers above `n`, lowest number first.
     pub(super) fn after(&self, origin: usize, n: u64) -> impl Iterator<Item = usize> {
         let later = self.by_origin[origin].range(self.count_up_to(origin, n)..);
-        later.map(|(_, ticket)| self.tickets.partition_point(|other| other < ticket))
+        later.inspect(|_| count_visit()).map(|(_, ticket)| self.tickets.partition_point(|other| other < ticket))
     }
 }

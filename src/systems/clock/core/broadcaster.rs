@@ -7,7 +7,7 @@
 //! copies were already dropped, they wait forever. A process that cannot tell how many messages it has broadcast stops
 //! broadcasting.
 
-use super::backlog::BacklogIndex;
+use super::backlog::{BacklogIndex, Kept};
 use super::causal::{Broadcast, Delivery};
 use super::config::Config;
 use super::matrix::Matrix;
@@ -42,7 +42,7 @@ pub struct Broadcaster {
     delivery: Delivery<u64>,
     matrix: Matrix,
     /// Delivered messages that a peer may still lack, in delivery order.
-    kept: VecDeque<Arc<Broadcast<u64>>>,
+    kept: VecDeque<Kept>,
     kept_index: BacklogIndex,
     /// Everything delivered, in order.
     log: Chunked<Delivered>,
@@ -57,7 +57,9 @@ pub struct Broadcaster {
 }
 
 encode_fields!(Broadcaster {
-    delivery, matrix, kept, collected,
+    delivery, matrix,
+    kept => list(kept.iter().map(|copy| &copy.0)),
+    collected,
     spoken => delivery.delivered()[id.index()].max(*spoken),
     pending => list(pending.iter().map(|(_, origin, n)| (origin, n))),
     turn;
@@ -238,7 +240,7 @@ impl Broadcaster {
         self.delivery.deliver(&message);
         self.log.push(Delivered { origin: NodeId(message.origin as u16), n: message.n, value: message.value });
         self.kept_index.push(message.origin, message.n);
-        self.kept.push_back(message);
+        self.kept.push_back(Kept(message));
     }
 
     fn persisted(&mut self, write: WriteId, out: &mut Effects<Node>) {
@@ -271,7 +273,7 @@ impl Broadcaster {
             lacking.extend(positions.take(AGAIN_MAX).map(|at| at as u64));
         }
         sorted::sort(&mut lacking);
-        let oldest = lacking.iter().take(AGAIN_MAX).map(|at| self.kept[*at as usize].clone());
+        let oldest = lacking.iter().take(AGAIN_MAX).map(|at| self.kept[*at as usize].0.clone());
         // Unsaved messages are not resent; the original sender's copy is still in flight.
         let durable = |message: &Arc<Broadcast<u64>>| message.n <= self.matrix.get(self.id.index(), message.origin);
         let again: Vec<_> = oldest.filter(durable).collect();

@@ -2,7 +2,7 @@
 //!
 //! A message carries its sender's delivery count for each process. A message that arrives too early is held back.
 
-use super::backlog::BacklogIndex;
+use super::backlog::{BacklogIndex, count_visit};
 use crate::base::encode_fields;
 
 /// A broadcast message, numbered from 1 by its sender.
@@ -48,6 +48,7 @@ impl<V: Clone> Delivery<V> {
 
     /// Whether it is the next of its origin, and everything before it is delivered.
     pub fn is_next(&self, message: &Broadcast<V>) -> bool {
+        count_visit();
         let seen = |of: usize| self.delivered.get(of).copied().unwrap_or(0);
         let rest = message.after.iter().enumerate().all(|(of, count)| of == message.origin || *count <= seen(of));
         message.origin < self.delivered.len() && message.n == seen(message.origin).saturating_add(1) && rest
