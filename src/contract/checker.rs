@@ -20,6 +20,11 @@ pub trait Checker<D: Deployment>: Clone {
     /// The number of violated properties. It is called after every event, so its cost must not depend on the length of the run.
     fn fallen(&self) -> u32;
 
+    /// Corrects the history's number of operations with an outcome, in a system whose clients do not learn all results.
+    fn results_with(&self, _outcome: &str, in_history: usize) -> usize {
+        in_history
+    }
+
     /// An estimate of the bytes that a checkpoint needs for the checkers, if they are large.
     fn memory_bytes(&self) -> usize {
         0

@@ -292,6 +292,7 @@ impl Run for Pair {
         detour(operation: &OperationView) -> Option<[NodeId; 2]>;
         operations(most: usize) -> Vec<OperationView>;
         operations_with(outcome: &str) -> usize;
+        results_with(outcome: &str) -> usize;
         operation_count() -> usize;
         returned(n: usize) -> Option<OperationView>;
         counterpart(other: &OperationView) -> Option<OperationView>;

@@ -163,6 +163,11 @@ pub trait Run {
     fn operations(&self, most: usize) -> Vec<OperationView>;
     /// How many operations have this outcome: `ok`, `fail`, `unknown`, or `pending`. Does not go through the history.
     fn operations_with(&self, outcome: &str) -> usize;
+    /// Like [`Run::operations_with`], as conditions count them: a command without a reply is `pending` until it arrives, and
+    /// `fail` if it is lost.
+    fn results_with(&self, outcome: &str) -> usize {
+        self.operations_with(outcome)
+    }
     /// How many operations were invoked.
     fn operation_count(&self) -> usize;
     /// The operation of a client that returned last, then its oldest open one, as far as they exist.

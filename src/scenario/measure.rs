@@ -142,7 +142,7 @@ impl<'a> Reading<'a> {
             Term::Count(Predicate::Event { key, node, .. }) => {
                 self.session.count(&format!("{}{key}", which.prefix()), node, self.player.position()) as usize
             }
-            Term::Count(Predicate::Operations { outcome, .. }) => run.operations_with(&outcome),
+            Term::Count(Predicate::Operations { outcome, .. }) => run.results_with(&outcome),
             Term::Count(Predicate::Nodes { of, tests, .. }) => {
                 let of = if of.is_empty() { (0..run.cluster().servers).map(NodeId).collect() } else { of };
                 of.into_iter().filter(|id| passes(run, *id, &tests)).count()

@@ -220,7 +220,7 @@ impl State {
             State::Consistency { model, status } => {
                 run.consistency().map_or(Status::Unknown, |consistency| consistency.status(*model)).name() == status
             }
-            State::Operations { outcome, count } => count.holds(run.operations_with(outcome), run.operation_count()),
+            State::Operations { outcome, count } => count.holds(run.results_with(outcome), run.operation_count()),
             State::Time { at_us } => now_us >= *at_us,
         }
     }
@@ -235,7 +235,7 @@ impl State {
             State::Not(part) | State::Second(part) => part.encode(run, to),
             State::Event { times, seen, .. } => to.len(up_to(*times, *seen as usize)),
             State::Operations { outcome, count } => {
-                let found = run.operations_with(outcome);
+                let found = run.results_with(outcome);
                 to.put(&(up_to(*count, found), run.operation_count() - found));
             }
             State::Time { at_us } => to.u64(at_us.saturating_sub(run.now_us())),

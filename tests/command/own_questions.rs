@@ -158,3 +158,17 @@ fn a_job_that_outlasts_its_lock_verifies_and_the_ending_names_the_failed_check()
     let out = netsplit("run -", &text).out;
     assert!(out.contains("This check failed: Mutual exclusion as clients see it.\n  outcome"), "{out}");
 }
+
+#[test]
+fn a_condition_counts_a_command_by_what_happened_to_it() {
+    for (fault, outcome) in [("crash = 'S1'", "fail"), ("pause = 'S1'", "pending"), ("crash = 'S3'", "ok")] {
+        let plan = format!(
+            "end = '2 s'\nfaults = [{{ at = '0.5 s', do.{fault} }}]\n\
+             operations = [{{ at = '1 s', client = 'c1', ask = 'send S2', of = 'S1' }}]\n[[expect]]\nwhy = 'The result'"
+        );
+        for expected in ["ok", "fail", "pending"] {
+            let printed = netsplit("verify -", &file("clock", 3, 1, &format!("{plan}\nthat = '1 operation {expected}'")));
+            assert_eq!(printed.status, i32::from(expected != outcome), "{fault}: {}{}", printed.out, printed.errors);
+        }
+    }
+}

@@ -148,7 +148,7 @@ impl Table {
 
     fn add_verdicts(&mut self, run: &dyn Run, seed: u64, lang: Lang) {
         for (outcome, text) in [("fail", "An operation failed."), ("unknown", "An operation has an unknown outcome.")] {
-            if run.operations_with(outcome) > 0 {
+            if run.results_with(outcome) > 0 {
                 self.add_finding("requests", text, seed);
             }
         }

@@ -555,6 +555,10 @@ impl<S: System> Run for CheckedWorld<S> {
         self.world.history().count(outcome)
     }
 
+    fn results_with(&self, outcome: &str) -> usize {
+        self.checks.results_with(outcome, self.operations_with(outcome))
+    }
+
     fn operation_count(&self) -> usize {
         self.world.history().operations().len()
     }

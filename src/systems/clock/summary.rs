@@ -3,9 +3,9 @@
 use super::Clocks;
 use super::core::message::Ask;
 use super::show::request_text;
-use crate::base::sorted;
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
+use crate::sim::history::PENDING;
 use crate::systems::registry::Summary;
 use crate::words::{self, Lang, render};
 
@@ -19,27 +19,13 @@ pub(super) fn of(run: &dyn Run, lang: Lang) -> Option<Summary> {
     if !matches!(operations.last()?.request.ask, Ask::Act(_)) {
         return None;
     }
-    let mut delivered = Vec::from_iter(live.checks().arrived.iter().map(|cause| cause.0));
-    sorted::sort(&mut delivered);
-    let in_flight = run.message_sketches();
-    let [mut arrived, mut lost, mut on_the_way] = [0; 3];
+    let [arrived, lost, on_the_way] = ["ok", "fail", PENDING].map(|outcome| run.results_with(outcome) as u64);
     let mut details = Vec::new();
-    for operation in operations.iter() {
-        let (at_us, event) = operation.invoked;
-        if delivered.binary_search(&event.0).is_ok() {
-            arrived += 1;
-            continue;
-        }
-        if in_flight.iter().any(|message| message.from == operation.op.client && message.sent_us == at_us) {
-            on_the_way += 1;
-            continue;
-        }
-        lost += 1;
-        if details.len() < NAMED_MAX {
-            let client = words::node_name(lang, operation.op.client, run.naming());
-            let args = [("client", &*client), ("command", &request_text(&operation.request)), ("at", &words::time(lang, at_us))];
-            details.push(words::format(lang, "clock.summary.lost-command", &args));
-        }
+    for operation in operations.iter().filter(|operation| live.checks().commands.is_lost(operation.invoked.1)).take(NAMED_MAX) {
+        let client = words::node_name(lang, operation.op.client, run.naming());
+        let at = words::time(lang, operation.invoked.0);
+        let args = [("client", &*client), ("command", &request_text(&operation.request)), ("at", &at)];
+        details.push(words::format(lang, "clock.summary.lost-command", &args));
     }
     if let n @ 1.. = live.checks().lost_messages {
         details.push(words::format(lang, "clock.summary.lost-messages", &[("n", &n.to_string())]));

@@ -153,7 +153,7 @@ fn checks_sentence(reading: &Reading<'_>, lesson: &Lesson) -> String {
     if let Some((_, verdict, run)) = ranked.min_by_key(|(rank, ..)| *rank) {
         return words::verdict_sentence(reading.lang, &verdict, &Names::of(run));
     }
-    let counts = [runs[0].operations_with("ok"), runs[0].operation_count()];
+    let counts = [runs[0].results_with("ok"), runs[0].operation_count()];
     let key = if counts[1] > 1 && reading.run().pair().is_none() { "measured.requests" } else { "measured.no-failure" };
     let [ok, all] = counts.map(|n| render::count(reading.lang, n as u64));
     words::format(reading.lang, key, &[("ok", &ok), ("all", &all)])

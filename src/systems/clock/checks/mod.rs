@@ -10,6 +10,7 @@
 //! but the clock algorithm is not at fault. Damaged records violate no property.
 
 mod broadcast;
+mod commands;
 pub(crate) mod event_log;
 mod happens_before;
 pub mod notes;
@@ -19,7 +20,7 @@ pub(crate) mod readings;
 mod truetime;
 mod versions;
 
-use crate::base::{Chunked, Encoder, EventId, LocalTime, NodeId, Note, encode_fields};
+use crate::base::{Encoder, LocalTime, NodeId, Note, encode_fields};
 use crate::contract::checker::{Checker, EventsSeen};
 use crate::contract::verdict::{Status, Verdict};
 use crate::contract::violation::properties;
@@ -80,8 +81,7 @@ pub struct ClockChecks {
     memory: Memory,
     readings: Readings,
     event_log: EventLog,
-    /// The events whose messages from a client have reached a server. No verdict rests on them.
-    pub(super) arrived: Chunked<EventId>,
+    pub(super) commands: commands::Commands,
     /// How many messages of servers were lost.
     pub(super) lost_messages: u64,
 }
@@ -103,7 +103,7 @@ impl ClockChecks {
             memory,
             readings: Readings::new(mode),
             event_log: EventLog::new(servers),
-            arrived: Chunked::new(),
+            commands: commands::Commands::default(),
             lost_messages: 0,
         }
     }
@@ -210,9 +210,7 @@ impl<D: Deployment<Node = Node>> Checker<D> for ClockChecks {
         if event.kind == EventKind::Lost && !world.plan().cluster.is_client(event.item.place().node()) {
             self.lost_messages += 1;
         }
-        if event.kind == EventKind::Delivered && world.plan().cluster.is_client(event.peer) {
-            self.arrived.push(event.cause);
-        }
+        self.commands.record(event, world);
         if let Memory::Sync(memory) = &mut self.memory
             && matches!(event.kind, EventKind::Acted | EventKind::Started)
             && let Some(Node::Time(server)) = world.hosts().first().map(|host| &host.core)
@@ -264,6 +262,10 @@ impl<D: Deployment<Node = Node>> Checker<D> for ClockChecks {
     fn verdicts(&self, world: &World<D>) -> Vec<Verdict> {
         let unchecked = self.events_seen.unchecked(world);
         self.applying().into_iter().map(|property| self.verdict(property, unchecked)).collect()
+    }
+
+    fn results_with(&self, outcome: &str, in_history: usize) -> usize {
+        self.commands.count(outcome, in_history)
     }
 
     fn fallen(&self) -> u32 {
