@@ -8,6 +8,7 @@ use crate::contract::run::Run;
 use crate::sim::plan::Action;
 use crate::systems::board::{BoardSpec, MainFault, OwnFault, QuickRequest};
 use crate::systems::router::traffic::{RegionTraffic, Traffic, traffic_of};
+use crate::systems::router::views::cluster::eastward;
 use crate::systems::router::{Router, conditions};
 use crate::words::{self, Lang};
 
@@ -19,7 +20,9 @@ pub(in crate::systems::router) fn spec(run: &dyn Run, lang: Lang) -> Option<Boar
             spec.own_faults.push(fault(&spec, &traffic, region, order, lang));
         }
     }
-    spec.nodes = traffic.regions.iter().map(|region| region.node).collect();
+    // The rows have the order of the diagram.
+    let regions = eastward(traffic.regions.iter().map(|region| (region.node, region.place)).collect());
+    spec.nodes = regions.iter().map(|(node, _)| *node).collect();
     spec.offers_pause = false;
     spec.offers_sliders = false;
     spec.main_fault = Some(MainFault::crash("quick.crash-region", &["full", "serving"]));

@@ -169,7 +169,7 @@ fn user_groups(traffic: &Traffic, height: f64) -> Vec<Vec<NodeId>> {
 /// A node and its place.
 type Located = (NodeId, u8);
 
-fn eastward(mut nodes: Vec<Located>) -> Vec<Located> {
+pub(in crate::systems::router) fn eastward(mut nodes: Vec<Located>) -> Vec<Located> {
     let rank = |&(node, place): &Located| (world_part(place), PLACES[usize::from(place)].longitude, node);
     sorted::sort_few(&mut nodes, |a, b| rank(a) < rank(b));
     nodes

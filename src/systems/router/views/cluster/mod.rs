@@ -31,6 +31,7 @@ use crate::systems::router::core::config::Config;
 use crate::systems::router::failover::{CACHES_HUE, CHECKS_HUE};
 use facts::Facts;
 use layout::Grid;
+pub(in crate::systems::router) use layout::eastward;
 
 const CHECKS: Role = Role::Epoch(CHECKS_HUE - 1);
 const CACHES: Role = Role::Epoch(CACHES_HUE - 1);
