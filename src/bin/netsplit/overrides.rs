@@ -1,6 +1,8 @@
 //! `--set NAME=VALUE`, which takes the values of `settings` and `choices` in a scenario file.
 
+use super::Failure;
 use netsplit::scenario::Diagnostic;
+use netsplit::scenario::diagnostic::Location;
 use netsplit::scenario::schema::{Scenario, Second};
 use netsplit::scenario::toml::parse_setting;
 use netsplit::systems;
@@ -46,6 +48,18 @@ pub(super) fn apply(overrides: &[(String, String)], text: &mut Scenario) -> Resu
         }
     }
     Ok(())
+}
+
+/// Points the errors in overridden values at `--set`, because the file does not have those values.
+pub(super) fn locate(overrides: &[(String, String)], mut failure: Failure) -> Failure {
+    let Failure::Unusable(errors) = &mut failure else { return failure };
+    for error in errors {
+        let path = error.place.path.replace(".settings.", ".").replace(".choices.", ".");
+        if overrides.iter().any(|(name, _)| path == format!("plan.{name}")) {
+            error.place = Location { path: "--set".to_owned(), ..Location::default() };
+        }
+    }
+    failure
 }
 
 fn takes_only_numbers(system: &str, name: &str) -> bool {

@@ -174,7 +174,7 @@ impl Arguments {
             applied = overrides::apply(&self.set, text);
         });
         applied?;
-        let (mut scenario, origin) = loaded?;
+        let (mut scenario, origin) = loaded.map_err(|failure| overrides::locate(&self.set, failure))?;
         if self.twin {
             let hint = "remove --twin: it needs a scenario with a broken rule";
             let twin = scenario.lesson.twin.as_ref();
