@@ -1,8 +1,10 @@
 //! The notices about the parts of a scenario that do nothing, each at its line in the file.
 
 use crate::base::sorted;
+use crate::contract::consistency;
+use crate::contract::inspect::Status;
 use crate::scenario::schema::{EACH_CLIENT, Scenario};
-use crate::scenario::{self, Compiled, Diagnostic};
+use crate::scenario::{self, Compiled, Diagnostic, Report};
 use crate::sim::plan::{Plan, PlannedAction};
 use crate::systems;
 use crate::view::notices::{NoticeRow, notices};
@@ -70,6 +72,27 @@ impl Origin {
 pub fn at_fix(mut rows: Vec<NoticeRow>) -> Vec<NoticeRow> {
     for row in &mut rows {
         row.path = "fix".to_owned();
+    }
+    rows
+}
+
+/// A notice for each broken rule whose property passes. A consistency model may always pass.
+pub fn harmless_rules(scenario: &Compiled, report: &Report) -> Vec<NoticeRow> {
+    let mut rows = Vec::new();
+    let Some(info) = systems::info(&scenario.plan.system).filter(|_| scenario.lesson.challenge.is_none()) else { return rows };
+    for (i, rule) in scenario.plan.mutants.iter().enumerate() {
+        for property in info.falls_with(std::slice::from_ref(rule)) {
+            let verdict = report.verdicts.iter().find(|verdict| verdict.property == property);
+            if consistency::model(property).is_none() && verdict.is_some_and(|verdict| verdict.status == Status::Holds) {
+                let text = format!("The broken rule `{rule}` does not violate {property} in this run.");
+                let hint = if report.passed() {
+                    String::new()
+                } else {
+                    format!("if that is intended, expect `verdict {property} = holds`")
+                };
+                rows.push(NoticeRow { path: format!("plan.mutants[{i}]"), name: None, text, hint });
+            }
+        }
     }
     rows
 }

@@ -1,6 +1,6 @@
 //! Verifies a scenario file as `netsplit verify` does, and finds the line of each failure.
 
-use super::file_notices::{Origin, without_effect};
+use super::file_notices::{Origin, harmless_rules, without_effect};
 use crate::contract::program::is_recording;
 use crate::contract::validate::OpenError;
 use crate::scenario::exercise::early_ends;
@@ -59,7 +59,9 @@ pub fn verify_file(name: &str, text: &str, options: VerifyOptions) -> Result<Ver
     } else if options.max_events.is_some_and(|events| !is_short(&scenario, events)) {
         result.skipped = Some("length");
     } else {
-        result.play(&scenario)?;
+        let report = verify(&scenario)?;
+        result.play(&scenario, &report)?;
+        notices.extend(harmless_rules(&scenario, &report));
         notices.extend(origin.skipped_with_fix(&scenario));
     }
     toml::locate(name, text, &mut result.failures);
@@ -83,8 +85,8 @@ fn is_short(scenario: &Compiled, mut events: u64) -> bool {
 }
 
 impl Verification {
-    fn play(&mut self, scenario: &Compiled) -> Result<(), OpenError> {
-        self.add(&verify(scenario)?, "", paths(scenario, &scenario.lesson.expect));
+    fn play(&mut self, scenario: &Compiled, own: &Report) -> Result<(), OpenError> {
+        self.add(own, "", paths(scenario, &scenario.lesson.expect));
         if let Some((twin, report)) = scenario.lesson.twin.as_ref().zip(verify_twin(scenario)?) {
             self.add(&report, "twin", paths(scenario, &twin.expect));
         }

@@ -172,3 +172,35 @@ fn a_condition_counts_a_command_by_what_happened_to_it() {
         }
     }
 }
+
+#[test]
+fn a_broken_rule_that_spares_its_property_gets_a_notice_unless_a_lesson_shows_no_harm() {
+    let plan = "end = '8 s'\nmutants = ['write_without_recheck']\n\
+                faults = [{ at = '1.2 s', do.pause = 'c1' }, { at = '6 s', do.resume = 'c1' }]\noperations = [\n\
+                { at = '1 s', client = 'c1', ask = 'use x 500 1' }, { at = '4 s', client = 'c2', ask = 'use x 100 2' }]";
+    let step = "[[steps]]\ntext = 'Wait'\nuntil = '1 operation ok'";
+    let expect = |status| format!("[[expect]]\nwhy = 'One holder'\nthat = 'verdict exclusion-by-belief = {status}'");
+    for (fencing, rest, status) in [
+        (0, String::new(), 0),
+        (1, String::new(), 0),
+        (1, expect("violated"), 1),
+        (0, step.to_owned(), 0),
+        (1, step.to_owned(), 1),
+        (1, format!("{step}\n{}", expect("holds")), 0),
+    ] {
+        let text = file("lock", 4, 2, &format!("{plan}\nsettings = {{ ttl_us = '2 s', fencing = {fencing} }}\n{rest}"));
+        let printed = netsplit("verify -", &text);
+        assert_eq!(printed.status, status, "{text}{}{}", printed.out, printed.errors);
+        assert!(printed.errors.contains("`write_without_recheck` does not violate exclusion-by-belief"), "{}", printed.errors);
+    }
+}
+
+#[test]
+fn an_error_in_an_override_points_at_the_option_and_one_in_the_file_at_its_line() {
+    for set in ["ttl=10s", "ttl=10", "fencing=7", "second.ttl=10s"] {
+        let errors = netsplit(&format!("run - --set {set}"), &file("lock", 4, 2, "end = '1 s'")).errors;
+        assert!(errors.contains("--set") && !errors.contains("-:"), "{errors}");
+    }
+    let errors = netsplit("run - --set ttl_us=10s", &file("lock", 4, 2, "end = '1 s'\nsettings = { fencing = 7 }")).errors;
+    assert!(errors.contains("-:5:") && !errors.contains("--set"), "{errors}");
+}

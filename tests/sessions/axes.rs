@@ -16,10 +16,11 @@ const LESSONS: &[(&str, &str)] = &[
     ("clock/hybrid-skew", "intervals"),
     ("lock/pause-unfenced", "leases"),
     ("paxos/dueling-proposers", "lanes"),
+    ("raft/write-at-risk", "lanes"),
     ("region/fast-clock", "lanes"),
     ("router/nearest", "regions"),
-    ("rpc/lost-reply", "requests"),
-    ("rpc/lost-reply", "plot"),
+    ("rpc/reply-lost", "requests"),
+    ("rpc/reply-lost", "plot"),
     ("store/shopping-cart", "lanes"),
     ("raft/replace-a-server", "members"),
 ];
@@ -74,8 +75,8 @@ fn a_lesson_shares_its_axis_and_holds_it_still_during_a_move() {
 
 #[test]
 fn every_view_with_a_time_axis_takes_the_span_of_a_playground() {
-    for system in SYSTEMS.iter().filter(|system| (system.info)().id != "own") {
-        let id = format!("{}/play", (system.info)().id);
+    for system in SYSTEMS.iter().filter(|system| system.id != "own") {
+        let id = format!("{}/play", system.id);
         let lab = lab_at(plan_of(&id), 3_000_000);
         for view in system.views {
             let is_declared = matches!(view.axis, Axis::Time(_) | Axis::Ahead);

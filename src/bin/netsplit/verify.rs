@@ -3,6 +3,7 @@
 use super::notices::print_notices;
 use super::output::counted;
 use super::{Done, Failure, json_line, load_changed, programs};
+use netsplit::lab::file_notices::harmless_rules;
 use netsplit::scenario::exercise::early_ends;
 use netsplit::scenario::{Check, Compiled, Report, library, verify, verify_fix, verify_twin};
 use serde::Serialize;
@@ -55,7 +56,8 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
             continue;
         }
         let id = scenario.lesson.id.as_str();
-        passed &= tell(&scenario, id, false, &verify(&scenario)?, arguments, out)?;
+        let own = verify(&scenario)?;
+        passed &= tell(&scenario, id, false, &own, arguments, out)?;
         if let Some(twin) = verify_twin(&scenario)? {
             passed &= tell(&scenario, id, true, &twin, arguments, out)?;
         }
@@ -63,6 +65,7 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
             passed &= tell(&fix.scenario, id, false, &report, arguments, out)?;
         }
         out.flush()?;
+        print_notices(&origin, harmless_rules(&scenario, &own));
         print_notices(&origin, origin.skipped_with_fix(&scenario));
     }
     programs::notice("checked the form and skipped the runs of", &skipped);

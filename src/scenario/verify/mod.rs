@@ -4,7 +4,8 @@
 //! steps have the same judge as in the page, `timeline::steps`.
 //! All steps, and then the goal, must be reached before the end. Every expectation must be true when it is due. Each mutant must
 //! violate its property, and without mutants no property may be violated, unless the scenario expects a violation: a fault
-//! outside the system's model, such as a wiped disk, needs no mutant to do harm.
+//! outside the system's model, such as a wiped disk, needs no mutant to do harm. A user's file may also ask whether a mutant does
+//! harm, and get the answer no.
 //!
 //! Some mutants break liveness, which no checker covers, or a consistency model, which is violated only if a client sees the harm.
 //! In their scenarios the goal describes the harm itself, and it must not be reached without the mutant.
@@ -155,7 +156,7 @@ pub fn verify(scenario: &Compiled) -> Result<Report, OpenError> {
     let conditions = lesson.steps.iter().map(|step| &step.until).chain([&lesson.goal]).chain(conditions(&lesson.expect));
     let expected: Vec<&str> =
         conditions.flat_map(|condition| violations(condition, true)).chain(plays_on.iter().copied()).collect();
-    checks.extend(properties(&*reader.run, &scenario.plan, &expected));
+    checks.extend(properties(&*reader.run, scenario, &scenario.plan, &expected));
     checks.extend(check_violated(&reader.run.verdicts(), &plays_on));
     Ok(reader.report(checks))
 }
@@ -243,7 +244,7 @@ pub fn verify_twin(scenario: &Compiled) -> Result<Option<Report>, OpenError> {
     let mut checks = reader.expected();
     let harmed = systems_of(&*reader.run).union(|info| info.falls_with(&twin.without));
     let expected: Vec<&str> = conditions(&twin.expect).flat_map(|condition| violations(condition, true)).collect();
-    checks.extend(properties(&*reader.run, &plan, &expected));
+    checks.extend(properties(&*reader.run, scenario, &plan, &expected));
     let has_goal = scenario.lesson.goal != Predicate::Time { at_us: scenario.lesson.end_us };
     if has_goal && !twin.without.is_empty() && harmed.iter().all(|property| consistency::model(property).is_some()) {
         checks.push(reader.spared());
@@ -269,7 +270,7 @@ pub(super) fn violations(condition: &Predicate, wanted: bool) -> Vec<&str> {
 }
 
 /// Checks the properties of each run against its own broken rules and the violations that the scenario expects.
-fn properties(run: &dyn Run, plan: &Plan, expected: &[&str]) -> Vec<Check> {
+fn properties(run: &dyn Run, scenario: &Compiled, plan: &Plan, expected: &[&str]) -> Vec<Check> {
     let mut checks = Vec::new();
     for &which in plan.runs() {
         let place = if plan.second.is_some() { [" in the first run", " in the second run"][which.index()] } else { "" };
@@ -280,10 +281,30 @@ fn properties(run: &dyn Run, plan: &Plan, expected: &[&str]) -> Vec<Check> {
             let is_expected = |property: &&str| expected.iter().any(|name| RunSide::split(name) == (which, *property));
             to_violate.extend(violated.filter(is_expected).filter(|property| !to_violate.contains(property)).collect::<Vec<_>>());
         }
+        let has_broken_rule = !to_violate.iter().all(|property| consistency::model(property).is_some());
+        to_violate.retain(|property| !may_pass(scenario, &verdicts, which, property));
+        if has_broken_rule && to_violate.is_empty() {
+            continue;
+        }
         let found = check_violations(&verdicts, &to_violate);
         checks.extend(found.into_iter().map(|check| Check { what: check.what + place, ..check }));
     }
     checks
+}
+
+/// Whether the property of a broken rule passes, and the scenario allows that. It does if it expects that. A user's file also
+/// does if it has no steps, so that it only asks what happens, or if another check shows the harm.
+fn may_pass(Compiled { lesson, .. }: &Compiled, verdicts: &[Verdict], which: RunSide, property: &str) -> bool {
+    let passes = verdicts.iter().any(|verdict| verdict.property == property && verdict.status == Status::Holds);
+    if !passes {
+        return false;
+    }
+    let shows_other_harm = verdicts.iter().any(|verdict| verdict.status == Status::Violated);
+    let at_end = lesson.expect.iter().filter(|expectation| matches!(expectation.when, When::End));
+    let mut expected_to_hold = at_end.flat_map(|expectation| violations(&expectation.that, false));
+    let is_users = super::library::find(&lesson.id).is_none();
+    (is_users && (lesson.steps.is_empty() || shows_other_harm))
+        || expected_to_hold.any(|name| RunSide::split(name) == (which, property))
 }
 
 /// Checks that these properties end up violated or, if the list is empty, that none does. A consistency model may pass.

@@ -57,7 +57,6 @@ pub(super) const HOOKS: Hooks = Hooks {
     log_ends: majorities::log_ends::of,
     playground: Some(&playground::SETUP),
     board: board::spec,
-    close_ups: &["members"],
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     ..Hooks::NONE
 };
