@@ -240,7 +240,7 @@ export class Actions {
   async previewMove(movable: Movable, at_us: number, until_us: number, signal: AbortSignal) {
     const lab = this.run.need();
     if (!this.#beginMove(movable, at_us)) return null;
-    const result = await lab.previewMove(movable.ids, at_us, { signal, until_us });
+    const result = await lab.previewMove(movable.ids, at_us, { signal, until_us, limit_us: this.run.embedLimits.limit_us });
     return lab === this.run.lab && !signal.aborted ? this.#showMove(result) : null;
   }
 
@@ -249,13 +249,11 @@ export class Actions {
     const lab = this.run.need();
     if (!this.#beginMove(movable, at_us)) return null;
     const move = this.#moves;
-    const result = await lab.moveAction(movable.ids, at_us, { until_us });
+    const result = await lab.moveAction(movable.ids, at_us, { until_us, limit_us: this.run.embedLimits.limit_us });
     // An interrupted move ends too, unless a newer one has taken its place.
     if (move !== this.#moves || !this.run.lab) return null;
     const moved = lab === this.run.lab ? this.#showMove(result) : null;
     this.endMove();
-    const { to_us } = this.run.embedLimits;
-    if (this.run.lab.cursor().at_us > to_us) await this.time.seekTime(to_us);
     return moved;
   }
 

@@ -22,6 +22,11 @@ export class Limits {
     return this.from_us > 0 || this.to_us < Infinity;
   }
 
+  /** The end of the range, as an option of a move or a sweep. */
+  get limit_us() {
+    return Math.min(this.to_us, Number.MAX_SAFE_INTEGER);
+  }
+
   get offersAll() {
     return this.actions === null && this.challenge === null;
   }

@@ -117,6 +117,7 @@ export class Flags extends Part {
     this.#movables = this.app.actions.movable;
     const current = this.#movables.find((each) => keyOf(each) === keyOf(movable)) ?? movable;
     this.#hand = new Hand(this.app, current, () => this.#changed());
+    if (this.app.run.playground && this.#picture.hasAxis(this.app)) timeWindow(this.app).narrow(current.at_us);
     return this.#hand;
   }
 

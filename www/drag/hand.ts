@@ -74,8 +74,9 @@ export class Hand {
   get cutoff_us() {
     const { lab, run } = this.app;
     if (!run.scenario?.steps.length) return this.#until_us;
-    const isCutOff = this.#shown && lab?.cursor().at_us === this.#until_us && lab.story()?.ending?.at_us !== this.#until_us;
-    return isCutOff ? this.#until_us : null;
+    const { at_us } = run.need().cursor();
+    const isCutOff = at_us === run.embedLimits.to_us || (this.#shown && at_us === this.#until_us);
+    return isCutOff && lab?.story()?.ending?.at_us !== at_us ? at_us : null;
   }
 
   /** Follows a change of branch. Returns false if the action is gone or others have changed. */

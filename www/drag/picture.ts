@@ -1,9 +1,10 @@
 /** Ties the flags to a picture over time: the track takes the picture's axis, and the end of a fault's bar gets a grip. */
 
 import type { App } from "../app/app.ts";
+import type { Range } from "../diagram/window.ts";
 import type { Movable, Target } from "../netsplit.js";
 import type { Stage } from "../stage/stage.ts";
-import { isOverTime, type Knot, timeWindow } from "../time/window.ts";
+import { interpolate, isOverTime, type Knot, timeWindow } from "../time/window.ts";
 import { h } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 
@@ -11,6 +12,8 @@ import { t } from "../ui/language.ts";
 const OVERHANG = 4;
 /** The distance of a squeezed axis from the track's ends, in pixels. */
 const INSET = 8;
+/** The least part of the picture's axis that the track's range must take. A shorter track would be hard to use. */
+const SHARE_MIN = 0.3;
 
 /** A time that the picture has marked, in pixels of the stage. */
 type Mark = Knot & { y: number };
@@ -18,7 +21,7 @@ type Mark = Knot & { y: number };
 export class Picture {
   /** The pixels in the picture for each one on the track. */
   stretch = 1;
-  #times: Mark[] = [];
+  #times: Knot[] = [];
   #repairs: Mark[] = [];
   /** What the marks were read for. */
   #read = "";
@@ -40,21 +43,34 @@ export class Picture {
     app.changed("moment");
   }
 
+  /** Whether the open view has a time axis. */
+  hasAxis(app: App) {
+    return marksOf(this.#targets(app), "axis-time", 1).length > 0;
+  }
+
+  #targets({ lab, look }: App) {
+    const stage = this.#stage;
+    if (!lab || !stage || look.diagram !== null || look.viewText()?.axis === "stage") return [];
+    return lab.targets(look.view, { ...stage.options(), focus: "time-axis", hover: null });
+  }
+
   #readMarks(app: App) {
     const { lab, look, run, settings } = app;
     const stage = this.#stage;
-    // A playground's axis slides, and reading it would cost frames.
-    if (!lab || !stage || !isOverTime(app) || run.comparing || run.playground) return this.#forget();
-    const { from, to } = timeWindow(app).shown;
-    const options = { ...stage.options(), focus: "time-axis", hover: null };
-    const key = JSON.stringify([run.n, look.view, from, to, options, run.playing || [lab.cursor(), run.previews]]);
+    if (!lab || !stage || run.comparing) return this.#forget();
+    const window = timeWindow(app);
+    const hasSpan = Boolean(look.sight.span ?? lab.lessonSpan(look.view));
+    const slides = !hasSpan && run.playground && isOverTime(app) && !run.limits.hasRange;
+    if (!hasSpan && !slides) return this.#forget();
+    const moment = (run.playing && !slides) || [lab.cursor(), run.previews];
+    const key = JSON.stringify([run.n, look.view, window.shown, { ...stage.options(), hover: null }, moment]);
     if (key === this.#read) return;
     this.#read = key;
-    const targets = options.span || lab.lessonSpan(look.view) ? lab.targets(look.view, options) : [];
+    const targets = this.#targets(app);
     const times = marksOf(targets, "axis-time", settings.zoom);
-    const isSameRange = Math.abs((times[0]?.us ?? NaN) - from) <= 1 && Math.abs((times.at(-1)?.us ?? NaN) - to) <= 1;
-    this.#times = isSameRange ? times : [];
-    this.#repairs = isSameRange && !run.playing ? marksOf(targets, "axis-repair", settings.zoom) : [];
+    if (slides) window.adopt(rangeOf(times));
+    this.#times = clipped(times, window.shown);
+    this.#repairs = this.#times.length > 0 && !run.playing ? marksOf(targets, "axis-repair", settings.zoom) : [];
   }
 
   #forget() {
@@ -104,6 +120,20 @@ export class Picture {
     this.#grips.set(id, grip);
     return grip;
   }
+}
+
+function rangeOf(knots: Knot[]): Range | null {
+  const first = knots[0];
+  const last = knots.at(-1);
+  return first && last && first.us < last.us ? { from: first.us, to: last.us } : null;
+}
+
+/** The part of an axis that shows a range. Empty unless the axis covers it, to the microsecond. */
+function clipped(knots: Knot[], { from, to }: Range): Knot[] {
+  const whole = rangeOf(knots);
+  if (!whole || whole.from > from + 1 || whole.to < to - 1 || to - from < SHARE_MIN * (whole.to - whole.from)) return [];
+  const at = (us: number) => ({ us, x: interpolate(knots, "us", "x", us) });
+  return [at(from), ...knots.filter(({ us }) => from + 1 < us && us < to - 1), at(to)];
 }
 
 /** The marks of one kind, from `drawing/lanes/marks.rs`. */

@@ -77,6 +77,7 @@ export class Sampler {
         to_us: to,
         samples,
         until_us: this.until_us,
+        limit_us: run.embedLimits.limit_us,
         signal,
         onProgress: (sweep) => show(sweep),
       });

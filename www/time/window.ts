@@ -3,6 +3,7 @@
  *
  * Until the user does so, the range is automatic: all of a short run, the end of a long one, and in a diagram as much as keeps
  * events distinct. It follows the cursor, and widens during fast playback. A lesson has a fixed range in a system's views over time.
+ * A playground's range slides along with such a view.
  */
 
 import type { App } from "../app/app.ts";
@@ -18,6 +19,8 @@ const PACE = 100;
 const FOLLOWED_MS = 3000;
 /** The fraction of the window before the cursor after repositioning. */
 const BEFORE = 0.85;
+/** A picture of less playback time than this is a close-up. A time bar of that length would lose its flags and outages at once. */
+const CLOSE_UP_MS = 8000;
 
 /** A time at which an axis begins, ends or changes its scale, and its place. */
 export type Knot = { us: number; x: number };
@@ -47,6 +50,8 @@ export class TimeWindow extends Window {
   #run = -1;
   /** The run's extent when a flag was taken, or null. */
   #frozen: { whole: Range; end: number } | null = null;
+  /** The range that a playground's view last chose for itself. */
+  #pictured: { view: string; range: Range } | null = null;
   /** The axis of the picture, in the track's pixels. Null while the track has its own. */
   knots: Knot[] | null = null;
   /** Converts a value of the scrubber, which is linear on any axis. */
@@ -65,9 +70,9 @@ export class TimeWindow extends Window {
     const { from, to } = super.range ?? {};
     const { sight } = this.#app.look;
     super.range = range;
-    // A view that shows time ahead keeps its span until the user picks another, or takes a flag.
-    const isImposed = this.#chosen !== null || (this.#frozen !== null && !this.#app.run.playground);
-    const span = range && (this.#app.look.viewText()?.axis !== "ahead" || isImposed) ? range : null;
+    // Most views keep their own span until the user picks another, takes a flag, or goes back in a playground.
+    const isImposed = this.#chosen !== null || this.#frozen !== null || (this.#adopted !== null && !this.#isLive);
+    const span = range && (this.#app.look.viewText()?.axis === "time" || isImposed) ? range : null;
     if (from === range?.from && to === range?.to && span?.from === sight.span?.[0]) return;
     sight.span = span && [span.from, span.to];
     this.#app.changed("moment");
@@ -78,6 +83,35 @@ export class TimeWindow extends Window {
     this.follow();
     this.#frozen = { whole: this.whole, end: this.end };
     this.range = this.shown;
+  }
+
+  /** Shortens a playground's frozen range, so that a close-up can show it. The time `at_us` keeps its place on the track. */
+  narrow(at_us: number) {
+    const { from, to } = this.shown;
+    const factor = this.#watched / (to - from);
+    if (factor >= 1 || this.#chosen !== null || this.#adopted) return;
+    this.range = { from: at_us - (at_us - from) * factor, to: at_us + (to - at_us) * factor };
+    this.#length = NaN;
+  }
+
+  /** Takes the range that a playground's view has chosen, unless that is a close-up. */
+  adopt(range: Range | null) {
+    const { look, run } = this.#app;
+    const least = (this.#watched * CLOSE_UP_MS) / WATCHED_MS;
+    const suits = range && range.to - range.from >= least && run.need().cursor().at_us <= range.to;
+    this.#pictured = suits ? { view: look.view, range } : null;
+    this.follow();
+  }
+
+  get #adopted() {
+    const { look, run } = this.#app;
+    return this.#pictured?.view === look.view && !run.comparing ? this.#pictured.range : null;
+  }
+
+  /** Whether the cursor plays, or waits at the end of the played time. */
+  get #isLive() {
+    const cursor = this.#app.lab?.cursor();
+    return !cursor || (!this.held && (cursor.playing || cursor.at_us >= cursor.end_us));
   }
 
   unfreeze() {
@@ -93,7 +127,8 @@ export class TimeWindow extends Window {
 
   /** The view's minimum span in microseconds, or 0 if it has none. */
   get #least() {
-    return this.#app.look.viewText()?.least_us ?? 0;
+    const adopted = this.#adopted;
+    return adopted ? adopted.to - adopted.from : (this.#app.look.viewText()?.least_us ?? 0);
   }
 
   /** The lesson's fixed range in this view, if it has one. An embed's own range comes first. */
@@ -179,6 +214,7 @@ export class TimeWindow extends Window {
     const { lab } = this.#app;
     if (!lab) return;
     this.#renew();
+    if (this.held && this.#adopted) this.range = super.range;
     if (this.held || this.#frozen) return;
     const { at_us, end_us } = lab.cursor();
     const length = this.#fit();
@@ -186,7 +222,8 @@ export class TimeWindow extends Window {
     const moved = at_us !== this.#at_us;
     const empty = to > end_us + length * (1.01 - BEFORE);
     const left = at_us < from || at_us > to - length * 0.04;
-    if (length === Infinity) this.range = this.#all();
+    if (this.#adopted && this.#isLive && this.#chosen === null) this.range = this.#adopted;
+    else if (length === Infinity) this.range = this.#all();
     else if (length !== this.#length || (moved && (left || empty)))
       this.range = around(at_us, end_us, length, moved && at_us < from);
     // Reapply the range, because the view may have changed.
@@ -200,7 +237,7 @@ export class TimeWindow extends Window {
     const run = this.#app.run.n;
     if (run === this.#run) return;
     this.#run = run;
-    this.#chosen = this.#fitting = null;
+    this.#chosen = this.#fitting = this.#pictured = null;
     this.#length = NaN;
     this.held = false;
   }
@@ -214,7 +251,8 @@ export class TimeWindow extends Window {
   /** Computes the window's length. */
   #fit() {
     const { playing, by_event, speed } = this.#app.run.need().cursor();
-    const wanted = this.#chosen ?? this.#fitting ?? (this.isLong && !this.#staysWhole ? this.#recent : Infinity);
+    const usual = this.isLong && !this.#staysWhole ? this.#recent : Infinity;
+    const wanted = this.#chosen ?? this.#fitting ?? (this.#adopted ? this.#least : usual);
     const length = playing && !by_event ? Math.max(wanted, speed * FOLLOWED_MS) : wanted;
     return length < this.whole.to - this.whole.from ? length : Infinity;
   }
@@ -255,7 +293,7 @@ export function timeScale(app: App, width: number) {
   };
 }
 
-function interpolate(knots: Knot[], given: keyof Knot, wanted: keyof Knot, value: number) {
+export function interpolate(knots: Knot[], given: keyof Knot, wanted: keyof Knot, value: number) {
   const passed = knots.slice(1, -1).filter((knot) => knot[given] <= value).length;
   const [a, b] = knots.slice(passed) as [Knot, Knot];
   return a[wanted] + ((value - a[given]) / (b[given] - a[given])) * (b[wanted] - a[wanted]);
