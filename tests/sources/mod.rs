@@ -1,6 +1,7 @@
 //! Checks of the source text: its layers, its wording, the excerpts of rules, and the declared types.
 
 mod architecture;
+mod german;
 mod lab_types;
 mod rules;
 mod wording;

@@ -21,7 +21,10 @@ class Predict extends Part {
 
   #ask() {
     document.querySelector<HTMLElement>(".unfold")?.click();
-    document.querySelector<HTMLElement>(".story-guess input")?.focus();
+    const guess = document.querySelector<HTMLElement>(".story-guess");
+    const story = guess?.closest("[data-midway]");
+    if (guess && story) story.scrollTop = guess.offsetTop;
+    guess?.querySelector("input")?.focus();
   }
 }
 customElements.define("netsplit-predict", Predict);

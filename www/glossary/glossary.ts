@@ -12,6 +12,9 @@ type Shared = { endings: string[]; everyday: string[]; entries: Entry[] };
 
 const SHARED: Record<Lang, Shared> = { en, de };
 
+/** A spelling of a term. An everyday phrase has no entry. */
+type Name = { name: string; entry?: Entry };
+
 /** A term's place in a text. */
 export type Mention = { start: number; end: number; entry: Entry };
 
@@ -32,21 +35,21 @@ function patternOf(name: string, endings: string[]) {
 export class Glossary {
   /** The shared entries that the system does not define itself. */
   readonly general: Entry[];
-  /** The entry of each group of the pattern; none for an everyday phrase. */
-  readonly #groups: (Entry | undefined)[];
+  /** One for each group of the pattern. */
+  readonly #names: Name[];
   readonly #pattern: RegExp;
 
   constructor(lang: Lang, own: Entry[]) {
     const { endings, everyday, entries } = SHARED[lang];
     this.general = entries.filter((shared) => !own.some((entry) => isSame(entry, shared)));
-    const names: { name: string; entry?: Entry }[] = everyday.map((name) => ({ name }));
+    const names: Name[] = everyday.map((name) => ({ name }));
     for (const listed of [...own, ...entries]) {
       const entry = own.find((each) => isSame(each, listed)) ?? listed;
       for (const name of [...namesIn(listed.term), ...(listed.forms ?? [])]) names.push({ name, entry });
     }
     // "Replication lag" must win over "replication".
     names.sort((a, b) => b.name.length - a.name.length);
-    this.#groups = names.map(({ entry }) => entry);
+    this.#names = names;
     const alternatives = names.map(({ name }) => `(${patternOf(name, endings)})`).join("|");
     this.#pattern = new RegExp(`(?<![\\p{L}\\d])(?:${alternatives})(?![\\p{L}\\d])`, "giu");
   }
@@ -54,7 +57,9 @@ export class Glossary {
   mentionsIn(text: string): Mention[] {
     const mentions: Mention[] = [];
     for (const match of text.matchAll(this.#pattern)) {
-      const entry = this.#groups[match.slice(1).findIndex(Boolean)];
+      const { name = "", entry } = this.#names[match.slice(1).findIndex(Boolean)] ?? {};
+      // An acronym needs its capitals: a cap is not CAP.
+      if (name === name.toUpperCase() && !match[0].startsWith(name)) continue;
       if (entry) mentions.push({ start: match.index, end: match.index + match[0].length, entry });
     }
     return mentions;

@@ -4,6 +4,7 @@ import { test } from "node:test";
 import { laboratory } from "../support/harness.mjs";
 import { ask, frame, got, hostPage } from "../support/host-page.mjs";
 import { showCode } from "../support/programs.mjs";
+import { answerNumbered } from "../support/reading.mjs";
 import { solution } from "../support/solutions.mjs";
 
 const lab = laboratory();
@@ -56,7 +57,7 @@ test("the host sets the theme before and after Play, gets the prediction, and ke
   await ask(page, { type: "theme", theme: "system" });
   assert.equal(await theme(), "light");
 
-  await embed.locator("input[name=guess]").nth(1).check();
+  await answerNumbered(embed, 1).check();
   await page.waitForFunction(() => window.got.some(({ type, prediction }) => type === "prediction" && prediction.chosen === 1));
 
   assert.equal((await ask(page, { type: "lesson", text: 7 })).code, "malformed");

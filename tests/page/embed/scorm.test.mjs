@@ -7,7 +7,7 @@ import { strFromU8, unzipSync } from "fflate";
 import { laboratory, ROOT } from "../support/harness.mjs";
 import { openPlatform, packageOf, SCORE, STATUS, STUDENT } from "../support/platform.mjs";
 import { showCode } from "../support/programs.mjs";
-import { until } from "../support/reading.mjs";
+import { answerNumbered, until } from "../support/reading.mjs";
 import { solution } from "../support/solutions.mjs";
 
 const lab = laboratory();
@@ -68,7 +68,7 @@ test("a later stage has the earlier stages' rules, and its manual does not lead 
 
 test("a prediction is reported and resumes, but not for another learner", async (t) => {
   const { page, launch, values, embed } = await openPlatform(lab, t, await packageOf({ scenario: "raft/leader-crash" }));
-  const answer = embed.locator("input[name=guess]").nth(1);
+  const answer = answerNumbered(embed, 1);
   await launch({ [STUDENT]: "ann" });
   await answer.check();
   const predicted = await until(page, values, (each) => each["cmi.interactions.0.student_response"] === "b");

@@ -58,13 +58,14 @@ test("an embed with question and steps gives every view 260 px, and its main but
   const step = page.locator("[data-key=step], netsplit-turn .primary").filter({ visible: true }).last();
   const fix = page.locator("netsplit-story [data-key=fix]").filter({ visible: true });
   const predict = page.locator("netsplit-predict button");
+  const predictOrStep = async (press) => {
+    if (!(await predict.isVisible())) return press(step);
+    await press(predict);
+    // The step's own button folds the prediction, which covers a traitor's form.
+    await press(page.locator("netsplit-story [data-key=step]"));
+  };
   const read = async (press) => {
-    if (await predict.isVisible()) {
-      await press(predict);
-      // The step's own button folds the prediction, which covers a traitor's form.
-      await press(page.locator("netsplit-story [data-key=step]"));
-    }
-    await finish(page, () => press(step));
+    await finish(page, () => predictOrStep(press));
     if (await page.evaluate(() => document.querySelector("netsplit-lab").app.lab.lessonParts().fix === null)) return;
     await follow(page, fix, press);
     await finish(page, () => press(step));

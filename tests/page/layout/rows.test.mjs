@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../support/harness.mjs";
-import { boxOf, settled, switchUnderMore } from "../support/reading.mjs";
+import { boxOf, reachPrediction, settled, switchUnderMore } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -43,12 +43,15 @@ test("wide switches become selects until there is room again", async (t) => {
 
 test("setup, prediction and the step's button stand in this order above the time bar", async (t) => {
   const { page } = await lab.visit(t, { path: "#pbft/silent-primary", calm: true, locale: "de-DE" });
+  await reachPrediction(page);
   for (const size of [sizes.laptop, { width: 960, height: 540 }, sizes.tablet, sizes.phone]) {
     await page.setViewportSize(size);
     await settled(page);
     const parts = [".story-head > p", ".story-guess", "netsplit-story [data-key=step]", "netsplit-time"];
     const [setup, guess, step, time] = await Promise.all(parts.map((each) => box(page, each)));
-    assert.ok(setup.height > 0 && setup.bottom <= guess.top, `setup at ${size.width}`);
+    // After the first step, a strip gives the room of the setup to the picture.
+    assert.equal(setup.height > 0, size.width >= 960);
+    assert.ok(guess.height > 0 && setup.bottom <= guess.top, `setup at ${size.width}`);
     assert.ok(guess.bottom <= step.top || guess.right <= step.left, `answers at ${size.width}`);
     assert.ok(step.bottom <= time.top, `button at ${size.width}`);
   }

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { follow } from "../support/course.mjs";
 import { laboratory } from "../support/harness.mjs";
 import { frame, got, hostPage } from "../support/host-page.mjs";
-import { go } from "../support/reading.mjs";
+import { answerNumbered, go, reachPrediction } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -46,7 +46,8 @@ test("stored settings, progress, predictions and tracks are still read", async (
   // Both lessons have the second answer as their prediction.
   for (const id of finished) {
     await follow(page, null, () => go(page, `#${id}`));
-    assert.ok(await page.locator("input[name=guess]").nth(1).isChecked(), id);
+    await reachPrediction(page);
+    assert.ok(await answerNumbered(page, 1).isChecked(), id);
   }
 
   await go(page, "#scenarios?section=own");

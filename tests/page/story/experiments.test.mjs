@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory } from "../support/harness.mjs";
-import { settled } from "../support/reading.mjs";
+import { reachPrediction, settled } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -71,7 +71,8 @@ test("a switch moved before the first step keeps the setup, also over a reload, 
   const visit = await lab.visit(t, { ...LAPTOP, path: "#rpc/reply-lost" });
   const { page } = visit;
   await settled(page);
-  const [setup, prediction] = [await text(page, ".story-head > p"), await text(page, ".story-guess")];
+  const setup = await text(page, ".story-head > p");
+  const { question } = await page.evaluate(() => document.querySelector("netsplit-lab").app.run.scenario.prediction);
   await page.locator("netsplit-actions [data-key=more]").click();
   await page.getByRole("menuitem", { name: /^Request id/ }).click();
   await page.getByRole("menuitem", { disabled: false }).first().click();
@@ -81,7 +82,8 @@ test("a switch moved before the first step keeps the setup, also over a reload, 
   await visit.started();
   await page.locator(".story-head", { hasText: "Your change:" }).waitFor();
   assert.ok((await text(page, ".story-head > p")).startsWith(setup));
-  assert.equal(await text(page, ".story-guess"), prediction);
+  await reachPrediction(page);
+  await page.getByRole("group", { name: question }).waitFor();
   await finish(page);
   assert.equal(await page.locator(".predicted").count(), 0);
   await press(page, "[data-key=first]");

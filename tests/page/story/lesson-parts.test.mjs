@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../support/harness.mjs";
 import { misplaced } from "../support/layout.mjs";
-import { caption, drawn } from "../support/reading.mjs";
+import { caption, drawn, reachPrediction } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -44,15 +44,17 @@ async function openLesson(t, options) {
   return visit;
 }
 
-test("a prediction is open at first, and is still there after a reload", async (t) => {
+test("a prediction is still there after a reload", async (t) => {
   const visit = await lab.visit(t, { path: "#lock/pause-unfenced" });
   const { page } = visit;
   assert.match(await page.locator(".crumb").innerText(), /lesson 3 of 5/);
   assert.equal(await page.evaluate(() => document.querySelector("netsplit-lab").app.run.playing), false);
+  await reachPrediction(page);
   const answer = story(page).getByRole("radio").nth(1);
   await answer.check();
   await page.reload();
   await visit.started();
+  await reachPrediction(page);
   assert.ok(await answer.isChecked());
   await visit.assertAccessible();
 });

@@ -22,8 +22,17 @@ async function overshoot(page) {
   assert.equal(await page.locator(".steps .done").count(), ticks);
 }
 
+/** A small embed has a button that unfolds the answers. */
+async function predictIfAsked(page) {
+  const unfold = page.locator("netsplit-predict button");
+  const answer = page.locator(".story-guess input").first();
+  if (await unfold.isVisible()) await unfold.click();
+  if (await answer.isVisible()) await answer.check();
+}
+
 async function finishRestlessly(page, waits) {
   while ((await step(page).count()) > 0) {
+    await predictIfAsked(page);
     if ((await step(page).getAttribute("data-move")) === "act") {
       const before = await cursor(page);
       await pressPlay(page);
@@ -45,7 +54,6 @@ for (const [n, id] of LESSONS.entries()) {
   test(`${id} (${locale}) waits, takes a late reader back, keeps its ending and explains its switch`, async (t) => {
     const { page } = await lab.visit(t, { path: `#${id}`, size: LAPTOP, locale });
     await settled(page);
-    await page.locator(".story-guess input").first().check();
     await finishRestlessly(page, waits);
     for (const part of ["netsplit-story h2", ".predicted", ".story-foot .primary"]) {
       const [inner, outer] = [await page.locator(part).boundingBox(), await page.locator("netsplit-story").boundingBox()];
@@ -92,9 +100,7 @@ const EMBED = { size: { width: 640, height: 420 }, started: false };
 test("an embed with steps waits at the first one after Play, and ends as written", async (t) => {
   const { page } = await lab.visit(t, { ...EMBED, path: "embed.html?story=1#region/same-seat" });
   await page.getByRole("button", { name: "Play" }).click();
-  await page.getByRole("button", { name: "Make a prediction" }).click();
-  await page.keyboard.press("Space");
-  await page.locator(".steps [data-move=held]").waitFor();
+  await page.locator(".steps [data-move=held]").waitFor({ state: "attached" });
   assert.equal((await cursor(page)).at_us, 1_000_000);
   await finishRestlessly(page, /Time waits here/);
   await page.getByRole("button", { name: "What happened" }).click();

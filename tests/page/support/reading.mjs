@@ -87,6 +87,18 @@ export async function pause(page) {
   await drawn(page);
 }
 
+/** Takes the steps that come before the lesson's prediction. */
+export async function reachPrediction(page) {
+  await settled(page);
+  while ((await page.locator("input[name=guess]").count()) === 0) {
+    await page.locator("netsplit-story [data-key=step]").click();
+    await settled(page);
+  }
+}
+
+/** The prediction's answer with this index in the lesson's file, wherever it is shown. */
+export const answerNumbered = (page, index) => page.locator(`input[name=guess][value="${index}"]`);
+
 /** Presses a key where time waits for a step, and waits until the story says so. The next press goes on. */
 export async function holdAtStep(page, key = "k") {
   await page.keyboard.press(key);
