@@ -40,6 +40,14 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
         "Failover and failback: Traffic leaves an unhealthy region, and returns when the region recovers.",
     ),
     ("glossary.router.open", "Fail open: If no region is healthy, DNS answers as if all were."),
+    ("glossary.router.check", "Health check: A test request that is sent regularly to find out whether a service works."),
+    (
+        "glossary.router.drain",
+        "Drain: An operator takes a region out of DNS answers, so that its users leave as their caches expire.",
+    ),
+    ("glossary.router.gray", "Gray failure: A fault that users notice, but that the health checks miss."),
+    ("glossary.router.cascade", "Cascading failure: The load of a failed part moves to other parts, and makes them fail too."),
+    ("glossary.router.proximity", "Geoproximity routing: DNS answers with the region that is nearest on the map."),
     ("glossary.router.canary", "Canary: A new version that gets a small share of the traffic first."),
     ("glossary.router.percentile", "p50, p95, p99: The latency that 50%, 95% or 99% of requests do not exceed."),
     // In the catalog and in forms

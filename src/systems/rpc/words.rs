@@ -28,6 +28,17 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
         "Circuit breaker: Opens after many failures and blocks calls. When half-open, it lets trial calls through.",
     ),
     ("glossary.rpc.hedging", "Hedging: Sending another attempt while a slow one is still running. The first reply wins."),
+    ("glossary.rpc.call", "Remote procedure call (RPC): A function call on another machine, made of a request and a reply."),
+    (
+        "glossary.rpc.herd",
+        "Thundering herd: Many clients call at the same moment, and overload a server that could serve them in turn.",
+    ),
+    (
+        "glossary.rpc.amplification",
+        "Retry amplification: Each tier of a chain retries, so the attempts multiply from tier to tier.",
+    ),
+    ("glossary.rpc.storm", "Retry storm: Failed calls are retried, and this extra load makes even more calls fail."),
+    ("glossary.rpc.load", "Offered load: All attempts that are sent to a server per second, including retries."),
     ("glossary.rpc.goodput", "Goodput: The calls per second that succeed in time."),
     ("glossary.rpc.metastable", "Metastable failure: An overload that retries keep going after its cause is gone."),
     (
