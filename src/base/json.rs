@@ -1,11 +1,10 @@
 //! JSON that JavaScript can read: `serde_json`, with integers beyond 2^53 as strings and a path in every error.
 
-use serde::de::value::{MapAccessDeserializer, MapDeserializer, SeqDeserializer};
-use serde::de::{self, DeserializeOwned, Error, IntoDeserializer, Unexpected, Visitor};
+use serde::de::value::MapAccessDeserializer;
+use serde::de::{self, DeserializeOwned, DeserializeSeed, Error, IntoDeserializer, Unexpected, Visitor};
 use serde::{Serialize, forward_to_deserialize_any};
 use serde_json::Value;
 use serde_json::ser::{CharEscape, CompactFormatter, Formatter};
-use serde_path_to_error::Segment;
 use std::{fmt, io, iter};
 
 /// The largest integer that a JavaScript number holds exactly.
@@ -93,7 +92,7 @@ pub(crate) fn missing_in(value: &Value, other: &Value) -> Option<String> {
 
 /// Converts a JSON value to a Rust type. Any integer may be given as a string of digits.
 pub(crate) fn decode<T: DeserializeOwned>(value: &Value) -> Result<T, DecodeError> {
-    serde_path_to_error::deserialize(Input(value)).map_err(DecodeError::with_path)
+    T::deserialize(Input(value))
 }
 
 /// Why JSON could not be converted to a Rust type.
@@ -111,12 +110,9 @@ impl DecodeError {
         DecodeError { place: format!(".{key}{}", self.place), ..self }
     }
 
-    fn with_path(error: serde_path_to_error::Error<DecodeError>) -> DecodeError {
-        let step = |segment: &Segment| match segment {
-            Segment::Seq { .. } => segment.to_string(),
-            _ => format!(".{segment}"),
-        };
-        DecodeError { place: error.path().iter().map(step).collect(), ..error.into_inner() }
+    /// The same error, with its path starting at the list that holds the value at `index`.
+    fn in_list(self, index: usize) -> DecodeError {
+        DecodeError { place: format!("[{index}]{}", self.place), ..self }
     }
 }
 
@@ -185,14 +181,6 @@ impl Input<'_> {
     }
 }
 
-impl IntoDeserializer<'_, DecodeError> for Input<'_> {
-    type Deserializer = Self;
-
-    fn into_deserializer(self) -> Self {
-        self
-    }
-}
-
 /// Implements methods of a deserializer by calling another one.
 macro_rules! forward {
     ($($method:ident($($unused:ty),*))* => $target:ident) => {$(
@@ -243,7 +231,7 @@ impl<'de> de::Deserializer<'de> for Input<'_> {
 
     fn deserialize_seq<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, DecodeError> {
         let Value::Array(items) = self.0 else { return Err(self.mismatch(&visitor)) };
-        visitor.visit_seq(SeqDeserializer::new(items.iter().map(Input)))
+        visitor.visit_seq(Items(items.iter().enumerate()))
     }
 
     fn deserialize_tuple<V: Visitor<'de>>(self, length: usize, visitor: V) -> Result<V::Value, DecodeError> {
@@ -259,7 +247,7 @@ impl<'de> de::Deserializer<'de> for Input<'_> {
 
     fn deserialize_map<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, DecodeError> {
         let Value::Object(entries) = self.0 else { return Err(self.mismatch(&visitor)) };
-        visitor.visit_map(MapDeserializer::new(entries.iter().map(entry)))
+        visitor.visit_map(Entries { rest: entries.iter(), current: None })
     }
 
     /// Reads `"variant"` or `{"variant": contents}`.
@@ -269,8 +257,8 @@ impl<'de> de::Deserializer<'de> for Input<'_> {
             Value::Object(entries) if entries.len() == 1 => entries.iter().next(),
             _ => None,
         };
-        let Some(variant) = variant else { return Err(self.mismatch(&visitor)) };
-        visitor.visit_enum(MapAccessDeserializer::new(MapDeserializer::new(iter::once(entry(variant)))))
+        let Some((name, contents)) = variant else { return Err(self.mismatch(&visitor)) };
+        visitor.visit_enum(MapAccessDeserializer::new(Variant { name, contents }))
     }
 
     fn deserialize_ignored_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, DecodeError> {
@@ -278,8 +266,66 @@ impl<'de> de::Deserializer<'de> for Input<'_> {
     }
 }
 
-fn entry<'a>((key, value): (&'a String, &'a Value)) -> (&'a str, Input<'a>) {
-    (key, Input(value))
+/// The items of a list. It adds their index to the path of an error, with far less code for each type than a wrapper would.
+struct Items<'a>(iter::Enumerate<std::slice::Iter<'a, Value>>);
+
+impl<'de> de::SeqAccess<'de> for Items<'_> {
+    type Error = DecodeError;
+
+    fn next_element_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>, DecodeError> {
+        let Some((index, item)) = self.0.next() else { return Ok(None) };
+        match seed.deserialize(Input(item)) {
+            Ok(value) => Ok(Some(value)),
+            Err(error) => Err(error.in_list(index)),
+        }
+    }
+}
+
+/// The entries of an object. It adds their key to the path of an error.
+struct Entries<'a> {
+    rest: serde_json::map::Iter<'a>,
+    current: Option<(&'a String, &'a Value)>,
+}
+
+impl<'de> de::MapAccess<'de> for Entries<'_> {
+    type Error = DecodeError;
+
+    fn next_key_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>, DecodeError> {
+        self.current = self.rest.next();
+        let Some((key, _)) = self.current else { return Ok(None) };
+        decode_key(seed, key).map_err(|error| error.below(key))
+    }
+
+    fn next_value_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<S::Value, DecodeError> {
+        let (key, value) = self.current.expect("serde reads a key before its value");
+        decode_value(seed, key, value)
+    }
+}
+
+/// An enum's variant as a single entry. An unknown name is no part of its error's path.
+struct Variant<'a> {
+    name: &'a str,
+    contents: &'a Value,
+}
+
+impl<'de> de::MapAccess<'de> for Variant<'_> {
+    type Error = DecodeError;
+
+    fn next_key_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>, DecodeError> {
+        decode_key(seed, self.name)
+    }
+
+    fn next_value_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<S::Value, DecodeError> {
+        decode_value(seed, self.name, self.contents)
+    }
+}
+
+fn decode_key<'de, S: DeserializeSeed<'de>>(seed: S, key: &str) -> Result<Option<S::Value>, DecodeError> {
+    seed.deserialize(key.into_deserializer()).map(Some)
+}
+
+fn decode_value<'de, S: DeserializeSeed<'de>>(seed: S, key: &str, value: &Value) -> Result<S::Value, DecodeError> {
+    seed.deserialize(Input(value)).map_err(|error| error.below(key))
 }
 
 #[cfg(test)]
