@@ -13,7 +13,7 @@ const FEW_NAMES = 10_000;
 const SHORT_CODE = 80;
 
 /**
- * Sorts a module's functions, and drops their names. It then compresses about 8 % better, and no optimization gains more.
+ * Sorts a module's functions, and drops duplicates and names. It then compresses about 8 % better, and no optimization gains more.
  * A stripped module stays as it is.
  * @param {string} path
  */
@@ -24,7 +24,8 @@ export async function sortFunctions(path) {
   // wasm-opt sorts only by name, so each function is named after its key.
   const renamed = (await functionsOf(wasm)).map((each) => ({ ...each, name: sortKey(each) }));
   writeFileSync(path, withNames(wasm, renamed));
-  await promisify(execFile)(WASM_OPT, ["--reorder-functions-by-name", "--strip-debug", path, "--output", path]);
+  const passes = ["--duplicate-function-elimination", "--reorder-functions-by-name", "--strip-debug"];
+  await promisify(execFile)(WASM_OPT, [...passes, path, "--output", path]);
 }
 
 /**

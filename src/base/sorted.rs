@@ -5,6 +5,7 @@
 
 use super::{EventId, NodeId};
 use std::cmp::Ordering;
+use std::collections::BTreeSet;
 use std::marker::PhantomData;
 
 /// A map by node, as a sorted list. A plan has few enough nodes for that, and it needs a fraction of the code of a `BTreeMap`.
@@ -33,6 +34,15 @@ impl Numbered for EventId {
     }
     fn of_number(number: u64) -> EventId {
         EventId(number)
+    }
+}
+
+impl Numbered for NodeId {
+    fn number(self) -> u64 {
+        u64::from(self.0)
+    }
+    fn of_number(number: u64) -> NodeId {
+        NodeId(number as u16)
     }
 }
 
@@ -148,6 +158,20 @@ pub(crate) fn sort_by<T>(items: &mut [T], mut compare: impl FnMut(&T, &T) -> Ord
 /// Like [`sort_by`], comparing keys.
 pub(crate) fn sort_by_key<T, K: Ord>(items: &mut [T], mut key: impl FnMut(&T) -> K) {
     sort_by(items, |a, b| key(a).cmp(&key(b)));
+}
+
+/// The items in order, each of them once.
+pub(crate) fn distinct<T: Ord>(mut items: Vec<T>) -> Vec<T> {
+    sort_by(&mut items, Ord::cmp);
+    items.dedup();
+    items
+}
+
+/// A set of the items. `collect` would also compile a sort for their type.
+pub(crate) fn set_of<T: Ord>(items: impl Iterator<Item = T>) -> BTreeSet<T> {
+    let mut set = BTreeSet::new();
+    set.extend(items);
+    set
 }
 
 #[inline(never)]

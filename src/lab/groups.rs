@@ -3,19 +3,21 @@
 use crate::sim::plan::{Intervention, Plan};
 use crate::sim::repartition::repartitions;
 use crate::timeline::BranchId;
-use std::collections::BTreeMap;
+use litemap::LiteMap;
 
 /// The groups of intervention numbers on each branch. A number identifies an intervention only within its branch.
 #[derive(Clone, Debug)]
 pub(super) struct Groups {
-    of: BTreeMap<BranchId, Vec<Vec<u32>>>,
+    of: LiteMap<BranchId, Vec<Vec<u32>>>,
 }
 
 impl Groups {
     /// The groups of a run that has just opened. A plan stores none, but a replaced partition shows in its actions.
     pub(super) fn of_plan(branch: BranchId, plan: &Plan) -> Groups {
         let groups = repartitions(plan).into_iter().map(|range| plan.interventions[range].iter().map(|done| done.n).collect());
-        Groups { of: BTreeMap::from([(branch, groups.collect())]) }
+        let mut of = LiteMap::new_vec();
+        of.insert(branch, groups.collect());
+        Groups { of }
     }
 
     /// The groups on a branch.

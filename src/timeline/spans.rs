@@ -2,11 +2,11 @@
 //!
 //! Spans are recorded as a branch grows, and stay when trace segments are dropped.
 
+use crate::base::sorted::Sorted;
 use crate::base::{Fill, NodeId};
 use crate::contract::inspect::NodeStatus;
 use crate::contract::run::Run;
 use crate::sim::trace::{Event, EventKind};
-use std::collections::BTreeSet;
 
 /// The condition that lasts for a span.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -54,7 +54,7 @@ pub(super) struct Spans {
     /// Indexes of the spans that have not ended.
     open: Vec<usize>,
     /// Nodes that have lost a lease. A late renewal can bring it back without announcing a role.
-    lapsed: BTreeSet<NodeId>,
+    lapsed: Sorted<NodeId>,
 }
 
 impl Condition {
@@ -95,7 +95,7 @@ impl Spans {
         self.expire_leases(run, event, edge, noted.is_some());
         let Some(node) = event.node() else { return };
         let may_end = || noted.is_some() || matches!(run.status(node), Some(NodeStatus::Crashed | NodeStatus::Halted));
-        let may_start = noted == Some(Fill::Solid) || event.kind == EventKind::Delivered && self.lapsed.contains(&node);
+        let may_start = noted == Some(Fill::Solid) || event.kind == EventKind::Delivered && self.lapsed.contains(node);
         if may_start || self.open_at(Some(node)).is_some() && may_end() {
             self.set(Some(node), exclusive_role(run, node), edge);
         }

@@ -8,6 +8,7 @@
 //! neighbors. Failed attempts are memoized, and a search has a step limit.
 
 use super::{CausalGraph, Fate};
+use crate::base::sorted::distinct;
 use std::collections::BTreeSet;
 
 /// Maximum number of events of a pattern.
@@ -235,8 +236,8 @@ impl Search<'_> {
     fn to_fit(&self, step: &Step) -> Vec<u32> {
         let mut all: Vec<u32> = step.open.iter().filter_map(|event| self.found[*event]).collect();
         if step.lanes_follow {
-            let lanes: BTreeSet<u16> = self.found.iter().flatten().filter_map(|event| self.graph.lane_of(*event)).collect();
-            all.extend(lanes.into_iter().map(u32::from));
+            let lanes = self.found.iter().flatten().filter_map(|event| self.graph.lane_of(*event));
+            all.extend(distinct(lanes.map(u32::from).collect()));
         }
         all
     }
@@ -280,10 +281,7 @@ fn candidates(graph: &CausalGraph, reach: Reach, anchor: u32, found: &[Option<u3
             Some(along(second, position.saturating_sub(gap), position))
         }),
     };
-    let mut list = list.unwrap_or_default();
-    list.sort_unstable();
-    list.dedup();
-    list
+    distinct(list.unwrap_or_default())
 }
 
 fn is_message(graph: &CausalGraph, from: u32, to: u32) -> bool {

@@ -13,7 +13,7 @@ use crate::drawing::layout::Naming;
 use crate::drawing::scene::{Anchor, Role, Scene, Shape};
 use crate::drawing::selectable::Selectable;
 use crate::words;
-use std::collections::BTreeMap;
+use litemap::LiteMap;
 
 pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, frame: &Frame<'_>, members: &[NodeId]) {
     let members: Vec<_> = members.iter().filter_map(|member| frame.nodes.get(member.index())).collect();
@@ -33,7 +33,7 @@ pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, frame: &Frame<'_>, me
     scene.push(frame.actors().named(card, Selectable::Node(first.id), || name.clone()));
     scene.push(Shape::text(area.middle(), count, (area.height * 0.42).round().max(12.0)).bold());
 
-    let mut roles: BTreeMap<&str, usize> = BTreeMap::new();
+    let mut roles: LiteMap<&str, usize> = LiteMap::new();
     for node in members.iter().filter(|node| node.role.letter != ' ' || node::is_down(node)) {
         *roles.entry(inscription::title(frame, node)).or_default() += 1;
     }

@@ -4,6 +4,7 @@ use super::faces::Faces;
 use super::frame::Frame;
 use super::remarks::{self, Remark};
 use super::{inscription, item, logs, requests};
+use crate::base::sorted;
 use crate::contract::inspect::{FieldValue, NodeStatus, NodeView};
 use crate::contract::stored::{Item, Stored};
 use crate::drawing::arrangement::{Notes, log_size};
@@ -169,7 +170,7 @@ impl<'a> Column<'a> {
         let mut remarks = remarks::of(self.frame, self.node, &self.stored, &self.shown, self.shows_write);
         if self.frame.options.is_short() && !self.node.client {
             // Minor remarks would take the room of the decisive one.
-            remarks.sort_by_key(|remark| !remark.bold);
+            sorted::sort_by_key(&mut remarks, |remark| !remark.bold);
         }
         if self.shown.is_empty() && !self.has_head && !matches!(self.notes, Notes::Below(_)) {
             let lines = if self.node.client { remarks.len().max(2) } else { remarks.len() };

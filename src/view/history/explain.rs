@@ -3,6 +3,7 @@
 
 use super::HistoryView;
 use super::causes::stored;
+use crate::base::sorted::{distinct, set_of};
 use crate::judge::{Call, Evidence, Model, Operation, Outcome, Value};
 use crate::words::{self, render};
 use std::collections::BTreeSet;
@@ -35,7 +36,7 @@ fn missing(first: &Call, second: &Call, is_suspect: &dyn Fn(Value) -> bool) -> O
     match second {
         Call::Contains(value, false) => present.contains(value).then_some(*value),
         Call::ReadSet(found) => {
-            let found: BTreeSet<&Value> = found.iter().collect();
+            let found = set_of(found.iter().copied());
             let absent: Vec<Value> = present.iter().copied().filter(|value| !found.contains(value)).collect();
             absent.iter().copied().find(|value| absent.len() == 1 || is_suspect(*value))
         }
@@ -118,7 +119,7 @@ impl Case<'_> {
     }
 
     fn clients(&self) -> String {
-        let clients: BTreeSet<u32> = self.all.iter().map(|each| each.client).collect();
+        let clients = distinct(self.all.iter().map(|each| each.client).collect());
         self.listed(clients.into_iter().map(|client| self.view.client(client)))
     }
 
@@ -265,7 +266,7 @@ impl Case<'_> {
     fn never_added(&self) -> Option<Value> {
         let Call::ReadSet(found) = &self.last.call else { return None };
         let earlier = self.on_key().filter(|each| each.invoked < self.last.returned);
-        let added: BTreeSet<&Value> = earlier.flat_map(stored).chain(self.view.source.initial()).collect();
+        let added = set_of(earlier.flat_map(stored).chain(self.view.source.initial()).copied());
         found.iter().copied().find(|element| !added.contains(element))
     }
 
@@ -294,7 +295,7 @@ impl Case<'_> {
             return None;
         }
         let removed = self.on_key().filter_map(|each| if let Call::Remove(element) = each.call { Some(element) } else { None });
-        let removed: BTreeSet<Value> = removed.collect();
+        let removed = set_of(removed);
         if let Some(element) = missing(&first.call, &last.call, &|element| !removed.contains(&element)) {
             let key = if first.call.is_read() { "vanished" } else { "lost" };
             return Some(self.against(key, first, &[("element", &self.view.element(self.last, element))]));

@@ -1,12 +1,12 @@
 //! A history from a file, with its judgment.
 
 use super::causes::Violation;
-use super::{Finding, HistoryView, Position, Report, Source};
+use super::{Finding, HistoryView, Position, Report, Source, explain, transactions};
 use crate::drawing::layout::ViewOptions;
 use crate::drawing::scene::Scene;
 use crate::import::traces;
 use crate::judge::{Assessment, Budget, Convergence, History, Isolation, Judgment, Labels, Model, Operation, Statement, Value};
-use crate::judge::{Call, by_weak_level, converges, isolated, judge, kafka, obstacle};
+use crate::judge::{Call, Evidence, by_weak_level, converges, isolated, judge, kafka, obstacle};
 use crate::words::{self, Lang};
 
 /// The maximum height of a picture that is sized to fit its content, in logical pixels.
@@ -221,6 +221,10 @@ impl Source for &Judged {
 
     fn initial(&self) -> &[Value] {
         &self.history.initial
+    }
+
+    fn contradiction(&self, view: &HistoryView<'_>, evidence: &Evidence) -> String {
+        if self.has_transactions { transactions::contradiction(view, evidence) } else { explain::contradiction(view, evidence) }
     }
 
     fn has_transactions(&self) -> bool {

@@ -65,6 +65,11 @@ trait Source {
         None
     }
 
+    /// Why no order explains the evidence.
+    fn contradiction(&self, view: &HistoryView<'_>, evidence: &Evidence) -> String {
+        explain::contradiction(view, evidence)
+    }
+
     fn has_transactions(&self) -> bool {
         false
     }

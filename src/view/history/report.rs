@@ -1,6 +1,6 @@
 //! A judgment in words and rows, for the page and the command line.
 
-use super::{Finding, HistoryView, Position, explain, transactions};
+use super::{Finding, HistoryView, Position};
 use crate::drawing::layout::ViewOptions;
 use crate::judge::{Call, Model, Operation, Outcome, Reason, Statement};
 use crate::view::trace_report::FindingRow;
@@ -165,8 +165,7 @@ impl HistoryView<'_> {
 
     fn sentence(&self) -> String {
         let key = match self.finding {
-            Finding::Violated(evidence) if self.source.has_transactions() => return transactions::contradiction(self, evidence),
-            Finding::Violated(evidence) => return explain::contradiction(self, evidence),
+            Finding::Violated(evidence) => return self.source.contradiction(self, evidence),
             Finding::Passes if self.source.count() == 0 => "empty",
             Finding::Passes if self.model == Model::Linearizable && self.is_live() => "one-copy",
             Finding::Passes if self.model <= Model::Sequential => "one-order",
