@@ -81,6 +81,10 @@ fn lead_in_us(scenario: &Compiled, script_us: u64) -> u64 {
 /// The time from a lesson's start to its ending. Its two runs share the longer one, unless one would then be too small to read.
 fn scripted_us(scenario: &Compiled) -> Option<u64> {
     let lesson = &scenario.lesson;
+    // A challenge has no script. If it names its lanes, they show all of its plan.
+    if lesson.challenge.is_some() && !lesson.lanes.is_empty() {
+        return lesson.end_us.checked_sub(lesson.start_us).filter(|us| *us > 0);
+    }
     if lesson.challenge.is_some() || lesson.exercise.is_some() || lesson.search.is_some() {
         return None;
     }
