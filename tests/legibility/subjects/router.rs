@@ -111,6 +111,33 @@ fn the_opened_region_is_the_troubled_one_and_shows_what_its_check_finds() {
     }
 }
 
+#[test]
+fn the_opened_region_counts_only_what_happened_since_its_fault() {
+    let (lab, traffic) = lab(4, 12, &format!("deep_check = 1, {QUICK}"), &[&order("fail Tokyo 100")]);
+    assert!(!traffic.regions[2].is_healthy);
+    let scene = legible(&lab, "health", "counts").swap_remove(0);
+    // Every checker passed a check before the fault.
+    assert!(scene.label.contains(", 0 of its checks passed") && !scene.label.contains(" 0 of its requests"), "{}", scene.label);
+}
+
+#[test]
+fn the_bars_of_two_routes_are_as_long_as_their_numbers_say() {
+    let (lab, _) = lab(2, 1, QUICK, &[&order("drain Ireland")]);
+    for scene in legible(&lab, "map", "routes") {
+        for unit in [" km", " ms"] {
+            let mut scales = Vec::new();
+            for pair in scene.shapes.windows(2) {
+                let (Form::Text(text), Form::Rect { .. }) = (&pair[0].form, &pair[1].form) else { continue };
+                let Some(Ok(number)) = text.content.strip_suffix(unit).map(str::parse::<f64>) else { continue };
+                let (left, _, right, _) = pair[1].bounds();
+                scales.push((right - left) / number);
+            }
+            assert_eq!(scales.len(), 2, "{unit}, {} wide", scene.width);
+            assert!((scales[0] / scales[1] - 1.0).abs() < 0.02, "{unit}: {scales:?}");
+        }
+    }
+}
+
 /// The middles of the crosses on links.
 fn crosses(scene: &Scene) -> Vec<Point> {
     let cross = |shapes: &[Shape]| match (&shapes[0].form, shapes[0].fill, shapes[0].stroke, &shapes[1].form) {
