@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// The command `netsplit-page`. It serves or copies the folder `page/` beside it.
+// The command `netsplit-page`. It serves or copies the folder `page/` beside it, and verifies lesson files.
 
 import { createHash } from "node:crypto";
 import { copyFileSync, lstatSync, mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs";
@@ -10,7 +10,8 @@ import { parseArgs } from "node:util";
 
 const USAGE = `Usage:
   netsplit-page serve [--port 8080]   serve the lab to this computer only
-  netsplit-page copy FOLDER           copy the lab into a folder of your site, or update it there`;
+  netsplit-page copy FOLDER           copy the lab into a folder of your site, or update it there
+  netsplit-page verify FILE...        play the steps of lesson files, and check their expectations`;
 
 const PAGE = fileURLToPath(new URL("page/", import.meta.url));
 /** The hashes of the site's files. */
@@ -90,6 +91,12 @@ function copy(folder) {
   if (!earlier) console.log("The folder is large. Copy it whenever you build your site, and keep it out of version control.");
 }
 
+/** Only this command loads the wasm. */
+async function verifyFiles(files) {
+  const { verify } = await import("./verify.js");
+  process.exitCode = await verify(files);
+}
+
 try {
   const options = { port: { type: "string" }, help: { type: "boolean", short: "h" } };
   const { values, positionals } = parseArgs({ options, allowPositionals: true });
@@ -97,6 +104,7 @@ try {
   if (values.help) console.log(USAGE);
   else if (command === "serve" && positionals.length === 1) serve(values.port ?? "8080");
   else if (command === "copy" && positionals.length === 2 && folder && !values.port) copy(folder);
+  else if (command === "verify" && positionals.length > 1 && !values.port) await verifyFiles(positionals.slice(1));
   else fail(`expected one of these commands.\n${USAGE}`, 2);
 } catch ({ code, message }) {
   if (code?.startsWith("ERR_PARSE_ARGS")) fail(`${message.split(". ")[0]}\n${USAGE}`, 2);

@@ -17,6 +17,7 @@ import type {
   Result,
   TraceFile,
   TraceOptions,
+  VerifyOptions,
 } from "../netsplit.js";
 import { labTexts, language } from "../ui/language.ts";
 import type { Attempt } from "./attempt.ts";
@@ -37,6 +38,7 @@ type ToolCall =
   | "explore"
   | "openFinding"
   | "readScenario"
+  | "verifyScenario"
   | "beginTrace"
   | "isHistory"
   | "beginHistory"
@@ -152,6 +154,11 @@ export class Core {
   /** Reads a scenario file into a plan that carries its lesson. */
   readScenario(name: string, text: string) {
     return this.#guard(() => this.#glue.readScenario(name, text));
+  }
+
+  /** Plays a scenario file's steps and checks its expectations. */
+  verifyScenario(name: string, text: string, options: VerifyOptions) {
+    return this.#guard(() => this.#glue.verifyScenario(name, text, options));
   }
 
   /** Starts importing a trace file. */

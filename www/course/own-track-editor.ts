@@ -6,7 +6,7 @@ import type { App } from "../app/app.ts";
 import { PACKED_MAX } from "../app/link.ts";
 import { cardsOf, kinds } from "../catalogue/cards.ts";
 import type { ScenarioCard } from "../netsplit.js";
-import { readScenarioFile } from "../share/scenario-file.ts";
+import { readScenarioFile, verifyLesson } from "../share/scenario-file.ts";
 import { h, setText } from "../ui/dom.ts";
 import { copy, lineToCopy } from "../ui/fields.ts";
 import { icon } from "../ui/icons.ts";
@@ -132,13 +132,16 @@ class Editor {
     const files = [...(this.#file.files ?? [])];
     this.#file.value = "";
     for (const file of files) {
-      const plan = await readScenarioFile(this.app, file);
-      const opened = plan && this.app.wasm.core?.open({ plan });
+      const read = await readScenarioFile(this.app, file);
+      if (!read) return;
+      const { plan, text } = read;
+      const opened = this.app.wasm.core?.open({ plan });
       if (!opened) return;
       if (!opened.ok) return this.changed(`${file.name}: ${refusal(opened.error)}`);
       const texts = opened.value.scenario();
       opened.value.free();
       this.#add({ title: texts?.title || file.name, lesson: (plan as { lesson: string }).lesson });
+      verifyLesson(this.app, file.name, text);
     }
   }
 

@@ -18,6 +18,11 @@ export async function addressOfStart(app: App): Promise<string> {
   const plan: Plan = { ...app.run.need().plan(), interventions: [] };
   const code = app.run.need().exercise()?.code;
   if (plan.design && code !== undefined) plan.design = JSON.stringify({ ...JSON.parse(plan.design), code });
+  return linkToStart(app, plan);
+}
+
+/** The hash of a plan at its lesson's opening. Empty if it does not fit in a link. */
+export async function linkToStart(app: App, plan: object): Promise<string> {
   const link = await withCopy(app, { plan }, async (lab) => {
     await lab.seekTime(lab.scenario()?.start_us ?? 0);
     return lab.link();

@@ -1,16 +1,15 @@
 /** Packs a SCORM 1.2 package around the one-file copy. `host/scorm.ts` is the script of its page. */
 
 import { strToU8, zipSync } from "fflate";
+import { nameFromTitle } from "./run-file.ts";
 
 /** `address` opens its start, and `scenario` is its id, which is empty for a lesson file. */
-type Assignment = { title: string; address: string; scenario: string; language: string };
+export type Assignment = { title: string; address: string; scenario: string; language: string };
 
 /** The site's files that a package needs, at the same paths. */
 export const PACKED = ["netsplit.html", "lab/scorm.js", "styles/scorm.css"];
 /** The limit of the manifest's schema. */
 const TITLE_MAX = 200;
-/** The characters of a title that go into a file name. */
-const NAME_MAX = 60;
 
 export function scormPackage(assignment: Assignment, files: Record<string, Uint8Array>) {
   const own = { "imsmanifest.xml": strToU8(manifestOf(assignment)), "index.html": strToU8(pageOf(assignment)) };
@@ -20,9 +19,7 @@ export function scormPackage(assignment: Assignment, files: Record<string, Uint8
 
 /** The file name, from the scenario's id or else its title. */
 export function packageName({ scenario, title }: Assignment) {
-  const name = [...(scenario || title)].slice(0, NAME_MAX).join("");
-  const words = name.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? ["netsplit"];
-  return `${words.join("-")}-scorm.zip`;
+  return `${nameFromTitle(scenario || title)}-scorm.zip`;
 }
 
 function manifestOf({ title }: Assignment) {

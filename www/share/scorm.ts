@@ -10,6 +10,8 @@ import { language, t } from "../ui/language.ts";
 import { button } from "../ui/templates.ts";
 import { addressOfStart } from "./embed-opening.ts";
 import { save } from "./run-file.ts";
+import { verifyLesson } from "./scenario-file.ts";
+import type { Assignment } from "./scorm-package.ts";
 
 /** Empty for a run without a goal to grade. */
 export function scormPart(app: App) {
@@ -20,21 +22,34 @@ export function scormPart(app: App) {
   if (IS_ONE_FILE) return html`${heading}<p>${t("The offline copy cannot save a SCORM package. Use the lab on a website.")}</p>`;
   if (!isPublished()) return html`${heading}<p>${t("This development build cannot save a SCORM package. Run make build.")}</p>`;
   const said = h("span", { role: "status" });
-  const onPress = async () => {
-    said.textContent = t("Packing the lab…");
-    said.textContent = await tracked(savePackage(app)).then(
-      () => "",
-      () => t("The package could not be made. Check the connection and try again."),
-    );
-  };
+  const onPress = () => tracked(verifyAndSave(app, said));
   return html`${heading}
     <p>${t("Upload the package to a platform such as Moodle. It hosts the scenario from its start, and keeps grades and work.")}</p>
     <div class="row">${button(t("Save a SCORM package (ZIP)"), onPress)}${said}</div>`;
 }
 
-async function savePackage(app: App) {
+/** A lesson file that fails a check is packed only if its author insists. */
+async function verifyAndSave(app: App, said: HTMLElement) {
   const { id = "", title = "" } = app.run.scenario ?? {};
-  const [address, { PACKED, packageName, scormPackage }] = await Promise.all([addressOfStart(app), import("./scorm-package.ts")]);
+  const { lesson } = app.run.need().plan();
+  const pack = async () => savePackage({ title, address: await addressOfStart(app), scenario: id }, said);
+  const anyway = { label: t("Save the package anyway"), run: () => tracked(pack()) };
+  if (!lesson || verifyLesson(app, title, lesson, anyway)?.passed !== false) await pack();
+}
+
+export const canPack = () => !IS_ONE_FILE && isPublished();
+
+/** @param said shows the progress, or the failure */
+export async function savePackage(assignment: Omit<Assignment, "language">, said: HTMLElement) {
+  said.textContent = t("Packing the lab…");
+  said.textContent = await writePackage(assignment).then(
+    () => "",
+    () => t("The package could not be made. Check the connection and try again."),
+  );
+}
+
+async function writePackage({ title, address, scenario }: Omit<Assignment, "language">) {
+  const { PACKED, packageName, scormPackage } = await import("./scorm-package.ts");
   if (address === "") throw new Error("the scenario does not fit in a link");
   const files = await Promise.all(
     PACKED.map(async (path) => {
@@ -43,6 +58,6 @@ async function savePackage(app: App) {
       return [path, new Uint8Array(await response.arrayBuffer())];
     }),
   );
-  const assignment = { title: title || "Netsplit", address, scenario: id, language: language() };
+  const assignment = { title: title || "Netsplit", address, scenario, language: language() };
   save(packageName(assignment), "application/zip", scormPackage(assignment, Object.fromEntries(files)));
 }

@@ -1,4 +1,4 @@
-/** The Share dialog: link, picture, CLI command and file. */
+/** The Share dialog: link, lesson, picture, CLI command and file. */
 
 import { html } from "lit-html";
 import type { App } from "../app/app.ts";
@@ -6,14 +6,16 @@ import { currentBranchOf } from "../app/branches.ts";
 import { PACKED_MAX, textOf } from "../app/link.ts";
 import type { OpenTrace } from "../app/runs.ts";
 import { isSandboxed } from "../app/sandboxed.ts";
+import { tracked } from "../app/settled.ts";
 import type { Lab } from "../netsplit.js";
 import { holdRun, openDialog } from "../ui/dialog.ts";
 import { h } from "../ui/dom.ts";
 import { copy, copyable, lineToCopy } from "../ui/fields.ts";
 import { t } from "../ui/language.ts";
 import { button } from "../ui/templates.ts";
-import { count, refusal } from "../ui/words.ts";
+import { count } from "../ui/words.ts";
 import { embedOptions } from "./embed-code.ts";
+import { openLessonMaker } from "./make-lesson.ts";
 import { offlineCopy } from "./one-file.ts";
 import { fileName, runText, save } from "./run-file.ts";
 import { scormPart } from "./scorm.ts";
@@ -36,13 +38,13 @@ export async function openShare(app: App) {
   const { event } = lab.cursor();
   const dialog = openDialog(
     t("Share"),
-    () => html`
+    (close) => html`
       ${text === null ? tooLong(app) : linked(app, text, event)}
+      ${app.run.recording ? "" : lessonPart(app, close)}
       ${picture(app, name)}
       <h3>${t("File")}</h3>
       <div class="row">
         ${button(t("Save the run (JSON)"), () => save(`${name}.json`, "application/json", runText({ scenario: exercise, ...lab.plan() })))}
-        ${app.run.recording ? "" : scenarioFile(app, lab, name)}
         ${traces(app, lab, name)}
       </div>
       ${isSandboxed() ? html`<p>${t("This frame may block downloads. If nothing is saved, open the link in a tab of its own.")}</p>` : ""}
@@ -99,16 +101,12 @@ function embed(app: App, link: string) {
   return h("details", { ontoggle: fill }, h("summary", null, t("Embed")), place);
 }
 
-/** Saves the run with the user's actions in the format that authors edit. */
-function scenarioFile(app: App, lab: Lab, name: string) {
-  return button(t("Save as a scenario (TOML)"), async () => {
-    const full = await app.wasm.withTools(lab);
-    if (!full) return;
-    const written = full.lab.scenarioFile();
-    full.release();
-    if (written.ok) save(`${name}.toml`, "application/toml", written.value);
-    else openDialog(t("Save as a scenario (TOML)"), () => [h("p", null, refusal(written.error))]);
-  });
+function lessonPart(app: App, close: () => void) {
+  // This dialog closes last, so that the run stays paused.
+  const open = () => tracked(openLessonMaker(app).then(close));
+  return html`
+    <h3>${t("Lesson")}</h3>
+    <div class="row">${button(t("Make a lesson"), open)}<span class="muted">${t("Your actions become its steps.")}</span></div>`;
 }
 
 /** Exports the events up to the cursor for other tools. */

@@ -27,9 +27,10 @@ export function showNotice(app: App, look?: LookQuery) {
   document.querySelector("netsplit-caption")?.before(document.createElement("netsplit-notice"));
 }
 
-/** Reports the settings, broken rules, faults and requests of the file just opened that have no effect. */
-export function showFileNotice(app: App) {
+/** Reports the settings, broken rules, faults and requests of the file just opened that have no effect, after `first`. */
+export function showFileNotice(app: App, first: string[] = []) {
   const texts = [
+    ...first,
     ...new Set(
       app.run
         .need()

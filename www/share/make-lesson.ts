@@ -1,0 +1,155 @@
+/** Share > Make a lesson: turns the open run into a lesson, to try and to hand out. */
+
+import type { App } from "../app/app.ts";
+import type { Tools } from "../app/core.ts";
+import { loadStyles } from "../app/files.ts";
+import { tracked } from "../app/settled.ts";
+import type { Lab, MadeLesson } from "../netsplit.js";
+import { manualLink, openDialog } from "../ui/dialog.ts";
+import { h } from "../ui/dom.ts";
+import { copyable, lineToCopy } from "../ui/fields.ts";
+import { t } from "../ui/language.ts";
+import { refusal, time } from "../ui/words.ts";
+import { linkToStart } from "./embed-opening.ts";
+import { LessonDraft } from "./lesson-draft.ts";
+import { lessonFields, predictionGap } from "./lesson-form.ts";
+import { leaveTrial, tryLesson } from "./lesson-trial.ts";
+import { fileName, nameFromTitle, save } from "./run-file.ts";
+import { canPack, savePackage } from "./scorm.ts";
+
+/** A lesson with its file's name, and with the plan that opens it. */
+type Lesson = MadeLesson & { name: string; plan: object };
+
+export async function openLessonMaker(app: App) {
+  await Promise.all([leaveTrial(app), loadStyles("styles/make-lesson.css")]);
+  const open = app.run.need();
+  const full = await app.wasm.withTools(open);
+  if (!full) return;
+  if (app.lab !== open) return full.release();
+  if (full.lab !== open) full.lab.setSpeed(open.cursor().speed);
+  const maker = new LessonMaker(app, full.lab, full.tools);
+  const dialog = openDialog(t("Make a lesson"), () => maker.content());
+  dialog.classList.add("make-lesson");
+  dialog.addEventListener("close", full.release);
+}
+
+class LessonMaker {
+  #draft: LessonDraft;
+  #fields = h("div", { class: "lesson-fields", oninput: () => this.#result.replaceChildren() });
+  /** The outcome of the last button. Typing clears it, because a link would have the old texts. */
+  #result = h("div", { role: "status", class: "lesson-result" });
+
+  /** @param lab the open run, or its copy in the full module */
+  constructor(
+    private readonly app: App,
+    private readonly lab: Lab,
+    private readonly tools: Tools,
+  ) {
+    this.#draft = new LessonDraft(lab.plan().system);
+  }
+
+  content() {
+    const plainFile = quietButton(t("Save without new steps (TOML)"), () => this.#savePlainFile());
+    const manual = manualLink("first-lesson", t("Your first lesson"));
+    const made = this.lab.makeLesson();
+    if (!made.ok) {
+      const why = this.app.run.awaitsRun
+        ? t("Press Run first, so that there is a run to make a lesson of.")
+        : refusal(made.error);
+      return [h("p", null, why), this.#result, h("div", { class: "row" }, plainFile, manual)];
+    }
+    const own = made.value;
+    const clear = quietButton(t("Clear the texts"), () => this.#clear(own));
+    const about = t("Students repeat your actions and get your run up to {time}. Type over any gray sentence.", {
+      time: time(this.lab.cursor().at_us),
+    });
+    this.#fields.append(...lessonFields(this.#draft, own));
+    return [
+      h("p", null, about),
+      this.#fields,
+      this.#buttons(own),
+      this.#result,
+      h("div", { class: "row" }, clear, plainFile, manual),
+    ];
+  }
+
+  #buttons(own: MadeLesson) {
+    const button = (label: string, use: (lesson: Lesson) => unknown, kind?: string) =>
+      h("button", { type: "button", class: kind, onclick: () => tracked(this.#withLesson(own, use)) }, label);
+    return h(
+      "div",
+      { class: "row" },
+      button(t("Try it"), (lesson) => this.#try(lesson), "primary"),
+      button(t("Get the link"), (lesson) => this.#showLink(lesson)),
+      button(t("Save the lesson (TOML)"), (lesson) => this.#save(lesson)),
+      canPack() && button(t("Save a SCORM package (ZIP)"), (lesson) => this.#pack(lesson)),
+    );
+  }
+
+  /** Makes the lesson with the typed texts, or says what is wrong. */
+  async #withLesson(own: MadeLesson, use: (lesson: Lesson) => unknown) {
+    const gap = predictionGap(this.#draft);
+    if (gap) {
+      this.#fields.querySelector("details")?.setAttribute("open", "");
+      this.#fields.querySelector<HTMLElement>(`[name="${gap.name}"]`)?.focus();
+      return this.#say(gap.text);
+    }
+    const made = this.lab.makeLesson({ ...this.#draft.form(own.steps), view: this.app.look.view });
+    if (!made.ok) return this.#say(refusal(made.error));
+    const name = `${nameFromTitle(made.value.title)}.toml`;
+    const read = this.tools.readScenario(name, made.value.file);
+    if (!read.ok) return this.#say(refusal(read.error));
+    if (read.value.plan) await use({ ...made.value, name, plan: read.value.plan });
+  }
+
+  async #try({ plan, name }: Lesson) {
+    const wrong = await tryLesson(this.app, plan, name, () => tracked(openLessonMaker(this.app)));
+    if (wrong !== null) this.#say(wrong);
+  }
+
+  async #showLink({ plan }: Lesson) {
+    const hash = await this.#linkTo(plan);
+    if (hash === "") return;
+    const link = lineToCopy(new URL(location.pathname + hash, location.href).href);
+    this.#say(
+      t("The link holds the whole lesson. The part from # onward works in every copy of the lab."),
+      copyable(t("Link"), link),
+    );
+  }
+
+  #save({ name, file }: Lesson) {
+    save(name, "application/toml", file);
+    const fence = h("textarea", { readonly: true, rows: 3, value: ["```netsplit", name, "```"].join("\n") });
+    this.#say(t("Put the file beside a page of your course, and this block into the page."), copyable("Markdown", fence));
+  }
+
+  async #pack({ title, plan }: Lesson) {
+    const address = await this.#linkTo(plan);
+    if (address !== "") await savePackage({ title, address, scenario: "" }, this.#result);
+  }
+
+  async #linkTo(plan: object) {
+    const hash = await linkToStart(this.app, plan);
+    if (hash === "") this.#say(t("This lesson is too large for a link. Save it as a file instead."));
+    return hash;
+  }
+
+  #savePlainFile() {
+    const written = this.lab.scenarioFile();
+    if (written.ok) save(`${fileName(this.app.run.scenario?.id ?? "")}.toml`, "application/toml", written.value);
+    else this.#say(refusal(written.error));
+  }
+
+  #clear(own: MadeLesson) {
+    this.#draft.clear();
+    this.#fields.replaceChildren(...lessonFields(this.#draft, own));
+    this.#result.replaceChildren();
+  }
+
+  #say(sentence: string, ...more: Node[]) {
+    this.#result.replaceChildren(h("p", null, sentence), ...more);
+    this.#result.scrollIntoView({ block: "nearest" });
+  }
+}
+
+const quietButton = (label: string, onclick: () => void) => h("button", { type: "button", class: "quiet", onclick }, label);
