@@ -5,7 +5,7 @@ use crate::base::RunSide;
 use crate::contract::inspect::Status;
 use crate::contract::pair::part;
 use crate::scenario::free_play;
-use crate::scenario::schema::{Expect, Prediction, Scenario, Story, Time};
+use crate::scenario::schema::{Expect, Prediction, Scenario, Story};
 use crate::scenario::write::played::{EVENTS_MAX, Obstacle, PlayedRun, PlayedStep, STEPS_MAX};
 use crate::sim::plan::Intervention;
 use crate::systems;
@@ -148,7 +148,7 @@ impl Playback {
         let lang = self.row_context().lang;
         let run = part(played.end.run(), which);
         let prefix = if which == RunSide::Second { "second " } else { "" };
-        let when = Time { us: played.end_us() }.to_string();
+        let when = played.when_ended();
         let mut sentences = Vec::new();
         if let Some(service) = systems::service_at(run, played.end_us()) {
             let state = service.state.name();

@@ -124,6 +124,18 @@ impl PlayedRun {
         self.end.moment().at_us
     }
 
+    fn acts_at_end(&self) -> bool {
+        self.steps.last().is_some_and(|last| last.at_us() == self.end_us())
+    }
+
+    /// The `when` of an expectation about the ending. One at a time is checked before the steps' actions of that time.
+    pub(crate) fn when_ended(&self) -> String {
+        if last_us(&self.plan) <= self.end_us() {
+            return "end".to_owned();
+        }
+        Time { us: self.end_us() + u64::from(self.acts_at_end()) }.to_string()
+    }
+
     /// The run at the end of the step with this index.
     pub(crate) fn after(&self, step: usize) -> &Player {
         self.steps.get(step + 1).map_or(&self.end, |next| &next.before)
@@ -142,8 +154,7 @@ impl PlayedRun {
             steps.push(text::Step { text: text.clone(), action: step_action(&by_name, step)?, until: self.until(index) });
         }
         // A goal must not come true before the last step's actions.
-        let acts_at_end = self.steps.last().is_some_and(|last| last.at_us() == self.end_us());
-        let goal_us = if acts_at_end { 0 } else { self.end_us() };
+        let goal_us = if self.acts_at_end() { 0 } else { self.end_us() };
         Ok(Scenario {
             id: format!("{PLAYED_PREFIX}{}", self.plan.system),
             system: self.plan.system.clone(),

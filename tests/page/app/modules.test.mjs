@@ -48,13 +48,12 @@ test("a tool waits for the full module, and leaves the run, its branches, the se
   const reply = (await host.next()).begin().sendTo(40);
   assert.equal(await page.getByRole("progressbar").count(), 0, "the background download is silent");
   await button(page, "Share").click();
-  const save = button(page, "Save as a scenario (TOML)");
-  await save.click();
+  await button(page, "Make a lesson").click();
   await waiting(page).getByText("40 %").waitFor();
   const saved = page.waitForEvent("download");
   reply.finish();
+  await button(page, "Save without new steps (TOML)").click();
   const text = await readFile(await (await saved).path(), "utf8");
-  await save.and(page.locator(":focus")).waitFor();
   assert.deepEqual(await stateOf(page), before);
 
   const { Lab, readScenario } = await headless();

@@ -58,8 +58,9 @@ test("both kinds of saved file keep the lesson and the user's actions", async (t
   await page.getByRole("button", { name: "Crash <i>S3</i>" }).click();
   const { interventions } = await planOf(page);
   assert.equal(interventions.length, 1);
-  for (const name of ["Save the run (JSON)", "Save as a scenario (TOML)"]) {
+  for (const name of ["Save the run (JSON)", "Save without new steps (TOML)"]) {
     await page.getByRole("button", { name: "Share" }).click();
+    if (name.includes("TOML")) await page.getByRole("button", { name: "Make a lesson" }).click();
     const [saved] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name }).click()]);
     await drop(page, { "plan.toml": PLAN });
     await asks(page, "What happens in this run?");
@@ -69,7 +70,7 @@ test("both kinds of saved file keep the lesson and the user's actions", async (t
   }
 });
 
-test("all errors of a file are listed, and the open run stays", async (t) => {
+test("all errors of a file are listed, and the open run stays; a failed check has its line too", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
   const before = await planOf(page);
   await drop(page, { "bad.toml": `${PLAN}mutants = ["nope"]\nfaults = [{ at = "1 s", do = { crash = "S9" } }]` });
@@ -78,6 +79,10 @@ test("all errors of a file are listed, and the open run stays", async (t) => {
   await drop(page, { "a.log": "", "plan.toml": PLAN });
   await page.getByText("Open plan.toml by itself.").waitFor();
   assert.deepEqual(await planOf(page), before);
+  await drop(page, { "false.toml": `${PLAN}[[expect]]\nthat = "S1.term = 99"` });
+  await page.getByText("Line 7, column 8: expectation 1 at 2.000 s: not true: S1.term = 99").waitFor();
+  await page.getByRole("button", { name: "Use it anyway" }).click();
+  await asks(page, "What happens in this run?");
 });
 
 test("the first step can crash a node in a lesson that opens at 0 s", async (t) => {

@@ -28,6 +28,18 @@ test("serve opens the lab on loopback, sends only its files, and explains a busy
     assert.equal(command(project, ...args).status, 2);
 });
 
+test("verify passes the tutorial's lesson, and names the line of a false expectation", async () => {
+  const project = await installedPackage();
+  const [, lesson] = /```toml\n([^`]*)```/.exec(readFileSync(join(ROOT, "docs/first-lesson.md"), "utf8"));
+  writeFileSync(join(project, "true.toml"), lesson);
+  writeFileSync(join(project, "false.toml"), lesson.replace("S2.term >= 2", "S2.term >= 99"));
+  const line = lesson.split("\n").findIndex((text) => text.startsWith("that")) + 1;
+  const { status, stdout } = command(project, "verify", "true.toml", "false.toml");
+  assert.equal(status, 1);
+  assert.match(stdout, new RegExp(`^ok +true.toml.*\nFAILED false.toml.*\n +false.toml:${line}:8: .*not true: S2.term >= 99`));
+  assert.equal(command(project, "verify", "missing.toml").status, 2);
+});
+
 test("copy writes the files of the worker's list, and an update touches only the earlier copy's own", async () => {
   const project = await installedPackage();
   const inCopy = (path) => join(project, "public/lab", path);

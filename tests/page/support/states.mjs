@@ -269,6 +269,13 @@ export const states = [
     await page.locator('.embed-preview iframe[src*="#v1."]').scrollIntoViewIfNeeded();
     await page.frameLocator(".embed-preview iframe").locator("netsplit-stage canvas").waitFor();
   }),
+  {
+    ...dialog("Share", async (page) => {
+      await page.getByRole("button", { name: "Make a lesson" }).click();
+      await page.getByText("Prediction (optional)").click();
+    }),
+    name: "dialog make a lesson",
+  },
   dialog("Display"),
   dialog("Help"),
   {

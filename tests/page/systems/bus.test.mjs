@@ -287,7 +287,8 @@ test("a design and an edited rule survive a link and a scenario file", async (t)
 
   await button(page, "Share").click();
   const link = await page.getByRole("textbox", { name: "Link", exact: true }).inputValue();
-  const [saved] = await Promise.all([page.waitForEvent("download"), button(page, "Save as a scenario (TOML)").click()]);
+  await button(page, "Make a lesson").click();
+  const [saved] = await Promise.all([page.waitForEvent("download"), button(page, "Save without new steps (TOML)").click()]);
   await open(page, await readFile(await saved.path(), "utf8"));
   await assertSame(page);
   const other = (await lab.visit(t, { path: link, calm: true })).page;

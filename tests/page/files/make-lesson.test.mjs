@@ -1,0 +1,68 @@
+// Share > Make a lesson. The native tests compare the lesson's run with the author's.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { laboratory } from "../support/harness.mjs";
+import { settled } from "../support/reading.mjs";
+
+const lab = laboratory();
+
+const TITLE = `A "cut" <b>{n}</b> & \\ more`;
+const TAKEAWAY = "<i>Three</i> of {five} are enough.";
+
+const press = (page, name) => page.getByRole("button", { name, exact: true }).click();
+const field = (page, name) => page.getByRole("textbox", { name });
+
+async function openForm(page) {
+  await press(page, "Share");
+  await press(page, "Make a lesson");
+  await field(page, "Title").waitFor();
+}
+
+async function savedFile(page) {
+  const [saved] = await Promise.all([page.waitForEvent("download"), press(page, "Save the lesson (TOML)")]);
+  assert.equal(saved.suggestedFilename(), "a-cut-b-n-b-more.toml");
+  return readFileSync(await saved.path(), "utf8");
+}
+
+test("a played partition becomes a lesson, and trying it or reloading loses nothing", async (t) => {
+  const { page } = await lab.visit(t, { path: "?view=log#raft/play", calm: true });
+  await page.evaluate(async () => {
+    const { actions, time } = document.querySelector("netsplit-lab").app;
+    await actions.act({ cut: { islands: [[0, 1]] } });
+    time.pause();
+    await time.seekTime(2_000_000);
+  });
+  await page.waitForURL(/#v1\./);
+  await openForm(page);
+  await field(page, "Title").fill(TITLE);
+  await field(page, "Step 1").fill("Cut <u>two</u> off");
+  await field(page, "Takeaway").fill(TAKEAWAY);
+  await page.getByText("Prediction (optional)").click();
+  await field(page, "What should students predict?").fill("Who goes on?");
+  await field(page, "Answer 1").fill("Nobody");
+  await field(page, "Answer 3").fill("The majority");
+  await press(page, "Try it");
+  await page.getByText("Mark the correct answer.").waitFor();
+  await page.getByLabel("Answer 3 is correct").check();
+  const file = await savedFile(page);
+  assert.match(file, /^view = "log"$/m);
+  assert.match(file, /^answers = \["Nobody", "The majority"\]\nright = 2$/m);
+
+  await press(page, "Try it");
+  await page.locator(".crumb").getByText(TITLE).waitFor();
+  await page.getByRole("radio", { name: "The majority" }).click();
+  await press(page, "Cut <u>two</u> off");
+  await settled(page);
+  await page.getByText(TAKEAWAY).filter({ visible: true }).first().waitFor();
+  await press(page, "Back to the form");
+  assert.equal(await savedFile(page), file);
+
+  await press(page, "Try it");
+  await page.getByRole("radio", { name: "The majority" }).waitFor();
+  await settled(page);
+  await page.reload();
+  await page.locator(".crumb").getByText(TITLE).waitFor();
+  await openForm(page);
+  assert.equal(await savedFile(page), file);
+});
