@@ -211,7 +211,7 @@ export class Actions {
   /** Whether no step is left to follow: the run has no lesson, or its cursor has reached the lesson's ending. */
   get #isFree() {
     const lab = this.run.need();
-    if (lab.scenario() === null || this.run.playground) return true;
+    if (lab.scenario() === null || this.run.playground || lab.walkthrough()) return true;
     return lab.cursor().event >= (lab.story()?.ending?.event ?? Infinity);
   }
 

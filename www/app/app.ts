@@ -48,6 +48,7 @@ import { OpenRun } from "./run.ts";
 import { Runs, toldOf } from "./runs.ts";
 import { tracked, unsettleOnInput } from "./settled.ts";
 import { Time } from "./time.ts";
+import { Walk } from "./walk.ts";
 import { Wasm } from "./wasm.ts";
 
 const CHANGES_BRANCHES: Change[] = ["open", "moment", "branches"];
@@ -76,7 +77,8 @@ export class App {
   readonly caption = new Captions(this.frames, this.run);
   readonly time = new Time(this.frames, this.run, this.caption);
   readonly actions = new Actions(this.settings, this.frames, this.run, this.caption, this.time);
-  readonly presenter = new Presenter(this.settings, this.frames, this.run, this.time, this.actions);
+  readonly walk = new Walk(this.settings, this.frames, this.run, this.caption, this.time, this.actions);
+  readonly presenter = new Presenter(this.settings, this.frames, this.run, this.time, this.actions, this.walk);
   readonly look = new Look(this.settings, this.frames, this.run, this.caption, this.time);
   readonly address: AddressBar = new AddressBar(this.settings, this.run, this.look, (look) => showNotice(this, look));
   readonly runs = new Runs(this.settings, this.frames, this.run, this.caption, this.time, this.look, this.address, this.wasm);

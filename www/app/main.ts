@@ -19,12 +19,13 @@ import { listenToDrops } from "../share/drops.ts";
 import { offerSecondView } from "../stage/second-view.ts";
 import { prepareLongRuns } from "../time/zoom.ts";
 import { preparePrint } from "../ui/print.ts";
+import { followWalkthrough } from "../walk/load.ts";
 import type { App } from "./app.ts";
 import { silenceStopped } from "./core.ts";
 import { pressEarly } from "./early.ts";
 import { listenToKeys } from "./keys.ts";
 import { followWorker, keepOffline, onNewWorker } from "./offline.ts";
-import { loadFlags, loadGlossary, loadParts, loadPlayground } from "./on-demand.ts";
+import { loadFlags, loadGlossary, loadParts, loadPlayground, loadWalkthrough } from "./on-demand.ts";
 import { followPointer } from "./pointing.ts";
 import { LabRoot } from "./root.ts";
 import { followRun } from "./run-address.ts";
@@ -59,6 +60,7 @@ if (root instanceof LabRoot) {
   followRun(root.app);
   followProgram(root);
   followPlayground(root);
+  followWalkthrough(root);
   offerSecondView(root.app);
   prepareLongRuns(root.app);
   preparePrint(root.app);
@@ -69,7 +71,7 @@ if (root instanceof LabRoot) {
 async function loadRest({ wasm }: App) {
   await new Promise((done) => setTimeout(done, HEAD_START_MS));
   // A failure is reported when the reader needs the file.
-  await Promise.allSettled([loadParts(), loadFlags(), loadGlossary(), loadPlayground()]);
+  await Promise.allSettled([loadParts(), loadFlags(), loadGlossary(), loadPlayground(), loadWalkthrough()]);
   if (!wasm.core) return;
   addEventListener("online", () => wasm.download.hasFailed && wasm.download.retry());
   // Without the full module, the lesson's own is still worth storing.

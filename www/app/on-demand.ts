@@ -43,6 +43,13 @@ export const loadPlayground = () =>
 export const loadGlossary = () =>
   tracked(Promise.allSettled([import("../glossary/links.ts"), loadStyles("styles/glossary.css")]));
 
+/** Loads the controls of a walkthrough. Returns whether they are there. */
+export const loadWalkthrough = () =>
+  tracked(Promise.all([import("../walk/walkthrough.ts"), loadStyles("styles/walkthrough.css")])).then(
+    () => true,
+    () => false,
+  );
+
 const reportFailure = () => openDialog(t("Loading the lab"), () => [notLoaded()]);
 
 /** The notice of a failed import. A browser remembers the failure, so only a reload can try again. */

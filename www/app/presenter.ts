@@ -12,6 +12,7 @@ import type { Frames } from "./frames.ts";
 import type { Settings } from "./preferences.ts";
 import type { OpenRun } from "./run.ts";
 import type { Time } from "./time.ts";
+import type { Walk } from "./walk.ts";
 
 /** How long Play shows a finished step before the next one, at the lesson's own speed. */
 const REST_MS = 1400;
@@ -48,6 +49,7 @@ export class Presenter {
     private readonly run: OpenRun,
     private readonly time: Time,
     private readonly actions: Actions,
+    private readonly walk: Walk,
   ) {
     time.waitsOnlyIf.push(() => this.mayPerform && (!this.isOn || this.hasSteps));
     frames.on(["open", "moment", "settings"], () => {
@@ -63,6 +65,7 @@ export class Presenter {
 
   /** Elsewhere the page keys scroll, or turn the slides around an embed. */
   get takesPageKeys() {
+    if (this.mayPerform && this.walk.place) return true;
     return this.settings.values.present || (this.isOn && (this.hasSteps || this.#search !== null));
   }
 
@@ -97,7 +100,10 @@ export class Presenter {
   /** @param byHost true for a command of an embed's page */
   async play(byHost = false) {
     if (this.run.playing) return;
-    if (this.isOn && this.#search && !this.isComplete) this.#search.play();
+    const { place } = this.walk;
+    if (place) {
+      if (place.off_route || !this.mayPerform || !this.walk.forward()) this.time.play(byHost);
+    } else if (this.isOn && this.#search && !this.isComplete) this.#search.play();
     else if (this.isOn && this.hasSteps && !this.isComplete && !this.time.isAtLimit) await this.#perform(true);
     else this.time.play(byHost);
   }
@@ -122,6 +128,7 @@ export class Presenter {
   /** Plays the next step, or hurries the one that is playing. Returns false at the end. */
   forward(): boolean {
     if (this.run.needsRun()) return false;
+    if (this.walk.place) return this.walk.forward();
     if (this.#search) return this.#search.forward();
     if (this.time.isAtLimit) return false;
     if (!this.hasSteps) return this.#toKeyEvent();
@@ -133,6 +140,7 @@ export class Presenter {
 
   /** Goes back to the start of the current or previous step. Returns false at the start of the lesson. */
   back(): boolean {
+    if (this.walk.place) return this.walk.goTo(this.walk.previous);
     if (this.#search) return this.#search.back();
     if (!this.hasSteps) {
       this.time.stepBack("story");
@@ -146,7 +154,7 @@ export class Presenter {
   }
 
   explain(explains: boolean) {
-    this.explains = explains;
+    this.explains = explains && !this.walk.place;
     this.frames.changed("moment");
   }
 
@@ -155,7 +163,7 @@ export class Presenter {
     const playing = this.run.playing && !this.run.busy ? this.#playing : null;
     if (!playing) {
       this.#restMs = 0;
-      return this.time.advance(elapsedMs);
+      return this.walk.advance(elapsedMs);
     }
     if (this.#restMs > 0) {
       const { speed } = this.run.need().cursor();

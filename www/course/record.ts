@@ -29,6 +29,8 @@ export function recordProgress(app: App) {
 }
 
 function isAchieved(lab: Lab) {
+  const place = lab.walkthrough();
+  if (place) return place.stop === lab.steps().length && !place.other_plan;
   const challenge = lab.challenge();
   return challenge ? challenge.status === "solved" : lab.goal() && !lab.missed() && Boolean(lab.story()?.ending);
 }

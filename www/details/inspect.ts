@@ -185,7 +185,7 @@ class Inspect extends TabPart {
   #peers({ peers }: NodeRow, name: (id: number) => string) {
     if (peers.length === 0) return null;
     const rows = peers.map((peer) => [name(peer.node), ...KNOWN.map((of) => [peer[of], this.#wasOf(`${of} ${peer.node}`)])]);
-    const head = [t("Node"), t("Next"), t("Matched"), t("In flight")];
+    const head = [t("Node"), t("Next index"), t("Matched"), t("In flight")];
     return html`<h4>${t("Its view of the other nodes")}</h4>${table(head, rows)}`;
   }
 

@@ -165,6 +165,8 @@ export class Embed {
     if (!app || !this.#playsNext) return;
     const byHost = this.#playsNext === "host";
     this.#playsNext = null;
+    // A walkthrough's first stop has yet to be read.
+    if (app.walk.place && !byHost) return;
     // A challenge's clock must not run before its task has been read, and an exercise's code would cover its task.
     if (app.lab && !app.lab.challenge() && !(app.lab.exercise() && app.run.awaitsRun)) await app.presenter.play(byHost);
   }

@@ -20,6 +20,7 @@ import { h } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { preparePrint } from "../ui/print.ts";
 import { list } from "../ui/words.ts";
+import { followWalkthrough } from "../walk/load.ts";
 import { More } from "./more.ts";
 import { type EmbedOptions, NAMES, openingOf, partsOf } from "./options.ts";
 import "../story/story.ts";
@@ -68,6 +69,7 @@ export async function openLab(
   app.on(["open"], () => arrange(root, options, more));
   followProgram(root);
   followPlayground(root);
+  followWalkthrough(root);
   app.look.viewFixed = !options.views;
   listenToKeys(app);
   onNewWorker(() => app.wasm.download.hasFailed && void offerNewVersion());

@@ -82,6 +82,7 @@ export function readOptions(search: string, hash: string): EmbedOptions {
  */
 export function partsOf({ story, actions }: EmbedOptions, lab: Lab | null) {
   if (lab?.playground()) return { story: false, actions: actions ?? hasButtonsByDefault(lab) };
+  if (lab?.walkthrough()) return { story: false, actions: actions ?? false };
   const isTask = Boolean(lab?.challenge() || lab?.exercise());
   return { story: story ?? isTask, actions: actions ?? isTask };
 }

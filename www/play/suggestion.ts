@@ -1,10 +1,12 @@
 /** `<netsplit-suggestion>`: one thing to try in the playground, and a button for the next one. */
 
-import { html, render } from "lit-html";
+import { html, nothing, render } from "lit-html";
+import { linkTo } from "../app/address.ts";
 import { withBoldNames } from "../story/suggestions.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
 import { unbroken } from "../ui/words.ts";
+import { walkthroughOf } from "../walk/link.ts";
 
 class Suggestion extends Part {
   /** The suggestion on screen. It stays through a new run for which it is still true. */
@@ -25,10 +27,18 @@ class Suggestion extends Part {
     render(
       html`
         <h3>${t("Try this")}</h3>
+        ${this.#walkthroughLink()}
         <button type="button" class="quiet" ?hidden=${this.#all.length < 2} @click=${() => this.#next()}>${t("Another")}</button>
         <p aria-live="polite">${withBoldNames(unbroken(this.#text))}</p>`,
       this,
     );
+  }
+
+  #walkthroughLink() {
+    const { run, wasm } = this.app;
+    const card = wasm.catalogue.find(({ id }) => id === walkthroughOf(run.system?.id ?? ""));
+    if (!card || !run.offersLinks) return nothing;
+    return html`<a href=${linkTo(card.id)} title=${card.title}>${t("How it works")}</a>`;
   }
 
   #next() {

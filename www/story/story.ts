@@ -16,6 +16,7 @@ import { tighten } from "../ui/fit.ts";
 import { language, t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
 import { unbroken } from "../ui/words.ts";
+import { walkthroughLink } from "../walk/link.ts";
 import { ChallengeStory } from "./challenge.ts";
 import { earlyExplanation, endingOf } from "./ending.ts";
 import { currentExperiment, drawAboveEnding, type Offered } from "./experiment.ts";
@@ -83,7 +84,8 @@ class Story extends Part {
     const incident = !found && !this.#parts?.is_fix && this.#parts?.incident;
     const isUnfolded = String(this.hasAttribute("data-unfolded"));
     if (this.#head.dataset.question !== question) this.#head.dataset.question = question;
-    redraw(this.#head, [question, sentences, incident], () => [
+    const isOpening = scenario.id === HOME && !found && !this.closest("[data-embed]");
+    redraw(this.#head, [question, sentences, isOpening, incident], () => [
       h(
         "h2",
         { tabindex: -1 },
@@ -97,6 +99,7 @@ class Story extends Part {
       ),
       incident && incidentReport(incident),
       h("p", { "data-terms": true }, unbroken(sentences)),
+      isOpening && walkthroughLink(scenario.system, t("New to {system}?", { system: scenario.system_name })),
     ]);
   }
 
@@ -124,8 +127,8 @@ class Story extends Part {
     const { found } = this.app.explorer;
     // The workbench has the task of a run with a program, and needs the room.
     const isInWorkbench = this.app.run.program !== null && scenario.steps.length === 0 && !lab.challenge();
-    const isInPlayground = this.app.run.playground !== null && !found;
-    this.hidden = isInWorkbench || isInPlayground;
+    const isReplaced = (this.app.run.playground !== null || this.app.walk.place !== null) && !found;
+    this.hidden = isInWorkbench || isReplaced;
     const ending = found || this.hidden ? null : currentEnding(this.app);
     this.toggleAttribute("data-over", ending !== null);
     // An ending takes the steps into a fold.

@@ -74,14 +74,14 @@ test("the run keeps its place when Escape or Back closes the catalog, also from 
 });
 
 test("progress shows in words and marks, and Continue opens the next unfinished lesson", async (t) => {
-  const finished = ["raft/first-election", "raft/even-majority", "lock/first-lock"];
+  const finished = ["raft/how-it-works", "raft/even-majority", "lock/how-it-works"];
   const { page, course, card } = await catalog(t, { finished });
   const [raft, locks] = ["agree", "lock"].map((id) => course.tracks.find((track) => track.id === id));
   assert.match(await status(page).innerText(), /You have finished 3 of \d+ lessons\.$/);
   assert.equal(await row(page, raft).locator(".track-count").innerText(), `2 of ${raft.lessons.length}`);
   assert.equal(await row(page, raft).locator(".track-dots .finished").count(), 2);
   const [first, second] = (await cards(page).allInnerTexts()).map((text) => text.replaceAll("\u00a0", " "));
-  const { takeaway, question } = card("raft/first-election");
+  const { takeaway, question } = card("raft/how-it-works");
   assert.ok(first.includes(takeaway) && first.includes("Finished") && !first.includes(question), first);
   assert.ok(second.includes(card(raft.lessons[1]).question) && second.includes("Continue"), second);
   assert.equal(await layer(page).locator(".card-action").count(), 1);

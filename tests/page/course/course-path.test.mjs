@@ -72,17 +72,17 @@ test("the first run's goal finishes a lesson, and its earlier steps do not", asy
 test("a lesson's address enters its track; Next and See also skip what is finished, also in another tab", async (t) => {
   const { page } = await lab.visit(t, { path: `#${CHARGE}` });
   const { name, lessons } = (await course(page)).tracks.find(({ id }) => id === "rpc");
-  assert.equal(await crumb(page), `${name}, lesson 1 of ${lessons.length}`);
+  assert.equal(await crumb(page), `${name}, lesson 2 of ${lessons.length}`);
   await playToNext(page);
-  assert.equal(await target(main(page)), lessons[1]);
+  assert.equal(await target(main(page)), lessons[2]);
 
   const other = await page.context().newPage();
   await other.goto(lab.url);
-  await finishBefore(other, [lessons[1]]);
+  await finishBefore(other, [lessons[2]]);
   await page.bringToFront();
-  await page.locator(`.next[href$="#${lessons[2]}"]`).waitFor();
-  assert.equal(await page.locator(`.story-end a[href$="#${lessons[1]}"]`).count(), 0);
-  assert.deepEqual(await finished(page), [CHARGE, lessons[1]].sort());
+  await page.locator(`.next[href$="#${lessons[3]}"]`).waitFor();
+  assert.equal(await page.locator(`.story-end a[href$="#${lessons[2]}"]`).count(), 0);
+  assert.deepEqual(await finished(page), [CHARGE, lessons[2]].sort());
 });
 
 test("the tour holds through Reload and Back, and an address leaves it", async (t) => {
@@ -102,7 +102,7 @@ test("the tour holds through Reload and Back, and an address leaves it", async (
   assert.equal(await target(page.locator(".story-end .next")), tour[4]);
 
   await open(page, tour[5]);
-  assert.match(await crumb(page), /, lesson \d of \d$/);
+  assert.match(await crumb(page), /, lesson \d+ of \d+$/);
   await page.goBack();
   await opens(page, CHARGE);
   assert.equal(await crumb(page), "Tour, 4 of 6");
@@ -132,7 +132,7 @@ test("on a phone, a track's end leads to its challenge, and that to the next tra
   const { page } = visit;
   const { tracks } = await course(page);
   const [track, after] = tracks.slice(tracks.findIndex(({ id }) => id === "rpc"));
-  await finishBefore(page, [...track.lessons.slice(1), after.lessons[0]]);
+  await finishBefore(page, [...track.lessons.filter((id) => id !== CHARGE), after.lessons[0]]);
   const labels = await playToNext(page, (button) => button.tap());
   assert.deepEqual(labels.slice(-3), ["What happened", "Run again with a request id", "What happened"]);
   assert.equal(await target(main(page)), track.challenge);
@@ -235,10 +235,10 @@ test("damaged progress counts for nothing, and cleared progress stays cleared", 
   const { lessons } = (await course(page)).tracks.find(({ id }) => id === "rpc");
   await page.evaluate((id) => {
     for (const key of [`finished.${id}`, "track.opened", "track.draft"]) localStorage.setItem(`netsplit.${key}`, '{"items":[');
-  }, lessons[1]);
+  }, lessons[2]);
   await page.reload();
   await playToNext(page);
-  assert.equal(await target(main(page)), lessons[1]);
+  assert.equal(await target(main(page)), lessons[2]);
   await button(page, "Scenarios").click();
   await button(page, "Clear progress").click();
   await page.keyboard.press("Escape");

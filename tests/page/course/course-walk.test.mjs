@@ -28,7 +28,7 @@ test("the main button leads from the opening page through the tour and all track
     assert.equal(await openId(page), id);
     await read(page, id);
     assert.deepEqual(await finished(page), lessons.slice(0, n + 1).sort(), `after ${id}`);
-    assert.match(await main(page).innerText(), /^Weiter: /);
+    assert.match(await main(page).innerText(), id.endsWith("/how-it-works") ? /^Nächste Lektion$/ : /^Weiter: /);
   }
   met.push((await main(page).getAttribute("href")).split("#")[1]);
   assert.deepEqual(

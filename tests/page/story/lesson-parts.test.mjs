@@ -47,7 +47,7 @@ async function openLesson(t, options) {
 test("a prediction is still there after a reload", async (t) => {
   const visit = await lab.visit(t, { path: "#lock/pause-unfenced" });
   const { page } = visit;
-  assert.match(await page.locator(".crumb").innerText(), /lesson 3 of 5/);
+  assert.match(await page.locator(".crumb").innerText(), /lesson 4 of 6/);
   assert.equal(await page.evaluate(() => document.querySelector("netsplit-lab").app.run.playing), false);
   await reachPrediction(page);
   const answer = story(page).getByRole("radio").nth(1);

@@ -306,6 +306,8 @@ class Visit {
         document.querySelector("link[href*='glossary.css']")?.sheet &&
         customElements.get("netsplit-playground") &&
         document.querySelector("link[href*='play.css']")?.sheet &&
+        document.querySelector("link[href*='walkthrough.css']")?.sheet &&
+        customElements.get("netsplit-walkthrough") &&
         performance.getEntriesByName(new URL("netsplit_bg.wasm", location.href).href).length > 0,
     );
     await this.page.evaluate(async () => void (await document.querySelector("netsplit-lab").app.wasm.prefetch()));

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { headless } from "./headless.mjs";
 
 /**
- * The cards of the first lesson that opens in each view. A pair of runs counts as a view of its own.
+ * The cards of the first lesson that opens in each view. A pair of runs counts as a view of its own, and walkthroughs are left out.
  * @param {...string} others the ids of further scenarios
  * @returns {Promise<{ id: string, takeaway: string }[]>}
  */
@@ -11,7 +11,7 @@ export async function oneLessonPerView(...others) {
   const { Lab, scenarios } = await headless();
   const cards = scenarios();
   const firstByView = new Map();
-  for (const { id } of cards.filter(({ kind }) => kind === "lesson")) {
+  for (const { id } of cards.filter(({ id, kind }) => kind === "lesson" && !id.endsWith("/how-it-works"))) {
     const { value: lab } = Lab.open({ scenario: id });
     const view = lab.plan().second ? "pair" : lab.scenario().view;
     lab.free();
