@@ -8,6 +8,7 @@ use netsplit::drawing::layout::ViewOptions;
 use netsplit::lab::playback::{PauseOn, Playback, SPEED_MAX, WalkthroughRow};
 use netsplit::scenario::{Compiled, file, library, verify};
 use netsplit::sim::plan::{Action, Plan};
+use netsplit::timeline::NextMove;
 use netsplit::words::Lang;
 
 const FILE: &str = r#"
@@ -53,7 +54,9 @@ fn callout(lab: &Playback) -> Option<String> {
 
 /// Takes the open step's actions and plays to its end, as Next does.
 fn next(lab: &mut Playback) {
-    lab.act_all(lab.due_actions()).expect("the step can be performed");
+    if lab.story().is_some_and(|story| story.next == NextMove::Act) {
+        lab.act_all(lab.due_actions()).expect("the step can be performed");
+    }
     lab.set_speed(SPEED_MAX);
     lab.set_pause_on(PauseOn { violation: false, step: true, goal: false });
     lab.set_playing(true);

@@ -5,7 +5,7 @@ use crate::drawing::callout::{self, Callout};
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::layout::ViewOptions;
-use crate::drawing::scene::{Anchor, Role, Scene, Shape};
+use crate::drawing::scene::{Anchor, Form, Role, Scene, Shape};
 use crate::drawing::sheet::{Sheet, rounded};
 
 /// The font sizes and the widths of the text beside a subject, best first.
@@ -33,7 +33,7 @@ pub(super) fn is_small(options: &ViewOptions) -> bool {
 
 /// Adds the callout at the free place that is nearest to its subject. Returns false if there is no such place or subject.
 pub(super) fn add_beside(scene: &mut Scene, callout: &Callout, subject: &str) -> bool {
-    let Some(subject) = find(scene, subject) else { return false };
+    let Some(subject) = subject_area(scene, subject) else { return false };
     let sheet = sheet_over(scene, subject);
     let mut best = None;
     let mut least_cost = f64::INFINITY;
@@ -73,9 +73,16 @@ pub(super) fn add_in_band(scene: &mut Scene, callout: &Callout, subject: &str, b
     let label = band_label(callout, scene.width);
     let top = scene.height - band + MARGIN;
     let area = Area { left: MARGIN, top, width: scene.width - 2.0 * MARGIN, ..bubble_of(&label) };
-    let subject = find(scene, subject);
+    let subject = subject_area(scene, subject);
     let sheet = sheet_over(scene, subject.unwrap_or(area));
     scene.shapes.extend(paint(sheet, callout, &label, area, subject));
+}
+
+/// The subject with the texts on its edge, such as a node's badge, which the pointer must not cross.
+fn subject_area(scene: &Scene, subject: &str) -> Option<Area> {
+    let body = find(scene, subject)?;
+    let texts = scene.shapes.iter().filter(|shape| matches!(shape.form, Form::Text(_))).map(Shape::area);
+    Some(texts.filter(|text| text.overlaps(body) && text.width < 2.0 * body.width).fold(body, Area::union))
 }
 
 fn band_label(callout: &Callout, width: f64) -> Label {

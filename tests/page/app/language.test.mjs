@@ -54,7 +54,7 @@ test("the page becomes German by keyboard, with the run as it is, and English ag
   assert.equal(visit.requests.filter((url) => url.includes("/data/words/")).length, 1, "a language is one file");
   await page.getByRole("button", { name: "Szenarien" }).click();
   await page.getByRole("link", { name: "Alle Szenarien" }).click();
-  await page.getByRole("link", { name: /Eine Wahl, ein Schreibvorgang/ }).waitFor();
+  await page.getByRole("link", { name: /So funktioniert Raft/ }).waitFor();
   await page.keyboard.press("Escape");
   // Leaving the catalogue goes back in the history; a reload before that has happened is cut short.
   await page.waitForFunction(() => !location.hash.startsWith("#scenarios"));
