@@ -11,9 +11,13 @@ use crate::drawing::sheet::{Sheet, rounded};
 /// The font sizes and the widths of the text beside a subject, best first.
 const FORMS: [(f64, f64); 5] = [(16.0, 300.0), (16.0, 230.0), (15.0, 420.0), (14.0, 250.0), (14.0, 180.0)];
 /// The width and the height below which a stage rarely has room beside a subject, pixels.
-const SMALL: (f64, f64) = (760.0, 300.0);
+const SMALL: (f64, f64) = (900.0, 400.0);
 /// The space between the text and the bubble's outline, pixels.
 const PADDING: f64 = 10.0;
+/// The factor by which a line in a wide font may exceed its estimated width.
+const SLACK: f64 = 1.02;
+/// The width from which a line is a band that must stay visible, pixels.
+const BAND_STROKE: f64 = 6.0;
 /// The space around the bubble, pixels.
 const MARGIN: f64 = 4.0;
 /// The distance between the places that are tried, and the least distance from the subject, pixels.
@@ -87,11 +91,11 @@ fn subject_area(scene: &Scene, subject: &str) -> Option<Area> {
 
 fn band_label(callout: &Callout, width: f64) -> Label {
     let size = if width < SMALL.0 { 14.0 } else { 16.0 };
-    callout.label(size, (width - 2.0 * (MARGIN + PADDING)).max(size))
+    callout.label(size, (width - 2.0 * (MARGIN + PADDING)).max(size) / SLACK)
 }
 
 fn bubble_of(label: &Label) -> Area {
-    Area { left: 0.0, top: 0.0, width: label.width() + 2.0 * PADDING, height: label.height() + 1.5 * PADDING }
+    Area { left: 0.0, top: 0.0, width: label.width() * SLACK + 2.0 * PADDING, height: label.height() + 1.5 * PADDING }
 }
 
 /// The coordinates that are tried, up to `end`.
@@ -108,6 +112,9 @@ fn sheet_over(scene: &Scene, subject: Area) -> Sheet {
     }
     for shape in &scene.shapes {
         avoid_lines(shape, &mut sheet.room.avoided);
+        if shape.stroke.as_ref().is_some_and(|stroke| stroke.width >= BAND_STROKE) {
+            sheet.reserve(shape.area());
+        }
     }
     sheet
 }
@@ -122,7 +129,7 @@ fn paint(mut sheet: Sheet, callout: &Callout, label: &Label, area: Area, subject
     sheet.finish(String::new()).shapes
 }
 
-/// Draws a tail or else a dotted line, which passes behind whatever is in its way and ends in a frame around the subject.
+/// Draws a tail or else a dotted line, which passes behind whatever is in its way and ends in a shade on the subject.
 fn point_at(sheet: &mut Sheet, area: Area, subject: Area) {
     let (root, tip) = callout::ends(area, subject);
     let length = root.distance(tip);
@@ -137,5 +144,6 @@ fn point_at(sheet: &mut Sheet, area: Area, subject: Area) {
         }
     }
     sheet.push(Shape::dots(dots, 1.3).filled(Role::Ink));
-    sheet.push(rounded(subject.inset(-MARGIN), 8.0).outlined(Role::Ink, 1.5));
+    sheet.push(Shape::circle(tip, 3.0).filled(Role::Ink));
+    sheet.push(rounded(subject.inset(-MARGIN), 12.0).filled(Role::Ink).faded(0.1));
 }

@@ -23,7 +23,9 @@ pub(super) fn draw(scene: &mut Scene, input: &Frame<'_>, node: &NodeView, placem
     let node = plain.as_ref().unwrap_or(node);
     let mut shapes = Vec::new();
     let named = placement.radius >= Placement::NAMED;
-    if named && !input.hides_routine() && matches!(node.status, NodeStatus::Running | NodeStatus::Paused) {
+    // A walkthrough's callout may be about the ring, in a window of any size.
+    let has_ring = named || input.options.callout_elsewhere;
+    if has_ring && !input.hides_routine() && matches!(node.status, NodeStatus::Running | NodeStatus::Paused) {
         draw_timer(&mut shapes, input, node, placement);
     }
     if let Some(traitor) = input.traitor(node.id).filter(|_| !is_down(node)) {
@@ -180,7 +182,7 @@ fn draw_timer(shapes: &mut Vec<Shape>, input: &Frame<'_>, node: &NodeView, place
     if input.options.reduced_motion {
         left = (left * RING_STEPS).ceil() / RING_STEPS;
     }
-    let radius = placement.radius + 6.0;
+    let radius = placement.radius + if placement.radius >= Placement::NAMED { 6.0 } else { 3.5 };
     if node.client {
         return;
     }
