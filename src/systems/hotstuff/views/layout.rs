@@ -86,7 +86,7 @@ impl Layout {
         let mut room = Widths { width: stage.width - names, narrow, wide };
         // The first request's four blocks fill the picture, so that their jobs can be read.
         let is_first_request =
-            rows.is_none() && frame.blocks.views_before(u64::MAX).next() <= Some(4) && frame.newest_view() <= 5;
+            rows.is_none() && matches!(frame.blocks.views_before(u64::MAX).next(), Some(2..=4)) && frame.newest_view() <= 5;
         let columns = match whole_chain(frame).filter(|all| room.share(all) < wide[1] && SLIM * all.len() as f64 <= room.width) {
             _ if is_first_request => {
                 room.narrow = if is_narrow { SLIM } else { narrow };
@@ -109,7 +109,7 @@ impl Layout {
         let needs_key = !frame.options.is_short() || is_narrow || room.share(&columns) < 78.0;
         let key = if rows.is_some() && needs_key && stage.height >= 230.0 { 20.0 } else { 0.0 };
         // Without pins, blocks are higher and a callout has room below the reasons.
-        let (lane, spare) = if rows.is_some() { (96.0, 0) } else { (130.0, 1) };
+        let (lane, spare) = if rows.is_some() { (96.0, 0) } else { (170.0, 1) };
         let parts = [
             (1, 30.0, 44.0),
             (lanes, 22.0, lane),

@@ -24,13 +24,15 @@ fn draw(input: &ViewInput<'_>) -> Scene {
     let mut sheet = Sheet::new(input.options);
     let Some(frame) = Frame::new(input) else { return sheet.finish(String::new()) };
     let has_pins = rows::need_pins(&frame);
-    let (reasons, mut rows) = (reasons::find(&frame), rows::find(&frame));
+    let jobs = if has_pins { Vec::new() } else { jobs::find(&frame) };
+    // A lone first block does not say yet how many will follow.
+    let reasons = if jobs.len() == 1 { Vec::new() } else { reasons::find(&frame) };
+    let mut rows = rows::find(&frame);
     if rows.len() > layout::rows_that_fit(input.options) {
         rows = rows::grouped(rows);
     }
     let layout = Layout::new(&frame, &reasons, has_pins.then_some(rows.len()));
 
-    let jobs = if has_pins { Vec::new() } else { jobs::find(&frame) };
     tree::draw(&mut sheet, &frame, &layout, &jobs);
     reasons::draw(&mut sheet, &reasons, &layout);
     if has_pins {

@@ -99,6 +99,8 @@ fn activity(server: &Server, process: Process) -> Activity {
         },
         Role::Follower { .. } if server.membership().is_member(server.id()) => Activity::Learner,
         Role::Follower { .. } if server.was_member() => Activity::Removed,
-        Role::Follower { .. } => Activity::Spare,
+        // The entry that makes it a learner comes at the end of the log that it is copying.
+        Role::Follower { leader: Some(_) } => Activity::Learner,
+        Role::Follower { leader: None } => Activity::Spare,
     }
 }

@@ -47,12 +47,14 @@ impl Cluster<'_> {
         Group { stage, leader, epoch, members, voters: decision.args[3] as usize, refusers: Vec::new() }
     }
 
-    /// The count of the candidate that is furthest ahead.
+    /// The count of the candidate that is furthest ahead. Among pre-votes, one that was refused for its log comes first.
     fn campaign(&self) -> Option<Group> {
         let is_real = |server: &Server| matches!(server.role(), Role::Candidate { .. });
         let campaigns = |server: &&Server| is_real(server) || matches!(server.role(), Role::PreCandidate { .. });
         let running = self.servers.iter().rev().copied().filter(campaigns).filter(|server| self.is_up(server.id()));
-        let candidate = running.max_by_key(|server| (server.term(), is_real(server), server.votes().len()))?;
+        let is_refused = |server: &Server| !is_real(server) && self.lags(server) && !self.refusers(server.id()).is_empty();
+        let candidate =
+            running.max_by_key(|server| (server.term(), is_real(server), is_refused(server), server.votes().len()))?;
         Some(Group {
             stage: if is_real(candidate) { Stage::Election } else { Stage::PreVote },
             leader: candidate.id(),
@@ -61,6 +63,10 @@ impl Cluster<'_> {
             voters: voters_of(candidate),
             refusers: Vec::new(),
         })
+    }
+
+    fn lags(&self, server: &Server) -> bool {
+        self.servers.iter().any(|other| other.log().last_index() > server.log().last_index())
     }
 
     /// The servers whose last answer to a candidate was that its log is behind.

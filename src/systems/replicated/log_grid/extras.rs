@@ -16,6 +16,9 @@ const FLIGHT: f64 = 4.0;
 /// The parts of a row that a node's view does not have.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Extras {
+    /// The last index up to which the log equals a new leader's. These entries get no mark for a conflict.
+    pub(crate) agreed: u64,
+    pub(crate) repair: Option<Repair>,
     /// The last position that the node's snapshot replaces.
     pub(crate) snapshot: Option<u64>,
     /// The keys and values in that snapshot: `x=7, y=1`.
@@ -33,6 +36,15 @@ pub(crate) struct Extras {
     pub(crate) send_window: Option<u64>,
     /// The read indexes of the reads that wait at this node.
     pub(crate) read_indexes: Vec<u64>,
+}
+
+/// The entries at the end of a log that came from a new leader.
+#[derive(Clone, Debug)]
+pub(crate) struct Repair {
+    pub(crate) first: u64,
+    pub(crate) last: u64,
+    /// The counts of deleted and copied entries, in words and in short.
+    pub(crate) texts: [String; 2],
 }
 
 /// A snapshot on its way to a node.
@@ -137,6 +149,18 @@ impl Row<'_> {
         }
         self.write(scene, block, "log.installation", &numbers);
         draw_rings(scene, self.input, &id, block);
+    }
+
+    /// Outlines the entries that a new leader has put into the log, and counts them behind it. Id: `repair:0`.
+    pub(super) fn draw_repair(&self, scene: &mut Scene) {
+        let Some(Repair { first, last, texts }) = &self.extras.repair else { return };
+        let Some((corner, width, height)) = self.block(*first, *last) else { return };
+        scene.push(Shape::rect(corner.by(-3.0, -4.0), width + 6.0, height + 8.0, 6.0).outlined(Role::Ink, 3.0));
+        let at = corner.by(width + 10.0, height / 2.0);
+        let labels = texts.iter().map(|text| Label::new(text, 15.0, Role::Ink).bold());
+        for shape in Label::first_within(labels, scene.width - at.x - 2.0).shapes(at, Anchor::Start) {
+            scene.push(shape.named(format!("repair:{}", self.node.id.0), texts[0].clone()));
+        }
     }
 
     /// Draws a pipeline: a line beneath the unacknowledged entries that goes on to the end of the window, and a dotted block for

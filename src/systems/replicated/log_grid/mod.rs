@@ -6,7 +6,7 @@
 mod extras;
 mod slots;
 
-pub(crate) use extras::{Configuration, Extras, Installation};
+pub(crate) use extras::{Configuration, Extras, Installation, Repair};
 
 use self::extras::Row;
 use crate::base::NodeId;
@@ -209,6 +209,7 @@ fn grid(input: &LogGridInput<'_>, kind: Kind, extras_of: ExtrasOf<'_>, served: u
             slots::draw_row(&mut scene, input, node, entries, &metrics, top);
         }
         row.draw_installation(&mut scene);
+        row.draw_repair(&mut scene);
         let peer = leader.and_then(|leader| leader.peers.iter().find(|peer| peer.node == node.id));
         if let Some(peer) = peer.filter(|_| !row.extras.hides_progress) {
             has_progress = true;
@@ -331,7 +332,7 @@ fn draw_entry(scene: &mut Scene, &Row { input, metrics, node, extras, .. }: &Row
             Shape::line(Point::new(corner.x, y), Point::new(corner.x + width, y)).outlined(Role::Line, 2.0).faded(strength),
         );
     }
-    if entry.conflict {
+    if entry.conflict && entry.index > extras.agreed {
         scene.shapes.extend(unequal(corner.by(width + 2.0, -2.0)));
     }
     draw_rings(scene, input, &id, (corner, width, height));

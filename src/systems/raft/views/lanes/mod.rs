@@ -85,7 +85,7 @@ impl Layout {
         let plot = Area { left, top: rest.top, width: (rest.width - left - 6.0).max(1.0), height: (rest.height - 22.0).max(1.0) };
         let writes_share = match subject {
             Subject::Voters => 0.32,
-            Subject::Terms if input.run.cluster().clients > 0 => 0.25,
+            Subject::Terms if input.run.cluster().clients > 0 => 0.3,
             Subject::Terms => 0.02,
         };
         let (upper, writes) = plot.split_top(plot.height * (1.0 - writes_share));

@@ -45,7 +45,7 @@ impl Frame<'_> {
         if self.input.run.cluster().clients == 0 {
             return;
         }
-        let head_share = if self.subject == Subject::Voters { 0.42 } else { 0.1 };
+        let head_share = if self.subject == Subject::Voters { 0.42 } else { 0.3 };
         let (head, lane) = self.layout.writes.split_top(self.layout.writes.height * head_share);
         self.draw_name(sheet, lane, &self.word("writes"));
         let writes = self.visible_writes();
@@ -58,6 +58,11 @@ impl Frame<'_> {
         sheet.describe(lane, || "course:writes".to_owned(), || self.describe_writes(&writes));
         if let Some(pause) = self.change.and_then(|change| change.longest_pause(self.now_us)) {
             self.label_pause(sheet, pause, head);
+        }
+        if self.subject == Subject::Terms && !writes.is_empty() {
+            let text = self.say("writes.failed", &[("n", &count(&writes, Some(false)))]);
+            let label = Label::new(text, (head.height * 0.75).floor().min(20.0), Role::Ink).bold();
+            sheet.label(&label, &[(head.middle(), Anchor::Middle)]);
         }
     }
 

@@ -1,11 +1,13 @@
 //! The shared grid, with Raft's snapshots, configurations, pipelines and reads.
 
+use super::takeover::Takeover;
 use crate::base::NodeId;
 use crate::contract::system::CheckedWorld;
 use crate::drawing::scene::Scene;
 use crate::drawing::selectable::Selectable;
 use crate::sim::World;
 use crate::systems::ViewInput;
+use crate::systems::past::Past;
 use crate::systems::raft::core::{Membership, Mutant, Server};
 use crate::systems::raft::{Raft, features, members};
 use crate::systems::replicated::log_grid::{self, Configuration, Extras, Window};
@@ -16,15 +18,24 @@ use crate::words::{self, render};
 /// The broken rules that mislead a leader about its followers' logs.
 pub(super) const MISLEADING: [Mutant; 3] = [Mutant::AckLastIndex, Mutant::StaleAckOtherLeadership, Mutant::SnapshotOffByOne];
 
-pub(super) fn draw(look: &ViewInput<'_>) -> Scene {
-    let world = CheckedWorld::<Raft>::of(look.run).map(CheckedWorld::world);
-    log_grid::draw_with(look, &|node, window| world.and_then(|world| extras(look, world, node, window)).unwrap_or_default())
+pub(super) fn draw(look: &ViewInput<'_>, past: Past<'_>) -> Scene {
+    let Some(world) = CheckedWorld::<Raft>::of(look.run).map(CheckedWorld::world) else { return (log_grid::VIEW.draw)(look) };
+    let takeover = Takeover::of(world, past);
+    log_grid::draw_with(look, &|node, window| extras(look, world, takeover.as_ref(), node, window).unwrap_or_default())
 }
 
-fn extras(look: &ViewInput<'_>, world: &World<Raft>, node: NodeId, window: Window) -> Option<Extras> {
+fn extras(
+    look: &ViewInput<'_>,
+    world: &World<Raft>,
+    takeover: Option<&Takeover<'_>>,
+    node: NodeId,
+    window: Window,
+) -> Option<Extras> {
     let server = world.core(node).as_server()?;
     let reads = server.waiting_reads().filter(|_| members::is_up(world, server));
     Some(Extras {
+        agreed: takeover.map_or(0, |takeover| takeover.agreed(server, window.first, window.last)),
+        repair: takeover.and_then(|takeover| takeover.repair(server, look.options.lang)),
         placeholder: None,
         snapshot: server.log().snapshot().map(|snapshot| snapshot.last_index()),
         snapshot_data: server.log().snapshot().map(|snapshot| store_text(&snapshot.state().0)).unwrap_or_default(),

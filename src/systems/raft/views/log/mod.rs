@@ -6,6 +6,7 @@ mod grid;
 mod layout;
 mod nodes;
 mod remarks;
+mod takeover;
 
 use self::facts::Facts;
 use self::layout::Layout;
@@ -41,7 +42,7 @@ impl ViewFrame for Frame<'_> {
 }
 
 pub(in crate::systems::raft) fn draw(look: &ViewInput<'_>, past: Past<'_>) -> Scene {
-    let Some(frame) = Frame::of(look, past) else { return grid::draw(look) };
+    let Some(frame) = Frame::of(look, past) else { return grid::draw(look, past) };
     let mut sheet = Sheet::new(look.options);
     frame.draw_sides(&mut sheet);
     frame.draw_columns(&mut sheet);

@@ -54,7 +54,7 @@ impl Phase {
             Step::Prepare | Step::ViewChange => 56.0,
             Step::Before => 72.0,
             Step::Commit => 84.0,
-            Step::NewView => 92.0,
+            Step::NewView => 100.0,
         };
         Phase { step, width, title: title.into(), note, arrows: Vec::new(), results: Vec::new() }
     }
