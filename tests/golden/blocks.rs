@@ -64,7 +64,7 @@ fn assert_always_right(plan: Plan, until_us: u64, what: &str) {
 
 #[test]
 fn three_blocks_commit_the_first() {
-    let scene = wide("hotstuff/three-blocks");
+    let scene = wide("hotstuff/leader-crashes");
     assert!(scene.label.contains("Three certified blocks in consecutive views commit block"), "{}", scene.label);
     golden("blocks-commit", &scene, Theme::Light);
 }

@@ -71,7 +71,14 @@ fn the_stage_shows_a_learner_and_a_waiting_read() {
 
 #[test]
 fn the_members_view_shows_the_voters_and_the_pause() {
-    golden("raft-members", &first_with("109 ms", "raft/replace-a-server", "members", wide()), Theme::Light);
+    let options = ViewOptions { span: Some((740e3, 1300e3)), ..wide() };
+    golden("raft-members", &first_with("109 ms", "raft/replace-a-server", "members", options), Theme::Light);
+}
+
+#[test]
+fn the_lanes_show_a_tie_and_the_next_term() {
+    let scene = pictures("raft/split-vote", "lanes", ViewOptions { span: Some((80e3, 420e3)), ..wide() }).last();
+    golden("raft-lanes", &scene.expect("it has pictures"), Theme::Light);
 }
 
 #[test]

@@ -367,7 +367,11 @@ fn a_lesson_has_a_prediction_actions_paragraphs_a_takeaway_switches_and_a_tested
         assert!(!takeaway.is_empty(), "{id}: takeaway");
         let acts_first = scenario.search.is_some() || steps[0].action.is_some();
         assert!(steps.len() <= 5 && acts_first, "{id}: the reader acts before watching");
-        assert!(steps.windows(2).all(|pair| pair.iter().any(|step| step.action.is_some())), "{id}: two watching steps in a row");
+        for (n, pair) in steps.windows(2).enumerate() {
+            let caption = scenario.story.as_ref().and_then(|story| story.captions.get(n + 1));
+            let is_told = caption.is_some_and(|caption| !caption.is_empty());
+            assert!(is_told || pair.iter().any(|step| step.action.is_some()), "{id}: no caption between two watching steps");
+        }
         let fix = scenario.fix.as_ref().unwrap_or_else(|| panic!("{id} has no fix"));
         for text in [&scenario.happened, &fix.happened] {
             assert!((2..=3).contains(&text.trim().split("\n\n").count()), "{id}: paragraphs of {text}");

@@ -48,10 +48,14 @@ export class Actions {
     if (isOnOneItem(action)) this.run.setFocus("first");
     // A step is the author's, so an embed's choice of actions does not apply to it.
     if (!(actions.length > 1 ? this.#actAll(actions) : this.#act(action))) return this.run.moved();
-    if (!isOnOneItem(action) && actions.some(isOnOneItem)) this.#tellAll(actions.length);
+    const isCompound = !isOnOneItem(action) && actions.some(isOnOneItem);
+    if (isCompound) this.#tellAll(actions.length);
     const isDone = lab.steps()[n]?.done;
     if (isDone && !isLate) this.caption.tellPicture();
     else if (!isDone && !playsOn) this.time.playUntilStep(n);
+    if (isDone && isCompound) this.caption.keep();
+    // A run that plays on must not pass the stop before its last step.
+    if (isDone && playsOn && this.run.playing && n + 2 < lab.steps().length) this.time.playUntilStep(n + 1);
   }
 
   /** Tells all of the last actions, because one on messages would not explain a step by itself. */

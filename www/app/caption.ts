@@ -48,6 +48,7 @@ export class Captions {
   #lastAction: EventRow | null = null;
   /** The last story event played or shown. */
   #played = 0;
+  #kept: Caption | null = null;
 
   constructor(
     private readonly frames: Frames,
@@ -102,6 +103,15 @@ export class Captions {
     this.#played = event.n;
     const told = this.retell(event);
     this.show({ text: told.text, event: told, verdict: null, at_us: told.at_us });
+  }
+
+  /** Keeps the caption while the run plays to the next step. */
+  keep() {
+    this.#kept = this.current;
+  }
+
+  get isKept() {
+    return this.#kept === this.current;
   }
 
   /** Shows a user action in the caption. */

@@ -102,7 +102,8 @@ export class Time {
     this.run.keepPlanIfDue();
     // On a pause, show the event now, because no further frame will.
     const isTurn = tick.paused_by === "turn";
-    this.caption.tellSoon(tick.story, Boolean(tick.paused_by) && !isTurn);
+    const keepsCaption = wasWatched && !tick.paused_by && this.caption.isKept;
+    if (!keepsCaption) this.caption.tellSoon(tick.story, Boolean(tick.paused_by) && !isTurn);
     if (isTurn) this.caption.tellAtTurn();
     if (tick.paused_by) this.frames.changed("moment", "caption");
     if (tick.paused_there)

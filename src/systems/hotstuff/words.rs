@@ -14,6 +14,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
         "glossary.hotstuff.block",
         "Block: A leader's proposal for one view. It holds at most one request, and the certificate of its parent block.",
     ),
+    ("glossary.hotstuff.view", "View: A numbered round, in which one leader proposes one block."),
     ("glossary.hotstuff.certificate", "Certificate: The signed votes of a quorum for one block. The literature calls it a QC."),
     (
         "glossary.hotstuff.lock",

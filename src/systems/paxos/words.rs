@@ -238,6 +238,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("glossary.paxos.learner", "Learner: A node that needs to know the chosen value, but does not vote."),
     ("glossary.paxos.slot", "Slot: A position in the log of Multi-Paxos. Each slot is a decision of its own."),
     ("glossary.paxos.no-op", "No-op: A command that does nothing. A new leader fills holes in the log with it."),
+    ("glossary.paxos.livelock", "Livelock: Nodes keep working, but undo each other's progress, so that none finishes."),
     (
         "glossary.paxos.flp",
         "FLP: The result of Fischer, Lynch and Paterson that no deterministic protocol always reaches consensus if delays are unbounded and one node may crash.",

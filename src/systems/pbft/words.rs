@@ -27,6 +27,10 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
         "glossary.pbft.view",
         "View: A period with one primary, which gives each request a sequence number. The other replicas are its backups.",
     ),
+    (
+        "glossary.pbft.view-change",
+        "View change: The replacement of a primary. A quorum reports its certificates to the next primary.",
+    ),
     ("glossary.pbft.prepared", "Prepared: A replica knows that a quorum has accepted this request for this number in this view."),
     (
         "glossary.pbft.checkpoint",

@@ -60,6 +60,27 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("glossary.raft.state-machine", "State machine: The data that results from applying the committed entries in order."),
     ("glossary.raft.heartbeat", "Heartbeat: A periodic message from the leader that keeps followers from starting an election."),
     ("glossary.raft.pre-vote", "Pre-vote: A trial election. A server increases its term only if a majority would vote for it."),
+    (
+        "glossary.raft.election-timeout",
+        "Election timeout: The random time that a server waits for a leader before it starts an election.",
+    ),
+    (
+        "glossary.raft.split-vote",
+        "Split vote: An election in which several candidates share the votes, so that none has a majority.",
+    ),
+    ("glossary.raft.election-safety", "Election Safety: The guarantee that a term has at most one leader."),
+    (
+        "glossary.raft.leader-completeness",
+        "Leader Completeness: The guarantee that a leader has every entry that was committed in an earlier term.",
+    ),
+    (
+        "glossary.raft.log-matching",
+        "Log Matching: The guarantee that two logs with the same term at one index are equal up to that index.",
+    ),
+    (
+        "glossary.raft.model-checking",
+        "Model checking: Trying every possible order of events, within bounds, to find a run that violates a property.",
+    ),
     ("glossary.raft.check-quorum", "Check quorum: A leader steps down when it no longer hears from a majority."),
     (
         "glossary.raft.linearizable",

@@ -89,10 +89,10 @@ fn each_phase_keeps_an_arrow_for_every_message_that_has_arrived() {
 }
 
 #[test]
-fn blocks_have_pins_only_where_replicas_can_differ_and_count_the_first_requests_blocks() {
+fn blocks_have_pins_only_where_replicas_can_differ_and_name_their_jobs_for_the_first_request() {
     let scene = |plan: &str, ms| legible(&lab_from("hotstuff", 4, &format!("{PAYMENT}\n{plan}"), ms), "blocks");
     let [early, late] = [120, 280].map(|ms| scene("", ms));
-    assert!(!shows(&early, "took", false) && shows(&late, "B took four blocks", true) && !shows(&late, "lock", false));
+    assert!(!shows(&early, "Commits B", false) && shows(&late, "Commits B", true) && !shows(&late, "lock", false));
     assert!(shows(&scene(r#"faults = [{ at = "1 ms", do = { cut = { isolate = "R3" } } }]"#, 280), "lock", false));
 }
 

@@ -1,4 +1,4 @@
-//! Raft's Members view, and the runs that offer it.
+//! Raft's Members and Lanes views, and the runs that offer them.
 
 use crate::legibility::decisive::shows;
 use crate::legibility::{WINDOWS, write_sheet};
@@ -67,24 +67,28 @@ fn assert_says(lab: &Playback, name: &str, status: &str) {
 #[test]
 fn only_the_runs_that_use_a_feature_have_its_tab() {
     let tabs = |id| lab_of(plan_of(id)).system().views.join(" ");
-    assert_eq!(tabs("raft/leader-crash"), "cluster log space-time history");
-    assert_eq!(tabs("raft/replace-a-server"), "cluster members log space-time history");
-    assert_eq!(tabs("raft/far-behind"), "cluster snapshot log space-time history");
+    assert_eq!(tabs("raft/leader-crash"), "cluster log lanes space-time history");
+    assert_eq!(tabs("raft/replace-a-server"), "cluster members log lanes space-time history");
+    assert_eq!(tabs("raft/far-behind"), "cluster snapshot log lanes space-time history");
 }
 
 #[test]
 fn both_groups_show_a_majority_exactly_when_the_joint_entry_is_committed() {
+    let counts = regex_lite::Regex::new(r"(\d) of 6 old and (\d) of 5 new").unwrap();
     for seed in 1..=3 {
         let mut lab = cluster(9, 3, true, seed);
         ask(&mut lab, "set-voters", &[2, 4, 6, 7, 9]);
         let mut seen = [false; 3];
-        while lab.cursor().at_us < 1_300_000 {
+        while !seen[2] && lab.cursor().at_us < 3_000_000 {
             lab.step();
             let log = lab.session().run().log(NodeId(0), 1, 99);
             let Some(joint) = log.iter().find(|entry| entry.label.contains('&')) else { continue };
             let scene = picture(&lab);
-            let claim = format!("A majority confirmed entry {}", joint.index);
-            let majorities = ["group:old", "group:new"].iter().filter(|id| label(&scene, id).contains(&claim)).count();
+            let Some(found) = counts.captures(&scene.label) else {
+                assert!(committed(&lab) >= joint.index, "seed {seed}: {}", scene.label);
+                continue;
+            };
+            let majorities = usize::from(&found[1] >= "4") + usize::from(&found[2] >= "3");
             assert_eq!(majorities == 2, committed(&lab) >= joint.index, "seed {seed}");
             if !std::mem::replace(&mut seen[majorities], true) {
                 assert_legible(&lab, &format!("nine-{majorities}"));
@@ -131,8 +135,7 @@ fn a_stuck_change_says_what_it_waits_for_and_the_next_change_replaces_it() {
     assert_says(&lab, "abandoned", "The change was abandoned");
     ask(&mut lab, "remove-server", &[2]);
     wait(&mut lab, 300);
-    assert_says(&lab, "removal", "removed S2 and needed 2 of 2");
-    assert!(label(&picture(&lab), "group:new").starts_with("New voters (S1 and S3): 2 of 2"));
+    assert_says(&lab, "removal", "are now S1 and S3");
     ask(&mut lab, "add-learner", &[2]);
     wait(&mut lab, 300);
     assert_says(&lab, "learner", "the voters stay the same");
@@ -146,5 +149,31 @@ fn a_partition_and_a_broken_rule_leave_the_picture_legible() {
         wait(&mut lab, 50);
         assert_legible(&lab, "union");
         assert!(!picture(&lab).label.starts_with("Joint consensus"));
+    }
+}
+
+/// The description of the last band in a server's lane.
+fn last_band(scene: &Scene, server: u16) -> String {
+    let lane = format!("role:{server}:");
+    let band = scene.shapes.iter().rfind(|shape| shape.id.as_ref().is_some_and(|id| id.starts_with(&lane)));
+    band.and_then(|shape| shape.label.clone()).unwrap_or_default()
+}
+
+#[test]
+fn each_lane_ends_in_its_servers_role_and_votes() {
+    let mut lab = lab_of(plan_of("raft/split-vote"));
+    wait(&mut lab, 100);
+    while lab.cursor().at_us < 500_000 {
+        lab.step().expect("the run goes on");
+        let scene = lab.scene("lanes", &ViewOptions::sized(1100.0, 622.0)).expect("the run has the view");
+        for node in lab.session().run().node_sketches() {
+            let band = last_band(&scene, node.id.0);
+            let is_right = match node.role.name() {
+                "leader" => band.ends_with("Leader of term 2"),
+                "candidate" => band.ends_with(&format!("Candidate: {} of 4 votes", node.votes.len())),
+                _ => band.ends_with("Follower") || band.contains("Voted for"),
+            };
+            assert!(is_right, "{band} at {}", lab.cursor().at_us);
+        }
     }
 }

@@ -113,3 +113,24 @@ test("the opening's step crashes the leader and loses its copies, but cuts no li
   await page.locator(".caption-text", { hasText: "S1 has crashed, and its copies for S3 and S4 are lost." }).waitFor();
   assert.equal(await page.evaluate(() => document.querySelector("netsplit-lab").app.lab.census().cut), false);
 });
+
+test("the playing opening keeps the caption of the crash, and stops at the refused vote", async (t) => {
+  const { page } = await lab.visit(t, { path: "#raft/write-at-risk", calm: true });
+  await page.getByRole("button", { name: "Crash the leader" }).waitFor();
+  const captions = await page.evaluate(async () => {
+    const { time, actions, run, caption } = document.querySelector("netsplit-lab").app;
+    time.setSpeed(100);
+    time.play();
+    await actions.doStep(0);
+    const seen = new Set([caption.text]);
+    while (run.playing) {
+      await new Promise(requestAnimationFrame);
+      seen.add(caption.text);
+    }
+    return [...seen];
+  });
+  assert.deepEqual(captions, [
+    "S1 has crashed, and its copies for S3 and S4 are lost.",
+    "A server that has the last write refuses to vote for a server that lacks it.",
+  ]);
+});

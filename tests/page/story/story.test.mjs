@@ -9,7 +9,7 @@ const lab = laboratory();
 const filled = (page) => page.locator("button.primary").filter({ visible: true });
 
 test("a variant opens paused, whether its first step is to watch or to act", async (t) => {
-  const { page } = await lab.visit(t, { path: "#raft/split-vote" });
+  const { page } = await lab.visit(t, { path: "#raft/ack-before-fsync" });
   await page.getByRole("button", { name: "Play", exact: true }).waitFor();
   assert.equal(await page.evaluate(() => document.querySelector("netsplit-lab").app.run.playing), false);
   assert.equal(await filled(page).innerText(), "Play to the next step");
