@@ -242,6 +242,44 @@ test("an embed offers only the flags of its actions, and keeps a move within its
   await resume(page).focus();
   await press(page, "End", "Enter");
   assert.deepEqual(await times(page), [planned[0], 13.5e6]);
+  assert.equal((await read(page, "cursor")).at_us, 13.5e6);
+  assert.match(await page.locator(".outcome-strip > small").textContent(), /^Outcome at 13\.5/);
+  assert.doesNotMatch(await resume(page).getAttribute("aria-valuetext"), /write lost/, "the write is still on its way");
+});
+
+/** Asserts that a flag's pole stands below its time in the picture. */
+async function assertAligned(page, flag) {
+  const pole = await flag.evaluate(
+    (it) => it.getBoundingClientRect().left + Number.parseFloat(it.style.getPropertyValue("--pole")),
+  );
+  const x = await xOf(page, await timeOf(flag));
+  assert.ok(Math.abs(pole - x) < 2, `the flag is at ${pole}, and its time at ${x}`);
+}
+
+test("a playground's flag stands below its time in the lanes, at rest, in the past and in hand", async (t) => {
+  const { page } = await open(t, "#region/play");
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.time.pause());
+  await act(page, [8e6, { crash: 0 }]);
+  await assertAligned(page, flags(page));
+  const at_us = await timeOf(flags(page));
+  const before = await xOf(page, at_us);
+  await page.evaluate((us) => document.querySelector("netsplit-lab").app.time.seekTime(us), at_us - 1e6);
+  await settled(page);
+  await assertAligned(page, flags(page));
+  const moveTo = await grasp(page, flags(page));
+  await moveTo(at_us - 5e5);
+  await settled(page);
+  await assertAligned(page, flags(page));
+  assert.ok(Math.abs((await timeOf(flags(page))) - (at_us - 5e5)) < 5e4);
+  assert.equal(await xOf(page, at_us), before);
+});
+
+test("a flag stands below its event in the Clocks view", async (t) => {
+  const { page } = await ending(t, "#clock/lamport-concurrent");
+  await assertAligned(page, flags(page).last());
+  await flags(page).last().focus();
+  await press(page, "ArrowLeft");
+  await assertAligned(page, flags(page).last());
 });
 
 test("in free play a flag moves into the time that was played after it appeared", async (t) => {
