@@ -406,7 +406,7 @@ fn an_action_in_idle_time_leaves_the_time_after_it_unplayed() {
 fn a_limit_before_the_ending_is_the_moment_of_both_the_sweep_and_the_move() {
     let mut lab = completed(&built_in(LOCK));
     let flag = invited(&lab);
-    let limit_us = 11_000 * MS;
+    let limit_us = 12_000 * MS;
     let mut options = SweepOptions::default();
     options.from_us = Some(limit_us - MS);
     options.to_us = options.from_us;

@@ -233,7 +233,7 @@ impl EventLog {
         let collected = process.collected().iter().zip(&before.collected).position(|(now, before)| now > before);
         let dropped = collected.filter(|_| process.kept().len() < before.copies + new);
         let activity = if self.is_from_server(event) { Activity::Deliver } else { Activity::Broadcast };
-        for message in process.kept().rev().take(new).rev() {
+        for message in process.newest_kept(new) {
             let counts = &mut self.servers[node.index()].delivered;
             counts.get_mut(message.origin).into_iter().for_each(|count| *count = message.n.max(*count));
             let counts = counts.clone();

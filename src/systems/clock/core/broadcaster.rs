@@ -106,6 +106,11 @@ impl Broadcaster {
         self.kept.iter().map(|message| &**message)
     }
 
+    /// The last `count` of those copies.
+    pub(crate) fn newest_kept(&self, count: usize) -> impl Iterator<Item = &Broadcast<u64>> {
+        self.kept.range(self.kept.len().saturating_sub(count)..).map(|message| &**message)
+    }
+
     /// How many copies it keeps of an origin's messages up to number `n`.
     pub(crate) fn kept_up_to(&self, origin: usize, n: u64) -> u64 {
         self.kept_index.count_up_to(origin, n) as u64
