@@ -20,6 +20,7 @@ use netsplit::drawing::palette::Theme;
 use netsplit::drawing::scene::Scene;
 use netsplit::drawing::svg::to_svg;
 use netsplit::lab::playback::Playback;
+use netsplit::scenario::schema::{Scenario, Story};
 use netsplit::scenario::{Lesson, library};
 use netsplit::systems::{Axis, SYSTEMS, entry};
 use netsplit::words::Lang;
@@ -138,9 +139,16 @@ fn faults_of(id: &str) -> BTreeMap<String, Vec<String>> {
     found
 }
 
+/// Whether a scenario's story says more than the order of its answers.
+fn has_texts(scenario: &Scenario) -> bool {
+    let mut story = scenario.story.clone().unwrap_or_default();
+    story.prediction_shuffle = None;
+    story != Story::default()
+}
+
 fn check(system: &str) {
     let own = library::all().iter().filter(|it| it.id.split('/').next() == Some(system) && !is_walkthrough(it));
-    let taught = own.filter(|it| it.parent.is_none() || it.story.is_some() || it.challenge.is_some() || it.incident.is_some());
+    let taught = own.filter(|it| it.parent.is_none() || has_texts(it) || it.challenge.is_some() || it.incident.is_some());
     let mut lines = Vec::new();
     for scenario in taught.filter(|it| it.id.contains(&std::env::var("NETSPLIT_SCENARIO").unwrap_or_default())) {
         let line = |(fault, at): (String, Vec<String>)| format!("{}: {fault} ({} in all; {})", scenario.id, at.len(), at[0]);

@@ -158,8 +158,9 @@ fn the_grammar_has_every_field_of_the_types() {
             (_, Shape::OneOrList(inner)) if value["all"].is_array() => walk(&value["all"], &Shape::List(inner)),
             (_, Shape::OneOrList(inner)) => walk(value, inner),
             (Value::Object(fields), Shape::Table(keys) | Shape::OneOf(_, keys)) => {
-                // A file has the subjects inside the captions.
-                for (name, value) in fields.iter().filter(|(name, _)| *name != "subjects") {
+                // A file has these fields of the story inside its captions and its prediction.
+                let moved = ["subjects", "claims", "views", "prediction_step", "prediction_shuffle"];
+                for (name, value) in fields.iter().filter(|(name, _)| !moved.contains(&name.as_str())) {
                     walk(value, keys.iter().find(|key| key.name == name).expect(name).shape);
                 }
             }
