@@ -10,6 +10,12 @@
  * @property {Edits} [queue]
  */
 
+/** An edit of the design "calls": a leader that steps down answers each open cas with an error. */
+const failsOpenCas = (code) => [
+  "function observe(seen) {",
+  `$& if (seen > term) waiting.forEach((it, n) => log[n - 1]?.type === "cas" && it.resolve({ type: "error", code: ${code} }));`,
+];
+
 /** @type {Record<string, Record<string, Bug>>} */
 export const BUGS = {
   election: {
@@ -52,6 +58,21 @@ export const BUGS = {
       test: "No faults",
       fails: /elected-by-majority.* rule 5 of stage 1/,
       calls: [["role, term, vote, commit", "role, term, commit"]],
+    },
+    "it shows its role as a number": {
+      test: "No faults",
+      fails: /raft-state/,
+      calls: [["({ role, term", "({ role: role.length, term"]],
+    },
+    "it shows its vote as a flag": {
+      test: "No faults",
+      fails: /raft-state/,
+      calls: [["term, vote, commit", "term, vote: vote !== null, commit"]],
+    },
+    "a heartbeat has no term": {
+      test: "The leader is cut off",
+      fails: /stage 1/,
+      calls: [['type: "append", term,', 'type: "append",']],
     },
     "a vote request has no term": {
       test: "No faults",
@@ -123,6 +144,12 @@ export const BUGS = {
       test: "No faults",
       fails: /leader-elected.* rules 3 and 4 of stage 1/,
       calls: [["Math.random() * 300", "0"]],
+    },
+    "it draws its timeout only once": {
+      test: "All first elections fail",
+      fails: /raft-rules.* waits the same .* rule 3 of stage 1/,
+      calls: [["Math.random() * 300", "(node.drawn ??= Math.random()) * 300"]],
+      ticks: [["Math.random() * 500", "(node.drawn ??= Math.random()) * 500"]],
     },
     "its timeout is too long": {
       test: "No faults",
@@ -250,6 +277,26 @@ export const BUGS = {
       calls: [["stored(peer, prevIndex + entries.length)", "stored(peer, log.length)"]],
       ticks: [['on("accepted", ({ last }, src) => {', "$& last = state.log.length;"]],
     },
+    "the log begins with a placeholder": {
+      test: "No faults",
+      fails: /raft-state/,
+      calls: [["log = []", "log = [{ term: 0 }]"]],
+    },
+    "an entry has no term": {
+      test: "No faults",
+      fails: /raft-state/,
+      calls: [["{ term, ...command", "{ ...command"]],
+    },
+    "a leader appends only the first write": {
+      test: "No faults",
+      fails: /log-progress.* does not append.* rule 2 of stage 2/,
+      calls: [['if (role !== "leader") return {', 'if (role !== "leader" || log.length > 0) return {']],
+    },
+    "a leader overwrites an open write": {
+      test: "Writes in quick succession",
+      fails: /leader-append-only.* rule 2 of stage 2/,
+      calls: [["const index = log.push", "log.length = commit; $&"]],
+    },
     "an entry differs between servers": {
       test: "No faults",
       fails: /log-matching.* rules 1 and 4 of stage 2/,
@@ -278,6 +325,30 @@ export const BUGS = {
       test: "A follower misses many entries",
       fails: /log-progress.* rules 3 and 6 of stage 2/,
       calls: [["[log.length + 1, 0]", "[log.length + 1, log.length]"]],
+    },
+    "heartbeats have no entries": {
+      test: "A follower falls behind",
+      fails: /log-progress.* does not get entry/,
+      calls: [
+        ["log.slice(prevIndex)", "isHeartbeat === true ? [] : $&"],
+        ["function replicate(peer", "$&, isHeartbeat"],
+        ["(replicate), 100", "((peer) => replicate(peer, true)), 100"],
+      ],
+    },
+    "a follower never commits": {
+      test: "No faults",
+      fails: /log-progress.* rules 3 and 5 of stage 2/,
+      calls: [["commitTo(Math.min(body.commit, index));", ""]],
+    },
+    "a success does not raise next": {
+      test: "No faults",
+      fails: /log-progress.* does not get entry.* rules 3 and 6 of stage 2/,
+      ticks: [["[last, last + 1]", "[last, nextIndex[src]]"]],
+    },
+    "a commit leaves out the earlier entries": {
+      test: "An old entry reaches a majority",
+      fails: /log-progress.* rules 6 and 7 of stage 2/,
+      calls: [["termAt(index) === term", "termAt(commit + 1) === term"]],
     },
     "heartbeats have no commit index": {
       test: "No faults",
@@ -473,6 +544,11 @@ export const BUGS = {
         ["const index = log.push(entry);", "$& length = index;"],
       ],
     },
+    "a late vote makes a leader begin again": {
+      test: "A vote arrives after the election",
+      fails: /electable-complete.* rules 2 and 6 of stage 3/,
+      calls: [['role !== "candidate" || ', ""]],
+    },
     "a leader counts its copy before saving": {
       test: "A leader with a slow disk restarts",
       fails: /electable-complete.* rules 2 and 6 of stage 3/,
@@ -518,6 +594,54 @@ export const BUGS = {
         ["function observe(seen) {", '$& if (seen > term) waiting.forEach((it) => it.resolve({ type: "error", code: 11 }));'],
       ],
       ticks: [['if (role === "leader") postpone();', '$& clients.forEach((resolve) => resolve({ type: "error", code: 11 }));']],
+    },
+    "it refuses an open cas when it steps down": {
+      test: "A leader steps down with an open write",
+      fails: /refusals-hold.* refused a cas, but it was committed and set z = 103.* rule 6 of stage 4/,
+      calls: [failsOpenCas(11)],
+    },
+    "it reports another value for an open cas when it steps down": {
+      test: "A leader steps down with an open write",
+      fails: /linearizable.* failed a cas from 102, but .* z = 102.* rule 2 of stage 4/,
+      calls: [failsOpenCas(22)],
+    },
+    "a committed read gets no reply": {
+      test: "Only reads after an election",
+      fails: /requests-resume.* has committed a read of x, but its client has no result.* rule 2 of stage 4/,
+      calls: [["request?.term === entry.term", '$& && entry.type !== "read"']],
+    },
+    "a failed cas gets no reply": {
+      test: "Only reads after an election",
+      fails: /log-progress.* has committed a cas of y, but its client has no result.* rule 2 of stage 4/,
+      calls: [["request?.term === entry.term", '$& && !(entry.type === "cas" && results.get(entry.id).code)']],
+    },
+    "a failed cas gets error 11": {
+      test: "Only reads after an election",
+      fails: /log-progress.* answers a cas of y with an error.* rule 2 of stage 4/,
+      calls: [["code: 20", 'code: type === "cas" ? 11 : 20']],
+    },
+    "a leader without a no-op refuses reads": {
+      test: "Only reads after an election",
+      fails: /requests-resume.* answers a read of x with an error.* rule 3 of stage 4/,
+      queue: [["return append([]);", ""]],
+    },
+    "a leader without a no-op lets reads wait": {
+      test: "Only reads after an election",
+      fails: /requests-resume.* does not answer a read of x, and has no entry of its own term.* rule 3 of stage 4/,
+      queue: [
+        ["return append([]);", ""],
+        [/if (\(termAt\(state.commit\).*) return .*/, "while $1 await node.sleep(50);"],
+      ],
+    },
+    "it applies entries in another order": {
+      test: "Concurrent requests",
+      fails: /linearizable.* stage 4/,
+      queue: [["[applied++].commands", "$&.toSorted(() => Math.random() - 0.5)"]],
+    },
+    "it applies an entry before its commit": {
+      test: "An old leader gets requests",
+      fails: /linearizable.* stage 4/,
+      calls: [["const index = log.push", "results.set(entry.id, apply(entry)); $&"]],
     },
     "only a leader applies entries": {
       test: "Two of five servers get requests",
@@ -608,4 +732,19 @@ export const BUGS = {
       queue: [['"forward", command })', "$&.then((reply) => (reply.code === 0 ? error(11) : reply))"]],
     },
   },
+};
+
+/**
+ * Edits of the design "calls" that ignore the tasks' advice, but break no rule.
+ * @type {Record<string, Edits>}
+ */
+export const UNADVISED = {
+  "the first heartbeat waits for the interval": [[/(has saved its log.)\s+node.peers.forEach\(replicate\);/, "$1"]],
+  "a retry waits for the next heartbeat": [["if (next[peer] <= prevIndex) replicate(peer);", ""]],
+  "replies have no term": [[/return { term, /g, "return { "]],
+  "a refused vote restarts the timer": [["const isFree =", "if (body.term === term) resetTimer(); $&"]],
+  "votes are counted in any role": [
+    ['role !== "candidate" || ', ""],
+    ["++votes >=", "++votes ==="],
+  ],
 };
