@@ -22,6 +22,8 @@ const ROW_MIN: f64 = 16.0;
 const HEAD: f64 = 72.0;
 /// The height of a row from which a client has its majority above it and its token below it.
 const TALL_ROW: f64 = 92.0;
+/// From this width, Raft's servers leave room for a callout beside the clients.
+const ROOMY: f64 = 860.0;
 /// The most locks that are shown side by side.
 const KEYS_MAX: usize = 3;
 
@@ -104,6 +106,7 @@ impl Widths {
     fn of(options: &ViewOptions, facts: &Facts) -> Widths {
         let (shares, lead, bow) = match (options.width < NARROW, facts.is_raft) {
             (false, false) => ([0.2, 0.36, 0.44], 0.08, 0.0),
+            (false, true) if options.width >= ROOMY => ([0.17, 0.24, 0.59], 0.135, 0.125),
             (false, true) => ([0.18, 0.28, 0.54], 0.03, 0.16),
             (true, false) => ([0.21, 0.38, 0.41], 0.05, 0.0),
             (true, true) => ([0.21, 0.31, 0.48], 0.02, 0.11),
