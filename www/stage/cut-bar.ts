@@ -69,6 +69,7 @@ class CutBar extends Part {
           ),
         ),
         h("span", { class: "space" }),
+        cut.kind !== "ring" && this.#eachNode(nodes.length),
         h("button", { type: "button", key: "apply", class: "strong", onclick: () => this.#apply() }, t("Apply")),
         h("button", { type: "button", key: "cancel", onclick: () => this.app.look.endCut() }, t("Cancel")),
       ),
@@ -86,17 +87,20 @@ class CutBar extends Part {
       const isListed = group.isFolded ? this.#showsAll && canShowAll : group.nodes.length <= CROWD;
       if (isListed) buttons.push(...group.nodes.map((id) => this.#switch(cut, nodes[id]?.name ?? "", [id])));
     }
-    if (canShowAll && groups.some((group) => group.isFolded)) {
-      const onclick = () => {
-        this.#showsAll = !this.#showsAll;
-        this.#draw();
-      };
-      buttons.push(h("button", { type: "button", key: "all", "aria-pressed": String(this.#showsAll), onclick }, t("Each node")));
-    }
     return (
       buttons.length > 0 &&
       h("div", { role: "group", "aria-label": t("Which side is each node on?"), class: "switches" }, buttons)
     );
+  }
+
+  /** The button that unfolds large groups. It stands outside the switches, so that they keep to one row. */
+  #eachNode(nodeCount: number) {
+    if (nodeCount > CROWD || !cutGroups(this.app).some((group) => group.isFolded)) return null;
+    const onclick = () => {
+      this.#showsAll = !this.#showsAll;
+      this.#draw();
+    };
+    return h("button", { type: "button", key: "all", "aria-pressed": String(this.#showsAll), onclick }, t("Each node"));
   }
 
   /** The switch of a node or of a group. */
