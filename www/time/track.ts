@@ -17,8 +17,8 @@ export type Extent = { left: number; right: number };
  */
 export type Flag = Extent & { x: number; label: string; look: "intervention" | "was" | null; key: number | null };
 type Band = Extent & { kind: string; hue: number | null; labels: string[] };
-/** A piece of a band that shares the track's height with `lanes - 1` others. */
-type Piece = Extent & { lane: number; lanes: number };
+/** A piece of a band that shares the track's height with `lanes - 1` others. It is pale above one of its own hue. */
+type Piece = Extent & { lane: number; lanes: number; isPale: boolean };
 /** A vertical range in pixels. */
 type Strip = { top: number; height: number };
 /** The visible time range in microseconds, and the position of a time. */
@@ -170,22 +170,36 @@ function stack(bands: Band[]): Map<Band, Piece[]> {
     here = here.filter((band) => left < band.right);
     while (ahead.at(-1)?.left === left) here.unshift(...ahead.splice(-1));
     for (const [lane, band] of here.entries())
-      pieces.get(band)?.push({ left, right: edges[n + 1] ?? left, lane, lanes: here.length });
+      pieces
+        .get(band)
+        ?.push({ left, right: edges[n + 1] ?? left, lane, lanes: here.length, isPale: here[lane + 1]?.hue === band.hue });
   }
   return pieces;
 }
 
 /** Bands of one kind and hue share a path. A busy lock has a thousand pieces, and an element for each would cost frames. */
 function drawBands(bands: Band[], strip: Strip, row: Row) {
-  const groups = new Map<string, { outlines: string[]; labels: SVGElement[] }>();
+  const groups = new Map<string, { pieces: Piece[]; labels: SVGElement[] }>();
   for (const [band, pieces] of stack(bands)) {
     const look = `${band.kind} hue-${band.hue ?? "none"}`;
-    const group = groups.get(look) ?? { outlines: [], labels: [] };
+    const group = groups.get(look) ?? { pieces: [], labels: [] };
     groups.set(look, group);
-    group.outlines.push(...pieces.map((piece) => outline(piece, strip)));
+    group.pieces.push(...pieces);
     group.labels.push(...labelBand(band, pieces, strip, row));
   }
-  return [...groups].map(([look, { outlines, labels }]) => s("g", { class: look }, s("path", { d: outlines.join("") }), labels));
+  return [...groups].map(([look, { pieces, labels }]) => s("g", { class: look }, drawPieces(pieces, strip), labels));
+}
+
+/** Two solid pieces of one hue would look like one band that is struck through. */
+function drawPieces(pieces: Piece[], strip: Strip) {
+  let solid = "";
+  let pale = "";
+  for (const piece of pieces) {
+    if (piece.isPale) pale += outline(piece, strip);
+    else solid += outline(piece, strip);
+  }
+  const path = s("path", { d: solid });
+  return pale ? [path, s("path", { d: pale, "fill-opacity": 0.45 })] : [path];
 }
 
 function outline({ left, right, lane, lanes }: Piece, { top, height }: Strip) {
