@@ -40,7 +40,7 @@ export class Flags extends Part {
   #sliders = new Map<number, HTMLElement>();
   #places: (Place & { movable: Movable; handle: string | null })[] = [];
   #strip = new Strip();
-  #picture = new Picture((key, event) => this.#grasp(key, event, this.#picture.stretch));
+  #picture: Picture = new Picture((key, event) => this.#grasp(key, event, (us, by) => this.#picture.timeBeside(us, by)));
   #list = new StretchList(() => this.#putDown());
   /** The track's width in pixels. */
   #width = 0;
@@ -251,7 +251,7 @@ export class Flags extends Part {
     const slider = h("div", {
       role: "slider",
       tabindex: 0,
-      onpointerdown: (event: PointerEvent) => this.#grasp(key, event, this.getBoundingClientRect().width / this.#width),
+      onpointerdown: (event: PointerEvent) => this.#grasp(key, event, (us, by) => this.#timeBeside(us, by)),
       onkeydown: (event: KeyboardEvent) => this.#press(this.#find(key), event),
       onfocus: () => queueMicrotask(() => this.#changed()),
       onblur: () => queueMicrotask(() => this.#left(key)),
@@ -275,8 +275,13 @@ export class Flags extends Part {
     return this.#movables.find((each) => keyOf(each) === key);
   }
 
-  /** @param zoom the pointer's pixels for each one on the track */
-  #grasp(key: number, down: PointerEvent, zoom: number) {
+  /** The time that lies this many of the pointer's pixels right of another on the track. */
+  #timeBeside(us: number, pixels: number) {
+    const { x, at } = timeScale(this.app, this.#width);
+    return at(x(us) + (pixels * this.#width) / this.getBoundingClientRect().width);
+  }
+
+  #grasp(key: number, down: PointerEvent, timeBeside: (us: number, pixels: number) => number) {
     const [movable, slider] = [this.#find(key), this.#sliders.get(key)];
     if (!movable || !slider || down.button !== 0 || this.#drag) return;
     const hand = this.#take(movable);
@@ -286,10 +291,9 @@ export class Flags extends Part {
     const listen = (type: "pointermove" | "pointerup" | "pointercancel", run: (event: PointerEvent) => void) =>
       addEventListener(type, (event) => event.pointerId === down.pointerId && run(event), { signal: this.#drag?.signal });
     listen("pointermove", ({ clientX }) => {
-      const by = (clientX - down.clientX) / zoom;
+      const by = clientX - down.clientX;
       isDragged ||= Math.abs(by) > STILL;
-      const { x, at } = timeScale(this.app, this.#width);
-      if (isDragged) hand.moveTo(Math.abs(by) < 1 ? start_us : roundTo(at(x(start_us) + by), grainOf(this.app)));
+      if (isDragged) hand.moveTo(Math.abs(by) < 1 ? start_us : roundTo(timeBeside(start_us, by), grainOf(this.app)));
     });
     listen("pointerup", () => this.#endDrag(() => hand.keep()));
     listen("pointercancel", () => this.#endDrag(() => hand.cancel()));

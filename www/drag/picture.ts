@@ -12,6 +12,8 @@ import { t } from "../ui/language.ts";
 const OVERHANG = 4;
 /** The distance of a squeezed axis from the track's ends, in pixels. */
 const INSET = 8;
+/** The greatest overhang, as a part of the track's width, for which only the ends of the axis are squeezed. */
+const FOLDED_MAX = 0.6;
 /** The least part of the picture's axis that the track's range must take. A shorter track would be hard to use. */
 const SHARE_MIN = 0.3;
 
@@ -19,8 +21,6 @@ const SHARE_MIN = 0.3;
 type Mark = Knot & { y: number };
 
 export class Picture {
-  /** The pixels in the picture for each one on the track. */
-  stretch = 1;
   #times: Knot[] = [];
   #repairs: Mark[] = [];
   /** What the marks were read for. */
@@ -33,7 +33,7 @@ export class Picture {
     return document.querySelector<Stage>("#stage");
   }
 
-  /** Gives the track the picture's axis. It lies right below that one if there is room, and is squeezed otherwise. */
+  /** Gives the track the picture's axis. It lies right below that one as far as there is room. */
   share(app: App, track: HTMLElement, width: number) {
     this.#readMarks(app);
     const window = timeWindow(app);
@@ -83,11 +83,15 @@ export class Picture {
     if (!first || !last || last.x <= first.x) return null;
     const box = track.getBoundingClientRect();
     const offset = (this.#stage?.getBoundingClientRect().left ?? 0) - box.left;
-    const fits = first.x + offset >= -OVERHANG && last.x + offset <= box.width + OVERHANG;
     // Presentation mode enlarges the track.
-    this.stretch = fits ? box.width / width : (last.x - first.x) / (width - 2 * INSET);
-    const left = fits ? (first.x + offset) / this.stretch : INSET;
-    return this.#times.map(({ us, x }) => ({ us, x: left + (x - first.x) / this.stretch }));
+    const below = this.#times.map(({ us, x }) => ({ us, x: ((x + offset) * width) / box.width }));
+    return fitted(below, width);
+  }
+
+  /** The time that lies this many pixels right of another in the picture. */
+  timeBeside(us: number, pixels: number) {
+    if (this.#times.length === 0) return us;
+    return interpolate(this.#times, "x", "us", interpolate(this.#times, "us", "x", us) + pixels);
   }
 
   /** Keyboards and screen readers have the flag instead. */
@@ -120,6 +124,26 @@ export class Picture {
     this.#grips.set(id, grip);
     return grip;
   }
+}
+
+/** Fits an axis into a track. An end that overhangs is squeezed to a third, so that the rest keeps its place. */
+function fitted(knots: Knot[], width: number): Knot[] {
+  const first = knots[0] as Knot;
+  const last = knots.at(-1) as Knot;
+  const before = first.x < -OVERHANG ? INSET - first.x : 0;
+  const after = last.x > width + OVERHANG ? last.x - (width - INSET) : 0;
+  const left = first.x + 1.5 * before;
+  const right = last.x - 1.5 * after;
+  if (before + after > FOLDED_MAX * width || left >= right) {
+    const scale = (width - 2 * INSET) / (last.x - first.x);
+    return knots.map(({ us, x }) => ({ us, x: INSET + (x - first.x) * scale }));
+  }
+  const bends = [left, right].filter((x) => first.x < x && x < last.x).map((x) => ({ us: interpolate(knots, "x", "us", x), x }));
+  const all = [...knots, ...bends].sort((a, b) => a.us - b.us);
+  return all.map(({ us, x }) => {
+    const kept = Math.min(Math.max(x, left), right);
+    return { us, x: kept + (x - kept) / 3 };
+  });
 }
 
 function rangeOf(knots: Knot[]): Range | null {
