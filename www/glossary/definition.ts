@@ -7,9 +7,13 @@ import type { Entry } from "./glossary.ts";
 /** The open definition. */
 let shown: { term: HTMLElement; popover: HTMLElement } | null = null;
 
-/** The element for a term's words. Unlike a button, it wraps with its sentence. */
+/** The element for a term's words. Unlike a `<button>`, it wraps with its sentence. */
 export function termFor(entry: Entry, words: string) {
-  const term = h("span", { role: "doc-glossref", tabindex: 0, "aria-expanded": "false", "data-term": entry.term }, words);
+  const term = h(
+    "span",
+    { role: "button", "aria-haspopup": "dialog", tabindex: 0, "aria-expanded": "false", "data-term": entry.term },
+    words,
+  );
   term.addEventListener("click", () => toggle(term, entry));
   term.addEventListener("keydown", (event) => {
     if (event.key !== "Enter" && event.key !== " ") return;

@@ -59,7 +59,7 @@ struct Frame<'a> {
     record: Record<'a>,
     /// The replica of each lane.
     replicas: Vec<NodeId>,
-    /// The writes that replace the value and are more than context, oldest first.
+    /// The writes that the lanes begin with or that replace the value, except context. Each client's are in order.
     overwrites: Vec<OpId>,
     /// True without faults, broken rules and conflicts. The picture is then about waiting times, and otherwise about values.
     is_calm: bool,
@@ -100,7 +100,14 @@ impl Frame<'_> {
 
     fn find_overwrites(&self) -> Vec<OpId> {
         let replaces = |request: &&Request<'_>| matches!(request.operation.request.op, Op::Put(..) | Op::Delete);
-        self.record.requests.iter().filter(replaces).map(Request::id).filter(|write| !self.is_context(*write)).collect()
+        let mut overwrites: Vec<OpId> = self.record.requests.iter().filter(replaces).map(Request::id).collect();
+        for replica in &self.replicas {
+            overwrites.extend(record::writes(self.record.around(*replica, self.start_us)[1]));
+        }
+        overwrites.retain(|write| !self.is_context(*write));
+        sorted::sort_by_key(&mut overwrites, |write| write.n);
+        overwrites.dedup();
+        overwrites
     }
 
     fn add_lanes(&mut self, chart: &mut Chart, past: Past<'_>) {
