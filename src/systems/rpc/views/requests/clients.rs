@@ -5,7 +5,7 @@ use super::diagram::Layout;
 use super::stage::Stage;
 use crate::drawing::chip::Fill;
 use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::Point;
+use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role, Shape};
 use crate::node::Outcome;
@@ -82,8 +82,16 @@ pub(super) fn draw_title(stage: &mut Stage<'_>, layout: &Layout, episode: &Episo
     let places =
         [(bar.middle().x, Anchor::Middle), (bar.left, Anchor::Start), (bar.right(), Anchor::End), (row.right(), Anchor::End)];
     let places = places.map(|(x, anchor)| (Point::new(x, y), anchor));
-    let mut texts = [&whole, &title, &request].into_iter().filter(|_| layout.has_titles && layout.is_counted(index));
-    let written = texts.find_map(|text| stage.label_in_plot(&Label::new(text, size, Role::Ink).bold(), &places));
+    let mut written = None;
+    if layout.has_titles && layout.is_counted(index) {
+        let labels = [&whole, &title, &request].map(|text| Label::new(text, size, Role::Ink).bold());
+        let own = between_neighbors(stage, layout, episode, call);
+        written = labels.iter().find_map(|label| stage.sheet.label_inside(own, label, &places));
+        // The latest call keeps its title even in a crowd.
+        if written.is_none() && index + 1 == episode.calls.len() {
+            written = labels.iter().find_map(|label| stage.label_in_plot(label, &places));
+        }
+    }
     written.into_iter().for_each(|text| stage.sheet.panel(text, Fill::Solid(Role::Paper)));
     if let Some(text) = written.filter(|text| room >= 24.0 && text.left > bar.left + 12.0 && text.right() < bar.right() - 12.0) {
         for (end, inner) in [(bar.left, text.left - 10.0), (bar.right(), text.right() + 10.0)] {
@@ -95,6 +103,23 @@ pub(super) fn draw_title(stage: &mut Stage<'_>, layout: &Layout, episode: &Episo
     let text = phases
         .fold(format!("{}. {whole}.", words::render::capital(stage.name(call.client))), |text, phase| format!("{text} {phase}."));
     stage.sheet.describe(bar, || format!("call:{}:{}", call.client.0, call.n), || text);
+}
+
+/// The part of the picture in which a call's title stands above no earlier or later call of its client.
+fn between_neighbors(stage: &Stage<'_>, layout: &Layout, episode: &Episode, call: &Call) -> Area {
+    let plot = stage.columns.plot.inset(-4.0);
+    let (from_us, to_us) = period(stage, call);
+    let mut left: f64 = 0.0;
+    let mut right = plot.right();
+    for other in episode.calls.iter().filter(|other| other.client == call.client) {
+        let (other_from_us, other_to_us) = period(stage, other);
+        if other_to_us < from_us {
+            left = left.max(layout.axis.x(other_to_us));
+        } else if other_from_us > to_us {
+            right = right.min(layout.axis.x(other_from_us));
+        }
+    }
+    Area { left, width: right - left, ..plot }
 }
 
 fn outcome_text(stage: &Stage<'_>, call: &Call) -> Option<String> {
