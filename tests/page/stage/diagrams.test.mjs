@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../support/harness.mjs";
-import { placeOf, pressAction, twin, until } from "../support/reading.mjs";
+import { boxOf, placeOf, pressAction, twin, until } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -50,10 +50,14 @@ test("a line between two tiers cuts them apart, and a card can be dragged", asyn
 
 test("the router's checkers change sides and crash as one group", async (t) => {
   const page = await openDiagram(t, "router");
+  await page.setViewportSize({ width: 1280, height: 650 });
+  assert.match(await page.locator(".play-controls").innerText(), /Oregon.*Virginia.*Ireland.*Tokyo/s, "the diagram's order");
   await pressAction(page, "Partition…");
   const editor = page.locator("netsplit-cut-bar");
   await editor.getByRole("button", { name: /checkers \(16\)\s*side B/i }).waitFor();
   assert.ok((await editor.locator(".switch").count()) <= 10);
+  const stage = await boxOf(page.locator("#stage"));
+  assert.ok((await boxOf(editor.locator(".switches"))).y >= stage.y + stage.height, "no switch covers the picture");
   const { x, y } = await placeOf(page, /^checker/i);
   await page.mouse.click(x, y);
   await editor.getByRole("button", { name: /checkers \(16\)\s*side A/i }).waitFor();

@@ -156,9 +156,10 @@ test("the many holders of busy locks share a few paths on the track, and each ge
     .first()
     .waitFor();
   const paths = await page
-    .locator(".scrubber .epoch > :not(text)")
+    .locator(".scrubber .epoch > :not(text, [fill-opacity])")
     .evaluateAll((all) => all.map((path) => path.getAttribute("d")));
   assert.equal(paths.length, 4, "one for each hue");
+  assert.ok((await page.locator(".scrubber .epoch > [fill-opacity]").count()) <= 4, "and at most one for its pale pieces");
   const heights = new Set(paths.join("").match(/v[\d.]+/g));
   assert.ok(
     heights.has("v4") && [...heights].every((height) => ["v14", "v6.5", "v4"].includes(height)),
