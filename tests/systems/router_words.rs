@@ -116,7 +116,7 @@ fn the_last_picture_of_each_lesson_shows_its_answer() {
     for (id, answer) in [
         ("region-down", &["155 s", "Users have left Virginia", "98 s health checks", "57 s DNS caches"][..]),
         ("one-vote", &["15/16", "DNS removed Ireland", "checker Tokyo"]),
-        ("nearest", &["6342 km: 3", "9985 km: 1", "Distance", "Time per request"]),
+        ("nearest", &["6342 km: 3", "9985 km: 1", "Distance", "Latency"]),
     ] {
         let map = view("map", after_steps(id).run(), Lang::En);
         let written = texts(&map);

@@ -287,7 +287,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("view.regions.name", "Regions"),
     ("router.map.dns", "DNS: {policy}, TTL {ttl}"),
     ("router.map.distance", "Distance"),
-    ("router.map.time", "Time per request"),
+    ("router.map.time", "Latency"),
     ("router.map.payments", "payments"),
     ("router.map.checkers", "{n} health {n|checker|checkers}"),
     ("router.map.checkers.short", "{n} {n|checker|checkers}"),
