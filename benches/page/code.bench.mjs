@@ -29,6 +29,7 @@ try {
   const stages = [];
   for (const stage of STAGES) stages.push(await test(stage, solution("raft/calls")));
   figure("page: own code, slowest tests of Raft", Math.max(...stages), "ms");
+  await test("raft-store", solution("raft/queue"), "raft-store with heartbeats of 50 ms");
 } finally {
   await browser.close();
   await site.stop();
@@ -66,7 +67,7 @@ async function run(page, code) {
 }
 
 /** Tests an exercise's solution in a new tab. @returns milliseconds taken */
-async function test(exercise, code) {
+async function test(exercise, code, name = exercise) {
   const page = await open(exercise);
   const { ms, report } = await page.evaluate(async (code) => {
     const { app } = document.querySelector("netsplit-lab");
@@ -77,6 +78,6 @@ async function test(exercise, code) {
   }, code);
   await page.close();
   assert.ok(report.value?.passed, JSON.stringify(report));
-  figure(`page: own code, tests of ${exercise}`, ms, "ms");
+  figure(`page: own code, tests of ${name}`, ms, "ms");
   return ms;
 }

@@ -2,12 +2,15 @@
 
 import { currentLine, jsonOf, type Line, step } from "./step.ts";
 
+type Fields = Record<string, unknown>;
+
 const USAGE = "node.show needs a function that returns an object, as in node.show(() => ({ count })).";
 
 let shown: { fields: () => unknown; line: Line } | null = null;
 let previous = "";
-/** The last shown log of Raft's kind, and the other fields as JSON. */
-let known = { log: [] as unknown[], others: "" };
+/** The last shown log of Raft's kind, and the marks of the other fields. */
+let knownLog: unknown[] = [];
+let knownMarks: unknown[] = [];
 
 export function show(fields: () => unknown) {
   if (typeof fields !== "function") throw new TypeError(USAGE);
@@ -28,17 +31,34 @@ export function changedFields() {
  * Most steps of Raft change nothing, and its log is long. So its entries are compared by identity, and a change inside an entry
  * appears only with the next other change.
  */
-function hasSameLogAndFields(fields: unknown) {
-  const isRaft = fields instanceof Object && "role" in fields && "commit" in fields;
-  const log = isRaft && (fields as { log?: { term?: unknown }[] }).log;
-  if (!Array.isArray(log) || typeof log[0]?.term !== "number") {
-    known.others = "";
+function hasSameLogAndFields(shown: unknown) {
+  const fields = shown as Fields | undefined;
+  const isRaft = fields instanceof Object && "role" in fields && "commit" in fields && !("toJSON" in fields);
+  const log = isRaft && fields.log;
+  if (!isRaft || !Array.isArray(log) || (log.length > 0 && typeof log[0]?.term !== "number")) {
+    knownMarks = [];
     return false;
   }
-  const others = jsonOf({ ...(fields as object), log: 0 });
-  const before = known.log;
-  let rest = log.length;
-  if (others === known.others && rest === before.length) while (rest > 0 && log[rest - 1] === before[rest - 1]) rest--;
-  if (rest > 0) known = { log: log.slice(), others };
-  return rest === 0;
+  const marks = marksOf(fields);
+  if (areSame(marks, knownMarks) && areSame(log, knownLog)) return true;
+  knownLog = log.slice();
+  knownMarks = marks;
+  return false;
+}
+
+/** The name and the value of each field but the log. Only objects become JSON, which is slow. */
+function marksOf(fields: Fields) {
+  const marks: unknown[] = [];
+  for (const name in fields) {
+    if (name === "log") continue;
+    const value = fields[name];
+    marks.push(name, typeof value === "object" && value !== null ? jsonOf(value) : value);
+  }
+  return marks;
+}
+
+function areSame(one: unknown[], other: unknown[]) {
+  if (one.length !== other.length) return false;
+  for (let n = one.length - 1; n >= 0; n--) if (one[n] !== other[n]) return false;
+  return true;
 }

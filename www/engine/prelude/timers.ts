@@ -42,7 +42,9 @@ function isRunaway() {
 
 function schedule(timer: Timer) {
   timer.atUs = step.nowUs + timer.delayUs;
-  queue.splice(indexOf(timer), 0, timer);
+  // Most timers begin and end as the last one, and QuickJS's `splice` is slow.
+  if (timer.atUs > (queue[queue.length - 1]?.atUs ?? 0)) queue.push(timer);
+  else queue.splice(indexOf(timer), 0, timer);
   byId.set(timer.id, timer);
 }
 
@@ -59,7 +61,9 @@ function indexOf({ atUs, id }: Timer) {
 
 export function clearTimer(id: unknown) {
   const timer = byId.get(id);
-  if (timer) queue.splice(indexOf(timer), 1);
+  if (!timer) return;
+  if (timer === queue[queue.length - 1]) queue.pop();
+  else queue.splice(indexOf(timer), 1);
   byId.delete(id);
 }
 

@@ -1,24 +1,44 @@
 //! Takes valid JSON apart without parsing its values. A program's data then passes byte for byte, whereas parsing would round
 //! fractions and refuse strings that JavaScript allows.
 
-use crate::base::json::outside_strings;
+/// The number of keys and values in a typical message.
+const PARTS_TYPICAL: usize = 16;
 
 /// The texts of a list's items, or of an object's keys and values in turn.
+///
+/// Every step of a program passes here several times. So this is a plain loop, which stays fast when compiled for size.
 pub fn parts(json: &str) -> Vec<&str> {
-    let (mut parts, mut depth, mut start) = (Vec::new(), 0_usize, 0);
-    for (at, byte) in outside_strings(json) {
-        if depth == 1 && matches!(byte, b',' | b':' | b']' | b'}') {
-            parts.extend(Some(json[start..at].trim()).filter(|part| !part.is_empty()));
+    let bytes = json.as_bytes();
+    let mut parts = Vec::with_capacity(PARTS_TYPICAL);
+    let mut depth = 0_usize;
+    let mut start = 0;
+    let mut at = 0;
+    while at < bytes.len() {
+        if depth == 1 && matches!(bytes[at], b',' | b':' | b']' | b'}') {
+            let part = json[start..at].trim_ascii();
+            if !part.is_empty() {
+                parts.push(part);
+            }
             start = at + 1;
         }
-        match byte {
+        match bytes[at] {
+            b'"' => at = closing_quote(bytes, at),
             b'[' | b'{' if depth == 0 => (depth, start) = (1, at + 1),
             b'[' | b'{' => depth += 1,
             b']' | b'}' => depth = depth.saturating_sub(1),
             _ => {}
         }
+        at += 1;
     }
     parts
+}
+
+fn closing_quote(bytes: &[u8], opening: usize) -> usize {
+    let mut at = opening + 1;
+    while at < bytes.len() && bytes[at] != b'"' {
+        at += if bytes[at] == b'\\' { 2 } else { 1 };
+    }
+    at
 }
 
 /// The members of an object.
@@ -27,12 +47,13 @@ pub struct Members<'a>(Vec<&'a str>);
 impl<'a> Members<'a> {
     /// `None` if the text is another kind of value.
     pub fn of(json: &'a str) -> Option<Members<'a>> {
-        json.trim_start().starts_with('{').then(|| Members(parts(json)))
+        json.trim_ascii_start().starts_with('{').then(|| Members(parts(json)))
     }
 
     /// The JSON text of a member. `null` counts as absent.
     pub fn get(&self, key: &str) -> Option<&'a str> {
-        self.0.chunks_exact(2).find(|pair| unquoted(pair[0]) == Some(key)).map(|pair| pair[1]).filter(|value| *value != "null")
+        let pair = self.0.chunks_exact(2).find(|pair| pair[0].len() == key.len() + 2 && unquoted(pair[0]) == Some(key))?;
+        if pair[1] == "null" { None } else { Some(pair[1]) }
     }
 
     /// A member that is a string. One with half a surrogate pair keeps its escapes.
