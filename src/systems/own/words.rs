@@ -480,6 +480,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("own.refusals-hold.cas", "{node} refused a cas, but it was committed and set {key} = {value}."),
     ("own.store.no-value", "{node} found no value for {key}, but {key} = {value} was committed before the read."),
     ("own.store.other-value", "{node} returned {key} = {got}, but {key} = {value} was committed before the read."),
+    ("own.store.uncommitted", "{node} returned {key} = {value}, but no committed entry has that value."),
     ("own.store.twice", "{node} applied the request {key} = {value} twice. It is in the entries {first} and {again}."),
     ("own.store.cas-failed", "{node} failed a cas from {expected}, but the committed value was {key} = {value}."),
     ("own.store.cas-done", "{node} acknowledged a cas from {expected}, but the committed value was {key} = {value}."),

@@ -633,15 +633,25 @@ export const BUGS = {
         [/if (\(termAt\(state.commit\).*) return .*/, "while $1 await node.sleep(50);"],
       ],
     },
-    "it applies entries in another order": {
-      test: "Concurrent requests",
+    "it applies the newest entries first": {
+      test: "Duplicates after a restart",
       fails: /linearizable.* stage 4/,
-      queue: [["[applied++].commands", "$&.toSorted(() => Math.random() - 0.5)"]],
+      calls: [
+        [
+          "while (commit < index)",
+          "for (const it of log.slice(commit, index).reverse()) if (!results.has(it.id)) results.set(it.id, apply(it)); $&",
+        ],
+      ],
     },
     "it applies an entry before its commit": {
-      test: "An old leader gets requests",
-      fails: /linearizable.* stage 4/,
-      calls: [["const index = log.push", "results.set(entry.id, apply(entry)); $&"]],
+      test: "A leader returns without its write",
+      fails: /linearizable.* no committed entry has that value.* rule 1 of stage 4/,
+      calls: [
+        [
+          "const index = log.push",
+          'if (entry.type === "write" && !results.has(entry.id)) results.set(entry.id, apply(entry)); $&',
+        ],
+      ],
     },
     "only a leader applies entries": {
       test: "Two of five servers get requests",

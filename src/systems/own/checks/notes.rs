@@ -278,6 +278,8 @@ crate::base::note_kinds! {
     STORE_NO_VALUE = "own.store.no-value", ["node": Node, "key": Key, "value": Signed];
     /// A read contradicts the log.
     STORE_OTHER_VALUE = "own.store.other-value", ["node": Node, "key": Key, "got": Signed, "value": Signed];
+    /// A read returns a value that is not committed.
+    STORE_UNCOMMITTED = "own.store.uncommitted", ["node": Node, "key": Key, "value": Signed];
     /// A read shows that a duplicate was applied.
     STORE_TWICE = "own.store.twice", ["node": Node, "key": Key, "value": Signed, "first": Int, "again": Int];
     /// A compare-and-set fails on the expected value.

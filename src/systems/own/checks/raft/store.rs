@@ -52,6 +52,9 @@ impl Store<'_> {
         let operation = self.operations().find(|it| it.returned.as_ref().is_some_and(|(_, end, _)| *end == event))?;
         let (Op::Read { key } | Op::Cas { key, .. }) = operation.request.op else { return None };
         let versions = self.versions(key)?;
+        if versions.is_empty() {
+            return self.uncommitted_read(operation, key);
+        }
         let current = versions.iter().rposition(|version| version.commit.moment.at_us < operation.invoked.0)?;
         // The values that the key had while the request was open.
         let end_us = self.reply(operation)?.moment.at_us;
@@ -117,6 +120,18 @@ impl Store<'_> {
             return Some(story(reply, "answered", again, self.commits.get(again)?).rule(rule::APPLY_ONCE).because(note));
         }
         Some(failure.because(Note::new(&notes::STORE_OTHER_VALUE, [server, key, value as u64, current.value as u64])))
+    }
+
+    /// A read has returned a value for a key that no committed entry sets.
+    fn uncommitted_read(&self, read: &Operation, key: u32) -> Option<Failure> {
+        let &Response::Number(value) = calls::response(read)? else { return None };
+        let reply = self.reply(read)?;
+        if (1..=self.commits.last_index()).filter_map(|index| self.commits.get(index)).any(|it| it.entry.contains(value)) {
+            return None;
+        }
+        let note = Note::new(&notes::STORE_UNCOMMITTED, [reply.server.0.into(), key.into(), value as u64]);
+        let answered = Phrase::new("answered").other(reply.moment.node);
+        Some(Failure::of(reply.server).step(answered, reply.moment).rule(rule::APPLY).because(note))
     }
 
     fn wrong_cas(&self, cas: &Operation, key: u32, from: i64, possible: &[Version<'_>]) -> Option<Failure> {
