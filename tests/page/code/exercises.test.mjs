@@ -1,7 +1,9 @@
-// The built-in exercises, judged and drawn by the npm package.
+// The built-in exercises, judged and drawn by the npm package. The other right designs get the first seed of each test,
+// or all with NETSPLIT_ALL_SEEDS=1.
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
+import { openPart } from "../support/exercise-parts.mjs";
 import { headless } from "../support/headless.mjs";
 import { assertMutantsFail, judge } from "../support/mutants.mjs";
 import { BUGS } from "../support/raft-bugs.mjs";
@@ -80,22 +82,25 @@ for (const [name, { drawn, start, empty = /^No faults: code-runs/, wrong, others
   });
 
   test(`${scenario}: correct code passes`, async (t) => {
-    const lab = open(t, { scenario });
-    for (const code of [solution(name), ...others]) assert.equal((await judge(lab, code)).text, "passed", code);
+    assert.equal((await judge(open(t, { scenario }), solution(name))).text, "passed");
+    const lab = openPart(t, name, { oneSeed: !process.env.NETSPLIT_ALL_SEEDS });
+    for (const code of others) assert.equal((await judge(lab, code)).text, "passed", code);
   });
 
   test(`${scenario}: empty or wrong code fails for the intended reason, and wrong code at a line`, async (t) => {
     const lab = open(t, { scenario });
     assert.match((await judge(lab, "")).text, empty);
     for (const [code, expected] of wrong) {
-      const { text, line } = await judge(lab, code);
+      const [only, property] = expected.split(": ");
+      // The limit of messages applies to the average of all tests.
+      const { text, line } = await judge(property === "few-messages" ? lab : openPart(t, name, { only }), code);
       // No line is known to be involved in a missing or needless election.
       assert.deepEqual([text, line > 0], [expected, !/leader-(elected|stays)/.test(expected)], code);
     }
   });
 
   test(`${scenario}: the solution fails without any one await or save`, (t) =>
-    assertMutantsFail(open(t, { scenario }), solution(name), harmless));
+    assertMutantsFail(openPart(t, name, { reversed: true }), solution(name), harmless));
 }
 
 test("a failure has its error's text and line, and a missing reply the line of its handler", async (t) => {

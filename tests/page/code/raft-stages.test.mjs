@@ -1,13 +1,13 @@
 // The four stages of Raft, judged and drawn by the npm package. NETSPLIT_FIRST_SEED=100 tries other seeds.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
 import { test } from "node:test";
+import { openPart } from "../support/exercise-parts.mjs";
 import { headless } from "../support/headless.mjs";
 import { assertMutantsFail, judge } from "../support/mutants.mjs";
-import { BUGS } from "../support/raft-bugs.mjs";
+import { BUGS, UNADVISED } from "../support/raft-bugs.mjs";
 import { solution } from "../support/solutions.mjs";
 
-const { Lab, readScenario, scenarios } = await headless();
+const { Lab, scenarios } = await headless();
 
 const DESIGNS = ["calls", "ticks", "queue"];
 const FIRST_SEED = Number(process.env.NETSPLIT_FIRST_SEED ?? 1);
@@ -27,14 +27,16 @@ function open(t, stage, plan) {
 }
 
 /** A stage without the tests of earlier ones, which saves time. With a name, it has only that test. */
-function openPart(t, stage, name) {
-  const file = readFileSync(new URL(`../../../src/systems/own/scenarios/raft-${stage}.toml`, import.meta.url), "utf8");
-  const tables = file.replace(/^(id|earlier_tests) = .*/gm, "").split(/^(?=\[\[exercise\.tests]]|\[plan])/m);
-  const kept = tables.filter((table) => !name || !table.startsWith("[[") || table.includes(`name = "${name}"`));
-  const { value: lab, error } = Lab.open({ plan: readScenario(stage, kept.join("")).value.plan });
-  assert.ok(lab, error?.message);
-  t.after(() => lab.free());
-  return lab;
+const openOwn = (t, stage, only) => openPart(t, `raft-${stage}`, { only });
+
+/** The shortest run in which a bug of the design "calls" fails its test. */
+async function shortestOf(lab, bug) {
+  const index = lab.exercise().tests.findIndex(({ name }) => name === bug.test);
+  for (let seed = 1; seed <= lab.exercise().tests[index].seeds; seed++) {
+    const { value } = await lab.shortestFailure(solution("raft/calls", ...bug.calls), index, seed);
+    if (value) return value;
+  }
+  assert.fail(`it passes ${bug.test}`);
 }
 
 const withCode = (plan, code) => ({ ...plan, design: JSON.stringify({ ...JSON.parse(plan.design), code }) });
@@ -67,12 +69,12 @@ for (const [n, [stage, { drawn, start }]] of Object.entries(STAGES).entries()) {
     for (const id of links) assert.ok(ids.includes(id), id);
     assert.doesNotMatch(code, /.{73}/, "each line fits the editor");
     assert.equal(continues, previous ? `own/raft-${previous}` : null);
-    if (previous) assert.equal((await judge(openPart(t, previous), code)).text, "passed");
+    if (previous) assert.equal((await judge(openPart(t, `raft-${previous}`, { oneSeed: true }), code)).text, "passed");
   });
 
   for (const [name, bug] of Object.entries(BUGS[stage]))
     test(`${stage}: a Raft fails if ${name}`, async (t) => {
-      const lab = openPart(t, stage, bug.test);
+      const lab = openOwn(t, stage, bug.test);
       for (const design of DESIGNS.filter((design) => bug[design])) {
         const code = solution(`raft/${design}`, ...bug[design]);
         const { property, reason } = await judge(lab, code, FIRST_SEED);
@@ -87,18 +89,23 @@ for (const design of DESIGNS)
   test(`the design "${design}" passes the tests of all stages`, async (t) =>
     assert.deepEqual(await judge(open(t, "store"), solution(`raft/${design}`), FIRST_SEED), { text: "passed" }));
 
+test("a Raft that ignores all advice passes the two stages that give it", async (t) => {
+  const code = solution("raft/calls", ...Object.values(UNADVISED).flat());
+  assert.deepEqual(await judge(open(t, "log"), code), { text: "passed" });
+});
+
 test("a follower may note its leader as its vote without saving that", async (t) => {
   const code = solution("raft/calls", ['"append", async (body', "$&, src"], ["let index =", "vote ??= src; $&"]);
-  assert.deepEqual(await judge(openPart(t, "persistence", "Voters restart"), code), { text: "passed" });
+  assert.deepEqual(await judge(openOwn(t, "persistence", "Voters restart"), code), { text: "passed" });
 });
 
 test("the last stage has all earlier tests, and their failures open in it", async (t) => {
   const names = (lab) => lab.exercise().tests.map(({ name }) => name);
   const lab = open(t, "store");
   const earlier = ["election", "log", "persistence"].flatMap((stage, n) =>
-    names(openPart(t, stage)).map((name) => `Stage ${n + 1}: ${name}`),
+    names(openOwn(t, stage)).map((name) => `Stage ${n + 1}: ${name}`),
   );
-  assert.deepEqual(names(lab), [...names(openPart(t, "store")), ...earlier]);
+  assert.deepEqual(names(lab), [...names(openOwn(t, "store")), ...earlier]);
 
   const bug = BUGS.election["a candidate waits for all replies"];
   const index = names(lab).indexOf(`Stage 1: ${bug.test}`);
@@ -114,7 +121,7 @@ test("the last stage has all earlier tests, and their failures open in it", asyn
 test("a wrong reply is marked at the handler's function", async (t) => {
   const bug = BUGS.store["the leader reads locally"];
   const code = solution("raft/calls", ...bug.calls);
-  const { line } = await judge(openPart(t, "store", bug.test), code);
+  const { line } = await judge(openOwn(t, "store", bug.test), code);
   assert.match(code.split("\n")[line - 1], /function serve/);
 });
 
@@ -136,12 +143,10 @@ test("an empty or an invented state fails", async (t) => {
 });
 
 test("without any one await or save, the solution fails the stage with restarts", (t) =>
-  assertMutantsFail(openPart(t, "persistence"), solution("raft/calls")));
+  assertMutantsFail(openOwn(t, "persistence"), solution("raft/calls")));
 
 test("an aimed failure shrinks to a run that the Log view tells, with lines, and that a solution survives", async (t) => {
-  const [lab, code] = [open(t, "log"), solution("raft/calls", ...BUGS.log["it commits old terms"].calls)];
-  const { index, seed } = await judge(lab, code);
-  const { plan, at_us } = (await lab.shortestFailure(code, index, seed)).value;
+  const { plan, at_us } = await shortestOf(open(t, "log"), BUGS.log["it commits old terms"]);
   const run = open(t, "log", plan);
   await run.seekTime(at_us);
   const { property, title, steps } = run.programFailure();
@@ -152,13 +157,11 @@ test("an aimed failure shrinks to a run that the Log view tells, with lines, and
 });
 
 test("the link of a failure opens in its exercise, although the test has requests or servers of its own", async (t) => {
-  for (const [stage, code] of [
-    ["store", open(t, "store").exercise().code],
-    ["log", solution("raft/calls", ...BUGS.log["it commits at the first follower's reply"].calls)],
+  for (const [stage, name] of [
+    ["store", "a cas compares on arrival"],
+    ["log", "it commits at the first follower's reply"],
   ]) {
-    const lab = open(t, stage);
-    const { index, seed } = await judge(lab, code);
-    const { plan } = (await lab.shortestFailure(code, index, seed)).value;
+    const { plan } = await shortestOf(open(t, stage), BUGS[stage][name]);
     const linked = Lab.open({ link: open(t, stage, plan).link().value }).value;
     t.after(() => linked.free());
     assert.equal(linked.scenario()?.id, `own/raft-${stage}`);
