@@ -175,7 +175,7 @@ fn a_moment_is_drawn() {
 
 #[test]
 fn verify_says_what_passed() {
-    let rows = lines(&["verify", "raft/no-persist-vote", "raft/split-vote", "--json"]);
+    let rows = lines(&["verify", "raft/no-persist-vote", "raft/false-suspicion", "--json"]);
     let twins: Vec<bool> = rows.iter().map(|row| row["twin"] == true).collect();
     assert_eq!(twins, [false, true, false]);
     assert!(rows.iter().all(|row| row["passed"] == true), "{rows:#?}");

@@ -76,6 +76,15 @@ fn the_members_view_shows_the_voters_and_the_pause() {
 }
 
 #[test]
+fn the_grid_counts_the_repairs_of_the_papers_figure_7() {
+    let scene = pictures("raft/figure-7", "log", wide()).last().expect("it has pictures");
+    for (server, (deleted, copied)) in (1..).zip([(0, 2), (0, 7), (1, 1), (2, 1), (2, 6), (8, 8)]) {
+        let label = scene.find(&format!("repair:{server}")).and_then(|shape| shape.label.clone());
+        assert_eq!(label, Some(format!("{deleted} deleted, {copied} copied")));
+    }
+}
+
+#[test]
 fn the_lanes_show_a_tie_and_the_next_term() {
     let scene = pictures("raft/split-vote", "lanes", ViewOptions { span: Some((80e3, 420e3)), ..wide() }).last();
     golden("raft-lanes", &scene.expect("it has pictures"), Theme::Light);

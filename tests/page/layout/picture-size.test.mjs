@@ -36,7 +36,7 @@ async function finish(page, move) {
 }
 
 const visit = (t, path, width, height, started = true) =>
-  lab.visit(t, { path: `${path}#raft/split-vote`, size: { width, height }, locale: "de-DE", calm: true, started });
+  lab.visit(t, { path: `${path}#raft/ack-before-fsync`, size: { width, height }, locale: "de-DE", calm: true, started });
 
 test("a projector gives every view 480 px", async (t) => {
   const { page } = await visit(t, "?present=1", 1280, 720);

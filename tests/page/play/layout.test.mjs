@@ -105,7 +105,7 @@ test("on a phone, a lesson's toolbar stays in sight after the reader's own actio
 });
 
 test("a tablet gives a step's text the width of its button", async (t) => {
-  const { page } = await lab.visit(t, { path: "#raft/split-vote", size: { width: 800, height: 900 }, calm: true });
+  const { page } = await lab.visit(t, { path: "#raft/ack-before-fsync", size: { width: 800, height: 900 }, calm: true });
   assert.ok((await box(page, ".steps [aria-current] p")).width >= (await box(page, "[data-key=step]")).width);
 });
 

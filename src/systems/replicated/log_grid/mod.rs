@@ -84,6 +84,8 @@ pub struct LogGridInput<'a> {
 const HEAD: f64 = 26.0;
 /// Minimum row height; five rows fit on a phone.
 const ROW_MIN: f64 = 31.0;
+/// The least row height if that spares scrolling. Such rows show a name without its role.
+const ROW_SQUEEZED: f64 = 27.0;
 /// Rows shorter than this have a smaller name.
 const LOW_ROW: f64 = 38.0;
 /// Rows of this height have room for the names of their marks.
@@ -103,7 +105,7 @@ impl Metrics {
     fn new(rows: usize, options: &ViewOptions) -> Metrics {
         let narrow = options.width < NARROW;
         let room = options.height - HEAD - legend(options).height();
-        let row = (room / rows.max(1) as f64).clamp(ROW_MIN, 76.0);
+        let row = (room / rows.max(1) as f64).clamp(ROW_SQUEEZED, 76.0);
         let top = HEAD + ((room - row * rows as f64) / 2.0).max(0.0);
         // On a phone the longest state, German "angehalten", just ends before the first entry.
         let (name, left, column) = if narrow { ((2.0, 73.0, 8.0), 76.0, 55.0) } else { ((4.0, 88.0, 14.0), 96.0, 62.0) };
@@ -124,7 +126,11 @@ impl Metrics {
 
 /// The visible rows: all if they fit, otherwise starting at the scroll position.
 fn visible(all: usize, options: &ViewOptions) -> Range<usize> {
-    let room = (((options.height - HEAD - legend(options).height()) / ROW_MIN).floor() as usize).max(1);
+    let height = options.height - HEAD - legend(options).height();
+    if all as f64 * ROW_SQUEEZED <= height {
+        return 0..all;
+    }
+    let room = ((height / ROW_MIN).floor() as usize).max(1);
     let first = options.log.row.min(all.saturating_sub(room));
     first..all.min(first + room)
 }
@@ -297,7 +303,8 @@ fn draw_name(scene: &mut Scene, &Row { input, metrics, node, top, .. }: &Row<'_>
     let wordings =
         long.into_iter().chain(epoch.map(|n| Label::new(beside(n), 12.0, Role::Ink).bold().line(role, 12.0, Role::Muted)));
     let room = metrics.left + 2.0 - x;
-    let label = fitting(wordings, room, metrics.row).unwrap_or_else(|| with(role).within(room));
+    let plain = if metrics.row < ROW_MIN { name.clone() } else { with(role) };
+    let label = fitting(wordings, room, metrics.row).unwrap_or_else(|| plain.within(room));
     scene.shapes.extend(label.shapes(Point::new(x, top + metrics.row / 2.0), Anchor::Start));
 }
 

@@ -132,7 +132,9 @@ fn draw(input: &ViewInput<'_>, past: Past<'_>, subject: Subject) -> Scene {
     frame.draw_partitions(&mut sheet, past);
     frame.draw_servers(&mut sheet);
     frame.draw_writes(&mut sheet);
-    let label = Label::new(&headline, layout.font, Role::Ink).bold().flowed(layout.headline.width - 12.0);
+    // Two lines must fit.
+    let size = layout.font.min(layout.headline.height / 2.5).floor();
+    let label = Label::new(&headline, size, Role::Ink).bold().flowed(layout.headline.width - 12.0);
     sheet.write(&label, layout.headline.middle(), Anchor::Middle);
     sheet.finish(headline)
 }
