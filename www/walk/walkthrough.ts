@@ -36,7 +36,9 @@ class WalkthroughPart extends Part {
     this.append(this.#title, this.#bar, this.#rest, this.#said);
     this.addEventListener("keydown", (event) => this.#foldOnEscape(event));
     this.on(["open"], () => this.#opened());
-    this.on(["moment", "caption", "settings"], () => this.#draw(), { slow: true });
+    this.on(["moment"], () => this.#draw(), { slow: true });
+    // A stop's text must go at once when the reader acts.
+    this.on(["branches", "caption", "settings"], () => this.#draw());
     this.onWindow("resize", () => this.#draw());
     this.onDisconnect(onProgress(() => this.#draw()));
     this.#opened();
