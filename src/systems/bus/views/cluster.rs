@@ -67,6 +67,11 @@ fn complete(look: &ViewInput<'_>, node: &NodeView, card: &mut NodeCard) {
             card.say_count(look, "bus.cluster.dead", bus.dead.len() as i64);
             card.say_count(look, "bus.cluster.archived", bus.archive.len() as i64);
         }
+        // A small card has room only for its box, which must not suggest that the queue is empty.
+        Core::Queue(queue) if queue.waiting.is_empty() && !queue.in_flight.is_empty() => {
+            show_backlog(look, card, "bus.cluster.in-flight", queue.in_flight.len());
+            card.say_count(look, "bus.cluster.dead", queue.dead.len() as i64);
+        }
         Core::Queue(queue) => {
             show_backlog(look, card, "bus.cluster.waiting", queue.waiting.len());
             card.say_count(look, "bus.cluster.dead", queue.dead.len() as i64);
