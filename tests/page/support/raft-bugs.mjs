@@ -70,8 +70,8 @@ export const BUGS = {
       calls: [["term, vote, commit", "term, vote: vote !== null, commit"]],
     },
     "a heartbeat has no term": {
-      test: "The leader is cut off",
-      fails: /stage 1/,
+      test: "Heartbeats of an old leader",
+      fails: /raft-rules.* rule 2 of stage 1/,
       calls: [['type: "append", term,', 'type: "append",']],
     },
     "a vote request has no term": {
@@ -142,7 +142,7 @@ export const BUGS = {
     },
     "its timeout is fixed": {
       test: "No faults",
-      fails: /leader-elected.* rules 3 and 4 of stage 1/,
+      fails: /raft-rules.* waits the same 300.ms.* rule 3 of stage 1/,
       calls: [["Math.random() * 300", "0"]],
     },
     "it draws its timeout only once": {
@@ -327,7 +327,7 @@ export const BUGS = {
       calls: [["[log.length + 1, 0]", "[log.length + 1, log.length]"]],
     },
     "heartbeats have no entries": {
-      test: "A follower falls behind",
+      test: "A follower misses many entries",
       fails: /log-progress.* does not get entry/,
       calls: [
         ["log.slice(prevIndex)", "isHeartbeat === true ? [] : $&"],
@@ -634,7 +634,7 @@ export const BUGS = {
       ],
     },
     "it applies the newest entries first": {
-      test: "Duplicates after a restart",
+      test: "A leader returns without its write",
       fails: /linearizable.* stage 4/,
       calls: [
         [

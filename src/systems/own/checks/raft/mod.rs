@@ -169,7 +169,11 @@ impl RaftChecks {
         let evidence = verdict.witness.as_ref()?;
         let event = evidence.event?;
         let store = Store { world, commits: &self.commits, replies: &self.replies };
-        let failure = store.contradiction(event).or_else(|| store.false_refusal()).or_else(|| store.false_mismatch())?;
+        let failure = store
+            .contradiction(event)
+            .or_else(|| store.false_refusal())
+            .or_else(|| store.false_mismatch())
+            .or_else(|| store.dirty_read())?;
         Some(Rc::new(failure.at(verdict.property, verdict.note, evidence.at_us, event)))
     }
 

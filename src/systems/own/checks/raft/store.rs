@@ -52,9 +52,6 @@ impl Store<'_> {
         let operation = self.operations().find(|it| it.returned.as_ref().is_some_and(|(_, end, _)| *end == event))?;
         let (Op::Read { key } | Op::Cas { key, .. }) = operation.request.op else { return None };
         let versions = self.versions(key)?;
-        if versions.is_empty() {
-            return self.uncommitted_read(operation, key);
-        }
         let current = versions.iter().rposition(|version| version.commit.moment.at_us < operation.invoked.0)?;
         // The values that the key had while the request was open.
         let end_us = self.reply(operation)?.moment.at_us;
@@ -122,8 +119,13 @@ impl Store<'_> {
         Some(failure.because(Note::new(&notes::STORE_OTHER_VALUE, [server, key, value as u64, current.value as u64])))
     }
 
-    /// A read has returned a value for a key that no committed entry sets.
-    fn uncommitted_read(&self, read: &Operation, key: u32) -> Option<Failure> {
+    /// The first read of a value that is in no committed entry. Often only a later read contradicts it.
+    pub(super) fn dirty_read(&self) -> Option<Failure> {
+        self.operations().find_map(|operation| self.uncommitted(operation))
+    }
+
+    fn uncommitted(&self, read: &Operation) -> Option<Failure> {
+        let Op::Read { key } = read.request.op else { return None };
         let &Response::Number(value) = calls::response(read)? else { return None };
         let reply = self.reply(read)?;
         if (1..=self.commits.last_index()).filter_map(|index| self.commits.get(index)).any(|it| it.entry.contains(value)) {
