@@ -2,6 +2,7 @@
 
 import type { ConsistencyModel, HistoryCheck, StandingRow } from "../netsplit.js";
 import type { Stage } from "../stage/stage.ts";
+import { ruleNotice } from "../story/quiet.ts";
 import { h, redraw } from "../ui/dom.ts";
 import { verdictIcon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
@@ -58,9 +59,10 @@ class RunHistory extends Part {
     const own = this.app.lab?.summaries().find(({ run }) => run === this.#run);
     const rules = this.#there ? "" : ((own ?? this.app.run.system)?.broken ?? []).map(({ name }) => name).join(", ");
     const onclick = () => this.app.look.openPanel("rules");
-    redraw(this.#chips, [differs, rules], () => [
+    const notice = ruleNotice(this.app, rules);
+    redraw(this.#chips, [differs, notice], () => [
       differs && h("strong", { "data-broken": true }, t("This run differs from the shared run.")),
-      rules !== "" && h("button", { type: "button", onclick }, t("Broken rule: {rule}.", { rule: rules })),
+      rules !== "" && h("button", { type: "button", onclick }, notice),
     ]);
   }
 

@@ -3,6 +3,7 @@
  * to the picture, so that printouts and saved pictures have them too.
  */
 
+import { isOutcomeOpen } from "../story/quiet.ts";
 import { h } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
@@ -15,7 +16,7 @@ class RuleSign extends Part {
     this.append(this.#button);
     // The stage would take these for the start of a gesture.
     for (const type of ["pointerdown", "click"]) this.addEventListener(type, (event) => event.stopPropagation());
-    this.on(["open", "look", "settings"], () => this.#place(), { slow: true });
+    this.on(["open", "look", "settings", "caption"], () => this.#place(), { slow: true });
   }
 
   #open() {
@@ -32,9 +33,10 @@ class RuleSign extends Part {
     const origin = stage.getBoundingClientRect();
     const picture = stage.querySelector(":scope > netsplit-space-time canvas")?.getBoundingClientRect() ?? origin;
     const [left, right] = this.app.lab?.brokenRuleChips(picture.width / zoom) ?? [0, 0];
-    this.#button.title = this.#button.ariaLabel = t("Rule broken: {rules}. Show the switch", {
-      rules: broken.map(({ name }) => name).join(", "),
-    });
+    const rules = broken.map(({ name }) => name).join(", ");
+    this.#button.title = this.#button.ariaLabel = isOutcomeOpen(this.app)
+      ? t("Rule changed: {rules}. Show the switch", { rules })
+      : t("Rule broken: {rules}. Show the switch", { rules });
     Object.assign(this.#button.style, {
       left: `${picture.left - origin.left + left * zoom}px`,
       top: `${picture.top - origin.top}px`,

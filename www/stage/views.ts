@@ -3,7 +3,7 @@
 import { singleKey } from "../app/preferences.ts";
 import { proofLabel } from "../details/traitor.ts";
 import type { Lab, RunSummary, VerdictRow } from "../netsplit.js";
-import { isQuiet } from "../story/quiet.ts";
+import { isQuiet, ruleNotice } from "../story/quiet.ts";
 import { h, redraw, setText } from "../ui/dom.ts";
 import { tighten } from "../ui/fit.ts";
 import { icon, verdictIcon } from "../ui/icons.ts";
@@ -195,9 +195,7 @@ class Views extends Part {
     const foreign = this.app.run.provenance?.matches === false ? [t("This run differs from the shared run.")] : [];
     setText(
       this.#broken,
-      [...foreign, ...system.broken.map((mutant) => `${t("Broken rule: {rule}.", { rule: mutant.name })} ${mutant.about}`)].join(
-        " ",
-      ),
+      [...foreign, ...system.broken.map((mutant) => `${ruleNotice(this.app, mutant.name)} ${mutant.about}`)].join(" "),
     );
   }
 }

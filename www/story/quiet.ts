@@ -1,6 +1,7 @@
 /** A lesson shows few controls, so that its question stands out. The others are under More. */
 
 import type { App } from "../app/app.ts";
+import { t } from "../ui/language.ts";
 import { currentEnding } from "./outcome.ts";
 
 /** The lessons that the reader has ended or changed since the page loaded, by id or title. */
@@ -19,3 +20,9 @@ export function isQuiet(app: App) {
   if (currentEnding(app) || explorer.found || lab.changes().length > 0 || lab.lessonParts()?.is_fix) explored.add(key);
   return !explored.has(key);
 }
+
+/** Whether calling a rule broken would answer the lesson's prediction. */
+export const isOutcomeOpen = (app: App) => Boolean(app.run.scenario?.prediction) && isQuiet(app);
+
+export const ruleNotice = (app: App, rule: string) =>
+  isOutcomeOpen(app) ? t("Changed rule: {rule}.", { rule }) : t("Broken rule: {rule}.", { rule });

@@ -151,8 +151,8 @@ test("whoever follows a story's next one by keyboard is at its question", async 
   assert.ok(await page.evaluate(() => document.activeElement?.matches("netsplit-story h2")));
   await page.keyboard.press("Tab");
   assert.ok(
-    await page.evaluate(() => document.activeElement?.matches("netsplit-story button, netsplit-story [type=radio]")),
-    "its first step, or its question to guess, is next",
+    await page.evaluate(() => document.activeElement?.matches("netsplit-story :is([data-term], button, [type=radio])")),
+    "a term of its setup, its prediction or its first step is next",
   );
 });
 

@@ -36,6 +36,8 @@ test("with reduced motion it opens paused, and paused means still", async (t) =>
 
 test("the first load is bare: at most 20 Tab stops, one filled button, three regions, 60 words of prose", async (t) => {
   const { page } = await lab.visit(t, { path: "", calm: true });
+  // Terms are Tab stops too, once the glossary has loaded.
+  await page.evaluate(async () => void (await customElements.whenDefined("netsplit-source")));
   const found = await page.evaluate(() => {
     const visible = (element) => element.checkVisibility({ visibilityProperty: true });
     const controls = [...document.querySelectorAll("button, a[href], input, select, summary, [tabindex]")];
