@@ -135,7 +135,7 @@ fn general_path(what: &str) -> &'static str {
         ("the explanation", "story.happened_if"),
         ("the result", "story.results"),
         ("a move", "story.what_if"),
-        ("stop", "story.captions"),
+        ("the claim", "story.captions"),
         ("the search", "search"),
         ("doing nothing", "challenge"),
         ("the solution", "challenge.solution"),

@@ -126,6 +126,17 @@ fn the_file_names_nodes_as_the_page_does_and_expects_the_ending() {
 }
 
 #[test]
+fn a_partition_that_is_built_up_at_one_moment_is_named_by_its_result() {
+    let mut lab = lab_at(plan_of("raft/play"), 1_000_000);
+    for node in 0..2 {
+        let row = lab.fault_board(None).unwrap().rows.into_iter().find(|row| row.name == "Cut off").unwrap();
+        lab.act_all(row.switches[node].press.actions.clone()).unwrap();
+    }
+    let steps = lab.make_lesson(&LessonForm::default()).unwrap().steps;
+    assert!(steps.len() == 1 && steps[0].text.starts_with("Partition: S1 and S2 versus"), "{steps:?}");
+}
+
+#[test]
 fn typed_text_stays_text() {
     let text = "\"\"\" ''' \\n {S1.term} <b>&amp; \u{7f}\u{0}\r\n[plan]\nseed = 2 # 😀".to_owned();
     let mut form = LessonForm::default();

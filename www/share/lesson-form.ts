@@ -21,7 +21,7 @@ export function lessonFields(draft: LessonDraft, own: MadeLesson) {
     predictionFields(draft),
     ...steps,
     h("p", { hidden: own.left_out.length === 0 }, leftOut),
-    h("p", null, h("strong", null, t("Expected ending:")), " ", own.expected),
+    h("p", null, h("strong", null, t("The lesson expects:")), " ", own.expected),
     field(t("Takeaway (optional)"), line(draft, "takeaway")),
   ];
 }

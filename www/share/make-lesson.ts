@@ -30,7 +30,11 @@ export async function openLessonMaker(app: App) {
   const maker = new LessonMaker(app, full.lab, full.tools);
   const dialog = openDialog(t("Make a lesson"), () => maker.content());
   dialog.classList.add("make-lesson");
-  dialog.addEventListener("close", full.release);
+  dialog.addEventListener("close", () => {
+    full.release();
+    // The button that opened this dialog is gone.
+    document.querySelector<HTMLElement>("[data-key=share]")?.focus();
+  });
 }
 
 class LessonMaker {

@@ -7,7 +7,7 @@ use crate::contract::pair::part;
 use crate::scenario::free_play;
 use crate::scenario::schema::{Expect, Prediction, Scenario, Story};
 use crate::scenario::write::played::{EVENTS_MAX, Obstacle, PlayedRun, PlayedStep, STEPS_MAX};
-use crate::sim::plan::Intervention;
+use crate::sim::plan::{Action, Intervention};
 use crate::systems;
 use crate::timeline::player::Player;
 use crate::view::problem::Problem;
@@ -118,7 +118,7 @@ impl Playback {
         if step.actions.is_empty() {
             return words::word(self.row_context().lang, "made.watch").to_owned();
         }
-        self.press_name(&step.actions)
+        self.press_name(without_replaced_cuts(&step.actions))
     }
 
     fn dated_title(&self, done: &Intervention) -> String {
@@ -183,6 +183,19 @@ impl Playback {
         }
         self.with_run_name(RunSide::First, caption).replace('{', "(").replace('}', ")")
     }
+}
+
+/// To change a partition, the board heals it and cuts again. Only the result names the step.
+fn without_replaced_cuts(actions: &[Intervention]) -> &[Intervention] {
+    let mut start = 0;
+    for (index, pair) in actions.windows(2).enumerate() {
+        match (&pair[0].action, &pair[1].action) {
+            (Action::Heal(links), Action::Cut(_)) if links.is_empty() => start = index + 1,
+            (Action::Cut(_), _) => {}
+            _ => break,
+        }
+    }
+    &actions[start..]
 }
 
 fn typed_or(typed: &str, own: &str) -> String {
