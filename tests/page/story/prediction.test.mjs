@@ -11,7 +11,7 @@ const LESSON = `
 system = "raft"
 question = "Does the cluster recover?"
 start_at = "1 s"
-goal = "time >= 1 s"
+goal = "time >= 0 s"
 happened = "It does."
 steps = [
     { text = "Crash the leader", do = { crash = "leader" }, until = "event world.crashed" },
