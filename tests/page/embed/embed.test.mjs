@@ -60,7 +60,7 @@ test("an embed that is asked for more shows it; what it cannot use it says", asy
 });
 
 test("in a small embed, the setup and the controls under More open over a picture as large as the poster's", async (t) => {
-  const path = "embed.html?story=1&actions=1&views=1#rpc/metastable";
+  const path = "embed.html?story=1&actions=1&views=1#lock/first-lock";
   const visit = await lab.visit(t, { path, size: { width: 640, height: 420 }, calm: true, started: false });
   const { page } = visit;
   const poster = await page.locator(".poster-picture").boundingBox();
