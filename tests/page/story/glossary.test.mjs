@@ -105,7 +105,7 @@ test("the keyboard opens a definition and returns to its term, and the ending li
 });
 
 test("a finger opens and closes a German definition in a narrow embed", async (t) => {
-  const path = "embed.html?story=1&lang=de#lock/pause-unfenced";
+  const path = "embed.html?story=1&lang=de&picture=none#lock/pause-unfenced";
   const { page } = await lab.visit(t, { path, size: sizes.phone, touch: true, started: false });
   await page.locator(".poster-play").tap();
   await page.locator("button.unfold").tap();
