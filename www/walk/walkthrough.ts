@@ -6,6 +6,7 @@
 import { whereNext } from "../course/next.ts";
 import { onProgress } from "../course/progress.ts";
 import type { ScenarioText, Walkthrough } from "../netsplit.js";
+import { leftOut } from "../story/incident.ts";
 import { nextLink, playgroundLink, related } from "../story/onward.ts";
 import { h, redraw, setText } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
@@ -129,11 +130,12 @@ class WalkthroughPart extends Part {
   #drawEnd(scenario: ScenarioText, { stop, off_route }: Walkthrough) {
     const { app } = this;
     const isOver = stop === scenario.steps.length && !off_route;
+    const parts = isOver ? app.lab?.lessonParts() : null;
     const mayAct = document.querySelector("netsplit-actions") !== null;
     const state = [isOver && whereNext(app), app.run.n];
     redraw(this.#end, state, () =>
-      isOver
-        ? [h("b", null, unbroken(app.lab?.lessonParts()?.takeaway ?? "")), playgroundLink(app, scenario)]
+      parts
+        ? [h("b", null, unbroken(parts.takeaway)), playgroundLink(app, scenario), leftOut(parts)]
         : [mayAct && h("p", { class: "muted" }, t("This is a real run. You can break it at any stop, and then return."))],
     );
     redraw(this.#related, state, () => [isOver && related(app, scenario)]);
