@@ -167,8 +167,8 @@ impl OpenLab {
         let run = self.run_in(read, options)?;
         let timed = |own: &systems::View| own.id == view && matches!(own.axis, Axis::Time(_) | Axis::Ahead);
         let entries = self.playback.session().systems().0.map(|info| systems::entry(info.id));
-        let span =
-            if entries.iter().flatten().any(|entry| entry.views.iter().any(timed)) { span_of(read, options)? } else { None };
+        let takes_span = systems::is_close_up(view) || entries.iter().flatten().any(|entry| entry.views.iter().any(timed));
+        let span = if takes_span { span_of(read, options)? } else { None };
         let history = (view == "history").then(|| HistoryLook::read(read, options)).transpose()?;
         let (options, theme, dpr) = view_options(read, options, naming)?;
         let options = ViewOptions { span, ..options };

@@ -25,6 +25,8 @@ export class Picture {
   #repairs: Mark[] = [];
   /** What the marks were read for. */
   #read = "";
+  /** The run and view that were found to have no time axis. Reading them again would cost frames. */
+  #timeless = "";
   #grips = new Map<number, HTMLElement>();
 
   constructor(private readonly grasp: (id: number, event: PointerEvent) => void) {}
@@ -60,7 +62,8 @@ export class Picture {
     if (!lab || !stage || run.comparing) return this.#forget();
     const window = timeWindow(app);
     const hasSpan = Boolean(look.sight.span ?? lab.lessonSpan(look.view));
-    const slides = !hasSpan && run.playground && isOverTime(app) && !run.limits.hasRange;
+    const view = `${run.n} ${look.view}`;
+    const slides = !hasSpan && run.playground && view !== this.#timeless && !run.limits.hasRange;
     if (!hasSpan && !slides) return this.#forget();
     const moment = (run.playing && !slides) || [lab.cursor(), run.previews];
     const key = JSON.stringify([run.n, look.view, window.shown, { ...stage.options(), hover: null }, moment]);
@@ -68,6 +71,7 @@ export class Picture {
     this.#read = key;
     const targets = this.#targets(app);
     const times = marksOf(targets, "axis-time", settings.zoom);
+    if (times.length === 0 && !isOverTime(app)) this.#timeless = view;
     if (slides) window.adopt(rangeOf(times));
     this.#times = clipped(times, window.shown);
     this.#repairs = this.#times.length > 0 && !run.playing ? marksOf(targets, "axis-repair", settings.zoom) : [];

@@ -98,8 +98,10 @@ export class TimeWindow extends Window {
   adopt(range: Range | null) {
     const { look, run } = this.#app;
     const least = (this.#watched * CLOSE_UP_MS) / WATCHED_MS;
-    const suits = range && range.to - range.from >= least && run.need().cursor().at_us <= range.to;
-    this.#pictured = suits ? { view: look.view, range } : null;
+    const { at_us, end_us } = run.need().cursor();
+    if (range && range.to - range.from >= least && at_us <= range.to) this.#pictured = { view: look.view, range };
+    // Between two pictures that suit it, the time bar keeps its length.
+    else if (this.#adopted) this.#pictured = { view: look.view, range: around(at_us, end_us, this.#least, false) };
     this.follow();
   }
 

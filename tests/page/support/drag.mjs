@@ -30,6 +30,13 @@ export const xOf = (page, at_us) =>
     return left + 8 + ((at_us - input.min) / (input.max - input.min)) * (width - 16);
   }, at_us);
 
+/** Whether the picture has a time axis. */
+export const hasAxis = (page) =>
+  page.locator("#stage").evaluate((stage) => {
+    const targets = stage.app.lab.targets(stage.view, { ...stage.options(), focus: "time-axis" });
+    return targets.some(({ id }) => id.startsWith("axis-time:"));
+  });
+
 /** Presses the mouse on a flag. Returns a function that moves it to a time. */
 export async function grasp(page, flag) {
   const box = await boxOf(flag);

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { hurry, main } from "../support/course.mjs";
-import { flags, grasp, playToEnding, xOf } from "../support/drag.mjs";
+import { flags, grasp, hasAxis, playToEnding, xOf } from "../support/drag.mjs";
 import { laboratory, sizes } from "../support/harness.mjs";
 import { importFromPage } from "../support/in-node.mjs";
 import { misplaced } from "../support/layout.mjs";
@@ -244,11 +244,12 @@ test("an embed offers only the flags of its actions, and keeps a move within its
   assert.deepEqual(await times(page), [planned[0], 13.5e6]);
   assert.equal((await read(page, "cursor")).at_us, 13.5e6);
   assert.match(await page.locator(".outcome-strip > small").textContent(), /^Outcome at 13\.5/);
-  assert.doesNotMatch(await resume(page).getAttribute("aria-valuetext"), /write lost/, "the write is still on its way");
+  assert.match(await resume(page).getAttribute("aria-valuetext"), /Two holders$/, "the stale write is still on its way");
 });
 
 /** Asserts that a flag's pole stands below its time in the picture. */
 async function assertAligned(page, flag) {
+  assert.ok(await hasAxis(page));
   const pole = await flag.evaluate(
     (it) => it.getBoundingClientRect().left + Number.parseFloat(it.style.getPropertyValue("--pole")),
   );
@@ -276,10 +277,17 @@ test("a playground's flag stands below its time in the lanes, at rest, in the pa
 
 test("a flag stands below its event in the Clocks view", async (t) => {
   const { page } = await ending(t, "#clock/lamport-concurrent");
-  await assertAligned(page, flags(page).last());
-  await flags(page).last().focus();
+  await assertAligned(page, flags(page).first());
+  await flags(page).first().focus();
   await press(page, "ArrowLeft");
-  await assertAligned(page, flags(page).last());
+  await assertAligned(page, flags(page).first());
+  const targets = await page
+    .locator("#stage")
+    .evaluate((stage) => stage.app.lab.targets("clocks", { ...stage.options(), focus: "time-axis", span: [123, 456] }));
+  assert.ok(
+    targets.some(({ id }) => id === "axis-time:456"),
+    "the view takes a span",
+  );
 });
 
 test("in free play a flag moves into the time that was played after it appeared", async (t) => {
