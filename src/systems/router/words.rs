@@ -563,7 +563,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("router.mutant.one_result", "A checker ignores the threshold and changes its vote after a single result."),
     ("router.mutant.always_passes.name", "A check that cannot fail"),
     ("router.mutant.always_passes", "A health check passes even if the region does not reply."),
-    ("router.mutant.one_vote.name", "One checker decides"),
+    ("router.mutant.one_vote.name", "Unanimous vote"),
     ("router.mutant.one_vote", "A region is unhealthy as soon as one checker says so."),
     ("router.mutant.one_error.name", "One error is enough"),
     ("router.mutant.one_error", "One failed request marks its region unhealthy, whatever the checkers say."),
