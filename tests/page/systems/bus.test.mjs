@@ -246,6 +246,7 @@ test("the rule editor opens envelopes, shows notices, and applies the bare patte
 
 test("a node offers its own commands and settings, and another saga starts a run with its nodes", async (t) => {
   const { page } = await visitShop(t, `${SHOP}\n[[steps]]\ntext = "Wait"\nuntil = "Billing.effects = 9"\n`);
+  await button(page, "Use it anyway").click();
   await page.locator("netsplit-stage [role=listbox]").focus();
   await page.evaluate(() => document.querySelector("netsplit-lab").app.look.select("node:6"));
   await page.keyboard.press("Enter");
