@@ -89,9 +89,16 @@ for (const design of DESIGNS)
   test(`the design "${design}" passes the tests of all stages`, async (t) =>
     assert.deepEqual(await judge(open(t, "store"), solution(`raft/${design}`), FIRST_SEED), { text: "passed" }));
 
-test("a Raft that ignores all advice passes the two stages that give it", async (t) => {
+test("a Raft that ignores advice passes the two stages that give it", async (t) => {
   const code = solution("raft/calls", ...Object.values(UNADVISED).flat());
   assert.deepEqual(await judge(open(t, "log"), code), { text: "passed" });
+});
+
+test("a timer that restarts at a refused vote fails only in a run that misses the deadline", async (t) => {
+  const code = solution("raft/calls", ["const isFree =", "if (body.term === term) resetTimer(); $&"]);
+  const lab = openOwn(t, "log", "Only the old leader can win");
+  assert.deepEqual(await judge(lab, code), { text: "passed" });
+  assert.match((await judge(lab, code, 5000)).reason, /starts no new election.* rule 3 of stage 1/);
 });
 
 test("a follower may note its leader as its vote without saving that", async (t) => {

@@ -9,13 +9,14 @@ const { Lab, readScenario, unwrap } = await headless();
  * An exercise without the tests of earlier stages.
  * @param {object} [options]
  * @param {string} [options.only] the name of the only test to keep
- * @param {boolean} [options.oneSeed] keeps the first run of each test
+ * @param {boolean} [options.oneSeed] keeps the first run of each test, unless a limit applies to the average of all runs
  * @param {boolean} [options.reversed] begins with the last tests, which have the crashes
  */
 export function openPart(t, name, { only, oneSeed, reversed } = {}) {
   let file = readFileSync(new URL(`../../../src/systems/own/scenarios/${name}.toml`, import.meta.url), "utf8");
   file = file.replace(/^(id|follows|earlier_tests) = .*/gm, "");
-  if (oneSeed) file = file.replace(/^seeds = .*/gm, "").replace(/^\[exercise]$/m, "$&\nseeds = 1");
+  if (oneSeed && !file.includes("messages_per_operation"))
+    file = file.replace(/^seeds = .*/gm, "").replace(/^\[exercise]$/m, "$&\nseeds = 1");
   const tables = file.split(/^(?=\[\[exercise\.tests]]|\[plan])/m);
   const isTest = (table) => table.startsWith("[[");
   const tests = tables.filter((table) => isTest(table) && (!only || table.includes(`name = "${only}"`)));

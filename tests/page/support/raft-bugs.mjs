@@ -752,7 +752,6 @@ export const UNADVISED = {
   "the first heartbeat waits for the interval": [[/(has saved its log.)\s+node.peers.forEach\(replicate\);/, "$1"]],
   "a retry waits for the next heartbeat": [["if (next[peer] <= prevIndex) replicate(peer);", ""]],
   "replies have no term": [[/return { term, /g, "return { "]],
-  "a refused vote restarts the timer": [["const isFree =", "if (body.term === term) resetTimer(); $&"]],
   "votes are counted in any role": [
     ['role !== "candidate" || ', ""],
     ["++votes >=", "++votes ==="],
