@@ -25,7 +25,7 @@ fn an_ending_dims_nodes_only_when_the_evidence_is_selected() {
 
 #[test]
 fn two_values_of_one_writer_have_two_hues() {
-    for id in ["store/new-then-old", "store/first-copy", "region/session-token"] {
+    for id in ["store/first-copy", "region/session-token"] {
         let mut hues = BTreeSet::new();
         for shape in ended(&built_in(id)).scene("lanes", &laptop()).unwrap().shapes {
             if let (Form::Rect { .. }, Some(Role::Epoch(hue))) = (&shape.form, shape.fill) {

@@ -73,7 +73,7 @@ fn a_list_crashes_two_followers_and_waits_count_from_their_step() {
 }
 
 fn with_prediction(keys: &str) -> String {
-    format!("{LESSON}[prediction]\nquestion = 'How many?'\nanswers = ['a', 'b', 'c', 'd', 'e']\nright = 2\n{keys}")
+    format!("{LESSON}[prediction]\nquestion = 'How many votes win?'\nanswers = ['a', 'b', 'c', 'd', 'e']\nright = 2\n{keys}")
 }
 
 #[test]

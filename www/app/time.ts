@@ -140,7 +140,14 @@ export class Time {
 
   /** Whether a step has ended on the way to the prediction, with no other reason to stop. */
   get #isBeforePrediction() {
-    return this.#awaitsPrediction && !this.isWaiting && this.#hasPredictionAhead;
+    if (!this.#awaitsPrediction || this.isWaiting || this.run.need().goal()) return false;
+    return this.#hasPredictionAhead || this.#hasLeftSteps;
+  }
+
+  /** Whether the reader has skipped or changed a step, so that the prediction's situation may not come. */
+  get #hasLeftSteps() {
+    const story = this.run.need().story();
+    return story?.next === "back" || Boolean(story?.marks.some((mark) => mark !== "done"));
   }
 
   get #hasPredictionAhead() {
@@ -229,7 +236,7 @@ export class Time {
     if (this.run.needsRun()) return;
     if (this.run.waits) return this.#askForTurn();
     this.#violations = this.caption.violatedCount;
-    this.#awaitsPrediction = this.#stopsWhenDue && this.watched === null && this.#hasPredictionAhead;
+    this.#awaitsPrediction = this.#stopsWhenDue && this.watched === null && !this.isWaiting && this.#hasPredictionAhead;
     this.run.need().pauseOn("step", this.#awaitsPrediction || this.watched !== null);
     this.run.need().play();
     this.frames.changed("moment");

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { follow, hurry, main } from "../support/course.mjs";
 import { laboratory, sizes } from "../support/harness.mjs";
 import { isComplete, isInReach } from "../support/lesson-layout.mjs";
-import { boxOf, go, settled } from "../support/reading.mjs";
+import { boxOf, go, reachPrediction, settled } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -47,13 +47,14 @@ async function assertAboveInSmallest(page, selector) {
   assert.ok(words.height >= 90 && words.bottom <= picture.top + 1 && picture.height >= 130, JSON.stringify({ words, picture }));
 }
 
-test("an embed asks for the prediction first, and explains its ending beside the picture", async (t) => {
+test("an embed asks for the prediction before its step, and explains its ending beside the picture", async (t) => {
   const visit = await openEmbed(t, "?story=1", "#lock/first-lock");
   const { page } = visit;
-  await settled(page);
+  await reachPrediction(page);
   assert.deepEqual(await main(page).allInnerTexts(), ["Make a prediction"]);
   await main(page).press("Enter");
   assert.ok(await isInReach(page.locator(".story-guess input:focus")));
+  await assertTogether(page, "netsplit-story", 288);
   await page.keyboard.press("Space");
   await page.keyboard.press("Escape");
   assert.equal(await main(page).getAttribute("data-key"), "step");
