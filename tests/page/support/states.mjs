@@ -546,8 +546,12 @@ export async function violate(page) {
     speed.value = "1000";
     speed.dispatchEvent(new Event("change"));
   });
-  // In presentation mode, Play performs the steps.
+  // In presentation mode, Play performs the steps, and waits at the prediction.
   if (await page.locator("netsplit-story").isVisible()) await holdAtStep(page);
+  else if (await page.evaluate(() => document.querySelector("netsplit-lab").app.lab.lessonParts().asks_after > 0)) {
+    await page.keyboard.press("k");
+    await page.locator("netsplit-question ol").waitFor({ state: "attached" });
+  }
   await page.keyboard.press("k");
   await page.locator(".caption-text", { hasText: "violated" }).waitFor();
   await page.getByRole("button", { name: "Play", exact: true }).waitFor();
