@@ -16,11 +16,15 @@ impl Lesson {
     pub(crate) fn answer_order(&self) -> Vec<usize> {
         let Some(prediction) = &self.prediction else { return Vec::new() };
         let mut order: Vec<usize> = (0..prediction.answers.len()).collect();
+        let seed = prediction.question.bytes().fold(0_u64, |hash, byte| hash.wrapping_mul(31).wrapping_add(u64::from(byte)));
+        let mut draws = Sequence::new(seed, Purpose::Workload, 0);
         // A user's answers may refer to each other, as in "Both of the above".
         let is_built_in = library::find(&self.id).is_some();
         if self.story.written.prediction_shuffle.unwrap_or(is_built_in) {
-            let seed = prediction.question.bytes().map(u64::from).sum();
-            Sequence::new(seed, Purpose::Workload, 0).shuffle(&mut order);
+            draws.shuffle(&mut order);
+        } else if is_built_in && draws.range(0, 1) == 1 {
+            // A scale may run either way. Otherwise its worst case, which is often right, would always be last.
+            order.reverse();
         }
         order
     }

@@ -80,11 +80,10 @@ fn a_question_before_any_vote_or_at_the_ending_is_out_of_place() {
 }
 
 #[test]
-fn among_unordered_answers_the_right_one_is_first_about_as_often_as_by_chance() {
+fn the_right_answer_is_shown_first_about_as_often_as_by_chance() {
     let mut first = 0.0;
     let mut by_chance = 0.0;
-    let is_shuffled = |it: &&Scenario| it.story.as_ref().is_none_or(|story| story.prediction_shuffle != Some(false));
-    for scenario in asking().filter(is_shuffled).map(|it| built_in(&it.id)) {
+    for scenario in asking().map(|it| built_in(&it.id)) {
         let prediction = scenario.lesson.prediction.as_ref().unwrap();
         let mut order: Vec<u32> = serde_json::from_value(parts(&scenario)["answer_order"].take()).unwrap();
         first += f64::from(order[0] == prediction.right);
