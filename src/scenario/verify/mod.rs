@@ -293,7 +293,7 @@ fn properties(run: &dyn Run, scenario: &Compiled, plan: &Plan, expected: &[&str]
 }
 
 /// Whether the property of a broken rule passes, and the scenario allows that. It does if it expects that. A user's file also
-/// does if it has no steps, so that it only asks what happens, or if another check shows the harm.
+/// does if it has neither steps nor expectations, so that it only asks what happens, or if another check shows the harm.
 fn may_pass(Compiled { lesson, .. }: &Compiled, verdicts: &[Verdict], which: RunSide, property: &str) -> bool {
     let passes = verdicts.iter().any(|verdict| verdict.property == property && verdict.status == Status::Holds);
     if !passes {
@@ -303,8 +303,8 @@ fn may_pass(Compiled { lesson, .. }: &Compiled, verdicts: &[Verdict], which: Run
     let at_end = lesson.expect.iter().filter(|expectation| matches!(expectation.when, When::End));
     let mut expected_to_hold = at_end.flat_map(|expectation| violations(&expectation.that, false));
     let is_users = super::library::find(&lesson.id).is_none();
-    (is_users && (lesson.steps.is_empty() || shows_other_harm))
-        || expected_to_hold.any(|name| RunSide::split(name) == (which, property))
+    let only_asks = lesson.steps.is_empty() && lesson.expect.is_empty();
+    (is_users && (only_asks || shows_other_harm)) || expected_to_hold.any(|name| RunSide::split(name) == (which, property))
 }
 
 /// Checks that these properties end up violated or, if the list is empty, that none does. A consistency model may pass.

@@ -13,9 +13,9 @@ pub(super) fn count_visit() {
 
 /// A kept copy of a broadcast. Every look at it counts as a visit.
 #[derive(Clone, Debug)]
-pub(super) struct Kept(pub(super) Arc<Broadcast<u64>>);
+pub(super) struct BroadcastCopy(pub(super) Arc<Broadcast<u64>>);
 
-impl Deref for Kept {
+impl Deref for BroadcastCopy {
     type Target = Broadcast<u64>;
 
     fn deref(&self) -> &Broadcast<u64> {

@@ -7,7 +7,7 @@
 //! copies were already dropped, they wait forever. A process that cannot tell how many messages it has broadcast stops
 //! broadcasting.
 
-use super::backlog::{BacklogIndex, Kept};
+use super::backlog::{BacklogIndex, BroadcastCopy};
 use super::causal::{Broadcast, Delivery};
 use super::config::Config;
 use super::matrix::Matrix;
@@ -42,7 +42,7 @@ pub struct Broadcaster {
     delivery: Delivery<u64>,
     matrix: Matrix,
     /// Delivered messages that a peer may still lack, in delivery order.
-    kept: VecDeque<Kept>,
+    kept: VecDeque<BroadcastCopy>,
     kept_index: BacklogIndex,
     /// Everything delivered, in order.
     log: Chunked<Delivered>,
@@ -245,7 +245,7 @@ impl Broadcaster {
         self.delivery.deliver(&message);
         self.log.push(Delivered { origin: NodeId(message.origin as u16), n: message.n, value: message.value });
         self.kept_index.push(message.origin, message.n);
-        self.kept.push_back(Kept(message));
+        self.kept.push_back(BroadcastCopy(message));
     }
 
     fn persisted(&mut self, write: WriteId, out: &mut Effects<Node>) {
