@@ -30,6 +30,8 @@ pub(crate) const VIEW: View = View { id: "phases", axis: Axis::None, draw: |inpu
 const FEW: u16 = 7;
 /// Below this width, roles stand under the replicas and boxes have their least widths.
 const NARROW: f64 = 500.0;
+/// The least width of a phase's arrows. The boxes shrink to leave it.
+const ARROW_MIN: f64 = 6.0;
 /// The least width of a stage with five phases.
 const FIVE_PHASES: f64 = 760.0;
 
@@ -66,7 +68,10 @@ impl Grid {
         };
         let names = if lanes.width < NARROW { 48.0 } else { font * 8.0 };
         let scale = if is_narrow { 1.0 } else { font / if phases.len() > 3 { 12.0 } else { 10.0 } };
-        let boxes = phases.iter().map(|phase| phase.width * scale).sum::<f64>();
+        let least = phases.iter().map(|phase| phase.width).sum::<f64>();
+        let room = (lanes.width - names - ARROW_MIN * phases.len() as f64).max(1.0);
+        let scale = f64::min(scale, room / least);
+        let boxes = least * scale;
         let arrows = ((lanes.width - names - boxes) / phases.len() as f64).max(1.0);
         let mut columns = Vec::new();
         let mut left = stage.left + names;
