@@ -124,7 +124,10 @@ class LessonMaker {
   #save({ name, file }: Lesson) {
     save(name, "application/toml", file);
     const fence = h("textarea", { readonly: true, rows: 3, value: ["```netsplit", name, "```"].join("\n") });
-    this.#say(t("Put the file beside a page of your course, and this block into the page."), copyable("Markdown", fence));
+    this.#say(
+      t("Put the file beside a page of your course, and this block into the page."),
+      copyable(t("Block in Markdown"), fence),
+    );
   }
 
   async #pack({ title, plan }: Lesson) {
