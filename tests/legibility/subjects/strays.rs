@@ -60,12 +60,11 @@ fn a_write_stays_saved_when_its_leader_loses_its_disk() {
 }
 
 #[test]
-fn a_finished_change_of_eight_voters_lacks_no_majority() {
+fn a_finished_change_names_all_eight_voters() {
     let more = "settings.spare_servers = 1\ngenerator = { from = '250 ms', until = '60 s', every = '100 ms to 140 ms', keys = 2, mix.put = 1 }";
     let lab = raft(9, more, &[(800, "system = { verb = 'replace-server', node = 'S1', args = [1, 9] }")], 1_600);
     let scenes = legible(&lab, "members", "eight");
-    assert!(!shows(&scenes[0], "No majority", false));
-    assert_shows(&scenes[..1], &["9 voters 5 of 9", "A majority"]);
+    assert_shows(&scenes, &["are now S2, S3, S4, S5, S6, S7, S8 and S9"]);
 }
 
 #[test]

@@ -74,7 +74,7 @@ test("the page becomes German by keyboard, with the run as it is, and English ag
 test("a browser that prefers German opens in German, and an address that says English in English", async (t) => {
   const german = await lab.visit(t, { path: "", locale: "de-CH" });
   assert.equal(await german.page.getAttribute(":root", "lang"), "de");
-  assert.equal(await german.page.title(), "Absturz nach einem Schreibvorgang - Netsplit");
+  assert.equal(await german.page.title(), "Absturz nach einem Schreibzugriff - Netsplit");
   const english = await lab.visit(t, { locale: "de-CH", path: "?lang=en" });
   assert.equal(await english.page.getAttribute(":root", "lang"), "en");
 });

@@ -45,12 +45,12 @@ test("the lesson finds two leaders, and finds nothing with the fix", async (t) =
 
   await page.locator("netsplit-story :focus", { hasText: "Open the result as a branch" }).press("Enter");
   await chip(page, "Counterexample: step 8 of 8").waitFor();
-  await page.locator(".takeaway", { hasText: "the rare order" }).waitFor();
+  await page.locator(".takeaway", { hasText: "the rare one" }).waitFor();
   assert.match(await caption(page), /^Election Safety is violated/);
   assert.deepEqual(await finished(page), [LESSON]);
   await steps(page).first().click();
   await chip(page, "step 1 of 8").waitFor();
-  assert.ok(await page.locator(".takeaway", { hasText: "the rare order" }).isVisible(), "the explanation stays");
+  assert.ok(await page.locator(".takeaway", { hasText: "the rare one" }).isVisible(), "the explanation stays");
 
   await main(page).getByText("Fix the rule and search again").click();
   await page.getByText("That result holds only within the bounds").waitFor({ state: "attached" });
@@ -81,7 +81,7 @@ test("a laptop shows the chart with the result and its numbered steps, and a lin
   const link = await page.getByRole("dialog").getByLabel("Link", { exact: true }).inputValue();
   const other = await lab.visit(t, { path: new URL(link).hash, calm: true });
   await other.page.locator(".chip.violated").waitFor();
-  await other.page.locator(".takeaway", { hasText: "the rare order" }).waitFor();
+  await other.page.locator(".takeaway", { hasText: "the rare one" }).waitFor();
 });
 
 test("a search with other bounds does not earn the fix's explanation", async (t) => {
@@ -283,5 +283,5 @@ test("a clicker searches and goes through the steps; an embed's Play shows the r
 
   const embed = await lab.visit(t, { path: `embed.html#${LESSON}`, started: false, calm: true });
   await embed.page.getByRole("button", { name: /^Play/ }).click();
-  await embed.page.locator("netsplit-step", { hasText: "A search finds the rare order that tests miss." }).waitFor();
+  await embed.page.locator("netsplit-step", { hasText: "it finds the rare one that tests miss." }).waitFor();
 });
