@@ -10,7 +10,7 @@ export function followWalkthrough(root: LabRoot) {
     const present = root.querySelector("netsplit-walkthrough");
     if (!isShown) present?.remove();
     if (!isShown || present) return;
-    const element = document.createElement("netsplit-walkthrough");
+    const element = Object.assign(document.createElement("netsplit-walkthrough"), { role: "region" });
     root.querySelector("main")?.before(element);
     if (!(await loadWalkthrough())) element.replaceChildren(notLoaded());
   });

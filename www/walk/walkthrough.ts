@@ -32,7 +32,6 @@ class WalkthroughPart extends Part {
 
   setUp() {
     this.app.walk.reopen = () => this.#reopen();
-    this.role = "region";
     this.setAttribute("aria-labelledby", this.#title.id);
     this.append(this.#title, this.#bar, this.#rest, this.#said);
     this.addEventListener("keydown", (event) => this.#foldOnEscape(event));

@@ -15,7 +15,10 @@ use netsplit::words::Lang;
 fn each_stop_shows_what_its_caption_says() {
     let mut lines = Vec::from_iter(include_str!("stops.txt").lines().map(|line| Vec::from_iter(line.split(" | "))));
     let mut faults = Vec::new();
-    for written in library::all().iter().filter(|it| it.lesson.is_some() && !is_walkthrough(it) || it.incident.is_some()) {
+    for written in library::all().iter().filter(|it| !is_walkthrough(it)) {
+        if written.lesson.is_none() && written.incident.is_none() && lines.iter().all(|line| line[0] != written.id) {
+            continue;
+        }
         let scenario = built_in(&written.id);
         let mut lab = opened(&scenario, scenario.plan.clone());
         lab.set_speed(SPEED_MAX);

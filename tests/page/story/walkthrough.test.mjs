@@ -65,7 +65,7 @@ test("a newcomer walks from the opening page through Raft, breaks it, returns, a
 });
 
 test("an embed on a phone waits at the first stop, and unfolds the list of stops", async (t) => {
-  const visit = await lab.visit(t, { path: `embed.html#${RAFT}`, size: sizes.phone, touch: true, started: false });
+  const visit = await lab.visit(t, { path: `embed.html?picture=none#${RAFT}`, size: sizes.phone, touch: true, started: false });
   const { page } = visit;
   await page.getByRole("button", { name: /Play/ }).first().tap();
   await button(page, "Next").waitFor();
