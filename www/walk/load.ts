@@ -2,16 +2,28 @@
 
 import { loadWalkthrough, notLoaded } from "../app/on-demand.ts";
 import type { LabRoot } from "../app/root.ts";
+import { focusNear } from "../ui/dom.ts";
 
 export function followWalkthrough(root: LabRoot) {
   const { walk, runs, explorer } = root.app;
   root.app.on(["open", "search"], async () => {
     const isShown = walk.place !== null && !runs.trace && !explorer.found;
     const present = root.querySelector("netsplit-walkthrough");
-    if (!isShown) present?.remove();
+    if (!isShown && present) remove(present, root);
     if (!isShown || present) return;
     const element = Object.assign(document.createElement("netsplit-walkthrough"), { role: "region" });
     root.querySelector("main")?.before(element);
     if (!(await loadWalkthrough())) element.replaceChildren(notLoaded());
   });
+}
+
+function remove(walkthrough: Element, root: LabRoot) {
+  // The story is drawn in the same frame, perhaps after this listener.
+  if (walkthrough.contains(document.activeElement)) queueMicrotask(() => focusStory(root));
+  walkthrough.remove();
+}
+
+function focusStory(root: LabRoot) {
+  root.querySelector<HTMLElement>("netsplit-story h2")?.focus();
+  if (document.activeElement === document.body) focusNear(root.querySelector("netsplit-stage") ?? root);
 }

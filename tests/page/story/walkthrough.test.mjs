@@ -60,6 +60,7 @@ test("a newcomer walks from the opening page through Raft, breaks it, returns, a
   assert.deepEqual(await finished(page), [RAFT]);
   assert.match(await page.getByRole("link", { name: "Next lesson" }).getAttribute("href"), /#raft\/write-at-risk$/);
   await follow(page, page.getByRole("link", { name: "Open the playground" }));
+  assert.notEqual(await page.evaluate(() => document.activeElement.localName), "body");
   await follow(page, page.getByRole("link", { name: "How it works" }));
   assert.equal(await openId(page), RAFT);
 });
