@@ -124,16 +124,25 @@ fn the_opened_region_counts_only_what_happened_since_its_fault() {
 fn the_bars_of_two_routes_are_as_long_as_their_numbers_say() {
     let (lab, _) = lab(2, 1, QUICK, &[&order("drain Ireland")]);
     for scene in legible(&lab, "map", "routes") {
-        for unit in [" km", " ms"] {
-            let mut scales = Vec::new();
-            for pair in scene.shapes.windows(2) {
-                let (Form::Text(text), Form::Rect { .. }) = (&pair[0].form, &pair[1].form) else { continue };
-                let Some(Ok(number)) = text.content.strip_suffix(unit).map(str::parse::<f64>) else { continue };
-                let (left, _, right, _) = pair[1].bounds();
-                scales.push((right - left) / number);
+        let (card_left, card_top, _, card_bottom) = scene.find("figure").expect("a card").bounds();
+        let mut numbers: Vec<f64> = Vec::new();
+        let mut lengths: Vec<f64> = Vec::new();
+        for shape in &scene.shapes {
+            let (left, top, right, bottom) = shape.bounds();
+            if left < card_left + 10.0 || top < card_top || bottom > card_bottom {
+                continue;
             }
-            assert_eq!(scales.len(), 2, "{unit}, {} wide", scene.width);
-            assert!((scales[0] / scales[1] - 1.0).abs() < 0.02, "{unit}: {scales:?}");
+            match &shape.form {
+                Form::Text(text) => numbers.extend(text.content.split_whitespace().flat_map(str::parse::<f64>)),
+                Form::Rect { .. } => lengths.push(right - left),
+                _ => {}
+            }
+        }
+        assert_eq!((numbers.len(), lengths.len()), (4, 4), "{} wide", scene.width);
+        for column in 0..2 {
+            let drawn = lengths[column] / lengths[column + 2];
+            let written = numbers[column] / numbers[column + 2];
+            assert!((drawn - written).abs() < 0.01, "{lengths:?} for {numbers:?}");
         }
     }
 }
