@@ -50,10 +50,16 @@ const shown = (page, selector, text) =>
 
 test("in Firefox, the buttons play the first lesson to its takeaway, and the stage is drawn", async (t) => {
   const page = await visit(t);
-  // A run that plays on could reach its ending before the second button is pressed.
-  await page.evaluate(() => document.querySelector("netsplit-lab").app.time.pause());
+  // Only some moments of the crash lead to a refused vote, and the lesson's start is one of them.
+  await page.evaluate(async () => {
+    const { time } = document.querySelector("netsplit-lab").app;
+    time.pause();
+    await time.seekTime(2_752_000);
+  });
   await (await shown(page, "button.primary", "Crash the leader")).click();
   await page.waitForSelector(".steps li.done");
+  await (await shown(page, "button.primary", "Play to the next step")).click();
+  await shown(page, ".caption-text", "refuses to vote");
   await (await shown(page, "button.primary", "Play to the next step")).click();
   await shown(page, "netsplit-story", "An acknowledged write survives its leader.");
 

@@ -60,11 +60,17 @@ describe("in WebKit", { skip }, () => {
       ["fieldset", "legend"].map((part) => document.querySelector(`.story-guess ${part}`).getBoundingClientRect().top),
     );
     assert.ok(question > card, "the question sticks out");
-    // A run that plays on could reach its ending before the second button is pressed.
-    await page.evaluate(() => document.querySelector("netsplit-lab").app.time.pause());
+    // Only some moments of the crash lead to a refused vote, and the lesson's start is one of them.
+    await page.evaluate(async () => {
+      const { time } = document.querySelector("netsplit-lab").app;
+      time.pause();
+      await time.seekTime(2_752_000);
+    });
     await page.click("button.primary", "Crash the leader");
     await page.shown(".steps li.done");
     await hurry();
+    await page.click("button.primary", "Play to the next step");
+    await page.shown(".caption-text", "refuses to vote");
     await page.click("button.primary", "Play to the next step");
     await page.shown("netsplit-story", "An acknowledged write survives its leader.");
     const colors = await page.evaluate(() => {
