@@ -2332,6 +2332,8 @@ export interface Story {
   waits: boolean;
   /** The lesson's sentence on the picture at the cursor, if it has one. */
   caption: string | null;
+  /** The view of the open step, or of the ending after the last step. */
+  view: string;
   /** The ending of this branch. It stays while the cursor is earlier. */
   ending: Ending | null;
 }

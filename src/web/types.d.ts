@@ -51,7 +51,10 @@ export interface LessonForm {
   /** The instruction of each step. */
   steps?: string[];
   takeaway?: string;
+  /** The view of the ending, and of each step without one. */
   view?: ViewName;
+  /** The view of each step. */
+  views?: ViewName[];
 }
 
 /**

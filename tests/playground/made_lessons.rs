@@ -137,6 +137,17 @@ fn a_partition_that_is_built_up_at_one_moment_is_named_by_its_result() {
 }
 
 #[test]
+fn each_step_and_the_ending_keep_their_views() {
+    let mut form = LessonForm::default();
+    form.views = vec!["history".to_owned(), "cluster".to_owned()];
+    form.view = "space-time".to_owned();
+    let file = store_after_two_crashes().make_lesson(&form).unwrap().file;
+    assert_eq!(from_toml(&file).lesson.view, "history");
+    assert!(file.contains(r#"view = "cluster""#), "{file}");
+    assert_eq!(follow(&file).story().unwrap().view, "space-time");
+}
+
+#[test]
 fn typed_text_stays_text() {
     let text = "\"\"\" ''' \\n {S1.term} <b>&amp; \u{7f}\u{0}\r\n[plan]\nseed = 2 # 😀".to_owned();
     let mut form = LessonForm::default();

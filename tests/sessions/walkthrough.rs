@@ -142,7 +142,6 @@ fn mistakes_in_a_walkthrough_are_named() {
         (r#", claim = "all servers: role = follower""#, "", "the stop has no claim"),
         (r#"{ text = "Followers", until = "after 0 ms" },"#, "", "there are 4 captions for 2 steps"),
         (r#"view = "log""#, r#"view = "logs""#, "has no view `logs`"),
-        ("walkthrough = true", "", "only a walkthrough changes its view"),
         ("start_at", "goal = 'time >= 1 s'\nstart_at", "a walkthrough has no `goal`"),
     ] {
         let mistakes = file::read("test.toml", &FILE.replace(part, by)).expect_err(message);

@@ -18,6 +18,8 @@ const isOnOneItem = (action: Action) => typeof action === "object" && ("choose" 
 export class Actions {
   /** Fork navigation, available while there are several branches. */
   forks: { here(): string; jump(way: 1 | -1): void } | null = null;
+  /** Called after each action, with the cursor at its time. */
+  onActed = () => {};
   /** The number of previews and keeps begun so far. */
   #moves = 0;
 
@@ -198,6 +200,7 @@ export class Actions {
 
   /** @param parent the branch on which it was done */
   #acted(acted: Acted, parent?: string) {
+    this.onActed();
     if (acted.event) this.caption.tellAction(acted.event);
     if (acted.branched && parent !== undefined) this.#add(t('The original timeline is saved as "{branch}".', { branch: parent }));
     const refusals = this.run.comparing?.refusals(acted);

@@ -47,6 +47,7 @@ import { regrowLeft } from "./reload.ts";
 import { OpenRun } from "./run.ts";
 import { Runs, toldOf } from "./runs.ts";
 import { tracked, unsettleOnInput } from "./settled.ts";
+import { followStepViews } from "./step-views.ts";
 import { Time } from "./time.ts";
 import { Walk } from "./walk.ts";
 import { Wasm } from "./wasm.ts";
@@ -114,6 +115,7 @@ export class App {
     // Before any element subscribes, so that elements draw the new place and progress.
     followCourse(this);
     recordProgress(this);
+    followStepViews(this);
     this.settings.addEventListener("change", () => {
       this.lab?.pauseOn("violation", this.settings.values.stopAtViolation);
       this.changed("settings");

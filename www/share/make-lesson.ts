@@ -4,6 +4,7 @@ import type { App } from "../app/app.ts";
 import type { Tools } from "../app/core.ts";
 import { loadStyles } from "../app/files.ts";
 import { tracked } from "../app/settled.ts";
+import { viewOfAction } from "../app/step-views.ts";
 import type { Lab, MadeLesson } from "../netsplit.js";
 import { manualLink, openDialog } from "../ui/dialog.ts";
 import { h } from "../ui/dom.ts";
@@ -98,7 +99,8 @@ class LessonMaker {
       this.#fields.querySelector<HTMLElement>(`[name="${gap.name}"]`)?.focus();
       return this.#say(gap.text);
     }
-    const made = this.lab.makeLesson({ ...this.#draft.form(own.steps), view: this.app.look.view });
+    const views = own.steps.map(({ at_us }) => viewOfAction(this.app, at_us));
+    const made = this.lab.makeLesson({ ...this.#draft.form(own.steps), view: this.app.look.view, views });
     if (!made.ok) return this.#say(refusal(made.error));
     const name = `${nameFromTitle(made.value.title)}.toml`;
     const read = this.tools.readScenario(name, made.value.file);

@@ -30,8 +30,10 @@ pub struct LessonForm {
     pub steps: Vec<String>,
     /// The conclusion.
     pub takeaway: String,
-    /// The view that the lesson opens with.
+    /// The view of the ending, and of each step without one.
     pub view: String,
+    /// The view of each step.
+    pub views: Vec<String>,
 }
 
 /// A lesson that replays a run.
@@ -99,11 +101,11 @@ impl Playback {
             question: typed_or(&form.question, words::word(lang, "made.question")),
             prediction: form.prediction.clone(),
             takeaway: form.takeaway.trim().to_owned(),
-            view: form.view.clone(),
             lanes,
             ..played.scenario(&texts, self.speed as u64)?
         };
         self.describe_played(&played, &mut scenario);
+        set_views(form, &mut scenario);
         Ok(MadeLesson {
             file: played.file(&scenario)?,
             title: scenario.title,
@@ -182,6 +184,24 @@ impl Playback {
             caption = format!("{caption} {}", reason.text(*lang, names));
         }
         self.with_run_name(RunSide::First, caption).replace('{', "(").replace('}', ")")
+    }
+}
+
+/// The lesson opens in its first step's view. A caption names its view only if that is another one.
+fn set_views(form: &LessonForm, scenario: &mut Scenario) {
+    let mut views = Vec::new();
+    for index in 0..scenario.steps.len() {
+        views.push(typed_or(form.views.get(index).map_or("", String::as_str), &form.view));
+    }
+    views.push(form.view.clone());
+    scenario.view.clone_from(&views[0]);
+    for view in &mut views {
+        if *view == scenario.view {
+            view.clear();
+        }
+    }
+    if let Some(story) = &mut scenario.story {
+        story.views = views;
     }
 }
 

@@ -25,6 +25,8 @@ pub struct StoryRow {
     pub waits: bool,
     /// The lesson's sentence on the picture at the cursor, if it has one.
     pub caption: Option<String>,
+    /// The view of the open step, or of the ending after the last step.
+    pub view: String,
     /// The ending of this branch. It stays while the cursor is earlier.
     pub ending: Option<EndingRow>,
 }
@@ -40,7 +42,8 @@ impl Playback {
         let replaces = self.is_previewing().then(|| self.move_source());
         let (marks, next) = (self.session.step_marks(), self.session.next_move(replaces));
         let caption = self.story_caption(marks.len(), next);
-        Some(StoryRow { marks, next, waits: self.session.waits_for_step(), caption, ending: self.ending() })
+        let view = self.scenario.as_deref()?.lesson.view_at(marks.len()).to_owned();
+        Some(StoryRow { marks, next, waits: self.session.waits_for_step(), caption, view, ending: self.ending() })
     }
 
     fn ending(&mut self) -> Option<EndingRow> {

@@ -33,7 +33,7 @@ impl Compiler<'_> {
             self.check_condition(&format!("story.captions[{i}].claim"), claim);
         }
         for (i, view) in story.views.iter().enumerate().filter(|(_, view)| !view.is_empty()) {
-            self.check_stop_view(&format!("story.captions[{i}].view"), view, story);
+            self.check_stop_view(&format!("story.captions[{i}].view"), view);
         }
         if story.walkthrough {
             self.check_walkthrough(scenario, story);
@@ -58,11 +58,9 @@ impl Compiler<'_> {
         Story { written: story.clone(), positions: story.results.iter().enumerate().map(position).collect(), position: None }
     }
 
-    fn check_stop_view(&mut self, path: &str, view: &str, story: &text::Story) {
+    fn check_stop_view(&mut self, path: &str, view: &str) {
         let views = self.systems.views();
-        if !story.walkthrough {
-            self.error(path, "only a walkthrough changes its view", "add `walkthrough = true` to `[story]`");
-        } else if !views.contains(&view) {
+        if !views.contains(&view) {
             let hint = did_you_mean(view, views.iter().copied());
             self.error(path, format!("{} has no view `{view}`", self.systems.either()), hint);
         }

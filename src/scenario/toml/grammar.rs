@@ -223,7 +223,7 @@ const CAPTION: Shape = TextOrTable(&[
     required("text", &PROSE, "The caption. A plain string stands for this key alone."),
     key("about", &NODE, "The node, role or shape at which the picture shows it as a callout. Default: none."),
     key("claim", &CONDITION, "The condition that `netsplit verify` checks at its moment. A walkthrough's stop needs one."),
-    key("view", &Text("log"), "The view of a walkthrough's stop. Default: the scenario's."),
+    key("view", &Text("log"), "The view until the next caption. Default: the scenario's."),
 ]);
 
 const BAR: Shape = Table(&[required("of", &MEASURE, "Its length."), key("hue", &Number(1, 4), "Its hue. Default: gray.")]);
