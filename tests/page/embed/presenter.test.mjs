@@ -56,11 +56,6 @@ async function sweep() {
   const isBack = lab.cursor().event === opening;
   presenter.play();
   await settle();
-  // Play waits once for the class to predict.
-  if (lab.lessonParts().asks_after > 0) {
-    presenter.play();
-    await settle();
-  }
   const played = state();
   const branches = lab.branches().length;
   return { ...presses, isBack, played, branches, steps: lab.steps().length };
