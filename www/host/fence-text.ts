@@ -14,7 +14,7 @@ const TIME = [/^\d+(\.\d+)?(s|ms)?$/, "1.5s"] as const;
 const OPTIONS: Record<string, readonly [RegExp, string]> = {
   story: FLAG,
   actions: [/^([01]|[a-z][\w-]*(,[a-z][\w-]*)*)$/, "crash,restart"],
-  view: [/^[a-z][a-z-]*$/, "log"],
+  view: [/^[a-z][a-z-]*$/, "cluster"],
   views: FLAG,
   perform: FLAG,
   from: TIME,

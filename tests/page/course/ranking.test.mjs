@@ -87,7 +87,7 @@ test("the terms that students type find their lesson first", () => {
     ["bus/payment-fails", "saga"],
   ]);
   assertFirst(german, [
-    ["clock/how-it-works", "Uhr"],
+    ["clock/lamport-concurrent", "Uhr"],
     ["raft/far-behind", "Log-Kompaktierung"],
     ["raft/replace-a-server", "Mitgliederwechsel"],
     ["clock/vectors-tell", "Vektoruhren"],

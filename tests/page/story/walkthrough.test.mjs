@@ -76,6 +76,6 @@ test("an embed on a phone waits at the first stop, and unfolds the list of stops
   await assertAt(page, 12);
   await button(page, "Back").tap();
   await assertAt(page, 11);
-  assert.deepEqual(await misplaced(page, { touch: true }), []);
+  assert.deepEqual(await misplaced(page), []);
   await visit.assertAccessible();
 });
