@@ -94,6 +94,11 @@ test("a Raft that ignores advice passes the two stages that give it", async (t) 
   assert.deepEqual(await judge(open(t, "log"), code), { text: "passed" });
 });
 
+test("a new leader may send its whole log", async (t) => {
+  const code = solution("raft/calls", ["[log.length + 1, 0]", "[1, 0]"]);
+  assert.deepEqual(await judge(open(t, "log"), code), { text: "passed" });
+});
+
 test("a timer that restarts at a refused vote fails only in a run that misses the deadline", async (t) => {
   const code = solution("raft/calls", ["const isFree =", "if (body.term === term) resetTimer(); $&"]);
   const lab = openOwn(t, "log", "Only the old leader can win");
