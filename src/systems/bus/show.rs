@@ -51,10 +51,10 @@ fn count(key: &'static str, count: usize) -> Field {
     field(key, int(count as u64))
 }
 
-/// Only the rules of a built-in design have translated names.
+/// A rule with a built-in name is translated in any design, as a node is.
 pub(super) fn rule_name(world: &World<EventBus>, lang: Lang, rule: usize) -> &str {
     let name = &world.deployment().design.rules[rule].name;
-    words::text(lang, &format!("bus.name.{name}")).filter(|_| world.plan().design.is_none()).unwrap_or(name)
+    words::text(lang, &format!("bus.name.{name}")).unwrap_or(name)
 }
 
 pub(super) fn describe_node(world: &World<EventBus>, node: NodeId) -> NodeDisplay {
