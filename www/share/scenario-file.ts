@@ -31,7 +31,7 @@ export async function openScenario(app: App, file: File) {
 }
 
 /** Says how to verify a lesson that the page has not played. An exercise has its tests instead. */
-function unverified({ lab }: App, file: string) {
+export function unverified({ lab }: App, file: string) {
   if (lab?.exercise()) return [];
   const command = `npx netsplit-page verify ${file}`;
   return [t("The page does not verify files with code, a search or a very long run. Use: {command}", { command })];

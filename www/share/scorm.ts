@@ -10,7 +10,7 @@ import { language, t } from "../ui/language.ts";
 import { button } from "../ui/templates.ts";
 import { addressOfStart } from "./embed-opening.ts";
 import { save } from "./run-file.ts";
-import { verifyLesson } from "./scenario-file.ts";
+import { unverified, verifyLesson } from "./scenario-file.ts";
 import type { Assignment } from "./scorm-package.ts";
 
 /** Empty for a run without a goal to grade. */
@@ -34,7 +34,12 @@ async function verifyAndSave(app: App, said: HTMLElement) {
   const { lesson } = app.run.need().plan();
   const pack = async () => savePackage({ title, address: await addressOfStart(app), scenario: id }, said);
   const anyway = { label: t("Save the package anyway"), run: () => tracked(pack()) };
-  if (!lesson || verifyLesson(app, title, lesson, anyway)?.passed !== false) await pack();
+  const verified = lesson ? verifyLesson(app, title, lesson, anyway) : null;
+  if (verified?.passed === false) return;
+  // A plan does not keep the name of its file.
+  const notice = verified?.skipped ? unverified(app, "FILE.toml") : [];
+  await pack();
+  said.textContent ||= notice.join(" ");
 }
 
 export const canPack = () => !IS_ONE_FILE && isPublished();
