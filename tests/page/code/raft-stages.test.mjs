@@ -96,7 +96,7 @@ test("a Raft that ignores advice passes the two stages that give it", async (t) 
 
 test("a new leader may send its whole log", async (t) => {
   const code = solution("raft/calls", ["[log.length + 1, 0]", "[1, 0]"]);
-  assert.deepEqual(await judge(open(t, "log"), code), { text: "passed" });
+  assert.deepEqual(await judge(openOwn(t, "log"), code), { text: "passed" });
 });
 
 test("a timer that restarts at a refused vote fails only in a run that misses the deadline", async (t) => {
