@@ -33,6 +33,7 @@ jobs:
           key: debian-tools-${{ hashFiles('scripts/env', 'Cargo.lock') }}
       # The container runs as root, and Firefox refuses to start in GitHub's home folder, which belongs to another user.
       - run: HOME=/root .ci/run
+      - run: HOME=/root scripts/test cases
 
   # The command has code for each operating system, which must compile before a release needs it.
   check:

@@ -288,7 +288,7 @@ test("typing replaces the course with results that name their kind and track", a
   const searchbox = layer(page).getByRole("searchbox");
   await searchbox.fill("fencing");
   const { name } = course.tracks.find(({ id }) => id === "lock");
-  await cards(page).filter({ hasText: "A paused client without fencing tokens" }).getByText(`Lesson 3 · ${name}`).waitFor();
+  await cards(page).filter({ hasText: "A paused client without fencing tokens" }).getByText(`Lesson 4 · ${name}`).waitFor();
   await cards(page).getByText(`Variant · ${name}`).first().waitFor();
   await searchbox.fill("zzzz");
   await layer(page)
