@@ -119,14 +119,6 @@ export class Embed {
     return this.app;
   }
 
-  /** Replaces the run in the loaded lab. Returns false if the address is refused. */
-  async open(app: App, address: string) {
-    const { loadForHost, toOpening } = await import("./lab.ts");
-    const isOpen = (await loadForHost(app, address)) && (await app.navigation.replace(address));
-    if (isOpen) await toOpening(app, this.options);
-    return isOpen;
-  }
-
   setTheme(theme: Theme) {
     this.#theme = document.documentElement.dataset.theme = theme;
     this.poster.setTheme(theme);

@@ -94,7 +94,7 @@ export async function openLab(
 }
 
 /** Loads an address's module for the host, without a dialog that would take its focus. Returns false after reporting a failure. */
-export async function loadForHost({ wasm, caption }: App, address: string) {
+async function loadForHost({ wasm, caption }: App, address: string) {
   const module = moduleOf(address);
   if (wasm.coreFor(module)) return true;
   const progress = document.createElement("netsplit-download");
@@ -108,6 +108,13 @@ export async function loadForHost({ wasm, caption }: App, address: string) {
   const isLoaded = await wasm.loadFor(module, untilFailure);
   progress.remove();
   return isLoaded;
+}
+
+/** Replaces the run in the loaded lab. Returns false if the address is refused. */
+export async function openForHost(app: App, address: string, options: EmbedOptions) {
+  const isOpen = (await loadForHost(app, address)) && (await app.navigation.replace(address));
+  if (isOpen) await toOpening(app, options);
+  return isOpen;
 }
 
 /** Moves a newly opened run to where the embed opens. */

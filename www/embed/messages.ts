@@ -171,8 +171,9 @@ async function obey(embed: Embed, command: Command, tell: Tell): Promise<Outcome
       return {};
     }
     case "open": {
+      const { openForHost } = await import("./lab.ts");
       const run = app.run.n;
-      const opened = embed.open(app, command.address);
+      const opened = openForHost(app, command.address, embed.options);
       const onItsWay = new Promise((answer) => setTimeout(() => answer(app.run.n !== run), ARRIVES_MS));
       return (await Promise.race([opened, onItsWay])) || (await opened)
         ? {}

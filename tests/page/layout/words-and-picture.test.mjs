@@ -13,8 +13,8 @@ const SMALL_EMBED = { width: 640, height: 420 };
 
 const box = (page, selector) => boxOf(page.locator(selector));
 
-async function openEmbed(t, query, lesson = LESSON) {
-  const visit = await lab.visit(t, { path: `embed.html${query}${lesson}`, size: SMALL_EMBED, calm: true, started: false });
+async function openEmbed(t, query) {
+  const visit = await lab.visit(t, { path: `embed.html${query}${LESSON}`, size: SMALL_EMBED, calm: true, started: false });
   await visit.page.locator(".poster-play").click();
   await visit.started();
   return visit;
@@ -48,7 +48,7 @@ async function assertAboveInSmallest(page, selector) {
 }
 
 test("an embed asks for the prediction before its step, and explains its ending beside the picture", async (t) => {
-  const visit = await openEmbed(t, "?story=1", "#lock/first-lock");
+  const visit = await openEmbed(t, "?story=1");
   const { page } = visit;
   await reachPrediction(page);
   assert.deepEqual(await main(page).allInnerTexts(), ["Make a prediction"]);
