@@ -5,9 +5,10 @@ import { guard } from "lit-html/directives/guard.js";
 import type { App } from "../app/app.ts";
 import type { Exercise, TestReport, TestResult } from "../netsplit.js";
 import { nextLink } from "../story/onward.ts";
-import { icon, verdictIcon } from "../ui/icons.ts";
+import { icon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
 import { button } from "../ui/templates.ts";
+import { verdictIcon } from "../ui/verdict-icon.ts";
 import { type Tests, testsOf } from "./tests.ts";
 
 type Status = Parameters<typeof verdictIcon>[0];

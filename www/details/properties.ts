@@ -6,9 +6,9 @@ import type { App } from "../app/app.ts";
 import { capital } from "../history/verdict.ts";
 import type { EventRow, StandingRow, VerdictRow } from "../netsplit.js";
 import { h, redraw } from "../ui/dom.ts";
-import { verdictIcon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
 import { TabPart } from "../ui/part.ts";
+import { verdictIcon } from "../ui/verdict-icon.ts";
 import { time, unbroken } from "../ui/words.ts";
 import "../explorer/panel.ts";
 

@@ -2,8 +2,9 @@
 
 import type { Sample, Stretch } from "../netsplit.js";
 import { h, redraw, setText } from "../ui/dom.ts";
-import { icon, verdictIcon } from "../ui/icons.ts";
+import { icon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
+import { verdictIcon } from "../ui/verdict-icon.ts";
 import { exactTime, time, unbroken } from "../ui/words.ts";
 import { middleOf, roundStep } from "./axis.ts";
 import type { Hand } from "./hand.ts";

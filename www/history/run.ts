@@ -4,9 +4,9 @@ import type { ConsistencyModel, HistoryCheck, StandingRow } from "../netsplit.js
 import type { Stage } from "../stage/stage.ts";
 import { ruleNotice } from "../story/quiet.ts";
 import { h, redraw } from "../ui/dom.ts";
-import { verdictIcon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
+import { verdictIcon } from "../ui/verdict-icon.ts";
 import { Lanes } from "./lanes.ts";
 import { capital, drawVerdict, modelNames } from "./verdict.ts";
 

@@ -3,9 +3,9 @@
 import type { App } from "../app/app.ts";
 import type { RunSummary } from "../netsplit.js";
 import { h, redraw } from "../ui/dom.ts";
-import { verdictIcon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
+import { verdictIcon } from "../ui/verdict-icon.ts";
 
 export const runButton = (app: App, { run, name, violated }: RunSummary, label = name) =>
   h(

@@ -6,10 +6,11 @@ import type { Lab, RunSummary, VerdictRow } from "../netsplit.js";
 import { isQuiet, ruleNotice } from "../story/quiet.ts";
 import { h, redraw, setText } from "../ui/dom.ts";
 import { tighten } from "../ui/fit.ts";
-import { icon, verdictIcon } from "../ui/icons.ts";
+import { icon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
 import { openMenu } from "../ui/menu.ts";
 import { Part } from "../ui/part.ts";
+import { verdictIcon } from "../ui/verdict-icon.ts";
 
 /** The text of the properties chip. A dead cluster violates no check either, so the words do not say that all is well. */
 function summary(failed: number, passed: number, unknown: number) {
