@@ -32,11 +32,12 @@ export function playgroundLink(app: App, scenario: ScenarioText): HTMLElement | 
 
 /** The reader's place in the track, the scenarios that Next does not lead to, and the sources. */
 export function related(app: App, scenario: ScenarioText): HTMLElement {
+  const linksSources = scenario.id !== "" && app.run.allowsLinks;
   return h(
     "div",
     { class: "related" },
     app.run.offersLinks && otherWays(app, scenario),
-    titledList("sources", t("Sources"), scenario.id === "" ? scenario.sources : scenario.sources.map(linkedSource)),
+    titledList("sources", t("Sources"), linksSources ? scenario.sources.map(linkedSource) : scenario.sources),
   );
 }
 
