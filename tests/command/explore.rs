@@ -113,20 +113,18 @@ fn a_finding_replays_from_its_file_and_its_link() {
 }
 
 #[test]
-fn a_saved_finding_demands_only_its_goal_and_any_other_file_is_told_of_a_harmless_rule() {
+fn a_saved_finding_demands_only_its_goal_and_any_other_file_demands_more() {
     let leader = ["--until", "1 server with role = leader", "--save", "explore only goal.toml"];
     netsplit("explore --system raft --mutant even_majority", &leader, 1);
     netsplit("verify", &["explore only goal.toml"], 0);
     let folder = std::path::Path::new(env!("CARGO_TARGET_TMPDIR"));
     let saved = std::fs::read_to_string(folder.join("explore only goal.toml")).expect("the saved file");
-    let edits = [
-        (saved.replace("finding/", "mine/"), 0, "does not violate election-safety"),
-        (saved.replace("1 server with", "3 servers with"), 1, "never"),
-    ];
-    for (text, status, complaint) in edits {
+    let edits =
+        [(saved.replace("finding/", "mine/"), "election-safety"), (saved.replace("1 server with", "3 servers with"), "never")];
+    for (text, complaint) in edits {
         std::fs::write(folder.join("explore-edited.toml"), text).expect("a writable folder");
-        let (out, notices) = netsplit("verify explore-edited.toml", &[], status);
-        assert!(out.contains(complaint) || notices.contains(complaint), "{out}{notices}");
+        let (out, _) = netsplit("verify explore-edited.toml", &[], 1);
+        assert!(out.contains(complaint), "{out}");
     }
 }
 

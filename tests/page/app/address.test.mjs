@@ -15,7 +15,7 @@ test("back and forward go between runs also where each is looked at otherwise, a
   await go(page, "#raft/split-vote");
   await opens(page, "raft/split-vote");
   // The look of the run before is not that of this one.
-  await tabSelected(page, "Cluster");
+  await tabSelected(page, "Lanes");
   await page.waitForFunction(() => location.search === "");
   await page.goBack();
   await opens(page, "raft/leader-crash");
@@ -23,7 +23,7 @@ test("back and forward go between runs also where each is looked at otherwise, a
   await page.waitForFunction(() => location.search === "?view=log");
   await page.goForward();
   await opens(page, "raft/split-vote");
-  await tabSelected(page, "Cluster");
+  await tabSelected(page, "Lanes");
 });
 
 test("back and forward open and close the catalogue also where the query differs", async (t) => {
