@@ -223,7 +223,12 @@ fn the_run_of_each_scenario_is_retraced_or_a_gap_is_named() {
     let (mut all, mut retraced, mut without_gaps, mut violations) = (0, 0, 0, 0);
     let mut named = BTreeMap::new();
     let scenarios = library::all().iter().filter(|scenario| !systems::runs_programs(&scenario.system));
-    for scenario in scenarios.step_by(crate::sample_or_all(20, 1)) {
+    for (index, scenario) in scenarios.enumerate() {
+        // These runs are short, and give every sample a violation that a search can retrace.
+        let is_always_tried = matches!(scenario.system.as_str(), "paxos" | "commit") && !scenario.plan.mutants.is_empty();
+        if !is_always_tried && !index.is_multiple_of(crate::sample_or_all(20, 1)) {
+            continue;
+        }
         let compiled = library::compiled(&scenario.id).unwrap().unwrap();
         for plan in compiled.plan.runs().iter().map(|which| systems::alone(&compiled.plan, *which)) {
             let origin = Origin::new(&plan, Moment::default(), &Goal::AnyViolation).unwrap();
