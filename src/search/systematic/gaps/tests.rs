@@ -224,9 +224,9 @@ fn the_run_of_each_scenario_is_retraced_or_a_gap_is_named() {
     let mut named = BTreeMap::new();
     let scenarios = library::all().iter().filter(|scenario| !systems::runs_programs(&scenario.system));
     for (index, scenario) in scenarios.enumerate() {
-        // These runs are short, and give every sample a violation that a search can retrace.
-        let is_always_tried = matches!(scenario.system.as_str(), "paxos" | "commit") && !scenario.plan.mutants.is_empty();
-        if !is_always_tried && !index.is_multiple_of(crate::sample_or_all(20, 1)) {
+        // A sample also tries each broken rule, until it has retraced one violation.
+        let is_needed = violations == 0 && !scenario.plan.mutants.is_empty();
+        if !is_needed && !index.is_multiple_of(crate::sample_or_all(20, 1)) {
             continue;
         }
         let compiled = library::compiled(&scenario.id).unwrap().unwrap();
