@@ -507,7 +507,10 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
         "Hint (hinted handoff): A copy that a stand-in keeps for an unreachable replica, and hands over when that replica is back.",
     ),
     ("glossary.store.last-writer", "Last writer wins: Of two values, the one with the later timestamp stays."),
-    ("glossary.store.version-vector", "Version vector: One counter per replica, which tells what writes a value has seen. If neither of two values has seen the other, they conflict."),
+    (
+        "glossary.store.version-vector",
+        "Version vector: One counter per replica, which tells what writes a value has seen. If neither of two values has seen the other, they conflict.",
+    ),
     ("glossary.store.sibling", "Siblings: Values kept side by side because a client wrote without reading the other value."),
     (
         "glossary.store.crdt",
