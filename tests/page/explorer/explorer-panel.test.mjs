@@ -74,7 +74,7 @@ test("a laptop shows the chart with the result and its numbered steps, and a lin
   await chip(page, "step 3 of 8").waitFor();
 
   await button(page, "Share…").click();
-  await button(page.getByRole("dialog"), "Make a lesson").waitFor();
+  await page.getByRole("dialog").getByRole("button", { name: "Make a lesson" }).waitFor();
   const link = await page.getByRole("dialog").getByLabel("Link", { exact: true }).inputValue();
   const other = await lab.visit(t, { path: new URL(link).hash, calm: true });
   await other.page.locator(".chip.violated").waitFor();
