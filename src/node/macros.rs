@@ -42,6 +42,56 @@ macro_rules! messages {
 }
 pub use messages;
 
+/// Declares an enum of the message kinds that a system's checks and views ask for. Events and flights store a kind as its number
+/// in `KINDS`. Each variant gets that number at compile time, so a name that `KINDS` lacks is a compile error.
+macro_rules! kind_enum {
+    ($(#[$doc:meta])* enum $type:ident of $message:ty { $($name:ident),+ $(,)? }) => {
+        $(#[$doc])*
+        #[derive(Clone, Copy, PartialEq)]
+        #[repr(u8)]
+        pub(crate) enum $type {
+            $($name = $crate::node::kind_number(<$message as $crate::node::Message>::KINDS, stringify!($name))),+
+        }
+
+        impl $type {
+            /// The kind with this number, if the enum lists it.
+            pub(crate) fn of(number: u8) -> Option<Self> {
+                match number {
+                    $(_ if number == Self::$name as u8 => Some(Self::$name),)+
+                    _ => None,
+                }
+            }
+        }
+
+        impl From<$type> for u8 {
+            fn from(kind: $type) -> u8 {
+                kind as u8
+            }
+        }
+    };
+}
+pub(crate) use kind_enum;
+
+/// The position of the kind called `name`. It runs at compile time, where iterators and `==` on strings are not available.
+pub(crate) const fn kind_number(kinds: &[super::MessageKind], name: &str) -> u8 {
+    let mut number = 0;
+    while number < kinds.len() {
+        if is_same(kinds[number].name.as_bytes(), name.as_bytes()) {
+            return number as u8;
+        }
+        number += 1;
+    }
+    panic!("the system has no message kind of this name")
+}
+
+const fn is_same(left: &[u8], right: &[u8]) -> bool {
+    match (left, right) {
+        ([], []) => true,
+        ([left, left_rest @ ..], [right, right_rest @ ..]) => *left == *right && is_same(left_rest, right_rest),
+        _ => false,
+    }
+}
+
 /// Declares an enum of timers, each with the name that the lab shows, and implements [`TimerName`](crate::node::TimerName).
 ///
 /// ```

@@ -12,6 +12,7 @@
 mod macros;
 pub mod mutants;
 
+pub(crate) use macros::{kind_enum, kind_number};
 pub use macros::{messages, timers};
 
 use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, OpId, WriteId};

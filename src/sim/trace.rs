@@ -7,6 +7,7 @@ use super::plan::Action;
 use super::traitor::TraitorAct;
 use crate::base::ids::PlaceKind;
 use crate::base::{EventId, Level, NodeId, Note, Place, RunSide};
+use crate::node::TimerName;
 
 /// The kind of event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -71,6 +72,37 @@ impl Loss {
     pub const ALL: [Loss; 5] = [Loss::Chance, Loss::Cut, Loss::ReceiverDown, Loss::QueueFull, Loss::Hand];
 }
 
+/// How a node starts.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Boot {
+    /// The first start of the run.
+    First = 0,
+    /// A restart with the records on its disk.
+    WithDisk = 1,
+    /// A restart that has lost all records.
+    EmptyDisk = 2,
+}
+
+/// Why a node's process ended.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum CrashCause {
+    /// The plan or the user crashed it.
+    Action = 0,
+    /// It ended itself.
+    Exit = 1,
+    /// A broken invariant halted it.
+    Violation = 2,
+}
+
+/// The kind of item that a [`EventKind::Missed`] event skipped.
+#[derive(Clone, Copy)]
+pub(crate) enum MissedItem {
+    /// A generated request or a choice, which the story leaves out.
+    Routine = 0,
+    /// A fault or a request that the plan lists.
+    Planned = 1,
+}
+
 /// One executed event. 48 bytes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Event {
@@ -103,9 +135,6 @@ pub struct EventClass {
 }
 
 impl Event {
-    /// The `detail` of a planned fault or request that was skipped. Generated requests and choices have 0.
-    pub(crate) const MISSED_FAULT: u32 = 1;
-
     /// Keys of what happens in a world, apart from actions: theirs are [`Action::KEYS`].
     pub const KEYS: [&'static str; 12] = [
         "world.started",
@@ -135,6 +164,73 @@ impl Event {
         [self.item, self.id].iter().any(|id| *id != EventId::NONE && id.place().kind() == PlaceKind::Hand)
     }
 
+    /// How the node started, if the event is a start.
+    #[inline]
+    pub(crate) fn boot(&self) -> Option<Boot> {
+        self.decode_detail(EventKind::Started, &[Boot::First, Boot::WithDisk, Boot::EmptyDisk])
+    }
+
+    /// Whether a node starts again, with or without its disk.
+    #[inline]
+    pub(crate) fn is_restart(&self) -> bool {
+        matches!(self.boot(), Some(Boot::WithDisk | Boot::EmptyDisk))
+    }
+
+    /// Why the process ended, if the event is a crash.
+    #[inline]
+    pub(crate) fn crash_cause(&self) -> Option<CrashCause> {
+        self.decode_detail(EventKind::Crashed, &[CrashCause::Action, CrashCause::Exit, CrashCause::Violation])
+    }
+
+    /// Why the message was lost, if the event is a loss.
+    #[inline]
+    pub(crate) fn loss(&self) -> Option<Loss> {
+        self.decode_detail(EventKind::Lost, &Loss::ALL)
+    }
+
+    /// The meaning of `detail`, if the event is of this kind. `meanings` is in the order of their numbers.
+    #[inline]
+    fn decode_detail<T: Copy>(&self, kind: EventKind, meanings: &[T]) -> Option<T> {
+        if self.kind != kind {
+            return None;
+        }
+        meanings.get(self.detail as usize).copied()
+    }
+
+    /// The [figure](crate::node::Message::figure) of a delivered message or of a written record. Other events have none, so
+    /// the caller checks the event's kind.
+    #[inline]
+    pub(crate) fn figure(&self) -> u32 {
+        self.detail
+    }
+
+    /// Whether a message of this kind arrives. The kind must belong to the system that ran the event.
+    #[inline]
+    pub(crate) fn delivers(&self, kind: impl Into<u8>) -> bool {
+        self.kind == EventKind::Delivered && self.sub == kind.into()
+    }
+
+    /// Whether this timer fires. The timer must belong to the system that ran the event.
+    #[inline]
+    pub(crate) fn fires(&self, timer: impl TimerName) -> bool {
+        self.kind == EventKind::TimerFired && self.sub == timer.index()
+    }
+
+    /// Whether the event is an [`Action::Redraw`].
+    pub(crate) fn is_redraw(&self) -> bool {
+        self.kind == EventKind::Acted && self.detail == Action::Redraw(0).number()
+    }
+
+    /// Whether the event is an [`Action::StopDrawing`].
+    pub(crate) fn is_stop_drawing(&self) -> bool {
+        self.kind == EventKind::Acted && self.detail == Action::StopDrawing.number()
+    }
+
+    /// Whether the event skips a fault or a request that the plan lists.
+    pub(crate) fn skips_planned_item(&self) -> bool {
+        self.kind == EventKind::Missed && self.detail == MissedItem::Planned as u32
+    }
+
     /// Whether the event is an act of a traitor.
     #[inline]
     pub(crate) fn is_traitor_act(&self) -> bool {
@@ -149,7 +245,7 @@ impl Event {
     /// Its key in the catalog and its level, by its kind and, for an action, by the action's.
     pub fn class(&self) -> EventClass {
         let (key, level) = match self.kind {
-            EventKind::Started if self.detail == 0 => ("world.started", Level::Everything),
+            EventKind::Started if self.boot() == Some(Boot::First) => ("world.started", Level::Everything),
             EventKind::Started => ("world.restarted", Level::Story),
             EventKind::Delivered => ("world.delivered", Level::Everything),
             EventKind::TimerFired => ("world.timer-fired", Level::Everything),
@@ -160,7 +256,7 @@ impl Event {
             EventKind::Crashed => ("world.crashed", Level::Story),
             EventKind::Paused => ("world.paused", Level::Story),
             EventKind::Resumed => ("world.resumed", Level::Story),
-            EventKind::Lost => match Loss::ALL.get(self.detail as usize) {
+            EventKind::Lost => match self.loss() {
                 // Routine traffic to crashed or partitioned nodes is shown only at full detail.
                 Some(Loss::Cut | Loss::ReceiverDown) => ("world.lost", Level::Everything),
                 _ => ("world.lost", Level::Protocol),
@@ -173,7 +269,7 @@ impl Event {
                 "world.chosen" => ("world.chosen", Level::Protocol),
                 key => (key, Level::Story),
             },
-            EventKind::Missed if self.detail == Event::MISSED_FAULT => ("world.missed", Level::Story),
+            EventKind::Missed if self.skips_planned_item() => ("world.missed", Level::Story),
             EventKind::Missed => ("world.missed", Level::Protocol),
         };
         // The story of a pair tells an action that reaches both runs once. Each run has its own restarts, and may be the only

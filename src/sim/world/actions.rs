@@ -8,7 +8,7 @@ use crate::sim::action::{check_verb, known_verbs};
 use crate::sim::fault_counts::FaultKind;
 use crate::sim::kernel::{EventPlace, Process};
 use crate::sim::plan::{Action, ClockAct, Cut, DiskAct, MessageAct, Refusal};
-use crate::sim::trace::{Event, EventKind, Sink};
+use crate::sim::trace::{Boot, Event, EventKind, MissedItem, Sink};
 
 type RequestOf<D> = <<D as Deployment>::Node as Core>::Request;
 
@@ -50,12 +50,12 @@ impl<D: Deployment> World<D> {
             // One step is one event: the plan makes the item due now, and it runs next.
             return match self.kernel.hasten(chosen) {
                 Ok(()) => self.acted(item, &planned.action, sink),
-                Err(why) => self.missed_as(0, why.number(), item, sink),
+                Err(why) => self.missed_as(MissedItem::Routine, why.number(), item, sink),
             };
         }
         match self.perform(item, &planned.action, sink) {
             Ok(event) => event,
-            Err(why) => self.missed_as(Event::MISSED_FAULT, why.number(), item, sink),
+            Err(why) => self.missed_as(MissedItem::Planned, why.number(), item, sink),
         }
     }
 
@@ -84,7 +84,8 @@ impl<D: Deployment> World<D> {
                 if *empty {
                     self.hosts[node.index()].disk.wipe();
                 }
-                return Ok(self.start(*node, 1 + *empty as u32, item, sink));
+                let boot = if *empty { Boot::EmptyDisk } else { Boot::WithDisk };
+                return Ok(self.start(*node, boot, item, sink));
             }
             Action::Pause(node) => {
                 self.expect(*node, |p| p != Process::Paused, "already-paused")?;

@@ -7,7 +7,7 @@ use crate::node::{Core, Effect, Input, Message, TimerName};
 use crate::sim::disk::{Disk, Pending};
 use crate::sim::kernel::{self, Envelope, EventPlace, Item, Process};
 use crate::sim::plan::Refusal;
-use crate::sim::trace::{Event, EventKind, Loss, Sink};
+use crate::sim::trace::{Boot, Event, EventKind, Loss, MissedItem, Sink};
 use crate::sim::traitor::{Behavior, Face};
 
 impl<D: Deployment> World<D> {
@@ -69,7 +69,7 @@ impl<D: Deployment> World<D> {
             Item::Lose(slot, reason) => self.lose(slot, reason, sink),
             Item::Timer(node, timer, cause) => self.fire(node, timer, cause, sink),
             Item::Write(node) => self.complete_write(node, sink),
-            Item::Start(node) => self.start(node, 0, EventId::NONE, sink),
+            Item::Start(node) => self.start(node, Boot::First, EventId::NONE, sink),
             Item::Generated(client, n) => self.generated(client, n, sink),
             Item::Scripted(client, n) => self.scripted(client, n, sink),
             Item::Planned(n) => self.planned(n, sink),
@@ -133,17 +133,16 @@ impl<D: Deployment> World<D> {
         event
     }
 
-    /// Starts a node; `how`: 0 for the first time, 1 with its disk, 2 with an empty one.
-    pub(super) fn start(&mut self, node: NodeId, how: u32, cause: EventId, sink: &mut (impl Sink + ?Sized)) -> Event {
+    pub(super) fn start(&mut self, node: NodeId, boot: Boot, cause: EventId, sink: &mut (impl Sink + ?Sized)) -> Event {
         self.kernel.run(node);
         let host = &mut self.hosts[node.index()];
         host.core = self.deployment.reboot(node, &host.core);
         let disk = host.disk.read();
         let item = EventId::new(Place::of_node(crate::base::ids::PlaceKind::Node, node), 0);
         let mut event = self.kernel.event(EventKind::Started, EventPlace::Node(node), item, cause);
-        event.detail = how;
-        self.report(&event, &how, sink);
-        if how == 0 {
+        event.detail = boot as u32;
+        self.report(&event, &event.detail, sink);
+        if boot == Boot::First {
             self.schedule_first_operation(node);
         } else {
             self.restart_loop(node, &event);
@@ -209,7 +208,7 @@ impl<D: Deployment> World<D> {
                 self.cancel_pause(client);
                 self.invoke(client, request, item, EventId::NONE, sink)
             }
-            Some(Ok(_)) => self.missed_as(Event::MISSED_FAULT, Refusal::NothingToDo("client-down").number(), item, sink),
+            Some(Ok(_)) => self.missed_as(MissedItem::Planned, Refusal::NothingToDo("client-down").number(), item, sink),
             _ => self.missed(item, sink),
         }
     }
@@ -233,10 +232,11 @@ impl<D: Deployment> World<D> {
     }
 
     pub(super) fn missed(&mut self, item: EventId, sink: &mut (impl Sink + ?Sized)) -> Event {
-        self.missed_as(0, 0, item, sink)
+        self.missed_as(MissedItem::Routine, 0, item, sink)
     }
 
-    pub(super) fn missed_as(&mut self, detail: u32, reason: u8, item: EventId, sink: &mut (impl Sink + ?Sized)) -> Event {
+    pub(super) fn missed_as(&mut self, missed: MissedItem, reason: u8, item: EventId, sink: &mut (impl Sink + ?Sized)) -> Event {
+        let detail = missed as u32;
         let event = Event { detail, sub: reason, ..self.kernel.event(EventKind::Missed, EventPlace::Item, item, EventId::NONE) };
         self.report(&event, &0u8, sink);
         event

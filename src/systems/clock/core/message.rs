@@ -6,7 +6,7 @@ use super::matrix::Matrix;
 use super::stamp::{Actor, Stamp};
 use super::version::VersionVector;
 use crate::base::{Encode, Encoder, NodeId, encode_fields};
-use crate::node::{RecordSummary, messages, timers};
+use crate::node::{RecordSummary, kind_enum, messages, timers};
 use std::sync::Arc;
 
 /// A client's command to a process.
@@ -205,6 +205,11 @@ impl crate::node::Message for Message {
             _ => 0,
         }
     }
+}
+
+kind_enum! {
+    /// The message kinds that checks and views tell apart.
+    enum Kind of Message { Get, Gossip, Sync, TimeReply }
 }
 
 impl Encode for Matrix {

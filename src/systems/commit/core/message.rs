@@ -1,7 +1,7 @@
 //! Messages, records and timers. A `u32` in a message or a record is the number of a transaction.
 
 use crate::base::{NodeId, OpId, encode_fields};
-use crate::node::{self, RecordSummary, messages, timers};
+use crate::node::{self, RecordSummary, kind_enum, messages, timers};
 
 /// A client's request to write a key at every participant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -82,6 +82,11 @@ impl node::Message for Message {
             | Message::InDoubt(number) => number,
         }
     }
+}
+
+kind_enum! {
+    /// The message kinds that checks and views tell apart.
+    enum Kind of Message { Yes }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -3,7 +3,7 @@
 use super::consensus::watches::Watch;
 use crate::base::encode::{items, when};
 use crate::base::{NodeId, encode_fields};
-use crate::node::{RecordSummary, messages, timers};
+use crate::node::{RecordSummary, kind_enum, messages, timers};
 use crate::systems::raft::core as raft;
 use crate::systems::replicated::locks::command::{Lease, Mode, Revision, Sequencer};
 
@@ -212,6 +212,11 @@ impl crate::node::Message for Message {
             _ => 0,
         }
     }
+}
+
+kind_enum! {
+    /// The message kinds that checks and views tell apart.
+    enum Kind of Message { Write }
 }
 
 /// A key as a node keeps it.

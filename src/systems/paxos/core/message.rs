@@ -2,7 +2,7 @@
 
 use super::value::{Ballot, Proposal, SlotNumber, Vote};
 use crate::base::encode_fields;
-use crate::node::{self, RecordSummary, messages, timers};
+use crate::node::{self, RecordSummary, kind_enum, messages, timers};
 use crate::systems::raft::core as raft;
 use crate::systems::replicated::machine::ApplyResult;
 use std::sync::Arc;
@@ -92,6 +92,11 @@ impl node::Message for Message {
             _ => self.ballot().unwrap_or(0) as u32,
         }
     }
+}
+
+kind_enum! {
+    /// The message kinds that checks and views tell apart.
+    enum Kind of Message { Prepare, Promise, Accept, Accepted }
 }
 
 /// A record on disk.

@@ -2,7 +2,7 @@
 
 use super::database::Database;
 use crate::base::{NodeId, OpId, encode_fields};
-use crate::node::{RecordSummary, Slot, messages, timers};
+use crate::node::{RecordSummary, Slot, kind_enum, messages, timers};
 use crate::systems::raft::core as raft;
 use crate::systems::replicated::kv::{KvResult, Op};
 use crate::systems::router::core::config::Regions;
@@ -201,6 +201,11 @@ impl crate::node::Message for Message {
             Message::Reply(_) | Message::ForwardReply(_) | Message::Assign(_) | Message::Assigned { .. } => 1,
         }
     }
+}
+
+kind_enum! {
+    /// The message kinds that checks and views tell apart.
+    enum Kind of Message { Forward, ForwardReply, Replicate, Rebuild, AppendEntries, AppendEntriesResponse }
 }
 
 timers! {

@@ -2,7 +2,7 @@
 
 use super::config::{Config, Regions};
 use crate::base::{Encode, Encoder, NodeId, encode_fields};
-use crate::node::{RecordSummary, messages, timers};
+use crate::node::{RecordSummary, kind_enum, messages, timers};
 
 /// A payment: the same in every region where it is tried.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -250,6 +250,13 @@ impl crate::node::Message for Message {
             Message::Connect { .. } | Message::Connected { .. } => 1,
             Message::QueryOther { n, .. } => n.saturating_add(1),
         }
+    }
+}
+
+kind_enum! {
+    /// The message kinds that checks and views tell apart.
+    enum Kind of Message {
+        QueryOther, Connected, Checked, Report, Requests, Responses, Pay, Paid, Charge, Charged, Change, Changed,
     }
 }
 

@@ -5,7 +5,7 @@ use super::count::Count;
 use super::request::{Request, Response};
 use super::{ap, cp, join};
 use crate::base::{LocalTime, NodeId, encode_fields};
-use crate::node::{self, Core, Effect, Effects, Input, MessageKind, RecordSummary, Slot, TimerName};
+use crate::node::{self, Core, Effect, Effects, Input, MessageKind, RecordSummary, Slot, TimerName, kind_enum};
 use std::sync::Arc;
 
 /// A part of one store or of the other. A run has only one kind.
@@ -167,6 +167,11 @@ impl node::Message for Message {
             Message::Cp(message) => message.figure(),
         }
     }
+}
+
+kind_enum! {
+    /// The message kinds that checks and views tell apart.
+    enum Kind of Message { Query, Update, Read, Write, Fetch, Replicate }
 }
 
 impl TimerName for Timer {
