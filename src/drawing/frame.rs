@@ -27,6 +27,11 @@ pub(crate) trait ViewFrame {
         self.say(key, &[])
     }
 
+    /// The short form of a word, whose key ends in `.short`. It is empty if the catalog has none.
+    fn short_word(&self, key: &str) -> String {
+        words::text(self.lang(), &[Self::WORDS, key, ".short"].concat()).unwrap_or_default().to_owned()
+    }
+
     fn numbered(&self, key: &str, n: u64) -> String {
         self.say(key, &[("n", &n.to_string())])
     }

@@ -5,6 +5,7 @@ use super::geometry::{Area, Point};
 use super::label::{Label, fitting};
 use super::scene::{Anchor, Dash, Role, Shape, Text};
 use super::sheet::{Sheet, rounded};
+use super::text::joined;
 use super::value::{Value, ValueState};
 
 /// The height of the form whose titles stand left of their rows.
@@ -21,13 +22,33 @@ pub(crate) enum Mark {
     Refused,
 }
 
+/// The size of a quorum. The default is not shown.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Count {
+    /// `3 of 5`.
+    text: String,
+    /// `3/5`.
+    short: String,
+}
+
+impl Count {
+    /// `members` of `all` servers, which `text` says in the viewer's language.
+    pub(crate) fn share(members: usize, all: usize, text: String) -> Count {
+        Count { text, short: format!("{members}/{all}") }
+    }
+
+    /// A number without a total.
+    pub(crate) fn bare(members: usize) -> Count {
+        Count { text: members.to_string(), short: members.to_string() }
+    }
+}
+
 /// One row.
 #[derive(Clone, Debug)]
 pub(crate) struct Quorum {
     /// `Has x = 9`.
     pub(crate) title: String,
-    /// `3 of 5`.
-    pub(crate) count: String,
+    pub(crate) count: Count,
     pub(crate) hue: Role,
     /// The value in a member's box, such as `9`. Without one, members are discs with a tick.
     pub(crate) value: Option<String>,
@@ -44,6 +65,8 @@ pub(crate) struct Tally {
     pub(crate) lower: Option<Quorum>,
     /// A sentence at the foot, if there is room. May be empty.
     pub(crate) remark: String,
+    /// The remark in a strip, where it stands beside the names: `Not committed`. May be empty.
+    pub(crate) short_remark: String,
 }
 
 impl Tally {
@@ -51,7 +74,7 @@ impl Tally {
     pub(crate) fn text(&self) -> String {
         let sentence = |row: &Quorum| {
             let members = self.names.iter().zip(&row.marks).filter(|(_, mark)| **mark == Mark::In).map(|(name, _)| &**name);
-            let count = if row.count.is_empty() { String::new() } else { format!(" ({})", row.count) };
+            let count = if row.count.text.is_empty() { String::new() } else { format!(" ({})", row.count.text) };
             format!("{}{count}: {}. ", row.title, Vec::from_iter(members).join(", "))
         };
         (self.rows().map(sentence).collect::<String>() + &self.remark).trim().to_owned()
@@ -83,8 +106,7 @@ impl Tally {
         sheet.panel(used, Fill::Solid(Role::Raised));
         for (row, y) in self.rows().zip([inner.top + size * 0.7, bottom - size * 0.7]) {
             let name = Label::new(&row.title, size, row.hue).bold();
-            let numbers = Vec::from_iter(row.count.split(' ').filter(|word| word.starts_with(char::is_numeric))).join("/");
-            let counts = [&row.count, &numbers].map(|text| Label::new(text, size, row.hue));
+            let counts = [&row.count.text, &row.count.short].map(|text| Label::new(text, size, row.hue));
             let count = fitting(counts, inner.width - name.width() * 12.0 / size - 10.0, title).unwrap_or_default();
             sheet.write(&name.within(inner.width - count.width() - 9.0), Point::new(inner.left + 2.0, y), Anchor::Start);
             sheet.write(&count, Point::new(inner.right() - 2.0, y), Anchor::End);
@@ -105,18 +127,14 @@ impl Tally {
         let (titles, grid) = inner.split_left((inner.width - 30.0 * self.names.len() as f64).max(inner.width * 0.36));
         let side = (grid.height / 3.1).floor();
         for (row, y) in self.rows().zip([grid.top + side / 2.0, grid.bottom() - side / 2.0]) {
-            let wordings = [
-                format!("{}: {}", row.title, row.count).trim_end_matches([':', ' ']).to_owned(),
-                row.title.clone(),
-                row.count.clone(),
-            ];
+            let count = &row.count.text;
+            let both = joined([&row.title, count], ": ");
+            let wordings = [&both, &row.title, count];
             let label = Label::first_within(wordings.map(|text| Label::new(text, 13.0, row.hue).bold()), titles.width - 8.0);
             sheet.write(&label, Point::new(titles.left + 3.0, y), Anchor::Start);
         }
-        // The remark's first clause has room beside the names.
-        let clause = Label::new(self.remark.split([':', '.']).next().unwrap_or_default(), 12.0, Role::Ink);
-        let clause = Label::first_within([clause], titles.width - 8.0);
-        sheet.write(&clause, Point::new(titles.left + 3.0, grid.top + side * 1.55), Anchor::Start);
+        let remark = Label::first_within([Label::new(&self.short_remark, 12.0, Role::Ink)], titles.width - 8.0);
+        sheet.write(&remark, Point::new(titles.left + 3.0, grid.top + side * 1.55), Anchor::Start);
         self.draw_grid(sheet, grid, side);
         used
     }

@@ -155,7 +155,11 @@ impl Texts for RunTexts<'_> {
     }
 
     fn chips(&self) -> Vec<Chip> {
-        self.0.stage_chips(&ViewOptions { verdicts_elsewhere: true, ..ViewOptions::default() })
+        self.0.stage_chips(&ViewOptions { verdicts_elsewhere: true, ..ViewOptions::default() }).chips
+    }
+
+    fn short_chips(&self) -> Vec<String> {
+        self.0.stage_chips(&ViewOptions { verdicts_elsewhere: true, ..ViewOptions::default() }).short_texts
     }
 }
 

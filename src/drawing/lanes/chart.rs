@@ -139,8 +139,13 @@ pub(crate) enum PinKind {
     Write,
     /// Points away from the lane.
     Read,
-    /// A write that the lane drops. It ends in a cross, with this reason beside it, or only its part after the last comma.
-    Discarded(String),
+    /// A write that the lane drops. It ends in a cross, with the reason beside it.
+    Discarded {
+        /// `lower timestamp, discarded`.
+        reason: String,
+        /// The reason on a crowded lane: `discarded`.
+        short: String,
+    },
 }
 
 /// A copy on its way between two lanes. At each end it touches the band of its hue, if there is one.
@@ -155,6 +160,8 @@ pub(crate) struct Arrow {
     pub(crate) end: ArrowEnd,
     /// A few words beside the arrow, or beside its cross: `older, discarded`.
     pub(crate) label: String,
+    /// The words beside a cross at which the label has no room: `discarded`. An arrow without a label shows none.
+    pub(crate) short: String,
     /// The message that a click selects. Without one, it selects `event`.
     pub(crate) message: Option<EventId>,
     pub(crate) event: EventId,
@@ -164,7 +171,7 @@ impl Arrow {
     /// A copy that arrives, without a label.
     pub(crate) fn new(from: (usize, u64), to: (usize, u64), hue: Role) -> Arrow {
         let (kind, end) = (ArrowKind::Copy, ArrowEnd::Arrives);
-        Arrow { from, to, hue, kind, end, label: String::new(), message: None, event: EventId::NONE }
+        Arrow { from, to, hue, kind, end, label: String::new(), short: String::new(), message: None, event: EventId::NONE }
     }
 }
 

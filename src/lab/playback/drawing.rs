@@ -16,7 +16,7 @@ use crate::sim::plan::Action;
 use crate::systems::diagram::DiagramInput;
 use crate::systems::past::Past;
 use crate::systems::{ViewInput, entry, own_cluster, views_of};
-use crate::view::cluster::{Chip, ClusterInput, Context, draw_chips, run_scene};
+use crate::view::cluster::{Chip, ChipRow, ClusterInput, Context, draw_chips, run_scene};
 use crate::view::history::{HistoryView, Position};
 use crate::view::rows::RowContext;
 use crate::view::space_time;
@@ -115,31 +115,34 @@ impl Playback {
 
     /// Draws a view below the strip of chips.
     fn beneath_chips(&self, options: &ViewOptions, draw: impl FnOnce(&ViewOptions) -> Scene) -> Scene {
-        let chips = self.stage_chips(options);
+        let ChipRow { chips, short_texts } = self.stage_chips(options);
         let lower = if chips.is_empty() { 0.0 } else { STRIP };
         let mut scene = draw(&ViewOptions { height: options.height - lower, ..options.clone() });
         scene.lower(lower);
-        draw_chips(&mut scene.shapes, &chips, Point::new(12.0, STRIP / 2.0), options.width);
+        draw_chips(&mut scene.shapes, &chips, &short_texts, Point::new(12.0, STRIP / 2.0), options.width);
         scene
     }
 
     /// The height of the strip of status chips in pixels; 0 if there are no chips.
     pub(super) fn strip_above(&self, options: &ViewOptions) -> f64 {
-        if self.stage_chips(options).is_empty() { 0.0 } else { STRIP }
+        if self.stage_chips(options).chips.is_empty() { 0.0 } else { STRIP }
     }
 
     /// The left and right x, in pixels, of the chips for broken rules on a stage of this width without verdict chips.
     pub fn broken_rule_chips(&self, width: f64) -> Option<(f64, f64)> {
-        let chips = self.run_chips(&ViewOptions { verdicts_elsewhere: true, ..ViewOptions::default() });
+        let ChipRow { chips, short_texts } = self.run_chips(&ViewOptions { verdicts_elsewhere: true, ..ViewOptions::default() });
         let first = chips.iter().position(|chip| !chip.violated)?;
-        let end = |chips: &[Chip]| draw_chips(&mut Vec::new(), chips, Point::new(12.0, 0.0), width);
+        let end = |chips: &[Chip]| draw_chips(&mut Vec::new(), chips, &short_texts, Point::new(12.0, 0.0), width);
         Some((end(&chips[..first]), end(&chips).min(width)))
     }
 
     /// The status chips shown in every view.
-    pub(in crate::lab) fn stage_chips(&self, options: &ViewOptions) -> Vec<Chip> {
+    pub(in crate::lab) fn stage_chips(&self, options: &ViewOptions) -> ChipRow {
         let mut chips = self.run_chips(options);
-        chips.extend(self.shared_fault_text().map(|text| Chip { text, violated: false }));
+        if let Some(fault) = self.shared_fault_text() {
+            let text = words::format(self.row_context().lang, "chip.all-links", &[("fault", &fault)]);
+            chips.push(Chip { text, violated: false }, &fault);
+        }
         chips
     }
 
@@ -151,41 +154,44 @@ impl Playback {
         !self.is_recording() && (run.program().is_none() && run.cluster().nodes() > 2 || is_readers())
     }
 
-    /// `All links: 30 % lost`.
+    /// The fault that all links have: `30 % lost`.
     fn shared_fault_text(&self) -> Option<String> {
         if !self.names_shared_fault() {
             return None;
         }
         let RowContext { lang, names } = *self.row_context();
-        let fault = words::link_fault(lang, &shared_fault::of(self.session.run())?, &names);
-        Some(words::format(lang, "chip.all-links", &[("fault", &fault)]))
+        Some(words::link_fault(lang, &shared_fault::of(self.session.run())?, &names))
     }
 
     /// The chips for a mismatch with the opened link, violations and broken rules.
-    fn run_chips(&self, options: &ViewOptions) -> Vec<Chip> {
+    fn run_chips(&self, options: &ViewOptions) -> ChipRow {
         let RowContext { lang, names } = *self.row_context();
-        let mut chips = Vec::new();
+        let mut chips = ChipRow::default();
         if self.provenance().is_some_and(|provenance| provenance.matches == Some(false)) {
-            chips.push(Chip { text: words::format(lang, "chip.not-sent", &[]), violated: true });
+            chips.push(Chip { text: words::format(lang, "chip.not-sent", &[]), violated: true }, "");
         }
         let backdated = Past::of(self).backdated();
         if !options.verdicts_elsewhere && (self.session.run().fallen() > 0 || backdated.is_some()) {
             let verdicts = if backdated.is_some() { self.shown_verdicts() } else { self.session.run().verdicts() };
             let violated = verdicts.iter().filter(|verdict| verdict.status == Status::Violated);
             let properties: Vec<&str> = violated.map(|verdict| verdict.property).collect();
-            chips.push(Chip { text: words::violated_properties(lang, &properties), violated: true });
+            let short = if let [only] = properties[..] { words::property_name(lang, only) } else { "" };
+            chips.push(Chip { text: words::violated_properties(lang, &properties), violated: true }, short);
         }
         // The word "broken" would answer the prediction beside the picture.
         let state = if options.verdicts_elsewhere && self.is_outcome_open() { "changed" } else { "broken" };
         let mutants = self.mutants();
         if mutants.len() > 2 {
             let text = words::format(lang, &format!("chip.rules-{state}"), &[("n", &mutants.len().to_string())]);
-            chips.push(Chip { text, violated: false });
+            chips.push(Chip { text, violated: false }, "");
             return chips;
         }
         for mutant in mutants {
             let name = words::mutant_name(lang, names.system, mutant);
-            chips.push(Chip { text: words::format(lang, &format!("chip.rule-{state}"), &[("mutant", name)]), violated: false });
+            chips.push(
+                Chip { text: words::format(lang, &format!("chip.rule-{state}"), &[("mutant", name)]), violated: false },
+                name,
+            );
         }
         chips
     }
@@ -199,7 +205,7 @@ impl Playback {
     fn cluster(&self, options: &ViewOptions) -> Scene {
         let run = self.session.run();
         let verdicts = if run.fallen() > 0 && !self.playing { run.verdicts() } else { Vec::new() };
-        let chips = self.stage_chips(options);
+        let ChipRow { chips, short_texts } = self.stage_chips(options);
         // Show the most recent violation, as the caption does. In a search's result, several may share one instant.
         let position = |property: &str| self.session.violated().iter().find(|(id, _)| *id == property).map(|(_, n)| *n);
         let witnesses = verdicts.iter().filter_map(|verdict| Some((verdict.witness.as_ref()?, position(verdict.property))));
@@ -239,7 +245,7 @@ impl Playback {
             witness: evidence,
             options,
         };
-        run_scene(&input, Some(run), Past::of(self), self.cluster_context(options))
+        run_scene(&input, &short_texts, Some(run), Past::of(self), self.cluster_context(options))
     }
 
     /// An ending explains the cause of a violation, which its evidence may not name. *Show evidence* selects a node, and still dims.

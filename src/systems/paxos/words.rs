@@ -92,6 +92,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("paxos.lanes.promised", "promised {n}"),
     ("paxos.lanes.voted", "voted for {value}"),
     ("paxos.lanes.rejected", "Accept, rejected"),
+    ("paxos.lanes.rejected.short", "rejected"),
     ("paxos.lanes.overtakes", "Prepare {promised} arrives {time} before Accept {ballot}"),
     ("paxos.lanes.overtakes.short", "Prepare {promised} overtakes Accept {ballot}"),
     ("paxos.lanes.earlier", "{n} earlier {n|change|changes}"),

@@ -6,7 +6,7 @@ use crate::drawing::actors::Actors;
 use crate::drawing::callout::Callout;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::scene::Role;
-use crate::drawing::tally::{Mark, Quorum, Tally};
+use crate::drawing::tally::{Count, Mark, Quorum, Tally};
 use crate::drawing::value::ValueState;
 use crate::words::{self, render};
 
@@ -150,8 +150,13 @@ impl ViewFrame for Words<'_> {
 }
 
 impl Words<'_> {
-    fn share(&self, n: usize, of: usize) -> String {
-        self.say("count", &[("n", &n.to_string()), ("of", &of.to_string())])
+    fn share(&self, n: usize, of: usize) -> Count {
+        Count::share(n, of, self.say("count", &[("n", &n.to_string()), ("of", &of.to_string())]))
+    }
+
+    /// A remark on a majority of this size, in full and in short.
+    fn remark(&self, key: &str, majority: u64) -> [String; 2] {
+        [self.numbered(key, majority), self.numbered(&[key, ".short"].concat(), majority)]
     }
 }
 
@@ -166,13 +171,14 @@ impl Majorities {
         let names = (0..self.logs.len() as u16).map(|server| words.name(NodeId(server))).collect();
         if let Some(running) = &self.too_few {
             let upper = self.row(words.word("running"), words.share(running.len(), self.voters.len()), 0, running, &[]);
-            let remark = words.numbered("too-few", self.voters.len() as u64 / 2 + 1);
-            return Some(Tally { names, upper: Quorum { hue: Role::Ink, ..upper }, lower: None, remark });
+            let [remark, short_remark] = words.remark("too-few", self.voters.len() as u64 / 2 + 1);
+            return Some(Tally { names, upper: Quorum { hue: Role::Ink, ..upper }, lower: None, remark, short_remark });
         }
         let first = self.rival.as_ref().map(|rival| self.counted(&words, rival));
         let first = first.or_else(|| self.write.as_ref().map(|write| self.holders(&words, write)));
         let mut rows = first.into_iter().chain(self.group.iter().map(|group| self.counted(&words, group)));
-        Some(Tally { names, upper: rows.next()?, lower: rows.next(), remark: self.remark(&words) })
+        let [remark, short_remark] = self.remark(&words);
+        Some(Tally { names, upper: rows.next()?, lower: rows.next(), remark, short_remark })
     }
 
     /// The callout, and the server that it is about.
@@ -221,11 +227,11 @@ impl Majorities {
             Stage::Committed => "confirmed-first",
         };
         let title = words.say(key, &[("leader", &words.name(group.leader))]);
-        let count = if group.voters == 0 { String::new() } else { words.share(group.members.len(), group.voters) };
+        let count = if group.voters == 0 { Count::default() } else { words.share(group.members.len(), group.voters) };
         self.row(title, count, group.epoch, &group.members, &group.refusers)
     }
 
-    fn row(&self, title: String, count: String, epoch: u64, members: &[NodeId], refusers: &[NodeId]) -> Quorum {
+    fn row(&self, title: String, count: Count, epoch: u64, members: &[NodeId], refusers: &[NodeId]) -> Quorum {
         let mark = |server| match (members.contains(&server), refusers.contains(&server)) {
             (true, _) => Mark::In,
             (false, true) => Mark::Refused,
@@ -240,9 +246,9 @@ impl Majorities {
         servers.iter().filter(|server| self.voters.contains(server)).count()
     }
 
-    /// The sentence below the rows.
-    fn remark(&self, words: &Words<'_>) -> String {
-        let Some(group) = self.group.as_ref().filter(|group| group.voters > 0) else { return String::new() };
+    /// The sentence below the rows, in full and in short.
+    fn remark(&self, words: &Words<'_>) -> [String; 2] {
+        let Some(group) = self.group.as_ref().filter(|group| group.voters > 0) else { return Default::default() };
         let needed = group.voters / 2 + 1;
         let first = self.rival.as_ref().map(|rival| &rival.members).or(self.write.as_ref().map(|write| &write.holders));
         let key = match group.stage {
@@ -252,8 +258,8 @@ impl Majorities {
             _ if group.members.len() < needed => "no-majority",
             Stage::Committed => "committed",
             _ if group.voters == self.voters.len() && first.is_some_and(|first| self.count(first) >= needed) => "overlap",
-            _ => return String::new(),
+            _ => return Default::default(),
         };
-        words.numbered(key, needed as u64)
+        words.remark(key, needed as u64)
     }
 }

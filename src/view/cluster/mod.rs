@@ -6,6 +6,7 @@
 //! Large clusters show less of each node and of each message ([`crate::drawing::layout::Placement`], `message`), and what is out of view is not
 //! drawn at all.
 
+mod chips;
 mod cost;
 mod faces;
 mod frame;
@@ -33,12 +34,11 @@ use crate::contract::run::Run;
 use crate::drawing::actors::DIMMED;
 use crate::drawing::arrangement::{Arrangement, Subject};
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
 use crate::drawing::labels::{Labels, remove_halos};
 use crate::drawing::layout::{self, Naming, Placement, ViewOptions};
 use crate::drawing::legend::Legend;
-use crate::drawing::scene::{Anchor, Form, Role, Scene, Shape, Text};
-use crate::drawing::sheet::{Sheet, rounded};
+use crate::drawing::scene::{Form, Role, Scene, Shape};
+use crate::drawing::sheet::Sheet;
 use crate::drawing::sides::sides_of_links;
 use crate::node::MessageKind;
 use crate::sim::plan::{Cluster, Cut};
@@ -48,6 +48,7 @@ use crate::systems::programs::ProgramFacts;
 use crate::systems::replicated::log_grid;
 use crate::systems::replicated::majorities::Majorities;
 use crate::words::{self, Names};
+pub(crate) use chips::{ChipRow, draw_chips};
 use frame::Frame;
 pub(crate) use headline::Context;
 use program::banner::Banner;
@@ -105,11 +106,17 @@ impl ClusterInput<'_> {
 
 /// Draws the cluster without stored data and results, which only a run has. Ids: `node:0`, `message:...`, `link:0:1`.
 pub fn cluster_scene(input: &ClusterInput<'_>) -> Scene {
-    run_scene(input, None, Past::default(), Context::default())
+    run_scene(input, &[], None, Past::default(), Context::default())
 }
 
 /// Draws the cluster with the data and results of its run.
-pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>, past: Past<'_>, context: Context<'_>) -> Scene {
+pub(crate) fn run_scene(
+    input: &ClusterInput<'_>,
+    short_chips: &[String],
+    run: Option<&dyn Run>,
+    past: Past<'_>,
+    context: Context<'_>,
+) -> Scene {
     // With a traitor's two faces, no single write is followed: the cards compare two, and the logs are small.
     let follows_write = |run: &&dyn Run| run.traitors().iter().all(|traitor| traitor.second_face.is_none());
     let majorities = run.filter(follows_write).and_then(|run| crate::systems::majorities(run, past));
@@ -153,7 +160,7 @@ pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>, past: P
     let in_view = |node: &&NodeView| frame.placements.get(node.id.index()).is_some_and(|placement| frame.sees(placement));
     let nodes: Vec<&NodeView> = input.nodes.iter().filter(in_view).collect();
     let (mut sheet, mut labels, mut chips) = (Sheet::new(options), Labels::new(options), Vec::new());
-    let width = draw_chips(&mut chips, input.chips, Point::new(12.0, layout::STRIP / 2.0 + 4.0), options.width);
+    let width = draw_chips(&mut chips, input.chips, short_chips, Point::new(12.0, layout::STRIP / 2.0 + 4.0), options.width);
     labels.sheet.reserve(Area { left: 0.0, top: 0.0, width, height: chips_height(input) });
     nodes.iter().for_each(|node| labels.sheet.reserve(frame.area(node)));
     inscription::reserve_capsules(&mut labels.sheet, &frame, &nodes);
@@ -265,33 +272,6 @@ fn letters_last(shapes: &mut Vec<Shape>, from: usize) {
     let bold = |shape: &Shape| matches!(&shape.form, Form::Text(text) if text.bold);
     let (bold, plain): (Vec<Shape>, Vec<Shape>) = texts.into_iter().partition(bold);
     shapes.extend(others.into_iter().chain(bold).chain(plain));
-}
-
-/// Chips beside each other, from the left end of the first; returns where another one would begin.
-pub(crate) fn draw_chips(shapes: &mut Vec<Shape>, chips: &[Chip], mut at: Point, width: f64) -> f64 {
-    const CHIPS: usize = 3;
-    let mut sheet = Sheet::new(&ViewOptions::default());
-    for (i, chip) in chips.iter().take(CHIPS).enumerate() {
-        // The first one has its words; the others as far as there is room, else their sign, which says what stands before a colon.
-        let room = width - 4.0 - at.x - (chips.len().min(CHIPS) - i) as f64 * 36.0;
-        let role = if chip.violated { Role::Violated } else { Role::Ink };
-        let short = Label::new(chip.text.split_once(": ").map_or(&*chip.text, |(_, name)| name), Text::LEAST, role);
-        let short = if i == 0 { short.within(room) } else { short };
-        let label = Label::first_within([Label::new(&chip.text, Text::LEAST, role), short], room);
-        let area = Anchor::Start.area(at, if label.width() > 0.0 { label.width() + 38.0 } else { 30.0 }, layout::CHIP);
-        sheet.push(rounded(area, 6.0).filled(Role::Raised).outlined(role, 1.0));
-        if chip.violated {
-            sheet.violation_sign(at.by(15.0, 0.0));
-        } else {
-            // A rule that is struck out.
-            sheet.push(Shape::circle(at.by(15.0, 0.0), 6.5).outlined(Role::Ink, 1.5));
-            sheet.push(Shape::line(at.by(10.5, 4.5), at.by(19.5, -4.5)).outlined(Role::Ink, 1.5));
-        }
-        sheet.write(&label, at.by(29.0, 0.0), Anchor::Start);
-        at.x = area.right() + 6.0;
-    }
-    shapes.extend(sheet.finish(String::new()).shapes);
-    at.x
 }
 
 /// Which hue is which epoch, from the second epoch on, if the nodes are too small to say so.

@@ -156,17 +156,24 @@ impl<'a> Painter<'a> {
         sheet.room.arrows.push((from, to));
     }
 
-    /// Labels the crosses, the newest first. Of `older, discarded` only the last part remains if there is no room for both.
+    /// Labels the crosses, the newest first. A label without room beside its cross is shortened, and then moves along its arrow.
     pub(super) fn label_crosses(&self, sheet: &mut Sheet, strokes: &[Stroke<'_>]) {
+        const CLEAR_HALF_WIDTH: f64 = 22.0;
+        const CLEAR_HALF_HEIGHT: f64 = 5.0;
         for stroke in labeled(strokes).filter(|stroke| stroke.has_cross) {
-            let text = &stroke.arrow.label;
-            let labels = [text, text.rsplit(", ").next().unwrap_or(text)].map(|text| self.words(text, Role::Ink).bold());
-            if !labels.iter().any(|label| self.label_beside(sheet, label, stroke.to)) {
-                self.label_along(sheet, &labels[1], stroke);
+            let Arrow { label, short, .. } = stroke.arrow;
+            if self.label_beside(sheet, &self.words(label, Role::Ink).bold(), stroke.to) {
+                continue;
+            }
+            let shortest = self.words(if short.is_empty() { label } else { short }, Role::Ink).bold();
+            if !self.label_beside(sheet, &shortest, stroke.to) {
+                self.label_along(sheet, &shortest, stroke);
             }
         }
         // Any other words beside a cross would seem to explain it.
-        strokes.iter().filter(|stroke| stroke.has_cross).for_each(|stroke| sheet.reserve(Area::around(stroke.to, 22.0, 5.0)));
+        for stroke in strokes.iter().filter(|stroke| stroke.has_cross) {
+            sheet.reserve(Area::around(stroke.to, CLEAR_HALF_WIDTH, CLEAR_HALF_HEIGHT));
+        }
     }
 
     pub(super) fn label_arrows(&self, sheet: &mut Sheet, strokes: &[Stroke<'_>]) {

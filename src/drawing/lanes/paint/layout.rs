@@ -89,7 +89,7 @@ impl Layout {
 
     /// The distance between a lane and the boxes of its pins.
     pub(super) fn stem(&self, chart: &Chart, lane: usize) -> f64 {
-        let has_cross = chart.lanes[lane].pins.iter().any(|pin| matches!(pin.kind, PinKind::Discarded(_)));
+        let has_cross = chart.lanes[lane].pins.iter().any(|pin| matches!(pin.kind, PinKind::Discarded { .. }));
         let own = if has_cross { self.font * 2.0 } else { self.font * 2.0 - 14.0 };
         own + if lane == 0 { self.strip_above(chart, 0) } else { 0.0 }
     }

@@ -36,9 +36,11 @@ impl Painter<'_> {
             let stem = Area::around(Point::new(self.x(pin.at_us), (stems.edge + stems.end) / 2.0), 4.0, 5.0);
             let area = if visible.len() - index <= BOXES_MAX { self.draw_box(sheet, &visible, index, stems) } else { None };
             self.actors.select_box(sheet, area.unwrap_or(stem), id, || self.tell_pin(lane, pin));
-            if let PinKind::Discarded(reason) = &pin.kind {
-                let mut wordings = [reason.as_str()].into_iter().chain(reason.rsplit_once(", ").map(|(_, last)| last));
-                wordings.any(|text| self.label_beside(sheet, &self.words(text, Role::Ink).bold(), self.pin_cross(pin, stems)));
+            if let PinKind::Discarded { reason, short } = &pin.kind {
+                let cross = self.pin_cross(pin, stems);
+                if !self.label_beside(sheet, &self.words(reason, Role::Ink).bold(), cross) && !short.is_empty() {
+                    self.label_beside(sheet, &self.words(short, Role::Ink).bold(), cross);
+                }
             }
         }
     }
@@ -56,7 +58,7 @@ impl Painter<'_> {
                 sheet.arrow(at, end, pin.hue, 1.2, Head::Filled);
                 sheet.push(Shape::circle(at, 3.5).filled(Role::Paper).outlined(pin.hue, 1.5));
             }
-            PinKind::Discarded(_) => {
+            PinKind::Discarded { .. } => {
                 sheet.push(Shape::line(end, self.pin_cross(pin, stems)).outlined(pin.hue, 1.5));
                 self.cross(sheet, self.pin_cross(pin, stems));
             }

@@ -51,7 +51,7 @@ impl Painter<'_> {
     }
 
     pub(super) fn tell_pin(&self, lane: usize, pin: &Pin) -> String {
-        let reason = if let PinKind::Discarded(reason) = &pin.kind { reason.as_str() } else { "" };
+        let reason = if let PinKind::Discarded { reason, .. } = &pin.kind { reason.as_str() } else { "" };
         let text = joined([&*pin.text, &pin.answer, reason], ", ");
         self.say("operation", &[("lane", self.lane_name(lane)), ("at", &self.time(pin.at_us)), ("text", &text)])
     }

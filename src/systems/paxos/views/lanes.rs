@@ -157,7 +157,8 @@ impl Frame<'_> {
                 chart.bracket = rejection.and_then(|ballots| self.overtaking(arrow.to.0, &flight, ballots));
             }
             let is_new = chart.arrows.iter().all(|other| (other.from.0, &other.label) != (arrow.from.0, &label));
-            chart.arrows.push(Arrow { end, label: if is_new { label } else { String::new() }, ..arrow });
+            let short = if end == ArrowEnd::Discarded { self.short_word("rejected") } else { String::new() };
+            chart.arrows.push(Arrow { end, short, label: if is_new { label } else { String::new() }, ..arrow });
         }
         if chart.arrows.len() > LABELED_MAX {
             chart.arrows.iter_mut().for_each(|arrow| arrow.label.clear());

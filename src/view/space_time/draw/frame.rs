@@ -125,7 +125,13 @@ impl Drawing<'_> {
     /// In a strip above the axis, as every view of a run has them.
     pub(super) fn chips(&mut self) {
         if self.diagram.strip && self.options.chips {
-            draw_chips(&mut self.scene.shapes, &self.texts.chips(), Point::new(12.0, STRIP / 2.0), self.options.width);
+            draw_chips(
+                &mut self.scene.shapes,
+                &self.texts.chips(),
+                &self.texts.short_chips(),
+                Point::new(12.0, STRIP / 2.0),
+                self.options.width,
+            );
         }
     }
 

@@ -100,7 +100,12 @@ impl Reader<'_> {
             _ if self.shows_work() => {}
             None => arrow.to.1 = (arrow.to.1 + self.work_us()).max(self.now_us + 1),
             Some((at_us, None)) => arrow.to.1 = at_us,
-            Some((at_us, reason)) => (arrow.to.1, arrow.end, arrow.label) = (at_us, ArrowEnd::Discarded, self.reason(reason)),
+            Some((at_us, Some(key))) => {
+                arrow.to.1 = at_us;
+                arrow.end = ArrowEnd::Discarded;
+                arrow.label = self.reason(Some(key));
+                arrow.short = self.short_word(key);
+            }
         }
         arrow
     }

@@ -79,7 +79,7 @@ impl Reader<'_> {
         let (ledger, own) = (&self.frame.checks.ledger, &write.version);
         if !after.has(own.dot) {
             let label = self.frame.word(if own.stamp < after.latest() { "discarded.older" } else { "discarded" });
-            return Arrow { end: ArrowEnd::Discarded, label, ..arrow };
+            return Arrow { end: ArrowEnd::Discarded, label, short: self.frame.word("discarded"), ..arrow };
         }
         let mut replaced = before.versions.iter().filter(|it| !after.has(it.dot)).filter_map(|it| ledger.find(write.key, it.dot));
         if !replaced.any(|number| matches!(ledger.get(number).fate, Fate::Overwritten { .. })) {

@@ -112,7 +112,8 @@ impl Reader<'_> {
         match request.write {
             _ if request.op.is_read() => PinKind::Read,
             Some(write @ Write { fate: Fate::Discarded { .. }, .. }) => {
-                PinKind::Discarded(self.frame.say("discarded.at-once", &[("timestamp", &self.timestamp(&write.version))]))
+                let reason = self.frame.say("discarded.at-once", &[("timestamp", &self.timestamp(&write.version))]);
+                PinKind::Discarded { reason, short: self.frame.word("discarded") }
             }
             _ => PinKind::Write,
         }

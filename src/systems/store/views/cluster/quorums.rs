@@ -12,7 +12,7 @@ use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role};
 use crate::drawing::sheet::{Sheet, rounded};
-use crate::drawing::tally::{Mark, Quorum, STRIP, Tally};
+use crate::drawing::tally::{Count, Mark, Quorum, STRIP, Tally};
 use crate::words;
 
 pub(super) struct Quorums<'a> {
@@ -137,6 +137,10 @@ fn overlap(frame: &Frame<'_>, [write, read]: [&Request<'_>; 2]) -> Callout {
     Callout::new(frame.word("disjoint"), reason)
 }
 
+fn share(frame: &Frame<'_>, replied: usize, replicas: usize) -> Count {
+    Count::share(replied, replicas, frame.say("count", &[("n", &replied.to_string()), ("of", &replicas.to_string())]))
+}
+
 /// Draws the tally below the replicas or else at the stage's foot, as large as there is room for.
 fn draw_tally(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout, pair: [&Request<'_>; 2]) -> Option<Area> {
     let replicas = Vec::from_iter(layout.groups.iter().flat_map(|group| &group.replicas));
@@ -151,13 +155,13 @@ fn draw_tally(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout, pair: [&Req
     let area = sizes.flat_map(places).find(|area| sheet.is_free(area.inset(-2.0)) && sheet.room.covered(*area) == 0)?;
     let [upper, lower] = pair.map(|request| Quorum {
         title: titles(frame, request)[usize::from(area.height <= STRIP && area.width < 30.0 * columns + 210.0)].clone(),
-        count: frame.say("count", &[("n", &request.replied.len().to_string()), ("of", &replicas.len().to_string())]),
+        count: share(frame, request.replied.len(), replicas.len()),
         hue: frame.hue(request),
         value: None,
         marks: replicas.iter().map(|replica| if request.replied.contains(replica) { Mark::In } else { Mark::Out }).collect(),
     });
     let names = replicas.iter().map(|replica| frame.name(**replica)).collect();
-    Some(Tally { names, upper, lower: Some(lower), remark: String::new() }.draw(sheet, area))
+    Some(Tally { names, upper, lower: Some(lower), remark: String::new(), short_remark: String::new() }.draw(sheet, area))
 }
 
 /// The value that the latest conflict has removed from all replicas, with the areas of those that hold the other one.

@@ -102,6 +102,7 @@ impl<'a> Frame<'a> {
             return;
         };
         arrow.label = self.word(key);
+        arrow.short = self.short_word(key);
     }
 
     /// The number of phases that a CP request has begun. A retry within a phase is none.

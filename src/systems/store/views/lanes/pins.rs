@@ -26,7 +26,7 @@ impl Frame<'_> {
                 && request.at_us > request.operation.invoked.0
                 && self.is_prompt(request);
             let answered_us = if is_prompt { Some(request.at_us) } else { request.returned_us() };
-            let kind = if request.is_lost { PinKind::Discarded(self.word("request-lost")) } else { pin.kind.clone() };
+            let kind = if request.is_lost { self.discarded("request-lost") } else { pin.kind.clone() };
             let is_context = request.is_write() && self.is_context(request.id());
             let pin =
                 if is_context { Pin::new(request.at_us, kind, CONTEXT, pin.short) } else { Pin { answered_us, kind, ..pin } };
@@ -70,8 +70,12 @@ impl Frame<'_> {
             Some(at_us) if self.is_calm => self.say("done-in", &[("time", &self.duration(at_us - request.operation.invoked.0))]),
             _ => self.outcome(request),
         };
-        let kind = self.discard_reason(request).map_or(PinKind::Write, |key| PinKind::Discarded(self.word(key)));
+        let kind = self.discard_reason(request).map_or(PinKind::Write, |key| self.discarded(key));
         Pin { short, answer, ..Pin::new(request.at_us, kind, self.hue(request.id()), text) }
+    }
+
+    fn discarded(&self, reason_key: &str) -> PinKind {
+        PinKind::Discarded { reason: self.word(reason_key), short: self.short_word(reason_key) }
     }
 
     /// The reason for which a write that has arrived was never stored.

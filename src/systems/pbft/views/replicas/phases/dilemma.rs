@@ -3,7 +3,7 @@
 //! Its tally shows why a smaller quorum is no way out: the votes for the two requests share only traitors.
 
 use crate::drawing::frame::ViewFrame;
-use crate::drawing::tally::{Mark, Quorum, Tally};
+use crate::drawing::tally::{Count, Mark, Quorum, Tally};
 use crate::systems::byzantine::core::signature::{Digest, Kind, Signers};
 use crate::systems::pbft::views::frame::{Frame, hue_of, name_of};
 use crate::systems::pbft::views::replicas::story::Story;
@@ -35,6 +35,7 @@ pub(super) fn tally(frame: &Frame<'_>, story: &Story<'_>) -> Option<Tally> {
         upper: row(frame, &one),
         lower: Some(row(frame, &other)),
         remark: frame.say("dilemma", &args),
+        short_remark: String::new(),
     })
 }
 
@@ -51,7 +52,7 @@ fn row(frame: &Frame<'_>, support: &Support) -> Quorum {
     let request = name_of(support.request);
     Quorum {
         title: frame.say("dilemma.votes", &[("request", &request)]),
-        count: support.voters.count().to_string(),
+        count: Count::bare(support.voters.count()),
         hue: hue_of(support.request),
         value: Some(request),
         marks: frame.config.group.ids().map(|node| if support.voters.contains(node) { Mark::In } else { Mark::Out }).collect(),

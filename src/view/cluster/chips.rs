@@ -1,0 +1,72 @@
+//! The row of chips at the top of a stage, for broken rules and violated properties.
+
+use super::Chip;
+use crate::drawing::geometry::Point;
+use crate::drawing::label::Label;
+use crate::drawing::layout::{self, ViewOptions};
+use crate::drawing::scene::{Anchor, Role, Shape, Text};
+use crate::drawing::sheet::{Sheet, rounded};
+
+const DRAWN_MAX: usize = 3;
+/// The width of a chip that shows only its sign, pixels.
+const SIGN_WIDTH: f64 = 30.0;
+/// The room left of a chip's text, which holds the sign.
+const INDENT: f64 = 29.0;
+/// The room left and right of a chip's text together.
+const PADDING: f64 = INDENT + 9.0;
+const GAP: f64 = 6.0;
+const RIGHT_MARGIN: f64 = 4.0;
+
+/// Chips with their short texts. The released type [`Chip`] cannot get a field for those.
+#[derive(Default)]
+pub(crate) struct ChipRow {
+    pub(crate) chips: Vec<Chip>,
+    /// For each chip, the text on a narrow stage, such as the bare name of a broken rule. It is empty if the chip has none.
+    pub(crate) short_texts: Vec<String>,
+}
+
+impl ChipRow {
+    pub(crate) fn push(&mut self, chip: Chip, short_text: &str) {
+        self.chips.push(chip);
+        self.short_texts.push(short_text.to_owned());
+    }
+}
+
+/// Draws chips side by side, starting at the left end of the first. Returns the x at which another one would begin.
+pub(crate) fn draw_chips(shapes: &mut Vec<Shape>, chips: &[Chip], short_texts: &[String], mut at: Point, width: f64) -> f64 {
+    let chips = &chips[..chips.len().min(DRAWN_MAX)];
+    let mut sheet = Sheet::new(&ViewOptions::default());
+    for (index, chip) in chips.iter().enumerate() {
+        let remaining_signs = (chips.len() - index) as f64 * (SIGN_WIDTH + GAP);
+        let room = width - RIGHT_MARGIN - at.x - remaining_signs;
+        let role = if chip.violated { Role::Violated } else { Role::Ink };
+        let short_text = short_texts.get(index).filter(|text| !text.is_empty()).unwrap_or(&chip.text);
+        let mut short = Label::new(short_text, Text::LEAST, role);
+        // The first chip keeps its words, with an ellipsis if need be. The others shrink to their signs.
+        if index == 0 {
+            short = short.within(room);
+        }
+        let label = Label::first_within([Label::new(&chip.text, Text::LEAST, role), short], room);
+        let chip_width = if label.width() > 0.0 { label.width() + PADDING } else { SIGN_WIDTH };
+        let area = Anchor::Start.area(at, chip_width, layout::CHIP);
+        sheet.push(rounded(area, 6.0).filled(Role::Raised).outlined(role, 1.0));
+        draw_sign(&mut sheet, chip, at);
+        sheet.write(&label, at.by(INDENT, 0.0), Anchor::Start);
+        at.x = area.right() + GAP;
+    }
+    shapes.extend(sheet.finish(String::new()).shapes);
+    at.x
+}
+
+/// Draws the sign of a violation, or else a circle that is struck out.
+fn draw_sign(sheet: &mut Sheet, chip: &Chip, left_end: Point) {
+    const MIDDLE: f64 = SIGN_WIDTH / 2.0;
+    const RADIUS: f64 = 6.5;
+    const ARM: f64 = 4.5;
+    if chip.violated {
+        sheet.violation_sign(left_end.by(MIDDLE, 0.0));
+    } else {
+        sheet.push(Shape::circle(left_end.by(MIDDLE, 0.0), RADIUS).outlined(Role::Ink, 1.5));
+        sheet.push(Shape::line(left_end.by(MIDDLE - ARM, ARM), left_end.by(MIDDLE + ARM, -ARM)).outlined(Role::Ink, 1.5));
+    }
+}
