@@ -21,6 +21,9 @@ pub(crate) trait ProgramFacts {
     /// The services that a recording never addresses.
     fn unused(&self) -> Vec<NodeId>;
 
+    /// The ids of the run's views for which the code has shown nothing yet.
+    fn empty_views(&self) -> &'static [&'static str];
+
     /// The names and JSON texts of a server's shown fields; `None` for any other node.
     fn shown(&self, node: NodeId) -> Option<Vec<(&str, &str)>>;
 

@@ -106,6 +106,8 @@ export class OpenRun {
   previews = 0;
   /** Leads the reader to *Run*. */
   askForRun = () => {};
+  /** The views for which the user's code has shown nothing yet. */
+  #emptyViews: string[] = [];
   #postponed = new WeakMap<Lab, (() => unknown)[]>();
 
   constructor(private readonly frames: Frames) {}
@@ -113,6 +115,7 @@ export class OpenRun {
   readProgram() {
     const program = this.need().program();
     [this.program, this.recording] = isRecorded(program) ? [null, program] : [program, null];
+    this.#emptyViews = this.program ? this.need().emptyViews() : [];
   }
 
   /** The embed's limits, and those of a recording or of a challenge at the cursor. */
@@ -163,6 +166,11 @@ export class OpenRun {
     return this.system?.view_texts.map(({ id }) => id) ?? [];
   }
 
+  /** Whether the reader can choose one of the views. A link or a lesson may open it even before that. */
+  offersView(view: string) {
+    return !this.#emptyViews.includes(view);
+  }
+
   /** Whether a long task is running. */
   get busy() {
     return this.lab !== null && this.failure === null && this.lab.cursor().busy;
@@ -196,6 +204,7 @@ export class OpenRun {
     this.asked = false;
     if (this.kept) this.kept.event = this.need().cursor().event;
     this.#followFocus();
+    this.#followEmptyViews();
     this.frames.changed("moment");
   }
 
@@ -211,6 +220,15 @@ export class OpenRun {
     this.focus = focus ?? "first";
     this.system = this.need().system();
     this.frames.changed("look", "panel");
+  }
+
+  /** Offers a view once the code has shown something for it. It stays after seeking back, so that the tabs do not move. */
+  #followEmptyViews() {
+    if (this.#emptyViews.length === 0) return;
+    const empty = this.need().emptyViews();
+    if (empty.length >= this.#emptyViews.length) return;
+    this.#emptyViews = empty;
+    this.frames.changed("look");
   }
 
   /** The verdicts, of both runs in a pair. */

@@ -107,17 +107,23 @@ class Views extends Part {
     this.app.look.openPanel("properties");
   }
 
+  /** The views that the run offers, and the open one. */
+  get #offered() {
+    const { run, look } = this.app;
+    return run.views.filter((view) => view === look.view || run.offersView(view));
+  }
+
   /** The views with a tab. A playground may keep some under More, but the open one always has a tab. */
   get #tabbed() {
     const { run, look } = this.app;
     const tabs = run.playground?.tabs ?? [];
-    if (tabs.length === 0 || this.closest("[data-embed]")) return run.views;
+    if (tabs.length === 0 || this.closest("[data-embed]")) return this.#offered;
     return tabs.includes(look.view) ? tabs : [...tabs, look.view];
   }
 
   #openMore() {
     const { run, look } = this.app;
-    const others = run.system?.view_texts.filter(({ id }) => !run.playground?.tabs.includes(id)) ?? [];
+    const others = run.system?.view_texts.filter(({ id }) => run.offersView(id) && !run.playground?.tabs.includes(id)) ?? [];
     const items = others.map(({ id, name }) => ({ label: name, run: () => look.setView(id) }));
     openMenu(t("More views"), items, this.#more);
   }
@@ -127,7 +133,7 @@ class Views extends Part {
     const { view } = this.app.look;
     if (!system) return;
     const tabs = this.#tabbed.flatMap((tab) => system.view_texts.filter(({ id }) => id === tab));
-    this.#more.hidden = tabs.length === system.view_texts.length;
+    this.#more.hidden = tabs.length >= this.#offered.length;
     const isNew = redraw(this.#tabs, [tabs, view], () =>
       tabs.map(({ id, name }) =>
         h(

@@ -34,7 +34,7 @@ export function legend({ lab, look, run, runs: { trace } }: App): HTMLElement[] 
   if (trace) return views.filter(({ id }) => id === "space-time").flatMap(partsOf);
   return [
     ...views.filter(({ id }) => id === look.view).flatMap(partsOf),
-    ...views.filter(({ id }) => id !== look.view).flatMap(partsOf),
+    ...views.filter(({ id }) => id !== look.view && run.offersView(id)).flatMap(partsOf),
     part(
       t("Marks on the timeline"),
       timeMarks(run).map(([name, label]) => [timeMark(name), label]),

@@ -165,6 +165,14 @@ pub struct ProgramSend {
 }
 
 impl Playback {
+    /// The ids of the views for which the code has shown nothing up to the cursor. They draw a placeholder.
+    pub fn empty_views(&self) -> &'static [&'static str] {
+        match program_facts(self.session.run()) {
+            Some(facts) => facts.empty_views(),
+            None => &[],
+        }
+    }
+
     /// The failure that the Log view tells at the cursor.
     pub fn program_failure(&self) -> Option<ProgramFailure> {
         let RowContext { lang, names } = self.row_context();

@@ -45,6 +45,11 @@ impl ProgramFacts for CheckedWorld<Own> {
         self.world().deployment().recording.as_ref().map(|recording| recording.unused.clone()).unwrap_or_default()
     }
 
+    fn empty_views(&self) -> &'static [&'static str] {
+        let world = self.world();
+        if logs::are_possible(world.deployment()) && !logs::are_kept(world) { &[logs::VIEW.id] } else { &[] }
+    }
+
     fn shown(&self, node: NodeId) -> Option<Vec<(&str, &str)>> {
         Some(server(self.world(), node)?.shown().map(|json| members(json)).unwrap_or_default())
     }
@@ -75,7 +80,7 @@ impl ProgramFacts for CheckedWorld<Own> {
             let around = gap.filter(|(list, _)| *list == name).and_then(|(_, value)| ShownField::around(name, json, value));
             around.unwrap_or_else(|| ShownField::new(name, json))
         };
-        let has_logs = logs::are_expected(self.world().deployment());
+        let has_logs = logs::are_kept(self.world());
         let of_node = |node: NodeId| match self.world().core(node) {
             Node::Server(server) => shown[node.index()]
                 .iter()

@@ -116,8 +116,6 @@ pub struct Own {
     test: Option<Rc<TestTerms>>,
     operations: Rc<RefCell<Operations>>,
     code: Rc<str>,
-    /// True if the code may keep a log of Raft's kind.
-    mentions_log: bool,
     /// `None` if no engine accepted the code.
     steps: Option<Rc<dyn Steps>>,
     /// Replaces the code if the servers are external programs.
@@ -133,7 +131,6 @@ impl Own {
         Ok(Own {
             timing: requests::timing(plan, &design),
             test: setup::test(plan)?.map(Rc::new),
-            mentions_log: logs::are_mentioned(&code),
             design,
             levels,
             operations: Rc::default(),

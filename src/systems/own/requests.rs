@@ -79,13 +79,13 @@ pub(super) fn verbs(workload: Workload) -> &'static [&'static str] {
     }
 }
 
-/// An election has no requests and so no History view. Only a run with logs has all views.
+/// An election has no requests and so no History view. Only a run that can have logs has all views.
 pub(super) fn mode(run: &dyn Run) -> Option<&'static Mode> {
     static ELECTION: Mode = Mode { id: "own", views: &["cluster", "space-time"], client_keys: &[] };
     static WITHOUT_LOGS: Mode = Mode { id: "own", views: &["cluster", "space-time", "history"], client_keys: &[] };
     match CheckedWorld::<Own>::of(run)?.world().deployment() {
         own if own.design.workload == Workload::Election => Some(&ELECTION),
-        own => (!logs::are_expected(own)).then_some(&WITHOUT_LOGS),
+        own => (!logs::are_possible(own)).then_some(&WITHOUT_LOGS),
     }
 }
 

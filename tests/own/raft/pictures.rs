@@ -5,6 +5,7 @@ use super::puppets::{CASES, after_commit, perform, script};
 use super::{at, busy, isolations, raft_plan, reboot, reboots};
 use crate::own::kit::{engine, plan, play, reply};
 use crate::own::picture::{assert_view_legible, played};
+use crate::support::seek;
 use netsplit::base::NodeId;
 use netsplit::base::time::{MS, SECOND};
 use netsplit::drawing::layout::ViewOptions;
@@ -177,7 +178,57 @@ fn a_log_that_is_only_saved_is_drawn_with_the_acknowledged_write_that_it_lost() 
         at(ms, Action::Request { client: NodeId(2), operation })
     };
     let plain = Plan { faults: vec![request(10, "write", vec![7]), request(200, "read", vec![])], ..plan("lin-kv", 2, 1) };
-    assert!(played(&plain, Lang::En, 0).scene("log", &ViewOptions::sized(680.0, 440.0)).is_none());
-    let design = json!({"workload": "lin-kv", "code": "node.save({ term, log });"}).to_string();
-    assert_log("saved", &Plan { design: Some(design), ..plain }, 500, &["n0 deleted the acknowledged write x = 7."]);
+    assert_log("saved", &plain, 500, &["n0 deleted the acknowledged write x = 7."]);
+}
+
+#[test]
+fn the_log_view_is_empty_until_the_code_shows_or_saves_a_log() {
+    let state = json!({"log": [{"term": 1}]});
+    for answer in [json!({"show": state}), json!({"save": [state]}), json!({"show": {"term": 0, "log": []}})] {
+        engine(move |_| {
+            let answer = answer.clone();
+            move |input: &Value| {
+                if input["start"].is_object() {
+                    json!({"wake_us": 100 * MS})
+                } else if input["wake"] == true {
+                    answer.clone()
+                } else {
+                    json!({})
+                }
+            }
+        });
+        let plan = plan("lin-kv", 2, 1);
+        let mut lab = played(&plan, Lang::En, 50);
+        assert_eq!(lab.empty_views(), ["log"]);
+        seek(&mut lab, 200 * MS);
+        assert!(lab.empty_views().is_empty());
+        seek(&mut lab, 50 * MS);
+        assert_eq!(lab.empty_views(), ["log"]);
+        assert_log("placeholder", &plan, 50, &["No log entries yet"]);
+    }
+}
+
+#[test]
+fn words_in_the_source_and_other_kinds_of_log_leave_the_log_view_empty() {
+    let design = json!({"workload": "lin-kv", "code": "console.log(term);"}).to_string();
+    let plan = Plan { design: Some(design), ..plan("lin-kv", 2, 1) };
+    for state in [json!({"term": 1}), json!({"log": []}), json!({"term": 1, "log": ["started"]})] {
+        perform(vec![(0, 0, json!({"show": state}))]);
+        assert_eq!(played(&plan, Lang::En, 50).empty_views(), ["log"], "{state}");
+    }
+}
+
+#[test]
+fn a_restart_that_loses_the_log_keeps_the_log_view() {
+    engine(|_| |input: &Value| if input["now_us"] == 0 { json!({"show": {"log": [{"term": 1}]}}) } else { json!({}) });
+    let plan = Plan { faults: Vec::from_iter(reboot(100, 0)), ..plan("lin-kv", 1, 1) };
+    assert!(played(&plan, Lang::En, 1_000).empty_views().is_empty());
+}
+
+#[test]
+fn a_raft_has_the_log_view_before_it_shows_anything() {
+    engine(|_| |_: &Value| json!({}));
+    let lab = played(&raft_plan("lin-kv", 3), Lang::En, 0);
+    assert!(lab.empty_views().is_empty());
+    assert!(lab.scene("log", &ViewOptions::sized(680.0, 440.0)).unwrap().find("node:0").is_some());
 }

@@ -124,6 +124,14 @@ test("a failure's link and the time bar lead to the loss, and a run that passes 
   assert.ok(await page.locator(".code-clues").isHidden());
 });
 
+test("the Log tab appears once the code has saved a log", async (t) => {
+  const { page } = await open(t, "#own/replicated-log");
+  await page.locator("#view-cluster").waitFor();
+  assert.equal(await page.locator("#view-log").count(), 0);
+  await press(page, "Run");
+  await page.locator("#view-log").waitFor();
+});
+
 test("a Raft stage links its rules to lessons, and the callout in the Log view leads to the line", async (t) => {
   const visit = await open(t, "#own/raft-log");
   const { page } = visit;

@@ -17,6 +17,8 @@ pub struct RaftState {
     pub before_deletion: ShownLog,
     /// True once the code has shown a log. Until then, a saved one stands in.
     pub is_log_shown: bool,
+    /// True once the code has shown or saved a log of Raft's kind, also before a restart.
+    pub keeps_log: bool,
     /// The first flaw of the last shown state.
     pub malformed: Option<Malformed>,
 }
@@ -86,6 +88,8 @@ impl RaftState {
         if log.prefix_hash(self.log.last_index()) != self.log.prefix_hash(self.log.last_index()) {
             self.before_deletion = self.log.clone();
         }
+        // An empty array may be any kind of log, so it counts only beside a term.
+        self.keeps_log = self.keeps_log || log.last_index() > 0 || members.number("term").is_some();
         self.log = log;
         Ok(())
     }

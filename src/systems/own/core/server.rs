@@ -82,6 +82,7 @@ impl Server {
             starts,
             skipped_us,
             usage,
+            raft: RaftState { keeps_log: self.raft.keeps_log, ..RaftState::default() },
             ..Server::new(self.id, self.design.clone(), self.steps.clone(), self.playhead.clone())
         }
     }

@@ -12,41 +12,73 @@ use crate::base::NodeId;
 use crate::contract::inspect::{EntryState, EntryView, LogSummary};
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
-use crate::drawing::scene::Scene;
+use crate::drawing::geometry::Point;
+use crate::drawing::label::Label;
+use crate::drawing::scene::{Anchor, Role, Scene};
 use crate::drawing::value::ValueState;
 use crate::sim::World;
 use crate::sim::kernel::Process;
 use crate::systems::replicated::log_grid::{self, Extras};
 use crate::systems::replicated::majorities::{END_POSITIONS, EndCell, LogEnd};
 use crate::systems::{View, ViewInput};
+use crate::words;
 
 pub(super) const VIEW: View = View { draw, ..log_grid::VIEW };
 
 /// A failure replaces the grid, unless the reader has scrolled away from the newest entries.
 fn draw(look: &ViewInput<'_>) -> Scene {
-    let failure = look.options.log.first.is_none().then(|| rows::draw(look)).flatten();
+    if CheckedWorld::<Own>::of(look.run).is_some_and(|run| !are_kept(run.world())) {
+        return draw_placeholder(look);
+    }
+    let follows_newest = look.options.log.first.is_none();
+    if follows_newest && let Some(failure) = rows::draw(look) {
+        return failure;
+    }
     let extras = |_, _| Extras { hides_applied: true, placeholder: Some("own.log.empty"), ..Extras::default() };
-    failure.unwrap_or_else(|| log_grid::draw_with(look, &extras))
+    log_grid::draw_with(look, &extras)
 }
 
-/// Whether a run has the Log view. That must be known before the code runs, so outside Raft's checks its words decide.
-pub(super) fn are_expected(own: &Own) -> bool {
-    own.design.workload == Workload::LinKv && (own.design.is_raft || own.mentions_log)
+/// The view before any server has a log. The reader gets there through a link, or by seeking back.
+fn draw_placeholder(look: &ViewInput<'_>) -> Scene {
+    const FONT_SIZE: f64 = 14.0;
+    let options = look.options;
+    let text = words::word(options.lang, "own.log.empty");
+    let center = Point::new(options.width / 2.0, options.height / 2.0);
+    let mut scene = Scene::new(options.width, options.height, text);
+    scene.shapes.extend(Label::new(text, FONT_SIZE, Role::Muted).shapes(center, Anchor::Middle));
+    scene
 }
 
-/// Whether code has the words of a log of Raft's kind.
-pub(super) fn are_mentioned(code: &str) -> bool {
-    ["log", "term"].iter().all(|word| code.split(|it: char| !it.is_alphanumeric()).any(|other| other == *word))
+/// Whether a run accepts the Log view. Only the plan decides, because a link can name the view before the code has run.
+pub(super) fn are_possible(own: &Own) -> bool {
+    // A recording has only the messages of its programs, and none of their state.
+    own.design.workload == Workload::LinKv && (own.design.is_raft || !own.is_recorded())
 }
 
+/// Whether there are logs to draw: Raft's checks demand them, or a server has shown or saved one up to the cursor.
+pub(super) fn are_kept(world: &World<Own>) -> bool {
+    let own = world.deployment();
+    if !are_possible(own) {
+        return false;
+    }
+    let mut servers = world.hosts().iter().filter_map(|host| host.core.server());
+    own.design.is_raft || servers.any(|server| server.raft().keeps_log)
+}
+
+/// A server's log and commit index; `None` for other nodes, and in a run without logs.
 fn state_of(world: &World<Own>, node: NodeId) -> Option<&RaftState> {
-    Some(world.hosts().get(node.index()).filter(|_| are_expected(world.deployment()))?.core.server()?.raft())
+    if !are_kept(world) {
+        return None;
+    }
+    let server = world.hosts().get(node.index())?.core.server()?;
+    Some(server.raft())
 }
 
 fn states(world: &World<Own>) -> impl Iterator<Item = (NodeId, &RaftState)> {
     (0..).map(NodeId).map_while(|node| Some((node, state_of(world, node)?)))
 }
 
+/// A server's commit index, limited to its log, since faulty code can show a higher one.
 fn committed(state: &RaftState) -> u64 {
     state.commit.unwrap_or(0).min(state.log.last_index())
 }
@@ -61,36 +93,56 @@ pub(super) fn summary(world: &World<Own>, node: NodeId) -> Option<LogSummary> {
     Some(LogSummary { first: 1, last: state.log.last_index(), committed: committed(state), ..LogSummary::default() })
 }
 
+/// A server's entries from `first` to `last`, as far as its log reaches.
 pub(super) fn entries(world: &World<Own>, node: NodeId, first: u64, last: u64) -> Vec<EntryView> {
-    let Some(own) = state_of(world, node) else { return Vec::new() };
-    let view = |index: u64| {
-        let entry = own.log.get(index)?;
-        let mut running = states(world).filter(|(other, _)| world.process(*other) == Process::Running);
-        Some(EntryView {
+    let Some(state) = state_of(world, node) else { return Vec::new() };
+    let mut entries = Vec::new();
+    for index in first.max(1)..=last {
+        let Some(entry) = state.log.get(index) else { break };
+        entries.push(EntryView {
             index,
             epoch: entry.term,
             label: label::of(entry),
-            state: if index <= committed(own) { EntryState::Committed } else { EntryState::Appended },
-            conflict: running.any(|(_, other)| other.log.get(index).is_some_and(|other| other.term != entry.term)),
-        })
-    };
-    (first.max(1)..=last).map_while(view).collect()
+            state: if index <= committed(state) { EntryState::Committed } else { EntryState::Appended },
+            conflict: has_conflict(world, index, entry.term),
+        });
+    }
+    entries
+}
+
+/// Whether a running server has an entry of another term at this index.
+fn has_conflict(world: &World<Own>, index: u64, term: u64) -> bool {
+    let mut running = states(world).filter(|(node, _)| world.process(*node) == Process::Running);
+    running.any(|(_, state)| state.log.get(index).is_some_and(|entry| entry.term != term))
 }
 
 /// The logs of these servers at the last positions that any server has.
 pub(super) fn ends(run: &dyn Run, shown: &[NodeId]) -> Vec<LogEnd> {
     let Some(world) = CheckedWorld::<Own>::of(run).map(CheckedWorld::world) else { return Vec::new() };
-    let highest = |index: fn(&RaftState) -> u64| states(world).map(|(_, state)| index(state)).max().unwrap_or(0);
-    let (last, commit) = (highest(|state| state.log.last_index()), highest(committed));
-    let cell = |state: &RaftState, index: u64| {
-        let look = match state.log.get(index) {
-            None => ValueState::Missing,
-            Some(entry) if !is_committed(world, index, entry) => ValueState::Uncommitted,
-            Some(_) if index == commit => ValueState::Followed,
-            Some(_) => ValueState::Context,
-        };
-        EndCell { epoch: state.log.get(index).map(|entry| entry.term), face: None, look }
+    let mut last = 0;
+    let mut newest_commit = 0;
+    for (_, state) in states(world) {
+        last = state.log.last_index().max(last);
+        newest_commit = committed(state).max(newest_commit);
+    }
+    let first = last.saturating_sub(END_POSITIONS) + 1;
+    let mut ends = Vec::new();
+    for &server in shown {
+        let Some(state) = state_of(world, server) else { continue };
+        let cells = (first..=last).map(|index| end_cell(world, state, index, newest_commit)).collect();
+        ends.push(LogEnd { server, faces: vec![cells] });
+    }
+    ends
+}
+
+/// One position of a server's strip in the cluster view. The newest committed entry stands out.
+fn end_cell(world: &World<Own>, state: &RaftState, index: u64, newest_commit: u64) -> EndCell {
+    let entry = state.log.get(index);
+    let look = match entry {
+        None => ValueState::Missing,
+        Some(entry) if !is_committed(world, index, entry) => ValueState::Uncommitted,
+        Some(_) if index == newest_commit => ValueState::Followed,
+        Some(_) => ValueState::Context,
     };
-    let cells = |state| (last.saturating_sub(END_POSITIONS) + 1..=last).map(|index| cell(state, index)).collect();
-    shown.iter().filter_map(|server| Some(LogEnd { server: *server, faces: vec![cells(state_of(world, *server)?)] })).collect()
+    EndCell { epoch: entry.map(|entry| entry.term), face: None, look }
 }

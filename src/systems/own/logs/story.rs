@@ -102,7 +102,7 @@ pub(in crate::systems::own) fn of_failure(run: &CheckedWorld<Own>, lang: Lang, n
     if let Some(rule) = blame::rule_of(run.world(), &failure) {
         // Only the Log view shows the title.
         let text = match steps.last_mut() {
-            Some(last) if !super::are_expected(run.world().deployment()) => &mut last.text,
+            Some(last) if !super::are_kept(run.world()) => &mut last.text,
             _ => &mut title,
         };
         text.push(' ');
