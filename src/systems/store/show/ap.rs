@@ -41,10 +41,12 @@ fn number(content: &Content) -> i64 {
 
 /// Hints are drawn as pending.
 pub(super) fn stored(node: &Node) -> Stored {
+    /// A set under this key, x, is labeled "cart". Other sets keep the names of their keys.
+    const CART_KEY: u32 = 0;
     let Some(replica) = node.replica() else { return Stored::default() };
     let item = |key, object: &Object, pending| {
         let plain = Item::new(key, object.sibling_texts().into_iter().map(FieldValue::Data));
-        let is_cart = key == 0 && matches!(object.contents()[..], [Content::Set(_)]);
+        let is_cart = key == CART_KEY && object.is_set();
         let key = if is_cart { FieldValue::Word("store.stored.cart") } else { plain.key };
         Item { key, pending, deleted: object.is_deleted(), ..plain }
     };

@@ -213,6 +213,11 @@ impl Object {
         siblings.next().is_some_and(|first| siblings.any(|other| other.content != first.content))
     }
 
+    /// Whether it holds a set and no data of another type.
+    pub(crate) fn is_set(&self) -> bool {
+        matches!(self.contents()[..], [Content::Set(_)])
+    }
+
     pub(crate) fn has_tombstone_sibling(&self) -> bool {
         self.has_conflict() && self.versions.iter().any(|version| version.content == Content::Deleted)
     }

@@ -142,12 +142,19 @@ impl<'a> Frame<'a> {
             _ => Vec::new(),
         };
         let key = request.operation.request.key;
-        let with_hue = |shown: Shown| {
+        contents.iter().map(|content| self.returned(key, content)).collect()
+    }
+
+    /// One value of a read. If its write is unknown, it takes the hue of an equal copy.
+    fn returned(&self, key: u32, content: &Content) -> Shown {
+        let mut shown = self.shown(key, content, None);
+        if self.hue_of_write(key, content, None).is_none() {
             let mut copies = (0..self.config().replicas).flat_map(|n| self.copy(NodeId(n), key));
-            let equal = (shown.hue == Role::Muted).then(|| copies.find(|copy| copy.text == shown.text)).flatten();
-            Shown { hue: equal.map_or(shown.hue, |copy| copy.hue), ..shown }
-        };
-        contents.iter().map(|content| with_hue(self.shown(key, content, None))).collect()
+            if let Some(equal) = copies.find(|copy| copy.text == shown.text) {
+                shown.hue = equal.hue;
+            }
+        }
+        shown
     }
 
     /// The hue of a write, or of the one value that a read returned.
@@ -159,16 +166,21 @@ impl<'a> Frame<'a> {
     }
 
     /// A register has the hue of its value's write, and any other content that of the newest write in its object.
-    fn shown(&self, key: u32, content: &Content, object: Option<&Object>) -> Shown {
+    /// `None` if that write is not among the latest.
+    fn hue_of_write(&self, key: u32, content: &Content, object: Option<&Object>) -> Option<Role> {
         let wrote = |(op, request, _): &&(OpId, request::Request, Role)| match content {
             Content::Value(value) => request.key == key && [Op::Put(*value), Op::Resolve(*value)].contains(&request.op),
             _ => object.is_some_and(|object| object.versions.iter().any(|version| version.op == *op)),
         };
+        self.writes.iter().find(wrote).map(|(.., hue)| *hue)
+    }
+
+    fn shown(&self, key: u32, content: &Content, object: Option<&Object>) -> Shown {
         let (text, look) = match content {
             Content::Deleted => (words::word(self.lang(), "stored.deleted").to_owned(), ValueState::Missing),
             _ => (words::operations::named_sets(self.lang(), self.look.names.system, &content.to_string()), ValueState::Followed),
         };
-        Shown { text, look, hue: self.writes.iter().find(wrote).map_or(Role::Muted, |(.., hue)| *hue), hint_for: None }
+        Shown { text, look, hue: self.hue_of_write(key, content, object).unwrap_or(Role::Muted), hint_for: None }
     }
 }
 

@@ -1,11 +1,11 @@
 //! The copies between AP replicas, and the round trips of a CP write between regions.
 
 use super::Frame;
-use super::bands::is_cart;
+use super::bands::{Writers, is_set};
 use super::record::{Request, Transfer, is_same, writes};
 use crate::base::NodeId;
 use crate::drawing::frame::ViewFrame;
-use crate::drawing::lanes::chart::{Arrow, ArrowEnd, ArrowKind, CONTEXT};
+use crate::drawing::lanes::chart::{Arrow, ArrowEnd, ArrowKind};
 use crate::drawing::scene::Role;
 use crate::systems::store::checks::journal::{Content, Value};
 use crate::systems::store::core::ap::Object;
@@ -49,8 +49,9 @@ impl<'a> Frame<'a> {
         for transfer in &self.record.transfers {
             let Content::Copy(object) = transfer.content else { continue };
             let (value, [before, after]) = (Value::Ap(object.clone()), self.record.around(transfer.to, transfer.end_us));
-            let hue = self.news_hue(object, before);
-            let is_routine = self.is_calm && hue == CONTEXT && self.last_write().is_some();
+            let writers = self.new_writers(object, before);
+            let hue = self.hue_of_writers(writers);
+            let is_routine = self.is_calm && writers == Writers::None && self.last_write().is_some();
             let is_shown = !is_routine && !is_same(Some(&value), before);
             let Some(mut arrow) = self.arrow(transfer, [transfer.from, transfer.to], hue).filter(|_| is_shown) else { continue };
             if transfer.is_delivered {
@@ -70,11 +71,11 @@ impl<'a> Frame<'a> {
         drawn.drain(drawn.len().saturating_sub(COPIES_MAX)..).map(|(arrow, _)| arrow).collect()
     }
 
-    /// The hue of a copy. Of siblings, only those count that the receiver lacks.
-    fn news_hue(&self, object: &Object, before: Option<&Value>) -> Role {
+    /// The writers of a copy. Of siblings, only those count that the receiver lacks.
+    fn new_writers(&self, object: &Object, before: Option<&Value>) -> Writers {
         let known = if object.has_conflict() { writes(before) } else { Vec::new() };
         let versions = object.versions.iter().filter(|version| !known.contains(&version.op)).cloned().collect();
-        self.value_hue(&Value::Ap(Arc::new(Object { versions, ..Object::default() })))
+        self.writers(&Value::Ap(Arc::new(Object { versions, ..Object::default() })))
     }
 
     /// Says what the receiver made of a copy, unless it simply took a newer value.
@@ -90,13 +91,13 @@ impl<'a> Frame<'a> {
             }
         } else if ours.iter().any(|write| self.is_dropped(*write) && !kept.contains(write)) {
             match self.resolves_by_clock() {
-                true if is_cart(carried) => "replaces-cart",
+                true if is_set(carried) => "replaces-cart",
                 true if latest(after) > latest(before) => "higher",
                 _ => "replaces",
             }
         } else if after.and_then(Value::ap).is_some_and(|object| object.has_conflict()) {
             "siblings"
-        } else if !is_same(Some(carried), after) || (kept.len() > ours.len() && self.value_hue(carried) == self.merged_hue()) {
+        } else if !is_same(Some(carried), after) || (kept.len() > ours.len() && self.writers(carried) == Writers::Several) {
             "merged"
         } else {
             return;

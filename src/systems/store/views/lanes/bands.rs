@@ -18,6 +18,17 @@ const SIBLING_ROWS: usize = 2;
 /// A write that reaches the disk within this part of the span is not shown as pending.
 const BRIEF_PARTS: u64 = 100;
 
+/// The clients whose writes a value holds, apart from writes that are only context.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Writers {
+    None,
+    One {
+        last_write: OpId,
+    },
+    /// The value is the result of a merge.
+    Several,
+}
+
 /// The parts of a copy that get a band each: its siblings, or else the whole copy.
 fn parts(value: Option<&Value>) -> Vec<Option<Value>> {
     match value {
@@ -29,9 +40,16 @@ fn parts(value: Option<&Value>) -> Vec<Option<Value>> {
     }
 }
 
-/// Whether a value is a set, which the stores call a cart.
-pub(super) fn is_cart(value: &Value) -> bool {
-    value.ap().is_some_and(|object| matches!(object.contents()[..], [Content::Set(_)]))
+/// Whether a value is a set. The stores present every set as a shopping cart, whose items the texts `store.element.*` name.
+pub(super) fn is_set(value: &Value) -> bool {
+    matches!(value, Value::Ap(object) if object.is_set())
+}
+
+fn is_tombstone(value: &Value) -> bool {
+    match value {
+        Value::Ap(object) => object.is_deleted(),
+        Value::Cp(tagged) => tagged.value.is_none(),
+    }
 }
 
 impl Frame<'_> {
@@ -88,16 +106,17 @@ impl Frame<'_> {
 
     fn band(&self, from_us: u64, value: Option<&Value>, is_pending: bool) -> Band {
         let Some(value) = value else { return Band::missing(from_us, self.word("no-value")) };
-        let (hue, bare) = (self.value_hue(value), self.value_text(value));
+        let writers = self.writers(value);
+        let bare = self.value_text(value);
         let (text, short) = match value.ap().map(|object| object.contents()).as_deref() {
             Some([Content::Set(items)]) => (bare, self.numbered("items", items.len() as u64)),
-            _ if bare == self.word("deleted") => (bare, String::new()),
+            _ if is_tombstone(value) => (bare, String::new()),
             _ => (format!("{} = {bare}", keys::name(self.record.key)), bare),
         };
         let remark = match value {
             Value::Ap(_) if is_pending => self.word("hint"),
             Value::Cp(_) if is_pending => self.word("unsaved"),
-            _ if self.is_calm || hue == CONTEXT => String::new(),
+            _ if self.is_calm || writers == Writers::None => String::new(),
             Value::Ap(object) if self.resolves_by_clock() => {
                 let stamp = object.latest();
                 self.say(
@@ -109,7 +128,7 @@ impl Frame<'_> {
             Value::Cp(tagged) => self.numbered("tag", tagged.tag.counter),
         };
         let state = if is_pending { BandState::Pending } else { BandState::Stored };
-        Band { state, short, remark, ..Band::new(from_us, hue, text) }
+        Band { state, short, remark, ..Band::new(from_us, self.hue_of_writers(writers), text) }
     }
 
     /// A value without its key: `2`, `2 | 3`, `tea, rice`.
@@ -120,7 +139,7 @@ impl Frame<'_> {
             Value::Cp(tagged) => tagged.value.map(|value| value.to_string()),
         };
         match text {
-            Some(text) if is_cart(value) => self.cart_text(&text),
+            Some(text) if is_set(value) => self.cart_text(&text),
             Some(text) => text,
             None => self.word("deleted"),
         }
@@ -133,7 +152,7 @@ impl Frame<'_> {
     }
 
     /// The hue of a value that holds writes of several clients: the first one that no client or value has.
-    pub(super) fn merged_hue(&self) -> Role {
+    fn merged_hue(&self) -> Role {
         let has_value_hues = self.overwrites.get(1).is_some_and(|it| rank_of_sole_writer(&self.overwrites, *it).is_some());
         if self.config().clients < 4 && !has_value_hues { Role::Epoch(self.config().clients as u8) } else { Role::Ink }
     }
@@ -147,8 +166,16 @@ impl Frame<'_> {
         }
     }
 
-    /// The hue of the writes that a value holds, apart from context.
-    pub(super) fn value_hue(&self, value: &Value) -> Role {
+    pub(super) fn hue_of_writers(&self, writers: Writers) -> Role {
+        match writers {
+            Writers::None => CONTEXT,
+            Writers::One { last_write } => self.hue(last_write),
+            Writers::Several => self.merged_hue(),
+        }
+    }
+
+    /// The clients whose writes a value holds, apart from context.
+    pub(super) fn writers(&self, value: &Value) -> Writers {
         // A broken rule leaves the writer out of the tag.
         let anonymous = value.cp().filter(|tagged| tagged.tag.writer.0 < self.config().replicas);
         let has_value = |request: &&Request<'_>| anonymous.is_some_and(|it| it.value == request.value());
@@ -156,9 +183,9 @@ impl Frame<'_> {
         let own = if anonymous.is_some() { named.into_iter().collect() } else { writes(Some(value)) };
         let mut news = own.into_iter().filter(|write| !self.is_context(*write));
         match news.next_back() {
-            Some(last) if news.all(|other| other.client == last.client) => self.hue(last),
-            Some(_) => self.merged_hue(),
-            None => CONTEXT,
+            Some(last) if news.all(|other| other.client == last.client) => Writers::One { last_write: last },
+            Some(_) => Writers::Several,
+            None => Writers::None,
         }
     }
 }

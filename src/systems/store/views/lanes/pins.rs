@@ -99,20 +99,27 @@ impl Frame<'_> {
             let [text, short] = self.wordings(request, "read", "");
             return Pin { short, answer: self.outcome(request), ..Pin::new(request.at_us, PinKind::Read, Role::Ink, text) };
         };
-        let value = match response {
-            Response::Members(set) if !set.is_empty() => self.cart_text(&format!("{{{}}}", response_text(response))),
-            Response::OtherType => words::word(self.lang(), "result.other-type").to_owned(),
-            _ => response_text(response)
-                .replace(" | ", ", ")
-                .replace("deleted", &self.word("deleted"))
-                .replace("nothing", &self.word("no-value")),
-        };
+        let value = self.returned_text(response);
         let hue = bands.iter().rfind(|band| band.short == value || band.text == value).map_or(Role::Ink, |band| band.hue);
         // After a lost write, the card says what the read has missed.
         let has_loss = self.record.requests.iter().any(|other| self.is_dropped(other.id()));
         let answer =
             if !has_loss && self.live.checks().reads().is_stale(request.id()) { self.word("stale") } else { String::new() };
         Pin { answer, ..Pin::new(request.at_us, PinKind::Read, hue, self.say("returns", &[("value", &value)])) }
+    }
+
+    /// The result of a read in the reader's language.
+    fn returned_text(&self, response: &Response) -> String {
+        let siblings = |values: &[u64]| values.iter().map(u64::to_string).collect::<Vec<_>>().join(", ");
+        match response {
+            Response::Values(values) | Response::Members(values) if values.is_empty() => self.word("no-value"),
+            Response::Fields(fields) if fields.is_empty() => self.word("no-value"),
+            Response::Values(values) => siblings(values),
+            Response::ValuesAndTombstone(values) => siblings(values) + ", " + &self.word("deleted"),
+            Response::Members(_) => self.cart_text(&format!("{{{}}}", response_text(response))),
+            Response::OtherType => words::word(self.lang(), "result.other-type").to_owned(),
+            Response::Done | Response::Sum(_) | Response::Fields(_) => response_text(response),
+        }
     }
 
     fn outcome(&self, request: &Request<'_>) -> String {

@@ -1,7 +1,7 @@
 //! The bracket and the card: the wait of the last write in a calm run, and otherwise what remains of the writes.
 
 use super::Frame;
-use super::bands::is_cart;
+use super::bands::{Writers, is_set};
 use super::record::{Request, is_same, writes};
 use crate::base::NodeId;
 use crate::contract::inspect::Status;
@@ -106,7 +106,7 @@ impl Frame<'_> {
         let object = values.first()?.ap();
         let title = match object.map(|object| object.contents()).as_deref() {
             Some([Content::Set(items)]) if texts.len() == 1 => self.numbered("cart-with", items.len() as u64),
-            _ if is_cart(&values[0]) => self.word("cart"),
+            _ if is_set(&values[0]) => self.word("cart"),
             _ => self.say("value-of", &[("key", &key)]),
         };
         let [value] = &texts[..] else {
@@ -129,9 +129,7 @@ impl Frame<'_> {
             (None, 0) if object.is_some_and(|object| object.has_conflict()) => {
                 Figure { finding: self.numbered("kept", object.map_or(0, |object| object.sibling_texts().len() as u64)), ..card }
             }
-            (None, 0)
-                if self.record.requests.iter().any(Request::is_write) && self.value_hue(&values[0]) == self.merged_hue() =>
-            {
+            (None, 0) if self.record.requests.iter().any(Request::is_write) && self.writers(&values[0]) == Writers::Several => {
                 Figure { finding: self.word("all-merged"), ..card }
             }
             (None, 0) => card,
