@@ -208,6 +208,18 @@ macro_rules! released_names {
             type Place = systems::replicated::locks::command::QueuePosition;
         }
     };
+    (lock_checks) => {
+        aliases! { mod leases = systems::lock::journal::leases {} }
+    };
+    (router_checks) => {
+        aliases! { mod seconds = systems::router::journal::seconds {} }
+    };
+    (rpc_checks) => {
+        aliases! { mod latency = systems::rpc::journal::latency {} }
+    };
+    (store_checks) => {
+        aliases! { mod reads = systems::store::journal::reads {} }
+    };
     (lock_finder) => {
         aliases! {
             type Finder = systems::lock::core::consensus::finder::LeaderFinder;

@@ -9,8 +9,8 @@ use netsplit::sim::history::History;
 use netsplit::sim::nemesis::{Spec, generate};
 use netsplit::sim::plan::{Action, Cluster, Cut, Plan};
 use netsplit::systems::open;
-use netsplit::systems::store::checks::reads::Reads;
 use netsplit::systems::store::core::request::{Op, Request, Response};
+use netsplit::systems::store::journal::reads::Reads;
 
 const CLIENT: NodeId = NodeId(3);
 

@@ -8,6 +8,7 @@ mod controls;
 mod core;
 mod design;
 mod explain;
+mod journal;
 mod playground;
 mod requests;
 mod service;

@@ -6,5 +6,6 @@ pub(crate) mod checks;
 pub(crate) mod core;
 #[allow(unreachable_pub, private_interfaces)]
 pub(crate) mod deployment;
+pub(crate) mod journal;
 pub(crate) mod show;
 mod tolerance;

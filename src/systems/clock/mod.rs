@@ -7,6 +7,7 @@
 mod board;
 pub mod checks;
 pub mod core;
+mod journal;
 mod playground;
 mod requirements;
 mod service;

@@ -1,10 +1,10 @@
 //! Who has missed what. The counts are those of true happens-before, so they mean the same for every kind of clock.
 
 use super::Clocks;
-use super::checks::event_log::EventLog;
 use super::core::config::Mode;
 use super::core::node::Node;
 use super::core::time_node::TIME_SERVER;
+use super::journal::event_log::EventLog;
 use crate::base::NodeId;
 use crate::contract::system::CheckedWorld;
 use crate::sim::World;

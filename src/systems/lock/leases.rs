@@ -7,11 +7,11 @@ use crate::sim::World;
 use crate::sim::kernel::Process;
 use crate::systems::lock::Locks;
 use crate::systems::lock::checks::LockChecks;
-use crate::systems::lock::checks::leases::{Leases, Lost};
 use crate::systems::lock::core::consensus::replica::Replica;
 use crate::systems::lock::core::node::LockNode;
 use crate::systems::lock::core::resource::Resource;
 use crate::systems::lock::core::role::Role;
+use crate::systems::lock::journal::leases::{Leases, Lost};
 use crate::systems::replicated::locks::command::Mode;
 
 /// The data for the Leases view: clients' locks, nodes' keys and the resource's writes, all in true time.
@@ -101,7 +101,7 @@ fn leases(world: &World<Locks>, checks: &LockChecks) -> LeasesView {
     let cluster = world.plan().cluster;
     let clients = cluster.servers..cluster.nodes() as u16;
     let rows = clients.chain(0..cluster.servers).map(|node| row(world, checks.leases(), NodeId(node)));
-    let write = |write: &crate::systems::lock::checks::leases::Write| LeaseWrite {
+    let write = |write: &crate::systems::lock::journal::leases::Write| LeaseWrite {
         came_us: write.came_us,
         ruled_us: write.ruled_us,
         client: write.write.token.client,

@@ -4,6 +4,7 @@
 mod board;
 pub mod checks;
 pub mod core;
+pub mod journal;
 pub mod leases;
 mod playground;
 mod requirements;

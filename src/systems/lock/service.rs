@@ -1,13 +1,13 @@
 //! Who holds the lock, and whether the others can get it. Waiting for a rightful holder is no outage, even if that one is paused.
 
 use super::Locks;
-use super::checks::leases::Belief;
 use super::core::config::Variant;
 use super::core::consensus::replica::Replica;
 use super::core::message::{Message, Token};
 use super::core::node::LockNode;
 use super::core::role::Role;
 use super::core::session::{Phase, Session};
+use super::journal::leases::Belief;
 use crate::base::{NodeId, sorted};
 use crate::contract::system::CheckedWorld;
 use crate::sim::World;

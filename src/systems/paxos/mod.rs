@@ -6,6 +6,7 @@ mod checks;
 mod controls;
 #[allow(private_interfaces)] // The traits expose its node and message types, which stay opaque.
 mod core;
+mod journal;
 mod log;
 mod playground;
 mod requests;

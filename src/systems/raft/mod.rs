@@ -6,6 +6,7 @@ pub mod checks;
 mod controls;
 pub mod core;
 mod features;
+pub(crate) mod journal;
 mod majorities;
 mod members;
 mod playground;

@@ -1,9 +1,9 @@
 //! How long users take to leave a region that is down or fails its health checks: first health checks must fail, then cached answers must expire.
 
-use super::checks::seconds::fails_checks;
 use super::core::config::{CheckerConfig, Config, Regions, UsersConfig};
 use super::core::dns::Dns;
 use super::core::policy::{self, Records};
+use super::journal::seconds::fails_checks;
 use super::traffic::RegionTraffic;
 use crate::base::NodeId;
 use crate::base::time::SECOND;

@@ -6,6 +6,7 @@ mod conditions;
 pub(crate) mod controls;
 pub mod core;
 pub mod failover;
+pub mod journal;
 mod playground;
 mod requirements;
 mod service;

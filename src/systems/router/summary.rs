@@ -1,7 +1,7 @@
 //! Where the users' requests went, and where they failed. The history has only payments and an operator's changes.
 
 use super::Router;
-use super::checks::seconds::Rate;
+use super::journal::seconds::Rate;
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
 use crate::systems::registry::Summary;

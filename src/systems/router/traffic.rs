@@ -8,7 +8,6 @@ use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
 use crate::sim::kernel::Process;
 use crate::systems::router::Router;
-pub use crate::systems::router::checks::seconds::{PlaceSecond, Rate, Trouble};
 use crate::systems::router::core::config::{Config, Regions};
 use crate::systems::router::core::dns::Dns;
 pub use crate::systems::router::core::places::{Continent, MapPlace, PLACES, SOURCE};
@@ -16,6 +15,7 @@ use crate::systems::router::core::policy::Policy;
 use crate::systems::router::core::role::Role;
 use crate::systems::router::core::rules::Rules;
 use crate::systems::router::failover::{self, Failover};
+pub use crate::systems::router::journal::seconds::{PlaceSecond, Rate, Trouble};
 use crate::words::{self, Lang};
 
 released_names!(router_places);

@@ -3,6 +3,7 @@
 mod board;
 pub mod checks;
 pub mod core;
+pub mod journal;
 mod playground;
 pub mod requests;
 mod requirements;

@@ -8,13 +8,13 @@ use crate::contract::system::CheckedWorld;
 use crate::sim::World;
 use crate::systems::rpc::Calls;
 use crate::systems::rpc::checks::RpcChecks;
-use crate::systems::rpc::checks::latency::{CLASSES, class_us};
 use crate::systems::rpc::core::breaker;
 use crate::systems::rpc::core::call::{CallOutcome, Phase};
 use crate::systems::rpc::core::client::Client;
 use crate::systems::rpc::core::queue::Job;
 use crate::systems::rpc::core::role::Role;
 use crate::systems::rpc::core::server::Server;
+use crate::systems::rpc::journal::latency::{CLASSES, class_us};
 
 /// A snapshot of clients, server and effects.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -4,6 +4,7 @@ mod board;
 pub mod checks;
 mod continents;
 pub mod core;
+pub mod journal;
 pub mod label;
 mod playground;
 mod requests;
@@ -209,7 +210,7 @@ impl System for Store {
     }
 
     fn lost_writes(checks: &StoreChecks) -> Option<u64> {
-        Some(checks.losses().map_or(0, checks::ap::Losses::count))
+        Some(checks.losses().map_or(0, journal::losses::Losses::count))
     }
 
     fn is_lost(checks: &StoreChecks, op: OpId) -> bool {

@@ -2,24 +2,18 @@
 
 pub(crate) mod delivery;
 mod handling;
-pub(crate) mod itinerary;
-pub(crate) mod journal;
 pub(crate) mod ledger;
 mod losses;
 pub(crate) mod notes;
 pub(crate) mod publishing;
-pub(crate) mod routing;
 mod saga;
 #[cfg(test)]
 mod tests;
 
 use self::delivery::Deliveries;
 use self::handling::Handlings;
-use self::itinerary::Itineraries;
-use self::journal::Journal;
 use self::ledger::Ledger;
 use self::publishing::Publications;
-use self::routing::RoutingLog;
 use self::saga::Sagas;
 use super::EventBus;
 use super::core::design::{Design, Part};
@@ -35,6 +29,9 @@ use crate::node::Slot;
 use crate::sim::World;
 use crate::sim::kernel::Process;
 use crate::sim::trace::{Event, EventKind};
+use crate::systems::bus::journal::itinerary::Itineraries;
+use crate::systems::bus::journal::routing::RoutingLog;
+use crate::systems::bus::journal::sagas::Journal;
 use std::sync::Arc;
 
 properties! {
@@ -72,10 +69,10 @@ pub struct Checks {
 }
 
 /// The event under judgment, with the world after it and the place for violations.
-struct Case<'a> {
-    event: &'a Event,
-    world: &'a World<EventBus>,
-    design: &'a Design,
+pub(crate) struct Case<'a> {
+    pub(super) event: &'a Event,
+    pub(super) world: &'a World<EventBus>,
+    pub(super) design: &'a Design,
     violations: &'a mut Violations,
 }
 
@@ -89,7 +86,7 @@ impl Case<'_> {
     }
 
     /// The memory of a node whose process exists.
-    fn memory(&self, node: NodeId) -> Option<&Role> {
+    pub(super) fn memory(&self, node: NodeId) -> Option<&Role> {
         let exists = self.world.has_started(node) && !matches!(self.world.process(node), Process::Crashed | Process::Halted);
         exists.then(|| &self.world.core(node).0)
     }

@@ -1,7 +1,6 @@
 //! Checks sagas. One is at rest when each of its events is published, the parts of the saga have handled or lost it, and the
 //! orchestrator has no timeout running.
 
-use super::journal::Journal;
 use super::ledger::{EventTrace, Ledger};
 use super::{Case, PropertyId, notes};
 use crate::base::{NodeId, encode_fields};
@@ -11,6 +10,7 @@ use crate::systems::bus::core::jobs::{Change, Job, Phase, Step};
 use crate::systems::bus::core::node::Role;
 use crate::systems::bus::core::record::{Handled, Record};
 use crate::systems::bus::core::table::Table;
+use crate::systems::bus::journal::sagas::Journal;
 
 /// The detail of a start with an empty disk.
 const EMPTY_DISK: u32 = 2;

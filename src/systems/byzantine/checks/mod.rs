@@ -1,7 +1,5 @@
 //! The live checks of PBFT and HotStuff. Apart from the check of signatures, they judge honest nodes only.
 
-pub(crate) mod blocks;
-pub(crate) mod decision_log;
 mod execution;
 pub(crate) mod ledger;
 #[allow(unreachable_pub)]
@@ -10,8 +8,6 @@ mod progress;
 #[cfg(test)]
 mod tests;
 
-use self::blocks::SeenBlocks;
-use self::decision_log::DecisionLog;
 use self::execution::Execution;
 use self::ledger::Ledger;
 use self::progress::Progress;
@@ -26,6 +22,8 @@ use crate::node::Outcome;
 use crate::sim::kernel::Process;
 use crate::sim::trace::{Event, EventKind};
 use crate::sim::{Deployment, World};
+use crate::systems::byzantine::journal::blocks::SeenBlocks;
+use crate::systems::byzantine::journal::decision_log::DecisionLog;
 
 properties! {
     "pbft";

@@ -10,13 +10,10 @@
 //! but the clock algorithm is not at fault. Damaged records violate no property.
 
 mod broadcast;
-mod commands;
-pub(crate) mod event_log;
 mod happens_before;
 pub mod notes;
 mod offsets;
 mod processes;
-pub(crate) mod readings;
 mod truetime;
 mod versions;
 
@@ -27,15 +24,16 @@ use crate::contract::violation::properties;
 use crate::sim::kernel::Process;
 use crate::sim::trace::{Event, EventKind};
 use crate::sim::{Deployment, World};
-use crate::systems::clock::checks::readings::Readings;
 use crate::systems::clock::core::Order;
 use crate::systems::clock::core::broadcaster::Broadcaster;
 use crate::systems::clock::core::config::Mode;
 use crate::systems::clock::core::message::Object;
 use crate::systems::clock::core::node::Node;
 use crate::systems::clock::core::time_node::TIME_SERVER;
+use crate::systems::clock::journal::commands;
+use crate::systems::clock::journal::event_log::EventLog;
+use crate::systems::clock::journal::readings::Readings;
 use broadcast::Broadcasts;
-use event_log::EventLog;
 use offsets::Offsets;
 use processes::Processes;
 use std::sync::Arc;

@@ -9,7 +9,7 @@ use crate::drawing::layout::ViewOptions;
 use crate::drawing::scene::Role;
 use crate::sim::World;
 use crate::systems::ViewInput;
-use crate::systems::byzantine::checks::blocks::{SeenBlock, SeenBlocks};
+use crate::systems::byzantine::journal::blocks::{SeenBlock, SeenBlocks};
 use crate::systems::byzantine::show;
 use crate::systems::hotstuff::HotStuff;
 use crate::systems::hotstuff::core::block::{BlockId, genesis};

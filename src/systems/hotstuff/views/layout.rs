@@ -5,8 +5,8 @@ use super::reasons::Reason;
 use crate::base::sorted;
 use crate::drawing::geometry::Area;
 use crate::drawing::layout::ViewOptions;
-use crate::systems::byzantine::checks::blocks::SeenBlock;
 use crate::systems::byzantine::core::signature::Signers;
+use crate::systems::byzantine::journal::blocks::SeenBlock;
 use crate::systems::hotstuff::core::block::{BlockId, genesis};
 use std::collections::BTreeSet;
 

@@ -8,7 +8,7 @@ use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::drawing::sheet::Sheet;
-use crate::systems::byzantine::checks::blocks::SeenBlock;
+use crate::systems::byzantine::journal::blocks::SeenBlock;
 use crate::systems::hotstuff::core::block::BlockId;
 
 /// The factor by which a long bold line can be wider than its estimate.

@@ -13,8 +13,6 @@ mod belief;
 mod cover;
 mod effect;
 mod grant;
-pub(crate) mod history;
-pub mod leases;
 mod leftovers;
 mod liveness;
 pub mod notes;
@@ -36,6 +34,8 @@ use crate::systems::lock::core::message::Entry;
 use crate::systems::lock::core::node::LockNode;
 use crate::systems::lock::core::role::{Holder, Role};
 use crate::systems::lock::core::session::{Phase, Session};
+use crate::systems::lock::journal::history;
+use crate::systems::lock::journal::leases::Leases;
 use crate::systems::raft::checks::{RaftChecks, RunsRaft};
 use crate::systems::raft::core::Server;
 use std::sync::Arc;
@@ -84,7 +84,7 @@ pub struct LockChecks {
     tokens: tokens::Tokens,
     liveness: liveness::Liveness,
     leftovers: leftovers::Leftovers,
-    leases: leases::Leases,
+    leases: Leases,
     pub(crate) history: history::History,
     queues: queue::Queues,
     shown: shown::Shown,
@@ -110,7 +110,7 @@ impl LockChecks {
             tokens: tokens::Tokens::default(),
             liveness: liveness::Liveness::default(),
             leftovers: leftovers::Leftovers::default(),
-            leases: leases::Leases::default(),
+            leases: Leases::default(),
             history: history::History::default(),
         }
     }
@@ -121,13 +121,13 @@ impl LockChecks {
     }
 
     /// The history for the Leases view.
-    pub fn leases(&self) -> &leases::Leases {
+    pub fn leases(&self) -> &Leases {
         &self.leases
     }
 }
 
 /// A node's clock readings.
-fn clock<D: Deployment>(world: &World<D>, node: NodeId) -> LocalTime {
+pub(super) fn clock<D: Deployment>(world: &World<D>, node: NodeId) -> LocalTime {
     world.kernel().node(node).map_or(LocalTime::default(), |state| state.clock.read(world.kernel().now_us()))
 }
 
@@ -270,3 +270,5 @@ fn test_event() -> Event {
     let none = crate::base::EventId::NONE;
     Event { id: none, at_us: 1, cause: none, item: none, kind: EventKind::Delivered, sub: 0, peer: NodeId(0), detail: 0 }
 }
+
+released_names!(lock_checks);

@@ -2,9 +2,6 @@
 //!
 //! A promise or a vote counts from the moment at which its reply may leave: when the acceptor's writes up to that step are on disk.
 
-pub(crate) mod ballots;
-mod holes;
-pub(crate) mod journal;
 #[allow(unreachable_pub)]
 pub(crate) mod notes;
 mod prefixes;
@@ -15,8 +12,6 @@ mod requested;
 mod tests;
 pub(crate) mod votes;
 
-use self::ballots::Ballots;
-use self::journal::Journal;
 use self::prefixes::Prefixes;
 use self::progress::{Conditions, Progress, Returned};
 use self::promises::Promises;
@@ -34,6 +29,8 @@ use crate::contract::violation::properties;
 use crate::node::Outcome;
 use crate::sim::trace::{Event, EventKind};
 use crate::sim::{Deployment, World};
+use crate::systems::paxos::journal::ballots::Ballots;
+use crate::systems::paxos::journal::states::Journal;
 use crate::systems::replicated::quorum::majority;
 use std::sync::Arc;
 

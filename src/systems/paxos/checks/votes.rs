@@ -1,11 +1,11 @@
 //! The record of all proposals and votes, and the checks on it: one value per ballot, safe votes, and agreement.
 
-use super::holes::Holes;
 use super::promises::Promises;
 use super::{PropertyId, ViolationSink, notes};
 use crate::base::{Chunked, Encode, Encoder, EventId, NodeId};
 use crate::systems::paxos::core::acceptor::Acceptor;
 use crate::systems::paxos::core::value::{Ballot, Proposal, SlotNumber, Value};
+use crate::systems::paxos::journal::holes::Holes;
 use crate::systems::replicated::quorum::NodeSet;
 
 /// A value that was proposed for a slot in a ballot, with its votes.

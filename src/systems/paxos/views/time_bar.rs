@@ -3,8 +3,8 @@
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
 use crate::systems::controls::{Overlay, Phase};
-use crate::systems::paxos::checks::ballots::Attempt;
 use crate::systems::paxos::checks::votes::Round;
+use crate::systems::paxos::journal::ballots::Attempt;
 use crate::systems::paxos::views::ballots::decisions;
 use crate::systems::paxos::{Paxos, show};
 use crate::words::{self, Lang};

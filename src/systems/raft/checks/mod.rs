@@ -16,16 +16,13 @@
 //! acknowledgments; any resulting violation is real, but not the protocol's fault. Raft also assumes that no server lies.
 //! Traitors are not judged, and a violation that follows a second face names the traitor.
 
-pub(super) mod changes;
 pub(crate) mod election_safety;
-pub(super) mod entries;
 pub(crate) mod leader_append_only;
 pub(crate) mod leader_completeness;
 pub(crate) mod log_matching;
 mod monotonic_index;
 pub(crate) mod monotonic_term;
 pub mod notes;
-pub(super) mod roles;
 pub(crate) mod server_change;
 pub(crate) mod state_machine_safety;
 #[cfg(test)]
@@ -41,15 +38,16 @@ use crate::sim::plan::Cluster;
 use crate::sim::trace::{Event, EventKind};
 use crate::sim::{Deployment, World};
 use crate::systems::raft::core::{Log, Node, Server, notes as core_notes};
-use changes::ChangeRecord;
+use crate::systems::raft::journal::changes::ChangeRecord;
+use crate::systems::raft::journal::entries::{EntryRecord, EntryRecords};
+use crate::systems::raft::journal::roles::{Periods, Roles};
+use crate::systems::raft::journal::{changes, entries};
 use election_safety::ElectionSafety;
-use entries::{EntryRecord, EntryRecords};
 use leader_append_only::LeaderAppendOnly;
 use leader_completeness::LeaderCompleteness;
 use log_matching::LogMatching;
 use monotonic_index::MonotonicIndex;
 use monotonic_term::{DiskState, MonotonicTerm};
-use roles::{Periods, Roles};
 use server_change::{Digest, ServerChange};
 use state_machine_safety::StateMachineSafety;
 use std::sync::Arc;

@@ -1,7 +1,6 @@
 //! The checks on the regions' copies: versions grow, the order of writes does not matter, logs drain, and copies converge.
 
 use super::disks::Unsaved;
-use super::journal::KeyChange;
 use super::ledger::{Fate, Write, dots_between};
 use super::{AnyRegions, Checks, PropertyId, notes};
 use crate::base::{Note, NoteKind};
@@ -11,6 +10,7 @@ use crate::systems::raft::core::Command;
 use crate::systems::region::core::config::Mode;
 use crate::systems::region::core::database::Items;
 use crate::systems::region::core::region::{Change, Region};
+use crate::systems::region::journal::changes::KeyChange;
 use crate::systems::router::core::config::Regions;
 use crate::systems::store::core::ap::{Conflicts, Object, Version};
 use std::sync::Arc;

@@ -10,7 +10,7 @@ use std::sync::Arc;
 
 /// The disks of all regions.
 #[derive(Clone, Debug)]
-pub(super) struct Disks(Vec<Disk>);
+pub(crate) struct Disks(Vec<Disk>);
 
 encode_fields!(Disks(disks => items(disks)));
 
@@ -38,11 +38,11 @@ impl Disks {
         Disks(vec![Disk { epoch: 1, items: Items::new(), unsaved: VecDeque::new() }; regions])
     }
 
-    pub(super) fn items(&self, region: u8) -> &Items {
+    pub(crate) fn items(&self, region: u8) -> &Items {
         &self.0[usize::from(region)].items
     }
 
-    pub(super) fn epoch(&self, region: u8) -> u64 {
+    pub(crate) fn epoch(&self, region: u8) -> u64 {
         self.0[usize::from(region)].epoch
     }
 

@@ -4,8 +4,6 @@
 
 mod copies;
 mod disks;
-pub(crate) mod journal;
-mod latency;
 pub(crate) mod ledger;
 #[allow(unreachable_pub)]
 pub(crate) mod notes;
@@ -13,8 +11,6 @@ pub(crate) mod outages;
 mod users;
 
 use self::disks::Disks;
-use self::journal::Journal;
-use self::latency::Latencies;
 use self::ledger::{Ledger, Rpo};
 use self::outages::{Outages, executes_writes};
 use self::users::Users;
@@ -27,6 +23,8 @@ use crate::contract::verdict::Verdict;
 use crate::contract::violation::properties;
 use crate::sim::trace::{Event, EventKind};
 use crate::sim::{Deployment, World};
+use crate::systems::region::journal::changes::Journal;
+use crate::systems::region::journal::latency::Latencies;
 use std::sync::Arc;
 
 properties! {
@@ -47,9 +45,9 @@ impl<D: Deployment<Node = Node>> AnyRegions for D {}
 /// All checks and measurements of a run.
 #[derive(Clone, Debug)]
 pub struct Checks {
-    config: Arc<Config>,
+    pub(super) config: Arc<Config>,
     events_seen: EventsSeen,
-    disks: Disks,
+    pub(super) disks: Disks,
     pub(crate) ledger: Ledger,
     pub(crate) users: Users,
     pub(crate) latencies: Latencies,

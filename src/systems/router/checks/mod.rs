@@ -1,20 +1,17 @@
-//! The properties of global routing, checked live; and its traffic by the second, which is shown and not judged.
+//! The properties of global routing, checked live.
 //!
 //! Each property keeps the evidence of its first violation. After unchecked events, all other verdicts are unknown.
 //! - payments are charged once, in whatever regions they were tried, in `charges`;
 //! - checkers change their vote after enough results in a row, in `health`;
 //! - a region's health follows from the votes, in `votes`;
 //! - answers are what the policy says of records and health, in `answers`;
-//! - resolvers keep answers for as long as they may, in `caches`;
-//! - requests, errors and latencies are in [`seconds`].
+//! - resolvers keep answers for as long as they may, in `caches`.
 
 mod answers;
 mod caches;
 mod charges;
 mod health;
 pub mod notes;
-pub(super) mod outages;
-pub mod seconds;
 mod votes;
 mod writes;
 
@@ -29,6 +26,7 @@ use crate::sim::{Deployment, World};
 use crate::systems::router::core::config::Config;
 use crate::systems::router::core::message::Message;
 use crate::systems::router::core::role::Role;
+use crate::systems::router::journal::seconds::Seconds;
 use std::sync::Arc;
 
 properties! {
@@ -53,7 +51,7 @@ pub struct RouterChecks {
     dns_writes: writes::Writes,
     payments_writes: writes::Writes,
     caches: caches::Caches,
-    seconds: seconds::Seconds,
+    seconds: Seconds,
 }
 
 // Only the individual checkers: `encode_state` puts the violations first.
@@ -75,13 +73,13 @@ impl RouterChecks {
             dns_writes: writes::Writes::default(),
             payments_writes: writes::Writes::default(),
             caches: caches::Caches::new(&config),
-            seconds: seconds::Seconds::new(&config),
+            seconds: Seconds::new(&config),
             config,
         }
     }
 
     /// Requests, errors and latencies by the second.
-    pub fn seconds(&self) -> &seconds::Seconds {
+    pub fn seconds(&self) -> &Seconds {
         &self.seconds
     }
 }
@@ -159,3 +157,5 @@ impl<D: Deployment<Node = Role>> Checker<D> for RouterChecks {
         }
     }
 }
+
+released_names!(router_checks);

@@ -6,8 +6,8 @@ use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
 use crate::systems::controls::{Overlay, Phase};
 use crate::systems::router::Router;
-use crate::systems::router::checks::outages::{Detection, Period};
 use crate::systems::router::failover::{CACHES_HUE, CHECKS_HUE, rounded_s};
+use crate::systems::router::journal::outages::{Detection, Period};
 use crate::words::render::count;
 use crate::words::{self, Lang};
 

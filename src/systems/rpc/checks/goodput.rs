@@ -6,7 +6,6 @@
 //! distributed systems*). A second without calls is neither good nor bad, so the total of bad seconds can be less than the
 //! elapsed time.
 
-use super::latency::{CLASSES, class_of, percentiles};
 use super::notes;
 use super::{PropertyId, Violations};
 use crate::base::time::SECOND;
@@ -16,11 +15,12 @@ use crate::systems::rpc::core::call::{CallEvent, CallOutcome};
 use crate::systems::rpc::core::client::Client;
 use crate::systems::rpc::core::config::Config;
 use crate::systems::rpc::core::server::{Server, ServerEvent};
+use crate::systems::rpc::journal::latency::{CLASSES, class_of, percentiles};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
 /// Number of seconds of history kept.
-pub(super) const MOST: usize = 600;
+pub(crate) const MOST: usize = 600;
 
 /// What happened in a second.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -10,16 +10,13 @@
 //! - `reads`: read your writes;
 //! - `work`: expired and repeatedly failing requests;
 //! - `tiers`: attempts per call at the last tier;
-//! - [`goodput`], [`latency`]: load, recovery and latency per second;
-//! - `load`: further records for the Plot view.
+//! - [`goodput`]: load and recovery per second.
 
 mod breakers;
 mod calls;
 mod clean_end;
 pub mod effects;
 pub mod goodput;
-pub mod latency;
-pub(crate) mod load;
 pub mod notes;
 mod rates;
 mod reads;
@@ -39,6 +36,7 @@ use crate::sim::{Deployment, World};
 use crate::systems::rpc::core::config::Config;
 use crate::systems::rpc::core::message::{CallId, Message};
 use crate::systems::rpc::core::role::Role;
+use crate::systems::rpc::journal::load;
 use std::sync::Arc;
 
 properties! {
@@ -316,3 +314,5 @@ fn test_attempt() -> super::core::message::Attempt {
     let (id, ask) = (CallId { client: NodeId(1), seq: 0 }, Ask::Read { account: 0 });
     Attempt { id, origin: id, retries: 0, attempt: 1, key: None, ask, work_us: 0, left_us: 0, call_left_us: 0 }
 }
+
+released_names!(rpc_checks);

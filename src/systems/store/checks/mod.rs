@@ -1,11 +1,7 @@
-//! The checks of the store that runs, and the measurements that both stores share.
+//! The checks of the store that runs.
 
 pub mod ap;
 pub mod cp;
-pub(crate) mod journal;
-mod quorums;
-pub mod reads;
-mod stale;
 
 use super::core::config::{Config, Mode};
 use super::core::node::{Either, Node};
@@ -14,9 +10,11 @@ use crate::contract::checker::Checker;
 use crate::contract::verdict::Verdict;
 use crate::sim::trace::Event;
 use crate::sim::{Deployment, World};
-use journal::Journal;
-use quorums::Quorums;
-use reads::Reads;
+use crate::systems::store::journal::conflict::Merge;
+use crate::systems::store::journal::copies::Journal;
+use crate::systems::store::journal::losses::Losses;
+use crate::systems::store::journal::quorums::Quorums;
+use crate::systems::store::journal::reads::Reads;
 use std::sync::Arc;
 
 /// What the checks need of a deployment.
@@ -59,12 +57,12 @@ impl StoreChecks {
     }
 
     /// The writes that merges have dropped; `None` in the CP store, which does not merge.
-    pub(super) fn losses(&self) -> Option<&ap::Losses> {
+    pub(super) fn losses(&self) -> Option<&Losses> {
         self.own.ap().map(ap::Checks::losses)
     }
 
     /// The latest merge of conflicting copies, unless their key has been written since.
-    pub(super) fn latest_conflict(&self) -> Option<&ap::Merge> {
+    pub(super) fn latest_conflict(&self) -> Option<&Merge> {
         self.own.ap()?.latest_conflict()
     }
 }
@@ -101,3 +99,5 @@ impl<D: AnyStore> Checker<D> for StoreChecks {
         }
     }
 }
+
+released_names!(store_checks);

@@ -6,9 +6,9 @@ use crate::base::EventId;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::lanes::chart::{Arrow, ArrowEnd, ArrowKind, CONTEXT};
 use crate::drawing::scene::Role;
-use crate::systems::bus::checks::itinerary::{Hop, Leg, Place};
 use crate::systems::bus::core::config::{BUS, ORDERS};
 use crate::systems::bus::core::record::Handled;
+use crate::systems::bus::journal::itinerary::{Hop, Leg, Place};
 
 impl Reader<'_> {
     pub(super) fn arrows(&self, order: &Order<'_>) -> Vec<Arrow> {

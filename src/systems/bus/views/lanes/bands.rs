@@ -4,10 +4,10 @@ use super::route::Station;
 use super::{Order, Reader};
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::lanes::chart::{Band, BandState, CONTEXT, Lane};
-use crate::systems::bus::checks::itinerary::{Place, Stay};
 use crate::systems::bus::core::config::{BUS, ORDERS, QueueType};
 use crate::systems::bus::core::jobs::Job;
 use crate::systems::bus::core::record::Handled;
+use crate::systems::bus::journal::itinerary::{Place, Stay};
 use crate::systems::bus::views::outcome::{status_word, verb};
 
 /// The most rows of a lane.

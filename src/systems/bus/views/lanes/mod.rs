@@ -13,11 +13,11 @@ use crate::drawing::actors::Actors;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::lanes::chart::{CONTEXT, Chart};
 use crate::drawing::scene::{Role, Scene};
-use crate::systems::bus::checks::itinerary::{Hop, Item, Leg, Place, Stay};
 use crate::systems::bus::checks::ledger::EventTrace;
 use crate::systems::bus::core::config::{BUS, ORDERS};
 use crate::systems::bus::core::jobs::{Change, Job};
 use crate::systems::bus::core::record::Handled;
+use crate::systems::bus::journal::itinerary::{Hop, Item, Leg, Place, Stay};
 use crate::systems::past::{Outage, Past};
 use crate::systems::{Axis, View, ViewInput, lanes};
 

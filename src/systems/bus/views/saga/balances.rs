@@ -10,8 +10,8 @@ use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
-use crate::systems::bus::checks::journal::Totals;
 use crate::systems::bus::core::jobs::Step;
+use crate::systems::bus::journal::sagas::Totals;
 use crate::systems::bus::views::canvas::{Canvas, HUE, anchored};
 use crate::systems::bus::views::frame::Frame;
 

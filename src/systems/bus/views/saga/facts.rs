@@ -1,8 +1,8 @@
 //! The saga of the followed order: its tasks in order, and its state.
 
 use crate::base::{NodeId, sorted};
-use crate::systems::bus::checks::journal::{Commit, Progress};
 use crate::systems::bus::core::jobs::{Job, Step};
+use crate::systems::bus::journal::sagas::{Commit, Progress};
 use crate::systems::bus::views::frame::Frame;
 use crate::systems::bus::views::outcome::deliveries_at;
 

@@ -10,7 +10,7 @@ use crate::drawing::scene::{Dash, Role, Shape};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::Sheet;
 use crate::sim::trace::{Event, EventKind, Loss};
-use crate::systems::clock::checks::event_log::{Activity, Subject};
+use crate::systems::clock::journal::event_log::{Activity, Subject};
 use crate::systems::past::{Fate, Flight, Past};
 
 /// The greatest number of messages that are drawn.

@@ -7,9 +7,9 @@ use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role, Shape, Text};
 use crate::drawing::sheet::Sheet;
-use crate::systems::clock::checks::event_log::{LogEntry, Subject};
 use crate::systems::clock::core::itc;
 use crate::systems::clock::core::stamp::{Actor, Stamp};
+use crate::systems::clock::journal::event_log::{LogEntry, Subject};
 use crate::words;
 
 /// The greatest number of rows of a matrix that is drawn.

@@ -5,13 +5,13 @@ use super::selection::has_same_subject;
 use super::{ClockKind, Frame, LETTERS};
 use crate::base::NodeId;
 use crate::drawing::frame::ViewFrame;
-use crate::systems::clock::checks::event_log::{Activity, LogEntry, Subject};
 use crate::systems::clock::core::Order;
 use crate::systems::clock::core::causal::Broadcast;
 use crate::systems::clock::core::dvv::Dotted;
 use crate::systems::clock::core::itc;
 use crate::systems::clock::core::node::Node;
 use crate::systems::clock::core::stamp::{Actor, Stamp};
+use crate::systems::clock::journal::event_log::{Activity, LogEntry, Subject};
 use crate::words::{self, render};
 use std::cmp::Ordering;
 

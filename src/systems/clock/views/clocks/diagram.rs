@@ -16,7 +16,7 @@ use crate::drawing::layout::Placement;
 use crate::drawing::scene::{Anchor, Role, Shape};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::Sheet;
-use crate::systems::clock::checks::event_log::{Activity, LogEntry, Subject};
+use crate::systems::clock::journal::event_log::{Activity, LogEntry, Subject};
 use crate::systems::partitions;
 use crate::systems::past::Past;
 use crate::words::{self, render};

@@ -3,8 +3,8 @@
 use crate::base::{EventId, NodeId, sorted};
 use crate::contract::verdict::ViolationEvidence;
 use crate::drawing::selectable::PICK;
-use crate::systems::clock::checks::event_log::{Activity, EventLog, LogEntry, Subject};
 use crate::systems::clock::core::dvv::Dotted;
+use crate::systems::clock::journal::event_log::{Activity, EventLog, LogEntry, Subject};
 
 /// The number of latest entries among which a violation decides the default pair.
 const RECENT: usize = 24;

@@ -5,11 +5,11 @@ use crate::base::NodeId;
 use crate::drawing::callout::Callout;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::selectable::Selectable;
-use crate::systems::clock::checks::event_log::Activity;
 use crate::systems::clock::core::config::Mode;
 use crate::systems::clock::core::node::Node;
 use crate::systems::clock::core::rules::Rules;
 use crate::systems::clock::core::stamp::Carried;
+use crate::systems::clock::journal::event_log::Activity;
 use crate::words;
 
 /// A callout names this many processes, and counts more.

@@ -4,11 +4,11 @@ use super::reading::{Cell, Reader, Reading};
 use crate::base::NodeId;
 use crate::base::time::MS;
 use crate::drawing::frame::ViewFrame;
-use crate::systems::clock::checks::event_log::{LogEntry, Subject};
 use crate::systems::clock::core::Vector;
 use crate::systems::clock::core::node::Node;
 use crate::systems::clock::core::process::Process;
 use crate::systems::clock::core::stamp::{Actor, Stamp};
+use crate::systems::clock::journal::event_log::{LogEntry, Subject};
 use crate::systems::clock::views::clocks::chips::parts;
 
 /// A raised entry stays marked until its process's next event, and for at least this long.

@@ -4,13 +4,13 @@ use super::reading::{Cell, Reader, Reading};
 use crate::base::NodeId;
 use crate::contract::keys;
 use crate::drawing::frame::ViewFrame;
-use crate::systems::clock::checks::event_log::{Activity, Subject};
 use crate::systems::clock::core::broadcaster::Broadcaster;
 use crate::systems::clock::core::message::{Message, Object};
 use crate::systems::clock::core::node::Node;
 use crate::systems::clock::core::replica::Replica;
 use crate::systems::clock::core::time_node::{TIME_SERVER, TimeNode};
 use crate::systems::clock::core::truetime_server::TrueTimeServer;
+use crate::systems::clock::journal::event_log::{Activity, Subject};
 use crate::words;
 
 /// The number of delivered messages of each sender.

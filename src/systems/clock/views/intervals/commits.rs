@@ -11,8 +11,8 @@ use crate::drawing::geometry::Area;
 use crate::drawing::label::Label;
 use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Role, Scene, Shape};
-use crate::systems::clock::checks::readings::{Commit, Commits, Timestamp};
 use crate::systems::clock::core::truetime::Interval;
+use crate::systems::clock::journal::readings::{Commit, Commits, Timestamp};
 use crate::words::render::capital;
 
 /// The longest fixed axis, in multiples of epsilon. On a longer one, an interval would be too short to read.

@@ -11,8 +11,8 @@ use crate::drawing::geometry::Area;
 use crate::drawing::label::Label;
 use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Role, Scene};
-use crate::systems::clock::checks::readings::Estimate;
 use crate::systems::clock::core::time_node::TIME_SERVER;
+use crate::systems::clock::journal::readings::Estimate;
 use crate::systems::past::{Fate, Flight};
 use std::cmp::Reverse;
 

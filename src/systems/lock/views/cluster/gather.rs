@@ -7,13 +7,13 @@ use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
 use crate::sim::World;
 use crate::systems::lock::Locks;
-use crate::systems::lock::checks::leases::Leases;
 use crate::systems::lock::core::config::{Config, Variant};
 use crate::systems::lock::core::consensus::replica::Replica;
 use crate::systems::lock::core::message::{Accepted, Message, Token};
 use crate::systems::lock::core::node::LockNode;
 use crate::systems::lock::core::role::Role;
 use crate::systems::lock::core::session::{Phase, Session};
+use crate::systems::lock::journal::leases::Leases;
 use crate::systems::replicated::locks::command::Lease;
 use crate::systems::{ViewInput, topology};
 

@@ -13,7 +13,7 @@ use crate::drawing::layout::{Naming, ViewOptions};
 use crate::drawing::room::beside;
 use crate::drawing::scene::{Anchor, Role, Scene, Shape, Text};
 use crate::drawing::sheet::Sheet;
-use crate::systems::lock::checks::history::OPEN;
+use crate::systems::lock::journal::history::OPEN;
 use crate::words::{self, render};
 
 /// A period in a lane.

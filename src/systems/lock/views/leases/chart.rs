@@ -2,8 +2,8 @@
 
 use crate::base::{NodeId, sorted};
 use crate::drawing::scene::Role;
-use crate::systems::lock::checks::history::{Countdown, Delay, End, Grant, Leader, Logged, OPEN, Value, Wait};
 use crate::systems::lock::core::message::{Accepted, Token};
+use crate::systems::lock::journal::history::{Countdown, Delay, End, Grant, Leader, Logged, OPEN, Value, Wait};
 use crate::systems::partitions::Partition;
 use crate::systems::past::Outage;
 use crate::words::{self, Lang, Names, render};

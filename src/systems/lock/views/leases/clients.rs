@@ -10,7 +10,7 @@ use crate::drawing::label::Label;
 use crate::drawing::marks::Head;
 use crate::drawing::room::beside;
 use crate::drawing::scene::{Anchor, Role};
-use crate::systems::lock::checks::history::{Grant, OPEN};
+use crate::systems::lock::journal::history::{Grant, OPEN};
 use crate::words;
 
 /// The width of the mark for a brief hold, pixels.

@@ -11,7 +11,7 @@ use crate::drawing::label::Label;
 use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Role, Shape};
 use crate::drawing::sheet::{Sheet, rounded};
-use crate::systems::lock::checks::history::{Cause, Countdown, End, OPEN};
+use crate::systems::lock::journal::history::{Cause, Countdown, End, OPEN};
 use crate::words::render;
 
 /// The least distance between two renewals that both get their marks, pixels.

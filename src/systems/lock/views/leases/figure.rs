@@ -4,7 +4,7 @@ use super::chart::{Chart, Hold, Outcome};
 use super::state;
 use crate::base::NodeId;
 use crate::drawing::figure::Figure;
-use crate::systems::lock::checks::history::OPEN;
+use crate::systems::lock::journal::history::OPEN;
 use crate::words::{self, render};
 
 /// The figure for the cursor's moment. Violations come first.

@@ -5,7 +5,7 @@ use crate::base::{NodeId, sorted};
 use crate::drawing::geometry::Area;
 use crate::drawing::lanes::{Columns, TimeAxis};
 use crate::drawing::layout::{NARROW, ViewOptions};
-use crate::systems::lock::checks::history::OPEN;
+use crate::systems::lock::journal::history::OPEN;
 
 /// The least height of a bar with a text, pixels.
 const BAR_MIN: f64 = 16.0;

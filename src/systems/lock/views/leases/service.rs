@@ -8,7 +8,7 @@ use crate::drawing::chip::Fill;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role, Shape};
-use crate::systems::lock::checks::history::{End, Grant, OPEN};
+use crate::systems::lock::journal::history::{End, Grant, OPEN};
 use crate::words;
 
 pub(super) fn draw_service(canvas: &mut Canvas<'_>, lane: &Lane) {

@@ -7,7 +7,7 @@ use crate::base::NodeId;
 use crate::drawing::geometry::Area;
 use crate::drawing::label::Label;
 use crate::drawing::scene::Role;
-use crate::systems::lock::checks::history::{End, Grant, OPEN};
+use crate::systems::lock::journal::history::{End, Grant, OPEN};
 use crate::words::{self, render};
 
 /// A heading, its color, and a remark that may be empty.

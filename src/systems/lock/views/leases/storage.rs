@@ -8,7 +8,7 @@ use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
-use crate::systems::lock::checks::history::OPEN;
+use crate::systems::lock::journal::history::OPEN;
 
 /// The least headroom for a tag of two lines, pixels.
 const TALL_TAG_FROM: f64 = 100.0;

@@ -9,8 +9,8 @@ use crate::drawing::geometry::Area;
 use crate::drawing::label::{Label, fitting};
 use crate::drawing::scene::{Anchor, Role};
 use crate::drawing::sheet::{Sheet, rounded};
-use crate::systems::paxos::checks::ballots::Promise;
 use crate::systems::paxos::core::value::{Ballot, Value};
+use crate::systems::paxos::journal::ballots::Promise;
 use crate::systems::paxos::show;
 
 /// The least width of a cell that can be selected, pixels.

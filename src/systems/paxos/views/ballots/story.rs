@@ -2,9 +2,9 @@
 
 use super::Frame;
 use crate::base::{NodeId, sorted};
-use crate::systems::paxos::checks::ballots::Attempt;
 use crate::systems::paxos::checks::votes::{Round, Votes};
 use crate::systems::paxos::core::value::{DECREE, Vote};
+use crate::systems::paxos::journal::ballots::Attempt;
 use crate::systems::replicated::quorum::NodeSet;
 
 /// The greatest number of rows on any stage.

@@ -21,8 +21,8 @@ use crate::drawing::sheet::Sheet;
 use crate::sim::World;
 use crate::systems::past::Past;
 use crate::systems::raft::Raft;
-use crate::systems::raft::checks::changes::ChangeRecord;
-use crate::systems::raft::checks::roles::Periods;
+use crate::systems::raft::journal::changes::ChangeRecord;
+use crate::systems::raft::journal::roles::Periods;
 use crate::systems::{Axis, View, ViewInput, lanes, partitions};
 use crate::words;
 

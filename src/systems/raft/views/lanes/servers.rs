@@ -9,7 +9,7 @@ use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::Sheet;
-use crate::systems::raft::checks::roles::{Activity, Period, Periods};
+use crate::systems::raft::journal::roles::{Activity, Period, Periods};
 use crate::words;
 
 /// The greatest height of a band.

@@ -6,8 +6,8 @@ use crate::drawing::chip::Fill;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::scene::Role;
 use crate::drawing::sheet::Sheet;
-use crate::systems::raft::checks::roles::Activity;
 use crate::systems::raft::core::Term;
+use crate::systems::raft::journal::roles::Activity;
 use crate::words::render;
 
 struct Election {

@@ -5,7 +5,7 @@ use crate::drawing::chip::Fill;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::scene::Role;
 use crate::drawing::sheet::Sheet;
-use crate::systems::raft::checks::changes::ChangeRecord;
+use crate::systems::raft::journal::changes::ChangeRecord;
 use crate::systems::raft::members;
 use crate::systems::replicated::quorum::NodeSet;
 use crate::words::render;

@@ -8,7 +8,7 @@ use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role};
 use crate::drawing::sheet::{Sheet, rounded};
 use crate::node::Outcome;
-use crate::systems::raft::checks::changes::Pause;
+use crate::systems::raft::journal::changes::Pause;
 
 /// The greatest number of operations that a frame reads.
 const OPERATIONS_MAX: usize = 200;

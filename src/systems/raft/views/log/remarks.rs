@@ -13,8 +13,8 @@ use crate::drawing::scene::{Anchor, Role};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::Sheet;
 use crate::node::Outcome;
-use crate::systems::raft::checks::entries::EntryRecord;
 use crate::systems::raft::core::Mutant;
+use crate::systems::raft::journal::entries::EntryRecord;
 use crate::systems::raft::members;
 use crate::words;
 

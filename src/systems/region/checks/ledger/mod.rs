@@ -171,12 +171,12 @@ impl Ledger {
     }
 
     /// The number of writes that a region's disk reflects.
-    pub(super) fn held(&self, region: u8) -> u64 {
+    pub(crate) fn held(&self, region: u8) -> u64 {
         self.held[usize::from(region)]
     }
 
     /// The number of writes that some region has and this one lacks, even if they are stranded.
-    pub(super) fn lacking(&self, region: u8) -> u64 {
+    pub(crate) fn lacking(&self, region: u8) -> u64 {
         self.held_anywhere - self.held(region)
     }
 

@@ -7,9 +7,9 @@ use crate::drawing::lanes::chart::{Arrow, ArrowEnd, Bracket, Chart};
 use crate::drawing::scene::Role;
 use crate::systems::lanes;
 use crate::systems::past::{self, Flight};
-use crate::systems::region::checks::journal::KeyChange;
 use crate::systems::region::checks::ledger::{Fate, Write};
 use crate::systems::region::core::config::{Mode, RESEND_US};
+use crate::systems::region::journal::changes::KeyChange;
 use crate::systems::router::core::places::round_trip_us;
 
 /// The number of latest writes whose copies are drawn.

@@ -7,8 +7,8 @@ use crate::drawing::frame::ViewFrame;
 use crate::drawing::lanes::chart::{Arrow, Backlog, Band, Bracket, CONTEXT, Chart, Lane, Pin, PinKind};
 use crate::drawing::scene::Role;
 use crate::systems::lanes::{self, Interest, LANES_MAX};
-use crate::systems::region::checks::journal::Period;
 use crate::systems::region::core::config::{Mode, RESEND_US};
+use crate::systems::region::journal::changes::Period;
 use crate::systems::router::core::places::round_trip_us;
 use crate::words::render;
 

@@ -8,9 +8,9 @@ use crate::drawing::frame::ViewFrame;
 use crate::drawing::lanes::chart::{Band, BandState, Bracket, Chart};
 use crate::systems::lanes;
 use crate::systems::past::Past;
-use crate::systems::region::checks::journal::KeyChange;
 use crate::systems::region::checks::ledger::Write;
 use crate::systems::region::core::config::{Mode, RESEND_US};
+use crate::systems::region::journal::changes::KeyChange;
 use crate::systems::store::core::ap::{Conflicts, Object, Version};
 use crate::words;
 

@@ -6,7 +6,7 @@ use super::{BREAKERS, Plot};
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::drawing::sheet::Sheet;
-use crate::systems::rpc::checks::load::BreakerChange;
+use crate::systems::rpc::journal::load::BreakerChange;
 
 /// Half the width of a trial's mark, pixels.
 const MARK: f64 = 5.0;

@@ -6,7 +6,7 @@ use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role, Shape};
 use crate::drawing::sheet::Sheet;
-use crate::systems::rpc::checks::load::{Fault, FaultKind};
+use crate::systems::rpc::journal::load::{Fault, FaultKind};
 use crate::words;
 
 /// A fault in view.

@@ -9,7 +9,7 @@ use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::drawing::sheet::Sheet;
-use crate::systems::rpc::checks::latency::CLASSES;
+use crate::systems::rpc::journal::latency::CLASSES;
 use crate::systems::rpc::requests::LoadSecond;
 use crate::words;
 

@@ -1,16 +1,14 @@
 //! The AP store's checks.
 
-mod conflict;
 mod convergence;
 mod durability;
-mod losses;
 mod lost_records;
 pub mod notes;
 mod sessions;
 mod versions;
 
-pub(crate) use conflict::Merge;
-pub(crate) use losses::Losses;
+use crate::systems::store::journal::conflict::Merge;
+use crate::systems::store::journal::losses::Losses;
 pub(crate) use sessions::reconcile;
 
 use crate::base::{Encoder, NodeId, encode_fields};
@@ -64,7 +62,7 @@ fn replica(world: &World<impl AnyStore>, node: NodeId) -> Option<&Replica> {
 }
 
 /// Includes crashed replicas, in their last state.
-fn replicas(world: &World<impl AnyStore>) -> impl Iterator<Item = (NodeId, &Replica)> {
+pub(crate) fn replicas(world: &World<impl AnyStore>) -> impl Iterator<Item = (NodeId, &Replica)> {
     (0..world.deployment().config().replicas).map(NodeId).filter_map(|node| Some((node, replica(world, node)?)))
 }
 

@@ -1,7 +1,5 @@
 //! Compares each change of a copy with what the writers intended, as far as they knew what they replaced.
 
-use super::conflict::Merge;
-use super::losses::Losses;
 use super::{PropertyId, Step, Violations, notes, replicas};
 use crate::base::encode::list;
 use crate::base::{EventId, NodeId, Note, OpId, encode_fields};
@@ -10,6 +8,8 @@ use crate::sim::trace::Event;
 use crate::systems::store::checks::AnyStore;
 use crate::systems::store::core::ap::{Actor, Cause, Change, Conflicts, Dot, Object, Replica, Vector, Version};
 use crate::systems::store::core::request::Op;
+use crate::systems::store::journal::conflict::Merge;
+use crate::systems::store::journal::losses::Losses;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

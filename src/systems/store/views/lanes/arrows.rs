@@ -7,10 +7,10 @@ use crate::base::NodeId;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::lanes::chart::{Arrow, ArrowEnd, ArrowKind};
 use crate::drawing::scene::Role;
-use crate::systems::store::checks::journal::{Content, Value};
 use crate::systems::store::core::ap::Object;
 use crate::systems::store::core::config::Mode;
 use crate::systems::store::core::cp::Body;
+use crate::systems::store::journal::copies::{Content, Value};
 use std::sync::Arc;
 
 /// Only this many of the newest copies are drawn.

@@ -8,8 +8,8 @@ use crate::drawing::frame::ViewFrame;
 use crate::drawing::lanes::chart::{Band, BandState, CONTEXT};
 use crate::drawing::scene::Role;
 use crate::systems::lanes::rank_of_sole_writer;
-use crate::systems::store::checks::journal::{Held, Value};
 use crate::systems::store::core::ap::{Content, Object};
+use crate::systems::store::journal::copies::{Held, Value};
 use crate::words::{self, operations};
 use std::sync::Arc;
 

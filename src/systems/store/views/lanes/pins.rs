@@ -8,10 +8,10 @@ use crate::drawing::frame::ViewFrame;
 use crate::drawing::lanes::chart::{Band, CONTEXT, Pin, PinKind};
 use crate::drawing::scene::Role;
 use crate::node::Outcome;
-use crate::systems::store::checks::journal::Content;
 use crate::systems::store::core::config::Mode;
 use crate::systems::store::core::cp::Body;
 use crate::systems::store::core::request::{Op, Response};
+use crate::systems::store::journal::copies::Content;
 use crate::systems::store::show::response_text;
 use crate::words::{self, operations, render};
 

@@ -6,9 +6,9 @@ use crate::contract::system::CheckedWorld;
 use crate::node::Outcome;
 use crate::sim::history::Operation;
 use crate::systems::store::Store;
-use crate::systems::store::checks::journal::{Content, Fact, Held, Value, held};
 use crate::systems::store::core::cp::Body;
 use crate::systems::store::core::request::{Request as Asked, Response};
+use crate::systems::store::journal::copies::{Content, Fact, Held, Value, held};
 use std::collections::BTreeMap;
 
 /// Only this many of the latest requests are read.

@@ -7,8 +7,8 @@ use crate::base::{NodeId, sorted};
 use crate::drawing::selectable::Selectable;
 use crate::sim::clock::Clock;
 use crate::sim::plan::{Action, ClockAct};
-use crate::systems::clock::checks::readings::{HybridEvent, HybridEvents};
 use crate::systems::clock::core::notes::REFUSES_TIME;
+use crate::systems::clock::journal::readings::{HybridEvent, HybridEvents};
 
 /// The least visible time, unless events come so quickly that earlier ones are forgotten.
 const SPAN_MIN_US: u64 = 660_000;
