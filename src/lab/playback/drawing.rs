@@ -51,7 +51,7 @@ impl Playback {
         let options = &ViewOptions { span, ..options.clone() };
         let mut scene = self.view_scene(view, options)?;
         if options.naming == Naming::Full {
-            scene.label.extend(self.shared_fault_text().map(|text| format!(" {text}.")));
+            scene.label.extend(self.shared_fault_text().map(|fault| format!(" {}.", self.on_all_links(&fault))));
         }
         Some(scene)
     }
@@ -140,7 +140,7 @@ impl Playback {
     pub(in crate::lab) fn stage_chips(&self, options: &ViewOptions) -> ChipRow {
         let mut chips = self.run_chips(options);
         if let Some(fault) = self.shared_fault_text() {
-            let text = words::format(self.row_context().lang, "chip.all-links", &[("fault", &fault)]);
+            let text = self.on_all_links(&fault);
             chips.push(Chip { text, violated: false }, &fault);
         }
         chips
@@ -152,6 +152,11 @@ impl Playback {
         let is_readers = || self.interventions.iter().any(|done| matches!(done.action, Action::Channel(_)));
         let run = self.session.run();
         !self.is_recording() && (run.program().is_none() && run.cluster().nodes() > 2 || is_readers())
+    }
+
+    /// `All links: 30 % lost`.
+    fn on_all_links(&self, fault: &str) -> String {
+        words::format(self.row_context().lang, "chip.all-links", &[("fault", fault)])
     }
 
     /// The fault that all links have: `30 % lost`.
