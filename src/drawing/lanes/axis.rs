@@ -10,6 +10,9 @@ use crate::words::{self, Lang};
 
 /// The least distance between two labeled ticks, pixels.
 const TICK_GAP: f64 = 72.0;
+const TICK_LENGTH: f64 = 4.0;
+/// The distance from the base line to the middle of a label.
+const LABEL_DROP: f64 = 13.0;
 /// The width of an idle stretch, as a multiple of the width of everything else.
 const IDLE_SHARE: f64 = 0.6;
 /// The greatest factor by which an idle stretch is compressed.
@@ -44,7 +47,8 @@ impl TimeAxis {
         let mut times: Vec<u64> = busy_us.into_iter().filter(|at_us| self.shows(*at_us as f64)).collect();
         sorted::sort_by(&mut times, Ord::cmp);
         let Some(gap) = times.windows(2).max_by_key(|gap| gap[1] - gap[0]) else { return self };
-        let (from_us, to_us) = (gap[0] as f64, gap[1] as f64);
+        let from_us = gap[0] as f64;
+        let to_us = gap[1] as f64;
         let rest_us = self.to_us - self.from_us - (to_us - from_us);
         let idle_scale = (IDLE_SHARE * rest_us / (to_us - from_us).max(1.0)).max(1.0 / most);
         if idle_scale < 1.0 { TimeAxis { idle_us: (from_us, to_us), idle_scale, ..self } } else { self }
@@ -57,7 +61,8 @@ impl TimeAxis {
 
     /// The first and last time of the compressed stretch.
     pub(super) fn idle_us(&self) -> Option<(u64, u64)> {
-        (self.idle_us.0 < self.idle_us.1).then_some((self.idle_us.0 as u64, self.idle_us.1 as u64))
+        let (from_us, to_us) = self.idle_us;
+        if from_us < to_us { Some((from_us as u64, to_us as u64)) } else { None }
     }
 
     pub(crate) fn shows(&self, at_us: f64) -> bool {
@@ -93,9 +98,7 @@ impl TimeAxis {
     }
 
     fn draw_ticks(&self, sheet: &mut Sheet, lang: Lang, has_grid: bool) {
-        let bottom = self.plot.bottom();
-        let at = |x: f64, below: f64| Point::new(x, bottom + below);
-        sheet.push(Shape::line(at(self.plot.left, 0.0), at(self.plot.right(), 0.0)).outlined(Role::Line, 1.0));
+        sheet.push(Shape::line(self.on_base(self.plot.left), self.on_base(self.plot.right())).outlined(Role::Line, 1.0));
         let step_us = nice_step(self.length(self.to_us) * TICK_GAP / self.plot.width);
         let (idle_from, idle_to) = self.idle_us;
         for at_us in [self.from_us, idle_from, idle_to, self.to_us] {
@@ -104,33 +107,45 @@ impl TimeAxis {
         if idle_from < idle_to {
             self.draw_idle(sheet, lang);
         }
-        let ticks = |from_us: f64, to_us: f64| {
-            let first = (from_us.max(0.0) / step_us).ceil();
-            (0..).map(move |n| (first + f64::from(n)) * step_us).take_while(move |at_us| *at_us <= to_us)
-        };
-        for at_us in ticks(self.from_us, idle_from).filter(|at_us| *at_us < idle_from).chain(ticks(idle_to, self.to_us)) {
-            let x = self.x(at_us);
-            if has_grid {
-                sheet.push(Shape::line(Point::new(x, self.plot.top), at(x, 0.0)).outlined(Role::Line, 1.0).faded(0.16));
-            }
-            sheet.push(Shape::line(at(x, 0.0), at(x, 4.0)).outlined(Role::Line, 1.0));
-            let text = if at_us == 0.0 { "0".to_owned() } else { words::exact_time(lang, at_us as u64) };
-            let places = [Anchor::Middle, Anchor::End, Anchor::Start].map(|anchor| (at(x, 13.0), anchor));
-            sheet.label(&Label::new(text, 12.0, Role::Muted), &places[..if self.is_near_an_end(x) { 3 } else { 1 }]);
+        let before_idle = multiples(step_us, self.from_us, idle_from).filter(|at_us| *at_us < idle_from);
+        let after_idle = multiples(step_us, idle_to, self.to_us);
+        for at_us in before_idle.chain(after_idle) {
+            self.draw_tick(sheet, lang, at_us, has_grid);
         }
+    }
+
+    fn draw_tick(&self, sheet: &mut Sheet, lang: Lang, at_us: f64, has_grid: bool) {
+        let foot = self.on_base(self.x(at_us));
+        if has_grid {
+            sheet.push(Shape::line(Point::new(foot.x, self.plot.top), foot).outlined(Role::Line, 1.0).faded(0.16));
+        }
+        sheet.push(Shape::line(foot, foot.by(0.0, TICK_LENGTH)).outlined(Role::Line, 1.0));
+        let text = if at_us == 0.0 { "0".to_owned() } else { words::exact_time(lang, at_us as u64) };
+        let places = [Anchor::Middle, Anchor::End, Anchor::Start].map(|anchor| (foot.by(0.0, LABEL_DROP), anchor));
+        // Only a label that might leave the stage may stand off center.
+        let allowed = if self.is_near_an_end(foot.x) { &places[..] } else { &places[..1] };
+        sheet.label(&Label::new(text, 12.0, Role::Muted), allowed);
+    }
+
+    fn on_base(&self, x: f64) -> Point {
+        Point::new(x, self.plot.bottom())
     }
 
     fn is_near_an_end(&self, x: f64) -> bool {
         x - self.plot.left < TICK_GAP / 2.0 || self.plot.right() - x < TICK_GAP / 2.0
     }
 
+    /// Marks the compressed stretch with dense ticks, and says how long it is.
     fn draw_idle(&self, sheet: &mut Sheet, lang: Lang) {
-        let (left, right, bottom) = (self.x(self.idle_us.0), self.x(self.idle_us.1), self.plot.bottom());
-        let tick = |n: u32| Point::new(left + (right - left) * f64::from(n) / 12.0, bottom);
-        sheet.push(Shape::hatch((0..=12).map(|n| (tick(n), tick(n).by(0.0, 4.0))).collect()).outlined(Role::Line, 1.0));
+        const STEPS: u32 = 12;
+        let left = self.x(self.idle_us.0);
+        let right = self.x(self.idle_us.1);
+        let tick = |n: u32| self.on_base(left + (right - left) * f64::from(n) / f64::from(STEPS));
+        let ticks = (0..=STEPS).map(|n| (tick(n), tick(n).by(0.0, TICK_LENGTH)));
+        sheet.push(Shape::hatch(ticks.collect()).outlined(Role::Line, 1.0));
         let length = words::duration(lang, (self.idle_us.1 - self.idle_us.0) as u64);
         let label = Label::new(words::format(lang, "lanes.compressed", &[("length", &length)]), 12.0, Role::Muted);
-        sheet.label(&label, &[(tick(6).by(0.0, 13.0), Anchor::Middle)]);
+        sheet.label(&label, &[(tick(STEPS / 2).by(0.0, LABEL_DROP), Anchor::Middle)]);
     }
 
     /// Keeps later labels off the cursor's line.
@@ -147,6 +162,12 @@ impl TimeAxis {
             sheet.push(Shape::line(top, top.by(0.0, self.plot.height)).outlined(Role::Ink, 1.5));
         }
     }
+}
+
+/// The multiples of a step within a period, from time zero onward.
+fn multiples(step_us: f64, from_us: f64, to_us: f64) -> impl Iterator<Item = f64> {
+    let first = (from_us.max(0.0) / step_us).ceil();
+    (0..).map(move |n: i32| (first + f64::from(n)) * step_us).take_while(move |at_us| *at_us <= to_us)
 }
 
 #[cfg(test)]

@@ -61,12 +61,13 @@ impl Columns {
     pub(crate) fn lanes(&self, weights: &[f64]) -> Vec<Area> {
         let unit = self.plot.height / weights.iter().sum::<f64>().max(f64::MIN_POSITIVE);
         let mut rest = self.plot;
-        let next = |weight: &f64| {
+        let mut lanes = Vec::with_capacity(weights.len());
+        for weight in weights {
             let (lane, below) = rest.split_top(weight * unit);
+            lanes.push(lane);
             rest = below;
-            lane
-        };
-        weights.iter().map(next).collect()
+        }
+        lanes
     }
 
     /// On a narrow stage, makes room for names of this width beside the lanes.
@@ -81,8 +82,11 @@ impl Columns {
             sheet.label(&Label::new(name, 12.0, role).bold(), &[(lane.corner().by(0.0, 6.0), Anchor::Start)]);
             return;
         }
-        let (left, largest, about) = if self.is_narrow { (4.0, 12.0, "") } else { (MARGIN, 17.0, about) };
-        let size = if lane.height < 34.0 || self.plot.height < 300.0 { (lane.height * 0.75).floor().min(14.0) } else { largest };
+        let left = if self.is_narrow { 4.0 } else { MARGIN };
+        let largest = if self.is_narrow { 12.0 } else { 17.0 };
+        let about = if self.is_narrow { "" } else { about };
+        let is_low = lane.height < 34.0 || self.plot.height < 300.0;
+        let size = if is_low { (lane.height * 0.75).floor().min(14.0) } else { largest };
         let name = Label::new(name, size.min(largest), role).bold();
         let area = Area { left, width: self.plot.left - left * 1.5, ..lane };
         if !sheet.caption(area, name.clone(), about) {
@@ -102,11 +106,19 @@ impl Actors<'_> {
 impl Sheet {
     /// Writes a heading into an area, with a remark below if there is room. Returns whether the heading had room.
     pub(crate) fn caption(&mut self, area: Area, heading: Label, remark: &str) -> bool {
+        const MARGINS: f64 = 6.0;
+        const TOLERANCE: f64 = 0.1;
         let heading = heading.flowed(area.width);
-        let whole = remark.lines().fold(heading.clone(), |label, line| label.line(line, 13.0, Role::Muted).flowed(area.width));
+        let mut whole = heading.clone();
+        for line in remark.lines() {
+            whole = whole.line(line, 13.0, Role::Muted).flowed(area.width);
+        }
+        let limits = area.inset(-TOLERANCE);
         let place = [(Point::new(area.left, area.middle().y), Anchor::Start)];
-        let roomy = Some(whole).filter(|whole| whole.height() + 6.0 <= area.height);
-        roomy.into_iter().chain([heading]).any(|label| self.label_inside(area.inset(-0.1), &label, &place).is_some())
+        if whole.height() + MARGINS <= area.height && self.label_inside(limits, &whole, &place).is_some() {
+            return true;
+        }
+        self.label_inside(limits, &heading, &place).is_some()
     }
 
     /// Writes a label at the first free place within limits.

@@ -1,9 +1,9 @@
 //! The copies between lanes.
 
-use super::{Painter, shape_id};
+use super::{Painter, in_two_lines, shape_id};
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
-use crate::drawing::lanes::chart::{Arrow, ArrowEnd, ArrowKind, Band, HatchPlace};
+use crate::drawing::lanes::chart::{Arrow, ArrowEnd, ArrowKind, HatchPlace};
 use crate::drawing::layout::Naming;
 use crate::drawing::marks::Head;
 use crate::drawing::scene::{Dash, Role, Shape};
@@ -11,6 +11,10 @@ use crate::drawing::sheet::Sheet;
 
 /// The distance between arrows with the same ends, pixels.
 const PARALLEL: f64 = 5.0;
+/// The clear ground on both sides of an arrow together.
+const HALO: f64 = 3.0;
+/// The solid end of a dashed arrow, which carries its head.
+const NECK: f64 = 10.0;
 
 /// The part of an arrow that is on the stage.
 pub(super) struct Stroke<'a> {
@@ -26,93 +30,174 @@ fn labeled<'s, 'a>(strokes: &'s [Stroke<'a>]) -> impl Iterator<Item = &'s Stroke
     strokes.iter().rev().filter(|stroke| !stroke.arrow.label.is_empty()).take(LABELED_MAX)
 }
 
+fn is_twin(one: &Arrow, other: &Arrow) -> bool {
+    one.from == other.from && one.to == other.to && one.end == other.end
+}
+
+/// Whether a time lies in a period, including both ends.
+fn is_during(at_us: u64, from_us: u64, to_us: Option<u64>) -> bool {
+    from_us <= at_us && to_us.is_none_or(|to_us| at_us <= to_us)
+}
+
+fn duration_us(arrow: &Arrow) -> f64 {
+    arrow.to.1.saturating_sub(arrow.from.1) as f64
+}
+
+/// The part of its way that an arrow has covered at a time, from 0 to 1.
+fn progress(arrow: &Arrow, at_us: f64) -> f64 {
+    // With this head start, an arrow that takes no time is complete at once.
+    const HEAD_START_US: f64 = 0.5;
+    let elapsed_us = at_us - arrow.from.1 as f64 + HEAD_START_US;
+    (elapsed_us / duration_us(arrow).max(HEAD_START_US)).clamp(0.0, 1.0)
+}
+
+/// The centers for a label on both sides of a stroke, best first.
+fn centers_along(label: &Label, &Stroke { from, to, .. }: &Stroke<'_>) -> [[Point; 2]; 5] {
+    const PARTS_OF_WAY: [f64; 5] = [0.68, 0.5, 0.82, 0.32, 0.18];
+    const SLANT_MAX: f64 = 60.0;
+    const GAP: f64 = 7.0;
+    // A slanted line comes nearer to the label's corner than to its middle.
+    let x_per_y = (to.x - from.x).abs() / (to.y - from.y).abs().max(1.0);
+    let slant = (x_per_y * label.height() / 2.0).min(SLANT_MAX);
+    let across = label.width() / 2.0 + slant + GAP;
+    PARTS_OF_WAY.map(|part| {
+        let at = from.towards(to, part);
+        [at.by(across, 0.0), at.by(-across, 0.0)]
+    })
+}
+
 impl<'a> Painter<'a> {
     /// Draws the visible arrows without their labels.
     pub(super) fn draw_arrows(&self, sheet: &mut Sheet) -> Vec<Stroke<'a>> {
         let mut strokes: Vec<Stroke<'a>> = Vec::new();
         for arrow in &self.chart.arrows {
-            let is_twin =
-                |other: &&Stroke<'_>| (other.arrow.from, other.arrow.to, other.arrow.end) == (arrow.from, arrow.to, arrow.end);
-            let stroke = match strokes.iter().rfind(is_twin) {
-                Some(twin) => {
-                    Some(Stroke { arrow, from: twin.from.by(PARALLEL, 0.0), to: twin.to.by(PARALLEL, 0.0), has_cross: false })
-                }
-                None => self.stroke(arrow),
-            };
-            strokes.extend(stroke);
+            // Arrows that would cover each other run side by side, and share one cross.
+            if let Some(twin) = strokes.iter().rfind(|other| is_twin(other.arrow, arrow)) {
+                let from = twin.from.by(PARALLEL, 0.0);
+                let to = twin.to.by(PARALLEL, 0.0);
+                strokes.push(Stroke { arrow, from, to, has_cross: false });
+            } else if let Some(stroke) = self.stroke(arrow) {
+                strokes.push(stroke);
+            }
         }
-        strokes.iter().for_each(|stroke| self.draw_ground(sheet, stroke));
-        strokes.iter().for_each(|stroke| self.draw_stroke(sheet, stroke));
-        strokes.iter().filter(|stroke| stroke.has_cross).for_each(|stroke| self.cross(sheet, stroke.to));
+        // All grounds come first, so that none hides another arrow.
+        for stroke in &strokes {
+            self.draw_ground(sheet, stroke);
+        }
+        for stroke in &strokes {
+            self.draw_stroke(sheet, stroke);
+        }
+        for stroke in strokes.iter().filter(|stroke| stroke.has_cross) {
+            self.cross(sheet, stroke.to);
+        }
         strokes
     }
 
-    /// The height at which an arrow meets a lane from above or below; `None` if the lane holds nothing then.
-    fn edge(&self, (lane, at_us): (usize, u64), hue: Option<Role>, is_above: bool) -> Option<f64> {
-        let covers = |from_us: u64, to_us: Option<u64>| from_us <= at_us && to_us.is_none_or(|to_us| at_us <= to_us);
-        let bands = self.chart.lanes[lane].bands.iter().filter(|band| covers(band.from_us, band.to_us));
-        let is_down = self.chart.hatches.iter().any(|it| it.place == HatchPlace::On(lane) && covers(it.from_us, it.to_us));
-        let nearness = |band: &&Band| (Some(band.hue) == hue, if is_above { band.row } else { usize::MAX - band.row });
-        let area = match bands.max_by_key(nearness) {
-            _ if is_down || self.chart.lanes[lane].backlog.is_some() => self.layout.lanes[lane],
-            Some(band) if is_above => self.layout.row(lane, band.row),
-            Some(band) => {
-                // An arrow that would cross the value of a lower band leaves from that band.
-                let is_in_way = |own: &&Band| covers(own.from_us, own.to_us) && self.x(at_us) - self.x(own.from_us) < 24.0;
-                let rows = self.chart.lanes[lane].bands.iter().filter(is_in_way).map(|own| own.row);
-                self.layout.row(lane, rows.fold(band.row, usize::min))
-            }
-            None if self.chart.lanes[lane].bands.is_empty() => return None,
-            None => self.layout.row(lane, 0),
+    /// The height at which an arrow meets a lane from above or below.
+    fn meeting_y(&self, (lane, at_us): (usize, u64), hue: Option<Role>, is_above: bool) -> f64 {
+        const GAP: f64 = 1.0;
+        if self.is_bare_line(lane, at_us) {
+            return self.layout.row(lane, 0).middle().y;
+        }
+        let area = if self.is_one_block(lane, at_us) {
+            self.layout.lanes[lane]
+        } else {
+            self.layout.row(lane, self.meeting_row(lane, at_us, hue, is_above))
         };
-        Some(if is_above { area.top - 1.0 } else { area.bottom() + 1.0 })
+        if is_above { area.top - GAP } else { area.bottom() + GAP }
     }
 
+    /// Whether a backlog, a crash or a pause takes a lane's whole height at a time.
+    fn is_one_block(&self, lane: usize, at_us: u64) -> bool {
+        let mut outages = self.chart.hatches.iter().filter(|hatch| hatch.place == HatchPlace::On(lane));
+        self.chart.lanes[lane].backlog.is_some() || outages.any(|hatch| is_during(at_us, hatch.from_us, hatch.to_us))
+    }
+
+    fn is_bare_line(&self, lane: usize, at_us: u64) -> bool {
+        self.chart.lanes[lane].bands.is_empty() && !self.is_one_block(lane, at_us)
+    }
+
+    /// The row of the band that an arrow touches: the nearest one of its hue, or else the nearest one.
+    fn meeting_row(&self, lane: usize, at_us: u64, hue: Option<Role>, is_above: bool) -> usize {
+        const VALUE_WIDTH: f64 = 24.0;
+        let bands = self.chart.lanes[lane].bands.iter().filter(|band| is_during(at_us, band.from_us, band.to_us));
+        let touched = bands.clone().max_by_key(|band| {
+            let nearness = if is_above { band.row } else { usize::MAX - band.row };
+            (Some(band.hue) == hue, nearness)
+        });
+        let Some(touched) = touched else { return 0 };
+        if is_above {
+            return touched.row;
+        }
+        // An arrow that would cross the value of a lower band leaves from that band.
+        let in_the_way = bands.filter(|band| self.x(at_us) - self.x(band.from_us) < VALUE_WIDTH);
+        in_the_way.map(|band| band.row).fold(touched.row, usize::min)
+    }
+
+    /// The start and the end of an arrow's whole way. A discarded copy stops short of its receiver, to leave room for the cross.
+    fn whole_way(&self, arrow: &Arrow) -> (Point, Point) {
+        let points_down = arrow.from.0 < arrow.to.0;
+        let start_y = self.meeting_y(arrow.from, Some(arrow.hue), !points_down);
+        let end_y = if arrow.end == ArrowEnd::Discarded {
+            let edge = self.meeting_y(arrow.to, None, points_down);
+            let cross_room = self.layout.font - 3.0;
+            if points_down { edge - cross_room } else { edge + cross_room }
+        } else {
+            self.meeting_y(arrow.to, Some(arrow.hue), points_down)
+        };
+        (Point::new(self.x(arrow.from.1), start_y), Point::new(self.x(arrow.to.1), end_y))
+    }
+
+    /// Clips an arrow to the span, the cursor and the place of its loss. `None` if nothing remains.
     fn stroke(&self, arrow: &'a Arrow) -> Option<Stroke<'a>> {
-        let &Arrow { from: (source, from_us), to: (target, to_us), .. } = arrow;
+        let &Arrow { from: (source, from_us), to: (target, _), .. } = arrow;
         if source == target || source.max(target) >= self.chart.lanes.len() || from_us > self.now_us {
             return None;
         }
-        let (is_down, is_discarded) = (source < target, arrow.end == ArrowEnd::Discarded);
-        let y = |end: (usize, u64), hue, is_above| {
-            self.edge(end, hue, is_above).unwrap_or_else(|| self.layout.row(end.0, 0).middle().y)
-        };
-        let start = Point::new(self.x(from_us), y(arrow.from, Some(arrow.hue), !is_down));
-        let short = if is_discarded { (self.layout.font - 3.0) * if is_down { -1.0 } else { 1.0 } } else { 0.0 };
-        let end = Point::new(self.x(to_us), y(arrow.to, Some(arrow.hue).filter(|_| !is_discarded), is_down) + short);
-        let part =
-            |at_us: f64| ((at_us - from_us as f64 + 0.5) / (to_us.saturating_sub(from_us) as f64).max(0.5)).clamp(0.0, 1.0);
-        let whole = if arrow.end == ArrowEnd::Lost { self.lost_at(arrow, start.y, end.y) } else { 1.0 };
+        let (start, end) = self.whole_way(arrow);
         let (first_us, last_us) = self.axis.span();
-        let shown_us = if arrow.kind == ArrowKind::Implied { last_us } else { self.actors.now_us.min(last_us) };
-        let (first, last) = (if (from_us as f64) < first_us { part(first_us) } else { 0.0 }, part(shown_us).min(whole));
-        let at = |part: f64| {
-            let at_us = from_us as f64 + part * to_us.saturating_sub(from_us) as f64;
+        // An implied step is no message in flight, so the cursor does not clip it.
+        let shown_until_us = if arrow.kind == ArrowKind::Implied { last_us } else { self.actors.now_us.min(last_us) };
+
+        let final_part = if arrow.end == ArrowEnd::Lost { self.lost_at(arrow, start.y, end.y) } else { 1.0 };
+        let from_part = if (from_us as f64) < first_us { progress(arrow, first_us) } else { 0.0 };
+        let to_part = progress(arrow, shown_until_us).min(final_part);
+        if from_part >= to_part {
+            return None;
+        }
+        // The axis may be compressed, so x follows from the time.
+        let point_at = |part: f64| {
+            let at_us = from_us as f64 + part * duration_us(arrow);
             Point::new(self.axis.x(at_us), start.towards(end, part).y)
         };
-        (first < last).then(|| Stroke {
-            arrow,
-            from: at(first),
-            to: at(last),
-            has_cross: arrow.end != ArrowEnd::Arrives && last == whole,
-        })
+        let has_cross = arrow.end != ArrowEnd::Arrives && to_part == final_part;
+        Some(Stroke { arrow, from: point_at(from_part), to: point_at(to_part), has_cross })
     }
 
     /// The part of its way at which an arrow is lost: the edge of the first partition that it meets, or else in the last gap.
     fn lost_at(&self, arrow: &Arrow, from_y: f64, to_y: f64) -> f64 {
-        let during =
-            self.chart.hatches.iter().filter(|it| it.from_us <= arrow.to.1 && it.to_us.is_none_or(|us| us >= arrow.from.1));
-        let rows = during
-            .filter(|it| matches!(it.place, HatchPlace::Above(_)))
-            .filter_map(|it| self.layout.hatch_row(self.chart, it.place));
-        let parts = rows.map(|row| (if from_y < to_y { row.top } else { row.bottom() } - from_y) / (to_y - from_y));
-        let last_gap = if arrow.from.0 < arrow.to.0 {
-            self.layout.lanes[arrow.to.0 - 1].bottom()
-        } else {
-            self.layout.lanes[arrow.to.0 + 1].top
-        };
-        let otherwise = 1.0 - 0.4 * ((to_y - last_gap).abs() / (to_y - from_y).abs().max(1.0)).min(1.0);
-        parts.filter(|part| 0.0 < *part && *part < 1.0).reduce(f64::min).unwrap_or(otherwise)
+        const UNCROSSED_SHARE_OF_GAP: f64 = 0.4;
+        let &Arrow { from: (source, sent_us), to: (target, due_us), .. } = arrow;
+        let mut first_partition = 1.0;
+        for hatch in &self.chart.hatches {
+            let is_partition = matches!(hatch.place, HatchPlace::Above(_));
+            let is_during_flight = hatch.from_us <= due_us && hatch.to_us.is_none_or(|to_us| to_us >= sent_us);
+            if !is_partition || !is_during_flight {
+                continue;
+            }
+            let Some(row) = self.layout.hatch_row(self.chart, hatch.place) else { continue };
+            let near_edge = if from_y < to_y { row.top } else { row.bottom() };
+            let part = (near_edge - from_y) / (to_y - from_y);
+            if 0.0 < part && part < first_partition {
+                first_partition = part;
+            }
+        }
+        if first_partition < 1.0 {
+            return first_partition;
+        }
+        let last_gap_y = if source < target { self.layout.lanes[target - 1].bottom() } else { self.layout.lanes[target + 1].top };
+        let last_gap_part = (to_y - last_gap_y).abs() / (to_y - from_y).abs().max(1.0);
+        1.0 - UNCROSSED_SHARE_OF_GAP * last_gap_part.min(1.0)
     }
 
     fn line_width(&self, arrow: &Arrow) -> f64 {
@@ -122,11 +207,11 @@ impl<'a> Painter<'a> {
     /// Clears an arrow's way across other lanes, and makes it selectable.
     fn draw_ground(&self, sheet: &mut Sheet, &Stroke { arrow, from, to, .. }: &Stroke<'_>) {
         let id = || shape_id(format_args!("copy-{}-{}-{}", arrow.from.0, arrow.to.0, arrow.from.1), arrow.message, arrow.event);
-        let width = self.line_width(arrow);
+        let width = self.line_width(arrow) + HALO;
         if let Some((role, extra)) = self.actors.highlight(id) {
-            sheet.push(Shape::line(from, to).outlined(role, width + 3.0 + 2.0 * extra));
+            sheet.push(Shape::line(from, to).outlined(role, width + 2.0 * extra));
         }
-        let ground = Shape::line(from.towards(to, 0.06), from.towards(to, 0.94)).outlined(Role::Paper, width + 3.0);
+        let ground = Shape::line(from.towards(to, 0.06), from.towards(to, 0.94)).outlined(Role::Paper, width);
         sheet.push(match self.actors.options.naming {
             Naming::Full => ground.named(id(), self.tell_arrow(arrow)),
             Naming::Ids => ground.named(id(), ""),
@@ -136,21 +221,23 @@ impl<'a> Painter<'a> {
 
     fn draw_stroke(&self, sheet: &mut Sheet, &Stroke { arrow, from, to, has_cross }: &Stroke<'_>) {
         let width = self.line_width(arrow);
+        // A discarded twin has no cross of its own, and no head either.
+        let is_headless = has_cross || (arrow.end == ArrowEnd::Discarded && arrow.to.1 <= self.now_us);
         match arrow.kind {
-            _ if has_cross || (arrow.end == ArrowEnd::Discarded && arrow.to.1 <= self.now_us) => {
+            _ if is_headless => {
                 let dash = if arrow.kind == ArrowKind::Implied { Dash::Dashed } else { Dash::Solid };
                 sheet.push(Shape::line(from, to).stroked(arrow.hue, width, dash));
             }
             ArrowKind::Copy => sheet.arrow(from, to, arrow.hue, width, Head::Filled),
             ArrowKind::Reply => sheet.arrow(from, to, arrow.hue, width, Head::Hollow),
             ArrowKind::Implied => {
-                let neck = from.towards(to, (1.0 - 10.0 / from.distance(to).max(1.0)).max(0.0));
+                let neck = from.towards(to, (1.0 - NECK / from.distance(to).max(1.0)).max(0.0));
                 sheet.push(Shape::line(from, neck).stroked(arrow.hue, width, Dash::Dashed));
                 sheet.arrow(neck, to, arrow.hue, width, Head::Hollow);
             }
         }
         let has_arrived = arrow.end == ArrowEnd::Arrives && arrow.kind != ArrowKind::Implied && arrow.to.1 <= self.now_us;
-        if has_arrived && self.shows(arrow.to.1) && self.edge(arrow.to, None, true).is_none() {
+        if has_arrived && self.shows(arrow.to.1) && self.is_bare_line(arrow.to.0, arrow.to.1) {
             sheet.push(Shape::circle(to, 4.0).filled(arrow.hue));
         }
         sheet.room.arrows.push((from, to));
@@ -183,20 +270,21 @@ impl<'a> Painter<'a> {
     }
 
     /// Writes a label beside an arrow, on one line or two, where it covers the fewest arrows.
-    fn label_along(&self, sheet: &mut Sheet, label: &Label, &Stroke { from, to, .. }: &Stroke<'_>) {
+    fn label_along(&self, sheet: &mut Sheet, label: &Label, stroke: &Stroke<'_>) {
+        let wrapped = in_two_lines(label.clone());
         let mut best = None;
-        for label in [label.clone(), label.clone().flowed(label.width() * 0.68)] {
-            let slant = ((to.x - from.x).abs() / (to.y - from.y).abs().max(1.0) * label.height() / 2.0).min(60.0);
-            let across = label.width() / 2.0 + slant + 7.0;
-            let centers = [0.68, 0.5, 0.82, 0.32, 0.18].map(|part| [across, -across].map(|x| from.towards(to, part).by(x, 0.0)));
+        let mut fewest_covered = usize::MAX;
+        for label in [label, &wrapped] {
+            let centers = centers_along(label, stroke);
             let Some(area) = sheet.room.clearest((label.width(), label.height()), centers.as_flattened()) else { continue };
             let covered = sheet.room.covered(area);
-            if best.as_ref().is_none_or(|(fewest, _, _)| covered < *fewest) {
-                best = Some((covered, label, area));
+            if covered < fewest_covered {
+                fewest_covered = covered;
+                best = Some((label, area));
             }
         }
-        if let Some((_, label, area)) = best {
-            sheet.label_clear(&label, &[area.middle()]);
+        if let Some((label, area)) = best {
+            sheet.label_clear(label, &[area.middle()]);
         }
     }
 }

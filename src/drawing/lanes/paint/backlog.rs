@@ -1,6 +1,6 @@
 //! The writes that wait for a lane, as an area or as stripes.
 
-use super::{Painter, bands};
+use super::{Painter, bands, in_two_lines};
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::lanes::chart::{Backlog, Band, CONTEXT};
@@ -13,7 +13,8 @@ const STRIPE_MAX: f64 = 14.0;
 impl Painter<'_> {
     pub(super) fn draw_backlog(&self, sheet: &mut Sheet, lane: usize) {
         let Some(backlog) = &self.chart.lanes[lane].backlog else { return };
-        let (area, outline) = (self.layout.lanes[lane], self.outline(lane, backlog));
+        let area = self.layout.lanes[lane];
+        let outline = self.outline(lane, backlog);
         if let [first, .., last] = outline[..] {
             let feet = [last, first].map(|end| Point::new(end.x, area.bottom()));
             sheet.push(Shape::polygon([&outline[..], &feet[..]].concat()).filled(backlog.hue).faded(0.1));
@@ -38,50 +39,93 @@ impl Painter<'_> {
         area.split_top((self.layout.font + 6.0).min(area.height / 2.0)).1
     }
 
+    /// The visible counts as points. The scale grows if a count exceeds `backlog.full`.
     fn outline(&self, lane: usize, backlog: &Backlog) -> Vec<Point> {
         let visible = backlog.counts.iter().filter(|(at_us, _)| self.shows(*at_us));
-        let (body, full) = (self.body(lane), visible.clone().map(|(_, count)| *count).fold(backlog.full.max(1), u64::max) as f64);
+        let full = visible.clone().map(|(_, count)| *count).fold(backlog.full.max(1), u64::max) as f64;
+        let body = self.body(lane);
         visible.map(|&(at_us, count)| Point::new(self.x(at_us), body.bottom() - body.height * count as f64 / full)).collect()
     }
 
     /// The point of the outline that the probe measures.
     fn probe(&self, backlog: &Backlog, outline: &[Point]) -> Option<Point> {
-        let x = self.x(backlog.probe.as_ref().filter(|(at_us, _)| self.shows(*at_us))?.0);
-        let ends = outline.windows(2).find(|ends| x <= ends[1].x)?;
-        Some(ends[0].towards(ends[1], ((x - ends[0].x) / (ends[1].x - ends[0].x).max(0.01)).max(0.0)))
+        let &(at_us, _) = backlog.probe.as_ref()?;
+        if !self.shows(at_us) {
+            return None;
+        }
+        let x = self.x(at_us);
+        let segment = outline.windows(2).find(|segment| x <= segment[1].x)?;
+        // A vertical segment must not cause a division by zero.
+        let width = (segment[1].x - segment[0].x).max(0.01);
+        let part = ((x - segment[0].x) / width).max(0.0);
+        Some(segment[0].towards(segment[1], part))
     }
 
+    /// The visible stripes with their areas, stacked from the lane's bottom.
     fn stripes<'b>(&self, lane: usize, backlog: &'b Backlog) -> Vec<(&'b Band, Area)> {
-        let (body, rows) = (self.body(lane), backlog.stripes.iter().map(|stripe| stripe.row + 1).fold(1, usize::max));
+        const FILLED_SHARE: f64 = 0.78;
+        let body = self.body(lane);
+        let rows = backlog.stripes.iter().map(|stripe| stripe.row + 1).fold(1, usize::max);
         let pitch = (body.height / rows as f64).min(STRIPE_MAX);
-        let row = |row: usize| Area { top: body.bottom() - (row as f64 + 0.78) * pitch, height: pitch * 0.78, ..body };
-        let area = |stripe: &Band| self.period(row(stripe.row), stripe.from_us, stripe.to_us, 0.0);
-        backlog.stripes.iter().filter_map(|stripe| Some((stripe, area(stripe)?))).collect()
+        let mut visible = Vec::new();
+        for stripe in &backlog.stripes {
+            let top = body.bottom() - (stripe.row as f64 + FILLED_SHARE) * pitch;
+            let row = Area { top, height: pitch * FILLED_SHARE, ..body };
+            if let Some(area) = self.period(row, stripe.from_us, stripe.to_us, 0.0) {
+                visible.push((stripe, area));
+            }
+        }
+        visible
     }
 
+    /// Writes a backlog's size above its stripes or else at its peak, and then the words of its probe.
     pub(super) fn label_backlog(&self, sheet: &mut Sheet, lane: usize) {
         let Some(backlog) = &self.chart.lanes[lane].backlog else { return };
         let outline = self.outline(lane, backlog);
         let stripes = self.stripes(lane, backlog).into_iter().filter(|(stripe, _)| stripe.hue != CONTEXT);
-        let stack = stripes.map(|(_, area)| area).reduce(Area::union);
-        let label = Label::new(&backlog.label, self.layout.font + if stack.is_some() { 0.0 } else { 3.0 }, backlog.hue).bold();
-        let (across, up) = (label.width() / 2.0, -label.height() / 2.0 - 1.0);
-        let peak = outline.iter().copied().reduce(|peak, point| if point.y <= peak.y { point } else { peak });
-        if let Some(at) = stack.map(|area| Point::new(area.middle().x, area.top)).or(peak) {
-            let aside = if at.x - label.width() < self.layout.plot.left { across + 16.0 } else { -across - 16.0 };
-            let shifts = if stack.is_some() { [0.0, across, -across] } else { [aside, -aside, 0.0] };
-            let pulled = |x: f64| sheet.room.pulled_in(Area::around(at.by(x, up), across, 1.0)).middle();
-            let centers = shifts.map(pulled);
-            sheet.label_clear(&label, &centers);
+        if let Some(stack) = stripes.map(|(_, area)| area).reduce(Area::union) {
+            let label = self.words(&backlog.label, backlog.hue).bold();
+            let half_width = label.width() / 2.0;
+            label_above(sheet, &label, Point::new(stack.middle().x, stack.top), [0.0, half_width, -half_width]);
+        } else {
+            self.label_peak(sheet, backlog, &outline);
         }
-        if let Some(((_, text), at)) = backlog.probe.as_ref().zip(self.probe(backlog, &outline)) {
-            let label = self.words(text, Role::Ink);
-            let label = label.clone().flowed(label.width() * 0.68);
-            let (across, up) = (label.width() / 2.0 + 12.0, -label.height() / 2.0);
-            sheet.label_clear(
-                &label,
-                &[(across, up), (across, 0.0), (-across, 8.0 - up), (-across, 0.0)].map(|(x, y)| at.by(x, y)),
-            );
-        }
+        self.label_probe(sheet, backlog, &outline);
     }
+
+    /// Labels the last of the highest points. The label prefers the left side, if the plot has room there.
+    fn label_peak(&self, sheet: &mut Sheet, backlog: &Backlog, outline: &[Point]) {
+        const GAP: f64 = 16.0;
+        let peak = outline.iter().copied().reduce(|peak, point| if point.y <= peak.y { point } else { peak });
+        let Some(peak) = peak else { return };
+        let label = Label::new(&backlog.label, self.layout.font + 3.0, backlog.hue).bold();
+        let aside = label.width() / 2.0 + GAP;
+        let is_near_left_edge = peak.x - label.width() < self.layout.plot.left;
+        let shifts = if is_near_left_edge { [aside, -aside, 0.0] } else { [-aside, aside, 0.0] };
+        label_above(sheet, &label, peak, shifts);
+    }
+
+    /// Writes the probe's words right of its point, or else left of it.
+    fn label_probe(&self, sheet: &mut Sheet, backlog: &Backlog, outline: &[Point]) {
+        const SIDE_GAP: f64 = 12.0;
+        const GAP_BELOW: f64 = 8.0;
+        let Some((_, text)) = &backlog.probe else { return };
+        let Some(at) = self.probe(backlog, outline) else { return };
+        let label = in_two_lines(self.words(text, Role::Ink));
+        let across = label.width() / 2.0 + SIDE_GAP;
+        let half_height = label.height() / 2.0;
+        let centers =
+            [at.by(across, -half_height), at.by(across, 0.0), at.by(-across, GAP_BELOW + half_height), at.by(-across, 0.0)];
+        sheet.label_clear(&label, &centers);
+    }
+}
+
+/// Writes a label just above a point and within the stage, at the horizontal shift that covers the fewest lines.
+fn label_above(sheet: &mut Sheet, label: &Label, at: Point, shifts: [f64; 3]) {
+    let up = -label.height() / 2.0 - 1.0;
+    let centers = shifts.map(|shift| {
+        let extent = Area::around(at.by(shift, up), label.width() / 2.0, 1.0);
+        sheet.room.pulled_in(extent).middle()
+    });
+    sheet.label_clear(label, &centers);
 }

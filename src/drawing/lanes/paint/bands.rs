@@ -11,13 +11,25 @@ use crate::drawing::sheet::{Sheet, rounded};
 /// The least height of a band with a text in it, pixels.
 const LETTERED: f64 = 13.0;
 
+/// The texts that fit into a band.
+struct BandTexts {
+    value: Label,
+    /// `None` if the value was not lost, or if the words have no room beside it.
+    loss: Option<Label>,
+}
+
+fn is_solid(band: &Band) -> bool {
+    band.state == BandState::Stored && band.hue != CONTEXT
+}
+
 /// Draws the box of a band or a stripe.
 pub(super) fn fill(sheet: &mut Sheet, area: Area, band: &Band) {
-    let (rect, line) = (|| rounded(area, (area.height / 5.0).min(6.0)), if band.hue == CONTEXT { Role::Line } else { band.hue });
-    let is_solid = band.state == BandState::Stored && band.hue != CONTEXT;
-    sheet.push(rect().filled(if is_solid { band.hue } else { Role::Paper }));
+    let corner_radius = (area.height / 5.0).min(6.0);
+    let rect = || rounded(area, corner_radius);
+    let line = if band.hue == CONTEXT { Role::Line } else { band.hue };
+    sheet.push(rect().filled(if is_solid(band) { band.hue } else { Role::Paper }));
     match band.state {
-        BandState::Stored if is_solid => {}
+        BandState::Stored if is_solid(band) => {}
         BandState::Stored => sheet.push(rect().filled(line).faded(0.22)),
         BandState::Pending => {
             sheet.push(rect().filled(line).faded(0.1));
@@ -32,12 +44,23 @@ pub(super) fn fill(sheet: &mut Sheet, area: Area, band: &Band) {
 
 /// The color of the texts in a band.
 fn ink(band: &Band) -> Role {
-    if band.state == BandState::Stored && band.hue != CONTEXT { Fill::Solid(band.hue).ink() } else { band.hue }
+    if is_solid(band) { Fill::Solid(band.hue).ink() } else { band.hue }
 }
 
 /// The room left and right of a band's texts.
 fn padding(area: Area) -> f64 {
     (area.height / 4.0).clamp(6.0, 12.0).min(area.width / 8.0)
+}
+
+/// Writes the words of a loss, followed by a cross that ends at `right`.
+fn write_loss(sheet: &mut Sheet, loss: &Label, right: Point, ink: Role) {
+    const ARM: f64 = 5.0;
+    const GAP: f64 = 6.0;
+    let cross = right.by(-ARM, 0.0);
+    let falling = (cross.by(-ARM, -ARM), cross.by(ARM, ARM));
+    let rising = (cross.by(-ARM, ARM), cross.by(ARM, -ARM));
+    sheet.push(Shape::hatch(vec![falling, rising]).outlined(ink, 2.0));
+    sheet.write(loss, cross.by(-ARM - GAP, 0.0), Anchor::End);
 }
 
 impl Painter<'_> {
@@ -62,51 +85,76 @@ impl Painter<'_> {
     fn pieces(&self, lane: usize, band: &Band) -> Vec<Area> {
         let row = self.layout.row(lane, band.row);
         let least = self.value(band, &band.text, row).width() + 2.0 * padding(row) + 1.0;
-        let (mut pieces, mut from_us) = (Vec::new(), Some(band.from_us));
-        for hatch in self.chart.hatches.iter().filter(|hatch| hatch.place == HatchPlace::On(lane)) {
-            let Some(start_us) = from_us else { break };
-            if hatch.to_us.is_none_or(|to_us| to_us > start_us) && band.to_us.is_none_or(|to_us| to_us > hatch.from_us) {
-                pieces.extend(self.period(row, start_us, Some(hatch.from_us), least));
-                from_us = hatch.to_us;
+        let mut pieces = Vec::new();
+        let mut from_us = band.from_us;
+        for outage in self.chart.hatches.iter().filter(|hatch| hatch.place == HatchPlace::On(lane)) {
+            let is_before = outage.to_us.is_some_and(|to_us| to_us <= from_us);
+            let is_after = band.to_us.is_some_and(|to_us| to_us <= outage.from_us);
+            if is_before || is_after {
+                continue;
             }
+            pieces.extend(self.period(row, from_us, Some(outage.from_us), least));
+            let Some(resumed_us) = outage.to_us else { return pieces };
+            from_us = resumed_us;
         }
-        pieces.extend(from_us.and_then(|from_us| self.period(row, from_us, band.to_us, least)));
+        pieces.extend(self.period(row, from_us, band.to_us, least));
         pieces
     }
 
+    /// A value in a bold font that grows with its row. The mere absence of a value gets small words.
     fn value(&self, band: &Band, text: &str, row: Area) -> Label {
-        if (band.state, band.hue) == (BandState::Missing, CONTEXT) {
+        const SIZE_MAX: f64 = 24.0;
+        const MARGINS: f64 = 4.0;
+        if band.state == BandState::Missing && band.hue == CONTEXT {
             return self.words(text, CONTEXT);
         }
-        Label::new(text, (row.height * 0.3 + 8.0).min(row.height - 4.0).min(24.0).floor(), ink(band)).bold()
+        let preferred_size = row.height * 0.3 + 8.0;
+        let size = preferred_size.min(row.height - MARGINS).min(SIZE_MAX).floor();
+        Label::new(text, size, ink(band)).bold()
+    }
+
+    /// The full or the short value, whichever fits a width first. It is empty if neither does.
+    fn value_within(&self, band: &Band, row: Area, width: f64) -> Label {
+        Label::first_within([&band.text, &band.short].map(|text| self.value(band, text, row)), width)
     }
 
     /// The value that fits into a band, and the words of its loss if they fit beside it.
-    fn band_texts(&self, area: Area, band: &Band) -> (Label, Option<Label>) {
-        let fitting = |width| Label::first_within([&band.text, &band.short].map(|text| self.value(band, text, area)), width);
-        let (room, loss) = (area.width - 2.0 * padding(area), self.words(&band.loss, ink(band)).bold());
-        let beside_loss = fitting(room - loss.width() - 28.0);
-        match area.height >= LETTERED {
-            true if !band.loss.is_empty() && beside_loss.width() > 0.0 => (beside_loss, Some(loss)),
-            true => (fitting(room), None),
-            false => (Label::default(), None),
+    fn band_texts(&self, area: Area, band: &Band) -> BandTexts {
+        const CROSS_AND_GAPS: f64 = 28.0;
+        if area.height < LETTERED {
+            return BandTexts { value: Label::default(), loss: None };
         }
+        let room = area.width - 2.0 * padding(area);
+        if !band.loss.is_empty() {
+            let loss = self.words(&band.loss, ink(band)).bold();
+            let value = self.value_within(band, area, room - loss.width() - CROSS_AND_GAPS);
+            if value.width() > 0.0 {
+                return BandTexts { value, loss: Some(loss) };
+            }
+        }
+        BandTexts { value: self.value_within(band, area, room), loss: None }
     }
 
+    /// Writes into one piece of a band: the value at the left, the loss at the right, and the remark between them if it fits.
     fn write_band(&self, sheet: &mut Sheet, area: Area, band: &Band) {
-        let (value, loss) = self.band_texts(area, band);
-        let (left, mut right) = (Point::new(area.left + padding(area), area.middle().y), area.right() - padding(area));
+        const END_TOLERANCE: f64 = 3.0;
+        const CROSS_AND_GAPS: f64 = 26.0;
+        const REMARK_GAP: f64 = 9.0;
+        let BandTexts { value, loss } = self.band_texts(area, band);
+        let left = Point::new(area.left + padding(area), area.middle().y);
+        let mut right = area.right() - padding(area);
         sheet.write(&value, left, Anchor::Start);
-        if let Some(loss) = loss.filter(|_| band.to_us.is_none_or(|to_us| self.x(to_us) - area.right() < 3.0)) {
-            let at = Point::new(right - 5.0, left.y);
-            let arms = [5.0, -5.0].map(|down| (at.by(-5.0, -down), at.by(5.0, down)));
-            sheet.push(Shape::hatch(arms.into()).outlined(ink(band), 2.0));
-            sheet.write(&loss, at.by(-11.0, 0.0), Anchor::End);
-            right -= loss.width() + 26.0;
+
+        let reaches_end = band.to_us.is_none_or(|to_us| self.x(to_us) - area.right() < END_TOLERANCE);
+        if reaches_end && let Some(loss) = loss {
+            write_loss(sheet, &loss, Point::new(right, left.y), ink(band));
+            right -= loss.width() + CROSS_AND_GAPS;
         }
-        let start = left.by(value.width() + 9.0, (value.height() - self.layout.font * 1.25).max(0.0) * 0.2);
         if value.width() > 0.0 {
-            let remark = self.words(&band.remark, if ink(band) == band.hue { Role::Ink } else { ink(band) });
+            let remark_height = self.layout.font * 1.25;
+            let baseline_shift = (value.height() - remark_height).max(0.0) * 0.2;
+            let start = left.by(value.width() + REMARK_GAP, baseline_shift);
+            let remark = self.words(&band.remark, if is_solid(band) { ink(band) } else { Role::Ink });
             sheet.write(&Label::first_within([remark], right - start.x), start, Anchor::Start);
         }
     }
@@ -114,10 +162,12 @@ impl Painter<'_> {
     /// Marks the losses that have no room in their bands, below the bands' ends.
     pub(super) fn label_losses(&self, sheet: &mut Sheet, lane: usize) {
         for band in self.chart.lanes[lane].bands.iter().rev().filter(|band| !band.loss.is_empty()) {
-            let Some(area) = self.pieces(lane, band).pop().filter(|area| self.band_texts(*area, band).1.is_none()) else {
+            let Some(area) = self.pieces(lane, band).pop() else { continue };
+            if self.band_texts(area, band).loss.is_some() {
                 continue;
-            };
-            let (row, gap) = (self.layout.lanes[lane], self.layout.font - 2.0);
+            }
+            let row = self.layout.lanes[lane];
+            let gap = self.layout.font - 2.0;
             let places = [row.bottom() + gap, row.top - gap].map(|y| Point::new(area.right(), y));
             if let Some(at) = places.into_iter().find(|at| sheet.is_free(Area::around(*at, 6.0, 6.0))) {
                 self.cross(sheet, at);

@@ -12,6 +12,8 @@ const TICKS: f64 = 21.0;
 const STRIP: f64 = 40.0;
 /// The gap between two rows of one lane.
 const ROW_GAP: f64 = 3.0;
+/// The height of a row with its gap, below which it shrinks only for lack of room.
+const PITCH_COMFORTABLE: f64 = 22.0;
 
 pub(super) struct Layout {
     /// The area between the bracket and the axis.
@@ -21,6 +23,8 @@ pub(super) struct Layout {
     pub(super) is_narrow: bool,
     /// The size of small words.
     pub(super) font: f64,
+    /// The size of a lane's name.
+    pub(super) name_font: f64,
     /// The area of each lane's rows or backlog.
     pub(super) lanes: Vec<Area>,
     /// The height of a row, with the gap above it.
@@ -38,32 +42,51 @@ fn rows(lane: &Lane) -> usize {
     lane.bands.iter().map(|band| band.row + 1).fold(lane.rows.max(1), usize::max)
 }
 
+/// The width of the column with the lanes' names and remarks, up to a share of the stage.
+fn names_width(chart: &Chart, stage_width: f64, name_font: f64) -> f64 {
+    const WIDTH_MIN: f64 = 20.0;
+    const LONG_WORD_SHARE_MAX: f64 = 0.28;
+    let is_narrow = stage_width < NARROW;
+    let mut widest_name = WIDTH_MIN;
+    let mut widest_word: f64 = 0.0;
+    for lane in &chart.lanes {
+        let remark = if is_narrow { "" } else { lane.remark.as_str() };
+        let name = Label::new(&lane.name, name_font, Role::Ink).bold().line(remark, 12.0, Role::Ink);
+        widest_name = widest_name.max(name.width());
+        for word in lane.name.split(' ') {
+            widest_word = widest_word.max(Label::new(word, 12.0, Role::Ink).width() + 1.0);
+        }
+    }
+    let usual_share = if is_narrow { 0.2 } else { 0.15 };
+    // A long word cannot wrap, so it gets more room.
+    let word_room = widest_word.min(stage_width * LONG_WORD_SHARE_MAX);
+    widest_name.min(word_room.max(stage_width * usual_share))
+}
+
 impl Layout {
     pub(super) fn new(chart: &Chart, options: &ViewOptions) -> Layout {
-        let (width, height, is_narrow) = (options.width, options.height, options.width < NARROW);
-        let font = if height >= 370.0 && width >= 480.0 { 14.0 } else { 12.0 };
-        let name_width = |lane: &Lane| {
-            let remark = if is_narrow { "" } else { lane.remark.as_str() };
-            Label::new(&lane.name, font + if is_narrow { 0.0 } else { 1.0 }, Role::Ink)
-                .bold()
-                .line(remark, 12.0, Role::Ink)
-                .width()
-        };
-        // A long word cannot wrap, so it gets more room.
-        let words = chart.lanes.iter().flat_map(|lane| lane.name.split(' '));
-        let longest = words.map(|word| Label::new(word, 12.0, Role::Ink).width() + 1.0).fold(0.0, f64::max);
-        let most = (width * if is_narrow { 0.2 } else { 0.15 }).max(longest.min(width * 0.28));
-        let names = chart.lanes.iter().map(name_width).fold(20.0, f64::max).min(most);
-        let left = names + if is_narrow { 12.0 } else { 26.0 };
+        let ViewOptions { width, height, .. } = *options;
+        let is_narrow = width < NARROW;
+        let is_roomy = height >= 370.0 && width >= 480.0;
+        let font = if is_roomy { 14.0 } else { 12.0 };
+        let name_font = if is_narrow { font } else { font + 1.0 };
+
         let card_width = (width * 0.165).clamp(124.0, 170.0).floor();
-        let (right, bottom, card) = if is_narrow {
-            (width - 6.0, height - STRIP - 4.0, Area { left: 5.0, top: height - STRIP - 3.0, width: width - 10.0, height: STRIP })
+        let card = if is_narrow {
+            Area { left: 5.0, top: height - STRIP - 3.0, width: width - 10.0, height: STRIP }
         } else {
-            (width - card_width - 22.0, height, Area { left: width - card_width - 8.0, top: 0.0, width: card_width, height })
+            Area { left: width - card_width - 8.0, top: 0.0, width: card_width, height }
         };
-        let top = font * 2.0 + if font > 12.0 { 14.0 } else { 7.0 };
+
+        // The plot gets what the names, the bracket, the card and the axis leave.
+        let name_margins = if is_narrow { 12.0 } else { 26.0 };
+        let bracket_margins = if is_roomy { 14.0 } else { 7.0 };
+        let left = names_width(chart, width, name_font) + name_margins;
+        let top = font * 2.0 + bracket_margins;
+        let right = if is_narrow { width - 6.0 } else { width - card_width - 22.0 };
+        let bottom = if is_narrow { height - STRIP - 4.0 } else { height };
         let plot = Area { left, top, width: (right - left).max(1.0), height: (bottom - TICKS - top).max(1.0) };
-        let mut layout = Layout { plot, card, is_narrow, font, lanes: Vec::new(), pitch: 0.0 };
+        let mut layout = Layout { plot, card, is_narrow, font, name_font, lanes: Vec::new(), pitch: 0.0 };
         layout.stack(chart, height);
         layout
     }
@@ -98,53 +121,89 @@ impl Layout {
         self.stem(chart, lane) + self.pin_height() + 3.0
     }
 
-    /// The part of the gap above a lane that the pins of the previous lane and its own strip take.
-    fn gap_margins(&self, chart: &Chart, lane: usize) -> (f64, f64) {
+    /// The part of the gap above a lane that the previous lane's pins take. Those of the first lane stand above it.
+    fn pins_above(&self, chart: &Chart, lane: usize) -> f64 {
         let has_pins = lane > 1 && !chart.lanes[lane - 1].pins.is_empty();
-        (if has_pins { self.pin_room(chart, lane - 1) } else { 0.0 }, self.strip_above(chart, lane))
+        if has_pins { self.pin_room(chart, lane - 1) } else { 0.0 }
     }
 
+    /// The gap above a lane, with room for the pins, the clock skew and the partition that it holds.
     fn gap(&self, chart: &Chart, lane: usize) -> Slot {
-        let (pins, strip) = self.gap_margins(chart, lane);
-        let is_cut = chart.hatches.iter().any(|hatch| hatch.place == HatchPlace::Above(lane));
-        let (least, share) = match (&chart.lanes[lane - 1].backlog, &chart.lanes[lane].backlog) {
-            (Some(backlog), _) if !backlog.counts.is_empty() => (4.0, 0.0),
-            (Some(_), _) => (18.0, 1.0),
-            (_, Some(_)) => (6.0, 0.4),
-            _ => (14.0, 1.0),
+        const BELOW_AREA: Slot = Slot { need: 4.0, share: 0.0 };
+        const BELOW_STRIPES: Slot = Slot { need: 18.0, share: 1.0 };
+        const ABOVE_BACKLOG: Slot = Slot { need: 6.0, share: 0.4 };
+        const BETWEEN_BANDS: Slot = Slot { need: 14.0, share: 1.0 };
+        const PARTITION_MARGINS: f64 = 6.0;
+        let empty = match (&chart.lanes[lane - 1].backlog, &chart.lanes[lane].backlog) {
+            (Some(backlog), _) if !backlog.counts.is_empty() => BELOW_AREA,
+            (Some(_), _) => BELOW_STRIPES,
+            (None, Some(_)) => ABOVE_BACKLOG,
+            (None, None) => BETWEEN_BANDS,
         };
-        Slot { need: (pins + strip + if is_cut { self.strip_height() + 6.0 } else { 0.0 }).max(least), share }
+        let mut contents = self.pins_above(chart, lane) + self.strip_above(chart, lane);
+        if chart.hatches.iter().any(|hatch| hatch.place == HatchPlace::Above(lane)) {
+            contents += self.strip_height() + PARTITION_MARGINS;
+        }
+        Slot { need: contents.max(empty.need), ..empty }
+    }
+
+    /// The height of a row if the plot, less the room for pins, were divided in fixed proportions. The chart must have a lane.
+    fn usual_row_height(&self, chart: &Chart, all_rows: f64) -> f64 {
+        const ROWS_PER_GAP: f64 = 1.7;
+        const ROWS_PER_BACKLOG: f64 = 1.5;
+        let gaps = chart.lanes.len() - 1;
+        let backlogs = chart.lanes.iter().filter(|lane| lane.backlog.is_some()).count();
+        let units = all_rows + ROWS_PER_GAP * gaps as f64 + ROWS_PER_BACKLOG * backlogs as f64;
+        (self.plot.height - 2.0 * (self.pin_height() + self.font)) / units
+    }
+
+    /// Gaps and lanes in turn, from the top margin to the bottom margin. The need of a lane with bands is still zero.
+    fn slots(&self, chart: &Chart, usual_row_height: f64) -> Vec<Slot> {
+        const BACKLOG: Slot = Slot { need: 36.0, share: 2.6 };
+        const BANDS: Slot = Slot { need: 0.0, share: 0.0 };
+        let last = chart.lanes.len() - 1;
+        // Equal shares above and below center a single lane.
+        let margin_share = if last == 0 { 1.0 } else { 0.0 };
+        // Room for pins below the last lane keeps the lanes in place when the first pin appears.
+        let keeps_pin_room = last > 0 && (usual_row_height >= PITCH_COMFORTABLE || !chart.lanes[last].pins.is_empty());
+        let bottom_margin = if keeps_pin_room { self.pin_room(chart, last) + 3.0 } else { 6.0 };
+
+        let mut slots = vec![Slot { need: self.pin_room(chart, 0), share: margin_share }];
+        for (index, lane) in chart.lanes.iter().enumerate() {
+            if index > 0 {
+                slots.push(self.gap(chart, index));
+            }
+            slots.push(if lane.backlog.is_some() { BACKLOG } else { BANDS });
+        }
+        slots.push(Slot { need: bottom_margin, share: margin_share });
+        slots
     }
 
     /// Divides the plot's height among the lanes and the gaps around them.
     fn stack(&mut self, chart: &Chart, stage_height: f64) {
-        let Some(last) = chart.lanes.len().checked_sub(1) else { return };
-        let has_backlog = |lane: &&Lane| lane.backlog.is_some();
-        let all_rows = chart.lanes.iter().filter(|lane| !has_backlog(lane)).map(rows).sum::<usize>().max(1) as f64;
-        let units = all_rows + 1.7 * last as f64 + 1.5 * chart.lanes.iter().filter(has_backlog).count() as f64;
-        let usual = (self.plot.height - 2.0 * (self.pin_height() + self.font)) / units;
-        // Room for pins below the last lane keeps the lanes in place when the first pin appears.
-        let below = if last > 0 && (usual >= 22.0 || !chart.lanes[last].pins.is_empty()) {
-            self.pin_room(chart, last) + 3.0
-        } else {
-            6.0
-        };
-        let edge = |need| Slot { need, share: if last == 0 { 1.0 } else { 0.0 } };
-        let mut slots = vec![edge(self.pin_room(chart, 0))];
-        for (index, lane) in chart.lanes.iter().enumerate() {
-            slots.push(if lane.backlog.is_some() { Slot { need: 36.0, share: 2.6 } } else { Slot { need: 0.0, share: 0.0 } });
-            slots.push(if index == last { edge(below) } else { self.gap(chart, index + 1) });
+        const PITCH_MIN: f64 = 18.0;
+        const PITCH_MAX: f64 = 60.0;
+        const PITCH_SHARE_MAX: f64 = 0.12;
+        if chart.lanes.is_empty() {
+            return;
         }
+        let all_rows = chart.lanes.iter().filter(|lane| lane.backlog.is_none()).map(rows).sum::<usize>().max(1) as f64;
+        let usual_row_height = self.usual_row_height(chart, all_rows);
+        let mut slots = self.slots(chart, usual_row_height);
+
         let spare = self.plot.height - slots.iter().map(|slot| slot.need).sum::<f64>();
-        self.pitch = (usual + ROW_GAP).max(22.0).min(stage_height * 0.12).min(60.0).min(spare / all_rows).max(18.0).floor();
-        for (index, lane) in chart.lanes.iter().enumerate().filter(|(_, lane)| !has_backlog(lane)) {
+        let wanted_pitch = (usual_row_height + ROW_GAP).max(PITCH_COMFORTABLE);
+        let possible_pitch = (stage_height * PITCH_SHARE_MAX).min(PITCH_MAX).min(spare / all_rows);
+        self.pitch = wanted_pitch.min(possible_pitch).max(PITCH_MIN).floor();
+        for (index, lane) in chart.lanes.iter().enumerate().filter(|(_, lane)| lane.backlog.is_none()) {
             slots[2 * index + 1].need = rows(lane) as f64 * self.pitch - ROW_GAP;
         }
         let (heights, scale) = divide(&slots, self.plot.height);
         self.pitch *= scale;
         let mut rest = self.plot;
-        for pair in heights.chunks_exact(2) {
-            let (lane, below) = rest.split_top(pair[0]).1.split_top(pair[1]);
+        for gap_and_lane in heights.chunks_exact(2) {
+            let (_, below_gap) = rest.split_top(gap_and_lane[0]);
+            let (lane, below) = below_gap.split_top(gap_and_lane[1]);
             self.lanes.push(lane);
             rest = below;
         }
@@ -152,7 +211,8 @@ impl Layout {
 
     /// A row of a lane, across the plot.
     pub(super) fn row(&self, lane: usize, row: usize) -> Area {
-        let (lane, height) = (self.lanes[lane], (self.pitch - ROW_GAP).max(1.0));
+        let lane = self.lanes[lane];
+        let height = (self.pitch - ROW_GAP).max(1.0);
         Area { top: lane.bottom() - row as f64 * self.pitch - height, height, ..lane }
     }
 
@@ -165,10 +225,13 @@ impl Layout {
                 Some(Area { top: lane.top - self.strip_height(), height: self.strip_height() - 2.0, ..*lane })
             }
             HatchPlace::Above(lane) => {
-                let (upper, lower) = (self.lanes.get(lane.checked_sub(1)?)?, self.lanes.get(lane)?);
-                let (pins, strip) = self.gap_margins(chart, lane);
-                let (top, bottom) = (upper.bottom() + pins, lower.top - strip);
-                let height = ((bottom - top) * 0.38).clamp(self.strip_height() - 1.0, 46.0);
+                const SHARE_OF_GAP: f64 = 0.38;
+                const HEIGHT_MAX: f64 = 46.0;
+                let upper = self.lanes.get(lane.checked_sub(1)?)?;
+                let lower = self.lanes.get(lane)?;
+                let top = upper.bottom() + self.pins_above(chart, lane);
+                let bottom = lower.top - self.strip_above(chart, lane);
+                let height = ((bottom - top) * SHARE_OF_GAP).clamp(self.strip_height() - 1.0, HEIGHT_MAX);
                 Some(Area { top: (top + bottom - height) / 2.0, height, ..*lower })
             }
         }
@@ -177,9 +240,12 @@ impl Layout {
 
 /// The heights of the slots, and the factor by which all had to shrink below their needs.
 fn divide(slots: &[Slot], height: f64) -> (Vec<f64>, f64) {
+    const BISECTIONS: usize = 12;
     let heights = |unit: f64| slots.iter().map(move |slot| slot.need.max(slot.share * unit));
-    let (mut low, mut high) = (0.0, height);
-    for _ in 0..12 {
+    // A bisection finds the greatest height per share at which all slots fit.
+    let mut low = 0.0;
+    let mut high = height;
+    for _ in 0..BISECTIONS {
         let unit = (low + high) / 2.0;
         if heights(unit).sum::<f64>() > height { high = unit } else { low = unit }
     }

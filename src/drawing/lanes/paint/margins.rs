@@ -5,6 +5,7 @@ use crate::contract::run::Run;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
+use crate::drawing::lanes::chart::Lane;
 use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::drawing::selectable::Selectable;
@@ -32,75 +33,131 @@ impl Painter<'_> {
             sheet.push(Shape::line(Point::new(foot.x, plot.top), foot).outlined(Role::Line, 1.5).faded(0.45));
             sheet.push(Shape::circle(foot, 3.5).filled(Role::Ink));
         }
-        (0..self.chart.lanes.len()).for_each(|lane| self.draw_name(sheet, lane, run));
+        for lane in 0..self.chart.lanes.len() {
+            self.draw_name(sheet, lane);
+            self.select_name(sheet, lane, run);
+        }
     }
 
     /// The sentence on the nodes without a lane.
     pub(super) fn left_out(&self) -> Option<String> {
-        let names = Some(&self.chart.left_out).filter(|names| !names.is_empty())?;
+        let names = &self.chart.left_out;
+        if names.is_empty() {
+            return None;
+        }
         Some(self.say("left-out", &[("nodes", &render::listed(self.lang(), names))]))
     }
 
-    /// A narrow stage has its axis in the lower corner, so it prefers the upper one.
+    /// Names the nodes without a lane in a right corner, or counts them if their names are too long.
     fn draw_left_out(&self, sheet: &mut Sheet) {
-        let Some(text) = self.left_out() else { return };
-        let (plot, count) = (self.layout.plot, self.numbered("left-out.count", self.chart.left_out.len() as u64));
-        let label =
-            Label::first_within([text, count].map(|text| Label::new(text, 12.0, Role::Muted)), (plot.right() * 0.3).max(130.0));
-        let [upper, lower] = [9.0, plot.bottom() + 13.0].map(|y| Point::new(self.layout.card.right(), y));
-        if !self.layout.is_narrow || sheet.label(&label, &[(upper, Anchor::End)]).is_none() {
-            sheet.write(&label, lower, Anchor::End);
+        let Some(names) = self.left_out() else { return };
+        let count = self.numbered("left-out.count", self.chart.left_out.len() as u64);
+        let plot = self.layout.plot;
+        let width_max = (plot.right() * 0.3).max(130.0);
+        let label = Label::first_within([names, count].map(|text| Label::new(text, 12.0, Role::Muted)), width_max);
+        let upper_corner = Point::new(self.layout.card.right(), 9.0);
+        let lower_corner = Point::new(self.layout.card.right(), plot.bottom() + 13.0);
+        // A narrow stage has its axis in the lower corner, so it prefers the upper one.
+        if self.layout.is_narrow && sheet.label(&label, &[(upper_corner, Anchor::End)]).is_some() {
+            return;
         }
+        sheet.write(&label, lower_corner, Anchor::End);
     }
 
-    fn draw_name(&self, sheet: &mut Sheet, index: usize, run: &dyn Run) {
-        let (lane, row, is_narrow) = (&self.chart.lanes[index], self.layout.lanes[index], self.layout.is_narrow);
-        let margin = if is_narrow { 5.0 } else { 14.0 };
-        let area = Area::around(Point::new(row.left / 2.0, row.middle().y), row.left / 2.0 - 2.0, row.height.max(30.0) / 2.0);
-        let side = self.actors.options.draft.iter().flatten().position(|side| lane.node.is_some_and(|node| side.contains(&node)));
-        let remark = side.map_or_else(|| lane.remark.clone(), |side| words::side_letter(self.lang(), side));
-        let width = row.left - margin - 4.0;
-        let name = Label::new(&lane.name, self.layout.font + if is_narrow { 0.0 } else { 1.0 }, Role::Ink).bold().flowed(width);
-        let whole = name.clone().line(remark, 12.0, Role::Muted);
+    /// Writes a lane's name left of it. For lack of room it drops the remark, and then shortens the name.
+    fn draw_name(&self, sheet: &mut Sheet, index: usize) {
+        const GAP: f64 = 4.0;
+        const REMARK_OVERHANG: f64 = 3.0;
+        let lane = &self.chart.lanes[index];
+        let row = self.layout.lanes[index];
+        let margin = if self.layout.is_narrow { 5.0 } else { 14.0 };
+        let width = row.left - margin - GAP;
         let place = [(Point::new(margin, row.middle().y), Anchor::Start)];
-        if whole.width() > width + 3.0 || sheet.label(&whole, &place).is_none() {
-            sheet.label(
-                &if name.width() > width + 4.0 { Label::new(&lane.name, 12.0, Role::Ink).within(width + 4.0) } else { name },
-                &place,
-            );
+
+        let mut name = Label::new(&lane.name, self.layout.name_font, Role::Ink).bold().flowed(width);
+        let with_remark = name.clone().line(self.lane_remark(lane), 12.0, Role::Muted);
+        if with_remark.width() <= width + REMARK_OVERHANG && sheet.label(&with_remark, &place).is_some() {
+            return;
         }
-        if let Some(node) = lane.node {
-            let text =
-                || run.node(node).map(|node| words::node_label(self.lang(), &node, &self.actors.names)).unwrap_or_default();
-            sheet.outline(area, 6.0, self.actors.node_highlight(node));
-            sheet.describe(area, || Selectable::Node(node).id(), text);
+        if name.width() > width + GAP {
+            name = Label::new(&lane.name, 12.0, Role::Ink).within(width + GAP);
         }
+        sheet.label(&name, &place);
     }
 
+    /// The line below a lane's name. While the viewer drafts a partition, it names the node's side.
+    fn lane_remark(&self, lane: &Lane) -> String {
+        if let Some(node) = lane.node
+            && let Some(sides) = &self.actors.options.draft
+            && let Some(side) = sides.iter().position(|side| side.contains(&node))
+        {
+            return words::side_letter(self.lang(), side);
+        }
+        lane.remark.clone()
+    }
+
+    /// Lets a click on a lane's name select its node.
+    fn select_name(&self, sheet: &mut Sheet, lane: usize, run: &dyn Run) {
+        const HEIGHT_MIN: f64 = 30.0;
+        const MARGIN: f64 = 2.0;
+        let Some(node) = self.chart.lanes[lane].node else { return };
+        let row = self.layout.lanes[lane];
+        let middle = Point::new(row.left / 2.0, row.middle().y);
+        let area = Area::around(middle, middle.x - MARGIN, row.height.max(HEIGHT_MIN) / 2.0);
+        let text = || match run.node(node) {
+            Some(view) => words::node_label(self.lang(), &view, &self.actors.names),
+            None => String::new(),
+        };
+        sheet.outline(area, 6.0, self.actors.node_highlight(node));
+        sheet.describe(area, || Selectable::Node(node).id(), text);
+    }
+
+    /// Draws the bracket above the plot. An end beyond the axis is an arrow.
     fn draw_bracket(&self, sheet: &mut Sheet) {
-        let bracket = self.chart.bracket.as_ref().filter(|bracket| self.shows_period(bracket.from.1, Some(bracket.to.1)));
-        let (Some(bracket), plot) = (bracket, self.layout.plot) else { return };
-        let [left, right] = [bracket.from, bracket.to].map(|(_, at_us)| Point::new(self.x(at_us), plot.top - 9.0));
+        const ABOVE_PLOT: f64 = 9.0;
+        const HOOK: f64 = 7.0;
+        const GUIDE_START: f64 = 10.0;
+        const ARROW: f64 = 10.0;
+        let Some(bracket) = &self.chart.bracket else { return };
+        let (_, from_us) = bracket.from;
+        let (_, to_us) = bracket.to;
+        if !self.shows_period(from_us, Some(to_us)) {
+            return;
+        }
+        let left = Point::new(self.x(from_us), self.layout.plot.top - ABOVE_PLOT);
+        let right = Point::new(self.x(to_us), left.y);
         let mut lines = vec![(left, right)];
-        for (top, (lane, at_us)) in [(left, bracket.from), (right, bracket.to)].into_iter().filter(|(_, end)| self.shows(end.1)) {
-            let lane = self.layout.lanes.get(lane).filter(|_| at_us <= self.now_us);
-            let foot = Point::new(top.x, lane.map_or(plot.bottom(), |lane| lane.top));
-            lines.push((top, top.by(0.0, 7.0)));
-            sheet.push(Shape::line(top.by(0.0, 10.0), foot).stroked(Role::Line, 1.2, Dash::Dotted));
-            if lane.is_none() {
-                sheet.push(Shape::circle(foot, 3.5).filled(Role::Paper).outlined(Role::Ink, 1.5));
+        for (corner, (lane, at_us)) in [(left, bracket.from), (right, bracket.to)] {
+            if self.shows(at_us) {
+                lines.push((corner, corner.by(0.0, HOOK)));
+                self.draw_guide(sheet, corner.by(0.0, GUIDE_START), lane, at_us);
             }
         }
-        if !self.shows(bracket.to.1) {
-            sheet.arrow(right, right.by(10.0, 0.0), Role::Ink, 2.0, Head::Filled);
+        if !self.shows(to_us) {
+            sheet.arrow(right, right.by(ARROW, 0.0), Role::Ink, 2.0, Head::Filled);
         }
         sheet.push(Shape::hatch(lines).outlined(Role::Ink, 2.0));
-        let room = plot.right() - 6.0;
-        let label = Label::first_within(
-            bracket.texts.iter().map(|text| Label::new(text, self.layout.font + 2.0, Role::Ink).bold()),
-            room,
-        );
-        let x = ((left.x + right.x) / 2.0).max(plot.left + label.width() / 2.0).min(plot.right() - label.width() / 2.0);
-        sheet.write(&label, Point::new(x, left.y - self.layout.font + 1.0), Anchor::Middle);
+        self.label_bracket(sheet, &bracket.texts, Point::new((left.x + right.x) / 2.0, left.y));
+    }
+
+    /// Draws a dotted line down to a lane. After the cursor the lane shows nothing yet, so the line ends in a ring on the axis.
+    fn draw_guide(&self, sheet: &mut Sheet, top: Point, lane: usize, at_us: u64) {
+        let lane = if at_us <= self.now_us { self.layout.lanes.get(lane) } else { None };
+        let foot = Point::new(top.x, lane.map_or(self.layout.plot.bottom(), |lane| lane.top));
+        sheet.push(Shape::line(top, foot).stroked(Role::Line, 1.2, Dash::Dotted));
+        if lane.is_none() {
+            sheet.push(Shape::circle(foot, 3.5).filled(Role::Paper).outlined(Role::Ink, 1.5));
+        }
+    }
+
+    /// Writes the longest wording that fits above the bracket's middle, shifted to stay above the plot.
+    fn label_bracket(&self, sheet: &mut Sheet, wordings: &[String], middle: Point) {
+        const LEFT_MARGIN: f64 = 6.0;
+        let plot = self.layout.plot;
+        let labels = wordings.iter().map(|text| Label::new(text, self.layout.font + 2.0, Role::Ink).bold());
+        let label = Label::first_within(labels, plot.right() - LEFT_MARGIN);
+        let half_width = label.width() / 2.0;
+        let x = middle.x.max(plot.left + half_width).min(plot.right() - half_width);
+        sheet.write(&label, Point::new(x, middle.y - self.layout.font + 1.0), Anchor::Middle);
     }
 }

@@ -49,14 +49,23 @@ impl Chart {
     }
 
     fn axis(&self, plot: Area) -> TimeAxis {
-        let is_idle = |(from_us, to_us): &(u64, u64)| !self.busy_times().iter().any(|at_us| from_us < at_us && at_us < to_us);
-        let is_shown = |(from_us, to_us): &(u64, u64)| self.span_us.0 <= *from_us && *to_us <= self.span_us.1;
-        let busy_us = match self.fixed_idle_us.filter(is_shown).filter(|idle| self.is_axis_fixed || is_idle(idle)) {
-            Some((from_us, to_us)) => vec![from_us, to_us],
-            None if self.compresses && !self.is_axis_fixed => self.busy_times(),
-            None => Vec::new(),
-        };
-        TimeAxis::new(plot, (self.span_us.0 as f64, self.span_us.1 as f64)).compressed_by(busy_us, COMPRESSION_MAX)
+        let (from_us, to_us) = self.span_us;
+        TimeAxis::new(plot, (from_us as f64, to_us as f64)).compressed_by(self.compression_bounds(), COMPRESSION_MAX)
+    }
+
+    /// The times between which the axis looks for a stretch to compress. A fixed stretch goes first, if all of it is visible.
+    fn compression_bounds(&self) -> Vec<u64> {
+        if let Some((from_us, to_us)) = self.fixed_idle_us {
+            let is_visible = self.span_us.0 <= from_us && to_us <= self.span_us.1;
+            if is_visible && (self.is_axis_fixed || self.is_idle_between(from_us, to_us)) {
+                return vec![from_us, to_us];
+            }
+        }
+        if self.compresses && !self.is_axis_fixed { self.busy_times() } else { Vec::new() }
+    }
+
+    fn is_idle_between(&self, from_us: u64, to_us: u64) -> bool {
+        !self.busy_times().iter().any(|&at_us| from_us < at_us && at_us < to_us)
     }
 
     /// The times at which something begins or ends, and the end of the span.
@@ -64,11 +73,23 @@ impl Chart {
         let mut times = vec![self.span_us.1];
         for lane in &self.lanes {
             let stripes = lane.backlog.iter().flat_map(|backlog| &backlog.stripes);
-            times.extend(lane.bands.iter().chain(stripes).flat_map(|band| band.to_us.into_iter().chain([band.from_us])));
-            times.extend(lane.pins.iter().flat_map(|pin| pin.answered_us.into_iter().chain([pin.at_us])));
+            for band in lane.bands.iter().chain(stripes) {
+                times.push(band.from_us);
+                times.extend(band.to_us);
+            }
+            for pin in &lane.pins {
+                times.push(pin.at_us);
+                times.extend(pin.answered_us);
+            }
         }
-        times.extend(self.arrows.iter().flat_map(|arrow| [arrow.from.1, arrow.to.1]));
-        times.extend(self.hatches.iter().flat_map(|hatch| hatch.to_us.into_iter().chain([hatch.from_us])));
+        for arrow in &self.arrows {
+            times.push(arrow.from.1);
+            times.push(arrow.to.1);
+        }
+        for hatch in &self.hatches {
+            times.push(hatch.from_us);
+            times.extend(hatch.to_us);
+        }
         times
     }
 }
@@ -80,6 +101,13 @@ fn shape_id(name: fmt::Arguments<'_>, message: Option<EventId>, event: EventId) 
         (None, Some(event)) => format!("item:{name}@{event}"),
         (None, None) => format!("item:{name}"),
     }
+}
+
+/// Narrows a label so that a few words take two lines.
+fn in_two_lines(label: Label) -> Label {
+    const WIDTH_SHARE: f64 = 0.68;
+    let width = label.width() * WIDTH_SHARE;
+    label.flowed(width)
 }
 
 /// A chart with its places on the stage.
@@ -110,12 +138,18 @@ impl Painter<'_> {
         }
         let hatches = self.draw_hatches(sheet);
         let arrows = self.draw_arrows(sheet);
-        (0..self.chart.lanes.len()).for_each(|lane| self.draw_pins(sheet, lane));
+        for lane in 0..self.chart.lanes.len() {
+            self.draw_pins(sheet, lane);
+        }
         self.label_hatches(sheet, &hatches);
-        (0..self.chart.lanes.len()).for_each(|lane| self.label_backlog(sheet, lane));
+        for lane in 0..self.chart.lanes.len() {
+            self.label_backlog(sheet, lane);
+        }
         self.label_crosses(sheet, &arrows);
         self.label_arrows(sheet, &arrows);
-        (0..self.chart.lanes.len()).for_each(|lane| self.label_losses(sheet, lane));
+        for lane in 0..self.chart.lanes.len() {
+            self.label_losses(sheet, lane);
+        }
     }
 
     fn x(&self, at_us: u64) -> f64 {
@@ -132,10 +166,20 @@ impl Painter<'_> {
 
     /// The part of a row that a period covers. One that lasts passes the cursor, and is at least `least` pixels wide.
     fn period(&self, row: Area, from_us: u64, to_us: Option<u64>, least: f64) -> Option<Area> {
+        const GAP_TO_NEXT: f64 = 1.5;
+        const WIDTH_MIN: f64 = 1.5;
+        if !self.shows_period(from_us, to_us) {
+            return None;
+        }
         let left = self.x(from_us);
-        let lasting = || (self.axis.x(self.actors.now_us) + LEAD).max(left + least).min(self.layout.plot.right());
-        let right = to_us.map_or_else(lasting, |to_us| self.x(to_us) - 1.5);
-        self.shows_period(from_us, to_us).then_some(Area { left, width: (right - left).max(1.5), ..row })
+        let right = match to_us {
+            Some(to_us) => self.x(to_us) - GAP_TO_NEXT,
+            None => {
+                let past_cursor = self.axis.x(self.actors.now_us) + LEAD;
+                past_cursor.max(left + least).min(self.layout.plot.right())
+            }
+        };
+        Some(Area { left, width: (right - left).max(WIDTH_MIN), ..row })
     }
 
     /// Small words in the size that suits the stage.
@@ -145,8 +189,12 @@ impl Painter<'_> {
 
     /// Writes a label left or right of a point, whichever covers fewer arrows, or else above or below it.
     fn label_beside(&self, sheet: &mut Sheet, label: &Label, at: Point) -> bool {
-        let (across, down) = (label.width() * 0.52 + 12.0, label.height() / 2.0 + 8.0);
-        let beside = [0.0, -4.0, 4.0].map(|down| [at.by(across, down), at.by(-across, down)]);
+        const SIDE_GAP: f64 = 12.0;
+        const VERTICAL_GAP: f64 = 8.0;
+        const NUDGE: f64 = 4.0;
+        let across = label.width() * 0.52 + SIDE_GAP;
+        let down = label.height() / 2.0 + VERTICAL_GAP;
+        let beside = [0.0, -NUDGE, NUDGE].map(|nudge| [at.by(across, nudge), at.by(-across, nudge)]);
         sheet.label_clear(label, beside.as_flattened()) || sheet.label_clear(label, &[at.by(0.0, -down), at.by(0.0, down)])
     }
 

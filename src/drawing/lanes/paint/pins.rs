@@ -22,26 +22,69 @@ struct Stems {
     away: f64,
 }
 
+/// One wording of a pin's box.
+struct BoxText {
+    operation: Label,
+    answer: Label,
+    padding: f64,
+}
+
+impl BoxText {
+    /// The distance from the box's left edge to the answer. The gap grows with the text, because fonts differ in width.
+    fn answer_offset(&self) -> f64 {
+        const PADDINGS: f64 = 1.7;
+        const FONT_TOLERANCE: f64 = 1.04;
+        self.padding * PADDINGS + self.operation.width() * FONT_TOLERANCE
+    }
+
+    fn width(&self) -> f64 {
+        let right_padding = if self.answer.width() > 0.0 { self.padding } else { 2.0 };
+        self.answer_offset() + self.answer.width() + right_padding
+    }
+}
+
 impl Painter<'_> {
+    /// Draws the operations at a lane. The newest ones choose the places of their boxes first.
     pub(super) fn draw_pins(&self, sheet: &mut Sheet, lane: usize) {
-        let area = self.layout.lanes[lane];
-        let (edge, away) = if lane == 0 { (area.top, -1.0) } else { (area.bottom(), 1.0) };
-        let stems = Stems { edge, end: edge + away * self.layout.stem(self.chart, lane), away };
+        let stems = self.stems(lane);
         let pins = &self.chart.lanes[lane].pins;
-        pins.iter().for_each(|pin| self.draw_tail(sheet, pin, stems));
+        // The wait of an operation that began before the span may reach into it.
+        for pin in pins {
+            self.draw_tail(sheet, pin, stems);
+        }
         let visible: Vec<&Pin> = pins.iter().filter(|pin| self.shows(pin.at_us)).collect();
-        visible.iter().for_each(|pin| self.draw_stem(sheet, pin, stems));
+        for pin in &visible {
+            self.draw_stem(sheet, pin, stems);
+        }
         for (index, pin) in visible.iter().enumerate().rev() {
+            let is_recent = visible.len() - index <= BOXES_MAX;
+            let box_area = if is_recent { self.draw_box(sheet, &visible, index, stems) } else { None };
+            let stem_middle = Point::new(self.x(pin.at_us), (stems.edge + stems.end) / 2.0);
+            let click_target = box_area.unwrap_or(Area::around(stem_middle, 4.0, 5.0));
             let id = || shape_id(format_args!("operation-{lane}-{}", pin.at_us), pin.message, pin.event);
-            let stem = Area::around(Point::new(self.x(pin.at_us), (stems.edge + stems.end) / 2.0), 4.0, 5.0);
-            let area = if visible.len() - index <= BOXES_MAX { self.draw_box(sheet, &visible, index, stems) } else { None };
-            self.actors.select_box(sheet, area.unwrap_or(stem), id, || self.tell_pin(lane, pin));
-            if let PinKind::Discarded { reason, short } = &pin.kind {
-                let cross = self.pin_cross(pin, stems);
-                if !self.label_beside(sheet, &self.words(reason, Role::Ink).bold(), cross) && !short.is_empty() {
-                    self.label_beside(sheet, &self.words(short, Role::Ink).bold(), cross);
-                }
-            }
+            self.actors.select_box(sheet, click_target, id, || self.tell_pin(lane, pin));
+            self.label_discarded(sheet, pin, stems);
+        }
+    }
+
+    /// Stems rise from the first lane, and hang from the others.
+    fn stems(&self, lane: usize) -> Stems {
+        let area = self.layout.lanes[lane];
+        let length = self.layout.stem(self.chart, lane);
+        if lane == 0 {
+            Stems { edge: area.top, end: area.top - length, away: -1.0 }
+        } else {
+            Stems { edge: area.bottom(), end: area.bottom() + length, away: 1.0 }
+        }
+    }
+
+    /// Writes why a write was discarded beside its cross, in short if there is no room for more.
+    fn label_discarded(&self, sheet: &mut Sheet, pin: &Pin, stems: Stems) {
+        let PinKind::Discarded { reason, short } = &pin.kind else { return };
+        let cross = self.pin_cross(pin, stems);
+        let has_room = self.label_beside(sheet, &self.words(reason, Role::Ink).bold(), cross);
+        if !has_room && !short.is_empty() {
+            self.label_beside(sheet, &self.words(short, Role::Ink).bold(), cross);
         }
     }
 
@@ -50,7 +93,8 @@ impl Painter<'_> {
     }
 
     fn draw_stem(&self, sheet: &mut Sheet, pin: &Pin, stems: Stems) {
-        let [at, end] = [stems.edge, stems.end].map(|y| Point::new(self.x(pin.at_us), y));
+        let at = Point::new(self.x(pin.at_us), stems.edge);
+        let end = Point::new(at.x, stems.end);
         sheet.room.arrows.push((at, end));
         match pin.kind {
             PinKind::Write => sheet.arrow(end, at, pin.hue, 1.5, Head::Filled),
@@ -65,43 +109,81 @@ impl Painter<'_> {
         }
     }
 
+    /// Draws the client's wait as a line, which ends in a dot once the answer has come.
     fn draw_tail(&self, sheet: &mut Sheet, pin: &Pin, stems: Stems) {
-        let (y, until_us) = (stems.end - stems.away * (self.layout.font - 7.0), pin.answered_us.unwrap_or(self.now_us));
-        let (from, to) = (Point::new(self.x(pin.at_us) + 7.0, y), Point::new(self.x(until_us), y));
-        if to.x - from.x >= 8.0 {
-            sheet.push(Shape::line(from, to).outlined(pin.hue, 1.75));
-            let dot = pin.answered_us.filter(|at_us| self.shows(*at_us)).map(|_| Shape::circle(to, 3.2).filled(pin.hue));
-            sheet.scene().shapes.extend(dot);
+        const STEM_GAP: f64 = 7.0;
+        const LENGTH_MIN: f64 = 8.0;
+        let box_gap = self.layout.font - 7.0;
+        let y = stems.end - stems.away * box_gap;
+        let from = Point::new(self.x(pin.at_us) + STEM_GAP, y);
+        let to = Point::new(self.x(pin.answered_us.unwrap_or(self.now_us)), y);
+        if to.x - from.x < LENGTH_MIN {
+            return;
+        }
+        sheet.push(Shape::line(from, to).outlined(pin.hue, 1.75));
+        if pin.answered_us.is_some_and(|at_us| self.shows(at_us)) {
+            sheet.push(Shape::circle(to, 3.2).filled(pin.hue));
         }
     }
 
     /// Draws a pin's box with the longest wording that finds a place. It prefers places that touch no other stem.
     fn draw_box(&self, sheet: &mut Sheet, pins: &[&Pin], index: usize, stems: Stems) -> Option<Area> {
-        let (pin, height, pad) = (pins[index], self.layout.pin_height(), self.layout.font - 5.0);
-        let (x, short) = (self.x(pin.at_us), if pin.short.is_empty() { &pin.text } else { &pin.short });
-        let wordings = [(&pin.text, pin.answer.as_str()), (short, &pin.answer), (&pin.text, ""), (short, "")];
-        let wordings = wordings.map(|(text, answer)| (self.words(text, pin.hue).bold(), self.words(answer, Role::Ink)));
-        // The gap grows with the text, because fonts differ in width.
-        let indent = |text: &Label| pad * 1.7 + text.width() * 1.04;
-        let width =
-            |(text, answer): &(Label, Label)| indent(text) + answer.width() + if answer.width() > 0.0 { pad } else { 2.0 };
-        let places = wordings.iter().flat_map(|wording| {
-            let width = width(wording);
-            [x - INDENT, x - width / 2.0, x + INDENT - width].map(|left| {
-                let left = left.min(self.layout.plot.right() + 4.0 - width).max(2.0);
-                (wording, Area { left, top: stems.end - if stems.away < 0.0 { height } else { 0.0 }, width, height })
-            })
-        });
-        let neighbors = [index.checked_sub(1), Some(index + 1)].map(|index| Some(self.x(pins.get(index?)?.at_us)));
-        let touched = |area: Area| {
-            neighbors.iter().flatten().filter(|x| area.left - INDENT - 4.0 < **x && **x < area.right() + 4.0).count()
-        };
-        let free = places.filter(|(_, area)| sheet.is_free(area.inset(1.0)));
-        let ((text, answer), area) = free.min_by_key(|(_, area)| touched(*area))?;
+        const MARGIN: f64 = 3.0;
+        let pin = pins[index];
+        let texts = self.box_texts(pin);
+        let mut best = None;
+        let mut fewest_touched = usize::MAX;
+        for text in &texts {
+            for area in self.box_places(pin, text.width(), stems) {
+                let touched = self.touched_neighbors(pins, index, area);
+                if touched < fewest_touched && sheet.is_free(area.inset(1.0)) {
+                    fewest_touched = touched;
+                    best = Some((text, area));
+                }
+            }
+        }
+        let (text, area) = best?;
+        let left = Point::new(area.left, area.middle().y);
         sheet.push(rounded(area, 7.0).filled(Role::Paper).outlined(pin.hue, 1.4));
-        sheet.write(text, Point::new(area.left + pad, area.middle().y), Anchor::Start);
-        sheet.write(answer, Point::new(area.left + indent(text), area.middle().y), Anchor::Start);
-        sheet.reserve(Area { left: area.left - 3.0, width: area.width + 6.0, ..area });
+        sheet.write(&text.operation, left.by(text.padding, 0.0), Anchor::Start);
+        sheet.write(&text.answer, left.by(text.answer_offset(), 0.0), Anchor::Start);
+        sheet.reserve(Area { left: area.left - MARGIN, width: area.width + 2.0 * MARGIN, ..area });
         Some(area)
+    }
+
+    /// The wordings of a box, best first. The operation is shortened before the answer is dropped.
+    fn box_texts(&self, pin: &Pin) -> [BoxText; 4] {
+        let short = if pin.short.is_empty() { &pin.text } else { &pin.short };
+        let wordings = [(&pin.text, pin.answer.as_str()), (short, &pin.answer), (&pin.text, ""), (short, "")];
+        wordings.map(|(operation, answer)| BoxText {
+            operation: self.words(operation, pin.hue).bold(),
+            answer: self.words(answer, Role::Ink),
+            padding: self.layout.font - 5.0,
+        })
+    }
+
+    /// The places of a box on its stem: reaching right, centered, and reaching left. Each is shifted to stay on the stage.
+    fn box_places(&self, pin: &Pin, width: f64, stems: Stems) -> [Area; 3] {
+        const LEFT_MIN: f64 = 2.0;
+        const OVERHANG: f64 = 4.0;
+        let x = self.x(pin.at_us);
+        let height = self.layout.pin_height();
+        let top = if stems.away < 0.0 { stems.end - height } else { stems.end };
+        let left_max = self.layout.plot.right() + OVERHANG - width;
+        let lefts = [x - INDENT, x - width / 2.0, x + INDENT - width];
+        lefts.map(|left| Area { left: left.min(left_max).max(LEFT_MIN), top, width, height })
+    }
+
+    /// How many of the two stems next to pin `index` its box would touch in this area.
+    fn touched_neighbors(&self, pins: &[&Pin], index: usize, area: Area) -> usize {
+        const CLEARANCE: f64 = 4.0;
+        let mut touched = 0;
+        for neighbor in [pins[..index].last(), pins.get(index + 1)].into_iter().flatten() {
+            let x = self.x(neighbor.at_us);
+            if area.left - INDENT - CLEARANCE < x && x < area.right() + CLEARANCE {
+                touched += 1;
+            }
+        }
+        touched
     }
 }

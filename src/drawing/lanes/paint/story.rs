@@ -12,26 +12,56 @@ const TOLD_MAX: usize = 30;
 impl Painter<'_> {
     /// The visible things in the order of time, then the backlogs, the bracket, the card and the nodes without a lane.
     pub(super) fn story(&self) -> String {
-        let chart = self.chart;
-        let hatches = chart.hatches.iter().filter(|hatch| self.shows_period(hatch.from_us, hatch.to_us));
-        let mut told: Vec<(u64, String)> = hatches.map(|hatch| (hatch.from_us, self.tell_hatch(hatch))).collect();
-        let arrows = chart.arrows.iter().filter(|arrow| !arrow.label.is_empty() || arrow.end != ArrowEnd::Arrives);
-        told.extend(arrows.filter(|arrow| self.shows(arrow.from.1)).map(|arrow| (arrow.from.1, self.tell_arrow(arrow))));
-        for (index, lane) in chart.lanes.iter().enumerate() {
-            told.extend(lane.pins.iter().filter(|pin| self.shows(pin.at_us)).map(|pin| (pin.at_us, self.tell_pin(index, pin))));
-            let bands = lane.bands.iter().filter(|band| !band.text.is_empty() && self.shows_period(band.from_us, band.to_us));
-            told.extend(bands.map(|band| (band.from_us, self.tell_band(index, band))));
-        }
-        sorted::sort_by_key(&mut told, |(at_us, _)| *at_us);
-        let mut sentences: Vec<String> = told.drain(told.len().saturating_sub(TOLD_MAX)..).map(|(_, text)| text).collect();
-        for (lane, backlog) in chart.lanes.iter().filter_map(|lane| Some((lane, lane.backlog.as_ref()?))) {
+        let mut sentences = self.latest_sentences();
+        for lane in &self.chart.lanes {
+            let Some(backlog) = &lane.backlog else { continue };
             let probe = backlog.probe.as_ref().map_or("", |(_, text)| text);
             sentences.push(format!("{}.", joined([&*lane.name, &lane.remark, &backlog.label, probe], ", ")));
         }
-        sentences.extend(chart.bracket.iter().filter_map(|bracket| bracket.texts.first()).map(|text| format!("{text}.")));
-        sentences.extend(chart.card.iter().map(|card| card.text()));
-        sentences.extend(self.left_out().map(|text| text + "."));
+        if let Some(bracket) = &self.chart.bracket
+            && let Some(text) = bracket.texts.first()
+        {
+            sentences.push(format!("{text}."));
+        }
+        if let Some(card) = &self.chart.card {
+            sentences.push(card.text());
+        }
+        if let Some(text) = self.left_out() {
+            sentences.push(text + ".");
+        }
         sentences.join(" ")
+    }
+
+    /// A sentence for each of the newest visible hatches, arrows, pins and bands, in the order in which they begin.
+    fn latest_sentences(&self) -> Vec<String> {
+        let mut timed: Vec<(u64, String)> = Vec::new();
+        for hatch in &self.chart.hatches {
+            if self.shows_period(hatch.from_us, hatch.to_us) {
+                timed.push((hatch.from_us, self.tell_hatch(hatch)));
+            }
+        }
+        for arrow in &self.chart.arrows {
+            let (_, sent_us) = arrow.from;
+            let is_routine = arrow.label.is_empty() && arrow.end == ArrowEnd::Arrives;
+            if !is_routine && self.shows(sent_us) {
+                timed.push((sent_us, self.tell_arrow(arrow)));
+            }
+        }
+        for (index, lane) in self.chart.lanes.iter().enumerate() {
+            for pin in &lane.pins {
+                if self.shows(pin.at_us) {
+                    timed.push((pin.at_us, self.tell_pin(index, pin)));
+                }
+            }
+            for band in &lane.bands {
+                if !band.text.is_empty() && self.shows_period(band.from_us, band.to_us) {
+                    timed.push((band.from_us, self.tell_band(index, band)));
+                }
+            }
+        }
+        sorted::sort_by_key(&mut timed, |(at_us, _)| *at_us);
+        let first = timed.len().saturating_sub(TOLD_MAX);
+        timed.drain(first..).map(|(_, text)| text).collect()
     }
 
     fn lane_name(&self, lane: usize) -> &str {
@@ -39,8 +69,11 @@ impl Painter<'_> {
     }
 
     fn tell_period(&self, from_us: u64, to_us: Option<u64>) -> String {
-        let (key, to) = to_us.map_or(("since", String::new()), |to_us| ("from-to", self.time(to_us)));
-        self.say(key, &[("from", &self.time(from_us)), ("to", &to)])
+        let from = self.time(from_us);
+        match to_us {
+            Some(to_us) => self.say("from-to", &[("from", &from), ("to", &self.time(to_us))]),
+            None => self.say("since", &[("from", &from)]),
+        }
     }
 
     pub(super) fn tell_band(&self, lane: usize, band: &Band) -> String {
