@@ -21,36 +21,64 @@ const LEGIBLE: f64 = 15.0;
 /// The thumbnail of a scene, `width` by `height` pixels. It has no text that the scene does not have. The scene of a pair gets no
 /// headline, which would be true of one run only.
 pub fn thumbnail(scene: Scene, is_pair: bool, width: f64, height: f64) -> Scene {
-    reduce(scene, |shapes| Headline::take(shapes).filter(|_| !is_pair), width, height)
+    let mut shapes = painted(scene.shapes);
+    // The headline's shapes leave the picture of a pair, too.
+    let headline = Headline::take(&mut shapes);
+    reduce(Scene::new(width, height, scene.label), shapes, if is_pair { None } else { headline })
 }
 
 /// Like [`thumbnail`], with a question mark in place of the headline's words, which may answer a lesson's prediction.
 #[deprecated(note = "cards show illustrations, which `netsplit pictures` draws")]
 pub fn teaser(scene: Scene, is_pair: bool, width: f64, height: f64) -> Scene {
-    reduce(scene, |shapes| if is_pair { None } else { Some(Headline::take(shapes)?.withheld(shapes)) }, width, height)
+    let mut shapes = painted(scene.shapes);
+    let headline = if is_pair { None } else { Headline::take(&mut shapes) };
+    let withheld = headline.map(|headline| headline.withheld(&mut shapes));
+    reduce(Scene::new(width, height, scene.label), shapes, withheld)
 }
 
-fn reduce(scene: Scene, headline: impl FnOnce(&mut Vec<Shape>) -> Option<Headline>, width: f64, height: f64) -> Scene {
-    let mut thumbnail = Scene::new(width, height, scene.label);
-    let painted = scene.shapes.into_iter().filter(|shape| shape.fill.is_some() || shape.stroke.is_some());
-    let mut shapes: Vec<Shape> = painted.map(|shape| Shape { id: None, label: None, ..shape }).collect();
-    let headline = headline(&mut shapes);
-    let room = Area { left: 0.0, top: 0.0, width, height }.inset(MARGIN);
-    let (head, room) = room.split_top(headline.as_ref().map_or(0.0, |headline| headline.size(room.width)));
+/// The visible shapes, without their ids and descriptions.
+fn painted(shapes: Vec<Shape>) -> Vec<Shape> {
+    let visible = shapes.into_iter().filter(|shape| shape.fill.is_some() || shape.stroke.is_some());
+    visible.map(|shape| Shape { id: None, label: None, ..shape }).collect()
+}
+
+/// Fills an empty thumbnail with the headline, and the shapes below it.
+fn reduce(mut thumbnail: Scene, shapes: Vec<Shape>, headline: Option<Headline>) -> Scene {
+    let room = Area { left: 0.0, top: 0.0, width: thumbnail.width, height: thumbnail.height }.inset(MARGIN);
+    let head_height = headline.as_ref().map_or(0.0, |headline| headline.size(room.width));
+    let (head, body) = room.split_top(head_height);
+    thumbnail.shapes = shrink(shapes, headline.as_ref(), body);
+    if let Some(headline) = headline {
+        thumbnail.shapes.extend(headline.draw(head));
+    }
+    thumbnail
+}
+
+/// Scales a picture into `room`. Its labels would become illegible, so they are taken out and placed anew.
+fn shrink(mut shapes: Vec<Shape>, headline: Option<&Headline>, room: Area) -> Vec<Shape> {
     let cards = labels::cards(&shapes);
     let mut labels = labels::take(&mut shapes);
-    labels.retain(|label| headline.as_ref().is_none_or(|headline| headline.words != label.text.content));
-    drop_stray_marks(&mut shapes);
-    if let Some(content) = shapes.iter().filter(|shape| !is_mask(shape) && !is_lane(shape)).map(Shape::area).reduce(Area::union) {
-        let fit = Fit::new(labels::crop(&mut labels, content), room);
-        let fitted = shapes.into_iter().map(|shape| fit.apply(shape));
-        thumbnail.shapes.extend(fitted.filter(|shape| room.inset(-1.0).overlaps(shape.area())));
-        let labels = labels::place(labels, fit, &thumbnail.shapes, room.inset(-MARGIN / 2.0));
-        thumbnail.shapes.extend(labels);
-        cards.into_iter().for_each(|card| drop_if_empty(&mut thumbnail.shapes, &fit.apply(card)));
+    if let Some(headline) = headline {
+        labels.retain(|label| headline.words != label.text.content);
     }
-    thumbnail.shapes.extend(headline.into_iter().flat_map(|headline| headline.draw(head)));
-    thumbnail
+    drop_stray_marks(&mut shapes);
+    let essential = shapes.iter().filter(|shape| !is_mask(shape) && !is_lane(shape));
+    let Some(content) = essential.map(Shape::area).reduce(Area::union) else { return Vec::new() };
+
+    let fit = Fit::new(labels::crop(&mut labels, content), room);
+    let mut fitted = Vec::new();
+    for shape in shapes {
+        let shape = fit.apply(shape);
+        if room.inset(-1.0).overlaps(shape.area()) {
+            fitted.push(shape);
+        }
+    }
+    let labels = labels::place(labels, fit, &fitted, room.inset(-MARGIN / 2.0));
+    fitted.extend(labels);
+    for card in cards {
+        drop_if_empty(&mut fitted, &fit.apply(card));
+    }
+    fitted
 }
 
 /// Drops a card that has lost all its contents.
@@ -63,12 +91,16 @@ fn drop_if_empty(shapes: &mut Vec<Shape>, card: &Shape) {
 
 /// Drops the small marks that touch nothing larger: they are part of a legend, or mean nothing without their text.
 fn drop_stray_marks(shapes: &mut Vec<Shape>) {
-    let is_mark = |shape: &Shape| {
-        let Area { width, height, .. } = shape.area();
-        width.max(height) <= 30.0 && width.min(height) <= 20.0
-    };
     let large: Vec<Area> = shapes.iter().filter(|shape| !is_mark(shape) && !is_mask(shape)).map(Shape::area).collect();
     shapes.retain(|shape| is_mask(shape) || large.iter().any(|area| area.inset(-1.0).overlaps(shape.area())));
+}
+
+/// Whether a shape is as small as a tick, a cross or a legend's swatch.
+fn is_mark(shape: &Shape) -> bool {
+    const LONG_SIDE_MAX: f64 = 30.0;
+    const SHORT_SIDE_MAX: f64 = 20.0;
+    let Area { width, height, .. } = shape.area();
+    width.max(height) <= LONG_SIDE_MAX && width.min(height) <= SHORT_SIDE_MAX
 }
 
 fn text_of(shape: &Shape) -> Option<&Text> {
