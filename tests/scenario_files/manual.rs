@@ -27,6 +27,7 @@ fn the_generated_tables_and_the_json_schema_are_current() {
         page("docs/course.md".to_owned(), reference::course()),
         (format!("{:#}\n", json_schema::schema()), "docs/scenario.schema.json".to_owned()),
     ];
+    files.extend(reference::keys().into_iter().map(|(path, tables)| page(path.to_owned(), tables)));
     files.extend(systems::systems().into_iter().map(|info| page(page_path(info.id), reference::system(info))));
     for (text, path) in files {
         if env::var_os("NETSPLIT_REWRITE").is_some() {

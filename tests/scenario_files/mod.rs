@@ -16,8 +16,14 @@ use netsplit::systems;
 use serde_json::Value;
 use std::fs;
 
-const MANUAL: &str = include_str!("../../docs/scenario-format.md");
-const TUTORIAL: &str = include_str!("../../docs/first-lesson.md");
+/// The pages whose TOML blocks are whole scenario files.
+const GUIDES: [&str; 5] = [
+    include_str!("../../docs/scenario-format.md"),
+    include_str!("../../docs/lesson-texts.md"),
+    include_str!("../../docs/assignments.md"),
+    include_str!("../../docs/scenario-plans.md"),
+    include_str!("../../docs/first-lesson.md"),
+];
 
 const PLAN: &str = r#"system = "raft"
 [plan]
@@ -41,7 +47,7 @@ fn failures(text: &str) -> Vec<String> {
 }
 
 fn examples() -> impl Iterator<Item = &'static str> {
-    [MANUAL, TUTORIAL].into_iter().flat_map(|page| page.split("```toml\n").skip(1)).filter_map(|rest| rest.split("```").next())
+    GUIDES.into_iter().flat_map(|page| page.split("```toml\n").skip(1)).filter_map(|rest| rest.split("```").next())
 }
 
 #[test]

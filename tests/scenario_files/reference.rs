@@ -9,23 +9,33 @@ use netsplit::view::{rows, sentences::system_text};
 use netsplit::words::{self, Lang};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-/// The keys of a scenario file, and the names that all systems share.
+/// The names that all systems share.
 pub(super) fn reference() -> String {
     // The anchors are published addresses.
     let link = |info: &SystemInfo| format!("- <a id=\"system-{0}\"></a>[`{0}`](systems/{0}.md#names)\n", info.id);
     format!(
-        "\n## Keys\n{}\n## All systems\n\nEach system's page lists its names, settings, properties, broken rules and fields, and links to its [events](events.md):\n\n{}\n\
+        "\n## All systems\n\nEach system's page lists its names, settings, properties, broken rules and fields, and links to its [events](events.md):\n\n{}\n\
          In every system, a node has a `role` and a `status`: {}.\n\nEvents of every system: {}.\n",
-        keys(),
         systems::systems().into_iter().map(link).collect::<String>(),
         list(NodeStatus::ALL.map(NodeStatus::name)),
         list(Event::KEYS.into_iter().chain(Action::KEYS).collect::<BTreeSet<_>>()),
     )
 }
 
-/// One table for each shape, under the shortest path that has it.
-fn keys() -> String {
-    let (mut text, mut seen) = (String::new(), BTreeSet::new());
+/// The page that has the table of keys at this path.
+fn page_of(path: &str) -> &'static str {
+    match path.split('.').next() {
+        Some("plan" | "class") => "docs/plan-keys.md",
+        Some("do" | "cut" | "act") => "docs/action-keys.md",
+        Some("challenge" | "exercise" | "fault" | "on") => "docs/assignments.md",
+        _ => "docs/scenario-keys.md",
+    }
+}
+
+/// The tables of keys for each page. Each shape has one table, under the shortest path that has it.
+pub(super) fn keys() -> BTreeMap<&'static str, String> {
+    let mut pages: BTreeMap<&str, String> = BTreeMap::new();
+    let mut seen = BTreeSet::new();
     let mut open = VecDeque::from([(String::new(), &SCENARIO)]);
     while let Some((path, shape)) = open.pop_front() {
         let shape = if let Shape::List(inner) | Shape::OneOrList(inner) = shape { *inner } else { shape };
@@ -40,12 +50,13 @@ fn keys() -> String {
                 |key: &Key| [format!("`{}`", key.example()), if key.required { "yes" } else { "" }.into(), key.about.into()];
             (path.as_str(), table(["Key and example", "Required", "Meaning"], shape.keys().iter().map(row)))
         };
-        text += &if path.is_empty() { rows } else { format!("\n### `{path}`\n{rows}") };
+        let section = if path.is_empty() { rows } else { format!("\n### `{path}`\n{rows}") };
+        pages.entry(page_of(path)).or_default().push_str(&section);
         open.extend(
             shape.keys().iter().map(|key| (format!("{path}.{}", key.name).trim_start_matches('.').to_owned(), key.shape)),
         );
     }
-    text
+    pages
 }
 
 /// The tables at the end of a system's page.

@@ -176,7 +176,7 @@ pub const SCENARIO: Shape = Table(&[
     key("takeaway", &PROSE, "The conclusion in one line."),
     key("story", &STORY, "Texts that depend on how the run went."),
     key("fix", &FIX, "A second run with its own explanation."),
-    key("switches", &List(&SWITCH), "Choices beside the stage."),
+    key("switches", &List(&SWITCH), "Settings that the reader can change."),
     key("challenge", &CHALLENGE, "Makes the goal a task for the reader, with rules instead of steps."),
     key("exercise", &EXERCISE, "A task and tests for code that the reader writes."),
     key("incident", &INCIDENT, "The published outage that the scenario replays."),
@@ -202,13 +202,13 @@ pub const SCENARIO: Shape = Table(&[
 
 const MEASURE: Shape = Text("operations ok");
 const HAPPENED_IF: Key = key("happened_if", &CONDITION, "The condition for showing the explanation, takeaway and answer.");
-const SUMMARY: Key = key("summary", &PROSE, "A short explanation, below which `happened` is folded.");
+const SUMMARY: Key = key("summary", &PROSE, "A short explanation. The reader can expand `happened` below it.");
 
 const STORY: Shape = Table(&[
     HAPPENED_IF,
     SUMMARY,
     key("leaves_out", &PROSE, "What the model leaves out. The ending shows it below the explanation."),
-    key("figure", &MEASURE, "The decisive number."),
+    key("figure", &MEASURE, "The measure that the ending highlights."),
     key("figure_label", &PROSE, "The words after that number."),
     key("bars", &List(&BAR), "The parts of that number."),
     key("outcomes", &List(&OUTCOME), "The ways in which any run can end. The first one that holds is shown."),
@@ -216,11 +216,11 @@ const STORY: Shape = Table(&[
     key("what_if", &WHAT_IF, "The action that the ending invites the reader to move to another time."),
     key("captions", &List(&CAPTION), "The captions at the start and after each step. Default: the latest event."),
     key("walkthrough", &Switch, "Whether the captions are stops, with Next and Back between them. Default: false."),
-    key("any_time", &Switch, "Whether the steps are right at any moment, so that time does not wait. Default: false."),
+    key("any_time", &Switch, "Whether the reader may take the steps at any time, without a pause. Default: false."),
 ]);
 
 const CAPTION: Shape = TextOrTable(&[
-    required("text", &PROSE, "The caption. A plain string stands for this key alone."),
+    required("text", &PROSE, "The caption. Without other keys, write just the string."),
     key("about", &NODE, "The node, role or shape at which the picture shows it as a callout. Default: none."),
     key("claim", &CONDITION, "The condition that `netsplit verify` checks at its moment. A walkthrough's stop needs one."),
     key("view", &Text("log"), "The view until the next caption. Default: the scenario's."),
@@ -238,8 +238,12 @@ const OUTCOME: Shape = Table(&[
 const WHAT_IF: Shape = Table(&[
     required("step", &COUNT, "The number of the step with that action, from 1."),
     required("lead", &PROSE, "The words before the list of outcomes."),
-    key("outcomes", &List(&WHAT_IF_OUTCOME), "The first one that holds at the moved run's ending counts. Default: the story's."),
-    key("end", &TIME, "The earliest ending of a moved run whose steps do not come true. The time axis reaches it."),
+    key(
+        "outcomes",
+        &List(&WHAT_IF_OUTCOME),
+        "The ways in which a moved run can end. The first true one is shown. Default: the story's.",
+    ),
+    key("end", &TIME, "The earliest ending of a moved run with incomplete steps. The time axis includes it."),
 ]);
 
 const WHAT_IF_OUTCOME: Shape = Table(&[
@@ -331,7 +335,7 @@ const TASK_MESSAGE: Shape = Table(&[
 const TEST: Shape = Table(&[
     required("name", &Text("A partition"), "The name in the list of results."),
     key("random", &List(&RANDOM_FAULT), "Faults whose times and victims depend on the seed. Each repeats on its own."),
-    key("aimed", &List(&AIMED_FAULT), "Faults that strike the server of an event. Of those that apply, the first takes it."),
+    key("aimed", &List(&AIMED_FAULT), "Faults that an event triggers at its server. Only the first that applies strikes."),
     key("during", &SPAN, "The period of random and aimed faults. Default: the generator's, or else the first half of the run."),
     key("faults", &List(&FAULT), "Actions at fixed times. A test has none of the plan's faults."),
     key("seeds", &SEEDS, "Replaces the exercise's."),
@@ -351,9 +355,9 @@ const AIMED_FAULT: Shape = Table(&[
     key("fault", &FAULT_KIND, "The fault that strikes the target. Default: none."),
     key("lasts", &SPAN, "The time until its repair. Default: 500 ms to 2 s."),
     key("faults", &List(&FAULT), "Further actions, timed from the strike. They can name `target`, `next` and `previous`."),
-    key("chance", &CHANCE, "Probability that it takes an event. Default: 100 %."),
-    key("times", &Number(1, u32::MAX as i64), "The greatest number of events that it takes. Default: any."),
-    key("gap", &TIME, "The time after an event in which it takes no other. Default: 0 s."),
+    key("chance", &CHANCE, "Probability that an event triggers it. Default: 100 %."),
+    key("times", &Number(1, u32::MAX as i64), "How many times it may be triggered. Default: any."),
+    key("gap", &TIME, "The least time between two events that trigger it. Default: 0 s."),
     key("waits", &Switch, "Whether it waits until the one above it has struck all its `times`. Default: false."),
 ]);
 
@@ -448,7 +452,7 @@ const SWITCH_OPTION: Shape = Table(&[
     required("label", &Text("on"), "The text of its button."),
     SETTINGS,
     CHOICES,
-    key("mutants", &MUTANTS, "Broken rules. Rules that only other options name are correct."),
+    key("mutants", &MUTANTS, "The rules that it breaks. It restores those of the other options."),
     key(
         "servers",
         &Number(0, u16::MAX as i64),
@@ -576,7 +580,8 @@ const DISK: Shape = Table(&[
     key("torn_tail", &CHANCE, "Probability that the first lost write leaves a torn record."),
 ]);
 
-const OWN_NODE: Shape = Table(&[AFFECTED, key("name", &Text("Ireland"), "Its name everywhere else."), SETTINGS, CHOICES]);
+const OWN_NODE: Shape =
+    Table(&[AFFECTED, key("name", &Text("Ireland"), "The name to use instead, in the file and the page."), SETTINGS, CHOICES]);
 
 const PAIR: Shape = Table(&[
     required("from", &NODE, "The source."),
