@@ -24,13 +24,106 @@ use std::any::Any;
 /// A running world with its checkers. Cloning one is cheap: checkpoints are clones.
 ///
 /// A system does not implement this trait: [`CheckedWorld`](super::system::CheckedWorld) does, for every system.
+/// The author of a system implements [`System`](super::system::System) and [`Deployment`](crate::sim::Deployment).
+///
+/// # Required members
+///
+/// - The system and its cluster: [`Self::info`], [`Self::cluster`].
+/// - Time and events: [`Self::step`], [`Self::now_us`], [`Self::executed`], [`Self::next_due_us`], [`Self::advance_to`],
+///   [`Self::enabled`].
+/// - Actions: [`Self::act`], [`Self::understands`], [`Self::planned_action`].
+/// - Checks: [`Self::verdicts`], [`Self::fallen`], [`Self::set_checking`].
+/// - Nodes: [`Self::nodes`], [`Self::node`], [`Self::log`].
+/// - The network: [`Self::messages`], [`Self::links`], [`Self::cuts`].
+/// - The history: [`Self::operations`], [`Self::operations_with`], [`Self::operation_count`].
+/// - Copies and fingerprints: [`Self::boxed_clone`], [`Self::memory_bytes`], [`Self::run_fingerprint`],
+///   [`Self::state_fingerprint`].
+///
+/// # Optional members
+///
+/// All other members have a default. It either derives its result from the required members, or reports that the run lacks
+/// a feature, such as majorities or traitors.
 pub trait Run {
-    // ---- The system and its cluster ----
+    // ---- Required: the system and its cluster ----
 
     /// The static description of the system.
     fn info(&self) -> &'static SystemInfo;
     /// The numbers of servers and clients.
     fn cluster(&self) -> Cluster;
+
+    // ---- Required: time and events ----
+
+    /// Executes the earliest due item. Reports the event and its notes to `sink`. `None` if there is none.
+    fn step(&mut self, sink: &mut dyn Sink) -> Option<Event>;
+    /// Virtual time, microseconds: that of the last executed event.
+    fn now_us(&self) -> u64;
+    /// Number of events executed so far.
+    fn executed(&self) -> u64;
+    /// When the next event is due in timed mode; `None` if nothing will ever happen again.
+    fn next_due_us(&self) -> Option<u64>;
+    /// Advances the time without executing anything; stops before the next due item.
+    fn advance_to(&mut self, at_us: u64);
+    /// All items that can happen next, by (due, id).
+    fn enabled(&self) -> Vec<Enabled>;
+
+    // ---- Required: actions ----
+
+    /// Executes a viewer's action now; `n` is the intervention's number. A refusal changes nothing and executes nothing.
+    fn act(&mut self, n: u32, action: &Action, sink: &mut dyn Sink) -> Result<Event, Refusal>;
+    /// Whether its clients support this operation.
+    fn understands(&self, operation: &Operation) -> bool;
+    /// The planned action with this number (the `item` of an event at the plan), or the viewer's latest action with it.
+    fn planned_action(&self, n: u32) -> Option<Action>;
+
+    // ---- Required: checks ----
+
+    /// Every property, in the system's order.
+    fn verdicts(&self) -> Vec<Verdict>;
+    /// The number of violated properties. It is cheap enough to call after every event.
+    fn fallen(&self) -> u32;
+    /// Turns the live checkers on or off (they are on at the start). Turned off, verdicts stay *unknown*.
+    fn set_checking(&mut self, on: bool);
+
+    // ---- Required: nodes ----
+
+    /// All nodes, by number.
+    fn nodes(&self) -> Vec<NodeView>;
+    /// One node.
+    fn node(&self, id: NodeId) -> Option<NodeView>;
+    /// Entries `first..=last` of a node's log, as far as they exist.
+    fn log(&self, id: NodeId, first: u64, last: u64) -> Vec<EntryView>;
+
+    // ---- Required: the network ----
+
+    /// Messages in flight, by id.
+    fn messages(&self) -> Vec<MessageView>;
+    /// Links that currently have a fault.
+    fn links(&self) -> Vec<LinkView>;
+    /// Active partitions, oldest first.
+    fn cuts(&self) -> Vec<Cut>;
+
+    // ---- Required: the history ----
+
+    /// The history: the last `most` operations, oldest first.
+    fn operations(&self, most: usize) -> Vec<OperationView>;
+    /// How many operations have this outcome: `ok`, `fail`, `unknown`, or `pending`. Does not go through the history.
+    fn operations_with(&self, outcome: &str) -> usize;
+    /// How many operations were invoked.
+    fn operation_count(&self) -> usize;
+
+    // ---- Required: copies and fingerprints ----
+
+    /// An independent copy.
+    fn boxed_clone(&self) -> Box<dyn Run>;
+    /// Rough number of bytes that this run holds and does not share with a clone of it.
+    fn memory_bytes(&self) -> usize;
+    /// Fingerprint of all events executed so far.
+    fn run_fingerprint(&self) -> Fingerprint;
+    /// Fingerprint of the state, property monitors included, for search: see [`World::encode_state`](crate::sim::World::encode_state).
+    fn state_fingerprint(&self) -> Fingerprint;
+
+    // ---- Optional: the system and its cluster ----
+
     /// The node names.
     fn naming(&self) -> NodeNames {
         self.cluster().into()
@@ -56,62 +149,31 @@ pub trait Run {
         None
     }
 
-    // ---- Time and events ----
+    // ---- Optional: actions ----
 
-    /// Executes the earliest due item. Reports the event and its notes to `sink`. `None` if there is none.
-    fn step(&mut self, sink: &mut dyn Sink) -> Option<Event>;
-    /// Virtual time, microseconds: that of the last executed event.
-    fn now_us(&self) -> u64;
-    /// Number of events executed so far.
-    fn executed(&self) -> u64;
-    /// When the next event is due in timed mode; `None` if nothing will ever happen again.
-    fn next_due_us(&self) -> Option<u64>;
-    /// Advances the time without executing anything; stops before the next due item.
-    fn advance_to(&mut self, at_us: u64);
-    /// All items that can happen next, by (due, id).
-    fn enabled(&self) -> Vec<Enabled>;
-
-    // ---- Actions ----
-
-    /// Executes a viewer's action now; `n` is the intervention's number. A refusal changes nothing and executes nothing.
-    fn act(&mut self, n: u32, action: &Action, sink: &mut dyn Sink) -> Result<Event, Refusal>;
     /// Whether the system accepts one of its own actions or a traitor's act with these settings, whatever the state of its
     /// nodes. A pair accepts what either run does. All other actions pass.
     fn accepts(&self, _action: &Action) -> Result<(), Refusal> {
         Ok(())
     }
-    /// Whether its clients support this operation.
-    fn understands(&self, operation: &Operation) -> bool;
     /// The verbs of the system's own actions.
     fn action_verbs(&self) -> &'static [&'static str] {
         &[]
     }
-    /// The planned action with this number (the `item` of an event at the plan), or the viewer's latest action with it.
-    fn planned_action(&self, n: u32) -> Option<Action>;
     /// How often each kind of fault has taken effect.
     fn fired(&self) -> FaultCounts {
         FaultCounts::default()
     }
 
-    // ---- Checks ----
+    // ---- Optional: checks ----
 
-    /// Every property, in the system's order.
-    fn verdicts(&self) -> Vec<Verdict>;
-    /// The number of violated properties. It is cheap enough to call after every event.
-    fn fallen(&self) -> u32;
-    /// Turns the live checkers on or off (they are on at the start). Turned off, verdicts stay *unknown*.
-    fn set_checking(&mut self, on: bool);
     /// The history as the judge sees it; `None` if the system's history is not judged.
     fn consistency(&self) -> Option<&Consistency> {
         None
     }
 
-    // ---- Nodes ----
+    // ---- Optional: nodes ----
 
-    /// All nodes, by number.
-    fn nodes(&self) -> Vec<NodeView>;
-    /// One node.
-    fn node(&self, id: NodeId) -> Option<NodeView>;
     /// All nodes as painters need them, by number: cheap enough for every frame of a large cluster. Fields and peers may be
     /// left out.
     fn node_sketches(&self) -> Vec<NodeView> {
@@ -125,23 +187,17 @@ pub trait Run {
     fn status(&self, id: NodeId) -> Option<NodeStatus> {
         self.node(id).map(|node| node.status)
     }
-    /// Entries `first..=last` of a node's log, as far as they exist.
-    fn log(&self, id: NodeId, first: u64, last: u64) -> Vec<EntryView>;
     /// A node's stored data.
     fn stored(&self, _id: NodeId) -> Stored {
         Stored::default()
     }
 
-    // ---- The network ----
+    // ---- Optional: the network ----
 
-    /// Messages in flight, by id.
-    fn messages(&self) -> Vec<MessageView>;
     /// The same as painters need them: fields may be left out.
     fn message_sketches(&self) -> Vec<MessageView> {
         self.messages()
     }
-    /// Links that currently have a fault.
-    fn links(&self) -> Vec<LinkView>;
     /// Faulty links, except those that are only cut in both directions. A clean split in half gives none.
     fn links_beside_cuts(&self) -> Vec<LinkView> {
         self.links()
@@ -150,26 +206,18 @@ pub trait Run {
     fn cut_links(&self) -> Vec<(NodeId, NodeId)> {
         self.links().iter().filter(|link| link.cut).map(|link| (link.from, link.to)).collect()
     }
-    /// Active partitions, oldest first.
-    fn cuts(&self) -> Vec<Cut>;
     /// The shortest round trip that the distance between two nodes allows; `None` if the nodes have no locations.
     fn round_trip_us(&self, _from: NodeId, _to: NodeId) -> Option<u64> {
         None
     }
 
-    // ---- The history ----
+    // ---- Optional: the history ----
 
-    /// The history: the last `most` operations, oldest first.
-    fn operations(&self, most: usize) -> Vec<OperationView>;
-    /// How many operations have this outcome: `ok`, `fail`, `unknown`, or `pending`. Does not go through the history.
-    fn operations_with(&self, outcome: &str) -> usize;
     /// Like [`Run::operations_with`], as conditions count them: a command without a reply is `pending` until it arrives, and
     /// `fail` if it is lost.
     fn results_with(&self, outcome: &str) -> usize {
         self.operations_with(outcome)
     }
-    /// How many operations were invoked.
-    fn operation_count(&self) -> usize;
     /// The operation of a client that returned last, then its oldest open one, as far as they exist.
     fn latest_operations(&self, _client: NodeId) -> Vec<OperationView> {
         Vec::new()
@@ -191,16 +239,8 @@ pub trait Run {
         Tally::default()
     }
 
-    // ---- Copies, fingerprints and downcasts ----
+    // ---- Optional: downcasts ----
 
-    /// An independent copy.
-    fn boxed_clone(&self) -> Box<dyn Run>;
-    /// Rough number of bytes that this run holds and does not share with a clone of it.
-    fn memory_bytes(&self) -> usize;
-    /// Fingerprint of all events executed so far.
-    fn run_fingerprint(&self) -> Fingerprint;
-    /// Fingerprint of the state, property monitors included, for search: see [`World::encode_state`](crate::sim::World::encode_state).
-    fn state_fingerprint(&self) -> Fingerprint;
     /// The run with its types, for views that only its system has: see [`CheckedWorld::of`](super::system::CheckedWorld::of).
     fn as_any(&self) -> Option<&dyn Any> {
         None
@@ -210,7 +250,7 @@ pub trait Run {
         None
     }
 
-    // ---- Majorities ----
+    // ---- Optional: majorities ----
 
     /// Whether a node counts toward a majority.
     fn is_voter(&self, _id: NodeId) -> bool {
@@ -229,7 +269,7 @@ pub trait Run {
         None
     }
 
-    // ---- Marks and layout in the cluster view ----
+    // ---- Optional: marks and layout in the cluster view ----
 
     /// Whether an operation is a read that missed a write acknowledged before it began, if the system measures that.
     fn is_stale(&self, _operation: &OperationView) -> bool {
@@ -256,7 +296,7 @@ pub trait Run {
         false
     }
 
-    // ---- Traitors ----
+    // ---- Optional: traitors ----
 
     /// The lies that a traitor can tell besides silence; `None` if the system has no traitors. A pair has those of its first
     /// system with traitors.
@@ -272,7 +312,7 @@ pub trait Run {
         false
     }
 
-    // ---- Systematic search ----
+    // ---- Optional: systematic search ----
 
     /// The choices of the systematic search: see [`World::next_items`](crate::sim::World::next_items). A pair has none.
     fn next_items(&self) -> Vec<(EventId, u64)> {

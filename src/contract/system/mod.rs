@@ -27,7 +27,29 @@ use crate::sim::{Deployment, World};
 
 /// A deployment with its checkers and with the functions that describe its state for display.
 ///
-/// A new system needs only the required members, which come first.
+/// # Required members
+///
+/// A new system needs only these, and the required members of [`Deployment`].
+///
+/// - [`Self::info`] describes the system, and [`Self::deploy`] builds it from a plan.
+/// - [`Self::Checks`] is the type of its checkers, and [`Self::checks`] creates them.
+/// - [`Self::portray`] describes a node for display.
+/// - [`Self::request_text`] and [`Self::response_text`] describe a client's operation.
+///
+/// # Optional members
+///
+/// - Nodes and messages: [`Self::describe`], [`Self::describe_sketch`], [`Self::stored`], [`Self::entries`],
+///   [`Self::checked_fields`], [`Self::portray_all`].
+/// - Assumptions: [`Self::limit`], [`Self::REQUIREMENTS`].
+/// - Judging the history: [`Self::promised_models`], [`Self::meaning`], [`Self::READS_SIBLINGS`],
+///   [`Self::REFUSES_UNSUPPORTED`], [`Self::overwrites_concurrent_updates`], [`Self::reconcile`].
+/// - Majorities: [`Self::is_voter`], [`Self::abstains`], [`Self::members`], [`Self::last_write`].
+/// - Marks and layout in the cluster view: [`Self::is_stale`], [`Self::is_lost`], [`Self::detour`], [`Self::conflict`],
+///   [`Self::places`], [`Self::is_chain`].
+/// - Comparing two runs: [`Self::label`], [`Self::anomalies`], [`Self::lost_writes`].
+/// - Designs and programs: [`Self::HAS_DESIGN`], [`Self::program`].
+/// - Traitors: [`Self::claim`], [`Self::conviction`].
+/// - Systematic search: [`Self::interchangeable`].
 pub trait System: Deployment + 'static {
     // ---- Required ----
 
@@ -52,7 +74,7 @@ pub trait System: Deployment + 'static {
     /// The short text of a response: `7`.
     fn response_text(response: &<Self::Node as Core>::Response) -> String;
 
-    // ---- Nodes and messages ----
+    // ---- Optional: nodes and messages ----
 
     /// Describes a message for display.
     fn describe(_: &MessageOf<Self>) -> Description {
@@ -85,7 +107,7 @@ pub trait System: Deployment + 'static {
         (0..world.hosts().len() as u16).map(|node| Self::portray(world, NodeId(node))).collect()
     }
 
-    // ---- Assumptions ----
+    // ---- Optional: assumptions ----
 
     /// Narrows or widens the faults that a property survives. Without this, it survives every fault but a traitor. The name
     /// can also be the key of a note with which a core halts.
@@ -96,7 +118,7 @@ pub trait System: Deployment + 'static {
     /// The conditions under which its settings, broken rules and faults take effect. Those not listed always do.
     const REQUIREMENTS: &'static [Requirement] = &[];
 
-    // ---- Judging the history ----
+    // ---- Optional: judging the history ----
 
     /// The consistency models promised with these settings; `None` if the history is not judged. Their verdicts follow those of
     /// the checkers, and [`SystemInfo::properties`] must list their names. All other models are only measured.
@@ -129,7 +151,7 @@ pub trait System: Deployment + 'static {
     /// Corrects verdicts of the checkers that the judge's findings contradict. It must not add or remove a violation.
     fn reconcile(_: &mut [Verdict], _: &Consistency) {}
 
-    // ---- Majorities ----
+    // ---- Optional: majorities ----
 
     /// Whether a node counts toward a majority. The sides of a partition then say which of them has one.
     fn is_voter(_: &World<Self>, _node: NodeId) -> bool {
@@ -152,7 +174,7 @@ pub trait System: Deployment + 'static {
         None
     }
 
-    // ---- Marks and layout in the cluster view ----
+    // ---- Optional: marks and layout in the cluster view ----
 
     /// Whether an operation is a stale read. The cluster view says so beside its client.
     fn is_stale(_: &Self::Checks, _: OpId) -> bool {
@@ -185,7 +207,7 @@ pub trait System: Deployment + 'static {
         false
     }
 
-    // ---- Comparing two runs ----
+    // ---- Optional: comparing two runs ----
 
     /// The heading of this run in a pair: a short name for its settings, the same in every language, and a line about them.
     fn label(&self) -> Option<(&'static str, Note)> {
@@ -202,7 +224,7 @@ pub trait System: Deployment + 'static {
         None
     }
 
-    // ---- Designs and programs ----
+    // ---- Optional: designs and programs ----
 
     /// Whether [`System::deploy`] reads [`Plan::design`]. A plan with a design opens only if one of its systems does.
     const HAS_DESIGN: bool = false;
@@ -212,7 +234,7 @@ pub trait System: Deployment + 'static {
         None
     }
 
-    // ---- Traitors ----
+    // ---- Optional: traitors ----
 
     /// What a message asserts. A traitor's choices and the evidence against it show this.
     fn claim(_: &MessageOf<Self>) -> Option<Claim> {
@@ -224,7 +246,7 @@ pub trait System: Deployment + 'static {
         None
     }
 
-    // ---- Systematic search ----
+    // ---- Optional: systematic search ----
 
     /// The nodes that the protocol, its checkers and the remaining requests treat alike from now on. A search merges states that
     /// differ only by a renaming of them, so a wrong answer hides states. The world itself looks at links, disks and faults.

@@ -25,29 +25,36 @@ use crate::node::{Core, Effects, TimerName};
 use std::sync::Arc;
 
 /// Connects a system's cores to a world: creates nodes and parses client operations.
+///
+/// # Required members
+///
+/// - [`Self::Node`] is the type of the nodes, and [`Self::boot`] creates one.
+/// - [`Self::parse`] turns a written operation into a request, and [`Self::generate`] draws a random request.
+///
+/// # Optional members
+///
+/// - Starts and restarts: [`Self::reboot`], [`Self::installed`].
+/// - Node names: [`Self::node_name`], [`Self::ALIASES`].
+/// - Requests: [`Self::parse_action`].
+/// - The network: [`Self::distances`].
+/// - The system's own actions: [`Self::ACTIONS`], [`Self::action`], [`Self::action_with_text`], [`Self::objection`].
+/// - Traitors: [`Self::LIES`], [`Self::lie`], [`Self::follow_up`], [`Self::is_routine`].
 pub trait Deployment: Clone {
+    // ---- Required ----
+
     /// The node type: an enum of the system's roles.
     type Node: Core;
 
-    /// Whether the world lists the messages that each step sends, for a checker that records them.
-    #[doc(hidden)]
-    const LISTS_SENDS: bool = false;
-
-    /// Whether the network carries a node's messages to itself.
-    #[doc(hidden)]
-    const SENDS_TO_ITSELF: bool = false;
-
-    /// The verbs of the system's own actions.
-    const ACTIONS: &'static [&'static str] = &[];
-
-    /// The lies that a traitor can tell besides silence; `None` if the system has no traitors.
-    const LIES: Option<&'static [Lie]> = None;
-
-    /// Other spellings that a node's name may contain, each with the words that it stands for: `("eu-west-1", "Ireland")`.
-    const ALIASES: &'static [(&'static str, &'static str)] = &[];
-
     /// A node in its initial state, for its first start or a restart.
     fn boot(&self, node: NodeId) -> Self::Node;
+
+    /// Parses an operation. The error says what was expected.
+    fn parse(&self, operation: &Operation) -> Result<<Self::Node as Core>::Request, String>;
+
+    /// The `n`-th generated operation of a client. Written values are unique.
+    fn generate(&self, generator: &Generator, client: NodeId, n: u32, draws: &mut Sequence) -> <Self::Node as Core>::Request;
+
+    // ---- Optional: starts and restarts ----
 
     /// The node that replaces `previous` at a start. Override it to keep the lab's own accounts of a node, never a protocol's state.
     fn reboot(&self, node: NodeId, _previous: &Self::Node) -> Self::Node {
@@ -59,25 +66,22 @@ pub trait Deployment: Clone {
         None
     }
 
-    /// The end of a run that is a recording, microseconds. It has no later event, and refuses the user's actions.
-    #[doc(hidden)]
-    fn recorded_until_us(&self) -> Option<u64> {
-        None
-    }
-
-    /// The time of the event at which a test's run is judged as a whole, with that event's note.
-    #[doc(hidden)]
-    fn test_end(&self) -> Option<(u64, Note)> {
-        None
-    }
+    // ---- Optional: node names ----
 
     /// A node's name in place of S1 or client 1, unless the plan gives one.
     fn node_name(&self, _node: NodeId) -> Option<String> {
         None
     }
 
-    /// The `n`-th generated operation of a client. Written values are unique.
-    fn generate(&self, generator: &Generator, client: NodeId, n: u32, draws: &mut Sequence) -> <Self::Node as Core>::Request;
+    /// Other spellings that a node's name may contain, each with the words that it stands for: `("eu-west-1", "Ireland")`.
+    const ALIASES: &'static [(&'static str, &'static str)] = &[];
+
+    // ---- Optional: requests ----
+
+    /// Parses the operation of a [request action](super::plan::Action::Request), which a client may put before its workload.
+    fn parse_action(&self, operation: &Operation) -> Result<<Self::Node as Core>::Request, String> {
+        self.parse(operation)
+    }
 
     /// The request of a client's `n`-th turn and the client that makes it, for clients whose requests depend on earlier replies.
     #[doc(hidden)]
@@ -97,6 +101,8 @@ pub trait Deployment: Clone {
         None
     }
 
+    // ---- Optional: the network ----
+
     /// The delays between node locations, if there are any; otherwise all links have the plan's default delay.
     fn distances(&self) -> Option<Distances> {
         None
@@ -108,13 +114,18 @@ pub trait Deployment: Clone {
         false
     }
 
-    /// Parses an operation. The error says what was expected.
-    fn parse(&self, operation: &Operation) -> Result<<Self::Node as Core>::Request, String>;
+    /// Whether the network carries a node's messages to itself.
+    #[doc(hidden)]
+    const SENDS_TO_ITSELF: bool = false;
 
-    /// Parses the operation of a [request action](super::plan::Action::Request), which a client may put before its workload.
-    fn parse_action(&self, operation: &Operation) -> Result<<Self::Node as Core>::Request, String> {
-        self.parse(operation)
-    }
+    /// Whether the world lists the messages that each step sends, for a checker that records them.
+    #[doc(hidden)]
+    const LISTS_SENDS: bool = false;
+
+    // ---- Optional: the system's own actions ----
+
+    /// The verbs of the system's own actions.
+    const ACTIONS: &'static [&'static str] = &[];
 
     /// Translates one of the system's own actions into a request and the node that handles it, or says why it is impossible.
     ///
@@ -144,6 +155,11 @@ pub trait Deployment: Clone {
         None
     }
 
+    // ---- Optional: traitors ----
+
+    /// The lies that a traitor can tell besides silence; `None` if the system has no traitors.
+    const LIES: Option<&'static [Lie]> = None;
+
     /// The message that `to` gets in place of `truth` if a traitor with this core tells a lie from [`Deployment::LIES`]. `None` if
     /// the lie does not apply to the message.
     fn lie(&self, _lie: &str, _traitor: &Self::Node, _to: NodeId, _truth: &MessageOf<Self>) -> Option<MessageOf<Self>> {
@@ -159,6 +175,20 @@ pub trait Deployment: Clone {
     /// Whether a message is routine, such as a heartbeat. A traitor that writes by hand sends it unchanged, without a draft.
     fn is_routine(_: &MessageOf<Self>) -> bool {
         false
+    }
+
+    // ---- Optional: recordings and tests ----
+
+    /// The end of a run that is a recording, microseconds. It has no later event, and refuses the user's actions.
+    #[doc(hidden)]
+    fn recorded_until_us(&self) -> Option<u64> {
+        None
+    }
+
+    /// The time of the event at which a test's run is judged as a whole, with that event's note.
+    #[doc(hidden)]
+    fn test_end(&self) -> Option<(u64, Note)> {
+        None
     }
 }
 
