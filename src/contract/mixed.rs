@@ -22,19 +22,27 @@ impl<'a> Systems<'a> {
         self.0[which.index()]
     }
 
+    fn first(self) -> &'a SystemInfo {
+        self.of(RunSide::First)
+    }
+
+    fn second(self) -> &'a SystemInfo {
+        self.of(RunSide::Second)
+    }
+
     pub(crate) fn differ(self) -> bool {
-        self.0[0].id != self.0[1].id
+        self.first().id != self.second().id
     }
 
     /// The id of the system, or both ids with "or", for messages.
     pub(crate) fn either(self) -> String {
-        if self.differ() { format!("{} or {}", self.0[0].id, self.0[1].id) } else { self.0[0].id.to_owned() }
+        if self.differ() { format!("{} or {}", self.first().id, self.second().id) } else { self.first().id.to_owned() }
     }
 
     /// The items of both systems, the first one's first, without repetitions.
     pub(crate) fn union<T: PartialEq>(self, items: impl Fn(&'a SystemInfo) -> Vec<T>) -> Vec<T> {
-        let mut all = items(self.0[0]);
-        let others: Vec<T> = items(self.0[1]).into_iter().filter(|item| !all.contains(item)).collect();
+        let mut all = items(self.first());
+        let others: Vec<T> = items(self.second()).into_iter().filter(|item| !all.contains(item)).collect();
         all.extend(others);
         all
     }
@@ -51,43 +59,54 @@ impl<'a> Systems<'a> {
 
     /// Every kind of message, with its number in plans.
     pub(crate) fn kinds(self) -> impl Iterator<Item = (u8, &'static MessageKind)> + Clone {
-        let [first, second] = self.0.map(|info| info.messages);
-        let own = (SECOND_KINDS..NOTHING).zip(second).filter(move |(_, kind)| first.iter().all(|known| known.name != kind.name));
-        (0..SECOND_KINDS).zip(first).chain(own)
+        let first = self.first().messages;
+        let of_first = (0..SECOND_KINDS).zip(first);
+        let of_second = (SECOND_KINDS..NOTHING).zip(self.second().messages);
+        let only_of_second = of_second.filter(move |(_, kind)| number_of(kind, first).is_none());
+        of_first.chain(only_of_second)
     }
 
     /// The only run that has the kind of message which a rule selects; `None` if the rule reaches both.
     pub(crate) fn only_run(self, rule: &ChannelRule) -> Option<RunSide> {
-        let kind = rule.select.kind.filter(|_| self.differ())?;
+        let kind = rule.select.kind?;
+        if !self.differ() {
+            return None;
+        }
         if kind >= SECOND_KINDS {
             Some(RunSide::Second)
+        } else if self.kind_in_second(kind) == NOTHING {
+            Some(RunSide::First)
         } else {
-            (self.kind_in_second(kind) == NOTHING).then_some(RunSide::First)
+            None
         }
     }
 
     /// The plan without the channel rules that reach only this run.
     pub(crate) fn without_rules_of(self, which: RunSide, plan: &Plan) -> Plan {
-        let is_kept = |rule: &ChannelRule| self.only_run(rule) != Some(which);
-        let keeps = |action: &Action| !matches!(action, Action::Channel(rule) if !is_kept(rule));
         let mut plan = plan.clone();
-        plan.network.rules.retain(is_kept);
-        plan.faults.retain(|planned| keeps(&planned.action));
-        plan.interventions.retain(|done| keeps(&done.action));
+        plan.network.rules.retain(|rule| self.only_run(rule) != Some(which));
+        plan.faults.retain(|planned| !self.is_rule_only_for(which, &planned.action));
+        plan.interventions.retain(|done| !self.is_rule_only_for(which, &done.action));
         plan
     }
 
+    fn is_rule_only_for(self, which: RunSide, action: &Action) -> bool {
+        let Action::Channel(rule) = action else { return false };
+        self.only_run(rule) == Some(which)
+    }
+
+    /// The second system's number for a plan's message kind, or [`NOTHING`] if that system lacks the kind.
     fn kind_in_second(self, kind: u8) -> u8 {
-        let named = || {
-            let name = self.0[0].messages.get(usize::from(kind))?.name;
-            self.0[1].messages.iter().position(|known| known.name == name).map(|n| n as u8)
-        };
-        kind.checked_sub(SECOND_KINDS).or_else(named).unwrap_or(NOTHING)
+        if kind >= SECOND_KINDS {
+            return kind - SECOND_KINDS;
+        }
+        let Some(in_first) = self.first().messages.get(usize::from(kind)) else { return NOTHING };
+        number_of(in_first, self.second().messages).unwrap_or(NOTHING)
     }
 
     fn timer_in_second(self, timer: EventId) -> EventId {
-        let name = self.0[0].timers.get(timer.n() as usize);
-        let n = self.0[1].timers.iter().position(|known| Some(known) == name).unwrap_or(NOTHING.into());
+        let name = self.first().timers.get(timer.n() as usize);
+        let n = self.second().timers.iter().position(|known| Some(known) == name).unwrap_or(NOTHING.into());
         EventId::new(timer.place(), n as u32)
     }
 
@@ -106,7 +125,9 @@ impl<'a> Systems<'a> {
         if which == RunSide::First {
             return plan;
         }
-        plan.network.rules.iter_mut().for_each(|rule| self.renumber(rule));
+        for rule in &mut plan.network.rules {
+            self.renumber(rule);
+        }
         for planned in &mut plan.faults {
             match &mut planned.action {
                 Action::Channel(rule) => self.renumber(rule),
@@ -116,7 +137,9 @@ impl<'a> Systems<'a> {
                 _ => {}
             }
         }
-        plan.interventions.iter_mut().for_each(|done| done.action = self.action_in_second(&done.action));
+        for done in &mut plan.interventions {
+            done.action = self.action_in_second(&done.action);
+        }
         plan
     }
 
@@ -125,4 +148,10 @@ impl<'a> Systems<'a> {
             rule.select.kind = rule.select.kind.map(|kind| self.kind_in_second(kind));
         }
     }
+}
+
+/// The number that another system gives a message kind. Two systems share no type, so their kinds correspond by name.
+fn number_of(kind: &MessageKind, others: &[MessageKind]) -> Option<u8> {
+    let number = others.iter().position(|other| other.name == kind.name)?;
+    Some(number as u8)
 }
