@@ -7,6 +7,11 @@ use crate::node::Core;
 use crate::sim::kernel::Flight;
 use crate::sim::plan::{Action, MessageAct};
 
+/// The bits that a node's signature has for counting the messages of one kind.
+const BITS_PER_KIND: u32 = 4;
+/// An estimate of the heap memory that a host does not share with its clone.
+const HOST_HEAP_BYTES: usize = 1024;
+
 impl<D: Deployment> World<D> {
     /// Appends the canonical state: nodes, disks, messages in flight, armed timers, faults, and what remains of the plan. No event
     /// ids. If the cores compare local times, it includes the remaining time of each pending item, and their clock readings
@@ -30,18 +35,29 @@ impl<D: Deployment> World<D> {
         }
         to.option(self.budgets.as_ref());
         for (node, host) in self.hosts.iter().enumerate() {
-            host.traitor.iter().for_each(|traitor| to.put(&(node, &**traitor)));
+            if let Some(traitor) = host.traitor.as_deref() {
+                to.put(&(node, traitor));
+            }
         }
     }
 
     /// Appends the part of the state that usually tells a node from its peers: its host, and the kinds of its messages.
     pub(crate) fn encode_signature(&self, node: NodeId, to: &mut Encoder) {
         self.encode_host(node, to);
-        let (mut sent, mut awaited) = (0u64, 0u64);
-        for (_, flight) in self.kernel.flights().filter(|(_, flight)| flight.lost.is_none()) {
-            let weight = 1u64.rotate_left(4 * u32::from(flight.envelope.kind));
-            sent = sent.wrapping_add(if flight.envelope.from == node { weight } else { 0 });
-            awaited = awaited.wrapping_add(if flight.envelope.to == node { weight } else { 0 });
+        let mut sent = 0u64;
+        let mut awaited = 0u64;
+        for (_, flight) in self.kernel.flights() {
+            if flight.lost.is_some() {
+                continue;
+            }
+            // A sum does not depend on the order of the messages.
+            let weight = 1u64.rotate_left(BITS_PER_KIND * u32::from(flight.envelope.kind));
+            if flight.envelope.from == node {
+                sent = sent.wrapping_add(weight);
+            }
+            if flight.envelope.to == node {
+                awaited = awaited.wrapping_add(weight);
+            }
         }
         to.put(&(sent, awaited));
     }
@@ -70,14 +86,20 @@ impl<D: Deployment> World<D> {
     /// An estimate of the bytes that a clone does not share: queue, messages, timers, and pointers to shared chunks.
     pub fn memory_bytes(&self) -> usize {
         use std::mem::size_of;
-        let hosts = self.hosts.len() * (size_of::<Host<D::Node>>() + 1024);
+        let hosts = self.hosts.len() * (size_of::<Host<D::Node>>() + HOST_HEAP_BYTES);
         let payloads = self.payloads.len() * (size_of::<Option<MessageOf<D>>>() + size_of::<Flight>());
         let chunks: usize = self.hosts.iter().map(|host| host.disk.counts().0 as usize / 64 * 16).sum();
         hosts + payloads + chunks * 2 + self.kernel.memory_bytes()
     }
 
+    /// The time from now until `due_us`. The encoding uses such spans, so that a state can equal one at another time.
+    fn remaining_us(&self, due_us: u64) -> u64 {
+        due_us.saturating_sub(self.kernel.now_us())
+    }
+
+    /// Appends one node: its process, core, clock, disk, outbox and timers.
     fn encode_host(&self, node: NodeId, to: &mut Encoder) {
-        let (host, now_us) = (&self.hosts[node.index()], self.kernel.now_us());
+        let host = &self.hosts[node.index()];
         let timed = <D::Node as Core>::COMPARES_LOCAL_TIME;
         to.u8(self.process(node) as u8);
         to.put(&host.core);
@@ -88,29 +110,40 @@ impl<D: Deployment> World<D> {
         }
         host.disk.encode_state(to);
         if timed {
-            host.disk.pending().for_each(|pending| to.u64(pending.due_us.saturating_sub(now_us)));
+            for pending in host.disk.pending() {
+                to.u64(self.remaining_us(pending.due_us));
+            }
         }
+        // A waiting message names its write by the position among the pending writes, whatever number came before them.
+        let first_pending = host.disk.first_pending();
         let outbox = host.outbox.iter();
-        to.put_by_id(
-            outbox.map(|(after, receiver, message)| (after.0.saturating_sub(host.disk.first_pending()), receiver, message)),
-        );
+        to.put_by_id(outbox.map(|(write, receiver, message)| (write.0.saturating_sub(first_pending), receiver, message)));
         if let Some(state) = self.kernel.node(node) {
             to.i64(state.clock.rate_ppm());
             to.put(&state.slow.map(|slow| (slow.service_us, slow.capacity, slow.waiting)));
         }
         // A second face has timers of its own.
-        for timer in 0..self.kernel.timers() * self.faces(node).count() as u8 {
-            let armed = self.kernel.timer(node, timer);
-            to.bool(armed.is_some());
-            let Some(armed) = armed else { continue };
-            let left_us = armed.due_us.saturating_sub(now_us);
-            if timed {
-                // The full span also determines when the timer was set.
-                to.put(&(armed.due_us.saturating_sub(armed.set_us), left_us));
-            }
-            if self.kernel.is_drawing_suspended() {
-                to.put(&(self.kernel.timer_earliest_us(node, timer).map(|at_us| at_us.saturating_sub(now_us)), left_us));
-            }
+        let timers = self.kernel.timers() * self.faces(node).count() as u8;
+        for timer in 0..timers {
+            self.encode_timer(node, timer, to);
+        }
+    }
+
+    /// Appends whether a timer is armed, and those of its times that the cores or a systematic search can observe.
+    fn encode_timer(&self, node: NodeId, timer: u8, to: &mut Encoder) {
+        let armed = self.kernel.timer(node, timer);
+        to.bool(armed.is_some());
+        let Some(armed) = armed else { return };
+        let left_us = self.remaining_us(armed.due_us);
+        if <D::Node as Core>::COMPARES_LOCAL_TIME {
+            // The full span also determines when the timer was set.
+            let span_us = armed.due_us.saturating_sub(armed.set_us);
+            to.put(&(span_us, left_us));
+        }
+        if self.kernel.is_drawing_suspended() {
+            let earliest_us = self.kernel.timer_earliest_us(node, timer);
+            let least_left_us = earliest_us.map(|at_us| self.remaining_us(at_us));
+            to.put(&(least_left_us, left_us));
         }
     }
 
@@ -122,39 +155,56 @@ impl<D: Deployment> World<D> {
         to.bool(flight.queued);
         // A copy cannot be duplicated again.
         to.bool(flight.id.place().kind() == PlaceKind::Link);
-        if if self.kernel.is_drawing_suspended() { !flight.held } else { <D::Node as Core>::COMPARES_LOCAL_TIME } {
-            to.u64(flight.due_us.saturating_sub(self.kernel.now_us()));
+        // A systematic search chooses when a held message arrives.
+        let arrival_time_matters =
+            if self.kernel.is_drawing_suspended() { !flight.held } else { <D::Node as Core>::COMPARES_LOCAL_TIME };
+        if arrival_time_matters {
+            to.u64(self.remaining_us(flight.due_us));
         }
         to.option(self.payload(slot));
-        flight.face.into_iter().for_each(|face| to.u8(face as u8));
+        if let Some(face) = flight.face {
+            to.u8(face as u8);
+        }
+    }
+
+    /// Appends the messages that a planned action refers to.
+    fn encode_targets(&self, action: &Action, to: &mut Encoder) {
+        match action {
+            Action::Message { message, act: MessageAct::Swap(other) } => {
+                self.encode_target(*message, to);
+                self.encode_target(*other, to);
+            }
+            Action::Message { message, .. } | Action::Choose(message) => self.encode_target(*message, to),
+            _ => {}
+        }
     }
 
     /// Appends which message a planned action means by its number: one in flight, or one that is still to be sent.
-    fn encode_named(&self, message: EventId, to: &mut Encoder) {
+    fn encode_target(&self, message: EventId, to: &mut Encoder) {
         let place = message.place();
         if place.kind() == PlaceKind::Link {
-            to.u32(message.n().saturating_add(1).saturating_sub(self.kernel.links.sends((place.node(), place.to()))));
+            let sent = self.kernel.links.sends((place.node(), place.to()));
+            let sends_until_target = message.n().saturating_add(1).saturating_sub(sent);
+            to.u32(sends_until_target);
         }
-        to.option(self.kernel.find(message).and_then(|slot| self.payload(slot)));
+        let in_flight = self.kernel.find(message).and_then(|slot| self.payload(slot));
+        to.option(in_flight);
     }
 
     /// Appends the first starts, planned actions and requests that are still to come.
     fn encode_schedule(&self, to: &mut Encoder) {
-        let (scheduled, now_us) = (self.kernel.scheduled(), self.kernel.now_us());
+        let scheduled = self.kernel.scheduled();
         let timed = <D::Node as Core>::COMPARES_LOCAL_TIME || self.kernel.is_drawing_suspended();
         to.len(scheduled.len());
         for (item, due_us) in &scheduled {
             to.u64(item.0);
             if timed {
-                to.u64(due_us.saturating_sub(now_us));
+                to.u64(self.remaining_us(*due_us));
             }
-            let planned = self.plan.faults.get(item.n() as usize).filter(|_| item.place().kind() == PlaceKind::Plan);
-            match planned.map(|planned| &planned.action) {
-                Some(Action::Message { message, act: MessageAct::Swap(other) }) => {
-                    [*message, *other].into_iter().for_each(|message| self.encode_named(message, to));
-                }
-                Some(Action::Message { message, .. } | Action::Choose(message)) => self.encode_named(*message, to),
-                _ => {}
+            if item.place().kind() == PlaceKind::Plan
+                && let Some(planned) = self.plan.faults.get(item.n() as usize)
+            {
+                self.encode_targets(&planned.action, to);
             }
         }
         if self.is_looping() {
@@ -164,8 +214,11 @@ impl<D: Deployment> World<D> {
         }
         let has_more = !scheduled.is_empty() || self.is_looping();
         // A generator's end decides how many requests follow the next one.
-        if let Some(generator) = self.plan.workload.generator.as_ref().filter(|_| timed && has_more) {
-            to.u64(generator.end_us.saturating_sub(now_us));
+        if timed
+            && has_more
+            && let Some(generator) = &self.plan.workload.generator
+        {
+            to.u64(self.remaining_us(generator.end_us));
         }
     }
 }
