@@ -85,33 +85,25 @@ impl Aim {
                     aim.item(*other);
                 }
             }
-            Action::Cut(Cut::Islands(sides)) => {
-                // Nodes in no side form one more together.
-                let side_of = |node: &NodeId| sides.iter().position(|side| side.contains(node));
-                for a in &all {
-                    all.iter().filter(|b| side_of(a) != side_of(b)).for_each(|b| aim.link(*a, *b));
-                }
-            }
-            Action::Cut(Cut::Isolate(node)) => all.iter().for_each(|other| aim.between(*node, *other)),
-            Action::Cut(Cut::OneWay { from, to }) => from.iter().for_each(|a| to.iter().for_each(|b| aim.link(*a, *b))),
-            Action::Cut(Cut::Links(links)) | Action::Clog { links, .. } => links.iter().for_each(|(a, b)| aim.link(*a, *b)),
-            Action::Hold(links) | Action::Release(links) | Action::Heal(links) if !links.is_empty() => {
-                links.iter().for_each(|(a, b)| aim.link(*a, *b));
-            }
+            Action::Cut(Cut::Islands(sides)) => aim.links_across(sides, &all),
+            Action::Cut(Cut::Isolate(node)) => aim.links_both_ways(&[*node], &all),
+            Action::Cut(Cut::OneWay { from, to }) => aim.links_one_way(from, to),
+            Action::Cut(Cut::Links(links)) | Action::Clog { links, .. } => aim.listed_links(links),
+            Action::Hold(links) | Action::Release(links) | Action::Heal(links) if !links.is_empty() => aim.listed_links(links),
             Action::Channel(rule) => {
-                let pick = |nodes: &Vec<NodeId>| if nodes.is_empty() { all.clone() } else { nodes.clone() };
-                let (from, to) = (pick(&rule.select.from), pick(&rule.select.to));
-                from.iter().for_each(|a| to.iter().for_each(|b| aim.link(*a, *b)));
+                let senders = if rule.select.from.is_empty() { &all } else { &rule.select.from };
+                let receivers = if rule.select.to.is_empty() { &all } else { &rule.select.to };
+                aim.links_one_way(senders, receivers);
             }
-            Action::SwizzleClog { nodes, .. } => {
-                nodes.iter().for_each(|node| all.iter().for_each(|other| aim.between(*node, *other)));
-            }
+            Action::SwizzleClog { nodes, .. } => aim.links_both_ways(nodes, &all),
             Action::Redraw(_) | Action::StopDrawing => {
-                all.iter().for_each(|a| aim.node(*a));
-                all.iter().for_each(|a| all.iter().for_each(|b| aim.link(*a, *b)));
+                for node in &all {
+                    aim.node(*node);
+                }
+                aim.links_one_way(&all, &all);
             }
             Action::Cut(_) | Action::ResetChannels | Action::Heal(_) | Action::Hold(_) | Action::Release(_) => {
-                all.iter().for_each(|a| all.iter().for_each(|b| aim.link(*a, *b)));
+                aim.links_one_way(&all, &all);
             }
         }
         aim
@@ -125,9 +117,35 @@ impl Aim {
         self.links.insert((from, to));
     }
 
-    fn between(&mut self, a: NodeId, b: NodeId) {
-        self.link(a, b);
-        self.link(b, a);
+    fn listed_links(&mut self, links: &[(NodeId, NodeId)]) {
+        for &(from, to) in links {
+            self.link(from, to);
+        }
+    }
+
+    fn links_one_way(&mut self, senders: &[NodeId], receivers: &[NodeId]) {
+        for &from in senders {
+            for &to in receivers {
+                self.link(from, to);
+            }
+        }
+    }
+
+    fn links_both_ways(&mut self, nodes: &[NodeId], peers: &[NodeId]) {
+        self.links_one_way(nodes, peers);
+        self.links_one_way(peers, nodes);
+    }
+
+    /// Adds the links that a partition into these sides cuts. The nodes that no side lists form one more side.
+    fn links_across(&mut self, sides: &[Vec<NodeId>], all: &[NodeId]) {
+        let side_of = |node| sides.iter().position(|side| side.contains(&node));
+        for &from in all {
+            for &to in all {
+                if side_of(from) != side_of(to) {
+                    self.link(from, to);
+                }
+            }
+        }
     }
 
     fn item(&mut self, item: EventId) {
@@ -144,8 +162,10 @@ impl Aim {
 /// The link of a message or of a loss.
 fn link_of(item: EventId) -> Option<(NodeId, NodeId)> {
     let place = item.place();
-    let on_link = matches!(place.kind(), PlaceKind::Link | PlaceKind::Copy | PlaceKind::HandCopy | PlaceKind::Loss);
-    on_link.then(|| (place.node(), place.to()))
+    match place.kind() {
+        PlaceKind::Link | PlaceKind::Copy | PlaceKind::HandCopy | PlaceKind::Loss => Some((place.node(), place.to())),
+        _ => None,
+    }
 }
 
 /// What may differ between two branches from one moment.
@@ -179,42 +199,71 @@ impl Change {
         let action_id = EventId::new(crate::base::Place::hand(), intervention.n);
         let misses = original.iter().chain(changed).filter(|event| event.kind == EventKind::Missed);
         let missed = misses.map(|event| event.id).collect();
-        let mut change = Change { at_us, action_id, missed, nodes: aim.nodes.iter().map(|node| (*node, at_us)).collect(), aim };
-        for link in change.aim.links.clone() {
-            if let Some(at_us) = first_difference(link, change.aim.messages.is_empty(), original, changed) {
-                change.touch(link.1, at_us);
+        let nodes = aim.nodes.iter().map(|node| (*node, at_us)).collect();
+        let mut change = Change { aim, at_us, action_id, missed, nodes };
+        change.seed_receivers(original, changed);
+        change.spread(original, changed);
+        change
+    }
+
+    /// Marks the receivers of the links and messages that the action aims at, each from its first affected delivery.
+    fn seed_receivers(&mut self, original: &[Event], changed: &[Event]) {
+        let whole_link = self.aim.messages.is_empty();
+        for (sender, receiver) in self.aim.links.clone() {
+            if let Some(at_us) = first_difference((sender, receiver), whole_link, original, changed) {
+                self.touch(receiver, at_us);
             }
         }
         for event in original.iter().chain(changed) {
-            if event.kind == EventKind::Delivered && change.aim.messages.contains(&event.item) {
-                event.node().into_iter().for_each(|node| change.touch(node, event.at_us));
-            }
-        }
-        let times = [original, changed].map(|events| events.iter().map(|event| (event.id, event)).collect::<BTreeMap<_, _>>());
-        let full = turned_away(original, changed);
-        // Causes at the same microsecond may come to light in any order.
-        loop {
-            let before = change.nodes.clone();
-            for &(node, at_us) in &full {
-                let aimed = change.aim.links.iter().any(|(_, to)| *to == node);
-                if aimed || change.nodes.values().any(|from_us| *from_us <= at_us) {
-                    change.touch(node, at_us);
-                }
-            }
-            for (events, known) in [original, changed].into_iter().zip(&times) {
-                for event in events {
-                    let caused = known.get(&event.cause).is_some_and(|cause| change.contains(cause));
-                    if let Some(node) = event.node().filter(|_| caused || event.item == action_id) {
-                        change.touch(node, event.at_us);
-                    }
-                }
-            }
-            if change.nodes == before {
-                return change;
+            if event.kind == EventKind::Delivered
+                && self.aim.messages.contains(&event.item)
+                && let Some(receiver) = event.node()
+            {
+                self.touch(receiver, event.at_us);
             }
         }
     }
 
+    /// Grows the cone along full queues and along the causes of both branches, until it stops growing.
+    fn spread(&mut self, original: &[Event], changed: &[Event]) {
+        let original_by_id = by_id(original);
+        let changed_by_id = by_id(changed);
+        let original_overflows = overflows(original);
+        let changed_overflows = overflows(changed);
+        // One pass is not enough, because causes at the same microsecond may be found in any order.
+        loop {
+            let before = self.nodes.clone();
+            for overflow in original_overflows.symmetric_difference(&changed_overflows) {
+                self.follow_overflow(overflow);
+            }
+            self.follow_causes(original, &original_by_id);
+            self.follow_causes(changed, &changed_by_id);
+            if self.nodes == before {
+                return;
+            }
+        }
+    }
+
+    /// Marks the receiver of an overflow that only one branch has, if a changed link or sender can have filled its queue.
+    fn follow_overflow(&mut self, overflow: &Overflow) {
+        let has_changed_link = self.aim.links.iter().any(|(_, to)| *to == overflow.receiver);
+        if has_changed_link || self.nodes.values().any(|from_us| *from_us <= overflow.at_us) {
+            self.touch(overflow.receiver, overflow.at_us);
+        }
+    }
+
+    /// Marks each node that handles the intervention, or an event whose cause is inside the cone.
+    fn follow_causes(&mut self, events: &[Event], by_id: &BTreeMap<EventId, &Event>) {
+        for event in events {
+            let Some(node) = event.node() else { continue };
+            let has_changed_cause = by_id.get(&event.cause).is_some_and(|cause| self.contains(cause));
+            if has_changed_cause || event.item == self.action_id {
+                self.touch(node, event.at_us);
+            }
+        }
+    }
+
+    /// Marks a node as changed from this time onward, unless it is marked from an earlier time.
     fn touch(&mut self, node: NodeId, at_us: u64) {
         let known = self.nodes.entry(node).or_insert(at_us);
         *known = at_us.min(*known);
@@ -258,31 +307,59 @@ impl Change {
     }
 }
 
-/// Receivers, and times, of the messages that a full queue turned away in one of two branches only.
-fn turned_away(original: &[Event], changed: &[Event]) -> Vec<(NodeId, u64)> {
-    let full = |events: &[Event]| -> BTreeSet<(EventId, NodeId, u64)> {
-        let lost = events.iter().filter(|event| event.kind == EventKind::Lost && event.detail == Loss::QueueFull as u32);
-        lost.map(|event| (event.item, event.peer, event.at_us)).collect()
-    };
-    full(original).symmetric_difference(&full(changed)).map(|(_, node, at_us)| (*node, *at_us)).collect()
+fn by_id(events: &[Event]) -> BTreeMap<EventId, &Event> {
+    events.iter().map(|event| (event.id, event)).collect()
+}
+
+/// A message that was lost because its receiver's queue was full.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Overflow {
+    message: EventId,
+    receiver: NodeId,
+    at_us: u64,
+}
+
+fn overflows(events: &[Event]) -> BTreeSet<Overflow> {
+    let lost = events.iter().filter(|event| event.loss() == Some(Loss::QueueFull));
+    lost.map(|event| Overflow { message: event.item, receiver: event.peer, at_us: event.at_us }).collect()
+}
+
+/// The arrival of a message, with its place among the events of the same microsecond.
+#[derive(PartialEq)]
+struct Delivery {
+    message: EventId,
+    at_us: u64,
+    /// It differs between two branches if the message changed places with another one.
+    event: EventId,
+    /// The number of earlier planned actions. It differs if the message changed places with one of them.
+    planned_before: usize,
+}
+
+/// The deliveries on a link, in order. Planned actions are counted only if the intervention acts on the `whole_link`.
+fn deliveries(link: (NodeId, NodeId), whole_link: bool, events: &[Event]) -> Vec<Delivery> {
+    let mut deliveries = Vec::new();
+    let mut planned_before = 0;
+    for event in events {
+        if whole_link && event.id.place().kind() == PlaceKind::Plan {
+            planned_before += 1;
+        }
+        if event.kind == EventKind::Delivered && link_of(event.item) == Some(link) {
+            deliveries.push(Delivery { message: event.item, at_us: event.at_us, event: event.id, planned_before });
+        }
+    }
+    deliveries
 }
 
 /// The time of the first delivery on a link that only one of two branches has.
 fn first_difference(link: (NodeId, NodeId), whole_link: bool, original: &[Event], changed: &[Event]) -> Option<u64> {
-    // A message may arrive at the same time, yet change places with another message or, if the whole link was acted on,
-    // with a planned action. The event's own id and the number of planned actions before it tell.
-    let deliveries = |events: &[Event]| -> Vec<(EventId, (EventId, usize), u64)> {
-        let on_link = |event: &Event| event.kind == EventKind::Delivered && link_of(event.item) == Some(link);
-        let mut planned = 0;
-        let delivery = |event: &Event| {
-            planned += usize::from(whole_link && event.id.place().kind() == PlaceKind::Plan);
-            on_link(event).then_some((event.item, (event.id, planned), event.at_us))
-        };
-        events.iter().filter_map(delivery).collect()
-    };
-    let (ours, theirs) = (deliveries(original), deliveries(changed));
-    let at = ours.iter().zip(&theirs).take_while(|(a, b)| a == b).count();
-    [ours.get(at), theirs.get(at)].into_iter().flatten().map(|(.., at_us)| *at_us).min()
+    let original = deliveries(link, whole_link, original);
+    let changed = deliveries(link, whole_link, changed);
+    let common = original.iter().zip(&changed).take_while(|(a, b)| a == b).count();
+    match (original.get(common), changed.get(common)) {
+        (Some(a), Some(b)) => Some(a.at_us.min(b.at_us)),
+        (Some(only), None) | (None, Some(only)) => Some(only.at_us),
+        (None, None) => None,
+    }
 }
 
 #[cfg(test)]

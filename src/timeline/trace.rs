@@ -320,7 +320,7 @@ impl Trace {
         let position = self.end();
         let level = event.class().level;
         let shape = mark_of(event, &self.marks);
-        if shape.is_some() || (event.kind == EventKind::Started && event.detail > 0) {
+        if shape.is_some() || event.is_restart() {
             self.faults.push((position, *event));
         }
         if let Some(shape) = shape {

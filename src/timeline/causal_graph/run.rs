@@ -4,7 +4,7 @@ use super::{CausalGraph, Fate, Kind, LaneKind, LaneState, NO_LANE, NONE, NewEven
 use crate::base::ids::PlaceKind;
 use crate::base::{EventId, Level, NodeId, Note, RunSide};
 use crate::contract::inspect::{Fill, NodeStatus};
-use crate::sim::trace::{Event, EventKind};
+use crate::sim::trace::{CrashCause, Event, EventKind};
 use crate::sim::traitor::notes::is_second_face;
 use crate::timeline::{BranchId, Session};
 
@@ -138,7 +138,8 @@ impl RunGraph {
         }
         match event.kind {
             EventKind::Crashed => {
-                let status = if event.detail == 2 { NodeStatus::Halted } else { NodeStatus::Crashed };
+                let is_halted = event.crash_cause() == Some(CrashCause::Violation);
+                let status = if is_halted { NodeStatus::Halted } else { NodeStatus::Crashed };
                 state = LaneState { status, ..LaneState::default() };
             }
             EventKind::Paused => state.status = NodeStatus::Paused,

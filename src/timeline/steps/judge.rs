@@ -13,8 +13,17 @@ const TRIAL_GAP: u64 = 256;
 pub(crate) struct Judge {
     /// One for each step, then one for the goal. The caller tells them every event.
     pub(crate) watches: Vec<Watch>,
-    /// The indexes of the action that was possible at the latest trial, and the position of that trial.
-    trial: Option<((usize, usize), u64)>,
+    /// The latest trial, if its action was possible.
+    trial: Option<Trial>,
+}
+
+/// A step's action that a copy of the world accepted.
+struct Trial {
+    step: usize,
+    /// The index of the action in its step.
+    action: usize,
+    /// The number of events before the trial.
+    position: u64,
 }
 
 impl Judge {
@@ -33,11 +42,13 @@ impl Judge {
         while let Some(step) = found.open(steps) {
             let next = match found.state(steps, step) {
                 StepState::Open | StepState::Due(_) => self.judge_turn(now, found, step),
-                StepState::Waiting { end_us } => now.is_past(end_us).then_some(Fact::Met(step)),
-                StepState::Upcoming | StepState::Ended => None,
+                StepState::Waiting { end_us } if now.is_past(end_us) => Some(Fact::Met(step)),
+                StepState::Waiting { .. } | StepState::Upcoming | StepState::Ended => None,
             };
-            found.0.extend(next.map(|fact| (point, fact)));
-            if matches!(next, None | Some(Fact::Due(_))) {
+            let Some(fact) = next else { break };
+            let waits_for_reader = matches!(fact, Fact::Due(_));
+            found.0.push((point, fact));
+            if waits_for_reader {
                 break;
             }
         }
@@ -56,18 +67,29 @@ impl Judge {
             return Some(met);
         }
         let came_true_without_action = holds && found.has(Fact::Unmet(step)) && found.acted_ever(step) == 0;
+        if came_true_without_action {
+            return Some(met);
+        }
+        // A step stays open while the reader can still take one of its actions.
         let may_end = holds || now.is_overdue(found);
-        if came_true_without_action || may_end && !self.can_act(now, found, step) {
+        if may_end && !self.can_act(now, found, step) {
             return Some(if holds { met } else { Fact::Missed(step) });
         }
-        let is_moment = (may_end || found.has_advanced_at(now.point)) && found.state(now.steps, step) == StepState::Open;
-        let is_possible = |action: Action| after(now.run, &action).is_some();
-        (is_moment && found.next_action(now.steps, now.run).is_some_and(is_possible)).then_some(Fact::Due(step))
+        let is_time_to_act = may_end || found.has_advanced_at(now.point);
+        if is_time_to_act && found.state(now.steps, step) == StepState::Open && now.accepts(found.next_action(now.steps, now.run))
+        {
+            return Some(Fact::Due(step));
+        }
+        None
     }
 
+    /// Records that the lesson's goal is met, or that it is missed because all steps have ended and the time is up.
     fn judge_goal(&mut self, now: Now<'_>, found: &mut Findings) {
         let goal = now.steps.list.len();
-        let Some(watch) = self.watches.get_mut(goal).filter(|_| found.end(goal).is_none()) else { return };
+        let Some(watch) = self.watches.get_mut(goal) else { return };
+        if found.end(goal).is_some() {
+            return;
+        }
         if watch.holds(now.run, now.point.at_us) {
             found.0.push((now.point, Fact::Met(goal)));
         } else if found.open(now.steps).is_none() && now.is_overdue(found) {
@@ -77,25 +99,47 @@ impl Judge {
 
     /// The next time after `now_us`, and before the run's next event, at which time alone may change a result.
     pub(crate) fn alarm_us(&self, steps: &Steps, found: &Findings, run: &dyn Run, now_us: u64) -> Option<u64> {
-        let goal = Some(steps.list.len()).filter(|goal| steps.goal.is_some() && found.end(*goal).is_none());
-        let step = found.open(steps);
+        let goal = steps.list.len();
+        let is_goal_open = steps.goal.is_some() && found.end(goal).is_none();
+        let open_step = found.open(steps);
         // A cursor that went back without passing an event must not judge that time again.
         let now_us = found.latest().map_or(now_us, |latest| latest.at_us.max(now_us));
-        let watched = step.filter(|_| found.has_begun()).into_iter().chain(goal);
-        let times = watched.filter_map(|index| self.watches[index].next_time(now_us));
-        let limits = step.or(goal).and_then(|_| if found.has_begun() { found.deadline_us(steps) } else { Some(steps.start_us) });
-        let alarm_us = times.chain(limits).chain(found.wait_ends_us(steps)).filter(|at_us| *at_us > now_us).min()?;
-        run.next_due_us().is_none_or(|due| alarm_us < due).then_some(alarm_us)
+
+        let step_us = match open_step {
+            Some(step) if found.has_begun() => self.watches[step].next_time(now_us),
+            _ => None,
+        };
+        let goal_us = if is_goal_open { self.watches[goal].next_time(now_us) } else { None };
+        let limit_us = if open_step.is_none() && !is_goal_open {
+            None
+        } else if found.has_begun() {
+            found.deadline_us(steps)
+        } else {
+            Some(steps.start_us)
+        };
+
+        let times = [step_us, goal_us, limit_us, found.wait_ends_us(steps)];
+        let alarm_us = times.into_iter().flatten().filter(|at_us| *at_us > now_us).min()?;
+        match run.next_due_us() {
+            Some(due_us) if due_us <= alarm_us => None,
+            _ => Some(alarm_us),
+        }
     }
 
     /// Whether the open step has an action that was never taken and that the world would accept.
-    fn can_act(&mut self, Now { steps, run, point }: Now<'_>, found: &Findings, step: usize) -> bool {
-        let (n, position) = (found.acted_ever(step), point.position);
-        if self.trial.is_some_and(|(tried, at)| tried == (step, n) && position < at + TRIAL_GAP) {
+    fn can_act(&mut self, now: Now<'_>, found: &Findings, step: usize) -> bool {
+        let action = found.acted_ever(step);
+        let position = now.point.position;
+        // A trial copies the world, so a recent success is reused.
+        if let Some(trial) = &self.trial
+            && trial.step == step
+            && trial.action == action
+            && position < trial.position + TRIAL_GAP
+        {
             return true;
         }
-        let is_possible = steps.action(step, n, run).is_some_and(|action| after(run, &action).is_some());
-        self.trial = is_possible.then_some(((step, n), position));
+        let is_possible = now.accepts(now.steps.action(step, action, now.run));
+        self.trial = if is_possible { Some(Trial { step, action, position }) } else { None };
         is_possible
     }
 }
@@ -111,7 +155,16 @@ struct Now<'a> {
 impl Now<'_> {
     /// Whether everything due at a time has happened. The nodes start at time 0.
     fn is_past(self, at_us: u64) -> bool {
-        self.point.at_us > at_us || self.point.at_us == at_us && self.run.next_due_us().is_none_or(|due| due > at_us)
+        if self.point.at_us == at_us {
+            return self.run.next_due_us().is_none_or(|due_us| due_us > at_us);
+        }
+        self.point.at_us > at_us
+    }
+
+    /// Whether there is an action and a copy of the run accepts it.
+    fn accepts(self, action: Option<Action>) -> bool {
+        let Some(action) = action else { return false };
+        after(self.run, &action).is_some()
     }
 
     fn is_overdue(self, found: &Findings) -> bool {
