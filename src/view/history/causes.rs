@@ -11,8 +11,12 @@ const REPEATS_MAX: i128 = 10;
 
 /// The values that an operation may have put into its key.
 pub(super) fn stored(operation: &Operation) -> &[Value] {
-    match &operation.call {
-        _ if operation.outcome == Outcome::Fail => &[],
+    if operation.outcome == Outcome::Fail { &[] } else { attempted(&operation.call) }
+}
+
+/// The values that a call tries to put into its key.
+fn attempted(call: &Call) -> &[Value] {
+    match call {
         Call::Write(value) | Call::Enqueue(value) | Call::Insert(value) | Call::Cas { new: value, .. } => {
             std::slice::from_ref(value)
         }
@@ -23,8 +27,10 @@ pub(super) fn stored(operation: &Operation) -> &[Value] {
 
 /// The values that an operation found in its key, if its answer tells.
 fn found(operation: &Operation) -> Option<&[Value]> {
+    if operation.outcome != Outcome::Ok {
+        return None;
+    }
     Some(match &operation.call {
-        _ if operation.outcome != Outcome::Ok => return None,
         Call::Read(Value::NIL) | Call::Dequeue(Value::NIL) | Call::Cas { expected: Value::NIL, swapped: true, .. } => &[],
         Call::ReadCounter(_) => &[],
         Call::Read(value)
@@ -46,28 +52,23 @@ pub(super) struct Violation<'a> {
 impl Violation<'_> {
     /// The notices for the likely causes. Only linearizability is compared with Knossos.
     pub(super) fn causes(&self, is_linearizability: bool) -> Vec<Finding> {
-        let unwritten = self.suspects().find_map(|each| self.other_type(each)).or_else(|| self.not_empty());
-        let nil_read = self.suspects().find(|each| is_linearizability && each.call == Call::Read(Value::NIL));
-        unwritten.into_iter().chain(nil_read.map(|read| self.notice("history-nil-read", read, &[]))).collect()
+        let mut notices = Vec::new();
+        if let Some(notice) = self.suspects().find_map(|reader| self.other_type(reader)) {
+            notices.push(notice);
+        } else if let Some(notice) = self.not_empty() {
+            notices.push(notice);
+        }
+        if is_linearizability && let Some(read) = self.suspects().find(|each| each.call == Call::Read(Value::NIL)) {
+            notices.push(self.notice("history-nil-read", read, &[]));
+        }
+        notices
     }
 
     /// The causes in a history with transactions: those of the first step of the last answer that reads an unwritten value.
     pub(super) fn causes_in_steps(&self) -> Vec<Finding> {
         let Some(last) = self.suspects().next() else { return Vec::new() };
-        let steps = self
-            .history
-            .operations
-            .iter()
-            .flat_map(|each| each.steps().map(|(key, call)| Operation { key, call: call.clone(), ..*each }));
-        let history = History { operations: steps.collect(), initial: self.history.initial.clone() };
-        let earlier = history.operations.iter().filter(|step| step.invoked < last.returned);
-        let written: FxHashSet<(u32, &Value)> =
-            earlier.flat_map(|step| step.call.list_stored().unwrap_or_default().iter().map(|value| (step.key, value))).collect();
-        let is_unwritten =
-            |step: &Operation| found(step).unwrap_or_default().iter().any(|value| !written.contains(&(step.key, value)));
-        let Some(step) = history.operations.iter().position(|step| step.invoked == last.invoked && is_unwritten(step)) else {
-            return Vec::new();
-        };
+        let history = split_transactions(self.history);
+        let Some(step) = first_unwritten_read(&history.operations, last) else { return Vec::new() };
         let evidence = &Evidence { operations: vec![step as u32], sources: Vec::new(), minimal: true };
         Violation { history: &history, labels: self.labels, evidence }.causes(false)
     }
@@ -76,7 +77,7 @@ impl Violation<'_> {
         self.evidence.operations.iter().rev().take(COMPARED).map(|index| &self.history.operations[*index as usize])
     }
 
-    fn on_key(&self, key: u32) -> impl Iterator<Item = &Operation> + Clone {
+    fn on_key(&self, key: u32) -> impl Iterator<Item = &Operation> {
         self.history.operations.iter().filter(move |each| each.key == key)
     }
 
@@ -95,46 +96,139 @@ impl Violation<'_> {
 
     /// A value that was written as a number and read as a text, or the other way around.
     fn other_type(&self, reader: &Operation) -> Option<Finding> {
+        let unwritten = self.unwritten_by_spelling(reader);
+        if unwritten.is_empty() {
+            return None;
+        }
+        for writer in self.on_key(reader.key) {
+            if writer.invoked >= reader.returned {
+                continue;
+            }
+            for &value in stored(writer) {
+                let Some(&lookalike) = unwritten.get(&self.unquoted(value)) else { continue };
+                let wrote = self.shown(value);
+                let read = self.shown(lookalike);
+                let line = self.line(writer.invoked).to_string();
+                // The two differ only in the quotes that the file has around a text.
+                let code = if read.len() > wrote.len() { "history-read-as-text" } else { "history-read-as-number" };
+                return Some(self.notice(code, reader, &[("wrote", &wrote), ("read", &read), ("line", &line)]));
+            }
+        }
+        None
+    }
+
+    /// The values that a reader found although no operation stores them, by their spelling without quotes.
+    fn unwritten_by_spelling(&self, reader: &Operation) -> FxHashMap<String, Value> {
         let written: FxHashSet<&Value> = self.on_key(reader.key).flat_map(stored).collect();
-        let bare = |value: Value| self.shown(value).replace('"', "");
-        let unwritten = found(reader)?.iter().filter(|value| !written.contains(value) && value.as_character().is_none());
-        let unwritten: FxHashMap<String, Value> = unwritten.map(|value| (bare(*value), *value)).collect();
-        let mut writers = self.on_key(reader.key).filter(|writer| !unwritten.is_empty() && writer.invoked < reader.returned);
-        writers.find_map(|writer| {
-            let (wrote, read) = stored(writer).iter().find_map(|value| Some((*value, *unwritten.get(&bare(*value))?)))?;
-            let (wrote, read, line) = (self.shown(wrote), self.shown(read), self.line(writer.invoked).to_string());
-            let code = if read.len() > wrote.len() { "history-read-as-text" } else { "history-read-as-number" };
-            Some(self.notice(code, reader, &[("wrote", &wrote), ("read", &read), ("line", &line)]))
-        })
+        let mut unwritten = FxHashMap::default();
+        for value in found(reader).unwrap_or_default() {
+            if !written.contains(&value) && value.as_character().is_none() {
+                unwritten.insert(self.unquoted(*value), *value);
+            }
+        }
+        unwritten
+    }
+
+    fn unquoted(&self, value: Value) -> String {
+        self.shown(value).replace('"', "")
     }
 
     /// Content that was in the evidence's key before any client could have put it there.
     fn not_empty(&self) -> Option<Finding> {
-        let last = self.suspects().next().filter(|_| self.history.initial.is_empty())?;
-        let all = self.on_key(last.key);
-        let zero = Call::Read(Value(0));
-        if last.call == zero && self.evidence.operations.len() == 1 && self.evidence.sources.is_empty() {
-            return Some(self.notice("history-starts-empty", last, &[]));
-        }
-        let first = all.clone().filter(|each| found(each).is_some()).min_by_key(|each| each.returned)?;
-        let earlier = all.filter(|each| each.invoked < first.returned && !std::ptr::eq(*each, first));
-        // The steps of a transaction share their moments.
-        let own_steps =
-            self.on_key(last.key).take_while(|each| !std::ptr::eq(*each, first)).filter(|each| each.invoked == first.invoked);
-        let mut done =
-            earlier.clone().filter(|each| each.outcome == Outcome::Ok && each.returned < first.invoked).chain(own_steps);
-        if done.any(|each| matches!(each.call, Call::Write(_) | Call::WriteList(_) | Call::Cas { .. })) {
+        if !self.history.initial.is_empty() {
             return None;
         }
-        let what = if let Call::ReadCounter(count) = first.call {
-            let amounts = earlier.map(|each| if let Call::Add(amount) = each.call { i128::from(amount).abs() } else { 0 });
-            (i128::from(count).abs() > REPEATS_MAX * amounts.sum::<i128>()).then(|| count.to_string())?
-        } else {
-            // A refused update that shows in an answer is the system's fault.
-            let tried = |each: &Operation| stored(&Operation { outcome: Outcome::Unknown, ..each.clone() }).to_vec();
-            let written: FxHashSet<Value> = earlier.flat_map(tried).collect();
-            self.shown(*found(first)?.iter().find(|value| !written.contains(value) && value.as_character().is_none())?)
+        let last = self.suspects().next()?;
+        // A read of 0 that is wrong by itself suggests registers that start at 0, where the judge assumes empty ones.
+        let is_only_evidence = self.evidence.operations.len() == 1 && self.evidence.sources.is_empty();
+        if is_only_evidence && last.call == Call::Read(Value(0)) {
+            return Some(self.notice("history-starts-empty", last, &[]));
+        }
+        let reads = self.on_key(last.key).filter(|each| found(each).is_some());
+        let first_read = reads.min_by_key(|each| each.returned)?;
+        if self.is_overwritten_before(first_read) {
+            return None;
+        }
+        let what = match first_read.call {
+            Call::ReadCounter(count) if i128::from(count).abs() <= REPEATS_MAX * self.added_before(first_read) => return None,
+            Call::ReadCounter(count) => count.to_string(),
+            _ => self.shown(self.foreign_value(first_read)?),
         };
-        Some(self.notice("history-not-empty", first, &[("what", &what)]))
+        Some(self.notice("history-not-empty", first_read, &[("what", &what)]))
     }
+
+    /// Whether a write replaced the key's content before this read, which then says nothing about the initial content.
+    fn is_overwritten_before(&self, read: &Operation) -> bool {
+        let mut is_listed_earlier = true;
+        for other in self.on_key(read.key) {
+            if std::ptr::eq(other, read) {
+                is_listed_earlier = false;
+            }
+            let overwrites = matches!(other.call, Call::Write(_) | Call::WriteList(_) | Call::Cas { .. });
+            let is_acknowledged = may_affect(other, read) && other.outcome == Outcome::Ok && other.returned < read.invoked;
+            // The steps of a transaction share their moments.
+            let is_earlier_step = is_listed_earlier && other.invoked == read.invoked;
+            if overwrites && (is_acknowledged || is_earlier_step) {
+                return true;
+            }
+        }
+        false
+    }
+
+    /// The sum of the absolute amounts of all additions that a read of a counter may have seen.
+    fn added_before(&self, read: &Operation) -> i128 {
+        let mut sum = 0;
+        for other in self.on_key(read.key) {
+            if let Call::Add(amount) = other.call
+                && may_affect(other, read)
+            {
+                sum += i128::from(amount).abs();
+            }
+        }
+        sum
+    }
+
+    /// The first value that a read found although no client had tried to write it.
+    fn foreign_value(&self, read: &Operation) -> Option<Value> {
+        let earlier = self.on_key(read.key).filter(|other| may_affect(other, read));
+        // A refused update counts too. If it shows in an answer, that is the system's fault.
+        let tried: FxHashSet<Value> = earlier.flat_map(|other| attempted(&other.call)).copied().collect();
+        found(read)?.iter().copied().find(|value| !tried.contains(value) && value.as_character().is_none())
+    }
+}
+
+/// Whether `other` is another operation, and was called in time for `read` to see it.
+fn may_affect(other: &Operation, read: &Operation) -> bool {
+    other.invoked < read.returned && !std::ptr::eq(other, read)
+}
+
+/// The history with each step of a transaction as an operation of its own, which keeps the transaction's moments.
+fn split_transactions(history: &History) -> History {
+    let mut operations = Vec::new();
+    for transaction in &history.operations {
+        for (key, call) in transaction.steps() {
+            operations.push(Operation { key, call: call.clone(), ..*transaction });
+        }
+    }
+    History { operations, initial: history.initial.clone() }
+}
+
+/// The index in `steps` of a transaction's first read of a value that no step wrote before the transaction returned.
+fn first_unwritten_read(steps: &[Operation], transaction: &Operation) -> Option<usize> {
+    let mut written = FxHashSet::default();
+    for step in steps.iter().filter(|step| step.invoked < transaction.returned) {
+        for value in step.call.list_stored().unwrap_or_default() {
+            written.insert((step.key, value));
+        }
+    }
+    for (index, step) in steps.iter().enumerate() {
+        if step.invoked != transaction.invoked {
+            continue;
+        }
+        let values = found(step).unwrap_or_default();
+        if values.iter().any(|value| !written.contains(&(step.key, value))) {
+            return Some(index);
+        }
+    }
+    None
 }

@@ -2,6 +2,7 @@
 
 use super::layout::{AXIS, Layout, ROW_MAX, ROW_MIN, fullest};
 use super::{HistoryView, Position};
+use std::ops::Range;
 
 /// Longer histories are not wrapped into bands.
 const WRAPPED_MAX: u32 = 48;
@@ -12,15 +13,26 @@ impl HistoryView<'_> {
     /// The bands of lanes from top to bottom; at least one. The last has the caption.
     pub(super) fn bands(&self, position: Position, width: f64, height: f64) -> Vec<Layout> {
         let other = self.other.as_deref();
-        let whole = self
-            .whole(other, width, height)
-            .filter(|_| other.is_none_or(|other| other.whole(Some(self), width, height).is_some()));
-        whole.unwrap_or_else(|| match other.filter(|_| position == Position::Evidence) {
-            // Each run needs its own evidence.
-            Some(other) if self.is_violated() && other.is_violated() => vec![self.layout(position, None, width, height)],
-            Some(other) if other.weight() > self.weight() => vec![self.following(other, width, height)],
-            other => vec![self.layout(position, other, width, height)],
-        })
+        // The runs of a pair show the same times, so one is shown whole only if both fit.
+        if let Some(bands) = self.whole(other, width, height)
+            && other.is_none_or(|other| other.whole(Some(self), width, height).is_some())
+        {
+            return bands;
+        }
+        vec![self.excerpt(position, width, height)]
+    }
+
+    /// One band with the operations around a position. At the evidence, the runs of a pair agree on the times that they show.
+    fn excerpt(&self, position: Position, width: f64, height: f64) -> Layout {
+        let Some(other) = self.other.as_deref() else { return self.layout(position, None, width, height) };
+        let has_evidence_in_both = self.is_violated() && other.is_violated();
+        if position != Position::Evidence || has_evidence_in_both {
+            return self.layout(position, None, width, height);
+        }
+        if other.weight() > self.weight() {
+            return self.following(other, width, height);
+        }
+        self.layout(position, Some(other), width, height)
     }
 
     fn is_violated(&self) -> bool {
@@ -35,33 +47,61 @@ impl HistoryView<'_> {
     /// All operations of a live run, if they fit. A band ends only where no operation is open, and at the same place as in
     /// an `other` history of the same length.
     fn whole(&self, other: Option<&HistoryView<'_>>, width: f64, height: f64) -> Option<Vec<Layout>> {
-        let count = Some(self.source.count()).filter(|count| self.is_live() && (1..=WRAPPED_MAX).contains(count))?;
+        let count = self.source.count();
+        if !self.is_live() || !(1..=WRAPPED_MAX).contains(&count) {
+            return None;
+        }
         let twin = other.filter(|other| other.source.count() == count);
-        let is_gap =
-            |end: &u32| *end == count || (self.is_idle_before(*end) && twin.is_none_or(|twin| twin.is_idle_before(*end)));
-        let (mut bands, mut first, mut rows, mut row_height) = (Vec::new(), 0, 0, 0.0);
+        let mut bands = Vec::new();
+        let mut first = 0;
+        let mut rows = 0;
+        let mut row_height = 0.0;
         while first < count {
-            let place = |view: &HistoryView<'_>, end: u32| view.place((first..end).collect(), false, width, height);
-            let fits = |end: &u32| place(self, *end).fits && twin.is_none_or(|twin| place(twin, *end).fits);
-            let band = place(self, (first + 1..=count).filter(is_gap).take_while(fits).last()?);
+            let band = self.longest_band(first, twin, width, height)?;
             first += band.bars.len() as u32;
             rows += band.rows.len();
             bands.push(band);
-            row_height =
-                Some((height + GAP - bands.len() as f64 * (AXIS + GAP)) / rows as f64).filter(|each| *each >= ROW_MIN)?;
+            let height_for_rows = height + GAP - bands.len() as f64 * (AXIS + GAP);
+            row_height = height_for_rows / rows as f64;
+            let is_legible = row_height >= ROW_MIN;
+            if !is_legible {
+                return None;
+            }
         }
-        let mut top = 0.0;
-        for band in &mut bands {
-            (band.top, band.row_height) = (top, row_height.floor().min(ROW_MAX));
-            top = band.bottom() + AXIS + GAP;
-        }
+        stack(&mut bands, row_height.floor().min(ROW_MAX));
         bands.last_mut()?.caption = self.range_caption(0, count - 1);
         Some(bands)
     }
 
-    /// Whether all earlier operations had returned when this one was called.
-    fn is_idle_before(&self, index: u32) -> bool {
-        (0..index).all(|earlier| self.source.operation(earlier).returned < self.source.operation(index).invoked)
+    /// The longest band from the operation `first` that fits and cuts no operation, both in this history and in its `twin`.
+    fn longest_band(&self, first: u32, twin: Option<&HistoryView<'_>>, width: f64, height: f64) -> Option<Layout> {
+        let mut longest = None;
+        for end in first + 1..=self.source.count() {
+            let can_end = self.can_end_band(end) && twin.is_none_or(|twin| twin.can_end_band(end));
+            if !can_end {
+                continue;
+            }
+            let band = self.band_of(first..end, width, height);
+            let fits = band.fits && twin.is_none_or(|twin| twin.band_of(first..end, width, height).fits);
+            if !fits {
+                break;
+            }
+            longest = Some(band);
+        }
+        longest
+    }
+
+    fn band_of(&self, operations: Range<u32>, width: f64, height: f64) -> Layout {
+        self.place(operations.collect(), false, width, height)
+    }
+
+    /// Whether a band can end after this many operations: no other follows, or all of them returned before the next call.
+    fn can_end_band(&self, end: u32) -> bool {
+        if end == self.source.count() {
+            return true;
+        }
+        let next_call = self.source.operation(end).invoked;
+        (0..end).all(|earlier| self.source.operation(earlier).returned < next_call)
     }
 
     /// The operations that were called in the times that the other run shows.
@@ -71,8 +111,10 @@ impl HistoryView<'_> {
         let Some(&last) = indexes.last() else { return self.layout(Position::Evidence, None, width, height) };
         let latest = |count: u32| self.place(indexes[indexes.len() - count as usize..].to_vec(), led.stacked, width, height);
         let layout = fullest(indexes.len() as u32, latest);
-        let (first, shown) = (layout.bars[0].index, layout.bars.len());
-        let caption = if (last - first) as usize + 1 == shown {
+        let first = layout.bars[0].index;
+        let shown = layout.bars.len();
+        let is_consecutive = (last - first) as usize + 1 == shown;
+        let caption = if is_consecutive {
             self.range_caption(first, last)
         } else {
             self.say("selection.beside", &[("n", &shown.to_string()), ("all", &self.source.count().to_string())])
@@ -82,24 +124,53 @@ impl HistoryView<'_> {
 
     /// The operations that were called between the call of any bar of the other run and that run's next call.
     pub(super) fn called_during(&self, other: &HistoryView<'_>, layout: &Layout) -> Vec<u32> {
-        let boundary = |index: u32| match index {
-            0 => 0,
-            _ if index == other.source.count() => self.source.count(),
-            _ => self.calls_before(other.called_us(index)),
-        };
-        layout.bars.iter().flat_map(|bar| boundary(bar.index)..boundary(bar.index + 1)).collect()
+        let mut indexes = Vec::new();
+        for bar in &layout.bars {
+            let start = self.matching_index(other, bar.index);
+            let end = self.matching_index(other, bar.index + 1);
+            indexes.extend(start..end);
+        }
+        indexes
+    }
+
+    /// The index in this history at the time of an index in the other one. Their starts match, and so do their ends, so that no
+    /// operation is left out.
+    fn matching_index(&self, other: &HistoryView<'_>, index: u32) -> u32 {
+        if index == 0 {
+            0
+        } else if index == other.source.count() {
+            self.source.count()
+        } else {
+            self.calls_before(other.called_us(index))
+        }
     }
 
     fn called_us(&self, index: u32) -> Option<u64> {
         self.source.time_us(self.source.operation(index).invoked)
     }
 
+    /// The number of operations that were called before a time. They are in the order of their calls.
     fn calls_before(&self, us: Option<u64>) -> u32 {
-        let (mut low, mut high) = (0, self.source.count());
+        let mut low = 0u32;
+        let mut high = self.source.count();
         while low < high {
             let middle = low.midpoint(high);
-            (low, high) = if self.called_us(middle) < us { (middle + 1, high) } else { (low, middle) };
+            if self.called_us(middle) < us {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
         }
         low
+    }
+}
+
+/// Places the bands below each other, with room for an axis under each.
+fn stack(bands: &mut [Layout], row_height: f64) {
+    let mut top = 0.0;
+    for band in bands {
+        band.top = top;
+        band.row_height = row_height;
+        top = band.bottom() + AXIS + GAP;
     }
 }

@@ -1,7 +1,7 @@
 //! Sentences for routine events: a message arrives or is lost, a timer fires, a write reaches the disk.
 //!
 //! Each kind has its own template, such as `raft.hears.Heartbeat`, filled from the event's numbers. Some message kinds have a
-//! second template ending in `.none`, used when the event's detail is 0: a rejection or an empty reply.
+//! second template ending in `.none`, used when the message's figure is 0: a rejection or an empty reply.
 
 use crate::contract::keys;
 use crate::sim::trace::{Event, EventKind, Loss};
@@ -19,7 +19,7 @@ pub(super) fn sentence(lang: Lang, event: &Event, names: &Names) -> String {
         _ => return lost(lang, event, names),
     };
     let me = event.id.place().node();
-    let says_no = event.kind == EventKind::Delivered && event.detail == 0;
+    let says_no = event.kind == EventKind::Delivered && event.figure() == 0;
     let template = |kind| {
         let none = if says_no { of_kind(lang, names, happens, kind, ".none") } else { None };
         none.or_else(|| of_kind(lang, names, happens, kind, ""))
@@ -36,8 +36,8 @@ pub(super) fn sentence(lang: Lang, event: &Event, names: &Names) -> String {
                 node(lang, names.nodes, event.peer).into()
             },
         ),
-        ("n", Arg::Number(u64::from(event.detail))),
-        ("key", keys::name(event.detail).into()),
+        ("n", Arg::Number(u64::from(event.figure()))),
+        ("key", keys::name(event.figure()).into()),
     ];
     capital_unless_name(fill(template, &args), names)
 }
@@ -82,7 +82,7 @@ pub(crate) fn message_sentence(lang: Lang, event: &Event, message: &str, names: 
 }
 
 fn naming(lang: Lang, event: &Event, message: &str, names: &Names) -> String {
-    let key = match Loss::ALL.get(event.detail as usize) {
+    let key = match event.loss() {
         _ if event.kind == EventKind::Delivered => "world.delivered",
         None | Some(Loss::Chance) => "world.lost",
         Some(Loss::Cut) => "world.lost.cut",

@@ -10,7 +10,7 @@ use crate::base::{EventId, NodeId, RunSide};
 use crate::contract::inspect::{Fill, NodeBefore, NodeStatus, NodeView, RequestWay};
 use crate::node::Class;
 use crate::sim::plan::{Action, ChannelRule, ClockAct, Cut, DiskAct, MessageAct, Operation, Refusal};
-use crate::sim::trace::{Event, EventKind};
+use crate::sim::trace::{Boot, CrashCause, Event, EventKind};
 use crate::sim::traitor::{SILENT, TRUTH, TraitorAct};
 use crate::systems::entry;
 use crate::words::render::{Arg, capital_unless_name, duration, fill, listed, node, nodes, per_cent, signed_duration};
@@ -37,24 +37,28 @@ pub fn event_sentence(lang: Lang, event: &Event, context: Context<'_>, names: &N
     }
     let you = event.by_hand();
     let before = context.before.map(|before| &before.node);
-    let (key, second) = match (event.kind, event.detail) {
-        (EventKind::Started, 0) => ("world.started", None),
-        (EventKind::Started, 2) => ("world.restarted.empty", Some("world.restarted.empty.you")),
-        (EventKind::Started, _) => ("world.restarted", Some("world.restarted.you")),
-        (EventKind::WriteFailed, _) => ("world.write-failed", None),
-        (EventKind::Invoked, _) => ("world.invoked.plain", Some("world.invoked.plain.you")),
-        (EventKind::Crashed, 1) => ("world.crashed.itself", None),
-        (EventKind::Crashed, 2) => ("world.crashed.halted", None),
-        (EventKind::Crashed, _) => ("world.crashed", Some("world.crashed.you")),
-        (EventKind::Paused, _) => ("world.paused", Some("world.paused.you")),
-        (EventKind::Resumed, _) => ("world.resumed", Some("world.resumed.you")),
-        (EventKind::Missed, _) => ("world.missed", None),
-        (EventKind::Acted, _) => ("world.acted", Some("world.acted.you")),
-        (EventKind::Delivered | EventKind::TimerFired | EventKind::Persisted | EventKind::Lost, _) => {
+    let (third_person, second_person) = match event.kind {
+        EventKind::Started => match event.boot() {
+            Some(Boot::First) => ("world.started", None),
+            Some(Boot::EmptyDisk) => ("world.restarted.empty", Some("world.restarted.empty.you")),
+            Some(Boot::WithDisk) | None => ("world.restarted", Some("world.restarted.you")),
+        },
+        EventKind::WriteFailed => ("world.write-failed", None),
+        EventKind::Invoked => ("world.invoked.plain", Some("world.invoked.plain.you")),
+        EventKind::Crashed => match event.crash_cause() {
+            Some(CrashCause::Exit) => ("world.crashed.itself", None),
+            Some(CrashCause::Violation) => ("world.crashed.halted", None),
+            Some(CrashCause::Action) | None => ("world.crashed", Some("world.crashed.you")),
+        },
+        EventKind::Paused => ("world.paused", Some("world.paused.you")),
+        EventKind::Resumed => ("world.resumed", Some("world.resumed.you")),
+        EventKind::Missed => ("world.missed", None),
+        EventKind::Acted => ("world.acted", Some("world.acted.you")),
+        EventKind::Delivered | EventKind::TimerFired | EventKind::Persisted | EventKind::Lost => {
             return routine_events::sentence(lang, event, names);
         }
     };
-    let key = second.filter(|_| you).unwrap_or(key);
+    let key = if you { second_person.unwrap_or(third_person) } else { third_person };
     let mut args: Args = Vec::new();
     if let Some(me) = event.node() {
         args.push(("who", who(lang, me, before, names)));

@@ -54,12 +54,12 @@ pub(super) fn scene(
     drawing.bands();
     drawing.network();
     let messages = drawing.messages();
-    drawing.dims();
+    drawing.cone_stripes();
     drawing.events();
     drawing.compared();
     drawing.beside();
     drawing.chain();
-    drawing.pointed();
+    drawing.selection_rings();
     drawing.edges_of_the_plot();
     drawing.names();
     drawing.axis(now, messages);

@@ -5,68 +5,110 @@ use crate::drawing::geometry::Point;
 use crate::drawing::scene::{Dash, Role, Shape};
 use crate::timeline::causal_graph::NONE;
 
+/// The stroke of a cone's stripe, and of the marks of a search.
+const MARK_STROKE: f64 = 2.0;
+const HOVER_STROKE: f64 = 1.5;
+const SELECTED_STROKE: f64 = 3.0;
+const SELECTED_RADIUS: f64 = 9.0;
+const FOUND_RADIUS: f64 = 8.0;
+
+/// The space between two lanes.
+const LANE_GAP: f64 = 2.0;
+/// The distance of a stripe or a flag from the edge of its lane.
+const LANE_INSET: f64 = 3.0;
+/// How far a stripe reaches beyond the outermost event of its cone.
+const STRIPE_OVERHANG: f64 = 5.0;
+/// How far outside the plot a stripe ends if the graph lacks that event.
+const OUTSIDE_PLOT: f64 = 4.0;
+
+/// With this many matches in the window, only a sample gets flags.
+const FLAGS_MAX: usize = 400;
+const FLAG_HEIGHT_MAX: f64 = 16.0;
+const FLAG_HALF_WIDTH: f64 = 3.0;
+/// The distance from the center of an event to the foot of its flag.
+const FLAG_GAP: f64 = 6.0;
+
 impl Drawing<'_> {
-    /// What is in neither cone of the selected event fades.
-    pub(super) fn dims(&mut self) {
+    /// Underlines the selected event's past with a solid stripe in each lane, and its future with a dashed one. So a reader can
+    /// tell the cones apart without color or dimming.
+    pub(super) fn cone_stripes(&mut self) {
         let Some(cones) = self.diagram.cones().cloned() else { return };
         for (row, lane) in self.visible_rows() {
-            let (past, future) = (cones.past[lane as usize], cones.future[lane as usize]);
-            let x = |position: u32| self.graph.at(lane, position).map(|event| self.x(event));
-            let from = past.checked_sub(1).and_then(x).map_or(self.metrics.left - 4.0, |x| x + 5.0);
-            let to = (future != NONE).then(|| x(future)).flatten().map_or(self.metrics.right + 4.0, |x| x - 5.0);
-            let (from, to) = (self.clamped(from), self.clamped(to));
-            let y = self.metrics.y(row);
-            let height = self.metrics.row - 2.0;
-            // The cones themselves: a stripe under the lane, so that color and dimming are not all that tells.
-            let edge = y + height / 2.0 - 3.0;
-            let stripe = |from: f64, to: f64| (Point::new(from, edge), Point::new(to.max(from), edge));
-            if past > 0 {
-                let lines = vec![stripe(self.metrics.left, from)];
-                self.lines(lines, |shape| shape.outlined(Role::Ink, 2.0));
+            let lane_height = self.metrics.row - LANE_GAP;
+            let y = self.metrics.y(row) + lane_height / 2.0 - LANE_INSET;
+            let past_count = cones.past[lane as usize];
+            if past_count > 0 {
+                let end = match self.graph.at(lane, past_count - 1) {
+                    Some(last) => self.x(last) + STRIPE_OVERHANG,
+                    None => self.metrics.left - OUTSIDE_PLOT,
+                };
+                let line = stripe(self.metrics.left, self.clamped(end), y);
+                self.lines(vec![line], |shape| shape.outlined(Role::Ink, MARK_STROKE));
             }
-            if future != NONE {
-                let lines = vec![stripe(to, self.metrics.right)];
-                self.lines(lines, |shape| shape.stroked(Role::Ink, 2.0, Dash::Dashed));
+            let future_start = cones.future[lane as usize];
+            if future_start != NONE {
+                let start = match self.graph.at(lane, future_start) {
+                    Some(first) => self.x(first) - STRIPE_OVERHANG,
+                    None => self.metrics.right + OUTSIDE_PLOT,
+                };
+                let line = stripe(self.clamped(start), self.metrics.right, y);
+                self.lines(vec![line], |shape| shape.stroked(Role::Ink, MARK_STROKE, Dash::Dashed));
             }
         }
     }
 
-    /// What was searched for: a small flag above each; and the occurrence that is looked at.
+    /// Draws a small flag above each visible match of the search, and rings around the events of the current match.
     pub(super) fn matches(&mut self) {
         let hits = self.diagram.sought.hits();
         let first = hits.partition_point(|event| *event < self.window.start);
         let count = hits[first..].partition_point(|event| *event < self.window.end);
-        let step = count / 400 + 1;
+        let step = count / FLAGS_MAX + 1;
+        let flag_height = (self.metrics.row / 2.0 - LANE_INSET).min(FLAG_HEIGHT_MAX);
         let mut lines = Vec::new();
         for event in hits[first..first + count].iter().step_by(step) {
             let Some(at) = self.point(*event) else { continue };
-            let top = at.y - (self.metrics.row / 2.0 - 3.0).min(16.0);
-            lines.push((Point::new(at.x, top), Point::new(at.x, at.y - 6.0)));
-            lines.push((Point::new(at.x - 3.0, top), Point::new(at.x + 3.0, top)));
+            let top = at.y - flag_height;
+            lines.push((Point::new(at.x, top), Point::new(at.x, at.y - FLAG_GAP)));
+            lines.push((Point::new(at.x - FLAG_HALF_WIDTH, top), Point::new(at.x + FLAG_HALF_WIDTH, top)));
         }
-        self.lines(lines, |shape| shape.outlined(Role::Ink, 2.0));
-        let found: Vec<Point> = self.options.found.iter().filter_map(|event| self.point(*event)).collect();
-        found.into_iter().for_each(|at| self.scene.push(Shape::circle(at, 8.0).outlined(Role::Ink, 2.0)));
+        self.lines(lines, |shape| shape.outlined(Role::Ink, MARK_STROKE));
+        for event in self.options.found.iter() {
+            self.ring_around(*event, FOUND_RADIUS, MARK_STROKE);
+        }
     }
 
-    /// The chain between the two selected events.
+    /// Draws the causal chain between the two selected events.
     pub(super) fn chain(&mut self) {
-        let Some(chain) = self.diagram.chain().filter(|chain| chain.len() > 1) else { return };
-        let points: Vec<Point> = chain.iter().filter_map(|link| self.point(link.event)).collect();
-        let points: Vec<Point> = points.into_iter().map(|at| Point::new(self.clamped(at.x), at.y)).collect();
-        if points.len() > 1 {
-            self.scene.push(Shape::polyline(points).outlined(Role::Ink, 3.0));
-        }
-    }
-
-    /// Selection and hover.
-    pub(super) fn pointed(&mut self) {
-        for (event, radius, width) in
-            [(self.options.hover, 9.0, 1.5), (self.options.other, 9.0, 3.0), (self.options.selected, 9.0, 3.0)]
-        {
-            if let Some(at) = event.and_then(|event| self.point(event)) {
-                self.scene.push(Shape::circle(at, radius).outlined(Role::Ink, width));
+        let Some(chain) = self.diagram.chain() else { return };
+        let mut points = Vec::new();
+        for link in chain.iter() {
+            if let Some(at) = self.point(link.event) {
+                points.push(Point::new(self.clamped(at.x), at.y));
             }
         }
+        if points.len() > 1 {
+            self.scene.push(Shape::polyline(points).outlined(Role::Ink, SELECTED_STROKE));
+        }
     }
+
+    /// Draws a thin ring around the hovered event, and a thick one around each selected event.
+    pub(super) fn selection_rings(&mut self) {
+        if let Some(event) = self.options.hover {
+            self.ring_around(event, SELECTED_RADIUS, HOVER_STROKE);
+        }
+        for event in [self.options.other, self.options.selected].into_iter().flatten() {
+            self.ring_around(event, SELECTED_RADIUS, SELECTED_STROKE);
+        }
+    }
+
+    fn ring_around(&mut self, event: u32, radius: f64, stroke: f64) {
+        if let Some(at) = self.point(event) {
+            self.scene.push(Shape::circle(at, radius).outlined(Role::Ink, stroke));
+        }
+    }
+}
+
+/// The ends of a horizontal line. It has no length if `right` lies left of `left`.
+fn stripe(left: f64, right: f64, y: f64) -> (Point, Point) {
+    (Point::new(left, y), Point::new(right.max(left), y))
 }
