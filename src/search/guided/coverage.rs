@@ -39,7 +39,7 @@ impl Sink for EventSignature {
         self.signs.clear();
         self.signs.push(if event.kind == EventKind::Persisted { WRITE } else { combine(event.kind as u64, event.sub.into()) });
         if self.has_types && event.kind == EventKind::Delivered {
-            self.signs.push(combine(u64::MAX, event.detail.into()));
+            self.signs.push(combine(u64::MAX, event.figure().into()));
         }
         self.is_story = false;
     }
