@@ -1,10 +1,8 @@
-//! The periods in which links were cut, for views with a time axis.
+//! Names the partitions in the fault log, for views with a time axis.
 
+use super::past::Past;
 use crate::base::NodeId;
 use crate::drawing::sides::sides_of;
-use crate::sim::links::Links;
-use crate::sim::plan::{Action, Network};
-use crate::sim::trace::Event;
 use crate::words::{self, Lang, Names, render};
 
 /// A period in which the same links are cut. Times are in microseconds.
@@ -19,26 +17,22 @@ pub(crate) struct Partition {
     pub(crate) text: String,
 }
 
-/// Replays the cuts and heals that matter from a time onward. Only links among the first `nodes` nodes count.
-pub(crate) fn since(from_us: u64, actions: &[(Event, Action)], nodes: usize, lang: Lang, names: Names) -> Vec<Partition> {
-    let heals_all = |action: &Action| matches!(action, Action::Heal(links) if links.is_empty());
-    let first = actions.iter().rposition(|(event, action)| event.at_us < from_us && heals_all(action));
-    let mut links = Links::new(names.cluster, &Network::default());
-    let mut partitions: Vec<Partition> = Vec::new();
-    for (event, action) in &actions[first.unwrap_or(0)..] {
-        match action {
-            Action::Cut(cut) if links.cut(cut).is_ok() => {}
-            Action::Heal(healed) if links.heal(healed).is_ok() => {}
-            _ => continue,
+/// The partitions that last beyond a time, oldest first. Only links among the first `nodes` nodes count.
+pub(crate) fn since(from_us: u64, past: Past<'_>, nodes: usize, lang: Lang, names: Names) -> Vec<Partition> {
+    let Some(log) = past.fault_log() else { return Vec::new() };
+    let changes = log.cuts_since(from_us);
+    let mut partitions = Vec::new();
+    for (index, change) in changes.iter().enumerate() {
+        let until_us = changes.get(index + 1).map_or(u64::MAX, |next| next.at_us);
+        // Of several changes at the same moment, only the last one has a duration.
+        if until_us <= from_us.max(change.at_us) {
+            continue;
         }
-        if let Some(previous) = partitions.last_mut() {
-            previous.until_us = previous.until_us.min(event.at_us);
+        let cut: Vec<_> = change.state.iter().copied().filter(|(from, to)| from.index().max(to.index()) < nodes).collect();
+        if let Some((apart, text)) = describe(&cut, nodes, lang, names) {
+            partitions.push(Partition { from_us: change.at_us, until_us, apart, text });
         }
-        let cut: Vec<_> = links.all_cut().filter(|(from, to)| from.index().max(to.index()) < nodes).collect();
-        let period = |(apart, text)| Partition { from_us: event.at_us, until_us: u64::MAX, apart, text };
-        partitions.extend(describe(&cut, nodes, lang, names).map(period));
     }
-    partitions.retain(|partition| partition.until_us > from_us.max(partition.from_us));
     partitions
 }
 

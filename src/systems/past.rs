@@ -9,9 +9,9 @@ use super::fault_log::FaultLog;
 use crate::base::{EventId, NodeId, Note};
 use crate::contract::run::Run;
 use crate::contract::verdict::Verdict;
-use crate::sim::plan::{Action, ClockPlan};
+use crate::sim::plan::{Action, ClockPlan, Cluster};
 use crate::sim::trace::{Event, EventKind, Loss};
-use std::cell::RefCell;
+use std::cell::{RefCell, RefMut};
 use std::fmt;
 use std::ops::{Range, RangeInclusive};
 
@@ -29,7 +29,8 @@ pub(crate) trait Trace {
     fn visit(&self, positions: Range<u64>, visit: &mut dyn FnMut(&Event, &[Note]));
     /// The time of the event with this id, if it is still in memory.
     fn time_of(&self, id: EventId) -> Option<u64>;
-    /// The events of the faults, restarts and user actions from a position onward, each with its position.
+    /// The events of the faults, restarts and user actions from a position onward, each with its position. Views read
+    /// them from the fault log instead.
     fn faults(&self, from: u64) -> Vec<(u64, Event)>;
     /// The place of the branch's fault log. It is emptied when the branch changes.
     fn fault_log(&self) -> &RefCell<Option<FaultLog>>;
@@ -47,6 +48,8 @@ pub(crate) trait Trace {
     fn lesson_idle_us(&self, find: FindIdle) -> Option<(u64, u64)>;
     /// Whether the run comes from moving an action.
     fn is_moved(&self) -> bool;
+    /// The numbers of servers and clients.
+    fn cluster(&self) -> Cluster;
     /// The clocks that start with skew or drift.
     fn clocks(&self) -> Vec<ClockPlan>;
     /// The violation that stands before the cursor although a later event found it.
@@ -157,7 +160,7 @@ impl<'a> Past<'a> {
             }
             let fate = match event.kind {
                 EventKind::Delivered => Fate::Delivered(*event),
-                EventKind::Lost => Fate::Lost(Loss::ALL.get(event.detail as usize).copied().unwrap_or(Loss::Chance)),
+                EventKind::Lost => Fate::Lost(event.loss().unwrap_or(Loss::Chance)),
                 _ => return,
             };
             let (from, to, sent_by) = (event.item.place().node(), event.item.place().to(), event.cause);
@@ -181,8 +184,7 @@ impl<'a> Past<'a> {
 
     /// All faults and user actions since the start, oldest first. [`Event::by_hand`] tells them apart.
     pub(crate) fn actions(&self) -> Vec<(Event, Action)> {
-        let Some(trace) = self.0 else { return Vec::new() };
-        trace.faults(0).into_iter().filter_map(|(_, event)| Some((event, trace.action(&event)?))).collect()
+        self.fault_log().map(|log| log.actions()).unwrap_or_default()
     }
 
     /// The nodes that the open lesson chooses for the lane view.
@@ -210,21 +212,26 @@ impl<'a> Past<'a> {
         self.0.is_some_and(|trace| trace.is_moved())
     }
 
-    /// Brings the fault log up to the cursor, and reads it.
+    /// The fault log at the cursor; `None` if the run was not recorded. Drop it before the next query about faults.
+    pub(super) fn fault_log(&self) -> Option<RefMut<'a, FaultLog>> {
+        let trace = self.0?;
+        let place = trace.fault_log().borrow_mut();
+        let mut log = RefMut::map(place, |place| place.get_or_insert_with(|| FaultLog::at_start(trace)));
+        log.follow(trace);
+        Some(log)
+    }
+
+    /// Reads the fault log. For a run that was not recorded, it has only the present errors of the clocks.
     pub(super) fn read_faults<T>(&self, run: &dyn Run, read: impl FnOnce(&FaultLog) -> T) -> T {
-        let Some(trace) = self.0 else { return read(&FaultLog::new(run, None)) };
-        let mut place = trace.fault_log().borrow_mut();
-        let log = place.get_or_insert_with(|| FaultLog::new(run, Some(&trace.clocks())));
-        for (index, event) in trace.faults(log.end) {
-            log.add(index, &event, trace.action(&event));
+        match self.fault_log() {
+            Some(log) => read(&log),
+            None => read(&FaultLog::unrecorded(run)),
         }
-        log.cursor = trace.position_at(u64::MAX);
-        read(log)
     }
 
     /// The pauses and crashes in a span, and each node's last one before it, oldest first. Their cost does not grow with the run.
     pub(crate) fn outages_around(&self, run: &dyn Run, span_us: (u64, u64)) -> Vec<Outage> {
-        self.read_faults(run, |log| log.outages(span_us))
+        self.read_faults(run, |log| log.outages_around(span_us))
     }
 
     /// All elections and commits since the start, each with its node, newest first.
@@ -234,19 +241,6 @@ impl<'a> Past<'a> {
 
     /// All pauses and crashes since the start, oldest first.
     pub(crate) fn outages(&self) -> Vec<Outage> {
-        let mut outages: Vec<Outage> = Vec::new();
-        for (_, event) in self.0.map(|trace| trace.faults(0)).unwrap_or_default() {
-            let changes_status =
-                [EventKind::Paused, EventKind::Resumed, EventKind::Crashed, EventKind::Started].contains(&event.kind);
-            let Some(node) = event.node().filter(|_| changes_status) else { continue };
-            if let Some(open) = outages.iter_mut().rfind(|outage| outage.node == node) {
-                open.to_us.get_or_insert(event.at_us);
-            }
-            if matches!(event.kind, EventKind::Paused | EventKind::Crashed) {
-                let is_pause = event.kind == EventKind::Paused;
-                outages.push(Outage { node, is_pause, from_us: event.at_us, to_us: None });
-            }
-        }
-        outages
+        self.fault_log().map(|log| log.outages()).unwrap_or_default()
     }
 }

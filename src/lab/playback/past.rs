@@ -5,7 +5,7 @@ use super::scale::LANES_LEAD_PERCENT;
 use crate::base::{EventId, NodeId, Note, RunSide};
 use crate::contract::verdict::Verdict;
 use crate::scenario::schema;
-use crate::sim::plan::{Action, ClockPlan};
+use crate::sim::plan::{Action, ClockPlan, Cluster};
 use crate::sim::trace::Event;
 use crate::systems::attention::Attention;
 use crate::systems::fault_log::FaultLog;
@@ -77,6 +77,10 @@ impl Trace for Playback {
 
     fn action(&self, event: &Event) -> Option<Action> {
         self.action_of(event)
+    }
+
+    fn cluster(&self) -> Cluster {
+        self.session.run().cluster()
     }
 
     fn clocks(&self) -> Vec<ClockPlan> {

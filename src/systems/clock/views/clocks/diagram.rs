@@ -204,7 +204,7 @@ impl<'a> Diagram<'a> {
     /// Draws each partition as walls between the lanes of its sides. Returns the first wall of each, with the partition's name.
     fn draw_partitions(&self, sheet: &mut Sheet, frame: &Frame<'_>, past: Past<'_>) -> Vec<(String, Area)> {
         let height = self.sized(8.0, 14.0).min(self.pitch / 3.0);
-        let all = partitions::since(self.axis.start_us(), &past.actions(), frame.servers(), frame.lang(), frame.input.names);
+        let all = partitions::since(self.axis.start_us(), past, frame.servers(), frame.lang(), frame.input.names);
         let mut labels = Vec::new();
         for (n, partition) in all.iter().filter(|partition| !self.axis.ends_before(partition.from_us)).enumerate() {
             let is_apart = |lane: u16| partition.apart.contains(&NodeId(lane));

@@ -34,7 +34,7 @@ pub(in crate::systems::clock) fn draw(input: &ViewInput<'_>, past: Past<'_>) -> 
     };
     let world = run.world();
     let now_us = (input.now_us as u64).max(world.kernel().now_us());
-    let partitions = partitions::since(0, &past.actions(), input.run.cluster().servers.into(), input.options.lang, input.names);
+    let partitions = partitions::since(0, past, input.run.cluster().servers.into(), input.options.lang, input.names);
     let moment = &Moment { input, past, world, config: &world.deployment().config, now_us, partitions };
     match run.checks().readings() {
         Readings::Commits(commits) => commits::draw(moment, commits),

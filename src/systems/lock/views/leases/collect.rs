@@ -81,7 +81,7 @@ pub(super) fn of_run(input: &ViewInput<'_>, past: Past<'_>) -> Option<Chart> {
         jumps: actions.iter().filter_map(jump).collect(),
         ..empty(input.options.lang, input.names, input.now_us, live.world().deployment().config())
     };
-    chart.partitions = partitions::since(chart.complete_from_us, &actions, chart.names.cluster.nodes(), chart.lang, chart.names);
+    chart.partitions = partitions::since(chart.complete_from_us, past, chart.names.cluster.nodes(), chart.lang, chart.names);
     if chart.is_on_raft {
         chart.leases = history.service.grants.all();
     } else {

@@ -202,7 +202,7 @@ impl<'a> Frame<'a> {
         let lane = self.layout.partitions.split_top(self.layout.partitions.height * 0.2).1;
         let first_us = self.axis.span().0 as u64;
         let nodes = self.input.run.cluster().nodes();
-        for partition in partitions::since(first_us, &past.actions(), nodes, self.lang(), self.input.names) {
+        for partition in partitions::since(first_us, past, nodes, self.lang(), self.input.names) {
             let to_us = (partition.until_us < u64::MAX).then_some(partition.until_us);
             let band = Band { from_us: partition.from_us, to_us, fill: Fill::Hatched, texts: vec![partition.text] };
             self.draw_band(sheet, lane, "partition", words::word(self.lang(), "lanes.partition"), &band);
