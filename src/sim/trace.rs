@@ -204,6 +204,12 @@ impl Event {
         self.detail
     }
 
+    /// Whether a message arrives whose figure means yes. A rejection or an empty reply has the figure 0.
+    #[inline]
+    pub(crate) fn says_yes(&self) -> bool {
+        self.kind == EventKind::Delivered && self.detail != 0
+    }
+
     /// Whether a message of this kind arrives. The kind must belong to the system that ran the event.
     #[inline]
     pub(crate) fn delivers(&self, kind: impl Into<u8>) -> bool {

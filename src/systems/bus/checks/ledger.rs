@@ -316,7 +316,9 @@ impl Ledger {
     pub(super) fn count_receipts(&mut self, case: &Case<'_>, node: NodeId) {
         let is_from_queue =
             case.event.kind == EventKind::Delivered && matches!(case.design.part(case.event.peer), Part::Queue(_));
-        let Some(Role::Consumer(consumer)) = case.memory(node).filter(|_| is_from_queue && case.event.detail > 0) else { return };
+        let Some(Role::Consumer(consumer)) = case.memory(node).filter(|_| is_from_queue && case.event.figure() > 0) else {
+            return;
+        };
         for message in consumer.batches().next_back().into_iter().flatten() {
             self.count(&message.envelope.event, node, case.event.at_us, |deliveries| deliveries.delivered += 1);
         }

@@ -4,16 +4,13 @@
 use super::ledger::{EventTrace, Ledger};
 use super::{Case, PropertyId, notes};
 use crate::base::{NodeId, encode_fields};
-use crate::sim::trace::EventKind;
+use crate::sim::trace::Boot;
 use crate::systems::bus::core::design::{Design, Part};
 use crate::systems::bus::core::jobs::{Change, Job, Phase, Step};
 use crate::systems::bus::core::node::Role;
 use crate::systems::bus::core::record::{Handled, Record};
 use crate::systems::bus::core::table::Table;
 use crate::systems::bus::journal::sagas::Journal;
-
-/// The detail of a start with an empty disk.
-const EMPTY_DISK: u32 = 2;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Sagas {
@@ -69,12 +66,10 @@ impl Sagas {
 
     /// Tells the journal if a participant restarts with an empty disk.
     pub(super) fn on_event(&mut self, case: &Case<'_>, node: NodeId) {
-        let (EventKind::Started, EMPTY_DISK, Part::Consumer(consumer)) =
-            (case.event.kind, case.event.detail, case.design.part(node))
-        else {
-            return;
-        };
-        if let Some(step) = case.design.consumers[consumer].job.step() {
+        if case.event.boot() == Some(Boot::EmptyDisk)
+            && let Part::Consumer(consumer) = case.design.part(node)
+            && let Some(step) = case.design.consumers[consumer].job.step()
+        {
             self.journal.wipe(case.event.at_us, step);
         }
     }

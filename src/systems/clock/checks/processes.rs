@@ -126,9 +126,10 @@ impl Processes {
         let before = std::mem::take(known);
         self.has_restarted |= before.events > 0;
         known.stamp = process.stamp().clone();
-        match event.detail {
-            0 => self.check_first(event, node, process, violations),
-            _ => self.check_parts(event, node, owned(&before.stamp), owned(process.stamp()), violations),
+        if event.is_restart() {
+            self.check_parts(event, node, owned(&before.stamp), owned(process.stamp()), violations);
+        } else {
+            self.check_first(event, node, process, violations);
         }
     }
 

@@ -138,7 +138,7 @@ impl Versions {
             return;
         }
         let starts = event.kind == EventKind::Started;
-        if starts && spoiled && event.detail != 0 {
+        if spoiled && event.is_restart() {
             self.spoiled.insert(node);
         }
         if starts {

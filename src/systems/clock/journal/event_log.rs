@@ -4,13 +4,12 @@
 //! come from the simulator and not from any clock, so they give true happens-before.
 
 use crate::base::{Chunked, EventId, NodeId};
-use crate::node::Message as _;
 use crate::sim::trace::{Event, EventKind};
 use crate::sim::{Deployment, World};
 use crate::systems::clock::core::broadcaster::Broadcaster;
 use crate::systems::clock::core::causal::Broadcast;
 use crate::systems::clock::core::dvv::Dotted;
-use crate::systems::clock::core::message::{Ask, Message, Object};
+use crate::systems::clock::core::message::{Ask, Kind, Message, Object};
 use crate::systems::clock::core::node::Node;
 use crate::systems::clock::core::process::Process;
 use crate::systems::clock::core::replica::Replica;
@@ -293,7 +292,7 @@ impl EventLog {
 
 /// The key of the read that arrives in this event. Only its client knows the key, as long as it waits for the reply.
 fn key_read(event: &Event, world: &World<impl Deployment<Node = Node>>) -> Option<u32> {
-    if event.kind != EventKind::Delivered || Message::KINDS.get(usize::from(event.sub))?.name != "Get" {
+    if !event.delivers(Kind::Get) {
         return None;
     }
     let Node::Client(client) = world.core(event.peer) else { return None };

@@ -7,12 +7,12 @@ mod progress;
 use self::ledger::Ledger;
 use self::progress::Progress;
 use super::TwoPhaseCommit;
-use super::core::message::{Decision, Message, Record};
+use super::core::message::{Decision, Kind, Record};
 use crate::base::{Encoder, NodeId};
 use crate::contract::checker::{Checker, EventsSeen};
 use crate::contract::verdict::Verdict;
 use crate::contract::violation::properties;
-use crate::node::{Message as _, Outcome, Slot};
+use crate::node::{Outcome, Slot};
 use crate::sim::World;
 use crate::sim::trace::{Event, EventKind};
 
@@ -55,9 +55,7 @@ impl Checks {
             EventKind::Persisted => head.into_iter().for_each(save),
             // Pending writes may still reach the disk in a crash.
             EventKind::Crashed => disk.slots().iter_from(slots).cloned().filter_map(Slot::intact).for_each(&mut save),
-            EventKind::Delivered if event.sub == Message::Yes(event.detail).kind() => {
-                self.ledger.on_yes(event.peer, event.detail)
-            }
+            EventKind::Delivered if Kind::of(event.sub) == Some(Kind::Yes) => self.ledger.on_yes(event.peer, event.figure()),
             _ => {}
         }
     }
@@ -69,7 +67,7 @@ impl Checks {
             Some((_, by, Outcome::Fail)) if *by == event.id => Decision::Abort,
             _ => return,
         };
-        self.ledger.on_outcome(event, event.detail, told, &mut self.violations);
+        self.ledger.on_outcome(event, event.figure(), told, &mut self.violations);
     }
 }
 

@@ -27,7 +27,7 @@ use crate::contract::checker::{Checker, EventsSeen};
 use crate::contract::verdict::Verdict;
 use crate::contract::violation::properties;
 use crate::node::Outcome;
-use crate::sim::trace::{Event, EventKind};
+use crate::sim::trace::{Boot, Event, EventKind};
 use crate::sim::{Deployment, World};
 use crate::systems::paxos::journal::ballots::Ballots;
 use crate::systems::paxos::journal::states::Journal;
@@ -44,9 +44,6 @@ properties! {
     EqualPrefixes, "equal-prefixes", EQUAL_PREFIXES_HOLDS, EQUAL_PREFIXES_UNKNOWN;
     Progress, "paxos-progress", PROGRESS_HOLDS, PROGRESS_UNKNOWN;
 }
-
-/// The `detail` of a start with an empty disk.
-const EMPTY_DISK: u32 = 2;
 
 /// A deployment of this system's nodes.
 pub(crate) trait AnyPaxos: Deployment<Node = Node> {}
@@ -123,7 +120,8 @@ impl Checks {
         let (host, is_single) = (&world.hosts()[node.index()], self.config.is_single());
         let sink = &mut ViolationSink { event, node, is_single, violations };
         if let Some(acceptor) = host.core.acceptor().filter(|_| event.kind == EventKind::Started) {
-            let (is_wiped, (_, damaged, _)) = (event.detail == EMPTY_DISK, host.disk.counts());
+            let is_wiped = event.boot() == Some(Boot::EmptyDisk);
+            let (_, damaged, _) = host.disk.counts();
             promises.restart(acceptor, is_wiped || damaged > 0, sink);
             if acceptor.is_voter {
                 votes.check_kept(acceptor, sink);

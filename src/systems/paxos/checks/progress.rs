@@ -120,7 +120,7 @@ fn is_fault(event: &Event) -> bool {
     match event.kind {
         EventKind::Delivered | EventKind::TimerFired | EventKind::Persisted | EventKind::Missed => false,
         EventKind::Invoked => event.by_hand(),
-        EventKind::Lost => event.detail != Loss::ReceiverDown as u32,
+        EventKind::Lost => event.loss() != Some(Loss::ReceiverDown),
         _ => true,
     }
 }

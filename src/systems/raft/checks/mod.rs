@@ -35,7 +35,7 @@ use crate::contract::violation::{FirstViolation, Property, property_table};
 use crate::sim::fault_counts::FaultKind;
 use crate::sim::kernel::Process;
 use crate::sim::plan::Cluster;
-use crate::sim::trace::{Event, EventKind};
+use crate::sim::trace::{Boot, Event, EventKind};
 use crate::sim::{Deployment, World};
 use crate::systems::raft::core::{Log, Node, Server, notes as core_notes};
 use crate::systems::raft::journal::changes::ChangeRecord;
@@ -232,7 +232,7 @@ impl<D: Deployment<Node: RunsRaft>> Checker<D> for RaftChecks {
             EventKind::Persisted => self.monotonic_term.persisted(node, WriteId(event.item.n())),
             EventKind::Started => {
                 *known = None;
-                self.monotonic_term.started(node, event.detail == 2);
+                self.monotonic_term.started(node, event.boot() == Some(Boot::EmptyDisk));
             }
             _ => {}
         }

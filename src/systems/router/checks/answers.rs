@@ -4,14 +4,14 @@
 //! be true; [`super::votes`] judges that.
 
 use super::notes;
-use super::{PropertyId, Violations, arrives};
+use super::{PropertyId, Violations};
 use crate::base::encode::items;
 use crate::base::{NodeId, Note, encode_fields};
 use crate::node::RecordSummary;
 use crate::sim::trace::Event;
 use crate::systems::router::core::config::{Config, Regions};
 use crate::systems::router::core::dns::Answered;
-use crate::systems::router::core::message::Record;
+use crate::systems::router::core::message::{Kind, Record};
 use crate::systems::router::core::places::{PLACES, distance_km, round_trip_us};
 use crate::systems::router::core::policy::{ANSWERS_MAX, Policy};
 
@@ -64,7 +64,7 @@ impl Answers {
         unsaved.for_each(|record| zone.change(config, record));
         let here = config.place(to);
         // An answer for a retry may name any region with a record for these users, or none.
-        let (allowed, count) = if arrives(event, "QueryOther") {
+        let (allowed, count) = if event.delivers(Kind::QueryOther) {
             (zone.serving(config, healthy, here), regions.len())
         } else {
             let best = zone.best(config, healthy, here);
@@ -94,9 +94,9 @@ impl Answers {
 impl Zone {
     fn change(&mut self, config: &Config, record: RecordSummary) {
         let Some(region) = config.region_at(record.node) else { return };
-        match Record::KINDS[usize::from(record.kind)] {
-            "drain" => self.listed = self.listed.set(region, record.figure == 0),
-            "weight" => self.weighted = self.weighted.set(region, record.figure > 0),
+        match record.kind {
+            Record::DRAIN => self.listed = self.listed.set(region, record.figure == 0),
+            Record::WEIGHT => self.weighted = self.weighted.set(region, record.figure > 0),
             _ => {}
         }
     }

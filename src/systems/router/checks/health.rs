@@ -4,12 +4,13 @@
 //! The core says when a check ends. Whether it passed is read from the messages: a good reply, in time after the connection.
 
 use super::notes;
-use super::{PropertyId, Violations, arrives};
+use super::{PropertyId, Violations};
 use crate::base::encode::items;
 use crate::base::{NodeId, Note, encode_fields};
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::router::core::checker::Checker;
 use crate::systems::router::core::config::Config;
+use crate::systems::router::core::message::Kind;
 
 /// The vote that each health checker should have on each region.
 #[derive(Clone, Debug)]
@@ -55,16 +56,16 @@ impl Health {
         let Some(at) = config.checker_at(node) else { return };
         let (own, settings) = (&mut self.due[at * self.regions..][..self.regions], &config.checkers[at]);
         if event.kind == EventKind::Started {
-            own.fill(Vote { is_unfounded: event.detail > 0 && now_us > 0, ..NEW });
+            own.fill(Vote { is_unfounded: event.is_restart() && now_us > 0, ..NEW });
         }
         let sender = config.region_at(event.peer);
-        if let Some(region) = sender.filter(|_| arrives(event, "Connected")) {
+        if let Some(region) = sender.filter(|_| event.delivers(Kind::Connected)) {
             own[usize::from(region)].connected_us = Some(now_us);
         }
         for ((vote, view), region) in own.iter_mut().zip(checker.views()).zip(0..) {
             if checker.results().iter().any(|result| result.region == region) {
                 let is_in_time = vote.connected_us.is_none_or(|at_us| now_us.saturating_sub(at_us) <= settings.timeout_us);
-                let passes = arrives(event, "Checked") && sender == Some(region) && event.detail == 1 && is_in_time;
+                let passes = event.delivers(Kind::Checked) && event.says_yes() && sender == Some(region) && is_in_time;
                 vote.against = if passes == vote.is_healthy { 0 } else { vote.against + 1 };
                 vote.is_unfounded &= !passes;
             }

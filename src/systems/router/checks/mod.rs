@@ -19,12 +19,11 @@ use crate::base::{Encoder, encode_fields};
 use crate::contract::checker::{Checker, EventsSeen};
 use crate::contract::verdict::Verdict;
 use crate::contract::violation::properties;
-use crate::node::Message as _;
 use crate::sim::kernel::Process;
-use crate::sim::trace::{Event, EventKind};
+use crate::sim::trace::Event;
 use crate::sim::{Deployment, World};
 use crate::systems::router::core::config::Config;
-use crate::systems::router::core::message::Message;
+use crate::systems::router::core::message::Kind;
 use crate::systems::router::core::role::Role;
 use crate::systems::router::journal::seconds::Seconds;
 use std::sync::Arc;
@@ -84,11 +83,6 @@ impl RouterChecks {
     }
 }
 
-/// Whether an event is the arrival of a message of this kind.
-fn arrives(event: &Event, kind: &str) -> bool {
-    event.kind == EventKind::Delivered && Message::KINDS[usize::from(event.sub)].name == kind
-}
-
 impl<D: Deployment<Node = Role>> Checker<D> for RouterChecks {
     #[inline]
     fn step(&mut self, event: &Event, world: &World<D>) {
@@ -132,7 +126,7 @@ impl<D: Deployment<Node = Role>> Checker<D> for RouterChecks {
                 self.charges.outcomes(event, world.history(), violations);
                 self.seconds.users(event, config, node, users);
             }
-            Role::Region(_) if arrives(event, "Requests") || arrives(event, "Pay") => {
+            Role::Region(_) if event.delivers(Kind::Requests) || event.delivers(Kind::Pay) => {
                 self.answers.arrival(event, config, node, self.votes.healthy(), violations);
             }
             Role::Region(_) | Role::Payments(_) => {}

@@ -5,12 +5,13 @@
 //! not heard yet may be counted either way.
 
 use super::notes;
-use super::{PropertyId, Violations, arrives};
+use super::{PropertyId, Violations};
 use crate::base::encode::items;
 use crate::base::{Note, encode_fields};
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::router::core::config::{Config, Regions};
 use crate::systems::router::core::dns::Dns;
+use crate::systems::router::core::message::Kind;
 
 /// The reports that have reached DNS.
 #[derive(Clone, Debug)]
@@ -55,7 +56,7 @@ impl Votes {
             }
             return;
         }
-        if let Some(checker) = config.checker_at(event.peer).filter(|_| arrives(event, "Report")) {
+        if let Some(checker) = config.checker_at(event.peer).filter(|_| event.delivers(Kind::Report)) {
             self.heard[checker] = (now_us, Some(dns.reports()[checker]));
         }
         // By region, the votes for it; and the checkers that report, or may.

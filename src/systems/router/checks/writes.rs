@@ -22,7 +22,7 @@ impl Writes {
         let (intact, damaged, _) = disk.counts();
         let seen = std::mem::replace(&mut self.0, (intact + damaged) as usize);
         if event.kind == EventKind::Persisted {
-            return vec![RecordSummary { kind: event.sub, node: event.peer, figure: event.detail }];
+            return vec![RecordSummary { kind: event.sub, node: event.peer, figure: event.figure() }];
         }
         if self.0 <= seen {
             return Vec::new();

@@ -301,13 +301,21 @@ encode_fields!(enum Record {
 impl Record {
     /// The kinds, by number.
     pub const KINDS: &'static [&'static str] = &["charge", "weight", "drain", "health"];
+    /// The number of the kind `weight`.
+    pub(crate) const WEIGHT: u8 = 1;
+    /// The number of the kind `drain`.
+    pub(crate) const DRAIN: u8 = 2;
 
     /// The record's kind and figure, for event sentences.
     pub fn summary(&self) -> RecordSummary {
         match self {
             Record::Charge(payment) => RecordSummary { kind: 0, node: payment.id.client, figure: payment.id.n.saturating_add(1) },
-            Record::Weight(region, weight) => RecordSummary { kind: 1, node: Config::region_node(*region), figure: *weight },
-            Record::Drain(region, on) => RecordSummary { kind: 2, node: Config::region_node(*region), figure: u32::from(*on) },
+            Record::Weight(region, weight) => {
+                RecordSummary { kind: Record::WEIGHT, node: Config::region_node(*region), figure: *weight }
+            }
+            Record::Drain(region, on) => {
+                RecordSummary { kind: Record::DRAIN, node: Config::region_node(*region), figure: u32::from(*on) }
+            }
             Record::Health(region, is) => RecordSummary { kind: 3, node: Config::region_node(*region), figure: u32::from(*is) },
         }
     }

@@ -44,7 +44,7 @@ impl CleanEnd {
             EventKind::Started => self.unanswered.retain(|id, _| id.client != node),
             // A client receives only replies, and the event carries the number of the call, from 1.
             EventKind::Delivered => {
-                let id = CallId { client: node, seq: event.detail.saturating_sub(1) };
+                let id = CallId { client: node, seq: event.figure().saturating_sub(1) };
                 self.unanswered.entry(id).and_modify(|count| *count = count.saturating_sub(1));
             }
             _ => {}

@@ -1,17 +1,17 @@
 //! Remembers which replies each client's latest requests counted. They are shown, and decide no verdict.
 
 use crate::base::{NodeId, NodeMap, OpId};
-use crate::node::{Message as _, Outcome};
+use crate::node::Outcome;
 use crate::sim::World;
-use crate::sim::trace::{Event, EventKind, Loss};
+use crate::sim::trace::{Event, Loss};
 use crate::systems::store::checks::AnyStore;
 use crate::systems::store::core::count::{Count, NAMED};
-use crate::systems::store::core::node::Message;
+use crate::systems::store::core::node::Kind;
 
 /// The number of counts that are kept for one client's open requests.
 const OPEN_MAX: usize = 8;
 /// The kinds of messages that carry a request to a replica.
-const CARRIERS: [&str; 6] = ["Query", "Update", "Read", "Write", "Fetch", "Replicate"];
+const CARRIERS: [Kind; 6] = [Kind::Query, Kind::Update, Kind::Read, Kind::Write, Kind::Fetch, Kind::Replicate];
 
 /// The quorums of all clients. A large cluster has none, because no view would show them.
 #[derive(Clone, Debug, Default)]
@@ -60,7 +60,7 @@ impl Quorums {
                 open.push(Counted { count, by, at_us: event.at_us });
                 open.drain(..open.len().saturating_sub(OPEN_MAX));
             }
-        } else if event.kind == EventKind::Lost && event.detail == Loss::Cut as u32 {
+        } else if event.loss() == Some(Loss::Cut) {
             self.note_loss(event, world.deployment().config().timeout_us);
         }
         let history = world.history();
@@ -81,7 +81,7 @@ impl Quorums {
     }
 
     fn note_loss(&mut self, event: &Event, timeout_us: u64) {
-        if !Message::KINDS.get(usize::from(event.sub)).is_some_and(|kind| CARRIERS.contains(&kind.name)) {
+        if !Kind::of(event.sub).is_some_and(|kind| CARRIERS.contains(&kind)) {
             return;
         }
         let stopped = Stopped { from: event.item.place().node(), to: event.peer, at_us: event.at_us };

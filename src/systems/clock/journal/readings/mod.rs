@@ -8,12 +8,11 @@ mod commits;
 pub(crate) use commits::{Commit, Commits, Timestamp};
 
 use crate::base::{EventId, NodeId, NodeMap};
-use crate::node::Message as _;
 use crate::sim::trace::{Event, EventKind};
 use crate::sim::{Deployment, World};
 use crate::systems::clock::core::config::Mode;
 use crate::systems::clock::core::hlc::Hlc;
-use crate::systems::clock::core::message::Message;
+use crate::systems::clock::core::message::Kind;
 use crate::systems::clock::core::node::Node;
 use crate::systems::clock::core::process::Process;
 use crate::systems::clock::core::time_node::{TIME_SERVER, TimeNode};
@@ -83,8 +82,10 @@ pub(crate) struct Estimate {
 
 impl Estimate {
     fn after<D: Deployment<Node = Node>>(event: &Event, node: NodeId, client: &TimeNode, world: &World<D>) -> Option<Estimate> {
-        let is_reply = event.kind == EventKind::Delivered && Message::KINDS[usize::from(event.sub)].name == "TimeReply";
-        let (estimate_us, bound_us) = client.estimate(world.local_time(node)).filter(|_| is_reply)?;
+        if !event.delivers(Kind::TimeReply) {
+            return None;
+        }
+        let (estimate_us, bound_us) = client.estimate(world.local_time(node))?;
         Some(Estimate {
             at_us: event.at_us,
             replied_in: event.cause,

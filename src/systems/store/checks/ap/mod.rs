@@ -97,7 +97,7 @@ impl Checks {
             self.versions.restarted(step.node, replica);
             self.lost_records.restarted(step.node, replica);
             self.durability.check_all(step, &mut self.violations);
-        } else if step.event.kind == EventKind::TimerFired && step.event.sub == Timer::Sync as u8 {
+        } else if step.event.fires(Timer::Sync) {
             self.quiet.round(step, &mut self.violations);
         }
     }
@@ -134,7 +134,7 @@ impl<D: AnyStore> Checker<D> for Checks {
         if matches!(event.kind, Started | Resumed | Lost | Acted) {
             self.quiet.disturb();
         }
-        if event.kind == Persisted && Record::KINDS.get(usize::from(event.sub)) == Some(&"copy") {
+        if event.kind == Persisted && event.sub == Record::COPY {
             self.lost_records.saved(event.id.place().node());
         }
         if matches!(event.kind, Started | Delivered | TimerFired | Invoked) {

@@ -4,13 +4,10 @@ use super::{Operation, PropertyId, Violations, notes, replicas};
 use crate::base::{Encoder, NodeId, NodeMap, Note, OpId};
 use crate::sim::World;
 use crate::sim::kernel::Process;
-use crate::sim::trace::{Event, EventKind};
+use crate::sim::trace::{Boot, Event, EventKind};
 use crate::systems::replicated::quorum::majority;
 use crate::systems::store::checks::AnyStore;
 use std::collections::BTreeSet;
-
-/// The detail of a start with an empty disk.
-const STARTED_EMPTY: u32 = 2;
 
 /// A client's connection to a replica. Moments are counted in the client's requests: those with lower ids had begun.
 #[derive(Clone, Copy, Debug, Default)]
@@ -43,7 +40,7 @@ impl Reach {
             }
             (EventKind::Started, Some(replica)) => {
                 let (_, damaged, _) = world.hosts()[replica.index()].disk.counts();
-                if event.detail == STARTED_EMPTY || damaged > 0 {
+                if event.boot() == Some(Boot::EmptyDisk) || damaged > 0 {
                     self.lost_records.insert(replica);
                 }
                 for (_, (now, connections)) in self.clients.iter_mut() {

@@ -32,7 +32,8 @@ impl Tags {
         world: &World<impl AnyStore>,
         violations: &mut Violations,
     ) {
-        let (key, tagged) = (event.detail, replica.saved(event.detail));
+        let key = event.figure();
+        let tagged = replica.saved(key);
         self.check_growth(id, key, tagged.tag, event, world, violations);
         self.saved.insert((id, key), (tagged.tag, event.id));
         check_unique(id, key, tagged, event, world, violations);

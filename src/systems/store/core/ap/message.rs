@@ -150,13 +150,23 @@ encode_fields!(Record { key, object, hint_for, epoch, op });
 impl Record {
     /// The names of the kinds, by number.
     pub const KINDS: &[&str] = &["copy", "hint", "forward"];
+    /// The number of the kind `copy`.
+    pub(crate) const COPY: u8 = 0;
+    const HINT: u8 = 1;
+    const FORWARD: u8 = 2;
 
     pub(super) fn is_forward(&self) -> bool {
         self.hint_for.is_some() && self.op.is_some()
     }
 
     pub(super) fn summary(&self) -> RecordSummary {
-        let kind = if self.is_forward() { 2 } else { self.hint_for.is_some().into() };
+        let kind = if self.is_forward() {
+            Record::FORWARD
+        } else if self.hint_for.is_some() {
+            Record::HINT
+        } else {
+            Record::COPY
+        };
         RecordSummary { kind, node: self.hint_for.unwrap_or_default(), figure: self.key }
     }
 }
