@@ -5,6 +5,7 @@
 use super::notes;
 use crate::base::{NodeId, Note};
 use crate::sim::kernel::{Flight, NodeState, Process};
+use crate::sim::links::Links;
 use crate::sim::trace::{Event, EventKind, Loss};
 use crate::sim::{Deployment, World};
 use crate::systems::byzantine::core::config::Group;
@@ -36,11 +37,15 @@ impl Progress {
     /// Counts the time up to an event.
     pub(super) fn step(&mut self, event: &Event, world: &World<impl Deployment>) {
         let is_open = world.history().operations().len() > world.history().returns().len();
-        self.waited_us += self.open_at_us.map_or(0, |at_us| event.at_us - at_us);
+        if let Some(open_at_us) = self.open_at_us {
+            self.waited_us += event.at_us - open_at_us;
+        }
         self.open_at_us = is_open.then_some(event.at_us);
         if is_fault(event) {
             self.excused_us = self.waited_us;
-            self.has_lost_messages |= is_open && event.kind == EventKind::Lost;
+            if is_open && event.kind == EventKind::Lost {
+                self.has_lost_messages = true;
+            }
         }
     }
 
@@ -52,11 +57,12 @@ impl Progress {
     /// Records that a client has stopped waiting for a request.
     pub(super) fn give_up(&mut self, faulty: u64, group: &Group, world: &World<impl Deployment>) {
         self.has_given_up = true;
-        self.may_have_stalled |=
-            self.waited_us - self.excused_us > group.settings.view_timeout_us && obstacle(faulty, group, world).is_none();
+        if self.unexcused_us() > group.settings.view_timeout_us && obstacle(faulty, group, world).is_none() {
+            self.may_have_stalled = true;
+        }
     }
 
-    /// Whether it is time to judge.
+    /// Whether requests have waited for another view timeout since the check last judged.
     pub(super) fn is_due(&self, group: &Group) -> bool {
         self.open_at_us.is_some() && self.waited_us - self.looked_us >= group.settings.view_timeout_us
     }
@@ -67,21 +73,38 @@ impl Progress {
         if obstacle(faulty, group, world).is_some() {
             self.excused_us = self.waited_us;
         }
-        let (settings, unexcused_us) = (&group.settings, self.waited_us - self.excused_us);
+        let settings = &group.settings;
         let view_us = LONGEST_TIMEOUT * settings.view_timeout_us + settings.client_retry_us + 2 * settings.resend_us;
-        (unexcused_us > (faulty + 2) * view_us).then(|| Note::new(&notes::STALLED, [world.kernel().now_us(), unexcused_us]))
+        if self.unexcused_us() <= (faulty + 2) * view_us {
+            return None;
+        }
+        Some(Note::new(&notes::STALLED, [world.kernel().now_us(), self.unexcused_us()]))
+    }
+
+    /// The part of the wait since the last fault.
+    fn unexcused_us(&self) -> u64 {
+        self.waited_us - self.excused_us
     }
 
     /// The reason why progress cannot be demanded, if a client has given up or requests have waited for longer than a view timeout.
     pub(super) fn why_unknown(&self, faulty: u64, group: &Group, world: &World<impl Deployment>) -> Option<Note> {
-        let waited_us = self.waited_us + self.open_at_us.map_or(0, |at_us| world.kernel().now_us().saturating_sub(at_us));
-        let given_up = (self.has_given_up || self.may_have_stalled).then(|| Note::new(&notes::GIVEN_UP, []));
-        let loss = || self.has_lost_messages.then(|| Note::new(&notes::NETWORK_FAULT, []));
-        if self.open_at_us.is_some() && waited_us > group.settings.view_timeout_us {
-            obstacle(faulty, group, world).or(given_up).or_else(loss)
-        } else {
-            given_up
+        let is_overdue = self.is_overdue(group, world.kernel().now_us());
+        if is_overdue && let Some(obstacle) = obstacle(faulty, group, world) {
+            return Some(obstacle);
         }
+        if self.has_given_up || self.may_have_stalled {
+            return Some(Note::new(&notes::GIVEN_UP, []));
+        }
+        if is_overdue && self.has_lost_messages {
+            return Some(Note::new(&notes::NETWORK_FAULT, []));
+        }
+        None
+    }
+
+    /// Whether a request is open, and the wait up to `now_us` is longer than a view timeout.
+    fn is_overdue(&self, group: &Group, now_us: u64) -> bool {
+        let Some(open_at_us) = self.open_at_us else { return false };
+        self.waited_us + now_us.saturating_sub(open_at_us) > group.settings.view_timeout_us
     }
 }
 
@@ -97,29 +120,59 @@ fn is_fault(event: &Event) -> bool {
 
 /// A lasting fault or a setting that can prevent progress.
 fn obstacle(faulty: u64, group: &Group, world: &World<impl Deployment>) -> Option<Note> {
-    let (kernel, settings) = (world.kernel(), &group.settings);
-    // The others must be a quorum by themselves: twice their number must exceed n + f.
-    let (replicas, tolerated) = (u64::from(group.replicas), u64::from(group.tolerated));
-    let limit = tolerated.min((replicas - tolerated - 1) / 2);
+    let limit = faulty_limit(group);
     if faulty > limit {
         return Some(Note::new(&notes::TOO_MANY_FAULTY, [faulty, limit]));
     }
-    let is_hindered = |node: &NodeState| node.process == Process::Paused || node.slow.is_some() || node.clock.rate_ppm() != 0;
-    if let Some(node) = (0..world.hosts().len() as u16).find(|node| kernel.node(NodeId(*node)).is_some_and(is_hindered)) {
-        return Some(Note::new(&notes::NODE_FAULT, [node.into()]));
+    let kernel = world.kernel();
+    for node in 0..world.hosts().len() as u16 {
+        if kernel.node(NodeId(node)).is_some_and(is_hindered) {
+            return Some(Note::new(&notes::NODE_FAULT, [node.into()]));
+        }
     }
     let delay_us = kernel.links.longest_delay_us();
-    // A link's own delay, duplicates and bounded reordering are no obstacle, and a lossy link counts with each loss.
-    let is_late = |flight: &Flight| {
-        let due_us = kernel.links.unclogged((flight.envelope.from, flight.envelope.to), flight.due_us);
-        flight.held || due_us.saturating_sub(flight.sent_us) > delay_us
-    };
-    if !kernel.links.cuts().is_empty() || kernel.flights().any(|(_, flight)| is_late(flight)) {
+    if !kernel.links.cuts().is_empty() || kernel.flights().any(|(_, flight)| is_late(flight, &kernel.links, delay_us)) {
         return Some(Note::new(&notes::NETWORK_FAULT, []));
     }
-    let write_us = world.hosts().iter().map(|host| host.disk.longest_write_us(kernel.now_us())).max().unwrap_or(0);
-    let round_us = delay_us.saturating_add(write_us).saturating_mul(ROUND_STEPS).saturating_add(settings.propose_delay_us);
-    let search_us = settings.client_retry_us + (faulty + 1) * settings.view_timeout_us;
-    let has_time = settings.view_timeout_us > round_us && settings.client_deadline_us > search_us.saturating_add(round_us);
-    (!has_time).then(|| Note::new(&notes::TOO_HASTY, [round_us]))
+    let round_us = longest_round_us(delay_us, group, world);
+    if !timeouts_allow(round_us, faulty, group) {
+        return Some(Note::new(&notes::TOO_HASTY, [round_us]));
+    }
+    None
+}
+
+/// The most faulty replicas with which progress can be demanded.
+fn faulty_limit(group: &Group) -> u64 {
+    let replicas = u64::from(group.replicas);
+    let tolerated = u64::from(group.tolerated);
+    // The others must be a quorum by themselves: twice their number must exceed n + f.
+    tolerated.min((replicas - tolerated - 1) / 2)
+}
+
+/// Whether a node is paused or slow, or its clock drifts.
+fn is_hindered(node: &NodeState) -> bool {
+    node.process == Process::Paused || node.slow.is_some() || node.clock.rate_ppm() != 0
+}
+
+/// Whether a fault holds a message back, or delays it beyond the longest delay of any link.
+///
+/// A link's own delay, duplicates and bounded reordering are no obstacle, and a lossy link counts with each loss.
+fn is_late(flight: &Flight, links: &Links, longest_delay_us: u64) -> bool {
+    let due_us = links.unclogged((flight.envelope.from, flight.envelope.to), flight.due_us);
+    flight.held || due_us.saturating_sub(flight.sent_us) > longest_delay_us
+}
+
+/// The time that a request takes under an honest leader, if each step has the longest delay and the slowest write.
+fn longest_round_us(delay_us: u64, group: &Group, world: &World<impl Deployment>) -> u64 {
+    let now_us = world.kernel().now_us();
+    let write_us = world.hosts().iter().map(|host| host.disk.longest_write_us(now_us)).max().unwrap_or(0);
+    let step_us = delay_us.saturating_add(write_us);
+    step_us.saturating_mul(ROUND_STEPS).saturating_add(group.settings.propose_delay_us)
+}
+
+/// Whether a view outlasts a round, and a client waits long enough for an honest leader to take over and finish one.
+fn timeouts_allow(round_us: u64, faulty: u64, group: &Group) -> bool {
+    let settings = &group.settings;
+    let takeover_us = settings.client_retry_us + (faulty + 1) * settings.view_timeout_us;
+    settings.view_timeout_us > round_us && settings.client_deadline_us > takeover_us.saturating_add(round_us)
 }

@@ -7,7 +7,7 @@ use super::ledger::Ledger;
 use super::{PropertyId, Violations, notes};
 use crate::base::{NodeId, Note, NoteKind, encode_fields};
 use crate::sim::kernel::Process;
-use crate::sim::trace::{Event, EventKind};
+use crate::sim::trace::{Boot, Event, EventKind};
 use crate::sim::{Deployment, World};
 use crate::systems::replicated::quorum::NodeSet;
 
@@ -15,94 +15,146 @@ use crate::systems::replicated::quorum::NodeSet;
 /// participant's, the inquiry, the coordinator's write, the answer, and the participant's write.
 const ROUNDS_MAX: u32 = 12;
 
-/// The `detail` of a start with an empty disk.
-const WIPED: u32 = 2;
-
 #[derive(Clone, Debug, Default)]
 pub(super) struct Progress {
     /// The servers that have started with an empty or damaged disk.
     without_log: NodeSet,
-    /// The oldest doubt, and the rounds without a fault for which it has been the oldest.
-    watched: Option<((u32, NodeId), u32)>,
+    watched: Option<OldestDoubt>,
     round_ends_us: u64,
     last_loss_us: Option<u64>,
 }
 
 encode_fields!(Progress { without_log; skip watched, round_ends_us, last_loss_us });
 
+/// The participant that is in doubt about the oldest transaction.
+#[derive(Clone, Copy, Debug)]
+struct OldestDoubt {
+    transaction: u32,
+    participant: NodeId,
+    /// The rounds without a fault for which this doubt has been the oldest.
+    rounds: u32,
+}
+
+/// A fault that may keep a participant in doubt.
+enum Obstacle {
+    Server { server: NodeId, reason: &'static NoteKind },
+    Network,
+}
+
 impl Progress {
+    /// Counts the rounds of the oldest doubt. It violates the property if it lasts too long, or if nothing is pending that could
+    /// end it, unless a lasting fault explains it.
     pub(super) fn step(&mut self, event: &Event, world: &World<impl Deployment>, ledger: &Ledger, violations: &mut Violations) {
         let is_fault = self.note_fault(event, world);
-        let Some(&oldest) = ledger.doubts.first().filter(|_| !violations.has(PropertyId::DoubtEnds)) else {
-            self.watched = None;
+        let previous = self.watched.take();
+        let Some(&(transaction, participant)) = ledger.doubts.first() else { return };
+        if violations.has(PropertyId::DoubtEnds) {
             return;
+        }
+        let mut doubt = match previous {
+            Some(same) if !is_fault && same.transaction == transaction && same.participant == participant => same,
+            _ => OldestDoubt { transaction, participant, rounds: 0 },
         };
-        let mut rounds = self.watched.filter(|(doubt, _)| *doubt == oldest && !is_fault).map_or(0, |(_, rounds)| rounds);
         // A search picks events in any order, so its time says nothing about rounds.
-        if event.at_us > self.round_ends_us && world.budgets().is_none() {
+        let is_search = world.budgets().is_some();
+        if event.at_us > self.round_ends_us && !is_search {
             // After a pause, everything that is pending may be overdue.
             self.round_ends_us = pending_us(world).fold(event.at_us, u64::max);
-            rounds += 1;
+            doubt.rounds += 1;
         }
-        if rounds > ROUNDS_MAX || pending_us(world).next().is_none() {
+        if doubt.rounds > ROUNDS_MAX || pending_us(world).next().is_none() {
             if self.lasting_fault(world).is_none() {
-                let (number, participant) = oldest;
-                let note = Note::new(&notes::DOUBT_VIOLATED, [event.at_us, number.into(), participant.0.into()]);
-                let vote = ledger.entry(number).and_then(|entry| entry.parts.get(participant.index())?.vote);
-                violations.at(PropertyId::DoubtEnds, event, note, vote.map(|vote| vote.event).as_slice(), &[participant]);
+                report(doubt, event, ledger, violations);
             }
-            rounds = 0;
+            doubt.rounds = 0;
         }
-        self.watched = Some((oldest, rounds));
+        self.watched = Some(doubt);
     }
 
     /// Remembers a lost message or log, and returns whether the event begins or ends a fault.
     fn note_fault(&mut self, event: &Event, world: &World<impl Deployment>) -> bool {
-        use EventKind::{Acted, Crashed, Lost, Paused, Resumed, Started, WriteFailed};
-        let (link, cluster) = (event.item.place(), world.plan().cluster);
-        match (event.kind, event.node()) {
-            (Lost, _) if cluster.is_client(link.node()) || cluster.is_client(link.to()) => return false,
-            (Lost, _) => self.last_loss_us = Some(event.at_us),
-            (Started, Some(node)) if !cluster.is_client(node) => {
-                let (_, damaged, _) = world.hosts()[node.index()].disk.counts();
-                if event.detail == WIPED || damaged > 0 {
-                    self.without_log.insert(node);
+        let cluster = world.plan().cluster;
+        match event.kind {
+            EventKind::Lost => {
+                // Only messages between servers can end a doubt.
+                let link = event.item.place();
+                if cluster.is_client(link.node()) || cluster.is_client(link.to()) {
+                    return false;
                 }
+                self.last_loss_us = Some(event.at_us);
+                true
             }
-            _ => {}
+            EventKind::Started => {
+                if let Some(node) = event.node()
+                    && !cluster.is_client(node)
+                {
+                    let (_, damaged, _) = world.hosts()[node.index()].disk.counts();
+                    if event.boot() == Some(Boot::EmptyDisk) || damaged > 0 {
+                        self.without_log.insert(node);
+                    }
+                }
+                true
+            }
+            EventKind::Crashed | EventKind::Paused | EventKind::Resumed | EventKind::WriteFailed | EventKind::Acted => true,
+            _ => false,
         }
-        matches!(event.kind, Lost | Crashed | Started | Paused | Resumed | WriteFailed | Acted)
     }
 
     /// The reason that the verdict is open: a participant is in doubt, and a fault may be the cause.
     pub(super) fn blocked(&self, world: &World<impl Deployment>, ledger: &Ledger) -> Option<Note> {
-        let &(number, participant) = ledger.doubts.first()?;
-        let (since_us, _) = ledger.entry(number)?.doubt_us()?;
-        let loss = (self.last_loss_us >= Some(since_us)).then_some((&notes::BLOCKED_NETWORK, None));
-        let (number, participant) = (number.into(), participant.0.into());
-        Some(match self.lasting_fault(world).or(loss)? {
-            (kind, Some(server)) => Note::new(kind, [number, participant, server.0.into()]),
-            (kind, None) => Note::new(kind, [number, participant]),
+        let &(transaction, participant) = ledger.doubts.first()?;
+        let (since_us, _) = ledger.entry(transaction)?.doubt_us()?;
+        let has_lost_message = self.last_loss_us.is_some_and(|lost_us| lost_us >= since_us);
+        let obstacle = match self.lasting_fault(world) {
+            Some(obstacle) => obstacle,
+            None if has_lost_message => Obstacle::Network,
+            None => return None,
+        };
+        Some(match obstacle {
+            Obstacle::Server { server, reason } => Note::new(reason, [transaction.into(), participant.0.into(), server.0.into()]),
+            Obstacle::Network => Note::new(&notes::BLOCKED_NETWORK, [transaction.into(), participant.0.into()]),
         })
     }
 
-    /// A fault of the servers or of the links between them that has not ended, with the server if it has one.
-    fn lasting_fault(&self, world: &World<impl Deployment>) -> Option<(&'static NoteKind, Option<NodeId>)> {
-        let kernel = world.kernel();
-        let of_server = |server: NodeId| {
-            let is_slow = kernel.node(server).is_some_and(|state| state.slow.is_some());
-            let kind = match world.process(server) {
-                _ if self.without_log.contains(server) => &notes::BLOCKED_LOG_LOST,
-                Process::Running if !is_slow => return None,
-                Process::Running | Process::Paused => &notes::BLOCKED_STALLED,
-                _ => &notes::BLOCKED_DOWN,
-            };
-            Some((kind, Some(server)))
-        };
-        let mut links = servers(world).flat_map(|from| servers(world).map(move |to| (from, to)));
-        let is_blocked = |link| kernel.links.is_cut(link) || kernel.links.is_held(link);
-        servers(world).find_map(of_server).or_else(|| links.any(is_blocked).then_some((&notes::BLOCKED_NETWORK, None)))
+    /// A fault of the servers, or else of the links between them, that has not ended.
+    fn lasting_fault(&self, world: &World<impl Deployment>) -> Option<Obstacle> {
+        for server in servers(world) {
+            if let Some(reason) = self.server_fault(server, world) {
+                return Some(Obstacle::Server { server, reason });
+            }
+        }
+        let links = &world.kernel().links;
+        for from in servers(world) {
+            for to in servers(world) {
+                if links.is_cut((from, to)) || links.is_held((from, to)) {
+                    return Some(Obstacle::Network);
+                }
+            }
+        }
+        None
     }
+
+    /// The note for a server that has lost its log, or is slow, paused or down.
+    fn server_fault(&self, server: NodeId, world: &World<impl Deployment>) -> Option<&'static NoteKind> {
+        if self.without_log.contains(server) {
+            return Some(&notes::BLOCKED_LOG_LOST);
+        }
+        let is_slow = world.kernel().node(server).is_some_and(|state| state.slow.is_some());
+        match world.process(server) {
+            Process::Running if !is_slow => None,
+            Process::Running | Process::Paused => Some(&notes::BLOCKED_STALLED),
+            _ => Some(&notes::BLOCKED_DOWN),
+        }
+    }
+}
+
+/// Reports a doubt that does not end. The evidence is the vote with which it began.
+fn report(doubt: OldestDoubt, event: &Event, ledger: &Ledger, violations: &mut Violations) {
+    let OldestDoubt { transaction, participant, .. } = doubt;
+    let note = Note::new(&notes::DOUBT_VIOLATED, [event.at_us, transaction.into(), participant.0.into()]);
+    let vote = ledger.entry(transaction).and_then(|entry| entry.parts.get(participant.index())?.vote);
+    let evidence = vote.map(|vote| vote.event);
+    violations.at(PropertyId::DoubtEnds, event, note, evidence.as_slice(), &[participant]);
 }
 
 /// The due times of the servers' timers and writes, and of all messages that are on their way.
