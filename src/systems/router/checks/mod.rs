@@ -115,7 +115,8 @@ impl<D: Deployment<Node = Role>> Checker<D> for RouterChecks {
             }
             Role::Dns(dns) => {
                 let unsaved = world.hosts()[node.index()].disk.pending().map(|write| write.record.summary());
-                self.votes.step(event, config, now_us, (dns, unsaved.len() == 0), violations);
+                let is_saved = unsaved.len() == 0;
+                self.votes.step(event, config, now_us, dns, is_saved, violations);
                 if let Some(answered) = dns.last() {
                     self.answers.answer(event, config, (answered, dns.healthy()), unsaved, violations);
                 }

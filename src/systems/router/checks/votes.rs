@@ -13,6 +13,9 @@ use crate::systems::router::core::config::{Config, Regions};
 use crate::systems::router::core::dns::Dns;
 use crate::systems::router::core::message::Kind;
 
+/// The number of its own intervals after which a silent checker stops counting.
+const SILENT_INTERVALS: u64 = 3;
+
 /// The reports that have reached DNS.
 #[derive(Clone, Debug)]
 pub(super) struct Votes {
@@ -26,6 +29,26 @@ pub(super) struct Votes {
 
 encode_fields!(Votes { heard => items(heard), healthy, is_saved });
 
+/// The votes of the checkers that count at one moment.
+#[derive(Default)]
+struct Tally {
+    /// By region, the checkers that report it healthy.
+    votes: [u32; u32::BITS as usize],
+    /// The checkers that report, including the unheard ones.
+    checkers: u32,
+    /// The checkers that DNS has not heard since its recent start.
+    unheard: u32,
+}
+
+impl Tally {
+    /// Whether the votes justify this health of a region. Unheard checkers may count for it or against it.
+    fn allows(&self, region: u8, is_healthy: bool, config: &Config) -> bool {
+        let is_enough = |votes: u32| 100 * votes > config.healthy_percent * self.checkers;
+        let votes = self.votes[usize::from(region)];
+        is_healthy == is_enough(votes) || is_healthy == is_enough(votes + self.unheard)
+    }
+}
+
 impl Votes {
     pub(super) fn new(config: &Config) -> Votes {
         Votes { heard: vec![(0, None); config.checkers.len()], healthy: config.all_regions(), is_saved: true }
@@ -36,50 +59,74 @@ impl Votes {
         self.healthy
     }
 
-    /// DNS did something, and has no write under way if `is_saved`.
+    /// Checks the health of all regions after a step of DNS. `is_saved` says that DNS has no write under way.
     pub(super) fn step(
         &mut self,
         event: &Event,
         config: &Config,
         now_us: u64,
-        (dns, is_saved): (&Dns, bool),
+        dns: &Dns,
+        is_saved: bool,
         violations: &mut Violations,
     ) {
         let before = std::mem::replace(&mut self.healthy, dns.healthy());
         let was_saved = std::mem::replace(&mut self.is_saved, is_saved);
         if event.kind == EventKind::Started {
             self.heard.fill((now_us, None));
-            if let Some(region) = self.healthy.without(before).iter().next().filter(|_| was_saved) {
-                let node = config.region(region);
-                let note = Note::new(&notes::HEALTH_BY_VOTES_VIOLATED_FORGOT, [event.at_us, node.0.into()]);
-                violations.at(PropertyId::HealthByVotes, event, note, &[], &[node]);
+            if was_saved {
+                self.check_restart(before, event, config, violations);
             }
             return;
         }
-        if let Some(checker) = config.checker_at(event.peer).filter(|_| event.delivers(Kind::Report)) {
+        if event.delivers(Kind::Report)
+            && let Some(checker) = config.checker_at(event.peer)
+        {
             self.heard[checker] = (now_us, Some(dns.reports()[checker]));
         }
-        // By region, the votes for it; and the checkers that report, or may.
-        let (mut votes, mut checkers, mut unheard) = ([0; u32::BITS as usize], 0, 0);
-        for ((at_us, report), checker) in self.heard.iter().zip(&config.checkers) {
-            if now_us.saturating_sub(*at_us) < 3 * checker.interval_us {
-                checkers += 1;
-                unheard += u32::from(report.is_none());
-                report.unwrap_or_default().iter().for_each(|region| votes[usize::from(region)] += 1);
+        self.check_health(before, &self.tally(config, now_us), event, config, violations);
+    }
+
+    /// Checks that a restart has made no region healthy. `before` has the healthy regions as DNS had saved them.
+    fn check_restart(&self, before: Regions, event: &Event, config: &Config, violations: &mut Violations) {
+        let Some(region) = self.healthy.without(before).iter().next() else { return };
+        let node = config.region(region);
+        let note = Note::new(&notes::HEALTH_BY_VOTES_VIOLATED_FORGOT, [event.at_us, node.0.into()]);
+        violations.at(PropertyId::HealthByVotes, event, note, &[], &[node]);
+    }
+
+    /// Counts the latest report of each checker that has not been silent for too long. `now_us` is on DNS's clock.
+    fn tally(&self, config: &Config, now_us: u64) -> Tally {
+        let mut tally = Tally::default();
+        for (&(heard_us, report), checker) in self.heard.iter().zip(&config.checkers) {
+            if now_us.saturating_sub(heard_us) >= SILENT_INTERVALS * checker.interval_us {
+                continue;
+            }
+            tally.checkers += 1;
+            let Some(healthy) = report else {
+                tally.unheard += 1;
+                continue;
+            };
+            for region in healthy.iter() {
+                tally.votes[usize::from(region)] += 1;
             }
         }
-        let is_enough = |votes: u32| 100 * votes > config.healthy_percent * checkers;
+        tally
+    }
+
+    /// Checks that each region's health follows from the votes. If no checker reports, it must stay as it was `before` the step.
+    fn check_health(&self, before: Regions, tally: &Tally, event: &Event, config: &Config, violations: &mut Violations) {
         for region in config.all_regions().iter() {
-            let (votes, is_healthy) = (votes[usize::from(region)], self.healthy.has(region));
-            let is_right = match checkers {
-                0 => is_healthy == before.has(region),
-                _ => is_healthy == is_enough(votes) || is_healthy == is_enough(votes + unheard),
-            };
-            if !is_right {
-                let node = config.region(region);
-                let args = [event.at_us, node.0.into(), votes.into(), (checkers - unheard).into()];
-                violations.at(PropertyId::HealthByVotes, event, Note::new(&notes::HEALTH_BY_VOTES_VIOLATED, args), &[], &[node]);
+            let is_healthy = self.healthy.has(region);
+            let is_right =
+                if tally.checkers == 0 { is_healthy == before.has(region) } else { tally.allows(region, is_healthy, config) };
+            if is_right {
+                continue;
             }
+            let node = config.region(region);
+            let votes = tally.votes[usize::from(region)];
+            let heard = tally.checkers - tally.unheard;
+            let note = Note::new(&notes::HEALTH_BY_VOTES_VIOLATED, [event.at_us, node.0.into(), votes.into(), heard.into()]);
+            violations.at(PropertyId::HealthByVotes, event, note, &[], &[node]);
         }
     }
 }
