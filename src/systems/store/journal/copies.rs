@@ -1,9 +1,8 @@
 //! The recent past of the replicas' copies and of the messages that carry them, for the lane view.
-//!
-//! It is saved in every checkpoint, but enters no verdict and no fingerprint.
 
 use crate::base::{Chunked, EventId, NodeId, OpId};
 use crate::sim::World;
+use crate::sim::kernel::Flight;
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::store::checks::AnyStore;
 use crate::systems::store::core::ap::{self, Object};
@@ -91,20 +90,23 @@ impl Journal {
         self.base.values().chain(self.entries.iter())
     }
 
+    /// Records the message that an event ends, and the copies and messages that its step produces.
     pub(crate) fn step(&mut self, event: &Event, world: &World<impl AnyStore>) {
         if matches!(event.kind, EventKind::Delivered | EventKind::Lost) {
             self.push(event, Fact::Ended(event.item, event.kind == EventKind::Delivered));
         }
-        if let Some(node) = event.node().filter(|_| event.kind.is_step()) {
+        if event.kind.is_step()
+            && let Some(node) = event.node()
+        {
             self.record_copies(event, node, world.core(node));
-            self.record_sends(event, world);
+            self.record_sends(event, node, world);
         }
         if self.entries.len() >= 2 * KEPT {
             self.trim();
         }
     }
 
-    /// Folds the oldest entries into the base.
+    /// Bounds the journal by folding its oldest entries into the base. Their copies remain, and their messages are dropped.
     fn trim(&mut self) {
         self.complete_from_us = self.entries[KEPT].at_us;
         let base = Arc::make_mut(&mut self.base);
@@ -114,11 +116,15 @@ impl Journal {
                     base.retain(|(owner, _), _| *owner != node);
                     base.insert((node, None), entry.clone());
                 }
-                Fact::Holds(node, key, _) => _ = base.insert((node, Some(key)), entry.clone()),
-                _ => {}
+                Fact::Holds(node, key, _) => {
+                    base.insert((node, Some(key)), entry.clone());
+                }
+                Fact::Sent(_) | Fact::Ended(..) => {}
             }
         }
-        base.values_mut().for_each(|entry| entry.at_us = self.complete_from_us);
+        for entry in base.values_mut() {
+            entry.at_us = self.complete_from_us;
+        }
         self.entries.remove_front(KEPT);
     }
 
@@ -126,48 +132,98 @@ impl Journal {
         self.entries.push(Entry { at_us: event.at_us, event: event.id, fact });
     }
 
+    /// Records the copies that a replica's step may have changed.
     fn record_copies(&mut self, event: &Event, id: NodeId, node: &Node) {
         if event.kind == EventKind::Started {
-            self.push(event, Fact::Started(id));
+            self.record_start(event, id, node);
+            return;
         }
-        let record = |key| self.push(event, Fact::Holds(id, key, held(node, key)));
-        match (node, event.kind) {
-            (Node::Ap(ap::Node::Replica(replica)), EventKind::Started) => {
-                replica.objects().map(|(key, _)| key).chain(replica.hints().map(|(_, key, _)| key)).for_each(record);
+        match node {
+            Node::Ap(ap::Node::Replica(replica)) => {
+                for change in replica.changes() {
+                    self.record_copy(event, id, node, change.key);
+                }
             }
-            (Node::Ap(ap::Node::Replica(replica)), _) => replica.changes().iter().map(|change| change.key).for_each(record),
-            (Node::Cp(cp::Node::Replica(replica)), EventKind::Started) => replica.entries().map(|(key, _)| key).for_each(record),
-            (Node::Cp(cp::Node::Replica(_)), EventKind::Persisted) => [event.detail].into_iter().for_each(record),
-            (Node::Cp(cp::Node::Replica(replica)), _) => replica.last_unsaved_key().into_iter().for_each(record),
+            Node::Cp(cp::Node::Replica(replica)) => {
+                // A value is recorded when it is pending, and again when it is on disk. The figure of that write is its key.
+                let changed_key =
+                    if event.kind == EventKind::Persisted { Some(event.figure()) } else { replica.last_unsaved_key() };
+                if let Some(key) = changed_key {
+                    self.record_copy(event, id, node, key);
+                }
+            }
             _ => {}
         }
     }
 
-    fn record_sends(&mut self, event: &Event, world: &World<impl AnyStore>) {
-        for (index, &slot) in world.launched().iter().enumerate() {
-            // A slot is listed once for each use, and a user's action adds to the list of the previous step.
-            let is_new = |sent_us| sent_us == event.at_us && !world.launched()[..index].contains(&slot);
-            let flight = world.kernel().flight(slot).filter(|it| Some(it.envelope.from) == event.node() && is_new(it.sent_us));
-            let (Some(flight), Some(message)) = (flight, world.payload(slot)) else { continue };
-            let (from, to) = (flight.envelope.from, flight.envelope.to);
-            let mut record = |key, content| self.push(event, Fact::Sent(Sent { id: flight.id, key, content }));
-            match message {
-                Message::Cp(message) => {
-                    record(message.key, Content::Phase(OpId { client: from.max(to), n: message.request }, message.body));
+    /// Records a node's start, followed by all copies and hints that it has read from its disk.
+    fn record_start(&mut self, event: &Event, id: NodeId, node: &Node) {
+        self.push(event, Fact::Started(id));
+        match node {
+            Node::Ap(ap::Node::Replica(replica)) => {
+                for (key, _) in replica.objects() {
+                    self.record_copy(event, id, node, key);
                 }
-                Message::Ap(ap::Message(body)) => match body {
-                    ap::Body::Call(call) => record(call.request.key, Content::Call(OpId { client: from, n: call.n })),
-                    ap::Body::Replicate { key, object, .. }
-                    | ap::Body::Repair { key, object }
-                    | ap::Body::Handoff { key, object } => {
+                for (_, key, _) in replica.hints() {
+                    self.record_copy(event, id, node, key);
+                }
+            }
+            Node::Cp(cp::Node::Replica(replica)) => {
+                for (key, _) in replica.entries() {
+                    self.record_copy(event, id, node, key);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn record_copy(&mut self, event: &Event, id: NodeId, node: &Node, key: u32) {
+        self.push(event, Fact::Holds(id, key, held(node, key)));
+    }
+
+    /// Records each message that a node has sent in this step.
+    fn record_sends(&mut self, event: &Event, sender: NodeId, world: &World<impl AnyStore>) {
+        let slots = world.launched();
+        for (index, &slot) in slots.iter().enumerate() {
+            let Some(flight) = world.kernel().flight(slot) else { continue };
+            // A user's action adds to the list of the previous step.
+            if flight.envelope.from != sender || flight.sent_us != event.at_us {
+                continue;
+            }
+            // A slot is listed once for each use, but holds only its latest message.
+            if slots[..index].contains(&slot) {
+                continue;
+            }
+            if let Some(message) = world.payload(slot) {
+                self.record_message(event, flight, message);
+            }
+        }
+    }
+
+    /// Records a message once for each key whose request or copy it carries.
+    fn record_message(&mut self, event: &Event, flight: &Flight, message: &Message) {
+        let sender = flight.envelope.from;
+        let mut record = |key, content| self.push(event, Fact::Sent(Sent { id: flight.id, key, content }));
+        match message {
+            Message::Cp(message) => {
+                // One end of the link is the client, and clients are numbered after the replicas.
+                let client = sender.max(flight.envelope.to);
+                record(message.key, Content::Phase(OpId { client, n: message.request }, message.body));
+            }
+            Message::Ap(ap::Message(body)) => match body {
+                ap::Body::Call(call) => record(call.request.key, Content::Call(OpId { client: sender, n: call.n })),
+                ap::Body::Replicate { key, object, .. }
+                | ap::Body::Repair { key, object }
+                | ap::Body::Handoff { key, object } => {
+                    record(*key, Content::Copy(object.clone()));
+                }
+                ap::Body::Exchange { objects, .. } => {
+                    for (key, object) in objects.iter() {
                         record(*key, Content::Copy(object.clone()));
                     }
-                    ap::Body::Exchange { objects, .. } => {
-                        objects.iter().for_each(|(key, object)| record(*key, Content::Copy(object.clone())));
-                    }
-                    _ => {}
-                },
-            }
+                }
+                _ => {}
+            },
         }
     }
 }
