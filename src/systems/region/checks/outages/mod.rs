@@ -1,4 +1,6 @@
 //! Outages of regions, with the moments from which the RTO follows.
+//!
+//! The ledger needs them to tell whether a write is lost, so they belong to the checks and not to the journal.
 
 mod parts;
 mod reach;
@@ -93,9 +95,31 @@ impl Outage {
     /// The end of the outage's bands in the time bar; `None` while they grow. A failover has bands even if no user stalled.
     pub(crate) fn bands_end_us(&self) -> Option<u64> {
         match self.recovery {
-            Recovery::NoUserStalled => Some(self.failover.map_or(self.since_us, |it| it.promoted_us)).filter(|us| *us != NOT_YET),
+            Recovery::NoUserStalled => match self.failover {
+                None => Some(self.since_us),
+                Some(Failover { promoted_us: NOT_YET, .. }) => None,
+                Some(failover) => Some(failover.promoted_us),
+            },
             Recovery::Pending => None,
             Recovery::At(at_us) => Some(at_us),
+        }
+    }
+
+    /// Notes the first moment at which DNS finds the region unhealthy, a new writer is ready, and the outage is over.
+    /// `has_executor` says whether any region executes writes.
+    fn note_milestones(&mut self, healthy_in_dns: Regions, has_executor: bool, now_us: u64) {
+        let is_back = self.until_us.is_some();
+        if !is_back && !healthy_in_dns.has(self.region) {
+            self.noticed_us.get_or_insert(now_us);
+        }
+        if !has_executor {
+            return;
+        }
+        if let Some(failover) = &mut self.failover {
+            failover.promoted_us = failover.promoted_us.min(now_us);
+        }
+        if is_back {
+            self.over_us = self.over_us.min(now_us);
         }
     }
 }
@@ -120,25 +144,41 @@ pub(crate) struct Outages {
 /// Reading.
 impl Outages {
     pub(super) fn new() -> Outages {
-        let (all, lasting, waiting, stalls) = Default::default();
-        Outages { all, lasting, calm_us: 0, waiting, stalls, harmful: None, named: Assignment::FIRST }
+        Outages {
+            all: Chunked::default(),
+            lasting: Vec::new(),
+            calm_us: 0,
+            waiting: BTreeMap::new(),
+            stalls: Vec::new(),
+            harmful: None,
+            named: Assignment::FIRST,
+        }
     }
 
     /// The outage whose RTO is shown: the latest, unless it began while users were stalled by an earlier one.
     pub(crate) fn current(&self) -> Option<&Outage> {
         let latest = self.all.last()?;
-        let overlaps = |earlier: &&Outage| !matches!(earlier.recovery, Recovery::At(at_us) if at_us <= latest.since_us);
-        self.harmful.map(|at| &self.all[at]).filter(overlaps).or(Some(latest))
+        let Some(index) = self.harmful else { return Some(latest) };
+        let harmful = &self.all[index];
+        match harmful.recovery {
+            Recovery::At(recovered_us) if recovered_us <= latest.since_us => Some(latest),
+            _ => Some(harmful),
+        }
     }
 
     /// The current outage or, if that is only a failover, the latest one in which a region failed.
     pub(crate) fn latest_failure(&self) -> Option<&Outage> {
-        self.current().into_iter().chain((0..self.all.len()).rev().map(|at| &self.all[at])).find(|outage| outage.has_failed)
+        let current = self.current()?;
+        if current.has_failed {
+            return Some(current);
+        }
+        let mut newest_first = (0..self.all.len()).rev().map(|index| &self.all[index]);
+        newest_first.find(|outage| outage.has_failed)
     }
 
     /// The index of the outage from which a region is not back.
     fn open(&self, region: u8) -> Option<usize> {
-        self.lasting.iter().copied().find(|at| self.all[*at].region == region && self.all[*at].until_us.is_none())
+        self.lasting.iter().copied().find(|index| self.all[*index].region == region && self.all[*index].until_us.is_none())
     }
 
     pub(super) fn is_out(&self, region: u8) -> bool {
@@ -158,11 +198,13 @@ impl Outages {
 
 /// Recording.
 impl Outages {
+    /// Begins, advances and ends outages after an event.
     pub(super) fn step(&mut self, event: &Event, config: &Config, world: &World<impl AnyRegions>) {
-        if !matches!(
+        let is_routine = matches!(
             event.kind,
             EventKind::Delivered | EventKind::TimerFired | EventKind::Persisted | EventKind::Invoked | EventKind::Lost
-        ) {
+        );
+        if !is_routine {
             self.follow_regions(event.at_us, config, world);
         }
         if event.node() == Some(Config::CONTROLLER) {
@@ -175,14 +217,17 @@ impl Outages {
     }
 
     /// Changes an outage. Checkpoints go on sharing one that stays the same.
-    fn update(&mut self, at: usize, change: impl FnOnce(&mut Outage)) {
-        let mut outage = self.all[at];
+    fn update(&mut self, index: usize, change: impl FnOnce(&mut Outage)) {
+        let mut outage = self.all[index];
         change(&mut outage);
-        if outage != self.all[at] {
-            self.all.get_mut(at).into_iter().for_each(|known| *known = outage);
+        if outage != self.all[index]
+            && let Some(stored) = self.all.get_mut(index)
+        {
+            *stored = outage;
         }
     }
 
+    /// Adds a lasting outage, and returns its index.
     fn begin(&mut self, outage: Outage) -> usize {
         self.calm_us = NOT_YET;
         self.lasting.push(self.all.len());
@@ -190,18 +235,27 @@ impl Outages {
         self.all.len() - 1
     }
 
+    /// Begins an outage for each region that has stopped or is cut off, and notes when such a region is back.
     fn follow_regions(&mut self, now_us: u64, config: &Config, world: &World<impl AnyRegions>) {
         // Of regions that fail together, the writer comes last, so that its outage is shown.
         let writer = self.named.writer;
         for region in config.regions().set(writer, false).iter().chain([writer]) {
             let is_stopped = reach::is_stopped(region, config, world);
             let has_failed = is_stopped || is_cut_off(region, config, world);
-            let Some(at) = self.open(region).or_else(|| has_failed.then(|| self.begin(Outage::new(region, now_us)))) else {
-                continue;
+            let index = match self.open(region) {
+                Some(index) => index,
+                None if has_failed => self.begin(Outage::new(region, now_us)),
+                None => continue,
             };
-            self.update(at, |outage| {
-                outage.until_us = (!has_failed).then_some(now_us);
-                outage.stopped_us = is_stopped.then(|| outage.stopped_us.unwrap_or(now_us));
+            self.update(index, |outage| {
+                if !has_failed {
+                    outage.until_us = Some(now_us);
+                }
+                if is_stopped {
+                    outage.stopped_us.get_or_insert(now_us);
+                } else {
+                    outage.stopped_us = None;
+                }
             });
         }
     }
@@ -209,35 +263,46 @@ impl Outages {
     /// Notes a failover in the outage of the old writer, in later ones, and in the one that is stalling users.
     fn follow_controller(&mut self, event: &Event, world: &World<impl AnyRegions>) {
         let Node::Controller(controller) = world.core(Config::CONTROLLER) else { return };
-        let (old, at_us) = (std::mem::replace(&mut self.named, controller.assignment()), event.at_us);
-        if self.named.epoch <= old.epoch || !self.named.is_forced {
+        let old = std::mem::replace(&mut self.named, controller.assignment());
+        let is_failover = self.named.epoch > old.epoch && self.named.is_forced;
+        if !is_failover {
             return;
         }
-        let of_working_writer = Outage { until_us: Some(at_us), has_failed: false, ..Outage::new(old.writer, at_us) };
-        let own = self.open(old.writer).unwrap_or_else(|| self.begin(of_working_writer));
+        let at_us = event.at_us;
+        let writers_outage = match self.open(old.writer) {
+            Some(index) => index,
+            // The old writer works, so the failover itself is the outage.
+            None => self.begin(Outage { until_us: Some(at_us), has_failed: false, ..Outage::new(old.writer, at_us) }),
+        };
         let failover = Failover { at_us, is_automatic: event.kind != EventKind::Acted, promoted_us: NOT_YET };
-        let stalling = self.harmful.filter(|_| !self.stalls.is_empty());
-        for at in self.lasting.clone().into_iter().filter(|at| *at >= own).chain(stalling) {
-            self.update(at, |outage| _ = outage.failover.get_or_insert(failover));
+        for index in self.lasting.clone() {
+            if index >= writers_outage {
+                self.note_failover(index, failover);
+            }
+        }
+        if !self.stalls.is_empty()
+            && let Some(index) = self.harmful
+        {
+            self.note_failover(index, failover);
         }
     }
 
+    /// Notes a failover in an outage, which keeps only its first one.
+    fn note_failover(&mut self, index: usize, failover: Failover) {
+        self.update(index, |outage| {
+            outage.failover.get_or_insert(failover);
+        });
+    }
+
+    /// Advances the lasting outages and the latest one that has stalled users, and takes those that are over off the list.
     fn follow_lasting(&mut self, now_us: u64, config: &Config, world: &World<impl AnyRegions>) {
         let Node::Routing(Role::Dns(dns), _) = world.core(Routing::DNS) else { return };
-        let (has_executor, mut lasting) = (!self.executors(config, world).is_empty(), std::mem::take(&mut self.lasting));
-        for at in lasting.iter().copied().chain(self.harmful) {
-            self.update(at, |outage| {
-                let is_back = outage.until_us.is_some();
-                outage.noticed_us = outage.noticed_us.or((!is_back && !dns.healthy().has(outage.region)).then_some(now_us));
-                if let Some(failover) = outage.failover.as_mut().filter(|_| has_executor) {
-                    failover.promoted_us = failover.promoted_us.min(now_us);
-                }
-                if is_back && has_executor {
-                    outage.over_us = outage.over_us.min(now_us);
-                }
-            });
+        let has_executor = !self.executors(config, world).is_empty();
+        let mut lasting = std::mem::take(&mut self.lasting);
+        for index in lasting.iter().copied().chain(self.harmful) {
+            self.update(index, |outage| outage.note_milestones(dns.healthy(), has_executor, now_us));
         }
-        lasting.retain(|at| self.all[*at].over_us == NOT_YET);
+        lasting.retain(|index| self.all[*index].over_us == NOT_YET);
         self.calm_us = if lasting.is_empty() { now_us } else { NOT_YET };
         self.lasting = lasting;
     }

@@ -17,7 +17,11 @@ use crate::systems::router::core::config::{Config as Routing, Regions};
 const AFTERMATH_US: u64 = RESEND_US;
 
 /// A user, and the home region of its writes in that mode. Writes to one home may stall while others succeed.
-type WritePath = (NodeId, Option<u8>);
+#[derive(Clone, Copy, Debug, PartialEq)]
+struct WritePath {
+    user: NodeId,
+    home: Option<u8>,
+}
 
 /// A write that has not returned. Times are microseconds.
 #[derive(Clone, Copy, Debug)]
@@ -41,105 +45,212 @@ pub(super) struct Stall {
     needs_reply: bool,
 }
 
+/// The reasons why the stalled users cannot write.
+#[derive(Default)]
+struct Reasons {
+    /// The obstacle that no answer of DNS would remove.
+    obstacle: Option<Part>,
+    /// Whether another answer of DNS would help some stalled user.
+    is_misrouted: bool,
+}
+
+impl Waiting {
+    /// The write that a user invokes in this event, if any.
+    fn invoked(user: NodeId, event: &Event, config: &Config, world: &World<impl AnyRegions>) -> Option<Waiting> {
+        if event.kind != EventKind::Invoked {
+            return None;
+        }
+        let operations = world.history().operations();
+        let Request::Data { op, target, .. } = operations.last()?.request else { return None };
+        if op.is_read() {
+            return None;
+        }
+        let home = if config.settings.mode == Mode::HomeRegion { Some(config.home(op.key().0)) } else { None };
+        let path = WritePath { user, home };
+        Some(Waiting { place: operations.len() - 1, path, target, invoked_us: event.at_us, served_us: None })
+    }
+
+    fn has_returned(&self, world: &World<impl AnyRegions>) -> bool {
+        world.history().operations()[self.place].returned.is_some()
+    }
+
+    fn is_acknowledged(&self, world: &World<impl AnyRegions>) -> bool {
+        matches!(world.history().operations()[self.place].returned, Some((.., Outcome::Ok(_))))
+    }
+
+    /// Whether the write has waited long enough for its user to send it again.
+    fn is_repeated(&self, now_us: u64) -> bool {
+        now_us >= self.invoked_us + RESEND_US
+    }
+
+    /// Whether the write began early enough to be delayed by an outage that was over at `over_us`.
+    fn may_have_hit(&self, over_us: u64) -> bool {
+        self.invoked_us < over_us.saturating_add(AFTERMATH_US)
+    }
+}
+
+impl Stall {
+    /// The region to which the user sends its writes: the one that the request names, or else the one from DNS.
+    fn region(&self, config: &Config, world: &World<impl AnyRegions>) -> Option<u8> {
+        let Node::User(user) = world.core(self.path.user) else { return None };
+        let node = self.target.or(user.region())?;
+        config.routing.region_at(node)
+    }
+}
+
 impl Outages {
-    /// Follows a user's writes through one of its steps.
+    /// Follows a user's writes through one of its steps. An acknowledgment ends a stall, and a repeat or a timeout begins one.
     pub(in super::super) fn user_step(&mut self, user: NodeId, event: &Event, config: &Config, world: &World<impl AnyRegions>) {
-        let (operations, now_us) = (world.history().operations(), event.at_us);
-        let mut writes = self.waiting.remove(&user).filter(|_| event.kind != EventKind::Started).unwrap_or_default();
-        if let Some(Request::Data { op, target, .. }) = operations.last().map(|operation| operation.request)
-            && event.kind == EventKind::Invoked
-            && !op.is_read()
-        {
-            let path = (user, (config.settings.mode == Mode::HomeRegion).then(|| config.home(op.key().0)));
-            writes.push(Waiting { place: operations.len() - 1, path, target, invoked_us: now_us, served_us: None });
+        let now_us = event.at_us;
+        let mut writes = self.waiting.remove(&user).unwrap_or_default();
+        if event.kind == EventKind::Started {
+            // A restarted user has forgotten its requests.
+            writes.clear();
         }
-        let outcome = |write: &Waiting| operations[write.place].returned.as_ref().map(|(.., outcome)| outcome);
-        let is_repeated = |write: &Waiting| now_us >= write.invoked_us + RESEND_US;
-        if let Some(at) = writes.iter().position(|write| matches!(outcome(write), Some(Outcome::Ok(_)))) {
-            let replied = writes.remove(at);
-            let is_served =
-                |write: &Waiting| write.path == replied.path && (write.place < replied.place || is_repeated(&replied));
-            writes.iter_mut().filter(|write| is_served(write)).for_each(|write| _ = write.served_us.get_or_insert(now_us));
-            self.end_stalls(|stall| stall.path == replied.path, now_us);
+        if let Some(write) = Waiting::invoked(user, event, config, world) {
+            writes.push(write);
         }
-        for write in writes.iter().filter(|write| is_repeated(write) || outcome(write).is_some()) {
-            self.stall(write, outcome(write).is_some());
+        if let Some(index) = writes.iter().position(|write| write.is_acknowledged(world)) {
+            let acknowledged = writes.remove(index);
+            mark_served(&mut writes, &acknowledged, now_us);
+            self.end_stalls(|stall| stall.path == acknowledged.path, now_us);
         }
-        writes.retain(|write| outcome(write).is_none());
+        for write in &writes {
+            let has_timed_out = write.has_returned(world);
+            if has_timed_out || write.is_repeated(now_us) {
+                self.stall(write, has_timed_out);
+            }
+        }
+        writes.retain(|write| !write.has_returned(world));
         self.waiting.insert(user, writes);
     }
 
     /// Counts a write that had to be repeated or has timed out. If its user was served meanwhile, the stall has already ended.
     fn stall(&mut self, write: &Waiting, has_timed_out: bool) {
-        let may_have_hit = |over_us: u64| write.invoked_us < over_us.saturating_add(AFTERMATH_US);
+        // The first stall chooses the outage. Those that overlap it count against the same one.
         if self.stalls.is_empty() {
-            let was_stalling = |at: &usize| matches!(self.all[*at].recovery, Recovery::At(at_us) if write.invoked_us < at_us);
-            let latest = || (0..self.all.len()).rev().find(|at| may_have_hit(self.all[*at].over_us));
-            let cause = may_have_hit(self.calm_us).then(|| self.harmful.filter(was_stalling).or_else(latest)).flatten();
-            let Some(at) = cause.filter(|at| write.served_us.is_none_or(|us| us > self.all[*at].since_us)) else { return };
-            self.harmful = Some(at);
-            self.update(at, |outage| {
-                outage.recovery = match (write.served_us, outage.recovery) {
-                    (None, _) => Recovery::Pending,
-                    (Some(served_us), Recovery::At(at_us)) => Recovery::At(at_us.max(served_us)),
-                    (Some(served_us), _) => Recovery::At(served_us),
-                }
-            });
+            let Some(index) = self.cause_of(write) else { return };
+            let was_served_before_outage = write.served_us.is_some_and(|served_us| served_us <= self.all[index].since_us);
+            if was_served_before_outage {
+                return;
+            }
+            self.blame(index, write);
         }
         if write.served_us.is_some() {
             return;
         }
-        let needs_reply = has_timed_out && !may_have_hit(self.calm_us);
+        let needs_reply = has_timed_out && !write.may_have_hit(self.calm_us);
         match self.stalls.iter_mut().find(|stall| stall.path == write.path) {
             Some(stall) => stall.needs_reply |= needs_reply,
             None => self.stalls.push(Stall { path: write.path, target: write.target, needs_reply }),
         }
     }
 
+    /// The index of the outage that explains a stalled write. That is the last one that stalled users, if the write began before
+    /// they recovered. Otherwise it is the latest one that the write may have hit.
+    fn cause_of(&self, write: &Waiting) -> Option<usize> {
+        if !write.may_have_hit(self.calm_us) {
+            return None;
+        }
+        if let Some(index) = self.harmful
+            && let Recovery::At(recovered_us) = self.all[index].recovery
+            && write.invoked_us < recovered_us
+        {
+            return Some(index);
+        }
+        (0..self.all.len()).rev().find(|index| write.may_have_hit(self.all[*index].over_us))
+    }
+
+    /// Counts a stalled write against an outage, whose recovery then lasts at least until the write's user is served.
+    fn blame(&mut self, index: usize, write: &Waiting) {
+        self.harmful = Some(index);
+        let recovery = match (write.served_us, self.all[index].recovery) {
+            (None, _) => Recovery::Pending,
+            (Some(served_us), Recovery::At(recovered_us)) => Recovery::At(recovered_us.max(served_us)),
+            (Some(served_us), _) => Recovery::At(served_us),
+        };
+        self.update(index, |outage| outage.recovery = recovery);
+    }
+
+    /// Removes the stalls that have ended. The end of the last one is the recovery from their outage.
     fn end_stalls(&mut self, has_ended: impl Fn(&Stall) -> bool, now_us: u64) {
-        let was_stalled = !self.stalls.is_empty();
+        if self.stalls.is_empty() {
+            return;
+        }
         self.stalls.retain(|stall| !has_ended(stall));
-        if let Some(at) = self.harmful.filter(|_| was_stalled && self.stalls.is_empty()) {
-            self.update(at, |outage| outage.recovery = Recovery::At(now_us));
+        if self.stalls.is_empty()
+            && let Some(index) = self.harmful
+        {
+            self.update(index, |outage| outage.recovery = Recovery::At(now_us));
         }
     }
 
     /// Ends the stalls of idle users once all outages are over, and notes what the other stalled users are waiting for.
     pub(super) fn follow_stalls(&mut self, now_us: u64, config: &Config, world: &World<impl AnyRegions>) {
-        let Some(at) = self.harmful else { return };
+        let Some(index) = self.harmful else { return };
         if self.lasting.is_empty() {
-            let is_idle = |user| world.history().latest(user).all(|operation| operation.returned.is_some());
-            self.end_stalls(|stall| !stall.needs_reply && is_idle(stall.path.0), now_us);
+            self.end_stalls(|stall| !stall.needs_reply && is_idle(stall.path.user, world), now_us);
         }
-        let (obstacle, is_misrouted) = if self.stalls.is_empty() { (None, false) } else { self.reasons(config, world) };
-        self.update(at, |outage| {
-            let ended = outage.obstacle.map(|(part, until_us)| (part, until_us.min(now_us)));
-            outage.obstacle = obstacle.map(|part| (part, NOT_YET)).or(ended);
-            outage.misrouted_us = if is_misrouted { NOT_YET } else { outage.misrouted_us.min(now_us) };
+        let reasons = self.reasons(config, world);
+        // A reason that applies has no end yet. Any other ends now, unless it has ended before.
+        self.update(index, |outage| {
+            if let Some(part) = reasons.obstacle {
+                outage.obstacle = Some((part, NOT_YET));
+            } else if let Some((part, until_us)) = outage.obstacle {
+                outage.obstacle = Some((part, until_us.min(now_us)));
+            }
+            outage.misrouted_us = if reasons.is_misrouted { NOT_YET } else { outage.misrouted_us.min(now_us) };
         });
     }
 
-    /// The obstacle that no answer of DNS would remove, and whether another answer would help some stalled user.
-    fn reasons(&self, config: &Config, world: &World<impl AnyRegions>) -> (Option<Part>, bool) {
+    /// Finds out why the stalled users cannot write: no region can execute their writes, or they send them to a failed one.
+    fn reasons(&self, config: &Config, world: &World<impl AnyRegions>) -> Reasons {
+        if self.stalls.is_empty() {
+            return Reasons::default();
+        }
         let working = config.regions().filter(|region| !self.is_out(region));
+        // A witness serves no users.
+        let witness = config.witness().map_or(Regions::default(), Regions::only);
+        let has_alternative = !working.without(witness).is_empty();
+        let mut reasons = Reasons { obstacle: self.missing_executor(working, config, world), is_misrouted: false };
+        for stall in &self.stalls {
+            let uses_failed_region = stall.region(config, world).is_some_and(|region| !working.has(region));
+            if !uses_failed_region {
+                continue;
+            }
+            if !are_linked(stall.path.user, Routing::DNS, world) {
+                reasons.obstacle.get_or_insert(Part::CutOff);
+            } else if has_alternative && stall.target.is_none() {
+                reasons.is_misrouted = true;
+            }
+        }
+        reasons
+    }
+
+    /// The leader, writer or home region that the stalled writes need in this mode, if it is not among the `working` regions.
+    fn missing_executor(&self, working: Regions, config: &Config, world: &World<impl AnyRegions>) -> Option<Part> {
         let lacks_executor = || self.executors(config, world).and(working).is_empty();
-        let lacks_home = |stall: &Stall| stall.path.1.is_some_and(|home| !working.has(home));
-        let missing = match config.settings.mode {
+        let mut homes = self.stalls.iter().filter_map(|stall| stall.path.home);
+        match config.settings.mode {
             Mode::MultiActive => None,
             Mode::Strong => lacks_executor().then_some(Part::NoLeader),
             Mode::OneWriter => lacks_executor().then_some(Part::NoWriter),
-            Mode::HomeRegion => self.stalls.iter().any(lacks_home).then_some(Part::NoHome),
-        };
-        let uses_failed_region = |stall: &&Stall| {
-            let Node::User(user) = world.core(stall.path.0) else { return false };
-            let region = stall.target.or(user.region()).and_then(|node| config.routing.region_at(node));
-            region.is_some_and(|region| !working.has(region))
-        };
-        let mut misled = self.stalls.iter().filter(uses_failed_region);
-        let reaches_dns = |stall: &Stall| are_linked(stall.path.0, Routing::DNS, world);
-        let is_trapped = misled.clone().any(|stall| !reaches_dns(stall));
-        let has_choice = !working.without(config.witness().map_or(Regions::default(), Regions::only)).is_empty();
-        let is_misrouted = has_choice && misled.any(|stall| stall.target.is_none() && reaches_dns(stall));
-        (missing.or(is_trapped.then_some(Part::CutOff)), is_misrouted)
+            Mode::HomeRegion => homes.any(|home| !working.has(home)).then_some(Part::NoHome),
+        }
     }
+}
+
+/// Notes in the waiting writes that their path works again. The acknowledgment of a later write or of a repeated one shows that.
+fn mark_served(waiting: &mut [Waiting], acknowledged: &Waiting, now_us: u64) {
+    for write in waiting {
+        let is_overtaken = write.place < acknowledged.place;
+        if write.path == acknowledged.path && (is_overtaken || acknowledged.is_repeated(now_us)) {
+            write.served_us.get_or_insert(now_us);
+        }
+    }
+}
+
+/// Whether a user has no request waiting.
+fn is_idle(user: NodeId, world: &World<impl AnyRegions>) -> bool {
+    world.history().latest(user).all(|operation| operation.returned.is_some())
 }
