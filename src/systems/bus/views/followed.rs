@@ -14,6 +14,8 @@ use std::cmp::Reverse;
 const LATEST: usize = 256;
 /// The number of newer orders after which a repeated or refused order is no longer followed.
 const NEWER_MAX: usize = 10;
+/// The number of newer orders after which a playground stops following a finished order.
+const NEWER_MAX_IN_PLAYGROUND: usize = 2;
 
 /// The start of the id that all shapes of an order share.
 const ID: &str = "item:";
@@ -31,6 +33,11 @@ pub(super) fn incidents(ledger: &Ledger) -> impl DoubleEndedIterator<Item = &Inc
     (ledger.incidents.len().saturating_sub(LATEST)..ledger.incidents.len()).map(|at| &ledger.incidents[at])
 }
 
+/// The latest moves to a dead-letter queue, oldest first.
+pub(super) fn dead_letters(ledger: &Ledger) -> impl Iterator<Item = &Incident> {
+    incidents(ledger).filter(|incident| incident.kind == IncidentKind::DeadLettered)
+}
+
 /// The verdicts of the violated properties.
 pub(super) fn violations(run: &dyn Run) -> Vec<Verdict> {
     let mut verdicts = if run.fallen() > 0 { run.verdicts() } else { Vec::new() };
@@ -46,44 +53,91 @@ pub(super) fn order_of(verdict: &Verdict) -> Option<u32> {
 
 /// The order that is followed while none is selected: that of the latest violation, if there is one.
 pub(super) fn by_default(world: &World<EventBus>, ledger: &Ledger, violations: &[Verdict]) -> Option<u32> {
-    let violators = violations.iter().filter_map(|verdict| Some((verdict.witness.as_ref()?.at_us, order_of(verdict)?)));
-    violators.max().map(|(_, order)| order).or_else(|| of_story(world, ledger))
+    let mut latest = None;
+    for verdict in violations {
+        if let Some(evidence) = &verdict.witness
+            && let Some(order) = order_of(verdict)
+        {
+            latest = latest.max(Some((evidence.at_us, order)));
+        }
+    }
+    match latest {
+        Some((_, order)) => Some(order),
+        None => most_notable(world, ledger),
+    }
 }
 
-/// The order that a run without a violation is about. In order of preference: one on which a consumer is failing, a recent poison
-/// message on its way, the later of the last dead letter and the reader's last request, a recent one with any incident, the featured one.
-fn of_story(world: &World<EventBus>, ledger: &Ledger) -> Option<u32> {
-    let dead = || incidents(ledger).filter(|incident| incident.kind == IncidentKind::DeadLettered);
-    let is_failing = |failure: &&Incident| {
-        let deliveries = || ledger.traces_of(failure.order).take(LATEST).map(|trace| trace.at(failure.node));
-        failure.kind == IncidentKind::Failed
-            && deliveries().any(|deliveries| deliveries.failed > 0 && !deliveries.is_consumed())
-            && dead().all(|letter| letter.order != failure.order)
-    };
-    let recent = || ledger.known.latest(NEWER_MAX).copied();
-    let is_recent = |order: &u32| recent().any(|own| own == *order);
-    let is_poison = |order: &u32| {
-        ledger.traces_of(*order).next().is_some_and(|trace| trace.event.basket.poison && trace.is_on_its_way())
-            && dead().all(|letter| letter.order != *order)
-    };
-    // Of dead letters that move together, the first is the one that has failed.
-    let dead_letter = dead().min_by_key(|letter| Reverse(letter.at_us)).map(|letter| (letter.at_us, letter.order));
-    // A playground has no end, so it returns to its traffic.
-    let is_current = |order: &u32| {
-        let is_unfinished = ledger.traces_of(*order).next().is_some_and(|trace| trace.is_on_its_way());
-        !world.plan().is_playground() || is_recent(order) && is_unfinished || ledger.known.latest(2).any(|own| own == order)
-    };
-    (incidents(ledger).rev().find(is_failing).map(|failure| failure.order))
-        .or_else(|| recent().find(is_poison))
-        .or_else(|| dead_letter.max(readers_request(world, ledger)).map(|(_, order)| order).filter(is_current))
-        .or_else(|| incidents(ledger).next_back().map(|incident| incident.order).filter(is_recent).filter(is_current))
-        .or(ledger.featured)
+/// The order to follow in a run without a violation. Ongoing trouble comes before past trouble.
+fn most_notable(world: &World<EventBus>, ledger: &Ledger) -> Option<u32> {
+    if let Some(failure) = incidents(ledger).rfind(|incident| is_ongoing_failure(ledger, incident)) {
+        return Some(failure.order);
+    }
+    if let Some(order) = ledger.known.latest(NEWER_MAX).find(|order| is_poison_on_its_way(ledger, **order)) {
+        return Some(*order);
+    }
+    let later_of_both = latest_dead_letter(ledger).max(readers_request(world, ledger));
+    if let Some((_, order)) = later_of_both
+        && may_stay_followed(world, ledger, order)
+    {
+        return Some(order);
+    }
+    if let Some(incident) = incidents(ledger).next_back()
+        && is_among_latest(ledger, incident.order, NEWER_MAX)
+        && may_stay_followed(world, ledger, incident.order)
+    {
+        return Some(incident.order);
+    }
+    ledger.featured
+}
+
+/// Whether an incident is a consumer's failure on an order that has neither been consumed nor become a dead letter.
+fn is_ongoing_failure(ledger: &Ledger, incident: &Incident) -> bool {
+    if incident.kind != IncidentKind::Failed {
+        return false;
+    }
+    let mut deliveries = ledger.traces_of(incident.order).take(LATEST).map(|trace| trace.at(incident.node));
+    let is_failing = deliveries.any(|copies| copies.failed > 0 && !copies.is_consumed());
+    is_failing && !was_dead_lettered(ledger, incident.order)
+}
+
+fn is_poison_on_its_way(ledger: &Ledger, order: u32) -> bool {
+    let Some(placed) = ledger.traces_of(order).next() else { return false };
+    placed.event.basket.poison && placed.is_on_its_way() && !was_dead_lettered(ledger, order)
+}
+
+fn was_dead_lettered(ledger: &Ledger, order: u32) -> bool {
+    dead_letters(ledger).any(|letter| letter.order == order)
+}
+
+fn is_among_latest(ledger: &Ledger, order: u32, count: usize) -> bool {
+    ledger.known.latest(count).any(|known| *known == order)
+}
+
+/// Whether the views may stay with an order. A playground has no end, so it returns to its traffic, and sooner if the order is done.
+fn may_stay_followed(world: &World<EventBus>, ledger: &Ledger, order: u32) -> bool {
+    if !world.plan().is_playground() {
+        return true;
+    }
+    let is_unfinished = ledger.traces_of(order).next().is_some_and(|trace| trace.is_on_its_way());
+    let newer_max = if is_unfinished { NEWER_MAX } else { NEWER_MAX_IN_PLAYGROUND };
+    is_among_latest(ledger, order, newer_max)
+}
+
+/// The time and the order of the latest dead letter. Of those that move together, the first is the one that has failed.
+fn latest_dead_letter(ledger: &Ledger) -> Option<(u64, u32)> {
+    let letter = dead_letters(ledger).min_by_key(|letter| Reverse(letter.at_us))?;
+    Some((letter.at_us, letter.order))
 }
 
 /// The time and the order of the reader's latest request, if that is recent and its order is known.
 fn readers_request(world: &World<EventBus>, ledger: &Ledger) -> Option<(u64, u32)> {
-    let mut known = requests(world).take(NEWER_MAX).filter(|(_, order)| ledger.traces_of(*order).next().is_some());
-    known.find(|(request, _)| is_readers(ledger, request)).map(|(request, order)| (request.invoked.0, order))
+    for (request, order) in requests(world).take(NEWER_MAX) {
+        let is_known = ledger.traces_of(order).next().is_some();
+        if is_known && is_readers(ledger, request) {
+            return Some((request.invoked.0, order));
+        }
+    }
+    None
 }
 
 /// Whether a request is one of the latest that are actions, not part of the workload.
@@ -93,10 +147,16 @@ pub(super) fn is_readers(ledger: &Ledger, request: &Operation<Request, u32>) -> 
 
 /// The latest requests, newest first, each with the order that it places or cancels.
 pub(super) fn requests(world: &World<EventBus>) -> impl Iterator<Item = (&Operation<Request, u32>, u32)> {
-    let (all, system) = (world.history().operations(), world.deployment());
-    let order = |own: &Operation<Request, u32>| match own.request {
-        Request::Purchase(Purchase::Cancel(order)) => order,
-        _ => request_number(system.configs[0].first_order, own.op.client.0 - system.design.servers(), system.clients(), own.op.n),
-    };
-    (0..all.len()).rev().take(LATEST).map(move |at| (&all[at], order(&all[at])))
+    let operations = world.history().operations();
+    let latest = (0..operations.len()).rev().take(LATEST).map(move |index| &operations[index]);
+    latest.map(move |operation| (operation, order_number(world.deployment(), operation)))
+}
+
+/// The order that a request is about. A cancellation names it, and a new order's number follows from the request id.
+fn order_number(system: &EventBus, operation: &Operation<Request, u32>) -> u32 {
+    if let Request::Purchase(Purchase::Cancel(order)) = operation.request {
+        return order;
+    }
+    let client_index = operation.op.client.0 - system.design.servers();
+    request_number(system.configs[0].first_order, client_index, system.clients(), operation.op.n)
 }

@@ -23,7 +23,17 @@ pub(super) struct Outcome {
     pub(super) effect: String,
     /// The result on its own: `charged once`. Empty if there is none yet.
     pub(super) verdict: String,
+    /// Whether an event was lost or took effect repeatedly, or a violation blames the consumer for the order.
+    pub(super) is_violated: bool,
     pub(super) tone: Tone,
+}
+
+/// The reason why a consumer has not handled one of an order's events.
+struct Trouble {
+    text: String,
+    short: String,
+    /// Whether the event is gone for good.
+    is_lost: bool,
 }
 
 /// The events of an order that are routed to a consumer: first those that it has handled, in that order.
@@ -49,11 +59,17 @@ impl Outcome {
             Job::Stock | Job::Payment | Job::Shipping | Job::Orchestrate => steps(frame, job, &deliveries),
             _ => effects(frame, job, &deliveries),
         };
-        if let Some((trouble, brief)) = trouble(frame, order, consumer, &deliveries) {
-            (outcome.effect, outcome.verdict, outcome.tone) = (brief, trouble.text, trouble.tone);
+        let mut is_violated = frame.blames(order, node) || deliveries.iter().any(|(_, own)| own.effects > 1);
+        if let Some(trouble) = trouble(frame, order, consumer, &deliveries) {
+            outcome.effect = trouble.short;
+            outcome.verdict = trouble.text;
+            outcome.tone = Tone::Strong;
+            is_violated |= trouble.is_lost;
         }
-        let is_violated = frame.blames(order, node) || deliveries.iter().any(|(_, own)| own.effects > 1);
-        Outcome { is_routed: true, delivered, tone: if is_violated { Tone::Violated } else { outcome.tone }, ..outcome }
+        if is_violated {
+            outcome.tone = Tone::Violated;
+        }
+        Outcome { is_routed: true, delivered, is_violated, ..outcome }
     }
 }
 
@@ -66,6 +82,11 @@ fn effects(frame: &Frame<'_>, job: Job, deliveries: &[(&BusinessEvent, ConsumerD
         _ => (frame.times(own.effects), frame.repeated(verb(job, event.kind), own.effects)),
     };
     Outcome { effect, verdict, tone: Tone::Followed, ..Outcome::default() }
+}
+
+/// Whether an event makes a consumer charge the order's total.
+pub(super) fn is_charge(job: Job, kind: Kind) -> bool {
+    job == Job::Charge && kind == Kind::ORDER_PLACED
 }
 
 /// The key of the texts for an event's effect at a consumer.
@@ -129,33 +150,35 @@ fn step_key(job: Job, change: Change) -> Option<&'static str> {
     })
 }
 
-/// The reason why a consumer has not handled one of an order's events, and its short form.
+/// The reason why a consumer has not handled one of an order's events, if there is one.
 fn trouble(
     frame: &Frame<'_>,
     order: u32,
     consumer: usize,
     deliveries: &[(&BusinessEvent, ConsumerDeliveries)],
-) -> Option<(Phrase, String)> {
-    let say = |tone: Tone, key| Some((tone.of(frame.word(key)), frame.word(key)));
+) -> Option<Trouble> {
+    let worded = |key| Trouble { text: frame.word(key), short: frame.word(key), is_lost: false };
     let failures = deliveries.iter().filter(|(_, own)| !own.is_consumed()).map(|(_, own)| own.failed).max()?;
     let queue = frame.design.consumers[consumer].queue;
     let has = |kind, node| incidents(frame.ledger).any(|own| (own.order, own.kind, own.node) == (order, kind, node));
     if frame.dead.iter().any(|letter| (letter.event.order, letter.queue) == (order, queue)) {
-        say(Tone::Strong, "dead-letter")
+        Some(worded("dead-letter"))
     } else if deliveries.iter().any(|(_, own)| own.is_lost && !own.is_consumed()) {
         let is_dropped = has(IncidentKind::Dropped, frame.design.queue_node(queue));
-        say(Tone::Violated, if is_dropped { "dropped" } else { "lost" })
+        Some(Trouble { is_lost: true, ..worded(if is_dropped { "dropped" } else { "lost" }) })
     } else if frame.stuck.iter().any(|own| (own.delivery.envelope.event.order, frame.target(own).queue) == (order, queue)) {
-        say(Tone::Strong, "pending")
+        Some(worded("pending"))
+    } else if failures > 0 {
+        Some(Trouble { text: frame.repeated("failed", failures), short: frame.word("failed.short"), is_lost: false })
     } else {
-        (failures > 0).then(|| (Tone::Strong.of(frame.repeated("failed", failures)), frame.word("failed.short")))
+        None
     }
 }
 
 /// The short reason why a consumer has not handled one of the followed order's events.
 pub(super) fn trouble_at(frame: &Frame<'_>, node: NodeId) -> Option<String> {
     let Part::Consumer(consumer) = frame.design.part(node) else { return None };
-    trouble(frame, frame.order?, consumer, &deliveries_at(&frame.traces, node)).map(|(_, brief)| brief)
+    trouble(frame, frame.order?, consumer, &deliveries_at(&frame.traces, node)).map(|trouble| trouble.short)
 }
 
 /// The changes that the order service has made to an order, oldest first.
@@ -178,6 +201,11 @@ pub(super) fn in_database(frame: &Frame<'_>, traces: &[&EventTrace]) -> Phrase {
 /// Whether one of the order's events is saved and will never be published.
 pub(super) fn is_lost(frame: &Frame<'_>, traces: &[&EventTrace]) -> bool {
     traces.iter().any(|trace| frame.checks.publications.is_lost(trace))
+}
+
+/// Whether the rule with this index matched an event when the bus routed it.
+pub(super) fn is_matched_by(trace: &EventTrace, rule: usize) -> bool {
+    trace.rules >> rule & 1 == 1
 }
 
 /// The most copies that the bus has accepted of one of the order service's events.

@@ -6,126 +6,261 @@ use crate::drawing::chip::Fill;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Area;
 use crate::drawing::label::fitting;
-use crate::drawing::scene::{Anchor, Role};
+use crate::drawing::scene::{Anchor, Role, Text};
 use crate::drawing::text::joined;
 use crate::systems::bus::core::config::BUS;
 use crate::systems::bus::core::event::{BusinessEvent, Envelope};
 use crate::systems::bus::views::canvas::{Canvas, HUE, LINE, Phrase, Ticket, Tone, code_lines, padded, spread};
 use crate::systems::bus::views::frame::{Frame, READ_MAX};
+use crate::systems::bus::views::outcome::is_matched_by;
 
 /// The most characters of a pattern that are read.
 const PATTERN_MAX: usize = 600;
 
+// Sizes, in pixels.
+const HEAD_HEIGHT: f64 = LINE + 2.0;
+/// On a narrow stage the wire enters the bus at its top left, and the name stands clear of it.
+const HEAD_INDENT: f64 = 7.0;
+/// The least width of a rule that shows its pattern.
+const FULL_RULE_WIDTH: f64 = 130.0;
+/// The width or height of a rule's box that its text leaves free.
+const RULE_MARGINS: f64 = 4.0;
+const NAME_SIZE_MAX: f64 = 15.0;
+/// An answer's font is this much smaller than the name's.
+const ANSWER_SIZE_STEP: f64 = 2.0;
+const ANSWER_GAP: f64 = 8.0;
+/// The room that a tick needs beside a name.
+const TICK_WIDTH: f64 = 19.0;
+const RETRIES_HEIGHT_MAX: f64 = 21.0;
+/// The height that the row of retries leaves for the name.
+const NAME_HEIGHT_MIN: f64 = 20.0;
+
+/// A rule's answer to the followed order's latest event on the bus.
+#[derive(Clone, Copy, PartialEq)]
+enum RuleMatch {
+    /// None of the order's events has reached the bus.
+    NoEvent,
+    Matches,
+    /// The rule matched an earlier event of the order, or this one before the rule was edited.
+    MatchedEarlier,
+    /// The rule matches the event only since it was edited.
+    WouldMatch,
+    DoesNotMatch,
+}
+
+/// The deliveries of a rule that are stuck.
+#[derive(Default)]
+struct Retries {
+    tickets: Vec<Ticket>,
+    /// Their number.
+    count: Phrase,
+    /// Their number, with the attempts at the followed or the oldest one.
+    summary: Phrase,
+}
+
 pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout) {
     let frame = canvas.frame;
-    canvas.node(layout.bus, BUS, Role::Raised, Tone::Plain, || {
-        let about = |rule| joined([frame.rule_name(rule), answer(frame, rule).text, retries(frame, rule).1.text], ", ");
-        joined((0..frame.design.rules.len()).map(about), ". ")
-    });
-    let (head, state) = (padded(layout.bus.split_top(LINE + 2.0).0), Tone::Strong.of(frame.state(BUS).unwrap_or_default()));
-    if layout.is_wide {
-        canvas.write(head, Anchor::Middle, &state);
-    } else {
-        let hidden = frame.design.rules.len() - layout.rules.len();
-        let remark = if state.text.is_empty() && hidden > 0 { Tone::Quiet.of(format!("+{hidden}")) } else { state };
-        canvas.write_ends(head.split_left(7.0).1, &Tone::Strong.of(frame.name(BUS)), &remark);
+    let descriptions = (0..frame.design.rules.len()).map(|rule| describe_rule(frame, rule));
+    canvas.node(layout.bus, BUS, Role::Raised, Tone::Plain, || joined(descriptions, ". "));
+    draw_head(canvas, layout);
+    for &(rule, area) in &layout.rules {
+        draw_rule(canvas, area, rule);
     }
-    layout.rules.iter().for_each(|(rule, area)| draw_rule(canvas, *area, *rule));
 }
 
 /// Whether the rule has matched any event of the followed order.
 pub(super) fn has_matched(frame: &Frame<'_>, rule: usize) -> bool {
-    frame.traces.iter().any(|trace| trace.rules >> rule & 1 == 1)
+    frame.traces.iter().any(|trace| is_matched_by(trace, rule))
 }
 
-/// The rule's answer to the followed order's latest event on the bus.
-fn answer(frame: &Frame<'_>, rule: usize) -> Phrase {
-    let Some(trace) = frame.traces.iter().rfind(|trace| trace.published > 0) else { return Phrase::default() };
-    // The lab does not route the last event of a loop.
-    let is_routed = trace.rules >> rule & 1 == 1 || (frame.violates("no-rule-loop") && has_matched(frame, rule));
-    let word = match (is_routed, edited_answer(frame, rule, trace.event)) {
-        (true, None | Some(true)) => return Tone::Followed.of(frame.word("match")),
-        _ if has_matched(frame, rule) => "matched-earlier",
-        (_, Some(true)) => "would-match",
-        _ => "no-match",
-    };
-    Tone::Quiet.of(frame.word(word))
-}
-
-/// Whether an edited rule matches an event now; `None` if the rule still has its first pattern.
-fn edited_answer(frame: &Frame<'_>, rule: usize, event: BusinessEvent) -> Option<bool> {
-    let bus = frame.bus().filter(|bus| bus.patterns[rule].text != frame.design.rules[rule].pattern.text)?;
-    let copy = bus.archive.latest(READ_MAX).find(|copy| copy.event.id == event.id).copied();
-    Some(bus.patterns[rule].pattern.matches(&frame.design.json(&copy.unwrap_or(Envelope { id: 0, time_s: 0, replay: 0, event }))))
-}
-
-/// The deliveries of a rule that are stuck, and their number with the attempts at the followed or oldest one.
-fn retries(frame: &Frame<'_>, rule: usize) -> (Vec<Ticket>, Phrase) {
-    let stuck: Vec<_> = frame.stuck.iter().filter(|pending| frame.target(pending).rule == rule).collect();
-    let Some(shown) = stuck.iter().min_by_key(|own| !frame.follows(own.delivery.envelope.event.order)) else {
-        return Default::default();
-    };
-    let text = joined([pending_count(frame, stuck.len()), frame.counted("attempt", shown.attempts)], ", ");
-    (
-        stuck.iter().map(|own| Ticket::of_order(frame, own.delivery.envelope.event.order).open(true)).collect(),
-        Tone::Strong.of(text),
-    )
-}
-
-/// The count is a lower bound if the bus has more deliveries than a frame reads.
-fn pending_count(frame: &Frame<'_>, count: usize) -> String {
-    let is_all = frame.bus().is_some_and(|bus| bus.pending.len() <= READ_MAX);
-    frame.counted("n-pending", format!("{count}{}", if is_all { "" } else { "+" }))
-}
-
-fn draw_rule(canvas: &mut Canvas<'_>, area: Area, rule: usize) {
-    let (frame, inner, size) = (canvas.frame, padded(area), sizes(area).0.min(15.0));
-    canvas.sheet.panel(area, Fill::Hollow(if has_matched(frame, rule) { HUE } else { Role::Line }));
-    let (name, answer, (chips, attempt)) = (Tone::Strong.of(frame.rule_name(rule)), answer(frame, rule), retries(frame, rule));
-    let pending = Tone::Strong.of(pending_count(frame, chips.len()));
-    if area.width < 130.0 || (frame.input.options.is_short() && name.width() + 19.0 > inner.width) {
-        return draw_narrow_rule(canvas, area, &name.text, if chips.is_empty() { &answer } else { &pending });
-    }
-    let (title, retry) = (size * 1.25 + 0.1, if chips.is_empty() { 0.0 } else { (area.height - 20.0).clamp(LINE, 21.0) });
-    let pattern = frame.bus().map(|bus| spaced(&bus.patterns[rule].text)).unwrap_or_default();
-    let lines = |code: &str| code_lines(code, inner.width, area.height - title - retry - 4.0);
-    let starts = pattern
-        .match_indices(' ')
-        .filter(|_| !frame.input.options.is_short())
-        .map_while(|(end, _)| lines(&format!("{}…", &pattern[..end])));
-    let code = lines(&pattern).or_else(|| starts.last()).unwrap_or_default();
-    let rows = spread(inner, &[title, code.len() as f64 * LINE, retry][..2 + usize::from(retry > 0.0)]);
-    let (answer, tick) = (answer.sized(size - 2.0), answer.tone.of(if answer.tone == Tone::Followed { "✓" } else { "" }));
-    let rest =
-        canvas.write(rows[0], Anchor::End, if name.width() + answer.width() + 8.0 <= inner.width { &answer } else { &tick });
-    canvas.write(rest, Anchor::Start, &name.sized(size));
-    canvas.write_code(rows[1], &code);
-    if let Some(row) = rows.get(2) {
-        let rest = canvas.write_whole(*row, Anchor::Start, &[&attempt, &pending]);
-        canvas.chips(rest, Anchor::End, &chips);
-    }
-}
-
-/// A rule without its pattern. A long name takes the line of the answer.
-fn draw_narrow_rule(canvas: &mut Canvas<'_>, area: Area, name: &str, answer: &Phrase) {
-    let (name, width) = (Tone::Plain.of(name), area.width - 4.0);
-    let flowed = if name.is_identifier() { name.within(width) } else { name.label().flowed(width) };
-    let whole = flowed.clone().line(&answer.text, 12.0, answer.tone.color());
-    let whole = if answer.tone == Tone::Quiet { whole } else { whole.bold() };
-    canvas.label(area, Anchor::Middle, &fitting([whole, flowed], width, area.height).unwrap_or_else(|| name.within(width)));
-}
-
-/// The start of a JSON text on one line, with a space after each colon and comma.
-fn spaced(json: &str) -> String {
-    let (mut line, mut is_in_string, mut is_escaped) = (String::new(), false, false);
-    for c in json.chars() {
-        match c {
-            _ if line.len() > PATTERN_MAX => return line + "…",
-            ':' | ',' if !is_in_string => line.extend([c, ' ']),
-            _ if c.is_whitespace() && !is_in_string => {}
-            _ => line.push(c),
+impl RuleMatch {
+    /// Compares what a rule did with the followed order's latest published event, and what its present pattern would do.
+    fn of(frame: &Frame<'_>, rule: usize) -> RuleMatch {
+        let Some(trace) = frame.traces.iter().rfind(|trace| trace.published > 0) else { return RuleMatch::NoEvent };
+        // The lab does not route the last event of a loop.
+        let is_routed = is_matched_by(trace, rule) || (frame.violates("no-rule-loop") && has_matched(frame, rule));
+        let matches_now = matches_after_edit(frame, rule, trace.event).unwrap_or(is_routed);
+        if is_routed && matches_now {
+            RuleMatch::Matches
+        } else if has_matched(frame, rule) {
+            RuleMatch::MatchedEarlier
+        } else if matches_now {
+            RuleMatch::WouldMatch
+        } else {
+            RuleMatch::DoesNotMatch
         }
-        is_in_string ^= c == '"' && !is_escaped;
+    }
+
+    fn phrase(self, frame: &Frame<'_>) -> Phrase {
+        let (tone, key) = match self {
+            RuleMatch::NoEvent => return Phrase::default(),
+            RuleMatch::Matches => (Tone::Followed, "match"),
+            RuleMatch::MatchedEarlier => (Tone::Quiet, "matched-earlier"),
+            RuleMatch::WouldMatch => (Tone::Quiet, "would-match"),
+            RuleMatch::DoesNotMatch => (Tone::Quiet, "no-match"),
+        };
+        tone.of(frame.word(key))
+    }
+}
+
+/// Whether an edited rule matches an event; `None` if the rule still has its first pattern.
+fn matches_after_edit(frame: &Frame<'_>, rule: usize, event: BusinessEvent) -> Option<bool> {
+    let bus = frame.bus()?;
+    let current = &bus.patterns[rule];
+    if current.text == frame.design.rules[rule].pattern.text {
+        return None;
+    }
+    // A pattern may also test the envelope, so the real one is used if the archive has it.
+    let archived = bus.archive.latest(READ_MAX).find(|envelope| envelope.event.id == event.id).copied();
+    let envelope = archived.unwrap_or(Envelope { id: 0, time_s: 0, replay: 0, event });
+    Some(current.pattern.matches(&frame.design.json(&envelope)))
+}
+
+impl Retries {
+    /// Gathers the stuck deliveries of a rule. Without any, the phrases are empty.
+    fn of(frame: &Frame<'_>, rule: usize) -> Retries {
+        let stuck: Vec<_> = frame.stuck.iter().filter(|pending| frame.target(pending).rule == rule).collect();
+        let followed = stuck.iter().find(|pending| frame.follows(pending.delivery.envelope.event.order));
+        let Some(shown) = followed.or(stuck.first()) else { return Retries::default() };
+        let count = pending_count(frame, stuck.len());
+        let summary = joined([count.clone(), frame.counted("attempt", shown.attempts)], ", ");
+        let tickets = stuck.iter().map(|pending| Ticket::of_order(frame, pending.delivery.envelope.event.order).open(true));
+        Retries { tickets: tickets.collect(), count: Tone::Strong.of(count), summary: Tone::Strong.of(summary) }
+    }
+}
+
+/// The words for a number of pending deliveries. It is a lower bound if the bus has more of them than a frame reads.
+fn pending_count(frame: &Frame<'_>, count: usize) -> String {
+    let is_exact = frame.bus().is_some_and(|bus| bus.pending.len() <= READ_MAX);
+    let suffix = if is_exact { "" } else { "+" };
+    frame.counted("n-pending", format!("{count}{suffix}"))
+}
+
+/// A rule for screen readers.
+fn describe_rule(frame: &Frame<'_>, rule: usize) -> String {
+    let answer = RuleMatch::of(frame, rule).phrase(frame);
+    let retries = Retries::of(frame, rule);
+    joined([frame.rule_name(rule), answer.text, retries.summary.text], ", ")
+}
+
+/// Writes the bus's state at its top. A narrow stage adds its name and, if there is no state, the number of hidden rules.
+fn draw_head(canvas: &mut Canvas<'_>, layout: &Layout) {
+    let frame = canvas.frame;
+    let row = padded(layout.bus.split_top(HEAD_HEIGHT).0);
+    let state = frame.state(BUS);
+    if layout.is_wide {
+        canvas.write(row, Anchor::Middle, &Tone::Strong.of(state.unwrap_or_default()));
+        return;
+    }
+    let hidden_rules = frame.design.rules.len() - layout.rules.len();
+    let remark = if state.is_none() && hidden_rules > 0 {
+        Tone::Quiet.of(format!("+{hidden_rules}"))
+    } else {
+        Tone::Strong.of(state.unwrap_or_default())
+    };
+    canvas.write_ends(row.split_left(HEAD_INDENT).1, &Tone::Strong.of(frame.name(BUS)), &remark);
+}
+
+/// Draws a rule's box, in the form for which it has room.
+fn draw_rule(canvas: &mut Canvas<'_>, area: Area, rule: usize) {
+    let frame = canvas.frame;
+    let name = Tone::Strong.of(frame.rule_name(rule));
+    let answer = RuleMatch::of(frame, rule);
+    let retries = Retries::of(frame, rule);
+    let crowds_out_tick = frame.input.options.is_short() && name.width() + TICK_WIDTH > padded(area).width;
+
+    canvas.sheet.panel(area, Fill::Hollow(if has_matched(frame, rule) { HUE } else { Role::Line }));
+    if area.width < FULL_RULE_WIDTH || crowds_out_tick {
+        write_narrow_rule(canvas, area, &name.text, answer, retries);
+    } else {
+        write_full_rule(canvas, area, rule, &name, answer, &retries);
+    }
+}
+
+/// Writes a rule in rows: its name and answer, as much of its pattern as fits, and its retries if it has any.
+fn write_full_rule(canvas: &mut Canvas<'_>, area: Area, rule: usize, name: &Phrase, answer: RuleMatch, retries: &Retries) {
+    const LINE_SPACING: f64 = 1.25;
+    /// Keeps a rounding error from shrinking the font to fit its row.
+    const SLACK: f64 = 0.1;
+
+    let inner = padded(area);
+    let has_retries = !retries.tickets.is_empty();
+    let name_size = sizes(area).0.min(NAME_SIZE_MAX);
+    let title_height = name_size * LINE_SPACING + SLACK;
+    let retries_height = if has_retries { (area.height - NAME_HEIGHT_MIN).clamp(LINE, RETRIES_HEIGHT_MAX) } else { 0.0 };
+    let pattern = pattern_lines(canvas.frame, rule, inner.width, area.height - title_height - retries_height - RULE_MARGINS);
+    let heights = [title_height, pattern.len() as f64 * LINE, retries_height];
+    let rows = spread(inner, if has_retries { &heights[..] } else { &heights[..2] });
+
+    write_title(canvas, rows[0], name, name_size, answer);
+    canvas.write_code(rows[1], &pattern);
+    if has_retries {
+        let rest = canvas.write_whole(rows[2], Anchor::Start, &[&retries.summary, &retries.count]);
+        canvas.chips(rest, Anchor::End, &retries.tickets);
+    }
+}
+
+/// Writes a rule's name on the left and its answer on the right. Where both do not fit, a match shrinks to a tick.
+fn write_title(canvas: &mut Canvas<'_>, row: Area, name: &Phrase, name_size: f64, answer: RuleMatch) {
+    let mut phrase = answer.phrase(canvas.frame).sized(name_size - ANSWER_SIZE_STEP);
+    if name.width() + phrase.width() + ANSWER_GAP > row.width {
+        phrase = phrase.tone.of(if answer == RuleMatch::Matches { "✓" } else { "" });
+    }
+    let rest = canvas.write(row, Anchor::End, &phrase);
+    canvas.write(rest, Anchor::Start, &name.sized(name_size));
+}
+
+/// The lines of a rule's pattern, cut after the last word that fits. A short stage shows all of it or nothing.
+fn pattern_lines(frame: &Frame<'_>, rule: usize, width: f64, height: f64) -> Vec<String> {
+    let pattern = frame.bus().map(|bus| spaced(&bus.patterns[rule].text)).unwrap_or_default();
+    if let Some(whole) = code_lines(&pattern, width, height) {
+        return whole;
+    }
+    if frame.input.options.is_short() {
+        return Vec::new();
+    }
+    let mut longest = Vec::new();
+    for (end, _) in pattern.match_indices(' ') {
+        let Some(lines) = code_lines(&format!("{}…", &pattern[..end]), width, height) else { break };
+        longest = lines;
+    }
+    longest
+}
+
+/// Writes a rule without its pattern: its name, and below it the number of retries or else its answer. A long name takes both lines.
+fn write_narrow_rule(canvas: &mut Canvas<'_>, area: Area, name: &str, answer: RuleMatch, retries: Retries) {
+    let has_retries = !retries.tickets.is_empty();
+    let remark = if has_retries { retries.count } else { answer.phrase(canvas.frame) };
+    let name = Tone::Plain.of(name);
+    let width = area.width - RULE_MARGINS;
+
+    let name_only = if name.is_identifier() { name.within(width) } else { name.label().flowed(width) };
+    let mut with_remark = name_only.clone().line(&remark.text, Text::LEAST, remark.tone.color());
+    if has_retries || answer == RuleMatch::Matches {
+        with_remark = with_remark.bold();
+    }
+    let label = fitting([with_remark, name_only], width, area.height).unwrap_or_else(|| name.within(width));
+    canvas.label(area, Anchor::Middle, &label);
+}
+
+/// The start of a JSON text on one line, with a space after each colon and comma outside its strings.
+fn spaced(json: &str) -> String {
+    let mut line = String::new();
+    let mut is_in_string = false;
+    let mut is_escaped = false;
+    for c in json.chars() {
+        if line.len() > PATTERN_MAX {
+            return line + "…";
+        }
+        if is_in_string || !c.is_whitespace() {
+            line.push(c);
+        }
+        if !is_in_string && matches!(c, ':' | ',') {
+            line.push(' ');
+        }
+        if c == '"' && !is_escaped {
+            is_in_string = !is_in_string;
+        }
         is_escaped = c == '\\' && !is_escaped;
     }
     line

@@ -5,80 +5,115 @@ use super::panel::Panel;
 use crate::drawing::chip::Fill;
 use crate::drawing::figure::Figure;
 use crate::drawing::frame::ViewFrame;
+use crate::drawing::geometry::Area;
 use crate::drawing::scene::Role;
-use crate::systems::bus::checks::ledger::IncidentKind;
 use crate::systems::bus::core::jobs::Job;
 use crate::systems::bus::views::canvas::{Canvas, HUE, LINE, Phrase, Tone};
-use crate::systems::bus::views::followed::incidents;
+use crate::systems::bus::views::followed::dead_letters;
 use crate::systems::bus::views::frame::{DeadLetter, Frame};
 use crate::systems::bus::views::outcome;
 
+/// The height that a panel needs for its title and two facts.
+const TWO_FACTS_HEIGHT: f64 = 3.0 * LINE;
+
 pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout) {
-    let frame = canvas.frame;
     if let Some(area) = layout.dead_letters {
-        let (panel, is_lit) =
-            (dead_panel(frame, area.height < 3.0 * LINE), frame.dead.iter().any(|letter| frame.follows(letter.event.order)));
-        canvas.sheet.panel(area, Fill::Dashed(if is_lit { HUE } else { Role::Line }));
-        panel.draw(canvas, area);
-        canvas.sheet.describe(area, || "dead-letters".to_owned(), || format!("{}: {}", panel.title, panel.text()));
+        draw_dead_letters(canvas, area);
     }
-    figure(frame).draw(&mut canvas.sheet, layout.figure);
+    figure(canvas.frame).draw(&mut canvas.sheet, layout.figure);
 }
 
-/// The work of the consumer that has trouble, or else that of the first one.
+/// The work of the consumer that has trouble, or else that of the first one. A job with nothing to count shows its backlog.
 fn figure(frame: &Frame<'_>) -> Figure {
-    let (design, consumer, orders) = (frame.design, frame.troubled().unwrap_or(0), frame.ledger.known.len());
-    let count = |key: &str, n: i64, what: &str| {
-        let value = n.to_string();
-        let title = frame.say(&format!("figure.{key}"), &[("n", &value), ("all", &orders.to_string()), ("what", what)]);
-        Figure { title, value, is_value_first: true, ..Figure::default() }
-    };
-    let Some(plan) = design.consumers.get(consumer).filter(|_| orders > 0) else { return count("orders", orders as i64, "") };
-    let node = design.consumer_node(consumer);
-    let effects = frame.ledger.totals[node.index()].effects.into();
-    let figure = match plan.job {
-        _ if design.has_saga() => {
-            let shipping = design.node_with(Job::Shipping).and_then(|node| frame.consumer(node));
-            count("parcels", shipping.map_or(0, |core| core.state.balance), "")
-        }
-        Job::Charge => count("charges", effects, ""),
-        Job::Ship => count("parcels", effects, ""),
-        Job::Check => count("checks", effects, ""),
-        _ => {
-            let waiting = frame.queue(plan.queue).map_or(0, |queue| queue.waiting.len());
-            return count("backlog", waiting as i64, &frame.short_name(design.queue_node(plan.queue)));
+    let design = frame.design;
+    let consumer = frame.troubled().unwrap_or(0);
+    let orders = frame.ledger.known.len();
+    if orders == 0 || consumer >= design.consumers.len() {
+        return count_figure(frame, "orders", orders as i64, "");
+    }
+    let effects = frame.ledger.totals[design.consumer_node(consumer).index()].effects.into();
+    let (key, count) = if design.has_saga() {
+        let shipping = design.node_with(Job::Shipping).and_then(|node| frame.consumer(node));
+        ("parcels", shipping.map_or(0, |core| core.state.balance))
+    } else {
+        match design.consumers[consumer].job {
+            Job::Charge => ("charges", effects),
+            Job::Ship => ("parcels", effects),
+            Job::Check => ("checks", effects),
+            _ => return backlog_figure(frame, design.consumers[consumer].queue),
         }
     };
+    Figure { is_violated: is_harmed(frame, consumer), ..count_figure(frame, key, count, "") }
+}
+
+/// The number of messages that wait in the queue with this index.
+fn backlog_figure(frame: &Frame<'_>, queue: usize) -> Figure {
+    let waiting = frame.queue(queue).map_or(0, |core| core.waiting.len());
+    let name = frame.short_name(frame.design.queue_node(queue));
+    count_figure(frame, "backlog", waiting as i64, &name)
+}
+
+/// A count, followed by a title that may mention the number of all orders or a queue's name.
+fn count_figure(frame: &Frame<'_>, key: &str, count: i64, queue_name: &str) -> Figure {
+    let value = count.to_string();
+    let orders = frame.ledger.known.len().to_string();
+    let title = frame.say(&format!("figure.{key}"), &[("n", &value), ("all", &orders), ("what", queue_name)]);
+    Figure { title, value, is_value_first: true, ..Figure::default() }
+}
+
+/// Whether a violation names a consumer, or the followed order has gone wrong there or was lost before the bus.
+fn is_harmed(frame: &Frame<'_>, consumer: usize) -> bool {
+    let node = frame.design.consumer_node(consumer);
     let mut evidence = frame.violations.iter().filter_map(|verdict| verdict.witness.as_ref());
-    let is_blamed = evidence.any(|evidence| evidence.nodes.contains(&node));
-    let is_harmed = outcome::Outcome::new(frame, &frame.traces, consumer).tone == Tone::Violated;
-    Figure { is_violated: is_blamed || is_harmed || outcome::is_lost(frame, &frame.traces), ..figure }
+    evidence.any(|evidence| evidence.nodes.contains(&node))
+        || outcome::Outcome::new(frame, &frame.traces, consumer).is_violated
+        || outcome::is_lost(frame, &frame.traces)
 }
 
 /// Whether a dead-letter queue has been used.
 pub(super) fn has_dead_letters(frame: &Frame<'_>) -> bool {
-    !frame.dead.is_empty() || incidents(frame.ledger).any(|incident| incident.kind == IncidentKind::DeadLettered)
+    !frame.dead.is_empty() || dead_letters(frame.ledger).next().is_some()
 }
 
-/// The dead letters of all queues and of the bus. The facts are about the followed order's, or else the last one.
-/// A low box has room for one fact, the reason.
-fn dead_panel(frame: &Frame<'_>, is_low: bool) -> Panel {
-    let in_queues = (0..frame.design.queues.len()).filter_map(|queue| frame.queue(queue)).map(|queue| queue.dead.len());
-    let count = in_queues.sum::<usize>() + frame.bus().map_or(0, |bus| bus.dead.len());
-    let is_followed = |letter: &&DeadLetter<'_>| frame.follows(letter.event.order);
-    let facts = match frame.dead.iter().find(is_followed).or(frame.dead.last()) {
-        None => [Tone::Quiet.of(frame.word("empty-again")), Phrase::default()],
+/// Draws one box for the dead letters of all queues and of the bus. It describes the followed order's, or else the last one.
+fn draw_dead_letters(canvas: &mut Canvas<'_>, area: Area) {
+    let frame = canvas.frame;
+    let followed = frame.dead.iter().find(|letter| frame.follows(letter.event.order));
+    let facts = match followed.or(frame.dead.last()) {
         Some(letter) => {
-            let queue = frame.short_name(frame.design.queue_node(letter.queue));
-            let origin = frame.say(if letter.receives.is_some() { "from-queue" } else { "for-queue" }, &[("queue", &queue)]);
-            let reason = letter.receives.map_or_else(|| frame.word("undeliverable"), |n| frame.counted("after-receives", n));
-            let is_alike = frame
-                .dead
-                .iter()
-                .all(|other| (other.queue, other.receives.is_some()) == (letter.queue, letter.receives.is_some()));
-            let origin = if is_alike { format!("{count} {origin}") } else { frame.counted("messages", count) };
-            if is_low { [reason, origin] } else { [origin, reason] }.map(|text| Tone::Plain.of(text))
+            let count = Tone::Plain.of(count_text(frame, letter));
+            let reason = Tone::Plain.of(reason_text(frame, letter));
+            // A low box shows only the first fact.
+            if area.height < TWO_FACTS_HEIGHT { [reason, count] } else { [count, reason] }
         }
+        None => [Tone::Quiet.of(frame.word("empty-again")), Phrase::default()],
     };
-    Panel { title: frame.word("dead-letters"), facts }
+    let panel = Panel { title: frame.word("dead-letters"), facts };
+    canvas.sheet.panel(area, Fill::Dashed(if followed.is_some() { HUE } else { Role::Line }));
+    panel.draw(canvas, area);
+    canvas.sheet.describe(area, || "dead-letters".to_owned(), || format!("{}: {}", panel.title, panel.text()));
+}
+
+/// The number of all dead letters, with this letter's origin if they all share it.
+fn count_text(frame: &Frame<'_>, letter: &DeadLetter<'_>) -> String {
+    let queues = (0..frame.design.queues.len()).filter_map(|queue| frame.queue(queue));
+    let in_queues: usize = queues.map(|queue| queue.dead.len()).sum();
+    let count = in_queues + frame.bus().map_or(0, |bus| bus.dead.len());
+
+    let reached_queue = letter.receives.is_some();
+    let share_origin = frame.dead.iter().all(|other| other.queue == letter.queue && other.receives.is_some() == reached_queue);
+    if !share_origin {
+        return frame.counted("messages", count);
+    }
+    let queue = frame.short_name(frame.design.queue_node(letter.queue));
+    let origin = frame.say(if reached_queue { "from-queue" } else { "for-queue" }, &[("queue", &queue)]);
+    format!("{count} {origin}")
+}
+
+/// The reason why a message became a dead letter.
+fn reason_text(frame: &Frame<'_>, letter: &DeadLetter<'_>) -> String {
+    match letter.receives {
+        Some(receives) => frame.counted("after-receives", receives),
+        None => frame.word("undeliverable"),
+    }
 }

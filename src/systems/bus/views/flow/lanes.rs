@@ -35,10 +35,12 @@ fn draw_consumer(canvas: &mut Canvas<'_>, area: Area, consumer: usize) {
     let is_long = outcome.tone.of(&outcome.verdict).width() > padded(area).width;
     let result = outcome.tone.of(if is_long { outcome.effect } else { outcome.verdict });
     let panel = Panel { title: frame.short_name(node), facts: [Tone::Strong.of(frame.state(node).unwrap_or_default()), result] };
-    let tone = match outcome.tone {
-        Tone::Violated => Tone::Violated,
-        _ if outcome.delivered > 0 => Tone::Followed,
-        _ => Tone::Plain,
+    let tone = if outcome.is_violated {
+        Tone::Violated
+    } else if outcome.delivered > 0 {
+        Tone::Followed
+    } else {
+        Tone::Plain
     };
     canvas.node(area, node, Role::Paper, tone, || panel.text());
     panel.draw(canvas, area);

@@ -110,18 +110,40 @@ fn to_consumer(lane: &Lane) -> Path {
     if (start.y - end.y).abs() > 0.5 { vec![start, Point::new(x, start.y), Point::new(x, end.y), end] } else { vec![start, end] }
 }
 
-/// An arrow with its color, and the nodes at its ends.
+/// The use that the followed order has made of a wire.
+#[derive(Clone, Copy, PartialEq)]
+enum Usage {
+    Unused,
+    Used,
+    /// The wire closes a loop of rules.
+    Looping,
+}
+
+impl Usage {
+    fn color(self) -> Role {
+        match self {
+            Usage::Unused => Role::Line,
+            Usage::Used => HUE,
+            Usage::Looping => Role::Violated,
+        }
+    }
+}
+
+/// An arrow, and the nodes at its ends.
 struct Wire {
     path: Path,
-    color: Role,
+    usage: Usage,
     link: Option<(NodeId, NodeId)>,
     has_head: bool,
 }
 
 pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout) {
     let wires = wires(canvas.frame, layout);
-    for color in [Role::Line, HUE, Role::Violated] {
-        wires.iter().filter(|wire| wire.color == color).for_each(|wire| draw_wire(canvas, layout, wire));
+    // Wires share parts of their paths, so the used ones are drawn on top.
+    for usage in [Usage::Unused, Usage::Used, Usage::Looping] {
+        for wire in wires.iter().filter(|wire| wire.usage == usage) {
+            draw_wire(canvas, layout, wire);
+        }
     }
     if canvas.frame.violates("no-rule-loop") {
         let chip = Chip::new(canvas.frame.counted("loop", canvas.frame.traces.len()), Fill::Solid(Role::Violated), 17.0);
@@ -133,7 +155,8 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout) {
 
 fn wires(frame: &Frame<'_>, layout: &Layout) -> Vec<Wire> {
     let (design, traces) = (frame.design, &frame.traces);
-    let wire = |path, is_lit, link| Wire { path, color: if is_lit { HUE } else { Role::Line }, link, has_head: true };
+    let wire =
+        |path, is_used, link| Wire { path, usage: if is_used { Usage::Used } else { Usage::Unused }, link, has_head: true };
     let (publisher, is_published) = (frame.publisher(), outcome::times_published(traces) > 0);
     let mut wires = vec![
         wire(layout.to_relay(), changes(traces).next().is_some(), Some((ORDERS, publisher))),
@@ -160,7 +183,7 @@ fn wires(frame: &Frame<'_>, layout: &Layout) -> Vec<Wire> {
             let has_published = traces.iter().any(|trace| trace.event.id.source == node && trace.published > 0);
             let back = wire(layout.back_to_bus(lane), has_published, Some((node, BUS)));
             wires.push(if has_published && frame.violates("no-rule-loop") {
-                Wire { color: Role::Violated, ..back }
+                Wire { usage: Usage::Looping, ..back }
             } else {
                 back
             });
@@ -183,18 +206,18 @@ fn wires(frame: &Frame<'_>, layout: &Layout) -> Vec<Wire> {
     wires
 }
 
-fn draw_wire(canvas: &mut Canvas<'_>, layout: &Layout, Wire { path, color, link, has_head }: &Wire) {
+fn draw_wire(canvas: &mut Canvas<'_>, layout: &Layout, Wire { path, usage, link, has_head }: &Wire) {
     let is_cut = link.is_some_and(|(a, b)| a != b && canvas.frame.is_cut(a, b));
     let lit = if layout.is_wide { 3.0 } else { 2.0 };
-    let (width, dash) =
-        (if is_cut || *color == Role::Line { 1.25 } else { lit }, if is_cut { Dash::Dashed } else { Dash::Solid });
+    let width = if is_cut || *usage == Usage::Unused { 1.25 } else { lit };
+    let dash = if is_cut { Dash::Dashed } else { Dash::Solid };
     let (mut line, last) = (path.clone(), path.len() - 1);
     if *has_head {
         let length = (5.0 + 3.0 * f64::min(width, 2.2)).min(path[last].distance(path[last - 1]));
         line[last] = path[last].along(path[last].direction(path[last - 1]), length);
-        canvas.sheet.arrow(line[last], path[last], *color, width.min(2.2), Head::Filled);
+        canvas.sheet.arrow(line[last], path[last], usage.color(), width.min(2.2), Head::Filled);
     }
-    canvas.sheet.push(Shape::polyline(line).stroked(*color, width, dash));
+    canvas.sheet.push(Shape::polyline(line).stroked(usage.color(), width, dash));
     if is_cut {
         let at = if path.len() > 3 { path[1].towards(path[2], 0.2) } else { along(path, 0.45) };
         canvas.sheet.cross(at, if layout.is_wide { 7.0 } else { 5.0 });

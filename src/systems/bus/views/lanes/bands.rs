@@ -3,15 +3,17 @@
 use super::route::Station;
 use super::{Order, Reader};
 use crate::drawing::frame::ViewFrame;
-use crate::drawing::lanes::chart::{Band, BandState, CONTEXT, Lane};
+use crate::drawing::lanes::chart::{Band, BandState, Lane};
 use crate::systems::bus::core::config::{BUS, ORDERS, QueueType};
 use crate::systems::bus::core::jobs::Job;
 use crate::systems::bus::core::record::Handled;
 use crate::systems::bus::journal::itinerary::{Place, Stay};
-use crate::systems::bus::views::outcome::{status_word, verb};
+use crate::systems::bus::views::outcome::{is_charge, status_word, verb};
 
 /// The most rows of a lane.
 const ROWS_MAX: usize = 4;
+/// The width below which a stage is small, pixels.
+const SMALL_STAGE_WIDTH: f64 = 700.0;
 
 impl Reader<'_> {
     pub(super) fn lane(&self, station: Station) -> Lane {
@@ -22,7 +24,7 @@ impl Reader<'_> {
         let has_twin = station == Station::Database && !frame.has_outbox() && self.route.lane(Station::Publisher).is_some();
         // On a small stage, the consumer's name tells whose queue it is.
         let is_implied =
-            frame.input.options.width < 700.0 && name.to_ascii_lowercase().ends_with("queue") && self.route.consumer.is_some();
+            frame.input.options.width < SMALL_STAGE_WIDTH && self.is_queue_called_queue() && self.route.consumer.is_some();
         let (name, remark) = match station {
             Station::Database if has_twin => (self.word("database"), self.word("on-disk")),
             Station::Database if self.shows_outbox() => (self.word("outbox"), name),
@@ -48,6 +50,12 @@ impl Reader<'_> {
             lane.remark = frame.counted("more", hidden);
         }
         lane
+    }
+
+    /// Whether the design gives the route's queue a name like `Billing queue`.
+    fn is_queue_called_queue(&self) -> bool {
+        let Some(queue) = self.route.node(Station::Queue) else { return false };
+        self.frame.input.names.nodes.given(queue).is_some_and(|name| name.to_ascii_lowercase().ends_with("queue"))
     }
 
     /// Puts each visible band into the lowest free row, and returns the number of those that find none.
@@ -161,7 +169,7 @@ impl Reader<'_> {
         let is_repeat = effects().any(|other| other.item.id == stay.item.id && other.from_us < stay.from_us);
         let Some(event) = order.trace(stay.item).map(|trace| trace.event) else { return self.band(order, stay) };
         let (verb, name) = (verb(self.job(), event.kind), self.name_of(order, stay.item));
-        let is_sum = verb == "charged" && self.frame.follows(order.number);
+        let is_sum = is_charge(self.job(), event.kind) && self.frame.follows(order.number);
         let name = if is_sum { self.frame.counted("dollars", event.basket.total) } else { name };
         let text = self.say(if is_repeat { "again" } else { verb }, &[("name", &name)]);
         let hue = order.hue_of(stay.item, is_repeat || order.is_repeat(stay.item, stay.from_us));
@@ -207,7 +215,7 @@ impl Reader<'_> {
         // The band begins when the consumer has had its turn, and stays clear of its work and of the previous order's arrow.
         let mut ends = order.hops_to(Some(consumer)).filter_map(|hop| self.work_end(order, hop)).map(|(at_us, _)| at_us);
         let from_us = if self.shows_work() { ends.rfind(|at_us| to_us.is_none_or(|to_us| *at_us <= to_us)) } else { ends.next() };
-        let mut context = self.orders.iter().filter(|own| own.number < order.number && own.hue == CONTEXT);
+        let mut context = self.orders.iter().filter(|own| own.number < order.number && own.is_context);
         let cleared_us =
             context.find_map(|own| own.stays_in(Some(consumer), Place::Effects).next()).map_or(0, |stay| stay.from_us);
         Some(self.missing(order, from_us.unwrap_or(trace.since_us.max(cleared_us)), to_us, text))

@@ -2,7 +2,10 @@
 
 mod arrows;
 mod bands;
-mod findings;
+mod bracket;
+mod card;
+mod implied;
+mod pins;
 mod route;
 
 use self::route::{Route, Station};
@@ -66,6 +69,8 @@ struct Reader<'a> {
 /// An order's stays and hops at the nodes of the route, oldest first for each node.
 struct Order<'a> {
     number: u32,
+    /// Whether it is shown only for comparison with the followed order.
+    is_context: bool,
     hue: Role,
     /// The hue of its cancellation, and of repeated copies.
     second_hue: Role,
@@ -104,11 +109,17 @@ impl<'a> Reader<'a> {
         let before = before.filter(|trace| is_idle || trace.since_us >= self.span_us.0);
         let behind = (1..NEAR).filter_map(|by| first(followed.checked_add(by)));
         let behind = behind.take(if is_poison { BEHIND_MAX } else { usize::from(is_idle) });
-        let mut orders = Vec::from_iter(before.map(|trace| self.order(trace.event.order, CONTEXT, CONTEXT)));
+        let mut orders = Vec::from_iter(before.map(|trace| self.context_order(trace.event.order)));
         orders.push(self.order(followed, Role::Epoch(0), Role::Epoch(if is_poison { 3 } else { 1 })));
-        let hues = (1..).map(|hue| if is_poison { Role::Epoch(hue) } else { CONTEXT });
-        orders.extend(behind.zip(hues).map(|(trace, hue)| self.order(trace.event.order, hue, hue)));
+        for (trace, hue) in behind.zip((1..).map(Role::Epoch)) {
+            let number = trace.event.order;
+            orders.push(if is_poison { self.order(number, hue, hue) } else { self.context_order(number) });
+        }
         orders
+    }
+
+    fn context_order(&self, number: u32) -> Order<'a> {
+        Order { is_context: true, ..self.order(number, CONTEXT, CONTEXT) }
     }
 
     fn follows_poison(&self) -> bool {
@@ -126,7 +137,7 @@ impl<'a> Reader<'a> {
             stays.extend(own.filter(is_shown).map(|stay| (node, stay)));
             hops.extend(log.hops.of(node, number).into_iter().filter(|hop| nodes.contains(&hop.to())));
         }
-        Order { number, hue, second_hue, traces: self.frame.traces_of(number), stays, hops }
+        Order { number, is_context: false, hue, second_hue, traces: self.frame.traces_of(number), stays, hops }
     }
 
     fn followed(&self) -> Option<&Order<'a>> {

@@ -3,12 +3,12 @@
 use crate::base::NodeId;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::selectable::Selectable;
-use crate::systems::bus::checks::ledger::{EventTrace, IncidentKind};
+use crate::systems::bus::checks::ledger::EventTrace;
 use crate::systems::bus::core::config::{BUS, ORDERS, RELAY};
 use crate::systems::bus::core::event::Envelope;
-use crate::systems::bus::views::followed::incidents;
+use crate::systems::bus::views::followed::{dead_letters, incidents};
 use crate::systems::bus::views::frame::Frame;
-use crate::systems::bus::views::outcome;
+use crate::systems::bus::views::outcome::{self, is_matched_by};
 use crate::systems::lanes::{self, Interest, LANES_MAX};
 use crate::systems::past::Outage;
 use std::cmp::Reverse;
@@ -31,6 +31,7 @@ impl Station {
     pub(super) const WAY: [Station; 5] = [Station::Database, Station::Publisher, Station::Bus, Station::Queue, Station::Consumer];
 }
 
+/// The way from the order service to one queue and its consumer.
 pub(super) struct Route {
     /// The indexes of the queue and the consumer; `None` if the design has none.
     pub(super) queue: Option<usize>,
@@ -42,83 +43,122 @@ pub(super) struct Route {
 }
 
 impl Route {
-    /// `chosen` are the lesson's nodes. They keep their lanes unless the reader's run needs the room.
+    /// The route with the strongest claim to be shown; of equals, the first in the design. `chosen` are the lesson's nodes.
+    /// They keep their lanes unless the reader's run needs the room.
     pub(super) fn new(frame: &Frame<'_>, chosen: &[NodeId], outages: &[Outage]) -> Route {
         let design = frame.design;
-        let to = |queue: Option<usize>, consumer: Option<usize>| {
-            let [queue_node, consumer_node] =
-                [queue.map(|at| design.queue_node(at)), consumer.map(|at| design.consumer_node(at))];
-            let path = [Some(ORDERS), Some(frame.publisher()), Some(BUS), queue_node, consumer_node];
-            Route { queue, consumer, path, stations: Vec::new() }
-        };
-        let routes = design.consumers.iter().zip(0..).map(|(consumer, at)| to(Some(consumer.queue), Some(at)));
-        let unread = (0..design.queues.len()).filter(|queue| design.readers_of(*queue).next().is_none());
-        let routes = routes.chain(unread.map(|queue| to(Some(queue), None)));
-        let route = routes.min_by_key(|route| Reverse(route.claims(frame, chosen, outages))).unwrap_or_else(|| to(None, None));
-        Route { stations: route.choose_stations(frame, chosen, outages), ..route }
+        let consumers = design.consumers.iter().enumerate();
+        let to_consumers = consumers.map(|(index, consumer)| Route::ending_at(frame, Some(consumer.queue), Some(index)));
+        let unread_queues = (0..design.queues.len()).filter(|queue| design.readers_of(*queue).next().is_none());
+        let to_unread_queues = unread_queues.map(|queue| Route::ending_at(frame, Some(queue), None));
+
+        let best = to_consumers.chain(to_unread_queues).min_by_key(|route| Reverse(route.claims(frame, chosen, outages)));
+        let mut route = best.unwrap_or_else(|| Route::ending_at(frame, None, None));
+        route.stations = route.choose_stations(frame, chosen, outages);
+        route
     }
 
-    /// The reasons to show this queue and consumer, the strongest first.
+    /// The route to a queue and a consumer, still without lanes.
+    fn ending_at(frame: &Frame<'_>, queue: Option<usize>, consumer: Option<usize>) -> Route {
+        let queue_node = queue.map(|index| frame.design.queue_node(index));
+        let consumer_node = consumer.map(|index| frame.design.consumer_node(index));
+        let path = [Some(ORDERS), Some(frame.publisher()), Some(BUS), queue_node, consumer_node];
+        Route { queue, consumer, path, stations: Vec::new() }
+    }
+
+    /// The reasons to show this queue and consumer. The strongest comes first, so comparing two arrays ranks their routes.
     fn claims(&self, frame: &Frame<'_>, chosen: &[NodeId], outages: &[Outage]) -> [bool; 8] {
-        let any = |test: &dyn Fn(NodeId) -> bool| self.path[3..].iter().flatten().any(|node| test(*node));
         let selected = frame.input.options.selected.as_deref().and_then(Selectable::parse);
         let is_poison = frame.traces.iter().any(|trace| trace.event.basket.poison);
-        [
-            any(&|node| selected == Some(Selectable::Node(node))),
-            any(&|node| frame.order.is_some_and(|order| frame.blames(order, node))),
-            frame.traces.iter().any(|trace| self.is_due(frame, trace)),
-            any(&|node| chosen.contains(&node)),
-            any(&|node| incidents(frame.ledger).any(|incident| incident.node == node && frame.follows(incident.order))),
-            is_poison && self.consumer.is_some_and(|at| !frame.design.consumers[at].survives_poison),
-            any(&|node| outages.iter().any(|outage| outage.node == node) || frame.is_cut(BUS, node)),
-            any(&|node| frame.traces.iter().any(|trace| trace.at(node).delivered > 0)),
-        ]
+
+        let is_selected = self.queue_or_consumer(&|node| selected == Some(Selectable::Node(node)));
+        let is_blamed = self.queue_or_consumer(&|node| frame.order.is_some_and(|order| frame.blames(order, node)));
+        let is_routed = frame.traces.iter().any(|trace| self.is_due(frame, trace));
+        let is_chosen = self.queue_or_consumer(&|node| chosen.contains(&node));
+        let has_incident = self.queue_or_consumer(&|node| has_followed_incident(frame, node));
+        let fails_on_poison = is_poison && self.consumer.is_some_and(|index| !frame.design.consumers[index].survives_poison);
+        let has_fault = self.queue_or_consumer(&|node| has_outage(outages, node) || frame.is_cut(BUS, node));
+        let has_delivery = self.queue_or_consumer(&|node| frame.traces.iter().any(|trace| trace.at(node).delivered > 0));
+        [is_selected, is_blamed, is_routed, is_chosen, has_incident, fails_on_poison, has_fault, has_delivery]
     }
 
+    /// Whether the queue or the consumer passes a test. All routes share their other nodes.
+    fn queue_or_consumer(&self, test: &dyn Fn(NodeId) -> bool) -> bool {
+        self.node(Station::Queue).is_some_and(test) || self.node(Station::Consumer).is_some_and(test)
+    }
+
+    /// The stations that get a lane, from top to bottom. The consumer and any dead letters always do, and the others compete.
     fn choose_stations(&self, frame: &Frame<'_>, chosen: &[NodeId], outages: &[Outage]) -> Vec<Station> {
-        let traces = || frame.traces.iter();
-        let at_consumer = || traces().filter_map(|trace| Some(trace.at(self.node(Station::Consumer)?)));
-        let has_trouble = |station| match station {
+        let mut candidates = Vec::new();
+        for station in [Station::Database, Station::Publisher, Station::Bus, Station::Queue] {
+            if let Some(interest) = self.interest(frame, station, chosen, outages) {
+                candidates.push((station, interest));
+            }
+        }
+        let has_dead_letters = self.has_dead_letters(frame, chosen);
+        let reserved_lanes = 1 + usize::from(has_dead_letters);
+        let (mut stations, _) = lanes::choose(&candidates, LANES_MAX - reserved_lanes);
+        if has_dead_letters {
+            // Above the queue, the dead letters stay clear of the arrows to the consumer.
+            let above_queue = stations.iter().take_while(|station| **station != Station::Queue).count();
+            stations.insert(above_queue, Station::DeadLetters);
+        }
+        if self.consumer.is_some() {
+            stations.push(Station::Consumer);
+        }
+        stations
+    }
+
+    /// The strength of a station's claim to a lane; `None` if the lesson has chosen other nodes and nothing went wrong here.
+    fn interest(&self, frame: &Frame<'_>, station: Station, chosen: &[NodeId], outages: &[Outage]) -> Option<Interest> {
+        let node = self.node(station)?;
+        // Without an outbox the publisher shares its node with the database, so a lesson always names it by the relay.
+        let node_in_lesson = if station == Station::Publisher { RELAY } else { node };
+        if chosen.contains(&node_in_lesson) || (station == Station::Database && chosen.is_empty()) {
+            return Some(Interest::Evidence);
+        }
+        let has_trouble = self.has_trouble(frame, station);
+        if has_trouble && station == Station::Queue {
+            Some(Interest::Evidence)
+        } else if has_trouble || has_outage(outages, node) {
+            Some(Interest::Fault)
+        } else if !chosen.is_empty() {
+            None
+        } else if station == Station::Publisher && frame.has_outbox() {
+            Some(Interest::None)
+        } else {
+            Some(Interest::Operation)
+        }
+    }
+
+    /// Whether a station has repeated or lost the followed order's events, or holds up deliveries on this route.
+    fn has_trouble(&self, frame: &Frame<'_>, station: Station) -> bool {
+        match station {
             Station::Publisher => outcome::times_published(&frame.traces) > 1 || outcome::is_lost(frame, &frame.traces),
             Station::Bus => {
-                traces().any(|trace| trace.replayed > 0)
-                    || frame.stuck.iter().any(|own| Some(frame.target(own).queue) == self.queue)
+                let has_replayed = frame.traces.iter().any(|trace| trace.replayed > 0);
+                has_replayed || frame.stuck.iter().any(|pending| Some(frame.target(pending).queue) == self.queue)
             }
             Station::Queue => {
-                at_consumer().any(|own| own.delivered > own.effects + own.skipped + 1 || own.failed > 0 || own.is_lost)
+                let Some(consumer) = self.node(Station::Consumer) else { return false };
+                frame.traces.iter().any(|trace| {
+                    let copies = trace.at(consumer);
+                    // One delivery without a result is normal: the consumer may be working on it.
+                    let is_redelivered = copies.delivered > copies.effects + copies.skipped + 1;
+                    is_redelivered || copies.failed > 0 || copies.is_lost
+                })
             }
             _ => false,
-        };
-        let interest = |station: Station| {
-            let node = self.node(station)?;
-            let is_chosen = chosen.contains(if station == Station::Publisher { &RELAY } else { &node });
-            let interest = match station {
-                _ if is_chosen => Interest::Evidence,
-                Station::Database if chosen.is_empty() => Interest::Evidence,
-                Station::Queue if has_trouble(station) => Interest::Evidence,
-                _ if has_trouble(station) || outages.iter().any(|outage| outage.node == node) => Interest::Fault,
-                _ if !chosen.is_empty() => return None,
-                Station::Publisher if frame.has_outbox() => Interest::None,
-                _ => Interest::Operation,
-            };
-            Some((station, interest))
-        };
-        let candidates: Vec<(Station, Interest)> = Station::WAY[..4].iter().copied().filter_map(interest).collect();
-        let has_dead = self.has_dead_letters(frame, chosen);
-        let mut stations = lanes::choose(&candidates, LANES_MAX - 1 - usize::from(has_dead)).0;
-        // Above the queue, the dead letters stay clear of the arrows to the consumer.
-        let above_queue = stations.iter().take_while(|station| **station != Station::Queue).count();
-        has_dead.then(|| stations.insert(above_queue, Station::DeadLetters));
-        stations.extend(self.consumer.map(|_| Station::Consumer));
-        stations
+        }
     }
 
     /// Whether the followed order has been a dead letter, or the lesson gives its queue a limit of receives.
     fn has_dead_letters(&self, frame: &Frame<'_>, chosen: &[NodeId]) -> bool {
         let Some(queue) = self.node(Station::Queue) else { return false };
-        let mut letters = incidents(frame.ledger).filter(|own| own.kind == IncidentKind::DeadLettered && own.node == queue);
-        letters.any(|letter| frame.follows(letter.order))
-            || (chosen.contains(&queue) && frame.world.plan().setting_at(queue, "max_receives").is_some_and(|limit| limit > 0))
+        if dead_letters(frame.ledger).any(|letter| letter.node == queue && frame.follows(letter.order)) {
+            return true;
+        }
+        chosen.contains(&queue) && frame.world.plan().setting_at(queue, "max_receives").is_some_and(|limit| limit > 0)
     }
 
     pub(super) fn node(&self, station: Station) -> Option<NodeId> {
@@ -131,20 +171,40 @@ impl Route {
 
     /// Whether a rule has sent an event to the route's queue, or would if it were published now.
     pub(super) fn is_due(&self, frame: &Frame<'_>, trace: &EventTrace) -> bool {
-        let mut rules = frame.design.targets.iter().filter(|target| Some(target.queue) == self.queue).map(|target| target.rule);
-        let Some(bus) = frame.bus().filter(|_| trace.published == 0) else {
-            return rules.any(|rule| trace.rules >> rule & 1 == 1);
-        };
-        let json = frame.design.json(&Envelope { id: 0, time_s: 0, replay: 0, event: trace.event });
-        rules.any(|rule| bus.patterns[rule].pattern.matches(&json))
+        let targets = frame.design.targets.iter().filter(|target| Some(target.queue) == self.queue);
+        let mut rules = targets.map(|target| target.rule);
+        if trace.published == 0
+            && let Some(bus) = frame.bus()
+        {
+            let json = frame.design.json(&Envelope { id: 0, time_s: 0, replay: 0, event: trace.event });
+            return rules.any(|rule| bus.patterns[rule].pattern.matches(&json));
+        }
+        rules.any(|rule| is_matched_by(trace, rule))
     }
 
-    /// The names of the other consumers, and of the nodes on the way that have no lane.
+    /// The names of the nodes on the way that have no lane, and of the other consumers.
     pub(super) fn left_out(&self, frame: &Frame<'_>) -> Vec<String> {
-        let is_shown = |node: &NodeId| self.stations.iter().any(|station| self.node(*station) == Some(*node));
-        let consumers = (0..frame.design.consumers.len()).filter(|at| Some(*at) != self.consumer);
-        let mut nodes: Vec<NodeId> = self.path.iter().flatten().copied().filter(|node| !is_shown(node)).collect();
+        let mut nodes: Vec<NodeId> = self.path.iter().flatten().copied().filter(|node| !self.shows(*node)).collect();
+        // Without an outbox, the order service is on the path twice.
         nodes.dedup();
-        nodes.into_iter().chain(consumers.map(|at| frame.design.consumer_node(at))).map(|node| frame.short_name(node)).collect()
+        for consumer in 0..frame.design.consumers.len() {
+            if Some(consumer) != self.consumer {
+                nodes.push(frame.design.consumer_node(consumer));
+            }
+        }
+        nodes.into_iter().map(|node| frame.short_name(node)).collect()
     }
+
+    fn shows(&self, node: NodeId) -> bool {
+        self.stations.iter().any(|station| self.node(*station) == Some(node))
+    }
+}
+
+fn has_outage(outages: &[Outage], node: NodeId) -> bool {
+    outages.iter().any(|outage| outage.node == node)
+}
+
+/// Whether one of the latest incidents happened to the followed order at this node.
+fn has_followed_incident(frame: &Frame<'_>, node: NodeId) -> bool {
+    incidents(frame.ledger).any(|incident| incident.node == node && frame.follows(incident.order))
 }

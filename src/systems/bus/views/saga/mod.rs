@@ -2,6 +2,7 @@
 
 mod balances;
 mod facts;
+mod half_done;
 mod head;
 mod layout;
 mod steps;

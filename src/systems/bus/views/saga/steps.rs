@@ -32,10 +32,11 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout, saga: &Saga) {
             canvas.sheet.arrow(from, anchored(area, Anchor::Start), color(task), 2.0, Head::Filled);
         }
         from = Some(anchored(area, Anchor::End));
-        if let (Work::Compensation(step), Fill::Solid(role)) = (task.work, fill(task))
+        if let Work::Compensation(step) = task.work
+            && task.effect_us().is_some()
             && let Some(undone) = saga.position(Work::Step(step))
         {
-            draw_arc(canvas, layout, (area, areas[undone]), step, role);
+            draw_arc(canvas, layout, (area, areas[undone]), step, task);
         }
     }
     draw_skipped(canvas, layout, saga, &areas);
@@ -145,7 +146,8 @@ fn arc_row(layout: &Layout, row: usize) -> (f64, f64) {
 }
 
 /// Draws the arrow from a compensation's card to that of its step. A red one has had nothing to undo.
-fn draw_arc(canvas: &mut Canvas<'_>, layout: &Layout, (from, to): (Area, Area), step: usize, role: Role) {
+fn draw_arc(canvas: &mut Canvas<'_>, layout: &Layout, (from, to): (Area, Area), step: usize, compensation: &Task) {
+    let role = color(compensation);
     let (frame, (y, height)) = (canvas.frame, arc_row(layout, step));
     let (start, end) = (Point::new(from.middle().x, y), Point::new(to.middle().x, y));
     let radius = (to.top - y - 11.0).clamp(0.0, 20.0);
@@ -157,7 +159,8 @@ fn draw_arc(canvas: &mut Canvas<'_>, layout: &Layout, (from, to): (Area, Area), 
     let points = [Point::new(start.x, from.top)].into_iter().chain(bends.into_iter().flat_map(Curve::points));
     canvas.sheet.push(Shape::polyline(points.collect()).outlined(role, 2.5));
     canvas.sheet.arrow(end.by(0.0, radius), Point::new(end.x, to.top), role, 2.5, Head::Filled);
-    let keys = if role == UNDO { &["saga.undoes", "saga.compensation"][..] } else { &["saga.nothing-to-undo"] };
+    let is_sound = compensation.status == Status::Committed;
+    let keys = if is_sound { &["saga.undoes", "saga.compensation"][..] } else { &["saga.nothing-to-undo"] };
     let texts = keys.iter().map(|key| frame.counted(key, step + 1));
     if let Some(chip) = Chip::fitting(texts, Fill::Solid(role), start.distance(end) - 10.0, height) {
         chip.draw(&mut canvas.sheet, start.towards(end, 0.5), Anchor::Middle);
