@@ -28,16 +28,41 @@ const SERVICES: [(&str, &str); 11] = [
 ];
 
 /// The modules that each part of a system may use.
-const PARTS: [(&str, &[&str]); 2] = [
+const PARTS: [(&str, &[&str]); 3] = [
     ("core", &["base", "node", "pattern", "systems::*::core", "systems::replicated"]),
     (
         "checks",
-        &["base", "judge", "node", "pattern", "contract", "sim", "systems::*::core", "systems::*::checks", "systems::replicated"],
+        &[
+            "base",
+            "judge",
+            "node",
+            "pattern",
+            "contract",
+            "sim",
+            "systems::*::core",
+            "systems::*::checks",
+            "systems::*::journal",
+            "systems::replicated",
+        ],
+    ),
+    (
+        "journal",
+        &[
+            "base",
+            "node",
+            "contract",
+            "sim",
+            "words",
+            "systems::*::core",
+            "systems::*::checks",
+            "systems::*::journal",
+            "systems::replicated",
+        ],
     ),
 ];
 
 /// Words that a module must not contain, and why. A star stands for any system.
-const FORBIDDEN: [(&str, &[&str], &str); 12] = [
+const FORBIDDEN: [(&str, &[&str], &str); 14] = [
     ("systems::*::core", CORES, "cores have no clock, no randomness, no I/O, no floats, no unstable order"),
     ("systems::replicated::locks", CORES, "what a log carries is the same everywhere"),
     ("systems::replicated::kv", CORES, "what a log carries is the same everywhere"),
@@ -45,6 +70,12 @@ const FORBIDDEN: [(&str, &[&str], &str); 12] = [
     ("systems::replicated::machine", CORES, "what a log carries is the same everywhere"),
     ("systems::replicated::quorum", CORES, "cores use it"),
     ("systems::*::checks", &["std::time", "HashMap", "HashSet", "f64", "f32"], "verdicts are the same everywhere"),
+    ("systems::*::journal", &["std::time", "HashMap", "HashSet", "f64", "f32"], "a journal is the same everywhere"),
+    (
+        "systems::*::journal",
+        &["Violation", "Verdict", "PropertyId", "Encode", "encode_fields"],
+        "a journal decides no verdict and enters no fingerprint",
+    ),
     (
         "sim",
         &["std::time", "std::thread", "std::fs", "std::net", "std::io", "HashMap", "HashSet", "f64", "f32"],
@@ -197,6 +228,8 @@ fn a_forbidden_use_is_noticed() {
     assert!(noticed("systems::raft::core::log", "use crate::systems::lock::core::rules;"));
     assert!(noticed("systems::raft::core::log", "use crate::systems::raft::show::CLIENT;"));
     assert!(noticed("systems::clock::checks", "use crate::drawing::{scene::Scene, svg};"));
+    assert!(noticed("systems::raft::journal::roles", "fn step(violations: &mut Violations) {}"));
+    assert!(noticed("systems::raft::journal::roles", "use crate::drawing::scene::Scene;"));
     assert!(noticed("words::index", "use crate::systems::SYSTEMS;"));
     assert!(noticed("search::breadth", "use std::thread;"));
     assert!(noticed("search::work", "use std::collections::HashMap;"));
