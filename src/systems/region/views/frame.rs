@@ -38,11 +38,33 @@ pub(super) struct Frame<'a> {
     pub(super) options: &'a ViewOptions,
 }
 
+/// A request that may decide which key the views follow.
+struct KeyRequest {
+    key: u32,
+    at_us: u64,
+    user: NodeId,
+    is_read: bool,
+    /// Whether it has been executed or refused.
+    has_ended: bool,
+}
+
+impl KeyRequest {
+    /// Whether the views turn from an earlier request to this one. A read gives way to every request. A write gives way only to
+    /// a write: at once to one of the same user, and to another user's when that has ended.
+    fn displaces(&self, earlier: &KeyRequest) -> bool {
+        if earlier.is_read {
+            return true;
+        }
+        !self.is_read && (self.user == earlier.user || self.has_ended)
+    }
+}
+
 /// The state of regions.
 impl<'a> Frame<'a> {
     pub(super) fn new(&ViewInput { run, names, now_us, options }: &ViewInput<'a>) -> Option<Frame<'a>> {
         let live = CheckedWorld::<GlobalTable>::of(run)?;
-        let (world, now_us) = (live.world(), run.now_us().max(now_us as u64));
+        let world = live.world();
+        let now_us = run.now_us().max(now_us as u64);
         Some(Frame { run, world, checks: live.checks(), config: &world.deployment().config, names, now_us, options })
     }
 
@@ -60,8 +82,11 @@ impl<'a> Frame<'a> {
 
     /// A region that is about to start for the first time counts as running.
     pub(super) fn status(&self, region: u8) -> NodeStatus {
-        let status = self.run.status(self.config.node(region));
-        status.filter(|status| *status != NodeStatus::NotStarted || self.now_us > 0).unwrap_or(NodeStatus::Running)
+        match self.run.status(self.config.node(region)) {
+            Some(NodeStatus::NotStarted) if self.now_us == 0 => NodeStatus::Running,
+            Some(status) => status,
+            None => NodeStatus::Running,
+        }
     }
 
     pub(super) fn works(&self, region: u8) -> bool {
@@ -70,8 +95,10 @@ impl<'a> Frame<'a> {
 
     /// The number of directions in which the link between two regions is cut.
     pub(super) fn cuts(&self, one: u8, other: u8) -> usize {
-        let [one, other] = [one, other].map(|region| self.config.node(region));
-        [(one, other), (other, one)].into_iter().filter(|link| self.world.kernel().links.is_cut(*link)).count()
+        let one = self.config.node(one);
+        let other = self.config.node(other);
+        let links = &self.world.kernel().links;
+        usize::from(links.is_cut((one, other))) + usize::from(links.is_cut((other, one)))
     }
 
     pub(super) fn is_cut_off(&self, region: u8) -> bool {
@@ -83,30 +110,53 @@ impl<'a> Frame<'a> {
         if let (Mode::OneWriter, Node::Controller(controller)) = (self.mode(), self.world.core(Config::CONTROLLER)) {
             return Some(controller.assignment().writer);
         }
-        let term =
-            |region| self.core(region)?.raft().filter(|raft| raft.is_leader() && self.works(region)).map(|raft| raft.term());
-        self.config.regions().iter().filter_map(|region| Some((term(region)?, region))).max().map(|(_, region)| region)
+        let mut leader = None;
+        for region in self.config.regions().iter() {
+            if let Some(raft) = self.core(region).and_then(Region::raft)
+                && raft.is_leader()
+                && self.works(region)
+            {
+                leader = leader.max(Some((raft.term(), region)));
+            }
+        }
+        leader.map(|(_, region)| region)
     }
 
     /// The key of the word for a region's role. A home is that of the key that the view follows.
     pub(super) fn role(&self, region: u8, key: Option<u32>) -> Option<&'static str> {
-        let (core, is_named) = (self.core(region)?, self.writer() == Some(region));
-        match self.mode() {
-            _ if core.has_lost_disk() => Some("lost-disk"),
-            Mode::Strong if is_named => Some("leader"),
-            Mode::Strong => (self.config.witness() == Some(region)).then_some("witness"),
-            Mode::OneWriter if is_named && !core.accepts_writes() && core.assignment().successor.is_none() => Some("promoting"),
-            Mode::OneWriter if is_named => Some(if core.assignment().epoch > 1 { "new-writer" } else { "writer" }),
-            Mode::OneWriter => (region == 0 || core.assignment().writer == region).then_some("old-writer"),
-            Mode::HomeRegion => key.filter(|key| self.config.home(*key) == region).map(|_| "home"),
-            Mode::MultiActive => None,
+        let core = self.core(region)?;
+        if core.has_lost_disk() {
+            return Some("lost-disk");
         }
+        match self.mode() {
+            Mode::Strong if self.writer() == Some(region) => Some("leader"),
+            Mode::Strong if self.config.witness() == Some(region) => Some("witness"),
+            Mode::OneWriter => self.single_writer_role(region, core),
+            Mode::HomeRegion if self.config.home(key?) == region => Some("home"),
+            Mode::Strong | Mode::HomeRegion | Mode::MultiActive => None,
+        }
+    }
+
+    /// The key of the word for a region that is, becomes or was the single writer; `None` for a plain replica.
+    fn single_writer_role(&self, region: u8, core: &Region) -> Option<&'static str> {
+        let assignment = core.assignment();
+        if self.writer() != Some(region) {
+            // Region 0 is the first writer. Another one may not have heard yet that it was replaced.
+            let was_writer = region == 0 || assignment.writer == region;
+            return if was_writer { Some("old-writer") } else { None };
+        }
+        // A writer that hands over to a successor accepts no writes either.
+        if !core.accepts_writes() && assignment.successor.is_none() {
+            return Some("promoting");
+        }
+        Some(if assignment.epoch > 1 { "new-writer" } else { "writer" })
     }
 
     /// The offset of a region's wall clock in microseconds, if it is a millisecond or more.
     pub(super) fn skew_us(&self, region: u8) -> Option<i64> {
         let wall_us = self.world.local_time(self.config.node(region)).wall_us;
-        Some(wall_us.saturating_sub(self.run.now_us().cast_signed())).filter(|us| us.unsigned_abs() >= MS)
+        let offset_us = wall_us.saturating_sub(self.run.now_us().cast_signed());
+        if offset_us.unsigned_abs() >= MS { Some(offset_us) } else { None }
     }
 
     /// The region with the shortest round trip from a user.
@@ -117,7 +167,8 @@ impl<'a> Frame<'a> {
     }
 
     pub(super) fn is_selected(&self, region: u8) -> bool {
-        let (node, selected) = (self.config.node(region), self.options.selected.as_deref().and_then(Selectable::parse));
+        let node = self.config.node(region);
+        let selected = self.options.selected.as_deref().and_then(Selectable::parse);
         selected == Some(Selectable::Node(node)) || self.options.chosen.contains(&node)
     }
 }
@@ -136,23 +187,47 @@ impl<'a> Frame<'a> {
         (0..ledger.writes().len() as u32).rev().take(SEARCHED).map(move |number| ledger.get(number))
     }
 
-    /// The key that the views follow: that of the latest single write, unless a write was lost since. Steady traffic does not change
-    /// it, and another user's write does so only once it is executed or refused. Before any request, it is the lesson's first key or the plan's.
+    /// The key that the views follow: that of the followed request, unless a write was lost since. Steady traffic does not change it.
+    /// Before any request, it is the plan's first key or else the lesson's.
     pub(super) fn key(&self, of_lesson: Option<&str>) -> Option<u32> {
-        let (operations, mut latest) = (self.world.history().operations(), None);
-        for request in self.checks.journal.requests.iter() {
-            let operation = &operations[request.index];
+        let request = self.followed_request();
+        if self.config.has_steady_traffic {
+            return Some(request.map_or(0, |request| request.key));
+        }
+        if let Some(lost) = self.latest_lost().next()
+            && request.as_ref().is_none_or(|request| request.at_us <= lost.fate_us)
+        {
+            return Some(lost.key);
+        }
+        if let Some(request) = request {
+            return Some(request.key);
+        }
+        let name = match self.world.plan().workload.operations.first() {
+            Some(planned) => planned.operation.key.as_str(),
+            None => of_lesson?,
+        };
+        keys::seat(name).or_else(|| keys::number(name, "").ok())
+    }
+
+    /// The single request that the views follow, which is usually the latest write.
+    fn followed_request(&self) -> Option<KeyRequest> {
+        let operations = self.world.history().operations();
+        let mut followed: Option<KeyRequest> = None;
+        for record in self.checks.journal.requests.iter() {
+            let operation = &operations[record.index];
             let Request::Data { op, .. } = operation.request else { continue };
-            let (user, has_ended) = (operation.op.client, request.write.is_some() || request.object.is_some());
-            if latest.is_none_or(|(_, _, other, is_read)| is_read || (!op.is_read() && (has_ended || other == user))) {
-                latest = Some((op.key().0, operation.invoked.0, user, op.is_read()));
+            let request = KeyRequest {
+                key: op.key().0,
+                at_us: operation.invoked.0,
+                user: operation.op.client,
+                is_read: op.is_read(),
+                has_ended: record.write.is_some() || record.object.is_some(),
+            };
+            if followed.as_ref().is_none_or(|earlier| request.displaces(earlier)) {
+                followed = Some(request);
             }
         }
-        let is_newer = |write: &&Write| !self.config.has_steady_traffic && latest.is_none_or(|it| it.1 <= write.fate_us);
-        let key = self.latest_lost().next().filter(is_newer).map(|write| write.key).or(latest.map(|(key, ..)| key));
-        let planned = self.world.plan().workload.operations.first().map(|it| it.operation.key.as_str()).or(of_lesson);
-        let number = |name| keys::seat(name).or_else(|| keys::number(name, "").ok());
-        key.or(self.config.has_steady_traffic.then_some(0)).or_else(|| number(planned?))
+        followed
     }
 }
 
@@ -213,21 +288,33 @@ impl Frame<'_> {
 
     /// The words for a cache entry that differs from the database.
     pub(super) fn wrong_cache(&self, region: u8, key: u32) -> Option<String> {
-        let table = self.core(region).filter(|_| self.works(region))?.table();
-        let cached = table.cached(key, self.world.local_time(self.config.node(region)).monotonic_us)?;
-        (cached.versions != table.database().get(key).versions)
-            .then(|| self.say("cache", &[("value", &self.copy_text(key, cached))]))
+        if !self.works(region) {
+            return None;
+        }
+        let table = self.core(region)?.table();
+        let local_us = self.world.local_time(self.config.node(region)).monotonic_us;
+        let cached = table.cached(key, local_us)?;
+        if cached.versions == table.database().get(key).versions {
+            return None;
+        }
+        Some(self.say("cache", &[("value", &self.copy_text(key, cached))]))
     }
 
     /// The place of a user who is named after it, such as `Tokyo` for `user in Tokyo`.
     fn user_place(&self, user: NodeId) -> Option<&'static str> {
         let place = place_name(self.options.lang, self.config.routing.place(user));
-        self.name(user).contains(place).then_some(place)
+        let names = self.names.nodes;
+        // The system names every user after a place. A name from the plan is free text, and is never translated.
+        let is_named_after_place = names.chosen_by(user).is_some() || names.given(user)?.contains(place);
+        if is_named_after_place { Some(place) } else { None }
     }
 
-    /// Like [`Frame::value`], for a narrow place.
+    /// Like [`Frame::value`], but shortens the name on a booked seat to the user's place.
     pub(super) fn short_value(&self, key: u32, version: &Version) -> String {
-        let is_name = keys::is_seat(key) && matches!(version.content, Content::Value(_));
-        self.user_place(version.op.client).filter(|_| is_name).map_or_else(|| self.value(key, version), str::to_owned)
+        let is_booking = keys::is_seat(key) && matches!(version.content, Content::Value(_));
+        if is_booking && let Some(place) = self.user_place(version.op.client) {
+            return place.to_owned();
+        }
+        self.value(key, version)
     }
 }

@@ -8,140 +8,228 @@ use crate::drawing::frame::ViewFrame;
 use crate::systems::region::checks::ledger::{Fate, Write};
 use crate::systems::region::checks::outages::Recovery;
 use crate::systems::region::core::config::Mode;
-use crate::systems::store::core::ap::Content;
+use crate::systems::router::core::config::Regions;
+use crate::systems::store::core::ap::{Content, Object};
 use crate::words::render;
 
+/// The most distinct values that a card lists. Of more, it gives the number.
+const LISTED_VALUES_MAX: usize = 2;
+
 impl<'a> Reader<'a> {
+    /// The card of the gravest finding. Without one, it shows the key's value, or that steady traffic has lost no write.
     pub(super) fn card(&self) -> Option<Figure> {
         if self.frame.config.has_steady_traffic {
-            let read = self.stale_read().filter(|_| self.frame.checks.ledger.lost.is_empty());
-            return read.or_else(|| Some(self.lost_writes()));
+            if self.frame.checks.ledger.lost.is_empty()
+                && let Some(card) = self.stale_read_card()
+            {
+                return Some(card);
+            }
+            return Some(self.lost_writes_card());
         }
         let key = self.key?;
-        let damage = self.divergence(key).or_else(|| self.unsaved(key)).or_else(|| self.loss(key));
-        damage.or_else(|| self.stale_read()).or_else(|| self.wait(key)).or_else(|| Some(self.value(key)))
+        let finding = self
+            .divergence_card(key)
+            .or_else(|| self.unsaved_card(key))
+            .or_else(|| self.loss_card(key))
+            .or_else(|| self.stale_read_card())
+            .or_else(|| self.latency_card(key));
+        Some(finding.unwrap_or_else(|| self.value_card(key)))
     }
 
-    /// The latest write to the view's key that lost a conflict, and the winner.
+    /// The latest write to the view's key that lost a conflict, and the winner. Steady traffic shows no single writes.
     pub(super) fn conflict(&self) -> Option<[&'a Write; 2]> {
+        if self.frame.config.has_steady_traffic {
+            return None;
+        }
         let lost = self.frame.latest_lost().find(|write| Some(write.key) == self.key)?;
         let (Fate::Discarded { winner } | Fate::Overwritten { winner }) = lost.fate else { return None };
-        Some([lost, self.frame.checks.ledger.get(winner)]).filter(|_| !self.frame.config.has_steady_traffic)
+        Some([lost, self.frame.checks.ledger.get(winner)])
     }
 
-    fn lost_writes(&self) -> Figure {
-        let (frame, ledger) = (self.frame, &self.frame.checks.ledger);
-        let finding = match (ledger.stranded_span(frame.now_us), frame.checks.latencies.median_us()) {
-            (Some(rpo), _) if rpo.writes.waiting == ledger.lost.len() as u64 => frame.lasting("card.rpo", rpo.writes.us),
-            _ if !ledger.lost.is_empty() => frame.numbered("card.of", ledger.acknowledged),
-            _ if frame.checks.outages.current().is_some_and(|outage| outage.recovery == Recovery::Pending) => String::new(),
-            (_, median_us) => median_us.map_or_else(String::new, |us| frame.lasting("card.latency", us)),
+    /// The number of lost writes, with the RPO if one failure explains them all. With no loss or pending recovery, it adds the latency.
+    fn lost_writes_card(&self) -> Figure {
+        let frame = self.frame;
+        let ledger = &frame.checks.ledger;
+        let lost = ledger.lost.len() as u64;
+        let is_recovering = frame.checks.outages.current().is_some_and(|outage| outage.recovery == Recovery::Pending);
+        let finding = if let Some(rpo) = ledger.stranded_span(frame.now_us)
+            && rpo.writes.waiting == lost
+        {
+            frame.lasting("card.rpo", rpo.writes.us)
+        } else if lost > 0 {
+            frame.numbered("card.of", ledger.acknowledged)
+        } else if !is_recovering && let Some(median_us) = frame.checks.latencies.median_us() {
+            frame.lasting("card.latency", median_us)
+        } else {
+            String::new()
         };
-        let (title, value) = (frame.word("card.lost"), render::count(frame.lang(), ledger.lost.len() as u64));
-        Figure { title, value, finding, is_violated: !ledger.lost.is_empty(), ..Figure::default() }
+        let value = render::count(frame.lang(), lost);
+        Figure { title: frame.word("card.lost"), value, finding, is_violated: lost > 0, ..Figure::default() }
     }
 
+    /// Fills a template that takes only a user, and capitalizes it.
     fn about_user(&self, key: &str, user: NodeId) -> String {
         render::capital(self.frame.say(key, &[("user", &self.frame.name(user))]))
     }
 
-    /// The distinct values of a key in some regions.
-    fn values(&self, key: u32, regions: impl Iterator<Item = u8>) -> String {
+    /// The distinct values that some regions have saved for a key, or their number if they are too many.
+    fn values_text(&self, key: u32, regions: Regions) -> String {
         let mut texts: Vec<String> = Vec::new();
-        for region in regions {
-            let text = self.frame.copy_text(key, &self.frame.checks.saved(region).get(&key).cloned().unwrap_or_default());
-            texts.extend((!texts.contains(&text)).then_some(text));
+        for region in regions.iter() {
+            let copy = self.frame.checks.saved(region).get(&key).cloned().unwrap_or_default();
+            let text = self.frame.copy_text(key, &copy);
+            if !texts.contains(&text) {
+                texts.push(text);
+            }
         }
-        if texts.len() > 2 { self.frame.numbered("card.values", texts.len() as u64) } else { texts.join(" | ") }
+        if texts.len() > LISTED_VALUES_MAX {
+            return self.frame.numbered("card.values", texts.len() as u64);
+        }
+        texts.join(" | ")
     }
 
-    /// The key's value in the regions of the writes that last, with the verdict.
-    fn value(&self, key: u32) -> Figure {
+    /// The key's value. The finding is how many times a seat is sold, unless lost writes are the only harm.
+    fn value_card(&self, key: u32) -> Figure {
         let frame = self.frame;
-        let has_current = |region: &u8| self.writes().any(|write| write.region == *region && write.fate == Fate::Current);
-        let mut regions: Vec<u8> = frame.config.regions().iter().filter(has_current).collect();
-        regions.extend(regions.is_empty().then(|| frame.writer().unwrap_or(0)));
-        let (finding, is_violated) = self.verdict(key);
         let title = if keys::is_seat(key) {
             render::capital(frame.key_name(key))
         } else {
             frame.say("card.value", &[("key", &keys::name(key))])
         };
-        Figure { title, value: self.values(key, regions.into_iter()), finding, is_violated, ..Figure::default() }
+        let sold = if keys::is_seat(key) { self.confirmed_bookings() } else { 0 };
+        let lost = frame.checks.ledger.lost.len() as u64;
+        let finding = match sold {
+            3.. => frame.numbered("card.sold", sold),
+            2 => frame.word("card.sold-twice"),
+            0 | 1 if lost > 0 => frame.numbered("card.some-lost", lost),
+            1 => frame.word("card.sold-once"),
+            0 => frame.word("card.none-lost"),
+        };
+        let is_violated = sold > 1 || self.has_current_loss();
+        Figure { title, value: self.values_text(key, self.authoritative_regions()), finding, is_violated, ..Figure::default() }
     }
 
-    /// The number of users who hold a confirmed booking of a seat, or else the number of lost writes; and whether that is harm.
-    fn verdict(&self, key: u32) -> (String, bool) {
-        let is_free = |write: &&Write| write.version.content == Content::Deleted;
-        let bookings = self.writes().take_while(|write| !is_free(write));
-        let sold =
-            bookings.filter(|write| keys::is_seat(key) && write.acknowledged.is_some() && write.fate != Fate::Superseded).count();
-        match (sold, self.frame.checks.ledger.lost.len()) {
-            (2, _) => (self.frame.word("card.sold-twice"), true),
-            (3.., _) => (self.frame.numbered("card.sold", sold as u64), true),
-            (_, lost @ 1..) => (self.frame.numbered("card.some-lost", lost as u64), self.is_loss_current()),
-            (1, _) => (self.frame.word("card.sold-once"), false),
-            _ => (self.frame.word("card.none-lost"), false),
+    /// The regions whose copies give the key's value: those that took its current writes, or else the writer or the first region.
+    fn authoritative_regions(&self) -> Regions {
+        let took_current_write = |region| self.writes().any(|write| write.region == region && write.fate == Fate::Current);
+        let regions = self.frame.config.regions().filter(took_current_write);
+        if regions.is_empty() { Regions::only(self.frame.writer().unwrap_or(0)) } else { regions }
+    }
+
+    /// The number of users who hold a confirmed booking of the view's seat, since it was last freed.
+    fn confirmed_bookings(&self) -> u64 {
+        let since_freed = self.writes().take_while(|write| write.version.content != Content::Deleted);
+        since_freed.filter(|write| write.acknowledged.is_some() && write.fate != Fate::Superseded).count() as u64
+    }
+
+    /// Whether a lost write marks the card. A playground has no end, so there it does only while it is in view.
+    fn has_current_loss(&self) -> bool {
+        let Some(lost) = self.frame.latest_lost().next() else { return false };
+        !self.frame.world.plan().is_playground() || lost.fate_us >= self.span_us.0
+    }
+
+    /// The card of diverged copies, or of a cache that differs from its database. It needs a violation, which only a broken rule causes.
+    fn divergence_card(&self, key: u32) -> Option<Figure> {
+        let frame = self.frame;
+        if frame.run.fallen() == 0 {
+            return None;
         }
+        let regions = frame.config.regions();
+        let finding = if self.has_diverged(key) {
+            frame.word("card.differ")
+        } else if regions.iter().any(|region| frame.wrong_cache(region, key).is_some()) {
+            frame.word("card.cache")
+        } else {
+            return None;
+        };
+        Some(Figure { value: self.values_text(key, regions), finding, is_violated: true, ..self.value_card(key) })
     }
 
-    /// A playground has no end, so a loss marks its card only while it is in view.
-    fn is_loss_current(&self) -> bool {
-        !self.frame.world.plan().is_playground()
-            || self.frame.latest_lost().next().is_some_and(|write| write.fate_us >= self.span_us.0)
-    }
-
-    /// Copies that differ although they reflect the same writes, or will get no more. Only a broken rule causes them.
-    fn divergence(&self, key: u32) -> Option<Figure> {
+    /// Whether two copies of a key differ although they reflect the same writes, or will get no more.
+    fn has_diverged(&self, key: u32) -> bool {
         let frame = self.frame;
         let is_drained = frame.mode() == Mode::MultiActive && frame.checks.ledger.longest_lag(frame.now_us).is_none();
         let copies = || frame.config.regions().iter().filter_map(|region| frame.checks.saved(region).get(&key));
-        let differs = copies().any(|a| copies().any(|b| (is_drained || a.seen == b.seen) && a.versions != b.versions));
-        let has_wrong_cache = frame.config.regions().iter().any(|region| frame.wrong_cache(region, key).is_some());
-        let finding = [(differs, "card.differ"), (has_wrong_cache, "card.cache")].into_iter().find(|(applies, _)| *applies)?.1;
-        let (value, finding) = (self.values(key, frame.config.regions().iter()), frame.word(finding));
-        (frame.run.fallen() > 0).then(|| Figure { value, finding, is_violated: true, ..self.value(key) })
+        for one in copies() {
+            for other in copies() {
+                let must_agree = is_drained || one.seen == other.seen;
+                if must_agree && one.versions != other.versions {
+                    return true;
+                }
+            }
+        }
+        false
     }
 
-    /// A write that was acknowledged while it was on no disk. Only a broken rule causes one, and the ledger does not count it.
-    fn unsaved(&self, key: u32) -> Option<Figure> {
+    /// The card of a write that was acknowledged while it was on no disk. Only a broken rule causes one.
+    fn unsaved_card(&self, key: u32) -> Option<Figure> {
+        if self.frame.run.fallen() == 0 {
+            return None;
+        }
         let mut acknowledged = self.requests.iter().filter(|request| request.key() == key && request.is_acknowledged());
-        let applies =
-            self.frame.run.fallen() > 0 && acknowledged.any(|it| it.write.is_none_or(|write| write.acknowledged.is_none()));
-        applies.then(|| Figure { finding: self.frame.word("card.unsaved"), is_violated: true, ..self.value(key) })
+        // The ledger counts an acknowledgment only for a write that is saved.
+        let are_all_saved = acknowledged.all(|request| request.write.is_some_and(|write| write.acknowledged.is_some()));
+        if are_all_saved {
+            return None;
+        }
+        Some(Figure { finding: self.frame.word("card.unsaved"), is_violated: true, ..self.value_card(key) })
     }
 
-    /// The key's latest lost write, unless the key has been written again since.
-    fn loss(&self, key: u32) -> Option<Figure> {
+    /// The card of the key's latest lost write, unless the key has been written again since.
+    fn loss_card(&self, key: u32) -> Option<Figure> {
         let lost = self.frame.latest_lost().find(|write| write.key == key)?;
-        self.writes().all(|write| write.written_us <= lost.fate_us).then_some(())?;
-        let mut card = Figure { struck: self.frame.short_value(key, &lost.version), ..self.value(key) };
-        if self.writes().filter(|write| write.acknowledged.is_some()).count() < 2 || !keys::is_seat(key) {
-            let is_later = self.conflict().is_some_and(|[lost, winner]| lost.written_us > winner.written_us);
-            card.finding = self.about_user(if is_later { "card.later-lost" } else { "card.write-lost" }, lost.version.op.client);
+        if self.writes().any(|write| write.written_us > lost.fate_us) {
+            return None;
+        }
+        let card = Figure { struck: self.frame.short_value(key, &lost.version), ..self.value_card(key) };
+        let acknowledged = self.writes().filter(|write| write.acknowledged.is_some()).count();
+        if keys::is_seat(key) && acknowledged > 1 {
+            // The value's own finding can say that the seat is sold twice.
+            return Some(card);
+        }
+        let lost_to_earlier = self.conflict().is_some_and(|[loser, winner]| loser.written_us > winner.written_us);
+        let template = if lost_to_earlier { "card.later-lost" } else { "card.write-lost" };
+        Some(Figure { finding: self.about_user(template, lost.version.op.client), ..card })
+    }
+
+    /// The card of the latest request, if that is a stale read: its value or, under steady traffic, the value's age.
+    fn stale_read_card(&self) -> Option<Figure> {
+        let frame = self.frame;
+        let read = self.requests.last()?;
+        if !read.is_stale {
+            return None;
+        }
+        let object = read.object?;
+        let mut card = Figure { title: self.about_user("card.read", read.user), ..Figure::default() };
+        if frame.config.has_steady_traffic
+            && let Some(written_us) = self.last_written_us(read.key(), object)
+        {
+            card.value = frame.lasting("card.old", read.end_us? - written_us);
+            card.finding = frame.word("card.none-lost");
+        } else {
+            card.value = frame.copy_text(read.key(), object);
+            card.finding = frame.word("card.stale");
         }
         Some(card)
     }
 
-    /// The latest request, if it is a stale read: the age of its value.
-    fn stale_read(&self) -> Option<Figure> {
-        let (frame, read) = (self.frame, self.requests.last().filter(|request| request.is_stale)?);
-        let (key, object, ledger) = (read.key(), read.object?, &frame.checks.ledger);
-        let written_us =
-            object.versions.iter().filter_map(|it| ledger.find(key, it.dot)).map(|it| ledger.get(it).written_us).max();
-        let (value, finding) = match written_us.filter(|_| frame.config.has_steady_traffic) {
-            Some(at_us) => (frame.lasting("card.old", read.end_us? - at_us), "card.none-lost"),
-            None => (frame.copy_text(key, object), "card.stale"),
-        };
-        Some(Figure { title: self.about_user("card.read", read.user), value, finding: frame.word(finding), ..Figure::default() })
+    /// The time of the newest write that a copy holds.
+    fn last_written_us(&self, key: u32, object: &Object) -> Option<u64> {
+        let ledger = &self.frame.checks.ledger;
+        let numbers = object.versions.iter().filter_map(|version| ledger.find(key, version.dot));
+        numbers.map(|number| ledger.get(number).written_us).max()
     }
 
     /// The latency of the latest acknowledged write, if that is visible and had to wait for another region.
-    fn wait(&self, key: u32) -> Option<Figure> {
+    fn latency_card(&self, key: u32) -> Option<Figure> {
         let request = self.requests.iter().rfind(|request| request.key() == key && request.is_acknowledged())?;
-        request.end_us.filter(|end_us| *end_us >= self.span_us.0)?;
-        let has_waited = self.frame.mode() == Mode::Strong || request.write?.region != request.region;
+        let is_visible = request.end_us? >= self.span_us.0;
+        let was_forwarded = request.write.is_some_and(|write| write.region != request.region);
+        let has_waited = was_forwarded || self.frame.mode() == Mode::Strong;
+        if !is_visible || !has_waited {
+            return None;
+        }
         let title = self.about_user(if keys::is_seat(key) { "card.booking" } else { "card.write" }, request.user);
-        has_waited.then(|| Figure { title, value: self.frame.duration(request.wait_us()), ..self.value(key) })
+        Some(Figure { title, value: self.frame.duration(request.wait_us()), ..self.value_card(key) })
     }
 }

@@ -1,7 +1,6 @@
 //! The copies of asynchronous replication, as arrows from the write to the disk of another region.
 
 use super::Reader;
-use super::trips::is_kind;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::lanes::chart::{Arrow, ArrowEnd, Bracket, Chart};
 use crate::drawing::scene::Role;
@@ -9,91 +8,174 @@ use crate::systems::lanes;
 use crate::systems::past::{self, Flight};
 use crate::systems::region::checks::ledger::{Fate, Write};
 use crate::systems::region::core::config::{Mode, RESEND_US};
+use crate::systems::region::core::message::Kind;
 use crate::systems::region::journal::changes::KeyChange;
 use crate::systems::router::core::places::round_trip_us;
 
 /// The number of latest writes whose copies are drawn.
 const WRITES_MAX: usize = 24;
 
+/// The way of one write to one other region.
+struct Transfer<'a> {
+    write: &'a Write,
+    target: u8,
+    source_lane: usize,
+    target_lane: usize,
+    /// The change by which the target learned of the write; `None` until then.
+    arrival: Option<&'a KeyChange>,
+}
+
 impl Reader<'_> {
     /// Adds the arrows. Returns the bracket of the latest copy that came too late, or else of the newest write.
     pub(super) fn add_copies(&self, chart: &mut Chart, flights: &[Flight]) -> Option<Bracket> {
-        let (key, mut brackets) = (self.key.filter(|_| self.frame.mode() != Mode::Strong)?, Vec::new());
-        for (lane, region) in self.shown().filter(|(_, region)| self.lane_key(*region) == Some(key)) {
+        if self.frame.mode() == Mode::Strong {
+            return None;
+        }
+        let key = self.key?;
+        let mut transfers = Vec::new();
+        for (lane, region) in self.shown() {
+            if self.lane_key(region) != Some(key) {
+                continue;
+            }
             let changes: Vec<&KeyChange> = self.changes(region, key).collect();
-            let rebuilds =
-                Vec::from_iter(changes.iter().filter_map(|change| self.rebuild(chart, lane, change.rebuilt_us?, flights)));
-            chart.arrows.extend(rebuilds);
-            let is_sent = |write: &&Write| write.region != region && !matches!(write.fate, Fate::Discarded { .. });
-            for write in self.writes().take(WRITES_MAX).filter(is_sent) {
-                let Some(source) = self.lane_of(write.region) else { continue };
-                let dot = write.version.dot;
-                let later = &changes[changes.partition_point(|change| change.at_us < write.written_us)..];
-                let arrival = later.iter().find(|change| change.after.seen.covers(dot) && !change.before.seen.covers(dot));
-                let ends = [write.region, region].map(|region| self.frame.config.node(region));
-                let mut batches = flights.iter().filter(|it| [it.from, it.to] == ends && it.sent_us >= write.written_us);
-                let first = batches.clone().find(|it| is_kind(it, "Replicate"));
-                let arrow = |to_us| Arrow::new((source, write.written_us), (lane, to_us), self.hue(write.version.op));
-                let lost = first.filter(|it| matches!(it.fate, past::Fate::Lost(_)));
-                chart.arrows.extend(lost.map(|it| Arrow { end: ArrowEnd::Lost, message: Some(it.id), ..arrow(it.end_us) }));
-                let Some(change) = arrival else {
-                    chart.arrows.extend(self.due_us(write, region, first).map(arrow));
-                    continue;
-                };
-                if change.rebuilt_us.is_some() {
-                    continue;
+            for rebuilt_us in changes.iter().filter_map(|change| change.rebuilt_us) {
+                chart.arrows.extend(self.rebuild_arrow(chart, lane, rebuilt_us, flights));
+            }
+            for write in self.writes().take(WRITES_MAX) {
+                if let Some(transfer) = self.transfer(write, region, &changes) {
+                    self.draw_transfer(chart, &transfer, flights);
+                    transfers.push(transfer);
                 }
-                let batch = batches.rfind(|it| is_kind(it, "Replicate") && it.end_us <= change.at_us);
-                let mut arrow = self.arrived(
-                    write,
-                    change,
-                    Arrow { message: batch.map(|it| it.id), event: change.event, ..arrow(change.at_us) },
-                );
-                let bracket = self.bracket("bracket.copy", write.version.op.client, arrow.from, arrow.to);
-                let is_newest = self.writes().next().is_some_and(|newest| newest.version.dot == dot);
-                let is_discarded = arrow.end == ArrowEnd::Discarded;
-                brackets.extend((is_discarded || is_newest).then_some(((is_discarded, change.at_us), bracket)));
-                // A copy that was held up is drawn from its last attempt.
-                let is_late = change.at_us - write.written_us > self.frame.config.settings.batch_us + RESEND_US;
-                arrow.from.1 = batch.filter(|_| is_late).map_or(write.written_us, |it| it.sent_us);
-                chart.arrows.push(arrow);
             }
         }
-        brackets.into_iter().max_by_key(|(rank, _)| *rank).map(|(_, bracket)| bracket)
+        self.lag_bracket(&transfers)
     }
 
-    /// The time at which a copy that is queued or in flight will arrive, if nothing stops it.
-    fn due_us(&self, write: &Write, region: u8, batch: Option<&Flight>) -> Option<u64> {
+    /// Looks for a write among a region's changes of its key. `None` if it is not sent there, or its own region has no lane.
+    fn transfer<'a>(&self, write: &'a Write, target: u8, changes: &[&'a KeyChange]) -> Option<Transfer<'a>> {
+        if write.region == target || matches!(write.fate, Fate::Discarded { .. }) {
+            return None;
+        }
+        let source_lane = self.lane_of(write.region)?;
+        let target_lane = self.lane_of(target)?;
+        let dot = write.version.dot;
+        let since_write = &changes[changes.partition_point(|change| change.at_us < write.written_us)..];
+        let arrival = since_write.iter().copied().find(|change| change.after.seen.covers(dot) && !change.before.seen.covers(dot));
+        Some(Transfer { write, target, source_lane, target_lane, arrival })
+    }
+
+    /// Whether a message is a replication batch that may contain a transfer's write: on its link, and not sent before the write.
+    fn may_carry(&self, flight: &Flight, transfer: &Transfer<'_>) -> bool {
+        Kind::of(flight.kind) == Some(Kind::Replicate)
+            && flight.from == self.frame.config.node(transfer.write.region)
+            && flight.to == self.frame.config.node(transfer.target)
+            && flight.sent_us >= transfer.write.written_us
+    }
+
+    /// Adds the arrow of a transfer's first attempt if that was lost, and the arrow to its actual or expected arrival.
+    fn draw_transfer(&self, chart: &mut Chart, transfer: &Transfer<'_>, flights: &[Flight]) {
+        let first_batch = flights.iter().find(|flight| self.may_carry(flight, transfer));
+        if let Some(batch) = first_batch
+            && matches!(batch.fate, past::Fate::Lost(_))
+        {
+            chart.arrows.push(Arrow {
+                end: ArrowEnd::Lost,
+                message: Some(batch.id),
+                ..self.transfer_arrow(transfer, batch.end_us)
+            });
+        }
+        if let Some(arrival) = transfer.arrival {
+            // A rebuild has one arrow for the whole database.
+            if arrival.rebuilt_us.is_none() {
+                chart.arrows.push(self.arrival_arrow(transfer, arrival, flights));
+            }
+        } else if let Some(due_us) = self.due_us(transfer, first_batch)
+            && due_us > self.frame.now_us
+        {
+            chart.arrows.push(self.transfer_arrow(transfer, due_us));
+        }
+    }
+
+    /// An unlabeled arrow from the write to the target's lane at a time.
+    fn transfer_arrow(&self, transfer: &Transfer<'_>, to_us: u64) -> Arrow {
+        let write = transfer.write;
+        Arrow::new((transfer.source_lane, write.written_us), (transfer.target_lane, to_us), self.hue(write.version.op))
+    }
+
+    /// The time at which a copy that is in flight, or still waits for its batch, will arrive if nothing stops it.
+    fn due_us(&self, transfer: &Transfer<'_>, batch: Option<&Flight>) -> Option<u64> {
         let frame = self.frame;
-        let usual_us = frame.config.settings.batch_us + round_trip_us(frame.place(write.region), frame.place(region)) / 2;
-        let due_us = match batch {
-            Some(batch) if batch.fate == past::Fate::InFlight => batch.end_us,
-            None if frame.works(write.region) => write.written_us + usual_us,
-            _ => return None,
-        };
-        (due_us > frame.now_us).then_some(due_us)
+        let write = transfer.write;
+        match batch {
+            Some(batch) if batch.fate == past::Fate::InFlight => Some(batch.end_us),
+            None if frame.works(write.region) => {
+                let one_way_us = round_trip_us(frame.place(write.region), frame.place(transfer.target)) / 2;
+                Some(write.written_us + frame.config.settings.batch_us + one_way_us)
+            }
+            _ => None,
+        }
     }
 
-    /// Adds the outcome of a conflict to the arrow of a copy that has arrived.
-    fn arrived(&self, write: &Write, KeyChange { before, after, .. }: &KeyChange, arrow: Arrow) -> Arrow {
-        let (ledger, own) = (&self.frame.checks.ledger, &write.version);
-        if !after.has(own.dot) {
-            let label = self.frame.word(if own.stamp < after.latest() { "discarded.older" } else { "discarded" });
-            return Arrow { end: ArrowEnd::Discarded, label, short: self.frame.word("discarded"), ..arrow };
+    /// The arrow of a copy that has arrived, with the outcome of its conflict if it had one.
+    fn arrival_arrow(&self, transfer: &Transfer<'_>, arrival: &KeyChange, flights: &[Flight]) -> Arrow {
+        let write = transfer.write;
+        let mut arrow = Arrow { event: arrival.event, ..self.transfer_arrow(transfer, arrival.at_us) };
+        let last_batch = flights.iter().rfind(|flight| self.may_carry(flight, transfer) && flight.end_us <= arrival.at_us);
+        if let Some(batch) = last_batch {
+            arrow.message = Some(batch.id);
+            // A copy that was held up is drawn from its last attempt.
+            if arrival.at_us - write.written_us > self.frame.config.settings.batch_us + RESEND_US {
+                arrow.from.1 = batch.sent_us;
+            }
         }
-        let mut replaced = before.versions.iter().filter(|it| !after.has(it.dot)).filter_map(|it| ledger.find(write.key, it.dot));
-        if !replaced.any(|number| matches!(ledger.get(number).fate, Fate::Overwritten { .. })) {
+
+        let stamp = write.version.stamp;
+        if !arrival.after.has(write.version.dot) {
+            arrow.end = ArrowEnd::Discarded;
+            arrow.label = self.frame.word(if stamp < arrival.after.latest() { "discarded.older" } else { "discarded" });
+            arrow.short = self.frame.word("discarded");
+        } else if self.overwrites_rival(arrival) {
+            arrow.label = self.frame.word(if stamp > arrival.before.latest() { "wins.later" } else { "wins" });
+        } else if stamp.count > 0 && self.has_skewed_write() {
             // A hybrid clock has passed a timestamp from the future.
-            let is_raised = own.stamp.count > 0 && self.has_skewed_write();
-            return Arrow { label: if is_raised { self.timestamp(own) } else { String::new() }, ..arrow };
+            arrow.label = self.timestamp(&write.version);
         }
-        Arrow { label: self.frame.word(if own.stamp > before.latest() { "wins.later" } else { "wins" }), ..arrow }
+        arrow
+    }
+
+    /// Whether a change removes a write that lost a conflict, rather than only writes that were regularly superseded.
+    fn overwrites_rival(&self, change: &KeyChange) -> bool {
+        let ledger = &self.frame.checks.ledger;
+        let removed = change.before.versions.iter().filter(|version| !change.after.has(version.dot));
+        let mut numbers = removed.filter_map(|version| ledger.find(change.key, version.dot));
+        numbers.any(|number| matches!(ledger.get(number).fate, Fate::Overwritten { .. }))
+    }
+
+    /// The replication lag of the latest copy that was discarded on arrival, or else of the newest write's latest copy.
+    fn lag_bracket(&self, transfers: &[Transfer<'_>]) -> Option<Bracket> {
+        let newest = self.writes().next()?;
+        let mut bracket = None;
+        let mut best_rank = (false, 0);
+        for transfer in transfers {
+            let Some(arrival) = transfer.arrival else { continue };
+            let version = &transfer.write.version;
+            let is_discarded = !arrival.after.has(version.dot);
+            let is_candidate = arrival.rebuilt_us.is_none() && (is_discarded || version.dot == newest.version.dot);
+            let rank = (is_discarded, arrival.at_us);
+            if is_candidate && rank >= best_rank {
+                let from = (transfer.source_lane, transfer.write.written_us);
+                let to = (transfer.target_lane, arrival.at_us);
+                bracket = Some(self.bracket("bracket.copy", version.op.client, from, to));
+                best_rank = rank;
+            }
+        }
+        bracket
     }
 
     /// The arrow of a new writer's database, which a lane took at this time.
-    fn rebuild(&self, chart: &Chart, lane: usize, at_us: u64, flights: &[Flight]) -> Option<Arrow> {
-        let flight =
-            flights.iter().find(|it| it.end_us == at_us && chart.lane_of(it.to) == Some(lane) && is_kind(it, "Rebuild"))?;
+    fn rebuild_arrow(&self, chart: &Chart, lane: usize, at_us: u64, flights: &[Flight]) -> Option<Arrow> {
+        let mut rebuilds = flights.iter().filter(|flight| Kind::of(flight.kind) == Some(Kind::Rebuild));
+        let flight = rebuilds.find(|flight| flight.end_us == at_us && chart.lane_of(flight.to) == Some(lane))?;
         let label = self.frame.say("rebuild", &[("region", &self.frame.name(flight.from))]);
         Some(Arrow { label, ..lanes::arrow(chart, flight, Role::Ink)? })
     }

@@ -1,7 +1,8 @@
 //! The lane view: what each region held over time, the requests of users, and the copies between regions.
 //!
-//! Single requests are drawn as the [`values`] of one key. Steady [`traffic`] is drawn as each region's state, and a backlog.
+//! Single requests are drawn as the [`values`] of one key. Steady [`traffic`] is drawn as each region's state, and a [`backlog`].
 
+mod backlog;
 mod card;
 mod copies;
 mod requests;

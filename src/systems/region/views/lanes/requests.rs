@@ -30,12 +30,15 @@ pub(super) struct Request<'a> {
 }
 
 impl<'a> Request<'a> {
+    /// The reads and writes that the journal still has, oldest first.
     pub(super) fn latest(frame: &Frame<'a>) -> Vec<Request<'a>> {
-        let (operations, ledger) = (frame.world.history().operations(), &frame.checks.ledger);
-        let requests = frame.checks.journal.requests.iter().filter_map(|record| {
+        let operations = frame.world.history().operations();
+        let ledger = &frame.checks.ledger;
+        let mut requests = Vec::new();
+        for record in frame.checks.journal.requests.iter() {
             let operation = &operations[record.index];
-            let message::Request::Data { op, .. } = operation.request else { return None };
-            Some(Request {
+            let message::Request::Data { op, .. } = operation.request else { continue };
+            requests.push(Request {
                 id: operation.op,
                 user: operation.op.client,
                 op,
@@ -47,9 +50,9 @@ impl<'a> Request<'a> {
                 write: record.write.map(|number| ledger.get(number)),
                 is_refused: matches!(operation.returned, Some((.., Outcome::Ok(KvResult::Swapped(false))))),
                 is_stale: record.is_stale,
-            })
-        });
-        requests.collect()
+            });
+        }
+        requests
     }
 
     pub(super) fn key(&self) -> u32 {
@@ -58,8 +61,27 @@ impl<'a> Request<'a> {
 
     /// The user's own write that a read has returned, or else this request.
     pub(super) fn subject(&self) -> OpId {
-        let found = self.object.filter(|_| self.op.is_read()).and_then(|object| object.versions.last());
-        found.map(|version| version.op).filter(|write| write.client == self.user).unwrap_or(self.id)
+        if let Some(object) = self.read_result()
+            && let Some(version) = object.versions.last()
+            && version.op.client == self.user
+        {
+            return version.op;
+        }
+        self.id
+    }
+
+    /// The copy that a read has returned.
+    fn read_result(&self) -> Option<&'a Object> {
+        if self.op.is_read() { self.object } else { None }
+    }
+
+    /// The copy that a read has returned, if it holds a number: it is not a seat's, empty or deleted.
+    fn number_read(&self) -> Option<&'a Object> {
+        let object = self.read_result()?;
+        if keys::is_seat(self.key()) || object.versions.is_empty() || object.is_deleted() {
+            return None;
+        }
+        Some(object)
     }
 
     pub(super) fn is_acknowledged(&self) -> bool {
@@ -73,49 +95,62 @@ impl<'a> Request<'a> {
 }
 
 impl Reader<'_> {
+    /// The pin of a request: what the user asked, in a long and a short form, and what came of it.
     pub(super) fn pin(&self, request: &Request<'_>) -> Pin {
-        let (frame, key) = (self.frame, request.key());
-        let found = request.object.filter(|_| request.op.is_read());
-        let is_number = found.is_some_and(|object| !keys::is_seat(key) && !object.versions.is_empty() && !object.is_deleted());
-        let found = found.map(|object| frame.copy_text(key, object));
-        let (verb, value) = match request.op {
+        let frame = self.frame;
+        let key = request.key();
+        let (template, value) = match request.op {
             Op::CompareAndSwap { expected: ABSENT, .. } if keys::is_seat(key) => ("pin.book", String::new()),
             Op::Put(_, value) | Op::CompareAndSwap { new: value, .. } => ("pin.put", value.to_string()),
             Op::Add(_, amount) => ("pin.add", amount.to_string()),
             Op::Delete(_) => ("pin.delete", String::new()),
-            _ if is_number => ("pin.found", found.clone().unwrap_or_default()),
-            _ => ("pin.get", String::new()),
+            _ => match request.number_read() {
+                Some(object) => ("pin.found", frame.copy_text(key, object)),
+                None => ("pin.get", String::new()),
+            },
         };
         let args = [("user", &*frame.name(request.user)), ("key", &keys::name(key)), ("value", &value)];
-        let answer = match (request.end_us, found.filter(|_| !is_number)) {
-            (None, _) => frame.word("waits"),
-            _ if request.object.is_none() => frame.lasting("no-answer", request.wait_us()),
-            _ if request.is_refused => frame.word("refused"),
-            _ if request.is_acknowledged() => frame.word("acknowledged"),
-            (_, found) => found.into_iter().chain(request.is_stale.then(|| frame.word("stale"))).collect::<Vec<_>>().join(", "),
-        };
-        Pin {
-            answered_us: request.end_us,
-            event: request.event,
-            short: render::capital(frame.say(&format!("{verb}.short"), &args)),
-            answer,
-            ..Pin::new(
-                request.at_us,
-                self.pin_kind(request),
-                self.hue(request.subject()),
-                render::capital(frame.say(verb, &args)),
-            )
-        }
+        let text = render::capital(frame.say(template, &args));
+        let short = render::capital(frame.say(&format!("{template}.short"), &args));
+        let pin = Pin::new(request.at_us, self.pin_kind(request), self.hue(request.subject()), text);
+        Pin { answered_us: request.end_us, event: request.event, short, answer: self.result_text(request), ..pin }
     }
 
-    fn pin_kind(&self, request: &Request<'_>) -> PinKind {
-        match request.write {
-            _ if request.op.is_read() => PinKind::Read,
-            Some(write @ Write { fate: Fate::Discarded { .. }, .. }) => {
-                let reason = self.frame.say("discarded.at-once", &[("timestamp", &self.timestamp(&write.version))]);
-                PinKind::Discarded { reason, short: self.frame.word("discarded") }
-            }
-            _ => PinKind::Write,
+    /// The words for a request's result, or for the lack of one.
+    fn result_text(&self, request: &Request<'_>) -> String {
+        let frame = self.frame;
+        if request.end_us.is_none() {
+            return frame.word("waits");
         }
+        let Some(object) = request.object else { return frame.lasting("no-answer", request.wait_us()) };
+        if request.is_refused {
+            return frame.word("refused");
+        }
+        if request.is_acknowledged() {
+            return frame.word("acknowledged");
+        }
+        let mut parts = Vec::new();
+        // A number is already part of the pin's main text.
+        if request.number_read().is_none() {
+            parts.push(frame.copy_text(request.key(), object));
+        }
+        if request.is_stale {
+            parts.push(frame.word("stale"));
+        }
+        parts.join(", ")
+    }
+
+    /// A read, a write, or a write that its own region discarded at once because of its timestamp.
+    fn pin_kind(&self, request: &Request<'_>) -> PinKind {
+        if request.op.is_read() {
+            return PinKind::Read;
+        }
+        if let Some(write) = request.write
+            && matches!(write.fate, Fate::Discarded { .. })
+        {
+            let reason = self.frame.say("discarded.at-once", &[("timestamp", &self.timestamp(&write.version))]);
+            return PinKind::Discarded { reason, short: self.frame.word("discarded") };
+        }
+        PinKind::Write
     }
 }

@@ -1,230 +1,240 @@
-//! Steady traffic: the number of writes in each region, the backlog of one, and the changes of the writer.
+//! Steady traffic: the number of writes in each region, the changes of the writer, and the time to recover.
 
 use super::Reader;
-use crate::base::time::{MS, SECOND};
-use crate::base::{Chunked, sorted};
+use crate::base::sorted;
+use crate::base::time::MS;
 use crate::drawing::frame::ViewFrame;
-use crate::drawing::lanes::chart::{Arrow, Backlog, Band, Bracket, CONTEXT, Chart, Lane, Pin, PinKind};
+use crate::drawing::lanes::chart::{Arrow, Band, Bracket, CONTEXT, Chart, Lane, Pin, PinKind};
 use crate::drawing::scene::Role;
 use crate::systems::lanes::{self, Interest, LANES_MAX};
-use crate::systems::region::core::config::{Mode, RESEND_US};
+use crate::systems::region::core::config::Mode;
 use crate::systems::region::journal::changes::Period;
 use crate::systems::router::core::places::round_trip_us;
 use crate::words::render;
 
 /// The lane of the backlog. It stands between its source and the region that it waits for.
 const BACKLOG: usize = 1;
-/// The most samples of a backlog that are drawn.
-const SAMPLES_MAX: usize = 200;
 /// The most periods of a region that are drawn.
 const PERIODS_MAX: usize = 200;
-/// The greatest backlog that is drawn write by write.
-const STRIPES_MAX: u64 = 8;
+/// The duration of a takeover is rounded up to a multiple of this.
+const TAKEOVER_STEP_US: u64 = 10 * MS;
 
-type Samples = Chunked<(u64, u64), 256>;
-
-/// The number of samples up to and including a time.
-fn samples_until(samples: &Samples, at_us: u64) -> usize {
-    samples.partition_point(|sample| sample.0 <= at_us)
+/// The region that took over as the writer of an epoch.
+struct NewWriter {
+    lane: usize,
+    region: u8,
+    first_period: Period,
 }
 
-/// The backlog before the sample with this index.
-fn count_before(samples: &Samples, index: usize) -> u64 {
-    index.checked_sub(1).map_or(0, |previous| samples[previous].1)
-}
-
-/// The lanes.
+/// The choice of lanes.
 impl Reader<'_> {
-    /// The source, the backlog, the region that it waits for, and another region if there is a reason to show it.
+    /// The source, the backlog (`None`), the region that it waits for, and another region if there is a reason to show it.
     pub(super) fn traffic_lanes(&self) -> Vec<Option<u8>> {
-        let (frame, routing) = (self.frame, &self.frame.config.routing);
-        let has_writer = matches!(frame.mode(), Mode::OneWriter | Mode::Strong);
-        let usual = if has_writer || routing.users.is_empty() { 0 } else { frame.nearest(routing.users(0)) };
-        let source = frame.checks.ledger.stranded_span(frame.now_us).map_or(usual, |rpo| rpo.region);
-        let others = frame.config.regions().set(source, false);
-        let distance = |region: &u8| round_trip_us(frame.place(source), frame.place(*region));
-        let failed = frame.checks.outages.latest_failure().map(|outage| outage.region);
-        // Without a fault, the region that would take over matters most, or else the one that lags most.
-        let healthy = if has_writer { others.iter().min_by_key(distance) } else { others.iter().max_by_key(distance) };
-        let Some(target) = [failed, frame.writer(), healthy].into_iter().flatten().find(|region| others.has(*region)) else {
-            return vec![Some(source)];
-        };
-        let rest = others.set(target, false).iter().map(|region| (region, self.interest(region, false)));
-        let rest: Vec<_> = rest.filter(|(_, interest)| *interest > Interest::None).collect();
-        [Some(source), None, Some(target)]
-            .into_iter()
-            .chain(lanes::choose(&rest, LANES_MAX - 3).0.into_iter().map(Some))
-            .collect()
+        let source = self.backlog_source();
+        let Some(target) = self.backlog_target(source) else { return vec![Some(source)] };
+        let mut candidates = Vec::new();
+        for region in self.frame.config.regions().iter() {
+            if region == source || region == target {
+                continue;
+            }
+            let interest = self.interest(region, false);
+            if interest > Interest::None {
+                candidates.push((region, interest));
+            }
+        }
+        let mut shown = vec![Some(source), None, Some(target)];
+        let (further, _) = lanes::choose(&candidates, LANES_MAX - shown.len());
+        shown.extend(further.into_iter().map(Some));
+        shown
     }
 
+    fn has_single_writer(&self) -> bool {
+        matches!(self.frame.mode(), Mode::OneWriter | Mode::Strong)
+    }
+
+    /// The region that the backlog comes from: the one that has lost writes, or else the one that takes the first user's.
+    fn backlog_source(&self) -> u8 {
+        let frame = self.frame;
+        if let Some(rpo) = frame.checks.ledger.stranded_span(frame.now_us) {
+            return rpo.region;
+        }
+        let routing = &frame.config.routing;
+        if self.has_single_writer() || routing.users.is_empty() { 0 } else { frame.nearest(routing.users(0)) }
+    }
+
+    /// The other region whose backlog is shown: preferably the latest one that failed, and then a new writer.
+    fn backlog_target(&self, source: u8) -> Option<u8> {
+        let frame = self.frame;
+        let others = frame.config.regions().set(source, false);
+        if let Some(outage) = frame.checks.outages.latest_failure()
+            && others.has(outage.region)
+        {
+            return Some(outage.region);
+        }
+        if let Some(writer) = frame.writer()
+            && others.has(writer)
+        {
+            return Some(writer);
+        }
+        // Without a fault, the region that would take over matters most, or else the one that lags most.
+        let distance = |region: &u8| round_trip_us(frame.place(source), frame.place(*region));
+        if self.has_single_writer() { others.iter().min_by_key(distance) } else { others.iter().max_by_key(distance) }
+    }
+}
+
+/// The contents of the lanes.
+impl Reader<'_> {
+    /// Fills the lanes that [`Reader::traffic_lanes`] has chosen, and adds the bracket of the latest outage.
     pub(super) fn add_traffic(&self, chart: &mut Chart) {
         for (lane, region) in self.shown() {
             let periods = self.periods(region);
-            chart.lanes[lane].bands = self.states(&periods);
-            for (at, pair) in periods.windows(2).enumerate().filter(|(_, pair)| pair[1].epoch > pair[0].epoch) {
-                if pair[1].is_writer {
-                    chart.lanes[lane].pins.push(self.takeover(&periods[at + 1..]));
-                } else {
-                    chart.arrows.extend(self.rebuilt(lane, region, pair[1]));
-                }
-            }
-            sorted::sort_by_key(&mut chart.lanes[lane].pins, |pin| pin.at_us);
+            chart.lanes[lane].bands = self.period_bands(&periods);
+            self.add_epoch_changes(chart, lane, region, &periods);
         }
         if let [Some(source), None, Some(target), ..] = self.regions[..] {
-            let (name, remark) = (self.frame.word("backlog"), self.frame.naming("backlog.for", target));
-            chart.lanes[BACKLOG] = Lane { name, remark, backlog: Some(self.backlog(source, target)), ..Lane::default() };
+            chart.lanes[BACKLOG] = Lane {
+                name: self.frame.word("backlog"),
+                remark: self.frame.naming("backlog.for", target),
+                backlog: Some(self.backlog(source, target)),
+                ..Lane::default()
+            };
         }
         chart.bracket = self.downtime().or_else(|| self.catching_up());
     }
 
-    fn periods(&self, region: u8) -> Vec<Period> {
+    /// A region's latest periods, oldest first.
+    pub(super) fn periods(&self, region: u8) -> Vec<Period> {
         self.frame.checks.journal.periods[usize::from(region)].latest(PERIODS_MAX).copied().collect()
     }
 
-    /// A band for each period, with the number of writes at its end. The periods in which a region is behind are gray.
-    fn states(&self, periods: &[Period]) -> Vec<Band> {
-        let (frame, mut bands) = (self.frame, Vec::<Band>::new());
-        for same in periods.chunk_by(|a, b| a.is_behind && b.is_behind) {
-            let (first, writes) = (same[0], same[same.len() - 1].writes[1]);
-            let hue = if first.is_behind { CONTEXT } else { Role::epoch(first.epoch) };
-            let band = |text: String, n| Band { short: render::count(frame.lang(), n), ..Band::new(first.from_us, hue, text) };
-            bands.last_mut().into_iter().for_each(|previous| previous.to_us = Some(first.from_us));
-            let start = self.writer_of(first.epoch).filter(|_| !first.is_behind).map_or(first, |(.., start)| start);
-            let band = match start.writes[0] {
-                old if old == writes || (first.epoch == 1 && !first.is_behind) => band(frame.numbered("writes", writes), writes),
-                _ if first.is_behind => Band::new(first.from_us, hue, frame.word("stale")),
-                old => Band { remark: frame.word("and-new"), ..band(render::count(frame.lang(), old), old) },
-            };
-            bands.push(Band { event: first.event, ..band });
+    /// A band for each period, up to the next one. Consecutive periods in which a region is behind share a band.
+    fn period_bands(&self, periods: &[Period]) -> Vec<Band> {
+        let mut bands: Vec<Band> = Vec::new();
+        for merged in periods.chunk_by(|a, b| a.is_behind && b.is_behind) {
+            let first = merged[0];
+            let [_, writes_at_end] = merged[merged.len() - 1].writes;
+            if let Some(previous) = bands.last_mut() {
+                previous.to_us = Some(first.from_us);
+            }
+            bands.push(self.period_band(first, writes_at_end));
         }
         bands
     }
 
-    /// The pin of a failover or switchover, which begins these periods of the new writer.
-    fn takeover(&self, periods: &[Period]) -> Pin {
-        let (start, ready) = (periods[0], periods.iter().find(|period| !period.is_behind));
-        let text = self.frame.word(if start.is_forced { "failover" } else { "switchover" });
-        let wait_us = ready.map(|ready| (ready.from_us - start.from_us).next_multiple_of(10 * MS)).filter(|us| *us > 0);
-        Pin {
-            event: start.event,
-            answered_us: ready.map(|ready| ready.from_us),
-            answer: wait_us.map_or_else(String::new, |us| self.frame.lasting("takes", us)),
-            ..Pin::new(start.from_us, PinKind::Write, Role::Ink, text)
-        }
-    }
-
-    /// The lane and the region that took over in an epoch, and its first period in it.
-    fn writer_of(&self, epoch: u64) -> Option<(usize, u8, Period)> {
-        let start = |region| self.periods(region).into_iter().find(|it| it.epoch == epoch).filter(|it| it.is_writer);
-        self.shown().filter(|_| epoch > 1).find_map(|(lane, region)| Some((lane, region, start(region)?)))
-    }
-
-    /// The arrow of the database with which a region begins a period.
-    fn rebuilt(&self, lane: usize, region: u8, period: Period) -> Option<Arrow> {
-        let (frame, (source, writer, _)) = (self.frame, self.writer_of(period.epoch)?);
-        let sent_us = period.from_us.saturating_sub(round_trip_us(frame.place(writer), frame.place(region)) / 2);
-        let arrow = Arrow::new((source, sent_us), (lane, period.from_us), Role::epoch(period.epoch));
-        Some(Arrow { label: frame.naming("rebuild", writer), event: period.event, ..arrow })
-    }
-}
-
-/// The backlog.
-impl Reader<'_> {
-    fn backlog(&self, source: u8, target: u8) -> Backlog {
-        let (frame, samples) = (self.frame, &self.frame.checks.journal.backlogs[usize::from(target)]);
-        let mut counts = self.outline(samples);
-        let (peak_us, peak) = counts.iter().copied().max_by_key(|(_, count)| *count).unwrap_or_default();
-        let hue =
-            Role::epoch(self.periods(source).iter().rfind(|period| period.from_us < peak_us).map_or(1, |period| period.epoch));
-        let stripes = if peak <= STRIPES_MAX { self.stripes(samples, hue) } else { Vec::new() };
-        let stuck = stripes.iter().filter(|stripe| stripe.hue != CONTEXT).count() as u64;
-        let size = if stuck > 0 { stuck } else { peak };
-        counts.retain(|_| stuck == 0);
-
-        let lost = frame.checks.ledger.stranded_span(frame.now_us).map(|rpo| rpo.writes.waiting);
-        let is_stuck = !frame.works(source) || frame.is_cut_off(source);
-        let only_there = lost.or(is_stuck.then(|| frame.checks.ledger.only_in(source, frame.now_us).waiting));
-        let key = match size {
-            _ if only_there == Some(size) => "backlog.only",
-            ..=STRIPES_MAX if stuck == 0 => "backlog.most",
-            _ => "writes",
-        };
-        let label = frame.say(key, &[("n", &size.to_string()), ("region", &frame.region_name(source))]);
-        let read = self.requests.iter().rfind(|request| request.region == target && request.is_stale);
-        let probe = read.map(|read| (read.at_us, count_before(samples, samples_until(samples, read.at_us))));
-        Backlog {
-            hue,
-            counts,
-            // The ripple of healthy replication stays low where it is dense.
-            full: (2 * STRIPES_MAX).max((self.span_us.1 - self.span_us.0) / SECOND),
-            stripes,
-            label: if size > 0 || only_there == Some(0) { label } else { String::new() },
-            probe: probe.filter(|(_, count)| *count > 0).map(|(at_us, count)| (at_us, frame.numbered("backlog.missing", count))),
-        }
-    }
-
-    /// The visible steps of a backlog. Of many steps, only some at even distances and the highest between them.
-    fn outline(&self, samples: &Samples) -> Vec<(u64, u64)> {
-        let (from_us, to_us) = (self.span_us.0.min(self.frame.now_us), self.span_us.1.min(self.frame.now_us));
-        let (first, end) = (samples_until(samples, from_us), samples_until(samples, to_us));
-        let stride = (end - first).div_ceil(SAMPLES_MAX).next_power_of_two();
-        let mut chosen: Vec<usize> = (first.next_multiple_of(stride)..end).step_by(stride).collect();
-        let height = |index: &usize| samples[*index].1;
-        if let Some(high) = chosen.iter().copied().max_by_key(height) {
-            chosen.extend((high.saturating_sub(stride).max(first)..end.min(high + stride)).max_by_key(height));
-            sorted::sort_by_key(&mut chosen, |index| *index);
-            chosen.dedup();
-        }
-        let step = |index: usize| [(samples[index].0, count_before(samples, index)), samples[index]];
-        let (start, last) = ((from_us, count_before(samples, first)), (to_us, count_before(samples, end)));
-        [start].into_iter().chain(chosen.into_iter().flat_map(step)).chain([last]).collect()
-    }
-
-    /// A stripe for each of the latest writes, if the backlog was once stuck for longer than a healthy one is. Those writes get the hue.
-    fn stripes(&self, samples: &Samples, hue: Role) -> Vec<Band> {
+    /// The band of a period, with the number of writes that the region has. After a takeover it gives the number that the new
+    /// writer began with, which shows how many survived. A region that is behind is gray.
+    fn period_band(&self, period: Period, writes_at_end: u64) -> Band {
         let frame = self.frame;
-        let end_us = |index: usize| samples.get(index + 1).map(|(at_us, _)| *at_us);
-        let is_stuck = |index: &usize| {
-            let (at_us, count) = samples[*index];
-            let length_us = end_us(*index).unwrap_or(frame.now_us) - at_us;
-            (1..=STRIPES_MAX).contains(&count) && length_us > frame.config.settings.batch_us + RESEND_US / 2
+        let hue = if period.is_behind { CONTEXT } else { Role::epoch(period.epoch) };
+        let [writes_at_start, _] = if !period.is_behind
+            && let Some(writer) = self.new_writer(period.epoch)
+        {
+            writer.first_period.writes
+        } else {
+            period.writes
         };
-        let latest = samples.len().saturating_sub(SAMPLES_MAX)..samples.len();
-        let is_visible = |index: &usize| end_us(*index).is_none_or(|end_us| end_us > self.span_us.0);
-        let Some(stuck) = latest.clone().rfind(is_stuck).filter(is_visible) else { return Vec::new() };
-        let lost = frame.checks.ledger.stranded_span(frame.now_us).filter(|rpo| rpo.writes.waiting == samples[stuck].1);
-        let (mut stripes, mut open) = (Vec::new(), Vec::<Band>::new());
-        for index in latest {
-            let (at_us, count) = (samples[index].0, samples[index].1.min(STRIPES_MAX) as usize);
-            for stripe in open.drain(count.min(open.len())..) {
-                let loss = if lost.is_some() && stripe.hue != CONTEXT { frame.word("lost") } else { String::new() };
-                stripes.push(Band { to_us: Some(at_us), loss, ..stripe });
-            }
-            open.extend((open.len()..count).map(|row| Band { row, ..Band::new(at_us, CONTEXT, "") }));
-            open.iter_mut().filter(|_| index == stuck).for_each(|stripe| stripe.hue = hue);
+        let mut band = Band { event: period.event, ..Band::new(period.from_us, hue, "") };
+        if writes_at_start == writes_at_end || (period.epoch == 1 && !period.is_behind) {
+            band.text = frame.numbered("writes", writes_at_end);
+            band.short = render::count(frame.lang(), writes_at_end);
+        } else if period.is_behind {
+            band.text = frame.word("stale");
+        } else {
+            band.text = render::count(frame.lang(), writes_at_start);
+            band.short = render::count(frame.lang(), writes_at_start);
+            band.remark = frame.word("and-new");
         }
-        stripes.extend(open);
-        stripes
+        band
+    }
+
+    /// Marks each new epoch in a region: with a pin if it takes over, or else with the arrow of the new writer's database.
+    fn add_epoch_changes(&self, chart: &mut Chart, lane: usize, region: u8, periods: &[Period]) {
+        for (index, period) in periods.iter().enumerate().skip(1) {
+            if period.epoch <= periods[index - 1].epoch {
+                continue;
+            }
+            if period.is_writer {
+                chart.lanes[lane].pins.push(self.takeover_pin(&periods[index..]));
+            } else {
+                chart.arrows.extend(self.database_arrow(lane, region, *period));
+            }
+        }
+        sorted::sort_by_key(&mut chart.lanes[lane].pins, |pin| pin.at_us);
+    }
+
+    /// The pin of the failover or switchover that begins these periods of the new writer. It lasts until the writer is ready.
+    fn takeover_pin(&self, periods: &[Period]) -> Pin {
+        let start = periods[0];
+        let ready_us = caught_up_us(periods);
+        let text = self.frame.word(if start.is_forced { "failover" } else { "switchover" });
+        let mut pin =
+            Pin { event: start.event, answered_us: ready_us, ..Pin::new(start.from_us, PinKind::Write, Role::Ink, text) };
+        if let Some(ready_us) = ready_us
+            && ready_us > start.from_us
+        {
+            pin.answer = self.frame.lasting("takes", (ready_us - start.from_us).next_multiple_of(TAKEOVER_STEP_US));
+        }
+        pin
+    }
+
+    /// The shown region that took over in an epoch. The first epoch begins without a takeover.
+    fn new_writer(&self, epoch: u64) -> Option<NewWriter> {
+        if epoch <= 1 {
+            return None;
+        }
+        for (lane, region) in self.shown() {
+            if let Some(first_period) = self.periods(region).into_iter().find(|period| period.epoch == epoch)
+                && first_period.is_writer
+            {
+                return Some(NewWriter { lane, region, first_period });
+            }
+        }
+        None
+    }
+
+    /// The arrow of the database with which a region begins a period. The journal has no messages, so its start is estimated.
+    fn database_arrow(&self, lane: usize, region: u8, period: Period) -> Option<Arrow> {
+        let frame = self.frame;
+        let writer = self.new_writer(period.epoch)?;
+        let one_way_us = round_trip_us(frame.place(writer.region), frame.place(region)) / 2;
+        let sent_us = period.from_us.saturating_sub(one_way_us);
+        let arrow = Arrow::new((writer.lane, sent_us), (lane, period.from_us), Role::epoch(period.epoch));
+        Some(Arrow { label: frame.naming("rebuild", writer.region), event: period.event, ..arrow })
     }
 }
 
 /// The brackets.
 impl Reader<'_> {
-    /// The RTO of the latest outage, if it has stalled a user.
+    /// The RTO of the latest outage, if it has stalled a user. It leads from the failed region to the present writer.
     fn downtime(&self) -> Option<Bracket> {
         let outage = self.frame.checks.outages.current()?;
-        let rto_us = Some(outage.rto_us(self.frame.now_us)).filter(|us| *us > 0)?;
-        let lane = self.lane_of(outage.region).unwrap_or(0);
-        let end = (self.frame.writer().and_then(|writer| self.lane_of(writer)).unwrap_or(lane), outage.since_us + rto_us);
-        Some(self.bracket("bracket.rto", self.frame.config.node(outage.region), (lane, outage.since_us), end))
+        let rto_us = outage.rto_us(self.frame.now_us);
+        if rto_us == 0 {
+            return None;
+        }
+        let failed_lane = self.lane_of(outage.region).unwrap_or(0);
+        let writer_lane = self.frame.writer().and_then(|writer| self.lane_of(writer));
+        let from = (failed_lane, outage.since_us);
+        let to = (writer_lane.unwrap_or(failed_lane), outage.since_us + rto_us);
+        Some(self.bracket("bracket.rto", self.frame.config.node(outage.region), from, to))
     }
 
     /// The time from the return of the latest region that failed until it has caught up.
     fn catching_up(&self) -> Option<Bracket> {
         let outage = self.frame.checks.outages.latest_failure()?;
-        let (lane, back_us, periods) = (self.lane_of(outage.region)?, outage.until_us?, self.periods(outage.region));
-        let at = periods.iter().rposition(|period| period.from_us <= back_us).filter(|at| periods[*at].is_behind)?;
-        let end_us = periods[at..].iter().find(|period| !period.is_behind).map_or(self.frame.now_us, |period| period.from_us);
+        let lane = self.lane_of(outage.region)?;
+        let back_us = outage.until_us?;
+        let periods = self.periods(outage.region);
+        let at_return = periods.iter().rposition(|period| period.from_us <= back_us)?;
+        if !periods[at_return].is_behind {
+            return None;
+        }
+        let end_us = caught_up_us(&periods[at_return..]).unwrap_or(self.frame.now_us);
         Some(self.bracket("bracket.behind", self.frame.config.node(outage.region), (lane, back_us), (lane, end_us)))
     }
+}
+
+/// The start of the first of these periods in which the region is not behind.
+fn caught_up_us(periods: &[Period]) -> Option<u64> {
+    periods.iter().find(|period| !period.is_behind).map(|period| period.from_us)
 }
