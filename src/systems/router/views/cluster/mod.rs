@@ -28,6 +28,7 @@ use crate::systems::diagram::{self, Body, Content, Diagram, DiagramInput, LineLo
 use crate::systems::registry::DrawCluster;
 use crate::systems::router::Router;
 use crate::systems::router::core::config::Config;
+use crate::systems::router::core::message::Kind;
 use crate::systems::router::failover::{CACHES_HUE, CHECKS_HUE};
 use facts::Facts;
 use layout::Grid;
@@ -134,12 +135,14 @@ impl Content for Picture<'_> {
     }
 
     fn message(&self, message: &MessageView) -> MessageLook {
-        match self.map.names.messages[usize::from(message.kind)].name {
-            "Pay" | "Paid" | "Charge" | "Charged" | "Change" | "Changed" => MessageLook::Glyph(Role::Ink),
+        match Kind::of(message.kind) {
+            Some(Kind::Pay | Kind::Paid | Kind::Charge | Kind::Charged | Kind::Change | Kind::Changed) => {
+                MessageLook::Glyph(Role::Ink)
+            }
             _ if self.is_fast => MessageLook::Hidden,
             // They would bury the thin bands of many regions.
-            "Requests" | "Responses" if self.grid.has_shared_rows() => MessageLook::Hidden,
-            "Requests" | "Responses" => MessageLook::Quiet(TRAFFIC),
+            Some(Kind::Requests | Kind::Responses) if self.grid.has_shared_rows() => MessageLook::Hidden,
+            Some(Kind::Requests | Kind::Responses) => MessageLook::Quiet(TRAFFIC),
             _ => MessageLook::Quiet(Role::Muted),
         }
     }

@@ -1,200 +1,246 @@
 //! Labels next to nodes: a card per region, the names of users, and details on hover. The subject chooses its place first.
 
+use super::Frame;
 use super::bands::Band;
-use super::{Frame, TRAFFIC, says};
+use super::card_texts::{FEW_REGIONS, pointed_card, region_card, users_card};
+use super::links::LinkName;
 use crate::base::{NodeId, sorted};
 use crate::drawing::card::Card;
-use crate::drawing::chip::Fill;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::layout::Placement;
-use crate::drawing::scene::{Anchor, Role, Shape};
+use crate::drawing::scene::{Anchor, Role, Shape, Text};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::Sheet;
-use crate::systems::router::conditions;
 use crate::systems::router::failover::CHECKS_HUE;
-use crate::systems::router::traffic::{PLACES, Rate, RegionTraffic, UsersTraffic, place_name};
-use crate::words::{self, render};
+use crate::systems::router::traffic::{RegionTraffic, UsersTraffic, place_name};
 use std::cmp::Reverse;
 
-/// With more regions than this, a card stands right beside its region or is left out.
-const FEW: usize = 8;
-/// The distances from its node that a card tries, pixels.
-const GAPS: [f64; 6] = [14.0, 6.0, 24.0, 36.0, 50.0, 70.0];
+/// The most groups of users that are all named on a stage that is not large.
+const NAMED_USERS_MAX: usize = 8;
+const NAMED_USERS_MAX_IF_NARROW: usize = 4;
+/// The most routes whose users are named before the regions get their cards. More could leave no place for the subject's card.
+const EARLY_NAMES_MAX: usize = 2;
 
-/// Draws all cards and names for which there is room. Only a card that is pointed at may cover one of `routes`.
-pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, routes: &[Band], link_names: Vec<(Point, String)>) {
-    let (traffic, beneath) = (frame.input.traffic, sheet.scene().shapes.len());
-    let is_pointed = |node: &NodeId| frame.points_at(Selectable::Node(*node));
-    let pointed = (0..frame.spots.len() as u16).map(NodeId).filter(is_pointed);
-    let pointed = pointed.filter(|node| frame.sees(*node) || !frame.input.is_on_map(*node));
-    let mut leaders: Vec<_> = pointed.map(|node| draw_pointed(sheet, frame, node)).collect();
-    routes.iter().flat_map(|band| band.way.points()).for_each(|at| sheet.reserve(Area::around(at, 3.0, 3.0)));
+// Sizes, in pixels.
+const USUAL_GAP: f64 = 14.0;
+const TIGHT_GAP: f64 = 6.0;
+/// The distances from its node that a card tries, in this order.
+const GAPS: [f64; 6] = [USUAL_GAP, TIGHT_GAP, 24.0, 36.0, 50.0, 70.0];
+/// The distances that a name tries.
+const NAME_GAPS: [f64; 3] = [3.0, 7.0, 11.0];
+/// The room that stays free around a card or a route.
+const MARGIN: f64 = 3.0;
+/// The room that a link's name leaves for the cross on its line.
+const CROSS_RADIUS: f64 = 7.0;
+const LARGE_CARD_FONT: f64 = 14.0;
+const LARGE_NAME_FONT: f64 = 13.0;
+/// The subject's font is this much larger than that of other regions.
+const SUBJECT_FONT_STEP: f64 = 5.0;
+/// The font size of the blank line that makes room for the votes.
+const VOTES_LINE_FONT: f64 = 15.0;
 
-    let mut named: Vec<u8> = traffic.regions.iter().map(|region| region.place).collect();
-    // More names than these could leave no place for the subject's card.
-    if routes.len() <= 2 {
-        draw_names(sheet, frame, &mut named, Some(routes));
-    }
+/// The line from a node to its card.
+type Leader = (Point, Point);
 
-    let is_open = |node| frame.sees(node) && !is_pointed(&node);
-    let mut regions: Vec<_> = traffic.regions.iter().filter(|region| is_open(region.node)).collect();
-    sorted::sort_by_key(&mut regions, |it| (!frame.is_subject(it), !frame.is_troubled(it), Reverse(it.rate.requests), it.node));
-    leaders.extend(regions.into_iter().filter_map(|region| draw_region(sheet, frame, region)));
-    for (center, name) in link_names {
-        write_near(sheet, &Label::new(name, 12.0, Role::Ink).bold(), Placement { center, radius: 7.0 });
+/// Draws all cards and names for which there is room, the most important first. Only a card that is pointed at may cover one of
+/// `routes`.
+pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, routes: &[Band], link_names: Vec<LinkName>) {
+    let traffic = frame.input.traffic;
+    let beneath_cards = sheet.scene().shapes.len();
+    let mut leaders = Vec::new();
+    // A region's card names its place.
+    let mut named_places: Vec<u8> = traffic.regions.iter().map(|region| region.place).collect();
+
+    draw_pointed_cards(sheet, frame, &mut leaders);
+    for point in routes.iter().flat_map(|band| band.way.points()) {
+        sheet.reserve(Area::around(point, MARGIN, MARGIN));
     }
-    // Users without an address have no band that could show their errors.
-    for users in traffic.users.iter().filter(|users| users.unresolved > 0 && is_open(users.node)) {
-        let (card, spot) = (users_card(frame, users), frame.spots[users.node.index()]);
-        leaders.extend(sheet.room.near(spot, card.size(), &GAPS[..2]).map(|area| attach(sheet, &card, area, spot)));
+    if routes.len() <= EARLY_NAMES_MAX {
+        name_users_on_routes(sheet, frame, routes, &mut named_places);
     }
+    for region in regions_by_importance(frame) {
+        leaders.extend(draw_region_card(sheet, frame, region));
+    }
+    for name in link_names {
+        let label = Label::new(name.text, Text::LEAST, Role::Ink).bold();
+        write_near(sheet, &label, Placement { center: name.near, radius: CROSS_RADIUS });
+    }
+    draw_unresolved_cards(sheet, frame, &mut leaders);
+
     sheet.room.landmarks.extend(traffic.users.iter().map(|users| frame.spots[users.node.index()].center));
-    draw_names(sheet, frame, &mut named, Some(routes));
-    if frame.stage.is_large() || traffic.users.len() <= if frame.stage.is_narrow() { 4 } else { FEW } {
-        draw_names(sheet, frame, &mut named, None);
-    }
-    sheet.scene().shapes.insert(beneath, Shape::hatch(leaders).outlined(Role::Ink, 1.0));
+    name_users_on_routes(sheet, frame, routes, &mut named_places);
+    name_other_users(sheet, frame, &mut named_places);
+    sheet.scene().shapes.insert(beneath_cards, Shape::hatch(leaders).outlined(Role::Ink, 1.0));
 }
 
-/// Draws a card, and returns the line to its node.
-fn attach(sheet: &mut Sheet, card: &Card, area: Area, Placement { center, radius }: Placement) -> (Point, Point) {
+/// Draws the card of each visible node that is pointed at, if need be over other nodes.
+fn draw_pointed_cards(sheet: &mut Sheet, frame: &Frame<'_>, leaders: &mut Vec<Leader>) {
+    for node in (0..frame.spots.len() as u16).map(NodeId) {
+        if !frame.points_at(Selectable::Node(node)) {
+            continue;
+        }
+        let is_in_foot = !frame.input.is_on_map(node);
+        if is_in_foot || frame.sees(node) {
+            let card = pointed_card(frame, node);
+            let spot = frame.spots[node.index()];
+            let area = sheet.room.near(spot, card.size(), &GAPS).unwrap_or_else(|| forced_area(frame, &card, spot));
+            leaders.push(attach(sheet, &card, area, spot));
+        }
+    }
+}
+
+/// The area of a card that finds no free one: below its node, but moved into the part of the map above the headline.
+fn forced_area(frame: &Frame<'_>, card: &Card, spot: Placement) -> Area {
+    let (width, height) = card.size();
+    let (above_headline, _) = frame.stage.area.split_top(frame.stage.corner.top);
+    let limits = above_headline.inset(MARGIN);
+    let below = Area { left: spot.center.x, top: spot.center.y + USUAL_GAP, width, height: height.min(limits.height) };
+    let shift = limits.pull(below);
+    Area { left: below.left + shift.x, top: below.top + shift.y, ..below }
+}
+
+/// Whether a node is in view, and has not already got a card by being pointed at.
+fn lacks_card(frame: &Frame<'_>, node: NodeId) -> bool {
+    frame.sees(node) && !frame.points_at(Selectable::Node(node))
+}
+
+/// The regions that lack a card: first the subject, then those in trouble, then the busiest.
+fn regions_by_importance<'a>(frame: &Frame<'a>) -> Vec<&'a RegionTraffic> {
+    let mut regions: Vec<_> = frame.input.traffic.regions.iter().filter(|region| lacks_card(frame, region.node)).collect();
+    sorted::sort_by_key(&mut regions, |region| {
+        (!frame.is_subject(region), !frame.is_troubled(region), Reverse(region.rate.requests), region.node)
+    });
+    regions
+}
+
+/// Draws a card for users without an address, because they have no band that could show their errors.
+fn draw_unresolved_cards(sheet: &mut Sheet, frame: &Frame<'_>, leaders: &mut Vec<Leader>) {
+    for users in &frame.input.traffic.users {
+        if users.unresolved == 0 || !lacks_card(frame, users.node) {
+            continue;
+        }
+        let card = users_card(frame, users);
+        let spot = frame.spots[users.node.index()];
+        if let Some(area) = sheet.room.near(spot, card.size(), &[USUAL_GAP, TIGHT_GAP]) {
+            leaders.push(attach(sheet, &card, area, spot));
+        }
+    }
+}
+
+/// Draws a card, and keeps other labels off it and off the line to its node. Returns that line.
+fn attach(sheet: &mut Sheet, card: &Card, area: Area, Placement { center, radius }: Placement) -> Leader {
     card.draw(sheet, area, Anchor::Start);
     let end = area.nearest(center);
-    sheet.reserve(area.inset(-3.0));
+    sheet.reserve(area.inset(-MARGIN));
     sheet.reserve(Area::around(center, 1.0, 1.0).union(Area::around(end, 1.0, 1.0)));
-    (center.along(center.direction(end), radius + 1.0), end)
+    let start = center.along(center.direction(end), radius + 1.0);
+    (start, end)
 }
 
-/// Draws the fullest form of a region's card that has a place nearer to this region than to any other.
-fn draw_region(sheet: &mut Sheet, frame: &Frame<'_>, region: &RegionTraffic) -> Option<(Point, Point)> {
-    let (spot, is_subject) = (frame.spots[region.node.index()], frame.is_subject(region));
-    let size = if frame.stage.is_large() { 14.0 } else { 12.0 };
-    let mut large = region_card(frame, region, size + if is_subject && !frame.stage.is_narrow() { 5.0 } else { 0.0 });
-    let has_dots = is_subject && region.runs && frame.stage.is_large() && frame.headline.routes.is_empty();
-    large.lines.extend(has_dots.then(|| Label::new(" ", 15.0, Role::Ink)));
-    let small = region_card(frame, region, size);
-    let cut = |lines: usize| Card { lines: small.lines[..lines].to_vec(), ..small.clone() };
-    let name = Card::new(small.fill, small.title.clone());
-    let stacked = Card { lines: vec![small.value.clone()], ..name.clone() };
-    let forms = [large].into_iter().chain((0..=small.lines.len()).rev().map(cut)).chain([stacked, name]);
-    let gaps = if is_subject || frame.input.traffic.regions.len() <= FEW { &GAPS[..] } else { &GAPS[1..2] };
-    let placed = forms.enumerate().filter_map(|(n, card)| Some((sheet.room.near(spot, card.size(), gaps)?, n, card)));
-    let clear = placed.clone().find(|(area, ..)| sheet.room.strangers(spot.center, *area) == 0);
-    let (area, form, card) = clear.or_else(|| placed.last())?;
+/// Draws the fullest form of a region's card that has a place nearer to this region than to any other. If none has, it draws the
+/// briefest form that has a place at all.
+fn draw_region_card(sheet: &mut Sheet, frame: &Frame<'_>, region: &RegionTraffic) -> Option<Leader> {
+    let spot = frame.spots[region.node.index()];
+    let may_stand_apart = frame.is_subject(region) || frame.input.traffic.regions.len() <= FEW_REGIONS;
+    let gaps: &[f64] = if may_stand_apart { &GAPS } else { &[TIGHT_GAP] };
+
+    let mut placed = None;
+    for (index, card) in card_forms(frame, region).enumerate() {
+        let Some(area) = sheet.room.near(spot, card.size(), gaps) else { continue };
+        placed = Some((index, card, area));
+        if sheet.room.strangers(spot.center, area) == 0 {
+            break;
+        }
+    }
+    let (index, card, area) = placed?;
+
     let leader = attach(sheet, &card, area, spot);
-    if has_dots && form == 0 {
+    let is_fullest = index == 0;
+    if is_fullest && has_vote_dots(frame, region) {
         draw_votes(sheet, region, area);
     }
     Some(leader)
 }
 
+/// The forms of a region's card, from the fullest to the bare name. Only the first is enlarged for the subject.
+fn card_forms(frame: &Frame<'_>, region: &RegionTraffic) -> impl Iterator<Item = Card> + use<> {
+    let font_size = if frame.stage.is_large() { LARGE_CARD_FONT } else { Text::LEAST };
+    let is_enlarged = frame.is_subject(region) && !frame.stage.is_narrow();
+    let mut fullest = region_card(frame, region, if is_enlarged { font_size + SUBJECT_FONT_STEP } else { font_size });
+    if has_vote_dots(frame, region) {
+        fullest.lines.push(Label::new(" ", VOTES_LINE_FONT, Role::Ink));
+    }
+
+    let usual = region_card(frame, region, font_size);
+    let name_only = Card::new(usual.fill, usual.title.clone());
+    let value_below_name = Card { lines: vec![usual.value.clone()], ..name_only.clone() };
+    let line_counts = (0..=usual.lines.len()).rev();
+    let shortened = line_counts.map(move |count| Card { lines: usual.lines[..count].to_vec(), ..usual.clone() });
+    [fullest].into_iter().chain(shortened).chain([value_below_name, name_only])
+}
+
+/// Whether a region's fullest card shows each checker's vote. A headline that compares routes is not about health.
+fn has_vote_dots(frame: &Frame<'_>, region: &RegionTraffic) -> bool {
+    frame.is_subject(region) && region.runs && frame.stage.is_large() && frame.headline.routes.is_empty()
+}
+
 /// Draws a dot for each checker in a card's last line, filled if it votes healthy.
 fn draw_votes(sheet: &mut Sheet, region: &RegionTraffic, card: Area) {
-    let (hue, pitch) = (Role::epoch(CHECKS_HUE.into()), ((card.width - 14.0) / region.health.len() as f64).min(14.0));
-    for (n, is_healthy) in region.health.iter().enumerate() {
-        let dot = Shape::circle(Point::new(card.left + 7.0 + pitch * (n as f64 + 0.5), card.bottom() - 13.0), pitch * 0.35);
-        sheet.push(dot.filled(if *is_healthy { hue } else { Role::Paper }).outlined(hue, 1.2));
+    const PADDING: f64 = 7.0;
+    const ABOVE_BOTTOM: f64 = 13.0;
+    const PITCH_MAX: f64 = 14.0;
+    const RADIUS_PER_PITCH: f64 = 0.35;
+    const RIM_WIDTH: f64 = 1.2;
+
+    let hue = Role::epoch(CHECKS_HUE.into());
+    let pitch = ((card.width - 2.0 * PADDING) / region.health.len() as f64).min(PITCH_MAX);
+    for (index, is_healthy) in region.health.iter().enumerate() {
+        let center = Point::new(card.left + PADDING + pitch * (index as f64 + 0.5), card.bottom() - ABOVE_BOTTOM);
+        let fill = if *is_healthy { hue } else { Role::Paper };
+        sheet.push(Shape::circle(center, pitch * RADIUS_PER_PITCH).filled(fill).outlined(hue, RIM_WIDTH));
     }
 }
 
-fn write_near(sheet: &mut Sheet, label: &Label, spot: Placement) -> Option<Area> {
-    let area = sheet.room.near(spot, (label.width() + 1.0, label.height() + 1.0), &[3.0, 7.0, 11.0])?;
-    sheet.label(label, &[(area.middle(), Anchor::Middle)])
-}
-
-/// Names the places that are not `named` yet: in bold those of the users on `routes`, or else those of all users.
-fn draw_names(sheet: &mut Sheet, frame: &Frame<'_>, named: &mut Vec<u8>, routes: Option<&[Band]>) {
-    let is_meant = |node| frame.sees(node) && routes.is_none_or(|routes| routes.iter().any(|band| band.users == node));
-    let size = if frame.stage.is_large() { 13.0 } else { 12.0 };
-    for users in frame.input.traffic.users.iter().filter(|users| is_meant(users.node)) {
-        let label = |role| Label::new(place_name(frame.input.lang(), users.place), size, role);
-        let label = if routes.is_some() { label(Role::Ink).bold() } else { label(Role::Muted) };
-        if !named.contains(&users.place) && write_near(sheet, &label, frame.spots[users.node.index()]).is_some() {
-            named.push(users.place);
+/// Names the places of the users on these routes, in bold.
+fn name_users_on_routes(sheet: &mut Sheet, frame: &Frame<'_>, routes: &[Band], named_places: &mut Vec<u8>) {
+    for users in &frame.input.traffic.users {
+        if routes.iter().any(|band| band.users == users.node) {
+            name_place(sheet, frame, users, &place_label(frame, users, Role::Ink).bold(), named_places);
         }
     }
 }
 
-/// Draws the card of a node that is pointed at, if need be over other nodes.
-fn draw_pointed(sheet: &mut Sheet, frame: &Frame<'_>, node: NodeId) -> (Point, Point) {
-    let (input, traffic) = (frame.input, frame.input.traffic);
-    let status = if frame.runs(node) { "" } else { words::status(input.lang(), frame.status(node)) };
-    let card = if let Some(region) = traffic.regions.iter().find(|region| region.node == node) {
-        region_card(frame, region, if frame.stage.is_large() { 17.0 } else { 12.0 })
-    } else if let Some(users) = traffic.users.iter().find(|users| users.node == node) {
-        users_card(frame, users)
-    } else if let Some(at) = traffic.checkers.iter().position(|checker| checker.node == node) {
-        plain_card(input.name(node), status, vec![conditions::vote(input.lang(), traffic, at)])
-    } else {
-        plain_card(says::service_in_short(input, node), status, Vec::new())
-    };
-    let (spot, (width, height)) = (frame.spots[node.index()], card.size());
-    let area = sheet.room.near(spot, (width, height), &GAPS).unwrap_or_else(|| {
-        let limits = frame.stage.area.split_top(frame.stage.corner.top).0.inset(3.0);
-        let below = Area { left: spot.center.x, top: spot.center.y + 14.0, width, height: height.min(limits.height) };
-        let shift = limits.pull(below);
-        Area { left: below.left + shift.x, top: below.top + shift.y, ..below }
-    });
-    attach(sheet, &card, area, spot)
+/// Names the remaining places of users in gray, unless they are too many for the stage.
+fn name_other_users(sheet: &mut Sheet, frame: &Frame<'_>, named_places: &mut Vec<u8>) {
+    let groups = &frame.input.traffic.users;
+    let most = if frame.stage.is_narrow() { NAMED_USERS_MAX_IF_NARROW } else { NAMED_USERS_MAX };
+    if groups.len() > most && !frame.stage.is_large() {
+        return;
+    }
+    for users in groups {
+        name_place(sheet, frame, users, &place_label(frame, users, Role::Muted), named_places);
+    }
 }
 
-fn plain_card(title: String, value: &str, lines: Vec<String>) -> Card {
-    let label = |text: &str| Label::new(text, 12.0, Role::Ink);
-    let lines = lines.iter().map(|line| label(line)).collect();
-    Card { fill: Fill::Hollow(Role::Ink), title: label(&title).bold(), value: label(value).bold(), lines }
+fn place_label(frame: &Frame<'_>, users: &UsersTraffic, color: Role) -> Label {
+    let font_size = if frame.stage.is_large() { LARGE_NAME_FONT } else { Text::LEAST };
+    Label::new(place_name(frame.input.lang(), users.place), font_size, color)
 }
 
-fn region_card(frame: &Frame<'_>, region: &RegionTraffic, size: f64) -> Card {
-    let (input, small) = (frame.input, (size - 4.0).max(12.0));
-    let (fill, ink, value) = if frame.runs(region.node) {
-        let rims = [(frame.is_troubled(region), Role::Ink), (frame.is_subject(region), TRAFFIC)];
-        let rim = rims.iter().find(|(applies, _)| *applies).map_or(Role::Line, |(_, rim)| *rim);
-        (Fill::Hollow(rim), Role::Ink, Label::new(counted(frame, "rate", region.rate.requests), size, TRAFFIC))
-    } else {
-        (
-            Fill::Solid(Role::Ink),
-            Role::Paper,
-            Label::new(words::status(input.lang(), frame.status(region.node)), size, Role::Paper),
-        )
-    };
-    let routes = frame.headline.routes.iter().filter(|route| route.region == region.node);
-    let lines = region_lines(frame, region).into_iter().map(|line| Label::new(line, small, ink));
-    let lines = routes.map(|route| Label::new(route.text(input), small, ink).bold()).chain(lines).collect();
-    Card { fill, title: Label::new(input.name(region.node), size, ink).bold(), value: value.bold(), lines }
+/// Writes the label of a place beside visible users, if it has room. Each place is named only once.
+fn name_place(sheet: &mut Sheet, frame: &Frame<'_>, users: &UsersTraffic, label: &Label, named_places: &mut Vec<u8>) {
+    if !frame.sees(users.node) || named_places.contains(&users.place) {
+        return;
+    }
+    if write_near(sheet, label, frame.spots[users.node.index()]).is_some() {
+        named_places.push(users.place);
+    }
 }
 
-/// The lines below a region's name. The cause of its trouble comes first, because a small card loses the last ones.
-fn region_lines(frame: &Frame<'_>, region: &RegionTraffic) -> Vec<String> {
-    let (input, Rate { requests, errors }) = (frame.input, region.rate);
-    let has_room = !frame.stage.is_narrow() && input.traffic.regions.len() <= FEW;
-    let is_pointed = frame.points_at(Selectable::Node(region.node));
-    let is_full = is_pointed || (has_room && !input.options.is_short());
-    let before = input.traffic.regions.iter().zip(&frame.before).find(|(other, _)| other.node == region.node);
-    let before = before.map(|(_, rate)| rate.requests).filter(|before| has_room && before.abs_diff(requests) > before / 8);
-    let is_judged = region.votes() < region.voters || (frame.is_subject(region) && frame.headline.routes.is_empty());
-    let has_load = region.runs && requests > 0 && (is_full || region.is_overloaded());
-    let lines = [
-        Some(conditions::labels(input.lang(), region).join(", ")).filter(|line| !line.is_empty()),
-        (errors > 0).then(|| counted(frame, "errors", errors)),
-        before.map(|before| counted(frame, "was", before)),
-        has_load.then(|| counted(frame, "percent", region.load_percent())),
-        says::share(input, "router.map.share", region).filter(|_| has_room || is_pointed),
-        is_full.then(|| PLACES[usize::from(region.place)].code.to_owned()),
-        is_judged.then(|| says::votes(input, region)),
-    ];
-    lines.into_iter().flatten().collect()
-}
-
-fn users_card(frame: &Frame<'_>, users: &UsersTraffic) -> Card {
-    let Rate { requests, errors } = users.rate();
-    let mut lines: Vec<String> = says::flows(frame.input, users).split(", ").map(str::to_owned).collect();
-    lines.extend((users.unresolved > 0).then(|| frame.input.word("unresolved")));
-    lines.extend((errors > 0).then(|| counted(frame, "errors", errors)));
-    plain_card(frame.input.name(users.node), &counted(frame, "rate", requests), lines)
-}
-
-fn counted(frame: &Frame<'_>, key: &str, n: impl Into<u64>) -> String {
-    frame.input.say(key, &[("n", &render::count(frame.input.lang(), n.into()))])
+/// Writes a label at the best free place around a spot. Returns its area, or `None` if there is no room.
+fn write_near(sheet: &mut Sheet, label: &Label, spot: Placement) -> Option<Area> {
+    let area = sheet.room.near(spot, (label.width() + 1.0, label.height() + 1.0), &NAME_GAPS)?;
+    sheet.label(label, &[(area.middle(), Anchor::Middle)])
 }

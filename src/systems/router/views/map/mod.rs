@@ -6,7 +6,9 @@
 
 pub(crate) mod atlas;
 mod bands;
+mod card_texts;
 mod cards;
+mod faults;
 mod foot;
 mod headline;
 pub(crate) mod land;
@@ -31,9 +33,9 @@ use crate::systems::router::conditions;
 use crate::systems::router::traffic::{Rate, RegionTraffic, Traffic, traffic_of};
 use crate::systems::{Axis, View, ViewInput};
 use crate::words::Names;
+use faults::Faults;
 use foot::Foot;
 use headline::Headline;
-use links::Faults;
 use stage::Stage;
 
 /// The view.
@@ -157,7 +159,8 @@ impl Frame<'_> {
     fn is_troubled(&self, region: &RegionTraffic) -> bool {
         !self.runs(region.node)
             || !region.is_healthy
-            || !conditions::labels(self.input.lang(), region).is_empty()
+            || conditions::faults(region) > 0
+            || region.is_overloaded()
             || region.rate.errors > 0
             || region.votes() < region.voters
     }

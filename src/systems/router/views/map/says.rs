@@ -110,21 +110,25 @@ pub(crate) fn users(input: &MapInput<'_>, users: &UsersTraffic, status: NodeStat
     let mut said = String::new();
     add_status(input, &mut said, users.node, status);
     let all = users.rate();
-    let args = [("users", &*input.name(users.node)), ("flows", &*flows(input, users)), ("requests", &*all.requests.to_string())];
+    let args = [
+        ("users", &*input.name(users.node)),
+        ("flows", &*flows(input, users).join(", ")),
+        ("requests", &*all.requests.to_string()),
+    ];
     add(input, &mut said, if users.flows.is_empty() { "router.map.says.no-users" } else { "router.map.says.users" }, &args);
     add_errors(input, &mut said, all.errors);
     said
 }
 
-/// `60 to Ireland, 40 to Ohio`.
-pub(super) fn flows(input: &MapInput<'_>, users: &UsersTraffic) -> String {
+/// A text for each region that some users send requests to, such as `60 to Ireland`.
+pub(super) fn flows(input: &MapInput<'_>, users: &UsersTraffic) -> Vec<String> {
     let regions = &input.traffic.regions;
     let flow = |(at, rate): &(u8, Rate)| {
         let region = input.name(regions.get(usize::from(*at))?.node);
         let args = [("requests", &*count(input.options.lang, rate.requests.into())), ("region", &*region)];
         Some(input.say("flow", &args))
     };
-    users.flows.iter().filter_map(flow).collect::<Vec<_>>().join(", ")
+    users.flows.iter().filter_map(flow).collect()
 }
 
 /// The requests of some users to a region.

@@ -6,10 +6,14 @@ use super::foot::{self, Foot};
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::layout::{NARROW, Placement, ViewOptions};
 
-/// The height of the headline's bar with its labels, pixels.
-const BAR: f64 = 38.0;
-/// The greatest height of a comparison of routes, pixels.
-const ROUTES: f64 = 180.0;
+// The least sizes of a large and of a medium picture, in pixels.
+const LARGE_WIDTH: f64 = 900.0;
+const LARGE_HEIGHT: f64 = 380.0;
+const MEDIUM_WIDTH: f64 = 500.0;
+const MEDIUM_HEIGHT: f64 = 220.0;
+
+/// The spot of a node that is not drawn.
+const OFF_STAGE: Placement = Placement { center: Point { x: -100.0, y: -100.0 }, radius: 0.0 };
 
 /// The areas of the picture.
 pub(super) struct Stage {
@@ -29,22 +33,12 @@ impl Stage {
     pub(super) fn new(input: &MapInput<'_>) -> Stage {
         let &ViewOptions { width, height, camera, .. } = input.options;
         let area = Area { left: 0.0, top: 0.0, width, height: (height - foot::HEIGHT).max(1.0) };
-        let (wide, high, margin) = match (width, height) {
-            (900.0.., 380.0..) => (380.0, 76.0, 12.0),
-            (500.0.., 220.0..) => ((width * 0.4).clamp(276.0, 340.0), 58.0, 6.0),
-            _ => ((width - 8.0).clamp(1.0, 380.0), if height < 270.0 { 40.0 } else { 54.0 }, 4.0),
-        };
-        let figure = Area { left: width - margin - wide, top: area.bottom() - margin / 2.0 - high, width: wide, height: high };
-        let bar = (height >= if width < NARROW { 380.0 } else { 300.0 }).then_some(Area {
-            top: figure.top - BAR,
-            height: BAR - 4.0,
-            ..figure
-        });
+        let figure = figure_area(area, height);
+        let bar = bar_area(figure, input.options);
         let mut corner = figure.union(bar.unwrap_or(figure));
         if input.traffic.users.len() == 1 {
             // A single group of users leaves room to compare its routes in large.
-            let height = (area.height * if width < NARROW { 0.3 } else { 0.44 }).min(ROUTES);
-            corner = corner.union(Area { top: figure.bottom() - height, height, ..figure });
+            corner = corner.union(routes_area(area, figure));
         }
         let atlas = crop(input, area, corner).zoomed(input.options);
         let edge = |x: f64| camera.look(Point::new(x, 0.0), width, height).x;
@@ -57,7 +51,7 @@ impl Stage {
 
     /// Whether there is room for large cards.
     pub(super) fn is_large(&self) -> bool {
-        self.area.width >= 900.0 && self.area.height + foot::HEIGHT >= 380.0
+        self.area.width >= LARGE_WIDTH && self.area.height + foot::HEIGHT >= LARGE_HEIGHT
     }
 
     pub(super) fn sees(&self, point: Point) -> bool {
@@ -66,28 +60,145 @@ impl Stage {
 
     /// The position of every node, by number.
     pub(super) fn spots(&self, input: &MapInput<'_>, foot: &Foot) -> Vec<Placement> {
-        let radius = (self.area.width / 75.0).min(self.area.height / 24.0).clamp(6.5, 12.0);
-        let regions = input.traffic.regions.iter().map(|at| (at.node, (at.place, radius)));
-        let users = input.traffic.users.iter().map(|at| (at.node, (at.place, radius * if at.is_single { 0.35 } else { 0.5 })));
-        let nodes = regions.chain(users);
-        let placed = self.atlas.spots(nodes.clone().map(|(_, at)| at), self.area);
-        let mut spots = vec![Placement { center: Point::new(-100.0, -100.0), radius: 0.0 }; input.names.cluster.nodes()];
-        for (node, spot) in nodes.map(|(node, _)| node).zip(placed).chain(foot.marks.iter().copied()) {
-            spots.get_mut(node.index()).into_iter().for_each(|at| *at = spot);
+        // The radius of users, as a share of a region's.
+        const SINGLE_USER_SHARE: f64 = 0.35;
+        const GROUP_SHARE: f64 = 0.5;
+
+        let traffic = input.traffic;
+        let radius = self.region_radius();
+        let region_discs = traffic.regions.iter().map(|region| (region.place, radius));
+        let user_discs = traffic.users.iter().map(|users| {
+            let share = if users.is_single { SINGLE_USER_SHARE } else { GROUP_SHARE };
+            (users.place, radius * share)
+        });
+        let placed = self.atlas.spots(region_discs.chain(user_discs), self.area);
+        let nodes = traffic.regions.iter().map(|region| region.node).chain(traffic.users.iter().map(|users| users.node));
+
+        let mut spots = vec![OFF_STAGE; input.names.cluster.nodes()];
+        for (node, spot) in nodes.zip(placed).chain(foot.marks.iter().copied()) {
+            if let Some(slot) = spots.get_mut(node.index()) {
+                *slot = spot;
+            }
         }
         spots
     }
+
+    /// The radius of a region's disc, which grows with the map.
+    fn region_radius(&self) -> f64 {
+        const RADII_PER_WIDTH: f64 = 75.0;
+        const RADII_PER_HEIGHT: f64 = 24.0;
+        const RADIUS_MIN: f64 = 6.5;
+        const RADIUS_MAX: f64 = 12.0;
+
+        (self.area.width / RADII_PER_WIDTH).min(self.area.height / RADII_PER_HEIGHT).clamp(RADIUS_MIN, RADIUS_MAX)
+    }
 }
 
-/// Crops the world to the regions and users, which give way upward or to the left until the corner is empty.
+/// The size of the headline's figure, and its distance from the right edge, in pixels.
+struct FigureSize {
+    width: f64,
+    height: f64,
+    margin: f64,
+}
+
+impl FigureSize {
+    /// The figure is fixed in a large picture, takes a share of a medium one's width, and spans a small one.
+    fn in_picture(width: f64, height: f64) -> FigureSize {
+        const LARGE: FigureSize = FigureSize { width: 380.0, height: 76.0, margin: 12.0 };
+        const MEDIUM: FigureSize = FigureSize { width: 340.0, height: 58.0, margin: 6.0 };
+        const SMALL: FigureSize = FigureSize { width: 380.0, height: 54.0, margin: 4.0 };
+        const FLAT: FigureSize = FigureSize { height: 40.0, ..SMALL };
+        const MEDIUM_SHARE: f64 = 0.4;
+        const MEDIUM_NARROWEST: f64 = 276.0;
+        const FLAT_BELOW_HEIGHT: f64 = 270.0;
+
+        if width >= LARGE_WIDTH && height >= LARGE_HEIGHT {
+            return LARGE;
+        }
+        if width >= MEDIUM_WIDTH && height >= MEDIUM_HEIGHT {
+            return FigureSize { width: (width * MEDIUM_SHARE).clamp(MEDIUM_NARROWEST, MEDIUM.width), ..MEDIUM };
+        }
+        let size = if height < FLAT_BELOW_HEIGHT { FLAT } else { SMALL };
+        FigureSize { width: (width - 2.0 * size.margin).clamp(1.0, size.width), ..size }
+    }
+}
+
+/// The area of the headline's figure, in the lower right corner of the map.
+fn figure_area(map: Area, picture_height: f64) -> Area {
+    let FigureSize { width, height, margin } = FigureSize::in_picture(map.width, picture_height);
+    Area { left: map.width - margin - width, top: map.bottom() - margin / 2.0 - height, width, height }
+}
+
+/// The area of the headline's bar with its labels, above the figure; `None` if the picture is too low for it.
+fn bar_area(figure: Area, options: &ViewOptions) -> Option<Area> {
+    const ROW_HEIGHT: f64 = 38.0;
+    const GAP: f64 = 4.0;
+    const PICTURE_HEIGHT_MIN: f64 = 300.0;
+    const NARROW_PICTURE_HEIGHT_MIN: f64 = 380.0;
+
+    let needed = if options.width < NARROW { NARROW_PICTURE_HEIGHT_MIN } else { PICTURE_HEIGHT_MIN };
+    if options.height < needed {
+        return None;
+    }
+    Some(Area { top: figure.top - ROW_HEIGHT, height: ROW_HEIGHT - GAP, ..figure })
+}
+
+/// The area for a comparison of routes: the figure's, extended upward to a share of the map's height.
+fn routes_area(map: Area, figure: Area) -> Area {
+    const SHARE: f64 = 0.44;
+    const NARROW_SHARE: f64 = 0.3;
+    const HEIGHT_MAX: f64 = 180.0;
+
+    let share = if map.width < NARROW { NARROW_SHARE } else { SHARE };
+    let height = (map.height * share).min(HEIGHT_MAX);
+    Area { top: figure.bottom() - height, height, ..figure }
+}
+
+/// Crops the world to the regions and users, which give way upward or to the left until the headline's corner is empty.
 fn crop(input: &MapInput<'_>, area: Area, corner: Area) -> Atlas {
-    let places = || input.traffic.regions.iter().map(|at| at.place).chain(input.traffic.users.iter().map(|at| at.place));
-    let (left, top) = (area.width * 0.08, (area.height * 0.14).min(56.0));
-    let fitted = |(across, up): (f64, f64)| {
-        let (width, height) = (area.width - 1.7 * left - across * corner.width, area.height - 1.5 * top - up * corner.height);
-        Atlas::cropped(places(), Area { left, top, width, height }, 1.4)
-    };
-    let is_clear = |atlas: &Atlas| places().all(|place| !corner.overlaps(Area::around(atlas.place(place), 12.0, 12.0)));
-    let shares = [0.0, 0.25, 0.5, 0.75].into_iter().filter(|_| corner.left > area.width / 3.0);
-    shares.flat_map(|share| [(0.0, share), (share, 0.0)]).map(fitted).find(is_clear).unwrap_or_else(|| fitted((0.0, 1.0)))
+    /// The shares of the corner's height or width that the places give up, in the order in which they are tried.
+    const SHARES: [f64; 4] = [0.0, 0.25, 0.5, 0.75];
+
+    let has_room_beside_corner = corner.left > area.width / 3.0;
+    if has_room_beside_corner {
+        for share in SHARES {
+            for (free_right, free_below) in [(0.0, share * corner.height), (share * corner.width, 0.0)] {
+                let atlas = fit(input, area, free_right, free_below);
+                if is_vacant(input, &atlas, corner) {
+                    return atlas;
+                }
+            }
+        }
+    }
+    fit(input, area, 0.0, corner.height)
+}
+
+/// Whether no region or group of users stands in or right beside an area.
+fn is_vacant(input: &MapInput<'_>, atlas: &Atlas, area: Area) -> bool {
+    const CLEARANCE: f64 = 12.0;
+
+    used_places(input).all(|place| !area.overlaps(Area::around(atlas.place(place), CLEARANCE, CLEARANCE)))
+}
+
+/// Fits the used places into an area with margins, and leaves this many more pixels free on the right and below.
+fn fit(input: &MapInput<'_>, area: Area, free_right: f64, free_below: f64) -> Atlas {
+    const LEFT_SHARE: f64 = 0.08;
+    const TOP_SHARE: f64 = 0.14;
+    const TOP_MAX: f64 = 56.0;
+    // Two opposite margins together, as a multiple of the left or the top one.
+    const HORIZONTAL_MARGINS: f64 = 1.7;
+    const VERTICAL_MARGINS: f64 = 1.5;
+    const FLATTENING_MAX: f64 = 1.4;
+
+    let left = area.width * LEFT_SHARE;
+    let top = (area.height * TOP_SHARE).min(TOP_MAX);
+    let width = area.width - HORIZONTAL_MARGINS * left - free_right;
+    let height = area.height - VERTICAL_MARGINS * top - free_below;
+    Atlas::cropped(used_places(input), Area { left, top, width, height }, FLATTENING_MAX)
+}
+
+/// The places of all regions and users.
+fn used_places(input: &MapInput<'_>) -> impl Iterator<Item = u8> {
+    let regions = input.traffic.regions.iter().map(|region| region.place);
+    regions.chain(input.traffic.users.iter().map(|users| users.place))
 }

@@ -1,0 +1,142 @@
+//! The contents of the cards beside nodes.
+
+use super::{Frame, TRAFFIC, says};
+use crate::base::NodeId;
+use crate::drawing::card::Card;
+use crate::drawing::chip::Fill;
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::label::Label;
+use crate::drawing::scene::{Role, Text};
+use crate::drawing::selectable::Selectable;
+use crate::systems::router::conditions;
+use crate::systems::router::traffic::{PLACES, Rate, RegionTraffic, UsersTraffic};
+use crate::words::{self, render};
+
+/// With more regions than this, a card says less, and stands right beside its region or is left out.
+pub(super) const FEW_REGIONS: usize = 8;
+/// The font size of a region that is pointed at on a large stage.
+const POINTED_FONT: f64 = 17.0;
+/// The lines of a card have a font this much smaller than its title's.
+const LINES_FONT_STEP: f64 = 4.0;
+/// A card mentions the earlier rate if the rate has changed by more than one part in this many.
+const NOTABLE_CHANGE_PARTS: u32 = 8;
+
+/// The card of any node that is pointed at.
+pub(super) fn pointed_card(frame: &Frame<'_>, node: NodeId) -> Card {
+    let input = frame.input;
+    let traffic = input.traffic;
+    if let Some(region) = traffic.regions.iter().find(|region| region.node == node) {
+        return region_card(frame, region, if frame.stage.is_large() { POINTED_FONT } else { Text::LEAST });
+    }
+    if let Some(users) = traffic.users.iter().find(|users| users.node == node) {
+        return users_card(frame, users);
+    }
+    let status = if frame.runs(node) { "" } else { words::status(input.lang(), frame.status(node)) };
+    match traffic.checkers.iter().position(|checker| checker.node == node) {
+        Some(index) => plain_card(input.name(node), status, vec![conditions::vote(input.lang(), traffic, index)]),
+        None => plain_card(says::service_in_short(input, node), status, Vec::new()),
+    }
+}
+
+/// A region's name with its request rate, and details below. If it does not run, the card is inverted and gives its status.
+pub(super) fn region_card(frame: &Frame<'_>, region: &RegionTraffic, font_size: f64) -> Card {
+    let input = frame.input;
+    let runs = frame.runs(region.node);
+    let fill = if runs { Fill::Hollow(rim_color(frame, region)) } else { Fill::Solid(Role::Ink) };
+    let ink = if runs { Role::Ink } else { Role::Paper };
+    let title = Label::new(input.name(region.node), font_size, ink);
+    let value = if runs {
+        Label::new(counted(frame, "rate", region.rate.requests), font_size, TRAFFIC)
+    } else {
+        Label::new(words::status(input.lang(), frame.status(region.node)), font_size, ink)
+    };
+
+    let line_size = (font_size - LINES_FONT_STEP).max(Text::LEAST);
+    let mut lines = Vec::new();
+    for route in frame.headline.routes.iter().filter(|route| route.region == region.node) {
+        lines.push(Label::new(route.text(input), line_size, ink).bold());
+    }
+    for line in region_lines(frame, region) {
+        lines.push(Label::new(line, line_size, ink));
+    }
+    Card { fill, title: title.bold(), value: value.bold(), lines }
+}
+
+fn rim_color(frame: &Frame<'_>, region: &RegionTraffic) -> Role {
+    if frame.is_troubled(region) {
+        Role::Ink
+    } else if frame.is_subject(region) {
+        TRAFFIC
+    } else {
+        Role::Line
+    }
+}
+
+/// The lines below a region's name. The cause of its trouble comes first, because a small card loses the last ones.
+fn region_lines(frame: &Frame<'_>, region: &RegionTraffic) -> Vec<String> {
+    let input = frame.input;
+    let Rate { requests, errors } = region.rate;
+    let has_room = !frame.stage.is_narrow() && input.traffic.regions.len() <= FEW_REGIONS;
+    let is_pointed = frame.points_at(Selectable::Node(region.node));
+    let shows_all = is_pointed || (has_room && !input.options.is_short());
+
+    let mut lines = Vec::new();
+    let conditions = conditions::labels(input.lang(), region);
+    if !conditions.is_empty() {
+        lines.push(conditions.join(", "));
+    }
+    if errors > 0 {
+        lines.push(counted(frame, "errors", errors));
+    }
+    if has_room
+        && let Some(before) = requests_before(frame, region)
+        && before.abs_diff(requests) > before / NOTABLE_CHANGE_PARTS
+    {
+        lines.push(counted(frame, "was", before));
+    }
+    if region.runs && requests > 0 && (shows_all || region.is_overloaded()) {
+        lines.push(counted(frame, "percent", region.load_percent()));
+    }
+    if has_room || is_pointed {
+        lines.extend(says::share(input, "router.map.share", region));
+    }
+    if shows_all {
+        lines.push(PLACES[usize::from(region.place)].code.to_owned());
+    }
+    let has_unhealthy_vote = region.votes() < region.voters;
+    if has_unhealthy_vote || (frame.is_subject(region) && frame.headline.routes.is_empty()) {
+        lines.push(says::votes(input, region));
+    }
+    lines
+}
+
+/// A region's requests per second before the subject's trouble began.
+fn requests_before(frame: &Frame<'_>, region: &RegionTraffic) -> Option<u32> {
+    let index = frame.input.traffic.regions.iter().position(|other| other.node == region.node)?;
+    Some(frame.before.get(index)?.requests)
+}
+
+/// The request rate of some users, a line for each region that they use, and their failures.
+pub(super) fn users_card(frame: &Frame<'_>, users: &UsersTraffic) -> Card {
+    let Rate { requests, errors } = users.rate();
+    let mut lines = says::flows(frame.input, users);
+    if users.unresolved > 0 {
+        lines.push(frame.input.word("unresolved"));
+    }
+    if errors > 0 {
+        lines.push(counted(frame, "errors", errors));
+    }
+    plain_card(frame.input.name(users.node), &counted(frame, "rate", requests), lines)
+}
+
+/// A card without color, in the smallest font.
+fn plain_card(title: String, value: &str, lines: Vec<String>) -> Card {
+    let label = |text: &str| Label::new(text, Text::LEAST, Role::Ink);
+    let lines = lines.iter().map(|line| label(line)).collect();
+    Card { fill: Fill::Hollow(Role::Ink), title: label(&title).bold(), value: label(value).bold(), lines }
+}
+
+/// Fills a template that takes only a count.
+fn counted(frame: &Frame<'_>, key: &str, n: impl Into<u64>) -> String {
+    frame.input.say(key, &[("n", &render::count(frame.input.lang(), n.into()))])
+}
