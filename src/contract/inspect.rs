@@ -334,6 +334,13 @@ pub struct OperationView {
     pub response: Option<String>,
 }
 
+impl OperationView {
+    /// Whether this is a command that was only sent, and so has no result.
+    pub(crate) fn is_command(&self) -> bool {
+        self.response.as_deref() == Some("sent")
+    }
+}
+
 /// The static description of the system.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct SystemInfo {

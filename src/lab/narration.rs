@@ -25,11 +25,12 @@ pub type Labeled = (&'static str, String);
 
 /// The result of an operation, unless it is a command.
 pub fn result(lang: Lang, run: &dyn Run, operation: &OperationView) -> Option<String> {
-    (operation.response.as_deref() != Some("sent") && traffic(run, operation.client).is_none()).then(|| {
-        let client = words::node_name(lang, operation.client, run.naming());
-        let [result, _] = words::stage::result(lang, run, operation, run.now_us());
-        words::format_sentence(lang, "narration.result", &[("client", &client), ("result", &result)])
-    })
+    if operation.is_command() || traffic(run, operation.client).is_some() {
+        return None;
+    }
+    let client = words::node_name(lang, operation.client, run.naming());
+    let [result, _] = words::stage::result(lang, run, operation, run.now_us());
+    Some(words::format_sentence(lang, "narration.result", &[("client", &client), ("result", &result)]))
 }
 
 /// Whether the nodes of a system have logical clocks.

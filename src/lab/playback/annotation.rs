@@ -1,7 +1,7 @@
 //! Adds a lesson's caption to a finished picture of any view, as a callout at its subject.
 
 use crate::drawing::callout::{self, Callout};
-use crate::drawing::geometry::{Area, Point, edges};
+use crate::drawing::geometry::{Area, Point};
 use crate::drawing::layout::ViewOptions;
 use crate::drawing::scene::{Form, Scene, Shape};
 use crate::drawing::sheet::Sheet;
@@ -12,107 +12,212 @@ const MAJOR_SIZE: f64 = 15.0;
 const LINE_STEP: f64 = 12.0;
 /// The number of such points that a minor label counts for.
 const MINOR_WEIGHT: usize = 8;
+/// The space that stays free around a message, pixels.
+const MESSAGE_MARGIN: f64 = 4.0;
+/// The space that stays free around a text, pixels.
+const TEXT_MARGIN: f64 = 2.0;
+/// The depth to which a label must overlap a shape to count as a part of it, pixels.
+const ATTACHED_DEPTH: f64 = 4.0;
+/// The width and height below which a shape is a mark, pixels.
+const MARK_SIZE: f64 = 26.0;
+/// The size of the spot on a line that a callout points at, pixels.
+const LINE_SPOT: f64 = 2.0;
+/// The opacity below which a shape without an outline is a background.
+const PALE_OPACITY: f64 = 0.3;
+/// A shape is a background if it fits into the picture fewer times than this.
+const BACKGROUNDS_PER_PICTURE: f64 = 8.0;
+/// The least space between a subject and the edge of a background around it, pixels.
+const BACKGROUND_PADDING: f64 = 12.0;
+/// The most points that stand for one straight line.
+const LINE_POINTS_MAX: f64 = 100.0;
+
+/// The parts of a picture that are in a callout's way.
+pub(super) struct Obstacles {
+    /// The areas that must stay visible.
+    pub(super) major: Vec<Area>,
+    /// The areas that the callout may replace: plain labels and messages in flight.
+    pub(super) minor: Vec<Area>,
+}
+
+/// Consecutive texts that touch.
+struct TextBlock {
+    area: Area,
+    /// True if none of the texts is bold, large or selectable.
+    is_plain: bool,
+}
 
 /// Adds the callout, unless the picture has one, lacks the subject, or has no room even without its minor labels.
 pub(super) fn annotate(scene: &mut Scene, caption: &str, subject: &str) {
-    let has_own = scene.find(callout::ID).or(scene.find(callout::BRIEF_ID)).is_some();
-    let Some(subject) = find(scene, subject).filter(|_| !has_own) else { return };
+    if scene.find(callout::ID).is_some() || scene.find(callout::BRIEF_ID).is_some() {
+        return;
+    }
+    let Some(subject) = find(scene, subject) else { return };
     let callout = Callout::of_sentences(caption);
-    let (major, minor) = obstacles(scene, subject);
-    for keeps_all in [true, false] {
-        let mut sheet = Sheet::new(&ViewOptions::sized(scene.width, scene.height));
-        major.iter().chain(minor.iter().filter(|_| keeps_all)).for_each(|area| sheet.reserve(*area));
-        scene.shapes.iter().for_each(|shape| avoid_lines(shape, &mut sheet.room.avoided));
-        sheet.room.avoided.extend(minor.iter().flat_map(|area| [area.middle(); MINOR_WEIGHT]));
-        if callout.draw_whole(&mut sheet, &[subject]).or_else(|| callout.draw_title(&mut sheet, &[subject])).is_some() {
-            let added = sheet.finish(String::new()).shapes;
-            for covered in minor.iter().filter(|area| !keeps_all && added.iter().any(|shape| shape.area().overlaps(**area))) {
-                scene.shapes.retain(|shape| !covered.contains(shape.area()));
-            }
-            return scene.shapes.extend(added);
+    let obstacles = obstacles(scene, subject);
+
+    let mut crowded = sheet_around(scene, &obstacles);
+    for area in &obstacles.minor {
+        crowded.reserve(*area);
+    }
+    if let Some(added) = draw(&callout, crowded, subject) {
+        scene.shapes.extend(added);
+        return;
+    }
+
+    // No place is free, so the callout replaces the minor obstacles that it covers.
+    let Some(added) = draw(&callout, sheet_around(scene, &obstacles), subject) else { return };
+    for area in &obstacles.minor {
+        if added.iter().any(|shape| shape.area().overlaps(*area)) {
+            scene.shapes.retain(|shape| !area.contains(shape.area()));
         }
     }
+    scene.shapes.extend(added);
+}
+
+/// An empty sheet on which a callout must keep off the major obstacles, and prefers to keep off lines and minor ones.
+fn sheet_around(scene: &Scene, obstacles: &Obstacles) -> Sheet {
+    let mut sheet = Sheet::new(&ViewOptions::sized(scene.width, scene.height));
+    for area in &obstacles.major {
+        sheet.reserve(*area);
+    }
+    for shape in &scene.shapes {
+        avoid_lines(shape, &mut sheet.room.avoided);
+    }
+    for area in &obstacles.minor {
+        sheet.room.avoided.extend([area.middle(); MINOR_WEIGHT]);
+    }
+    sheet
+}
+
+/// The shapes of the whole callout, or else of its title; `None` if the sheet has room for neither.
+fn draw(callout: &Callout, mut sheet: Sheet, subject: Area) -> Option<Vec<Shape>> {
+    if callout.draw_whole(&mut sheet, &[subject]).is_none() {
+        callout.draw_title(&mut sheet, &[subject])?;
+    }
+    Some(sheet.finish(String::new()).shapes)
 }
 
 fn is_message(shape: &Shape) -> bool {
     shape.id.as_deref().is_some_and(|id| id.starts_with("message:")) && is_small(shape.area())
 }
 
-/// The areas that must stay visible, and those that the callout may replace: plain labels and messages in flight.
-pub(super) fn obstacles(scene: &Scene, subject: Area) -> (Vec<Area>, Vec<Area>) {
-    let messages = scene.shapes.iter().filter(|shape| is_message(shape)).map(|shape| shape.area().inset(-4.0));
-    let mut minor = Vec::from_iter(messages.filter(|area| !area.overlaps(subject)));
-    let solids = scene.shapes.iter().filter(|shape| is_solid(shape, subject, scene)).map(Shape::area);
-    let mut major = Vec::from_iter(solids.filter(|solid| !minor.iter().any(|message| message.contains(*solid))));
-    for (area, is_plain) in labels(scene) {
-        let is_free = is_plain && !area.overlaps(subject) && !major.iter().any(|other| other.overlaps(area.inset(4.0)));
-        if is_free { minor.push(area) } else { major.push(area) }
+/// Sorts what a picture shows by whether a callout at `subject` may replace it.
+pub(super) fn obstacles(scene: &Scene, subject: Area) -> Obstacles {
+    let mut minor = Vec::new();
+    for message in scene.shapes.iter().filter(|shape| is_message(shape)) {
+        let area = message.area().inset(-MESSAGE_MARGIN);
+        if !area.overlaps(subject) {
+            minor.push(area);
+        }
     }
-    (major, minor)
+    let mut major = Vec::new();
+    for solid in scene.shapes.iter().filter(|shape| is_solid(shape, subject, scene)) {
+        let area = solid.area();
+        let is_part_of_message = minor.iter().any(|message| message.contains(area));
+        if !is_part_of_message {
+            major.push(area);
+        }
+    }
+    for TextBlock { area, is_plain } in text_blocks(scene) {
+        // A label on the subject or on a major obstacle stays with it.
+        let core = area.inset(ATTACHED_DEPTH);
+        if !is_plain || area.overlaps(subject) || major.iter().any(|other| other.overlaps(core)) {
+            major.push(area);
+        } else {
+            minor.push(area);
+        }
+    }
+    Obstacles { major, minor }
 }
 
 fn is_small(area: Area) -> bool {
-    area.width.max(area.height) < 26.0
+    area.width.max(area.height) < MARK_SIZE
 }
 
-/// The area of the shape with this id. `kind:` stands for the first shape of a kind.
+/// The area of the shape with this id, unless it is outside the picture. `kind:` stands for the first shape of a kind.
 pub(super) fn find(scene: &Scene, subject: &str) -> Option<Area> {
-    let is_meant = |id: &str| id == subject || subject.strip_suffix(':') == id.split(':').next();
-    let shape = scene.shapes.iter().find(|shape| shape.id.as_deref().is_some_and(is_meant))?;
+    let shape = scene.shapes.iter().find(|shape| has_id_or_kind(shape, subject))?;
     let area = match &shape.form {
-        Form::Line { points } => {
-            Area::around(points.get((points.len().max(1) - 1) / 2)?.towards(points[points.len() / 2], 0.5), 2.0, 2.0)
-        }
+        Form::Line { points } => Area::around(middle_of(points)?, LINE_SPOT, LINE_SPOT),
         _ => shape.area(),
     };
-    Area { left: 0.0, top: 0.0, width: scene.width, height: scene.height }.overlaps(area).then_some(area)
+    let picture = Area { left: 0.0, top: 0.0, width: scene.width, height: scene.height };
+    if picture.overlaps(area) { Some(area) } else { None }
+}
+
+/// Whether `subject` is the shape's id, such as `node:0`, or its kind, such as `node:`.
+fn has_id_or_kind(shape: &Shape, subject: &str) -> bool {
+    let Some(id) = shape.id.as_deref() else { return false };
+    let kind = id.split(':').next();
+    id == subject || subject.strip_suffix(':') == kind
+}
+
+/// The middle point of a polyline, or the middle of its middle segment.
+fn middle_of(points: &[Point]) -> Option<Point> {
+    let last = points.len().checked_sub(1)?;
+    Some(points[last / 2].towards(points[points.len() / 2], 0.5))
 }
 
 /// Whether a shape is a node, a box or a mark. The callout may stand on a background: a large or pale shape, or one around its subject.
 fn is_solid(shape: &Shape, subject: Area, scene: &Scene) -> bool {
     let area = shape.area();
-    let is_background = shape.opacity < 0.3 && shape.stroke.is_none()
-        || area.width * area.height > scene.width * scene.height / 8.0
-        || area.inset(12.0).contains(subject);
-    let is_visible = shape.fill.is_some() || shape.stroke.is_some();
-    is_visible
-        && !is_background
-        && match shape.form {
-            Form::Circle { .. } | Form::Rect { .. } => true,
-            Form::Polygon { .. } => shape.fill.is_some(),
-            Form::Hatch { .. } => is_small(area),
-            _ => false,
-        }
-}
-
-/// Adds points along a shape's lines.
-pub(super) fn avoid_lines(shape: &Shape, avoided: &mut Vec<Point>) {
-    let lines: Vec<(Point, Point)> = match &shape.form {
-        Form::Line { points } | Form::Polygon { points } if shape.stroke.is_some() => {
-            edges(points).take(points.len().saturating_sub(1)).collect()
-        }
-        Form::Hatch { lines } => lines.clone(),
-        Form::Dots { at, .. } => return avoided.extend(at),
-        _ => return,
-    };
-    for (from, to) in lines {
-        let count = (from.distance(to) / LINE_STEP).clamp(1.0, 100.0) as u8;
-        avoided.extend((0..count).map(|n| from.towards(to, (f64::from(n) + 0.5) / f64::from(count))));
+    let is_invisible = shape.fill.is_none() && shape.stroke.is_none();
+    let is_pale = shape.opacity < PALE_OPACITY && shape.stroke.is_none();
+    let is_large = area.width * area.height > scene.width * scene.height / BACKGROUNDS_PER_PICTURE;
+    let surrounds_subject = area.inset(BACKGROUND_PADDING).contains(subject);
+    if is_invisible || is_pale || is_large || surrounds_subject {
+        return false;
+    }
+    match shape.form {
+        Form::Circle { .. } | Form::Rect { .. } => true,
+        Form::Polygon { .. } => shape.fill.is_some(),
+        Form::Hatch { .. } => is_small(area),
+        _ => false,
     }
 }
 
-/// The areas of consecutive texts that touch, each with whether none of its texts is bold, large or selectable.
-fn labels(scene: &Scene) -> Vec<(Area, bool)> {
-    let mut labels: Vec<(Area, bool)> = Vec::new();
+/// Adds points along a shape's lines to those that a callout prefers not to cover.
+pub(super) fn avoid_lines(shape: &Shape, avoided: &mut Vec<Point>) {
+    match &shape.form {
+        Form::Line { points } | Form::Polygon { points } if shape.stroke.is_some() => {
+            for segment in points.windows(2) {
+                avoid_segment(segment[0], segment[1], avoided);
+            }
+        }
+        Form::Hatch { lines } => {
+            for &(from, to) in lines {
+                avoid_segment(from, to, avoided);
+            }
+        }
+        Form::Dots { at, .. } => avoided.extend(at),
+        _ => {}
+    }
+}
+
+/// Divides a straight line into equal parts, and adds the middle of each.
+fn avoid_segment(from: Point, to: Point, avoided: &mut Vec<Point>) {
+    let parts = (from.distance(to) / LINE_STEP).clamp(1.0, LINE_POINTS_MAX) as u8;
+    for n in 0..parts {
+        avoided.push(from.towards(to, (f64::from(n) + 0.5) / f64::from(parts)));
+    }
+}
+
+/// Joins consecutive texts that touch, so that the lines of a label stay or go together.
+fn text_blocks(scene: &Scene) -> Vec<TextBlock> {
+    let mut blocks: Vec<TextBlock> = Vec::new();
     for shape in &scene.shapes {
         let Form::Text(text) = &shape.form else { continue };
-        let (area, is_plain) = (shape.area().inset(-2.0), !text.bold && text.size < MAJOR_SIZE && shape.id.is_none());
-        match labels.last_mut().filter(|(last, _)| last.overlaps(area)) {
-            Some(last) => *last = (last.0.union(area), last.1 && is_plain),
-            None => labels.push((area, is_plain)),
+        let area = shape.area().inset(-TEXT_MARGIN);
+        let is_plain = !text.bold && text.size < MAJOR_SIZE && shape.id.is_none();
+        match blocks.last_mut() {
+            Some(last) if last.area.overlaps(area) => {
+                last.area = last.area.union(area);
+                last.is_plain &= is_plain;
+            }
+            _ => blocks.push(TextBlock { area, is_plain }),
         }
     }
-    labels
+    blocks
 }
 
 #[cfg(test)]

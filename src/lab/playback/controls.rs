@@ -3,6 +3,7 @@
 use super::Playback;
 use crate::base::NodeId;
 use crate::contract::inspect::{NodeStatus, Scope};
+use crate::sim::links::Link;
 use crate::sim::plan::{Action, Cut, Plan};
 use crate::systems::controls::{Board, CommandGroup, Controls, SwitchGroup};
 use crate::systems::{entry, mode_of};
@@ -42,35 +43,51 @@ pub struct FaultRow {
 impl Playback {
     /// The active faults: nodes that are down or paused, traitors, system-specific faults, and all other partitions and cut links.
     pub fn faults(&self) -> Vec<FaultRow> {
-        let (run, lang) = (self.session.run(), self.row_context().lang);
-        let stopped = (0..run.cluster().nodes() as u16).filter_map(|node| self.node_fault(NodeId(node)));
-        let stopped = stopped.map(|spoken| FaultRow { spoken, cut: false });
-        let (mut cuts, mut named) = (run.cuts(), (self.controls().faults)(run, lang));
-        // A partition is one fault, even if it happens to blind a checker.
-        let single: Vec<_> =
-            cuts.iter().flat_map(|cut| if let Cut::Links(links) = cut { &links[..] } else { &[] }).copied().collect();
-        named.retain(|fault| fault.links.iter().all(|link| single.contains(link)));
-        cuts.retain_mut(|cut| {
-            let Cut::Links(links) = cut else { return true };
-            links.retain(|link| named.iter().all(|fault| !fault.links.contains(link)));
-            !links.is_empty()
-        });
-        let named = named.into_iter().map(|fault| FaultRow { spoken: fault.text, cut: !fault.links.is_empty() });
-        stopped
-            .chain(self.traitors().into_iter().map(|traitor| FaultRow { spoken: traitor.spoken, cut: false }))
-            .chain(named)
-            .chain(cuts.iter().map(|cut| FaultRow { spoken: self.row_context().cut(cut).spoken, cut: true }))
-            .collect()
+        let mut rows = Vec::new();
+        for node in 0..self.session.run().cluster().nodes() as u16 {
+            if let Some(spoken) = self.node_fault(NodeId(node)) {
+                rows.push(FaultRow { spoken, cut: false });
+            }
+        }
+        for traitor in self.traitors() {
+            rows.push(FaultRow { spoken: traitor.spoken, cut: false });
+        }
+        self.add_system_faults_and_cuts(&mut rows);
+        rows
+    }
+
+    /// Adds the faults that the system has a name for, and then the cuts without the links that those faults account for.
+    fn add_system_faults_and_cuts(&self, rows: &mut Vec<FaultRow>) {
+        let run = self.session.run();
+        let cuts = run.cuts();
+        let mut named_links = Vec::new();
+        for fault in (self.controls().faults)(run, self.row_context().lang) {
+            // A partition is one fault, even if it happens to blind a checker.
+            if fault.links.iter().all(|link| is_cut_individually(*link, &cuts)) {
+                named_links.extend_from_slice(&fault.links);
+                rows.push(FaultRow { spoken: fault.text, cut: !fault.links.is_empty() });
+            }
+        }
+        for mut cut in cuts {
+            if let Cut::Links(links) = &mut cut {
+                links.retain(|link| !named_links.contains(link));
+                if links.is_empty() {
+                    continue;
+                }
+            }
+            rows.push(FaultRow { spoken: self.row_context().cut(&cut).spoken, cut: true });
+        }
     }
 
     /// The sentence about a node that is down or paused.
     fn node_fault(&self, node: NodeId) -> Option<String> {
         let status = self.session.run().status(node)?;
+        if matches!(status, NodeStatus::Running | NodeStatus::NotStarted) {
+            return None;
+        }
         let lang = self.row_context().lang;
-        (!matches!(status, NodeStatus::Running | NodeStatus::NotStarted)).then(|| {
-            let name = words::node_name(lang, node, self.row_context().names.nodes);
-            words::format_sentence(lang, "fault.node", &[("node", &name), ("status", words::status(lang, status))])
-        })
+        let name = self.display_name(node);
+        Some(words::format_sentence(lang, "fault.node", &[("node", &name), ("status", words::status(lang, status))]))
     }
 
     /// The system's commands at the cursor, without empty groups.
@@ -80,7 +97,8 @@ impl Playback {
         for command in groups.iter_mut().flat_map(|group| &mut group.commands) {
             let handler = if let Action::System { node, .. } = command.action { node } else { command.node };
             if let Some(fault) = self.node_fault(handler) {
-                (command.enabled, command.note) = (false, fault);
+                command.enabled = false;
+                command.note = fault;
             }
         }
         groups
@@ -94,20 +112,25 @@ impl Playback {
     /// The system's panels of switches.
     pub fn boards(&self) -> Vec<BoardRow> {
         let lang = self.row_context().lang;
-        let row = |&Board { id, view, .. }: &Board| {
+        let mut rows = Vec::new();
+        for &Board { id, view, .. } in self.controls().boards {
             let about = words::format(lang, &format!("{id}.about"), &[]);
-            BoardRow { id, view, title: words::word(lang, id), about }
-        };
-        self.controls().boards.iter().map(row).collect()
+            rows.push(BoardRow { id, view, title: words::word(lang, id), about });
+        }
+        rows
     }
 
     /// The switches of a panel; empty for an unknown id, or if the run has no use for them. In a pair of one system, either run may have.
     pub fn switches(&self, board: &str) -> Vec<SwitchGroup> {
         let Some(board) = self.controls().boards.iter().find(|known| known.id == board) else { return Vec::new() };
-        let (plan, lang) = (self.session.plan(), self.row_context().lang);
-        let own = (board.groups)(self.session.run(), &plan, lang);
-        let has_twin = self.is_pair() && !self.session.systems().differ();
-        if own.is_empty() && has_twin { (board.groups)(self.session.part(self.focus().other()), &plan, lang) } else { own }
+        let plan = self.session.plan();
+        let lang = self.row_context().lang;
+        let groups = (board.groups)(self.session.run(), &plan, lang);
+        let is_pair_of_one_system = self.is_pair() && !self.session.systems().differ();
+        if groups.is_empty() && is_pair_of_one_system {
+            return (board.groups)(self.other_run(), &plan, lang);
+        }
+        groups
     }
 
     /// The words of the run's mode or system for a term of the page, such as `clients`; `None` if the page's usual words apply.
@@ -119,35 +142,59 @@ impl Playback {
 
     /// For each node, the names of the settings that it can override.
     pub fn node_settings(&self) -> Vec<Vec<&'static str>> {
-        let (run, uses) = (self.session.run(), self.controls().uses_setting);
+        let nodes = self.session.run().cluster().nodes() as u16;
+        (0..nodes).map(|node| self.overridable_settings(NodeId(node))).collect()
+    }
+
+    /// The names of the settings that a plan can set per node, and that this node uses.
+    fn overridable_settings(&self, node: NodeId) -> Vec<&'static str> {
+        let run = self.session.run();
+        let mut names = Vec::new();
         // The plan's overrides belong to the first run's system.
-        let has_overrides = run.info().id == self.session.whole().info().id;
-        let names =
-            || run.info().scopes.iter().filter(|(_, scope)| has_overrides && *scope == Scope::Node).map(|(name, _)| *name);
-        (0..run.cluster().nodes() as u16).map(|node| names().filter(|name| uses(run, NodeId(node), name)).collect()).collect()
+        if run.info().id != self.session.whole().info().id {
+            return names;
+        }
+        let uses_setting = self.controls().uses_setting;
+        for (name, scope) in run.info().scopes {
+            if *scope == Scope::Node && uses_setting(run, node, name) {
+                names.push(*name);
+            }
+        }
+        names
     }
 
     /// The settings, broken rules and faults, including the user's, that have no effect in the focused run.
     pub fn notices(&self) -> Vec<NoticeRow> {
-        self.row_context().notices(&self.session.systems().plan_alone(&self.session.plan(), self.focus()), self.session.run())
+        let plan = self.session.systems().plan_alone(&self.session.plan(), self.focus());
+        self.row_context().notices(&plan, self.session.run())
     }
 
     /// The parts without effect in all runs, with the actions and requests that a copy of the run skips.
     #[doc(hidden)]
     pub fn all_notices(&self) -> Vec<NoticeRow> {
-        let (plan, lang) = (self.session.plan(), self.row_context().lang);
+        let plan = self.session.plan();
+        let lang = self.row_context().lang;
         let mut rows = notices(&plan, lang);
-        let endless = Extent { until_us: u64::MAX, is_end: false, events: REHEARSED_EVENTS };
-        rows.extend(match self.scenario.as_deref().filter(|scenario| scenario.plan == plan) {
-            Some(scenario) => {
-                skipped::in_lesson(scenario, Extent { until_us: scenario.lesson.end_us, is_end: true, ..endless }, lang)
+        let skipped = match self.scenario.as_deref() {
+            Some(scenario) if scenario.plan == plan => {
+                let whole_lesson = Extent { until_us: scenario.lesson.end_us, is_end: true, events: REHEARSED_EVENTS };
+                skipped::in_lesson(scenario, whole_lesson, lang)
             }
-            None => skipped::in_plan(&plan, endless, lang),
-        });
+            _ => {
+                let endless = Extent { until_us: u64::MAX, is_end: false, events: REHEARSED_EVENTS };
+                skipped::in_plan(&plan, endless, lang)
+            }
+        };
+        rows.extend(skipped);
         rows
     }
 
     pub(super) fn controls(&self) -> &'static Controls {
         entry(self.session.run().info().id).map_or(&Controls::NONE, |entry| &entry.controls)
     }
+}
+
+/// Whether one of the cuts lists this link itself, as opposed to a partition that it crosses.
+pub(super) fn is_cut_individually(link: Link, cuts: &[Cut]) -> bool {
+    cuts.iter().any(|cut| matches!(cut, Cut::Links(links) if links.contains(&link)))
 }

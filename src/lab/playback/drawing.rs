@@ -35,13 +35,14 @@ impl Playback {
         if let Some(place) = self.walkthrough() {
             return if place.off_route { self.bare_scene(view, options) } else { self.route_scene(&place, view, options) };
         }
-        let Some((caption, subject)) = self.caption_on_picture().filter(|_| options.draft.is_none()) else {
-            return self.bare_scene(view, options);
+        let caption = match self.caption_on_picture() {
+            Some(caption) if options.draft.is_none() => caption,
+            _ => return self.bare_scene(view, options),
         };
         // The subject, and a callout of the view's own, are found by their ids.
         let naming = if options.naming == Naming::None { Naming::Ids } else { options.naming };
         let mut scene = self.bare_scene(view, &ViewOptions { naming, ..options.clone() })?;
-        annotate(&mut scene, &caption, &subject);
+        annotate(&mut scene, &caption.text, &caption.subject);
         Some(scene)
     }
 

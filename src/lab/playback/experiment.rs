@@ -4,11 +4,11 @@ use super::{CursorRow, JobId, Playback};
 use crate::contract::run::Run;
 use crate::scenario::measure::Reading;
 use crate::sim::links::Links;
-use crate::sim::plan::{Action, ClockAct, Cut, DiskAct, Intervention, Plan};
+use crate::sim::plan::{Action, ClockAct, Cut, DiskAct, Plan};
 use crate::systems::controls::{Change, Switch};
 use crate::timeline::steps::after;
 use crate::timeline::{Error, NextMove};
-use crate::view::rows::outcome;
+use crate::view::rows::{RowContext, outcome};
 use crate::view::sentences::{action_title, extra_actions_sentence};
 use crate::words::Lang;
 use serde::Serialize;
@@ -37,16 +37,23 @@ pub struct ExperimentRow {
 }
 
 /// The latest experiment with its cursor. Finding it may take a look ahead, and the page asks whenever it draws the story.
-pub(super) type LastExperiment = Option<((CursorRow, Lang), Option<ExperimentRow>)>;
+pub(super) struct LastExperiment {
+    cursor: CursorRow,
+    lang: Lang,
+    row: Option<ExperimentRow>,
+}
 
 impl Playback {
     /// The reader's experiment up to the cursor; `None` if there is none, or no lesson with steps.
     pub fn experiment(&mut self) -> Option<ExperimentRow> {
-        let key = (self.cursor(), self.row_context().lang);
-        if self.last_experiment.as_ref().is_none_or(|(known, _)| *known != key) {
-            self.last_experiment = Some((key, self.find_experiment()));
+        let cursor = self.cursor();
+        let lang = self.row_context().lang;
+        let is_cached = self.last_experiment.as_ref().is_some_and(|last| last.cursor == cursor && last.lang == lang);
+        if !is_cached {
+            let row = self.find_experiment();
+            self.last_experiment = Some(LastExperiment { cursor, lang, row });
         }
-        self.last_experiment.as_ref()?.1.clone()
+        self.last_experiment.as_ref()?.row.clone()
     }
 
     /// Returns to the moment before the experiment, on a new branch without it and all later actions.
@@ -59,63 +66,94 @@ impl Playback {
         Ok(self.after_undo(parent))
     }
 
+    /// Describes the reader's actions that no step asks for, and finds a repair to offer; `None` if there are no such actions.
     fn find_experiment(&mut self) -> Option<ExperimentRow> {
         self.recognize_retiming();
         let (extras, after_ending) = self.session.extra_actions();
         let from_us = extras.first()?.at.at_us;
-        let next = self.story()?.next;
-        let actions: Vec<Action> = extras.into_iter().map(|Intervention { action, .. }| action).collect();
-        let (context, lesson) = (self.row_context(), &self.scenario.as_deref()?.lesson);
-        let (repair, is_stuck) = (self.repair(&actions), next == NextMove::Stuck);
-        let measured = (is_stuck || after_ending).then(|| outcome(&Reading::here(&self.session, context.lang), lesson).measured);
-        let may_look_ahead = is_stuck && !self.playing && !self.is_previewing() && self.session.cursor().at_end;
-        Some(ExperimentRow {
-            text: extra_actions_sentence(context.lang, &actions, &context.names),
-            actions,
-            from_us,
-            after_ending,
-            measured: measured.unwrap_or_default(),
-            repair_text: repair.as_ref().map(|repair| action_title(context.lang, repair, &context.names)).unwrap_or_default(),
-            repair_leads_on: may_look_ahead && repair.is_some() && self.session.leads_on(repair.clone()),
-            repair,
-        })
+        let is_stuck = self.story()?.next == NextMove::Stuck;
+        let RowContext { lang, names } = *self.row_context();
+        let actions: Vec<Action> = extras.into_iter().map(|extra| extra.action).collect();
+        let text = extra_actions_sentence(lang, &actions, &names);
+
+        let mut measured = String::new();
+        if is_stuck || after_ending {
+            measured = outcome(&Reading::here(&self.session, lang), self.lesson()?).measured;
+        }
+
+        let repair = self.repair(&actions);
+        let repair_text = match &repair {
+            Some(repair) => action_title(lang, repair, &names),
+            None => String::new(),
+        };
+        // Looking ahead plays a copy of the run, so it waits until the cursor rests at the branch's end.
+        let may_look_ahead = !self.playing && !self.is_previewing() && self.session.cursor().at_end;
+        let repair_leads_on = is_stuck && may_look_ahead && repair.is_some() && self.session.leads_on(repair.clone());
+        Some(ExperimentRow { text, actions, from_us, after_ending, measured, repair, repair_text, repair_leads_on })
     }
 
     /// The repair of the latest fault among these actions that no later one has repaired.
     fn repair(&self, actions: &[Action]) -> Option<Action> {
-        let mut faults: Vec<&Action> = Vec::new();
-        for action in actions {
-            match faults.iter().position(|fault| inverse(fault).as_ref() == Some(action)) {
-                Some(repaired) => _ = faults.remove(repaired),
-                None => faults.push(action),
+        let run = self.session.whole();
+        let plan = self.session.plan();
+        for fault in unrepaired(actions).into_iter().rev() {
+            let repair = match fault {
+                Action::Cut(cut) => heal(cut, run, &plan),
+                Action::Request { .. } | Action::System { .. } => self.switch_off(fault, &plan),
+                _ => inverse(fault),
+            };
+            let Some(repair) = repair else { continue };
+            let is_accepted = after(run, &repair).is_some();
+            if is_accepted {
+                return Some(repair);
             }
         }
-        let (run, plan) = (self.session.whole(), self.session.plan());
-        let mut repairs = faults.into_iter().rev().filter_map(|fault| match fault {
-            Action::Cut(cut) => heal(cut, run, &plan),
-            Action::Request { .. } | Action::System { .. } => self.switch_off(fault, &plan),
-            _ => inverse(fault),
-        });
-        repairs.find(|repair| after(run, repair).is_some())
+        None
     }
 
     /// The action that turns off the switch of a system's board which this action has turned on.
     fn switch_off(&self, fault: &Action, plan: &Plan) -> Option<Action> {
         let run = self.session.run();
-        self.board_switches(run, plan).into_iter().enumerate().find_map(|(n, switch)| {
-            let Change::Action(off) = switch.change.filter(|_| switch.on)? else { return None };
-            let Change::Action(on) = self.board_switches(&*after(run, &off)?, plan).into_iter().nth(n)?.change? else {
-                return None;
-            };
-            (on == *fault).then_some(off)
-        })
+        for (index, switch) in self.board_switches(run, plan).into_iter().enumerate() {
+            if !switch.on {
+                continue;
+            }
+            let Some(Change::Action(turn_off)) = switch.change else { continue };
+            // A switch only has the action that flips it, so a copy of the run with the switch off shows what turns it on.
+            let Some(copy) = after(run, &turn_off) else { continue };
+            let flipped = self.board_switches(&*copy, plan);
+            if let Some(Switch { change: Some(Change::Action(turn_on)), .. }) = flipped.get(index)
+                && turn_on == fault
+            {
+                return Some(turn_off);
+            }
+        }
+        None
     }
 
     /// The switches of all the system's boards.
     pub(super) fn board_switches(&self, run: &dyn Run, plan: &Plan) -> Vec<Switch> {
-        let groups = self.controls().boards.iter().flat_map(|board| (board.groups)(run, plan, self.row_context().lang));
-        groups.flat_map(|group| group.switches).collect()
+        let mut switches = Vec::new();
+        for board in self.controls().boards {
+            for group in (board.groups)(run, plan, self.row_context().lang) {
+                switches.extend(group.switches);
+            }
+        }
+        switches
     }
+}
+
+/// These actions without the pairs of a fault and its later repair.
+fn unrepaired(actions: &[Action]) -> Vec<&Action> {
+    let mut faults: Vec<&Action> = Vec::new();
+    for action in actions {
+        if let Some(repaired) = faults.iter().position(|fault| inverse(fault).as_ref() == Some(action)) {
+            faults.remove(repaired);
+        } else {
+            faults.push(action);
+        }
+    }
+    faults
 }
 
 /// The action that ends a fault, if the fault alone determines it.
@@ -135,13 +173,22 @@ fn inverse(fault: &Action) -> Option<Action> {
 
 /// The action that heals a partition and leaves the lesson's own faults alone; `None` if none of its links is cut.
 fn heal(cut: &Cut, run: &dyn Run, plan: &Plan) -> Option<Action> {
-    let (network, cut_links) = (Links::new(plan.cluster, &plan.network), run.cut_links());
-    let links_of = |cut: &Cut| network.links_of(cut).unwrap_or_default();
-    // The world merges single links into one cut, and these may be a part of it.
-    let is_other = |other: &&Cut| *other != cut && !matches!((other, cut), (Cut::Links(_), Cut::Links(_)));
-    let others: Vec<_> = run.cuts().iter().filter(is_other).flat_map(links_of).collect();
-    let mut links = links_of(cut);
-    links.retain(|link| cut_links.binary_search(link).is_ok() && !others.contains(link));
-    let is_all = links.len() == cut_links.len() && run.links().iter().all(|link| !link.held);
-    (!links.is_empty()).then(|| Action::Heal(if is_all { Vec::new() } else { links }))
+    let network = Links::new(plan.cluster, &plan.network);
+    let mut cut_by_others = Vec::new();
+    for other in &run.cuts() {
+        // The world merges single links into one cut, and these may be a part of it.
+        let may_be_merged = matches!((other, cut), (Cut::Links(_), Cut::Links(_)));
+        if other != cut && !may_be_merged {
+            cut_by_others.extend(network.links_of(other).unwrap_or_default());
+        }
+    }
+    let cut_links = run.cut_links();
+    let mut links = network.links_of(cut).unwrap_or_default();
+    links.retain(|link| cut_links.binary_search(link).is_ok() && !cut_by_others.contains(link));
+    if links.is_empty() {
+        return None;
+    }
+    // An empty list heals all links, and also ends their holds.
+    let may_heal_all = links.len() == cut_links.len() && run.links().iter().all(|link| !link.held);
+    Some(Action::Heal(if may_heal_all { Vec::new() } else { links }))
 }

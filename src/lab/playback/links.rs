@@ -19,8 +19,17 @@ pub(super) struct OpenedLink {
     /// The job that seeks to the link's cursor.
     seek: JobId,
     actual: Option<Fingerprint>,
-    /// On a mismatch: the last event count at which the runs are known to be equal, and the first at which they differ.
-    diverged: Option<(u64, u64)>,
+    /// Set on a mismatch, if the link has marks.
+    diverged: Option<Divergence>,
+}
+
+/// The event counts between which a run diverges from its link.
+#[derive(Clone, Copy)]
+struct Divergence {
+    /// The last count at which the runs are known to be equal.
+    same_until: u64,
+    /// The first count at which they are known to differ.
+    differs_before: u64,
 }
 
 impl Playback {
@@ -28,11 +37,11 @@ impl Playback {
     pub fn link(&mut self, scenario: Option<&str>) -> Link {
         let marks = self.link_marks();
         let branches = self.session.branches();
-        let original = branches.iter().any(|branch| branch.current && branch.name == BranchName::Original);
+        let is_original = branches.iter().any(|branch| branch.current && branch.name == BranchName::Original);
         let link = Link {
             scenario: scenario.map(str::to_owned),
             plan: self.session.plan(),
-            branch: (!original).then(|| self.name_of(self.session.cursor().branch)),
+            branch: if is_original { None } else { Some(self.name_of(self.session.cursor().branch)) },
             cursor: self.session.cursor().moment,
             behaviour: self.session.part(RunSide::First).info().behaviour,
             fingerprint: self.session.fingerprint(),
@@ -43,14 +52,12 @@ impl Playback {
 
     /// Moves a link to the position at which the run was opened. The events of a waiting run are not those of its code.
     fn at_opening(&mut self, link: Link) -> Link {
-        let (cursor, fingerprint, marks, behaviour) = match &self.opened_link {
-            Some(opened) => (opened.cursor, opened.expected, opened.marks.clone(), opened.behaviour),
-            None => {
-                let fingerprint = self.session.fingerprint_at(0).unwrap_or(link.fingerprint);
-                (Moment::default(), fingerprint, Marks::default(), link.behaviour)
-            }
-        };
-        Link { cursor, behaviour, fingerprint, marks, ..link }
+        if let Some(opened) = &self.opened_link {
+            let marks = opened.marks.clone();
+            return Link { cursor: opened.cursor, behaviour: opened.behaviour, fingerprint: opened.expected, marks, ..link };
+        }
+        let fingerprint = self.session.fingerprint_at(0).unwrap_or(link.fingerprint);
+        Link { cursor: Moment::default(), fingerprint, marks: Marks::default(), ..link }
     }
 
     fn link_marks(&mut self) -> Marks {
@@ -71,9 +78,15 @@ impl Playback {
             let _ = self.session.rename_branch(BranchId(0), name.clone());
         }
         let seek = if self.code_waits() { self.seek_time(0) } else { self.seek_moment(link.cursor) };
-        let (behaviour, expected, marks) = (link.behaviour, link.fingerprint, link.marks.clone());
-        self.opened_link =
-            Some(OpenedLink { behaviour, expected, marks, cursor: link.cursor, seek, actual: None, diverged: None });
+        self.opened_link = Some(OpenedLink {
+            behaviour: link.behaviour,
+            expected: link.fingerprint,
+            marks: link.marks.clone(),
+            cursor: link.cursor,
+            seek,
+            actual: None,
+            diverged: None,
+        });
         seek
     }
 
@@ -82,30 +95,41 @@ impl Playback {
         self.opened_link.as_ref().map(|opened| opened.seek)
     }
 
+    /// Compares the run's fingerprint with the opened link's, if the job that has just ended is the seek to the link's cursor.
     pub(super) fn check_link(&mut self, job: JobId) {
         let actual = self.session.fingerprint();
-        let Some(opened) = self.opened_link.as_ref().filter(|opened| opened.seek == job && !self.code_waits()) else { return };
+        let Some(opened) = &self.opened_link else { return };
+        if opened.seek != job || self.code_waits() {
+            return;
+        }
         let diverged = if actual == opened.expected { None } else { self.find_divergence(opened.marks.clone()) };
         if let Some(opened) = &mut self.opened_link {
-            (opened.actual, opened.diverged) = (Some(actual), diverged);
+            opened.actual = Some(actual);
+            opened.diverged = diverged;
         }
     }
 
-    /// The event counts between which the run diverges from its link's marks; `None` if the link has no marks.
-    fn find_divergence(&mut self, marks: Marks) -> Option<(u64, u64)> {
+    /// Bisects a link's marks for the first one that the run does not match; `None` if the link has no marks.
+    fn find_divergence(&mut self, marks: Marks) -> Option<Divergence> {
         if marks.events == 0 {
             return None;
         }
         let placed: Vec<(u64, u32)> = marks.placed().collect();
+        let mut divergence = Divergence { same_until: 0, differs_before: marks.events };
         // A fingerprint covers all events so far, so once two runs differ they never match again.
-        let (mut same, mut differs) = (0, placed.len());
-        while same < differs {
-            let middle = same + (differs - same) / 2;
-            let (place, print) = placed[middle];
-            if self.link_mark(place) == Some(print) { same = middle + 1 } else { differs = middle }
+        let mut unchecked = &placed[..];
+        while !unchecked.is_empty() {
+            let middle = unchecked.len() / 2;
+            let (events, fingerprint) = unchecked[middle];
+            if self.link_mark(events) == Some(fingerprint) {
+                divergence.same_until = events;
+                unchecked = &unchecked[middle + 1..];
+            } else {
+                divergence.differs_before = events;
+                unchecked = &unchecked[..middle];
+            }
         }
-        let until = same.checked_sub(1).map_or(0, |last| placed[last].0);
-        Some((until, placed.get(same).map_or(marks.events, |(place, _)| *place)))
+        Some(divergence)
     }
 
     /// Compares the run with the link that it was opened from; `None` if there was no link.
@@ -119,19 +143,28 @@ impl Playback {
             expected: opened.expected.to_string(),
             actual: opened.actual.map(|actual| actual.to_string()),
             matches,
-            same_until: opened.diverged.map(|(same, _)| same),
-            differs_before: opened.diverged.map(|(_, differs)| differs),
-            text: (matches == Some(false)).then(|| self.mismatch_text(opened, here)),
-            keeps: self.kept(opened.behaviour).or_else(|| self.engine_change()),
+            same_until: opened.diverged.map(|divergence| divergence.same_until),
+            differs_before: opened.diverged.map(|divergence| divergence.differs_before),
+            text: if matches == Some(false) { Some(self.mismatch_text(opened, here)) } else { None },
+            keeps: self.kept_rules_text(opened.behaviour).or_else(|| self.engine_change()),
         })
     }
 
     /// Whether the run differs from its link, and a later correction keeps no old rule.
     pub fn differs_by_correction(&self) -> bool {
-        let kept = entry(self.session.part(RunSide::First).info().id).map_or(&[][..], |entry| entry.corrections);
-        let keeps_none = |version| kept.iter().all(|correction| correction.since != version + 1);
-        let Some(found) = self.provenance().filter(|found| found.matches == Some(false)) else { return false };
-        (found.behaviour..found.behaviour_here).any(keeps_none) || self.acts_on_a_node_at_zero()
+        let Some(provenance) = self.provenance() else { return false };
+        if provenance.matches != Some(false) {
+            return false;
+        }
+        let system = entry(self.session.part(RunSide::First).info().id);
+        let kept_rules = system.map(|system| system.corrections).unwrap_or_default();
+        for version in provenance.behaviour..provenance.behaviour_here {
+            let next_keeps_old_rule = kept_rules.iter().any(|correction| correction.since == version + 1);
+            if !next_keeps_old_rule {
+                return true;
+            }
+        }
+        self.acts_on_a_node_at_zero()
     }
 
     /// Whether the plan has an action that earlier labs skipped in every system, because its node had not started.
@@ -140,21 +173,33 @@ impl Playback {
     }
 
     /// A sentence that lists the rules and settings corrected since this behavior version, which the run keeps in their old form.
-    fn kept(&self, behaviour: u32) -> Option<String> {
-        let (lang, system) = (self.row_context().lang, self.session.part(RunSide::First).info().id);
+    fn kept_rules_text(&self, behaviour: u32) -> Option<String> {
+        let lang = self.row_context().lang;
+        let system = self.session.part(RunSide::First).info().id;
         let plan = self.session.plan();
-        let names = corrections::since(&plan, behaviour).flat_map(|correction| {
-            let rule = correction.mutant.map(|mutant| words::mutant_name(lang, system, mutant).to_owned());
-            // A setting that comes with a rule or a version is a part of it.
-            let is_part = rule.is_some() || correction.settings.iter().any(|(name, _)| *name == KEPT_BEHAVIOUR);
-            let settings = if is_part { &[] } else { correction.settings };
-            let settings = settings.iter().filter(|(name, value)| plan.setting(name) == Some(*value));
-            rule.into_iter().chain(settings.map(|(name, value)| format!("{name} = {value}")))
-        });
-        let version = plan.runs().iter().find_map(|which| plan.alone(*which).setting(KEPT_BEHAVIOUR));
-        let version = version.map(|version| words::format(lang, "link.version", &[("version", &version.to_string())]));
-        let names: Vec<String> = names.chain(version).collect();
-        (!names.is_empty()).then(|| words::format(lang, "link.keeps", &[("rules", &names.join(", "))]))
+        let mut names = Vec::new();
+        for correction in corrections::since(&plan, behaviour) {
+            // A setting that comes with a rule or a version is a part of it, and is not listed.
+            if let Some(mutant) = correction.mutant {
+                names.push(words::mutant_name(lang, system, mutant).to_owned());
+                continue;
+            }
+            if correction.settings.iter().any(|(name, _)| *name == KEPT_BEHAVIOUR) {
+                continue;
+            }
+            for (name, value) in correction.settings {
+                if plan.setting(name) == Some(*value) {
+                    names.push(format!("{name} = {value}"));
+                }
+            }
+        }
+        if let Some(version) = plan.runs().iter().find_map(|which| plan.alone(*which).setting(KEPT_BEHAVIOUR)) {
+            names.push(words::format(lang, "link.version", &[("version", &version.to_string())]));
+        }
+        if names.is_empty() {
+            return None;
+        }
+        Some(words::format(lang, "link.keeps", &[("rules", &names.join(", "))]))
     }
 
     /// Says where this run diverges from the shared run, and the likely reason.
@@ -162,12 +207,13 @@ impl Playback {
         let lang = self.row_context().lang;
         let what = match opened.diverged {
             None => words::format(lang, "link.not-sent", &[]),
-            Some((0, differs)) => words::format(lang, "link.differs", &[("differs", &differs.to_string())]),
-            Some((same, differs)) => {
-                words::format(lang, "link.parts", &[("same", &same.to_string()), ("differs", &differs.to_string())])
+            Some(Divergence { same_until: 0, differs_before }) => {
+                words::format(lang, "link.differs", &[("differs", &differs_before.to_string())])
+            }
+            Some(Divergence { same_until, differs_before }) => {
+                words::format(lang, "link.parts", &[("same", &same_until.to_string()), ("differs", &differs_before.to_string())])
             }
         };
-        let versions = [("behaviour", opened.behaviour.to_string()), ("here", here.to_string())];
         let key = match opened.behaviour.cmp(&here) {
             Ordering::Less => "link.corrected",
             Ordering::Greater => "link.behaviour",
@@ -176,7 +222,7 @@ impl Playback {
             Ordering::Equal if self.session.plan().other_system().is_some() => "link.corrected-second",
             Ordering::Equal => "link.changed",
         };
-        let why = words::format(lang, key, &versions.each_ref().map(|(name, value)| (*name, value.as_str())));
+        let why = words::format(lang, key, &[("behaviour", &opened.behaviour.to_string()), ("here", &here.to_string())]);
         format!("{what} {}", self.engine_change().unwrap_or(why))
     }
 }

@@ -64,6 +64,7 @@ use super::diagram::LiveDiagram;
 use super::groups::Groups;
 use crate::base::{EventId, Level, NodeId, RunSide, sorted};
 use crate::contract::inspect::{NodeBefore, NodeStatus, RequestWay};
+use crate::contract::run::Run;
 use crate::scenario::challenge::LastReplay;
 use crate::scenario::walkthrough::Route;
 use crate::scenario::{Compiled, Lesson};
@@ -144,8 +145,8 @@ pub struct Playback {
     /// The texts of the playground's scenario, which may be a user's file.
     playground_texts: Option<Box<Lesson>>,
     last_replay: LastReplay,
-    last_ending: story::LastEnding,
-    last_experiment: experiment::LastExperiment,
+    last_ending: Option<story::LastEnding>,
+    last_experiment: Option<experiment::LastExperiment>,
     /// The length of the lesson's scripted runs, once a view has asked for it.
     scripted_us: OnceCell<Option<u64>>,
     /// The stretch in which those runs are idle, likewise.
@@ -287,7 +288,24 @@ impl Playback {
 
     /// Sets the language of all later rows.
     pub fn set_lang(&mut self, lang: words::Lang) {
-        self.row_contexts.iter_mut().for_each(|context| context.lang = lang);
+        for context in &mut self.row_contexts {
+            context.lang = lang;
+        }
+    }
+
+    /// A node's name in the focused run, in the reader's language.
+    fn display_name(&self, node: NodeId) -> String {
+        words::node_name(self.row_context().lang, node, self.row_context().names.nodes)
+    }
+
+    /// The lesson that is played, if any.
+    fn lesson(&self) -> Option<&Lesson> {
+        self.scenario.as_deref().map(|scenario| &scenario.lesson)
+    }
+
+    /// The run of a pair that does not have the focus, or the only run.
+    fn other_run(&self) -> &dyn Run {
+        self.session.part(self.focus().other())
     }
 
     // ---- time

@@ -2,6 +2,7 @@
 
 use super::Playback;
 use crate::contract::program::unchangeable;
+use crate::contract::run::Run;
 use crate::scenario::Lesson;
 use crate::sim::plan::{Action, Intervention};
 use crate::systems::controls::Change;
@@ -44,11 +45,17 @@ pub struct MovableRow {
 impl Playback {
     /// The movable actions of the current branch, in time order. A recording and a run whose code waits have none.
     pub fn movable(&self) -> Vec<MovableRow> {
-        let (mut rows, mut start) = (Vec::new(), 0);
+        let mut rows = Vec::new();
         let script = self.session.script_on(self.session.cursor().branch);
-        while start < script.len() && self.check_can_move().is_ok() {
+        if script.is_empty() || self.check_can_move().is_err() {
+            return rows;
+        }
+        let mut start = 0;
+        while start < script.len() {
             let count = self.press_length(&script[start..]);
-            rows.extend((count > 0).then(|| self.movable_row(script, start..start + count)));
+            if count > 0 {
+                rows.push(self.movable_row(script, start..start + count));
+            }
             start += count.max(1);
         }
         rows
@@ -56,52 +63,75 @@ impl Playback {
 
     /// The number of movable actions at the start of a script that one press took.
     fn press_length(&self, script: &[Intervention]) -> usize {
-        let group = self.groups.on(self.move_source()).iter().find(|group| group.contains(&script[0].n));
-        let together = &script[..movable_together(script)];
-        together.iter().take_while(|done| group.map_or(done.n == script[0].n, |group| group.contains(&done.n))).count()
+        let alone = [script[0].n];
+        let groups = self.groups.on(self.move_source());
+        let pressed: &[u32] = match groups.iter().find(|group| group.contains(&script[0].n)) {
+            Some(group) => group,
+            None => &alone,
+        };
+        movable_together(script).iter().take_while(|done| pressed.contains(&done.n)).count()
     }
 
     /// Groups the opened plan's actions as the lesson's steps do, since a plan records no presses.
     pub(super) fn group_by_steps(&mut self, lesson: &Lesson) {
-        let (branch, run, mut rest) = (self.session.cursor().branch, self.session.whole(), &self.interventions[..]);
+        let branch = self.session.cursor().branch;
+        let mut rest = &self.interventions[..];
         while !rest.is_empty() {
-            let is_single = |done: &&Intervention| self.groups.on(branch).iter().all(|group| !group.contains(&done.n));
-            let together = rest[..movable_together(rest)].iter().take_while(is_single).count();
-            // An action that names a role or a message cannot be resolved before the run has one.
-            let fits = |step, n: usize| {
-                lesson.nth_action(step, n, run).and_then(Result::ok).is_none_or(|own| own.number() == rest[n].action.number())
-            };
-            let mut counts = lesson.steps.iter().map(|step| step.action_count()).enumerate();
-            let taken = counts.find(|&(step, count)| (2..=together).contains(&count) && (0..count).all(|n| fits(step, n)));
-            let (press, later) = rest.split_at(taken.map_or(1, |(_, count)| count));
+            let ungrouped = movable_together(rest).iter().take_while(|done| !self.is_grouped(branch, done.n)).count();
+            let count = matching_step_length(lesson, &rest[..ungrouped], self.session.whole()).unwrap_or(1);
+            let (press, later) = rest.split_at(count);
             self.groups.add(branch, press.iter().map(|done| done.n).collect());
             rest = later;
         }
     }
 
+    /// Whether the action with the number `n` belongs to a group that is undone and moved together.
+    fn is_grouped(&self, branch: BranchId, n: u32) -> bool {
+        self.groups.on(branch).iter().any(|group| group.contains(&n))
+    }
+
+    /// The row of the press whose actions have these indexes in the script.
     fn movable_row(&self, script: &[Intervention], indexes: Range<usize>) -> MovableRow {
-        let (own, branch, lang) = (&script[indexes.clone()], self.session.cursor().branch, self.row_context().lang);
+        let press = &script[indexes.clone()];
+        let first = &press[0];
+        let branch = self.session.cursor().branch;
         let range = self.move_range(script, indexes, self.horizon_us());
-        let inviting = self.scenario.as_ref().filter(|_| self.is_invited(&own[0])).map(|scenario| &scenario.lesson);
+        let was_us = match self.latest_move() {
+            Some(latest) if latest.n == first.n => Some(latest.was_us),
+            _ => None,
+        };
         MovableRow {
-            ids: own.iter().map(|done| done.n).collect(),
-            name: self.press_name(own),
-            actions: own.iter().map(|done| done.action.clone()).collect(),
-            at_us: own[0].at.at_us,
+            ids: press.iter().map(|done| done.n).collect(),
+            name: self.press_name(press),
+            actions: press.iter().map(|done| done.action.clone()).collect(),
+            at_us: first.at.at_us,
             from_us: *range.start(),
             to_us: *range.end(),
-            was_us: self.latest_move().filter(|latest| latest.n == own[0].n).map(|latest| latest.was_us),
-            missed: own.iter().any(|done| self.session.is_missed_on(branch, done.n)),
-            invitation: inviting.and_then(|lesson| {
-                Some(lesson_text(lang, lesson, "what_if.lead", &lesson.story.written.what_if.as_ref()?.lead).to_owned())
-            }),
+            was_us,
+            missed: press.iter().any(|done| self.session.is_missed_on(branch, done.n)),
+            invitation: self.invitation(first),
         }
     }
 
-    pub(super) fn press_name(&self, own: &[Intervention]) -> String {
-        // The messages that are lost with a fault do not lengthen its name.
-        let named = own.iter().filter(|done| done.n == own[0].n || done.action.emptied_link().is_none());
-        let mut titles: Vec<String> = named.map(|done| self.action_title(&done.action)).collect();
+    /// The words with which the lesson's ending invites the reader to move the press that begins with this action.
+    fn invitation(&self, first: &Intervention) -> Option<String> {
+        if !self.is_invited(first) {
+            return None;
+        }
+        let lesson = self.lesson()?;
+        let what_if = lesson.story.written.what_if.as_ref()?;
+        Some(lesson_text(self.row_context().lang, lesson, "what_if.lead", &what_if.lead).to_owned())
+    }
+
+    /// The titles of the actions of one press or, if they are many, the first title and the number of the others.
+    pub(super) fn press_name(&self, press: &[Intervention]) -> String {
+        let mut titles = Vec::new();
+        for done in press {
+            // The messages that are lost with a fault do not lengthen its name.
+            if done.n == press[0].n || done.action.emptied_link().is_none() {
+                titles.push(self.action_title(&done.action));
+            }
+        }
         if titles.len() > NAMED_MAX {
             let more = titles.split_off(1).len().to_string();
             titles.push(words::format(self.row_context().lang, "board.more-actions", &[("n", &more)]));
@@ -111,8 +141,8 @@ impl Playback {
 
     /// Whether the lesson's ending invites the reader to move the press that begins with this action.
     pub(super) fn is_invited(&self, first: &Intervention) -> bool {
-        let invited = self.scenario.as_ref().and_then(|scenario| scenario.lesson.invited_action(self.session.whole()));
-        invited.is_some_and(|invited| first.action == invited)
+        let Some(lesson) = self.lesson() else { return false };
+        lesson.invited_action(self.session.whole()).is_some_and(|invited| first.action == invited)
     }
 
     /// The plan's end, or the end of what was played if that is later.
@@ -132,38 +162,69 @@ impl Playback {
         if !own.iter().any(|done| matches!(done.action, Action::Request { .. })) {
             return Vec::new();
         }
-        let switches = self.board_switches(self.session.run(), &self.session.plan());
-        let keys = switches.into_iter().filter_map(|switch| match switch.change? {
-            Change::Action(Action::Request { operation, .. }) => Some(operation.key),
-            _ => None,
-        });
-        keys.collect()
+        let mut keys = Vec::new();
+        for switch in self.board_switches(self.session.run(), &self.session.plan()) {
+            if let Some(Change::Action(Action::Request { operation, .. })) = switch.change {
+                keys.push(operation.key);
+            }
+        }
+        keys
     }
 
     /// The times that the lesson allows, up to `to_us` or a challenge's time limit.
     fn move_bounds(&self, to_us: u64) -> RangeInclusive<u64> {
-        let Some(lesson) = self.scenario.as_ref().map(|scenario| &scenario.lesson) else { return 0..=to_us };
-        lesson.first_move_us()..=if lesson.challenge.is_some() { lesson.end_us.min(to_us) } else { to_us }
+        let Some(lesson) = self.lesson() else { return 0..=to_us };
+        let last_us = if lesson.challenge.is_some() { lesson.end_us.min(to_us) } else { to_us };
+        lesson.first_move_us()..=last_us
     }
 
     /// The actions with these numbers on a branch, if they can move.
     pub(super) fn press(&self, branch: BranchId, ids: &[u32]) -> Result<Press, Problem> {
         self.check_can_move()?;
-        let press = Press::find(self.session.script_on(branch).to_vec(), ids);
-        let press = press.ok_or_else(|| Problem::new(self.row_context().lang, "not-movable", "ids", &[]))?;
+        let Some(press) = Press::find(self.session.script_on(branch).to_vec(), ids) else {
+            return Err(Problem::new(self.row_context().lang, "not-movable", "ids", &[]));
+        };
         Ok(Press { switched: self.switched_keys(press.actions()), ..press })
     }
 
+    /// A move plays the run again, which neither a recording nor code without an engine can do.
     fn check_can_move(&self) -> Result<(), Problem> {
-        match self.row_context().lang {
-            lang if self.is_recording() => Err(Problem::of_plan(lang, unchangeable())),
-            lang if self.code_waits() => Err(Problem::new(lang, "code-waits", "", &[])),
-            _ => Ok(()),
+        let lang = self.row_context().lang;
+        if self.is_recording() {
+            return Err(Problem::of_plan(lang, unchangeable()));
         }
+        if self.code_waits() {
+            return Err(Problem::new(lang, "code-waits", "", &[]));
+        }
+        Ok(())
     }
 }
 
-/// The number of movable actions at the start of a script that have the same time.
-fn movable_together(script: &[Intervention]) -> usize {
-    script.iter().take_while(|done| done.at.at_us == script[0].at.at_us && is_movable(&done.action)).count()
+/// The movable actions at the start of a script that have the same time.
+fn movable_together(script: &[Intervention]) -> &[Intervention] {
+    let count = script.iter().take_while(|done| done.at.at_us == script[0].at.at_us && is_movable(&done.action)).count();
+    &script[..count]
+}
+
+/// Finds the first step of several actions with which `actions` begin, and returns the number of its actions.
+fn matching_step_length(lesson: &Lesson, actions: &[Intervention], run: &dyn Run) -> Option<usize> {
+    for (index, step) in lesson.steps.iter().enumerate() {
+        let count = step.action_count();
+        if (2..=actions.len()).contains(&count) && matches_step(lesson, index, &actions[..count], run) {
+            return Some(count);
+        }
+    }
+    None
+}
+
+/// Whether these actions are of the same kinds as a step's, in the same order.
+fn matches_step(lesson: &Lesson, step: usize, actions: &[Intervention], run: &dyn Run) -> bool {
+    for (n, done) in actions.iter().enumerate() {
+        // An action that names a role or a message cannot be resolved before the run has one.
+        let Some(Ok(scripted)) = lesson.nth_action(step, n, run) else { continue };
+        if scripted.number() != done.action.number() {
+            return false;
+        }
+    }
+    true
 }

@@ -22,7 +22,8 @@ impl Playback {
 
 impl Trace for Playback {
     fn backdated(&self) -> Option<Verdict> {
-        self.backdated_violation().filter(|(event, _)| *event < self.session.cursor().position).map(|(_, verdict)| verdict)
+        let anomaly = self.backdated_violation()?;
+        if anomaly.event < self.session.cursor().position { Some(anomaly.verdict) } else { None }
     }
 
     fn attention(&self) -> Attention {

@@ -313,10 +313,6 @@ impl Playback {
         ProgramError { at_us: halt.at_us, nodes, kind: halt.failure.kind(), text, line: halt.failure.line }
     }
 
-    fn display_name(&self, node: NodeId) -> String {
-        words::node_name(self.row_context().lang, node, self.row_context().names.nodes)
-    }
-
     fn node_called(&self, name: &str) -> Option<NodeId> {
         match Selectable::parse(name) {
             Some(Selectable::Node(node)) => Some(node),

@@ -24,6 +24,17 @@ use std::ops::Range;
 
 /// Maximum number of rows that one call returns.
 const ROWS_MAX: u64 = 10_000;
+/// The most numeric arguments of a request.
+const NUMBERS_MAX: usize = 3;
+
+/// A violation with the place of its evidence, which may lie long before the event that revealed it.
+pub(super) struct Anomaly {
+    /// The time of the evidence's last event, microseconds.
+    pub(super) at_us: u64,
+    /// The index of that event.
+    pub(super) event: u64,
+    pub(super) verdict: Verdict,
+}
 
 impl Playback {
     /// The row of the event with this index.
@@ -36,24 +47,29 @@ impl Playback {
         let mut row = context.event(n, &event, about);
         row.notes.extend(context.explanations(self.run_after(&event), &event));
         self.correct_cause(&event, &mut row);
-        // A note with a line of its own must say which run of a pair it is about.
+        self.attribute_notes(&event, &mut row);
+        if let Some(text) = self.difference_text_at(n) {
+            return Some(EventRow { text, key: "pair.differs", level: Level::Story, weighty: true, ..row });
+        }
+        let text = self.quoting(&event, row.key, row.text);
+        Some(EventRow { text: self.attributed(&event, row.key, text), ..row })
+    }
+
+    /// Makes each note with a line of its own say which run of a pair it is about. The main note is the row's own text.
+    fn attribute_notes(&self, event: &Event, row: &mut EventRow) {
         let main = row.notes.iter().rposition(|note| note.key == row.key);
-        for at in 0..row.notes.len() {
-            if Some(at) != main && row.has_own_line(at, Level::Everything) {
-                let note = &mut row.notes[at];
-                note.text = self.attributed(&event, note.key, std::mem::take(&mut note.text));
+        for index in 0..row.notes.len() {
+            if Some(index) != main && row.has_own_line(index, Level::Everything) {
+                let note = &mut row.notes[index];
+                note.text = self.attributed(event, note.key, std::mem::take(&mut note.text));
             }
         }
-        Some(match self.session.difference().filter(|difference| difference.position == n) {
-            Some(difference) => EventRow {
-                text: self.difference_row(difference).text,
-                key: "pair.differs",
-                level: Level::Story,
-                weighty: true,
-                ..row
-            },
-            None => EventRow { text: self.attributed(&event, row.key, self.quoting(&event, row.key, row.text)), ..row },
-        })
+    }
+
+    /// The sentence on the first difference between the runs of a pair, if the event with index `n` shows it.
+    fn difference_text_at(&self, n: u64) -> Option<String> {
+        let difference = self.session.difference()?;
+        if difference.position == n { Some(self.difference_row(difference).text) } else { None }
     }
 
     /// The latest known state of an event's run.
@@ -74,15 +90,20 @@ impl Playback {
     /// Every sentence of the event with this index. Its row has only the most important one.
     pub fn sentences(&self, n: u64) -> Vec<String> {
         let Some(event) = self.session.event(n) else { return Vec::new() };
-        let (notes, (context, action)) = (self.session.notes(n), self.wording(&event, self.action_of(&event)));
-        let mut all = context.sentences(
-            &event,
-            About { notes: &notes, action: action.as_ref(), before: self.before_action(&event), cause_n: None },
-        );
-        all.extend(context.explanations(self.run_after(&event), &event).into_iter().map(|note| (note.key, note.text)));
-        let difference = self.session.difference().filter(|difference| difference.position == n);
-        let attributed = all.into_iter().map(|(key, text)| self.attributed(&event, key, self.quoting(&event, key, text)));
-        attributed.chain(difference.map(|difference| self.difference_row(difference).text)).collect()
+        let notes = self.session.notes(n);
+        let (context, action) = self.wording(&event, self.action_of(&event));
+        let about = About { notes: &notes, action: action.as_ref(), before: self.before_action(&event), cause_n: None };
+        let mut keyed = context.sentences(&event, about);
+        for note in context.explanations(self.run_after(&event), &event) {
+            keyed.push((note.key, note.text));
+        }
+        let mut sentences = Vec::new();
+        for (key, text) in keyed {
+            let text = self.quoting(&event, key, text);
+            sentences.push(self.attributed(&event, key, text));
+        }
+        sentences.extend(self.difference_text_at(n));
+        sentences
     }
 
     /// The rows of the existing events in a range of indexes; at most 10,000.
@@ -102,7 +123,13 @@ impl Playback {
 
     /// The focused run's event with this id; `None` if it lies after the cursor, or the trace has dropped it.
     pub fn event_by_id(&self, id: EventId) -> Option<EventRow> {
-        self.event(self.session.find(id.some()?.in_run(self.focus())).filter(|n| *n < self.session.cursor().position)?)
+        let n = self.index_of(id.some()?)?;
+        if n < self.session.cursor().position { self.event(n) } else { None }
+    }
+
+    /// The index of the focused run's event with this id, unless the trace has dropped it.
+    pub(super) fn index_of(&self, id: EventId) -> Option<u64> {
+        self.session.find(id.in_run(self.focus()))
     }
 
     /// The outcome of a message; `None` if it has not been delivered or lost by the cursor.
@@ -117,8 +144,14 @@ impl Playback {
         Some(FateRow { text, event: self.event(n)? })
     }
 
+    /// The state of the node that a user's action targeted, just before the action's event.
     fn before_action(&self, event: &Event) -> Option<&NodeBefore> {
-        self.before.iter().find(|(id, _)| *id == event.id && !self.is_previewing()).map(|(_, node)| node)
+        // In the preview of a move, the actions meet other states than the recorded ones.
+        if self.is_previewing() {
+            return None;
+        }
+        let (_, node) = self.before.iter().find(|(id, _)| *id == event.id)?;
+        Some(node)
     }
 
     pub(super) fn action_of(&self, event: &Event) -> Option<Action> {
@@ -141,32 +174,36 @@ impl Playback {
     pub fn marks(&self) -> Vec<MarkRow> {
         let mut marks: Vec<MarkRow> = self.session.marks().iter().map(|mark| self.mark(mark)).collect();
         if self.is_recording() {
-            self.move_violations_to_evidence(&mut marks);
-        } else if let Some((event, verdict)) = self.backdated_violation() {
-            let VerdictRow { text: label, witness, .. } = self.row_context().verdict(&verdict, &|_| None);
-            marks.retain(|mark| mark.label != label);
-            let (place, at_us) = (marks.partition_point(|mark| mark.event <= event), witness.map_or(0, |it| it.at_us));
-            marks.insert(place, MarkRow { at_us, event, shape: "violation", label });
+            // A recording is often judged at its end, long after the anomaly, so its violations move to their evidence.
+            marks.retain(|mark| mark.shape != "violation");
+            for anomaly in self.anomalies() {
+                insert_by_event(&mut marks, self.anomaly_mark(&anomaly));
+            }
+        } else if let Some(backdated) = self.backdated_violation() {
+            let moved = self.anomaly_mark(&backdated);
+            marks.retain(|mark| mark.label != moved.label);
+            insert_by_event(&mut marks, moved);
         }
-        if let Some(row) = self.session.difference().map(|difference| self.difference_row(difference)) {
-            let place = marks.partition_point(|mark| mark.event <= row.event);
-            marks.insert(place, MarkRow { at_us: row.at_us, event: row.event, shape: "difference", label: row.text });
+        if let Some(difference) = self.session.difference() {
+            let row = self.difference_row(difference);
+            insert_by_event(&mut marks, MarkRow { at_us: row.at_us, event: row.event, shape: "difference", label: row.text });
         }
         marks
     }
 
-    /// A recording is often judged at its end, long after the anomaly.
-    fn move_violations_to_evidence(&self, marks: &mut Vec<MarkRow>) {
-        marks.retain(|mark| mark.shape != "violation");
-        for (at_us, event, verdict) in self.anomalies() {
-            let place = marks.partition_point(|mark| mark.event <= event);
-            marks.insert(place, MarkRow { at_us, event, shape: "violation", label: verdict.text });
-        }
+    /// The mark of a violation at its evidence, labeled with the verdict's sentence.
+    fn anomaly_mark(&self, anomaly: &Anomaly) -> MarkRow {
+        let label = self.row_context().verdict(&anomaly.verdict, &|_| None).text;
+        MarkRow { at_us: anomaly.at_us, event: anomaly.event, shape: "violation", label }
     }
 
-    /// Each violated verdict, after the time and index of its last event.
-    pub(super) fn anomalies(&self) -> impl Iterator<Item = (u64, u64, VerdictRow)> {
-        self.verdicts().into_iter().filter_map(|it| Some((it.witness.as_ref()?.at_us, it.witness.as_ref()?.event_n?, it)))
+    /// The shown violations whose evidence ends in an event of the trace.
+    pub(super) fn anomalies(&self) -> impl Iterator<Item = Anomaly> {
+        self.shown_verdicts().into_iter().filter_map(|verdict| {
+            let evidence = verdict.witness.as_ref()?;
+            let event = self.index_of(evidence.event?)?;
+            Some(Anomaly { at_us: evidence.at_us, event, verdict })
+        })
     }
 
     fn mark(&self, mark: &Mark) -> MarkRow {
@@ -211,12 +248,12 @@ impl Playback {
         let run = self.session.run();
         let mut census = Census { cut: !run.cuts().is_empty(), ..Census::default() };
         for status in (0..run.cluster().nodes() as u16).filter_map(|node| run.status(NodeId(node))) {
-            *match status {
-                NodeStatus::Running => &mut census.running,
-                NodeStatus::Paused => &mut census.paused,
-                NodeStatus::Crashed | NodeStatus::Halted => &mut census.down,
-                NodeStatus::NotStarted => &mut census.not_started,
-            } += 1;
+            match status {
+                NodeStatus::Running => census.running += 1,
+                NodeStatus::Paused => census.paused += 1,
+                NodeStatus::Crashed | NodeStatus::Halted => census.down += 1,
+                NodeStatus::NotStarted => census.not_started += 1,
+            }
         }
         census
     }
@@ -225,8 +262,9 @@ impl Playback {
     pub fn log_part(&self, options: &ViewOptions) -> LogPartRow {
         let nodes = self.session.run().node_sketches();
         let options = &ViewOptions { height: options.height - self.strip_above(options), ..options.clone() };
-        let system = entry(self.row_context().names.system);
-        if let Some((rows, of)) = system.and_then(|system| (system.controls.table_rows)(&self.view_input(options))) {
+        if let Some(system) = entry(self.row_context().names.system)
+            && let Some((rows, of)) = (system.controls.table_rows)(&self.view_input(options))
+        {
             return LogPartRow { first: 1, last: 1, newest: 1, row: rows.start, rows: rows.len(), of };
         }
         let window = log_window(&nodes, options.log.first, options);
@@ -287,23 +325,28 @@ impl Playback {
         if self.is_recording() && furthest.fallen() > 0 { furthest } else { self.session.run() }
     }
 
-    /// A violation that the end of a test has found, after the index of the event at which it stands.
-    pub(super) fn backdated_violation(&self) -> Option<(u64, Verdict)> {
+    /// A violation that the end of a test has found, and that stands at an earlier event.
+    pub(super) fn backdated_violation(&self) -> Option<Anomaly> {
         let verdict = program_facts(self.session.furthest_run())?.backdated()?;
-        Some((self.session.find(verdict.witness.as_ref()?.event?)?, verdict))
+        let evidence = verdict.witness.as_ref()?;
+        let event = self.session.find(evidence.event?)?;
+        Some(Anomaly { at_us: evidence.at_us, event, verdict })
     }
 
     /// The verdicts of the judged run, with a backdated violation from its event onward.
     pub(super) fn shown_verdicts(&self) -> Vec<Verdict> {
-        let mut backdated = self.backdated();
-        let verdicts = self.judged_run().verdicts().into_iter();
-        verdicts.map(|verdict| backdated.take_if(|it| it.property == verdict.property).unwrap_or(verdict)).collect()
+        let mut verdicts = self.judged_run().verdicts();
+        if let Some(backdated) = self.backdated()
+            && let Some(verdict) = verdicts.iter_mut().find(|verdict| verdict.property == backdated.property)
+        {
+            *verdict = backdated;
+        }
+        verdicts
     }
 
     /// The verdict for every property.
     pub fn verdicts(&self) -> Vec<VerdictRow> {
-        let index = |id: EventId| self.session.find(id.in_run(self.focus()));
-        self.shown_verdicts().iter().map(|verdict| self.row_context().verdict(verdict, &index)).collect()
+        self.shown_verdicts().iter().map(|verdict| self.row_context().verdict(verdict, &|id| self.index_of(id))).collect()
     }
 
     /// The pending events that can be triggered now, ordered by due time and id.
@@ -330,41 +373,61 @@ impl Playback {
 
     /// The legends of the system's views, and its glossary. A pair has those of both systems.
     pub fn help(&self) -> HelpText {
-        let (systems, help) = (self.session.systems(), |info| HelpText::new(self.row_context().lang, info));
-        HelpText { legend: systems.union(|info| help(info).legend), glossary: systems.union(|info| help(info).glossary) }
+        let systems = self.session.systems();
+        let lang = self.row_context().lang;
+        let legend = systems.union(|info| HelpText::new(lang, info).legend);
+        let glossary = systems.union(|info| HelpText::new(lang, info).glossary);
+        HelpText { legend, glossary }
     }
 
     /// The requests that this run's clients accept, in the system's order. Found by offering the system every form of operation.
     pub fn asks(&self) -> Vec<AskRow> {
-        let run = self.session.run();
-        let Some(entry) = entry(run.info().id) else { return Vec::new() };
-        let numbers_of = |verb| entry.numbers.iter().find(|(known, _)| *known == verb).map_or(&[][..], |(_, numbers)| numbers);
-        let row = |number: &Number| NumberRow {
-            name: words::word(self.row_context().lang, number.key).to_owned(),
-            usual: number.usual,
-        };
-        let names = run.naming();
-        let given: Vec<&str> = (0..run.cluster().servers).filter_map(|node| names.given(NodeId(node))).collect();
+        let info = self.session.run().info();
+        let Some(system) = entry(info.id) else { return Vec::new() };
         let mut asks = Vec::new();
-        for verb in run.info().verbs {
-            for (key, names_server) in [("x", false), ("S2", true)].into_iter().chain(given.iter().map(|name| (*name, true))) {
-                let mut operation = Operation { verb: (*verb).into(), key: key.into(), args: Vec::new(), target: None };
-                let mut fitting = Vec::new();
-                for numbers in 0..4 {
-                    if run.understands(&operation) {
-                        fitting.push(numbers);
-                    }
-                    operation.args.push(1);
-                }
-                let Some((&least, &most)) = fitting.first().zip(fitting.last()) else { continue };
-                operation.args.truncate(least);
-                let numbers = numbers_of(*verb).iter().map(row).collect();
-                let (target, usual) = (self.targets(&operation).next().is_some(), *verb == entry.usual_verb);
-                asks.push(AskRow { verb, least, most, names_server, target, usual, numbers });
-                break;
+        for &verb in info.verbs {
+            let Some(mut ask) = self.probe_verb(verb) else { continue };
+            ask.usual = verb == system.usual_verb;
+            if let Some((_, numbers)) = system.numbers.iter().find(|(known, _)| *known == verb) {
+                ask.numbers = numbers.iter().map(|number| self.number_row(number)).collect();
             }
+            asks.push(ask);
         }
         asks
+    }
+
+    /// The form of request that the system accepts for a verb: with an ordinary key, or else with a server's name as its key.
+    fn probe_verb(&self, verb: &'static str) -> Option<AskRow> {
+        if let Some(ask) = self.probe_numbers(verb, "x") {
+            return Some(ask);
+        }
+        let run = self.session.run();
+        let names = run.naming();
+        let given_names = (0..run.cluster().servers).filter_map(|node| names.given(NodeId(node)));
+        let ask = ["S2"].into_iter().chain(given_names).find_map(|server| self.probe_numbers(verb, server))?;
+        Some(AskRow { names_server: true, ..ask })
+    }
+
+    /// Tries out how many numbers the system accepts after a verb and a key, and whether such a request may name its target.
+    fn probe_numbers(&self, verb: &'static str, key: &str) -> Option<AskRow> {
+        let mut operation = Operation { verb: verb.into(), key: key.into(), args: Vec::new(), target: None };
+        let mut accepted = Vec::new();
+        for count in 0..=NUMBERS_MAX {
+            if self.session.run().understands(&operation) {
+                accepted.push(count);
+            }
+            operation.args.push(1);
+        }
+        let least = *accepted.first()?;
+        let most = *accepted.last()?;
+        operation.args.truncate(least);
+        let target = self.targets(&operation).next().is_some();
+        Some(AskRow { verb, least, most, target, names_server: false, usual: false, numbers: Vec::new() })
+    }
+
+    /// The label and the initial value of a request's numeric argument.
+    fn number_row(&self, number: &Number) -> NumberRow {
+        NumberRow { name: words::word(self.row_context().lang, number.key).to_owned(), usual: number.usual }
     }
 
     /// The untranslated names of the servers that a verb accepts as its key.
@@ -380,4 +443,10 @@ impl Playback {
     pub fn rules(&self) -> RulesText {
         self.row_context().rules(self.session.run().info(), self.mutants())
     }
+}
+
+/// Inserts a mark after those of its own event and of all earlier ones.
+fn insert_by_event(marks: &mut Vec<MarkRow>, mark: MarkRow) {
+    let index = marks.partition_point(|other| other.event <= mark.event);
+    marks.insert(index, mark);
 }

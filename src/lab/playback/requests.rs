@@ -5,10 +5,12 @@ use crate::base::{Level, NodeId};
 use crate::contract::inspect::{NodeStatus, OperationView};
 use crate::contract::keys;
 use crate::drawing::sides::sides_of;
-use crate::sim::plan::{Action, Cut, Operation};
+use crate::sim::history::PENDING;
+use crate::sim::links::Link;
+use crate::sim::plan::{Action, Cut, Operation, Plan};
 use crate::systems::controls::Prefill;
 use crate::systems::mode_of;
-use crate::view::rows::EventRow;
+use crate::view::rows::{EventRow, RowContext};
 use crate::view::sentences;
 use crate::words;
 use serde::Serialize;
@@ -51,36 +53,57 @@ pub struct RequestForm {
 impl Playback {
     /// The request form for a verb; `None` if the clients do not accept it. After a request for a seat, the form starts with that seat.
     pub fn form_for(&self, verb: &str) -> Option<RequestForm> {
+        let run = self.session.run();
         let ask = self.asks().into_iter().find(|ask| ask.verb == verb)?;
-        let text =
-            |suffix| words::text(self.row_context().lang, &format!("{}.form.{verb}{suffix}", self.row_context().names.system));
-        let seat = self.session.plan().interventions.iter().rev().find_map(|done| match &done.action {
-            Action::Request { operation, .. } => Some(keys::seat(&operation.key).map(keys::name)),
-            _ => None,
-        });
-        let Prefill { fixed_key, numbers } = (self.controls().prefill)(self.session.run(), verb);
-        let usual = text(".key").map(str::to_owned).or_else(|| self.named_key());
-        let key = fixed_key.map(str::to_owned).or(seat.flatten()).or(usual).unwrap_or_else(|| "x".to_owned());
-        let operation = Operation { verb: verb.into(), key: key.clone(), args: vec![1; ask.least], target: None };
-        // If the key names a server, the possible targets depend on it.
-        let any = (0..self.session.run().cluster().servers).map(NodeId).filter(|_| ask.target);
-        let targets = if ask.names_server { any.collect() } else { self.targets(&operation).collect() };
-        let client_keys = mode_of(self.session.run()).map_or(&[][..], |mode| mode.client_keys);
-        Some(RequestForm { about: text("").unwrap_or(""), key, client_keys, targets, fixed_key: fixed_key.is_some(), numbers })
+        let Prefill { fixed_key, numbers } = (self.controls().prefill)(run, verb);
+        let key = match fixed_key {
+            Some(key) => key.to_owned(),
+            None => self.initial_key(verb),
+        };
+        let targets = if !ask.names_server {
+            let operation = Operation { verb: verb.into(), key: key.clone(), args: vec![1; ask.least], target: None };
+            self.targets(&operation).collect()
+        } else if ask.target {
+            // The possible targets depend on the server that the key names, so the form offers all.
+            (0..run.cluster().servers).map(NodeId).collect()
+        } else {
+            Vec::new()
+        };
+        let about = self.form_text(verb, "").unwrap_or("");
+        let client_keys = mode_of(run).map(|mode| mode.client_keys).unwrap_or_default();
+        Some(RequestForm { about, key, client_keys, targets, fixed_key: fixed_key.is_some(), numbers })
+    }
+
+    /// One of the system's texts for the request form of a verb.
+    fn form_text(&self, verb: &str, suffix: &str) -> Option<&'static str> {
+        let RowContext { lang, names } = self.row_context();
+        words::text(*lang, &format!("{}.form.{verb}{suffix}", names.system))
+    }
+
+    /// The key that a request form suggests: the seat of the user's last request, the verb's usual key, a key of the run, or `x`.
+    fn initial_key(&self, verb: &str) -> String {
+        let plan = self.session.plan();
+        if let Some(request) = last_user_request(&plan)
+            && let Some(seat) = keys::seat(&request.key)
+        {
+            return keys::name(seat);
+        }
+        if let Some(usual) = self.form_text(verb, ".key") {
+            return usual.to_owned();
+        }
+        self.named_key(&plan).unwrap_or("x").to_owned()
     }
 
     /// The key of the user's last request, or else of the first planned one, if it has a name such as `balance`.
-    fn named_key(&self) -> Option<String> {
-        let plan = self.session.plan();
-        let by_user = plan.interventions.iter().rev().find_map(|done| match &done.action {
-            Action::Request { operation, .. } => Some(operation),
-            _ => None,
-        });
-        let operation = by_user.or(plan.workload.operations.first().map(|planned| &planned.operation))?;
-        keys::named(&operation.key)?;
-        // A verb that takes a server or a word refuses this name.
-        let takes_keys = self.session.run().understands(&Operation { key: "any:key".to_owned(), ..operation.clone() });
-        takes_keys.then(|| operation.key.clone())
+    fn named_key<'a>(&self, plan: &'a Plan) -> Option<&'a str> {
+        let operation = match last_user_request(plan) {
+            Some(request) => request,
+            None => &plan.workload.operations.first()?.operation,
+        };
+        let has_name = keys::named(&operation.key).is_some();
+        // A verb that takes a server or a word in place of a key refuses this one.
+        let probe = Operation { key: "any:key".to_owned(), ..operation.clone() };
+        if has_name && self.session.run().understands(&probe) { Some(&operation.key) } else { None }
     }
 
     /// The servers that an operation may name as its target.
@@ -100,25 +123,24 @@ impl Playback {
         let cut = run.cut_links();
         let at_server: Vec<_> = cut.iter().copied().filter(|(from, to)| *from == server || *to == server).collect();
         let is_cut_off = |client: NodeId| at_server.contains(&(client, server)) || at_server.contains(&(server, client));
-        let obstacle = match run.status(server)? {
-            NodeStatus::Crashed | NodeStatus::Halted => Some("route.down"),
-            _ if at_server.contains(&(client, server)) => Some("route.cut"),
-            _ if at_server.contains(&(server, client)) => Some("route.response-cut"),
-            NodeStatus::Paused => Some("route.paused"),
-            NodeStatus::Running | NodeStatus::NotStarted => None,
-        };
-        let (lang, names) = (self.row_context().lang, &self.row_context().names);
-        let [from, to] = [client, server].map(|node| words::node_name(lang, node, names.nodes));
-        let warning = obstacle.map(|key| {
-            let why = words::format_sentence(lang, key, &[("client", &from), ("server", &to)]);
-            format!("{why} {}", sentences::system_text(lang, names.system, "unanswered"))
-        });
+        let obstacle = obstacle_key(client, server, run.status(server)?, &at_server);
+        let warning = obstacle.map(|key| self.route_warning(key, client, server));
         if !is_cut_off(client) {
             return Some(RouteRow { warning, ..RouteRow::default() });
         }
         let mut clients = (cluster.servers..cluster.nodes() as u16).map(NodeId);
         let other_client = clients.find(|other| run.status(*other) == Some(NodeStatus::Running) && !is_cut_off(*other));
-        Some(RouteRow { warning, other_client, moves: moves(client, server, &sides_of(cluster.nodes(), &cut, &[])) })
+        let sides = sides_of(cluster.nodes(), &cut, &[]);
+        Some(RouteRow { warning, other_client, moves: move_to_side_of(client, server, &sides) })
+    }
+
+    /// Two sentences: why the server will not respond, and what a client of this system does without a response.
+    fn route_warning(&self, obstacle_key: &str, client: NodeId, server: NodeId) -> String {
+        let RowContext { lang, names } = *self.row_context();
+        let client = self.display_name(client);
+        let server = self.display_name(server);
+        let why = words::format_sentence(lang, obstacle_key, &[("client", &client), ("server", &server)]);
+        format!("{why} {}", sentences::system_text(lang, names.system, "unanswered"))
     }
 
     /// The newest event from index `from` onward in which a user's request ended or moved to another server. `from_us` is the start
@@ -129,71 +151,142 @@ impl Playback {
             return None;
         }
         let updates = [self.result_since(from, from_us), self.change_since(from)];
-        updates.into_iter().flatten().max_by_key(|row| row.n).map(|row| EventRow { weighty: true, ..row })
+        let newest = updates.into_iter().flatten().max_by_key(|row| row.n)?;
+        Some(EventRow { weighty: true, ..newest })
     }
 
-    /// The newest event from index `from` onward that ended a user's request that named its server or was answered by another one.
-    /// Amid a playground's traffic, every request of the user counts.
+    /// The newest event from index `from` onward that ended a notable request of the user, with the result as its text.
     fn result_since(&self, from: u64, from_us: u64) -> Option<EventRow> {
-        let (run, lang) = (self.session.run(), self.row_context().lang);
-        let returned = run.operation_count() - run.operations_with(crate::sim::history::PENDING);
-        let is_busy = || self.is_playground() && self.session.plan().workload.generator.is_some();
-        let newest = (0..returned).rev().filter_map(|n| run.returned(n));
-        let ended = newest.take_while(|operation| operation.returned_us >= Some(from_us)).find(|operation| {
-            // A command that is only sent has no result.
-            operation.response.as_deref() != Some("sent")
-                && self
-                    .sent_by_user(operation)
-                    .is_some_and(|sent| sent.target.is_some() || run.detour(operation).is_some() || is_busy())
-        })?;
-        let is_end = |n: &u64| {
-            self.session
-                .event(*n)
-                .is_some_and(|event| Some(event.at_us) == ended.returned_us && event.node() == Some(ended.client))
-        };
-        let row = self.event((from..self.session.cursor().position).rev().find(is_end)?)?;
-        let [_, result] = words::stage::result(lang, run, &ended, row.at_us);
-        let client = words::node_name(lang, ended.client, self.row_context().names.nodes);
-        Some(EventRow {
-            text: words::format_sentence(lang, "world.returned.you", &[("client", &client), ("result", &result)]),
-            ..row
-        })
+        let lang = self.row_context().lang;
+        let ended = self.newest_notable_request(from_us)?;
+        let n = (from..self.session.cursor().position).rev().find(|n| self.is_end_of(*n, &ended))?;
+        let row = self.event(n)?;
+        let [_, result] = words::stage::result(lang, self.session.run(), &ended, row.at_us);
+        let client = self.display_name(ended.client);
+        let text = words::format_sentence(lang, "world.returned.you", &[("client", &client), ("result", &result)]);
+        Some(EventRow { text, ..row })
+    }
+
+    /// The notable request that returned last, unless that was before `from_us`.
+    fn newest_notable_request(&self, from_us: u64) -> Option<OperationView> {
+        let run = self.session.run();
+        let returned = run.operation_count() - run.operations_with(PENDING);
+        for n in (0..returned).rev() {
+            let Some(operation) = run.returned(n) else { continue };
+            if operation.returned_us < Some(from_us) {
+                break;
+            }
+            if self.is_notable_request(&operation) {
+                return Some(operation);
+            }
+        }
+        None
+    }
+
+    /// Whether the caption reports an operation's result: the user sent it, and it named its server or was answered by another one.
+    /// Amid a playground's traffic, every request of the user counts.
+    fn is_notable_request(&self, operation: &OperationView) -> bool {
+        if operation.is_command() {
+            return false;
+        }
+        let Some(request) = self.sent_by_user(operation) else { return false };
+        if request.target.is_some() || self.session.run().detour(operation).is_some() {
+            return true;
+        }
+        self.is_playground() && self.session.plan().workload.generator.is_some()
+    }
+
+    /// Whether the event with index `n` happened at an operation's client when the operation returned.
+    fn is_end_of(&self, n: u64, operation: &OperationView) -> bool {
+        let Some(event) = self.session.event(n) else { return false };
+        Some(event.at_us) == operation.returned_us && event.node() == Some(operation.client)
     }
 
     /// The newest event from index `from` onward in which a client reports progress on a user's pending request.
     fn change_since(&self, from: u64) -> Option<EventRow> {
         let recent = self.session.recent(Level::Protocol, CHANGE_SEARCH_MAX);
-        recent.into_iter().rev().take_while(|n| *n >= from).find_map(|n| {
-            let event = self.session.event(n).filter(|event| !event.by_hand())?;
-            let text =
-                sentences::for_user(self.row_context().lang, &self.session.notes(n), event.node(), &self.row_context().names)?;
-            let current = self.session.run().latest_operations(event.node()?).pop()?;
-            let is_open = current.returned_us.is_none() && current.invoked_us <= event.at_us;
-            self.sent_by_user(&current).filter(|_| is_open)?;
-            Some(EventRow { text, ..self.event(n)? })
-        })
+        recent.into_iter().rev().take_while(|n| *n >= from).find_map(|n| self.progress_report(n))
+    }
+
+    /// The event with index `n` in words for the user, if a client reports progress on the user's pending request in it.
+    fn progress_report(&self, n: u64) -> Option<EventRow> {
+        let event = self.session.event(n)?;
+        if event.by_hand() {
+            return None;
+        }
+        let RowContext { lang, names } = self.row_context();
+        let text = sentences::for_user(*lang, &self.session.notes(n), event.node(), names)?;
+        let operation = self.session.run().latest_operations(event.node()?).pop()?;
+        let is_pending = operation.returned_us.is_none() && operation.invoked_us <= event.at_us;
+        if !is_pending || self.sent_by_user(&operation).is_none() {
+            return None;
+        }
+        Some(EventRow { text, ..self.event(n)? })
     }
 
     /// The user's request that started an operation.
     pub(super) fn sent_by_user(&self, operation: &OperationView) -> Option<&Operation> {
-        self.interventions.iter().rev().find_map(|done| match &done.action {
-            Action::Request { client, operation: sent }
-                if (*client, done.at.at_us) == (operation.client, operation.invoked_us) =>
+        for done in self.interventions.iter().rev() {
+            if let Action::Request { client, operation: request } = &done.action
+                && *client == operation.client
+                && done.at.at_us == operation.invoked_us
             {
-                Some(sent)
+                return Some(request);
             }
-            _ => None,
-        })
+        }
+        None
     }
 }
 
-/// The actions that move a client to a server's side. They change only the client's own links.
-fn moves(client: NodeId, server: NodeId, sides: &[Vec<NodeId>]) -> Vec<Action> {
-    let side_of = |node: NodeId| sides.iter().find(|side| side.contains(&node));
-    let Some((old, new)) = side_of(client).zip(side_of(server)).filter(|(old, new)| old != new) else { return Vec::new() };
-    let links = |side: &[NodeId]| -> Vec<(NodeId, NodeId)> {
-        side.iter().filter(|node| **node != client).flat_map(|node| [(client, *node), (*node, client)]).collect()
-    };
-    let leave = Some(links(old)).filter(|links| !links.is_empty()).map(|links| Action::Cut(Cut::Links(links)));
-    leave.into_iter().chain([Action::Heal(links(new))]).collect()
+/// The operation of the last request among the user's actions.
+fn last_user_request(plan: &Plan) -> Option<&Operation> {
+    for done in plan.interventions.iter().rev() {
+        if let Action::Request { operation, .. } = &done.action {
+            return Some(operation);
+        }
+    }
+    None
+}
+
+/// The key of the sentence on why a server with this status will not respond to a client; `None` if nothing is in the way.
+fn obstacle_key(client: NodeId, server: NodeId, status: NodeStatus, cut_links: &[Link]) -> Option<&'static str> {
+    if matches!(status, NodeStatus::Crashed | NodeStatus::Halted) {
+        Some("route.down")
+    } else if cut_links.contains(&(client, server)) {
+        Some("route.cut")
+    } else if cut_links.contains(&(server, client)) {
+        Some("route.response-cut")
+    } else if status == NodeStatus::Paused {
+        Some("route.paused")
+    } else {
+        None
+    }
+}
+
+/// The actions that move a client to a server's side of a partition. They change only the client's own links.
+fn move_to_side_of(client: NodeId, server: NodeId, sides: &[Vec<NodeId>]) -> Vec<Action> {
+    let mut actions = Vec::new();
+    let Some(old_side) = sides.iter().find(|side| side.contains(&client)) else { return actions };
+    let Some(new_side) = sides.iter().find(|side| side.contains(&server)) else { return actions };
+    if old_side == new_side {
+        return actions;
+    }
+    let old_links = links_between(client, old_side);
+    if !old_links.is_empty() {
+        actions.push(Action::Cut(Cut::Links(old_links)));
+    }
+    actions.push(Action::Heal(links_between(client, new_side)));
+    actions
+}
+
+/// The links in both directions between a client and the other nodes of a side.
+fn links_between(client: NodeId, side: &[NodeId]) -> Vec<Link> {
+    let mut links = Vec::new();
+    for &node in side {
+        if node != client {
+            links.push((client, node));
+            links.push((node, client));
+        }
+    }
+    links
 }

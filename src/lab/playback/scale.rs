@@ -13,16 +13,30 @@ use crate::systems::{Axis, entry, is_close_up};
 const EVENTS_MAX: u64 = 100_000;
 /// The factor by which the axis grows with a reader's longer run, before it gives way to the view's own.
 const GROWTH_MAX: u64 = 3;
-/// Lanes need more of their width for the lesson than a chart, which may give half of it to the time before.
+/// The longest time before a lesson that a chart shows in full, in percent of the lesson's length.
+const CHART_LEAD_PERCENT: u64 = 100;
+/// The same for lanes, which need more of their width for the lesson.
 pub(super) const LANES_LEAD_PERCENT: u64 = 35;
+/// The axis goes on after the scripted ending by its length divided by this.
+const ENDING_MARGIN_DIVISOR: u64 = 16;
+/// The same after the end of a reader's longer run.
+const GROWN_MARGIN_DIVISOR: u64 = 50;
+/// A late lesson's axis begins before its start by the script's length divided by this.
+const LEAD_IN_DIVISOR: u64 = 10;
+/// The greatest factor by which an axis that both runs share may be longer than the first run.
+const FIRST_RUN_SHRINK_MAX: u64 = 3;
+/// The same for the second run.
+const SECOND_RUN_SHRINK_MAX: u64 = 4;
 
 impl Playback {
     /// The first and last time that a system's view over time shows in this lesson, unless the viewer asks for others. `None` for
     /// other views, without a script, and if the run has gone far beyond the script or the cursor is before it.
     pub fn lesson_span(&self, view: &str) -> Option<(u64, u64)> {
         let entries = self.session.systems().0.map(|info| entry(info.id));
-        match entries.iter().flatten().flat_map(|entry| entry.views).find(|own| own.id == view)?.axis {
-            Axis::Time(least_us) => self.scripted_span(least_us, 100),
+        let mut views = entries.iter().flatten().flat_map(|entry| entry.views);
+        let axis = &views.find(|known| known.id == view)?.axis;
+        match *axis {
+            Axis::Time(least_us) => self.scripted_span(least_us, CHART_LEAD_PERCENT),
             Axis::Ahead => self.scripted_span(0, LANES_LEAD_PERCENT),
             Axis::None if is_close_up(view) => self.scripted_span(0, LANES_LEAD_PERCENT),
             Axis::None | Axis::Stage | Axis::Positions => None,
@@ -37,45 +51,84 @@ impl Playback {
         self.lesson_span(view).map(|(from_us, to_us)| (from_us as f64, to_us as f64))
     }
 
-    /// A span of at least `least_us`. It begins at 0 unless the time before the lesson exceeds `lead_percent` of the lesson's.
+    /// The first and last time of the lesson's axis, at least `least_us` apart. It begins at 0 unless the time before the lesson
+    /// exceeds `lead_percent` of the lesson's. `None` if the cursor is before the axis, or the run has gone far beyond it.
     pub(super) fn scripted_span(&self, least_us: u64, lead_percent: u64) -> Option<(u64, u64)> {
         let scenario = self.scenario.as_deref()?;
-        let (start_us, script_us) = (scenario.lesson.start_us, (*self.scripted_us.get_or_init(|| scripted_us(scenario)))?);
-        let from_us = if start_us <= script_us / 100 * lead_percent { 0 } else { lead_in_us(scenario, script_us) };
-        let (cursor, planned_us) = (self.session.cursor(), start_us + script_us - from_us);
-        let usual_us = (planned_us + planned_us / 16).max(least_us);
-        let length_us = usual_us.max(self.shown_end_us().saturating_sub(from_us) + planned_us / 50);
-        (cursor.moment.at_us >= from_us && length_us / GROWTH_MAX <= usual_us).then_some((from_us, from_us + length_us))
+        let start_us = scenario.lesson.start_us;
+        let script_us = self.script_length_us()?;
+        let starts_early = start_us <= script_us / 100 * lead_percent;
+        let from_us = if starts_early { 0 } else { lead_in_us(scenario, script_us) };
+        if self.session.cursor().moment.at_us < from_us {
+            return None;
+        }
+
+        let planned_us = start_us + script_us - from_us;
+        let usual_us = (planned_us + planned_us / ENDING_MARGIN_DIVISOR).max(least_us);
+        let played_us = self.shown_end_us().saturating_sub(from_us);
+        let length_us = usual_us.max(played_us + planned_us / GROWN_MARGIN_DIVISOR);
+        if length_us / GROWTH_MAX > usual_us {
+            return None;
+        }
+        Some((from_us, from_us + length_us))
+    }
+
+    /// The time from the lesson's start to its scripted ending. It is cached, because finding it plays the lesson.
+    fn script_length_us(&self) -> Option<u64> {
+        let scenario = self.scenario.as_deref()?;
+        *self.scripted_us.get_or_init(|| scripted_us(scenario))
     }
 
     /// The stretch that a view compresses at the ending of this scripted run. It leaves out the times at which the lesson's other
     /// run is busy, so that both have one axis.
     pub(super) fn find_idle_us(&self, find: FindIdle) -> Option<(u64, u64)> {
         let scenario = self.scenario.as_deref()?;
-        let script_us = (*self.scripted_us.get_or_init(|| scripted_us(scenario)))?;
-        let idle_us = |run: &Compiled| {
-            let session = run.performed_within(&run.plan, usize::MAX, EVENTS_MAX).ok()?;
-            let ended = Playback::of_lesson(session, self.row_context().lang, run.clone());
-            ended.scripted_us.get_or_init(|| Some(script_us));
-            let (from_us, to_us) = ended.scripted_span(0, LANES_LEAD_PERCENT)?;
-            let options = ViewOptions { span: Some((from_us as f64, to_us as f64)), ..ViewOptions::default() };
-            find(&ended.view_input(&options), Past::of(&ended))
-        };
-        let (own, first) = (idle_us(scenario)?, first_of(scenario));
-        let other = first.iter().flat_map(runs).find(|run| run.plan != scenario.plan).and_then(idle_us);
-        let shared = other.map(|other| (own.0.max(other.0), own.1.min(other.1)));
-        Some(shared.filter(|(from_us, to_us)| to_us.saturating_sub(*from_us) >= (own.1 - own.0) / 4 * 3).unwrap_or(own))
+        let (from_us, to_us) = self.idle_at_ending_us(scenario, find)?;
+        if let Some(first) = first_of(scenario)
+            && let Some(other) = runs(&first).find(|run| run.plan != scenario.plan)
+            && let Some((other_from_us, other_to_us)) = self.idle_at_ending_us(other, find)
+        {
+            let shared_from_us = from_us.max(other_from_us);
+            let shared_to_us = to_us.min(other_to_us);
+            // A common axis may cost this run at most a quarter of the stretch.
+            if shared_to_us.saturating_sub(shared_from_us) >= (to_us - from_us) / 4 * 3 {
+                return Some((shared_from_us, shared_to_us));
+            }
+        }
+        Some((from_us, to_us))
+    }
+
+    /// Plays one of the lesson's scripted runs to its ending, and lets a view `find` its idle stretch on this run's axis.
+    fn idle_at_ending_us(&self, run: &Compiled, find: FindIdle) -> Option<(u64, u64)> {
+        let script_us = self.script_length_us()?;
+        let session = run.performed_within(&run.plan, usize::MAX, EVENTS_MAX).ok()?;
+        let ended = Playback::of_lesson(session, self.row_context().lang, run.clone());
+        ended.scripted_us.get_or_init(|| Some(script_us));
+        let (from_us, to_us) = ended.scripted_span(0, LANES_LEAD_PERCENT)?;
+        let options = ViewOptions { span: Some((from_us as f64, to_us as f64)), ..ViewOptions::default() };
+        find(&ended.view_input(&options), Past::of(&ended))
     }
 }
 
 /// The first time of a late lesson's axis: shortly before its start or, if all its requests are already under way by then, the
 /// first of those, unless they would take more than half of the axis.
 fn lead_in_us(scenario: &Compiled, script_us: u64) -> u64 {
-    let (workload, start_us) = (&scenario.plan.workload, scenario.lesson.start_us);
-    let usual_us = start_us.saturating_sub(script_us / 10);
-    let asked_us = Vec::from_iter(workload.operations.iter().map(|it| it.at_us).filter(|at_us| *at_us < start_us + script_us));
-    let are_recent = asked_us.iter().all(|at_us| (start_us.saturating_sub(script_us / 4 * 3)..usual_us).contains(at_us));
-    asked_us.into_iter().min().filter(|_| are_recent && workload.generator.is_none()).unwrap_or(usual_us)
+    let workload = &scenario.plan.workload;
+    let start_us = scenario.lesson.start_us;
+    let usual_us = start_us.saturating_sub(script_us / LEAD_IN_DIVISOR);
+    if workload.generator.is_some() {
+        return usual_us;
+    }
+    let recent_us = start_us.saturating_sub(script_us / 4 * 3)..usual_us;
+    let ending_us = start_us + script_us;
+    let mut first_us = usual_us;
+    for request in workload.operations.iter().filter(|request| request.at_us < ending_us) {
+        if !recent_us.contains(&request.at_us) {
+            return usual_us;
+        }
+        first_us = first_us.min(request.at_us);
+    }
+    first_us
 }
 
 /// The time from a lesson's start to its ending. Its two runs share the longer one, unless one would then be too small to read.
@@ -88,29 +141,54 @@ fn scripted_us(scenario: &Compiled) -> Option<u64> {
     if lesson.challenge.is_some() || lesson.exercise.is_some() || lesson.search.is_some() {
         return None;
     }
-    let invited_us = lesson.what_if_end_us().saturating_sub(lesson.start_us);
-    let length = |run: &Compiled| ending_within(run, EVENTS_MAX)?.checked_sub(lesson.start_us).filter(|us| *us > 0);
-    let length = |run: &Compiled| length(run).map(|us| with_timestamps(&run.lesson, us).max(invited_us));
-    match Vec::from_iter(runs(first_of(scenario).as_ref().unwrap_or(scenario)).map(length))[..] {
-        [Some(first), Some(second)] if first >= second / 3 && second >= first / 4 => Some(first.max(second)),
-        [_, second] if lesson.is_fix => second,
-        ref lengths => *lengths.first()?,
+    let built_in = first_of(scenario);
+    let first = built_in.as_ref().unwrap_or(scenario);
+    let first_us = run_length_us(first, lesson);
+    let Some(fix) = &first.lesson.fix else { return first_us };
+    let second_us = run_length_us(&fix.scenario, lesson);
+    if let (Some(first_us), Some(second_us)) = (first_us, second_us)
+        && first_us >= second_us / FIRST_RUN_SHRINK_MAX
+        && second_us >= first_us / SECOND_RUN_SHRINK_MAX
+    {
+        return Some(first_us.max(second_us));
     }
+    if lesson.is_fix { second_us } else { first_us }
+}
+
+/// The length of the axis that one scripted run needs from the lesson's start, with room for the move that the ending invites.
+fn run_length_us(run: &Compiled, lesson: &Lesson) -> Option<u64> {
+    let ending_us = ending_within(run, EVENTS_MAX)?;
+    if ending_us <= lesson.start_us {
+        return None;
+    }
+    let script_us = with_timestamps(&run.lesson, ending_us - lesson.start_us);
+    let invited_us = lesson.what_if_end_us().saturating_sub(lesson.start_us);
+    Some(script_us.max(invited_us))
 }
 
 /// A script's length, extended to the timestamps of a clock that a step sets ahead, because lanes mark them on the axis. A lead of
 /// more than twice the length is ignored.
 fn with_timestamps(lesson: &Lesson, script_us: u64) -> u64 {
-    let leads_us = lesson.steps.iter().filter_map(|step| match step.action {
-        Some(Action::ClockJump { by, .. }) if lesson.view == "lanes" => u64::try_from(by.us).ok(),
-        _ => None,
-    });
-    leads_us.filter(|us| us / 2 <= script_us).fold(script_us, u64::max)
+    if lesson.view != "lanes" {
+        return script_us;
+    }
+    let mut length_us = script_us;
+    for step in &lesson.steps {
+        if let Some(Action::ClockJump { by, .. }) = step.action
+            && let Ok(lead_us) = u64::try_from(by.us)
+            && lead_us / 2 <= script_us
+        {
+            length_us = length_us.max(lead_us);
+        }
+    }
+    length_us
 }
 
 /// The built-in first run of a scenario's lesson, which a second run does not know. `None` if a moved switch has changed the steps.
 fn first_of(scenario: &Compiled) -> Option<Compiled> {
-    library::compiled(&scenario.lesson.id)?.ok().filter(|first| runs(first).any(|run| run.plan == scenario.plan))
+    let first = library::compiled(&scenario.lesson.id)?.ok()?;
+    let is_unchanged = runs(&first).any(|run| run.plan == scenario.plan);
+    if is_unchanged { Some(first) } else { None }
 }
 
 /// A lesson's first run, and its second if it has one.

@@ -1,6 +1,6 @@
 //! Adds the callout of a walkthrough's stop to a finished picture. It is always whole, and hides no label or message.
 
-use super::annotation::{avoid_lines, find, obstacles};
+use super::annotation::{Obstacles, avoid_lines, find, obstacles};
 use crate::drawing::callout::{self, Callout};
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
@@ -106,7 +106,7 @@ fn grid(end: f64) -> impl Iterator<Item = f64> {
 /// An empty sheet on which everything that the picture shows is reserved.
 fn sheet_over(scene: &Scene, subject: Area) -> Sheet {
     let mut sheet = Sheet::new(&ViewOptions::sized(scene.width, scene.height));
-    let (major, minor) = obstacles(scene, subject);
+    let Obstacles { major, minor } = obstacles(scene, subject);
     for area in major.into_iter().chain(minor) {
         sheet.reserve(area);
     }

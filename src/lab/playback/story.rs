@@ -32,41 +32,72 @@ pub struct StoryRow {
 }
 
 /// The latest ending, with what it depends on. Finding it may take a replay, and the page asks in every frame.
-pub(super) type LastEnding = Option<((BranchId, Point, Lang), EndingRow)>;
+pub(super) struct LastEnding {
+    branch: BranchId,
+    end: Point,
+    lang: Lang,
+    row: EndingRow,
+}
+
+/// A lesson's caption that stands in the picture.
+pub(super) struct PictureCaption {
+    pub(super) text: String,
+    /// The id of the shape that it points at.
+    pub(super) subject: String,
+}
 
 impl Playback {
     /// The lesson's progress; `None` in a challenge, in an exercise and without a scenario.
     pub fn story(&mut self) -> Option<StoryRow> {
-        self.scenario.as_ref().filter(|scenario| scenario.lesson.challenge.is_none() && self.exercise().is_none())?;
+        if self.lesson()?.challenge.is_some() || self.exercise().is_some() {
+            return None;
+        }
         self.recognize_retiming();
-        let replaces = self.is_previewing().then(|| self.move_source());
-        let (marks, next) = (self.session.step_marks(), self.session.next_move(replaces));
+        let replaced_branch = if self.is_previewing() { Some(self.move_source()) } else { None };
+        let marks = self.session.step_marks();
+        let next = self.session.next_move(replaced_branch);
         let caption = self.story_caption(marks.len(), next);
-        let view = self.scenario.as_deref()?.lesson.view_at(marks.len()).to_owned();
+        let view = self.lesson()?.view_at(marks.len()).to_owned();
         Some(StoryRow { marks, next, waits: self.session.waits_for_step(), caption, view, ending: self.ending() })
     }
 
+    /// The ending of the current branch; `None` until the lesson is completed there.
     fn ending(&mut self) -> Option<EndingRow> {
-        let (scenario, end, lang) = (self.scenario.as_deref()?, self.session.completed_at()?, self.row_context().lang);
-        let key = (self.session.cursor().branch, end, lang);
-        if self.last_ending.as_ref().is_none_or(|(known, _)| *known != key) {
-            // A file without a condition or switches keeps its explanation under the settings that the page offers with it.
-            let is_kept = !scenario.lesson.has_condition()
-                && scenario.lesson.switches.is_empty()
-                && self.session.findings().ends().all(|(_, end)| end.met)
-                && self.changes().iter().all(|change| change.featured);
-            let explanation = scenario.explanation(&mut self.session).or(is_kept.then_some(Explanation::Lesson));
-            let has_strayed =
-                scenario.has_text_for(&self.session.plan()) && !self.session.is_scripted() && !self.session.is_retimed();
-            let retiming = self.retiming();
-            let reading = Reading::at(&mut self.session, end, lang)?;
-            let mut ending = EndingRow::new(&reading, &scenario.lesson, end, explanation, has_strayed);
-            if let Some(retiming) = retiming {
-                retiming.retell(&mut ending, &reading, &scenario.lesson);
-            }
-            self.last_ending = Some((key, ending));
+        let end = self.session.completed_at()?;
+        let branch = self.session.cursor().branch;
+        let lang = self.row_context().lang;
+        let is_cached =
+            self.last_ending.as_ref().is_some_and(|last| last.branch == branch && last.end == end && last.lang == lang);
+        if !is_cached {
+            let row = self.find_ending(end, lang)?;
+            self.last_ending = Some(LastEnding { branch, end, lang, row });
         }
-        self.last_ending.as_ref().map(|(_, ending)| ending.clone())
+        Some(self.last_ending.as_ref()?.row.clone())
+    }
+
+    /// Measures the run at the lesson's `end`, and chooses the texts that are true of it.
+    fn find_ending(&mut self, end: Point, lang: Lang) -> Option<EndingRow> {
+        let scenario = self.scenario.as_deref()?;
+        let fallback = if self.keeps_explanation(scenario) { Some(Explanation::Lesson) } else { None };
+        let explanation = scenario.explanation(&mut self.session).or(fallback);
+        let has_strayed =
+            scenario.has_text_for(&self.session.plan()) && !self.session.is_scripted() && !self.session.is_retimed();
+        let retiming = self.retiming();
+        let reading = Reading::at(&mut self.session, end, lang)?;
+        let mut ending = EndingRow::new(&reading, &scenario.lesson, end, explanation, has_strayed);
+        if let Some(retiming) = retiming {
+            retiming.retell(&mut ending, &reading, &scenario.lesson);
+        }
+        Some(ending)
+    }
+
+    /// A file without a condition or switches keeps its explanation under the settings that the page offers with it.
+    fn keeps_explanation(&self, scenario: &Compiled) -> bool {
+        if scenario.lesson.has_condition() || !scenario.lesson.switches.is_empty() {
+            return false;
+        }
+        let are_steps_met = self.session.findings().ends().all(|(_, end)| end.met);
+        are_steps_met && self.changes().iter().all(|change| change.featured)
     }
 
     fn story_caption(&self, step: usize, next: NextMove) -> Option<String> {
@@ -80,31 +111,47 @@ impl Playback {
         self.written_caption(scenario, step)
     }
 
+    /// Whether the cursor is at the ending of a lesson that has words for its outcomes.
     fn is_at_outcome(&self, scenario: &Compiled) -> bool {
-        self.session.completed_at() == Some(self.session.point()) && !scenario.lesson.story.written.outcomes.is_empty()
+        self.is_at_ending() && !scenario.lesson.story.written.outcomes.is_empty()
+    }
+
+    /// Whether the cursor is exactly where the lesson was completed.
+    pub(super) fn is_at_ending(&self) -> bool {
+        self.session.completed_at() == Some(self.session.point())
     }
 
     /// The caption after this many steps, if the cursor is at its moment of the scripted run.
     fn written_caption(&self, scenario: &Compiled, step: usize) -> Option<String> {
-        let is_scripted =
-            self.session.findings().turn(step) == Some(self.session.point()) && scenario.is_verified_run(&self.session);
-        let own = scenario.lesson.story.written.captions.get(step).filter(|_| is_scripted)?;
+        let is_at_step = self.session.findings().turn(step) == Some(self.session.point());
+        if !is_at_step || !scenario.is_verified_run(&self.session) {
+            return None;
+        }
+        let template = scenario.lesson.story.written.captions.get(step)?;
         let reading = Reading::here(&self.session, self.row_context().lang);
-        filled_text(&reading, &scenario.lesson, &format!("captions.{}", step + 1), own)
+        filled_text(&reading, &scenario.lesson, &caption_key(step), template)
     }
 
-    /// The caption that the focused run's picture shows, and the id of its subject's shape. There is none during playback.
-    pub(super) fn caption_on_picture(&self) -> Option<(String, String)> {
-        let scenario = self.scenario.as_deref().filter(|scenario| !self.playing && !self.is_at_outcome(scenario))?;
+    /// The caption that the focused run's picture shows. There is none during playback.
+    pub(super) fn caption_on_picture(&self) -> Option<PictureCaption> {
+        let scenario = self.scenario.as_deref()?;
+        if self.playing || self.is_at_outcome(scenario) {
+            return None;
+        }
         let step = self.session.step_marks().len();
         let (run, subject) = split_run(scenario.lesson.story.written.subjects.get(step)?.trim());
-        let text = (run == self.focus() && !subject.is_empty()).then(|| self.written_caption(scenario, step))??;
-        Some((text, self.subject_id(subject)))
+        if run != self.focus() || subject.is_empty() {
+            return None;
+        }
+        Some(PictureCaption { text: self.written_caption(scenario, step)?, subject: self.subject_id(subject) })
     }
 
     /// The id of the shape that a caption's `about` names.
     pub(super) fn subject_id(&self, about: &str) -> String {
-        node_named(about, self.session.run()).map_or_else(|| about.to_owned(), |node| Selectable::Node(node).id())
+        match node_named(about, self.session.run()) {
+            Some(node) => Selectable::Node(node).id(),
+            None => about.to_owned(),
+        }
     }
 
     /// Sets whether playing and stepping stop when they arrive where a step's action is due. They do not by default.
@@ -121,12 +168,25 @@ impl Playback {
     /// The run of `scenario` with one switch moved, and with as many steps performed as the reader has begun here. `None` if there
     /// are no steps, or if the reader has taken other actions, which only a replay at their old times keeps.
     pub fn switched(&self, scenario: &Compiled, switch: usize, option: usize) -> Option<Session> {
-        let (found, over) = (self.session.findings(), self.session.step_marks().len());
         if scenario.lesson.steps.is_empty() || self.session.is_improvised() || self.session.is_mistimed() {
             return None;
         }
         let plan = scenario.switched(self.session.plan(), switch, option)?;
-        let begun = if self.session.completed_at().is_some() { usize::MAX } else { over + found.acted_in_turn(over).min(1) };
-        scenario.clone().for_plan(&plan).performed(&plan, begun).ok()
+        scenario.clone().for_plan(&plan).performed(&plan, self.steps_begun()).ok()
     }
+
+    /// The number of steps that are over or in which the reader has acted; `usize::MAX` once the lesson is completed.
+    fn steps_begun(&self) -> usize {
+        if self.session.completed_at().is_some() {
+            return usize::MAX;
+        }
+        let over = self.session.step_marks().len();
+        let has_begun_next = self.session.findings().acted_in_turn(over) > 0;
+        over + usize::from(has_begun_next)
+    }
+}
+
+/// The key of the translations of a lesson's caption with this index.
+pub(super) fn caption_key(index: usize) -> String {
+    format!("captions.{}", index + 1)
 }

@@ -2,7 +2,6 @@
 
 use super::Playback;
 use crate::base::RunSide;
-use crate::contract::verdict::Verdict;
 use crate::sim::plan::Action;
 use crate::systems::controls::Overlay;
 use crate::timeline::spans::{Condition, Span};
@@ -13,6 +12,8 @@ use serde::Serialize;
 
 /// The changes of a curve that are kept on either side of the cursor. The others are folded into as many again.
 const CURVE_POINTS: usize = 400;
+/// The number of hues that epochs take in turn.
+const HUES: u64 = 4;
 
 /// The time bar of the current branch, as far as it has been played.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
@@ -63,43 +64,63 @@ pub struct ShortMarkRow {
 impl Playback {
     /// The contents of the time bar.
     pub fn time_bar(&self) -> TimeBarRow {
-        let (spans, marks) = (self.session.spans(), self.session.marks());
-        let partitions = || self.session.spans_of(RunSide::First).iter().filter(|span| span.condition == Condition::Partition);
-        let edges: Vec<u64> =
-            partitions().flat_map(|span| [Some(span.from), span.to]).flatten().map(|edge| edge.position).collect();
-        let others =
-            marks.iter().filter(|mark| mark.shape == MarkShape::Violation || edges.binary_search(&mark.position).is_err());
-        let mut labeled: Vec<ShortMarkRow> = others.filter_map(|mark| self.short_mark(mark)).collect();
-        // Violations in the same event share a mark.
-        labeled.dedup();
-        if self.is_recording() {
-            labeled.retain(|mark| mark.shape != "violation");
-            for (at_us, _, verdict) in self.anomalies() {
-                let label = words::violated_properties(self.row_context().lang, &[verdict.property]);
-                labeled.insert(
-                    labeled.partition_point(|mark| mark.at_us <= at_us),
-                    ShortMarkRow { at_us, shape: "violation", label },
-                );
-            }
-        }
-        if let Some((_, Verdict { property, witness: Some(witness), .. })) = self.backdated_violation() {
-            let (at_us, label) = (witness.at_us, words::violated_properties(self.row_context().lang, &[property]));
-            labeled.retain(|mark| mark.label != label);
-            labeled
-                .insert(labeled.partition_point(|mark| mark.at_us <= at_us), ShortMarkRow { at_us, shape: "violation", label });
-        }
-        if let Some(at_us) = self.session.difference().map(|difference| difference.at_us) {
-            let label = words::word(self.row_context().lang, "pair.first-difference").to_owned();
-            labeled
-                .insert(labeled.partition_point(|mark| mark.at_us <= at_us), ShortMarkRow { at_us, shape: "difference", label });
-        }
+        let marks = self.session.marks();
         TimeBarRow {
-            roles: spans.iter().filter_map(|span| self.role_span(span)).collect(),
-            partitions: partitions().map(|span| (span.from.at_us, span.to.map(|to| to.at_us))).collect(),
+            roles: self.session.spans().iter().filter_map(|span| self.role_span(span)).collect(),
+            partitions: self.partition_spans().map(|span| (span.from.at_us, span.to.map(|to| to.at_us))).collect(),
             commits_us: marks.iter().filter(|mark| mark.shape == MarkShape::Commit).map(|mark| mark.at_us).collect(),
-            marks: labeled,
+            marks: self.short_marks(&marks),
             overlay: self.overlay(),
         }
+    }
+
+    /// The periods in which the network is partitioned, oldest first.
+    fn partition_spans(&self) -> impl Iterator<Item = &Span> {
+        self.session.spans_of(RunSide::First).iter().filter(|span| span.condition == Condition::Partition)
+    }
+
+    /// The time bar's labeled marks. A violation that was found only at the end of a recording or a test stands at its evidence.
+    fn short_marks(&self, marks: &[Mark]) -> Vec<ShortMarkRow> {
+        let lang = self.row_context().lang;
+        let mut rows = self.marks_beside_partitions(marks);
+        if self.is_recording() {
+            rows.retain(|row| row.shape != "violation");
+            for anomaly in self.anomalies() {
+                let label = words::violated_properties(lang, &[anomaly.verdict.property]);
+                insert_by_time(&mut rows, ShortMarkRow { at_us: anomaly.at_us, shape: "violation", label });
+            }
+        }
+        if let Some(backdated) = self.backdated_violation() {
+            let label = words::violated_properties(lang, &[backdated.verdict.property]);
+            rows.retain(|row| row.label != label);
+            insert_by_time(&mut rows, ShortMarkRow { at_us: backdated.at_us, shape: "violation", label });
+        }
+        if let Some(difference) = self.session.difference() {
+            let label = words::word(lang, "pair.first-difference").to_owned();
+            insert_by_time(&mut rows, ShortMarkRow { at_us: difference.at_us, shape: "difference", label });
+        }
+        rows
+    }
+
+    /// Labels the marks, except for the starts and ends of partitions, which the time bar shows as periods.
+    fn marks_beside_partitions(&self, marks: &[Mark]) -> Vec<ShortMarkRow> {
+        let mut edges = Vec::new();
+        for span in self.partition_spans() {
+            edges.push(span.from.position);
+            if let Some(end) = span.to {
+                edges.push(end.position);
+            }
+        }
+        let mut rows = Vec::new();
+        for mark in marks {
+            let is_edge = mark.shape != MarkShape::Violation && edges.binary_search(&mark.position).is_ok();
+            if !is_edge && let Some(row) = self.short_mark(mark) {
+                rows.push(row);
+            }
+        }
+        // Violations in the same event share a mark.
+        rows.dedup();
+        rows
     }
 
     fn overlay(&self) -> Option<Overlay> {
@@ -107,61 +128,97 @@ impl Playback {
         Some(Overlay { curve: thinned(&overlay.curve, self.session.run().now_us()), ..overlay })
     }
 
+    /// The row of a period in which a node has a role; `None` for other periods.
     fn role_span(&self, span: &Span) -> Option<RoleSpanRow> {
         let Condition::Role { node, key, epoch } = span.condition else { return None };
         let RowContext { lang, names } = *self.row_context();
-        let (name, role) = (words::node_name(lang, node, names.nodes), words::word(lang, key));
+        let name = self.display_name(node);
+        let role = words::word(lang, key);
         let labels = match epoch.map(|n| words::epoch(lang, names.system, n)) {
             Some(epoch) => vec![format!("{name}, {role}, {epoch}"), format!("{name}, {epoch}"), name],
             None => vec![format!("{name}, {role}"), name],
         };
-        let turn = epoch.map_or(u64::from(node.0.saturating_sub(names.cluster.servers)), |epoch| epoch.wrapping_sub(1));
-        let hue = if epoch == Some(0) { 0 } else { (turn % 4) as u8 + 1 };
+        let hue = match epoch {
+            Some(0) => 0,
+            Some(epoch) => nth_hue(epoch - 1),
+            // A lock holder has no epoch, so its number among the clients decides.
+            None => nth_hue(u64::from(node.0.saturating_sub(names.cluster.servers))),
+        };
         Some(RoleSpanRow { from_us: span.from.at_us, to_us: span.to.map(|to| to.at_us), hue, labels })
     }
 
+    /// Labels the mark of a user's action, a fault or a violation; `None` for all others.
     fn short_mark(&self, mark: &Mark) -> Option<ShortMarkRow> {
-        let lang = &self.row_context().lang;
-        let title = |action: Action| self.action_title(&action);
         let (shape, label) = match mark.shape {
             MarkShape::Epoch | MarkShape::Commit => return None,
-            MarkShape::Intervention => ("intervention", title(self.action_of(&mark.event)?)),
-            MarkShape::Fault => match self.action_of(&mark.event)? {
-                // A scenario's requests and its choice of the next event are not faults.
-                Action::Request { .. } | Action::Choose(_) => return None,
-                Action::System { verb, .. } if self.session.run().info().verbs.contains(&&*verb) => return None,
-                action => ("fault", title(action)),
-            },
-            MarkShape::Violation => {
-                let here = self.session.violated().iter().filter(|(_, position)| *position == mark.position);
-                let incidental = self.scenario.as_ref().map(|scenario| scenario.lesson.incidental()).unwrap_or_default();
-                let properties: Vec<&str> = here.map(|(property, _)| *property).filter(|it| !incidental.contains(it)).collect();
-                if properties.is_empty() {
-                    return None;
-                }
-                ("violation", self.attributed(&mark.event, "", words::violated_properties(*lang, &properties)))
-            }
+            MarkShape::Intervention => ("intervention", self.action_title(&self.action_of(&mark.event)?)),
+            MarkShape::Fault => ("fault", self.fault_label(mark)?),
+            MarkShape::Violation => ("violation", self.violation_label(mark)?),
         };
         Some(ShortMarkRow { at_us: mark.at_us, shape, label })
     }
+
+    /// The title of a planned action. A scenario's requests and its choice of the next event are not faults, and get none.
+    fn fault_label(&self, mark: &Mark) -> Option<String> {
+        match self.action_of(&mark.event)? {
+            Action::Request { .. } | Action::Choose(_) => None,
+            Action::System { verb, .. } if self.session.run().info().verbs.contains(&&*verb) => None,
+            action => Some(self.action_title(&action)),
+        }
+    }
+
+    /// Names the properties that a mark's event violated; `None` if all are incidental to the lesson.
+    fn violation_label(&self, mark: &Mark) -> Option<String> {
+        let incidental = self.lesson().map(|lesson| lesson.incidental()).unwrap_or_default();
+        let mut properties = Vec::new();
+        for &(property, position) in self.session.violated() {
+            if position == mark.position && !incidental.contains(&property) {
+                properties.push(property);
+            }
+        }
+        if properties.is_empty() {
+            return None;
+        }
+        let label = words::violated_properties(self.row_context().lang, &properties);
+        Some(self.attributed(&mark.event, "", label))
+    }
+}
+
+/// The hues are numbered from 1, and repeat.
+fn nth_hue(n: u64) -> u8 {
+    (n % HUES) as u8 + 1
+}
+
+/// Inserts a mark after all that are not later.
+fn insert_by_time(rows: &mut Vec<ShortMarkRow>, row: ShortMarkRow) {
+    let index = rows.partition_point(|other| other.at_us <= row.at_us);
+    rows.insert(index, row);
 }
 
 /// A curve with all its changes near the cursor, and only the peaks of those farther away.
 fn thinned(curve: &[(u64, u32)], cursor_us: u64) -> Vec<(u64, u32)> {
     let here = curve.partition_point(|(at_us, _)| *at_us <= cursor_us);
-    let (from, to) = (here.saturating_sub(CURVE_POINTS), (here + CURVE_POINTS).min(curve.len()));
+    let from = here.saturating_sub(CURVE_POINTS);
+    let to = (here + CURVE_POINTS).min(curve.len());
     let mut points = Vec::new();
-    for (part, size) in
-        [(&curve[..from], from.div_ceil(CURVE_POINTS)), (&curve[from..to], 1), (&curve[to..], curve.len() / CURVE_POINTS)]
-    {
-        for chunk in part.chunks(size.max(1)) {
-            let peak = chunk.iter().map(|(_, value)| *value).max().unwrap_or(0);
-            points.push((chunk[0].0, peak));
-            // The last value may last long, so the peak must not stand for it.
-            points.extend(chunk.last().filter(|(_, value)| *value != peak));
+    add_peaks(&mut points, &curve[..from], from.div_ceil(CURVE_POINTS));
+    points.extend_from_slice(&curve[from..to]);
+    add_peaks(&mut points, &curve[to..], curve.len() / CURVE_POINTS);
+    points
+}
+
+/// Adds the highest value of each chunk of a curve, at the chunk's first time.
+fn add_peaks(points: &mut Vec<(u64, u32)>, curve: &[(u64, u32)], chunk_size: usize) {
+    for chunk in curve.chunks(chunk_size.max(1)) {
+        let (first_us, _) = chunk[0];
+        let peak = chunk.iter().map(|(_, value)| *value).max().unwrap_or(0);
+        points.push((first_us, peak));
+        // The last value may last long, so the peak must not stand for it.
+        let (last_us, last_value) = chunk[chunk.len() - 1];
+        if last_value != peak {
+            points.push((last_us, last_value));
         }
     }
-    points
 }
 
 #[cfg(test)]

@@ -1,5 +1,6 @@
 //! A walkthrough at the cursor: its current stop, the way to any other, and the picture with the stop's callout.
 
+use super::story::caption_key;
 use super::{Playback, stop_callout};
 use crate::drawing::callout::Callout;
 use crate::drawing::layout::{Naming, ViewOptions};
@@ -56,7 +57,10 @@ impl Playback {
     /// branch. Returns false if there is no such stop, or the plan is not the walkthrough's.
     pub fn go_to_stop(&mut self, stop: usize) -> Result<bool, Error> {
         let Some((scenario, route)) = self.scripted_route() else { return Ok(false) };
-        let Some(&target) = route.stops.get(stop).filter(|_| scenario.has_plan_of(&self.session)) else { return Ok(false) };
+        let Some(&target) = route.stops.get(stop) else { return Ok(false) };
+        if !scenario.has_plan_of(&self.session) {
+            return Ok(false);
+        }
         let route = route.clone();
         self.halt();
         self.playing = false;
@@ -103,7 +107,9 @@ impl Playback {
     fn stop_text(&self, scenario: &Compiled, stop: usize) -> Option<String> {
         let story = &scenario.lesson.story.written;
         let reading = Reading::here(&self.session, self.row_context().lang);
-        if !story.claims.get(stop).is_none_or(|claim| reading.holds(claim)) {
+        if let Some(claim) = story.claims.get(stop)
+            && !reading.holds(claim)
+        {
             return None;
         }
         filled_text(&reading, &scenario.lesson, &caption_key(stop), story.captions.get(stop)?)
@@ -115,8 +121,9 @@ impl Playback {
         let mut options = ViewOptions { callout_elsewhere: true, ..options.clone() };
         // A small stage keeps its band between the stops, so that the picture does not jump.
         let lasting_band = if stop_callout::is_small(&options) { self.tallest_band(scenario, options.width) } else { 0.0 };
-        let Some(text) = place.text.as_deref().filter(|_| !self.playing && options.draft.is_none()) else {
-            return self.scene_above(lasting_band, view, &options);
+        let text = match &place.text {
+            Some(text) if !self.playing && options.draft.is_none() => text,
+            _ => return self.scene_above(lasting_band, view, &options),
         };
         if options.naming == Naming::None {
             options.naming = Naming::Ids;
@@ -154,8 +161,4 @@ impl Playback {
         scene.height = options.height;
         Some(scene)
     }
-}
-
-fn caption_key(stop: usize) -> String {
-    format!("captions.{}", stop + 1)
 }
