@@ -28,48 +28,86 @@ fn mean(cost: &Cost, total: u64) -> u64 {
 
 /// The most frequent kinds in the protocol's order, each with its mean.
 fn kinds(cost: &Cost) -> Vec<(usize, u64)> {
-    let totals = || cost.by_kind.iter().copied().enumerate().filter(|(_, total)| *total > 0);
-    let frequent = totals().filter(|(kind, total)| totals().filter(|(other, its)| (its, kind) > (total, other)).count() < BARS);
-    frequent.map(|(kind, total)| (kind, mean(cost, total))).collect()
+    let mut frequent = Vec::new();
+    for (kind, &total) in cost.by_kind.iter().enumerate() {
+        // Of two equally frequent kinds, the earlier one ranks higher.
+        let earlier_ahead = cost.by_kind[..kind].iter().filter(|other| **other >= total).count();
+        let later_ahead = cost.by_kind[kind + 1..].iter().filter(|other| **other > total).count();
+        if total > 0 && earlier_ahead + later_ahead < BARS {
+            frequent.push((kind, mean(cost, total)));
+        }
+    }
+    frequent
 }
 
-/// Draws the card of the first of two runs. The bars of both have one scale.
+/// The mean wait for a decision in words, or that there is none yet.
+fn decision_time(frame: &Frame<'_>, cost: &Cost) -> String {
+    match (cost.waited_us + cost.decisions / 2).checked_div(cost.decisions) {
+        Some(mean_us) => frame.say("cost.time", &[("time", &frame.duration(mean_us))]),
+        None => frame.word("cost.undecided"),
+    }
+}
+
+/// Draws the card of the first of two runs: its messages per decision at the left, and their kinds above the wait at the right.
 pub(super) fn draw(labels: &mut Labels, frame: &Frame<'_>, [own, rival]: [&Cost; 2], top: f64) {
-    let area = Area { left: 0.0, top, width: frame.options.width, height: height(frame.options) }.inset(3.0);
-    let (left, right) = area.inset(area.height / 16.0).split_left(area.width * 0.44);
-    let (sheet, size) = (&mut labels.sheet, (area.height / 8.0).floor().min(16.0));
+    const MARGIN: f64 = 3.0;
+    const NUMBER_SHARE: f64 = 0.44;
+    const COLUMN_GAP: f64 = 8.0;
+    const UNIT_HEIGHT: f64 = 18.0;
+    const BAR_HEIGHT_MIN: f64 = 15.0;
     let count = render::thousandths(frame.lang(), mean(own, own.for_requests));
     let unit = frame.word(if own.decisions == 0 { "cost.so-far" } else { "cost.messages" });
-    let time = (own.waited_us + own.decisions / 2).checked_div(own.decisions);
-    let time = time.map_or_else(|| frame.word("cost.undecided"), |us| frame.say("cost.time", &[("time", &frame.duration(us))]));
+    let time = decision_time(frame, own);
+
+    let area = Area { left: 0.0, top, width: frame.options.width, height: height(frame.options) }.inset(MARGIN);
+    let padding = area.height / 16.0;
+    let (left, rest) = area.inset(padding).split_left(area.width * NUMBER_SHARE);
+    let (_, right) = rest.split_left(COLUMN_GAP);
+    let first_row = Area { height: right.height / (BARS + 1) as f64, ..right };
+    let font = (area.height / 8.0).floor().min(16.0);
+    let number_font = ((left.height - UNIT_HEIGHT) / 1.25).floor();
+    let number = Label::new(&count, number_font, Role::Ink).bold().within(left.width * 0.9);
+
+    let sheet = &mut labels.sheet;
     sheet.panel(area, Fill::Solid(Role::Raised));
     sheet.describe(area, || "figure".to_owned(), || format!("{count} {unit}. {time}."));
-    let number = Label::new(&count, ((left.height - 18.0) / 1.25).floor(), Role::Ink).bold().within(left.width * 0.9);
-    sheet.write(&number.line(&unit, size, Role::Ink).flowed(left.width), left.middle(), Anchor::Middle);
-
-    let longest = [own, rival].into_iter().flat_map(kinds).map(|(_, mean)| mean).fold(1, u64::max);
-    let height = right.height / (BARS + 1) as f64;
-    let row = |n: usize| Area { top: right.top + height * n as f64, height, ..right.split_left(8.0).1 };
-    let mut write = |label: Label, row: Area| sheet.write(&label, Point::new(row.left + 4.0, row.middle().y), Anchor::Start);
-    write(Label::first_within([Label::new(time, size, Role::Ink).bold()], row(BARS).width - 4.0), row(BARS));
-    for (n, (kind, mean)) in kinds(own).into_iter().enumerate().filter(|_| height >= 15.0) {
-        let name = render::message_kind(frame.lang(), &frame.names, kind);
-        let label = Label::new(format!("{} × {name}", render::thousandths(frame.lang(), mean)), size, Role::Ink);
-        draw_bar(sheet, label, mean as f64 / longest as f64, row(n));
+    sheet.write(&number.line(&unit, font, Role::Ink).flowed(left.width), left.middle(), Anchor::Middle);
+    write_row(sheet, Label::new(time, font, Role::Ink).bold(), nth_row(first_row, BARS));
+    if first_row.height >= BAR_HEIGHT_MIN {
+        draw_bars(sheet, frame, [own, rival], first_row, font);
     }
     labels.protect(area);
 }
 
-fn draw_bar(sheet: &mut Sheet, label: Label, share: f64, row: Area) {
-    let bar = Area { width: row.width * share, ..row.inset(1.0) };
-    sheet.push(rounded(bar, 3.0).filled(Role::epoch(1)).faded(0.25));
-    sheet.write(&Label::first_within([label], row.width - 4.0), Point::new(row.left + 4.0, row.middle().y), Anchor::Start);
+/// Draws a bar for each frequent kind of message. The bars of both runs have one scale, so that they compare.
+fn draw_bars(sheet: &mut Sheet, frame: &Frame<'_>, [own, rival]: [&Cost; 2], first_row: Area, font: f64) {
+    let longest = [own, rival].into_iter().flat_map(kinds).map(|(_, mean)| mean).fold(1, u64::max);
+    for (n, (kind, mean)) in kinds(own).into_iter().enumerate() {
+        let row = nth_row(first_row, n);
+        let share = mean as f64 / longest as f64;
+        let bar = Area { width: row.width * share, ..row.inset(1.0) };
+        sheet.push(rounded(bar, 3.0).filled(Role::epoch(1)).faded(0.25));
+        let count = render::thousandths(frame.lang(), mean);
+        let name = render::message_kind(frame.lang(), &frame.names, kind);
+        write_row(sheet, Label::new(format!("{count} × {name}"), font, Role::Ink), row);
+    }
+}
+
+fn nth_row(first: Area, n: usize) -> Area {
+    Area { top: first.top + first.height * n as f64, ..first }
+}
+
+/// Writes a label at the start of a row, if it fits.
+fn write_row(sheet: &mut Sheet, label: Label, row: Area) {
+    const INDENT: f64 = 4.0;
+    let label = Label::first_within([label], row.width - INDENT);
+    sheet.write(&label, Point::new(row.left + INDENT, row.middle().y), Anchor::Start);
 }
 
 /// Draws the links that have carried the counted messages, except those between the sides of a partition.
 pub(super) fn draw_links(sheet: &mut Sheet, frame: &Frame<'_>, cost: &Cost) {
     let center = |node: NodeId| frame.placements[node.index()].center;
-    let links = cost.links().filter(|(a, b)| frame.panel(*a).side == frame.panel(*b).side);
+    let links = cost.links().filter(|(a, b)| !frame.are_apart(*a, *b));
     let lines = Vec::from_iter(links.map(|(a, b)| (center(a), center(b))));
     if !lines.is_empty() {
         let width = (20.0 / f64::from(frame.cluster().servers)).min(2.5);

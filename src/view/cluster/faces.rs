@@ -4,6 +4,7 @@ use super::frame::Frame;
 use super::{link, node, traitor};
 use crate::base::NodeId;
 use crate::contract::inspect::{Fill as RoleFill, NodeStatus};
+use crate::contract::run::Run;
 use crate::contract::stored::{Item, Stored};
 use crate::drawing::arrangement::Notes;
 use crate::drawing::card::Card;
@@ -18,7 +19,11 @@ use crate::drawing::sheet::Sheet;
 use crate::words::{self, render};
 
 /// The font sizes of a value, best first.
-const SIZES: [f64; 5] = [36.0, 28.0, 22.0, 17.0, 13.0];
+const SIZES: [f64; 5] = [36.0, 28.0, MEDIUM, 17.0, SMALLEST];
+const MEDIUM: f64 = 22.0;
+const SMALLEST: f64 = 13.0;
+/// The font size of a card's other lines, as a share of its value's.
+const SMALL_PRINT: f64 = 0.4;
 /// The greatest number of servers that leaves room for the cards.
 const SERVERS_MAX: u16 = 9;
 
@@ -33,31 +38,44 @@ struct Face {
     number: u8,
     leads: bool,
     item: Option<Item>,
-    /// The servers that hear it, each with its own value.
-    audience: Vec<(NodeId, Option<Item>)>,
+    audience: Vec<Listener>,
+}
+
+/// An honest server that hears a face.
+struct Listener {
+    id: NodeId,
+    /// Its own value.
+    item: Option<Item>,
+}
+
+/// A card that belongs to a node.
+struct NodeCard {
+    node: NodeId,
+    card: Card,
+    /// The side of the node that it prefers: -1 for the left, 1 for the right.
+    side: f64,
 }
 
 impl Faces {
     /// `None` unless a replicated log has exactly one traitor, which is up and has two faces.
     pub(super) fn of(frame: &Frame<'_>) -> Option<Faces> {
-        let run = frame.run.filter(|run| super::has_log(*run) && frame.cluster().servers <= SERVERS_MAX)?;
+        let run = frame.run?;
         let [traitor] = &frame.traitors[..] else { return None };
-        let views = [frame.nodes.get(traitor.node.index()).filter(|view| !node::is_down(view))?, traitor.second_face.as_ref()?];
-        let stores = [&run.stored(traitor.node), &traitor.second_stored];
-        let newest = |stored: &Stored, like: &Item| stored.items.iter().rfind(|item| item.key == like.key).cloned();
-        let items = || stores.iter().flat_map(|stored| &stored.items);
-        let subject = items().find(|item| newest(stores[0], item) != newest(stores[1], item)).or_else(|| items().next());
-        let face = |number: u8| {
-            let hears = |id: &NodeId| *id != traitor.node && traitor::heard_face(frame, *id) == Some((traitor.node, number));
-            let servers = (0..frame.cluster().servers).map(NodeId).filter(hears);
-            Face {
+        let first_view = frame.nodes.get(traitor.node.index())?;
+        let second_view = traitor.second_face.as_ref()?;
+        if !super::has_log(run) || frame.cluster().servers > SERVERS_MAX || node::is_down(first_view) {
+            return None;
+        }
+        let first_stored = run.stored(traitor.node);
+        let subject = disputed_item(&first_stored, &traitor.second_stored);
+        let faces =
+            [(1, first_view, &first_stored), (2, second_view, &traitor.second_stored)].map(|(number, view, stored)| Face {
                 number,
-                leads: views[usize::from(number - 1)].role.fill == RoleFill::Solid,
-                item: subject.and_then(|like| newest(stores[usize::from(number - 1)], like)),
-                audience: servers.map(|id| (id, subject.and_then(|like| newest(&run.stored(id), like)))).collect(),
-            }
-        };
-        Some(Faces { traitor: traitor.node, faces: [1, 2].map(face) })
+                leads: view.role.fill == RoleFill::Solid,
+                item: subject.and_then(|subject| newest_version(stored, subject).cloned()),
+                audience: audience(frame, run, traitor.node, number, subject),
+            });
+        Some(Faces { traitor: traitor.node, faces })
     }
 
     /// The faces in sentences for screen readers, each after a space.
@@ -70,7 +88,7 @@ impl Faces {
         let mut sheet = Sheet::new(frame.options);
         for (face, side) in self.faces.iter().zip(traitor::face_sides(frame, self.traitor)) {
             let Some(item) = &face.item else { continue };
-            let chip = Chip::new(item_text(frame, item).replace(" = ", "="), Fill::Solid(traitor::face_hue(face.number)), 16.0);
+            let chip = Chip::new(item_text(frame, item, "="), Fill::Solid(traitor::face_hue(face.number)), 16.0);
             chip.draw(&mut sheet, Point::new(side, 0.0), if side < 0.0 { Anchor::End } else { Anchor::Start });
         }
         sheet.finish(String::new()).shapes
@@ -83,16 +101,8 @@ impl Faces {
         }
         self.draw_arrows(sheet, frame);
         self.draw_disagreement(labels, frame);
-        let sides = traitor::face_sides(frame, self.traitor);
-        let own = |size| [0, 1].map(|n| (self.traitor, self.faces[n].card(frame, size), sides[n])).into();
-        let honest = |size| {
-            let card = |(face, id, item): (&Face, NodeId, &Item)| {
-                let side = if frame.notes[id.index()] == Notes::Right { 1.0 } else { -1.0 };
-                (id, stored_card(frame, face, item, size), side)
-            };
-            self.values(frame).map(card).collect()
-        };
-        let mut shown = [draw_largest(labels, frame, &own), draw_largest(labels, frame, &honest)].concat();
+        let mut shown = draw_largest(labels, frame, &|size| self.face_cards(frame, size));
+        shown.extend(draw_largest(labels, frame, &|size| self.listener_cards(frame, size)));
         shown.retain(|id| frame.nodes[id.index()].status == NodeStatus::Running);
         shown
     }
@@ -101,17 +111,48 @@ impl Faces {
     fn draw_arrows(&self, sheet: &mut Sheet, frame: &Frame<'_>) {
         let is_healthy = |id: NodeId| !frame.links.iter().any(|link| (link.from, link.to) == (self.traitor, id));
         for face in self.faces.iter().filter(|face| face.leads) {
-            for (id, _) in face.audience.iter().filter(|(id, _)| is_healthy(*id)) {
-                let (from, to) = link::ends(frame, self.traitor, *id, 0.0);
+            for listener in face.audience.iter().filter(|listener| is_healthy(listener.id)) {
+                let (from, to) = link::ends(frame, self.traitor, listener.id, 0.0);
                 sheet.arrow(from, to.towards(from, 0.06), traitor::face_hue(face.number), 3.0, Head::Filled);
             }
         }
     }
 
-    /// The values of the honest servers that are running.
-    fn values<'a>(&'a self, frame: &'a Frame<'_>) -> impl Iterator<Item = (&'a Face, NodeId, &'a Item)> {
-        let of = |face: &'a Face| face.audience.iter().filter_map(move |(id, item)| Some((face, *id, item.as_ref()?)));
-        self.faces.iter().flat_map(of).filter(|(_, id, _)| frame.nodes[id.index()].status == NodeStatus::Running)
+    /// The traitor's two cards, each on the side of the servers that hear that face.
+    fn face_cards(&self, frame: &Frame<'_>, size: f64) -> Vec<NodeCard> {
+        let mut cards = Vec::new();
+        for (face, side) in self.faces.iter().zip(traitor::face_sides(frame, self.traitor)) {
+            cards.push(NodeCard { node: self.traitor, card: face.card(frame, size), side });
+        }
+        cards
+    }
+
+    /// A card for each honest server that is running and has a value, on the side of its notes.
+    fn listener_cards(&self, frame: &Frame<'_>, size: f64) -> Vec<NodeCard> {
+        let mut cards = Vec::new();
+        for face in &self.faces {
+            for listener in &face.audience {
+                let Some(item) = listener.shown_item(frame) else { continue };
+                let side = if frame.notes[listener.id.index()] == Notes::Right { 1.0 } else { -1.0 };
+                cards.push(NodeCard { node: listener.id, card: stored_card(frame, face, item, size), side });
+            }
+        }
+        cards
+    }
+
+    /// The points halfway between two servers that hear different faces and have committed different values.
+    fn disagreements(&self, frame: &Frame<'_>) -> Vec<Point> {
+        let [first_face, second_face] = &self.faces;
+        let mut middles = Vec::new();
+        for one in &first_face.audience {
+            let Some(item) = one.committed_item(frame) else { continue };
+            for other in &second_face.audience {
+                if other.committed_item(frame).is_some_and(|other_item| other_item != item) {
+                    middles.push(frame.placement(one.id).center.towards(frame.placement(other.id).center, 0.5));
+                }
+            }
+        }
+        middles
     }
 
     /// Marks two honest servers with different committed values. Without a violation, one of them is merely behind.
@@ -119,60 +160,81 @@ impl Faces {
         if frame.run.is_none_or(|run| run.fallen() == 0) {
             return;
         }
-        let committed = |number| self.values(frame).filter(move |(face, _, item)| face.number == number && !item.pending);
-        let center = |id: NodeId| frame.placements[id.index()].center;
-        let mut middles = Vec::new();
-        for (_, a, first) in committed(1) {
-            middles
-                .extend(committed(2).filter(|(.., second)| *second != first).map(|(_, b, _)| center(a).towards(center(b), 0.5)));
+        let middles = self.disagreements(frame);
+        for size in sizes(frame) {
+            let sign = Label::new("≠", size, Role::Violated).bold();
+            let caption = Label::new(frame.word("faces.disagree"), size * SMALL_PRINT, Role::Violated).bold();
+            let card = Card { lines: vec![caption], ..Card::new(Fill::Tinted(Role::Violated), sign) };
+            if let Some(area) = labels.sheet.room.clearest(card.size(), &middles) {
+                card.draw(&mut labels.sheet, area, Anchor::Middle);
+                labels.protect(area);
+                return;
+            }
         }
-        let card = |size: f64| Card {
-            lines: vec![Label::new(frame.word("faces.disagree"), size * 0.4, Role::Violated).bold()],
-            ..Card::new(Fill::Tinted(Role::Violated), Label::new("≠", size, Role::Violated).bold())
-        };
-        let placed = |card: Card| Some((labels.sheet.room.clearest(card.size(), &middles)?, card));
-        if let Some((area, card)) = sizes(frame).map(card).find_map(placed) {
-            card.draw(&mut labels.sheet, area, Anchor::Middle);
-            labels.protect(area);
-        }
+    }
+}
+
+impl Listener {
+    /// The server's value, while it is running.
+    fn shown_item(&self, frame: &Frame<'_>) -> Option<&Item> {
+        if frame.nodes[self.id.index()].status == NodeStatus::Running { self.item.as_ref() } else { None }
+    }
+
+    fn committed_item(&self, frame: &Frame<'_>) -> Option<&Item> {
+        self.shown_item(frame).filter(|item| !item.pending)
     }
 }
 
 impl Face {
     fn title(&self, frame: &Frame<'_>) -> String {
-        let servers = Vec::from_iter(self.audience.iter().map(|(id, _)| *id));
+        let servers = Vec::from_iter(self.audience.iter().map(|listener| listener.id));
         let key = match servers.len() {
             1..=3 if self.leads => "faces.tells",
             4.. if self.leads => "faces.tells-many",
             _ => "faces.stores",
         };
-        let (nodes, count) = (render::nodes(frame.lang(), &servers, frame.names.nodes), servers.len().to_string());
+        let nodes = render::nodes(frame.lang(), &servers, frame.names.nodes);
+        let count = servers.len().to_string();
         frame.say(key, &[("n", &self.number.to_string()), ("nodes", &nodes), ("count", &count)])
     }
 
     fn value(&self, frame: &Frame<'_>) -> String {
-        self.item.as_ref().map_or_else(|| frame.word("faces.nothing"), |item| item_text(frame, item))
+        self.item.as_ref().map_or_else(|| frame.word("faces.nothing"), |item| item_text(frame, item, " = "))
     }
 
     /// The size of its group among the running voters, once it has a value to commit. A joint configuration has no single majority.
     fn majority(&self, frame: &Frame<'_>) -> Option<String> {
         let is_joint = frame.members.as_ref().is_some_and(|members| !members.old_voters.is_empty());
-        let run = frame.run.filter(|_| self.leads && self.item.is_some() && !is_joint)?;
-        let voters = || frame.nodes.iter().filter(|node| run.is_voter(node.id));
-        let is_own = |id| frame.traitor(id).is_some() || self.audience.iter().any(|(hearer, _)| *hearer == id);
-        let (n, all) = (voters().filter(|node| is_own(node.id) && node.status == NodeStatus::Running).count(), voters().count());
-        let key = if 2 * n > all { "faces.majority" } else { "faces.minority" };
-        Some(frame.say(key, &[("n", &n.to_string()), ("all", &all.to_string())]))
+        if !self.leads || self.item.is_none() || is_joint {
+            return None;
+        }
+        let run = frame.run?;
+        let mut voters: usize = 0;
+        let mut supporters: usize = 0;
+        for voter in frame.nodes.iter().filter(|node| run.is_voter(node.id)) {
+            voters += 1;
+            let is_in_group = frame.traitor(voter.id).is_some() || self.audience.iter().any(|listener| listener.id == voter.id);
+            if is_in_group && voter.status == NodeStatus::Running {
+                supporters += 1;
+            }
+        }
+        let key = if 2 * supporters > voters { "faces.majority" } else { "faces.minority" };
+        Some(frame.say(key, &[("n", &supporters.to_string()), ("all", &voters.to_string())]))
     }
 
+    /// The face's title above its value. All but the smallest card also say whether its group is a majority.
     fn card(&self, frame: &Frame<'_>, size: f64) -> Card {
-        let (hue, width) = (traitor::face_hue(self.number), (size * 5.4).max(100.0));
-        let value = Label::new(self.value(frame), if self.item.is_some() { size } else { size * 0.4 }, hue).bold();
-        let majority = self.majority(frame).filter(|_| size > SIZES[4]).unwrap_or_default();
-        Card {
-            lines: vec![value, Label::new(majority, size * 0.4, Role::Ink).flowed(width)],
-            ..Card::new(Fill::Tinted(hue), Label::new(self.title(frame), size * 0.45, Role::Ink).bold().flowed(width))
-        }
+        const WIDTH_IN_EMS: f64 = 5.4;
+        const WIDTH_MIN: f64 = 100.0;
+        const TITLE_PRINT: f64 = 0.45;
+        let hue = traitor::face_hue(self.number);
+        let width = (size * WIDTH_IN_EMS).max(WIDTH_MIN);
+        let title = Label::new(self.title(frame), size * TITLE_PRINT, Role::Ink).bold().flowed(width);
+        let value_size = if self.item.is_some() { size } else { size * SMALL_PRINT };
+        let value = Label::new(self.value(frame), value_size, hue).bold();
+        let majority = if size > SMALLEST { self.majority(frame) } else { None };
+        let majority = Label::new(majority.unwrap_or_default(), size * SMALL_PRINT, Role::Ink).flowed(width);
+        Card { lines: vec![value, majority], ..Card::new(Fill::Tinted(hue), title) }
     }
 }
 
@@ -181,54 +243,108 @@ fn sizes(frame: &Frame<'_>) -> impl Iterator<Item = f64> {
     SIZES.into_iter().filter(|size| *size <= frame.options.height / 11.0)
 }
 
-fn item_text(frame: &Frame<'_>, item: &Item) -> String {
-    let text = |value| words::field_value(frame.lang(), value, &frame.names);
-    format!("{} = {}", text(&item.key), item.values.first().filter(|_| !item.deleted).map_or_else(|| "–".to_owned(), text))
+/// The first item about whose key two faces disagree, or else their first item.
+fn disputed_item<'a>(first: &'a Stored, second: &'a Stored) -> Option<&'a Item> {
+    let mut items = first.items.iter().chain(&second.items);
+    let disputed = items.find(|item| newest_version(first, item) != newest_version(second, item));
+    disputed.or(first.items.first()).or(second.items.first())
+}
+
+/// The last stored item with the subject's key.
+fn newest_version<'a>(stored: &'a Stored, subject: &Item) -> Option<&'a Item> {
+    stored.items.iter().rfind(|item| item.key == subject.key)
+}
+
+/// The servers that hear one face of a traitor, each with its own version of the subject.
+fn audience(frame: &Frame<'_>, run: &dyn Run, traitor: NodeId, face: u8, subject: Option<&Item>) -> Vec<Listener> {
+    let mut listeners = Vec::new();
+    for id in (0..frame.cluster().servers).map(NodeId) {
+        if id != traitor && traitor::heard_face(frame, id) == Some((traitor, face)) {
+            let item = subject.and_then(|subject| newest_version(&run.stored(id), subject).cloned());
+            listeners.push(Listener { id, item });
+        }
+    }
+    listeners
+}
+
+/// `x = 1`, with a dash for a missing or deleted value.
+fn item_text(frame: &Frame<'_>, item: &Item, equals: &str) -> String {
+    let key = words::field_value(frame.lang(), &item.key, &frame.names);
+    let value = match item.values.first() {
+        Some(value) if !item.deleted => words::field_value(frame.lang(), value, &frame.names),
+        _ => "–".to_owned(),
+    };
+    format!("{key}{equals}{value}")
 }
 
 /// An honest server's value: solid if it is committed, and else dashed.
 fn stored_card(frame: &Frame<'_>, face: &Face, item: &Item, size: f64) -> Card {
     let hue = traitor::face_hue(face.number);
     let (fill, key) = if item.pending { (Fill::Dashed(hue), "faces.pending") } else { (Fill::Solid(hue), "faces.committed") };
-    let lines = Vec::from_iter((size > SIZES[2]).then(|| Label::new(frame.word(key), size * 0.4, fill.ink())));
-    Card { lines, ..Card::new(fill, Label::new(item_text(frame, item), size, fill.ink()).bold()) }
+    let mut lines = Vec::new();
+    if size > MEDIUM {
+        lines.push(Label::new(frame.word(key), size * SMALL_PRINT, fill.ink()));
+    }
+    Card { lines, ..Card::new(fill, Label::new(item_text(frame, item, " = "), size, fill.ink()).bold()) }
 }
-
-/// A card with its node, and the side of that node that it prefers: -1 for the left, 1 for the right.
-type Attached = (NodeId, Card, f64);
 
 /// Draws cards in the largest size at which all have a place, and returns their nodes.
-fn draw_largest(labels: &mut Labels, frame: &Frame<'_>, cards: &dyn Fn(f64) -> Vec<Attached>) -> Vec<NodeId> {
-    let placed = |tried, cards: Vec<Attached>| Some((places(&labels.sheet, frame, &cards, tried)?, cards));
+fn draw_largest(labels: &mut Labels, frame: &Frame<'_>, cards_of_size: &dyn Fn(f64) -> Vec<NodeCard>) -> Vec<NodeId> {
+    const ALL: usize = usize::MAX;
     // A card shrinks a little before it leaves its best place.
-    let best = sizes(frame).take(2).find_map(|size| placed(1, cards(size)));
-    let (areas, cards) = best.or_else(|| sizes(frame).find_map(|size| placed(usize::MAX, cards(size)))).unwrap_or_default();
-    for (area, (id, card, _)) in areas.into_iter().zip(&cards) {
-        let placement = frame.placements[id.index()];
-        let end = area.nearest(placement.center);
-        let start = placement.center.along(placement.center.direction(end), placement.radius + 8.0);
-        labels.sheet.push(Shape::line(start, end).outlined(Role::Line, 2.0));
-        card.draw(&mut labels.sheet, area, Anchor::Middle);
-        labels.protect(area);
+    for (sizes_tried, places_tried) in [(2, 1), (ALL, ALL)] {
+        for size in sizes(frame).take(sizes_tried) {
+            let cards = cards_of_size(size);
+            let Some(areas) = free_places(&labels.sheet, frame, &cards, places_tried) else { continue };
+            for (card, area) in cards.iter().zip(areas) {
+                card.draw(labels, frame, area);
+            }
+            return cards.iter().map(|card| card.node).collect();
+        }
     }
-    cards.iter().map(|(id, ..)| *id).collect()
+    Vec::new()
 }
 
-/// A free place for each card, among its first `tried` ones: beside its node, or else below or above it.
-fn places(sheet: &Sheet, frame: &Frame<'_>, cards: &[Attached], tried: usize) -> Option<Vec<Area>> {
-    let mut areas: Vec<Area> = Vec::new();
-    for (id, card, side) in cards {
-        let (node, (width, height)) = (frame.area(&frame.nodes[id.index()]), card.size());
-        let (x, y) = (side * (node.width.midpoint(width) + 6.0), node.height.midpoint(height) + 1.0);
-        let is_below = frame.traitor(*id).is_none() && matches!(frame.notes[id.index()], Notes::Below(_));
-        let offsets =
-            if is_below { [(0.0, y), (0.0, -y), (x, 0.0), (-x, 0.0)] } else { [(x, 0.0), (x, -y / 2.0), (0.0, y), (0.0, -y)] };
-        let around = |at: Point| Area::around(at, width / 2.0, height / 2.0);
-        let mut candidates = offsets.into_iter().take(tried).map(|(x, y)| {
-            let shift = frame.panels[0].area.pull(around(node.middle().by(x, y)));
-            around(node.middle().by(x + shift.x, y + shift.y))
-        });
-        areas.push(candidates.find(|area| sheet.is_free(*area) && !areas.iter().any(|other| other.overlaps(*area)))?);
+/// A free place for each card, among its first `tried` ones. `None` if any card has none.
+fn free_places(sheet: &Sheet, frame: &Frame<'_>, cards: &[NodeCard], tried: usize) -> Option<Vec<Area>> {
+    let mut taken: Vec<Area> = Vec::new();
+    for card in cards {
+        let mut places = card.places(frame).into_iter().take(tried);
+        let free = places.find(|area| sheet.is_free(*area) && !taken.iter().any(|other| other.overlaps(*area)))?;
+        taken.push(free);
     }
-    Some(areas)
+    Some(taken)
+}
+
+impl NodeCard {
+    /// The card's places around its node, best first, each shifted into the panel. A listener's card starts where its notes would be.
+    fn places(&self, frame: &Frame<'_>) -> [Area; 4] {
+        const SIDE_GAP: f64 = 6.0;
+        let node = frame.area(&frame.nodes[self.node.index()]);
+        let (width, height) = self.card.size();
+        let aside = self.side * (node.width.midpoint(width) + SIDE_GAP);
+        let down = node.height.midpoint(height) + 1.0;
+        let prefers_below = frame.traitor(self.node).is_none() && matches!(frame.notes[self.node.index()], Notes::Below(_));
+        let offsets = if prefers_below {
+            [(0.0, down), (0.0, -down), (aside, 0.0), (-aside, 0.0)]
+        } else {
+            [(aside, 0.0), (aside, -down / 2.0), (0.0, down), (0.0, -down)]
+        };
+        offsets.map(|(x, y)| {
+            let wanted = Area::around(node.middle().by(x, y), width / 2.0, height / 2.0);
+            let shift = frame.panels[0].area.pull(wanted);
+            Area::around(node.middle().by(x + shift.x, y + shift.y), width / 2.0, height / 2.0)
+        })
+    }
+
+    /// Draws the card, and a line that ties it to its node.
+    fn draw(&self, labels: &mut Labels, frame: &Frame<'_>, area: Area) {
+        const NODE_GAP: f64 = 8.0;
+        let placement = frame.placement(self.node);
+        let end = area.nearest(placement.center);
+        let start = placement.center.along(placement.center.direction(end), placement.radius + NODE_GAP);
+        labels.sheet.push(Shape::line(start, end).outlined(Role::Line, 2.0));
+        self.card.draw(&mut labels.sheet, area, Anchor::Middle);
+        labels.protect(area);
+    }
 }

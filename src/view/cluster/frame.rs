@@ -16,7 +16,7 @@ use crate::drawing::selectable::Selectable;
 use crate::systems::attention::Attention;
 use crate::systems::program_facts;
 use crate::systems::programs::{ProgramFacts, ShownField};
-use crate::systems::replicated::majorities::{Majorities, Stage};
+use crate::systems::replicated::majorities::{Majorities, Stage, Write};
 use std::ops::Deref;
 
 /// One picture: its input, where nodes stand, and what is pointed at.
@@ -113,6 +113,24 @@ impl<'a> Frame<'a> {
         self.strength(a).min(self.strength(b))
     }
 
+    pub(super) fn placement(&self, node: NodeId) -> Placement {
+        self.placements[node.index()]
+    }
+
+    /// Whether a partition puts two nodes on different sides.
+    pub(super) fn are_apart(&self, a: NodeId, b: NodeId) -> bool {
+        self.panel(a).side != self.panel(b).side
+    }
+
+    /// The write that the picture follows through the logs.
+    pub(super) fn followed_write(&self) -> Option<&Write> {
+        self.majorities.as_ref()?.write.as_ref()
+    }
+
+    pub(super) fn has_steady_traffic(&self) -> bool {
+        self.majorities.as_ref().is_some_and(|facts| facts.is_busy)
+    }
+
     pub(super) fn panel(&self, node: NodeId) -> &Panel {
         &self.panels[self.panel_of[node.index()]]
     }
@@ -124,7 +142,7 @@ impl<'a> Frame<'a> {
     /// The first member of the closed group that a node is in.
     pub(super) fn group(&self, node: NodeId) -> Option<NodeId> {
         let panel = self.panel(node);
-        panel.clients.first().copied().filter(|_| panel.grouped && self.cluster().is_client(node))
+        if panel.grouped && self.cluster().is_client(node) { panel.clients.first().copied() } else { None }
     }
 
     /// The area that a node covers, with its ring and its queue.

@@ -6,41 +6,66 @@
 use super::frame::Frame;
 use super::{inscription, node};
 use crate::base::NodeId;
+use crate::contract::inspect::NodeView;
 use crate::drawing::arrangement::Notes;
 use crate::drawing::frame::ViewFrame;
+use crate::drawing::geometry::Area;
 use crate::drawing::labels::Labels;
 use crate::drawing::layout::Naming;
 use crate::drawing::scene::{Anchor, Role, Scene, Shape};
 use crate::drawing::selectable::Selectable;
-use crate::words;
 use litemap::LiteMap;
 
+/// Draws a closed group at the place of its first member, with its size and its members' roles as a caption.
 pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, frame: &Frame<'_>, members: &[NodeId]) {
+    const CAPTION_DISTANCE: f64 = 14.0;
+    const LINE: f64 = 15.0;
+    const RISE_BESIDE: f64 = 8.0;
     let members: Vec<_> = members.iter().filter_map(|member| frame.nodes.get(member.index())).collect();
     let Some(first) = members.first() else { return };
-    let (lang, area) = (frame.options.lang, frame.area(first).inset(2.0));
+    let area = frame.area(first).inset(2.0);
+    let name = frame.numbered("group.clients", members.len() as u64);
+    draw_stack(scene, frame, &members, area, &name);
+    for (line, down) in &[(name, 0.0), (role_counts(frame, &members), LINE)] {
+        if line.is_empty() {
+            continue;
+        }
+        let place = if frame.notes[first.id.index()] == Notes::Right {
+            (area.middle().by(area.width / 2.0 + CAPTION_DISTANCE, down - RISE_BESIDE), Anchor::Start)
+        } else {
+            (area.middle().by(0.0, area.height / 2.0 + CAPTION_DISTANCE + down), Anchor::Middle)
+        };
+        labels.put(&[place], line);
+    }
+}
+
+/// Draws three cards with the count on the top one, which selects the first member.
+fn draw_stack(scene: &mut Scene, frame: &Frame<'_>, members: &[&NodeView], area: Area, name: &str) {
+    const LOWER_CARD_OFFSETS: [f64; 2] = [6.0, 3.0];
     let card = Shape::rect(area.corner(), area.width, area.height, area.height / 5.0);
+    // An invisible card keeps each member's id in the picture.
     if frame.options.naming != Naming::None {
-        scene.shapes.extend(
-            members.iter().map(|node| frame.actors().named(card.clone(), Selectable::Node(node.id), || node::label(frame, node))),
-        );
+        for member in members {
+            scene.push(frame.actors().named(card.clone(), Selectable::Node(member.id), || node::label(frame, member)));
+        }
     }
     let card = card.filled(Role::Paper).outlined(Role::Muted, 1.5);
-    scene.shapes.extend([6.0, 3.0].map(|by| card.clone().moved(by, -by)));
-    let card = if frame.points_at(Selectable::Node(first.id)) { card.outlined(Role::Ink, 3.0) } else { card };
-    let count = members.len().to_string();
-    let name = words::format(lang, "group.clients", &[("n", &count)]);
-    scene.push(frame.actors().named(card, Selectable::Node(first.id), || name.clone()));
-    scene.push(Shape::text(area.middle(), count, (area.height * 0.42).round().max(12.0)).bold());
+    for offset in LOWER_CARD_OFFSETS {
+        scene.push(card.clone().moved(offset, -offset));
+    }
+    let first = Selectable::Node(members[0].id);
+    let top_card = if frame.points_at(first) { card.outlined(Role::Ink, 3.0) } else { card };
+    scene.push(frame.actors().named(top_card, first, || name.to_owned()));
+    let font = (area.height * 0.42).round().max(12.0);
+    scene.push(Shape::text(area.middle(), members.len().to_string(), font).bold());
+}
 
+/// How many members have each role or are down, in alphabetical order: `crashed: 1, waiting: 7`.
+fn role_counts(frame: &Frame<'_>, members: &[&NodeView]) -> String {
     let mut roles: LiteMap<&str, usize> = LiteMap::new();
     for node in members.iter().filter(|node| node.role.letter != ' ' || node::is_down(node)) {
         *roles.entry(inscription::title(frame, node)).or_default() += 1;
     }
     let roles: Vec<String> = roles.iter().map(|(role, count)| format!("{role}: {count}")).collect();
-    for (line, down) in [(name, 0.0), (roles.join(", "), 15.0)].iter().filter(|(line, _)| !line.is_empty()) {
-        let below = (area.middle().by(0.0, area.height / 2.0 + 14.0 + down), Anchor::Middle);
-        let beside = (area.middle().by(area.width / 2.0 + 14.0, down - 8.0), Anchor::Start);
-        labels.put(&[if frame.notes[first.id.index()] == Notes::Right { beside } else { below }], line);
-    }
+    roles.join(", ")
 }

@@ -32,17 +32,28 @@ pub(crate) struct Context<'a> {
     pub(crate) shows_all: bool,
 }
 
-/// The most telling number.
+/// The most telling number: the cost of a decision, or else an unusual number of leaders, or else the unanswered requests.
 pub(super) fn of(frame: &Frame<'_>, run: &dyn Run, context: Context<'_>) -> Option<Headline> {
-    let is_split = frame.panels.len() > 1;
-    let is_partly_cut = !is_split && frame.links.iter().any(|link| link.cut);
-    let given_up = || {
-        let n = is_partly_cut.then(|| run.operations_with("unknown") as u64).filter(|n| *n > 0 || context.is_compared)?;
-        Some(counted(frame, "headline.unanswered", n, ""))
-    };
-    let has_own = frame.nodes.len() <= super::DETAILED && super::has_log(run) && frame.program.is_none();
-    let own = has_own.then(|| leaders(frame, is_split).or_else(given_up)).flatten();
-    context.cost.or(own).filter(|(number, _)| !number.is_empty())
+    if let Some((number, words)) = context.cost {
+        return if number.is_empty() { None } else { Some((number, words)) };
+    }
+    if frame.nodes.len() > super::DETAILED || !super::has_log(run) || frame.program.is_some() {
+        return None;
+    }
+    leaders(frame).or_else(|| unanswered(frame, run, context.is_compared))
+}
+
+/// The requests that clients gave up on, if links are cut without forming sides. Zero is a result only in a comparison.
+fn unanswered(frame: &Frame<'_>, run: &dyn Run, is_compared: bool) -> Option<Headline> {
+    let is_partly_cut = frame.panels.len() <= 1 && frame.links.iter().any(|link| link.cut);
+    if !is_partly_cut {
+        return None;
+    }
+    let count = run.operations_with("unknown") as u64;
+    if count == 0 && !is_compared {
+        return None;
+    }
+    Some(counted(frame, "headline.unanswered", count, ""))
 }
 
 fn counted(frame: &Frame<'_>, key: &str, n: u64, of: &str) -> Headline {
@@ -51,40 +62,94 @@ fn counted(frame: &Frame<'_>, key: &str, n: u64, of: &str) -> Headline {
 
 /// The leaders of the newest epoch, if there are several, or if no side of a partition has any.
 /// A protocol without a log has no leaders.
-fn leaders(frame: &Frame<'_>, is_split: bool) -> Option<Headline> {
-    let epoch = frame.nodes.iter().filter_map(|node| node.epoch).max().filter(|epoch| *epoch > 0)?;
-    frame.nodes.iter().find(|node| node.log.is_some())?;
-    let leaders =
-        || frame.nodes.iter().filter(|node| !node.client && !frame.actors().is_down(node) && node.role.fill == RoleFill::Solid);
-    let n = leaders().filter(|node| node.epoch == Some(epoch)).count() as u64;
-    let epoch = words::epoch(frame.lang(), frame.names.system, epoch);
-    (n > 1 || (is_split && leaders().next().is_none())).then(|| counted(frame, "headline.leaders", n, &epoch))
+fn leaders(frame: &Frame<'_>) -> Option<Headline> {
+    let newest_epoch = frame.nodes.iter().filter_map(|node| node.epoch).max()?;
+    if newest_epoch == 0 || frame.nodes.iter().all(|node| node.log.is_none()) {
+        return None;
+    }
+    let mut leaders =
+        frame.nodes.iter().filter(|node| !node.client && !frame.actors().is_down(node) && node.role.fill == RoleFill::Solid);
+    let count = leaders.clone().filter(|node| node.epoch == Some(newest_epoch)).count() as u64;
+    let is_leaderless_partition = frame.panels.len() > 1 && leaders.next().is_none();
+    if count <= 1 && !is_leaderless_partition {
+        return None;
+    }
+    Some(counted(frame, "headline.leaders", count, &words::epoch(frame.lang(), frame.names.system, newest_epoch)))
 }
 
 /// Draws the largest card that fits along the top or, failing that, anywhere, with the widest margin that it has room for.
 pub(super) fn draw(labels: &mut Labels, frame: &Frame<'_>, (number, words): &Headline) {
+    const FONT_AND_WORDS_WIDTH: [(f64, f64); 4] = [(40.0, 90.0), (26.0, 90.0), (20.0, 280.0), (22.0, 60.0)];
+    const SMALL_PRINT: f64 = 0.35;
     let stage = Area { left: 0.0, top: 0.0, width: frame.options.width, height: frame.options.height };
-    let forms = [(40.0, 90.0), (26.0, 90.0), (20.0, 280.0), (22.0, 60.0)].map(|(size, width)| {
-        let words = Label::new(words, size * 0.35, Role::Ink).flowed(width);
-        (Label::new(number, size, Role::Ink).bold(), words)
+    let cards = FONT_AND_WORDS_WIDTH.map(|(size, width)| HeadlineCard {
+        number: Label::new(number, size, Role::Ink).bold(),
+        words: Label::new(words, size * SMALL_PRINT, Role::Ink).flowed(width),
     });
-    // A side's name stands in its left corner.
-    let corners = if frame.panels.len() > 1 { [(1.0, 0.0), (0.0, 0.0)] } else { [(0.0, 0.0), (1.0, 0.0)] };
-    let others = (0..=20).flat_map(|row| [1.0, 0.0, 0.5, 0.35].map(|x| (x, f64::from(row) / 20.0)));
-    for places in [corners.to_vec(), others.collect()] {
-        for (number, words) in &forms {
-            let pad = (number.height() / 6.0).floor();
-            let (width, height) = (number.width() + words.width() + 3.0 * pad, number.height().max(words.height() + 2.0));
-            let center = |inner: Area, (x, y): (f64, f64)| {
-                inner.middle().by((x - 0.5) * (inner.width - width), (y - 0.5) * (inner.height - height))
-            };
-            let centers = places.iter().flat_map(|place| [12.0, 6.0, 2.0].map(|margin| center(stage.inset(margin), *place)));
-            let Some(area) = labels.sheet.room.clearest((width, height), &Vec::from_iter(centers)) else { continue };
-            let at = Point::new(area.left + pad, area.middle().y);
-            labels.sheet.panel(area, Fill::Hollow(Role::Line));
-            labels.sheet.write(number, at, Anchor::Start);
-            labels.sheet.write(words, at.by(number.width() + pad, 0.0), Anchor::Start);
-            return labels.protect(area);
+    for spots in [top_corners(frame), whole_stage()] {
+        for card in &cards {
+            if let Some(area) = card.free_place(labels, stage, &spots) {
+                card.draw(labels, area);
+                return;
+            }
         }
+    }
+}
+
+/// The upper corners, best first, in fractions of the stage.
+fn top_corners(frame: &Frame<'_>) -> Vec<Point> {
+    let left = Point::new(0.0, 0.0);
+    let right = Point::new(1.0, 0.0);
+    // A side's name stands in its left corner.
+    if frame.panels.len() > 1 { vec![right, left] } else { vec![left, right] }
+}
+
+/// A grid of spots from top to bottom, in fractions of the stage. In each row the edges come first.
+fn whole_stage() -> Vec<Point> {
+    const ROWS: u32 = 20;
+    const COLUMNS: [f64; 4] = [1.0, 0.0, 0.5, 0.35];
+    let mut spots = Vec::new();
+    for row in 0..=ROWS {
+        for x in COLUMNS {
+            spots.push(Point::new(x, f64::from(row) / f64::from(ROWS)));
+        }
+    }
+    spots
+}
+
+/// A headline in one size.
+struct HeadlineCard {
+    number: Label,
+    words: Label,
+}
+
+impl HeadlineCard {
+    fn padding(&self) -> f64 {
+        (self.number.height() / 6.0).floor()
+    }
+
+    /// The clearest free area at one of these spots, which are fractions of the stage. Wider margins are tried first.
+    fn free_place(&self, labels: &Labels, stage: Area, spots: &[Point]) -> Option<Area> {
+        const MARGINS: [f64; 3] = [12.0, 6.0, 2.0];
+        let width = self.number.width() + self.words.width() + 3.0 * self.padding();
+        let height = self.number.height().max(self.words.height() + 2.0);
+        let mut centers = Vec::new();
+        for spot in spots {
+            for margin in MARGINS {
+                let inner = stage.inset(margin);
+                let right = (spot.x - 0.5) * (inner.width - width);
+                let down = (spot.y - 0.5) * (inner.height - height);
+                centers.push(inner.middle().by(right, down));
+            }
+        }
+        labels.sheet.room.clearest((width, height), &centers)
+    }
+
+    fn draw(&self, labels: &mut Labels, area: Area) {
+        let at = Point::new(area.left + self.padding(), area.middle().y);
+        labels.sheet.panel(area, Fill::Hollow(Role::Line));
+        labels.sheet.write(&self.number, at, Anchor::Start);
+        labels.sheet.write(&self.words, at.by(self.number.width() + self.padding(), 0.0), Anchor::Start);
+        labels.protect(area);
     }
 }

@@ -1,7 +1,7 @@
 //! The text on a node: name, role and epoch, written out if the node is large enough.
 
 use super::frame::Frame;
-use super::node::{hue, is_down, role_ink};
+use super::node::{hue, is_down, is_filled, role_ink};
 use crate::contract::inspect::{Fill, NodeStatus, NodeView};
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Area;
@@ -12,69 +12,170 @@ use crate::drawing::sheet::Sheet;
 use crate::words;
 use crate::words::render::capital;
 
+/// The width of a title with a margin to the outline, in radii.
+const SPACIOUS: f64 = 1.6;
 /// The width of a title that stays inside its node, in radii.
 const WITHIN: f64 = 1.82;
 /// The width of a title that crosses the outline of an unfilled node, in radii.
 const ACROSS: f64 = 2.1;
 
+/// Writes as much on a node as its size allows.
 pub(super) fn draw(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, placement: Placement) {
-    let text =
-        |down: f64, content: &str, size: f64| Shape::text(placement.center.by(0.0, down), content, size).filled(role_ink(node));
-    // A server whose name stands beside it shows the letter of its role, never a number that no sentence uses.
-    let name = || match long_name(frame, node, placement) {
-        Some(_) if !node.client => node.role.letter.to_string(),
-        _ => short_name(frame, node, placement),
-    };
-    let epoch = node.epoch.filter(|_| node.status != NodeStatus::NotStarted && shows_epoch(frame, node));
-    let letter =
-        if is_down(node) || is_plain(frame, node) { String::new() } else { node.role.letter.to_string().trim().to_owned() };
+    let inscription = Inscription { frame, node, placement };
     if node.client {
-        let number = (node.id.0 + 1).saturating_sub(frame.cluster().servers);
-        let names = [name(), format!("c{number}"), number.to_string()];
-        shapes.extend(names.iter().find_map(|name| Some(text(0.0, name, name_size(name, node, placement)?).bold())));
+        inscription.draw_on_client(shapes);
     } else if placement.radius >= Placement::TITLED {
-        let short = (epoch.is_some() && !letter.is_empty()).then_some(letter);
-        let (lines, size) = fitted_title(frame, node, placement).unwrap_or((Vec::from_iter(short), 12.0));
-        let large = name_size(&name(), node, placement).unwrap_or(Text::LEAST);
-        let top = -(large + (size + 2.0) * lines.len() as f64) / 2.0 - if lines.is_empty() { 0.0 } else { 2.0 };
-        shapes.push(text(top + large * 0.45, &name(), large).bold());
-        for (n, line) in lines.iter().enumerate() {
-            let line = text(top + large + (size + 2.0) * (n as f64 + 0.55), line, size);
+        inscription.draw_on_large_server(shapes);
+    } else if has_capsule(frame, node, placement) {
+        inscription.draw_on_small_leader(shapes);
+    } else {
+        inscription.draw_on_small_server(shapes);
+    }
+}
+
+/// A role or a status, fitted to its node.
+struct Title {
+    lines: Vec<String>,
+    size: f64,
+}
+
+impl Title {
+    fn small(lines: Vec<String>) -> Title {
+        Title { lines, size: Text::LEAST }
+    }
+}
+
+struct Inscription<'a> {
+    frame: &'a Frame<'a>,
+    node: &'a NodeView,
+    placement: Placement,
+}
+
+impl Inscription<'_> {
+    /// A line whose middle is `down` pixels below the node's center.
+    fn line(&self, down: f64, text: &str, size: f64) -> Shape {
+        Shape::text(self.placement.center.by(0.0, down), text, size).filled(role_ink(self.node))
+    }
+
+    /// A server whose name stands beside it shows the letter of its role, never a number that no sentence uses.
+    fn server_name(&self) -> String {
+        if long_name(self.frame, self.node, self.placement).is_some() {
+            return self.node.role.letter.to_string();
+        }
+        short_name(self.frame, self.node, self.placement)
+    }
+
+    fn shown_epoch(&self) -> Option<u64> {
+        if self.node.status != NodeStatus::NotStarted && shows_epoch(self.frame, self.node) { self.node.epoch } else { None }
+    }
+
+    /// The letter of the role. It is empty if the node has no role, or one that goes without saying.
+    fn role_letter(&self) -> String {
+        let letter = self.node.role.letter;
+        if letter.is_whitespace() || is_down(self.node) || is_plain(self.frame, self.node) {
+            return String::new();
+        }
+        letter.to_string()
+    }
+
+    /// Writes the first name that fits: `client 1`, `c1` or `1`.
+    fn draw_on_client(&self, shapes: &mut Vec<Shape>) {
+        let number = (self.node.id.0 + 1).saturating_sub(self.frame.cluster().servers);
+        for name in &[short_name(self.frame, self.node, self.placement), format!("c{number}"), number.to_string()] {
+            if let Some(size) = name_size(name, self.node, self.placement) {
+                shapes.push(self.line(0.0, name, size).bold());
+                return;
+            }
+        }
+    }
+
+    /// The title or, if that is too long for a node with an epoch, the letter of its role.
+    fn title_or_letter(&self) -> Title {
+        if let Some(title) = fitted_title(self.frame, self.node, self.placement) {
+            return title;
+        }
+        let letter = self.role_letter();
+        Title::small(if self.shown_epoch().is_some() && !letter.is_empty() { vec![letter] } else { Vec::new() })
+    }
+
+    /// Centers the name above the title, and puts the epoch in a capsule.
+    fn draw_on_large_server(&self, shapes: &mut Vec<Shape>) {
+        const LINE_GAP: f64 = 2.0;
+        let Inscription { frame, node, placement } = *self;
+        let name = self.server_name();
+        let name_height = name_size(&name, node, placement).unwrap_or(Text::LEAST);
+        let title = self.title_or_letter();
+        let pitch = title.size + LINE_GAP;
+        let height = name_height + pitch * title.lines.len() as f64;
+        let lift = if title.lines.is_empty() { 0.0 } else { 2.0 };
+        let top = -height / 2.0 - lift;
+
+        shapes.push(self.line(top + name_height * 0.45, &name, name_height).bold());
+        for (n, text) in title.lines.iter().enumerate() {
+            let line = self.line(top + name_height + pitch * (n as f64 + 0.55), text, title.size);
             let area = line.area();
+            // The node's outline must not run through a long title.
             if area.width > placement.radius * WITHIN {
                 shapes.push(Shape::rect(area.corner(), area.width, area.height, 4.0).filled(Role::Paper));
             }
             shapes.push(line);
         }
-        if let Some(epoch) = epoch.and_then(|_| words::node_epoch(frame.options.lang, frame.names.system, node)) {
-            draw_epoch(shapes, epoch, hue(node), placement);
+        if self.shown_epoch().is_some()
+            && let Some(epoch) = words::node_epoch(frame.lang(), frame.names.system, node)
+        {
+            draw_capsule(shapes, epoch, hue(node), placement);
         }
-    } else if has_capsule(frame, node, placement) {
-        shapes.push(text(-8.3, &name(), 12.0).bold());
-        draw_epoch(
-            shapes,
-            capital(title(frame, node).to_owned()),
-            hue(node),
-            Placement { radius: placement.radius + 4.0, ..placement },
-        );
-        shapes.extend(epoch.map(|epoch| text(4.6, &format!("T{epoch}"), 12.0)));
-    } else {
-        // Sentences use names, so a name goes before role and epoch. In a crowd, names are too long.
-        let lines = if frame.is_crowd() && placement.radius < Placement::NAMED {
-            [letter, epoch.filter(|_| placement.radius >= 14.0).map(|epoch| epoch.to_string()).unwrap_or_default()]
-        } else {
-            // "A 2" beneath "A1" would read as another name.
-            let letter = if name().starts_with(&letter) { "" } else { &letter };
-            let under = epoch.filter(|_| placement.radius >= Placement::READ).map(|epoch| format!("{letter} {epoch}"));
-            [name(), under.unwrap_or_default()]
-        };
-        match [lines[0].as_str(), lines[1].trim()] {
+    }
+
+    /// Writes the name above the epoch. The title has no room on the node, so it takes the capsule.
+    fn draw_on_small_leader(&self, shapes: &mut Vec<Shape>) {
+        const NAME_RISE: f64 = 8.3;
+        const EPOCH_DROP: f64 = 4.6;
+        const CAPSULE_DROP: f64 = 4.0;
+        shapes.push(self.line(-NAME_RISE, &self.server_name(), Text::LEAST).bold());
+        let lowered = Placement { radius: self.placement.radius + CAPSULE_DROP, ..self.placement };
+        draw_capsule(shapes, capital(title(self.frame, self.node).to_owned()), hue(self.node), lowered);
+        if let Some(epoch) = self.shown_epoch() {
+            shapes.push(self.line(EPOCH_DROP, &format!("T{epoch}"), Text::LEAST));
+        }
+    }
+
+    /// Centers up to two lines. A follower's name such as `S1` stands alone, so it grows with the node.
+    fn draw_on_small_server(&self, shapes: &mut Vec<Shape>) {
+        const HALF_PITCH: f64 = 6.5;
+        const LONE_NAME_IN_RADII: f64 = 0.7;
+        let [upper, lower] = self.small_lines();
+        match [upper.as_str(), lower.trim()] {
             ["", ""] => {}
-            [only, ""] if is_plain(frame, node) && only.len() == 2 => {
-                shapes.push(text(0.0, only, (placement.radius * 0.7).floor().max(12.0)).bold())
+            [only, ""] if is_plain(self.frame, self.node) && only.len() == 2 => {
+                let size = (self.placement.radius * LONE_NAME_IN_RADII).floor().max(Text::LEAST);
+                shapes.push(self.line(0.0, only, size).bold());
             }
-            [only, ""] | ["", only] => shapes.push(text(0.0, only, 12.0).bold()),
-            [first, second] => shapes.extend([text(-6.5, first, 12.0).bold(), text(6.5, second, 12.0)]),
+            [only, ""] | ["", only] => shapes.push(self.line(0.0, only, Text::LEAST).bold()),
+            [upper, lower] => {
+                shapes.push(self.line(-HALF_PITCH, upper, Text::LEAST).bold());
+                shapes.push(self.line(HALF_PITCH, lower, Text::LEAST));
+            }
+        }
+    }
+
+    /// The two lines on a small server. Sentences use names, so a name goes before role and epoch. In a crowd, names are too long.
+    fn small_lines(&self) -> [String; 2] {
+        const CROWD_EPOCH_FROM: f64 = 14.0;
+        let radius = self.placement.radius;
+        let letter = self.role_letter();
+        if self.frame.is_crowd() && radius < Placement::NAMED {
+            return match self.shown_epoch() {
+                Some(epoch) if radius >= CROWD_EPOCH_FROM => [letter, epoch.to_string()],
+                _ => [letter, String::new()],
+            };
+        }
+        let name = self.server_name();
+        // "A 2" beneath "A1" would read as another name.
+        let letter = if name.starts_with(&letter) { "" } else { &letter };
+        match self.shown_epoch() {
+            Some(epoch) if radius >= Placement::READ => [name, format!("{letter} {epoch}")],
+            _ => [name, String::new()],
         }
     }
 }
@@ -94,18 +195,27 @@ pub(super) fn has_capsule(frame: &Frame<'_>, node: &NodeView, placement: Placeme
 
 /// Keeps labels off the capsules of small leaders, which are wider than their nodes.
 pub(super) fn reserve_capsules(sheet: &mut Sheet, frame: &Frame<'_>, nodes: &[&NodeView]) {
-    for (node, placement) in nodes.iter().map(|node| (node, frame.placements[node.id.index()])) {
+    const DROP: f64 = 3.0;
+    const HALF_WIDTH: f64 = 30.0;
+    const HALF_HEIGHT: f64 = 8.0;
+    for node in nodes {
+        let placement = frame.placement(node.id);
         if has_capsule(frame, node, placement) {
-            sheet.reserve(Area::around(placement.center.by(0.0, placement.radius + 3.0), 30.0, 8.0));
+            sheet.reserve(Area::around(placement.center.by(0.0, placement.radius + DROP), HALF_WIDTH, HALF_HEIGHT));
         }
     }
 }
 
 /// Beside logs, a follower shows its epoch only if no leader has it, and a crashed server shows none.
 fn shows_epoch(frame: &Frame<'_>, node: &NodeView) -> bool {
-    let leads = |other: &NodeView| other.role.fill == Fill::Solid && other.epoch == node.epoch;
-    let is_told = is_plain(frame, node) && (node.epoch == Some(0) || frame.nodes.iter().any(leads));
-    frame.majorities.is_none() || !(is_told || is_down(node))
+    if frame.majorities.is_none() {
+        return true;
+    }
+    if !is_plain(frame, node) {
+        return !is_down(node);
+    }
+    let has_leader = frame.nodes.iter().any(|other| other.role.fill == Fill::Solid && other.epoch == node.epoch);
+    node.epoch != Some(0) && !has_leader
 }
 
 /// A node's own name, if that is too long to be written on it.
@@ -113,24 +223,29 @@ pub(super) fn long_name(frame: &Frame<'_>, node: &NodeView, placement: Placement
     frame.names.nodes.given(node.id)?;
     let name = short_name(frame, node, placement);
     // A name such as R1 goes wherever S1 would.
-    (name.chars().count() > 2 && name_size(&name, node, placement).is_none()).then(|| frame.short_name(node.id))
+    let fits = name.chars().count() <= 2 || name_size(&name, node, placement).is_some();
+    if fits { None } else { Some(frame.short_name(node.id)) }
 }
 
 /// A node's name. A program's server that has no room for `n17` shows `17`.
 fn short_name(frame: &Frame<'_>, node: &NodeView, placement: Placement) -> String {
     let name = frame.name(node.id);
-    let number = name.strip_prefix('n').filter(|_| frame.program.is_some() && name.len() > 2);
-    number.filter(|_| name_size(&name, node, placement).is_none()).map(str::to_owned).unwrap_or(name)
+    let needs_shortening = frame.program.is_some() && name.len() > 2 && name_size(&name, node, placement).is_none();
+    if needs_shortening && let Some(number) = name.strip_prefix('n') {
+        return number.to_owned();
+    }
+    name
 }
 
 /// The font size at which a name fits on a node, if it is legible.
 fn name_size(name: &str, node: &NodeView, placement: Placement) -> Option<f64> {
-    let (size, room) = match placement.radius {
+    let (size_max, room) = match placement.radius {
         _ if node.client => (13.0, 2.0 * placement.client_half_width() - 4.0),
         radius if radius >= Placement::TITLED => ((radius * 0.46).round().max(15.0), 1.65 * radius),
         radius => (12.0, 2.0 * radius - 2.0),
     };
-    Some((room / Text::width_of(name, Text::BOLD)).floor().min(size)).filter(|size| *size >= Text::LEAST)
+    let size = (room / Text::width_of(name, Text::BOLD)).floor().min(size_max);
+    if size >= Text::LEAST { Some(size) } else { None }
 }
 
 /// A node's role or, because a node that is down has none, its status.
@@ -144,30 +259,47 @@ pub(super) fn has_title(frame: &Frame<'_>, node: &NodeView, placement: Placement
     !node.client && placement.radius >= Placement::TITLED && fitted_title(frame, node, placement).is_some()
 }
 
-/// The title's lines and font size; `None` if it is too long for the node.
-fn fitted_title(frame: &Frame<'_>, node: &NodeView, placement: Placement) -> Option<(Vec<String>, f64)> {
-    if is_plain(frame, node) || (frame.program.is_some() && node.role.letter == ' ' && !is_down(node)) {
-        return Some((Vec::new(), Text::LEAST));
+/// Fits the title to a node: in a large font, in a small one, on two lines, or abbreviated. `None` if it is still too long.
+fn fitted_title(frame: &Frame<'_>, node: &NodeView, placement: Placement) -> Option<Title> {
+    const FONT_IN_RADII: f64 = 0.27;
+    const TWO_LINES_FROM: f64 = 36.0;
+    let has_no_role = frame.program.is_some() && node.role.letter == ' ' && !is_down(node);
+    if is_plain(frame, node) || has_no_role {
+        return Some(Title::small(Vec::new()));
     }
-    let title = capital(title(frame, node).to_owned());
-    let fits = |line: &str, size: f64, radii: f64| Text::width_of(line, size) <= placement.radius * radii;
-    let sizes = [((placement.radius * 0.27).floor().max(12.0), 1.6), (12.0, WITHIN)];
-    if let Some((size, _)) = sizes.into_iter().find(|&(size, radii)| fits(&title, size, radii)) {
-        return Some((vec![title], size));
+    let mut title = capital(title(frame, node).to_owned());
+    let large = (placement.radius * FONT_IN_RADII).floor().max(Text::LEAST);
+    if Text::width_of(&title, large) <= placement.radius * SPACIOUS {
+        return Some(Title { lines: vec![title], size: large });
     }
-    let halves = two_lines(&title).filter(|_| placement.radius >= 36.0);
-    if let Some(halves) = halves.filter(|[first, second]| fits(first, 12.0, WITHIN) && fits(second, 12.0, 1.6)) {
-        return Some((halves.map(str::to_owned).into(), 12.0));
+    let fits = |line: &str, radii: f64| Text::width_of(line, Text::LEAST) <= placement.radius * radii;
+    if fits(&title, WITHIN) {
+        return Some(Title::small(vec![title]));
     }
-    let short = words::text(frame.options.lang, &format!("{}.short", node.role.key)).filter(|_| !is_down(node));
-    let title = short.map_or(title, |short| capital(short.to_owned()));
-    fits(&title, 12.0, if role_ink(node) == Role::Ink { ACROSS } else { WITHIN }).then(|| (vec![title], 12.0))
+    // The circle is narrower at the second line.
+    if placement.radius >= TWO_LINES_FROM
+        && let Some([first, second]) = two_lines(&title)
+        && fits(first, WITHIN)
+        && fits(second, SPACIOUS)
+    {
+        return Some(Title::small(vec![first.to_owned(), second.to_owned()]));
+    }
+    if !is_down(node)
+        && let Some(short) = words::text(frame.lang(), &format!("{}.short", node.role.key))
+    {
+        title = capital(short.to_owned());
+    }
+    let widest = if is_filled(node) { WITHIN } else { ACROSS };
+    if fits(&title, widest) { Some(Title::small(vec![title])) } else { None }
 }
 
 /// A text, usually the epoch, in a capsule on the lower edge.
-fn draw_epoch(shapes: &mut Vec<Shape>, epoch: String, hue: Role, placement: Placement) {
+fn draw_capsule(shapes: &mut Vec<Shape>, text: String, hue: Role, placement: Placement) {
+    const RADIUS: f64 = 8.5;
+    const MARGINS: f64 = 12.0;
     let at = placement.center.by(0.0, placement.radius - 1.0);
-    let text = Shape::text(at, epoch, 12.0).filled(if hue == Role::Line { Role::Muted } else { hue }).bold();
-    let width = text.area().width + 12.0;
-    shapes.extend([Shape::rect(at.by(-width / 2.0, -8.5), width, 17.0, 8.5).filled(Role::Paper).outlined(hue, 1.0), text]);
+    let text = Shape::text(at, text, Text::LEAST).filled(if hue == Role::Line { Role::Muted } else { hue }).bold();
+    let width = text.area().width + MARGINS;
+    let capsule = Shape::rect(at.by(-width / 2.0, -RADIUS), width, 2.0 * RADIUS, RADIUS);
+    shapes.extend([capsule.filled(Role::Paper).outlined(hue, 1.0), text]);
 }

@@ -27,18 +27,19 @@ pub(super) fn shapes(item: &Item, (least, height): (f64, f64), lang: Lang, names
     let left = Point::new(0.0, height / 2.0);
     let text = |content: String| Shape::text(left, content, size).anchored(Anchor::Start);
     let key = text(words::field_value(lang, &item.key, names)).filled(Role::Muted).moved(pad, 0.0);
-    let more = (item.values.len() > SIDE_BY_SIDE).then(|| format!("+{}", item.values.len() - SIDE_BY_SIDE));
-    let values = item.values.iter().take(SIDE_BY_SIDE).map(|value| words::field_value(lang, value, names)).chain(more);
-    let settled = !item.pending && !item.deleted;
-    let values: Vec<Shape> = values.map(text).map(|text| if settled { text.bold() } else { text.filled(Role::Muted) }).collect();
-    let all: f64 = values.iter().map(|value| value.area().width + 2.0 * pad).sum();
-    let width = least.max(key.area().right() + all.max(pad));
+    let is_settled = !item.pending && !item.deleted;
+    let mut values = Vec::new();
+    for value in value_texts(item, lang, names) {
+        values.push(if is_settled { text(value).bold() } else { text(value).filled(Role::Muted) });
+    }
+    let values_width: f64 = values.iter().map(|value| value.area().width + 2.0 * pad).sum();
+    let width = least.max(key.area().right() + values_width.max(pad));
 
     let ground = Shape::rect(Point::default(), width, height, 4.0);
     let mut shapes = vec![ground.clone().filled(Role::Paper).faded(if item.pending { 0.6 } else { 1.0 })];
     let (role, weight) = if values.len() > 1 { (Role::Ink, 1.5) } else { (Role::Line, 1.0) };
     shapes.extend([ground.stroked(role, weight, if item.pending { Dash::Dashed } else { Dash::Solid }).faded(0.75), key]);
-    let mut x = width - all;
+    let mut x = width - values_width;
     for (n, value) in values.into_iter().enumerate() {
         if n > 0 {
             shapes.push(Shape::line(Point::new(x, 0.0), Point::new(x, height)).outlined(role, 1.0));
@@ -51,6 +52,18 @@ pub(super) fn shapes(item: &Item, (least, height): (f64, f64), lang: Lang, names
         shapes.push(Shape::line(left.by(3.0, 0.0), left.by(width - 3.0, 0.0)).outlined(Role::Ink, 1.0));
     }
     shapes
+}
+
+/// The first few of an item's conflicting values, and the number of the others: `+2`.
+fn value_texts(item: &Item, lang: Lang, names: &Names) -> Vec<String> {
+    let mut texts = Vec::new();
+    for value in item.values.iter().take(SIDE_BY_SIDE) {
+        texts.push(words::field_value(lang, value, names));
+    }
+    if item.values.len() > SIDE_BY_SIDE {
+        texts.push(format!("+{}", item.values.len() - SIDE_BY_SIDE));
+    }
+    texts
 }
 
 #[cfg(test)]

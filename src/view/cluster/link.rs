@@ -23,68 +23,118 @@ const DRAWN_FAULTS: usize = 400;
 const DRAWN_PROGRAM_FAULTS: usize = 100;
 
 /// Draws healthy links, then faulty ones.
-pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, input: &Frame<'_>, sides: &[Vec<NodeId>]) {
-    let placements = &input.placements[..];
-    let topology = input.run.map_or_else(|| Topology::peers(input.cluster()), topology_of);
-    let key = |from: NodeId, to: NodeId| u64::from(from.0) << 16 | u64::from(to.0);
-    let mut cuts = Vec::from_iter(input.links.iter().filter(|link| link.cut).map(|link| key(link.from, link.to)));
-    sorted::sort(&mut cuts);
-    let cut = |from, to| cuts.binary_search(&key(from, to)).is_ok();
-    let is_shown = |node: &u16| placements[usize::from(*node)].radius > 0.0;
+pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, frame: &Frame<'_>, sides: &[Vec<NodeId>]) {
+    let topology = match frame.run {
+        Some(run) => topology_of(run),
+        None => Topology::peers(frame.cluster()),
+    };
+    let cuts = Cuts::of(frame.links);
+    draw_healthy(scene, frame, &topology, &cuts);
+    let mut faults = Vec::new();
+    for link in frame.links {
+        if !is_shown_otherwise(frame, link, &cuts, sides) && topology.talks(link.from, link.to) {
+            faults.push(link);
+        }
+    }
+    let drawn_max = if frame.program.is_some() { DRAWN_PROGRAM_FAULTS } else { DRAWN_FAULTS };
+    links::draw_faults(scene, labels, frame.actors(), frame, &faults, drawn_max);
+}
+
+/// The cut links, sorted for a quick search.
+struct Cuts(Vec<u64>);
+
+impl Cuts {
+    fn of(links: &[LinkView]) -> Cuts {
+        let mut keys = Vec::from_iter(links.iter().filter(|link| link.cut).map(|link| Cuts::key(link.from, link.to)));
+        sorted::sort(&mut keys);
+        Cuts(keys)
+    }
+
+    fn key(from: NodeId, to: NodeId) -> u64 {
+        u64::from(from.0) << 16 | u64::from(to.0)
+    }
+
+    fn has_both_ways(&self, a: NodeId, b: NodeId) -> bool {
+        self.0.binary_search(&Cuts::key(a, b)).is_ok() && self.0.binary_search(&Cuts::key(b, a)).is_ok()
+    }
+}
+
+/// Whether a faulty link needs no line, because the gap between two sides or the cross of a dead link stands for it.
+fn is_shown_otherwise(frame: &Frame<'_>, link: &LinkView, cuts: &Cuts, sides: &[Vec<NodeId>]) -> bool {
     let side_of = |node: NodeId| sides.iter().position(|side| side.contains(&node));
-    if (0..input.cluster().servers).filter(is_shown).count() <= DRAWN_UP_TO {
-        let has_peers = input.cluster().servers < 2 || topology.talks(NodeId(0), NodeId(1));
-        let drawn = if input.cluster().clients <= 4 { placements.len() as u16 } else { input.cluster().servers };
-        for a in (0..drawn).filter(is_shown) {
-            for b in (a + 1..drawn).filter(is_shown) {
-                let (a, b) = (NodeId(a), NodeId(b));
-                // Among peers, healthy client links are not drawn, because they would cross the lines of the ring.
-                let client = input.cluster().is_client(a) || input.cluster().is_client(b);
-                let spoken = input.messages.iter().any(|m| (m.from, m.to) == (a, b) || (m.from, m.to) == (b, a));
-                let is_dead = logs::is_dead(input, a, b) || logs::is_dead(input, b, a);
-                if (cut(a, b) && cut(b, a)) || (!spoken && ((client && has_peers) || !topology.talks(a, b))) || is_dead {
-                    continue;
-                }
-                let (from, to) = ends(input, a, b, 0.0);
-                let label = || words::healthy_link(input.options.lang, a, b, &input.names);
-                let pointed = input.points_at(Selectable::Link(a, b));
-                let line = if pointed {
-                    Shape::line(from, to).outlined(Role::Ink, 3.0)
-                } else {
-                    Shape::line(from, to).outlined(Role::Line, 1.0).faded(if input.majorities.is_some() { 0.16 } else { 0.35 })
-                };
-                scene.push(input.actors().named(line, Selectable::Link(a, b), label).faded(input.strength_between(a, b)));
+    let is_between_sides = cuts.has_both_ways(link.from, link.to) && side_of(link.from) != side_of(link.to);
+    is_between_sides || (!link.cut && logs::is_dead(frame, link.from, link.to))
+}
+
+/// In a small cluster, draws a hairline between any two nodes that talk and can reach each other in some direction.
+fn draw_healthy(scene: &mut Scene, frame: &Frame<'_>, topology: &Topology, cuts: &Cuts) {
+    const LINKED_CLIENTS_MAX: u16 = 4;
+    let cluster = frame.cluster();
+    let is_shown = |node: &NodeId| frame.placement(*node).radius > 0.0;
+    if (0..cluster.servers).map(NodeId).filter(is_shown).count() > DRAWN_UP_TO {
+        return;
+    }
+    let linked = if cluster.clients <= LINKED_CLIENTS_MAX { frame.placements.len() as u16 } else { cluster.servers };
+    for a in (0..linked).map(NodeId).filter(is_shown) {
+        for b in (a.0 + 1..linked).map(NodeId).filter(is_shown) {
+            let is_broken = cuts.has_both_ways(a, b) || logs::is_dead(frame, a, b) || logs::is_dead(frame, b, a);
+            if !is_broken && (has_permanent_line(frame, topology, a, b) || has_traffic(frame, a, b)) {
+                scene.push(hairline(frame, a, b));
             }
         }
     }
-    let is_drawn = |link: &&LinkView| {
-        let is_between_sides = cut(link.from, link.to) && cut(link.to, link.from) && side_of(link.from) != side_of(link.to);
-        let is_hidden = is_between_sides || (!link.cut && logs::is_dead(input, link.from, link.to));
-        !is_hidden && topology.talks(link.from, link.to)
+}
+
+/// Whether two nodes have a line even without a message on it. A client of peers has none, because it would cross the ring's lines.
+fn has_permanent_line(frame: &Frame<'_>, topology: &Topology, a: NodeId, b: NodeId) -> bool {
+    let cluster = frame.cluster();
+    let has_peers = cluster.servers < 2 || topology.talks(NodeId(0), NodeId(1));
+    if has_peers && (cluster.is_client(a) || cluster.is_client(b)) {
+        return false;
+    }
+    topology.talks(a, b)
+}
+
+fn has_traffic(frame: &Frame<'_>, a: NodeId, b: NodeId) -> bool {
+    frame.messages.iter().any(|message| (message.from, message.to) == (a, b) || (message.from, message.to) == (b, a))
+}
+
+/// The selectable line of a healthy link. It is heavy while it is pointed at, and fainter than usual beside logs.
+fn hairline(frame: &Frame<'_>, a: NodeId, b: NodeId) -> Shape {
+    let object = Selectable::Link(a, b);
+    let (from, to) = ends(frame, a, b, 0.0);
+    let line = if frame.points_at(object) {
+        Shape::line(from, to).outlined(Role::Ink, 3.0)
+    } else {
+        let strength = if frame.majorities.is_some() { 0.16 } else { 0.35 };
+        Shape::line(from, to).outlined(Role::Line, 1.0).faded(strength)
     };
-    let faults: Vec<&LinkView> = input.links.iter().filter(is_drawn).collect();
-    let drawn_max = if input.program.is_some() { DRAWN_PROGRAM_FAULTS } else { DRAWN_FAULTS };
-    links::draw_faults(scene, labels, input.actors(), input, &faults, drawn_max);
+    let label = || words::healthy_link(frame.options.lang, a, b, &frame.names);
+    frame.actors().named(line, object, label).faded(frame.strength_between(a, b))
 }
 
 /// The two ends of the line between two nodes, `lane` to the right of the way from the first to the second.
 pub(super) fn ends(frame: &Frame<'_>, from: NodeId, to: NodeId, lane: f64) -> (Point, Point) {
     let way = frame.placements[from.index()].center.direction(frame.placements[to.index()].center);
-    let end = |node: NodeId, forward: f64| {
-        let placement = frame.placements[node.index()];
-        // A client's results stand to its right, so a link that leads up and right starts above the client.
-        let toward_results = way.x * forward > 0.0 && way.y * forward < 0.0;
-        if toward_results && frame.cluster().is_client(node) && frame.notes[node.index()] == Notes::Right {
-            return placement.center.by(0.0, -placement.radius - 9.0).along(way.right(), lane);
-        }
-        let to_edge = if frame.cluster().is_client(node) {
-            1.0 / (way.x.abs() / placement.client_half_width()).max(way.y.abs() / placement.radius)
-        } else {
-            placement.radius
-        };
-        placement.center.along(way, forward * (to_edge.min(3.0 * placement.radius) + 9.0)).along(way.right(), lane)
-    };
-    (end(from, 1.0), end(to, -1.0))
+    let start = exit_point(frame, from, way);
+    let end = exit_point(frame, to, Point::new(-way.x, -way.y));
+    (start.along(way.right(), lane), end.along(way.right(), lane))
+}
+
+/// The point just outside a node at which a link leaves it in a direction.
+fn exit_point(frame: &Frame<'_>, node: NodeId, direction: Point) -> Point {
+    const GAP: f64 = 9.0;
+    const RADII_MAX: f64 = 3.0;
+    let placement = frame.placement(node);
+    if !frame.cluster().is_client(node) {
+        return placement.center.along(direction, placement.radius + GAP);
+    }
+    // A client's results stand to its right, so a link that leads up and right starts above the client.
+    if direction.x > 0.0 && direction.y < 0.0 && frame.notes[node.index()] == Notes::Right {
+        return placement.center.by(0.0, -placement.radius - GAP);
+    }
+    let to_box_edge = 1.0 / (direction.x.abs() / placement.client_half_width()).max(direction.y.abs() / placement.radius);
+    placement.center.along(direction, to_box_edge.min(RADII_MAX * placement.radius) + GAP)
 }
 
 impl LinkFrame for Frame<'_> {

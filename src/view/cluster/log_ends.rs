@@ -18,29 +18,59 @@ const RADIUS_MIN: f64 = 5.0;
 pub(super) fn draw(labels: &mut Labels, frame: &Frame<'_>, nodes: &[&NodeView]) {
     let Some(run) = frame.run else { return };
     let least = if frame.is_crowd() { Placement::NAMED } else { RADIUS_MIN };
-    let lacks_log = |node: &&&NodeView| {
-        !node.client && frame.placements[node.id.index()].radius >= least && labels.logs.iter().all(|(id, _)| *id != node.id)
-    };
-    let servers = Vec::from_iter(nodes.iter().filter(lacks_log).map(|node| node.id));
-    if !servers.is_empty() {
-        crate::systems::log_ends(run, &servers).iter().for_each(|log| draw_log(labels, frame, log));
+    let mut servers = Vec::new();
+    for node in nodes {
+        let can_show_log = !node.client && frame.placement(node.id).radius >= least;
+        if can_show_log && !labels.logs.iter().any(|(id, _)| *id == node.id) {
+            servers.push(node.id);
+        }
+    }
+    if servers.is_empty() {
+        return;
+    }
+    for log in &crate::systems::log_ends(run, &servers) {
+        draw_log(labels, frame, log);
     }
 }
 
+/// The measures of a log's cells, in whole pixels.
+struct CellSize {
+    height: f64,
+    /// The width with the gap.
+    pitch: f64,
+    gap: f64,
+}
+
+impl CellSize {
+    /// Cells grow with their server, and are a little higher than wide.
+    fn for_radius(radius: f64) -> CellSize {
+        const HEIGHT_IN_RADII: f64 = 0.45;
+        const HEIGHT_MIN: f64 = 4.0;
+        const HEIGHT_MAX: f64 = 22.0;
+        const WIDE_GAP_FROM: f64 = 10.0;
+        let height = (radius * HEIGHT_IN_RADII).clamp(HEIGHT_MIN, HEIGHT_MAX).round();
+        CellSize { height, pitch: (height * 0.9).round(), gap: if height >= WIDE_GAP_FROM { 3.0 } else { 1.0 } }
+    }
+}
+
+/// Draws one server's row of cells, if it finds a place. A traitor's two logs stand side by side, one cell apart.
 fn draw_log(labels: &mut Labels, frame: &Frame<'_>, LogEnd { server, faces }: &LogEnd) {
-    let (node, radius) = (&frame.nodes[server.index()], frame.placements[server.index()].radius);
-    let Some(count) = faces.first().map(Vec::len).filter(|count| *count > 0) else { return };
-    let height = (radius * 0.45).clamp(4.0, 22.0).round();
-    let (pitch, gap) = ((height * 0.9).round(), if height >= 10.0 { 3.0 } else { 1.0 });
-    // A traitor's two logs stand side by side, one cell apart.
-    let (own, apart) = (pitch * count as f64 - gap, pitch * (count + 1) as f64);
-    let Some(area) = place(labels, frame, node, (own + apart * (faces.len() - 1) as f64, height)) else { return };
+    let count = faces.first().map_or(0, Vec::len);
+    if count == 0 {
+        return;
+    }
+    let CellSize { height, pitch, gap } = CellSize::for_radius(frame.placement(*server).radius);
+    let log_width = pitch * count as f64 - gap;
+    let next_log_offset = pitch * (count + 1) as f64;
+    let width = log_width + next_log_offset * (faces.len() - 1) as f64;
+    let Some(area) = place(labels, frame, &frame.nodes[server.index()], width, height) else { return };
+
     faded(&mut labels.sheet, frame.strength(*server), |sheet| {
         for (cells, side) in faces.iter().zip(traitor::face_sides(frame, *server)) {
-            let left = if side < 0.0 { area.left } else { area.right() - own };
+            let left = if side < 0.0 { area.left } else { area.right() - log_width };
             for (n, cell) in cells.iter().enumerate() {
-                Value::new("", hue(cell), cell.look)
-                    .draw(sheet, Area { left: left + pitch * n as f64, width: pitch - gap, ..area });
+                let cell_area = Area { left: left + pitch * n as f64, width: pitch - gap, ..area };
+                Value::new("", hue(cell), cell.look).draw(sheet, cell_area);
             }
         }
     });
@@ -48,19 +78,43 @@ fn draw_log(labels: &mut Labels, frame: &Frame<'_>, LogEnd { server, faces }: &L
     labels.logs.push((*server, area));
 }
 
-/// A free area at a server, away from its notes, or else the server's upper edge, unless a pill is there.
-fn place(labels: &Labels, frame: &Frame<'_>, node: &NodeView, (width, height): (f64, f64)) -> Option<Area> {
-    let (Placement { center, radius }, own) = (frame.placements[node.id.index()], frame.area(node));
-    let at = |y: f64| Area::around(Point::new(center.x, y), width / 2.0, height / 2.0);
-    let has_pill = !frame.traitors.is_empty();
-    let (below, above) = (own.bottom() + 1.0 + height / 2.0, own.top - if has_pill { 9.0 } else { 1.0 } - height / 2.0);
-    let places = if matches!(frame.notes[node.id.index()], Notes::Below(1..)) { [above, below] } else { [below, above] };
-    let is_free = |area: &Area| frame.panel(node.id).area.contains(*area) && labels.sheet.is_free(*area);
-    let beside = [own.right() + 1.0, own.left - 1.0 - width].map(|left| Area { left, ..at(center.y) });
-    let free = places.into_iter().map(at).chain(beside).filter(|_| has_pill || radius >= Placement::NAMED).find(is_free);
-    free.or((!has_pill).then(|| at(center.y - radius)))
+/// A free area next to a server. A small server, or one without such an area, carries its log on its upper edge.
+fn place(labels: &Labels, frame: &Frame<'_>, node: &NodeView, width: f64, height: f64) -> Option<Area> {
+    // In a run with a traitor, the upper edge belongs to the pills.
+    if !frame.traitors.is_empty() {
+        return free_place(labels, frame, node, width, height);
+    }
+    let Placement { center, radius } = frame.placement(node.id);
+    let on_edge = Area::around(center.by(0.0, -radius), width / 2.0, height / 2.0);
+    if radius < Placement::NAMED {
+        return Some(on_edge);
+    }
+    Some(free_place(labels, frame, node, width, height).unwrap_or(on_edge))
 }
 
+/// The first free area on one of a server's four sides. The side with its notes is not the first choice.
+fn free_place(labels: &Labels, frame: &Frame<'_>, node: &NodeView, width: f64, height: f64) -> Option<Area> {
+    const GAP: f64 = 1.0;
+    const GAP_FOR_PILL: f64 = 9.0;
+    let center = frame.placement(node.id).center;
+    let server = frame.area(node);
+    let centered_at = |y: f64| Area::around(Point::new(center.x, y), width / 2.0, height / 2.0);
+    let gap_above = if frame.traitors.is_empty() { GAP } else { GAP_FOR_PILL };
+    let above = centered_at(server.top - gap_above - height / 2.0);
+    let below = centered_at(server.bottom() + GAP + height / 2.0);
+    let right = Area { left: server.right() + GAP, ..centered_at(center.y) };
+    let left = Area { left: server.left - GAP - width, ..right };
+
+    let has_notes_below = matches!(frame.notes[node.id.index()], Notes::Below(1..));
+    let places = if has_notes_below { [above, below, right, left] } else { [below, above, right, left] };
+    places.into_iter().find(|area| frame.panel(node.id).area.contains(*area) && labels.sheet.is_free(*area))
+}
+
+/// An entry that only one face of a traitor has gets that face's color, and any other entry the color of its epoch.
 fn hue(cell: &EndCell) -> Role {
-    cell.face.map(traitor::face_hue).or(cell.epoch.map(Role::epoch)).unwrap_or(Role::Muted)
+    match (cell.face, cell.epoch) {
+        (Some(face), _) => traitor::face_hue(face),
+        (None, Some(epoch)) => Role::epoch(epoch),
+        (None, None) => Role::Muted,
+    }
 }

@@ -14,69 +14,138 @@ use crate::drawing::layout::Placement;
 use crate::drawing::scene::{Anchor, Role};
 use crate::drawing::sheet::Sheet;
 use crate::drawing::value::{Value, ValueState};
-use crate::systems::replicated::majorities::{Cell, Fact, Stage, Write};
+use crate::systems::replicated::majorities::{Cell, Fact, Stage};
 use crate::words;
+
+/// The gap between a node and a log or a write below it, pixels.
+const GAP_BELOW: f64 = 2.0;
 
 /// The tally and the callout in sentences for screen readers, each after a space.
 pub(super) fn sentences(frame: &Frame<'_>) -> String {
     let Some(facts) = &frame.majorities else { return String::new() };
-    let (tally, callout) = (facts.tally(frame.actors()), facts.callout(frame.actors()));
-    let texts = tally.map(|tally| tally.text()).into_iter().chain(callout.map(|(_, callout)| callout.text()));
-    texts.map(|text| format!(" {text}")).collect()
+    let mut text = String::new();
+    if let Some(tally) = facts.tally(frame.actors()) {
+        text.push(' ');
+        text += &tally.text();
+    }
+    if let Some((_, callout)) = facts.callout(frame.actors()) {
+        text.push(' ');
+        text += &callout.text();
+    }
+    text
 }
 
 pub(super) fn draw_tally(labels: &mut Labels, frame: &Frame<'_>) {
-    if let Some((tally, area)) = frame.majorities.as_ref().and_then(|facts| facts.tally(frame.actors())).zip(frame.side) {
+    let Some(facts) = &frame.majorities else { return };
+    let Some(area) = frame.side else { return };
+    if let Some(tally) = facts.tally(frame.actors()) {
         let used = tally.draw(&mut labels.sheet, area);
         labels.protect(used);
     }
 }
 
-/// Draws a server's log beside or below it, and returns its area. `None` if it has no room.
+/// The measures of a log's cells, pixels.
+struct CellSizes {
+    height: f64,
+    small_width: f64,
+    /// The width of the cell with the followed write.
+    large_width: f64,
+    gap: f64,
+}
+
+impl CellSizes {
+    /// The large cell takes what three small ones leave of the log's room, and at least its share.
+    fn for_server(placement: Placement) -> CellSizes {
+        const LARGE_SHARE_MIN: f64 = 0.74;
+        const SMALL_ASPECT: f64 = 0.3;
+        const SMALL_WIDTH_MIN: f64 = 5.0;
+        let (room, height) = arrangement::log_size(placement);
+        let small_width = (height * SMALL_ASPECT).floor().max(SMALL_WIDTH_MIN);
+        let gap = if height >= 30.0 { 4.0 } else { 2.0 };
+        let large_width = (room - 3.0 * (small_width + gap)).max(room * LARGE_SHARE_MIN).round();
+        CellSizes { height, small_width, large_width, gap }
+    }
+
+    fn width(&self, cell: &Cell) -> f64 {
+        if cell.large.is_some() { self.large_width } else { self.small_width }
+    }
+
+    /// The width of cells in a row. An empty log takes the room of one small cell.
+    fn row_width(&self, cells: &[Cell]) -> f64 {
+        let with_gaps: f64 = cells.iter().map(|cell| self.width(cell) + self.gap).sum();
+        (with_gaps - self.gap).max(self.small_width)
+    }
+}
+
+/// Draws as much of a server's log as fits beside or below it, and returns its area. `None` if it has no room.
 pub(super) fn draw_log(labels: &mut Labels, frame: &Frame<'_>, node: &NodeView) -> Option<Area> {
-    let cells = frame.majorities.as_ref()?.logs.get(node.id.index())?;
-    let (placement, notes, own) = (frame.placements[node.id.index()], frame.notes[node.id.index()], frame.area(node));
-    let (whole, height) = arrangement::log_size(placement);
-    let (small, gap) = ((height * 0.3).floor().max(5.0), if height >= 30.0 { 4.0 } else { 2.0 });
-    let large = (whole - 3.0 * (small + gap)).max(whole * 0.74).round();
-    let width = |cell: &Cell| gap + if cell.large.is_some() { large } else { small };
-    let limits = frame.panel(node.id).area;
-    // In a row of servers, a log leaves room for its neighbors' logs.
-    let centers = frame.panel(node.id).servers.iter().map(|id| frame.placements[id.index()].center);
-    let in_row = centers.filter(|at| *at != placement.center && (at.y - placement.center.y).abs() < height);
-    let widest = in_row.map(|at| (at.x - placement.center.x).abs() - 5.0).fold(f64::MAX, f64::min);
-    let place = |cells: &[Cell]| {
-        let width = (cells.iter().map(width).sum::<f64>() - gap).max(small);
-        let area = match notes {
-            Notes::Left => Anchor::End.area(Point::new(own.left - 1.0, placement.center.y), width, height),
-            Notes::Right => Anchor::Start.area(Point::new(own.right() + 1.0, placement.center.y), width, height),
-            Notes::Below(_) => {
-                Anchor::Middle.area(Point::new(placement.center.x, own.bottom() + 2.0 + height / 2.0), width, height)
-            }
-        };
-        let has_room = !matches!(notes, Notes::Below(rows) if rows == 0 || width > widest);
-        Some(area).filter(|area| has_room && limits.contains(*area) && labels.sheet.is_free(*area))
-    };
-    let (area, cells) = shortened(cells).find_map(|cells| Some((place(cells)?, cells)))?;
-    let missing = frame.word("majorities.missing");
-    let is_out = frame.majorities.as_ref()?.too_few.as_ref().is_some_and(|running| !running.contains(&node.id));
-    faded(&mut labels.sheet, if is_out { DIMMED } else { frame.strength(node.id) }, |sheet| {
-        let mut left = area.left;
-        for cell in cells {
-            let text = if cell.look == ValueState::Missing { cell.large.as_ref().map(|_| &missing) } else { cell.large.as_ref() };
-            let value = Value::new(text.map_or("", String::as_str), Role::epoch(cell.epoch), cell.look);
-            value.draw(sheet, Area { left, width: width(cell) - gap, ..area });
-            left += width(cell);
+    let facts = frame.majorities.as_ref()?;
+    let log = facts.logs.get(node.id.index())?;
+    let sizes = CellSizes::for_server(frame.placement(node.id));
+    // While too few servers are running, the logs of the others are dimmed.
+    let is_out = facts.too_few.as_ref().is_some_and(|running| !running.contains(&node.id));
+    let strength = if is_out { DIMMED } else { frame.strength(node.id) };
+    for cells in shortened(log) {
+        let Some(area) = log_area(frame, node, sizes.row_width(cells), sizes.height) else { continue };
+        if frame.panel(node.id).area.contains(area) && labels.sheet.is_free(area) {
+            faded(&mut labels.sheet, strength, |sheet| draw_cells(sheet, frame, cells, &sizes, area));
+            labels.protect(area);
+            return Some(area);
         }
-    });
-    labels.protect(area);
-    Some(area)
+    }
+    None
+}
+
+/// The area of a log on the side of its server's notes. `None` if that is below the server and too small.
+fn log_area(frame: &Frame<'_>, node: &NodeView, width: f64, height: f64) -> Option<Area> {
+    const SIDE_GAP: f64 = 1.0;
+    let center = frame.placement(node.id).center;
+    let server = frame.area(node);
+    let (at, anchor) = match frame.notes[node.id.index()] {
+        Notes::Left => (Point::new(server.left - SIDE_GAP, center.y), Anchor::End),
+        Notes::Right => (Point::new(server.right() + SIDE_GAP, center.y), Anchor::Start),
+        Notes::Below(rows) if rows == 0 || width > room_in_row(frame, node.id, height) => return None,
+        Notes::Below(_) => (Point::new(center.x, server.bottom() + GAP_BELOW + height / 2.0), Anchor::Middle),
+    };
+    Some(anchor.area(at, width, height))
+}
+
+/// The greatest width of a log that leaves room for the logs of the other servers in its row.
+fn room_in_row(frame: &Frame<'_>, server: NodeId, log_height: f64) -> f64 {
+    const GAP: f64 = 5.0;
+    let own = frame.placement(server).center;
+    let mut room = f64::MAX;
+    for &neighbor in &frame.panel(server).servers {
+        let other = frame.placement(neighbor).center;
+        if other != own && (other.y - own.y).abs() < log_height {
+            room = room.min((other.x - own.x).abs() - GAP);
+        }
+    }
+    room
+}
+
+/// Draws cells from left to right. Only the large one has a text.
+fn draw_cells(sheet: &mut Sheet, frame: &Frame<'_>, cells: &[Cell], sizes: &CellSizes, area: Area) {
+    let missing = frame.word("majorities.missing");
+    let mut left = area.left;
+    for cell in cells {
+        let text = match &cell.large {
+            None => "",
+            Some(_) if cell.look == ValueState::Missing => missing.as_str(),
+            Some(text) => text.as_str(),
+        };
+        let width = sizes.width(cell);
+        Value::new(text, Role::epoch(cell.epoch), cell.look).draw(sheet, Area { left, width, ..area });
+        left += width + sizes.gap;
+    }
 }
 
 /// A log and ever shorter parts of it. Older entries go first, and the large cell stays.
 fn shortened(cells: &[Cell]) -> impl Iterator<Item = &[Cell]> {
     let kept = cells.iter().position(|cell| cell.large.is_some()).unwrap_or(cells.len().saturating_sub(1));
-    (0..=kept).map(move |first| &cells[first..]).chain((kept + 1..cells.len()).rev().map(move |end| &cells[kept..end]))
+    let without_older = (0..=kept).map(move |first| &cells[first..]);
+    let without_newer = (kept + 1..cells.len()).rev().map(move |end| &cells[kept..end]);
+    without_older.chain(without_newer)
 }
 
 /// Writes a client's last acknowledged write beside or below it, and returns its area. `None` if it has no room.
@@ -101,37 +170,47 @@ pub(super) fn draw_at_client(
     (text, hue): (&str, Role),
     (state, role): (&str, Role),
 ) -> Option<Area> {
+    const SMALL_PRINT: f64 = 0.62;
     let own = frame.area(node);
     let largest = (frame.placements[0].radius * 0.6).floor().max(14.0);
-    [largest, 14.0, 12.0].into_iter().find_map(|size| {
-        let label = Label::new(text, size, hue).bold().line(state, size * 0.62, role);
+    let panel = frame.panel(node.id).area;
+    for size in [largest, 14.0, 12.0] {
+        let label = Label::new(text, size, hue).bold().line(state, size * SMALL_PRINT, role);
         let (at, anchor) = match frame.notes[node.id.index()] {
-            Notes::Below(_) => (Point::new(own.middle().x, own.bottom() + 2.0 + label.height() / 2.0), Anchor::Middle),
+            Notes::Below(_) => (Point::new(own.middle().x, own.bottom() + GAP_BELOW + label.height() / 2.0), Anchor::Middle),
             _ => (Point::new(own.right() + size / 2.0, own.middle().y), Anchor::Start),
         };
-        let shift = frame.panel(node.id).area.pull(label.area(at, anchor));
+        let shift = panel.pull(label.area(at, anchor));
         let at = at.by(shift.x, shift.y);
-        labels
-            .put_within(frame.panel(node.id).area.inset(-0.5), label.shapes(at, anchor).collect())
-            .then(|| label.area(at, anchor))
-    })
+        if labels.put_within(panel.inset(-0.5), label.shapes(at, anchor).collect()) {
+            return Some(label.area(at, anchor));
+        }
+    }
+    None
 }
 
 /// Draws the callout at its server or, if it is about a gap, at the server's log.
 pub(super) fn draw_callout(labels: &mut Labels, frame: &Frame<'_>) {
-    let Some(facts) = frame.majorities.as_ref().filter(|_| frame.options.draft.is_none()) else { return };
+    if frame.options.draft.is_some() {
+        return;
+    }
+    let Some(facts) = &frame.majorities else { return };
     let Some((server, callout)) = facts.callout(frame.actors()) else { return };
     // Once the new leader is at work, its messages need the room.
     if frame.is_playing && facts.stage() == Some(Stage::Elected) && !callout.is_violated {
         return;
     }
     let Some(node) = frame.nodes.get(server.index()) else { return };
-    let with_log = labels.logs.iter().find(|(node, _)| *node == server).map(|(_, log)| log.union(frame.area(node)));
-    let mut subjects = [frame.area(node), with_log.unwrap_or(frame.area(node))];
-    if matches!(facts.fact, Some((_, Fact::Lags(_)))) {
-        subjects.reverse();
+    let alone = frame.area(node);
+    let with_log = match labels.logs.iter().find(|(owner, _)| *owner == server) {
+        Some((_, log)) => log.union(alone),
+        None => alone,
+    };
+    let is_about_gap = matches!(facts.fact, Some((_, Fact::Lags(_))));
+    let subjects = if is_about_gap { [with_log, alone] } else { [alone, with_log] };
+    if let Some(area) = callout.draw(&mut labels.sheet, &subjects) {
+        labels.protect(area);
     }
-    callout.draw(&mut labels.sheet, &subjects).into_iter().for_each(|area| labels.protect(area));
 }
 
 /// Whether all messages on a link were lost with their crashed sender.
@@ -142,22 +221,32 @@ pub(super) fn is_dead(frame: &Frame<'_>, from: NodeId, to: NodeId) -> bool {
 /// Draws a cross on each dead link, and says how many copies of the write were lost there.
 pub(super) fn draw_losses(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_>) {
     let Some(facts) = &frame.majorities else { return };
-    let had_copy = |sender: &NodeView, to: NodeId, write: &Write| {
-        let is_from_leader = sender.role.fill == Fill::Solid && sender.epoch == Some(write.epoch);
-        is_from_leader && !frame.cluster().is_client(to) && !write.holders.contains(&to)
-    };
-    let (mut crosses, mut lost) = (Vec::new(), 0);
+    let mut crosses = Vec::new();
+    let mut lost_copies = 0;
     for &(sender, receiver) in &facts.emptied {
         let (from, to) = link::ends(frame, sender, receiver, 0.0);
         let Placement { radius, .. } = frame.placements[sender.index()];
         let cross = sheet.cross(from.along(from.direction(to), radius * 0.4), (radius / 6.0).max(4.0));
         labels.sheet.reserve(cross);
         crosses.push(cross);
-        lost += u64::from(facts.write.as_ref().is_some_and(|write| had_copy(&frame.nodes[sender.index()], receiver, write)));
+        if carried_copy(frame, sender, receiver) {
+            lost_copies += 1;
+        }
     }
-    if let Some(area) = crosses.into_iter().reduce(Area::union).filter(|_| lost > 0) {
-        let (y, below) = (area.middle().y, Point::new(area.middle().x, area.bottom() + 10.0));
-        let places = [(Point::new(area.right() + 6.0, y), Anchor::Start), (Point::new(area.left - 6.0, y), Anchor::End)];
-        labels.put(&[places[0], places[1], (below, Anchor::Middle)], &frame.numbered("majorities.lost", lost));
+    if lost_copies > 0
+        && let Some(area) = crosses.into_iter().reduce(Area::union)
+    {
+        let right = (Point::new(area.right() + 6.0, area.middle().y), Anchor::Start);
+        let left = (Point::new(area.left - 6.0, area.middle().y), Anchor::End);
+        let below = (Point::new(area.middle().x, area.bottom() + 10.0), Anchor::Middle);
+        labels.put(&[right, left, below], &frame.numbered("majorities.lost", lost_copies));
     }
+}
+
+/// Whether a dead link leads from the followed write's leader to a server that lacks the write, so that a copy was lost on it.
+fn carried_copy(frame: &Frame<'_>, sender: NodeId, receiver: NodeId) -> bool {
+    let Some(write) = frame.followed_write() else { return false };
+    let sender = &frame.nodes[sender.index()];
+    let is_from_leader = sender.role.fill == Fill::Solid && sender.epoch == Some(write.epoch);
+    is_from_leader && !frame.cluster().is_client(receiver) && !write.holders.contains(&receiver)
 }

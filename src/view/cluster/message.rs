@@ -33,9 +33,9 @@ fn hue(message: &MessageView) -> Role {
 }
 
 /// Whether a point, with a glyph around it, is in view.
-fn in_view(input: &Frame<'_>, at: Point) -> bool {
+fn in_view(frame: &Frame<'_>, at: Point) -> bool {
     let inside = |at: f64, extent: f64| at >= -20.0 && at <= extent + 20.0;
-    inside(at.x, input.options.width) && inside(at.y, input.options.height)
+    inside(at.x, frame.options.width) && inside(at.y, frame.options.height)
 }
 
 /// The width of a band with this many messages.
@@ -44,23 +44,24 @@ fn band_width(count: u32) -> f64 {
 }
 
 /// What lies beneath the nodes: bands of many requests, dotted tails of delayed messages, arrows.
-pub(super) fn draw_beneath(scene: &mut Scene, input: &Frame<'_>, all: &[Placed<'_>]) {
+pub(super) fn draw_beneath(scene: &mut Scene, frame: &Frame<'_>, all: &[Placed<'_>]) {
     for &Placed { message, from, to, at, crowd, first, dot, .. } in all {
-        let strength = strength(input, message);
+        let strength = strength(frame, message);
         if crowd > BAND_FROM && first {
             scene.push(Shape::line(from, to).outlined(hue(message), band_width(crowd as u32)).faded(0.3 * strength));
         }
         if message.count > 1 {
             scene.push(Shape::line(from, at).outlined(hue(message), band_width(message.count)).faded(0.3 * strength));
         }
-        if message.lost && !dot && !message.faint && input.panel(message.from).side != input.panel(message.to).side {
+        let ends_at_cut = message.lost && frame.are_apart(message.from, message.to);
+        if ends_at_cut && !dot && !message.faint {
             scene.push(Shape::line(from, at).stroked(Role::Line, 1.0, Dash::Dashed).faded(0.5 * strength));
         }
         if message.delayed {
             scene.push(Shape::line(from, at).stroked(hue(message), 2.0, Dash::Dotted).faded(strength));
         }
-        let ends_at_cut = message.lost && input.panel(message.from).side != input.panel(message.to).side;
-        if input.options.reduced_motion && !message.waiting && !dot && !ends_at_cut {
+
+        if frame.options.reduced_motion && !message.waiting && !dot && !ends_at_cut {
             let way = from.direction(to);
             let head = |side: f64| to.along(way, -8.0).along(way.right(), side * 4.0);
             scene.push(Shape::line(from, to).outlined(hue(message), 1.0).faded(0.7 * strength));
@@ -69,58 +70,86 @@ pub(super) fn draw_beneath(scene: &mut Scene, input: &Frame<'_>, all: &[Placed<'
     }
 }
 
-fn strength(input: &Frame<'_>, message: &MessageView) -> f64 {
-    let shown = if message.faint && !input.points_at(Selectable::Message(message.id)) { FAINT } else { 1.0 };
-    if input.witness.is_some() || input.is_calm() { shown * DIMMED } else { shown }
+fn strength(frame: &Frame<'_>, message: &MessageView) -> f64 {
+    let shown = if message.faint && !frame.points_at(Selectable::Message(message.id)) { FAINT } else { 1.0 };
+    if frame.witness.is_some() || frame.is_calm() { shown * DIMMED } else { shown }
 }
 
 /// The messages themselves, and their labels. `has_lost_mark` tells that the gap between the sides already says "lost".
-pub(super) fn draw(sheet: &mut Sheet, labels: &mut Labels, input: &Frame<'_>, all: &[Placed<'_>], has_lost_mark: bool) {
-    draw_dots(sheet.scene(), input, all);
-    label_bands(labels, input, all);
-    let is_pointed_at = |placed: &Placed<'_>| input.points_at(Selectable::Message(placed.message.id));
-    let mut clear: Vec<&Placed<'_>> = Vec::new();
-    for placed in all.iter().filter(|placed| !placed.dot && in_view(input, placed.at)) {
+pub(super) fn draw(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_>, all: &[Placed<'_>], has_lost_mark: bool) {
+    draw_dots(sheet.scene(), frame, all);
+    label_bands(labels, frame, all);
+    let unlabeled = draw_glyphs(sheet, labels, frame, all);
+    label_glyphs(labels, frame, unlabeled, has_lost_mark);
+}
+
+/// Draws the messages that are not dots. Returns those that may get a label, because they neither pass a text nor show a write.
+fn draw_glyphs<'a>(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_>, all: &'a [Placed<'a>]) -> Vec<&'a Placed<'a>> {
+    let mut unlabeled = Vec::new();
+    for placed in all.iter().filter(|placed| !placed.dot && in_view(frame, placed.at)) {
         let area = Area::around(placed.at, HALF, HALF);
-        let is_clear = !labels.covers(area) || is_pointed_at(placed);
-        let strength = strength(input, placed.message) * if is_clear { 1.0 } else { BEHIND_TEXT };
-        faded(sheet, strength, |sheet| draw_one(sheet, input, placed));
-        if is_clear && !is_pointed_at(placed) && draw_copy(labels, input, placed) {
+        let is_pointed_at = frame.points_at(Selectable::Message(placed.message.id));
+        let is_behind_text = labels.covers(area) && !is_pointed_at;
+        let strength = strength(frame, placed.message) * if is_behind_text { BEHIND_TEXT } else { 1.0 };
+        faded(sheet, strength, |sheet| draw_one(sheet, frame, placed));
+        if is_behind_text {
             continue;
         }
-        if is_clear {
+        let shows_write = !is_pointed_at && draw_copy(labels, frame, placed);
+        if !shows_write {
             labels.sheet.reserve(area);
-            clear.push(placed);
+            unlabeled.push(placed);
         }
     }
-    let (routine, others): (Vec<&Placed<'_>>, Vec<_>) = clear.into_iter().partition(|placed| placed.message.faint);
-    let few = others.len() <= WRITTEN_UP_TO && input.witness.is_none() && !input.is_calm();
-    // Beside a write that is followed through steady traffic, only an election is news.
-    let follows = input.majorities.as_ref().is_some_and(|facts| facts.write.is_some());
-    let is_steady = follows && input.majorities.as_ref().is_some_and(|facts| facts.is_busy);
-    let is_news = |message: &MessageView| !is_steady || input.kind(message).is_some_and(|kind| kind.shape == Glyph::Election);
-    let with_routine = others.len() + routine.len() <= WRITTEN_UP_TO && input.options.width >= NARROW && !follows;
-    let with_routine = with_routine && input.traitors.is_empty();
-    // Messages that say the same share one label.
-    let lost = words::word(input.options.lang, "message.lost").to_owned();
-    let mut written = Vec::from_iter(has_lost_mark.then(|| lost.clone()));
-    for placed in others.into_iter().chain(routine) {
-        let wordings = || wordings(input, placed.message);
-        if is_pointed_at(placed) {
-            labels.insist(&label_places(placed), &wordings()[0]);
-        } else if few && (with_routine || !placed.message.faint) && is_news(placed.message) {
-            let wordings = if input.actors().is_vanishing(placed.message) { vec![lost.clone()] } else { wordings() };
-            if !written.contains(&wordings[0]) && wordings.iter().any(|text| labels.put(&label_places(placed), text)) {
-                written.extend(wordings.into_iter().next());
-            }
+    unlabeled
+}
+
+/// Labels a message that is pointed at, and the others while they are few. Routine messages get the places that remain.
+fn label_glyphs(labels: &mut Labels, frame: &Frame<'_>, glyphs: Vec<&Placed<'_>>, has_lost_mark: bool) {
+    let has_room_for_all = glyphs.len() <= WRITTEN_UP_TO && frame.options.width >= NARROW;
+    let (routine, notable): (Vec<&Placed<'_>>, Vec<_>) = glyphs.into_iter().partition(|placed| placed.message.faint);
+    let labels_notable = notable.len() <= WRITTEN_UP_TO && frame.witness.is_none() && !frame.is_calm();
+    let labels_routine = labels_notable && has_room_for_all && frame.followed_write().is_none() && frame.traitors.is_empty();
+
+    let lost = words::word(frame.options.lang, "message.lost");
+    let mut written = if has_lost_mark { vec![lost.to_owned()] } else { Vec::new() };
+    for placed in notable.into_iter().chain(routine) {
+        let message = placed.message;
+        let is_labeled = if message.faint { labels_routine } else { labels_notable };
+        if frame.points_at(Selectable::Message(message.id)) {
+            labels.insist(&label_places(placed), &wordings(frame, message)[0]);
+        } else if is_labeled && is_news(frame, message) {
+            let wordings = if frame.actors().is_vanishing(message) { vec![lost.to_owned()] } else { wordings(frame, message) };
+            label_once(labels, placed, wordings, &mut written);
         }
+    }
+}
+
+/// Beside a write that is followed through steady traffic, only an election is news.
+fn is_news(frame: &Frame<'_>, message: &MessageView) -> bool {
+    if frame.followed_write().is_none() || !frame.has_steady_traffic() {
+        return true;
+    }
+    frame.kind(message).is_some_and(|kind| kind.shape == Glyph::Election)
+}
+
+/// Writes the first wording that fits. Messages that say the same share one label, so `written` keeps their longest wordings.
+fn label_once(labels: &mut Labels, placed: &Placed<'_>, mut wordings: Vec<String>, written: &mut Vec<String>) {
+    if written.contains(&wordings[0]) {
+        return;
+    }
+    let places = label_places(placed);
+    if wordings.iter().any(|text| labels.put(&places, text)) {
+        written.push(wordings.swap_remove(0));
     }
 }
 
 /// Covers a message that carries the followed write with that write, if there is room.
 fn draw_copy(labels: &mut Labels, frame: &Frame<'_>, placed: &Placed<'_>) -> bool {
-    let write = frame.majorities.as_ref().and_then(|facts| facts.write.as_ref());
-    let Some(write) = write.filter(|_| placed.copy) else { return false };
+    if !placed.copy {
+        return false;
+    }
+    let Some(write) = frame.followed_write() else { return false };
     let message = placed.message;
     let height = if frame.placements[0].radius >= Placement::TITLED { 26.0 } else { 19.0 };
     let area = Area::around(placed.at, Text::width_of(&write.text, height * 0.36) + 3.0, height / 2.0);
@@ -135,14 +164,17 @@ fn draw_copy(labels: &mut Labels, frame: &Frame<'_>, placed: &Placed<'_>) -> boo
 }
 
 /// A message's labels. Beside majorities, a label omits an epoch that the sender shows or has yet to reach.
-fn wordings(input: &Frame<'_>, message: &MessageView) -> Vec<String> {
-    let is_old = input.nodes.get(message.from.index()).is_some_and(|sender| sender.epoch > message.epoch);
-    let plain = (input.majorities.is_some() && !is_old).then(|| MessageView { epoch: None, ..message.clone() });
-    words::stage::message(input.options.lang, plain.as_ref().unwrap_or(message), &input.names)
+fn wordings(frame: &Frame<'_>, message: &MessageView) -> Vec<String> {
+    let is_old = frame.nodes.get(message.from.index()).is_some_and(|sender| sender.epoch > message.epoch);
+    if frame.majorities.is_some() && !is_old {
+        let without_epoch = MessageView { epoch: None, ..message.clone() };
+        return words::stage::message(frame.options.lang, &without_epoch, &frame.names);
+    }
+    words::stage::message(frame.options.lang, message, &frame.names)
 }
 
 /// What there is on a band, and how much, while there are few bands.
-fn label_bands(labels: &mut Labels, input: &Frame<'_>, all: &[Placed<'_>]) {
+fn label_bands(labels: &mut Labels, frame: &Frame<'_>, all: &[Placed<'_>]) {
     const WORDS_UP_TO: usize = 6;
     let bands: Vec<&Placed<'_>> = all.iter().filter(|placed| placed.crowd > BAND_FROM && placed.first).collect();
     if bands.len() > WORDS_UP_TO {
@@ -152,7 +184,7 @@ fn label_bands(labels: &mut Labels, input: &Frame<'_>, all: &[Placed<'_>]) {
         let mut all = MessageView { count: band.crowd as u32, ..band.message.clone() };
         all.fields.retain(|field| field.key == words::MESSAGE_TYPE);
         let places = [0.5, 0.3, 0.7].map(|part| label_places(&Placed { at: band.from.towards(band.to, part), ..*band }));
-        labels.put(places.as_flattened(), &words::message_short(input.options.lang, &all, &input.names));
+        labels.put(places.as_flattened(), &words::message_short(frame.options.lang, &all, &frame.names));
     }
 }
 
@@ -165,18 +197,19 @@ struct Dots {
 }
 
 /// All dots: those that look alike are one shape. Requests are full, replies hollow.
-fn draw_dots(scene: &mut Scene, input: &Frame<'_>, all: &[Placed<'_>]) {
+fn draw_dots(scene: &mut Scene, frame: &Frame<'_>, all: &[Placed<'_>]) {
     let mut looks: Vec<Dots> = Vec::new();
-    for &Placed { message, at, .. } in all.iter().filter(|placed| placed.dot && in_view(input, placed.at)) {
-        let reply = input.kind(message).is_some_and(|kind| kind.class == Class::Reply);
-        let (hue, faint) = (hue(message), message.faint);
+    for &Placed { message, at, .. } in all.iter().filter(|placed| placed.dot && in_view(frame, placed.at)) {
+        let reply = frame.kind(message).is_some_and(|kind| kind.class == Class::Reply);
+        let hue = hue(message);
+        let faint = message.faint;
         match looks.iter_mut().find(|dots| (dots.hue, dots.reply, dots.faint) == (hue, reply, faint)) {
             Some(dots) => dots.at.push(at),
             None => looks.push(Dots { hue, reply, faint, at: vec![at] }),
         }
     }
     for Dots { hue, reply, faint, at } in looks {
-        let strength = if faint { 0.7 } else { 1.0 } * if input.witness.is_some() { DIMMED } else { 1.0 };
+        let strength = if faint { 0.7 } else { 1.0 } * if frame.witness.is_some() { DIMMED } else { 1.0 };
         let radius = if faint { 2.0 } else { 3.0 };
         let dots = Shape::dots(at, radius);
         let dots = if reply { dots.filled(Role::Paper).outlined(hue, 1.0) } else { dots.filled(hue) };
@@ -184,13 +217,13 @@ fn draw_dots(scene: &mut Scene, input: &Frame<'_>, all: &[Placed<'_>]) {
     }
 }
 
-fn draw_one(sheet: &mut Sheet, input: &Frame<'_>, &Placed { message, at, .. }: &Placed<'_>) {
-    let Some(kind) = input.kind(message) else { return };
+fn draw_one(sheet: &mut Sheet, frame: &Frame<'_>, &Placed { message, at, .. }: &Placed<'_>) {
+    let Some(kind) = frame.kind(message) else { return };
     // A batch is a stack.
     for depth in (1..words::batch_size(message).min(STACKED)).rev().map(|n| 3.5 * n as f64) {
         sheet.push(glyph(kind.shape, at.by(depth, -depth), HALF).filled(Role::Paper).outlined(hue(message), 1.5));
     }
-    input.actors().draw_message(sheet, message, at, if message.faint { HALF - 2.0 } else { HALF }, hue(message));
+    frame.actors().draw_message(sheet, message, at, if message.faint { HALF - 2.0 } else { HALF }, hue(message));
 }
 
 /// Places for a message's label, first on the outer side of its lane.

@@ -20,24 +20,23 @@ mod logs;
 mod message;
 mod node;
 mod notes;
+mod picture;
 mod program;
 mod remarks;
 mod requests;
+mod results;
 mod sides;
 mod traitor;
 mod travel;
 mod votes;
 
-use crate::base::{NodeId, sorted};
+use crate::base::NodeId;
 use crate::contract::inspect::{LinkView, MessageView, NodeView, ViolationEvidence};
 use crate::contract::run::Run;
 use crate::drawing::actors::DIMMED;
 use crate::drawing::arrangement::{Arrangement, Subject};
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::labels::{Labels, remove_halos};
-use crate::drawing::layout::{self, Naming, Placement, ViewOptions};
-use crate::drawing::legend::Legend;
-use crate::drawing::scene::{Form, Role, Scene, Shape};
+use crate::drawing::layout::{self, ViewOptions};
+use crate::drawing::scene::Scene;
 use crate::drawing::sheet::Sheet;
 use crate::drawing::sides::sides_of_links;
 use crate::node::MessageKind;
@@ -47,10 +46,12 @@ use crate::systems::program_facts;
 use crate::systems::programs::ProgramFacts;
 use crate::systems::replicated::log_grid;
 use crate::systems::replicated::majorities::Majorities;
-use crate::words::{self, Names};
+use crate::words::Names;
 pub(crate) use chips::{ChipRow, draw_chips};
+use faces::Faces;
 use frame::Frame;
 pub(crate) use headline::Context;
+use picture::Picture;
 use program::banner::Banner;
 
 /// In larger clusters names come on focus and with the zoom, and routine traffic is dots.
@@ -109,7 +110,7 @@ pub fn cluster_scene(input: &ClusterInput<'_>) -> Scene {
     run_scene(input, &[], None, Past::default(), Context::default())
 }
 
-/// Draws the cluster with the data and results of its run.
+/// Draws the cluster with the data and results of its run. `short_chips` are the short texts of the input's chips.
 pub(crate) fn run_scene(
     input: &ClusterInput<'_>,
     short_chips: &[String],
@@ -117,93 +118,92 @@ pub(crate) fn run_scene(
     past: Past<'_>,
     context: Context<'_>,
 ) -> Scene {
-    // With a traitor's two faces, no single write is followed: the cards compare two, and the logs are small.
-    let follows_write = |run: &&dyn Run| run.traitors().iter().all(|traitor| traitor.second_face.is_none());
-    let majorities = run.filter(follows_write).and_then(|run| crate::systems::majorities(run, past));
+    let majorities = run.and_then(|run| followed_majorities(run, past));
     let elections = votes::elections(input, past, majorities.as_ref());
-    let mut evidence = input.witness.map(|evidence| votes::with_voters(evidence, &elections));
+    let evidence = shown_evidence(input, run, &elections);
+    let banner = run.and_then(|run| Banner::of(input, run, past.backdated()));
+    let input = &ClusterInput { witness: evidence.as_ref(), ..*input };
+    let sides = partition_sides(input, run);
+
+    let subject = subject(run, majorities.as_ref(), &context);
+    let head = head_height(input, banner.as_ref(), &context);
+    let mut frame = Frame::new(input, run, elections, arrange(input, run, subject, head, &sides));
+    frame.subject = subject;
+    frame.majorities = majorities;
+    frame.is_playing = context.is_playing;
+    frame.is_ending = context.is_ending;
+    frame.shows_all = context.shows_all;
+    frame.attention = past.attention();
+
+    let faces = Faces::of(&frame);
+    let rival_costs = context.rival_costs;
+    let headline = run.and_then(|run| headline::of(&frame, run, context));
+    Picture { frame: &frame, short_chips, sides: &sides, banner, faces, rival_costs, headline }.draw(past)
+}
+
+/// With a traitor's two faces, no single write is followed: the cards compare two, and the logs are small.
+fn followed_majorities(run: &dyn Run, past: Past<'_>) -> Option<Majorities> {
+    if run.traitors().iter().any(|traitor| traitor.second_face.is_some()) {
+        return None;
+    }
+    crate::systems::majorities(run, past)
+}
+
+/// The evidence, with the other nodes that explain it and so must not be dimmed.
+fn shown_evidence(input: &ClusterInput<'_>, run: Option<&dyn Run>, elections: &[votes::Election]) -> Option<ViolationEvidence> {
+    let mut evidence = votes::with_voters(input.witness?, elections);
+    let Some(run) = run else { return Some(evidence) };
+    // A program's mistake shows in the comparison of its servers, so none is dimmed.
+    if program_facts(run).is_some() {
+        return None;
+    }
     // The evidence names only honest nodes, but a traitor is its cause. Two faces deceive every node.
-    if let Some((evidence, run)) = evidence.as_mut().zip(run) {
-        for traitor in run.traitors() {
-            evidence
-                .nodes
-                .extend(input.nodes.iter().map(|node| node.id).filter(|id| *id == traitor.node || traitor.second_face.is_some()));
+    for traitor in run.traitors() {
+        for node in input.nodes {
+            if node.id == traitor.node || traitor.second_face.is_some() {
+                evidence.nodes.push(node.id);
+            }
         }
     }
-    // A program's mistake shows in the comparison of its servers, so none is dimmed.
-    let facts = run.and_then(program_facts);
-    evidence.take_if(|_| facts.is_some());
-    let (banner, is_playing) = (run.and_then(|run| Banner::of(input, run, past.backdated())), context.is_playing);
-    let head = chips_height(input) + banner.as_ref().map_or(0.0, Banner::height);
-    let input = &ClusterInput { witness: evidence.as_ref(), ..*input };
-    let options = input.options;
-    let follow = || sides_of_links(input.cluster().nodes(), input.links, input.cuts);
-    let sides = input.islands.map_or_else(follow, <[Vec<NodeId>]>::to_vec);
-    let sides = run.filter(|_| sides.is_empty()).and_then(|run| program::sides(input, run)).unwrap_or(sides);
-    let draft: Option<Vec<_>> =
-        options.draft.as_ref().map(|draft| draft.iter().filter(|side| !side.is_empty()).cloned().collect());
-    let mut frame = arrange(input, run, (elections, majorities), &context, head, draft.as_ref().unwrap_or(&sides));
-    frame.attention = past.attention();
-    let (faces, costs) = (faces::Faces::of(&frame), context.rival_costs);
-    let headline = run.and_then(|run| headline::of(&frame, run, context));
-    let mut summary = String::new();
-    if options.naming == Naming::Full {
-        summary = words::cluster_label(options.lang, input.nodes, input.messages.len(), input.now_us as u64, &input.names);
-        summary.extend(banner.iter().map(|banner| banner.sentences.trim_end()));
-        summary.extend(headline.iter().map(|(number, words)| format!(" {number} {words}.")));
-        summary += &sides::sentences(&frame);
-        summary += &logs::sentences(&frame);
-        summary += &requests::sentences(&frame);
-        summary.extend(faces.iter().map(|faces| faces.sentences(&frame)));
-        summary += &votes::sentences(&frame);
-    }
-    let in_view = |node: &&NodeView| frame.placements.get(node.id.index()).is_some_and(|placement| frame.sees(placement));
-    let nodes: Vec<&NodeView> = input.nodes.iter().filter(in_view).collect();
-    let (mut sheet, mut labels, mut chips) = (Sheet::new(options), Labels::new(options), Vec::new());
-    let width = draw_chips(&mut chips, input.chips, short_chips, Point::new(12.0, layout::STRIP / 2.0 + 4.0), options.width);
-    labels.sheet.reserve(Area { left: 0.0, top: 0.0, width, height: chips_height(input) });
-    nodes.iter().for_each(|node| labels.sheet.reserve(frame.area(node)));
-    inscription::reserve_capsules(&mut labels.sheet, &frame, &nodes);
-    traitor::reserve_pills(&mut labels.sheet, &frame, &nodes);
+    Some(evidence)
+}
 
-    sides::draw(sheet.scene(), &mut labels, &frame);
-    logs::draw_tally(&mut labels, &frame);
-    if let Some(costs) = costs {
-        cost::draw(&mut labels, &frame, costs, chips_height(input));
-        cost::draw_links(&mut sheet, &frame, costs[0]);
+/// The sides of the partition among all nodes, or else of one among only a program's servers.
+fn partition_sides(input: &ClusterInput<'_>, run: Option<&dyn Run>) -> Vec<Vec<NodeId>> {
+    let sides = match input.islands {
+        Some(sides) => sides.to_vec(),
+        None => sides_of_links(input.cluster().nodes(), input.links, input.cuts),
+    };
+    if sides.is_empty()
+        && let Some(run) = run
+    {
+        return program::sides(input, run).unwrap_or_default();
     }
-    banner.iter().for_each(|banner| banner.draw(&mut labels, chips_height(input), options.width));
-    facts.into_iter().for_each(|facts| program::cards::draw(&mut labels, &frame, facts));
-    // A followed write and the values of two faces get their places before the small logs.
-    let logs_first = frame.majorities.is_none() && faces.is_none();
-    if logs_first {
-        log_ends::draw(&mut labels, &frame, &nodes);
+    sides
+}
+
+fn subject(run: Option<&dyn Run>, majorities: Option<&Majorities>, context: &Context<'_>) -> Subject {
+    if majorities.is_some() {
+        Subject::Logs
+    } else if run.and_then(program_facts).is_some() {
+        Subject::Programs
+    } else if context.rival_costs.is_some() {
+        Subject::Links
+    } else {
+        Subject::Servers
     }
-    let with_card = faces.as_ref().map(|faces| faces.draw(&mut sheet, &mut labels, &frame)).unwrap_or_default();
-    notes::draw(&mut labels, &frame, &Vec::from_iter(nodes.iter().copied().filter(|node| !with_card.contains(&node.id))));
-    if !logs_first {
-        log_ends::draw(&mut labels, &frame, &nodes);
+}
+
+/// The height that the chips, the banner and the costs take above the nodes.
+fn head_height(input: &ClusterInput<'_>, banner: Option<&Banner>, context: &Context<'_>) -> f64 {
+    let mut height = chips_height(input) + banner.map_or(0.0, Banner::height);
+    if context.cost.is_some() {
+        height += layout::STRIP - 2.0;
     }
-    logs::draw_losses(&mut sheet, &mut labels, &frame);
-    votes::avoid(&mut labels, &frame);
-    logs::draw_callout(&mut labels, &frame);
-    headline.iter().for_each(|headline| headline::draw(&mut labels, &frame, headline));
-    draw_legend(&mut labels, &frame);
-    link::draw(sheet.scene(), &mut labels, &frame, &sides);
-    votes::draw(&mut sheet, &mut labels, &frame);
-    let has_losses = facts.is_some_and(|facts| program::losses::draw(&mut sheet, &mut labels, &frame, facts, is_playing));
-    let unmarked = if has_losses { Past::default() } else { past };
-    let has_lost_mark = sides::draw_cut(&mut sheet, &mut labels, &frame, unmarked);
-    let placed = travel::place(&frame);
-    message::draw_beneath(sheet.scene(), &frame, &placed);
-    draw_nodes(sheet.scene(), &mut labels, &frame, &nodes);
-    message::draw(&mut sheet, &mut labels, &frame, &placed, has_lost_mark);
-    let mut scene = sheet.finish(summary);
-    scene.shapes.extend(labels.sheet.finish(String::new()).shapes.into_iter().chain(chips));
-    if frame.panels.len() > 1 {
-        remove_halos(&mut scene.shapes);
+    if context.rival_costs.is_some() {
+        height += cost::height(input.options);
     }
-    scene
+    height
 }
 
 fn chips_height(input: &ClusterInput<'_>) -> f64 {
@@ -218,79 +218,15 @@ fn has_log(run: &dyn Run) -> bool {
 fn faded(sheet: &mut Sheet, strength: f64, draw: impl FnOnce(&mut Sheet)) {
     let first = sheet.scene().shapes.len();
     draw(sheet);
-    sheet.scene().shapes[first..].iter_mut().for_each(|shape| shape.opacity *= strength);
+    for shape in &mut sheet.scene().shapes[first..] {
+        shape.opacity *= strength;
+    }
 }
 
-/// Gives a panel to each side of a partition.
-fn arrange<'a>(
-    input: &'a ClusterInput<'a>,
-    run: Option<&'a dyn Run>,
-    (elections, majorities): (Vec<votes::Election>, Option<Majorities>),
-    context: &Context<'_>,
-    head: f64,
-    sides: &[Vec<NodeId>],
-) -> Frame<'a> {
-    let head = head + if context.cost.is_some() { layout::STRIP - 2.0 } else { 0.0 };
-    let head = head + context.rival_costs.map_or(0.0, |_| cost::height(input.options));
-    let subject = match run.and_then(program_facts) {
-        _ if majorities.is_some() => Subject::Logs,
-        Some(_) => Subject::Programs,
-        None if context.rival_costs.is_some() => Subject::Links,
-        None => Subject::Servers,
-    };
+/// Gives a panel to each side of the partition, or of the one that the viewer is drafting.
+fn arrange(input: &ClusterInput<'_>, run: Option<&dyn Run>, subject: Subject, head: f64, sides: &[Vec<NodeId>]) -> Arrangement {
+    let draft: Option<Vec<_>> =
+        input.options.draft.as_ref().map(|draft| draft.iter().filter(|side| !side.is_empty()).cloned().collect());
     let unused = run.and_then(program_facts).map(ProgramFacts::unused).unwrap_or_default();
-    let arrangement = Arrangement::about(subject, input.cluster(), input.options, head, sides, &unused);
-    let mut frame = Frame::new(input, run, elections, arrangement);
-    (frame.subject, frame.majorities, frame.is_playing) = (subject, majorities, context.is_playing);
-    frame.is_ending = context.is_ending;
-    frame.shows_all = context.shows_all;
-    frame
-}
-
-fn draw_nodes(scene: &mut Scene, labels: &mut Labels, frame: &Frame<'_>, nodes: &[&NodeView]) {
-    let first = scene.shapes.len();
-    for node in nodes {
-        match frame.group(node.id) {
-            None => node::draw(scene, frame, node, frame.placements[node.id.index()]),
-            Some(first) if first == node.id => group::draw(scene, labels, frame, &frame.panel(first).clients),
-            Some(_) => {}
-        }
-    }
-    if frame.is_crowd() {
-        letters_last(&mut scene.shapes, first);
-    } else if nodes.len() <= DETAILED {
-        let texts = scene.shapes[first..].iter().filter(|shape| matches!(shape.form, Form::Text(_)));
-        texts.for_each(|text| labels.protect(text.area()));
-    }
-}
-
-/// Nodes of a crowd do not cover each other: all their texts are drawn after all their circles, and those in one font together,
-/// because a canvas takes its time to change fonts.
-fn letters_last(shapes: &mut Vec<Shape>, from: usize) {
-    let nodes = shapes.split_off(from);
-    let (texts, others): (Vec<Shape>, Vec<Shape>) = nodes.into_iter().partition(|shape| matches!(shape.form, Form::Text(_)));
-    let bold = |shape: &Shape| matches!(&shape.form, Form::Text(text) if text.bold);
-    let (bold, plain): (Vec<Shape>, Vec<Shape>) = texts.into_iter().partition(bold);
-    shapes.extend(others.into_iter().chain(bold).chain(plain));
-}
-
-/// Which hue is which epoch, from the second epoch on, if the nodes are too small to say so.
-fn draw_legend(labels: &mut Labels, input: &Frame<'_>) {
-    if !input.is_crowd() && input.placements.first().is_some_and(|placement| placement.radius >= Placement::READ) {
-        return;
-    }
-    let mut epochs: Vec<u64> = input.nodes.iter().filter_map(|node| node.epoch).filter(|&epoch| epoch > 0).collect();
-    epochs.extend(input.messages.iter().filter_map(|message| message.epoch).filter(|&epoch| epoch > 0));
-    sorted::sort(&mut epochs);
-    epochs.dedup();
-    if input.options.hueless || input.counts_messages() || epochs.last().is_none_or(|&last| last < 2) {
-        return;
-    }
-    let swatch = |epoch| Shape::rect(Point::new(0.0, -6.0), 12.0, 12.0, 3.0).filled(Role::epoch(epoch));
-    let item = |&epoch: &u64| (vec![swatch(epoch)], words::epoch(input.options.lang, input.names.system, epoch));
-    let ViewOptions { width, height, .. } = *input.options;
-    let mut legend = Scene::new(width, height, "");
-    let items = epochs[epochs.len().saturating_sub(4)..].iter().map(item);
-    Legend::new(input.options, Vec::new()).with(items).draw(&mut legend, input.options, width);
-    labels.put_within(Area { left: 0.0, top: 0.0, width, height }, legend.shapes);
+    Arrangement::about(subject, input.cluster(), input.options, head, draft.as_deref().unwrap_or(sides), &unused)
 }

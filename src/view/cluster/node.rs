@@ -2,7 +2,8 @@
 
 use super::frame::Frame;
 use super::{inscription, program, traitor};
-use crate::contract::inspect::{Fill, NodeStatus, NodeView, RoleView};
+use crate::contract::inspect::{Fill, NodeStatus, NodeView};
+use crate::contract::run::Run;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{direction_at, octagon};
 use crate::drawing::layout::Placement;
@@ -11,50 +12,17 @@ use crate::drawing::scene::{Dash, Role, Scene, Shape};
 use crate::drawing::selectable::Selectable;
 use crate::words;
 
+const ONE_O_CLOCK: f64 = 1.0 / 12.0;
 const ELEVEN_O_CLOCK: f64 = 11.0 / 12.0;
 
 /// Draws a node where it stands.
-pub(super) fn draw(scene: &mut Scene, input: &Frame<'_>, node: &NodeView, placement: Placement) {
-    // A traitor is a dark disc, whatever its role.
-    let dark = input.traitor(node.id).map(|_| NodeView { role: RoleView { fill: Fill::Solid, ..node.role }, ..node.clone() });
-    let node = dark.as_ref().unwrap_or(node);
-    // The hue of an epoch would have no explanation.
-    let plain = input.counts_messages().then(|| NodeView { epoch: None, ..node.clone() });
-    let node = plain.as_ref().unwrap_or(node);
-    let mut shapes = Vec::new();
-    let named = placement.radius >= Placement::NAMED;
-    // A walkthrough's callout may be about the ring, in a window of any size.
-    let has_ring = named || input.options.callout_elsewhere;
-    if has_ring && !input.hides_routine() && matches!(node.status, NodeStatus::Running | NodeStatus::Paused) {
-        draw_timer(&mut shapes, input, node, placement);
-    }
-    if let Some(traitor) = input.traitor(node.id).filter(|_| !is_down(node)) {
-        traitor::draw_faces(&mut shapes, input, traitor);
-    }
-    let first = shapes.len();
-    draw_body(&mut shapes, input, node, placement);
-    if is_down(node) {
-        shapes[first..].iter_mut().for_each(|shape| shape.opacity *= 0.7);
-        // Faint, but nothing shines through it.
-        shapes.insert(first, body(node, placement, placement.radius).filled(Role::Paper));
-    }
-    if node.status == NodeStatus::Crashed {
-        shapes.extend(crash_marks(placement, if node.client { placement.client_half_width() - placement.radius } else { 0.0 }));
-    }
-    if !named && node.status == NodeStatus::Paused {
-        draw_pause(&mut shapes, placement.center, (placement.radius * 0.4).max(2.0), role_ink(node));
-    } else if placement.radius >= Placement::LETTERED {
-        inscription::draw(&mut shapes, input, node, placement);
-    }
-    if named {
-        draw_badges(&mut shapes, node, placement);
-    }
-    if placement.radius >= Placement::LETTERED {
-        traitor::draw_pill(&mut shapes, input, node, placement);
-    }
+pub(super) fn draw(scene: &mut Scene, frame: &Frame<'_>, node: &NodeView, placement: Placement) {
+    let restyled = restyled(frame, node);
+    let node = restyled.as_ref().unwrap_or(node);
+    let shapes = node_shapes(frame, node, placement);
     // The rings pass beneath the epoch's capsule.
-    draw_pointed(scene, input, node, placement);
-    let strength = input.strength(node.id);
+    draw_pointed(scene, frame, node, placement);
+    let strength = frame.strength(node.id);
     for shape in shapes {
         // Lines must not show through a dimmed node or its capsule.
         if strength < 1.0 && shape.fill.is_some() && shape.stroke.is_some() {
@@ -64,14 +32,78 @@ pub(super) fn draw(scene: &mut Scene, input: &Frame<'_>, node: &NodeView, placem
     }
 }
 
+/// A copy of a node that is drawn differently from its state. `None` for all others, which need no copy.
+fn restyled(frame: &Frame<'_>, node: &NodeView) -> Option<NodeView> {
+    let is_traitor = frame.traitor(node.id).is_some();
+    if !is_traitor && !frame.counts_messages() {
+        return None;
+    }
+    let mut node = node.clone();
+    // A traitor is a dark disc, whatever its role.
+    if is_traitor {
+        node.role.fill = Fill::Solid;
+    }
+    // The hue of an epoch would have no explanation.
+    if frame.counts_messages() {
+        node.epoch = None;
+    }
+    Some(node)
+}
+
+/// A node's shapes from bottom to top: timer, faces, body, text and badges. A smaller node has fewer of them.
+fn node_shapes(frame: &Frame<'_>, node: &NodeView, placement: Placement) -> Vec<Shape> {
+    const DOWN_STRENGTH: f64 = 0.7;
+    let mut shapes = Vec::new();
+    let named = placement.radius >= Placement::NAMED;
+    // A walkthrough's callout may be about the ring, in a window of any size.
+    let has_ring = named || frame.options.callout_elsewhere;
+    if has_ring && !frame.hides_routine() && matches!(node.status, NodeStatus::Running | NodeStatus::Paused) {
+        draw_timer(&mut shapes, frame, node, placement);
+    }
+    if let Some(traitor) = frame.traitor(node.id)
+        && !is_down(node)
+    {
+        traitor::draw_faces(&mut shapes, frame, traitor);
+    }
+    let first = shapes.len();
+    draw_body(&mut shapes, frame, node, placement);
+    if is_down(node) {
+        for shape in &mut shapes[first..] {
+            shape.opacity *= DOWN_STRENGTH;
+        }
+        // Faint, but nothing shines through it.
+        shapes.insert(first, body(node, placement, placement.radius).filled(Role::Paper));
+    }
+    if node.status == NodeStatus::Crashed {
+        shapes.extend(crash_marks(placement, if node.client { placement.client_half_width() - placement.radius } else { 0.0 }));
+    }
+    if !named && node.status == NodeStatus::Paused {
+        draw_pause(&mut shapes, placement.center, (placement.radius * 0.4).max(2.0), role_ink(node));
+    } else if placement.radius >= Placement::LETTERED {
+        inscription::draw(&mut shapes, frame, node, placement);
+    }
+    if named {
+        draw_badges(&mut shapes, node, placement);
+    }
+    if placement.radius >= Placement::LETTERED {
+        traitor::draw_pill(&mut shapes, frame, node, placement);
+    }
+    shapes
+}
+
 /// Crashed or not yet started, so the node's state is stale or empty.
 pub(super) fn is_down(node: &NodeView) -> bool {
     matches!(node.status, NodeStatus::Crashed | NodeStatus::NotStarted)
 }
 
+/// Whether a node is a solid disc, as a running leader is.
+pub(super) fn is_filled(node: &NodeView) -> bool {
+    node.role.fill == Fill::Solid && !is_down(node)
+}
+
 /// The text color that is legible on a node's fill.
 pub(super) fn role_ink(node: &NodeView) -> Role {
-    if node.role.fill == Fill::Solid && !is_down(node) { Role::OnEpoch } else { Role::Ink }
+    if is_filled(node) { Role::OnEpoch } else { Role::Ink }
 }
 
 /// The color of what shows a node's epoch; `Line` where there is none.
@@ -80,16 +112,16 @@ pub(super) fn hue(node: &NodeView) -> Role {
 }
 
 fn body(node: &NodeView, placement: Placement, radius: f64) -> Shape {
-    let c = placement.center;
+    let center = placement.center;
     if node.status == NodeStatus::Halted {
-        Shape::polygon(octagon(c, radius * 1.04))
+        Shape::polygon(octagon(center, radius * 1.04))
     } else if node.client {
         let half = placement.client_half_width() + radius - placement.radius;
-        Shape::rect(c.by(-half, -radius), half * 2.0, radius * 2.0, radius * 0.42)
+        Shape::rect(center.by(-half, -radius), half * 2.0, radius * 2.0, radius * 0.42)
     } else if node.role.fill == Fill::Diamond {
-        Shape::polygon((0..4).map(|i| c.along(direction_at(f64::from(i) / 4.0), radius + (radius * 0.3).min(9.0))).collect())
+        Shape::polygon((0..4).map(|i| center.along(direction_at(f64::from(i) / 4.0), radius + (radius * 0.3).min(9.0))).collect())
     } else {
-        Shape::circle(c, radius)
+        Shape::circle(center, radius)
     }
 }
 
@@ -98,29 +130,46 @@ pub(super) fn label(frame: &Frame<'_>, node: &NodeView) -> String {
     let lang = frame.options.lang;
     let mut parts = vec![words::node_label(lang, node, &frame.names)];
     // In a crowd, only the node that the reader is at: a thousand sentences would slow down playback.
-    if let Some(run) = frame.run.filter(|_| !frame.is_crowd() || frame.is_highlighted(Selectable::Node(node.id))) {
-        let stored = run.stored(node.id);
-        parts.extend(words::stage::stored(lang, &stored, &frame.names));
-        parts.extend(words::stage::copies(lang, &stored).filter(|_| node.status == NodeStatus::Running));
-        if let Some(write) = stored.acknowledged.as_ref().filter(|_| !node.client && node.status == NodeStatus::Running) {
-            let [long, _] = words::stage::acknowledged(lang, write, &frame.names);
-            parts.push(long);
-        }
-        parts.extend(stored.remarks.iter().map(|remark| words::stage::remark(lang, remark, &frame.names).swap_remove(0)));
-        for operation in run.latest_operations(node.id) {
-            let [_, short] = words::stage::result(lang, run, &operation, 0);
-            parts.push(short);
-        }
+    let is_detailed = !frame.is_crowd() || frame.is_highlighted(Selectable::Node(node.id));
+    if is_detailed && let Some(run) = frame.run {
+        add_data_phrases(&mut parts, frame, run, node);
     }
-    parts.extend(frame.program.into_iter().flat_map(|facts| program::cards::phrases(frame, facts, node)));
+    if let Some(facts) = frame.program {
+        parts.extend(program::cards::phrases(frame, facts, node));
+    }
     parts.extend(traitor::label(frame, node.id));
     parts.join(", ")
 }
 
-fn draw_body(shapes: &mut Vec<Shape>, input: &Frame<'_>, node: &NodeView, placement: Placement) {
+/// Adds the contents of a node's notes for screen readers: its items, its remarks and its latest results.
+fn add_data_phrases(parts: &mut Vec<String>, frame: &Frame<'_>, run: &dyn Run, node: &NodeView) {
+    let lang = frame.lang();
+    let stored = run.stored(node.id);
+    parts.extend(words::stage::stored(lang, &stored, &frame.names));
+    if node.status == NodeStatus::Running {
+        parts.extend(words::stage::copies(lang, &stored));
+        if !node.client
+            && let Some(write) = &stored.acknowledged
+        {
+            let [long, _] = words::stage::acknowledged(lang, write, &frame.names);
+            parts.push(long);
+        }
+    }
+    for remark in &stored.remarks {
+        let longest = words::stage::remark(lang, remark, &frame.names).swap_remove(0);
+        parts.push(longest);
+    }
+    for operation in run.latest_operations(node.id) {
+        let [_, short] = words::stage::result(lang, run, &operation, 0);
+        parts.push(short);
+    }
+}
+
+/// Draws the selectable shape of a node, whose fill tells its role and whose color tells its epoch.
+fn draw_body(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, placement: Placement) {
     let halted = node.status == NodeStatus::Halted;
-    let is_traitor = input.traitor(node.id).is_some();
-    let dash = outline_dash(input, node);
+    let is_traitor = frame.traitor(node.id).is_some();
+    let dash = outline_dash(frame, node);
     let outline = if halted {
         Role::Violated
     } else if is_traitor {
@@ -145,7 +194,7 @@ fn draw_body(shapes: &mut Vec<Shape>, input: &Frame<'_>, node: &NodeView, placem
         2.0
     };
     let body = body(node, placement, placement.radius).filled(fill).stroked(outline, width, dash);
-    shapes.push(input.actors().named(body, Selectable::Node(node.id), || label(input, node)));
+    shapes.push(frame.actors().named(body, Selectable::Node(node.id), || label(frame, node)));
     if node.role.fill == Fill::Half && !is_down(node) {
         let part = if node.client { self::body(node, placement, placement.radius) } else { half(placement) };
         shapes.push(part.filled(outline).faded(if placement.radius >= Placement::LETTERED { 0.2 } else { 1.0 }));
@@ -154,19 +203,25 @@ fn draw_body(shapes: &mut Vec<Shape>, input: &Frame<'_>, node: &NodeView, placem
 
 /// Dashed for a learner or a node that has not started, and dotted for a server outside the configuration.
 fn outline_dash(frame: &Frame<'_>, node: &NodeView) -> Dash {
-    match frame.members.as_ref().filter(|members| !node.client && !members.is_voter(node.id)) {
-        _ if node.status == NodeStatus::NotStarted => Dash::Dashed,
-        Some(members) if members.learners.contains(&node.id) => Dash::Dashed,
-        Some(_) => Dash::Dotted,
-        None => Dash::Solid,
+    if node.status == NodeStatus::NotStarted {
+        return Dash::Dashed;
+    }
+    let Some(members) = &frame.members else { return Dash::Solid };
+    if node.client || members.is_voter(node.id) {
+        Dash::Solid
+    } else if members.learners.contains(&node.id) {
+        Dash::Dashed
+    } else {
+        Dash::Dotted
     }
 }
 
 /// The lower half of a node's circle.
-fn half(placement: Placement) -> Shape {
-    Shape::polygon(
-        (0..=24).map(|i| placement.center.along(direction_at(0.25 + 0.5 * i as f64 / 24.0), placement.radius - 1.0)).collect(),
-    )
+fn half(Placement { center, radius }: Placement) -> Shape {
+    const SEGMENTS: u32 = 24;
+    const THREE_O_CLOCK: f64 = 0.25;
+    let turns = (0..=SEGMENTS).map(|n| THREE_O_CLOCK + 0.5 * f64::from(n) / f64::from(SEGMENTS));
+    Shape::polygon(turns.map(|turns| center.along(direction_at(turns), radius - 1.0)).collect())
 }
 
 /// Steps in which the ring runs out with reduced motion: it hops, as messages do.
@@ -175,24 +230,26 @@ const RING_STEPS: f64 = 4.0;
 const PULSE: f64 = 9.0;
 
 /// The main timer: a ring that runs out, clockwise from twelve. A new role lets it pulse once.
-fn draw_timer(shapes: &mut Vec<Shape>, input: &Frame<'_>, node: &NodeView, placement: Placement) {
-    let Some(timer) = node.timers.iter().find(|timer| timer.main) else { return };
-    let whole = timer.due_us.saturating_sub(timer.set_us).max(1) as f64;
-    let mut left = ((timer.due_us as f64 - input.now_us) / whole).clamp(0.0, 1.0);
-    if input.options.reduced_motion {
-        left = (left * RING_STEPS).ceil() / RING_STEPS;
-    }
-    let radius = placement.radius + if placement.radius >= Placement::NAMED { 6.0 } else { 3.5 };
+fn draw_timer(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, placement: Placement) {
+    const NEARLY_EMPTY: f64 = 0.004;
+    const NEARLY_FULL: f64 = 0.996;
     if node.client {
         return;
     }
-    if let Some((_, part)) = input.pulses.iter().find(|(id, _)| *id == node.id) {
+    let Some(timer) = node.timers.iter().find(|timer| timer.main) else { return };
+    let whole = timer.due_us.saturating_sub(timer.set_us).max(1) as f64;
+    let mut left = ((timer.due_us as f64 - frame.now_us) / whole).clamp(0.0, 1.0);
+    if frame.options.reduced_motion {
+        left = (left * RING_STEPS).ceil() / RING_STEPS;
+    }
+    let radius = placement.radius + if placement.radius >= Placement::NAMED { 6.0 } else { 3.5 };
+    if let Some((_, part)) = frame.pulses.iter().find(|(id, _)| *id == node.id) {
         shapes.push(Shape::circle(placement.center, radius + PULSE * part).outlined(hue(node), 3.0).faded(1.0 - part));
     }
-    if left < 0.004 {
+    if left < NEARLY_EMPTY {
         return;
     }
-    let ring = if left > 0.996 {
+    let ring = if left > NEARLY_FULL {
         Shape::circle(placement.center, radius)
     } else {
         Shape::arc(placement.center, radius, 1.0 - left, 1.0)
@@ -202,40 +259,41 @@ fn draw_timer(shapes: &mut Vec<Shape>, input: &Frame<'_>, node: &NodeView, place
 
 /// Paused: two bars at eleven o'clock. Slow: a queue at the left. Skewed: a dial at one.
 fn draw_badges(shapes: &mut Vec<Shape>, node: &NodeView, placement: Placement) {
-    let c = placement.center;
+    let center = placement.center;
     let half_width = if node.client { placement.client_half_width() } else { placement.radius };
     if node.status == NodeStatus::Paused {
-        let at = c.by(placement.radius - half_width, 0.0).along(direction_at(ELEVEN_O_CLOCK), placement.radius + 2.0);
+        let at = center.by(placement.radius - half_width, 0.0).along(direction_at(ELEVEN_O_CLOCK), placement.radius + 2.0);
         shapes.extend(pause_badge(at, 9.5));
     }
     if let Some((waiting, most)) = node.queue {
-        let (width, height) = (8.0, placement.radius * 1.3);
-        let at = c.by(-half_width - 20.0, -height / 2.0);
+        let width = 8.0;
+        let height = placement.radius * 1.3;
+        let at = center.by(-half_width - 20.0, -height / 2.0);
         let full = height * (waiting.min(most) as f64 / most.max(1) as f64);
         shapes.push(Shape::rect(at, width, height, 2.0).filled(Role::Raised).outlined(Role::Ink, 1.0));
         shapes.push(Shape::rect(at.by(0.0, height - full), width, full, 0.0).filled(Role::Ink));
     }
     if node.wall_skew_us.unsigned_abs() >= 1_000 && node.status != NodeStatus::Crashed {
-        let at = c.by(half_width - placement.radius, 0.0).along(direction_at(1.0 / 12.0), placement.radius + 2.0);
+        let at = center.by(half_width - placement.radius, 0.0).along(direction_at(ONE_O_CLOCK), placement.radius + 2.0);
         shapes.extend(skew_badge(at, 8.5, node.wall_skew_us));
     }
 }
 
 /// Selection: ink, 3 wide. Focus: ink, 2 wide, with a gap of 2. Pointer: a hairline.
-fn draw_pointed(scene: &mut Scene, input: &Frame<'_>, node: &NodeView, placement: Placement) {
+fn draw_pointed(scene: &mut Scene, frame: &Frame<'_>, node: &NodeView, placement: Placement) {
+    const SELECTION_DISTANCE: f64 = 9.5;
     let object = Selectable::Node(node.id);
-    let selected = input.is_selected(object);
+    let selected = frame.is_selected(object);
     // Around small and bare nodes the rings stay close.
-    let near = if placement.radius >= Placement::NAMED && !node.client && !input.is_bare(node) { 0.0 } else { -5.0 };
-    let mut ring =
-        |by: f64, role: Role, width: f64| scene.push(body(node, placement, placement.radius + by).outlined(role, width));
-    let away = |by: f64| by + near;
+    let near = if placement.radius >= Placement::NAMED && !node.client && !frame.is_bare(node) { 0.0 } else { -5.0 };
+    let ring = |distance: f64| body(node, placement, placement.radius + (distance + near));
     if selected {
-        ring(away(9.5), Role::Ink, 3.0);
-    } else if input.is_hovered(object) {
-        ring(away(9.5), Role::Line, 1.5);
+        scene.push(ring(SELECTION_DISTANCE).outlined(Role::Ink, 3.0));
+    } else if frame.is_hovered(object) {
+        scene.push(ring(SELECTION_DISTANCE).outlined(Role::Line, 1.5));
     }
-    if input.is_focused(object) {
-        ring(away(if selected { 14.0 } else { 11.0 }), Role::Ink, 2.0);
+    if frame.is_focused(object) {
+        let distance = if selected { 14.0 } else { 11.0 };
+        scene.push(ring(distance).outlined(Role::Ink, 2.0));
     }
 }

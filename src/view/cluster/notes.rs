@@ -11,7 +11,7 @@ use crate::drawing::arrangement::{Notes, log_size};
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::labels::{Labels, two_lines};
 use crate::drawing::layout::Placement;
-use crate::drawing::scene::{Anchor, Role, Shape};
+use crate::drawing::scene::{Anchor, Role, Shape, Text};
 use crate::drawing::selectable::Selectable;
 use crate::words;
 
@@ -19,28 +19,47 @@ use crate::words;
 const UNBROKEN: usize = 12;
 /// Height of a line of text.
 const LINE: f64 = 15.0;
+/// The gap below a row of data.
+const ROW_GAP: f64 = 3.0;
 
 /// Draws the notes of these nodes. Names and data come first, so that no remark takes their place.
 pub(super) fn draw(labels: &mut Labels, frame: &Frame<'_>, nodes: &[&NodeView]) {
-    let has_notes = |node: &&NodeView| {
-        let crowded = if node.client { frame.panel(node.id).has_many_clients() } else { frame.is_crowd() };
-        frame.group(node.id).is_none()
-            && frame.placements[node.id.index()].radius >= if crowded { Placement::NAMED } else { Placement::LETTERED }
-    };
-    let mut columns: Vec<Column<'_>> = nodes.iter().copied().filter(has_notes).map(|node| Column::new(frame, node)).collect();
-    // With a program, the cards have the names of the servers.
-    columns.iter_mut().filter(|column| column.node.client || frame.program.is_none()).for_each(|column| column.draw_name(labels));
-    let key = shared_key(&columns);
-    columns.iter_mut().for_each(|column| column.draw_items(labels, key.as_ref()));
-    // Backward, so that the results of clients go before the remarks of servers.
-    columns.iter_mut().rev().for_each(|column| column.draw_remarks(labels));
-    for node in nodes.iter().filter(|node| frame.is_highlighted(Selectable::Node(node.id))) {
-        if !has_notes(node) && frame.group(node.id).is_none() {
-            let Placement { center, radius } = frame.placements[node.id.index()];
-            let places = [-1.0, 1.0].map(|side| (center.by(0.0, side * (radius + 20.0)), Anchor::Middle));
-            labels.insist(&places, &words::node_in_short(frame.options.lang, node, &frame.names));
+    let mut columns: Vec<Column<'_>> =
+        nodes.iter().filter(|node| has_column(frame, node)).map(|node| Column::new(frame, node)).collect();
+    for column in &mut columns {
+        // With a program, the cards have the names of the servers.
+        if column.node.client || frame.program.is_none() {
+            column.draw_name(labels);
         }
     }
+    let key = shared_key(&columns);
+    for column in &mut columns {
+        column.draw_items(labels, key.as_ref());
+    }
+    // Backward, so that the results of clients go before the remarks of servers.
+    for column in columns.iter_mut().rev() {
+        column.draw_remarks(labels);
+    }
+    for node in nodes {
+        if frame.is_highlighted(Selectable::Node(node.id)) && !has_column(frame, node) && frame.group(node.id).is_none() {
+            draw_tooltip(labels, frame, node);
+        }
+    }
+}
+
+/// Whether a node is drawn on its own, and large enough for notes. Among many nodes it must be larger.
+fn has_column(frame: &Frame<'_>, node: &NodeView) -> bool {
+    let is_crowded = if node.client { frame.panel(node.id).has_many_clients() } else { frame.is_crowd() };
+    let radius_min = if is_crowded { Placement::NAMED } else { Placement::LETTERED };
+    frame.group(node.id).is_none() && frame.placement(node.id).radius >= radius_min
+}
+
+/// Describes a node that is too small for notes in one line, above or below it.
+fn draw_tooltip(labels: &mut Labels, frame: &Frame<'_>, node: &NodeView) {
+    const DISTANCE: f64 = 20.0;
+    let Placement { center, radius } = frame.placement(node.id);
+    let places = [-1.0, 1.0].map(|side| (center.by(0.0, side * (radius + DISTANCE)), Anchor::Middle));
+    labels.insist(&places, &words::node_in_short(frame.options.lang, node, &frame.names));
 }
 
 /// The key that replicas show first, so that they can be compared: that of the last acknowledged write, or else the first key.
@@ -68,16 +87,25 @@ struct Column<'a> {
 
 impl<'a> Column<'a> {
     fn new(frame: &'a Frame<'a>, node: &'a NodeView) -> Column<'a> {
-        let (placement, notes, area) = (frame.placements[node.id.index()], frame.notes[node.id.index()], frame.area(node));
-        let mut stored = frame.run.filter(|_| !frame.counts_messages()).map(|run| run.stored(node.id)).unwrap_or_default();
+        const SIDE_GAP: f64 = 5.0;
+        const GAP_BELOW: f64 = 2.0;
+        let placement = frame.placement(node.id);
+        let notes = frame.notes[node.id.index()];
+        let area = frame.area(node);
+        let mut stored = match frame.run {
+            Some(run) if !frame.counts_messages() => run.stored(node.id),
+            _ => Stored::default(),
+        };
         // With two faces, each side has its own last write.
-        stored.acknowledged.take_if(|_| frame.traitors.iter().any(|traitor| traitor.second_face.is_some()));
+        if frame.traitors.iter().any(|traitor| traitor.second_face.is_some()) {
+            stored.acknowledged = None;
+        }
         // The first row stays in place when more rows appear.
         let top = placement.center.y - placement.radius * if node.client { 1.0 } else { 0.62 };
         let at = match notes {
-            Notes::Left => Point::new(area.left - 5.0, top),
-            Notes::Right => Point::new(area.right() + 5.0, top),
-            Notes::Below(_) => Point::new(placement.center.x, area.bottom() + 2.0),
+            Notes::Left => Point::new(area.left - SIDE_GAP, top),
+            Notes::Right => Point::new(area.right() + SIDE_GAP, top),
+            Notes::Below(_) => Point::new(placement.center.x, area.bottom() + GAP_BELOW),
         };
         Column { frame, node, placement, notes, stored, shown: Vec::new(), has_head: false, shows_write: false, at }
     }
@@ -86,54 +114,84 @@ impl<'a> Column<'a> {
         (self.frame.members.is_some() && !self.node.client) || self.frame.run.is_some_and(|run| run.is_voter(self.node.id))
     }
 
+    /// Writes a name that is too long for its node.
     fn draw_name(&mut self, labels: &mut Labels) {
         let Some(name) = inscription::long_name(self.frame, self.node, self.placement) else { return };
         self.has_head = true;
-        if self.node.client || !matches!(self.notes, Notes::Below(_)) {
-            // A log stands level with its server, so the name goes above it.
-            if self.frame.majorities.is_some() && !self.node.client {
-                self.at.y = self.placement.center.y - log_size(self.placement).1 / 2.0 - LINE - 1.0;
-            }
-            return self.write(labels, &Remark::plain(Role::Ink, name));
+        if !self.node.client && matches!(self.notes, Notes::Below(_)) {
+            self.draw_name_on_any_side(labels, &name);
+            return;
         }
-        // On a tight ring, a name goes only where it is clearly nearest to its own node.
-        let (area, center) = (self.frame.area(self.node), self.placement.center);
-        let places = [
-            (Point::new(center.x, area.bottom() + 9.0), Anchor::Middle),
-            (Point::new(center.x, area.top - 9.0), Anchor::Middle),
-            (Point::new(area.left - 4.0, center.y), Anchor::End),
-            (Point::new(area.right() + 4.0, center.y), Anchor::Start),
-        ];
-        for (n, (at, anchor)) in places.into_iter().enumerate() {
-            let text = Shape::text(at, &*name, 12.0).anchored(anchor).rimmed().faded(self.frame.strength(self.node.id));
-            let area = text.area();
-            let distance = |p: Point| p.distance(area.nearest(p));
-            let near = self.frame.placements.iter().filter(|placement| distance(placement.center) < distance(center) + 6.0);
-            if near.count() == 1 && labels.put_within(self.frame.panel(self.node.id).area, vec![text]) {
-                self.at.y += if n == 0 { LINE + 2.0 } else { 0.0 };
+        // A log stands level with its server, so the name goes above it.
+        if !self.node.client && self.frame.majorities.is_some() {
+            let (_, log_height) = log_size(self.placement);
+            self.at.y = self.placement.center.y - log_height / 2.0 - LINE - 1.0;
+        }
+        self.write(labels, &Remark::plain(Role::Ink, name));
+    }
+
+    /// On a tight ring, a name goes only where it is clearly nearest to its own node. Below the node, it pushes the column down.
+    fn draw_name_on_any_side(&mut self, labels: &mut Labels, name: &str) {
+        const VERTICAL_DISTANCE: f64 = 9.0;
+        const SIDE_GAP: f64 = 4.0;
+        let area = self.frame.area(self.node);
+        let center = self.placement.center;
+        let below = Point::new(center.x, area.bottom() + VERTICAL_DISTANCE);
+        let above = Point::new(center.x, area.top - VERTICAL_DISTANCE);
+        let left = Point::new(area.left - SIDE_GAP, center.y);
+        let right = Point::new(area.right() + SIDE_GAP, center.y);
+        for (at, anchor) in [(below, Anchor::Middle), (above, Anchor::Middle), (left, Anchor::End), (right, Anchor::Start)] {
+            let text = Shape::text(at, name, 12.0).anchored(anchor).rimmed().faded(self.frame.strength(self.node.id));
+            if self.is_clearly_nearest(text.area()) && labels.put_within(self.frame.panel(self.node.id).area, vec![text]) {
+                if at == below {
+                    self.at.y += LINE + 2.0;
+                }
                 return;
             }
         }
     }
 
+    /// Whether no other node is about as near to a text as this one.
+    fn is_clearly_nearest(&self, text: Area) -> bool {
+        const LEAD: f64 = 6.0;
+        let distance = |point: Point| point.distance(text.nearest(point));
+        let limit = distance(self.placement.center) + LEAD;
+        self.frame.placements.iter().filter(|placement| distance(placement.center) < limit).count() == 1
+    }
+
+    /// Draws the node's data: its log, the values of its two faces, or else its stored items.
     fn draw_items(&mut self, labels: &mut Labels, shared_key: Option<&FieldValue>) {
-        let (width, pitch) = self.placement.item_size();
-        let rows =
-            if let Notes::Below(rows) = self.notes { usize::from(rows) } else { 2 + usize::from(self.placement.is_large()) };
-        let strength = if self.node.status == NodeStatus::Crashed { 0.6 } else { 1.0 };
-        let strength = strength * self.frame.strength(self.node.id);
         if self.frame.majorities.is_some() {
-            return self.draw_log(labels);
+            self.draw_log(labels);
+        } else if self.frame.traitor(self.node.id).is_some()
+            && let Some(faces) = Faces::of(self.frame)
+        {
+            self.draw_head(labels, faces.chips(self.frame));
+        } else {
+            self.draw_stored(labels, shared_key);
         }
-        if let Some(faces) = self.frame.traitor(self.node.id).and_then(|_| Faces::of(self.frame)) {
-            return self.draw_row(labels, std::iter::once(faces.chips(self.frame)));
+    }
+
+    /// Draws one item in each row that is free. A running node ticks the last acknowledged write.
+    fn draw_stored(&mut self, labels: &mut Labels, shared_key: Option<&FieldValue>) {
+        const CRASHED_STRENGTH: f64 = 0.6;
+        let (width, pitch) = self.placement.item_size();
+        let rows = match self.notes {
+            Notes::Below(rows) => usize::from(rows),
+            Notes::Left | Notes::Right if self.placement.is_large() => 3,
+            Notes::Left | Notes::Right => 2,
+        };
+        let mut strength = self.frame.strength(self.node.id);
+        if self.node.status == NodeStatus::Crashed {
+            strength *= CRASHED_STRENGTH;
         }
-        let acknowledged =
-            self.stored.acknowledged.as_ref().filter(|_| self.node.status == NodeStatus::Running).map(|write| &write.item);
-        for item in chosen(&self.stored.items, rows, shared_key.filter(|_| self.is_replica())) {
-            let draw = if Some(item) == acknowledged { item::ticked } else { item::shapes };
-            let shapes = draw(item, (width, pitch - 3.0), self.frame.options.lang, &self.frame.names);
-            if self.put(labels, shapes.into_iter().map(|shape| shape.faded(strength)).collect(), self.at, self.notes) {
+        let shared_key = if shared_key.is_some() && self.is_replica() { shared_key } else { None };
+        for item in chosen(&self.stored.items, rows, shared_key) {
+            let is_acknowledged = self.stored.acknowledged.as_ref().is_some_and(|write| write.item == *item);
+            let draw = if is_acknowledged && self.node.status == NodeStatus::Running { item::ticked } else { item::shapes };
+            let shapes = draw(item, (width, pitch - ROW_GAP), self.frame.options.lang, &self.frame.names);
+            let shapes = shapes.into_iter().map(|shape| shape.faded(strength)).collect();
+            if self.put(labels, shapes, self.at, self.notes) {
                 self.at.y += pitch;
                 self.shown.push(item.key.clone());
             }
@@ -154,15 +212,12 @@ impl<'a> Column<'a> {
         self.shows_write = self.node.client;
     }
 
-    /// Draws the first version of a row that fits.
-    fn draw_row(&mut self, labels: &mut Labels, versions: impl Iterator<Item = Vec<Shape>>) {
-        for shapes in versions {
-            let height = shapes.iter().map(Shape::area).reduce(Area::union).map_or(0.0, |area| area.height);
-            if self.put(labels, shapes, self.at, self.notes) {
-                self.at.y += height + 3.0;
-                self.has_head = true;
-                return;
-            }
+    /// Puts shapes at the head of the column, if they fit.
+    fn draw_head(&mut self, labels: &mut Labels, shapes: Vec<Shape>) {
+        let height = shapes.iter().map(Shape::area).reduce(Area::union).map_or(0.0, |area| area.height);
+        if self.put(labels, shapes, self.at, self.notes) {
+            self.at.y += height + ROW_GAP;
+            self.has_head = true;
         }
     }
 
@@ -172,6 +227,7 @@ impl<'a> Column<'a> {
             // Minor remarks would take the room of the decisive one.
             sorted::sort_by_key(&mut remarks, |remark| !remark.bold);
         }
+        // Remarks that stand alone beside a node are centered on it.
         if self.shown.is_empty() && !self.has_head && !matches!(self.notes, Notes::Below(_)) {
             let lines = if self.node.client { remarks.len().max(2) } else { remarks.len() };
             self.at.y = self.placement.center.y - (LINE * lines as f64 / 2.0).min(self.placement.radius) + 1.0;
@@ -182,44 +238,87 @@ impl<'a> Column<'a> {
     }
 
     /// Writes the first wording that fits: on one line, on two, or else above or below a server.
-    fn write(&mut self, labels: &mut Labels, Remark { role, bold, wordings }: &Remark) {
-        let large = self.placement.radius >= if self.node.client { 22.0 } else { 48.0 };
-        let size = match (large, bold) {
-            (true, true) if !self.node.client => 16.0,
-            (true, true) => 14.0,
-            (true, false) => 13.0,
-            (false, _) => 12.0,
-        };
-        let pitch = LINE + size - 12.0;
-        let strength = if *bold { 1.0 } else { self.frame.strength(self.node.id) };
-        let block = |lines: &[&str], notes: Notes| -> Vec<Shape> {
-            let line = |(n, line): (usize, &&str)| Shape::text(Point::new(0.0, pitch * n as f64), *line, size);
-            let styled = |text: Shape| text.filled(*role).anchored(alignment(notes).0).rimmed().faded(strength);
-            lines.iter().enumerate().map(line).map(|text| styled(if *bold { text.bold() } else { text })).collect()
-        };
-        let mut layouts: Vec<Vec<&str>> = Vec::new();
-        // A third wording is the last resort.
-        for pair in wordings.chunks(2) {
-            layouts.extend(pair.iter().map(|text| vec![text.as_str()]));
-            layouts.extend(pair.iter().filter(|text| text.len() > UNBROKEN).filter_map(|text| two_lines(text)).map(Vec::from));
+    fn write(&mut self, labels: &mut Labels, remark: &Remark) {
+        for lines in self.line_choices(remark) {
+            if self.put(labels, self.text_block(remark, &lines, self.notes), self.at.by(0.0, 1.0), self.notes) {
+                self.at.y += self.line_pitch(remark) * lines.len() as f64;
+                return;
+            }
         }
+        if !self.node.client && (self.shown.is_empty() || remark.bold) {
+            self.write_outside_column(labels, remark);
+        }
+    }
+
+    /// Centers the shortest wording below the node, or else above it.
+    fn write_outside_column(&self, labels: &mut Labels, remark: &Remark) {
+        const CENTERED: Notes = Notes::Below(0);
+        let Some(text) = remark.wordings.last() else { return };
+        let area = self.frame.area(self.node);
+        for top in [area.bottom() + 1.0, area.top - self.line_pitch(remark)] {
+            let at = Point::new(self.placement.center.x, top);
+            if self.put(labels, self.text_block(remark, &[text], CENTERED), at, CENTERED) {
+                return;
+            }
+        }
+    }
+
+    fn has_large_print(&self) -> bool {
+        let radius_min = if self.node.client { 22.0 } else { 48.0 };
+        self.placement.radius >= radius_min
+    }
+
+    fn font_size(&self, remark: &Remark) -> f64 {
+        if !self.has_large_print() {
+            12.0
+        } else if !remark.bold {
+            13.0
+        } else if self.node.client {
+            14.0
+        } else {
+            16.0
+        }
+    }
+
+    fn line_pitch(&self, remark: &Remark) -> f64 {
+        LINE + self.font_size(remark) - Text::LEAST
+    }
+
+    /// The ways to write a remark on one line or two, best first.
+    fn line_choices<'r>(&self, remark: &'r Remark) -> Vec<Vec<&'r str>> {
+        let mut choices = Vec::new();
         // Beside a large server, there is room to say the point in full.
-        if *bold && large && !self.node.client {
-            layouts.splice(0..0, two_lines(&wordings[0]).filter(|_| wordings.len() > 1).map(Vec::from));
+        let prefers_longest = remark.bold && self.has_large_print() && !self.node.client && remark.wordings.len() > 1;
+        if prefers_longest && let Some(lines) = two_lines(&remark.wordings[0]) {
+            choices.push(Vec::from(lines));
         }
-        for lines in layouts {
-            if self.put(labels, block(&lines, self.notes), self.at.by(0.0, 1.0), self.notes) {
-                self.at.y += pitch * lines.len() as f64;
-                return;
+        // A third wording is the last resort.
+        for pair in remark.wordings.chunks(2) {
+            for text in pair {
+                choices.push(vec![text.as_str()]);
+            }
+            for text in pair {
+                if text.len() > UNBROKEN
+                    && let Some(lines) = two_lines(text)
+                {
+                    choices.push(Vec::from(lines));
+                }
             }
         }
-        let Some(text) = wordings.last().filter(|_| !self.node.client && (self.shown.is_empty() || *bold)) else { return };
-        let (area, centered) = (self.frame.area(self.node), Notes::Below(0));
-        for y in [area.bottom() + 1.0, area.top - pitch] {
-            if self.put(labels, block(&[text], centered), Point::new(self.placement.center.x, y), centered) {
-                return;
-            }
+        choices
+    }
+
+    /// Lines in a remark's style, starting at the origin. A bold remark is never dimmed.
+    fn text_block(&self, remark: &Remark, lines: &[&str], notes: Notes) -> Vec<Shape> {
+        let (anchor, _) = alignment(notes);
+        let strength = if remark.bold { 1.0 } else { self.frame.strength(self.node.id) };
+        let mut shapes = Vec::with_capacity(lines.len());
+        for (n, line) in lines.iter().enumerate() {
+            let text = Shape::text(Point::new(0.0, self.line_pitch(remark) * n as f64), *line, self.font_size(remark));
+            let text = if remark.bold { text.bold() } else { text };
+            shapes.push(text.filled(remark.role).anchored(anchor).rimmed().faded(strength));
         }
+        shapes
     }
 
     /// Aligns shapes with `at` and puts them there if that place is free and on the node's side.
@@ -252,10 +351,14 @@ fn chosen<'a>(items: &'a [Item], rows: usize, shared_key: Option<&FieldValue>) -
     }
     let (pending, mut shown): (Vec<&Item>, Vec<&Item>) = items.iter().partition(|item| item.pending);
     let committed = rows.saturating_sub(pending.len().min(1));
-    if let Some(place) = shown.iter().position(is_shared).filter(|place| committed > 0 && *place >= committed) {
+    if committed > 0
+        && let Some(place) = shown.iter().position(is_shared)
+        && place >= committed
+    {
         shown.swap(committed - 1, place);
     }
     shown.truncate(committed);
-    shown.extend(&pending[pending.len().saturating_sub(rows - shown.len())..]);
+    let free_rows = rows - shown.len();
+    shown.extend(&pending[pending.len().saturating_sub(free_rows)..]);
     shown
 }

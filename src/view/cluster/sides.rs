@@ -3,14 +3,14 @@
 use super::FEW;
 use super::frame::Frame;
 use crate::base::NodeId;
-use crate::contract::inspect::Fill;
+use crate::contract::inspect::{Fill, NodeView};
 use crate::drawing::arrangement::Panel;
-use crate::drawing::geometry::Point;
+use crate::drawing::geometry::{Area, Point};
 use crate::drawing::labels::Labels;
 use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape};
 use crate::drawing::sheet::Sheet;
 use crate::drawing::side_panel;
-use crate::sim::trace::{EventKind, Loss};
+use crate::sim::trace::Loss;
 use crate::systems::past::Past;
 use crate::words;
 
@@ -30,51 +30,67 @@ pub(super) fn draw_cut(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_>
     let beside = frame.panels.iter().rposition(|panel| panel.side.is_some()).map_or(0, |last| last + 1);
     let [left @ Panel { side: Some(_), .. }, right @ Panel { side: Some(_), .. }] = &frame.panels[..beside] else { return false };
     let x = (left.area.right() + right.area.left) / 2.0;
-    let sender = recent_sender(frame, past).and_then(|sender| frame.nodes.get(sender.index())).map(|sender| frame.area(sender));
-    let mut is_labeled = false;
-    if let Some(sender) = sender {
-        // The foot of the sides belongs to the results of clients.
-        let at = Point::new(x, sender.middle().y.min(left.area.top + left.area.height * 0.72));
-        if let Some(&(from, to)) = labels.clear_parts(sender.nearest(at), at).last() {
-            sheet.push(Shape::line(from, to).stroked(Role::Line, 1.0, Dash::Dashed));
-        }
-        labels.sheet.reserve(sheet.cross(at, 7.0));
-        let places = [18.0, -18.0].map(|down| (at.by(0.0, down), Anchor::Middle));
-        is_labeled = labels.put(&places, words::word(frame.options.lang, "message.lost"));
-    }
+    let is_labeled = match recent_sender(frame, past) {
+        Some(sender) => draw_loss(sheet, labels, frame, sender, x, left.area),
+        None => false,
+    };
     for (from, to) in labels.clear_parts(Point::new(x, left.area.top + 8.0), Point::new(x, left.area.bottom() - 8.0)) {
         sheet.push(Shape::line(from, to).stroked(Role::Ink, 2.0, Dash::Dashed));
     }
     is_labeled
 }
 
+/// Draws a dashed line from a sender to a cross on the cut at `x`. Returns whether the word "lost" found room.
+fn draw_loss(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_>, sender: &NodeView, x: f64, side: Area) -> bool {
+    // The foot of the sides belongs to the results of clients.
+    const LOWEST_SHARE: f64 = 0.72;
+    const ARM: f64 = 7.0;
+    const LABEL_DISTANCE: f64 = 18.0;
+    let sender = frame.area(sender);
+    let at = Point::new(x, sender.middle().y.min(side.top + side.height * LOWEST_SHARE));
+    if let Some(&(from, to)) = labels.clear_parts(sender.nearest(at), at).last() {
+        sheet.push(Shape::line(from, to).stroked(Role::Line, 1.0, Dash::Dashed));
+    }
+    labels.sheet.reserve(sheet.cross(at, ARM));
+    let places = [LABEL_DISTANCE, -LABEL_DISTANCE].map(|down| (at.by(0.0, down), Anchor::Middle));
+    labels.put(&places, words::word(frame.options.lang, "message.lost"))
+}
+
 /// A node whose message the cut has just stopped: the first leader among them, or else the first node.
-fn recent_sender(frame: &Frame<'_>, past: Past<'_>) -> Option<NodeId> {
+fn recent_sender<'a>(frame: &Frame<'a>, past: Past<'_>) -> Option<&'a NodeView> {
     if frame.nodes.len() > FEW || frame.options.draft.is_some() || frame.witness.is_some() {
         return None;
     }
     let now_us = frame.now_us as u64;
     let mut senders = Vec::new();
     past.visit(now_us.saturating_sub(LOSS_SHOWN_US)..=now_us, |event, _| {
-        if event.kind == EventKind::Lost && event.detail == Loss::Cut as u32 {
-            let link = event.item.place();
-            senders.extend(
-                frame.nodes.get(link.node().index()).filter(|from| frame.panel(from.id).side != frame.panel(link.to()).side),
-            );
+        if event.loss() != Some(Loss::Cut) {
+            return;
+        }
+        let link = event.item.place();
+        if let Some(sender) = frame.nodes.get(link.node().index())
+            && frame.are_apart(sender.id, link.to())
+        {
+            senders.push(sender);
         }
     });
-    senders.into_iter().min_by_key(|sender| (sender.role.fill != Fill::Solid, sender.id)).map(|sender| sender.id)
+    senders.into_iter().min_by_key(|sender| (sender.role.fill != Fill::Solid, sender.id))
 }
 
 /// The sides in sentences for screen readers, each after a space.
 pub(super) fn sentences(frame: &Frame<'_>) -> String {
     let voters = voters(frame);
-    let sentence = |panel: &Panel| {
+    let mut text = String::new();
+    for panel in &frame.panels {
+        let Some(side) = panel.side else { continue };
         let nodes = [&panel.servers[..], &panel.clients[..]].concat();
-        let side = words::side(frame.options.lang, panel.side?, &nodes, &frame.names);
-        Some(shares(frame, panel, &voters).first().map_or_else(|| format!(" {side}."), |share| format!(" {side} ({share}).")))
-    };
-    frame.panels.iter().filter_map(sentence).collect()
+        let side = words::side(frame.options.lang, side, &nodes, &frame.names);
+        text += &match shares(frame, panel, &voters).first() {
+            Some(share) => format!(" {side} ({share})."),
+            None => format!(" {side}."),
+        };
+    }
+    text
 }
 
 fn voters(frame: &Frame<'_>) -> Vec<NodeId> {
@@ -83,6 +99,9 @@ fn voters(frame: &Frame<'_>) -> Vec<NodeId> {
 
 fn shares(frame: &Frame<'_>, panel: &Panel, voters: &[NodeId]) -> Vec<String> {
     let Some(run) = frame.run else { return Vec::new() };
-    let bridge = frame.panels.get(1).filter(|panel| panel.side.is_none()).map_or(&[][..], |panel| &panel.servers);
+    let bridge = match frame.panels.get(1) {
+        Some(middle) if middle.side.is_none() => middle.servers.as_slice(),
+        _ => &[],
+    };
     side_panel::Quorum { run, nodes: frame.nodes, voters }.shares(frame.options.lang, &panel.servers, bridge)
 }

@@ -41,59 +41,99 @@ pub(super) fn draw_faces(shapes: &mut Vec<Shape>, frame: &Frame<'_>, traitor: &T
 
 /// Draws a pill on the upper edge of a traitor, or of a node that hears one of two faces.
 pub(super) fn draw_pill(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, placement: Placement) {
-    let lang = frame.options.lang;
-    let (wordings, face) = match (frame.traitor(node.id), heard_face(frame, node.id)) {
-        (Some(traitor), _) if matches!(traitor.conduct, Behavior::Split(_)) => (
-            ["traitor.pill.split", "traitor.pill.split.short", "traitor.pill"]
-                .map(|key| words::word(lang, key).to_owned())
-                .into(),
-            None,
-        ),
-        (Some(_), _) => (vec![words::word(lang, "traitor.pill").to_owned()], None),
-        (None, Some((_, face))) => {
-            let text = |key| words::format(lang, key, &[("n", &face.to_string())]);
-            (vec![text("traitor.pill.hears"), text("traitor.pill.hears.short"), face.to_string()], Some(face))
-        }
-        (None, None) => return,
-    };
-    let half_width = if node.client { placement.client_half_width() } else { placement.radius };
-    // On a client or a small node, the pill would cover the name.
-    let lift = if node.client || placement.radius < Placement::TITLED { 6.0 } else { 0.0 };
-    // The pause sign stays visible below the pill.
-    let lift = if node.status == NodeStatus::Paused { 12.0 } else { lift };
-    let top = placement.center.y - placement.radius;
-    // At the upper edge of the stage, the pill moves down to stay whole, unless it would cover the name there.
-    let at = Point::new(placement.center.x, (top - lift).max(10.0).min(top + 4.0));
-    if at.y + 16.0 > placement.center.y - if node.client || placement.radius < Placement::READ { 0.0 } else { 6.0 } {
-        return;
-    }
-    let least = if placement.radius >= Placement::NAMED { 80.0 } else { 64.0 };
-    let mut measured = wordings.into_iter().map(|text| (Shape::text(at, text.clone(), 12.0).bold().area().width, text));
-    let Some((width, wording)) = measured.find(|(width, _)| *width <= (half_width * PILL_RADII).max(least)) else { return };
-    let width = width + 10.0;
-    // At the left or right edge, it moves inward as far as it overhangs its node.
-    let (margin, overhang) = (width / 2.0 + 2.0, (width / 2.0 + 2.0 - half_width).max(0.0));
-    let at = at.by((at.x.min(frame.options.width - margin).max(margin) - at.x).clamp(-overhang, overhang), 0.0);
+    const MARGINS: f64 = 10.0;
+    const RADIUS: f64 = 8.5;
+    let Some(Pill { wordings, heard_face }) = pill_of(frame, node.id) else { return };
+    let Some(at) = pill_center(node, placement) else { return };
+    let node_half_width = if node.client { placement.client_half_width() } else { placement.radius };
+    let room_min = if placement.radius >= Placement::NAMED { 80.0 } else { 64.0 };
+    let room = (node_half_width * PILL_RADII).max(room_min);
+    let text_width = |text: &str| Shape::text(at, text, 12.0).bold().area().width;
+    let Some(wording) = wordings.into_iter().find(|text| text_width(text) <= room) else { return };
+
+    let width = text_width(&wording) + MARGINS;
+    let at = at.by(inward_shift(frame, at.x, width, node_half_width), 0.0);
     let text = Shape::text(at, wording, 12.0).bold();
-    let pill = Shape::rect(Point::new(at.x - width / 2.0, at.y - 8.5), width, 17.0, 8.5);
-    shapes.extend(match face {
+    let pill = Shape::rect(at.by(-width / 2.0, -RADIUS), width, 2.0 * RADIUS, RADIUS);
+    shapes.extend(match heard_face {
         Some(face) => [pill.filled(face_hue(face)), text.filled(Role::OnEpoch)],
         None => [pill.filled(Role::Paper).outlined(Role::Ink, 1.5), text],
     });
 }
 
+struct Pill {
+    /// Longest first.
+    wordings: Vec<String>,
+    /// `None` on a traitor.
+    heard_face: Option<u8>,
+}
+
+/// A traitor's pill says that it is one, and that of another node says which face it hears.
+fn pill_of(frame: &Frame<'_>, node: NodeId) -> Option<Pill> {
+    let lang = frame.options.lang;
+    if let Some(traitor) = frame.traitor(node) {
+        let keys: &[&str] = match traitor.conduct {
+            Behavior::Split(_) => &["traitor.pill.split", "traitor.pill.split.short", "traitor.pill"],
+            _ => &["traitor.pill"],
+        };
+        let wordings = keys.iter().map(|key| words::word(lang, key).to_owned()).collect();
+        return Some(Pill { wordings, heard_face: None });
+    }
+    let (_, face) = heard_face(frame, node)?;
+    let number = face.to_string();
+    let long = words::format(lang, "traitor.pill.hears", &[("n", &number)]);
+    let short = words::format(lang, "traitor.pill.hears.short", &[("n", &number)]);
+    Some(Pill { wordings: vec![long, short, number], heard_face: Some(face) })
+}
+
+/// The center of a pill at a node's upper edge. `None` if it would cover the node's name.
+fn pill_center(node: &NodeView, Placement { center, radius }: Placement) -> Option<Point> {
+    const Y_MIN: f64 = 10.0;
+    const SINK_MAX: f64 = 4.0;
+    const NAME_DISTANCE_MIN: f64 = 16.0;
+    let lift = if node.status == NodeStatus::Paused {
+        // The pause sign stays visible below the pill.
+        12.0
+    } else if node.client || radius < Placement::TITLED {
+        // On a client or a small node, the pill would cover the name.
+        6.0
+    } else {
+        0.0
+    };
+    let top = center.y - radius;
+    // At the upper edge of the stage, the pill moves down to stay whole.
+    let y = (top - lift).max(Y_MIN).min(top + SINK_MAX);
+    let name_rise = if node.client || radius < Placement::READ { 0.0 } else { 6.0 };
+    if y + NAME_DISTANCE_MIN > center.y - name_rise {
+        return None;
+    }
+    Some(Point::new(center.x, y))
+}
+
+/// At the left or right edge of the stage, a pill around `x` moves inward, but only as far as it overhangs its node.
+fn inward_shift(frame: &Frame<'_>, x: f64, pill_width: f64, node_half_width: f64) -> f64 {
+    const MARGIN: f64 = 2.0;
+    let reach = pill_width / 2.0 + MARGIN;
+    let overhang = (reach - node_half_width).max(0.0);
+    let x_on_stage = x.min(frame.options.width - reach).max(reach);
+    (x_on_stage - x).clamp(-overhang, overhang)
+}
+
 /// Keeps labels off the pills of these nodes.
 pub(super) fn reserve_pills(sheet: &mut Sheet, frame: &Frame<'_>, nodes: &[&NodeView]) {
     let mut shapes = Vec::new();
-    for node in nodes.iter().filter(|node| frame.placements[node.id.index()].radius >= Placement::LETTERED) {
-        draw_pill(&mut shapes, frame, node, frame.placements[node.id.index()]);
+    for node in nodes.iter().filter(|node| frame.placement(node.id).radius >= Placement::LETTERED) {
+        draw_pill(&mut shapes, frame, node, frame.placement(node.id));
     }
-    shapes.iter().for_each(|shape| sheet.reserve(shape.area().inset(1.0)));
+    for shape in &shapes {
+        sheet.reserve(shape.area().inset(1.0));
+    }
 }
 
 /// What the marks on a node say, for screen readers.
 pub(super) fn label(frame: &Frame<'_>, node: NodeId) -> Option<String> {
-    let (lang, names) = (frame.options.lang, frame.names);
+    let lang = frame.options.lang;
+    let names = frame.names;
     if let Some(traitor) = frame.traitor(node) {
         return Some(RowContext { lang, names }.behavior_sentence(traitor));
     }
@@ -109,6 +149,10 @@ pub(super) fn heard_face(frame: &Frame<'_>, node: NodeId) -> Option<(NodeId, u8)
         _ => None,
     });
     let pointed = split.clone().find(|(traitor, _)| frame.is_highlighted(Selectable::Node(*traitor)));
+    if pointed.is_some() {
+        return pointed;
+    }
     // Without pointing, a mark must be true of every traitor.
-    pointed.or_else(|| split.next().filter(|(_, first)| split.all(|(_, face)| face == *first)))
+    let (traitor, face) = split.next()?;
+    if split.all(|(_, other_face)| other_face == face) { Some((traitor, face)) } else { None }
 }

@@ -1,12 +1,13 @@
 //! The places of messages in flight: each glides along the right-hand lane of its link, so that those going the other way pass it.
 
 use super::frame::Frame;
-use super::{Placement, link, logs};
+use super::{link, logs};
 use crate::base::NodeId;
 use crate::contract::inspect::MessageView;
 use crate::drawing::arrangement::gap;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Point;
+use crate::drawing::layout::Placement;
 use crate::drawing::selectable::Selectable;
 use std::collections::BTreeMap;
 
@@ -45,65 +46,100 @@ pub(super) struct Placed<'a> {
 }
 
 /// Where all messages are.
-pub(super) fn place<'a>(input: &Frame<'a>) -> Vec<Placed<'a>> {
-    let messages = input.input.messages;
+pub(super) fn place<'a>(frame: &Frame<'a>) -> Vec<Placed<'a>> {
+    let messages = frame.input.messages;
     let mut all: Vec<Placed<'a>> = Vec::with_capacity(messages.len());
-    let is_tight = input.program.is_some() && input.placements.first().is_some_and(|first| first.radius < Placement::NAMED);
-    let dots_from = if is_tight { PROGRAM_DOTS_FROM } else { DOTS_FROM };
     // Messages are in the order of their ids: those on one link come one after the other.
-    let way = |at: usize| messages.get(at).map(|message| (message.from, message.to));
-    let copies = input.majorities.as_ref().and_then(|facts| facts.write.as_ref()).map_or(&[][..], |write| &write.copies);
-    let (mut run, mut run_end, mut run_placed) = (0, 0, 0);
-    for (i, message) in messages.iter().enumerate() {
-        if i >= run_end {
-            (run, run_end, run_placed) = (i, i + 1, all.len());
-            while way(run_end) == way(run) {
-                run_end += 1;
-            }
-        }
-        let placements = &input.placements;
-        let (Some(&from), Some(&to)) = (placements.get(message.from.index()), placements.get(message.to.index())) else {
-            continue;
-        };
-        if logs::is_dead(input, message.from, message.to) || (message.faint && input.hides_routine()) {
-            continue;
-        }
-        let mut lane = LANE * (from.radius.min(to.radius) / Placement::FULL).clamp(0.45, 1.0);
-        let (mut start, mut end) = link::ends(input, message.from, message.to, lane);
-        let before = if all.len() <= APART_UP_TO { &all[..] } else { &all[run_placed..] };
-        let ahead = before.iter().filter(|other| (other.message.from, other.message.to) == (message.from, message.to));
-        let length = start.distance(end);
-        let crowd = run_end - run;
-        let waiting_before = ahead.clone().filter(|other| other.message.waiting).count();
-        let last = if message.lost { lost_at(input, message.from, start, end) } else { 1.0 };
-        let way = input.actors().progress(message, input.nodes.get(message.to.index()), length, waiting_before, last);
-        // Two at the same place on one lane: the later one steps aside.
-        let near = |other: &&Placed<'_>| other.at.distance(start.towards(end, way)) < HALF * 1.6 && !message.waiting;
-        let beside = if crowd > BAND_FROM { 0 } else { ahead.filter(near).count() };
-        if beside > 0 && length > 0.0 {
-            lane += 10.0 * beside.min(3) as f64;
-            (start, end) = link::ends(input, message.from, message.to, lane);
-        }
-        let much = messages.len() > dots_from || crowd > BAND_FROM;
-        let routine = message.faint && (input.is_crowd() || messages.len() > GLYPHS_UP_TO);
-        // On a slow link, the foremost copy of the followed write stands out from the dots.
-        let is_copy = |message: &MessageView| copies.contains(&message.id);
-        let copy = is_copy(message) && !messages[run..i].iter().any(is_copy);
-        let first = i == run && (input.majorities.is_none() || crowd > 4 * BAND_FROM);
-        let dot = (much || routine) && !copy && !input.points_at(Selectable::Message(message.id));
-        all.push(Placed { message, from: start, to: end, at: start.towards(end, way), crowd, first, dot, copy });
+    for on_link in messages.chunk_by(is_same_way) {
+        place_on_link(frame, on_link, &mut all);
     }
-    if input.panels.iter().any(|panel| panel.has_many_clients()) {
-        bundle(input, &mut all);
+    if frame.panels.iter().any(|panel| panel.has_many_clients()) {
+        bundle(frame, &mut all);
     }
     all
 }
 
+fn is_same_way(one: &MessageView, other: &MessageView) -> bool {
+    one.from == other.from && one.to == other.to
+}
+
+/// Adds the shown messages of one link to those that are placed.
+fn place_on_link<'a>(frame: &Frame<'_>, on_link: &'a [MessageView], all: &mut Vec<Placed<'a>>) {
+    const BAND_BESIDE_LOGS_FROM: usize = 4 * BAND_FROM;
+    let crowd = on_link.len();
+    let link_start = all.len();
+    let may_have_band = frame.majorities.is_none() || crowd > BAND_BESIDE_LOGS_FROM;
+    // On a slow link, the foremost copy of the followed write stands out from the dots.
+    let foremost_copy =
+        frame.followed_write().and_then(|write| on_link.iter().position(|message| write.copies.contains(&message.id)));
+    for (index, message) in on_link.iter().enumerate() {
+        if !is_shown(frame, message) {
+            continue;
+        }
+        let earlier = if all.len() <= APART_UP_TO { &all[..] } else { &all[link_start..] };
+        let Position { from, to, part } = position(frame, message, earlier, crowd);
+        let first = index == 0 && may_have_band;
+        let copy = foremost_copy == Some(index);
+        let dot = !copy && is_dot(frame, message, crowd);
+        all.push(Placed { message, from, to, at: from.towards(to, part), crowd, first, dot, copy });
+    }
+}
+
+fn is_shown(frame: &Frame<'_>, message: &MessageView) -> bool {
+    let has_both_ends = message.from.max(message.to).index() < frame.placements.len();
+    let is_hidden_routine = message.faint && frame.hides_routine();
+    has_both_ends && !is_hidden_routine && !logs::is_dead(frame, message.from, message.to)
+}
+
+/// Whether a message is one of too many for glyphs, in the picture or among the `crowd` on its link. Pointing at it shows its glyph.
+fn is_dot(frame: &Frame<'_>, message: &MessageView, crowd: usize) -> bool {
+    let is_tight = frame.program.is_some() && frame.placements.first().is_some_and(|first| first.radius < Placement::NAMED);
+    let dots_from = if is_tight { PROGRAM_DOTS_FROM } else { DOTS_FROM };
+    let is_one_of_many = frame.messages.len() > dots_from || crowd > BAND_FROM;
+    let is_background = message.faint && (frame.is_crowd() || frame.messages.len() > GLYPHS_UP_TO);
+    (is_one_of_many || is_background) && !frame.points_at(Selectable::Message(message.id))
+}
+
+/// The ends of a message's lane, and the part of it that the message has covered.
+struct Position {
+    from: Point,
+    to: Point,
+    part: f64,
+}
+
+/// Finds a message's place on its link. It steps aside from the `earlier` ones that it would cover, unless it waits or is in a band.
+fn position(frame: &Frame<'_>, message: &MessageView, earlier: &[Placed<'_>], crowd: usize) -> Position {
+    const LANE_SCALE_MIN: f64 = 0.45;
+    const OVERLAP_DISTANCE: f64 = HALF * 1.6;
+    const SIDESTEP: f64 = 10.0;
+    const SIDESTEPS_MAX: usize = 3;
+    let radius = frame.placement(message.from).radius.min(frame.placement(message.to).radius);
+    let lane = LANE * (radius / Placement::FULL).clamp(LANE_SCALE_MIN, 1.0);
+    let (mut from, mut to) = link::ends(frame, message.from, message.to, lane);
+    let length = from.distance(to);
+
+    let ahead = earlier.iter().filter(|other| is_same_way(other.message, message));
+    let waiting_ahead = ahead.clone().filter(|other| other.message.waiting).count();
+    let final_part = if message.lost { lost_at(frame, message.from, from, to) } else { 1.0 };
+    let receiver = frame.nodes.get(message.to.index());
+    let part = frame.actors().progress(message, receiver, length, waiting_ahead, final_part);
+
+    if !message.waiting && crowd <= BAND_FROM && length > 0.0 {
+        let at = from.towards(to, part);
+        let covered = ahead.filter(|other| other.at.distance(at) < OVERLAP_DISTANCE).count();
+        if covered > 0 {
+            let outer_lane = lane + SIDESTEP * covered.min(SIDESTEPS_MAX) as f64;
+            (from, to) = link::ends(frame, message.from, message.to, outer_lane);
+        }
+    }
+    Position { from, to, part }
+}
+
 /// Many messages between a server and a group of clients become dots, on one band per kind while the group is closed.
-fn bundle(input: &Frame<'_>, all: &mut [Placed<'_>]) {
+fn bundle(frame: &Frame<'_>, all: &mut [Placed<'_>]) {
     let end = |node: NodeId| {
-        let panel = input.panel(node);
-        if panel.has_many_clients() && input.cluster().is_client(node) { panel.clients[0] } else { node }
+        let panel = frame.panel(node);
+        if panel.has_many_clients() && frame.cluster().is_client(node) { panel.clients[0] } else { node }
     };
     let mut bundles: BTreeMap<_, Vec<usize>> = BTreeMap::new();
     for (n, placed) in all.iter().enumerate() {
@@ -111,17 +147,18 @@ fn bundle(input: &Frame<'_>, all: &mut [Placed<'_>]) {
     }
     for ((from, to, _), bundle) in bundles.into_iter().filter(|(_, bundle)| bundle.len() > BAND_FROM) {
         for &n in &bundle {
-            all[n].dot = !input.points_at(Selectable::Message(all[n].message.id));
-            if input.group(from).or(input.group(to)).is_some() {
-                (all[n].crowd, all[n].first) = (bundle.len(), n == bundle[0]);
+            all[n].dot = !frame.points_at(Selectable::Message(all[n].message.id));
+            if frame.group(from).or(frame.group(to)).is_some() {
+                all[n].crowd = bundle.len();
+                all[n].first = n == bundle[0];
             }
         }
     }
 }
 
 /// The part of its way at which a lost message ends: in the gap between two sides, if it would cross one.
-pub(super) fn lost_at(input: &Frame<'_>, sender: NodeId, from: Point, to: Point) -> f64 {
-    let own = input.panel(sender).area.inset(-gap(input.options.width) / 2.0);
+pub(super) fn lost_at(frame: &Frame<'_>, sender: NodeId, from: Point, to: Point) -> f64 {
+    let own = frame.panel(sender).area.inset(-gap(frame.options.width) / 2.0);
     let edge = own.nearest(to).x;
     if edge == to.x || from.x == to.x { LOST_AT } else { ((edge - from.x) / (to.x - from.x)).clamp(0.0, 1.0) }
 }

@@ -3,7 +3,7 @@
 use super::frame::Frame;
 use super::{ClusterInput, faded, link, node};
 use crate::base::{ArgType, Milestone, NodeId, NodesArg, Note};
-use crate::contract::inspect::{Fill, NodeStatus, NodeView, ViolationEvidence};
+use crate::contract::inspect::{Fill, NodeStatus, ViolationEvidence};
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::labels::Labels;
@@ -29,10 +29,16 @@ pub(super) struct Election {
 }
 
 impl Election {
+    /// The voters that get an arrow: all in the picture but the node itself.
+    fn other_voters(&self, frame: &Frame<'_>) -> impl Iterator<Item = NodeId> {
+        self.voters.iter().copied().filter(|voter| *voter != self.node && voter.index() < frame.placements.len())
+    }
+
     /// `2 of 4 votes`.
     pub(super) fn tally(&self, frame: &Frame<'_>) -> String {
         let servers = frame.nodes.get(self.node.index()).map_or(0, |node| words::voter_count(node, &frame.names));
-        let (count, servers) = (self.voters.len().to_string(), servers.to_string());
+        let servers = servers.to_string();
+        let count = self.voters.len().to_string();
         frame.say(&words::own_key(frame.names.system, "node.votes"), &[("count", &count), ("servers", &servers)])
     }
 }
@@ -42,29 +48,42 @@ pub(super) fn elections(input: &ClusterInput<'_>, past: Past<'_>, majorities: Op
     if usize::from(input.cluster().servers) > DRAWN_UP_TO {
         return Vec::new();
     }
-    // For each node, the voters of its latest election, if that is part of the evidence.
-    let mut won: Vec<Vec<NodeId>> = vec![Vec::new(); input.nodes.len()];
-    if let Some(evidence) = input.witness {
-        past.visit(0..=input.now_us as u64, |event, notes| {
-            let Some(note) = notes.iter().find(|note| note.kind.mark == Some(Milestone::Epoch)) else { return };
-            let Some(voters) = event.node().and_then(|node| won.get_mut(node.index())) else { return };
-            let is_evidence = evidence.event == Some(event.id) || evidence.events.contains(&event.id);
-            *voters = voters_in(note, input.cluster().servers).filter(|_| is_evidence).unwrap_or_default();
-        });
+    let mut winning_voters = voters_in_evidence(input, past);
+    if let Some(facts) = majorities
+        && let Some(group) = &facts.group
+        && group.stage == Stage::JustElected
+    {
+        winning_voters[group.leader.index()].clone_from(&group.members);
     }
-    if let Some(group) = majorities.and_then(|facts| facts.group.as_ref()).filter(|group| group.stage == Stage::JustElected) {
-        won[group.leader.index()].clone_from(&group.members);
-    }
-    let election = |(node, won): (&NodeView, Vec<NodeId>)| {
+    let mut elections = Vec::new();
+    for (node, winning_voters) in input.nodes.iter().zip(winning_voters) {
+        // A leader's role is solid, and a candidate's is half filled.
         let voters = match node.role.fill {
-            _ if node.status == NodeStatus::Crashed => return None,
-            Fill::Solid => won,
+            Fill::Solid => winning_voters,
             Fill::Half => node.votes.clone(),
-            Fill::Outline | Fill::Diamond => return None,
+            Fill::Outline | Fill::Diamond => continue,
         };
-        (!voters.is_empty()).then_some(Election { node: node.id, voters })
-    };
-    input.nodes.iter().zip(won).filter_map(election).collect()
+        if node.status != NodeStatus::Crashed && !voters.is_empty() {
+            elections.push(Election { node: node.id, voters });
+        }
+    }
+    elections
+}
+
+/// For each node, the voters of the last election that it won, if that is part of the evidence.
+fn voters_in_evidence(input: &ClusterInput<'_>, past: Past<'_>) -> Vec<Vec<NodeId>> {
+    let mut by_winner: Vec<Vec<NodeId>> = vec![Vec::new(); input.nodes.len()];
+    let Some(evidence) = input.witness else { return by_winner };
+    past.visit(0..=input.now_us as u64, |event, notes| {
+        let Some(note) = notes.iter().find(|note| note.kind.mark == Some(Milestone::Epoch)) else { return };
+        let Some(voters) = event.node().and_then(|node| by_winner.get_mut(node.index())) else { return };
+        if evidence.event == Some(event.id) || evidence.events.contains(&event.id) {
+            *voters = voters_in(note, input.cluster().servers).unwrap_or_default();
+        } else {
+            voters.clear();
+        }
+    });
+    by_winner
 }
 
 fn voters_in(note: &Note, servers: u16) -> Option<Vec<NodeId>> {
@@ -93,27 +112,38 @@ pub(super) fn sentences(frame: &Frame<'_>) -> String {
 
 /// Keeps a callout off the arrows, if it can stand elsewhere.
 pub(super) fn avoid(labels: &mut Labels, frame: &Frame<'_>) {
-    for Election { node, voters } in &frame.elections {
-        let others = voters.iter().filter(|voter| *voter != node && voter.index() < frame.placements.len());
-        labels.sheet.room.arrows.extend(others.map(|voter| link::ends(frame, *voter, *node, 0.0)));
+    for election in &frame.elections {
+        for voter in election.other_voters(frame) {
+            labels.sheet.room.arrows.push(link::ends(frame, voter, election.node, 0.0));
+        }
     }
 }
 
+/// Draws an arrow for each vote. In each election, only the first arrow with room for it says that it is a vote.
 pub(super) fn draw(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_>) {
     let middle = Point::new(frame.options.width / 2.0, frame.options.height / 2.0);
-    for Election { node, voters } in &frame.elections {
+    for election in &frame.elections {
+        let hue = frame.nodes.get(election.node.index()).map_or(Role::Line, node::hue);
+        let word = frame.word(&words::own_key(frame.names.system, "node.vote"));
         let mut is_labeled = false;
-        let hue = frame.nodes.get(node.index()).map_or(Role::Line, node::hue);
-        for voter in voters.iter().filter(|voter| *voter != node && voter.index() < frame.placements.len()) {
-            // Two nodes can vote for each other.
-            let mutual = frame.elections.iter().any(|other| other.node == *voter && other.voters.contains(node));
-            let (from, to) = link::ends(frame, *voter, *node, if mutual { 9.0 } else { 0.0 });
-            let longest = labels.clear_parts(from, to).into_iter().max_by_key(|(from, to)| from.distance(*to) as u32);
-            let Some((from, to)) = longest.filter(|(from, to)| from.distance(*to) > HEAD) else { continue };
-            faded(sheet, frame.strength_between(*voter, *node), |sheet| sheet.arrow(from, to, hue, 2.5, Head::Filled));
-            labels.sheet.reserve(Area::around(to.along(to.direction(from), HEAD), 4.0, 4.0));
-            let word = frame.word(&words::own_key(frame.names.system, "node.vote"));
-            is_labeled = is_labeled || labels.put(&label_places(from, to, middle), &word);
+        for voter in election.other_voters(frame) {
+            let Some((from, to)) = arrow_ends(labels, frame, voter, election.node) else { continue };
+            faded(sheet, frame.strength_between(voter, election.node), |sheet| sheet.arrow(from, to, hue, 2.5, Head::Filled));
+            let neck = to.along(to.direction(from), HEAD);
+            labels.sheet.reserve(Area::around(neck, 4.0, 4.0));
+            if !is_labeled {
+                is_labeled = labels.put(&label_places(from, to, middle), &word);
+            }
         }
     }
+}
+
+/// The longest part of a vote's way that passes no label. `None` if it is too short for an arrow.
+fn arrow_ends(labels: &Labels, frame: &Frame<'_>, voter: NodeId, candidate: NodeId) -> Option<(Point, Point)> {
+    const PASSING_LANE: f64 = 9.0;
+    // Two nodes can vote for each other.
+    let is_mutual = frame.elections.iter().any(|other| other.node == voter && other.voters.contains(&candidate));
+    let (start, end) = link::ends(frame, voter, candidate, if is_mutual { PASSING_LANE } else { 0.0 });
+    let (from, to) = labels.clear_parts(start, end).into_iter().max_by_key(|(from, to)| from.distance(*to) as u32)?;
+    if from.distance(to) > HEAD { Some((from, to)) } else { None }
 }

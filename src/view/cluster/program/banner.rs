@@ -25,15 +25,26 @@ pub(in crate::view::cluster) struct Banner {
     pub(in crate::view::cluster) sentences: String,
 }
 
+struct Report {
+    headline: String,
+    details: String,
+}
+
 impl Banner {
     /// `None` while no property is violated.
     pub(in crate::view::cluster) fn of(input: &ClusterInput<'_>, run: &dyn Run, backdated: Option<Verdict>) -> Option<Banner> {
-        let facts = program_facts(run).filter(|_| run.fallen() > 0 || backdated.is_some())?;
+        let facts = program_facts(run)?;
+        if run.fallen() == 0 && backdated.is_none() {
+            return None;
+        }
         let halt = facts.journal().halts.first();
-        let (headline, details) = halt
-            .map(|halt| halted(input, facts, halt))
-            .or_else(|| violated(input, &backdated.map_or_else(|| run.verdicts(), |it| vec![it])))?;
-        let (width, is_high) = (input.options.width - INDENT - 4.0 * MARGIN, input.options.height >= DETAILED_FROM);
+        let Report { headline, details } = match (halt, backdated) {
+            (Some(halt), _) => halted(input, facts, halt),
+            (None, Some(verdict)) => violated(input, &[verdict])?,
+            (None, None) => violated(input, &run.verdicts())?,
+        };
+        let width = input.options.width - INDENT - 4.0 * MARGIN;
+        let is_high = input.options.height >= DETAILED_FROM;
         let mut label = Label::new(&headline, if is_high { 18.0 } else { 14.0 }, Role::Violated).bold().flowed(width);
         if is_high || halt.is_some() {
             let size = if Text::width_of(&details, 13.0) <= width { 13.0 } else { 12.0 };
@@ -57,28 +68,40 @@ impl Banner {
 }
 
 /// The headline and the reason for all servers that halted as the first one did.
-fn halted(input: &ClusterInput<'_>, facts: &dyn ProgramFacts, first: &Halt) -> (String, String) {
-    let (lang, failure) = (input.options.lang, &first.failure);
+fn halted(input: &ClusterInput<'_>, facts: &dyn ProgramFacts, first: &Halt) -> Report {
+    const DETAILS_CHARS_MAX: usize = 240;
+    let lang = input.options.lang;
+    let failure = &first.failure;
     let alike =
-        || facts.journal().halts.iter().filter(|halt| (halt.failure.kind(), halt.failure.line) == (failure.kind(), failure.line));
-    let nodes = Vec::from_iter(input.nodes.iter().map(|node| node.id).filter(|node| alike().any(|halt| halt.node == *node)));
-    let [n, line] = [nodes.len() as u32, failure.line.unwrap_or(0)].map(|number| number.to_string());
+        facts.journal().halts.iter().filter(|halt| halt.failure.kind() == failure.kind() && halt.failure.line == failure.line);
+    let mut nodes = Vec::new();
+    for node in input.nodes {
+        if alike.clone().any(|halt| halt.node == node.id) {
+            nodes.push(node.id);
+        }
+    }
+    let n = nodes.len().to_string();
+    let line = failure.line.unwrap_or(0).to_string();
     let key = if failure.line.is_some() { "program.halts.at" } else { "program.halts" };
     let headline =
         words::format(lang, key, &[("nodes", &render::nodes(lang, &nodes, input.names.nodes)), ("n", &n), ("line", &line)]);
     let speaks_for_itself = matches!(failure.kind(), "syntax" | "thrown") && !failure.message.is_empty();
-    (headline, abridged(&if speaks_for_itself { failure.message.clone() } else { first.reason(lang) }, 240))
+    let reason = if speaks_for_itself { failure.message.clone() } else { first.reason(lang) };
+    Report { headline, details: abridged(&reason, DETAILS_CHARS_MAX) }
 }
 
 /// The first sentence of the earliest violation, and the others. The judge of histories makes its point after a colon.
-fn violated(input: &ClusterInput<'_>, verdicts: &[Verdict]) -> Option<(String, String)> {
+fn violated(input: &ClusterInput<'_>, verdicts: &[Verdict]) -> Option<Report> {
     let lang = input.options.lang;
-    let (_, verdict) =
-        verdicts.iter().filter_map(|each| Some((each.witness.as_ref()?.at_us, each))).min_by_key(|(at_us, _)| *at_us)?;
-    let text = words::verdict_sentence(lang, verdict, &input.names);
-    Some(match (text.split_once(". "), text.split_once(": ")) {
-        (Some((headline, details)), _) => (headline.to_owned(), details.to_owned()),
-        (_, Some((verdict, point))) => (render::capital(point.trim_end_matches('.').to_owned()), format!("{verdict}.")),
-        _ => (words::violated_properties(lang, &[verdict.property]), text),
-    })
+    let violations = verdicts.iter().filter_map(|verdict| Some((verdict.witness.as_ref()?.at_us, verdict)));
+    let (_, earliest) = violations.min_by_key(|(at_us, _)| *at_us)?;
+    let text = words::verdict_sentence(lang, earliest, &input.names);
+    if let Some((first, others)) = text.split_once(". ") {
+        return Some(Report { headline: first.to_owned(), details: others.to_owned() });
+    }
+    if let Some((verdict, point)) = text.split_once(": ") {
+        let headline = render::capital(point.trim_end_matches('.').to_owned());
+        return Some(Report { headline, details: format!("{verdict}.") });
+    }
+    Some(Report { headline: words::violated_properties(lang, &[earliest.property]), details: text })
 }

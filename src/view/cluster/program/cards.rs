@@ -3,6 +3,7 @@
 use super::super::frame::Frame;
 use super::super::{faded, inscription};
 use crate::contract::inspect::{NodeStatus, NodeView};
+use crate::drawing::arrangement::Panel;
 use crate::drawing::chip::Fill;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
@@ -32,6 +33,8 @@ const FORMS: [(f64, usize); 13] = [
 ];
 /// The least width at which a name is shortened rather than left out.
 const NAMED: f64 = 96.0;
+/// The greatest width of a card inside the ring.
+const INTRUDING_MAX: f64 = 120.0;
 const ROW: f64 = 16.0;
 const PADDING: f64 = 5.0;
 const SIZE: f64 = Text::LEAST;
@@ -62,15 +65,26 @@ type Places<'a> = Vec<(&'a Card<'a>, Area)>;
 
 /// Draws the cards. Those with a fault choose their places first.
 pub(in crate::view::cluster) fn draw(labels: &mut Labels, frame: &Frame<'_>, facts: &dyn ProgramFacts) {
-    let cards = frame.nodes.iter().zip(&frame.shown).map(|(node, fields)| {
-        let name = inscription::long_name(frame, node, frame.placements[node.id.index()]).unwrap_or_default();
-        Card { node, title: Label::new(name, SIZE, Role::Ink).bold(), fields, fault: fault(frame, facts, node) }
-    });
-    let is_in_view = |card: &Card<'_>| frame.sees(&frame.placements[card.node.id.index()]);
-    let (mut cards, others): (Vec<_>, Vec<_>) = cards.filter(is_in_view).partition(|card| !card.fault.is_empty());
-    cards.extend(others);
+    const WIDTH_STEP: f64 = 24.0;
+    let mut cards = Vec::new();
+    let mut faultless = Vec::new();
+    for (node, fields) in frame.nodes.iter().zip(&frame.shown) {
+        let placement = frame.placement(node.id);
+        if !frame.sees(&placement) {
+            continue;
+        }
+        let name = inscription::long_name(frame, node, placement).unwrap_or_default();
+        let card = Card { node, title: Label::new(name, SIZE, Role::Ink).bold(), fields, fault: fault(frame, facts, node) };
+        if card.fault.is_empty() {
+            faultless.push(card);
+        } else {
+            cards.push(card);
+        }
+    }
+    cards.extend(faultless);
+    let widest_field = frame.shown.iter().flatten().map(full_width).fold(0.0, f64::max);
     // The width grows in steps, so that cards do not move with every new value.
-    let needed = (frame.shown.iter().flatten().map(full_width).fold(0.0, f64::max) / 24.0).ceil() * 24.0;
+    let needed = (widest_field / WIDTH_STEP).ceil() * WIDTH_STEP;
     let (form, places) = best_form(labels, frame, &cards, needed);
     for (card, area) in places {
         let strength = if card.node.status == NodeStatus::Crashed { 0.5 } else { 1.0 };
@@ -81,24 +95,30 @@ pub(in crate::view::cluster) fn draw(labels: &mut Labels, frame: &Frame<'_>, fac
 
 /// A node's fields and fault, for screen readers.
 pub(in crate::view::cluster) fn phrases(frame: &Frame<'_>, facts: &dyn ProgramFacts, node: &NodeView) -> Vec<String> {
-    let fields = frame.shown.get(node.id.index()).into_iter().flatten();
-    let fields = fields.filter_map(|field| Some(format!("{} = {}", field.name, field.wordings().next()?)));
-    fields
-        .chain(fault(frame, facts, node).into_iter().take(1))
-        .chain(facts.halt(node.id).map(|halt| halt.reason(frame.lang())))
-        .collect()
+    let mut phrases = Vec::new();
+    for field in frame.shown.get(node.id.index()).into_iter().flatten() {
+        if let Some(value) = field.wordings().next() {
+            phrases.push(format!("{} = {value}", field.name));
+        }
+    }
+    phrases.extend(fault(frame, facts, node).into_iter().next());
+    if let Some(halt) = facts.halt(node.id) {
+        phrases.push(halt.reason(frame.lang()));
+    }
+    phrases
 }
 
+/// The wordings of a node's fault, longest first: why and where it halted, or else the value that it lacks.
 fn fault(frame: &Frame<'_>, facts: &dyn ProgramFacts, node: &NodeView) -> Vec<String> {
     if let Some(halt) = facts.halt(node.id) {
-        let line = halt.failure.line.map(|line| frame.numbered("program.line", line.into()));
         let reason = frame.word(&format!("{}.short", halt.failure.reason.key));
-        let both = line.as_ref().map(|line| format!("{reason}, {line}"));
-        return both.into_iter().chain([reason, line.unwrap_or_else(|| frame.word("status.halted"))]).collect();
+        let Some(line) = halt.failure.line else { return vec![reason, frame.word("status.halted")] };
+        let line = frame.numbered("program.line", line.into());
+        return vec![format!("{reason}, {line}"), reason, line];
     }
-    let say =
-        |value: i64| ["program.missing", "program.missing.short"].map(|key| frame.say(key, &[("value", &value.to_string())]));
-    facts.lacks(node.id).into_iter().flat_map(say).collect()
+    let Some(value) = facts.lacks(node.id) else { return Vec::new() };
+    let value = value.to_string();
+    vec![frame.say("program.missing", &[("value", &value)]), frame.say("program.missing.short", &[("value", &value)])]
 }
 
 fn full_width(field: &ShownField) -> f64 {
@@ -113,7 +133,7 @@ fn value_label(text: String) -> Label {
 fn best_form<'a>(labels: &Labels, frame: &Frame<'_>, cards: &'a [Card<'a>], needed: f64) -> (Form, Places<'a>) {
     let wanted = cards.iter().filter(|card| card.size(Form { rows: 1, ..Form::default() }).1 > 0.0).count();
     let outside = FORMS.iter().filter(|(width, _)| *width >= NAMED).map(|size| (size, false));
-    let inside = FORMS.iter().filter(|(width, _)| *width <= 120.0).map(|size| (size, true));
+    let inside = FORMS.iter().filter(|(width, _)| *width <= INTRUDING_MAX).map(|size| (size, true));
     let mut best = (Form::default(), Vec::new());
     for (&(width, rows), intrudes) in outside.chain(inside) {
         let form = Form { width: width.min(needed), fault_width: width, rows, intrudes };
@@ -129,50 +149,93 @@ fn best_form<'a>(labels: &Labels, frame: &Frame<'_>, cards: &'a [Card<'a>], need
 
 /// The cards that find a place: on the outer side of their node, or else below it or above it.
 fn places<'a>(labels: &Labels, frame: &Frame<'_>, cards: &'a [Card<'a>], form: Form) -> Places<'a> {
+    const CARD_GAP: f64 = 3.0;
     let mut placed: Places<'_> = Vec::new();
     for card in cards {
-        let ((width, height), node, panel) = (card.size(form), frame.area(card.node), frame.panel(card.node.id));
-        let centers = || panel.servers.iter().map(|server| frame.placements[server.index()].center);
-        let (own, ring) =
-            (node.middle(), centers().map(|center| Area::around(center, 0.0, 0.0)).reduce(Area::union).unwrap_or(node));
-        let inside = Area::around(ring.middle(), ring.width * 0.36, ring.height * 0.3);
-        let aside = ((node.width + width) / 2.0 + 3.0) * if own.x < ring.middle().x - 8.0 { -1.0 } else { 1.0 };
-        let down = (node.height + height) / 2.0 + 1.0;
-        let outward = aside.signum() * (width - node.width).max(0.0) / 2.0;
-        let area = |(right, down): (f64, f64)| {
-            let area = Area::around(own.by(right, down), width / 2.0, height / 2.0);
-            let shift = panel.area.inset(1.0).pull(area);
-            Area { left: area.left + shift.x, top: area.top + shift.y, ..area }
-        };
-        let fits = |area: &Area| {
-            let distance = |point: Point| point.distance(area.nearest(point));
-            let is_nearest = centers().filter(|center| distance(*center) < distance(own) + 4.0).count() <= 1;
-            let is_apart = placed.iter().all(|(_, other)| !other.inset(-3.0).overlaps(*area));
-            let is_allowed = height > 0.0 && (form.intrudes || panel.servers.len() < 4 || !inside.overlaps(*area));
-            is_allowed && is_nearest && is_apart && panel.area.contains(*area) && labels.sheet.is_free(*area)
-        };
-        let found = [(aside, 0.0), (aside, -node.height / 3.0), (0.0, down), (outward, down), (0.0, -down), (outward, -down)]
-            .map(area)
-            .into_iter()
-            .find(fits);
-        placed.extend(found.map(|area| (card, area)));
+        let (width, height) = card.size(form);
+        if height == 0.0 {
+            continue;
+        }
+        let around = Surroundings::of(frame, card.node);
+        for area in around.places(width, height) {
+            if !around.panel.area.contains(area) || (!form.intrudes && around.is_inside_ring(area)) {
+                continue;
+            }
+            let is_apart = placed.iter().all(|(_, other)| !other.inset(-CARD_GAP).overlaps(area));
+            if is_apart && around.is_clearly_nearest(frame, area) && labels.sheet.is_free(area) {
+                placed.push((card, area));
+                break;
+            }
+        }
     }
     placed
+}
+
+/// The areas that decide where a node's card may stand.
+struct Surroundings<'a> {
+    node: Area,
+    panel: &'a Panel,
+    /// The box around the centers of the panel's servers.
+    ring: Area,
+}
+
+impl<'a> Surroundings<'a> {
+    fn of(frame: &'a Frame<'_>, node: &NodeView) -> Surroundings<'a> {
+        let panel = frame.panel(node.id);
+        let node = frame.area(node);
+        let centers = panel.servers.iter().map(|server| Area::around(frame.placement(*server).center, 0.0, 0.0));
+        Surroundings { node, panel, ring: centers.reduce(Area::union).unwrap_or(node) }
+    }
+
+    /// Two places each on the node's outer side, below it and above it, all shifted into the panel.
+    fn places(&self, width: f64, height: f64) -> [Area; 6] {
+        const SIDE_GAP: f64 = 3.0;
+        const MIDDLE_TOLERANCE: f64 = 8.0;
+        let node = self.node;
+        let outward = if node.middle().x < self.ring.middle().x - MIDDLE_TOLERANCE { -1.0 } else { 1.0 };
+        let aside = outward * ((node.width + width) / 2.0 + SIDE_GAP);
+        let flush = outward * (width - node.width).max(0.0) / 2.0;
+        let down = (node.height + height) / 2.0 + 1.0;
+        let offsets = [(aside, 0.0), (aside, -node.height / 3.0), (0.0, down), (flush, down), (0.0, -down), (flush, -down)];
+        offsets.map(|(x, y)| {
+            let area = Area::around(node.middle().by(x, y), width / 2.0, height / 2.0);
+            let shift = self.panel.area.inset(1.0).pull(area);
+            Area { left: area.left + shift.x, top: area.top + shift.y, ..area }
+        })
+    }
+
+    /// Whether a card would cover the middle of the ring, where the messages are.
+    fn is_inside_ring(&self, card: Area) -> bool {
+        const RING_SERVERS_MIN: usize = 4;
+        let half_width = self.ring.width * 0.36;
+        let half_height = self.ring.height * 0.3;
+        self.panel.servers.len() >= RING_SERVERS_MIN && Area::around(self.ring.middle(), half_width, half_height).overlaps(card)
+    }
+
+    /// Whether no other server is about as near to a card as its own, so that it cannot be misread.
+    fn is_clearly_nearest(&self, frame: &Frame<'_>, card: Area) -> bool {
+        const LEAD: f64 = 4.0;
+        let distance = |point: Point| point.distance(card.nearest(point));
+        let limit = distance(self.node.middle()) + LEAD;
+        self.panel.servers.iter().filter(|server| distance(frame.placement(**server).center) < limit).count() <= 1
+    }
 }
 
 impl Card<'_> {
     /// The size with the title and the fault.
     fn size(&self, form: Form) -> (f64, f64) {
-        let (fault, height) = (self.fault_label(form.fault_width), self.box_height(form.rows));
+        let fault = self.fault_label(form.fault_width);
+        let height = self.box_height(form.rows);
         let width = if height > 0.0 { form.width } else { 0.0 };
         (width.max(self.title.width()).max(fault.width()), self.title.height() + height + fault.height())
     }
 
     fn box_height(&self, rows: usize) -> f64 {
         let rows = self.fields.len().min(rows) as f64;
-        rows * ROW + rows.min(1.0) * PADDING
+        if rows == 0.0 { 0.0 } else { rows * ROW + PADDING }
     }
 
+    /// The longest wording of the fault that fits a width, or else the shortest one.
     fn fault_label(&self, width: f64) -> Label {
         let labels = self.fault.iter().map(|text| Label::new(text, SIZE, Role::Violated).bold());
         labels.reduce(|longer, shorter| if longer.width() <= width + 0.1 { longer } else { shorter }).unwrap_or_default()

@@ -23,54 +23,73 @@ pub(in crate::view::cluster) fn draw(
     labels: &mut Labels,
     frame: &Frame<'_>,
     facts: &dyn ProgramFacts,
-    is_playing: bool,
 ) -> bool {
-    let losses = chosen(frame, facts, is_playing);
-    let drawn = losses.into_iter().filter_map(|lost| {
-        let sent = facts.journal().sent(lost.id)?;
-        Some((lost, sent, draw_way(sheet, labels, frame, lost, sent)))
-    });
-    let drawn = Vec::from_iter(drawn);
-    let Some(&(lost, sent, at)) =
-        drawn.iter().find(|(lost, ..)| frame.is_selected(Selectable::Message(lost.id))).or(drawn.first())
-    else {
-        return false;
-    };
-    draw_label(labels, frame, lost, sent, at);
+    let mut labeled = None;
+    for lost in chosen(frame, facts) {
+        let Some(sent) = facts.journal().sent(lost.id) else { continue };
+        let cross = draw_way(sheet, labels, frame, lost, sent);
+        if labeled.is_none() || frame.is_selected(Selectable::Message(lost.id)) {
+            labeled = Some((lost, sent, cross));
+        }
+    }
+    let Some((lost, sent, cross)) = labeled else { return false };
+    draw_label(labels, frame, lost, sent, cross);
     true
 }
 
-fn chosen(frame: &Frame<'_>, facts: &dyn ProgramFacts, is_playing: bool) -> Vec<Lost> {
+/// The losses that explain a missing value and, in a paused picture, those of one recent broadcast. Any other loss that the
+/// reader selects is shown alone.
+fn chosen(frame: &Frame<'_>, facts: &dyn ProgramFacts) -> Vec<Lost> {
     let journal = facts.journal();
     let mut losses = journal.absence().map(|absence| absence.losses.clone()).unwrap_or_default();
-    if !is_playing && !frame.has_banner() {
-        let sending = |lost: &Lost| (lost.id.place().node(), journal.sent(lost.id).map(|sent| sent.at_us));
-        for lost in journal.losses_since((frame.now_us as u64).saturating_sub(SHOWN_US)).take(RECENT_MAX) {
-            if losses.iter().all(|other| sending(other) == sending(&lost) && other.id.place().to() != lost.id.place().to()) {
+    if !frame.is_playing && !frame.has_banner() {
+        let since_us = (frame.now_us as u64).saturating_sub(SHOWN_US);
+        for lost in journal.losses_since(since_us).take(RECENT_MAX) {
+            if losses.iter().all(|other| is_same_broadcast(facts, other, &lost)) {
                 losses.push(lost);
             }
         }
     }
-    match frame.options.selected.as_deref().and_then(Selectable::parse) {
-        Some(Selectable::Message(id)) if losses.iter().all(|lost| lost.id != id) => {
-            journal.loss(id).map_or(losses, |lost| vec![lost])
-        }
-        _ => losses,
+    let selected = frame.options.selected.as_deref().and_then(Selectable::parse);
+    if let Some(Selectable::Message(id)) = selected
+        && losses.iter().all(|lost| lost.id != id)
+        && let Some(lost) = journal.loss(id)
+    {
+        return vec![lost];
     }
+    losses
+}
+
+/// Whether one node sent two messages at the same time to different receivers.
+fn is_same_broadcast(facts: &dyn ProgramFacts, one: &Lost, other: &Lost) -> bool {
+    let sent_us = |lost: &Lost| facts.journal().sent(lost.id).map(|sent| sent.at_us);
+    let link = one.id.place();
+    let other_link = other.id.place();
+    link.node() == other_link.node() && link.to() != other_link.to() && sent_us(one) == sent_us(other)
+}
+
+/// A free place for a cross on a line, near its middle if possible. Without one, the cross covers the best place.
+fn free_cross_place(labels: &Labels, from: Point, to: Point) -> Point {
+    const PARTS_OF_WAY: [f64; 8] = [0.45, 0.55, 0.7, 0.38, 0.8, 0.3, 0.9, 0.2];
+    const REACH: f64 = ARM + 2.0;
+    let places = PARTS_OF_WAY.map(|part| from.towards(to, part));
+    let free = places.into_iter().find(|at| labels.sheet.is_free(Area::around(*at, REACH, REACH)));
+    free.unwrap_or(places[0])
 }
 
 /// Draws the way up to a cross, and returns the place of the cross.
 fn draw_way(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_>, lost: Lost, sent: &Sent) -> Point {
-    let (sender, receiver, object) = (lost.id.place().node(), lost.id.place().to(), Selectable::Message(lost.id));
+    let sender = lost.id.place().node();
+    let receiver = lost.id.place().to();
+    let object = Selectable::Message(lost.id);
     let (from, to) = link::ends(frame, sender, receiver, 0.0);
-    let is_across = frame.panel(sender).side != frame.panel(receiver).side;
-    let best = if is_across { travel::lost_at(frame, sender, from, to) } else { 0.45 };
-    let places = [best, 0.55, 0.7, 0.38, 0.8, 0.3, 0.9, 0.2].map(|part| from.towards(to, part));
-    let at = places
-        .into_iter()
-        .find(|at| is_across || labels.sheet.is_free(Area::around(*at, ARM + 2.0, ARM + 2.0)))
-        .unwrap_or(places[0]);
-    let (way, gap) = (from.direction(to), (2.0 * ARM).min(from.distance(at)));
+    let at = if frame.are_apart(sender, receiver) {
+        from.towards(to, travel::lost_at(frame, sender, from, to))
+    } else {
+        free_cross_place(labels, from, to)
+    };
+    let way = from.direction(to);
+    let gap = (2.0 * ARM).min(from.distance(at));
     let text = || {
         let [from, to] = [sender, receiver].map(|node| frame.name(node));
         frame.say("fate.lost", &[("message", &sent.summary()), ("from", &from), ("to", &to), ("at", &frame.time(lost.at_us))])
@@ -90,18 +109,31 @@ fn draw_way(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_>, lost: Los
 fn draw_label(labels: &mut Labels, frame: &Frame<'_>, lost: Lost, sent: &Sent, at: Point) {
     let when = frame.say("program.lost", &[("at", &frame.time(lost.at_us))]);
     let never = if lost.is_final { frame.word("program.never-again") } else { String::new() };
-    let (summary, name, none) = (sent.summary(), sent.name(), String::new());
+    let summary = sent.summary();
+    let name = sent.name();
+    let none = String::new();
     let wordings = [[&summary, &when, &never], [&summary, &when, &none], [&name, &when, &none], [&name, &none, &none]];
     for [title, when, never] in wordings {
         let label = Label::new(title, 12.0, Role::Ink).bold().line(when, 12.0, Role::Muted).line(never, 12.0, Role::Muted);
-        let (width, height) = (label.width() + 4.0, label.height());
-        let center = |x: f64, y: f64| at.by(x * (width / 2.0 + 14.0), y * (height / 2.0 + 14.0));
-        let centers = [1.0, 0.0, -1.0, 0.5, -0.5, 1.4, -1.4]
-            .map(|y| [0.0, -0.2, 0.2, -0.4, 0.4, -0.6, 0.6, -1.0, 1.0].map(|x| center(x, y)));
-        let Some(area) = labels.sheet.room.clearest((width, height), centers.as_flattened()) else { continue };
+        let Some(area) = label_place(labels, &label, at) else { continue };
         let plate = rounded(area, 4.0).filled(Role::Paper).faded(0.85);
         labels.sheet.push(frame.actors().named(plate, Selectable::Message(lost.id), || format!("{title} {when} {never}")));
         labels.sheet.write(&label, area.middle(), Anchor::Middle);
-        return labels.protect(area);
+        labels.protect(area);
+        return;
     }
+}
+
+/// The clearest free area for a label on a grid around a cross. The best place is right below it.
+fn label_place(labels: &Labels, label: &Label, cross: Point) -> Option<Area> {
+    const MARGINS: f64 = 4.0;
+    const GAP: f64 = 14.0;
+    // At an offset of 1, the label just clears the cross.
+    const ROWS: [f64; 7] = [1.0, 0.0, -1.0, 0.5, -0.5, 1.4, -1.4];
+    const COLUMNS: [f64; 9] = [0.0, -0.2, 0.2, -0.4, 0.4, -0.6, 0.6, -1.0, 1.0];
+    let width = label.width() + MARGINS;
+    let across = width / 2.0 + GAP;
+    let down = label.height() / 2.0 + GAP;
+    let centers = ROWS.map(|row| COLUMNS.map(|column| cross.by(column * across, row * down)));
+    labels.sheet.room.clearest((width, label.height()), centers.as_flattened())
 }
