@@ -9,6 +9,9 @@ use std::cell::LazyCell;
 /// Whether the operations in a sorted list contradict each other when all others are optional.
 pub(super) type Refutes<'a> = &'a dyn Fn(&[u32], &mut Fuel) -> Result<bool, Exhausted>;
 
+/// One attempt at shrinking may spend the remaining fuel divided by this.
+const ATTEMPT_SHARE: u64 = 8;
+
 /// Leaves out halves, quarters and finally single operations of a sorted list, as long as the rest is still refuted.
 pub(super) fn shrink(mut operations: Vec<u32>, refutes: Refutes<'_>, fuel: &mut Fuel) -> Evidence {
     let mut chunk = operations.len();
@@ -23,7 +26,8 @@ pub(super) fn shrink(mut operations: Vec<u32>, refutes: Refutes<'_>, fuel: &mut 
             }
             let start = end.saturating_sub(chunk);
             let rest = [&operations[..start], &operations[end..]].concat();
-            match fuel.share(8, |fuel| if rest.is_empty() { Ok(false) } else { refutes(&rest, fuel) }) {
+            let is_still_refuted = fuel.share(ATTEMPT_SHARE, |fuel| Ok(!rest.is_empty() && refutes(&rest, fuel)?));
+            match is_still_refuted {
                 Ok(true) => operations = rest,
                 Ok(false) => {}
                 Err(Exhausted) => minimal = false,
@@ -48,64 +52,130 @@ pub(super) fn with_sources<'a>(
     let Judgment::Violated(Evidence { operations, minimal, .. }) = judgment else { return judgment };
     let by_answer = sorted_by(operations.len(), |at| operation(operations[at] as usize).returned);
     let operations: Vec<u32> = by_answer.map(|at| operations[at]).collect();
-    let mut is_listed = vec![false; count];
-    operations.iter().for_each(|index| is_listed[*index as usize] = true);
     // Two counts contradict each other without a sum of all additions.
     let counts = operations.iter().filter(|index| matches!(operation(**index as usize).call, Call::ReadCounter(_))).count();
-    let explained = if counts > 1 { 0 } else { EXPLAINED };
+    if counts > 1 {
+        return Judgment::Violated(Evidence { operations, sources: Vec::new(), minimal });
+    }
+    let mut is_listed = vec![false; count];
+    for &index in &operations {
+        is_listed[index as usize] = true;
+    }
     let mut sources = Vec::new();
-    for reader in operations[operations.len().saturating_sub(explained)..].iter().map(|index| operation(*index as usize)) {
+    for &index in &operations[operations.len().saturating_sub(EXPLAINED)..] {
+        let reader = operation(index as usize);
         if returned_value(&reader.call).is_none() && !reader.call.is_read() {
             continue;
         }
-        // Only linearizability knows that another client's later call came too late.
-        let in_time = |writer: &Operation| {
-            writer.invoked < reader.returned || (model != Model::Linearizable && writer.client != reader.client)
-        };
-        let candidates: Vec<(u32, &Operation)> = (0..count)
-            .map(|index| (index as u32, operation(index)))
-            .filter(|(_, writer)| {
-                writer.key == reader.key && !writer.call.is_read() && !std::ptr::eq(*writer, reader) && in_time(writer)
-            })
-            .collect();
-        let found = sources_of(reader, &candidates, initial).into_iter();
-        sources.extend(found.filter(|index| !std::mem::replace(&mut is_listed[*index as usize], true)));
+        let all = (0..count).map(|index| Update { index: index as u32, operation: operation(index) });
+        let visible: Vec<Update<'_>> = all.filter(|update| may_see(reader, update.operation, model)).collect();
+        for source in sources_of(reader, &visible, initial) {
+            if !is_listed[source as usize] {
+                is_listed[source as usize] = true;
+                sources.push(source);
+            }
+        }
     }
     Judgment::Violated(Evidence { operations, sources, minimal })
 }
 
+/// An operation that may be the source of what a reader found.
+struct Update<'a> {
+    /// Its index in the history.
+    index: u32,
+    operation: &'a Operation,
+}
+
+impl Update<'_> {
+    fn has_failed(&self) -> bool {
+        self.operation.outcome == Outcome::Fail
+    }
+}
+
+/// How likely it is that a write took effect, from least to most.
+#[derive(PartialEq, PartialOrd)]
+enum Likelihood {
+    Refused,
+    UnansweredCas,
+    Likely,
+}
+
+/// Whether `writer` is another operation that updates the reader's key, and the model may order it before the reader.
+fn may_see(reader: &Operation, writer: &Operation, model: Model) -> bool {
+    if writer.key != reader.key || writer.call.is_read() || std::ptr::eq(writer, reader) {
+        return false;
+    }
+    // Only linearizability knows that another client's later call came too late.
+    writer.invoked < reader.returned || (model != Model::Linearizable && writer.client != reader.client)
+}
+
 /// Among the updates that a reader may have seen: all additions to a counter, a refused addition that shows in a set, or the
 /// likeliest writer of a value.
-fn sources_of(reader: &Operation, updates: &[(u32, &Operation)], initial: &[Value]) -> Vec<u32> {
-    let effective = || updates.iter().filter(|(_, update)| update.outcome != Outcome::Fail);
-    if matches!(reader.call, Call::ReadCounter(_)) {
-        return effective().map(|(index, _)| *index).collect();
-    }
-    let stored = LazyCell::new(|| effective().filter_map(|(_, update)| stored_value(update)).collect::<FxHashSet<Value>>());
-    if let Call::ReadSet(found) = &reader.call {
-        let foreign = found.iter().find(|element| !stored.contains(element) && !initial.contains(element));
-        let refused = updates.iter().find(|(_, update)| foreign.is_some_and(|element| update.call == Call::Insert(*element)));
-        return refused.map(|(index, _)| *index).into_iter().collect();
-    }
-    let Some(value) = returned_value(&reader.call) else { return Vec::new() };
-    // An unanswered compare-and-set probably found another value, and certainly if nothing stores the one that it expects.
-    let likelihood = |writer: &Operation| match (&writer.call, writer.outcome) {
-        (_, Outcome::Fail) => (!value.is_empty() && value != initial).then_some(0),
-        (Call::Cas { expected, .. }, Outcome::Unknown) => {
-            (expected.as_list() == initial || stored.contains(expected)).then_some(1)
-        }
-        _ => Some(2),
+fn sources_of(reader: &Operation, updates: &[Update<'_>], initial: &[Value]) -> Vec<u32> {
+    let source = match &reader.call {
+        Call::ReadCounter(_) => return updates.iter().filter(|update| !update.has_failed()).map(|update| update.index).collect(),
+        Call::ReadSet(found) => refused_insert(found, updates, initial),
+        _ => likeliest_writer(reader, updates, initial),
     };
-    let writers = updates.iter().filter(|(_, writer)| writes(writer, value));
-    let ranked = writers.filter_map(|(index, writer)| Some((likelihood(writer)?, writer.invoked < reader.returned, *index)));
-    ranked.max().map(|(.., index)| index).into_iter().collect()
+    source.into_iter().collect()
+}
+
+/// The failed insertion of the first element that was found in a set although nothing else put it there.
+fn refused_insert(found: &[Value], updates: &[Update<'_>], initial: &[Value]) -> Option<u32> {
+    if found.is_empty() {
+        return None;
+    }
+    let stored = stored_values(updates);
+    let foreign = found.iter().find(|element| !stored.contains(element) && !initial.contains(element))?;
+    let refused = updates.iter().find(|update| update.operation.call == Call::Insert(*foreign))?;
+    Some(refused.index)
+}
+
+/// The update that most likely wrote the value that a reader returned. Among equals, one that was called in time wins, and then
+/// the latest.
+fn likeliest_writer(reader: &Operation, updates: &[Update<'_>], initial: &[Value]) -> Option<u32> {
+    let value = returned_value(&reader.call)?;
+    let needs_writer = !value.is_empty() && value != initial;
+    let stored = LazyCell::new(|| stored_values(updates));
+    let mut best = None;
+    let mut best_rank = (Likelihood::Refused, false);
+    for &Update { index, operation: writer } in updates {
+        if !writes(writer, value) {
+            continue;
+        }
+        let likelihood = match (&writer.call, writer.outcome) {
+            (_, Outcome::Fail) if needs_writer => Likelihood::Refused,
+            (_, Outcome::Fail) => continue,
+            (Call::Cas { expected, .. }, Outcome::Unknown) => {
+                // It probably found another value, and certainly if nothing stores the one that it expects.
+                if expected.as_list() != initial && !stored.contains(expected) {
+                    continue;
+                }
+                Likelihood::UnansweredCas
+            }
+            _ => Likelihood::Likely,
+        };
+        let is_in_time = writer.invoked < reader.returned;
+        let rank = (likelihood, is_in_time);
+        if rank >= best_rank {
+            best = Some(index);
+            best_rank = rank;
+        }
+    }
+    best
+}
+
+/// The values of all updates that may have taken effect.
+fn stored_values(updates: &[Update<'_>]) -> FxHashSet<Value> {
+    let effective = updates.iter().filter(|update| !update.has_failed());
+    effective.filter_map(|update| stored_value(update.operation)).collect()
 }
 
 /// The value that an operation puts into a register, queue or set if it takes effect.
 fn stored_value(operation: &Operation) -> Option<Value> {
     match operation.call {
         Call::Write(value) | Call::Enqueue(value) | Call::Insert(value) => Some(value),
-        Call::Cas { new, swapped, .. } => (swapped || operation.outcome != Outcome::Ok).then_some(new),
+        Call::Cas { new, swapped, .. } if swapped || operation.outcome != Outcome::Ok => Some(new),
         _ => None,
     }
 }

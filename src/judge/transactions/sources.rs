@@ -10,8 +10,31 @@ use rustc_hash::FxHashMap;
 /// Sources are looked up for this many operations, the last ones of the evidence.
 const EXPLAINED: usize = 8;
 
+/// The test of whether any writer is needed may spend the remaining fuel divided by this.
+const TEST_SHARE: u64 = 4;
+
+/// The writers of one value that were called before its reader returned.
+#[derive(Clone, Copy, Default)]
+struct Writers {
+    /// The latest one that did not fail, or else the first one that failed.
+    likeliest: Option<u32>,
+    /// The number of those that did not fail.
+    possible: usize,
+}
+
+impl Writers {
+    /// Adds a writer that was called after all previous ones.
+    fn add(&mut self, writer: u32, outcome: Outcome) {
+        if outcome != Outcome::Fail {
+            self.likeliest = Some(writer);
+            self.possible += 1;
+        } else if self.likeliest.is_none() {
+            self.likeliest = Some(writer);
+        }
+    }
+}
+
 /// The origin of one value in an answer.
-#[derive(Clone, Copy)]
 struct Origin {
     writer: u32,
     /// The value ends the list that was read.
@@ -27,22 +50,28 @@ pub(super) fn added(evidence: Evidence, group: Option<Group<'_>>, history: &[Ope
     let mut operations = kept.clone();
     sorted::sort_by_key(&mut operations, |index| history[*index as usize].returned);
     let readers = &operations[operations.len().saturating_sub(EXPLAINED)..];
-    let origins: Vec<Origin> = readers.iter().flat_map(|reader| origins(*reader as usize, history)).collect();
-    let writers = |is_wanted: &dyn Fn(&Origin) -> bool| {
-        let mut writers: Vec<u32> = origins.iter().filter(|origin| is_wanted(origin)).map(|origin| origin.writer).collect();
-        sorted::sort_by_key(&mut writers, |writer| *writer);
-        writers.dedup();
-        writers.retain(|writer| !operations.contains(writer));
-        writers
-    };
-    let mut sources = writers(&|origin| origin.possible == 0);
-    if let Some(group) = group.filter(|_| sources.is_empty() && minimal) {
-        sources = needed(writers(&|origin| origin.possible == 1), &kept, group, fuel);
+    let origins: Vec<Origin> = readers.iter().flat_map(|reader| origins(&history[*reader as usize], history)).collect();
+    let mut sources = unlisted_writers(&origins, &operations, |origin| origin.possible == 0);
+    if sources.is_empty()
+        && minimal
+        && let Some(group) = group
+    {
+        let sole_writers = unlisted_writers(&origins, &operations, |origin| origin.possible == 1);
+        sources = needed(sole_writers, &kept, group, fuel);
     }
     if sources.is_empty() {
-        sources = writers(&|origin| origin.is_last);
+        sources = unlisted_writers(&origins, &operations, |origin| origin.is_last);
     }
     Judgment::Violated(Evidence { operations, sources, minimal })
+}
+
+/// The writers of the wanted origins that the evidence does not list already, sorted and without repetitions.
+fn unlisted_writers(origins: &[Origin], evidence: &[u32], is_wanted: fn(&Origin) -> bool) -> Vec<u32> {
+    let mut writers: Vec<u32> = origins.iter().filter(|origin| is_wanted(origin)).map(|origin| origin.writer).collect();
+    sorted::sort_by_key(&mut writers, |writer| *writer);
+    writers.dedup();
+    writers.retain(|writer| !evidence.contains(writer));
+    writers
 }
 
 /// The candidates that the contradiction needs as whole transactions at their times.
@@ -51,31 +80,51 @@ fn needed(candidates: Vec<u32>, kept: &[u32], group: Group<'_>, fuel: &mut Fuel)
         let loose: Vec<u32> = candidates.iter().copied().filter(|index| whole.binary_search(index).is_err()).collect();
         group.refutes(kept, &loose, fuel)
     };
-    if candidates.is_empty() || !matches!(fuel.share(4, |fuel| refutes(&[], fuel)), Ok(false)) {
+    if candidates.is_empty() {
         return Vec::new();
     }
-    shrink(candidates.clone(), &refutes, fuel).operations
+    let is_refuted_without_them = fuel.share(TEST_SHARE, |fuel| refutes(&[], fuel));
+    match is_refuted_without_them {
+        Ok(false) => shrink(candidates.clone(), &refutes, fuel).operations,
+        Ok(true) | Err(_) => Vec::new(),
+    }
 }
 
 /// For each value that an operation read, its latest possible writer, or else one that failed. Later calls do not count.
-fn origins(reader: usize, history: &[Operation]) -> Vec<Origin> {
-    let reads = || history[reader].steps().filter_map(|(key, call)| Some((key, call.list_read()?)));
-    let mut found: FxHashMap<(u32, Value), Option<(u32, usize)>> =
-        reads().flat_map(|(key, list)| list.iter().map(move |value| ((key, *value), None))).collect();
-    for (index, writer) in (0..).zip(history).filter(|(_, writer)| writer.invoked < history[reader].returned) {
-        let is_possible = writer.outcome != Outcome::Fail;
-        for (key, list) in writer.steps().filter_map(|(key, call)| Some((key, call.list_stored()?))) {
-            for value in list {
-                match found.get_mut(&(key, *value)) {
-                    Some(best) if is_possible => *best = Some((index, best.map_or(0, |(_, count)| count) + 1)),
-                    Some(best @ None) => *best = Some((index, 0)),
-                    _ => {}
+fn origins(reader: &Operation, history: &[Operation]) -> Vec<Origin> {
+    let writers = writers_by_value(reader, history);
+    let mut origins = Vec::new();
+    for (key, call) in reader.steps() {
+        let Some(list) = call.list_read() else { continue };
+        for (position, value) in list.iter().enumerate() {
+            let Writers { likeliest, possible } = writers[&(key, *value)];
+            if let Some(writer) = likeliest {
+                origins.push(Origin { writer, is_last: position + 1 == list.len(), possible });
+            }
+        }
+    }
+    origins
+}
+
+/// The writers of each key and value that an operation read, found in one pass over the history.
+fn writers_by_value(reader: &Operation, history: &[Operation]) -> FxHashMap<(u32, Value), Writers> {
+    let mut by_value = FxHashMap::default();
+    for (key, call) in reader.steps() {
+        for value in call.list_read().unwrap_or_default() {
+            by_value.insert((key, *value), Writers::default());
+        }
+    }
+    for (index, writer) in (0..).zip(history) {
+        if writer.invoked >= reader.returned {
+            continue;
+        }
+        for (key, call) in writer.steps() {
+            for value in call.list_stored().unwrap_or_default() {
+                if let Some(writers) = by_value.get_mut(&(key, *value)) {
+                    writers.add(index, writer.outcome);
                 }
             }
         }
     }
-    let values = reads().flat_map(|(key, list)| (1..).zip(list).map(move |(count, value)| (key, *value, count == list.len())));
-    values
-        .filter_map(|(key, value, is_last)| found[&(key, value)].map(|(writer, possible)| Origin { writer, is_last, possible }))
-        .collect()
+    by_value
 }
