@@ -123,12 +123,10 @@ impl<'a> Reader<'a> {
         let before = self.text[..at].replace("\r\n", "\n");
         let lines = before.split(['\n', '\r']);
         let column = lines.clone().next_back().map_or(0, |line| line.chars().count()) + 1;
-        let (typo, quoted) = typos::explain(cause, &before, &self.text[at..]).unzip();
-        Refusal {
-            cause,
-            what: quoted.unwrap_or_else(|| what.to_owned()),
-            place: Place::Text { line: lines.count(), column },
-            typo,
+        let place = Place::Text { line: lines.count(), column };
+        match typos::explain(cause, &before, &self.text[at..]) {
+            Some(typo) => Refusal { cause, what: typo.quoted, place, typo: Some(typo.name) },
+            None => Refusal { cause, what: what.to_owned(), place, typo: None },
         }
     }
 }

@@ -4,13 +4,24 @@ use super::Cause;
 
 pub(super) const CURLY_QUOTES: [char; 8] = ['“', '”', '„', '‘', '’', '‚', '«', '»'];
 
+const NO_BREAK_SPACES: [char; 3] = ['\u{a0}', '\u{2007}', '\u{202f}'];
+const COMMENT_STARTS: [&str; 3] = ["//", "/*", "#"];
+
+/// A common mistake in typed or pasted JSON.
+pub(super) struct Typo {
+    /// The end of the key of its text, `pattern.typo.*`.
+    pub(super) name: &'static str,
+    /// The word or character that the text quotes; may be empty.
+    pub(super) quoted: String,
+}
+
 pub(super) fn is_invisible(letter: char) -> bool {
     letter.is_whitespace()
         || matches!(letter, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}' | '\u{feff}')
 }
 
-/// The name of a text `pattern.typo.*` and what it quotes, for an error between these two parts of a text.
-pub(super) fn explain(cause: Cause, before: &str, after: &str) -> Option<(&'static str, String)> {
+/// The typo that explains an error between these two parts of a text.
+pub(super) fn explain(cause: Cause, before: &str, after: &str) -> Option<Typo> {
     match cause {
         Cause::ExpectedKey | Cause::ExpectedValue => at_token(before, after),
         Cause::ExpectedSign | Cause::TrailingText => at_token(before, after).or_else(|| closing_quote(before)),
@@ -19,29 +30,57 @@ pub(super) fn explain(cause: Cause, before: &str, after: &str) -> Option<(&'stat
     }
 }
 
-fn at_token(before: &str, after: &str) -> Option<(&'static str, String)> {
+/// A typo in the token at which the parser stopped, which begins `after`.
+fn at_token(before: &str, after: &str) -> Option<Typo> {
     let rest = after.trim_start_matches(|letter: char| letter.is_ascii_alphanumeric() || letter == '.');
-    let (word, next) = (&after[..after.len() - rest.len()], rest.chars().next()?);
-    let code = format!("U+{:04X}", u32::from(next));
-    Some(match (word, next) {
-        ("True" | "False" | "None", _) => ("python", word.to_owned()),
-        (_, '\u{a0}' | '\u{2007}' | '\u{202f}') => ("no-break-space", code),
-        _ if !next.is_ascii() && is_invisible(next) => ("invisible", code),
-        _ if CURLY_QUOTES.contains(&next) => ("curly-quote", next.to_string()),
-        ("", '\'') => ("single-quote", String::new()),
-        _ if after.starts_with("```") => ("fence", String::new()),
-        ("", '}' | ']') if before.trim_end().ends_with(',') => ("trailing-comma", next.to_string()),
-        _ if ["//", "/*", "#"].iter().any(|start| after.starts_with(start)) => ("comment", String::new()),
-        _ if after.starts_with("\\\"") => ("escaped", String::new()),
-        _ => return None,
-    })
+    let word = &after[..after.len() - rest.len()];
+    let next = rest.chars().next()?;
+    if matches!(word, "True" | "False" | "None") {
+        return Some(Typo { name: "python", quoted: word.to_owned() });
+    }
+    if let Some(typo) = lookalike(next) {
+        return Some(typo);
+    }
+    if after.starts_with(['}', ']']) && before.trim_end().ends_with(',') {
+        return Some(Typo { name: "trailing-comma", quoted: next.to_string() });
+    }
+    Some(Typo { name: foreign_syntax(after)?, quoted: String::new() })
+}
+
+/// A character that looks like a quote, a space or nothing, but that JSON does not accept as such.
+fn lookalike(letter: char) -> Option<Typo> {
+    if CURLY_QUOTES.contains(&letter) {
+        return Some(Typo { name: "curly-quote", quoted: letter.to_string() });
+    }
+    if letter.is_ascii() || !is_invisible(letter) {
+        return None;
+    }
+    let name = if NO_BREAK_SPACES.contains(&letter) { "no-break-space" } else { "invisible" };
+    Some(Typo { name, quoted: format!("U+{:04X}", u32::from(letter)) })
+}
+
+/// The name of the typo if a text begins with the syntax of a programming language or of Markdown.
+fn foreign_syntax(text: &str) -> Option<&'static str> {
+    if text.starts_with('\'') {
+        Some("single-quote")
+    } else if text.starts_with("```") {
+        Some("fence")
+    } else if COMMENT_STARTS.iter().any(|start| text.starts_with(start)) {
+        Some("comment")
+    } else if text.starts_with("\\\"") {
+        Some("escaped")
+    } else {
+        None
+    }
 }
 
 /// A curly quote that was meant to close a string. The error shows only later in the line.
-fn closing_quote(before: &str) -> Option<(&'static str, String)> {
+fn closing_quote(before: &str) -> Option<Typo> {
     let line = before.rsplit(['\n', '\r']).next()?;
     let string = line.trim_end().trim_end_matches('"').rsplit('"').next()?;
     let rest = string.trim_end_matches([' ', ':', ',', '[', ']', '{', '}']);
-    let quote = rest.chars().next_back().filter(|last| CURLY_QUOTES.contains(last))?;
-    (rest.matches(CURLY_QUOTES).count() % 2 == 1).then(|| ("curly-quote", quote.to_string()))
+    let last = rest.chars().next_back()?;
+    // Curly quotes in pairs are part of the string.
+    let is_unpaired = rest.matches(CURLY_QUOTES).count() % 2 == 1;
+    if CURLY_QUOTES.contains(&last) && is_unpaired { lookalike(last) } else { None }
 }

@@ -13,8 +13,25 @@ const CANDIDATES_MAX: usize = 32;
 /// The fields that the bus adds to a PutEvents entry, and the parameters that have their values.
 const OWN_FIELDS: [(&str, &str); 2] = [("account", "AWS::AccountId"), ("region", "AWS::Region")];
 
-/// The names of placeholders with their values.
-type Assumed = Vec<(String, String)>;
+/// A value for a placeholder.
+#[derive(Clone)]
+struct Assumption {
+    name: String,
+    value: String,
+}
+
+/// A test that has a placeholder, written as a wildcard, and a text of the event that it might match.
+struct Candidate<'e> {
+    wildcard: String,
+    text: &'e str,
+}
+
+/// A `${name}` with the text around it.
+struct Placeholder<'a> {
+    before: &'a str,
+    name: &'a str,
+    after: &'a str,
+}
 
 /// A match, and the assumptions that it needs.
 pub(super) fn for_match(
@@ -23,72 +40,124 @@ pub(super) fn for_match(
     event: &Event,
     steps_left: &mut usize,
 ) -> Option<(Decision, Vec<Remark>)> {
-    let (mut pattern, mut candidates) = (bounds.template()?.clone(), Vec::new());
+    let mut pattern = bounds.template()?.clone();
     let mut remarks = remove_own_fields(&mut pattern, event);
-    collect(&pattern, event.value.as_ref().ok()?, &mut candidates);
-    sorted::sort_by_key(&mut candidates, |(test, _)| test.matches(['$', '*']).count());
-    let mut assumed = Assumed::new();
-    for (test, value) in candidates {
-        let found = read_off(&filled_text(&test, &assumed), value);
-        assumed.extend(
-            found.filter(|found| found.iter().all(|(name, value)| is_possible(name, value, choices))).unwrap_or_default(),
-        );
-    }
-    let mut decide = |assumed: &Assumed| {
-        let decision = Bounds::of_template(filled(&pattern, assumed, false)).ok()?.decide(event, steps_left).ok();
-        decision.filter(|decision| decision.matches)
-    };
-    let mut decision = decide(&assumed)?;
+    let mut assumed = guess(&pattern, event.value.as_ref().ok()?, choices);
+    let mut decision = match_assuming(&pattern, &assumed, event, steps_left)?;
+    // Only the assumptions without which the match fails are reported.
     for at in (0..assumed.len().min(CANDIDATES_MAX)).rev() {
-        let fewer = [&assumed[..at], &assumed[at + 1..]].concat();
-        if let Some(simpler) = decide(&fewer) {
-            (assumed, decision) = (fewer, simpler);
+        let mut fewer = assumed.clone();
+        fewer.remove(at);
+        if let Some(simpler) = match_assuming(&pattern, &fewer, event, steps_left) {
+            assumed = fewer;
+            decision = simpler;
         }
     }
-    remarks.extend(assumed.iter().map(|(name, value)| Remark::new("caveat.assumed", &[("name", name), ("value", value)])));
+    for Assumption { name, value } in &assumed {
+        remarks.push(Remark::new("caveat.assumed", &[("name", name), ("value", value)]));
+    }
     Some((decision, remarks))
 }
 
-fn is_possible(name: &str, value: &str, choices: &Choices) -> bool {
-    match name {
+/// Reads values for a pattern's placeholders off the event's texts in the same fields.
+fn guess(pattern: &Value, event: &Value, choices: &Choices) -> Vec<Assumption> {
+    let mut candidates = Vec::new();
+    collect(pattern, event, &mut candidates);
+    // Tests with few gaps are the least ambiguous, and their values fill gaps of the later ones.
+    sorted::sort_by_key(&mut candidates, |candidate| candidate.wildcard.matches(['$', '*']).count());
+    let mut assumed = Vec::new();
+    for candidate in candidates {
+        let wildcard = filled_text(&candidate.wildcard, &assumed);
+        let Some(found) = read_off(&wildcard, candidate.text) else { continue };
+        if found.iter().all(|assumption| is_possible(assumption, choices)) {
+            assumed.extend(found);
+        }
+    }
+    assumed
+}
+
+/// The matcher's decision, if the event matches the pattern with these values filled in.
+fn match_assuming(pattern: &Value, assumed: &[Assumption], event: &Event, steps_left: &mut usize) -> Option<Decision> {
+    let bounds = Bounds::of_template(filled(pattern, assumed, false)).ok()?;
+    let decision = bounds.decide(event, steps_left).ok()?;
+    if decision.matches { Some(decision) } else { None }
+}
+
+/// Whether a deployed stack could give the placeholder this value.
+fn is_possible(Assumption { name, value }: &Assumption, choices: &Choices) -> bool {
+    match name.as_str() {
         "AWS::NoValue" => false,
         "AWS::AccountId" => value.bytes().all(|byte| byte.is_ascii_digit()),
         _ if name.ends_with(".Arn") => value.starts_with("arn:"),
-        _ => choices.iter().all(|(limited, allowed)| limited != name || allowed.iter().any(|it| it == value)),
+        _ => choices.iter().all(|(parameter, allowed)| parameter != name || allowed.contains(value)),
     }
 }
 
 /// Removes the tests that an entry passes if it is sent in the stack's own account and region.
 fn remove_own_fields(pattern: &mut Value, event: &Event) -> Vec<Remark> {
     let Json::Object(members) = pattern else { return Vec::new() };
-    let remove = |&(field, name): &(&str, &str)| {
-        let is_own = |test: &Value| test.text().and_then(first_placeholder) == Some(("", name, ""));
-        members.remove(members.iter().position(|(key, tests)| key == field && tests.elements().iter().any(is_own))?);
-        Some(Remark::new("caveat.own-field", &[("field", field), ("name", name)]))
-    };
-    OWN_FIELDS.iter().filter(|(field, _)| event.unset.contains(field)).filter_map(remove).collect()
+    let mut remarks = Vec::new();
+    for (field, parameter) in OWN_FIELDS {
+        if !event.unset.contains(&field) {
+            continue;
+        }
+        if let Some(at) = members.iter().position(|(key, tests)| key == field && lists_parameter(tests, parameter)) {
+            members.remove(at);
+            remarks.push(Remark::new("caveat.own-field", &[("field", field), ("name", parameter)]));
+        }
+    }
+    remarks
 }
 
-/// Pairs each test that has a placeholder, written as a wildcard, with the event's texts in its field.
-fn collect<'e>(pattern: &Value, event: &'e Value, found: &mut Vec<(String, &'e str)>) {
+/// Whether one of a field's tests consists of this parameter's placeholder alone.
+fn lists_parameter(tests: &Value, parameter: &str) -> bool {
+    let mut placeholders = tests.elements().iter().filter_map(|test| first_placeholder(test.text()?));
+    placeholders.any(|found| found.name == parameter && found.before.is_empty() && found.after.is_empty())
+}
+
+/// Pairs each test that has a placeholder with the event's texts in its field.
+fn collect<'e>(pattern: &Value, event: &'e Value, found: &mut Vec<Candidate<'e>>) {
+    if found.len() >= CANDIDATES_MAX {
+        return;
+    }
     match (pattern, event) {
-        _ if found.len() >= CANDIDATES_MAX => {}
-        (_, Json::Array(values)) => values.iter().take(CANDIDATES_MAX).for_each(|value| collect(pattern, value, found)),
-        (Json::Array(tests), _) => tests.iter().for_each(|test| collect(test, event, found)),
-        (Json::Object(fields), Json::Object(_)) => {
-            for (key, tests) in fields {
-                let by_path = || key.split('.').try_fold(event, Json::get);
-                let value = if key == "$or" { Some(event) } else { event.get(key).or_else(by_path) };
-                value.into_iter().for_each(|value| collect(tests, value, found));
+        (_, Json::Array(values)) => {
+            for value in values.iter().take(CANDIDATES_MAX) {
+                collect(pattern, value, found);
             }
         }
-        (_, Json::String(value)) if value.len() <= CHARACTERS_MAX => {
-            found.extend(as_wildcard(pattern).filter(|test| test.contains("${")).map(|test| (test, &**value)));
+        (Json::Array(tests), _) => {
+            for test in tests {
+                collect(test, event, found);
+            }
+        }
+        (Json::Object(fields), Json::Object(_)) => {
+            for (key, tests) in fields {
+                if let Some(value) = tested_value(event, key) {
+                    collect(tests, value, found);
+                }
+            }
+        }
+        (_, Json::String(text)) if text.len() <= CHARACTERS_MAX => {
+            if let Some(wildcard) = as_wildcard(pattern)
+                && wildcard.contains("${")
+            {
+                found.push(Candidate { wildcard, text });
+            }
         }
         _ => {}
     }
 }
 
+/// The part of an event that a pattern's key refers to. A key may be a path with dots, and `$or` stays at the same level.
+fn tested_value<'e>(event: &'e Value, key: &str) -> Option<&'e Value> {
+    if key == "$or" {
+        return Some(event);
+    }
+    event.get(key).or_else(|| key.split('.').try_fold(event, Json::get))
+}
+
+/// A test on a text, written with `*`; `None` if its operator has no such form.
 fn as_wildcard(test: &Value) -> Option<String> {
     let Some((operator, operand)) = test.members().first() else { return test.text().map(str::to_owned) };
     match (&**operator, as_wildcard(operand)?) {
@@ -100,34 +169,50 @@ fn as_wildcard(test: &Value) -> Option<String> {
 }
 
 /// The values that turn a wildcard into a text. Each gap ends where the text after it first occurs.
-fn read_off(wildcard: &str, text: &str) -> Option<Assumed> {
+fn read_off(wildcard: &str, text: &str) -> Option<Vec<Assumption>> {
+    // A placeholder absorbs a star beside it. Any other star becomes a placeholder without a name.
     let wildcard = wildcard.replace("}*", "}").replace("*${", "${").replace('*', "${}");
-    let (mut gap, mut assumed) = (first_placeholder(&wildcard), Assumed::new());
-    let mut rest = text.strip_prefix(gap?.0)?;
-    while let Some((_, name, after)) = gap {
-        gap = first_placeholder(after);
-        let value;
-        (value, rest) = if let Some((between, ..)) = gap { rest.split_once(between)? } else { (rest.strip_suffix(after)?, "") };
-        assumed.extend((!name.is_empty() && !value.is_empty()).then(|| (name.to_owned(), value.to_owned())));
+    let first = first_placeholder(&wildcard)?;
+    let mut rest = text.strip_prefix(first.before)?;
+    let mut next = Some(first);
+    let mut assumed = Vec::new();
+    while let Some(gap) = next {
+        next = first_placeholder(gap.after);
+        let (value, remainder) = match &next {
+            Some(next) => rest.split_once(next.before)?,
+            None => (rest.strip_suffix(gap.after)?, ""),
+        };
+        if !gap.name.is_empty() && !value.is_empty() {
+            assumed.push(Assumption { name: gap.name.to_owned(), value: value.to_owned() });
+        }
+        rest = remainder;
     }
     Some(assumed)
 }
 
-/// The text before a placeholder, its name, and the rest. `None` for a function that cannot have any value, such as `Fn::If`.
-fn first_placeholder(text: &str) -> Option<(&str, &str, &str)> {
+/// The first placeholder of a text. `None` also if it is a function that cannot have just any value, such as `Fn::If`.
+fn first_placeholder(text: &str) -> Option<Placeholder<'_>> {
     let (before, rest) = text.split_once("${")?;
     let (call, after) = rest.split_once('}')?;
-    let name =
-        ["Ref ", "Fn::GetAtt ", "Fn::ImportValue "].iter().find_map(|function| call.strip_prefix(function)).unwrap_or(call);
-    (!name.starts_with("Fn::") && !name.contains(['{', '!'])).then_some((before, name, after))
+    let lookups = ["Ref ", "Fn::GetAtt ", "Fn::ImportValue "];
+    let name = lookups.iter().find_map(|function| call.strip_prefix(function)).unwrap_or(call);
+    if name.starts_with("Fn::") || name.contains(['{', '!']) {
+        return None;
+    }
+    Some(Placeholder { before, name, after })
 }
 
-fn filled_text(mut text: &str, assumed: &Assumed) -> String {
+/// Replaces the placeholders that have an assumed value, until the result exceeds the size limit of a pattern.
+fn filled_text(mut text: &str, assumed: &[Assumption]) -> String {
     let mut result = String::new();
-    while let Some((before, name, after)) = first_placeholder(text).filter(|_| result.len() <= CHARACTERS_MAX) {
-        match assumed.iter().find(|(known, _)| known == name) {
-            Some((_, value)) => result.extend([before, value]),
-            None => result += &text[..text.len() - after.len()],
+    while result.len() <= CHARACTERS_MAX {
+        let Some(Placeholder { before, name, after }) = first_placeholder(text) else { break };
+        match assumed.iter().find(|assumption| assumption.name == name) {
+            Some(assumption) => {
+                result.push_str(before);
+                result.push_str(&assumption.value);
+            }
+            None => result.push_str(&text[..text.len() - after.len()]),
         }
         text = after;
     }
@@ -135,7 +220,7 @@ fn filled_text(mut text: &str, assumed: &Assumed) -> String {
 }
 
 /// The pattern with these values. A placeholder outside a test stands for a whole list.
-fn filled(value: &Value, assumed: &Assumed, is_test: bool) -> Value {
+fn filled(value: &Value, assumed: &[Assumption], is_test: bool) -> Value {
     match value {
         Json::String(text) if is_test => Json::String(filled_text(text, assumed).into()),
         Json::String(_) => Json::Array(vec![filled(value, assumed, true)]),
