@@ -2,10 +2,11 @@
 
 use super::compile::Compiled;
 use super::lesson::{Lesson, LessonStep};
+use crate::base::time::SECOND;
 use crate::base::{NodeId, RunSide};
 use crate::contract::corrections::Correction;
 use crate::contract::inspect::SettingInfo;
-use crate::sim::plan::Plan;
+use crate::sim::plan::{Plan, Setting};
 use crate::sim::resize::resized;
 use crate::systems;
 use crate::systems::corrections::{as_of, since};
@@ -36,11 +37,23 @@ pub(crate) enum Change {
 }
 
 /// The part of a plan that a setting applies to.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Owner {
     Run(RunSide),
     Node(NodeId),
     Link(NodeId, NodeId),
+}
+
+impl Owner {
+    /// The value that a setting has here. For a run, `plan` is the plan of that run alone.
+    fn value_in(self, plan: &Plan, setting: &SettingInfo) -> i64 {
+        let value = match self {
+            Owner::Run(_) => plan.setting(setting.name),
+            Owner::Node(node) => plan.setting_at(node, setting.name),
+            Owner::Link(from, to) => plan.setting_between(from, to, setting.name),
+        };
+        value.unwrap_or(setting.default)
+    }
 }
 
 impl Change {
@@ -51,66 +64,127 @@ impl Change {
 
 /// The settings and rules in which `plan` differs from `original`. What an old run keeps of corrected behavior is not listed.
 pub(crate) fn changes(original: &Plan, plan: &Plan) -> Vec<Change> {
-    let settings = systems::info(&plan.system).map_or(&[][..], |info| info.settings);
     let mut changes = Vec::new();
-    changes.extend((plan.design != original.design).then_some(Change::Design));
+    if plan.design != original.design {
+        changes.push(Change::Design);
+    }
     // A number of servers that follows from another change is not a change of its own.
-    let is_resized = plan.cluster.servers != original.cluster.servers && servers_for(plan).is_none();
-    changes.extend(is_resized.then_some(Change::Servers(plan.cluster.servers)));
-    changes.extend((plan.cluster.clients != original.cluster.clients).then_some(Change::Clients(plan.cluster.clients)));
-    changes.extend((load(plan) != load(original)).then_some(Change::Load(load(plan))));
+    if plan.cluster.servers != original.cluster.servers && servers_for(plan).is_none() {
+        changes.push(Change::Servers(plan.cluster.servers));
+    }
+    if plan.cluster.clients != original.cluster.clients {
+        changes.push(Change::Clients(plan.cluster.clients));
+    }
+    if load(plan) != load(original) {
+        changes.push(Change::Load(load(plan)));
+    }
     for &run in plan.runs() {
-        let (mut before, now) = (original.alone(run), plan.alone(run));
-        if before.system != now.system {
+        let mut before = original.alone(run);
+        let after = plan.alone(run);
+        if before.system != after.system {
             changes.push(Change::System(run));
             // The scenario has no settings for that system.
-            before = Plan { mutants: Vec::new(), ..now.clone() };
+            before = Plan { mutants: Vec::new(), ..after.clone() };
         }
-        changes.extend(changes_of_run(run, &before, &now));
+        let kept = kept_corrections(&after);
+        let mut comparison = Comparison { original: &before, plan: &after, changes: &mut changes };
+        comparison.add_settings(run, &kept);
+        comparison.add_rules(run, &kept);
     }
     // Clients have other numbers in a cluster of another size.
     let original = &resized(original, plan.cluster);
-    let nodes = [plan, original].into_iter().flat_map(|plan| &plan.nodes).map(|own| (own.node, None, &own.settings));
-    let links = [plan, original].into_iter().flat_map(|plan| &plan.pairs).map(|own| (own.from, Some(own.to), &own.settings));
-    let mut seen = Vec::new();
-    for (node, to, own) in nodes.chain(links) {
-        for setting in settings.iter().filter(|setting| own.iter().any(|own| own.name == setting.name)) {
-            let [was, value] = [original, plan].map(|plan| match to {
-                None => plan.setting_at(node, setting.name).unwrap_or(setting.default),
-                Some(to) => plan.setting_between(node, to, setting.name).unwrap_or(setting.default),
-            });
-            if was != value && !seen.contains(&(node, to, setting.name)) {
-                seen.push((node, to, setting.name));
-                changes.push(Change::Setting { of: to.map_or(Owner::Node(node), |to| Owner::Link(node, to)), setting, value });
-            }
-        }
-    }
+    Comparison { original, plan, changes: &mut changes }.add_overrides();
     changes
 }
 
-fn changes_of_run(run: RunSide, original: &Plan, plan: &Plan) -> Vec<Change> {
-    let settings = systems::info(&plan.system).map_or(&[][..], |info| info.settings);
-    // An old run keeps all corrections since its version. A reader who sets one old value has changed it.
-    let is_kept = |correction: &&Correction| as_of(plan.clone(), correction.since - 1) == *plan;
-    let kept: Vec<&Correction> = since(plan, 0).filter(is_kept).collect();
-    let settings = settings.iter().filter_map(|setting| {
-        let [was, value] = [original, plan].map(|plan| plan.setting(setting.name).unwrap_or(setting.default));
-        let is_old_default = kept.iter().any(|correction| correction.settings.contains(&(setting.name, value)));
-        let is_changed = was != value && !(is_old_default && original.setting(setting.name).is_none());
-        is_changed.then_some(Change::Setting { of: Owner::Run(run), setting, value })
-    });
-    let is_old_rule = |mutant: &String| kept.iter().any(|correction| correction.mutant == Some(mutant));
-    let broken = plan.mutants.iter().filter(|mutant| !original.mutants.contains(mutant) && !is_old_rule(mutant));
-    let fixed = original.mutants.iter().filter(|mutant| !plan.mutants.contains(mutant));
-    let rules = broken.chain(fixed).map(|id| Change::Rule { run, mutant: id.clone(), broken: plan.mutants.contains(id) });
-    settings.chain(rules).collect()
+/// Two plans, and the list that receives their differences.
+struct Comparison<'a> {
+    original: &'a Plan,
+    plan: &'a Plan,
+    changes: &'a mut Vec<Change>,
+}
+
+impl Comparison<'_> {
+    /// Adds the changed settings of a run, except the old defaults that it has only because it predates the `kept` corrections.
+    fn add_settings(&mut self, run: RunSide, kept: &[&Correction]) {
+        let owner = Owner::Run(run);
+        for setting in known_settings(self.plan) {
+            let value = owner.value_in(self.plan, setting);
+            if value == owner.value_in(self.original, setting) {
+                continue;
+            }
+            let is_old_default = kept.iter().any(|correction| correction.settings.contains(&(setting.name, value)));
+            if is_old_default && self.original.setting(setting.name).is_none() {
+                continue;
+            }
+            self.changes.push(Change::Setting { of: owner, setting, value });
+        }
+    }
+
+    /// Adds the rules that a run breaks, then those that it fixes. The old rule of a `kept` correction is not the reader's change.
+    fn add_rules(&mut self, run: RunSide, kept: &[&Correction]) {
+        for mutant in &self.plan.mutants {
+            let is_old_rule = kept.iter().any(|correction| correction.mutant == Some(mutant.as_str()));
+            if !self.original.mutants.contains(mutant) && !is_old_rule {
+                self.changes.push(Change::Rule { run, mutant: mutant.clone(), broken: true });
+            }
+        }
+        for mutant in &self.original.mutants {
+            if !self.plan.mutants.contains(mutant) {
+                self.changes.push(Change::Rule { run, mutant: mutant.clone(), broken: false });
+            }
+        }
+    }
+
+    /// Adds the changed settings of single nodes and links. It reads both plans, because removing an override is a change too.
+    fn add_overrides(&mut self) {
+        for own in self.plan.nodes.iter().chain(&self.original.nodes) {
+            self.add_overrides_of(Owner::Node(own.node), &own.settings);
+        }
+        for own in self.plan.pairs.iter().chain(&self.original.pairs) {
+            self.add_overrides_of(Owner::Link(own.from, own.to), &own.settings);
+        }
+    }
+
+    /// Adds those of a node's or a link's overridden settings whose values differ between the plans, each only once.
+    fn add_overrides_of(&mut self, owner: Owner, overrides: &[Setting]) {
+        for setting in known_settings(self.plan) {
+            if !overrides.iter().any(|own| own.name == setting.name) {
+                continue;
+            }
+            let value = owner.value_in(self.plan, setting);
+            if value != owner.value_in(self.original, setting) && !self.is_listed(owner, setting.name) {
+                self.changes.push(Change::Setting { of: owner, setting, value });
+            }
+        }
+    }
+
+    fn is_listed(&self, owner: Owner, name: &str) -> bool {
+        self.changes
+            .iter()
+            .any(|change| matches!(change, Change::Setting { of, setting, .. } if *of == owner && setting.name == name))
+    }
+}
+
+fn known_settings(plan: &Plan) -> &'static [SettingInfo] {
+    match systems::info(&plan.system) {
+        Some(info) => info.settings,
+        None => &[],
+    }
+}
+
+/// The corrections whose old behavior a plan keeps because it predates them. An old run keeps that of all corrections since its
+/// version. A reader who sets just one old value has changed it.
+fn kept_corrections(plan: &Plan) -> Vec<&'static Correction> {
+    since(plan, 0).filter(|correction| as_of(plan.clone(), correction.since - 1) == *plan).collect()
 }
 
 /// The generator's mean rate, in thousandths of a request per client and second.
 fn load(plan: &Plan) -> u64 {
     let Some(generator) = &plan.workload.generator else { return 0 };
     let twice_mean_us = generator.every_us_min.saturating_add(generator.every_us_max).max(1);
-    (2_000_000_000 + twice_mean_us / 2) / twice_mean_us
+    // Adding half of the divisor rounds to the nearest thousandth.
+    (2 * 1_000 * SECOND + twice_mean_us / 2) / twice_mean_us
 }
 
 impl Compiled {
@@ -139,8 +213,9 @@ impl Compiled {
     /// seed or an older behavior, no wait takes longer than the whole scenario. That is also a challenge's time limit.
     pub(crate) fn steps_of(&self, plan: &Plan) -> Steps {
         let is_own = Plan { interventions: self.plan.interventions.clone(), ..plan.clone() } == self.plan;
-        let limit_us =
-            (!is_own || self.lesson.challenge.is_some()).then(|| self.lesson.end_us.saturating_sub(self.lesson.start_us));
+        let has_limit = !is_own || self.lesson.challenge.is_some();
+        let duration_us = self.lesson.end_us.saturating_sub(self.lesson.start_us);
+        let limit_us = if has_limit { Some(duration_us) } else { None };
         Steps { limit_us, ..self.lesson.judged() }
     }
 }

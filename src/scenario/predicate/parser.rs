@@ -5,7 +5,7 @@ use super::{COMPARISONS, OUTCOMES, STATUSES, names_of};
 use crate::base::{NodeId, RunSide};
 use crate::contract::inspect::SystemInfo;
 use crate::contract::mixed::Systems;
-use crate::scenario::diagnostic::{Diagnostic, did_you_mean};
+use crate::scenario::diagnostic::{Diagnostic, did_you_mean, nearest};
 use crate::scenario::names;
 use crate::scenario::schema::Time;
 use crate::sim::naming::NodeNames;
@@ -121,9 +121,9 @@ impl Parser<'_> {
         let Some(count) = self.count()? else {
             let word = self.peek().map_or("", Token::text).to_owned();
             let known = ["all", "any", "no", "at", "exactly", "event", "time", "verdict", "not", "second", SERVICE];
-            let hint = match did_you_mean(&word, known) {
-                hint if hint.starts_with("did") => hint,
-                _ => "begin with a node (`S1.role = ...`), a count, `all`, `event`, `verdict`, `time` or `not`".to_owned(),
+            let hint = match nearest(&word, known) {
+                Some(meant) => format!("did you mean `{meant}`?"),
+                None => "begin with a node (`S1.role = ...`), a count, `all`, `event`, `verdict`, `time` or `not`".to_owned(),
             };
             return Err(self.unexpected("a predicate", &hint));
         };

@@ -7,9 +7,11 @@ pub(crate) mod played;
 
 use super::changes::changes;
 use super::diagnostic::Diagnostic;
-use super::schema::{Scenario, Time};
+use super::recorded::Recorded;
+use super::schema::{self, Scenario, Time};
 use super::{compile, file, library};
-use crate::base::sorted;
+use crate::base::{Fingerprint, sorted};
+use crate::contract::inspect::SystemInfo;
 use crate::contract::program::with_code;
 use crate::sim::plan::Plan;
 use crate::systems;
@@ -43,31 +45,62 @@ pub fn run(plan: &Plan, story: Option<&Scenario>, until_us: u64) -> Result<Strin
     let template = story.or_else(|| library::find(systems::entry(&plan.system)?.template));
     let writer = Writer { plan, info, names: None };
     let end_us = last_us(plan).max(until_us).max(template.map_or(0, |template| template.plan.end.us));
-    let (written, actions) = (writer.plan(Time { us: end_us }), writer.actions());
-    let readable = |scenario: &Scenario| {
-        let text = layout::document(&unsolved(scenario), &actions);
-        file::read("run.toml", &text).map(|(_, compiled)| (text, compiled.plan))
+    let mut bare = Scenario { system: plan.system.clone(), plan: writer.plan(Time { us: end_us }), ..Scenario::default() };
+    if let Some(template) = template {
+        bare.pace = template.pace;
+    }
+    let actions = writer.actions();
+    let saved = if let Some(story) = story
+        && let Some(lesson) = lesson_for_run(story, info, plan, &bare.plan, end_us)
+        && let Ok(saved) = round_trip(&lesson, &actions)
+    {
+        saved
+    } else {
+        round_trip(&bare, &actions)?
     };
-    let is_fix = |story: &&Scenario| compile(story, info).is_ok_and(|compiled| compiled.for_plan(plan).lesson.is_fix);
-    let fixed = story.filter(is_fix).and_then(Scenario::fixed);
+    if !is_same_run([plan.clone(), saved.plan], end_us) {
+        return Err(unwritable("it would replay differently"));
+    }
+    Ok(saved.text)
+}
+
+/// The text of a scenario file, and the plan that reading it gives.
+struct SavedFile {
+    text: String,
+    plan: Plan,
+}
+
+/// Writes a scenario with the user's actions and reads it back, so that no unreadable file is handed out.
+fn round_trip(scenario: &Scenario, actions: &[Recorded]) -> Result<SavedFile, Diagnostic> {
+    let text = layout::document(&unsolved(scenario), actions);
+    match file::read("run.toml", &text) {
+        Ok((_, compiled)) => Ok(SavedFile { text, plan: compiled.plan }),
+        Err(errors) => Err(unwritable(errors.first().map_or("", |error| &error.message))),
+    }
+}
+
+/// The lesson to save with a run: `story`, or its fix if the run is the fixed one. `None` if its texts do not apply to the run.
+/// `written` is `plan` as a file states it.
+fn lesson_for_run(story: &Scenario, info: &SystemInfo, plan: &Plan, written: &schema::Plan, end_us: u64) -> Option<Scenario> {
+    let is_fix = compile(story, info).ok()?.for_plan(plan).lesson.is_fix;
+    let fixed = if is_fix { story.fixed() } else { None };
     // The fix of a search never reaches its goal, so it is no lesson by itself.
-    let story = story.filter(|story| fixed.is_none() || story.search.is_none());
-    let with_lesson = story.map(|story| fixed.as_ref().unwrap_or(story)).and_then(|story| {
-        let original = compile(story, info).ok()?;
-        if original.plan == *plan && original.lesson.end_us == end_us {
-            return Some(story.clone());
-        }
-        let applies = match story.exercise {
-            Some(_) => has_same_tests(&original.plan, plan),
-            None => changes(&original.plan, plan).is_empty(),
-        };
-        applies.then(|| Scenario { plan: written.clone(), expect: Vec::new(), twin: None, fix: None, ..story.clone() })
-    });
-    let bare = Scenario { system: plan.system.clone(), plan: written, ..Scenario::default() };
-    let bare = Scenario { pace: template.map_or(bare.pace, |template| template.pace), ..bare };
-    let saved = with_lesson.and_then(|with_lesson| readable(&with_lesson).ok()).map_or_else(|| readable(&bare), Ok);
-    let (text, read) = saved.map_err(|wrong| unwritable(wrong.first().map_or("", |wrong| &wrong.message)))?;
-    if is_same_run([plan.clone(), read], end_us) { Ok(text) } else { Err(unwritable("it would replay differently")) }
+    if fixed.is_some() && story.search.is_some() {
+        return None;
+    }
+    let story = fixed.as_ref().unwrap_or(story);
+    let original = compile(story, info).ok()?;
+    if original.plan == *plan && original.lesson.end_us == end_us {
+        return Some(story.clone());
+    }
+    let applies = match story.exercise {
+        Some(_) => has_same_tests(&original.plan, plan),
+        None => changes(&original.plan, plan).is_empty(),
+    };
+    if !applies {
+        return None;
+    }
+    Some(Scenario { plan: written.clone(), expect: Vec::new(), twin: None, fix: None, ..story.clone() })
 }
 
 /// Whether two plans differ only in what the tests of an exercise replace: code, seed, faults and actions.
@@ -78,17 +111,19 @@ fn has_same_tests(a: &Plan, b: &Plan) -> bool {
 
 /// A file sorts links and verbs and spells out a second run's defaults. Only a replay shows whether that matters.
 fn is_same_run(mut plans: [Plan; 2], end_us: u64) -> bool {
-    plans.iter_mut().for_each(|plan| sorted::sort_by(&mut plan.settings, |a, b| a.name.cmp(&b.name)));
-    if plans[0] == plans[1] {
-        return true;
+    for plan in &mut plans {
+        sorted::sort_by(&mut plan.settings, |a, b| a.name.cmp(&b.name));
     }
-    let [original, saved] = plans.map(|plan| {
-        let mut session = Session::open(plan, Default::default(), systems::open).ok()?;
-        session.seek_time_begin(end_us);
-        session.finish();
-        Some(session.fingerprint())
-    });
-    original == saved
+    let [original, saved] = plans;
+    original == saved || fingerprint_at(original, end_us) == fingerprint_at(saved, end_us)
+}
+
+/// Plays a plan until `end_us`; `None` if it cannot be opened.
+fn fingerprint_at(plan: Plan, end_us: u64) -> Option<Fingerprint> {
+    let mut session = Session::open(plan, Default::default(), systems::open).ok()?;
+    session.seek_time_begin(end_us);
+    session.finish();
+    Some(session.fingerprint())
 }
 
 /// The time of the last fault, operation or action.
