@@ -6,9 +6,10 @@ use super::milder::{milder, patches};
 use crate::base::NodeId;
 use crate::contract::inspect::OperationView;
 use crate::contract::run::Run;
-use crate::sim::plan::{Action, Cluster, DiskSettings, Generator, Intervention, Operation, Plan, PlannedOperation};
+use crate::sim::plan::{Action, Cluster, DiskSettings, Generator, Operation, Plan, PlannedOperation};
 use crate::sim::resize::renumbered;
 use crate::systems;
+use std::cmp::Ordering;
 
 /// Maximum number of interventions among which all pairs are tried.
 const PAIRED_MAX: usize = 20;
@@ -35,24 +36,43 @@ impl Copies<'_> {
 
     /// Adds a copy without each item of a list.
     fn add_without_each<T>(&mut self, count: usize, list: impl Fn(&mut Plan) -> &mut Vec<T>) {
-        (0..count).for_each(|at| self.add(&|plan| drop(list(plan).remove(at))));
+        for at in 0..count {
+            self.add(&|plan| {
+                list(plan).remove(at);
+            });
+        }
     }
 
     fn add_generator(&mut self, change: &dyn Fn(&mut Generator)) {
-        self.add(&|plan| plan.workload.generator.iter_mut().for_each(change));
+        self.add(&|plan| {
+            if let Some(generator) = &mut plan.workload.generator {
+                change(generator);
+            }
+        });
     }
 }
 
 /// The plans with a milder intervention after the first `kept`, or without two of them: a restart and the next crash, for
 /// example, may only be removable together.
 pub(super) fn scripts(plan: &Plan, kept: usize) -> Vec<Plan> {
-    let (mut copies, count) = (Copies { plan, all: Vec::new() }, plan.interventions.len());
-    for at in (kept..count).filter(|_| count - kept <= FAULTS_MAX) {
+    let count = plan.interventions.len();
+    let changeable = count.saturating_sub(kept);
+    if changeable > FAULTS_MAX {
+        return Vec::new();
+    }
+    let mut copies = Copies { plan, all: Vec::new() };
+    for at in kept..count {
         for milder in milder(&plan.interventions[at].action, plan.cluster) {
             copies.add(&|plan| plan.interventions[at].action = milder.clone());
         }
-        for other in (at + 1..count).filter(|_| count - kept <= PAIRED_MAX) {
-            copies.add(&|plan| drop([other, at].map(|at| plan.interventions.remove(at))));
+        if changeable > PAIRED_MAX {
+            continue;
+        }
+        for later in at + 1..count {
+            copies.add(&|plan| {
+                plan.interventions.remove(later);
+                plan.interventions.remove(at);
+            });
         }
     }
     copies.all
@@ -62,13 +82,12 @@ pub(super) fn scripts(plan: &Plan, kept: usize) -> Vec<Plan> {
 pub(super) fn setups(plan: &Plan, origin: &Origin, run: &dyn Run) -> Vec<Plan> {
     let mut copies = Copies { plan, all: Vec::new() };
     workloads(&mut copies, run);
-    for at in (0..plan.faults.len()).filter(|_| plan.faults.len() <= FAULTS_MAX) {
-        milder(&plan.faults[at].action, plan.cluster)
-            .iter()
-            .for_each(|milder| copies.add(&|plan| plan.faults[at].action = milder.clone()));
-    }
-    environments(&mut copies, &origin.plan);
+    faults(&mut copies);
+    networks(&mut copies, &origin.plan);
+    clocks(&mut copies);
+    disks(&mut copies, &origin.plan);
     settings(&mut copies, &origin.plan);
+    overrides(&mut copies, &origin.plan);
     if let Goal::Condition(_) = origin.goal {
         // A condition names nodes by their numbers.
         copies.all.retain(|copy| copy.cluster == plan.cluster);
@@ -78,6 +97,7 @@ pub(super) fn setups(plan: &Plan, origin: &Origin, run: &dyn Run) -> Vec<Plan> {
     copies.all
 }
 
+/// Removes the generator, replaces it with a script, ends it earlier, or gives it fewer verbs or keys.
 fn workloads(copies: &mut Copies<'_>, run: &dyn Run) {
     let Some(generator) = &copies.plan.workload.generator else { return };
     copies.add(&|plan| plan.workload.generator = None);
@@ -88,11 +108,17 @@ fn workloads(copies: &mut Copies<'_>, run: &dyn Run) {
             plan.workload.operations.extend_from_slice(&operations);
         });
     }
-    let span_us = generator.end_us.min(run.now_us().saturating_add(1)).saturating_sub(generator.start_us);
-    for end_us in [span_us / 2, span_us - span_us / 4, span_us].map(|span_us| generator.start_us + span_us) {
+    let used_until_us = generator.end_us.min(run.now_us().saturating_add(1));
+    let used_us = used_until_us.saturating_sub(generator.start_us);
+    for span_us in [used_us / 2, used_us - used_us / 4, used_us] {
+        let end_us = generator.start_us + span_us;
         copies.add_generator(&|generator| generator.end_us = generator.end_us.min(end_us));
     }
-    (0..generator.mix.len()).for_each(|verb| copies.add_generator(&|generator| drop(generator.mix.remove(verb))));
+    for verb in 0..generator.mix.len() {
+        copies.add_generator(&|generator| {
+            generator.mix.remove(verb);
+        });
+    }
     copies.add_generator(&|generator| generator.keys = 1);
 }
 
@@ -101,70 +127,125 @@ pub(crate) fn generated(plan: &Plan, run: &dyn Run) -> Option<Vec<PlannedOperati
     if run.operation_count() > SCRIPTED_MAX {
         return None;
     }
-    let request =
-        |at_us, action: &Action| if let Action::Request { client, .. } = action { Some((*client, at_us)) } else { None };
-    let mut others: Vec<_> = plan.workload.operations.iter().map(|planned| (planned.client, planned.at_us)).collect();
-    others.extend(plan.faults.iter().filter_map(|fault| request(fault.at_us, &fault.action)));
-    others.extend(plan.interventions.iter().filter_map(|done| request(done.at.at_us, &done.action)));
-    let operations = run.operations(SCRIPTED_MAX);
-    let generated = operations.iter().filter(|operation| !others.contains(&(operation.client, operation.invoked_us)));
-    generated.map(|operation| scripted(operation, run)).collect()
+    let mut generated = Vec::new();
+    for operation in run.operations(SCRIPTED_MAX) {
+        if !lists_request(plan, operation.client, operation.invoked_us) {
+            generated.push(scripted(&operation, run)?);
+        }
+    }
+    Some(generated)
+}
+
+/// Whether the plan spells out a request of this client at this time, in its workload or as an action.
+fn lists_request(plan: &Plan, client: NodeId, at_us: u64) -> bool {
+    let is_request = |action: &Action| matches!(action, Action::Request { client: sender, .. } if *sender == client);
+    plan.workload.operations.iter().any(|planned| planned.at_us == at_us && planned.client == client)
+        || plan.faults.iter().any(|fault| fault.at_us == at_us && is_request(&fault.action))
+        || plan.interventions.iter().any(|done| done.at.at_us == at_us && is_request(&done.action))
 }
 
 /// The operation that a request's text describes. A server's name in parentheses is its target.
 fn scripted(view: &OperationView, run: &dyn Run) -> Option<PlannedOperation> {
-    let (typed, target) = match view.request.split_once(" (") {
-        Some((typed, remark)) => (typed, Some(run.naming().node(remark.strip_suffix(')')?)?)),
-        None => (view.request.as_str(), None),
-    };
-    let mut words = typed.split(' ');
-    let (verb, key) = (words.next()?.to_owned(), words.next().unwrap_or("x").to_owned());
+    let mut command = view.request.as_str();
+    let mut target = None;
+    if let Some((before, remark)) = command.split_once(" (") {
+        let server = remark.strip_suffix(')')?;
+        target = Some(run.naming().node(server)?);
+        command = before;
+    }
+    let mut words = command.split(' ');
+    let verb = words.next()?.to_owned();
+    let key = words.next().unwrap_or("x").to_owned();
     let args = words.map(|word| word.parse().ok()).collect::<Option<_>>()?;
     Some(PlannedOperation { at_us: view.invoked_us, client: view.client, operation: Operation { verb, key, args, target } })
 }
 
-/// Removes the faults of network, clocks and disks, and restores the original latencies.
-fn environments(copies: &mut Copies<'_>, original: &Plan) {
-    let (channel, usual) = (original.network.default, DiskSettings::default());
+/// Replaces each planned fault with each of its milder forms.
+fn faults(copies: &mut Copies<'_>) {
+    let plan = copies.plan;
+    if plan.faults.len() > FAULTS_MAX {
+        return;
+    }
+    for (at, fault) in plan.faults.iter().enumerate() {
+        for milder in milder(&fault.action, plan.cluster) {
+            copies.add(&|plan| plan.faults[at].action = milder.clone());
+        }
+    }
+}
+
+/// Removes or weakens each channel rule, removes each random fault of the network, and restores the original delays.
+fn networks(copies: &mut Copies<'_>, original: &Plan) {
     copies.add_without_each(copies.plan.network.rules.len(), |plan| &mut plan.network.rules);
     for (at, rule) in copies.plan.network.rules.iter().enumerate() {
-        patches(rule.set).for_each(|set| copies.add(&|plan| plan.network.rules[at].set = set));
+        for set in patches(rule.set) {
+            copies.add(&|plan| plan.network.rules[at].set = set);
+        }
     }
     copies.add(&|plan| plan.network.default.loss_ppm = 0);
     copies.add(&|plan| plan.network.default.duplicate_ppm = 0);
-    copies.add(&|plan| (plan.network.default.reorder_ppm, plan.network.default.reorder_us_max) = (0, 0));
     copies.add(&|plan| {
-        let own = &mut plan.network.default;
-        (own.delay_us_min, own.delay_us_max) = (channel.delay_us_min, channel.delay_us_max);
+        plan.network.default.reorder_ppm = 0;
+        plan.network.default.reorder_us_max = 0;
     });
+    copies.add(&|plan| {
+        plan.network.default.delay_us_min = original.network.default.delay_us_min;
+        plan.network.default.delay_us_max = original.network.default.delay_us_max;
+    });
+}
+
+/// Removes the skew and the drift of each clock, first together and then one at a time.
+fn clocks(copies: &mut Copies<'_>) {
     copies.add_without_each(copies.plan.clocks.len(), |plan| &mut plan.clocks);
     for at in 0..copies.plan.clocks.len() {
         copies.add(&|plan| plan.clocks[at].wall_offset_us = 0);
         copies.add(&|plan| plan.clocks[at].rate_ppm = 0);
     }
-    copies.add(&|plan| plan.disk.torn_tail_ppm = usual.torn_tail_ppm);
-    copies.add(&|plan| plan.disk.lose_unsynced_ppm = usual.lose_unsynced_ppm);
-    copies
-        .add(&|plan| (plan.disk.fsync_us_min, plan.disk.fsync_us_max) = (original.disk.fsync_us_min, original.disk.fsync_us_max));
 }
 
-/// Gives each setting its original value, and removes each override that the original plan lacks.
+/// Gives each disk fault its default chance, and restores the original duration of an fsync.
+fn disks(copies: &mut Copies<'_>, original: &Plan) {
+    let usual = DiskSettings::default();
+    copies.add(&|plan| plan.disk.torn_tail_ppm = usual.torn_tail_ppm);
+    copies.add(&|plan| plan.disk.lose_unsynced_ppm = usual.lose_unsynced_ppm);
+    copies.add(&|plan| {
+        plan.disk.fsync_us_min = original.disk.fsync_us_min;
+        plan.disk.fsync_us_max = original.disk.fsync_us_max;
+    });
+}
+
+/// Gives each setting its original value.
 fn settings(copies: &mut Copies<'_>, original: &Plan) {
     let plan = copies.plan;
-    for setting in plan.settings.iter().filter(|setting| original.setting(&setting.name) != plan.setting(&setting.name)) {
+    for setting in &plan.settings {
+        if original.setting(&setting.name) == plan.setting(&setting.name) {
+            continue;
+        }
         copies.add(&|plan| {
             plan.settings.retain(|other| other.name != setting.name);
             plan.settings.extend(original.settings.iter().filter(|other| other.name == setting.name).cloned());
+            // A setting may determine the number of servers.
             *plan = systems::sized(plan.clone());
         });
     }
-    for at in (0..plan.nodes.len()).filter(|at| !original.nodes.contains(&plan.nodes[*at])) {
-        copies.add(&|plan| drop(plan.nodes.remove(at)));
-        copies.add_without_each(plan.nodes[at].settings.len(), |plan| &mut plan.nodes[at].settings);
+}
+
+/// Removes the overrides of each node and link that the original plan lacks, first together and then one at a time.
+fn overrides(copies: &mut Copies<'_>, original: &Plan) {
+    for (at, own) in copies.plan.nodes.iter().enumerate() {
+        if !original.nodes.contains(own) {
+            copies.add(&|plan| {
+                plan.nodes.remove(at);
+            });
+            copies.add_without_each(own.settings.len(), |plan| &mut plan.nodes[at].settings);
+        }
     }
-    for at in (0..plan.pairs.len()).filter(|at| !original.pairs.contains(&plan.pairs[*at])) {
-        copies.add(&|plan| drop(plan.pairs.remove(at)));
-        copies.add_without_each(plan.pairs[at].settings.len(), |plan| &mut plan.pairs[at].settings);
+    for (at, own) in copies.plan.pairs.iter().enumerate() {
+        if !original.pairs.contains(own) {
+            copies.add(&|plan| {
+                plan.pairs.remove(at);
+            });
+            copies.add_without_each(own.settings.len(), |plan| &mut plan.pairs[at].settings);
+        }
     }
 }
 
@@ -172,17 +253,32 @@ fn settings(copies: &mut Copies<'_>, original: &Plan) {
 fn clusters(copies: &mut Copies<'_>, original: &Plan) {
     let Cluster { servers, clients } = copies.plan.cluster;
     let first = if servers > original.cluster.servers { 0 } else { servers };
-    for gone in (first..servers + clients).rev() {
-        let is_server = gone < servers;
-        let cluster = Cluster { servers: servers - u16::from(is_server), clients: clients - u16::from(!is_server) };
-        let number = |NodeId(node)| (node != gone).then(|| NodeId(node - u16::from(node > gone)));
-        copies.add(&|plan| {
-            let smaller = renumbered(plan, cluster, &number);
-            // Actions on single messages and timers still apply where their nodes keep their numbers.
-            let is_on_item = |done: &&Intervention| matches!(done.action, Action::Message { .. } | Action::Choose(_));
-            let moved = |done| Some(done).filter(is_on_item).or_else(|| smaller.interventions.iter().find(|new| new.n == done.n));
-            let interventions = plan.interventions.iter().filter_map(moved).cloned().collect();
-            *plan = Plan { interventions, ..smaller };
-        });
+    for removed in (first..servers + clients).rev() {
+        copies.add(&|plan| *plan = without_node(plan, NodeId(removed)));
     }
+}
+
+/// The plan for a cluster without this node. The nodes after it move down by one number.
+fn without_node(plan: &Plan, removed: NodeId) -> Plan {
+    let mut cluster = plan.cluster;
+    if removed.0 < cluster.servers {
+        cluster.servers -= 1;
+    } else {
+        cluster.clients -= 1;
+    }
+    let smaller = renumbered(plan, cluster, &|node: NodeId| match node.cmp(&removed) {
+        Ordering::Less => Some(node),
+        Ordering::Equal => None,
+        Ordering::Greater => Some(NodeId(node.0 - 1)),
+    });
+    let mut interventions = Vec::new();
+    for done in &plan.interventions {
+        if matches!(done.action, Action::Message { .. } | Action::Choose(_)) {
+            // Actions on single messages and timers still apply where their nodes keep their numbers.
+            interventions.push(done.clone());
+        } else if let Some(moved) = smaller.interventions.iter().find(|moved| moved.n == done.n) {
+            interventions.push(moved.clone());
+        }
+    }
+    Plan { interventions, ..smaller }
 }

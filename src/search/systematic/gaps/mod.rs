@@ -5,7 +5,8 @@ mod own_run;
 mod tests;
 
 use super::Continuations;
-use crate::sim::plan::{Action, DiskAct, Plan};
+use crate::contract::run::Run;
+use crate::sim::plan::{Action, ChannelRule, DiskAct, Plan};
 use crate::sim::traitor::{Behavior, TraitorAct};
 use crate::words::{self, Lang};
 use own_run::Retraced;
@@ -56,34 +57,88 @@ impl Continuations {
         self.gaps_after(&self.retrace(), whole)
     }
 
-    fn gaps_after(&self, &Retraced { has_strayed, misses_goal, .. }: &Retraced, whole: &Plan) -> Vec<Gap> {
-        let (plan, run) = (&self.origin.plan, self.origin.player.run());
-        let to_come = || plan.faults.iter().filter(|fault| fault.at_us >= run.now_us()).map(|fault| &fault.action);
-        let actions = || plan.faults.iter().map(|fault| &fault.action).chain(plan.interventions.iter().map(|done| &done.action));
-
-        let has_drafts = run.traitors().iter().any(|traitor| traitor.conduct == Behavior::Write)
-            || to_come().any(|action| matches!(action, Action::Traitor { act: TraitorAct::Write, .. }));
-        let later_rules = actions().filter_map(|action| if let Action::Channel(rule) = action { Some(rule) } else { None });
-        let duplicates = plan.network.default.duplicate_ppm > 0
-            || plan.network.rules.iter().chain(later_rules).any(|rule| rule.set.duplicate_ppm > Some(0));
-        let may_crash = self.bounds.crashes > 0 || to_come().any(|action| matches!(action, Action::Crash(_)));
-        let later_disks = actions().filter_map(|action| if let Action::Disk { act, .. } = action { Some(*act) } else { None });
-        let mut disks =
-            later_disks.chain([DiskAct::LoseUnsynced(plan.disk.lose_unsynced_ppm), DiskAct::TornTail(plan.disk.torn_tail_ppm)]);
-        let is_partial = disks.any(|act| matches!(act, DiskAct::LoseUnsynced(1..1_000_000) | DiskAct::TornTail(1..)));
-        let needs_rates = run.info().properties.iter().any(|property| run.tolerance(property).drift_ppm_max < u64::MAX);
-
-        let causes = [
-            (Gap::Drafts, has_drafts),
-            (Gap::Duplicates, duplicates),
-            (Gap::PartialWrites, may_crash && is_partial),
-            (Gap::Clocks, run.reads_clocks() || needs_rates),
-        ];
-        let others = [
-            (Gap::LaterActions, whole.interventions.len() > plan.interventions.len()),
-            (Gap::Timing, has_strayed && causes.iter().all(|(_, applies)| !applies)),
-            (Gap::OwnRun, misses_goal),
-        ];
-        causes.into_iter().chain(others).filter_map(|(gap, applies)| applies.then_some(gap)).collect()
+    /// The gaps, given how the search fared when it retraced the plan's own run.
+    fn gaps_after(&self, retraced: &Retraced, whole: &Plan) -> Vec<Gap> {
+        let plan = &self.origin.plan;
+        let run = self.origin.player.run();
+        let mut gaps = Vec::new();
+        if has_drafts(plan, run) {
+            gaps.push(Gap::Drafts);
+        }
+        if may_duplicate(plan) {
+            gaps.push(Gap::Duplicates);
+        }
+        let may_crash =
+            self.bounds.crashes > 0 || faults_after(plan, run.now_us()).any(|action| matches!(action, Action::Crash(_)));
+        if may_crash && has_partial_writes(plan) {
+            gaps.push(Gap::PartialWrites);
+        }
+        if depends_on_clocks(run) {
+            gaps.push(Gap::Clocks);
+        }
+        // Each gap above can be the reason why the search strayed from the plan's own run.
+        let is_straying_explained = !gaps.is_empty();
+        if whole.interventions.len() > plan.interventions.len() {
+            gaps.push(Gap::LaterActions);
+        }
+        if retraced.has_strayed && !is_straying_explained {
+            gaps.push(Gap::Timing);
+        }
+        if retraced.misses_goal {
+            gaps.push(Gap::OwnRun);
+        }
+        gaps
     }
+}
+
+/// Whether a traitor writes its messages by hand, or is planned to.
+fn has_drafts(plan: &Plan, run: &dyn Run) -> bool {
+    if run.traitors().iter().any(|traitor| traitor.conduct == Behavior::Write) {
+        return true;
+    }
+    faults_after(plan, run.now_us()).any(|action| matches!(action, Action::Traitor { act: TraitorAct::Write, .. }))
+}
+
+/// Whether any channel duplicates messages, from the start or after an action.
+fn may_duplicate(plan: &Plan) -> bool {
+    plan.network.default.duplicate_ppm > 0
+        || plan.network.rules.iter().any(duplicates)
+        || all_actions(plan).any(|action| matches!(action, Action::Channel(rule) if duplicates(rule)))
+}
+
+fn duplicates(rule: &ChannelRule) -> bool {
+    rule.set.duplicate_ppm.is_some_and(|ppm| ppm > 0)
+}
+
+/// Whether a crash can leave part of the unsynced writes on any disk, from the start or after an action.
+fn has_partial_writes(plan: &Plan) -> bool {
+    is_partial(DiskAct::LoseUnsynced(plan.disk.lose_unsynced_ppm))
+        || is_partial(DiskAct::TornTail(plan.disk.torn_tail_ppm))
+        || all_actions(plan).any(|action| matches!(action, Action::Disk { act, .. } if is_partial(*act)))
+}
+
+/// Whether a disk setting lets a crash do something other than keep all unsynced writes or lose them all.
+fn is_partial(act: DiskAct) -> bool {
+    const ALWAYS_PPM: u32 = 1_000_000;
+    match act {
+        DiskAct::LoseUnsynced(ppm) => (1..ALWAYS_PPM).contains(&ppm),
+        DiskAct::TornTail(ppm) => ppm > 0,
+        _ => false,
+    }
+}
+
+/// Whether the cores read their clocks, or a property assumes a bound on clock drift.
+fn depends_on_clocks(run: &dyn Run) -> bool {
+    run.reads_clocks() || run.info().properties.iter().any(|property| run.tolerance(property).drift_ppm_max < u64::MAX)
+}
+
+/// The faults that are planned at this time or later.
+fn faults_after(plan: &Plan, from_us: u64) -> impl Iterator<Item = &Action> {
+    plan.faults.iter().filter(move |fault| fault.at_us >= from_us).map(|fault| &fault.action)
+}
+
+fn all_actions(plan: &Plan) -> impl Iterator<Item = &Action> {
+    let planned = plan.faults.iter().map(|fault| &fault.action);
+    let recorded = plan.interventions.iter().map(|done| &done.action);
+    planned.chain(recorded)
 }
