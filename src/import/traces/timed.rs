@@ -43,39 +43,60 @@ struct Line<'a> {
 }
 
 impl<'a> Line<'a> {
+    /// Splits off the time, then a level and a source in any order. With `letters`, a level may be one letter.
     fn of(line: &'a str, letters: bool) -> Option<Line<'a>> {
         let (at_us, length) = time::leading(line)?;
-        let (mut level, mut source, mut rest) = (None, None, trim(&line[length..]));
-        loop {
-            let (word, after) = split(rest);
-            let word = name(word);
-            if let Some((first, _)) =
-                word.split_once(':').filter(|(first, _)| level.is_none() && is_level(first) && rest.starts_with(first))
-            {
-                // Python writes INFO:logger:text.
-                (level, rest) = (Some(first), &rest[first.len() + 1..]);
-                continue;
-            } else if is_level(word) || (letters && level.is_none() && is_level_letter(word)) {
-                level = level.or(Some(word));
-            } else if source.is_none() && is_source(word) {
-                source = Some(word);
-            } else {
-                return (!rest.is_empty()).then_some(Line { at_us, level, source, rest });
-            }
-            rest = after;
+        let mut line = Line { at_us, level: None, source: None, rest: trim(&line[length..]) };
+        while let Some(rest) = line.read_level_or_source(letters) {
+            line.rest = rest;
         }
+        if line.rest.is_empty() { None } else { Some(line) }
+    }
+
+    /// Reads the next word if it is a level or a source, and returns the text after it. The first level counts.
+    fn read_level_or_source(&mut self, letters: bool) -> Option<&'a str> {
+        let (word, after) = split(self.rest);
+        let word = name(word);
+        // Python writes INFO:logger:text.
+        if self.level.is_none()
+            && let Some((level, _)) = word.split_once(':')
+            && is_level(level)
+            && self.rest.starts_with(level)
+        {
+            self.level = Some(level);
+            return Some(&self.rest[level.len() + 1..]);
+        }
+        if is_level(word) || (letters && self.level.is_none() && is_level_letter(word)) {
+            self.level = self.level.or(Some(word));
+            return Some(after);
+        }
+        if self.source.is_none() && is_source(word) {
+            self.source = Some(word);
+            return Some(after);
+        }
+        None
+    }
+
+    /// Whether the second word ends in a colon, as the program does that syslog names after the host.
+    fn names_program(&self) -> bool {
+        let (_, after_host) = split(self.rest);
+        first_word(after_host).ends_with(':')
     }
 
     /// The host that the line names, and the text after it. A marked name may follow a component, as in `[main] node1:`.
     fn host(&self, layout: Layout) -> Option<(&'a str, &'a str)> {
-        let (word, after) = split(self.rest);
-        let is_part = |word| is_component(name(word)) || name(word).split_once(':').is_some_and(|(first, _)| is_component(first));
-        if layout.syslog || !is_part(word) {
-            return Some((name(word), after));
+        if layout.unnamed {
+            return None;
         }
-        let (word, after) = split(after);
-        let numbered = name(word).starts_with(char::is_alphabetic) && name(word).ends_with(|sign: char| sign.is_ascii_digit());
-        (numbered && name(word) != word && !is_part(word) && !is_source(word)).then_some((name(word), after))
+        let (first, after_first) = split(self.rest);
+        if layout.syslog || !names_component(first) {
+            return Some((name(first), after_first));
+        }
+        let (second, text) = split(after_first);
+        let host = name(second);
+        let is_numbered = host.starts_with(char::is_alphabetic) && host.ends_with(|sign: char| sign.is_ascii_digit());
+        let is_host = is_numbered && is_set_apart(second) && !names_component(second) && !is_source(second);
+        if is_host { Some((host, text)) } else { None }
     }
 }
 
@@ -86,15 +107,48 @@ fn trim(text: &str) -> &str {
 
 /// Splits a text into its first word and the rest. `Node 1` and a bracketed group each count as one word.
 fn split(text: &str) -> (&str, &str) {
-    let bracket = text.strip_prefix('[').and_then(|inside| inside.find(']')).map(|at| at + 2);
-    let word_end = |text: &str| text.find(|sign| sign != ':' && is_separator(sign)).unwrap_or(text.len());
-    let numbered = text.split_once(' ').and_then(|(noun, rest)| {
-        let number = &rest[..word_end(rest)];
-        let is_host = NUMBERED.iter().any(|each| noun.eq_ignore_ascii_case(each)) && name(number).parse::<u32>().is_ok();
-        is_host.then_some(noun.len() + 1 + number.len())
-    });
-    let (word, rest) = text.split_at(bracket.or(numbered).unwrap_or_else(|| word_end(text)));
+    let end = if text.starts_with('[')
+        && let Some(bracket) = text.find(']')
+    {
+        bracket + 1
+    } else if let Some(end) = numbered_host_end(text) {
+        end
+    } else {
+        word_end(text)
+    };
+    let (word, rest) = text.split_at(end);
     (word, trim(rest))
+}
+
+fn first_word(text: &str) -> &str {
+    split(text).0
+}
+
+fn word_end(text: &str) -> usize {
+    text.find(|sign| sign != ':' && is_separator(sign)).unwrap_or(text.len())
+}
+
+/// The length of a leading host that has two words, such as `Node 1`.
+fn numbered_host_end(text: &str) -> Option<usize> {
+    let (noun, rest) = text.split_once(' ')?;
+    let number = &rest[..word_end(rest)];
+    let is_host = NUMBERED.iter().any(|each| noun.eq_ignore_ascii_case(each)) && name(number).parse::<u32>().is_ok();
+    if is_host { Some(noun.len() + 1 + number.len()) } else { None }
+}
+
+/// Whether a word is a part of a program, such as `[main]`, with or without more after a colon.
+fn names_component(word: &str) -> bool {
+    let name = name(word);
+    is_component(name) || name.split_once(':').is_some_and(|(first, _)| is_component(first))
+}
+
+/// Whether a word has brackets, quotes or a colon around it.
+fn is_set_apart(word: &str) -> bool {
+    name(word) != word
+}
+
+fn has_digit(word: &str) -> bool {
+    word.contains(|sign: char| sign.is_ascii_digit())
 }
 
 fn name(word: &str) -> &str {
@@ -103,11 +157,59 @@ fn name(word: &str) -> &str {
 
 /// Whether the lines give their levels as letters: most begin with such a letter, and one of those is I or W or precedes a bar.
 fn has_level_letters(text: &Text, file: File) -> bool {
-    let rests: Vec<&str> = text.head(file).filter_map(|(_, line)| Some(Line::of(line, false)?.rest)).collect();
-    let letters: Vec<&str> = rests.iter().copied().filter(|rest| is_level_letter(name(split(rest).0))).collect();
-    let has_others = rests.iter().any(|rest| name(split(rest).0).len() == 1 && !is_level_letter(name(split(rest).0)));
-    let is_level = |rest: &&str| matches!(name(split(rest).0), "I" | "W") || rest.get(1..4) == Some(" | ");
-    !has_others && letters.len() * 2 > rests.len() && letters.iter().any(is_level)
+    let mut lines = 0;
+    let mut with_letter = 0;
+    let mut has_certain_level = false;
+    for (_, line) in text.head(file) {
+        let Some(line) = Line::of(line, false) else { continue };
+        lines += 1;
+        let word = name(first_word(line.rest));
+        if is_level_letter(word) {
+            with_letter += 1;
+            has_certain_level |= matches!(word, "I" | "W") || line.rest.get(1..4) == Some(" | ");
+        } else if word.len() == 1 {
+            // Beside another single letter, D and E are hosts.
+            return false;
+        }
+    }
+    has_certain_level && with_letter * 2 > lines
+}
+
+/// Where the host of a file's lines comes from.
+enum HostSource<'a> {
+    File,
+    /// Each line names its host. The example is the first one.
+    Word {
+        example: &'a str,
+    },
+}
+
+/// Decides from a file's first lines whether they name their hosts; `None` if they are sentences of an unknown host.
+/// `path` is the file's name if it is one of several.
+fn host_source<'a>(lines: &[Line<'a>], layout: Layout, path: Option<&str>) -> Option<HostSource<'a>> {
+    let Some((example, _)) = lines.iter().find_map(|line| line.host(layout)) else { return Some(HostSource::File) };
+    let named = lines.iter().filter(|line| line.host(layout).is_some());
+    let words: Vec<&str> = named.map(|line| first_word(line.rest)).collect();
+    // The first word of a sentence is not a host. A host is set apart, has a number, or recurs.
+    let are_marked = layout.syslog || words.iter().all(|word| is_set_apart(word) || has_digit(word) || is_component(word));
+    let distinct = words.iter().collect::<BTreeSet<_>>().len();
+
+    // Among known components, another name without a number is one too.
+    let a_third_are_components = words.len() * 3 <= lines.len() * 2;
+    let has_numbered_host = are_marked && words.iter().any(|word| has_digit(word));
+    if a_third_are_components && !has_numbered_host {
+        return Some(HostSource::File);
+    }
+    if let Some(path) = path {
+        let repeats_file_name = distinct == 1 && path.contains(example);
+        let names_host = lines[0].host(layout).is_some() && (are_marked || repeats_file_name);
+        return Some(if names_host { HostSource::Word { example } } else { HostSource::File });
+    }
+    let a_quarter_recur = distinct * 4 <= words.len() * 3;
+    if are_marked || a_quarter_recur {
+        return Some(HostSource::Word { example });
+    }
+    if layout.letters { Some(HostSource::File) } else { None }
 }
 
 impl Reader {
@@ -119,37 +221,30 @@ impl Reader {
             return None;
         }
         let no_year = lines.iter().any(|line| time::lacks_year(line.at_us));
-        // Syslog names the host, then the program with a colon.
-        let syslog = no_year && lines.iter().filter(|line| split(split(line.rest).1).0.ends_with(':')).count() * 2 > lines.len();
+        let syslog = no_year && lines.iter().filter(|line| line.names_program()).count() * 2 > lines.len();
         let mut layout = Layout { letters, syslog, unnamed: false };
-        let named: Vec<&Line<'_>> = lines.iter().filter(|line| line.host(layout).is_some()).collect();
-        let words: Vec<&str> = named.iter().map(|line| split(line.rest).0).collect();
-        let first = named.first().and_then(|line| line.host(layout)).map_or("", |(host, _)| host);
-        // The first word of a sentence is not a host. A host is set apart, has a number, or recurs.
-        let has_number = |word: &&str| word.contains(|sign: char| sign.is_ascii_digit());
-        let marked = syslog || words.iter().all(|word| name(word) != *word || has_number(word) || is_component(word));
-        let distinct = words.iter().collect::<BTreeSet<_>>().len();
-        let path = text.source(file.first).0;
-        // Among known components, another name without a number is one too.
-        let components = words.len() * 3 <= lines.len() * 2 && !words.iter().any(|word| has_number(word) && marked);
-        layout.unnamed = match path {
-            _ if components || words.is_empty() => true,
-            Some(path) => lines[0].host(layout).is_none() || (!marked && (distinct > 1 || !path.contains(first))),
-            None if !marked && distinct * 4 > words.len() * 3 => letters.then_some(true)?,
-            None => false,
-        };
+        let (path, _) = text.source(file.first);
         let file_host = host_of_file(path.unwrap_or(only_file));
-        let (code, host) = if layout.unnamed { ("host-is-file", file_host) } else { ("host-is-word", first) };
-        let mut notices = vec![Finding::notice(code, &[("host", host)]).in_file(path)];
-        notices.extend(no_year.then(|| Finding::notice("no-year", &[]).in_file(path)));
+        let notice = match host_source(&lines, layout, path)? {
+            HostSource::Word { example } => Finding::notice("host-is-word", &[("host", example)]),
+            HostSource::File => {
+                layout.unnamed = true;
+                Finding::notice("host-is-file", &[("host", file_host)])
+            }
+        };
+        let mut notices = vec![notice.in_file(path)];
+        if no_year {
+            notices.push(Finding::notice("no-year", &[]).in_file(path));
+        }
         Some(Reader { lines: Lines::of(file), file_host: file_host.to_owned(), layout, notices, skipped: Skipped::default() })
     }
 
     fn event(&mut self, text: &Text, into: &mut Executions, line: u32) {
         let Some(read) = Line::of(text.line(line), self.layout.letters) else { return self.skipped.add(line) };
         let Line { at_us, level, source, rest } = read;
-        let (host, message) = read.host(self.layout).filter(|_| !self.layout.unnamed).unwrap_or((&self.file_host, rest));
-        let (at_us, clock_at) = (Some(into.days.place(at_us)), text.line_start(line));
+        let (host, message) = read.host(self.layout).unwrap_or((&self.file_host, rest));
+        let at_us = Some(into.days.place(at_us));
+        let clock_at = text.line_start(line);
         let draft = into.draft("");
         draft.begin(host);
         if let Some(level) = level {

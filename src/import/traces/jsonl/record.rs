@@ -5,7 +5,7 @@ use crate::import::json::{Json, Unexpected};
 use crate::import::text::Text;
 use crate::import::time::{self, Days, Unit};
 use crate::import::traces::clock;
-use crate::import::traces::trace::{Entry, Executions, Span, Texts};
+use crate::import::traces::trace::{Draft, Entry, Executions, Span, Texts};
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
@@ -39,8 +39,54 @@ pub(super) struct Record<'a> {
     members: Vec<Member<'a>>,
     /// The byte offset of the first unpaired surrogate.
     replaced_at: Option<u32>,
-    /// The assumptions to report: the notice's code, the key, its interpretation and its byte offset.
-    guesses: Vec<(&'static str, String, &'static str, u32)>,
+    guesses: Vec<Guess>,
+}
+
+/// An assumption about the meaning of a key, which a notice reports once per file.
+struct Guess {
+    /// The code of the notice.
+    code: &'static str,
+    key: String,
+    /// The key of the format or the unit that was assumed.
+    read_as: &'static str,
+    /// The byte offset of the value.
+    at: u32,
+}
+
+/// The members that have a meaning in the format. All others become fields of the event.
+struct Known<'a> {
+    host: Option<Member<'a>>,
+    event: Option<Member<'a>>,
+    /// A `clock` that is a single number. It is shown as a field.
+    lamport: Option<Member<'a>>,
+    vector: Option<Member<'a>>,
+    after: Option<Member<'a>>,
+    execution: Option<Member<'a>>,
+    time: Option<Member<'a>>,
+}
+
+impl<'a> Known<'a> {
+    /// The member that orders the event: its vector clock, or else its direct predecessors.
+    fn clock(&self) -> Option<&Member<'a>> {
+        self.vector.as_ref().or(self.after.as_ref())
+    }
+}
+
+/// Why a record gives no event.
+struct Invalid<'a> {
+    /// The code of the error.
+    code: &'static str,
+    /// Its byte offset.
+    at: u32,
+    /// The key or the expected syntax that its text names.
+    what: &'a str,
+}
+
+impl Invalid<'_> {
+    /// A syntax error in the JSON that begins at the byte offset `start`.
+    fn syntax(start: u32, error: Unexpected) -> Self {
+        Invalid { code: "json", at: start + error.at as u32, what: error.expected }
+    }
 }
 
 /// A key's bytes in lower case without separators, so that `nodeId` equals `node_id`.
@@ -61,8 +107,28 @@ impl Member<'_> {
         self.value.starts_with(['{', '['])
     }
 
-    fn name(&self) -> &str {
-        self.value.strip_suffix(".0").filter(|_| self.first != b'"').unwrap_or(&self.value)
+    /// The value as a name, if it is a string or a number. The numbers `1.0` and `1` are the same name.
+    fn name(&self) -> Option<&str> {
+        if !self.is_name() {
+            return None;
+        }
+        let is_number = self.first != b'"';
+        if is_number && let Some(whole) = self.value.strip_suffix(".0") {
+            return Some(whole);
+        }
+        Some(&self.value)
+    }
+
+    fn is_null(&self) -> bool {
+        self.first == b'n'
+    }
+
+    fn guess(&self, code: &'static str, read_as: &'static str) -> Guess {
+        Guess { code, key: self.key.to_string(), read_as, at: self.at }
+    }
+
+    fn is_time_with(&self, suffix: &str) -> bool {
+        TIME.iter().any(|name| self.is_called(name, suffix))
     }
 
     /// Whether the key is `name` plus `suffix`, ignoring case and separators. A key that ends in `_` never matches: the exporter
@@ -78,7 +144,8 @@ impl<'a> Record<'a> {
         let mut json = Json::new(text.slice((start, limit)));
         let mut members = Vec::with_capacity(8);
         let read = json.object(|json, key, _| {
-            let (first, at) = (json.peek().unwrap_or_default(), start + json.position() as u32);
+            let first = json.peek().unwrap_or_default();
+            let at = start + json.position() as u32;
             let value = if first == b'"' { json.string()? } else { json.any_or_nan()?.into() };
             let span = match &value {
                 Cow::Borrowed(part) => text.span(part),
@@ -98,95 +165,154 @@ impl<'a> Record<'a> {
 
     /// Removes and returns the member named `keys[0]`, or else one with an alias from `keys` that `fits`. `null` counts as absent.
     fn take(&mut self, keys: &[&'static str], fits: fn(&Member<'a>) -> bool) -> Option<Member<'a>> {
-        if let Some(member) = self.members.extract_if(.., |member| member.key == keys[0]).last() {
-            return (member.first != b'n').then_some(member);
+        let proper_key = keys[0];
+        if let Some(member) = self.members.extract_if(.., |member| member.key == proper_key).last() {
+            return if member.is_null() { None } else { Some(member) };
         }
-        let at = keys.iter().find_map(|key| self.members.iter().position(|member| member.is_called(key, "") && fits(member)))?;
-        let member = self.members.remove(at);
-        self.guesses.push(("json-key", member.key.to_string(), keys[0], member.at));
-        Some(member)
+        for alias in keys {
+            if let Some(at) = self.members.iter().position(|member| member.is_called(alias, "") && fits(member)) {
+                let member = self.members.remove(at);
+                self.guesses.push(member.guess("json-key", proper_key));
+                return Some(member);
+            }
+        }
+        None
+    }
+
+    /// Removes and returns a `clock` that is a single number, so that it is not taken for a malformed vector clock.
+    fn take_lamport(&mut self) -> Option<Member<'a>> {
+        let clock = self.members.extract_if(.., |member| member.key == "clock" && member.value.parse::<u64>().is_ok()).last()?;
+        self.guesses.push(clock.guess("json-lamport", ""));
+        Some(clock)
+    }
+
+    fn take_known(&mut self) -> Known<'a> {
+        Known {
+            host: self.take(HOST, Member::is_name),
+            event: self.take(EVENT, Member::is_name),
+            lamport: self.take_lamport(),
+            vector: self.take(CLOCK, Member::is_clock),
+            after: self.take(&["after"], Member::is_clock),
+            execution: self.take(&["execution"], Member::is_name),
+            time: self.take(&["at_us"], Member::is_name),
+        }
+    }
+
+    /// The event's time: the number or date in `at_us`, or without that member another one that looks like a time.
+    fn time_us(&mut self, known: &Known<'_>, days: &mut Days) -> Option<u64> {
+        let Some(written) = &known.time else {
+            // Beside a vector clock, a small number may well be a logical time.
+            let fallback = if known.vector.is_some() { None } else { Some(Unit::S) };
+            return self.other_time(days, fallback);
+        };
+        if let Some(us) = Unit::US.read(written.value.trim()) {
+            return Some(us);
+        }
+        Some(days.place(time::whole(&written.value)?))
     }
 
     /// The time in microseconds from a member other than `at_us`; that member remains a field. `fallback` is the unit to use if
     /// neither the key nor the magnitude implies one.
     fn other_time(&mut self, days: &mut Days, fallback: Option<Unit>) -> Option<u64> {
-        let mut candidates = self.members.iter().filter(|member| matches!(letters(&member.key).next(), Some(b'a' | b't')));
-        candidates.find_map(|member| {
-            let (_, named) = Unit::SUFFIXES.iter().find(|(suffix, _)| TIME.iter().any(|name| member.is_called(name, suffix)))?;
-            let unit = named.or_else(|| Unit::of_unix(&member.value)).or(fallback);
-            let (us, code, read_as) = match unit.and_then(|unit| Some((unit.read(&member.value)?, unit))) {
-                Some((us, unit)) => (us, "time-unit", unit.name),
-                None => (days.place(time::whole(&member.value)?), "json-key", "at_us"),
-            };
-            self.guesses.push((code, member.key.to_string(), read_as, member.at));
-            Some(us)
-        })
+        for member in &self.members {
+            // The first letter rules out most keys before they are compared with every name and suffix.
+            if !matches!(letters(&member.key).next(), Some(b'a' | b't')) {
+                continue;
+            }
+            let Some((_, named_unit)) = Unit::SUFFIXES.iter().find(|(suffix, _)| member.is_time_with(suffix)) else { continue };
+            let unit = named_unit.or_else(|| Unit::of_unix(&member.value)).or(fallback);
+            if let Some(unit) = unit
+                && let Some(us) = unit.read(&member.value)
+            {
+                self.guesses.push(member.guess("time-unit", unit.name));
+                return Some(us);
+            }
+            if let Some(date_us) = time::whole(&member.value) {
+                self.guesses.push(member.guess("json-key", "at_us"));
+                return Some(days.place(date_us));
+            }
+        }
+        None
     }
 
     /// Adds the event, or a finding about why there is none. Returns whether an event was added.
     pub(super) fn add(mut self, text: &Text, into: &mut Executions, assumed: &mut Assumed) -> bool {
-        if self.length.is_ok() && self.members.iter().any(|member| member.key == "netsplit-trace") {
+        let is_well_formed = self.length.is_ok();
+        let is_header = is_well_formed && self.members.iter().any(|member| member.key == "netsplit-trace");
+        if is_header {
             return false;
         }
-        let (host, event) = (self.take(HOST, Member::is_name), self.take(EVENT, Member::is_name));
-        let lamport = self.members.extract_if(.., |member| member.key == "clock" && member.value.parse::<u64>().is_ok()).last();
-        self.guesses.extend(lamport.as_ref().map(|clock| ("json-lamport", clock.key.to_string(), "", clock.at)));
-        let (vector, after) = (self.take(CLOCK, Member::is_clock), self.take(&["after"], Member::is_clock));
-        let execution = self.take(&["execution"], Member::is_name);
-        let time = self.take(&["at_us"], Member::is_name);
-        let at_us = match &time {
-            Some(time) => Unit::US.read(time.value.trim()).or_else(|| Some(into.days.place(time::whole(&time.value)?))),
-            // Beside a vector clock, a small number may well be a logical time.
-            None => self.other_time(&mut into.days, vector.is_none().then_some(Unit::S)),
-        };
-        let draft = into.draft(execution.as_ref().filter(|name| name.is_name()).map_or("", Member::name));
-        if vector.as_ref().is_some_and(|vector| self.length.is_ok() && clock::skip_initial(draft, text, vector.span)) {
+        let known = self.take_known();
+        let at_us = self.time_us(&known, &mut into.days);
+        let execution = known.execution.as_ref().and_then(Member::name);
+        let draft = into.draft(execution.unwrap_or(""));
+        if is_well_formed
+            && let Some(vector) = &known.vector
+            && clock::skip_initial(draft, text, vector.span)
+        {
             return false;
         }
-        let name = host.as_ref().filter(|host| host.is_name()).map(Member::name);
-        if let Some(name) = name {
-            draft.begin(name);
-        }
-        let clock = vector.as_ref().or(after.as_ref());
-        let syntax = |from: u32, wrong: Unexpected| ("json", from + wrong.at as u32, wrong.expected);
-        let checked = self.length.map_err(|wrong| syntax(self.start, wrong)).and_then(|_| {
-            if let Some(wrong) = [&host, &event, &execution].into_iter().flatten().find(|member| !member.is_name()) {
-                return Err(("json-text", wrong.at, &*wrong.key));
-            }
-            let name = name.ok_or(("json-missing", self.start, "host"))?;
-            let Some(clock) = clock else { return Ok((name, None)) };
-            let replaced = clock::entries(draft, &clock.value).map_err(|wrong| syntax(clock.at, wrong))?;
-            Ok((name, replaced.map(|at| clock.at + at as u32)))
-        });
-        let (host, replaced_at) = match checked {
-            Ok(checked) => checked,
-            Err((code, at, what)) => {
+        let host = match self.begin_event(&known, draft) {
+            Ok(host) => host,
+            Err(Invalid { code, at, what }) => {
                 draft.leave_out(text, at, Finding::error(code, &[("expected", what), ("key", what), ("example", EXAMPLE)]));
                 return false;
             }
         };
-        for (code, key, read_as, at) in self.guesses {
-            if assumed.insert((key.clone(), read_as)) {
-                draft.find_at(text, at, Finding::notice(code, &[("key", &key), ("as", read_as)]));
-            }
+        let unreadable_time = if at_us.is_none() { known.time.as_ref() } else { None };
+        self.add_notices(unreadable_time, text, draft, assumed);
+        for field in unreadable_time.into_iter().chain(&known.lamport).chain(&self.members) {
+            draft.detail(text, &field.key, field.span, field.at);
         }
-        let no_time =
-            time.filter(|_| at_us.is_none()).inspect(|time| draft.find_at(text, time.at, Finding::notice("json-time", &[])));
-        if let Some(at) = self.replaced_at.or(replaced_at) {
-            draft.find_at(text, at, Finding::notice("json-surrogate", &[]));
-        }
-        no_time
-            .iter()
-            .chain(&lamport)
-            .chain(&self.members)
-            .for_each(|field| draft.detail(text, &field.key, field.span, field.at));
-        let (clock_at, message) = (clock.map_or(self.start, |clock| clock.at), event.as_ref().map_or((0, 0), |event| event.span));
+        let clock_at = known.clock().map_or(self.start, |clock| clock.at);
+        let message = known.event.as_ref().map_or((0, 0), |event| event.span);
         let entry = Entry { host, line: text.line_of(self.start), clock_at, message, at_us };
-        if vector.is_some() {
-            draft.event(entry, text)
+        if known.vector.is_some() {
+            draft.event(entry, text);
         } else {
-            draft.event_after(entry)
+            draft.event_after(entry);
         }
         true
+    }
+
+    /// Gives the draft the event's host and clock. Returns the host, or the first error of the record.
+    fn begin_event<'k>(&mut self, known: &'k Known<'_>, draft: &mut Draft) -> Result<&'k str, Invalid<'k>> {
+        let host = known.host.as_ref().and_then(Member::name);
+        // This comes before the checks, so that the draft knows whose event it leaves out.
+        if let Some(host) = host {
+            draft.begin(host);
+        }
+        if let Err(error) = self.length {
+            return Err(Invalid::syntax(self.start, error));
+        }
+        for member in [&known.host, &known.event, &known.execution].into_iter().flatten() {
+            if !member.is_name() {
+                return Err(Invalid { code: "json-text", at: member.at, what: &member.key });
+            }
+        }
+        let Some(host) = host else { return Err(Invalid { code: "json-missing", at: self.start, what: "host" }) };
+        if let Some(clock) = known.clock() {
+            let surrogate = clock::entries(draft, &clock.value).map_err(|error| Invalid::syntax(clock.at, error))?;
+            if let Some(offset) = surrogate {
+                self.replaced_at.get_or_insert(clock.at + offset as u32);
+            }
+        }
+        Ok(host)
+    }
+
+    /// Reports the guesses that are new in this file, a time that could not be read, and an unpaired surrogate.
+    fn add_notices(&self, unreadable_time: Option<&Member<'_>>, text: &Text, draft: &mut Draft, assumed: &mut Assumed) {
+        for guess in &self.guesses {
+            let is_new = assumed.insert((guess.key.clone(), guess.read_as));
+            if is_new {
+                draft.find_at(text, guess.at, Finding::notice(guess.code, &[("key", &guess.key), ("as", guess.read_as)]));
+            }
+        }
+        if let Some(time) = unreadable_time {
+            draft.find_at(text, time.at, Finding::notice("json-time", &[]));
+        }
+        if let Some(at) = self.replaced_at {
+            draft.find_at(text, at, Finding::notice("json-surrogate", &[]));
+        }
     }
 }

@@ -8,6 +8,7 @@ mod messages;
 mod order;
 mod phrases;
 mod prefix;
+mod test_output;
 mod tokens;
 mod unclear;
 pub(crate) mod unread;
@@ -20,8 +21,9 @@ use crate::base::sorted;
 use crate::import::text::Text;
 use messages::{End, Pending};
 use phrases::Facts;
-use prefix::{Line, heading, is_result, is_topic, without_colors};
+use prefix::{Line, is_topic};
 use std::collections::{BTreeMap, VecDeque};
+use test_output::{heading, is_result, without_colors};
 
 pub(crate) const TERM: &str = "raft_term";
 pub(crate) const ROLE: &str = "raft_role";

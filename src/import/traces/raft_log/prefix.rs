@@ -1,8 +1,7 @@
-//! Parses the prefix of a log line (time, tags, term and server, in any order), and the headings and results of tests.
+//! Parses the prefix of a log line: time, tags, term and server, in any order.
 
 use crate::import::time;
 use crate::import::traces::prefix_words::{is_among, is_component, is_level, is_level_and_date, is_level_letter, is_source};
-use std::borrow::Cow;
 
 /// Words that mark the following number as a server id.
 pub(super) const SERVER: [&str; 9] = ["s", "server", "node", "peer", "raft", "replica", "leader", "candidate", "follower"];
@@ -19,6 +18,30 @@ const TAG_MAX: usize = 80;
 /// Words that end a tag without brackets, such as `vote handler`.
 const TAG_ENDS: &str = "handler loop ticker routine goroutine thread";
 const SEPARATORS: [char; 5] = [' ', '\t', '|', ',', ':'];
+/// The number of digits of a port.
+const PORT_DIGITS: std::ops::RangeInclusive<usize> = 3..=5;
+/// A bare number this large is the id of a Raft group, and not of a server.
+const GROUP_ID_MIN: u64 = 100;
+/// The least number of digits of a count of ticks. A shorter number may be a server.
+const TICK_DIGITS_MIN: usize = 3;
+/// The most digits of an elapsed time on either side of the point, so that its microseconds cannot overflow.
+const TIME_DIGITS_MAX: usize = 9;
+
+/// `S` for a server or `C` for a client, and its number.
+type Host = (char, u64);
+
+/// A name and a number at the start of a text, such as `Term 3`. The name may be empty.
+struct Numbered<'a> {
+    name: &'a str,
+    number: u64,
+    rest: &'a str,
+}
+
+/// A time since the start of the program.
+struct Elapsed {
+    us: u64,
+    is_in_ticks: bool,
+}
 
 #[derive(Clone, Copy)]
 pub(super) struct Line<'a> {
@@ -26,8 +49,7 @@ pub(super) struct Line<'a> {
     /// True if the time was a bare count, read as ticks of [`TICK_US`].
     pub(super) ticks: bool,
     pub(super) topic: &'a str,
-    /// The host: `S` for a server or `C` for a client, and its number.
-    pub(super) host: (char, u64),
+    pub(super) host: Host,
     /// The Raft term, if the prefix gives one.
     pub(super) term: Option<u64>,
     /// The rest of the line.
@@ -40,15 +62,16 @@ struct Prefix<'a> {
     at_us: Option<u64>,
     ticks: bool,
     topic: &'a str,
-    host: Option<(char, u64)>,
+    host: Option<Host>,
     /// A number that is the server only if the line names none, such as a port or syslog's machine, and the text after it.
-    fallback: Option<((char, u64), &'a str)>,
+    fallback: Option<(Host, &'a str)>,
     term: Option<u64>,
 }
 
 impl Line<'_> {
     pub(super) fn parse(line: &str) -> Option<Line<'_>> {
-        let (mut prefix, mut rest) = (Prefix::default(), line);
+        let mut prefix = Prefix::default();
+        let mut rest = line;
         for _ in 0..PARTS_MAX {
             rest = rest.trim_start_matches(SEPARATORS);
             let Some(after) = prefix.part(rest) else { break };
@@ -57,7 +80,10 @@ impl Line<'_> {
                 break;
             }
         }
-        let (host, text) = prefix.host.map(|host| (host, prefix.after_host(rest))).or(prefix.fallback)?;
+        let (host, text) = match prefix.host {
+            Some(host) => (host, prefix.after_host(rest)),
+            None => prefix.fallback?,
+        };
         let Prefix { at_us, ticks, topic, term, .. } = prefix;
         Some(Line { at_us, ticks, topic, host, term, text })
     }
@@ -65,25 +91,44 @@ impl Line<'_> {
 
 /// Each method reads from the start of a text and returns the rest; `None` if the text starts with something else.
 impl<'a> Prefix<'a> {
+    /// Reads one part of a prefix. Tags come last, because they accept the most.
     fn part(&mut self, text: &'a str) -> Option<&'a str> {
         if let Some(rest) = self.stamp(text) {
             return Some(self.syslog(rest).unwrap_or(rest));
         }
         if let Some((inside, rest)) = group(text) {
-            if let Some(number) = inside.parse().ok().filter(|_| self.at_us.is_some() && (3..6).contains(&inside.len())) {
-                self.fallback = Some((('S', number), rest.trim_start_matches(SEPARATORS)));
-                return Some(rest);
-            }
-            return self.state(inside).map(|()| rest).or_else(|| self.server(&text[1..])).or_else(|| self.tag(inside, rest));
+            return self.bracketed(text, inside, rest);
         }
-        let known = self.elapsed(text).or_else(|| self.server(text)).or_else(|| self.term(text));
-        known.or_else(|| python_logger(text)).or_else(|| self.plain_tag(text)).or_else(|| self.long_tag(text))
+        self.elapsed(text)
+            .or_else(|| self.server(text))
+            .or_else(|| self.term(text))
+            .or_else(|| python_logger(text))
+            .or_else(|| self.plain_tag(text))
+            .or_else(|| self.long_tag(text))
+    }
+
+    /// Reads the group in brackets that begins `text`: a port, a server's state, a server with more text, or a tag.
+    fn bracketed(&mut self, text: &'a str, inside: &'a str, rest: &'a str) -> Option<&'a str> {
+        // Before the time, such a number would be a count of ticks.
+        if self.at_us.is_some()
+            && PORT_DIGITS.contains(&inside.len())
+            && let Ok(port) = inside.parse()
+        {
+            self.fallback = Some((('S', port), rest.trim_start_matches(SEPARATORS)));
+            return Some(rest);
+        }
+        if self.try_state(inside) {
+            return Some(rest);
+        }
+        let after_bracket = &text[1..];
+        self.server(after_bracket).or_else(|| self.tag(inside, rest))
     }
 
     /// Reads a date or a time of day.
     fn stamp(&mut self, text: &'a str) -> Option<&'a str> {
         let (at_us, length) = time::leading(text)?;
-        (self.at_us, self.ticks) = (Some(at_us), false);
+        self.at_us = Some(at_us);
+        self.ticks = false;
         text.get(length..)
     }
 
@@ -91,55 +136,95 @@ impl<'a> Prefix<'a> {
     fn syslog(&mut self, text: &'a str) -> Option<&'a str> {
         let (machine, rest) = word(text.trim_start());
         let (program, rest) = rest.trim_start().split_once(": ")?;
-        (self.at_us.is_some_and(time::lacks_year) && !program.contains(' ')).then(|| {
-            self.fallback = host(machine).map(|(host, _)| (host, rest));
-            rest
-        })
+        let has_syslog_date = self.at_us.is_some_and(time::lacks_year);
+        if !has_syslog_date || program.contains(' ') {
+            return None;
+        }
+        self.fallback = host(machine).map(|(host, _)| (host, rest));
+        Some(rest)
     }
 
     /// Reads the time since the start, which is more precise than a date before it. After a topic, a number is the server.
     fn elapsed(&mut self, text: &'a str) -> Option<&'a str> {
+        let has_time_and_topic = self.at_us.is_some() && !self.topic.is_empty();
+        if self.host.is_some() || has_time_and_topic {
+            return None;
+        }
         let (word, rest) = word(text);
-        let (at_us, ticks) = elapsed(word).filter(|_| self.host.is_none() && (self.topic.is_empty() || self.at_us.is_none()))?;
-        (self.at_us, self.ticks) = (Some(at_us), ticks);
+        let elapsed = elapsed(word)?;
+        self.at_us = Some(elapsed.us);
+        self.ticks = elapsed.is_in_ticks;
         Some(rest)
     }
 
     fn server(&mut self, text: &'a str) -> Option<&'a str> {
-        let (host, rest) = host(text).filter(|_| self.host.is_none())?;
+        if self.host.is_some() {
+            return None;
+        }
+        let (host, rest) = host(text)?;
         self.host = Some(host);
         Some(rest)
     }
 
     fn term(&mut self, text: &'a str) -> Option<&'a str> {
-        let (_, term, rest) = numbered(text).filter(|(name, ..)| is_among(name, "t term currentterm curterm"))?;
-        self.term = Some(term);
+        let Numbered { name, number, rest } = numbered(text)?;
+        if !is_among(name, "t term currentterm curterm") {
+            return None;
+        }
+        self.term = Some(number);
         Some(rest)
     }
 
     /// Reads the inside of a group that holds only a time, the server and its state, such as `Id: 1 | Term: 2 | Leader`.
-    fn state(&mut self, mut inside: &'a str) -> Option<()> {
-        let (mut read, mut has_counters) = (*self, false);
+    /// Returns false and changes nothing if the group holds anything else.
+    fn try_state(&mut self, mut inside: &'a str) -> bool {
+        let mut read = *self;
+        let mut has_counters = false;
         for _ in 0..PARTS_MAX {
             inside = inside.trim_start_matches(|sign| SEPARATORS.contains(&sign) || "-_./=@".contains(sign));
             if inside.is_empty() {
                 // Without the server, a group such as [index=4] is part of the text.
-                return (!has_counters || read.host != self.host).then(|| *self = read);
+                if has_counters && read.host == self.host {
+                    return false;
+                }
+                *self = read;
+                return true;
             }
-            let known = read.stamp(inside).or_else(|| read.elapsed(inside)).or_else(|| read.server(inside));
-            inside = known.or_else(|| read.term(inside)).or_else(|| read.state_word(inside)).or_else(|| {
+            if let Some(rest) = read.state_part(inside) {
+                inside = rest;
+            } else if let Some(rest) = skip_counter(inside) {
                 has_counters = true;
-                numbered(inside).filter(|_| word(inside).0.contains([':', '=']) && !names_group(inside)).map(|(.., rest)| rest)
-            })?;
+                inside = rest;
+            } else {
+                return false;
+            }
         }
-        None
+        false
+    }
+
+    /// Reads a time, the server, its term or its role inside a group.
+    fn state_part(&mut self, text: &'a str) -> Option<&'a str> {
+        self.stamp(text)
+            .or_else(|| self.elapsed(text))
+            .or_else(|| self.server(text))
+            .or_else(|| self.term(text))
+            .or_else(|| self.state_word(text))
     }
 
     /// Reads a role or a bare number. The first number is the server, as in `[1-0-2]`, unless it is as large as a group's id.
     fn state_word(&mut self, text: &'a str) -> Option<&'a str> {
-        let (word, rest) = text.split_at(text.find(|sign: char| !sign.is_alphanumeric()).unwrap_or(text.len()));
-        let Ok(number) = word.parse() else { return (is_among(word, STATE) || is_among(word, "raft")).then_some(rest) };
-        self.host = Some(self.host.or((number < 100).then_some(('S', number)))?);
+        let end = text.find(|sign: char| !sign.is_alphanumeric()).unwrap_or(text.len());
+        let (word, rest) = text.split_at(end);
+        let Ok(number) = word.parse::<u64>() else {
+            let is_state = is_among(word, STATE) || is_among(word, "raft");
+            return if is_state { Some(rest) } else { None };
+        };
+        if self.host.is_none() {
+            if number >= GROUP_ID_MIN {
+                return None;
+            }
+            self.host = Some(('S', number));
+        }
         Some(rest)
     }
 
@@ -148,7 +233,7 @@ impl<'a> Prefix<'a> {
         if !is_source(inside) && (self.topic.is_empty() || !is_level(inside)) {
             self.topic = inside.trim();
         }
-        (!names_group(inside)).then_some(rest)
+        if names_group(inside) { None } else { Some(rest) }
     }
 
     /// Reads a word that cannot begin a sentence: a topic, a level, a place in the program or a separator.
@@ -161,56 +246,99 @@ impl<'a> Prefix<'a> {
         }
         if name.is_empty() || names_group(text) {
             return text.strip_prefix(']');
-        } else if is_source(tag) || is_level_letter(name) || !name.contains(char::is_alphabetic) || is_among(name, STATE) {
+        }
+        if is_source(tag) || is_level_letter(name) || !name.contains(char::is_alphabetic) || is_among(name, STATE) {
             return Some(rest);
         }
-        // In "commit: 5", the number is a value.
-        let number_follows = rest.trim_start().starts_with(|sign: char| sign.is_ascii_digit());
-        let is_function = name.contains(char::is_lowercase) && name.chars().skip(1).any(char::is_uppercase);
-        let is_label =
-            if number_follows { tag != name && name.starts_with(char::is_uppercase) } else { tag != name || is_function };
-        let is_tag = is_topic(name) || is_level(name) || is_component(name) || is_label;
-        (is_tag || (self.topic.is_empty() && self.ticks)).then(|| {
-            self.topic = name;
-            rest
-        })
+        let is_tag = is_topic(name) || is_level(name) || is_component(name) || is_label(tag, rest);
+        // The logging helper of MIT's labs puts the topic right after the ticks.
+        let is_topic_due = self.ticks && self.topic.is_empty();
+        if !is_tag && !is_topic_due {
+            return None;
+        }
+        self.topic = name;
+        Some(rest)
     }
 
     /// Reads up to three words before a server or a term. Other words may make that server the object, as in `sends to S2`.
     fn long_tag(&mut self, text: &'a str) -> Option<&'a str> {
-        text.match_indices(' ').take(3).find_map(|(at, _)| {
-            let (tag, rest) = (text[..at].trim_end_matches(':'), text[at..].trim_start());
-            let is_tag =
-                is_among(tag.rsplit(' ').next()?, TAG_ENDS) && tag.chars().all(|sign| sign.is_alphabetic() || sign == ' ');
-            let has_term = Prefix::default().term(rest).is_some();
-            let has_server = || rest.starts_with(char::is_alphabetic) && host(rest).is_some();
-            if is_tag && (has_term || has_server()) {
+        for (space, _) in text.match_indices(' ').take(3) {
+            let tag = text[..space].trim_end_matches(':');
+            let rest = text[space..].trim_start();
+            let term_follows = Prefix::default().term(rest).is_some();
+            if names_routine(tag) && (term_follows || starts_with_named_host(rest)) {
                 self.topic = tag;
                 return Some(rest);
             }
-            (has_term && is_among(tag, "in at")).then_some(rest)
-        })
+            if term_follows && is_among(tag, "in at") {
+                return Some(rest);
+            }
+        }
+        None
     }
 
     /// Reads what may follow the server: a time, a level, a place in the program and groups with its state. Returns the text.
     fn after_host(&mut self, mut rest: &'a str) -> &'a str {
         for _ in 0..PARTS_MAX {
             rest = rest.trim_start_matches(|sign| SEPARATORS.contains(&sign) || "]})>".contains(sign));
-            let (first, after) = word(rest);
-            let skipped = match group(rest) {
-                // In "[Candidate] -> [Leader]", the groups are the text.
-                Some((_, after)) if after.trim_start().starts_with("->") => None,
-                Some((inside, after)) if is_level(inside) || is_source(inside) => Some(after),
-                Some((inside, _)) if inside.contains(' ') && !inside.contains(char::is_alphabetic) => None,
-                Some((inside, after)) => self.state(inside).map(|()| after),
-                None if first == "-" || is_source(first) => Some(after),
-                None => self.at_us.is_none().then(|| self.stamp(rest)).flatten(),
-            };
-            let Some(after) = skipped else { break };
+            let Some(after) = self.part_after_host(rest) else { break };
             rest = after;
         }
         rest
     }
+
+    /// Reads one more part of the prefix after the server; `None` where the line's text begins.
+    fn part_after_host(&mut self, text: &'a str) -> Option<&'a str> {
+        if let Some((inside, rest)) = group(text) {
+            return self.group_after_host(inside, rest);
+        }
+        let (first, rest) = word(text);
+        if first == "-" || is_source(first) {
+            return Some(rest);
+        }
+        if self.at_us.is_none() { self.stamp(text) } else { None }
+    }
+
+    /// Reads a group after the server if it holds a level, a place in the program or the server's state.
+    fn group_after_host(&mut self, inside: &'a str, rest: &'a str) -> Option<&'a str> {
+        // In "[Candidate] -> [Leader]", the groups are the text.
+        if rest.trim_start().starts_with("->") {
+            return None;
+        }
+        if is_level(inside) || is_source(inside) {
+            return Some(rest);
+        }
+        let is_list_of_numbers = inside.contains(' ') && !inside.contains(char::is_alphabetic);
+        if !is_list_of_numbers && self.try_state(inside) { Some(rest) } else { None }
+    }
+}
+
+/// Whether a word labels the rest of the line, as `election:` or the function name `sendHeartbeat` does.
+fn is_label(word: &str, rest: &str) -> bool {
+    let has_colon = word.ends_with(':');
+    if rest.trim_start().starts_with(|sign: char| sign.is_ascii_digit()) {
+        // In "commit: 5", the number is a value.
+        return has_colon && word.starts_with(char::is_uppercase);
+    }
+    let is_camel_case = word.contains(char::is_lowercase) && word.chars().skip(1).any(char::is_uppercase);
+    has_colon || is_camel_case
+}
+
+/// Whether some words name a part of the program, such as `vote handler`.
+fn names_routine(words: &str) -> bool {
+    let last = words.rsplit(' ').next().unwrap_or(words);
+    is_among(last, TAG_ENDS) && words.chars().all(|sign| sign.is_alphabetic() || sign == ' ')
+}
+
+fn starts_with_named_host(text: &str) -> bool {
+    text.starts_with(char::is_alphabetic) && host(text).is_some()
+}
+
+/// Skips a counter such as `index=4` or `commit:2`. The id of a Raft group is not one.
+fn skip_counter(text: &str) -> Option<&str> {
+    let counter = numbered(text)?;
+    let (first, _) = word(text);
+    if first.contains([':', '=']) && !names_group(text) { Some(counter.rest) } else { None }
 }
 
 /// Whether a word is a topic such as `VOTE` or `LOG1`. The name of a Raft group, such as `G100`, is not.
@@ -220,14 +348,19 @@ pub(super) fn is_topic(word: &str) -> bool {
 
 /// Skips the default prefix of Python's logger, such as `INFO:root:`.
 fn python_logger(text: &str) -> Option<&str> {
-    let (level, name) = word(text).0.split_once(':')?;
-    let name = name.split_once(':').filter(|_| is_level(level))?.0;
-    // A logger may have its server's name.
-    Some(&text[level.len() + 1 + if host(name).is_some() { 0 } else { name.len() }..])
+    let (first, _) = word(text);
+    let (level, after_level) = first.split_once(':')?;
+    let (logger, _) = after_level.split_once(':')?;
+    if !is_level(level) {
+        return None;
+    }
+    let from_logger = &text[level.len() + 1..];
+    // A logger may have its server's name, which is left to be read.
+    if host(logger).is_some() { Some(from_logger) } else { Some(&from_logger[logger.len()..]) }
 }
 
 fn names_group(text: &str) -> bool {
-    numbered(text).is_some_and(|(name, ..)| is_among(name, "g gid group"))
+    numbered(text).is_some_and(|found| is_among(found.name, "g gid group"))
 }
 
 /// Splits a text into its first word and the rest.
@@ -237,80 +370,95 @@ fn word(text: &str) -> (&str, &str) {
 
 /// Splits a text that starts with a bracket into the inside of the brackets and the rest.
 fn group(text: &str) -> Option<(&str, &str)> {
-    let [open, close] = *[b"[]", b"()", b"{}", b"<>"].into_iter().find(|pair| text.as_bytes().first() == Some(&pair[0]))?;
+    let open = text.bytes().next()?;
+    let close = match open {
+        b'[' => b']',
+        b'(' => b')',
+        b'{' => b'}',
+        b'<' => b'>',
+        _ => return None,
+    };
     let mut depth = 0;
-    let end = text.bytes().take(TAG_MAX).position(|byte| {
-        depth += i32::from(byte == open) - i32::from(byte == close);
-        depth == 0
-    })?;
-    Some((&text[1..end], &text[end + 1..]))
+    for (at, byte) in text.bytes().take(TAG_MAX).enumerate() {
+        if byte == open {
+            depth += 1;
+        } else if byte == close {
+            depth -= 1;
+        }
+        if depth == 0 {
+            return Some((&text[1..at], &text[at + 1..]));
+        }
+    }
+    None
 }
 
-/// Parses an elapsed time such as `008258`, `825ms` or `0.825`. Returns microseconds, and whether the time was in ticks.
-fn elapsed(word: &str) -> Option<(u64, bool)> {
+/// Parses an elapsed time such as `008258`, `825ms` or `0.825`.
+fn elapsed(word: &str) -> Option<Elapsed> {
     let word = word.trim_end_matches(':');
     let number = word.trim_end_matches(char::is_alphabetic);
     let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
-    let unit = match &word[number.len()..] {
-        _ if whole.len() > 9 || fraction.len() > 9 => return None,
-        "" if fraction.is_empty() => (whole.len() >= 3).then_some(TICK_US)?,
+    if whole.len() > TIME_DIGITS_MAX || fraction.len() > TIME_DIGITS_MAX {
+        return None;
+    }
+    let unit_us = match &word[number.len()..] {
+        "" if fraction.is_empty() && whole.len() < TICK_DIGITS_MIN => return None,
+        "" if fraction.is_empty() => TICK_US,
         "" | "s" => 1_000_000,
         "ms" => 1_000,
         "us" | "µs" => 1,
         _ => return None,
     };
-    let part = if fraction.is_empty() { 0 } else { fraction.parse::<u64>().ok()? * unit / 10u64.pow(fraction.len() as u32) };
-    Some((whole.parse::<u64>().ok()? * unit + part, unit == TICK_US))
+    let mut us = whole.parse::<u64>().ok()? * unit_us;
+    if !fraction.is_empty() {
+        us += fraction.parse::<u64>().ok()? * unit_us / 10u64.pow(fraction.len() as u32);
+    }
+    Some(Elapsed { us, is_in_ticks: unit_us == TICK_US })
 }
 
 /// Parses a leading host such as `S1`, `Server [1]`, `node-1:` or `1`. Returns its letter and number, and the rest of the text.
-fn host(text: &str) -> Option<((char, u64), &str)> {
-    let (name, number, rest) = numbered(text.strip_prefix("rf.").unwrap_or(text))?;
-    // Two numbers around a colon are a time in an unknown form.
-    let is_bare = name.is_empty()
-        && text.starts_with(|sign: char| sign.is_ascii_digit())
-        && !word(text).0.trim_end_matches(':').contains(':');
-    let is_count = is_among(word(rest.trim_start()).0, "servers peers nodes votes entries");
-    let is_server =
-        (is_bare && !is_count) || is_among(name, SERVER_IN_PREFIX) || SERVER.iter().any(|each| each.eq_ignore_ascii_case(name));
-    let letter = if is_among(name, "c client") { 'C' } else { is_server.then_some('S')? };
-    Some(((letter, number), rest))
+fn host(text: &str) -> Option<(Host, &str)> {
+    let Numbered { name, number, rest } = numbered(text.strip_prefix("rf.").unwrap_or(text))?;
+    if is_among(name, "c client") {
+        return Some((('C', number), rest));
+    }
+    let is_server = is_bare_server(text, rest)
+        || is_among(name, SERVER_IN_PREFIX)
+        || SERVER.iter().any(|each| each.eq_ignore_ascii_case(name));
+    if is_server { Some((('S', number), rest)) } else { None }
 }
 
-/// Parses a leading name and number such as `Term 3`. Returns the name, the number and the rest of the text.
-fn numbered(text: &str) -> Option<(&str, u64, &str)> {
+/// Whether a text begins with a number that stands for a server without any name. `rest` follows the number.
+fn is_bare_server(text: &str, rest: &str) -> bool {
+    if !text.starts_with(|sign: char| sign.is_ascii_digit()) {
+        return false;
+    }
+    let (first, _) = word(text);
+    let (next, _) = word(rest.trim_start());
+    // Two numbers around a colon are a time in an unknown form.
+    let is_time = first.trim_end_matches(':').contains(':');
+    let is_count = is_among(next, "servers peers nodes votes entries");
+    !is_time && !is_count
+}
+
+/// Parses a leading name and number such as `Term 3`. The number must end its word, so `3rd` and `1.5` do not count.
+fn numbered(text: &str) -> Option<Numbered<'_>> {
     let after_name = text.trim_start_matches(char::is_alphabetic);
+    let name = &text[..text.len() - after_name.len()];
     let digits = after_name.trim_start_matches([' ', '-', '_', '#', '=', ':', '[', '(', '{', '<']);
     let rest = digits.trim_start_matches(|letter: char| letter.is_ascii_digit());
     let number = digits[..digits.len() - rest.len()].parse().ok()?;
-    let term_follows =
-        rest.trim_start_matches(['-', '_', '/']).starts_with(['T', 't']) && after_name != text && !rest.starts_with("th");
-    // Chinese puts no space after a name.
-    let chinese_follows = after_name != text && rest.starts_with(|next| next >= '\u{3000}');
-    let ends = rest.is_empty()
-        || term_follows
-        || chinese_follows
-        || rest.starts_with("->")
-        || rest.starts_with(|next| " \t:,|@<>[](){}".contains(next));
-    ends.then(|| (&text[..text.len() - after_name.len()], number, rest.trim_start_matches([']', '}', ')', '>'])))
+    let is_delimited = rest.is_empty() || rest.starts_with("->") || rest.starts_with(|next| " \t:,|@<>[](){}".contains(next));
+    let ends_word = is_delimited || (!name.is_empty() && may_adjoin_name(rest));
+    if !ends_word {
+        return None;
+    }
+    Some(Numbered { name, number, rest: rest.trim_start_matches([']', '}', ')', '>']) })
 }
 
-/// The name of the test that this line of `go test` begins.
-pub(super) fn heading(line: &str) -> Option<&str> {
-    let line = line.trim();
-    let titled = line.starts_with("Test (") || line.starts_with("Test: ");
-    line.strip_prefix("=== RUN").or(titled.then_some(line)).map(|name| name.trim_matches([' ', '\t', '.']))
-}
-
-/// Whether this line of `go test` reports a result.
-pub(super) fn is_result(line: &str) -> bool {
-    ["... Passed", "--- PASS", "--- FAIL", "PASS", "FAIL", "ok "].iter().any(|start| line.trim_start().starts_with(start))
-}
-
-pub(super) fn without_colors(line: &str) -> Cow<'_, str> {
-    let Some((first, rest)) = line.split_once("\u{1b}[") else { return line.into() };
-    let parts = rest.split("\u{1b}[").map(|part| {
-        part.trim_start_matches(|letter: char| letter.is_ascii_digit() || letter == ';').strip_prefix('m').unwrap_or(part)
-    });
-    [first].into_iter().chain(parts).collect()
+/// Whether a text may follow a name without a space: a term, as in `S1T2`, or Chinese, which has no spaces.
+fn may_adjoin_name(text: &str) -> bool {
+    const FIRST_CJK: char = '\u{3000}';
+    let is_ordinal = text.starts_with("th");
+    let is_term = !is_ordinal && text.trim_start_matches(['-', '_', '/']).starts_with(['T', 't']);
+    is_term || text.starts_with(|next| next >= FIRST_CJK)
 }

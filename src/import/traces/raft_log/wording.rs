@@ -38,7 +38,8 @@ impl Wording {
             .map_err(|error| Finding::error(error.problem.code(), &[("what", &error.what)]).at(0, error.column))?;
         let groups = if meaning == Meaning::Leader { "term, server" } else { "candidate, for, term, server" };
         if let Some(name) = program.names().iter().find(|name| !groups.split(", ").any(|group| group == *name)) {
-            let column = pattern.split(&format!("(?<{name}>")).next().map_or(0, |before| before.chars().count()) as u32 + 1;
+            let start = pattern.find(&format!("(?<{name}>")).unwrap_or(pattern.len());
+            let column = pattern[..start].chars().count() as u32 + 1;
             return Err(Finding::error("raft-group", &[("group", name), ("groups", groups)]).at(0, column));
         }
         let wording = Wording { meaning, program };
@@ -58,19 +59,27 @@ impl Wording {
         self.groups(trace.message(event)).or_else(|| self.groups(trace.line(event)))
     }
 
+    /// The texts of the named groups that take part in the first match; `None` if there is no match.
     fn groups<'a>(&self, text: &'a str) -> Option<BTreeMap<&str, &'a str>> {
         let Outcome::Found(found) = Search::new(&self.program, 0, text.len()).next(&self.program, text, u64::MAX) else {
             return None;
         };
         let names = self.program.names().iter().enumerate();
-        Some(names.filter_map(|(n, name)| found.group(n).map(|(start, end)| (name.as_str(), text[start..end].trim()))).collect())
+        let groups = names.filter_map(|(n, name)| {
+            let (start, end) = found.group(n)?;
+            Some((name.as_str(), text[start..end].trim()))
+        });
+        Some(groups.collect())
     }
 
     /// Whether the host is a word of the pattern. Then the line names no server, and its first word was taken for one.
     fn needs_host(&self, trace: &Trace, event: &Event) -> bool {
         let host = trace.host(event);
-        let renamed = || trace.line(event).replacen(host, "x", 1);
-        host.chars().all(char::is_alphabetic) && self.groups(trace.message(event)).is_none() && self.groups(&renamed()).is_none()
+        if !host.chars().all(char::is_alphabetic) || self.groups(trace.message(event)).is_some() {
+            return false;
+        }
+        let with_other_host = trace.line(event).replacen(host, "x", 1);
+        self.groups(&with_other_host).is_none()
     }
 
     /// The fields that the pattern gives an event. An empty value hides what the known phrases made of the line.
@@ -80,41 +89,78 @@ impl Wording {
             let maybe = if self.meaning == Meaning::Leader { MAYBE_LEADER } else { MAYBE_VOTE };
             return Some(vec![(maybe, unclear::UNNAMED.to_owned())]);
         }
-        let group = |name: &str| groups.get(name).map(|value| (*value).to_owned());
         let mut fields = vec![(MAYBE_LEADER, String::new()), (MAYBE_VOTE, String::new())];
-        fields
-            .extend(group("term").map(|term| (TERM, term.trim_start_matches(|letter: char| letter.is_alphabetic()).to_owned())));
-        fields.extend(group("server").map(|server| (SUBJECT, server)));
-        let voter = groups.get("server").copied().unwrap_or(trace.host(event));
-        let candidate = || group("candidate").or_else(|| group("for")).or_else(|| other_server(trace, event, voter));
-        fields.push(match self.meaning {
-            Meaning::Leader => (ROLE, "leader".to_owned()),
-            Meaning::Vote => (VOTE, candidate().unwrap_or_else(|| unclear::UNNAMED.to_owned())),
-        });
+        if let Some(term) = groups.get("term") {
+            fields.push((TERM, term.trim_start_matches(char::is_alphabetic).to_owned()));
+        }
+        if let Some(&server) = groups.get("server") {
+            fields.push((SUBJECT, server.to_owned()));
+        }
+        match self.meaning {
+            Meaning::Leader => fields.push((ROLE, "leader".to_owned())),
+            Meaning::Vote => fields.push((VOTE, candidate(trace, event, &groups))),
+        }
         Some(fields)
     }
 }
 
-/// The one server other than the voter that an event's text names.
-fn other_server(trace: &Trace, event: &Event, voter: &str) -> Option<String> {
+/// The server that a line votes for: the one that the pattern captures, or else the one other server that the text names.
+fn candidate(trace: &Trace, event: &Event, groups: &BTreeMap<&str, &str>) -> String {
+    if let Some(&captured) = groups.get("candidate").or(groups.get("for")) {
+        return captured.to_owned();
+    }
     let text = trace.message(event);
+    let voter = groups.get("server").copied().unwrap_or(trace.host(event));
+    let other = match number(voter) {
+        Some(voter) => other_numbered_server(text, voter),
+        None => other_named_host(trace, text, voter),
+    };
+    other.unwrap_or_else(|| unclear::UNNAMED.to_owned())
+}
+
+/// The number of the one server other than the voter that a text names.
+fn other_numbered_server(text: &str, voter: u64) -> Option<String> {
     let lower = lower_start(text);
     let english = in_english(&lower);
     let phrase = Phrase(tokens(&english));
-    let Some(voter) = number(voter) else {
-        let words = text.split([' ', ',', ';', '=', '"', '(', ')', '[', ']']).map(|word| word.trim_end_matches(['.', '!']));
-        let hosts = words.filter(|word| *word != voter && trace.hosts.iter().any(|host| host.name == *word));
-        return super::phrases::only(hosts).map(str::to_owned);
-    };
-    unclear::candidate(&phrase, voter).or_else(|| unclear::bare_number(&phrase)).map(|peer| peer.to_string())
+    let peer = unclear::candidate(&phrase, voter).or_else(|| unclear::bare_number(&phrase))?;
+    Some(peer.to_string())
+}
+
+/// The one host other than the voter whose name is a word of the text.
+fn other_named_host(trace: &Trace, text: &str, voter: &str) -> Option<String> {
+    let words = text.split([' ', ',', ';', '=', '"', '(', ')', '[', ']']).map(|word| word.trim_end_matches(['.', '!']));
+    let hosts = words.filter(|word| *word != voter && is_host(trace, word));
+    super::phrases::only(hosts).map(str::to_owned)
+}
+
+fn is_host(trace: &Trace, name: &str) -> bool {
+    trace.hosts.iter().any(|host| host.name == name)
 }
 
 /// The number in a name such as `S2`, `node-2` or `2`.
 fn number(name: &str) -> Option<u64> {
     let digits = name.trim_start_matches(|letter: char| letter.is_ascii_alphabetic());
     let word = name[..name.len() - digits.len()].to_ascii_lowercase();
-    let named = matches!(&*word, "" | "n") || SERVER.contains(&&*word);
-    digits.trim_start_matches([' ', '-', '_']).parse().ok().filter(|_| named && !name.starts_with('-'))
+    let is_server = matches!(&*word, "" | "n") || SERVER.contains(&&*word);
+    let is_negative = name.starts_with('-');
+    if !is_server || is_negative {
+        return None;
+    }
+    digits.trim_start_matches([' ', '-', '_']).parse().ok()
+}
+
+/// Adds the fields that the known phrases find in an event's text.
+fn add_known_phrases(trace: &Trace, event: &Event, fields: &mut Fields) {
+    let text = trace.message(event);
+    let server = number(trace.host(event)).unwrap_or(u64::MAX);
+    let term = field(trace, event, "term").and_then(|term| term.parse().ok());
+    fields.extend(Facts::of(server, "", term, text).fields);
+    // One host may run several servers of the crate `raft`, so a leader is known by its id.
+    let becomes_leader = fields.iter().any(|(name, value)| *name == ROLE && value == "leader");
+    if becomes_leader && let Some(id) = field(trace, event, "raft_id").or_else(|| slog::value(text, "raft_id")) {
+        fields.push((SUBJECT, id.to_owned()));
+    }
 }
 
 /// A trace with the fields that the checks use.
@@ -129,36 +175,50 @@ pub(crate) struct Reading<'a> {
 impl<'a> Reading<'a> {
     /// Applies the patterns. If a parser has read the trace, so that it has no Raft fields, applies the known phrases too.
     pub(crate) fn new(trace: &'a Trace, wordings: &[Wording]) -> Reading<'a> {
-        let plain = !has_facts(trace);
-        let fields = |event: &Event| {
-            let mut fields: Fields = wordings.iter().filter_map(|wording| wording.fields(trace, event)).flatten().collect();
-            if plain {
-                let (server, term) = (number(trace.host(event)), field(trace, event, "term").and_then(|term| term.parse().ok()));
-                fields.extend(Facts::of(server.unwrap_or(u64::MAX), "", term, trace.message(event)).fields);
-                // One host may run several servers of the crate `raft`.
-                let id = field(trace, event, "raft_id").or_else(|| slog::value(trace.message(event), "raft_id"));
-                let leads = fields.iter().any(|(name, value)| *name == ROLE && value == "leader");
-                fields.extend(id.filter(|_| leads).map(|id| (SUBJECT, id.to_owned())));
+        let lacks_facts = !has_facts(trace);
+        let mut added = BTreeMap::new();
+        for (n, event) in (0..).zip(&trace.events) {
+            let mut fields = Fields::new();
+            for wording in wordings {
+                fields.extend(wording.fields(trace, event).unwrap_or_default());
             }
-            fields
-        };
-        let added = (0..).zip(&trace.events).map(|(n, event)| (n, fields(event))).filter(|(_, fields)| !fields.is_empty());
-        let numbered = trace.hosts.iter().rev().filter_map(|host| Some((number(&host.name)?, host.name.as_str()))).collect();
-        Reading { trace, added: added.collect(), numbered }
+            if lacks_facts {
+                add_known_phrases(trace, event, &mut fields);
+            }
+            if !fields.is_empty() {
+                added.insert(n, fields);
+            }
+        }
+        let mut numbered = BTreeMap::new();
+        for host in &trace.hosts {
+            if let Some(number) = number(&host.name) {
+                numbered.entry(number).or_insert(host.name.as_str());
+            }
+        }
+        Reading { trace, added, numbered }
     }
 
+    /// A field of the `n`-th event. An added field hides the event's own, and an empty one counts as absent.
     pub(super) fn field(&self, n: u32, name: &str) -> Option<&str> {
-        let added = self.added.get(&n).and_then(|fields| fields.iter().find(|(field, _)| *field == name));
-        let value = added.map(|(_, value)| value.as_str()).or_else(|| field(self.trace, &self.trace.events[n as usize], name));
-        value.filter(|value| !value.is_empty())
+        let value = if let Some(added) = self.added.get(&n)
+            && let Some((_, value)) = added.iter().find(|(field, _)| *field == name)
+        {
+            value.as_str()
+        } else {
+            field(self.trace, &self.trace.events[n as usize], name)?
+        };
+        if value.is_empty() { None } else { Some(value) }
     }
 
     /// A field that names a server, spelled like that server's host. Lines call one server `2`, `S2` and `node-2`.
     pub(super) fn server(&self, n: u32, name: &str) -> Option<&str> {
         let value = self.field(n, name)?;
-        let Some(number) = number(value).filter(|_| !self.trace.hosts.iter().any(|host| host.name == value)) else {
+        let Some(number) = number(value) else { return Some(value) };
+        if is_host(self.trace, value) {
             return Some(value);
-        };
-        Some(self.numbered.get(&number).copied().unwrap_or(value.trim_start_matches(|letter: char| !letter.is_ascii_digit())))
+        }
+        // A server that logs nothing has no host, and goes by its digits.
+        let digits = value.trim_start_matches(|letter: char| !letter.is_ascii_digit());
+        Some(self.numbered.get(&number).copied().unwrap_or(digits))
     }
 }

@@ -25,48 +25,103 @@ impl Written {
     /// The unit that the key names.
     fn named_unit(&self) -> Option<Unit> {
         let key = plain(&self.key);
-        key.contains("nano").then_some(Unit::NS).or(key.ends_with("ms").then_some(Unit::MS))
+        if key.contains("nano") {
+            Some(Unit::NS)
+        } else if key.ends_with("ms") {
+            Some(Unit::MS)
+        } else {
+            None
+        }
     }
 
     /// The unit of a numeric moment. In a format of microseconds, a small number is a simulated time and not Unix seconds.
     fn unit(&self, usual: Unit) -> Unit {
-        self.named_unit().or(Unit::of_unix(&self.value).filter(|unit| (*unit, usual) != (Unit::S, Unit::US))).unwrap_or(usual)
+        if let Some(named) = self.named_unit() {
+            return named;
+        }
+        match Unit::of_unix(&self.value) {
+            Some(Unit::S) if usual == Unit::US => usual,
+            Some(unit) => unit,
+            None => usual,
+        }
     }
 
+    /// Reads a moment that is a number, a date, or a pair of seconds and nanoseconds. `usual` is the unit of the file's format.
     pub(super) fn moment_us(&self, usual: Unit) -> Option<u64> {
         self.unit(usual).read(&self.value).or_else(|| time::whole(&self.value)).or_else(|| seconds_and_nanos(&self.value))
     }
 
-    /// A bare number has the unit of a numeric start. Beside a date, its unit is known only for some exporters.
+    /// Reads a duration that is a number with a unit, a bare number, or a pair of seconds and nanoseconds.
     pub(super) fn duration_us(&self, start: Option<&Written>, usual: Unit) -> Option<u64> {
-        let implied = match start {
-            None => Some(usual),
-            // The collector's exporters for Elasticsearch and ClickHouse.
-            Some(start) if usual == Unit::NS && matches!(&*start.key, "@timestamp" | "Timestamp") => Some(Unit::NS),
-            Some(start) if Unit::NS.read(&start.value).is_some() => Some(start.unit(usual)),
-            // Jaeger's model, as Go's own JSON writes it.
-            Some(start) => (usual == Unit::US && start.key == "start_time").then_some(Unit::NS),
-        };
-        let with_unit = UNITS.iter().find_map(|(name, unit)| unit.read(self.value.strip_suffix(name)?));
-        let bare = || self.named_unit().or(implied)?.read(&self.value);
+        for (suffix, unit) in UNITS {
+            if let Some(number) = self.value.strip_suffix(suffix)
+                && let Some(us) = unit.read(number)
+            {
+                return Some(us);
+            }
+        }
+        if let Some(unit) = self.named_unit().or(implied_unit(start, usual))
+            && let Some(us) = unit.read(&self.value)
+        {
+            return Some(us);
+        }
         // A clock that is set back during a span makes its duration negative.
-        with_unit.or_else(bare).or_else(|| seconds_and_nanos(&self.value)).or(self.value.starts_with('-').then_some(0))
+        if self.value.starts_with('-') {
+            return Some(0);
+        }
+        seconds_and_nanos(&self.value)
     }
+}
+
+/// The unit of a duration that is a bare number: that of a numeric start. Beside a date, it is known only for some exporters.
+fn implied_unit(start: Option<&Written>, usual: Unit) -> Option<Unit> {
+    let Some(start) = start else { return Some(usual) };
+    // The collector's exporters for Elasticsearch and ClickHouse.
+    if usual == Unit::NS && matches!(&*start.key, "@timestamp" | "Timestamp") {
+        return Some(Unit::NS);
+    }
+    let is_numeric = Unit::NS.read(&start.value).is_some();
+    if is_numeric {
+        return Some(start.unit(usual));
+    }
+    // Jaeger's model, as Go's own JSON writes it.
+    if usual == Unit::US && start.key == "start_time" {
+        return Some(Unit::NS);
+    }
+    None
 }
 
 /// Reads protobuf's `{"seconds": 1, "nanos": 2}` or JavaScript's `[1, 2]` as microseconds.
 fn seconds_and_nanos(text: &str) -> Option<u64> {
-    let (json, mut parts) = (&mut Json::new(text), Vec::new());
-    if text.starts_with('{') {
-        parts.resize(2, "0".to_owned());
-        let mut keep = |key: &str, value| match ["sec", "nano"].iter().position(|start| key.starts_with(start)) {
-            Some(at) => parts[at] = value,
-            None => parts.push(value),
-        };
-        object(json, &mut |json, key| value(json).map(|value| keep(key, value))).ok()?;
-    } else {
-        array(json, &mut |json| value(json).map(|part| parts.push(part))).ok()?;
-    }
-    let [seconds, nanos] = &parts[..] else { return None };
-    Unit::S.read(seconds)?.checked_add(Unit::NS.read(nanos)?)
+    let [seconds, nanos] = if text.starts_with('{') { protobuf_pair(text)? } else { array_pair(text)? };
+    Unit::S.read(&seconds)?.checked_add(Unit::NS.read(&nanos)?)
+}
+
+/// The seconds and nanoseconds of an object that has no other member. Protobuf omits a member that is 0.
+fn protobuf_pair(text: &str) -> Option<[String; 2]> {
+    let mut seconds = "0".to_owned();
+    let mut nanos = "0".to_owned();
+    let mut has_others = false;
+    let read = object(&mut Json::new(text), &mut |json, key| {
+        let number = value(json)?;
+        if key.starts_with("sec") {
+            seconds = number;
+        } else if key.starts_with("nano") {
+            nanos = number;
+        } else {
+            has_others = true;
+        }
+        Ok(())
+    });
+    if read.is_err() || has_others { None } else { Some([seconds, nanos]) }
+}
+
+/// The elements of an array that has exactly two.
+fn array_pair(text: &str) -> Option<[String; 2]> {
+    let mut elements = Vec::new();
+    let read = array(&mut Json::new(text), &mut |json| {
+        elements.push(value(json)?);
+        Ok(())
+    });
+    if read.is_err() { None } else { elements.try_into().ok() }
 }

@@ -6,61 +6,117 @@ use super::{Ballot, Statement};
 /// The least number of digits of an id that etcd derived from a hash. Programs that embed the library often count from 1.
 const HASH_DIGITS: usize = 10;
 
+// The phrases that come before a peer's id. Older versions of the library write "vote" for "MsgVote".
+const SENDS_REQUEST: &[&str] = &["sent MsgVote request to ", "sent vote request to "];
+const GRANTS_VOTE: &[&str] = &["cast MsgVote for ", "] voted for "];
+const REJECTS_REQUEST: &[&str] = &["rejected MsgVote from ", "rejected vote from "];
+const IGNORES_REQUEST: &[&str] = &["ignored MsgVote from "];
+const RECEIVES_REPLY: &[&str] = &[
+    "received MsgVoteResp from ",
+    "received MsgVoteResp rejection from ",
+    "received vote from ",
+    "received vote rejection from ",
+];
+
 /// Whether a line is certainly from this library, and not from homework with the same wording.
 pub(super) fn recognizes(envelope: &Envelope, has_tests: bool) -> bool {
-    member(&envelope.message).is_some_and(|(id, text)| {
-        (id.len() >= HASH_DIGITS && text.contains("term"))
-            || (envelope.component == "raft" && !has_tests && text.contains(" at term "))
-    })
+    let Some((id, text)) = member(&envelope.message) else { return false };
+    if id.len() >= HASH_DIGITS {
+        return text.contains("term");
+    }
+    envelope.component == "raft" && !has_tests && text.contains(" at term ")
 }
 
+/// What a line states, whether the Raft library wrote it or the server around it.
 pub(super) fn read(envelope: &Envelope) -> Statement {
     let message = &envelope.message;
-    let Some((id, text)) = member(message).filter(|(id, _)| id.len() >= HASH_DIGITS || envelope.component == "raft") else {
-        let starts = message.starts_with("starting member ") || message.starts_with("restarting member ");
-        let server = after(message, "local-member-id").or_else(|| after(message, " member ").filter(|_| starts));
-        let cluster = if starts {
-            after(message, " in cluster ")
-        } else {
-            after(message, " cluster-id").or_else(|| after(message, "\"cluster-id"))
-        };
-        let [server, cluster] = [server, cluster].map(|id| id.filter(|id| is_id(id)).map(str::to_owned));
-        return Statement { server, cluster, ..Statement::default() };
-    };
-    let number = |key| after(text, key)?.parse().ok();
-    let mut statement = Statement { server: Some(id.to_owned()), ..Statement::default() };
-    let term = number(" at term ");
-    if message.starts_with("newRaft ") {
-        (statement.restarts, statement.term) = (true, number(" term: "));
-    } else if let Some(role) = ["follower", "candidate", "leader"].into_iter().find(|role| after(text, "became ") == Some(role)) {
-        (statement.role, statement.term, statement.restarts) = (Some(role), term, term == Some(0));
-        statement.vote = (role == "candidate").then(|| id.to_owned());
-    } else if let Some(leader) = after(text, "elected leader ").or_else(|| after(text.strip_prefix("changed leader ")?, " to ")) {
-        (statement.leader, statement.term) = (Some(leader.to_owned()), term);
-    } else if let Some(candidate) = peer(text, &["cast MsgVote for ", "] voted for "]) {
-        (statement.vote, statement.term) = (Some(candidate.to_owned()), term);
+    match member(message) {
+        Some((id, text)) if id.len() >= HASH_DIGITS || envelope.component == "raft" => library_statement(message, id, text),
+        _ => server_statement(message),
     }
-    (statement.received, statement.sent) = ballots(text, term);
+}
+
+/// The member and the cluster that a line of the etcd server names. Such a line says nothing about elections.
+fn server_statement(message: &str) -> Statement {
+    let local_member = after(message, "local-member-id");
+    if message.starts_with("starting member ") || message.starts_with("restarting member ") {
+        let server = valid_id(local_member.or(after(message, " member ")));
+        let cluster = valid_id(after(message, " in cluster "));
+        return Statement { server, cluster, ..Statement::default() };
+    }
+    let cluster = after(message, " cluster-id").or_else(|| after(message, "\"cluster-id"));
+    Statement { server: valid_id(local_member), cluster: valid_id(cluster), ..Statement::default() }
+}
+
+/// The restart, role, leader or vote that the library reports for the member `id`. `text` is the message after that id.
+fn library_statement(message: &str, id: &str, text: &str) -> Statement {
+    let mut statement = Statement { server: Some(id.to_owned()), ..Statement::default() };
+    let term = number_after(text, " at term ");
+    if message.starts_with("newRaft ") {
+        statement.restarts = true;
+        statement.term = number_after(text, " term: ");
+    } else if let Some(role) = new_role(text) {
+        statement.role = Some(role);
+        statement.term = term;
+        statement.restarts = term == Some(0);
+        if role == "candidate" {
+            statement.vote = Some(id.to_owned());
+        }
+    } else if let Some(leader) = new_leader(text) {
+        statement.leader = Some(leader.to_owned());
+        statement.term = term;
+    } else if let Some(candidate) = peer(text, GRANTS_VOTE) {
+        statement.vote = Some(candidate.to_owned());
+        statement.term = term;
+    }
+    add_ballots(&mut statement, text, term);
     statement
 }
 
-/// The vote request or reply that a line receives, and the one that it sends. Pre-votes repeat within a term and are left out.
-fn ballots(text: &str, term: Option<u64>) -> (Option<Ballot>, Option<Ballot>) {
-    let ballot = |keys: &[&str], reply| Some(Ballot { peer: peer(text, keys)?.to_owned(), term: term?, reply });
-    let answers = ["cast MsgVote for ", "] voted for ", "rejected MsgVote from ", "rejected vote from "];
-    let replies = [
-        "received MsgVoteResp from ",
-        "received MsgVoteResp rejection from ",
-        "received vote from ",
-        "received vote rejection from ",
-    ];
-    let raises_term = || {
-        let (peer, term) = text.split_once("received a MsgVote message with higher term from ")?.1.split_once(' ')?;
-        Some(Ballot { peer: peer.to_owned(), term: after(term, "term: ")?.parse().ok()?, reply: false })
+fn new_role(text: &str) -> Option<&'static str> {
+    let named = after(text, "became ")?;
+    ["follower", "candidate", "leader"].into_iter().find(|role| *role == named)
+}
+
+fn new_leader(text: &str) -> Option<&str> {
+    if let Some(leader) = after(text, "elected leader ") {
+        return Some(leader);
+    }
+    let change = text.strip_prefix("changed leader ")?;
+    after(change, " to ")
+}
+
+/// Adds the vote request or reply that a line receives, and the one that it sends. Pre-votes repeat within a term and are left out.
+fn add_ballots(statement: &mut Statement, text: &str, term: Option<u64>) {
+    let Some(term) = term else {
+        statement.received = request_with_higher_term(text);
+        return;
     };
-    let request = ballot(&answers, false).or_else(|| ballot(&["ignored MsgVote from "], false)).or_else(raises_term);
-    let sent = ballot(&["sent MsgVote request to ", "sent vote request to "], false).or_else(|| ballot(&answers, true));
-    (request.or_else(|| ballot(&replies, true)), sent)
+    // A line that grants or rejects a vote both receives the request and sends the reply.
+    let replies_to = peer(text, GRANTS_VOTE).or_else(|| peer(text, REJECTS_REQUEST));
+    if let Some(candidate) = replies_to.or_else(|| peer(text, IGNORES_REQUEST)) {
+        statement.received = Some(Ballot { peer: candidate.to_owned(), term, reply: false });
+    } else if let Some(request) = request_with_higher_term(text) {
+        statement.received = Some(request);
+    } else if let Some(voter) = peer(text, RECEIVES_REPLY) {
+        statement.received = Some(Ballot { peer: voter.to_owned(), term, reply: true });
+    }
+    if let Some(voter) = peer(text, SENDS_REQUEST) {
+        statement.sent = Some(Ballot { peer: voter.to_owned(), term, reply: false });
+    } else if let Some(candidate) = replies_to {
+        statement.sent = Some(Ballot { peer: candidate.to_owned(), term, reply: true });
+    }
+}
+
+/// The vote request that raises a member's term. Its term follows the sender's id.
+fn request_with_higher_term(text: &str) -> Option<Ballot> {
+    let (_, sender) = text.split_once("received a MsgVote message with higher term from ")?;
+    let (candidate, rest) = sender.split_once(' ')?;
+    Some(Ballot { peer: candidate.to_owned(), term: number_after(rest, "term: ")?, reply: false })
+}
+
+fn number_after(text: &str, key: &str) -> Option<u64> {
+    after(text, key)?.parse().ok()
 }
 
 fn peer<'a>(text: &'a str, keys: &[&str]) -> Option<&'a str> {
@@ -69,10 +125,15 @@ fn peer<'a>(text: &'a str, keys: &[&str]) -> Option<&'a str> {
 
 /// Splits a message into the id of the member that logs it and the rest.
 fn member(message: &str) -> Option<(&str, &str)> {
-    let (id, text) = split(["raft.node: ", "newRaft "].iter().find_map(|start| message.strip_prefix(start)).unwrap_or(message));
-    // "added" and "failed" start with hexadecimal digits, and a few words have no others.
-    (is_id(id) && (id.len() <= 2 || id.len() >= HASH_DIGITS || id.contains(|sign: char| sign.is_ascii_digit())))
-        .then_some((id, text))
+    let from_id = message.strip_prefix("raft.node: ").or(message.strip_prefix("newRaft ")).unwrap_or(message);
+    let (id, text) = split(from_id);
+    // A few words, such as "added", consist of hexadecimal digits.
+    let may_be_word = (3..HASH_DIGITS).contains(&id.len()) && !id.contains(|sign: char| sign.is_ascii_digit());
+    if is_id(id) && !may_be_word { Some((id, text)) } else { None }
+}
+
+fn valid_id(word: Option<&str>) -> Option<String> {
+    word.filter(|word| is_id(word)).map(str::to_owned)
 }
 
 fn is_id(word: &str) -> bool {

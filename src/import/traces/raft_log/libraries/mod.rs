@@ -10,7 +10,7 @@ mod raft_rs;
 mod servers;
 pub(super) mod slog;
 
-use super::prefix::{heading, without_colors};
+use super::test_output::{heading, without_colors};
 use super::{LEADER, LIBRARY, RESTART, ROLE, TERM, VOTE, VOTER, unread};
 use crate::base::sorted;
 use crate::import::finding::Finding;

@@ -13,29 +13,60 @@ const LOCAL: [&str; 5] = ["127.", "localhost", "0.0.0.0", "[::", ":"];
 /// Returns the lines of elections that are in doubt because their server is not known.
 pub(super) fn attribute(records: &mut [Record], streams: &[Stream]) -> Vec<u32> {
     let owners = owners(records, streams);
-    let mut candidacies: BTreeMap<u32, BTreeMap<String, Candidacy>> = BTreeMap::new();
+    let mut candidates_by_stream: BTreeMap<u32, Candidates> = BTreeMap::new();
     for record in records.iter_mut() {
-        let (candidates, statement) = (candidacies.entry(record.stream).or_default(), &mut record.statement);
         if let Some(owner) = &owners[record.stream as usize] {
-            statement.server = Some(owner.clone());
+            record.statement.server = Some(owner.clone());
         }
-        let is_outcome = statement.role == Some("leader") || statement.voter.is_some();
-        if is_outcome && statement.server.is_none() && candidates.len() <= CANDIDATES_MAX {
-            let mut fitting = candidates.iter().filter(|(_, each)| statement.term.is_none_or(|term| each.term == Some(term)));
-            statement.server = fitting.next().filter(|_| fitting.next().is_none()).map(|(name, _)| name.clone());
-        }
-        let Some(server) = &statement.server else { continue };
-        if is_outcome {
-            statement.term = statement.term.or_else(|| candidates.get(server)?.term_at(record.at_us));
-        }
-        if statement.role == Some("candidate") || (statement.wins && statement.term.is_some()) {
-            candidates.insert(server.clone(), Candidacy { term: statement.term, since_us: record.at_us });
-        } else if statement.role.is_some() && !statement.wins {
-            candidates.remove(server);
-        }
+        let candidates = candidates_by_stream.entry(record.stream).or_default();
+        candidates.complete(&mut record.statement, record.at_us);
+        candidates.update(&record.statement, record.at_us);
     }
     assign_clusters(records);
     doubts(records)
+}
+
+/// The servers of one stream that are running an election, by name.
+#[derive(Default)]
+struct Candidates(BTreeMap<String, Candidacy>);
+
+impl Candidates {
+    /// Fills in the server and the term that a line about a victory or a received vote omits. Only a candidate logs such a line.
+    fn complete(&self, statement: &mut Statement, at_us: Option<u64>) {
+        let is_outcome = statement.role == Some("leader") || statement.voter.is_some();
+        if !is_outcome {
+            return;
+        }
+        if statement.server.is_none() {
+            statement.server = self.only_one_in(statement.term).cloned();
+        }
+        if statement.term.is_none()
+            && let Some(server) = &statement.server
+            && let Some(candidacy) = self.0.get(server)
+        {
+            statement.term = candidacy.term_at(at_us);
+        }
+    }
+
+    /// The candidate of this term, or of any term if it is unknown; `None` unless there is exactly one.
+    fn only_one_in(&self, term: Option<u64>) -> Option<&String> {
+        if self.0.len() > CANDIDATES_MAX {
+            return None;
+        }
+        let mut fitting = self.0.iter().filter(|(_, candidacy)| term.is_none() || candidacy.term == term);
+        let (name, _) = fitting.next()?;
+        if fitting.next().is_none() { Some(name) } else { None }
+    }
+
+    /// Begins or ends the candidacy of a line's server. A winner stays listed, so that the line with its new role gets the term.
+    fn update(&mut self, statement: &Statement, at_us: Option<u64>) {
+        let Some(server) = &statement.server else { return };
+        if statement.role == Some("candidate") || (statement.wins && statement.term.is_some()) {
+            self.0.insert(server.clone(), Candidacy { term: statement.term, since_us: at_us });
+        } else if statement.role.is_some() && !statement.wins {
+            self.0.remove(server);
+        }
+    }
 }
 
 /// Gives all records of a server the first cluster that it names, or none if the log has only one cluster.
@@ -46,7 +77,8 @@ fn assign_clusters(records: &mut [Record]) {
             clusters.entry(server.clone()).or_insert(cluster);
         }
     }
-    if clusters.values().min() != clusters.values().max() {
+    let has_several = clusters.values().min() != clusters.values().max();
+    if has_several {
         for Record { statement, .. } in records {
             statement.cluster = statement.server.as_ref().and_then(|server| clusters.get(server)).cloned();
         }
@@ -59,39 +91,71 @@ fn owners(records: &[Record], streams: &[Stream]) -> Vec<Option<String>> {
     for record in records {
         named[record.stream as usize].extend(record.statement.server.as_deref());
     }
-    let mut uses: BTreeMap<&str, u32> = BTreeMap::new();
-    named.iter().flatten().for_each(|name| *uses.entry(name).or_default() += 1);
-    let is_shared = |name: &str| uses[name] > 1 && LOCAL.iter().any(|start| name.starts_with(start));
-    let speaking: BTreeSet<u32> =
-        records.iter().filter(|record| record.statement.has_facts()).map(|record| record.stream).collect();
-    let shares_file = |n: usize| {
-        [n.wrapping_sub(1), n + 1].iter().any(|other| streams.get(*other).is_some_and(|other| other.file == streams[n].file))
-    };
-    let owner = |(n, names): (usize, &BTreeSet<&str>)| match names.first() {
-        _ if names.len() > 1 => None,
-        Some(name) if !is_shared(name) => Some((*name).to_owned()),
-        None if shares_file(n) && !speaking.contains(&(n as u32)) => None,
-        _ => Some(streams[n].name.clone()),
-    };
-    named.iter().enumerate().map(owner).collect()
+    let mut streams_per_name: BTreeMap<&str, u32> = BTreeMap::new();
+    for name in named.iter().flatten() {
+        *streams_per_name.entry(name).or_default() += 1;
+    }
+    let mut has_facts = vec![false; streams.len()];
+    for record in records {
+        has_facts[record.stream as usize] |= record.statement.has_facts();
+    }
+    let mut owners = Vec::new();
+    for (n, names) in named.iter().enumerate() {
+        let owner = match names.first().copied() {
+            Some(_) if names.len() > 1 => None,
+            // Servers on different machines may all have the same local address.
+            Some(name) if streams_per_name[name] > 1 && is_local(name) => Some(streams[n].name.as_str()),
+            Some(name) => Some(name),
+            None if shares_file(streams, n) && !has_facts[n] => None,
+            None => Some(streams[n].name.as_str()),
+        };
+        owners.push(owner.map(str::to_owned));
+    }
+    owners
+}
+
+fn is_local(address: &str) -> bool {
+    LOCAL.iter().any(|start| address.starts_with(start))
+}
+
+/// Whether the file of the `n`-th stream has another stream. The streams of one file are adjacent.
+fn shares_file(streams: &[Stream], n: usize) -> bool {
+    let file = streams[n].file;
+    let with_previous = n > 0 && streams[n - 1].file == file;
+    with_previous || streams.get(n + 1).is_some_and(|next| next.file == file)
 }
 
 /// The lines that could hide a second leader or vote: a victory or a voter's vote recurs in a term, and the lines do not show
 /// whether different servers logged it. Or a victory has no server, and no server becomes leader in its term.
 fn doubts(records: &[Record]) -> Vec<u32> {
-    let leads = |record: &&Record| record.statement.role == Some("leader") && record.statement.server.is_some();
-    let led: BTreeSet<_> = records.iter().filter(leads).map(|record| record.statement.term).collect();
-    let mut seen: BTreeMap<(u64, Option<&str>), &Record> = BTreeMap::new();
+    let statements = records.iter().map(|record| &record.statement);
+    let known_leaders = statements.filter(|statement| statement.role == Some("leader") && statement.server.is_some());
+    let terms_with_leader: BTreeSet<_> = known_leaders.map(|statement| statement.term).collect();
+    let mut latest_by_term_and_voter: BTreeMap<(u64, Option<&str>), &Record> = BTreeMap::new();
     let mut lines = Vec::new();
     for record in records {
-        let Statement { server, role, wins, term, voter, .. } = &record.statement;
-        let unclaimed = server.is_none() && *role == Some("leader") && !(*wins && led.contains(term));
-        let earlier = term.filter(|_| *wins || voter.is_some()).and_then(|term| seen.insert((term, voter.as_deref()), record));
-        let recurs = earlier.is_some_and(|Record { statement, at_us, .. }| {
-            // A line with the same server and time is a copy.
-            server.is_none() || statement.server.is_none() || (*wins && statement.server == *server && *at_us != record.at_us)
-        });
-        lines.extend((unclaimed || recurs).then_some(record.line));
+        let statement = &record.statement;
+        let is_anonymous_leader = statement.server.is_none() && statement.role == Some("leader");
+        let is_claimed = statement.wins && terms_with_leader.contains(&statement.term);
+        let mut is_in_doubt = is_anonymous_leader && !is_claimed;
+        if let Some(term) = statement.term
+            && (statement.wins || statement.voter.is_some())
+        {
+            let earlier = latest_by_term_and_voter.insert((term, statement.voter.as_deref()), record);
+            is_in_doubt |= earlier.is_some_and(|earlier| may_hide_second_server(earlier, record));
+        }
+        if is_in_doubt {
+            lines.push(record.line);
+        }
     }
     lines
+}
+
+/// Whether two lines with the same victory or vote may come from different servers without showing it.
+fn may_hide_second_server(earlier: &Record, later: &Record) -> bool {
+    if earlier.statement.server.is_none() || later.statement.server.is_none() {
+        return true;
+    }
+    // No server wins a term twice, but a line with the same server and time is a copy.
+    later.statement.wins && earlier.statement.server == later.statement.server && earlier.at_us != later.at_us
 }
