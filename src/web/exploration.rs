@@ -11,6 +11,7 @@ use super::panic;
 use super::promises::sliced;
 use crate::lab::explore::{Dispatcher, Runner};
 use crate::search::{Coordinator, Finding, Query};
+use crate::timeline::Graft;
 use crate::view::problem::Problem;
 use crate::view::sentences::finding_rows;
 use crate::words::Lang;
@@ -22,6 +23,13 @@ use wasm_bindgen::prelude::wasm_bindgen;
 
 /// The content of a handle, which its promises share; `None` once it is freed.
 type Shared<T> = Rc<RefCell<Option<T>>>;
+
+/// A search that a promise works on, on this thread.
+struct LocalSearch {
+    runner: Runner,
+    /// The caller's `AbortSignal`, if any.
+    signal: JsValue,
+}
 
 /// A search of the explorer, from `Lab.explore`. `run` carries it out on this thread. To use workers, give each a `Searcher` for
 /// the `query`, pass it the bytes from `nextTask`, and return its results to `report`. The finding is the same either way.
@@ -41,19 +49,15 @@ impl Exploration {
     /// Searches on this thread, in slices, until the search ends. After the error `aborted`, another call goes on.
     #[wasm_bindgen(unchecked_return_type = "Promise<Result<Explored>>")]
     pub fn run(&self, #[wasm_bindgen(unchecked_optional_param_type = "JobOptions")] options: JsValue) -> Promise {
-        let (dispatcher, read) = (Rc::clone(&self.dispatcher), self.read);
-        let begun = read.signal(&options).and_then(|signal| {
-            self.with(|dispatcher| {
-                dispatcher.recall();
-                Ok((Runner::new(&dispatcher.query).ok_or_else(|| foreign(read, "query"))?, signal))
-            })
-        });
-        sliced(begun, move |(runner, signal), spent| {
-            if aborted(signal) {
+        let dispatcher = Rc::clone(&self.dispatcher);
+        let read = self.read;
+        sliced(self.begin_locally(&options), move |search, spent| {
+            if aborted(&search.signal) {
                 return Err(read.problem("aborted", "", &[]));
             }
             borrow(&dispatcher, read, |dispatcher| {
-                Ok(dispatcher.work_with(runner, spent).then(|| row(&dispatcher.explorer.progress())))
+                let has_ended = dispatcher.work_with(&mut search.runner, spent);
+                if has_ended { Ok(Some(row(&dispatcher.explorer.progress()))) } else { Ok(None) }
             })
         })
     }
@@ -67,45 +71,26 @@ impl Exploration {
     /// The shrunk finding as numbered sentences. By default they are in the language that the lab had at the start.
     #[wasm_bindgen(unchecked_return_type = "Result<Counterexample>")]
     pub fn finding(&self, #[wasm_bindgen(unchecked_optional_param_type = "Lang")] lang: JsValue) -> JsValue {
-        answer(self.found().and_then(|finding| {
-            let lang = if is_absent(&lang) { self.read.lang } else { self.read.lang(&lang, "lang")? };
-            Ok(row(&finding_rows(&finding, lang)))
-        }))
+        answer(self.finding_in(&lang))
     }
 
     /// Whether there is a finding that `branch` can add to the lab. If its size, rules or settings differ, only `open` shows it.
     #[wasm_bindgen(js_name = isBranch)]
     pub fn is_branch(&self) -> bool {
-        self.found()
-            .and_then(|finding| with(&self.lab, |opened, _| Ok(opened.playback.is_branch(&finding.plan))))
-            .unwrap_or(false)
+        let Ok(finding) = self.found() else { return false };
+        with(&self.lab, |opened, _| Ok(opened.playback.is_branch(&finding.plan))).unwrap_or(false)
     }
 
     /// Adds the finding to the lab as a branch, unless the current branch leads to it. The cursor does not move.
     #[wasm_bindgen(unchecked_return_type = "Promise<Result<Grafted>>")]
     pub fn branch(&self) -> Promise {
-        let begun = self.found().and_then(|Finding { plan, property, position, moment, .. }| {
-            with(&self.lab, |opened, read| {
-                if !opened.playback.is_branch(&plan) {
-                    return Err(read.problem("other-run", "", &[]));
-                }
-                let graft = opened.playback.graft_finding(&plan.interventions, moment.at_us, property.as_deref());
-                Ok((graft.map_err(|error| opened.problem(&error))?, position))
-            })
-        });
-        grafting(&self.lab, begun)
+        grafting(&self.lab, self.begin_graft())
     }
 
     /// Opens the finding in a lab of its own, at its last event. That lab has its `link`, `plan` and `scenarioFile`.
     #[wasm_bindgen(unchecked_return_type = "Result<Lab>")]
     pub fn open(&self) -> JsValue {
-        answer(self.found().and_then(|finding| {
-            let lesson = lesson_for(self.read, self.scenario.as_deref(), self.own.as_deref())?;
-            let mut opened = OpenLab::open(self.read.lang, finding.plan, lesson, self.own.clone())?;
-            opened.playback.seek_event(finding.position);
-            opened.playback.work(&mut |_| false);
-            Ok(Lab::from(opened).into())
-        }))
+        answer(self.open_finding().map(JsValue::from))
     }
 
     /// The bytes from which a worker opens its `Searcher`.
@@ -117,18 +102,16 @@ impl Exploration {
     /// The next task for any worker; null if the search has ended or waits for a report.
     #[wasm_bindgen(js_name = nextTask, unchecked_return_type = "Uint8Array | null")]
     pub fn next_task(&self) -> JsValue {
-        self.with(|dispatcher| Ok(dispatcher.next_task())).ok().flatten().map_or(JsValue::NULL, |task| bytes(&task))
+        match self.with(|dispatcher| Ok(dispatcher.next_task())) {
+            Ok(Some(task)) => bytes(&task),
+            Ok(None) | Err(_) => JsValue::NULL,
+        }
     }
 
     /// Takes the result of `Searcher.run`. The value says whether the search has ended.
     #[wasm_bindgen(unchecked_return_type = "Result<boolean>")]
     pub fn report(&self, #[wasm_bindgen(unchecked_param_type = "Uint8Array")] report: JsValue) -> JsValue {
-        answer(chunk(self.read, &report).and_then(|report| {
-            self.with(|dispatcher| match dispatcher.report(&report) {
-                true => Ok(dispatcher.explorer.is_over().into()),
-                false => Err(foreign(self.read, "report")),
-            })
-        }))
+        answer(self.accept_report(&report).map(JsValue::from))
     }
 
     /// Makes `nextTask` repeat the tasks that have no report yet. Call it after ending workers.
@@ -154,8 +137,8 @@ impl Exploration {
         Ok(Exploration {
             dispatcher: Rc::new(RefCell::new(Some(dispatcher))),
             lab: Rc::clone(&lab.opened),
-            scenario: opened.built_in_id().filter(|_| keeps_lesson).map(str::to_owned),
-            own: opened.own.clone().filter(|_| keeps_lesson),
+            scenario: if keeps_lesson { opened.built_in_id().map(str::to_owned) } else { None },
+            own: if keeps_lesson { opened.own.clone() } else { None },
             read,
         })
     }
@@ -164,10 +147,64 @@ impl Exploration {
         borrow(&self.dispatcher, self.read, work)
     }
 
+    /// The finding of a search that has ended.
     fn found(&self) -> Fallible<Finding> {
-        self.with(|Dispatcher { explorer, .. }| {
-            let finding = explorer.finding().filter(|_| explorer.is_over());
-            finding.cloned().ok_or_else(|| self.read.problem("no-finding", "", &[]))
+        self.with(|dispatcher| match dispatcher.explorer.finding() {
+            Some(finding) if dispatcher.explorer.is_over() => Ok(finding.clone()),
+            _ => Err(self.read.problem("no-finding", "", &[])),
+        })
+    }
+
+    /// Prepares a search on this thread, which also takes over the tasks that have no report yet.
+    fn begin_locally(&self, options: &JsValue) -> Fallible<LocalSearch> {
+        let signal = self.read.signal(options)?;
+        self.with(|dispatcher| {
+            dispatcher.recall();
+            let Some(runner) = Runner::new(&dispatcher.query) else { return Err(foreign(self.read, "query")) };
+            Ok(LocalSearch { runner, signal })
+        })
+    }
+
+    /// The finding's sentences in the caller's language, or else in that of the lab at the start.
+    fn finding_in(&self, lang: &JsValue) -> Fallible<JsValue> {
+        let finding = self.found()?;
+        let lang = if is_absent(lang) { self.read.lang } else { self.read.lang(lang, "lang")? };
+        Ok(row(&finding_rows(&finding, lang)))
+    }
+
+    /// Begins to add the finding to the lab as a branch. Returns the remaining work, if any, and the finding's position.
+    fn begin_graft(&self) -> Fallible<(Option<Graft>, u64)> {
+        let Finding { plan, property, position, moment, .. } = self.found()?;
+        with(&self.lab, |opened, read| {
+            if !opened.playback.is_branch(&plan) {
+                return Err(read.problem("other-run", "", &[]));
+            }
+            match opened.playback.graft_finding(&plan.interventions, moment.at_us, property.as_deref()) {
+                Ok(graft) => Ok((graft, position)),
+                Err(error) => Err(opened.problem(&error)),
+            }
+        })
+    }
+
+    /// A new lab with the finding's plan and the searched run's lesson, played to the finding's last event.
+    fn open_finding(&self) -> Fallible<Lab> {
+        let finding = self.found()?;
+        let lesson = lesson_for(self.read, self.scenario.as_deref(), self.own.as_deref())?;
+        let mut opened = OpenLab::open(self.read.lang, finding.plan, lesson, self.own.clone())?;
+        opened.playback.seek_event(finding.position);
+        opened.playback.work(&mut |_| false);
+        Ok(Lab::from(opened))
+    }
+
+    /// Passes a worker's report to the search, and returns whether the search has ended.
+    fn accept_report(&self, report: &JsValue) -> Fallible<bool> {
+        let report = chunk(self.read, report)?;
+        self.with(|dispatcher| {
+            let is_accepted = dispatcher.report(&report);
+            if !is_accepted {
+                return Err(foreign(self.read, "report"));
+            }
+            Ok(dispatcher.explorer.is_over())
         })
     }
 }
@@ -185,29 +222,46 @@ impl Searcher {
     /// Opens a searcher for the bytes from `Exploration.query`.
     #[wasm_bindgen(unchecked_return_type = "Result<Searcher>")]
     pub fn open(#[wasm_bindgen(unchecked_param_type = "Uint8Array")] query: JsValue) -> JsValue {
-        if panic::stopped() {
-            return answer(Err(ENGLISH.problem("stopped", "", &[])));
-        }
-        let runner = chunk(ENGLISH, &query).and_then(|query| Runner::new(&query).ok_or_else(|| foreign(ENGLISH, "query")));
-        answer(runner.map(|runner| Searcher { runner: Rc::new(RefCell::new(Some(runner))) }.into()))
+        answer(Searcher::for_query(&query).map(JsValue::from))
     }
 
     /// Does a task from `Exploration.nextTask` in slices, and returns its report. Fails with `busy` until the previous one is done.
     #[wasm_bindgen(unchecked_return_type = "Promise<Result<Uint8Array>>")]
     pub fn run(&self, #[wasm_bindgen(unchecked_param_type = "Uint8Array")] task: JsValue) -> Promise {
         let runner = Rc::clone(&self.runner);
-        let begun = chunk(ENGLISH, &task).and_then(|task| {
-            borrow(&runner, ENGLISH, |runner| match runner.is_busy() {
-                true => Err(ENGLISH.problem("busy", "", &[])),
-                false => runner.begin(&task).then_some(()).ok_or_else(|| foreign(ENGLISH, "task")),
-            })
-        });
-        sliced(begun, move |(), spent| borrow(&runner, ENGLISH, |runner| Ok(runner.work(spent).map(|report| bytes(&report)))))
+        sliced(self.begin_task(&task), move |(), spent| {
+            let report = borrow(&runner, ENGLISH, |runner| Ok(runner.work(spent)))?;
+            Ok(report.map(|report| bytes(&report)))
+        })
     }
 
     /// Frees the searcher's memory. Later calls return the error `freed`.
     pub fn free(&self) {
         free(&self.runner);
+    }
+}
+
+impl Searcher {
+    /// A searcher for the bytes of a query, unless a panic has stopped the module.
+    fn for_query(query: &JsValue) -> Fallible<Searcher> {
+        if panic::stopped() {
+            return Err(ENGLISH.problem("stopped", "", &[]));
+        }
+        let query = chunk(ENGLISH, query)?;
+        let Some(runner) = Runner::new(&query) else { return Err(foreign(ENGLISH, "query")) };
+        Ok(Searcher { runner: Rc::new(RefCell::new(Some(runner))) })
+    }
+
+    /// Gives the bytes of a task to the runner, which does only one at a time.
+    fn begin_task(&self, task: &JsValue) -> Fallible<()> {
+        let task = chunk(ENGLISH, task)?;
+        borrow(&self.runner, ENGLISH, |runner| {
+            if runner.is_busy() {
+                return Err(ENGLISH.problem("busy", "", &[]));
+            }
+            let is_accepted = runner.begin(&task);
+            if is_accepted { Ok(()) } else { Err(foreign(ENGLISH, "task")) }
+        })
     }
 }
 

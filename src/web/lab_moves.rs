@@ -2,19 +2,36 @@
 
 use super::answers::{Fallible, row};
 use super::arguments::{Arguments, is_absent};
-use super::lab::{Lab, empty_list, with};
+use super::lab::{Lab, OpenLab, empty_list, with};
 use super::lab_exercise::progress_listener;
 use super::lab_time::aborted;
 use super::promises::sliced;
 use crate::base::json::SAFE_INTEGER_MAX;
-use crate::lab::playback::SweepOptions;
-use js_sys::Promise;
+use crate::lab::playback::{PendingMove, Sweep, SweepOptions};
+use js_sys::{Function, Promise};
+use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 /// The greatest value of a sweep's option `samples`.
 const SAMPLES_MAX: u64 = 4_096;
+
+/// A sweep that a promise works on.
+struct SweepJob {
+    sweep: Sweep,
+    /// The caller's `AbortSignal`, if any.
+    signal: JsValue,
+    /// The caller's `onProgress`.
+    listener: Option<Function>,
+}
+
+/// A move that a promise works on.
+struct MoveJob {
+    pending: PendingMove,
+    /// The caller's `AbortSignal`, if any.
+    signal: JsValue,
+}
 
 #[wasm_bindgen]
 impl Lab {
@@ -67,60 +84,90 @@ impl Lab {
         #[wasm_bindgen(unchecked_optional_param_type = "SweepOptions")] options: JsValue,
     ) -> Promise {
         let begun = self.with(|opened, read| {
-            let (signal, listener) = (read.signal(&options)?, progress_listener(read, &options)?);
-            Ok((opened.playback.sweep_begin(&numbers(read, &ids)?, sweep_options(read, &options)?)?, signal, listener))
+            let signal = read.signal(&options)?;
+            let listener = progress_listener(read, &options)?;
+            let ids = action_ids(read, &ids)?;
+            let sweep = opened.playback.sweep_begin(&ids, sweep_options(read, &options)?)?;
+            Ok(SweepJob { sweep, signal, listener })
         });
-        let opened = Rc::clone(&self.opened);
-        sliced(begun, move |(sweep, signal, listener), spent| {
-            let (known, is_aborted) = (sweep.samples(), aborted(signal));
-            let is_done = with(&opened, |opened, read| match is_aborted {
-                true => Err(read.problem("aborted", "", &[])),
-                false => opened.playback.sweep_work(sweep, &mut |_| spent()),
-            })?;
-            if let Some(listener) = listener.as_ref().filter(|_| sweep.samples() > known) {
-                // A listener's exception does not end the sweep.
-                let _ = listener.call1(&JsValue::UNDEFINED, &row(&sweep.row()));
-            }
-            Ok(is_done.then(|| row(&sweep.row())))
-        })
+        let lab = Rc::clone(&self.opened);
+        sliced(begun, move |job, spent| job.work(&lab, spent))
     }
 
+    /// Begins a move, and plays it in slices. The result is a new branch if `is_kept`, and otherwise a preview.
     fn move_job(&self, ids: &JsValue, at_us: &JsValue, options: &JsValue, is_kept: bool) -> Promise {
         let begun = self.with(|opened, read| {
-            let (signal, at_us) = (read.signal(options)?, read.whole(at_us, "at_us", SAFE_INTEGER_MAX)?);
-            let until_us = option(read, options, "until_us", SAFE_INTEGER_MAX)?;
-            let limit_us = option(read, options, "limit_us", SAFE_INTEGER_MAX)?;
-            Ok((opened.playback.move_within_begin(&numbers(read, ids)?, at_us, is_kept, until_us, limit_us)?, signal))
+            let signal = read.signal(options)?;
+            let at_us = read.whole(at_us, "at_us", SAFE_INTEGER_MAX)?;
+            let until_us = optional_number(read, options, "until_us", SAFE_INTEGER_MAX)?;
+            let limit_us = optional_number(read, options, "limit_us", SAFE_INTEGER_MAX)?;
+            let ids = action_ids(read, ids)?;
+            let pending = opened.playback.move_within_begin(&ids, at_us, is_kept, until_us, limit_us)?;
+            Ok(MoveJob { pending, signal })
         });
-        let opened = Rc::clone(&self.opened);
-        sliced(begun, move |(pending, signal), spent| {
-            with(&opened, |opened, read| {
-                if aborted(signal) {
-                    return Err(read.problem("aborted", "", &[]));
-                }
-                let moved = opened.playback.move_work(pending, &mut |_| spent())?;
-                Ok(moved.inspect(|_| opened.remember_plan()).map(|moved| row(&moved)))
-            })
+        let lab = Rc::clone(&self.opened);
+        sliced(begun, move |job, spent| job.work(&lab, spent))
+    }
+}
+
+impl SweepJob {
+    /// Sweeps until the time budget is spent, and tells the listener of new samples. Returns the result once it is complete.
+    fn work(&mut self, lab: &RefCell<Option<OpenLab>>, spent: &mut dyn FnMut() -> bool) -> Fallible<Option<JsValue>> {
+        let samples_before = self.sweep.samples();
+        let is_aborted = aborted(&self.signal);
+        let is_done = with(lab, |opened, read| {
+            if is_aborted {
+                return Err(read.problem("aborted", "", &[]));
+            }
+            opened.playback.sweep_work(&mut self.sweep, &mut |_| spent())
+        })?;
+        if let Some(listener) = &self.listener
+            && self.sweep.samples() > samples_before
+        {
+            // A listener's exception does not end the sweep.
+            let _ = listener.call1(&JsValue::UNDEFINED, &row(&self.sweep.row()));
+        }
+        if is_done { Ok(Some(row(&self.sweep.row()))) } else { Ok(None) }
+    }
+}
+
+impl MoveJob {
+    /// Plays the moved run until the time budget is spent. Returns the result once the lab shows that run.
+    fn work(&mut self, lab: &RefCell<Option<OpenLab>>, spent: &mut dyn FnMut() -> bool) -> Fallible<Option<JsValue>> {
+        with(lab, |opened, read| {
+            if aborted(&self.signal) {
+                return Err(read.problem("aborted", "", &[]));
+            }
+            let Some(moved) = opened.playback.move_work(&mut self.pending, &mut |_| spent())? else { return Ok(None) };
+            opened.remember_plan();
+            Ok(Some(row(&moved)))
         })
     }
 }
 
-fn numbers(read: Arguments, ids: &JsValue) -> Fallible<Vec<u32>> {
+fn action_ids(read: Arguments, ids: &JsValue) -> Fallible<Vec<u32>> {
     read.data(ids, "ids")
 }
 
-fn option(read: Arguments, options: &JsValue, name: &str, max: u64) -> Fallible<Option<u64>> {
+/// Reads an option that is a whole number up to `max`, unless the caller left it out.
+fn optional_number(read: Arguments, options: &JsValue, name: &str, max: u64) -> Fallible<Option<u64>> {
     let value = read.property(options, name, "options")?;
-    (!is_absent(&value)).then(|| read.whole(&value, &format!("options.{name}"), max)).transpose()
+    if is_absent(&value) {
+        return Ok(None);
+    }
+    let number = read.whole(&value, &format!("options.{name}"), max)?;
+    Ok(Some(number))
 }
 
 fn sweep_options(read: Arguments, options: &JsValue) -> Fallible<SweepOptions> {
-    let number = |name: &str, max: u64| option(read, options, name, max);
     Ok(SweepOptions {
-        from_us: number("from_us", SAFE_INTEGER_MAX)?,
-        to_us: number("to_us", SAFE_INTEGER_MAX)?,
-        until_us: number("until_us", SAFE_INTEGER_MAX)?,
-        limit_us: number("limit_us", SAFE_INTEGER_MAX)?,
-        samples: number("samples", SAMPLES_MAX)?.map_or(SweepOptions::default().samples, |samples| samples as u32),
+        from_us: optional_number(read, options, "from_us", SAFE_INTEGER_MAX)?,
+        to_us: optional_number(read, options, "to_us", SAFE_INTEGER_MAX)?,
+        until_us: optional_number(read, options, "until_us", SAFE_INTEGER_MAX)?,
+        limit_us: optional_number(read, options, "limit_us", SAFE_INTEGER_MAX)?,
+        samples: match optional_number(read, options, "samples", SAMPLES_MAX)? {
+            Some(samples) => samples as u32,
+            None => SweepOptions::default().samples,
+        },
     })
 }
