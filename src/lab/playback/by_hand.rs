@@ -22,16 +22,19 @@ impl Playback {
         let run = self.session.run();
         let nodes = run.cluster().nodes();
         let is_offered = self.controls().delivers_by_hand && (2..=NODES_MAX).contains(&nodes) && !self.is_pair();
-        is_offered.then(|| holds::holds_all(run))
+        if is_offered { Some(holds::holds_all(run)) } else { None }
     }
 
     /// Like [`act_all`](Playback::act_all). During delivery by hand it then completes the disk writes, so that the replies are
     /// waiting too. Time stops short of the next timer.
     pub fn act_and_complete(&mut self, actions: Vec<Action>) -> Result<Vec<Acted>, Error> {
         // An undo returns to the cursor's time, so that must also lie before a timer that the action cancels.
-        let limit_us = self.by_hand().map(|_| self.next_scheduled_us());
+        let limit_us = if self.by_hand().is_some() { Some(self.next_scheduled_us()) } else { None };
         let done = self.act_all(actions)?;
-        if let Some(limit_us) = limit_us.filter(|_| !self.playing && self.by_hand() == Some(true)) {
+        if let Some(limit_us) = limit_us
+            && !self.playing
+            && self.by_hand() == Some(true)
+        {
             let mut group: Vec<u32> = done.iter().map(|acted| acted.n).collect();
             group.extend(self.complete_before(limit_us));
             if group.len() > done.len() {
@@ -51,7 +54,9 @@ impl Playback {
             let is_busy = routine.is_some() || run.message_sketches().iter().any(|message| !message.waiting);
             if is_busy && run.next_due_us().is_some_and(|due_us| due_us < limit_us) {
                 self.session.step();
-            } else if let Some(Ok(acted)) = routine.map(|routine| self.act(Action::Choose(routine.item))) {
+            } else if let Some(routine) = routine
+                && let Ok(acted) = self.act(Action::Choose(routine.item))
+            {
                 hastened.push(acted.n);
             } else {
                 break;

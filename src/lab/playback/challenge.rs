@@ -1,6 +1,7 @@
 //! A challenge at the cursor, and the result of the attempt on the current branch.
 
 use super::Playback;
+use crate::scenario::challenge::{Attempt, AttemptStatus};
 use crate::scenario::measure::Reading;
 use crate::sim::plan::Plan;
 use crate::timeline::steps::Point;
@@ -9,37 +10,70 @@ use crate::words::Lang;
 
 /// The latest result and parts. Finding them may take a replay, and the page asks in every frame.
 pub(super) struct LastResult {
-    /// What they depend on: the plan with its actions, the point, whether the attempt ended there, and the language.
-    key: (Plan, Point, bool, Lang),
+    inputs: Inputs,
     result: Option<ChallengeResult>,
     parts: Vec<ChallengePart>,
+}
+
+/// Everything that a challenge's result depends on.
+#[derive(PartialEq)]
+struct Inputs {
+    /// The plan with its actions.
+    plan: Plan,
+    /// The end of the attempt, or else the cursor.
+    point: Point,
+    has_ended: bool,
+    lang: Lang,
 }
 
 impl Playback {
     /// The challenge's rules and its result at the cursor; `None` if the scenario is not a challenge.
     pub fn challenge(&mut self) -> Option<ChallengeRow> {
-        let (scenario, lang) = (self.scenario.as_deref()?, self.row_context().lang);
-        let (lesson, challenge) = (&scenario.lesson, scenario.lesson.challenge.as_ref()?);
-        let row_of = |attempt| ChallengeRow::new(lang, lesson, challenge, attempt);
-        let row = row_of(scenario.attempt(&mut self.session, &mut self.last_replay)?);
+        let scenario = self.scenario.as_deref()?;
+        let challenge = scenario.lesson.challenge.as_ref()?;
+        let lang = self.row_context().lang;
+        let attempt = scenario.attempt(&mut self.session, &mut self.last_replay)?;
+        let is_allowed = keeps_rules(&attempt);
+        let row = ChallengeRow::new(lang, &scenario.lesson, challenge, attempt);
+
         let end = self.session.completed_at();
         let point = end.unwrap_or(self.session.point());
-        let key = (self.session.plan(), point, end.is_some(), lang);
-        self.last_result.take_if(|known| known.key != key);
-        let LastResult { result, parts, .. } = self.last_result.get_or_insert_with(|| {
-            let decided = scenario.decided_attempt(&mut self.session, &mut self.last_replay).map(row_of);
-            let mut parts = Vec::new();
-            // The parts' texts are written for runs that keep the rules.
-            if !challenge.parts.is_empty()
-                && decided.as_ref().unwrap_or(&row).status != "forbidden"
-                && let Some(reading) = Reading::at(&mut self.session, point, lang)
-            {
-                let marks = end.map(|_| scenario.part_marks(&key.0, &reading)).unwrap_or_default();
-                let written = challenge.parts.iter().map(|part| &part.written).enumerate();
-                parts.extend(written.map(|(n, part)| ChallengePart::new(&reading, lesson, n, part, marks.get(n).copied())));
-            }
-            LastResult { key, result: decided.map(|row| ChallengeResult { status: row.status, sentence: row.sentence }), parts }
-        });
-        Some(ChallengeRow { result: result.clone(), parts: parts.clone(), ..row })
+        let inputs = Inputs { plan: self.session.plan(), point, has_ended: end.is_some(), lang };
+        let is_cached = self.last_result.as_ref().is_some_and(|last| last.inputs == inputs);
+        if !is_cached {
+            self.last_result = self.find_result(inputs, is_allowed);
+        }
+        let last = self.last_result.as_ref()?;
+        Some(ChallengeRow { result: last.result.clone(), parts: last.parts.clone(), ..row })
     }
+
+    /// Judges the attempt on this branch. Until that is decided, `is_allowed` says whether it keeps the challenge's rules.
+    fn find_result(&mut self, inputs: Inputs, mut is_allowed: bool) -> Option<LastResult> {
+        let scenario = self.scenario.as_deref()?;
+        let lesson = &scenario.lesson;
+        let challenge = lesson.challenge.as_ref()?;
+        let mut result = None;
+        if let Some(decided) = scenario.decided_attempt(&mut self.session, &mut self.last_replay) {
+            is_allowed = keeps_rules(&decided);
+            let row = ChallengeRow::new(inputs.lang, lesson, challenge, decided);
+            result = Some(ChallengeResult { status: row.status, sentence: row.sentence });
+        }
+        let mut parts = Vec::new();
+        // The parts' texts are written for runs that keep the rules.
+        if is_allowed
+            && !challenge.parts.is_empty()
+            && let Some(reading) = Reading::at(&mut self.session, inputs.point, inputs.lang)
+        {
+            let marks = if inputs.has_ended { scenario.part_marks(&inputs.plan, &reading) } else { Vec::new() };
+            for (n, part) in challenge.parts.iter().enumerate() {
+                parts.push(ChallengePart::new(&reading, lesson, n, &part.written, marks.get(n).copied()));
+            }
+        }
+        Some(LastResult { inputs, result, parts })
+    }
+}
+
+/// Whether an attempt does only what its challenge allows, whatever its success.
+fn keeps_rules(attempt: &Attempt) -> bool {
+    matches!(attempt.status, AttemptStatus::Open | AttemptStatus::Solved { .. } | AttemptStatus::Missed)
 }

@@ -59,14 +59,21 @@ impl Playback {
 
     /// The version of the engine for this run's links and files.
     pub(crate) fn engine_version(&self) -> Option<String> {
-        let program = self.session.run().program().filter(|_| !self.is_recording())?;
+        if self.is_recording() {
+            return None;
+        }
+        let program = self.session.run().program()?;
         if program.waits { self.original_engine.clone() } else { Some(engine()?.version()) }
     }
 
+    /// A sentence that names both versions, if the run's link or file was made with another engine.
     pub(super) fn engine_change(&self) -> Option<String> {
-        let (original, here) = (self.original_engine.as_deref()?, self.engine_version()?);
-        let versions = [("original", original), ("here", &here)];
-        (original != here).then(|| words::format(self.row_context().lang, "link.engine", &versions))
+        let original = self.original_engine.as_deref()?;
+        let here = self.engine_version()?;
+        if original == here {
+            return None;
+        }
+        Some(words::format(self.row_context().lang, "link.engine", &[("original", original), ("here", &here)]))
     }
 
     /// Whether the run replays external programs.

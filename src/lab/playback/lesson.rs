@@ -5,8 +5,8 @@ use crate::base::sorted::sort_few;
 use crate::base::{NodeId, RunSide};
 use crate::contract::inspect::{Status, Verdict};
 use crate::scenario::changes::{Change, Owner, changes};
-use crate::scenario::{Compiled, When, free_play, library};
-use crate::sim::plan::Action;
+use crate::scenario::{Compiled, Lesson, When, free_play, library};
+use crate::sim::plan::{Action, Plan};
 use crate::timeline::steps::{End, Point};
 use crate::timeline::{Predicate, Session};
 use crate::words;
@@ -42,7 +42,14 @@ pub struct ChangeRow {
 #[derive(Default)]
 struct Named<'a> {
     properties: Vec<(RunSide, &'a str)>,
-    fields: Vec<(RunSide, NodeId, &'a str)>,
+    fields: Vec<NodeField<'a>>,
+}
+
+/// A field of one node in one run.
+struct NodeField<'a> {
+    run: RunSide,
+    node: NodeId,
+    name: &'a str,
 }
 
 impl Playback {
@@ -85,9 +92,12 @@ impl Playback {
 
     /// Like [`due_action`](Playback::due_action), followed by the step's further actions.
     pub fn due_actions(&self) -> Vec<Action> {
-        let open = self.steps_done().iter().position(|done| !done).filter(|_| self.due_action().is_some());
-        let Some((step, scenario)) = open.zip(self.scenario.as_deref()) else { return Vec::new() };
-        let actions = scenario.lesson.actions(step, self.session.actions_taken(step), self.session.whole());
+        let Some(lesson) = self.lesson() else { return Vec::new() };
+        let Some(open_step) = self.steps_done().iter().position(|done| !done) else { return Vec::new() };
+        if self.due_action().is_none() {
+            return Vec::new();
+        }
+        let actions = lesson.actions(open_step, self.session.actions_taken(open_step), self.session.whole());
         actions.into_iter().take_while(|action| !self.session.will_replay(action)).collect()
     }
 
@@ -102,117 +112,199 @@ impl Playback {
         self.completed_at() == Some(Point { position: cursor.position, at_us: cursor.moment.at_us })
     }
 
+    /// The latest of the ends of the steps and the goal; `None` without a goal, or if one has not ended by the cursor.
     fn completed_at(&self) -> Option<Point> {
         let ends = self.session.step_ends();
-        ends.get(self.session.step_count())?;
-        ends.into_iter().collect::<Option<Vec<End>>>()?.into_iter().map(|end| end.point).max()
+        let has_goal = ends.len() > self.session.step_count();
+        if !has_goal {
+            return None;
+        }
+        let mut latest = None;
+        for end in ends {
+            let point = end?.point;
+            latest = latest.max(Some(point));
+        }
+        latest
     }
 
     /// The differences between the run and its scenario or, without a scenario, its system's free play or empty cluster.
     pub fn changes(&self) -> Vec<ChangeRow> {
         let plan = self.session.plan();
-        let bare = || free_play::of_plan(&plan).map(|free| free.plan).or_else(|| library::empty_cluster(&plan.system));
-        let original = self.scenario.as_ref().map(|scenario| scenario.plan.clone()).or_else(bare);
-        let changes = original.map(|original| changes(&original, &plan)).unwrap_or_default();
-        let is_featured = |change: &Change| match change {
-            Change::Setting { of: Owner::Run(run), setting, .. } => {
-                self.with_focus(*run, |lab| (lab.controls().featured)(&plan.alone(*run)).contains(&setting.name))
-            }
-            _ => false,
-        };
-        let row =
-            |change| ChangeRow { rule: Change::is_rule(change), featured: is_featured(change), text: self.change_text(change) };
-        changes.iter().map(row).collect()
+        let Some(original) = self.original_plan(&plan) else { return Vec::new() };
+        let mut rows = Vec::new();
+        for change in &changes(&original, &plan) {
+            rows.push(ChangeRow {
+                rule: change.is_rule(),
+                featured: self.is_featured(change, &plan),
+                text: self.change_text(change),
+            });
+        }
+        rows
     }
 
+    /// The plan from which the reader started, before changing it into this one.
+    fn original_plan(&self, plan: &Plan) -> Option<Plan> {
+        if let Some(scenario) = &self.scenario {
+            return Some(scenario.plan.clone());
+        }
+        match free_play::of_plan(plan) {
+            Some(free) => Some(free.plan),
+            None => library::empty_cluster(&plan.system),
+        }
+    }
+
+    /// Whether a change is to a setting that the page offers beside the name of its run.
+    fn is_featured(&self, change: &Change, plan: &Plan) -> bool {
+        let Change::Setting { of: Owner::Run(run), setting, .. } = change else { return false };
+        let controls = self.with_focus(*run, Playback::controls);
+        (controls.featured)(&plan.alone(*run)).contains(&setting.name)
+    }
+
+    /// Names a difference from the scenario, with its value in this run.
     fn change_text(&self, change: &Change) -> String {
         let lang = self.row_context().lang;
-        let name = |node| words::node_name(lang, node, self.row_context().names.nodes);
-        let counted = |key, n: String| words::format(lang, key, &[("n", &n)]);
-        let sized = |part, n: String| match self.term(part) {
-            Some(term) => format!("{term}: {n}"),
-            None => words::format(lang, &format!("change.{part}"), &[("n", &n)]),
-        };
-        let of = |owner: String, text: String| words::format(lang, "change.of", &[("change", &text), ("owner", &owner)]);
-        let in_run = |run, text| if self.is_pair() { of(self.run_name(run), text) } else { text };
         match change {
-            Change::Servers(n) => sized("servers", n.to_string()),
-            Change::Clients(n) => sized("clients", n.to_string()),
+            Change::Servers(n) => self.size_text("servers", &n.to_string()),
+            Change::Clients(n) => self.size_text("clients", &n.to_string()),
             Change::Design if self.session.run().program().is_some() => words::format(lang, "change.code", &[]),
             Change::Design => words::format(lang, "change.design", &[]),
             Change::System(run) => words::format(lang, "change.system", &[("run", &self.run_name(*run))]),
-            Change::Load(rate) => counted("change.load", words::render::thousandths(lang, *rate)),
+            Change::Load(rate) => words::format(lang, "change.load", &[("n", &words::render::thousandths(lang, *rate))]),
             Change::Setting { of: owner, setting, value } => {
                 let run = if let Owner::Run(run) = owner { *run } else { RunSide::First };
-                let text = self.setting_text(run, setting, *value);
-                match *owner {
-                    Owner::Run(run) => in_run(run, text),
-                    Owner::Node(node) => of(name(node), text),
-                    Owner::Link(from, to) => of(format!("{} → {}", name(from), name(to)), text),
-                }
+                self.with_owner(owner, self.setting_text(run, setting, *value))
             }
             Change::Rule { run, mutant, broken } => {
                 let rule = words::mutant_name(lang, self.session.part(*run).info().id, mutant);
-                in_run(*run, words::format(lang, if *broken { "change.broken" } else { "change.fixed" }, &[("rule", rule)]))
+                let key = if *broken { "change.broken" } else { "change.fixed" };
+                self.with_owner(&Owner::Run(*run), words::format(lang, key, &[("rule", rule)]))
             }
         }
+    }
+
+    /// States the number of `servers` or `clients`, with the system's own word for them if it has one.
+    fn size_text(&self, nodes: &str, count: &str) -> String {
+        match self.term(nodes) {
+            Some(term) => format!("{term}: {count}"),
+            None => words::format(self.row_context().lang, &format!("change.{nodes}"), &[("n", count)]),
+        }
+    }
+
+    /// Adds the run, node or link that a change applies to. A single run needs no name.
+    fn with_owner(&self, owner: &Owner, change: String) -> String {
+        let name = match *owner {
+            Owner::Run(_) if !self.is_pair() => return change,
+            Owner::Run(run) => self.run_name(run),
+            Owner::Node(node) => self.display_name(node),
+            Owner::Link(from, to) => format!("{} → {}", self.display_name(from), self.display_name(to)),
+        };
+        words::format(self.row_context().lang, "change.of", &[("change", &change), ("owner", &name)])
     }
 
     /// The results at the cursor, as sentences: all violations, and the verdicts and fields that the lesson's conditions name.
     pub fn measured(&self) -> Vec<String> {
-        let mut named = Named::default();
-        if let Some(Compiled { lesson, .. }) = self.scenario.as_deref() {
-            let at_end = lesson.expect.iter().filter(|expectation| expectation.when == When::End);
-            let steps = lesson.steps.iter().map(|step| &step.until);
-            [&lesson.goal].into_iter().chain(steps).chain(at_end.map(|expected| &expected.that)).for_each(|each| named.add(each));
-        }
+        let named = self.lesson().map(Named::in_lesson).unwrap_or_default();
+        let runs = if self.is_pair() { &RunSide::BOTH[..] } else { &[RunSide::First] };
         let mut sentences = Vec::new();
-        for &run in if self.is_pair() { &RunSide::BOTH[..] } else { &[RunSide::First] } {
-            let results = self.verdicts_measured(run, &named).into_iter().chain(self.fields_measured(run, &named));
-            sentences.extend(results.map(|text| if self.is_pair() { format!("{}: {text}", self.run_name(run)) } else { text }));
+        for &run in runs {
+            let mut results = self.verdicts_measured(run, &named);
+            results.append(&mut self.fields_measured(run, &named));
+            for result in results {
+                sentences.push(self.with_run_name(run, result));
+            }
         }
         sentences
     }
 
+    /// The sentences of the verdicts that the lesson names, in its order, and then those of all other violations.
     fn verdicts_measured(&self, run: RunSide, named: &Named<'_>) -> Vec<String> {
         let verdicts = self.session.part(run).verdicts();
-        let rank = |verdict: &Verdict| named.properties.iter().position(|property| *property == (run, verdict.property));
-        let mut shown: Vec<&Verdict> =
-            verdicts.iter().filter(|verdict| rank(verdict).is_some() || verdict.status == Status::Violated).collect();
-        sort_few(&mut shown, |a, b| rank(a).unwrap_or(usize::MAX) < rank(b).unwrap_or(usize::MAX));
-        shown
-            .into_iter()
-            .map(|verdict| words::verdict_sentence(self.row_context().lang, verdict, &self.context_of(run).names))
-            .collect()
+        let mut shown: Vec<&Verdict> = Vec::new();
+        for verdict in &verdicts {
+            if verdict.status == Status::Violated || named.properties.contains(&(run, verdict.property)) {
+                shown.push(verdict);
+            }
+        }
+        sort_few(&mut shown, |a, b| named.rank(run, a.property) < named.rank(run, b.property));
+        let context = self.context_of(run);
+        shown.into_iter().map(|verdict| words::verdict_sentence(context.lang, verdict, &context.names)).collect()
     }
 
+    /// A sentence for each of the first few nodes whose fields the lesson names.
     fn fields_measured(&self, run: RunSide, named: &Named<'_>) -> Vec<String> {
-        let world = self.session.part(run);
-        let is_named = |id: &NodeId| named.fields.iter().any(|(of, node, _)| (*of, node) == (run, id));
-        let nodes = (0..world.cluster().nodes() as u16).map(NodeId).filter(is_named).filter_map(|id| world.node(id));
-        let sentences = nodes.map(|node| self.context_of(run).node(&node)).filter_map(|node| {
-            let is_named = |key: &str| named.fields.contains(&(run, node.id, key.rsplit('.').next().unwrap_or(key)));
-            let fields = node.fields.iter().filter(|field| is_named(field.key));
-            let fields: Vec<String> = fields.map(|field| format!("{} {}", field.label, field.value)).collect();
-            let args = [("node", &*node.name), ("fields", &fields.join(", "))];
-            (!fields.is_empty()).then(|| words::format_sentence(self.row_context().lang, "measured.node", &args))
-        });
-        sentences.take(MEASURED_NODES_MAX).collect()
+        let nodes = (0..self.session.part(run).cluster().nodes() as u16).map(NodeId);
+        nodes.filter_map(|node| self.node_measured(run, node, named)).take(MEASURED_NODES_MAX).collect()
+    }
+
+    /// The sentence with the values of a node's fields that the lesson names; `None` if there are none.
+    fn node_measured(&self, run: RunSide, node: NodeId, named: &Named<'_>) -> Option<String> {
+        if !named.has_node(run, node) {
+            return None;
+        }
+        let row = self.context_of(run).node(&self.session.part(run).node(node)?);
+        let mut values = Vec::new();
+        for field in &row.fields {
+            if named.has_field(run, node, field.key) {
+                values.push(format!("{} {}", field.label, field.value));
+            }
+        }
+        if values.is_empty() {
+            return None;
+        }
+        let args = [("node", &*row.name), ("fields", &values.join(", "))];
+        Some(words::format_sentence(self.row_context().lang, "measured.node", &args))
     }
 }
 
 impl<'a> Named<'a> {
+    /// Collects the names in a lesson's goal, its steps, and its expectations for the end.
+    fn in_lesson(lesson: &'a Lesson) -> Named<'a> {
+        let mut named = Named::default();
+        named.add(&lesson.goal);
+        for step in &lesson.steps {
+            named.add(&step.until);
+        }
+        for expectation in &lesson.expect {
+            if expectation.when == When::End {
+                named.add(&expectation.that);
+            }
+        }
+        named
+    }
+
+    /// Adds the properties and fields that a condition or any of its parts mentions.
     fn add(&mut self, condition: &'a Predicate) {
         match condition {
-            Predicate::And(parts) | Predicate::Or(parts) => parts.iter().for_each(|part| self.add(part)),
+            Predicate::And(parts) | Predicate::Or(parts) => {
+                for part in parts {
+                    self.add(part);
+                }
+            }
             Predicate::Not(part) => self.add(part),
             Predicate::Verdict { property, .. } => self.properties.push(RunSide::split(property)),
             Predicate::Nodes { of, tests, .. } => {
-                for (run, field) in tests.iter().map(|test| RunSide::split(&test.field)) {
-                    self.fields.extend(of.iter().map(|node| (run, *node, field)));
+                for test in tests {
+                    let (run, name) = RunSide::split(&test.field);
+                    self.fields.extend(of.iter().map(|&node| NodeField { run, node, name }));
                 }
             }
             Predicate::Event { .. } | Predicate::Operations { .. } | Predicate::Time { .. } => {}
         }
+    }
+
+    /// A property's place in the order of mention. One that is not mentioned comes last.
+    fn rank(&self, run: RunSide, property: &str) -> usize {
+        self.properties.iter().position(|named| *named == (run, property)).unwrap_or(usize::MAX)
+    }
+
+    /// Whether a condition mentions any field of this node.
+    fn has_node(&self, run: RunSide, node: NodeId) -> bool {
+        self.fields.iter().any(|field| field.run == run && field.node == node)
+    }
+
+    /// Whether a condition mentions this field of a node. Conditions use only the last part of a field's key.
+    fn has_field(&self, run: RunSide, node: NodeId, key: &str) -> bool {
+        let name = key.rsplit('.').next().unwrap_or(key);
+        self.fields.iter().any(|field| field.run == run && field.node == node && field.name == name)
     }
 }

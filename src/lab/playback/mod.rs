@@ -7,6 +7,8 @@ mod annotation;
 mod board;
 mod by_hand;
 mod challenge;
+mod chips;
+mod cluster_view;
 mod code;
 mod controls;
 mod drawing;
@@ -368,7 +370,8 @@ impl Playback {
 
     /// Does one frame's work: continues the job if there is one, otherwise plays `elapsed_ms` of real time unless paused.
     pub fn tick(&mut self, elapsed_ms: f64, spent: Spent<'_>) -> TickRow {
-        let (position, from_us) = (self.session.cursor().position, self.session.cursor().moment.at_us);
+        let position = self.session.cursor().position;
+        let from_us = self.session.cursor().moment.at_us;
         let mut row = if self.job.is_some() {
             self.work(spent);
             TickRow { moved: self.session.cursor().position != position || self.job.is_none(), ..TickRow::default() }
@@ -381,8 +384,10 @@ impl Playback {
         let newest = self.unreported_story();
         let mut update = None;
         if row.events > 0 {
-            update =
-                self.request_update(position, from_us).or_else(|| newest.as_ref().and_then(|_| self.outcome_since(position)));
+            update = self.request_update(position, from_us);
+            if update.is_none() && newest.is_some() {
+                update = self.outcome_since(position);
+            }
         }
         let follows_action = (self.playing || row.events > 0) && self.is_playground();
         row.story = if follows_action { self.story_on_subject(position, update, newest) } else { update.or(newest) };
@@ -598,15 +603,22 @@ impl Playback {
         if let (Some(before), Some(client), Some(known)) = (&mut before, client, sent_before) {
             before.request = self.request_route(client, &known, acted.position);
         }
-        if let Some(before) = before.filter(|_| acted.event.id.which() == RunSide::First) {
-            self.before.retain(|(id, _)| *id != acted.event.id);
-            if self.before.len() == BEFORE_MAX {
-                self.before.remove(0);
-            }
-            self.before.push((acted.event.id, before));
+        if let Some(before) = before
+            && acted.event.id.which() == RunSide::First
+        {
+            self.remember_before(acted.event.id, before);
         }
         self.branch_changed();
         Ok(acted)
+    }
+
+    /// Keeps a node's state from just before a user's action, for the sentence of the action's event. The oldest one makes room.
+    fn remember_before(&mut self, event: EventId, before: NodeBefore) {
+        self.before.retain(|(id, _)| *id != event);
+        if self.before.len() == BEFORE_MAX {
+            self.before.remove(0);
+        }
+        self.before.push((event, before));
     }
 
     /// The messages in flight from a node, with their receivers.
@@ -630,7 +642,8 @@ impl Playback {
         }
         // A client that handles the request differently reports that itself.
         let open = run.operations(PENDING_MAX).iter().filter(|op| op.client == client && op.returned_us.is_none()).count();
-        (open > 1 && self.session.notes(position).is_empty()).then(|| RequestWay::Queued(open - 1))
+        let is_queued = open > 1 && self.session.notes(position).is_empty();
+        if is_queued { Some(RequestWay::Queued(open - 1)) } else { None }
     }
 
     /// Forks a new branch at the cursor and returns its id.
@@ -646,20 +659,22 @@ impl Playback {
     /// Applies several actions at the cursor as a group that is undone together. Refused actions are skipped. If all are refused,
     /// the first refusal is the error and nothing changes.
     pub fn act_all(&mut self, actions: Vec<Action>) -> Result<Vec<Acted>, crate::timeline::Error> {
-        let (mut done, mut refused) = (Vec::new(), None);
+        let mut done = Vec::new();
+        let mut first_refusal = None;
         for action in actions {
             match self.act(action) {
                 Ok(acted) => done.push(acted),
-                Err(error) => _ = refused.get_or_insert(error),
+                Err(error) if first_refusal.is_none() => first_refusal = Some(error),
+                Err(_) => {}
             }
         }
-        match refused {
-            Some(error) if done.is_empty() => Err(error),
-            _ => {
-                self.groups.add(self.session.cursor().branch, done.iter().map(|acted| acted.n).collect());
-                Ok(done)
-            }
+        if done.is_empty()
+            && let Some(error) = first_refusal
+        {
+            return Err(error);
         }
+        self.groups.add(self.session.cursor().branch, done.iter().map(|acted| acted.n).collect());
+        Ok(done)
     }
 
     /// Undoes the last user action or group on a new branch, and starts a seek to the cursor's time there. During a comparison it

@@ -51,7 +51,7 @@ impl Playback {
         let script = self.session.script_on(self.session.cursor().branch);
         let dragged = script.iter().find(|done| done.n == n);
         let is_invited = self.first_moved(script, dragged).is_some_and(|first| self.is_invited(first));
-        let lesson = self.scenario.as_deref().map(|scenario| &scenario.lesson);
+        let lesson = self.lesson();
         let outcome = judge(&Reading::here(&self.session, lang), lesson, is_invited);
         SampleRow { at_us: dragged.map_or(0, |done| done.at.at_us), ..outcome }
     }
@@ -73,7 +73,8 @@ impl Playback {
         let first = self.first_moved(script, None)?;
         let moved = script.iter().find(|done| done.action == first.action && !is_on_time(done, scripted))?;
         let lang = self.row_context().lang;
-        let [at, was] = [moved, first].map(|done| render::exact_time(lang, to_milliseconds(done.at.at_us)));
+        let at = render::exact_time(lang, to_milliseconds(moved.at.at_us));
+        let was = render::exact_time(lang, to_milliseconds(first.at.at_us));
         let action = self.action_title(&first.action);
         let is_only_move = scripted.iter().all(|own| own.at.at_us == first.at.at_us || is_on_time(own, script));
         Some(Retiming {
@@ -119,6 +120,7 @@ fn to_milliseconds(at_us: u64) -> u64 {
     if at_us < 100_000 { at_us } else { at_us - at_us % 1_000 }
 }
 
+/// Names a run's outcome: in the words of the lesson's invitation to this move, else of its story, else by the failed checks.
 fn judge(reading: &Reading<'_>, lesson: Option<&Lesson>, is_invited: bool) -> SampleRow {
     let violated = violated_properties(reading);
     let Some(lesson) = lesson else { return by_checks(reading.lang, violated, "sweep.no-violation") };

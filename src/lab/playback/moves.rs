@@ -62,10 +62,17 @@ pub(super) struct Move {
 pub(super) struct Moves {
     /// Identifies the only [`PendingMove`] that may still complete.
     ticket: Arc<()>,
-    preview: Option<(Move, Place)>,
+    preview: Option<Preview>,
     kept: Vec<(BranchId, Move)>,
     /// True once the scripted run has been played, even if it did not reach its ending.
     has_tried_script: bool,
+}
+
+/// A move that the playback shows, but has not kept.
+struct Preview {
+    record: Move,
+    /// The branch and the cursor from before the preview.
+    origin: Place,
 }
 
 impl Playback {
@@ -105,11 +112,12 @@ impl Playback {
         self.load_scripted_run();
         let range = self.move_range(&press.script, press.indexes.clone(), self.horizon_us());
         let at_us = at_us.clamp(*range.start(), *range.end());
-        let cursor = self.moves.preview.as_ref().map_or(self.session.cursor().moment, |(_, place)| place.moment());
+        let cursor = self.moves.preview.as_ref().map_or(self.session.cursor().moment, |preview| preview.origin.moment());
         let record =
             Move { source, n: ids[0], was_us: press.at_us(), at_us, actions: press.script.len(), cursor, until_us, limit_us };
-        let is_shown = self.moves.preview.as_ref().is_some_and(|(shown, _)| *shown == record);
+        let is_shown = self.moves.preview.as_ref().is_some_and(|preview| preview.record == record);
         let trial = if is_shown || at_us == record.was_us { None } else { self.trial_of(source, &press, at_us) };
+        // A moment counts the events at its time, and that count is only the same before the runs diverge.
         let cursor = if cursor.at_us < at_us.min(record.was_us) { cursor } else { all_of(cursor.at_us) };
         let seeks = vec![cursor, all_of(self.session.end_us_on(source))];
         Ok(PendingMove { ticket: Arc::clone(&self.moves.ticket), record, trial, seeks, is_kept })
@@ -118,26 +126,37 @@ impl Playback {
     /// The trial in which a press of a branch happens at another time.
     pub(super) fn trial_of(&mut self, source: BranchId, press: &Press, at_us: u64) -> Option<Trial> {
         let name = BranchName::Acted { action: press.actions()[0].action.clone(), at_us };
-        let original = self.before_its_moves(source, press).filter(|_| at_us != press.at_us());
+        let is_moved = at_us != press.at_us();
+        let original = if is_moved { self.before_its_moves(source, press) } else { None };
         let mut script = original.as_ref().unwrap_or(press).moved(at_us, self.plans.len());
-        // Back at the steps' times, the actions also return to their places among the events of those times.
-        if let Some(scripted) = self.session.scripted_run()
-            && scripted.has_actions_of(&script)
-            && at_us != press.at_us()
-            && script.iter().all(|done| is_on_time(done, &scripted.actions))
-            && script.iter().zip(&scripted.actions).all(|(done, own)| done.action == own.action)
-        {
-            for (done, own) in script.iter_mut().zip(&scripted.actions) {
-                done.at = own.at;
-            }
+        if is_moved {
+            self.restore_scripted_moments(&mut script);
         }
         self.session.trial(source, script, name)
+    }
+
+    /// If all actions are back at the times of the lesson's steps, returns them to their places among the events of those times.
+    fn restore_scripted_moments(&self, script: &mut [Intervention]) {
+        let Some(scripted) = self.session.scripted_run() else { return };
+        if !scripted.has_actions_of(script) {
+            return;
+        }
+        let are_on_time = script.iter().all(|done| is_on_time(done, &scripted.actions));
+        let are_in_order = script.iter().zip(&scripted.actions).all(|(done, step)| done.action == step.action);
+        if are_on_time && are_in_order {
+            for (done, step) in script.iter_mut().zip(&scripted.actions) {
+                done.at = step.at;
+            }
+        }
     }
 
     /// A press as it was before the series of its own moves that made a branch. A repair that it has pushed thus comes back.
     fn before_its_moves(&self, mut branch: BranchId, press: &Press) -> Option<Press> {
         let ids: Vec<u32> = press.actions().iter().map(|done| done.n).collect();
-        while let Some(record) = self.kept_move(branch).filter(|kept| kept.n == ids[0] && kept.actions == press.script.len()) {
+        while let Some(record) = self.kept_move(branch)
+            && record.n == ids[0]
+            && record.actions == press.script.len()
+        {
             branch = record.source;
         }
         let original = self.press(branch, &ids).ok()?;
@@ -164,20 +183,27 @@ impl Playback {
                 return Ok(None);
             }
         }
+        let is_moved = at_us != was_us;
         if let Some(trial) = pending.trial.take() {
-            self.leave_preview(trial.shared());
-            self.drop_job();
-            self.moves.preview = Some((pending.record, self.session.visit_trial(trial)));
-            self.branch_changed();
-        } else if at_us == was_us {
+            self.show_preview(pending.record, trial);
+        } else if !is_moved {
             self.leave_preview(0);
         }
-        let sample = (until_us.is_some() && at_us != was_us).then(|| self.sample(n, self.row_context().lang));
-        let row = MovedRow { at_us, branched: pending.is_kept && at_us != was_us, missed: self.newly_missed(source), sample };
+        let sample = if is_moved && until_us.is_some() { Some(self.sample(n, self.row_context().lang)) } else { None };
+        let row = MovedRow { at_us, branched: pending.is_kept && is_moved, missed: self.newly_missed(source), sample };
         if pending.is_kept {
             self.keep_move();
         }
         Ok(Some(row))
+    }
+
+    /// Shows the completely played trial of a move, in place of the previous preview.
+    fn show_preview(&mut self, record: Move, trial: Trial) {
+        self.leave_preview(trial.shared());
+        self.drop_job();
+        let origin = self.session.visit_trial(trial);
+        self.moves.preview = Some(Preview { record, origin });
+        self.branch_changed();
     }
 
     /// Plays the visited trial to its ending, or else to `until_us`. Returns false if the time budget is spent first.
@@ -194,13 +220,11 @@ impl Playback {
     fn play_trial(&mut self, source: BranchId, seeks: &mut Vec<Moment>, spent: Spent<'_>) -> bool {
         loop {
             if !self.session.busy() {
-                let cursor = self.session.cursor();
-                let source_end_us = self.session.end_us_on(source);
-                let is_ending_due = cursor.end_us >= source_end_us
-                    && self.session.scripted_run().is_some_and(|scripted| scripted.end_us <= source_end_us)
-                    && self.session.completed_at().is_none();
-                let ending_us = self.session.retimed_end_us(cursor.branch).filter(|us| is_ending_due && *us > cursor.end_us);
-                let Some(moment) = ending_us.map(all_of).or_else(|| seeks.pop()) else { return true };
+                let next = match self.delayed_ending_us(source) {
+                    Some(ending_us) => Some(all_of(ending_us)),
+                    None => seeks.pop(),
+                };
+                let Some(moment) = next else { return true };
                 self.session.seek_moment_begin(moment);
             }
             if self.session.slice(SLICE).stop.is_none() && spent(self.session.cursor().position) {
@@ -209,12 +233,32 @@ impl Playback {
         }
     }
 
+    /// The time to which the visited trial must go on, if the move has pushed the lesson's ending beyond the end of its source.
+    fn delayed_ending_us(&self, source: BranchId) -> Option<u64> {
+        let cursor = self.session.cursor();
+        let source_end_us = self.session.end_us_on(source);
+        let has_caught_up = cursor.end_us >= source_end_us;
+        let source_reaches_ending = self.session.scripted_run()?.end_us <= source_end_us;
+        if !has_caught_up || !source_reaches_ending || self.session.completed_at().is_some() {
+            return None;
+        }
+        let ending_us = self.session.retimed_end_us(cursor.branch)?;
+        if ending_us > cursor.end_us { Some(ending_us) } else { None }
+    }
+
+    /// A sentence for each action that applies on the source of a move, but not on the current branch.
     fn newly_missed(&self, source: BranchId) -> Vec<String> {
-        let (lang, branch) = (self.row_context().lang, self.session.cursor().branch);
-        let is_missed = |n| self.session.is_missed_on(branch, n) && !self.session.is_missed_on(source, n);
-        let missed = self.interventions.iter().filter(|done| is_missed(done.n));
-        let texts = missed.map(|done| (self.action_title(&done.action), words::duration(lang, done.at.at_us)));
-        texts.map(|(action, at)| words::format(lang, "move.missed", &[("action", &action), ("at", &at)])).collect()
+        let lang = self.row_context().lang;
+        let branch = self.session.cursor().branch;
+        let mut sentences = Vec::new();
+        for done in &self.interventions {
+            if self.session.is_missed_on(branch, done.n) && !self.session.is_missed_on(source, done.n) {
+                let action = self.action_title(&done.action);
+                let at = words::duration(lang, done.at.at_us);
+                sentences.push(words::format(lang, "move.missed", &[("action", &action), ("at", &at)]));
+            }
+        }
+        sentences
     }
 
     /// Ends the preview, and returns to the branch and the cursor from before it.
@@ -227,12 +271,14 @@ impl Playback {
 
     /// Removes the preview and all that was cached for its branch's id. The next branch shares this many events with the source.
     fn leave_preview(&mut self, mut shared: u64) {
-        if let Some((_, place)) = self.moves.preview.take() {
+        if let Some(preview) = self.moves.preview.take() {
             self.drop_job();
-            shared = self.session.leave(place).map_or(0, |left| left.shared().min(shared));
+            shared = self.session.leave(preview.origin).map_or(0, |left| left.shared().min(shared));
             self.branch_changed();
         }
-        (self.last_ending, self.last_experiment, self.last_reported) = (None, None, None);
+        self.last_ending = None;
+        self.last_experiment = None;
+        self.last_reported = None;
         if let Some(live) = &mut self.space_time {
             live.rewind(shared);
         }
@@ -241,7 +287,7 @@ impl Playback {
     /// Makes the preview an ordinary branch. Every call that may add a branch does this first.
     pub(in crate::lab) fn keep_move(&mut self) {
         self.moves.ticket = Arc::default();
-        let Some((record, _)) = self.moves.preview.take() else { return };
+        let Some(Preview { record, .. }) = self.moves.preview.take() else { return };
         let branch = self.session.cursor().branch;
         self.groups.inherit(record.source, branch, &self.interventions);
         self.moves.kept.push((branch, record));
@@ -277,13 +323,16 @@ impl Playback {
 
     /// The previewed move, or the one that made the current branch if the reader has not acted since.
     pub(super) fn latest_move(&self) -> Option<Move> {
-        let previewed = self.moves.preview.as_ref().map(|(record, _)| *record);
-        previewed.or(self.kept_move(self.session.cursor().branch)).filter(|latest| latest.actions == self.interventions.len())
+        let latest = match &self.moves.preview {
+            Some(preview) => preview.record,
+            None => self.kept_move(self.session.cursor().branch)?,
+        };
+        if latest.actions == self.interventions.len() { Some(latest) } else { None }
     }
 
     /// The branch that the preview replaces, or else the current one.
     pub(super) fn move_source(&self) -> BranchId {
-        self.moves.preview.as_ref().map_or(self.session.cursor().branch, |(_, place)| place.branch())
+        self.moves.preview.as_ref().map_or(self.session.cursor().branch, |preview| preview.origin.branch())
     }
 
     /// The furthest time played, microseconds. A preview does not change it, so that time axes hold still.
@@ -304,12 +353,16 @@ impl Playback {
 
     /// Plays the scripted run once, as soon as this run has as many actions as the lesson's steps.
     pub(super) fn load_scripted_run(&mut self) {
-        let Some(scenario) = self.scenario.as_deref().filter(|_| !self.moves.has_tried_script) else { return };
-        let actions: usize = scenario.lesson.steps.iter().map(|step| step.action_count()).sum();
-        self.moves.has_tried_script = (1..=self.interventions.len()).contains(&actions);
-        if self.moves.has_tried_script
-            && let Ok(scripted) = scenario.performed_within(&self.session.plan(), usize::MAX, SCRIPTED_EVENTS_MAX)
-        {
+        if self.moves.has_tried_script {
+            return;
+        }
+        let Some(scenario) = self.scenario.as_deref() else { return };
+        let scripted_actions: usize = scenario.lesson.steps.iter().map(|step| step.action_count()).sum();
+        if scripted_actions == 0 || self.interventions.len() < scripted_actions {
+            return;
+        }
+        self.moves.has_tried_script = true;
+        if let Ok(scripted) = scenario.performed_within(&self.session.plan(), usize::MAX, SCRIPTED_EVENTS_MAX) {
             self.session.set_scripted_run(&scripted);
         }
     }

@@ -1,7 +1,7 @@
 //! Two runs with one cursor: the focus, their names, the words for their events, and their first difference.
 
 use super::Playback;
-use crate::base::{Level, Note, RunSide};
+use crate::base::{Level, RunSide};
 use crate::contract::inspect::{OperationView, SettingInfo};
 use crate::contract::pair::Difference;
 use crate::contract::run::Run;
@@ -106,16 +106,21 @@ impl Playback {
 
     /// A run's display name: the system's name for it, or its number if there is none or both runs have the same.
     pub fn run_name(&self, which: RunSide) -> String {
-        match self.distinct_label(which) {
-            _ if self.session.systems().differ() => self.own_name(self.session.part(which)),
-            Some((name, _)) => name.to_owned(),
+        if self.session.systems().differ() {
+            return self.own_name(self.session.part(which));
+        }
+        match self.distinct_name(which) {
+            Some(name) => name.to_owned(),
             None => words::format(self.row_context().lang, "pair.run", &[("n", &(which.index() + 1).to_string())]),
         }
     }
 
     /// The name of a run beside another system: the one that its system gives it, or else the system's.
     pub(in crate::lab) fn own_name(&self, run: &dyn Run) -> String {
-        run.label().map_or_else(|| system_name(self.row_context().lang, run.info().id), |(name, _)| name).to_owned()
+        match run.label() {
+            Some((name, _)) => name.to_owned(),
+            None => system_name(self.row_context().lang, run.info().id).to_owned(),
+        }
     }
 
     /// Both runs at the cursor; `None` if there is only one.
@@ -139,39 +144,53 @@ impl Playback {
         &self.plans[self.focus().index()].mutants
     }
 
-    fn distinct_label(&self, which: RunSide) -> Option<(&'static str, Note)> {
-        let other = self.session.part(which.other()).label().filter(|_| self.is_pair());
-        self.session.part(which).label().filter(|(name, _)| other.is_none_or(|(other, _)| other != *name))
+    /// The system's name for a run, unless the other run of a pair has the same.
+    fn distinct_name(&self, which: RunSide) -> Option<&'static str> {
+        let (name, _) = self.session.part(which).label()?;
+        match self.session.part(which.other()).label() {
+            Some((other_name, _)) if self.is_pair() && other_name == name => None,
+            _ => Some(name),
+        }
     }
 
     /// A run's description: its effective settings and broken rules that the other run lacks. Uses the system's description instead
     /// if the runs have different names, or if there are no such differences.
     fn run_about(&self, which: RunSide) -> String {
-        let (run, RowContext { lang, names }) = (self.session.part(which), self.context_of(which));
+        let run = self.session.part(which);
+        let RowContext { lang, names } = self.context_of(which);
         if self.session.systems().differ() && run.label().is_none() {
             return words::text(*lang, &format!("{}.run-about", run.info().id)).unwrap_or_default().to_owned();
         }
-        let differences = if self.distinct_label(which).is_some() { Vec::new() } else { self.differences(which) };
-        match run.label().filter(|_| differences.is_empty()) {
-            Some((_, note)) => words::sentence(*lang, &note, None, names),
-            None => differences.join(", "),
+        let differences = if self.distinct_name(which).is_some() { Vec::new() } else { self.differences(which) };
+        match run.label() {
+            Some((_, description)) if differences.is_empty() => words::sentence(*lang, &description, None, names),
+            _ => differences.join(", "),
         }
     }
 
+    /// Names the settings and broken rules of a run that the other run lacks, except for those without effect.
     fn differences(&self, which: RunSide) -> Vec<String> {
+        let mut texts = Vec::new();
+        let Some(ours) = self.plans.get(which.index()) else { return texts };
+        let Some(theirs) = self.plans.get(which.other().index()) else { return texts };
         let run = self.session.part(which);
         let info = run.info();
-        let [Some(ours), Some(theirs)] = [which, which.other()].map(|run| self.plans.get(run.index())) else {
-            return Vec::new();
-        };
         let has_effect = |part| no_effect::missing_for(part, ours, run).is_none();
-        let settings = info.settings.iter().filter(|setting| has_effect(Part::Setting(setting.name))).filter_map(|setting| {
-            let [value, other] = [ours, theirs].map(|plan| plan.setting(setting.name).unwrap_or(setting.default));
-            (value != other).then(|| self.setting_text(which, setting, value))
-        });
-        let is_own = |id: &&str| ours.mutants.iter().any(|on| on == id) && theirs.mutants.iter().all(|on| on != id);
-        let broken = info.mutants.iter().map(|mutant| mutant.id).filter(is_own).filter(|id| has_effect(Part::BrokenRule(id)));
-        settings.chain(broken.map(|id| words::broken_rule(self.row_context().lang, info.id, id))).collect()
+        for setting in info.settings {
+            let our_value = ours.setting(setting.name).unwrap_or(setting.default);
+            let their_value = theirs.setting(setting.name).unwrap_or(setting.default);
+            if our_value != their_value && has_effect(Part::Setting(setting.name)) {
+                texts.push(self.setting_text(which, setting, our_value));
+            }
+        }
+        for mutant in info.mutants {
+            let is_ours = ours.mutants.iter().any(|id| id == mutant.id);
+            let is_theirs = theirs.mutants.iter().any(|id| id == mutant.id);
+            if is_ours && !is_theirs && has_effect(Part::BrokenRule(mutant.id)) {
+                texts.push(words::broken_rule(self.row_context().lang, info.id, mutant.id));
+            }
+        }
+        texts
     }
 
     pub(super) fn setting_text(&self, which: RunSide, setting: &SettingInfo, value: i64) -> String {
@@ -193,49 +212,56 @@ impl Playback {
         recent.into_iter().rev().take_while(|n| *n >= from).find_map(|n| self.outcome(n))
     }
 
+    /// The row of the event with index `n`, if it ended a request of the user. In a pair, that must have ended in both runs.
     fn outcome(&self, n: u64) -> Option<EventRow> {
         let event = self.session.event(n)?;
         let latest = self.session.part(event.id.which()).latest_operations(event.node()?);
-        let ended = latest
-            .iter()
-            .find(|operation| operation.returned_us == Some(event.at_us) && self.sent_by_user(operation).is_some())?;
+        let mut ended_now = latest.iter().filter(|operation| operation.returned_us == Some(event.at_us));
+        let request = ended_now.find(|operation| self.sent_by_user(operation).is_some())?;
         let row = EventRow { weighty: true, ..self.event(n)? };
         if !self.is_pair() {
             return Some(row);
         }
-        let runs = RunSide::BOTH.map(|which| self.session.part(which));
-        let [first, second] = runs.map(|run| run.counterpart(ended).filter(|operation| operation.returned_us.is_some()));
-        let operations = [first?, second?];
-        let stale = [0, 1].map(|at| runs[at].is_stale(&operations[at]));
-        Some(EventRow { key: "pair.results", text: self.both_results(&operations, stale), ..row })
+        let first_run = self.session.part(RunSide::First);
+        let second_run = self.session.part(RunSide::Second);
+        let first = first_run.counterpart(request)?;
+        let second = second_run.counterpart(request)?;
+        if first.returned_us.is_none() || second.returned_us.is_none() {
+            return None;
+        }
+        let stale = [first_run.is_stale(&first), second_run.is_stale(&second)];
+        Some(EventRow { key: "pair.results", text: self.both_results(&[first, second], stale), ..row })
     }
 
+    /// One sentence with a request's results in the first and the second run. `stale` marks each that is a stale read.
     fn both_results(&self, operations: &[OperationView; 2], stale: [bool; 2]) -> String {
+        let RowContext { lang, names } = *self.row_context();
+        let [in_first, in_second] = operations;
+        let first = self.result_text(RunSide::First, in_first, stale[0]);
+        let second = self.result_text(RunSide::Second, in_second, stale[1]);
+        let client = self.display_name(in_first.client);
+        let request = words::operations::request(lang, names.system, &in_first.request);
+        let agree = in_first.outcome == in_second.outcome && in_first.response == in_second.response;
+        let key = if agree { "pair.results" } else { "pair.differs" };
+        words::format_sentence(lang, key, &[("client", &client), ("request", &request), ("first", &first), ("second", &second)])
+    }
+
+    /// The clause that says how one run of a pair responded to a request.
+    fn result_text(&self, which: RunSide, operation: &OperationView, is_stale: bool) -> String {
         let lang = self.row_context().lang;
-        let [first, second] = RunSide::BOTH.map(|which| {
-            let operation = &operations[which.index()];
-            let key = match operation.outcome {
-                "ok" if operation.response.as_deref() == Some("done") => "pair.acknowledges",
-                "ok" if operation.response.as_deref() == Some("nothing") => "pair.finds-nothing",
-                "ok" if operation.response.as_deref() == Some("other type") => "pair.finds-other-type",
-                "ok" => "pair.answers",
-                "fail" if self.session.part(which).is_unsupported(operation) => "pair.unsupported",
-                "fail" => "pair.refuses",
-                _ => "pair.unknown",
-            };
-            let result = words::format(
-                lang,
-                key,
-                &[("run", &self.run_name(which)), ("answer", operation.response.as_deref().unwrap_or_default())],
-            );
-            if stale[which.index()] { words::format(lang, "pair.stale", &[("result", &result)]) } else { result }
-        });
-        let [operation, other] = operations;
-        let same = (operation.outcome, &operation.response) == (other.outcome, &other.response);
-        let client = words::node_name(lang, operation.client, self.row_context().names.nodes);
-        let request = words::operations::request(lang, self.row_context().names.system, &operation.request);
-        let args = [("client", &*client), ("request", &*request), ("first", &*first), ("second", &*second)];
-        words::format_sentence(lang, if same { "pair.results" } else { "pair.differs" }, &args)
+        // Outcomes and responses are the same in all languages.
+        let response = operation.response.as_deref().unwrap_or_default();
+        let key = match (operation.outcome, response) {
+            ("ok", "done") => "pair.acknowledges",
+            ("ok", "nothing") => "pair.finds-nothing",
+            ("ok", "other type") => "pair.finds-other-type",
+            ("ok", _) => "pair.answers",
+            ("fail", _) if self.session.part(which).is_unsupported(operation) => "pair.unsupported",
+            ("fail", _) => "pair.refuses",
+            _ => "pair.unknown",
+        };
+        let result = words::format(lang, key, &[("run", &self.run_name(which)), ("answer", response)]);
+        if is_stale { words::format(lang, "pair.stale", &[("result", &result)]) } else { result }
     }
 
     /// The run in whose terms an action is stated, if only one run has its kind of message, its timer or its verb.
@@ -280,8 +306,18 @@ impl Playback {
         {
             return format!("{}: {text}", self.run_name(only));
         }
-        let which = event.id.which();
-        let shared = || which == RunSide::First && is_action(event) && key == event.class().key && key != "world.message";
-        if !self.is_pair() || shared() { text } else { format!("{}: {text}", self.run_name(which)) }
+        if !self.is_pair() || is_about_both_runs(event, key) {
+            return text;
+        }
+        self.with_run_name(event.id.which(), text)
     }
+}
+
+/// Whether the sentence with this key is an action's own, and that action reached both runs. An action on one message does not.
+fn is_about_both_runs(event: &Event, key: &str) -> bool {
+    // An action that reaches both runs has its event in the first.
+    if event.id.which() != RunSide::First || !is_action(event) {
+        return false;
+    }
+    key == event.class().key && key != "world.message"
 }

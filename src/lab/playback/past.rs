@@ -16,7 +16,10 @@ use std::ops::Range;
 impl Playback {
     /// The event as it would be in a single run; `None` if it belongs to the other run of a pair.
     fn of_focus(&self, event: &Event) -> Option<Event> {
-        (event.id.which() == self.focus()).then(|| Event { id: event.id.in_run(RunSide::First), ..*event })
+        if event.id.which() != self.focus() {
+            return None;
+        }
+        Some(Event { id: event.id.in_run(RunSide::First), ..*event })
     }
 }
 
@@ -53,7 +56,8 @@ impl Trace for Playback {
     }
 
     fn time_of(&self, id: EventId) -> Option<u64> {
-        Some(self.session.event(self.session.find(id.some()?.in_run(self.focus()))?)?.at_us)
+        let n = self.index_of(id.some()?)?;
+        Some(self.session.event(n)?.at_us)
     }
 
     fn faults(&self, from: u64) -> Vec<(u64, Event)> {
@@ -71,9 +75,11 @@ impl Trace for Playback {
     }
 
     fn milestones(&self) -> Box<dyn Iterator<Item = (NodeId, &Note)> + '_> {
-        Box::new(
-            self.session.marks_backward().filter_map(|mark| Some((self.of_focus(&mark.event)?.node()?, mark.note.as_ref()?))),
-        )
+        Box::new(self.session.marks_backward().filter_map(|mark| {
+            let node = self.of_focus(&mark.event)?.node()?;
+            let note = mark.note.as_ref()?;
+            Some((node, note))
+        }))
     }
 
     fn action(&self, event: &Event) -> Option<Action> {
@@ -93,11 +99,18 @@ impl Trace for Playback {
     }
 
     fn first_key(&self) -> Option<&str> {
-        let steps = self.scenario.as_ref()?.lesson.steps.iter();
-        steps.filter_map(|step| step.action.as_ref()).flat_map(schema::Action::parts).find_map(|action| match action {
-            schema::Action::Request { ask, .. } => ask.split_whitespace().nth(1),
-            _ => None,
-        })
+        for step in &self.lesson()?.steps {
+            let Some(action) = &step.action else { continue };
+            for part in action.parts() {
+                // A request is written as its verb, its key and its numbers: `put x 7`.
+                if let schema::Action::Request { ask, .. } = part
+                    && let Some(key) = ask.split_whitespace().nth(1)
+                {
+                    return Some(key);
+                }
+            }
+        }
+        None
     }
 
     fn lesson_span(&self) -> Option<(u64, u64)> {

@@ -177,29 +177,35 @@ impl Playback {
     pub fn program_failure(&self) -> Option<ProgramFailure> {
         let RowContext { lang, names } = self.row_context();
         let (failure, story) = program_facts(self.session.run())?.failure(*lang, names)?;
-        let find = |event: EventId| self.session.find(event.in_run(self.focus()));
-        let send = |(text, place): (String, CodePlace)| {
-            Some(ProgramSend { text, link: place.link, at_us: place.at_us, event_n: find(place.event), line: place.line? })
-        };
-        let steps = story.steps.into_iter().map(|step| ProgramStep {
-            text: step.text,
-            label: step.label,
-            link: step.place.link,
-            at_us: step.place.at_us,
-            event_n: find(step.place.event),
-            line: step.place.line,
-            sent: step.sent.and_then(send),
-        });
-        let (property, at_us, event_n) = (failure.property, failure.at_us, find(failure.event));
-        Some(ProgramFailure { property, title: story.title, at_us, event_n, steps: steps.collect() })
+        let mut steps = Vec::new();
+        for step in story.steps {
+            steps.push(ProgramStep {
+                text: step.text,
+                label: step.label,
+                link: step.place.link,
+                at_us: step.place.at_us,
+                event_n: self.index_of(step.place.event),
+                line: step.place.line,
+                sent: step.sent.and_then(|(text, place)| self.program_send(text, place)),
+            });
+        }
+        let event_n = self.index_of(failure.event);
+        Some(ProgramFailure { property: failure.property, title: story.title, at_us: failure.at_us, event_n, steps })
+    }
+
+    /// The row for the sending of a message; `None` unless a line of the code sent it.
+    fn program_send(&self, text: String, place: CodePlace) -> Option<ProgramSend> {
+        let line = place.line?;
+        Some(ProgramSend { text, link: place.link, at_us: place.at_us, event_n: self.index_of(place.event), line })
     }
 
     /// The errors up to the cursor, oldest first. Equal errors of several servers are one.
     pub fn program_errors(&self) -> Vec<ProgramError> {
         let mut errors: Vec<ProgramError> = Vec::new();
-        for halt in program_facts(self.session.run()).iter().flat_map(|facts| &facts.journal().halts) {
+        let Some(facts) = program_facts(self.session.run()) else { return errors };
+        for halt in &facts.journal().halts {
             let error = self.program_error(halt);
-            match errors.iter_mut().find(|known| (known.line, &known.text) == (error.line, &error.text)) {
+            match errors.iter_mut().find(|known| known.line == error.line && known.text == error.text) {
                 Some(known) if known.nodes.contains(&error.nodes[0]) => {}
                 Some(known) => known.nodes.extend(error.nodes),
                 None => errors.push(error),
@@ -210,9 +216,10 @@ impl Playback {
 
     /// The line of the first violation up to the cursor, if it has one.
     pub fn failed_line(&self) -> Option<FailedLine> {
-        let (facts, RowContext { lang, names }) = (program_facts(self.session.furthest_run())?, self.row_context());
-        let violated = self.shown_verdicts().into_iter().filter_map(|verdict| Some((verdict.witness.as_ref()?.at_us, verdict)));
-        let (_, verdict) = violated.min_by_key(|(at_us, _)| *at_us)?;
+        let facts = program_facts(self.session.furthest_run())?;
+        let RowContext { lang, names } = self.row_context();
+        let violated = self.shown_verdicts().into_iter().filter(|verdict| verdict.witness.is_some());
+        let verdict = violated.min_by_key(|verdict| verdict.witness.as_ref().map(|evidence| evidence.at_us))?;
         let blame = facts.blame(&verdict);
         let text = match &blame.cause {
             Some(cause) => words::sentence(*lang, cause, None, names),
@@ -224,10 +231,10 @@ impl Playback {
     /// The log up to the cursor: that of all servers, or of the one with this name or shape id.
     pub fn program_log(&self, node: Option<&str>) -> ProgramLog {
         let Some(facts) = program_facts(self.session.run()) else { return ProgramLog::default() };
-        let only = node.map(|node| self.node_called(node));
-        let all = || facts.log().filter(|printed| only.is_none_or(|only| only == Some(printed.node)));
-        let earlier = all().count().saturating_sub(LINES_MAX);
-        let lines = all().skip(earlier).map(|printed| ProgramLogLine {
+        let server = node.and_then(|name| self.node_called(name));
+        let matching = || facts.log().filter(|printed| node.is_none() || server == Some(printed.node));
+        let earlier = matching().count().saturating_sub(LINES_MAX);
+        let lines = matching().skip(earlier).map(|printed| ProgramLogLine {
             at_us: printed.at_us,
             node: self.display_name(printed.node),
             text: printed.output.text.to_string(),
@@ -238,7 +245,8 @@ impl Playback {
 
     /// The program of the server with this name or shape id; `None` for clients and services.
     pub fn program_node(&self, node: &str) -> Option<ProgramNode> {
-        let (facts, node) = (program_facts(self.session.run())?, self.node_called(node)?);
+        let facts = program_facts(self.session.run())?;
+        let node = self.node_called(node)?;
         let field = |(name, value): (&str, &str)| ProgramField { name: name.to_owned(), value: value.to_owned() };
         Some(ProgramNode {
             shown: facts.shown(node)?.into_iter().map(field).collect(),
@@ -249,7 +257,8 @@ impl Playback {
 
     /// A played message, by its own id or by that of a shape: `message:ID`, `edge:N`, or `event:N` for its delivery or loss.
     pub fn program_message(&self, id: &str) -> Option<ProgramMessage> {
-        let (journal, id) = (program_facts(self.session.furthest_run())?.journal(), self.item_called(id)?);
+        let journal = program_facts(self.session.furthest_run())?.journal();
+        let id = self.item_called(id)?;
         let sent = journal.sent(id)?;
         Some(ProgramMessage {
             id,
@@ -270,24 +279,43 @@ impl Playback {
 
     /// Replaces an event's own sentence, which has this key, with one that quotes a program's message.
     pub(super) fn quoting(&self, event: &Event, key: &str, text: String) -> String {
-        let Some(facts) = self.facts_after(event).filter(|_| key == event.class().key && !event.by_hand()) else { return text };
-        let RowContext { lang, names } = self.context_of(event.id.which());
-        // A recorded server sends when its timer fires.
-        if event.kind != EventKind::Invoked && !(event.kind == EventKind::TimerFired && self.is_recording()) {
-            return facts
-                .journal()
-                .sent(event.item)
-                .map_or(text, |sent| message_sentence(*lang, event, &sent.quotation(), names));
+        let Some(facts) = self.facts_after(event) else { return text };
+        if key != event.class().key || event.by_hand() {
+            return text;
         }
+        // A recorded server sends when its timer fires.
+        let is_sending = event.kind == EventKind::Invoked || (event.kind == EventKind::TimerFired && self.is_recording());
+        if is_sending {
+            return self.sending_sentences(facts, event).unwrap_or(text);
+        }
+        let Some(sent) = facts.journal().sent(event.item) else { return text };
+        let RowContext { lang, names } = self.context_of(event.id.which());
+        message_sentence(*lang, event, &sent.quotation(), names)
+    }
+
+    /// A sentence for each series of messages of one type that an event sent; `None` if it sent none.
+    fn sending_sentences(&self, facts: &dyn ProgramFacts, event: &Event) -> Option<String> {
+        let RowContext { lang, names } = self.context_of(event.id.which());
         let from = self.display_name(event.id.place().node());
-        let all = Vec::from_iter(facts.journal().sent_by(event.id.in_run(RunSide::First)));
-        let sentences = all.chunk_by(|(_, a), (_, b)| a.name() == b.name()).map(|alike| {
-            let (first, summary) = (alike[0].1, alike[0].1.quotation());
-            let message = if alike[1..].iter().all(|(_, sent)| sent.quotation() == summary) { summary } else { first.name() };
-            let to = words::render::nodes(*lang, &Vec::from_iter(alike.iter().map(|(to, _)| *to)), names.nodes);
-            words::format_sentence(*lang, "program.sends", &[("from", &from), ("message", &message), ("to", &to)])
-        });
-        sentences.reduce(|earlier, next| earlier + " " + &next).unwrap_or(text)
+        let messages = Vec::from_iter(facts.journal().sent_by(event.id.in_run(RunSide::First)));
+        if messages.is_empty() {
+            return None;
+        }
+        let mut sentences = Vec::new();
+        for series in messages.chunk_by(|(_, a), (_, b)| a.name() == b.name()) {
+            let (_, first) = series[0];
+            let quotation = first.quotation();
+            let fits_all = series[1..].iter().all(|(_, sent)| sent.quotation() == quotation);
+            let message = if fits_all { quotation } else { first.name() };
+            let receivers = Vec::from_iter(series.iter().map(|(to, _)| *to));
+            let to = words::render::nodes(*lang, &receivers, names.nodes);
+            sentences.push(words::format_sentence(
+                *lang,
+                "program.sends",
+                &[("from", &from), ("message", &message), ("to", &to)],
+            ));
+        }
+        Some(sentences.join(" "))
     }
 
     /// Gives an event of a recording its proven cause, or says that the cause is a guess.
@@ -309,7 +337,8 @@ impl Playback {
     }
 
     fn program_error(&self, halt: &Halt) -> ProgramError {
-        let (nodes, text) = (vec![self.display_name(halt.node)], halt.reason(self.row_context().lang));
+        let nodes = vec![self.display_name(halt.node)];
+        let text = halt.reason(self.row_context().lang);
         ProgramError { at_us: halt.at_us, nodes, kind: halt.failure.kind(), text, line: halt.failure.line }
     }
 
@@ -320,10 +349,16 @@ impl Playback {
         }
     }
 
+    /// The message that a shape's id stands for. An edge of the space-time diagram ends in the message's delivery or loss.
     fn item_called(&self, id: &str) -> Option<EventId> {
         let event = match id.split_once(':') {
             Some(("event", n)) => n.parse().ok()?,
-            Some(("edge", n)) => self.space_time.as_ref()?.graph().edges().get(n.parse().ok()?)?.to.into(),
+            Some(("edge", n)) => {
+                let graph = self.space_time.as_ref()?.graph();
+                let edges = graph.edges();
+                let edge = edges.get(n.parse().ok()?)?;
+                edge.to.into()
+            }
             _ => return id.strip_prefix("message:").unwrap_or(id).parse().ok(),
         };
         Some(self.session.event(event)?.item)

@@ -36,6 +36,14 @@ pub(super) struct Anomaly {
     pub(super) verdict: Verdict,
 }
 
+/// What the time bar marks on a branch.
+pub(super) struct Marks {
+    /// The marks that stand where the timeline recorded them.
+    pub(super) recorded: Vec<Mark>,
+    /// The violations that stand at their evidence instead.
+    pub(super) anomalies: Vec<Anomaly>,
+}
+
 impl Playback {
     /// The row of the event with this index.
     pub fn event(&self, n: u64) -> Option<EventRow> {
@@ -172,17 +180,12 @@ impl Playback {
 
     /// The time bar's marks on the current branch, in event order.
     pub fn marks(&self) -> Vec<MarkRow> {
-        let mut marks: Vec<MarkRow> = self.session.marks().iter().map(|mark| self.mark(mark)).collect();
-        if self.is_recording() {
-            // A recording is often judged at its end, long after the anomaly, so its violations move to their evidence.
-            marks.retain(|mark| mark.shape != "violation");
-            for anomaly in self.anomalies() {
-                insert_by_event(&mut marks, self.anomaly_mark(&anomaly));
-            }
-        } else if let Some(backdated) = self.backdated_violation() {
-            let moved = self.anomaly_mark(&backdated);
-            marks.retain(|mark| mark.label != moved.label);
-            insert_by_event(&mut marks, moved);
+        let Marks { recorded, anomalies } = self.marks_and_anomalies();
+        let mut marks: Vec<MarkRow> = recorded.iter().map(|mark| self.mark(mark)).collect();
+        let RowContext { lang, names } = self.row_context();
+        for Anomaly { at_us, event, verdict } in anomalies {
+            let label = words::verdict_sentence(*lang, &verdict, names);
+            insert_by_event(&mut marks, MarkRow { at_us, event, shape: "violation", label });
         }
         if let Some(difference) = self.session.difference() {
             let row = self.difference_row(difference);
@@ -191,19 +194,29 @@ impl Playback {
         marks
     }
 
-    /// The mark of a violation at its evidence, labeled with the verdict's sentence.
-    fn anomaly_mark(&self, anomaly: &Anomaly) -> MarkRow {
-        let label = self.row_context().verdict(&anomaly.verdict, &|_| None).text;
-        MarkRow { at_us: anomaly.at_us, event: anomaly.event, shape: "violation", label }
+    /// The marks of the current branch. A recording or a test is often judged at its end, long after the anomaly, so such a
+    /// violation loses its recorded mark and stands at its evidence.
+    pub(super) fn marks_and_anomalies(&self) -> Marks {
+        let mut recorded = self.session.marks();
+        let mut anomalies = Vec::new();
+        if self.is_recording() {
+            recorded.retain(|mark| mark.shape != MarkShape::Violation);
+            for verdict in self.shown_verdicts() {
+                let Some(evidence) = &verdict.witness else { continue };
+                let Some(event) = evidence.event.and_then(|id| self.index_of(id)) else { continue };
+                anomalies.push(Anomaly { at_us: evidence.at_us, event, verdict });
+            }
+        } else if let Some(backdated) = self.backdated_violation() {
+            recorded.retain(|mark| !self.is_mark_of(mark, &backdated.verdict));
+            anomalies.push(backdated);
+        }
+        Marks { recorded, anomalies }
     }
 
-    /// The shown violations whose evidence ends in an event of the trace.
-    pub(super) fn anomalies(&self) -> impl Iterator<Item = Anomaly> {
-        self.shown_verdicts().into_iter().filter_map(|verdict| {
-            let evidence = verdict.witness.as_ref()?;
-            let event = self.index_of(evidence.event?)?;
-            Some(Anomaly { at_us: evidence.at_us, event, verdict })
-        })
+    /// Whether a mark records this violation of the focused run. Such a mark has the verdict's note.
+    fn is_mark_of(&self, mark: &Mark, verdict: &Verdict) -> bool {
+        let Some(note) = &mark.note else { return false };
+        mark.shape == MarkShape::Violation && mark.event.id.which() == self.focus() && note.kind.key == verdict.note.kind.key
     }
 
     fn mark(&self, mark: &Mark) -> MarkRow {

@@ -14,20 +14,29 @@ impl Playback {
     /// In a lesson's second run, the time from which it is worth watching, microseconds: shortly before the last action that
     /// precedes its first difference from the first run. `None` in other runs.
     pub fn fix_start_us(&self) -> Option<u64> {
-        let (first, lesson) = (&self.first_run()?, &self.scenario.as_deref()?.lesson);
+        let first = self.first_run()?;
+        let lesson = self.lesson()?;
         let plan = self.session.plan();
-        let differs_us = first_difference_us(first, Session::open(plan.clone(), Default::default(), systems::open).ok()?);
+        let second = Session::open(plan.clone(), Default::default(), systems::open).ok()?;
         let actions_us = plan.interventions.iter().map(|done| done.at.at_us).chain(plan.faults.iter().map(|fault| fault.at_us));
-        let cause_us = match differs_us {
+        let cause_us = match first_difference_us(&first, second) {
             Some(differs_us) => actions_us.filter(|at_us| *at_us <= differs_us).max().unwrap_or(differs_us),
-            None => actions_us.filter(|at_us| *at_us >= first.point().at_us).min().unwrap_or(first.point().at_us),
+            None => {
+                // The runs agree up to the first one's ending, so the next action is the first new thing to see.
+                let ending_us = first.point().at_us;
+                actions_us.filter(|at_us| *at_us >= ending_us).min().unwrap_or(ending_us)
+            }
         };
-        Some(cause_us.saturating_sub(LEAD_MS.saturating_mul(lesson.pace_us_per_ms)).max(lesson.start_us))
+        let lead_us = LEAD_MS.saturating_mul(lesson.pace_us_per_ms);
+        Some(cause_us.saturating_sub(lead_us).max(lesson.start_us))
     }
 
     /// The scripted first run of this second one, played to its ending.
     fn first_run(&self) -> Option<Session> {
-        let second = self.scenario.as_deref().filter(|scenario| scenario.lesson.is_fix && scenario.lesson.search.is_none())?;
+        let second = self.scenario.as_deref()?;
+        if !second.lesson.is_fix || second.lesson.search.is_some() {
+            return None;
+        }
         let first = library::compiled(&second.lesson.id)?.ok()?;
         if first.lesson.fix.as_ref()?.scenario.plan != second.plan {
             return None;

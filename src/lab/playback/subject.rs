@@ -39,30 +39,48 @@ impl Playback {
     /// comes first, and the `newest` story event last.
     pub(super) fn story_on_subject(&mut self, from: u64, update: Option<EventRow>, newest: Option<EventRow>) -> Option<EventRow> {
         let Some(mut subject) = self.take_subject() else { return update.or(newest) };
-        let cursor = self.session.cursor();
         let effect = if newest.is_some() { self.newest_effect(&mut subject, from) } else { None };
-        let mut story = update.or(effect);
-        if let Some(effect) = &story {
+        let story = if let Some(effect) = update.or(effect) {
             subject.told_us = effect.at_us;
             subject.withheld = None;
+            Some(effect)
         } else {
-            subject.withheld =
-                newest.map(|row| row.n).or(subject.withheld).filter(|n| (subject.position + 1..cursor.position).contains(n));
-            let is_read = cursor.moment.at_us.abs_diff(subject.told_us) >= self.reading_us();
-            if subject.withheld.is_some() && (!self.playing || self.by_event || is_read && !self.is_unanswered(&subject.event)) {
-                story = subject.withheld.take().and_then(|n| self.event(n));
+            if let Some(traffic) = newest {
+                subject.withheld = Some(traffic.n);
             }
-        }
+            self.release_withheld(&mut subject)
+        };
         self.subject = Some(subject);
         story
+    }
+
+    /// The event that has waited for the caption, once the reader has had time to read about the subject and its request has ended.
+    fn release_withheld(&self, subject: &mut Subject) -> Option<EventRow> {
+        let n = subject.withheld?;
+        let cursor = self.session.cursor();
+        let is_stale = n <= subject.position || n >= cursor.position;
+        if is_stale {
+            subject.withheld = None;
+            return None;
+        }
+        let plays_continuously = self.playing && !self.by_event;
+        let is_unread = cursor.moment.at_us.abs_diff(subject.told_us) < self.reading_us();
+        if plays_continuously && (is_unread || self.is_unanswered(&subject.event)) {
+            return None;
+        }
+        subject.withheld = None;
+        self.event(n)
     }
 
     /// The subject at the cursor: the known one, unless an action, a seek or an undo has changed it.
     fn take_subject(&mut self) -> Option<Subject> {
         let known = self.subject.take();
         let &(position, event) = self.session.faults_backward().find(|(_, event)| event.by_hand())?;
-        if known.as_ref().is_some_and(|known| (known.position, known.event) == (position, event)) {
-            return known;
+        if let Some(known) = known
+            && known.position == position
+            && known.event == event
+        {
+            return Some(known);
         }
         let usual = self.recent(Level::Story, EVENTS_MAX).iter().filter(|row| row.n <= position).map(|row| row.key).collect();
         Some(Subject { position, event, usual, told_us: event.at_us, withheld: None })
@@ -81,15 +99,18 @@ impl Playback {
                 subject.usual.push(row.key);
             }
             let is_effect = is_news || row.elects || self.follows_from(n, subject.position);
-            if is_effect && newest.as_ref().is_none_or(|earlier| row.weighty || !earlier.weighty) {
+            let is_outranked = !row.weighty && newest.as_ref().is_some_and(|earlier| earlier.weighty);
+            if is_effect && !is_outranked {
                 newest = Some(row);
             }
         }
         newest
     }
 
+    /// Whether the event with index `action` is among the nearest causes of the one with index `effect`.
     fn follows_from(&self, effect: u64, action: u64) -> bool {
-        std::iter::successors(Some(effect), |n| self.session.cause(*n)).take(CAUSES_MAX).any(|n| n == action)
+        let causes = std::iter::successors(Some(effect), |n| self.session.cause(*n));
+        causes.take(CAUSES_MAX).any(|n| n == action)
     }
 
     /// Whether an action is a recent request that is still open.

@@ -92,7 +92,14 @@ pub struct Sweep {
     lang: Lang,
     /// In time order.
     samples: Vec<SampleRow>,
-    playing: Option<(u64, Trial)>,
+    playing: Option<PendingSample>,
+}
+
+/// A sample whose run has not reached its ending.
+struct PendingSample {
+    /// The action's time in this run.
+    at_us: u64,
+    trial: Trial,
 }
 
 impl Default for SweepOptions {
@@ -112,14 +119,7 @@ impl Playback {
         let (first_us, last_us) = self.move_range(&press.script, press.indexes.clone(), limit_us).into_inner();
         let to_us = options.to_us.unwrap_or(last_us).clamp(first_us, last_us);
         let from_us = options.from_us.unwrap_or(first_us).clamp(first_us, to_us);
-        let latest_us = press.script.last().map_or(0, |last| last.at.at_us).max(to_us);
-        let (start_us, end_us, latest_us) = match self.scenario.as_deref() {
-            Some(scenario) => (scenario.lesson.start_us, scenario.lesson.end_us, latest_us),
-            None => (0, 0, latest_us.max(self.horizon_us())),
-        };
-        let is_challenge = self.scenario.as_deref().is_some_and(|scenario| scenario.lesson.challenge.is_some());
-        let settled_us = latest_us.saturating_add(latest_us.saturating_sub(start_us) / 4);
-        let until_us = options.until_us.unwrap_or(if is_challenge { end_us } else { end_us.max(settled_us) });
+        let until_us = options.until_us.unwrap_or(self.default_judging_us(&press, to_us));
         let is_invited = self.has_scripted_actions(&press) && self.is_invited(&press.actions()[0]);
         Ok(Sweep {
             playback: Arc::clone(&self.identity),
@@ -137,49 +137,78 @@ impl Playback {
         })
     }
 
-    fn has_scripted_actions(&mut self, Press { script, .. }: &Press) -> bool {
-        self.load_scripted_run();
-        self.session.scripted_run().is_some_and(|scripted| scripted.has_actions_of(script))
+    /// The time at which a sweep that moves a press as far as `to_us` judges the runs without a lesson's ending.
+    fn default_judging_us(&self, press: &Press, to_us: u64) -> u64 {
+        let last_action_us = press.script.last().map_or(0, |last| last.at.at_us).max(to_us);
+        match self.lesson() {
+            Some(lesson) if lesson.challenge.is_some() => lesson.end_us,
+            Some(lesson) => lesson.end_us.max(settled_us(lesson.start_us, last_action_us)),
+            None => settled_us(0, last_action_us.max(self.horizon_us())),
+        }
     }
 
+    /// Whether the script around a press has exactly the actions of the lesson's steps, at whatever times.
+    fn has_scripted_actions(&mut self, press: &Press) -> bool {
+        self.load_scripted_run();
+        self.session.scripted_run().is_some_and(|scripted| scripted.has_actions_of(&press.script))
+    }
+
+    /// Whether the lesson has a text for this plan, and all actions outside the press have their scripted times.
     fn is_scripted_apart_from(&self, press: &Press) -> bool {
-        let has_text = self.scenario.as_deref().is_some_and(|scenario| scenario.has_text_for(&self.session.plan()));
-        let Some(scripted) = self.session.scripted_run().filter(|_| has_text) else { return false };
-        let mut others = press.script[..press.indexes.start].iter().chain(&press.script[press.indexes.end..]);
-        others.all(|done| is_on_time(done, &scripted.actions))
+        let Some(scenario) = &self.scenario else { return false };
+        let Some(scripted) = self.session.scripted_run() else { return false };
+        if !scenario.has_text_for(&self.session.plan()) {
+            return false;
+        }
+        let earlier = &press.script[..press.indexes.start];
+        let later = &press.script[press.indexes.end..];
+        earlier.iter().chain(later).all(|done| is_on_time(done, &scripted.actions))
     }
 
     /// Continues a sweep until the time budget is spent, and returns whether it is done.
     pub fn sweep_work(&mut self, sweep: &mut Sweep, spent: Spent<'_>) -> Result<bool, Problem> {
-        let replaced = || Problem::new(sweep.lang, "replaced", "", &[]);
         if !Arc::ptr_eq(&sweep.playback, &self.identity) {
-            return Err(replaced());
+            return Err(sweep.replaced());
         }
         loop {
-            let (at_us, trial) = match sweep.playing.take() {
-                Some(playing) => playing,
+            let pending = match sweep.playing.take() {
+                Some(pending) => pending,
                 None => {
                     let Some(at_us) = sweep.next_us() else { return Ok(true) };
-                    (at_us, self.trial_of(sweep.source, &sweep.press, at_us).ok_or_else(replaced)?)
+                    let Some(trial) = self.trial_of(sweep.source, &sweep.press, at_us) else { return Err(sweep.replaced()) };
+                    PendingSample { at_us, trial }
                 }
             };
-            let place = self.session.visit_trial(trial);
-            let sample = self
-                .play_to_ending(sweep.until_us, sweep.limit_us, spent)
-                .then(|| self.sample(sweep.press.actions()[0].n, sweep.lang));
-            let trial = self.session.leave(place);
-            match sample {
-                Some(sample) => sweep.samples.insert(sweep.samples.partition_point(|known| known.at_us < at_us), sample),
-                None => sweep.playing = trial.map(|trial| (at_us, trial)),
-            }
+            self.play_sample(sweep, pending, spent);
             if sweep.playing.is_some() || spent(self.session.cursor().position) {
                 return Ok(false);
             }
         }
     }
+
+    /// Plays a sample's run and adds its outcome to the sweep. If the time budget is spent first, the sweep keeps the run for later.
+    fn play_sample(&mut self, sweep: &mut Sweep, pending: PendingSample, spent: Spent<'_>) {
+        let PendingSample { at_us, trial } = pending;
+        let place = self.session.visit_trial(trial);
+        let has_ended = self.play_to_ending(sweep.until_us, sweep.limit_us, spent);
+        if has_ended {
+            let sample = self.sample(sweep.press.actions()[0].n, sweep.lang);
+            let index = sweep.samples.partition_point(|known| known.at_us < at_us);
+            sweep.samples.insert(index, sample);
+        }
+        let trial = self.session.leave(place);
+        if !has_ended {
+            sweep.playing = trial.map(|trial| PendingSample { at_us, trial });
+        }
+    }
 }
 
 impl Sweep {
+    /// The error for a sweep whose run is gone.
+    fn replaced(&self) -> Problem {
+        Problem::new(self.lang, "replaced", "", &[])
+    }
+
     /// The next time to try: a landmark, then one within the widest gap, and last the middle of a border.
     fn next_us(&self) -> Option<u64> {
         let is_new = |at_us: &u64| self.samples.iter().all(|known| known.at_us != *at_us);
@@ -187,29 +216,32 @@ impl Sweep {
             return Some(at_us);
         }
         let unit_us = self.unit_us();
-        let widest_us = (self.to_us - self.from_us) / u64::from(self.parts) + unit_us;
+        let allowed_gap_us = (self.to_us - self.from_us) / u64::from(self.parts) + unit_us;
         let has_borders = !self.varies();
-        let mut next: Option<(u64, u64)> = None;
+        let mut widest_gap_us = 0;
+        let mut next_us = None;
         for pair in self.samples.windows(2) {
-            let (low, high) = (pair[0].at_us, pair[1].at_us);
-            // Even steps could hit the same phase of a periodic outcome every time.
-            let split = ((low + (high - low) / 15 * 7) / unit_us).max(low / unit_us + 1) * unit_us;
+            let Some(split_us) = split_us(pair[0].at_us, pair[1].at_us, unit_us) else { continue };
+            let gap_us = pair[1].at_us - pair[0].at_us;
             let is_border = has_borders && !pair[0].ends_like(&pair[1]);
-            if split < high && (high - low > widest_us || is_border) {
-                next = next.max(Some((high - low, split)));
+            let needs_sample = gap_us > allowed_gap_us || is_border;
+            if needs_sample && gap_us >= widest_gap_us {
+                widest_gap_us = gap_us;
+                next_us = Some(split_us);
             }
         }
-        next.map(|(_, split)| split)
+        next_us
     }
 
     /// The action's own time, both ends, and the times halfway to other actions and just after them, where narrow stretches tend to lie.
     fn landmarks_us(&self) -> Vec<u64> {
-        let mut times = vec![self.press.at_us().clamp(self.from_us, self.to_us), self.from_us, self.to_us];
-        let (own_us, unit_us) = (times[0], self.unit_us());
-        let others = self.press.script.iter().map(|done| done.at.at_us);
-        for at_us in others.filter(|at_us| *at_us != own_us && (self.from_us..self.to_us).contains(at_us)).take(NEIGHBORS_MAX) {
-            for near_us in [own_us.midpoint(at_us), at_us] {
-                times.push(self.to_us.min((near_us / unit_us + 1) * unit_us));
+        let own_us = self.press.at_us().clamp(self.from_us, self.to_us);
+        let mut times = vec![own_us, self.from_us, self.to_us];
+        let actions_us = self.press.script.iter().map(|done| done.at.at_us);
+        let neighbors_us = actions_us.filter(|at_us| *at_us != own_us && (self.from_us..self.to_us).contains(at_us));
+        for neighbor_us in neighbors_us.take(NEIGHBORS_MAX) {
+            for near_us in [own_us.midpoint(neighbor_us), neighbor_us] {
+                times.push(round_time_after(near_us, self.unit_us()).min(self.to_us));
             }
         }
         times
@@ -219,7 +251,8 @@ impl Sweep {
     fn varies(&self) -> bool {
         let mut amounts = self.samples.iter().filter_map(|sample| sample.amount);
         let first = amounts.next();
-        amounts.any(|amount| Some(amount) != first) || self.samples.chunk_by(SampleRow::ends_like).count() > STRETCHES_MAX
+        let is_quantity = amounts.any(|amount| Some(amount) != first);
+        is_quantity || self.samples.chunk_by(SampleRow::ends_like).count() > STRETCHES_MAX
     }
 
     /// The precision of borders.
@@ -241,28 +274,21 @@ impl Sweep {
             let whole = &mut stretches[0];
             whole.name = words::format(self.lang, "sweep.varies", &[]);
             whole.harm = self.samples.iter().any(|sample| sample.harm);
-            (whole.warning, whole.written) = (false, false);
+            whole.warning = false;
+            whole.written = false;
         }
         let points = self.samples.clone();
         SweepRow { stretches, samples: points.len(), until_us: self.until_us, done: self.next_us().is_none(), points, varies }
     }
 
+    /// The row for one of the `groups` of adjacent samples with the same outcome.
     fn stretch(&self, groups: &[&[SampleRow]], index: usize) -> StretchRow {
-        let (first, next) = (&groups[index][0], groups.get(index + 1));
+        let first = &groups[index][0];
         let from_us = if index == 0 { self.from_us } else { first.at_us };
-        let to_us = next.map_or(self.to_us, |next| next[0].at_us);
-        let violated = distinct(groups[index].iter().flat_map(|sample| sample.violated.iter().copied()));
-        let is_first_of_its_kind = groups[..index].iter().all(|earlier| earlier[0].border != first.border);
-        let key = match (index, next) {
-            (0, None) => "sweep.always",
-            (0, Some(_)) => "sweep.before",
-            _ if self.has_border_words && !first.border.is_empty() && is_first_of_its_kind => "sweep.border",
-            (_, None) => "sweep.after",
-            (_, Some(_)) => "sweep.between",
-        };
-        // A moved action comes before the events at its time, so the round time of a border lies just before its first sample.
-        let round = |at_us: u64| at_us.saturating_sub(u64::from(at_us != self.press.at_us())) / self.unit_us() * self.unit_us();
-        let [from, to] = [from_us, to_us].map(|at_us| render::exact_time(self.lang, round(at_us)));
+        let to_us = groups.get(index + 1).map_or(self.to_us, |next| next[0].at_us);
+        let from = self.border_time(from_us);
+        let to = self.border_time(to_us);
+        let key = self.when_key(groups, index);
         StretchRow {
             from_us,
             to_us,
@@ -271,8 +297,30 @@ impl Sweep {
             warning: first.warning,
             written: first.written,
             when: words::format(self.lang, key, &[("from", &from), ("to", &to), ("border", &first.border)]),
-            violated,
+            violated: violated_in_any(groups[index]),
         }
+    }
+
+    /// The key of the words for the times of one group of samples. The lesson's words for a border apply where it first occurs.
+    fn when_key(&self, groups: &[&[SampleRow]], index: usize) -> &'static str {
+        let is_last = index + 1 == groups.len();
+        if index == 0 {
+            return if is_last { "sweep.always" } else { "sweep.before" };
+        }
+        let border = &groups[index][0].border;
+        let is_first_of_its_kind = groups[..index].iter().all(|earlier| earlier[0].border != *border);
+        if self.has_border_words && !border.is_empty() && is_first_of_its_kind {
+            return "sweep.border";
+        }
+        if is_last { "sweep.after" } else { "sweep.between" }
+    }
+
+    /// The round time, in words, of the border at which a stretch begins whose first sample has this time.
+    fn border_time(&self, sample_us: u64) -> String {
+        // A moved action comes before the events at its time, so the border lies just before the sample.
+        let is_moved = sample_us != self.press.at_us();
+        let border_us = if is_moved { sample_us.saturating_sub(1) } else { sample_us };
+        render::exact_time(self.lang, border_us / self.unit_us() * self.unit_us())
     }
 }
 
@@ -282,12 +330,34 @@ impl SampleRow {
     }
 }
 
-fn distinct(properties: impl Iterator<Item = &'static str>) -> Vec<&'static str> {
-    let mut known = Vec::new();
-    for property in properties {
-        if !known.contains(&property) {
-            known.push(property);
+/// Extends a run by a quarter of its length after its last action, so that the action's effects are not cut off.
+fn settled_us(start_us: u64, last_action_us: u64) -> u64 {
+    let length_us = last_action_us.saturating_sub(start_us);
+    last_action_us.saturating_add(length_us / 4)
+}
+
+/// A multiple of `unit_us` near the middle of two samples' times; `None` if none lies between them.
+fn split_us(low_us: u64, high_us: u64, unit_us: u64) -> Option<u64> {
+    // Exact halves would give even steps, which could hit the same phase of a periodic outcome every time.
+    let off_center_us = low_us + (high_us - low_us) / 15 * 7;
+    let split_us = (off_center_us / unit_us * unit_us).max(round_time_after(low_us, unit_us));
+    if split_us < high_us { Some(split_us) } else { None }
+}
+
+/// The first multiple of `unit_us` that is later than `at_us`.
+fn round_time_after(at_us: u64, unit_us: u64) -> u64 {
+    (at_us / unit_us + 1) * unit_us
+}
+
+/// The properties that any of the samples violates, each once.
+fn violated_in_any(samples: &[SampleRow]) -> Vec<&'static str> {
+    let mut properties = Vec::new();
+    for sample in samples {
+        for property in &sample.violated {
+            if !properties.contains(property) {
+                properties.push(*property);
+            }
         }
     }
-    known
+    properties
 }

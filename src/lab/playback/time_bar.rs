@@ -1,6 +1,7 @@
 //! The contents of the time bar. The page lays them out.
 
 use super::Playback;
+use super::reading::Marks;
 use crate::base::RunSide;
 use crate::sim::plan::Action;
 use crate::systems::controls::Overlay;
@@ -64,11 +65,11 @@ pub struct ShortMarkRow {
 impl Playback {
     /// The contents of the time bar.
     pub fn time_bar(&self) -> TimeBarRow {
-        let marks = self.session.marks();
+        let marks = self.marks_and_anomalies();
         TimeBarRow {
             roles: self.session.spans().iter().filter_map(|span| self.role_span(span)).collect(),
             partitions: self.partition_spans().map(|span| (span.from.at_us, span.to.map(|to| to.at_us))).collect(),
-            commits_us: marks.iter().filter(|mark| mark.shape == MarkShape::Commit).map(|mark| mark.at_us).collect(),
+            commits_us: marks.recorded.iter().filter(|mark| mark.shape == MarkShape::Commit).map(|mark| mark.at_us).collect(),
             marks: self.short_marks(&marks),
             overlay: self.overlay(),
         }
@@ -79,21 +80,13 @@ impl Playback {
         self.session.spans_of(RunSide::First).iter().filter(|span| span.condition == Condition::Partition)
     }
 
-    /// The time bar's labeled marks. A violation that was found only at the end of a recording or a test stands at its evidence.
-    fn short_marks(&self, marks: &[Mark]) -> Vec<ShortMarkRow> {
+    /// The time bar's labeled marks in time order, with the first difference between the runs of a pair.
+    fn short_marks(&self, marks: &Marks) -> Vec<ShortMarkRow> {
         let lang = self.row_context().lang;
-        let mut rows = self.marks_beside_partitions(marks);
-        if self.is_recording() {
-            rows.retain(|row| row.shape != "violation");
-            for anomaly in self.anomalies() {
-                let label = words::violated_properties(lang, &[anomaly.verdict.property]);
-                insert_by_time(&mut rows, ShortMarkRow { at_us: anomaly.at_us, shape: "violation", label });
-            }
-        }
-        if let Some(backdated) = self.backdated_violation() {
-            let label = words::violated_properties(lang, &[backdated.verdict.property]);
-            rows.retain(|row| row.label != label);
-            insert_by_time(&mut rows, ShortMarkRow { at_us: backdated.at_us, shape: "violation", label });
+        let mut rows = self.marks_beside_partitions(&marks.recorded);
+        for anomaly in &marks.anomalies {
+            let label = words::violated_properties(lang, &[anomaly.verdict.property]);
+            insert_by_time(&mut rows, ShortMarkRow { at_us: anomaly.at_us, shape: "violation", label });
         }
         if let Some(difference) = self.session.difference() {
             let label = words::word(lang, "pair.first-difference").to_owned();

@@ -13,7 +13,7 @@ impl Playback {
 
     /// The traitors, by node.
     pub fn traitors(&self) -> Vec<TraitorRow> {
-        let position = |event: EventId| self.session.find(event.in_run(self.focus()));
+        let position = |event: EventId| self.index_of(event);
         self.session.run().traitors().iter().map(|traitor| self.row_context().traitor(traitor, &position)).collect()
     }
 
@@ -23,7 +23,8 @@ impl Playback {
         if !run.has_turn() {
             return None;
         }
-        let (waiting, traitors) = (self.session.waiting_traitor(), run.traitors());
+        let waiting = self.session.waiting_traitor();
+        let traitors = run.traitors();
         let mut candidates = traitors.iter().filter(|traitor| waiting.is_none_or(|node| node == traitor.node));
         candidates.find_map(|traitor| self.row_context().turn(traitor, waiting.is_some()))
     }

@@ -85,14 +85,12 @@ impl<'a> Channels<'a> {
     fn harm_of(&self, n: usize) -> ChannelPatch {
         let rule = &self.rules[n];
         let mut harm = chances(&rule.set);
-        if n >= self.first_added && !(self.has_one_usual_delay() && rule.set.delay_us == Some(self.usual_delay_us())) {
+        let restores_usual_delay = self.has_one_usual_delay() && rule.set.delay_us == Some(self.usual_delay_us());
+        if n >= self.first_added && !restores_usual_delay {
             harm.delay_us = rule.set.delay_us;
         }
         for later in self.rules[n + 1..].iter().filter(|later| covers_all(later) || later.select == rule.select) {
-            harm.delay_us.take_if(|_| later.set.delay_us.is_some());
-            harm.loss_ppm.take_if(|_| later.set.loss_ppm.is_some());
-            harm.duplicate_ppm.take_if(|_| later.set.duplicate_ppm.is_some());
-            harm.reorder_ppm.take_if(|_| later.set.reorder_ppm.is_some());
+            remove_overridden(&mut harm, &later.set);
         }
         harm
     }
@@ -167,6 +165,22 @@ fn chances(set: &ChannelPatch) -> ChannelPatch {
         duplicate_ppm: set.duplicate_ppm.filter(|ppm| *ppm > 0),
         reorder_ppm: set.reorder_ppm.filter(|ppm| *ppm > 0),
         ..ChannelPatch::default()
+    }
+}
+
+/// Clears the fields of a rule's patch that a later rule sets again.
+fn remove_overridden(patch: &mut ChannelPatch, later: &ChannelPatch) {
+    if later.delay_us.is_some() {
+        patch.delay_us = None;
+    }
+    if later.loss_ppm.is_some() {
+        patch.loss_ppm = None;
+    }
+    if later.duplicate_ppm.is_some() {
+        patch.duplicate_ppm = None;
+    }
+    if later.reorder_ppm.is_some() {
+        patch.reorder_ppm = None;
     }
 }
 

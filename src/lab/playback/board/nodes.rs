@@ -63,7 +63,8 @@ impl Board<'_> {
 
     fn add_disk_faults(&self, node: NodeId, faults: &mut Vec<ActiveFault>) {
         let disk = &self.spec.disks[node.index()];
-        let (now, usual) = (disk.settings, self.spec.plan.disk);
+        let now = disk.settings;
+        let usual = self.spec.plan.disk;
         let mut add = |key: &str, amount: &str, act: DiskAct| {
             faults.push(self.fault(self.sentence(key, node, amount), vec![Action::Disk { node, act }]));
         };

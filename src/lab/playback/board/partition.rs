@@ -5,6 +5,7 @@
 use super::{ActiveFault, Board, Press};
 use crate::base::NodeId;
 use crate::drawing::sides::sides_of;
+use crate::lab::playback::controls::is_cut_individually;
 use crate::sim::links::{Link, Links};
 use crate::sim::plan::{Action, Cut};
 use crate::words;
@@ -50,9 +51,14 @@ impl<'a> Partition<'a> {
     pub(super) fn flip(&self, node: NodeId) -> Press {
         let board = self.board;
         let cuts_off = !self.is_cut_off(node);
-        let moves = |other: NodeId| other == node || board.spec.companions.contains(&(node, other));
-        let side =
-            Vec::from_iter(board.all_nodes().filter(|other| if moves(*other) { cuts_off } else { self.is_cut_off(*other) }));
+        let mut side = Vec::new();
+        for other in board.all_nodes() {
+            let moves = other == node || board.spec.companions.contains(&(node, other));
+            let ends_cut_off = if moves { cuts_off } else { self.is_cut_off(other) };
+            if ends_cut_off {
+                side.push(other);
+            }
+        }
         if side.len() == board.spec.run.cluster().nodes() {
             return Press::refused(board.sentence("board.last-node", node, ""));
         }
@@ -88,7 +94,7 @@ impl<'a> Partition<'a> {
     /// Ends all cuts, stalls and holds.
     pub(super) fn repair(&self) -> Vec<Action> {
         if self.links.cuts().is_empty() && self.stalled == 0 {
-            return Vec::from_iter(self.holds_are_faults().then(|| Action::Release(Vec::new())));
+            return if self.holds_are_faults() { vec![Action::Release(Vec::new())] } else { Vec::new() };
         }
         heal_but_hold(Vec::new(), if self.holds_are_faults() { Vec::new() } else { self.held.clone() })
     }
@@ -109,10 +115,9 @@ impl<'a> Partition<'a> {
             return;
         }
         let board = self.board;
-        let is_single = |link: &Link| self.partial_cuts.iter().any(|cut| matches!(cut, Cut::Links(own) if own.contains(link)));
         let mut unnamed = self.partial_cuts.clone();
         for named in (board.lab.controls().faults)(board.spec.run, board.lang) {
-            if !named.links.is_empty() && named.links.iter().all(is_single) {
+            if !named.links.is_empty() && named.links.iter().all(|link| is_cut_individually(*link, &self.partial_cuts)) {
                 let cut = Cut::Links(named.links);
                 unnamed = without(&unnamed, &cut);
                 faults.push(board.fault(named.text, self.replace(&without(&self.partial_cuts, &cut), &self.sides)));
@@ -188,7 +193,7 @@ fn cut_within(sides: &[Vec<NodeId>], links: &Links, count: usize) -> Option<Cut>
         }
     }
     let within = Vec::from_iter(links.all_cut().filter(|(from, to)| side_of[from.index()] == side_of[to.index()]));
-    (!within.is_empty()).then_some(Cut::Links(within))
+    if within.is_empty() { None } else { Some(Cut::Links(within)) }
 }
 
 /// The main side is the largest one that the latest cut did not single out. So the switches stay on when they become a majority.

@@ -15,22 +15,21 @@ impl Playback {
     pub fn quick_actions(&self) -> Vec<QuickAction> {
         let Some(board) = Board::new(self, self.focus()) else { return Vec::new() };
         let mut buttons = Vec::new();
-        let mut add = |id: &'static str, label: &str, needs: &[&'static str], obstacle: Option<String>| {
-            buttons.push(QuickAction { id, label: board.word(label), needs: needs.to_vec(), obstacle });
-        };
         if let Some(fault) = &board.spec.main_fault {
-            add("fault", fault.label, &[if fault.pauses { "pause" } else { "crash" }], obstacle(board.main_fault(fault)));
+            buttons.push(board.fault_button(fault));
         }
-        let (verb, needs) = match board.spec.request {
-            QuickRequest::Operation(verb) => (verb, "request"),
-            QuickRequest::BetweenServers(verb) => (verb, verb),
-        };
-        let no_sender = board.senders().is_empty().then(|| board.word("quick.request.none"));
-        add("request", &format!("quick.request.{verb}"), &[needs], no_sender);
+        buttons.push(board.request_button());
         if let Some(shown) = &board.spec.demonstration {
-            add("demonstration", shown.label, shown.needs, shown.obstacle.map(|key| board.word(key)));
+            let obstacle = shown.obstacle.map(|key| board.word(key));
+            buttons.push(QuickAction {
+                id: "demonstration",
+                label: board.word(shown.label),
+                needs: shown.needs.to_vec(),
+                obstacle,
+            });
         }
-        add("repair", "quick.repair", &[], obstacle(self.repair_everything()));
+        let obstacle = obstacle(self.repair_everything());
+        buttons.push(QuickAction { id: "repair", label: board.word("quick.repair"), needs: Vec::new(), obstacle });
         buttons
     }
 
@@ -40,9 +39,10 @@ impl Playback {
         let board = Board::new(self, self.focus())?;
         match id {
             "fault" => Some(board.main_fault(board.spec.main_fault.as_ref()?)),
-            "request" => {
-                Some(board.request(selected).map_or_else(|| Press::refused(board.word("quick.request.none")), Press::of))
-            }
+            "request" => match board.request(selected) {
+                Some(request) => Some(Press::of(request)),
+                None => Some(Press::refused(board.word("quick.request.none"))),
+            },
             "demonstration" => board.demonstration(),
             "repair" => Some(self.repair_everything()),
             _ => None,
@@ -50,11 +50,30 @@ impl Playback {
     }
 }
 
+/// Why a button is disabled. A refused press has no actions, and its caption gives the reason.
 fn obstacle(press: Press) -> Option<String> {
-    press.actions.is_empty().then_some(press.caption)
+    if press.actions.is_empty() { Some(press.caption) } else { None }
 }
 
 impl Board<'_> {
+    /// The button for the system's main fault, which is disabled while no node can be its target.
+    fn fault_button(&self, fault: &MainFault) -> QuickAction {
+        let needs = vec![if fault.pauses { "pause" } else { "crash" }];
+        QuickAction { id: "fault", label: self.word(fault.label), needs, obstacle: obstacle(self.main_fault(fault)) }
+    }
+
+    /// The button for the system's usual request, which is disabled while no node can send one.
+    fn request_button(&self) -> QuickAction {
+        let (verb, needed_action) = match self.spec.request {
+            QuickRequest::Operation(verb) => (verb, "request"),
+            QuickRequest::BetweenServers(verb) => (verb, verb),
+        };
+        let label = self.word(&format!("quick.request.{verb}"));
+        let obstacle = if self.senders().is_empty() { Some(self.word("quick.request.none")) } else { None };
+        QuickAction { id: "request", label, needs: vec![needed_action], obstacle }
+    }
+
+    /// Pauses or crashes the node with the fault's preferred role. A paused node can still crash.
     fn main_fault(&self, fault: &MainFault) -> Press {
         let mut nodes = self.spec.run.node_sketches();
         nodes.retain(|node| node.status == NodeStatus::Running || (node.status == NodeStatus::Paused && !fault.pauses));
@@ -87,9 +106,12 @@ impl Board<'_> {
         if selected.is_some_and(|node| senders.contains(&node)) {
             return selected;
         }
-        let sent =
-            self.lab.interventions.iter().filter(|done| matches!(done.action, Action::Request { .. } | Action::System { .. }));
-        let turn = sent.count().checked_rem(senders.len())?;
+        if senders.is_empty() {
+            return None;
+        }
+        let actions = self.lab.interventions.iter().map(|done| &done.action);
+        let sent = actions.filter(|action| matches!(action, Action::Request { .. } | Action::System { .. })).count();
+        let turn = sent % senders.len();
         senders.rotate_left(turn);
         senders.into_iter().min_by_key(|node| self.is_waiting(*node))
     }
@@ -123,8 +145,11 @@ impl Board<'_> {
                 DefaultValue::New | DefaultValue::Last => args.push(self.new_value()),
             }
         }
-        let own_key = form.client_keys.iter().cycle().nth(usize::from(client.0 - self.spec.run.cluster().servers));
-        let key = own_key.map_or(form.key, |key| (*key).to_owned());
+        let client_index = usize::from(client.0 - self.spec.run.cluster().servers);
+        let key = match form.client_keys {
+            [] => form.key,
+            keys => keys[client_index % keys.len()].to_owned(),
+        };
         Some(Operation { verb: ask.verb.to_owned(), key, args, target: None })
     }
 

@@ -1,0 +1,184 @@
+//! Gathers what the cluster view shows at the cursor, for a ring of peers or for a system's own diagram.
+
+use super::Playback;
+use crate::base::{Level, NodeId, RunSide};
+use crate::contract::cost::Cost;
+use crate::contract::holds::faulty_links;
+use crate::contract::inspect::{LinkView, Verdict, ViolationEvidence};
+use crate::contract::shared_fault;
+use crate::drawing::geometry::Point;
+use crate::drawing::layout::{Camera, LayoutKind, ViewOptions};
+use crate::drawing::scene::Scene;
+use crate::drawing::sides::sides_of;
+use crate::systems::diagram::DiagramInput;
+use crate::systems::past::Past;
+use crate::systems::{ViewInput, entry, own_cluster};
+use crate::view::cluster::{ChipRow, ClusterInput, Context, run_scene};
+use crate::words::{self, Lang};
+
+/// The duration of the pulse animation after a role change, in milliseconds of real time.
+const PULSE_MS: f64 = 240.0;
+/// The largest cluster, in nodes, for which each picture lists every cut link.
+const LISTED_LINKS: usize = 60;
+/// The largest cluster, in nodes, in which the labels of messages show their content.
+const LABELED_NODES: usize = 12;
+/// The number of latest story events that can cause a pulse.
+const PULSE_EVENTS_MAX: usize = 8;
+
+impl Playback {
+    /// The cluster view, in the system's own layout if it has one. A paused picture highlights the evidence of a violation.
+    pub(super) fn cluster_scene(&self, options: &ViewOptions) -> Scene {
+        let run = self.session.run();
+        let verdicts = if run.fallen() > 0 && !self.playing { run.verdicts() } else { Vec::new() };
+        let evidence = self.latest_evidence(&verdicts);
+        let links = &self.shown_links();
+        let look = self.view_input(options);
+        let Some(draw) = own_cluster(&look) else { return self.peers_scene(links, evidence, options) };
+        let shows_all = self.shows_all_nodes(options);
+        let input = DiagramInput { look, past: Past::of(self), evidence, shows_all, links, sides: &look.actors().sides(run) };
+        self.beneath_chips(options, |beneath| draw_diagram(draw, &input, beneath.height))
+    }
+
+    /// The evidence of the most recent violation, which is also the one that the caption tells.
+    fn latest_evidence<'a>(&self, verdicts: &'a [Verdict]) -> Option<&'a ViolationEvidence> {
+        let mut latest = None;
+        let mut latest_order = (0, None);
+        for verdict in verdicts {
+            let Some(evidence) = &verdict.witness else { continue };
+            // In a search's result, several violations may share one instant, so the index of the event breaks ties.
+            let violation = self.session.violated().iter().find(|(property, _)| *property == verdict.property);
+            let order = (evidence.at_us, violation.map(|(_, position)| *position));
+            if order >= latest_order {
+                latest = Some(evidence);
+                latest_order = order;
+            }
+        }
+        latest
+    }
+
+    /// Whether a partition is passed to the view as its sides. In a large cluster, it has too many links to process in one frame.
+    /// That of a program has no other form than its links.
+    fn summarizes_partitions(&self) -> bool {
+        let run = self.session.run();
+        run.cluster().nodes() > LISTED_LINKS && run.program().is_none()
+    }
+
+    /// The links that the picture marks as faulty, without the fault that a chip names for all links.
+    fn shown_links(&self) -> Vec<LinkView> {
+        let run = self.session.run();
+        let links = if self.summarizes_partitions() {
+            run.links_beside_cuts()
+        } else if self.is_recording() {
+            // The latency of a recording is no fault.
+            run.links().into_iter().filter(|link| link.cut).map(|link| LinkView { delay_us: None, ..link }).collect()
+        } else if self.controls().delivers_by_hand || run.is_stepped() {
+            faulty_links(run)
+        } else {
+            run.links()
+        };
+        if self.names_shared_fault() { shared_fault::remove(run, links) } else { links }
+    }
+
+    /// The cluster view of a system without a layout of its own. A chain stands in a row instead of a ring.
+    fn peers_scene(&self, links: &[LinkView], evidence: Option<&ViolationEvidence>, options: &ViewOptions) -> Scene {
+        let run = self.session.run();
+        let ChipRow { chips, short_texts } = self.stage_chips(options);
+        let cuts = run.cuts();
+        let sides =
+            if self.summarizes_partitions() { Some(sides_of(run.cluster().nodes(), &run.cut_links(), &cuts)) } else { None };
+        let layout = if run.is_chain() && options.layout == LayoutKind::Ring { LayoutKind::Row } else { options.layout };
+        let options = &ViewOptions { layout, ..options.clone() };
+        let input = ClusterInput {
+            nodes: &run.node_sketches(),
+            messages: &if run.cluster().nodes() <= LABELED_NODES { run.messages() } else { run.message_sketches() },
+            links,
+            cuts: &cuts,
+            islands: sides.as_deref(),
+            names: self.row_context().names,
+            now_us: self.now_us(),
+            chips: &chips,
+            pulses: &self.pulses(options),
+            witness: evidence,
+            options,
+        };
+        run_scene(&input, &short_texts, Some(run), Past::of(self), self.cluster_context(options))
+    }
+
+    /// An ending explains the cause of a violation, which its evidence may not name. *Show evidence* selects a node, and still dims.
+    fn shows_all_nodes(&self, options: &ViewOptions) -> bool {
+        self.is_at_ending() && options.selected.is_none()
+    }
+
+    /// The facts from beyond the run that choose the picture's headline and emphasis: the other run, the lesson and the playback.
+    fn cluster_context(&self, options: &ViewOptions) -> Context<'_> {
+        let rival_costs = self.rival_costs();
+        let cost = if rival_costs.is_none() { self.cost_headline(options.lang) } else { None };
+        let mut is_ending = false;
+        let mut is_compared = false;
+        if let Some(lesson) = self.lesson() {
+            let has_conclusion = !lesson.takeaway.is_empty() && !lesson.is_walkthrough();
+            is_ending = has_conclusion && !self.playing && self.is_at_ending();
+            is_compared = lesson.is_fix && !lesson.story.written.figure.is_empty();
+        }
+        Context { rival_costs, cost, is_compared, is_playing: self.playing, shows_all: self.shows_all_nodes(options), is_ending }
+    }
+
+    /// The costs of the focused run and of the other, if they are of two systems that solve the same problem.
+    fn rival_costs(&self) -> Option<[&Cost; 2]> {
+        let ours = self.cost_of(self.focus())?;
+        let theirs = self.cost_of(self.focus().other())?;
+        // Systems in one section of the catalog solve the same problem.
+        let section = |run| entry(self.session.part(run).info().id).map(|entry| entry.shelf.id);
+        if section(RunSide::First) == section(RunSide::Second) { Some([ours, theirs]) } else { None }
+    }
+
+    /// The headline on the messages and the time per decision, beside another system. It is blank before the first decision.
+    fn cost_headline(&self, lang: Lang) -> Option<(String, String)> {
+        let cost = self.cost_of(self.focus())?;
+        let messages = self.messages_per_decision("tally.messages", cost.for_requests, cost);
+        if messages.value.is_none() {
+            return Some(Default::default());
+        }
+        let words = words::format(lang, "headline.cost", &[("time", &self.decision_time(cost).text)]);
+        Some((messages.text, words))
+    }
+
+    /// The nodes whose role just changed, each with the fraction of its pulse that has passed. A pulse lasts the virtual time
+    /// that passes in [`PULSE_MS`] at the current speed, so the picture depends only on run, cursor and speed.
+    fn pulses(&self, options: &ViewOptions) -> Vec<(NodeId, f64)> {
+        let mut pulses = Vec::new();
+        if !self.playing || options.reduced_motion {
+            return pulses;
+        }
+        let now_us = self.session.cursor().moment.at_us;
+        let pulse_us = PULSE_MS * self.speed;
+        for n in self.session.recent(Level::Story, PULSE_EVENTS_MAX).into_iter().rev() {
+            let Some(event) = self.session.event(n) else { continue };
+            let Some(node) = event.node() else { continue };
+            let Some(age_us) = now_us.checked_sub(event.at_us) else { continue };
+            let fraction = age_us as f64 / pulse_us;
+            let is_shown = fraction < 1.0 && event.id.which() == self.focus();
+            if is_shown && self.session.notes(n).iter().any(|note| note.kind.role.is_some()) {
+                pulses.push((node, fraction));
+            }
+        }
+        pulses
+    }
+}
+
+/// Draws a system's own cluster view in the lowest `height` pixels of the stage. It zooms by drawing on a larger stage, of which the
+/// camera shows a part.
+fn draw_diagram(draw: fn(&DiagramInput<'_>) -> Scene, input: &DiagramInput<'_>, height: f64) -> Scene {
+    let stage = input.look.options;
+    let ViewOptions { width, camera, .. } = *stage;
+    let zoom = camera.zoom();
+    let mut options = ViewOptions { width: width * zoom, height: height * zoom, camera: Camera::default(), ..stage.clone() };
+    // A dragged node's y is a fraction of the whole stage, and the diagram needs it as one of its own height.
+    for (_, _, y) in &mut options.moved {
+        *y = 1.0 - (1.0 - *y) * stage.height / height.max(1.0);
+    }
+    let whole = draw(&DiagramInput { look: ViewInput { options: &options, ..input.look }, ..*input });
+    let corner = camera.look(Point::default(), width, height);
+    let shapes = whole.shapes.into_iter().map(|shape| shape.moved(corner.x, corner.y)).collect();
+    Scene { width, height, shapes, label: whole.label }
+}
