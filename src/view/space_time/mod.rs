@@ -137,10 +137,6 @@ pub trait Texts {
     fn lacks_messages(&self) -> bool {
         false
     }
-    /// The texts of [`Texts::chips`] on a narrow stage, in the same order. A chip whose text is missing or empty keeps its own.
-    fn short_chips(&self) -> Vec<String> {
-        Vec::new()
-    }
     /// The mandatory chips of a run: a broken rule, or a mismatch with its link.
     fn chips(&self) -> Vec<Chip> {
         Vec::new()
