@@ -121,7 +121,7 @@ impl Comparison<'_> {
         }
     }
 
-    /// Adds the rules that a run breaks, then those that it fixes. The old rule of a `kept` correction is not the reader's change.
+    /// Adds the rules that a run breaks, then those that it fixes. The old rule of a `kept` correction does not count.
     fn add_rules(&mut self, run: RunSide, kept: &[&Correction]) {
         for mutant in &self.plan.mutants {
             let is_old_rule = kept.iter().any(|correction| correction.mutant == Some(mutant.as_str()));

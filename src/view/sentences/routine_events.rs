@@ -19,7 +19,7 @@ pub(super) fn sentence(lang: Lang, event: &Event, names: &Names) -> String {
         _ => return lost(lang, event, names),
     };
     let me = event.id.place().node();
-    let says_no = event.kind == EventKind::Delivered && event.figure() == 0;
+    let says_no = event.kind == EventKind::Delivered && !event.says_yes();
     let template = |kind| {
         let none = if says_no { of_kind(lang, names, happens, kind, ".none") } else { None };
         none.or_else(|| of_kind(lang, names, happens, kind, ""))
@@ -78,10 +78,12 @@ fn lost(lang: Lang, event: &Event, names: &Names) -> String {
 /// The sentence for the delivery or loss of a program's message, whose text keeps its case.
 pub(crate) fn message_sentence(lang: Lang, event: &Event, message: &str, names: &Names) -> String {
     let sentence = naming(lang, event, message, names);
-    if sentence.starts_with(message) { sentence } else { capital(sentence) }
+    let begins_with_message = message_template(lang, event).starts_with("{message}");
+    if begins_with_message { sentence } else { capital(sentence) }
 }
 
-fn naming(lang: Lang, event: &Event, message: &str, names: &Names) -> String {
+/// The template for the delivery of a message, or for its loss with the reason.
+fn message_template(lang: Lang, event: &Event) -> &'static str {
     let key = match event.loss() {
         _ if event.kind == EventKind::Delivered => "world.delivered",
         None | Some(Loss::Chance) => "world.lost",
@@ -90,10 +92,14 @@ fn naming(lang: Lang, event: &Event, message: &str, names: &Names) -> String {
         Some(Loss::QueueFull) => "world.lost.queue-full",
         Some(Loss::Hand) => "world.lost.hand",
     };
+    text(lang, key).unwrap_or(key)
+}
+
+fn naming(lang: Lang, event: &Event, message: &str, names: &Names) -> String {
     let args = [
         ("message", message.into()),
         ("me", node(lang, names.nodes, event.id.place().node()).into()),
         ("peer", node(lang, names.nodes, event.peer).into()),
     ];
-    fill(text(lang, key).unwrap_or(key), &args)
+    fill(message_template(lang, event), &args)
 }

@@ -278,7 +278,7 @@ impl<'a> Record<'a> {
     /// Gives the draft the event's host and clock. Returns the host, or the first error of the record.
     fn begin_event<'k>(&mut self, known: &'k Known<'_>, draft: &mut Draft) -> Result<&'k str, Invalid<'k>> {
         let host = known.host.as_ref().and_then(Member::name);
-        // This comes before the checks, so that the draft knows whose event it leaves out.
+        // This comes before the checks, because an event that is left out still counts among its host's events.
         if let Some(host) = host {
             draft.begin(host);
         }

@@ -86,7 +86,8 @@ fn new_leader(text: &str) -> Option<&str> {
     after(change, " to ")
 }
 
-/// Adds the vote request or reply that a line receives, and the one that it sends. Pre-votes repeat within a term and are left out.
+/// Adds the vote request or reply that a line receives, and the one that it sends.
+/// Pre-votes repeat within a term and are left out.
 fn add_ballots(statement: &mut Statement, text: &str, term: Option<u64>) {
     let Some(term) = term else {
         statement.received = request_with_higher_term(text);
