@@ -106,8 +106,15 @@ impl ClusterInput<'_> {
 }
 
 /// Draws the cluster without stored data and results, which only a run has. Ids: `node:0`, `message:...`, `link:0:1`.
+///
+/// A chip whose text has the form `kind: name` shows only the name if the stage is too narrow for both.
 pub fn cluster_scene(input: &ClusterInput<'_>) -> Scene {
-    run_scene(input, &[], None, Past::default(), Context::default())
+    let mut short_chips = Vec::new();
+    for chip in input.chips {
+        let (_, name) = chip.text.split_once(": ").unwrap_or_default();
+        short_chips.push(name.to_owned());
+    }
+    run_scene(input, &short_chips, None, Past::default(), Context::default())
 }
 
 /// Draws the cluster with the data and results of its run. `short_chips` are the short texts of the input's chips.
