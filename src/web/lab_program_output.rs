@@ -23,7 +23,7 @@ impl Lab {
     /// The ids of the views for which the code has shown nothing up to the cursor. They draw a placeholder.
     #[wasm_bindgen(js_name = emptyViews, unchecked_return_type = "string[]")]
     pub fn empty_views(&self) -> JsValue {
-        self.get(js_sys::Array::new().into(), |opened| opened.playback.empty_views().to_vec())
+        self.get(empty_list(), |opened| opened.playback.empty_views().to_vec())
     }
 
     /// The failed check of the user's Raft at the cursor, with the moments and lines of its decisive steps; null if there is none.

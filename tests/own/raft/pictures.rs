@@ -5,7 +5,7 @@ use super::puppets::{CASES, after_commit, perform, script};
 use super::{at, busy, isolations, raft_plan, reboot, reboots};
 use crate::own::kit::{engine, plan, play, reply};
 use crate::own::picture::{assert_view_legible, played};
-use crate::support::seek;
+use crate::support::lab::seek;
 use netsplit::base::NodeId;
 use netsplit::base::time::{MS, SECOND};
 use netsplit::drawing::layout::ViewOptions;
@@ -213,14 +213,18 @@ fn words_in_the_source_and_other_kinds_of_log_leave_the_log_view_empty() {
     let design = json!({"workload": "lin-kv", "code": "console.log(term);"}).to_string();
     let plan = Plan { design: Some(design), ..plan("lin-kv", 2, 1) };
     for state in [json!({"term": 1}), json!({"log": []}), json!({"term": 1, "log": ["started"]})] {
-        perform(vec![(0, 0, json!({"show": state}))]);
+        perform(vec![(0, 0, json!({"show": state})), (0, 1, json!({}))]);
         assert_eq!(played(&plan, Lang::En, 50).empty_views(), ["log"], "{state}");
     }
 }
 
 #[test]
 fn a_restart_that_loses_the_log_keeps_the_log_view() {
-    engine(|_| |input: &Value| if input["now_us"] == 0 { json!({"show": {"log": [{"term": 1}]}}) } else { json!({}) });
+    let is_first_start = std::cell::Cell::new(true);
+    engine(move |_| {
+        let state = if is_first_start.replace(false) { json!({"log": [{"term": 1}]}) } else { json!({}) };
+        move |_: &Value| json!({"show": state})
+    });
     let plan = Plan { faults: Vec::from_iter(reboot(100, 0)), ..plan("lin-kv", 1, 1) };
     assert!(played(&plan, Lang::En, 1_000).empty_views().is_empty());
 }

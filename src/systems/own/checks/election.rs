@@ -45,31 +45,46 @@ impl Election {
         }
     }
 
+    /// Checks that a term has only one leader, and follows whether the connected majority has elected one.
     pub(super) fn step(&mut self, step: &mut Step<'_>, quiet: &Quiet) {
-        let (event, world) = (step.event, step.world);
-        if let Some(node) = event.node().filter(|node| leads(world, *node)) {
+        let world = step.world;
+        let now_us = step.event.at_us;
+        if let Some(node) = step.event.node()
+            && leads(world, node)
+        {
             self.check_term(step, node);
         }
-        let quiet_us = world.deployment().timing.quiet_us;
-        if quiet.since_us == event.at_us {
-            self.since_us = event.at_us;
+        let is_disturbed = quiet.since_us == now_us;
+        if is_disturbed {
+            self.since_us = now_us;
             self.majority = prompt_majority(world, quiet);
-            self.deadline_us = event.at_us + quiet_us;
+            self.deadline_us = now_us + world.deployment().timing.quiet_us;
             self.is_elected = false;
         }
         if self.majority.is_empty() {
-            self.is_elected |= servers(world).filter(|node| leads(world, *node)).count() == 1;
-            return;
+            let leaders = servers(world).filter(|node| leads(world, *node)).count();
+            self.is_elected |= leaders == 1;
+        } else {
+            self.follow_majority(world, now_us);
         }
+    }
+
+    /// Records whether the majority has exactly one current leader.
+    fn follow_majority(&mut self, world: &World<Own>, now_us: u64) {
+        let quiet_us = world.deployment().timing.quiet_us;
         // A leader from before the repair soon steps down. The loss of a later one is a matter for `leader-stays`,
         // and only a Raft must then elect another.
-        if self.is_elected && event.at_us - self.since_us > quiet_us / 2 {
+        let has_settled = self.is_elected && now_us - self.since_us > quiet_us / 2;
+        if has_settled {
             if !world.deployment().design.is_raft {
                 return;
             }
-            self.deadline_us = event.at_us + quiet_us;
+            self.deadline_us = now_us + quiet_us;
         }
-        self.is_elected = single_leader(world, &self.majority).is_some_and(|(_, term)| !self.is_outdated(world, term));
+        self.is_elected = match single_leader(world, &self.majority) {
+            Some((_, term)) => !self.is_outdated(world, term),
+            None => false,
+        };
     }
 
     /// Whether a server of a Raft's majority has left a term behind.
@@ -79,15 +94,23 @@ impl Election {
 
     /// The reason why `leader-elected` does not pass yet.
     pub(super) fn open(&self) -> Option<Note> {
-        (!self.is_elected).then(|| Note::new(&notes::LEADER_ELECTED_OPEN, []))
+        if self.is_elected { None } else { Some(Note::new(&notes::LEADER_ELECTED_OPEN, [])) }
     }
 
+    /// The first leader of a term. The newest record is tried first, because every event of a leader asks for its term.
+    fn first_leader(&self, term: u64) -> Option<&Leader> {
+        match self.leaders.last() {
+            Some(newest) if newest.term == term => Some(newest),
+            _ => self.leaders.iter().find(|leader| leader.term == term),
+        }
+    }
+
+    /// Records a leader's term. `one-leader` fails if it shows none, or if another server has led that term.
     fn check_term(&mut self, step: &mut Step<'_>, node: NodeId) {
         let Some(term) = step.world.core(node).server().and_then(|server| server.term()) else {
             return step.fail(PropertyId::OneLeader, Note::new(&notes::ONE_LEADER_NO_TERM, [node.0.into()]), &[], &[node]);
         };
-        let first = self.leaders.last().into_iter().chain(self.leaders.iter()).find(|leader| leader.term == term).cloned();
-        match first {
+        match self.first_leader(term).cloned() {
             None => self.leaders.push(Leader { term, node, at_us: step.event.at_us, event: step.event.id }),
             Some(first) if first.node != node => {
                 let note = Note::new(&notes::ONE_LEADER_VIOLATED, [term, first.node.0.into(), first.at_us, node.0.into()]);
@@ -102,7 +125,10 @@ impl Election {
 pub(super) fn single_leader(world: &World<Own>, nodes: &[NodeId]) -> Option<(NodeId, u64)> {
     let mut leaders = nodes.iter().copied().filter(|node| leads(world, *node));
     let leader = leaders.next()?;
-    leaders.next().is_none().then(|| (leader, term_of(world, leader)))
+    if leaders.next().is_some() {
+        return None;
+    }
+    Some((leader, term_of(world, leader)))
 }
 
 fn term_of(world: &World<Own>, node: NodeId) -> u64 {
@@ -110,22 +136,47 @@ fn term_of(world: &World<Own>, node: NodeId) -> u64 {
 }
 
 fn leads(world: &World<Own>, node: NodeId) -> bool {
-    world.process(node) == Process::Running && world.core(node).server().is_some_and(|server| server.role() == Role::Leader)
+    is_running(world, node) && world.core(node).server().is_some_and(|server| server.role() == Role::Leader)
 }
 
 /// The connected majority, if it is fast enough to hold elections within the quiet time; otherwise no server.
 pub(super) fn prompt_majority(world: &World<Own>, quiet: &Quiet) -> Vec<NodeId> {
     let is_fast = !quiet.is_slow && hop_us(world) <= world.deployment().timing.quiet_us / HOPS;
-    connected_majority(world).filter(|_| is_fast).unwrap_or_default()
+    if !is_fast {
+        return Vec::new();
+    }
+    connected_majority(world).unwrap_or_default()
 }
 
 /// A majority of the servers that reach each other and all services, and that no other server can disturb.
 pub(super) fn connected_majority(world: &World<Own>) -> Option<Vec<NodeId>> {
-    let (all, coded) = (world.plan().cluster.servers, world.deployment().design.servers);
-    let runs = |node: &NodeId| world.process(*node) == Process::Running;
-    let reaches = |from, to| !world.kernel().links.is_cut((from, to));
-    let heard_by = |node| servers(world).filter(runs).filter(|other| reaches(*other, node)).collect::<Vec<_>>();
-    let is_served = |node| (coded..all).map(NodeId).all(|it| runs(&it) && reaches(node, it) && reaches(it, node));
-    let mut majorities = servers(world).map(heard_by).filter(|group| 2 * group.len() > usize::from(coded));
-    majorities.find(|group| group.iter().all(|node| heard_by(*node) == *group && is_served(*node)))
+    let server_count = usize::from(world.deployment().design.servers);
+    for server in servers(world) {
+        let group = heard_by(world, server);
+        let is_majority = 2 * group.len() > server_count;
+        if is_majority && group.iter().all(|member| heard_by(world, *member) == group && has_all_services(world, *member)) {
+            return Some(group);
+        }
+    }
+    None
+}
+
+/// The running servers whose messages reach a node.
+fn heard_by(world: &World<Own>, node: NodeId) -> Vec<NodeId> {
+    servers(world).filter(|sender| is_running(world, *sender) && reaches(world, *sender, node)).collect()
+}
+
+/// Whether every service is running, and connected to a node in both directions.
+fn has_all_services(world: &World<Own>, node: NodeId) -> bool {
+    // The plan counts the services as servers, after those that run the code.
+    let mut services = (world.deployment().design.servers..world.plan().cluster.servers).map(NodeId);
+    services.all(|service| is_running(world, service) && reaches(world, node, service) && reaches(world, service, node))
+}
+
+fn is_running(world: &World<Own>, node: NodeId) -> bool {
+    world.process(node) == Process::Running
+}
+
+fn reaches(world: &World<Own>, from: NodeId, to: NodeId) -> bool {
+    !world.kernel().links.is_cut((from, to))
 }

@@ -14,8 +14,12 @@ use crate::systems::own::core::options::ALL_PPM;
 
 /// The number of outcomes up to which code in the page is judged at each one. Later it is judged whenever they have doubled.
 const SHORT: usize = 64;
-/// The search for a serial order after the last reply, and before it.
-const BUDGETS: [Budget; 2] = [Budget { steps: 100_000_000 }, Budget { steps: 2_000_000 }];
+/// The budget of the search for a serial order after the last reply.
+const FINAL_BUDGET: Budget = Budget { steps: 100_000_000 };
+/// The budget of each earlier search.
+const INTERIM_BUDGET: Budget = Budget { steps: 2_000_000 };
+/// The most operations that are evidence of too few successes.
+const FAILURES_SHOWN: usize = 3;
 
 #[derive(Clone, Default)]
 pub(super) struct HistoryCheck {
@@ -28,7 +32,7 @@ pub(super) struct HistoryCheck {
 impl HistoryCheck {
     /// Follows an outcome or an unused turn. A real program is judged only at the end, because its clock does not wait.
     pub(super) fn step(&mut self, step: &mut Step<'_>, quiet: &Quiet) {
-        let (design, outcomes) = (&step.world.deployment().design, step.world.history().returns().len());
+        let design = &step.world.deployment().design;
         if let Some(ppm) = design.options.availability_ppm {
             check_availability(step, ppm);
         }
@@ -40,15 +44,19 @@ impl HistoryCheck {
         if step.violations.has(property) {
             return;
         }
+        let outcomes = step.world.history().returns().len();
+        let is_due = outcomes <= SHORT || outcomes >= 2 * self.judged;
         if is_complete(step.world) {
-            self.judge(step, quiet, property, BUDGETS[0]);
-        } else if design.policy.judges_all_along && (outcomes <= SHORT || outcomes >= 2 * self.judged) {
-            self.judge(step, quiet, property, BUDGETS[1]);
+            self.judge(step, quiet, property, FINAL_BUDGET);
+        } else if design.policy.judges_all_along && is_due {
+            self.judge(step, quiet, property, INTERIM_BUDGET);
         }
     }
 
+    /// Judges the history so far, records a violation, and keeps the judge's sentence for the verdict.
     fn judge(&mut self, step: &mut Step<'_>, quiet: &Quiet, property: PropertyId, budget: Budget) {
-        let (world, own) = (step.world, step.world.deployment());
+        let world = step.world;
+        let own = world.deployment();
         let trusts_final_polls = quiet.was_healthy_before(own.timing.final_reads_us, world) && is_complete(world);
         let (history, operations) = calls::history(world.history(), trusts_final_polls);
         let assessment = match property {
@@ -66,8 +74,11 @@ impl HistoryCheck {
 
     /// The judge's sentence on the present history, and whether it is a pass.
     pub(super) fn assessment(&self, world: &World<Own>) -> (Note, bool) {
-        let current = self.assessment.filter(|_| self.judged == world.history().returns().len());
-        current.unwrap_or((Note::new(&notes::WHOLE_OPEN, []), false))
+        let is_current = self.judged == world.history().returns().len();
+        match self.assessment {
+            Some(assessment) if is_current => assessment,
+            _ => (Note::new(&notes::WHOLE_OPEN, []), false),
+        }
     }
 }
 
@@ -76,41 +87,80 @@ pub(super) fn availability_open(world: &World<Own>) -> Option<Note> {
     shortfall(world, world.deployment().design.options.availability_ppm?)
 }
 
+/// The sentence that too few operations have succeeded; `None` if at least `ppm` in a million have.
 fn shortfall(world: &World<Own>, ppm: u32) -> Option<Note> {
-    let [ok, all] = [world.history().count("ok"), world.history().returns().len()].map(|count| count as u64);
-    (ok * u64::from(ALL_PPM) < all * u64::from(ppm)).then(|| Note::new(&notes::ENOUGH_SUCCEED_VIOLATED, [ok, all, ppm.into()]))
+    let succeeded = world.history().count("ok") as u64;
+    let returned = world.history().returns().len() as u64;
+    if succeeded * u64::from(ALL_PPM) >= returned * u64::from(ppm) {
+        return None;
+    }
+    Some(Note::new(&notes::ENOUGH_SUCCEED_VIOLATED, [succeeded, returned, ppm.into()]))
 }
 
-/// The evidence is the first few operations that did not succeed. A run without any success stays unknown.
+/// Fails a complete run in which too few operations have succeeded. A run without any success stays unknown.
 fn check_availability(step: &mut Step<'_>, ppm: u32) {
     let world = step.world;
-    if let Some(note) = shortfall(world, ppm).filter(|_| world.history().count("ok") > 0 && is_complete(world)) {
-        let failed = world.history().operations().iter().filter(|it| !matches!(it.returned, Some((.., Outcome::Ok(_)))));
-        fail(step, PropertyId::EnoughSucceed, note, &Vec::from_iter(failed.take(3)));
+    let Some(note) = shortfall(world, ppm) else { return };
+    if world.history().count("ok") == 0 || !is_complete(world) {
+        return;
     }
+    let operations = world.history().operations().iter();
+    let failed = operations.filter(|operation| !matches!(operation.returned, Some((.., Outcome::Ok(_)))));
+    let evidence = Vec::from_iter(failed.take(FAILURES_SHOWN));
+    fail(step, PropertyId::EnoughSucceed, note, &evidence);
 }
 
 /// Records a violation whose evidence is the calls and outcomes of some operations.
 fn fail(step: &mut Step<'_>, property: PropertyId, note: Note, evidence: &[&Operation]) {
-    let ends = evidence.iter().filter_map(|it| it.returned.as_ref().map(|(at_us, event, _)| (*at_us, *event)));
-    let mut moments: Vec<(u64, EventId)> = evidence.iter().map(|it| it.invoked).chain(ends).collect();
+    let moments = calls_and_outcomes(evidence);
+    let violating = match moments.last() {
+        // A recording keeps its verdicts while one rewinds, so its violation can stand where the evidence is complete.
+        Some(&(at_us, id)) if step.world.deployment().is_recorded() => Event { at_us, id, ..*step.event },
+        _ => *step.event,
+    };
+    let earlier: Vec<EventId> = moments.into_iter().map(|(_, event)| event).filter(|event| *event != violating.id).collect();
+    step.violations.at(property, &violating, note, &earlier, &participants(evidence));
+}
+
+/// The times and events at which some operations began and ended, oldest first.
+fn calls_and_outcomes(operations: &[&Operation]) -> Vec<(u64, EventId)> {
+    let mut moments: Vec<(u64, EventId)> = operations.iter().map(|operation| operation.invoked).collect();
+    for operation in operations {
+        if let Some((at_us, event, _)) = &operation.returned {
+            moments.push((*at_us, *event));
+        }
+    }
     sorted::sort_by_key(&mut moments, |(at_us, _)| *at_us);
-    // A recording keeps its verdicts while one rewinds, so its violation can stand where the evidence is complete.
-    let last = moments.last().filter(|_| step.world.deployment().is_recorded());
-    let last = last.map_or(*step.event, |&(at_us, id)| Event { at_us, id, ..*step.event });
-    let events: Vec<EventId> = moments.into_iter().map(|(_, event)| event).filter(|event| *event != last.id).collect();
-    let mut nodes: Vec<NodeId> = evidence.iter().flat_map(|it| it.request.target.into_iter().chain([it.op.client])).collect();
+    moments
+}
+
+/// The clients of some operations and the servers that they addressed, each once and ascending.
+fn participants(operations: &[&Operation]) -> Vec<NodeId> {
+    let mut nodes: Vec<NodeId> = Vec::new();
+    for operation in operations {
+        nodes.extend(operation.request.target);
+        nodes.push(operation.op.client);
+    }
     sorted::sort_by(&mut nodes, Ord::cmp);
     nodes.dedup();
-    step.violations.at(property, &last, note, &events, &nodes);
+    nodes
 }
 
 /// Whether every operation has its outcome, and the plan has no more.
 pub(crate) fn is_complete(world: &World<Own>) -> bool {
-    let (kernel, workload) = (world.kernel(), &world.plan().workload);
-    // The times are compared first, because listing the scheduled items is slow.
-    world.history().count(PENDING) == 0
-        && workload.generator.as_ref().is_none_or(|it| kernel.now_us().saturating_add(it.every_us_max) >= it.end_us)
-        && workload.operations.last().is_none_or(|last| last.at_us <= kernel.now_us())
-        && kernel.scheduled().iter().all(|(item, _)| item.place().kind() == PlaceKind::Plan)
+    if world.history().count(PENDING) > 0 {
+        return false;
+    }
+    let now_us = world.kernel().now_us();
+    let workload = &world.plan().workload;
+    if let Some(generator) = &workload.generator
+        && now_us.saturating_add(generator.every_us_max) < generator.end_us
+    {
+        return false;
+    }
+    if workload.operations.last().is_some_and(|last| now_us < last.at_us) {
+        return false;
+    }
+    // This comes last, because listing the scheduled items is slow.
+    world.kernel().scheduled().iter().all(|(item, _)| item.place().kind() == PlaceKind::Plan)
 }

@@ -4,7 +4,6 @@ use super::{Own, is_between_servers};
 use crate::base::{NodeId, encode_fields};
 use crate::sim::World;
 use crate::sim::kernel::{NodeState, Process};
-use crate::sim::plan::Action;
 use crate::sim::trace::{Event, EventKind, Loss};
 
 /// The number of messages in a row, each followed by a write, that must fit into the quiet time.
@@ -30,8 +29,8 @@ impl Quiet {
                 self.client_loss_us = event.at_us;
                 false
             }
-            EventKind::Lost => ![Loss::Cut as u32, Loss::ReceiverDown as u32].contains(&event.detail),
-            EventKind::Acted => event.detail != Action::Redraw(0).number(),
+            EventKind::Lost => !matches!(event.loss(), Some(Loss::Cut | Loss::ReceiverDown)),
+            EventKind::Acted => !event.is_redraw(),
             EventKind::Started | EventKind::Crashed | EventKind::Paused | EventKind::Resumed | EventKind::WriteFailed => true,
             _ => world.violations().last().is_some_and(|(halted_at, _)| *halted_at == event.id),
         };

@@ -34,46 +34,69 @@ encode_fields!(Consumer {
 });
 
 impl Consumer {
-    /// The request that it makes in place of a drawn one.
+    /// The request that it makes in place of a drawn one. It first commits what it has polled, and polls from its own positions.
     pub fn next(&self, drawn: Op) -> Op {
-        match drawn {
-            _ if !self.uncommitted.is_empty() => Op::Commit(self.uncommitted[..].into()),
-            Op::Poll { .. } if !self.positions.is_empty() => Op::Poll { from: self.positions[..].into(), is_final: false },
-            drawn => drawn,
+        if !self.uncommitted.is_empty() {
+            return Op::Commit(self.uncommitted[..].into());
         }
+        if matches!(drawn, Op::Poll { .. }) && !self.positions.is_empty() {
+            return Op::Poll { from: self.positions[..].into(), is_final: false };
+        }
+        drawn
     }
 
     /// Version 1's next final poll of these rising keys; `None` once each has had an empty one.
     pub fn final_poll(&self, keys: impl Iterator<Item = u32>) -> Option<Op> {
-        let begun = self.positions.iter().copied().filter(|_| self.last_final_key.is_some());
+        // Final polls read every log from its start, so the positions of ordinary polls do not count.
+        let begun: &[(u32, i64)] = if self.last_final_key.is_some() { &self.positions } else { &[] };
         let fresh = keys.filter(|key| Some(*key) > self.last_final_key).map(|key| (key, 0));
-        let from: Offsets = begun.chain(fresh).take(FINAL_KEYS_MAX).collect();
-        (!from.is_empty()).then_some(Op::Poll { from, is_final: true })
+        let from: Offsets = begun.iter().copied().chain(fresh).take(FINAL_KEYS_MAX).collect();
+        if from.is_empty() {
+            return None;
+        }
+        Some(Op::Poll { from, is_final: true })
     }
 
+    /// Follows a request that the client sends. A poll or a listing assigns its keys to the consumer.
     pub fn on_request(&mut self, op: &Op) {
         match op {
-            Op::Send { key, .. } if self.named_keys.contains(key) => {}
-            Op::Send { key, .. } if key_names::name_of(*key).is_some() => self.named_keys.push(*key),
-            Op::Send { key, .. } => self.last_sent_key = self.last_sent_key.max(Some(*key)),
+            Op::Send { key, .. } => self.remember_sent_key(*key),
             Op::Poll { from, is_final } => {
                 self.positions = from.to_vec();
-                self.last_final_key = self.last_final_key.max(from.last().filter(|_| *is_final).map(|(key, _)| *key));
+                if *is_final && let Some((key, _)) = from.last() {
+                    self.last_final_key = self.last_final_key.max(Some(*key));
+                }
             }
             Op::Commit(_) => self.uncommitted.clear(),
-            Op::ListCommitted(keys) => {
-                self.positions = keys.iter().map(|key| (*key, *find(&self.positions, *key).unwrap_or(&0))).collect();
-            }
+            Op::ListCommitted(keys) => self.positions = keys.iter().map(|key| (*key, self.next_offset(*key))).collect(),
             _ => {}
         }
     }
 
+    fn remember_sent_key(&mut self, key: u32) {
+        if self.named_keys.contains(&key) {
+            return;
+        }
+        if key_names::name_of(key).is_some() {
+            self.named_keys.push(key);
+        } else {
+            self.last_sent_key = self.last_sent_key.max(Some(key));
+        }
+    }
+
+    /// The offset from which to poll a key. A newly assigned key starts at 0.
+    fn next_offset(&self, key: u32) -> i64 {
+        find(&self.positions, key).copied().unwrap_or(0)
+    }
+
+    /// Moves each position past the messages that a poll has returned, and keeps their last offsets for the next commit.
     pub fn on_response(&mut self, op: &Op, response: &Response) {
         let (Op::Poll { is_final, .. }, Response::Batches(batches)) = (op, response) else { return };
         self.uncommitted.clear();
         for (key, next) in &mut self.positions {
-            let offsets = find(batches, *key).into_iter().flatten().map(|(offset, _)| *offset);
-            if let Some(last) = offsets.max().filter(|last| last >= next) {
+            let Some(batch) = find(batches, *key) else { continue };
+            let Some(last) = batch.iter().map(|(offset, _)| *offset).max() else { continue };
+            if last >= *next {
                 self.uncommitted.push((*key, last));
                 *next = last.saturating_add(1);
             }
@@ -103,13 +126,15 @@ pub fn offsets(map: &Value, asked: &[u32]) -> Option<Offsets> {
     entries(map, asked, Value::as_i64)
 }
 
+/// Reads the messages in the reply to a poll of the positions `from`; `None` if they are malformed.
 pub fn batches(map: &Value, from: &[(u32, i64)]) -> Option<Batches> {
-    let pair = |pair: &Value| match &pair.as_array()?[..] {
-        [offset, message] => Some((self::offset(offset)?, integer(message)?)),
-        _ => None,
-    };
     let asked = Vec::from_iter(from.iter().map(|(key, _)| *key));
-    entries(map, &asked, |pairs| items(pairs, pair))
+    entries(map, &asked, |pairs| items(pairs, offset_and_message))
+}
+
+fn offset_and_message(pair: &Value) -> Option<(i64, i64)> {
+    let [first, second] = &pair.as_array()?[..] else { return None };
+    Some((offset(first)?, integer(second)?))
 }
 
 /// An offset may be as large as a time in nanoseconds.
@@ -126,11 +151,19 @@ fn entries<T>(map: &Value, asked: &[u32], read: impl Fn(&Value) -> Option<T>) ->
     let has_names = asked.iter().any(|key| key_names::name_of(*key).is_some());
     let mut entries = Vec::new();
     for (text, value) in map.as_object()?.iter().filter(|(_, value)| !value.is_null()) {
-        match text.parse::<u32>().ok().or_else(|| key_names::key_of(text).filter(|key| asked.contains(key))) {
+        match parse_key(text, asked) {
             Some(key) => entries.push((key, read(value)?)),
             None if has_names => {}
             None => return None,
         }
     }
     Some(entries.into())
+}
+
+/// A key in a reply: any number, or the name of a key that the request asked for.
+fn parse_key(text: &str, asked: &[u32]) -> Option<u32> {
+    match text.parse() {
+        Ok(number) => Some(number),
+        Err(_) => key_names::key_of(text).filter(|key| asked.contains(key)),
+    }
 }

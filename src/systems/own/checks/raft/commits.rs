@@ -33,6 +33,16 @@ pub(super) struct Commit {
 
 encode_fields!(Commit { entry => entry.prefix_hash, term; skip updates, moment });
 
+/// A server that could win an election although it lacks a committed entry.
+struct Electable<'a> {
+    node: NodeId,
+    /// The servers whose logs allow them to vote for it.
+    voters: Vec<NodeId>,
+    /// The index of the first committed entry that it lacks.
+    index: u64,
+    commit: &'a Commit,
+}
+
 impl Commits {
     pub(super) fn get(&self, index: u64) -> Option<&Commit> {
         self.all.get((index as usize).checked_sub(1)?)
@@ -44,97 +54,156 @@ impl Commits {
 
     /// The index of the first committed entry that a log lacks.
     fn first_missing(&self, log: &ShownLog) -> Option<u64> {
-        let (last, has) = (self.all.len() as u64, |index| self.get(index).is_none_or(|commit| log.has(index, &commit.entry)));
-        (!has(last)).then(|| first_difference(last, has))
+        let has = |index| self.get(index).is_none_or(|commit| log.has(index, &commit.entry));
+        // An entry's hash covers all earlier entries, so a log with the last one has them all.
+        if has(self.last_index()) {
+            return None;
+        }
+        Some(first_difference(self.last_index(), has))
     }
 
     /// Records new commits. Those of a log that contradicts earlier ones violate State Machine Safety instead.
     pub(super) fn follow(&mut self, servers: &[Observed], change: &Change) {
-        let (log, term, moment) = (&servers[change.moment.node.index()].log, change.after.term, change.moment);
-        if self.first_missing(log).is_none() {
-            let entries = (self.all.len() as u64 + 1..=change.after.commit_index).filter_map(|index| log.get(index));
-            self.all.extend(entries.map(|entry| Commit { entry: entry.clone(), updates: entry.updates().into(), term, moment }));
+        let moment = change.moment;
+        let log = &servers[moment.node.index()].log;
+        if self.first_missing(log).is_some() {
+            return;
+        }
+        for index in self.last_index() + 1..=change.after.commit_index {
+            let Some(entry) = log.get(index) else { break };
+            self.all.push(Commit { entry: entry.clone(), updates: entry.updates().into(), term: change.after.term, moment });
         }
     }
 
-    /// A server that has not heard of the commit's term may still follow an older leader, which can lack the entry.
+    /// Fails a step in which a running server deletes a committed entry.
     pub(super) fn check_kept(&self, inspection: &mut Inspection<'_, '_>, servers: &[Observed], change: &Change) {
-        let (index, moment, node, term) = (change.kept + 1, change.moment, change.moment.node, change.after.term);
-        let is_deleted =
-            |commit: &&Commit| change.before.is_some() && commit.term <= term && change.old_log.has(index, &commit.entry);
-        let Some(commit) = self.get(index).filter(is_deleted) else { return };
-        let title = Phrase::new(if index <= change.after.last_index { "overwritten" } else { "deleted" });
-        let failure = Failure::of(node).titled(title).about(index, Some(&commit.entry));
-        let lacks = |sender: &NodeId| servers.get(sender.index()).is_some_and(|it| !it.log.has(index, &commit.entry));
-        let vote = moment.sender().filter(lacks).and_then(|it| Some((it, servers[node.index()].votes.cast_for(it, term)?)));
-        let failure = match vote {
-            Some((leader, vote)) => failure
-                .rule(rule::UP_TO_DATE)
-                .step(Phrase::new("voted.lacking").other(leader), vote)
-                .step(Phrase::new("deleted.took").other(leader), moment),
-            None => failure
-                .rule(rule_of_deletion(servers, change))
-                .step(Phrase::new("committed").n(commit.term), commit.moment)
-                .step(deletion(servers, change, index), moment),
-        };
-        let note = Note::new(&notes::COMMITTED_KEPT_VIOLATED, [node.0.into(), index, commit.moment.at_us]);
-        inspection.fail(PropertyId::CommittedKept, note, &[node], failure);
-    }
-
-    /// A server could win if its log is at least as up to date as those of a majority (paper 5.4.1).
-    pub(super) fn check_electable(&self, inspection: &mut Inspection<'_, '_>, servers: &[Observed], change: &Change) {
-        let nodes = || (0..).map(NodeId).zip(servers);
-        let electable = nodes().find_map(|(node, server)| {
-            let index = self.first_missing(&server.log)?;
-            let voters = || nodes().filter(|(_, voter)| voter.log.end() <= server.log.end()).map(|(voter, _)| voter);
-            (2 * voters().count() > servers.len()).then(|| (node, index, Vec::from_iter(voters())))
-        });
-        let Some((node, index, voters)) = electable else { return };
+        let index = change.kept + 1;
         let Some(commit) = self.get(index) else { return };
-        let (moment, rival) = (change.moment, &servers[node.index()]);
-        let copies = copies(servers, index, &commit.entry);
-        let is_lost = change.kept < index && change.old_log.has(index, &commit.entry);
-        let (subject, title) = if is_lost && change.before.is_none() { (moment.node, "restart") } else { (node, "electable") };
-        let rule = match change.before {
-            None if is_lost && commit.moment.node == moment.node => rule::RESTORE.or(rule::LEADER_SAVES),
-            None if is_lost => rule::RESTORE.or(rule::FOLLOWER_SAVES),
-            _ if is_lost => rule_of_deletion(servers, change),
-            _ if commit.moment.event != moment.event => rule::LEADER_COMMITS,
-            _ if change.after.leads && 2 * copies <= servers.len() => rule::MATCH.or(rule::LEADER_COMMITS),
-            _ => rule_of_commit(change),
-        };
-        let failure = Failure::of(subject).rule(rule).titled(Phrase::new(title)).about(index, Some(&commit.entry));
-        let committed = |key, n: u64| (Phrase::new(key).n(n), Some(commit.moment));
-        let steps = if is_lost {
-            let loss = if change.before.is_none() { Phrase::new("restarted.entry") } else { deletion(servers, change, index) };
-            let trusting = (Phrase::new("committed").n(commit.term), Some(commit.moment.time_only()));
-            vec![(Phrase::new("appended"), change.old_appended(index)), trusting, (loss, Some(moment))]
-        } else if 2 * copies <= servers.len() {
-            vec![committed("committed.copies", copies as u64)]
-        } else {
-            let (term, last) = rival.log.end();
-            let key = if commit.entry.term < commit.term { "committed.old" } else { "committed" };
-            vec![(Phrase::new("appended.later").n(term), rival.appended(last)), committed(key, commit.term)]
-        };
-        let failure = steps.into_iter().fold(failure, |failure, (phrase, moment)| failure.step(phrase, moment));
-        let args = [node.0.into(), index, node_set(inspection.step.world, &voters)];
-        inspection.fail(PropertyId::ElectableComplete, Note::new(&notes::ELECTABLE_COMPLETE_VIOLATED, args), &[node], failure);
+        let is_start = change.before.is_none();
+        if is_start || !change.old_log.has(index, &commit.entry) {
+            return;
+        }
+        // A server that has not heard of the commit's term may still follow an older leader, which can lack the entry.
+        if change.after.term < commit.term {
+            return;
+        }
+        let node = change.moment.node;
+        let note = Note::new(&notes::COMMITTED_KEPT_VIOLATED, [node.0.into(), index, commit.moment.at_us]);
+        inspection.fail(PropertyId::CommittedKept, note, &[node], explain_deletion(servers, change, index, commit));
     }
 
+    /// Fails a step after which a server could win an election without a committed entry.
+    pub(super) fn check_electable(&self, inspection: &mut Inspection<'_, '_>, servers: &[Observed], change: &Change) {
+        let Some(electable) = self.find_electable(servers) else { return };
+        let Electable { node, index, commit, .. } = electable;
+        let has_lost_copy = change.kept < index && change.old_log.has(index, &commit.entry);
+        let failure =
+            if has_lost_copy { electable.explain_loss(servers, change) } else { electable.explain_commit(servers, change) };
+        let voters = node_set(inspection.step.world, &electable.voters);
+        let note = Note::new(&notes::ELECTABLE_COMPLETE_VIOLATED, [node.0.into(), index, voters]);
+        inspection.fail(PropertyId::ElectableComplete, note, &[node], failure.about(index, Some(&commit.entry)));
+    }
+
+    /// The first server that lacks a committed entry, but whose log is at least as up to date as those of a majority (paper 5.4.1).
+    fn find_electable(&self, servers: &[Observed]) -> Option<Electable<'_>> {
+        let nodes = (0..).map(NodeId).zip(servers);
+        for (node, server) in nodes.clone() {
+            let Some(index) = self.first_missing(&server.log) else { continue };
+            let voters = nodes.clone().filter(|(_, voter)| voter.log.end() <= server.log.end());
+            if 2 * voters.clone().count() > servers.len() {
+                let voters = voters.map(|(voter, _)| voter).collect();
+                return Some(Electable { node, voters, index, commit: self.get(index)? });
+            }
+        }
+        None
+    }
+
+    /// Whether an entry that contains a value was committed at or after a time.
+    fn has_value_since(&self, value: i64, since_us: u64) -> bool {
+        let newest_first = (0..self.all.len()).rev().map(|n| &self.all[n]);
+        let mut recent = newest_first.take_while(|commit| commit.moment.at_us >= since_us);
+        recent.any(|commit| commit.entry.contains(value))
+    }
+
+    /// Fails a write that is acknowledged before its entry is committed.
     /// Entries have any shape, so all that can be demanded of a write's entry is that it contains the value.
     pub(super) fn check_reply(&self, inspection: &mut Inspection<'_, '_>, operation: &Operation) {
         let (Op::Write { value, .. } | Op::Cas { to: value, .. }) = operation.request.op else { return };
-        let newest = (0..self.all.len()).rev().map(|n| &self.all[n]);
-        let mut since_request = newest.take_while(|commit| commit.moment.at_us >= operation.invoked.0);
-        if calls::response(operation) != Some(&Response::Done) || since_request.any(|commit| commit.entry.contains(value)) {
+        if calls::response(operation) != Some(&Response::Done) || self.has_value_since(value, operation.invoked.0) {
             return;
         }
-        let (event, client) = (inspection.step.event, operation.op.client);
+        let event = inspection.step.event;
+        let client = operation.op.client;
         let note = Note::new(&notes::COMMIT_BEFORE_REPLY_VIOLATED, [event.peer.0.into(), value as u64]);
         let reply = Phrase::new("replied").other(client).n(value as u64);
         let failure = Failure::of(event.peer).rule(rule::ACKNOWLEDGE).step(reply, Moment::without_line(event, client));
         inspection.fail(PropertyId::CommitBeforeReply, note, &[event.peer, client], failure);
     }
+}
+
+impl Electable<'_> {
+    /// The story if the step has lost a copy of the entry, in a restart or by deleting it.
+    fn explain_loss(&self, servers: &[Observed], change: &Change) -> Failure {
+        let loser = change.moment.node;
+        let is_restart = change.before.is_none();
+        let failure = if is_restart {
+            let saving = if self.commit.moment.node == loser { rule::LEADER_SAVES } else { rule::FOLLOWER_SAVES };
+            Failure::of(loser).rule(rule::RESTORE.or(saving)).titled(Phrase::new("restart"))
+        } else {
+            Failure::of(self.node).rule(rule_of_deletion(servers, change)).titled(Phrase::new("electable"))
+        };
+        let loss = if is_restart { Phrase::new("restarted.entry") } else { deletion(servers, change, self.index) };
+        failure
+            .step(Phrase::new("appended"), change.old_appended(self.index))
+            .step(Phrase::new("committed").n(self.commit.term), self.commit.moment.time_only())
+            .step(loss, change.moment)
+    }
+
+    /// The story if the commit came too early: the entry has too few copies, or the electable server's log counts as newer.
+    fn explain_commit(&self, servers: &[Observed], change: &Change) -> Failure {
+        let commit = self.commit;
+        let copies = copies(servers, self.index, &commit.entry);
+        let lacks_majority = 2 * copies <= servers.len();
+        let is_earlier_step = commit.moment.event != change.moment.event;
+        let rule = if is_earlier_step {
+            rule::LEADER_COMMITS
+        } else if change.after.leads && lacks_majority {
+            rule::MATCH.or(rule::LEADER_COMMITS)
+        } else {
+            rule_of_commit(change)
+        };
+        let failure = Failure::of(self.node).rule(rule).titled(Phrase::new("electable"));
+        if lacks_majority {
+            return failure.step(Phrase::new("committed.copies").n(copies as u64), commit.moment);
+        }
+        let rival = &servers[self.node.index()];
+        let (last_term, last_index) = rival.log.end();
+        let key = if commit.entry.term < commit.term { "committed.old" } else { "committed" };
+        failure
+            .step(Phrase::new("appended.later").n(last_term), rival.appended(last_index))
+            .step(Phrase::new(key).n(commit.term), commit.moment)
+    }
+}
+
+/// The story of a step that deletes a committed entry. If the server follows a leader that lacks the entry, and has voted for
+/// that leader, then its vote is to blame.
+fn explain_deletion(servers: &[Observed], change: &Change, index: u64, commit: &Commit) -> Failure {
+    let moment = change.moment;
+    let title = Phrase::new(if index <= change.after.last_index { "overwritten" } else { "deleted" });
+    let failure = Failure::of(moment.node).titled(title).about(index, Some(&commit.entry));
+    if let Some(leader) = moment.sender()
+        && servers.get(leader.index()).is_some_and(|leader| !leader.log.has(index, &commit.entry))
+        && let Some(vote) = servers[moment.node.index()].votes.cast_for(leader, change.after.term)
+    {
+        return failure
+            .rule(rule::UP_TO_DATE)
+            .step(Phrase::new("voted.lacking").other(leader), vote)
+            .step(Phrase::new("deleted.took").other(leader), moment);
+    }
+    failure
+        .rule(rule_of_deletion(servers, change))
+        .step(Phrase::new("committed").n(commit.term), commit.moment)
+        .step(deletion(servers, change, index), moment)
 }
 
 /// The number of servers that have an entry.
@@ -162,11 +231,13 @@ fn rule_of_deletion(servers: &[Observed], change: &Change) -> Rule {
 
 /// The words for a step that deletes the entry at an index. If the entry there still has its term, the code has edited it.
 pub(super) fn deletion(servers: &[Observed], change: &Change, index: u64) -> Phrase {
-    let term = |log: &ShownLog| log.get(index).map(|entry| entry.term);
+    let old_term = change.old_log.get(index).map(|entry| entry.term);
+    let new_term = servers[change.moment.node.index()].log.get(index).map(|entry| entry.term);
+    let is_first_change = index == change.kept + 1;
+    if is_first_change && old_term == new_term {
+        return Phrase::new("deleted.edited");
+    }
     match change.moment.sender() {
-        _ if change.kept + 1 == index && term(&change.old_log) == term(&servers[change.moment.node.index()].log) => {
-            Phrase::new("deleted.edited")
-        }
         Some(sender) => Phrase::new("deleted.message").other(sender),
         None => Phrase::new("deleted"),
     }

@@ -29,7 +29,7 @@ use super::{Own, Step, notes};
 use crate::base::{Encoder, NodeId, Note};
 use crate::contract::verdict::Verdict;
 use crate::sim::World;
-use crate::sim::trace::EventKind;
+use crate::sim::trace::{Boot, EventKind};
 use crate::systems::own::core::answer::Role;
 use crate::systems::own::core::design::Workload;
 use crate::systems::own::core::raft_state::{Malformed, ShownEntry};
@@ -105,7 +105,7 @@ impl RaftChecks {
         {
             let moment = Moment::of(event, node, server);
             if event.kind == EventKind::Started {
-                self.servers[node.index()].restart(event.detail == 2);
+                self.servers[node.index()].restart(event.boot() == Some(Boot::EmptyDisk));
             }
             let is_beyond = matches!(server.raft().malformed, Some(Malformed::CommitBeyondLog));
             let mut commit_rule = (is_beyond && server.role() != Role::Leader).then_some(rule::FOLLOWER_COMMITS);

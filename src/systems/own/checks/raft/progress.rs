@@ -8,7 +8,6 @@ use super::observed::Observed;
 use super::stalls::Stall;
 use super::{Inspection, PropertyId, notes};
 use crate::base::{NodeId, Note, encode_fields};
-use crate::sim::plan::Action;
 use crate::sim::trace::{Event, EventKind};
 
 #[derive(Clone, Default)]
@@ -22,29 +21,48 @@ pub(super) struct Progress {
 encode_fields!(Progress { majority, has_written });
 
 impl Progress {
+    /// Follows faults and repairs, and demands commits once the quiet time after the last one has passed.
     pub(super) fn step(&mut self, inspection: &mut Inspection<'_, '_>, servers: &[Observed], quiet: &Quiet) {
-        let (event, world) = (inspection.step.event, inspection.step.world);
-        let quiet_us = world.deployment().timing.quiet_us;
-        self.has_written &= !is_fault_or_repair(event);
+        let event = inspection.step.event;
+        let world = inspection.step.world;
+        if is_fault_or_repair(event) {
+            self.has_written = false;
+        }
         if quiet.since_us == event.at_us {
             self.majority = prompt_majority(world, quiet);
         }
-        let Some(since_us) = event.at_us.checked_sub(quiet_us).filter(|since_us| quiet.since_us < *since_us) else { return };
-        let Some((leader, term)) = self.leader(servers) else { return };
-        let commit = |node: &NodeId| servers[node.index()].commit_max;
-        let (own, last) =
-            (&servers[leader.index()], self.majority.iter().copied().fold(leader, |a, b| std::cmp::min_by_key(a, b, commit)));
-        let entries = (commit(&last) + 1..).map_while(|index| Some((index, own.log.get(index)?, own.appended(index)?)));
-        let mut overdue = entries.take_while(|(.., appended)| appended.at_us < since_us);
-        if let Some((index, ..)) = overdue.find(|(_, entry, _)| entry.term == term) {
-            let note = Note::new(&notes::LOG_PROGRESS_BEHIND, [last.0.into(), index, leader.0.into(), quiet_us]);
-            let stall = Stall { world, servers, majority: &self.majority, since_us: quiet.since_us };
-            let failure = stall.of_entry(index).unwrap_or(Failure::of(last));
-            inspection.fail(PropertyId::LogProgress, note, &[last], failure);
+        let cutoff_us = event.at_us.saturating_sub(world.deployment().timing.quiet_us);
+        if quiet.since_us < cutoff_us {
+            self.check_commits(inspection, servers, quiet, cutoff_us);
         }
     }
 
-    /// A new leader gets a client's timeout before it must take writes.
+    /// Fails if a server of the majority has not committed an entry that its leader appended before `cutoff_us`.
+    fn check_commits(&self, inspection: &mut Inspection<'_, '_>, servers: &[Observed], quiet: &Quiet, cutoff_us: u64) {
+        let Some((leader, term)) = self.leader(servers) else { return };
+        let slowest = self.slowest(servers, leader);
+        let committed = servers[slowest.index()].commit_max;
+        let Some(index) = first_overdue(&servers[leader.index()], term, committed, cutoff_us) else { return };
+        let world = inspection.step.world;
+        let quiet_us = world.deployment().timing.quiet_us;
+        let note = Note::new(&notes::LOG_PROGRESS_BEHIND, [slowest.0.into(), index, leader.0.into(), quiet_us]);
+        let stall = Stall { world, servers, majority: &self.majority, since_us: quiet.since_us };
+        let failure = stall.of_entry(index).unwrap_or(Failure::of(slowest));
+        inspection.fail(PropertyId::LogProgress, note, &[slowest], failure);
+    }
+
+    /// The server of the majority that has committed least. A tie goes to the leader, since followers learn of commits from it.
+    fn slowest(&self, servers: &[Observed], leader: NodeId) -> NodeId {
+        let mut slowest = leader;
+        for &node in &self.majority {
+            if servers[node.index()].commit_max < servers[slowest.index()].commit_max {
+                slowest = node;
+            }
+        }
+        slowest
+    }
+
+    /// Follows an operation's outcome. A write must succeed if it was sent to an established leader after the quiet time.
     pub(super) fn returned(
         &mut self,
         inspection: &mut Inspection<'_, '_>,
@@ -59,19 +77,26 @@ impl Progress {
             self.has_written = true;
             return;
         }
-        let (timing, invoked_us) = (inspection.step.world.deployment().timing, write.invoked.0);
-        let Some((leader, _)) = self.leader(servers).filter(|(leader, _)| write.request.target == Some(*leader)) else {
+        let Some((leader, _)) = self.leader(servers) else { return };
+        if write.request.target != Some(leader) {
             return;
-        };
+        }
         let Some(elected) = servers[leader.index()].elected else { return };
-        if (quiet.since_us + timing.quiet_us).max(elected.at_us + timing.timeout_us).max(quiet.client_loss_us) < invoked_us {
+        let timing = inspection.step.world.deployment().timing;
+        let (invoked_us, _) = write.invoked;
+        let was_quiet = quiet.since_us + timing.quiet_us < invoked_us;
+        // A new leader gets a client's timeout before it must take writes.
+        let was_established = elected.at_us + timing.timeout_us < invoked_us;
+        let may_be_lost = invoked_us <= quiet.client_loss_us;
+        if was_quiet && was_established && !may_be_lost {
             let note = Note::new(&notes::LOG_PROGRESS_REFUSED, [leader.0.into(), quiet.since_us]);
             inspection.step.fail(PropertyId::LogProgress, note, &[elected.event], &[leader, write.op.client]);
         }
     }
 
+    /// The reason why `log-progress` does not pass yet.
     pub(super) fn open(&self) -> Option<Note> {
-        (!self.has_written).then(|| Note::new(&notes::LOG_PROGRESS_OPEN, []))
+        if self.has_written { None } else { Some(Note::new(&notes::LOG_PROGRESS_OPEN, [])) }
     }
 
     /// The server that leads the majority's highest term, with that term.
@@ -82,9 +107,23 @@ impl Progress {
     }
 }
 
+/// The first index after `committed` at which a leader appended an entry of its own term before `cutoff_us`.
+/// Entries of older terms may wait, because a leader commits them only together with one of its own (paper 5.4.2).
+fn first_overdue(leader: &Observed, term: u64, committed: u64, cutoff_us: u64) -> Option<u64> {
+    for index in committed + 1..=leader.log.last_index() {
+        if leader.appended(index)?.at_us >= cutoff_us {
+            break;
+        }
+        if leader.log.get(index)?.term == term {
+            return Some(index);
+        }
+    }
+    None
+}
+
 fn is_fault_or_repair(event: &Event) -> bool {
     match event.kind {
-        EventKind::Acted => ![Action::Redraw(0), Action::StopDrawing].iter().any(|action| action.number() == event.detail),
+        EventKind::Acted => !event.is_redraw() && !event.is_stop_drawing(),
         kind => matches!(kind, EventKind::Started | EventKind::Crashed | EventKind::Paused | EventKind::Resumed),
     }
 }
