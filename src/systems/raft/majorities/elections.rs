@@ -9,32 +9,45 @@ use crate::systems::replicated::majorities::{Group, Stage};
 /// The time for which refusals are searched, microseconds. A campaign rarely lasts longer.
 const CAMPAIGN_US: u64 = 10_000_000;
 
+/// The votes that a picture can show.
+pub(super) struct Elections {
+    pub(super) latest: Option<Group>,
+    /// The servers that elected another leader of the same term, which only a violation allows.
+    pub(super) rival: Option<Group>,
+}
+
 impl Cluster<'_> {
-    /// The campaign that is ahead, or else the running leader's election if that came after the term `since`. The second group
-    /// elected another leader of that term, which only a violation allows.
-    pub(super) fn elections(&self, since: u64, is_violated: bool) -> (Option<Group>, Option<Group>) {
+    /// Two elections of one term, else the campaign that is ahead, else the running leader's election after the term `since`.
+    pub(super) fn elections(&self, since: u64, is_violated: bool) -> Elections {
         let leader = members::leader(self.world);
         // The search passes every later commit, so it is spared under a leader that has long been at work.
-        let wanted = if is_violated { 2 } else { usize::from(leader.is_some_and(|leader| since < leader.term())) };
+        let has_new_leader = leader.is_some_and(|leader| since < leader.term());
+        let wanted = if is_violated { 2 } else { usize::from(has_new_leader) };
         let won = self.decisions(Milestone::Epoch).take(wanted);
-        let mut won = won.map(|(leader, note)| self.group(Stage::Elected, leader, note.args[0], note));
-        let (last, earlier) = (won.next(), won.next());
-        // A pre-vote cannot unseat a leader.
-        let campaign = self.campaign().filter(|campaign| leader.is_none_or(|leader| leader.term() < campaign.epoch));
-        let campaign = campaign.map(|campaign| Group { refusers: self.refusers(campaign.leader), ..campaign });
-        match (last, earlier) {
-            (Some(last), Some(earlier)) if last.epoch == earlier.epoch && last.leader != earlier.leader => {
-                (Some(last), Some(earlier))
-            }
-            _ if campaign.is_some() => (campaign, None),
-            (last, _) => {
-                let Some((last, leader)) = last.zip(leader).filter(|(last, leader)| last.leader == leader.id()) else {
-                    return (None, None);
-                };
-                let has_committed = leader.log().term(leader.commit_index()) == Some(last.epoch);
-                (Some(Group { stage: if has_committed { Stage::Elected } else { Stage::JustElected }, ..last }), None)
-            }
+        let mut won = won.map(|(winner, note)| self.group(Stage::Elected, winner, note.args[0], note));
+        let latest = won.next();
+        let previous = won.next();
+        if let (Some(one), Some(other)) = (&latest, &previous)
+            && one.epoch == other.epoch
+            && one.leader != other.leader
+        {
+            return Elections { latest, rival: previous };
         }
+        // A pre-vote cannot unseat a leader.
+        if let Some(mut campaign) = self.campaign()
+            && leader.is_none_or(|leader| leader.term() < campaign.epoch)
+        {
+            campaign.refusers = self.refusers(campaign.leader);
+            return Elections { latest: Some(campaign), rival: None };
+        }
+        if let (Some(election), Some(leader)) = (latest, leader)
+            && election.leader == leader.id()
+        {
+            let has_committed = leader.log().term(leader.commit_index()) == Some(election.epoch);
+            let stage = if has_committed { Stage::Elected } else { Stage::JustElected };
+            return Elections { latest: Some(Group { stage, ..election }), rival: None };
+        }
+        Elections { latest: None, rival: None }
     }
 
     /// The elections or the commits, newest first. Both notes begin with a number, a set of servers, its size and the number of voters.
@@ -42,6 +55,7 @@ impl Cluster<'_> {
         self.past.milestones().filter(move |(_, note)| note.kind.mark == Some(milestone))
     }
 
+    /// The servers that a note of [`Self::decisions`] names.
     pub(super) fn group(&self, stage: Stage, leader: NodeId, epoch: u64, decision: &Note) -> Group {
         let members = NodesArg::read(decision.args[1], self.servers.len() as u16).named;
         Group { stage, leader, epoch, members, voters: decision.args[3] as usize, refusers: Vec::new() }
@@ -49,14 +63,12 @@ impl Cluster<'_> {
 
     /// The count of the candidate that is furthest ahead. Among pre-votes, one that was refused for its log comes first.
     fn campaign(&self) -> Option<Group> {
-        let is_real = |server: &Server| matches!(server.role(), Role::Candidate { .. });
-        let campaigns = |server: &&Server| is_real(server) || matches!(server.role(), Role::PreCandidate { .. });
-        let running = self.servers.iter().rev().copied().filter(campaigns).filter(|server| self.is_up(server.id()));
-        let is_refused = |server: &Server| !is_real(server) && self.lags(server) && !self.refusers(server.id()).is_empty();
-        let candidate =
-            running.max_by_key(|server| (server.term(), is_real(server), is_refused(server), server.votes().len()))?;
+        // `max_by_key` takes the last of equals, so the reversal gives a tie to the lowest id.
+        let campaigning = self.servers.iter().rev().copied().filter(|server| self.is_campaigning(server));
+        let candidate = campaigning
+            .max_by_key(|server| (server.term(), is_candidate(server), self.is_refused_pre_vote(server), server.votes().len()))?;
         Some(Group {
-            stage: if is_real(candidate) { Stage::Election } else { Stage::PreVote },
+            stage: if is_candidate(candidate) { Stage::Election } else { Stage::PreVote },
             leader: candidate.id(),
             epoch: candidate.term(),
             members: candidate.votes().iter().collect(),
@@ -65,27 +77,50 @@ impl Cluster<'_> {
         })
     }
 
-    fn lags(&self, server: &Server) -> bool {
-        self.servers.iter().any(|other| other.log().last_index() > server.log().last_index())
+    fn is_campaigning(&self, server: &Server) -> bool {
+        matches!(server.role(), Role::Candidate { .. } | Role::PreCandidate { .. }) && self.is_up(server.id())
+    }
+
+    /// Whether a campaigning server is still in its pre-vote, has a shorter log than another, and was refused for its log.
+    fn is_refused_pre_vote(&self, server: &Server) -> bool {
+        if is_candidate(server) {
+            return false;
+        }
+        let lags = self.servers.iter().any(|other| other.log().last_index() > server.log().last_index());
+        lags && !self.refusers(server.id()).is_empty()
     }
 
     /// The servers whose last answer to a candidate was that its log is behind.
     fn refusers(&self, candidate: NodeId) -> Vec<NodeId> {
         let mut refusers = Vec::new();
         self.past.visit(self.now_us.saturating_sub(CAMPAIGN_US)..=self.now_us, |event, told| {
-            for (server, note) in told.iter().filter_map(|note| Some((event.node()?, note))) {
-                let is = |kinds: [&NoteKind; 2]| kinds.iter().any(|kind| kind.key == note.kind.key);
-                if server == candidate && is([&notes::TIMES_OUT, &notes::TIMES_OUT_PRE]) {
+            let Some(server) = event.node() else { return };
+            for note in told {
+                let starts_campaign = server == candidate && is_one_of(note, [&notes::TIMES_OUT, &notes::TIMES_OUT_PRE]);
+                if starts_campaign {
                     refusers.clear();
-                } else if note.kind.elects
-                    && note.args[0] == u64::from(candidate.0)
-                    && note.kind.args.first().is_some_and(|arg| arg.0 == "candidate")
-                {
+                } else if is_answer_to(note, candidate) {
                     refusers.retain(|refuser| *refuser != server);
-                    refusers.extend(is([&notes::VOTE_REFUSED_LOG, &notes::PRE_VOTE_REFUSED_LOG]).then_some(server));
+                    if is_one_of(note, [&notes::VOTE_REFUSED_LOG, &notes::PRE_VOTE_REFUSED_LOG]) {
+                        refusers.push(server);
+                    }
                 }
             }
         });
         refusers
     }
+}
+
+fn is_candidate(server: &Server) -> bool {
+    matches!(server.role(), Role::Candidate { .. })
+}
+
+fn is_one_of(note: &Note, kinds: [&NoteKind; 2]) -> bool {
+    kinds.iter().any(|kind| kind.key == note.kind.key)
+}
+
+/// Whether a note is a voter's answer to a candidate. Such notes belong to an election, and name the candidate first.
+fn is_answer_to(note: &Note, candidate: NodeId) -> bool {
+    let Some((first_arg, _)) = note.kind.args.first() else { return false };
+    note.kind.elects && note.args[0] == u64::from(candidate.0) && *first_arg == "candidate"
 }

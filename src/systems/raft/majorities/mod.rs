@@ -5,7 +5,8 @@ pub(super) mod log_ends;
 mod requests;
 mod write;
 
-use super::core::Server;
+use self::elections::Elections;
+use super::core::{Mutant, Server};
 use super::{Raft, members};
 use crate::base::NodeId;
 use crate::contract::inspect::NodeStatus;
@@ -34,21 +35,29 @@ struct Cluster<'a> {
 
 /// The facts of a run; `None` if it is not Raft's, or too large.
 pub(super) fn of(run: &dyn Run, past: Past<'_>) -> Option<Majorities> {
-    let world = CheckedWorld::<Raft>::of(run).map(CheckedWorld::world).filter(|_| run.cluster().servers <= SERVERS_MAX)?;
+    if run.cluster().servers > SERVERS_MAX {
+        return None;
+    }
+    let world = CheckedWorld::<Raft>::of(run)?.world();
+    let is_violated = run.fallen() > 0;
     let servers = world.hosts().iter().filter_map(|host| host.core.as_server()).collect();
     let mut cluster = Cluster { world, servers, past, now_us: run.now_us(), attention: past.attention(), requests: Vec::new() };
     cluster.requests = cluster.find_requests(run);
     let followed = cluster.followed();
     let write = followed.as_ref().map(|followed| cluster.write(followed));
-    let (election, rival) = cluster.elections(write.as_ref().map_or(0, |write| write.epoch), run.fallen() > 0);
-    let election = election.filter(|election| {
-        let is_later = write.as_ref().is_none_or(|write| write.epoch < election.epoch);
-        is_later || rival.is_some() || election.stage == Stage::PreVote
-    });
-    let group = election.or_else(|| cluster.confirmations(followed.as_ref()?));
-    let counter = cluster.servers.get(group.as_ref().map(|group| group.leader).or(cluster.leader().map(Server::id))?.index());
+    let write_term = write.as_ref().map_or(0, |write| write.epoch);
+    let Elections { latest, rival } = cluster.elections(write_term, is_violated);
+    let group = match latest {
+        Some(election) if rival.is_some() || comes_after(&election, write.as_ref()) => Some(election),
+        _ => followed.as_ref().and_then(|followed| cluster.confirmations(followed)),
+    };
+    // Servers can disagree about the membership, so the one that counts the majority decides.
+    let counter = match &group {
+        Some(group) => group.leader,
+        None => cluster.leader()?.id(),
+    };
     let mut facts = Majorities {
-        voters: counter?.voters().iter().collect(),
+        voters: cluster.servers.get(counter.index())?.voters().iter().collect(),
         logs: cluster.servers.iter().map(|server| cluster.cells(server, followed.as_ref())).collect(),
         emptied: cluster.emptied(),
         fact: None,
@@ -59,15 +68,26 @@ pub(super) fn of(run: &dyn Run, past: Past<'_>) -> Option<Majorities> {
         group,
         rival,
     };
-    facts.fact = cluster.fact(&facts, run.fallen() > 0);
-    if cluster.attention.is_playground && run.fallen() == 0 {
-        let running =
-            Vec::from_iter(facts.voters.iter().copied().filter(|voter| run.status(*voter) == Some(NodeStatus::Running)));
-        let has_started = cluster.now_us > 0 && !facts.voters.is_empty();
-        facts.too_few = (has_started && 2 * running.len() <= facts.voters.len()).then_some(running);
+    facts.fact = cluster.fact(&facts, is_violated);
+    if cluster.attention.is_playground && !is_violated {
+        facts.too_few = running_minority(run, &facts.voters);
     }
     facts.requests = cluster.requests;
     Some(facts)
+}
+
+/// Whether an election is newer than the followed write. A pre-vote counts as newer, although it has not raised the term yet.
+fn comes_after(election: &Group, write: Option<&Write>) -> bool {
+    election.stage == Stage::PreVote || write.is_none_or(|write| write.epoch < election.epoch)
+}
+
+/// The running voters, if the cluster has started and they are too few for a majority.
+fn running_minority(run: &dyn Run, voters: &[NodeId]) -> Option<Vec<NodeId>> {
+    if run.now_us() == 0 || voters.is_empty() {
+        return None;
+    }
+    let running = Vec::from_iter(voters.iter().copied().filter(|voter| run.status(*voter) == Some(NodeStatus::Running)));
+    if 2 * running.len() > voters.len() { None } else { Some(running) }
 }
 
 /// The number of a server's voters; 0 in a joint configuration.
@@ -80,21 +100,26 @@ impl Cluster<'_> {
         self.world.fault_counts().of(FaultKind::RestartEmpty) > 0
     }
 
+    /// The links from crashed servers whose messages an action has dropped since the crash.
     fn emptied(&self) -> Vec<(NodeId, NodeId)> {
         let mut links = Vec::new();
         // Only a run with a server down pays for the search.
         if self.servers.iter().any(|server| !self.is_up(server.id())) {
             for (_, action) in self.past.actions() {
                 links.retain(|(from, _)| action != Action::Crash(*from));
-                links.extend(action.emptied_link().filter(|link| !links.contains(link)));
+                if let Some(link) = action.emptied_link()
+                    && !links.contains(&link)
+                {
+                    links.push(link);
+                }
             }
         }
         links.retain(|(from, _)| self.world.process(*from) == Process::Crashed);
         links
     }
 
-    fn breaks(&self, rule: &str) -> bool {
-        self.world.plan().mutants.iter().any(|mutant| mutant == rule)
+    fn breaks(&self, mutant: Mutant) -> bool {
+        self.world.deployment().config.rules.has(mutant)
     }
 
     fn is_up(&self, server: NodeId) -> bool {
@@ -107,40 +132,70 @@ impl Cluster<'_> {
         members::leader(self.world).or_else(freshest)
     }
 
+    /// The one fact that the picture's callout states, with the server that it points at.
     fn fact(&self, facts: &Majorities, is_violated: bool) -> Option<(NodeId, Fact)> {
-        if let Some((group, rival)) = facts.group.as_ref().zip(facts.rival.as_ref()) {
-            let voter = *group.members.iter().find(|voter| rival.members.contains(voter))?;
-            let can_forget = self.breaks("no_persist_vote") || self.has_wiped_a_disk();
-            let has_crashed = can_forget && self.past.outages().iter().any(|outage| outage.node == voter && !outage.is_pause);
-            return Some((voter, Fact::VotedTwice { has_crashed }));
+        if let (Some(group), Some(rival)) = (&facts.group, &facts.rival) {
+            return self.double_vote(group, rival);
         }
         let write = facts.write.as_ref().filter(|write| write.is_acknowledged)?;
-        let servers = self.servers.iter().map(|server| server.id());
-        let behind =
-            Vec::from_iter(servers.filter(|it| !write.holders.contains(it) && self.is_up(*it) && facts.voters.contains(it)));
-        match &facts.group {
-            Some(group) if matches!(group.stage, Stage::JustElected | Stage::Elected) => self.on_leader(write, group, &behind),
-            Some(group) if matches!(group.stage, Stage::PreVote | Stage::Election) => {
-                let refuser = group.refusers.iter().find(|it| write.holders.contains(it) && behind.contains(&group.leader));
-                Some((*refuser?, Fact::Refused))
+        let running_voters =
+            self.servers.iter().map(|server| server.id()).filter(|id| self.is_up(*id) && facts.voters.contains(id));
+        let behind = Vec::from_iter(running_voters.filter(|voter| !write.holders.contains(voter)));
+        if let Some(group) = &facts.group {
+            match group.stage {
+                Stage::JustElected | Stage::Elected => return self.on_leader(write, group, &behind),
+                Stage::PreVote | Stage::Election => return refusal(write, group, &behind),
+                _ => {}
             }
-            _ if self.has_wiped_a_disk() => None,
-            // Some server lags for a moment after every write.
-            _ if self.attention.is_playground && facts.is_busy => None,
-            // Across a partition, the picture shows the reason.
-            _ if is_violated || members::leader(self.world).is_none() || !self.world.kernel().links.cuts().is_empty() => None,
-            _ => Some((*behind.first()?, Fact::Lags(behind))),
         }
+        if is_violated || !self.is_lag_notable(facts) {
+            return None;
+        }
+        Some((*behind.first()?, Fact::Lags(behind)))
+    }
+
+    /// The server that has voted for both leaders of a term, and whether a crash can have made it forget its first vote.
+    fn double_vote(&self, group: &Group, rival: &Group) -> Option<(NodeId, Fact)> {
+        let voter = *group.members.iter().find(|voter| rival.members.contains(voter))?;
+        let can_forget = self.breaks(Mutant::NoPersistVote) || self.has_wiped_a_disk();
+        let has_crashed = can_forget && self.past.outages().iter().any(|outage| outage.node == voter && !outage.is_pause);
+        Some((voter, Fact::VotedTwice { has_crashed }))
+    }
+
+    /// Whether the servers that lack an acknowledged write get a callout. They do only in an intact cluster with a leader.
+    fn is_lag_notable(&self, facts: &Majorities) -> bool {
+        // Some server lags for a moment after every write.
+        if self.attention.is_playground && facts.is_busy {
+            return false;
+        }
+        // Across a partition, the picture shows the reason.
+        if !self.world.kernel().links.cuts().is_empty() {
+            return false;
+        }
+        !self.has_wiped_a_disk() && members::leader(self.world).is_some()
     }
 
     /// The reason why a new leader has an earlier write, or lacks it.
     fn on_leader(&self, write: &Write, group: &Group, behind: &[NodeId]) -> Option<(NodeId, Fact)> {
-        let compares_logs = !self.breaks("no_up_to_date_check");
         if write.holders.contains(&group.leader) {
-            let is_correct = self.world.plan().mutants.is_empty() && !self.has_wiped_a_disk();
-            return is_correct.then(|| (group.leader, Fact::Guards(behind.last().copied())));
+            // With a broken rule or a lost disk, the election does not guarantee that the leader has the write.
+            if !self.world.plan().mutants.is_empty() || self.has_wiped_a_disk() {
+                return None;
+            }
+            return Some((group.leader, Fact::Guards(behind.last().copied())));
         }
-        let voter = group.members.iter().find(|voter| write.holders.contains(voter));
-        Some(voter.map_or((group.leader, Fact::Lacks), |voter| (*voter, Fact::VotedBlindly { compares_logs })))
+        match group.members.iter().find(|voter| write.holders.contains(voter)) {
+            Some(voter) => Some((*voter, Fact::VotedBlindly { compares_logs: !self.breaks(Mutant::NoUpToDateCheck) })),
+            None => Some((group.leader, Fact::Lacks)),
+        }
     }
+}
+
+/// A server that has the write, and has refused its vote to a candidate that lacks it.
+fn refusal(write: &Write, campaign: &Group, behind: &[NodeId]) -> Option<(NodeId, Fact)> {
+    if !behind.contains(&campaign.leader) {
+        return None;
+    }
+    let refuser = campaign.refusers.iter().find(|refuser| write.holders.contains(refuser))?;
+    Some((*refuser, Fact::Refused))
 }

@@ -13,7 +13,7 @@ use crate::systems::raft::core::{Mutant, Reads, Role, Server};
 use crate::systems::raft::journal::entries::EntryRecord;
 use crate::systems::raft::{Raft, majorities, members};
 use crate::systems::replicated::machine::ApplyResult;
-use crate::systems::replicated::majorities::Stage;
+use crate::systems::replicated::majorities::{Stage, Write};
 use crate::systems::replicated::text::{label_of, spaced};
 
 /// The broken rules that concern a follower's own commit index, which only the grid shows.
@@ -42,43 +42,69 @@ impl<'a> Facts<'a> {
     /// `None` for long logs, and for runs whose subject only the grid shows.
     pub(super) fn read(look: &ViewInput<'a>, past: Past<'_>) -> Option<Facts<'a>> {
         let checked = CheckedWorld::<Raft>::of(look.run)?;
-        let (world, records) = (checked.world(), checked.checks().entries(look.run.executed())?);
-        let config = &world.deployment().config;
-        let is_plain = !config.batch_commands
-            && !config.follower_reads
-            && (config.reads, config.snapshot_entries, config.spare_servers) == (Reads::Log, 0, 0)
-            && !MISLEADING.into_iter().chain(OF_COMMIT_INDEX).any(|mutant| config.rules.has(mutant))
-            && look.run.traitors().is_empty();
-        let servers = is_plain.then(|| members::servers(world).collect())?;
+        let world = checked.world();
+        let records = checked.checks().entries(look.run.executed())?;
+        if needs_grid(world) || !look.run.traitors().is_empty() {
+            return None;
+        }
+        let servers: Vec<&Server> = members::servers(world).collect();
+        if !servers.iter().all(|server| is_fully_recorded(server, records)) {
+            return None;
+        }
         let mut facts =
             Facts { world, servers, records, followed: None, retry: None, tally: None, voter: None, refusers: Vec::new() };
-        // A server that halts can change its log without a record.
-        let is_recorded = |it: &&Server| records.iter().filter(|record| has(it, record)).count() as u64 == it.log().last_index();
-        facts.servers.iter().all(is_recorded).then_some(())?;
-        let committed = || (0..records.len()).filter(|n| records[*n].entry.command.writes() && records[*n].commit.is_some());
-        let lost = committed().find(|n| facts.servers.iter().any(|server| facts.leads_without(server, &records[*n])));
-        facts.followed = lost.or_else(|| committed().rfind(|n| facts.original(*n).is_none())).or(committed().next_back());
-        facts.retry = (0..records.len()).rev().find_map(|n| Some((facts.original(n)?, n)));
+        facts.followed = facts.write_to_follow();
+        facts.retry = facts.latest_retry();
         facts.follow_election(look, past);
         Some(facts)
+    }
+
+    /// The first committed write that a later leader lacks, else the last one that is no retry, else the last one.
+    fn write_to_follow(&self) -> Option<usize> {
+        let records = self.records;
+        let mut committed = (0..records.len()).filter(|n| records[*n].entry.command.writes() && records[*n].commit.is_some());
+        if let Some(lost) = committed.clone().find(|n| self.is_lacked_by_leader(&records[*n])) {
+            return Some(lost);
+        }
+        let first_attempt = committed.clone().rfind(|n| self.original(*n).is_none());
+        first_attempt.or(committed.next_back())
+    }
+
+    fn is_lacked_by_leader(&self, record: &EntryRecord) -> bool {
+        self.servers.iter().any(|server| self.leads_without(server, record))
+    }
+
+    /// The earlier and the later entry of the latest request that was appended twice.
+    fn latest_retry(&self) -> Option<(usize, usize)> {
+        for retry in (0..self.records.len()).rev() {
+            if let Some(original) = self.original(retry) {
+                return Some((original, retry));
+            }
+        }
+        None
     }
 
     /// Adds the tally while a committed write passes to a later leader, or a term has two leaders. The rows then follow its write.
     fn follow_election(&mut self, look: &ViewInput<'_>, past: Past<'_>) {
         let Some(majorities) = majorities::of(look.run, past) else { return };
-        let Some(group) = majorities.group.as_ref().filter(|group| !matches!(group.stage, Stage::Replicating | Stage::Committed))
-        else {
+        let Some(group) = &majorities.group else { return };
+        if matches!(group.stage, Stage::Replicating | Stage::Committed) {
             return;
-        };
+        }
         self.refusers.clone_from(&group.refusers);
-        let write = majorities.write.as_ref().and_then(|write| {
-            let is_it = |record: &EntryRecord| (record.entry.term, text_of(record).as_ref()) == (write.epoch, Some(&write.text));
-            self.records.iter().rposition(|record| record.commit.is_some() && is_it(record))
-        });
+        let write = majorities.write.as_ref().and_then(|write| self.committed_entry(write));
         if write.is_some() || majorities.rival.is_some() {
             self.followed = write.or(self.followed);
-            (self.tally, self.voter) = (majorities.tally(look.actors()), majorities.callout(look.actors()));
+            self.tally = majorities.tally(look.actors());
+            self.voter = majorities.callout(look.actors());
         }
+    }
+
+    /// The last committed entry with a write's term and request.
+    fn committed_entry(&self, write: &Write) -> Option<usize> {
+        self.records.iter().rposition(|record| {
+            record.commit.is_some() && record.entry.term == write.epoch && text_of(record).as_ref() == Some(&write.text)
+        })
     }
 
     /// The previous entry of the same request.
@@ -105,20 +131,40 @@ impl<'a> Facts<'a> {
 
     /// The candidate or leader of the highest term, from the second election onward and until its first request.
     pub(super) fn candidate(&self) -> Option<&'a Server> {
-        let stands =
-            |it: &&Server| matches!(it.role(), Role::Candidate { .. } | Role::Leader(_)) && members::is_up(self.world, it);
-        let candidate = self.servers.iter().copied().filter(stands).max_by_key(|server| server.term())?;
-        let is_busy = |record: &EntryRecord| record.entry.term >= candidate.term() && record.entry.command.asked().is_some();
-        (self.records.first()?.entry.term < candidate.term() && !self.records.iter().any(is_busy)).then_some(candidate)
+        let running = self.servers.iter().copied().filter(|server| members::is_up(self.world, server));
+        let contenders = running.filter(|server| matches!(server.role(), Role::Candidate { .. } | Role::Leader(_)));
+        let candidate = contenders.max_by_key(|server| server.term())?;
+        let is_first_election = self.records.first()?.entry.term >= candidate.term();
+        let has_request =
+            self.records.iter().any(|record| record.entry.term >= candidate.term() && record.entry.command.asked().is_some());
+        if is_first_election || has_request { None } else { Some(candidate) }
     }
 
     /// The client of an entry's request, and the outcome that it has received so far.
     pub(super) fn outcome(&self, record: &EntryRecord) -> Option<(NodeId, Option<&'a Outcome<ApplyResult>>)> {
-        let ((client, n, _), all) = (record.entry.command.asked()?, self.world.history().operations());
-        let operation =
-            all.iter_from(all.len().saturating_sub(OPERATIONS_MAX)).find(|it| (it.op.client, it.op.n) == (client, n))?;
+        let (client, n, _) = record.entry.command.asked()?;
+        let operations = self.world.history().operations();
+        let mut latest = operations.iter_from(operations.len().saturating_sub(OPERATIONS_MAX));
+        let operation = latest.find(|operation| operation.op.client == client && operation.op.n == n)?;
         Some((client, operation.returned.as_ref().map(|(.., outcome)| outcome)))
     }
+}
+
+/// Whether a run has a feature or a broken rule that only the grid can show.
+fn needs_grid(world: &World<Raft>) -> bool {
+    let config = &world.deployment().config;
+    config.batch_commands
+        || config.follower_reads
+        || config.reads != Reads::Log
+        || config.snapshot_entries > 0
+        || config.spare_servers > 0
+        || MISLEADING.into_iter().chain(OF_COMMIT_INDEX).any(|mutant| config.rules.has(mutant))
+}
+
+/// Whether each of a server's entries has a record. A server that halts can change its log without one.
+fn is_fully_recorded(server: &Server, records: &[EntryRecord]) -> bool {
+    let recorded = records.iter().filter(|record| has(server, record)).count();
+    recorded as u64 == server.log().last_index()
 }
 
 pub(super) fn has(server: &Server, record: &EntryRecord) -> bool {
