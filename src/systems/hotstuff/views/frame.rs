@@ -24,16 +24,25 @@ pub(super) struct Frame<'a> {
     pub(super) blocks: &'a SeenBlocks,
     /// The honest replicas, including those that are down. The one with the newest commit is first.
     pub(super) honest: Vec<&'a Replica>,
-    /// Two honest replicas that have committed different blocks, each with the first such block.
-    pub(super) conflict: Option<[(&'a Replica, BlockId); 2]>,
+    /// Two honest replicas that have committed different blocks. The second has the newest commit.
+    pub(super) conflict: Option<[ConflictSide<'a>; 2]>,
     pub(super) names: Names,
     pub(super) options: &'a ViewOptions,
+}
+
+/// One of two replicas whose committed chains differ.
+#[derive(Clone, Copy)]
+pub(super) struct ConflictSide<'a> {
+    pub(super) replica: &'a Replica,
+    /// Its first committed block that differs from the other's.
+    pub(super) block: BlockId,
 }
 
 impl<'a> Frame<'a> {
     pub(super) fn new(&ViewInput { run, names, options, .. }: &ViewInput<'a>) -> Option<Frame<'a>> {
         let live = CheckedWorld::<HotStuff>::of(run)?;
-        let (world, blocks) = (live.world(), &live.checks().blocks);
+        let world = live.world();
+        let blocks = &live.checks().blocks;
         let config = &*world.deployment().config;
         let ids = config.group.ids().filter(|id| !world.is_traitor(*id));
         let mut honest: Vec<&Replica> = ids.filter_map(|id| world.core(id).replica()).collect();
@@ -51,7 +60,8 @@ impl<'a> Frame<'a> {
     /// The newest block that an honest replica has committed, and that of the other side of a conflict.
     pub(super) fn roots(&self) -> impl Iterator<Item = BlockId> {
         let newest = self.honest.first().map_or_else(genesis, |replica| replica.tree.root());
-        [newest].into_iter().chain(self.conflict.map(|[(other, _), _]| other.tree.root()))
+        let rival = self.conflict.map(|[other, _]| other.replica.tree.root());
+        [newest].into_iter().chain(rival)
     }
 
     /// The honest replicas that have committed a block.
@@ -65,14 +75,19 @@ impl<'a> Frame<'a> {
 
     /// Whether a block is committed on only one side of a conflict.
     pub(super) fn is_disputed(&self, id: BlockId) -> bool {
-        self.conflict.is_some_and(|[(one, _), (other, _)]| has_committed(one, id) != has_committed(other, id))
+        let Some([one, other]) = self.conflict else { return false };
+        has_committed(one.replica, id) != has_committed(other.replica, id)
     }
 
     /// Whether a rival of the block or of one of its ancestors is committed.
     pub(super) fn is_dead(&self, id: BlockId) -> bool {
-        let extends =
-            |root: BlockId| self.blocks.chain(id).take_while(|block| block.id.view > root.view).any(|block| block.parent == root);
-        !self.is_committed(id) && !self.roots().any(extends)
+        !self.is_committed(id) && !self.roots().any(|root| self.extends(id, root))
+    }
+
+    /// Whether a block descends from another. Views fall along a chain, so the search ends at the ancestor's view.
+    fn extends(&self, id: BlockId, ancestor: BlockId) -> bool {
+        let mut later = self.blocks.chain(id).take_while(|block| block.id.view > ancestor.view);
+        later.any(|block| block.parent == ancestor)
     }
 
     /// The newest block that is not dead.
@@ -83,7 +98,9 @@ impl<'a> Frame<'a> {
 
     /// The highest view that has a block, or that an honest replica has entered.
     pub(super) fn newest_view(&self) -> u64 {
-        self.honest.iter().map(|replica| replica.view()).chain(self.blocks.views_before(u64::MAX).next()).max().unwrap_or(1)
+        let entered = self.honest.iter().map(|replica| replica.view()).max();
+        let proposed = self.blocks.views_before(u64::MAX).next();
+        entered.max(proposed).unwrap_or(1)
     }
 }
 
@@ -98,13 +115,19 @@ impl ViewFrame for Frame<'_> {
 impl Frame<'_> {
     /// A block's view, with a letter if the view has several blocks: 3, 4a, 4b.
     pub(super) fn block_name(&self, id: BlockId) -> String {
-        let rival = self.blocks.get(id).filter(|_| self.blocks.of_view(id.view).len() > 1);
-        rival.map_or_else(|| id.view.to_string(), |block| format!("{}{}", id.view, block.letter))
+        match self.blocks.get(id) {
+            Some(block) if self.blocks.of_view(id.view).len() > 1 => format!("{}{}", id.view, block.letter),
+            _ => id.view.to_string(),
+        }
     }
 
     /// The label of a block's request, or the word for an empty block.
     pub(super) fn content(&self, id: BlockId) -> String {
-        id.digest.request.map_or_else(|| self.word(if id == genesis() { "genesis" } else { "empty" }), show::label)
+        match id.digest.request {
+            Some(request) => show::label(request),
+            None if id == genesis() => self.word("genesis"),
+            None => self.word("empty"),
+        }
     }
 }
 
@@ -117,14 +140,23 @@ pub(super) fn has_committed(replica: &Replica, id: BlockId) -> bool {
     id.view <= replica.tree.root().view && replica.tree.get(id).is_some()
 }
 
-/// The blocks at the first height at which two committed chains differ. They differ at all later heights too.
-fn first_difference(replicas: [&Replica; 2]) -> Option<[(&Replica, BlockId); 2]> {
+/// The blocks at the first height at which two committed chains differ; `None` if one chain is a prefix of the other.
+fn first_difference(replicas: [&Replica; 2]) -> Option<[ConflictSide<'_>; 2]> {
     let [one, other] = replicas.map(|replica| &replica.tree.committed);
     let common = one.len().min(other.len());
-    let (mut low, mut high) = (0, common);
+    // Chains that differ at one height differ at all later ones, which allows a binary search.
+    let mut low = 0;
+    let mut high = common;
     while low < high {
         let middle = low.midpoint(high);
-        (low, high) = if one[middle].id() == other[middle].id() { (middle + 1, high) } else { (low, middle) };
+        if one[middle].id() == other[middle].id() {
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
     }
-    (low < common).then(|| replicas.map(|replica| (replica, replica.tree.committed[low].id())))
+    if low == common {
+        return None;
+    }
+    Some(replicas.map(|replica| ConflictSide { replica, block: replica.tree.committed[low].id() }))
 }

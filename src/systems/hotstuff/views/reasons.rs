@@ -13,6 +13,14 @@ use crate::systems::hotstuff::core::block::BlockId;
 
 /// The factor by which a long bold line can be wider than its estimate.
 const SLACK: f64 = 1.04;
+/// The distance of a bracket's ends from the edges of its columns, pixels.
+const BRACKET_INSET: f64 = 5.0;
+/// The part of a reason's row that its bracket takes.
+const BRACKET_SHARE: f64 = 0.25;
+/// The least height of a row with large text, pixels.
+const TALL_ROW: f64 = 32.0;
+const LARGE_FONT: f64 = 14.0;
+const SMALL_FONT: f64 = 12.0;
 
 pub(super) struct Reason {
     /// The views that it is about, in ascending order. The bracket spans them.
@@ -29,6 +37,16 @@ enum Kind {
     Waiting,
 }
 
+impl Kind {
+    fn color(self) -> Role {
+        match self {
+            Kind::Conflict => Role::Violated,
+            Kind::Committed => Role::Ink,
+            Kind::Waiting => Role::Muted,
+        }
+    }
+}
+
 impl Reason {
     fn new(frame: &Frame<'_>, kind: Kind, views: Vec<u64>, key: &str, args: &[(&str, &str)]) -> Reason {
         Reason { views, texts: [frame.say(key, args), frame.say(&format!("{key}.short"), args)], kind }
@@ -38,41 +56,57 @@ impl Reason {
 /// The reasons, the most important first. A commit comes before a wait until a later block has a certificate.
 pub(super) fn find(frame: &Frame<'_>) -> Vec<Reason> {
     let mut reasons: Vec<Reason> = frame.roots().filter_map(|root| committed(frame, root)).collect();
-    let newest = frame.honest.iter().map(|replica| replica.position.highest.statement().view).max().unwrap_or(0);
-    let fresh = reasons.iter().filter(|reason| reason.views.last() >= Some(&newest)).count();
-    reasons.splice(fresh..fresh, waiting(frame).filter(|_| frame.conflict.is_none()));
-    reasons.splice(0..0, conflict(frame));
-    reasons.extend(reasons.first().filter(|_| reasons.len() == 1).and_then(|reason| skipped(frame, reason.views[0])));
+    if let Some(conflict) = conflict(frame) {
+        reasons.insert(0, conflict);
+    } else if let Some(waiting) = waiting(frame) {
+        let certified_view = frame.honest.iter().map(|replica| replica.position.highest.statement().view).max().unwrap_or(0);
+        let fresh_commits = reasons.iter().filter(|reason| reason.views.last() >= Some(&certified_view)).count();
+        reasons.insert(fresh_commits, waiting);
+    }
+    if let [only] = &reasons[..]
+        && let Some(skipped) = skipped(frame, only.views[0])
+    {
+        reasons.push(skipped);
+    }
     reasons
 }
 
-/// Explains a gap before the first view of a leader.
+/// Explains the views without a block just before `view`, if they end one leader's turn and `view` begins another's.
 fn skipped(frame: &Frame<'_>, view: u64) -> Option<Reason> {
-    let before = frame.blocks.views_before(view).next().filter(|before| before + 1 < view)?;
-    let [last, old, new] = [before, view - 1, view].map(|view| frame.name(frame.config.leader(view)));
-    let args = [("old", &*old), ("new", &new), ("n", &view.to_string())];
-    (last == old && old != new).then(|| Reason::new(frame, Kind::Waiting, vec![before, view], "skipped", &args))
+    let last_with_block = frame.blocks.views_before(view).next()?;
+    if last_with_block + 1 >= view {
+        return None;
+    }
+    let old_leader = frame.config.leader(view - 1);
+    let new_leader = frame.config.leader(view);
+    if old_leader == new_leader || old_leader != frame.config.leader(last_with_block) {
+        return None;
+    }
+    let args = [("old", &*frame.name(old_leader)), ("new", &*frame.name(new_leader)), ("n", &*view.to_string())];
+    Some(Reason::new(frame, Kind::Waiting, vec![last_with_block, view], "skipped", &args))
 }
 
+/// Names two honest replicas that have committed different blocks, the older block first.
 fn conflict(frame: &Frame<'_>) -> Option<Reason> {
     let mut sides = frame.conflict?;
-    sorted::sort_by_key(&mut sides, |(replica, block)| (block.view, replica.id()));
-    let [one, other] = sides.map(|(replica, id)| [frame.name(replica.id()), frame.block_name(id), frame.content(id)]);
-    let names = ["node", "block", "content", "other", "rival", "instead"];
-    let args: Vec<(&str, &str)> = names.into_iter().zip(one.iter().chain(&other).map(String::as_str)).collect();
-    Some(Reason::new(frame, Kind::Conflict, sides.map(|(_, id)| id.view).into(), "conflict", &args))
+    sorted::sort_by_key(&mut sides, |side| (side.block.view, side.replica.id()));
+    let [one, other] = sides;
+    let args = [
+        ("node", &*frame.name(one.replica.id())),
+        ("block", &*frame.block_name(one.block)),
+        ("content", &*frame.content(one.block)),
+        ("other", &*frame.name(other.replica.id())),
+        ("rival", &*frame.block_name(other.block)),
+        ("instead", &*frame.content(other.block)),
+    ];
+    Some(Reason::new(frame, Kind::Conflict, vec![one.block.view, other.block.view], "conflict", &args))
 }
 
 /// Finds the certified blocks that have committed `root` by the rule in force.
 fn committed(frame: &Frame<'_>, root: BlockId) -> Option<Reason> {
-    let proof = |third: &SeenBlock| {
-        let first = frame.blocks.get(third.parent)?.parent;
-        let chain = [first, third.parent, third.id];
-        let index = frame.config.rules.committed_block(chain.map(|block| block.view))?;
-        (third.is_certified && chain[index] == root).then(|| chain[index..].iter().map(|block| block.view).collect())
-    };
     let has_ancestors = frame.blocks.get(root)?.parent.view > 0;
-    let views: Vec<u64> = (root.view..=frame.newest_view()).flat_map(|view| frame.blocks.of_view(view)).find_map(proof)?;
+    let mut later_blocks = (root.view..=frame.newest_view()).flat_map(|view| frame.blocks.of_view(view));
+    let views = later_blocks.find_map(|block| committing_views(frame, root, block))?;
     let key = match views[..] {
         [_, _] => "committed.two",
         [first, _, third] if third > first + 2 => "committed.gap",
@@ -82,48 +116,85 @@ fn committed(frame: &Frame<'_>, root: BlockId) -> Option<Reason> {
     Some(Reason::new(frame, Kind::Committed, views, key, &[("block", &frame.block_name(root))]))
 }
 
-/// Says what the next commit on the newest branch lacks, if a request on that branch waits for it.
-fn waiting(frame: &Frame<'_>) -> Option<Reason> {
-    let (tip, root, rules) = (frame.tip()?, frame.roots().next()?, frame.config.rules);
-    let open: Vec<&SeenBlock> = frame.blocks.chain(tip.id).take_while(|block| block.id.view > root.view).collect();
-    open.iter().find(|block| block.id.digest.request.is_some())?;
-    // A broken rule can allow gaps, or be content with two blocks.
-    let allows_gaps = rules.committed_block([1, 3, 5]).is_some();
-    let length = 3 - rules.committed_block([1, 2, 3])?;
-    let unbroken = open.chunk_by(|child, parent| allows_gaps || parent.id.view + 1 == child.id.view).next()?;
-    let chain = &unbroken[unbroken.len().saturating_sub(length)..];
-    let first = chain.last()?;
-    let views = chain.iter().rev().map(|block| block.id.view).chain(chain[0].id.view + 1..).take(length).collect();
-    let missing = length - chain.iter().filter(|block| block.is_certified).count();
-    let key = match missing {
-        0 => "waiting.unknown",
-        _ if unbroken.len() < open.len() => "waiting.gap",
-        _ => "waiting",
-    };
-    let [block, parent, n] = [frame.block_name(first.id), frame.block_name(first.parent), missing.to_string()];
-    Some(Reason::new(frame, Kind::Waiting, views, key, &[("block", &block), ("parent", &parent), ("n", &n)]))
+/// The views of the chain from `root` to `third`, if the certificate of `third` commits `root` by the rule in force.
+fn committing_views(frame: &Frame<'_>, root: BlockId, third: &SeenBlock) -> Option<Vec<u64>> {
+    let first = frame.blocks.get(third.parent)?.parent;
+    let chain = [first, third.parent, third.id];
+    let views = chain.map(|block| block.view);
+    let committed = frame.config.rules.committed_block(views)?;
+    if !third.is_certified || chain[committed] != root {
+        return None;
+    }
+    Some(views[committed..].to_vec())
 }
 
-pub(super) fn draw(sheet: &mut Sheet, reasons: &[Reason], layout: &Layout) {
-    for (reason, area) in reasons.iter().zip(&layout.reasons) {
-        let (role, width, dash) = match reason.kind {
-            Kind::Conflict => (Role::Violated, 2.5, Dash::Solid),
-            Kind::Committed => (Role::Ink, 2.0, Dash::Solid),
-            Kind::Waiting => (Role::Muted, 1.5, Dash::Dashed),
-        };
-        let Some(span) = reason.views.iter().map(|view| layout.column_of(*view)).reduce(Area::union) else { continue };
-        let (left, right) = (span.left + 5.0, span.right() - 5.0);
-        let (top, y) = (area.top + 1.0, area.top + area.height * 0.25);
-        let corners = [(left, top), (left, y), (right, y), (right, top)];
-        sheet.push(Shape::polyline(corners.map(|(x, y)| Point::new(x, y)).into()).stroked(role, width, dash));
-
-        let size = if area.height >= 32.0 && !layout.is_narrow { 14.0 } else { 12.0 };
-        let [long, short] = reason.texts.each_ref().map(|text| Label::new(text, size, role));
-        let [long, short] = [long, short].map(|label| if reason.kind == Kind::Waiting { label } else { label.bold() });
-        let label = if long.width() * SLACK <= area.width { long } else { short.within(area.width) };
-        let half = (label.width() * SLACK).min(area.width) / 2.0;
-        let x = left.midpoint(right).min(area.right() - half).max(area.left + half);
-        let at = Point::new(x, y.midpoint(area.bottom()));
-        sheet.write(&label, at, Anchor::Middle);
+/// Says what the next commit on the newest branch lacks, if a request on that branch waits for it.
+fn waiting(frame: &Frame<'_>) -> Option<Reason> {
+    let tip = frame.tip()?;
+    let root = frame.roots().next()?;
+    // This list and its slices have the newest block first.
+    let uncommitted: Vec<&SeenBlock> = frame.blocks.chain(tip.id).take_while(|block| block.id.view > root.view).collect();
+    if uncommitted.iter().all(|block| block.id.digest.request.is_none()) {
+        return None;
     }
+
+    // A broken rule can allow gaps, or be content with two blocks. Two sample chains of views reveal that.
+    let rules = frame.config.rules;
+    let allows_gaps = rules.committed_block([1, 3, 5]).is_some();
+    let needed = 3 - rules.committed_block([1, 2, 3])?;
+
+    let unbroken = uncommitted.chunk_by(|child, parent| allows_gaps || parent.id.view + 1 == child.id.view).next()?;
+    let chain = &unbroken[unbroken.len().saturating_sub(needed)..];
+    let next_to_commit = chain.last()?;
+    let future_views = chain[0].id.view + 1..;
+    let views = chain.iter().rev().map(|block| block.id.view).chain(future_views).take(needed).collect();
+    let missing = needed - chain.iter().filter(|block| block.is_certified).count();
+    let key = if missing == 0 {
+        "waiting.unknown"
+    } else if unbroken.len() < uncommitted.len() {
+        "waiting.gap"
+    } else {
+        "waiting"
+    };
+    let block = frame.block_name(next_to_commit.id);
+    let parent = frame.block_name(next_to_commit.parent);
+    Some(Reason::new(frame, Kind::Waiting, views, key, &[("block", &block), ("parent", &parent), ("n", &missing.to_string())]))
+}
+
+/// Draws each reason in its row, as a bracket under the columns of its views with the text below.
+pub(super) fn draw(sheet: &mut Sheet, reasons: &[Reason], layout: &Layout) {
+    for (reason, row) in reasons.iter().zip(&layout.reasons) {
+        let Some(columns) = reason.views.iter().map(|view| layout.column_of(*view)).reduce(Area::union) else { continue };
+        let top_left = Point::new(columns.left + BRACKET_INSET, row.top + 1.0);
+        let bottom_right = Point::new(columns.right() - BRACKET_INSET, row.top + row.height * BRACKET_SHARE);
+        sheet.push(bracket(reason.kind, top_left, bottom_right));
+
+        let size = if row.height >= TALL_ROW && !layout.is_narrow { LARGE_FONT } else { SMALL_FONT };
+        let label = label_within(reason, size, row.width);
+        // The text is centered under the bracket, as far as the row's edges allow.
+        let half_width = (label.width() * SLACK).min(row.width) / 2.0;
+        let x = top_left.x.midpoint(bottom_right.x).min(row.right() - half_width).max(row.left + half_width);
+        sheet.write(&label, Point::new(x, bottom_right.y.midpoint(row.bottom())), Anchor::Middle);
+    }
+}
+
+/// A bracket that opens upward. A more important reason has a thicker line.
+fn bracket(kind: Kind, top_left: Point, bottom_right: Point) -> Shape {
+    let (line_width, dash) = match kind {
+        Kind::Conflict => (2.5, Dash::Solid),
+        Kind::Committed => (2.0, Dash::Solid),
+        Kind::Waiting => (1.5, Dash::Dashed),
+    };
+    let bottom_left = Point::new(top_left.x, bottom_right.y);
+    let top_right = Point::new(bottom_right.x, top_left.y);
+    Shape::polyline(vec![top_left, bottom_left, bottom_right, top_right]).stroked(kind.color(), line_width, dash)
+}
+
+/// A reason's whole sentence if that fits the width, and otherwise its short one.
+fn label_within(reason: &Reason, size: f64, width: f64) -> Label {
+    let [long, short] = reason.texts.each_ref().map(|text| {
+        let label = Label::new(text, size, reason.kind.color());
+        if reason.kind == Kind::Waiting { label } else { label.bold() }
+    });
+    if long.width() * SLACK <= width { long } else { short.within(width) }
 }
