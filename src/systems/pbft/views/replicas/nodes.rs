@@ -16,77 +16,139 @@ use crate::systems::pbft::views::frame::{Frame, hue_of};
 use crate::systems::pbft::views::standing::{SlotStatus, Stage};
 use crate::words;
 
+/// The least radius at which the speaker has a pill, pixels.
+const SPEAKER_PILL_RADIUS: f64 = 16.0;
+/// The least radius at which a pill has the state in full, pixels.
+const FULL_STATE_RADIUS: f64 = 42.0;
+
+/// The text below a disc.
+struct Pill {
+    text: String,
+    color: Role,
+}
+
+/// The area behind a node that shows its side of a partition.
+struct SidePatch {
+    side: usize,
+    area: Area,
+}
+
+/// Draws each replica's disc, with a pill if the disc is large enough.
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) {
     for standing in &story.standings {
         let place = layout.disc(standing.node);
         if frame.second_audience(standing.node).is_some() {
-            let face = Shape::circle(place.center.by((place.radius * 0.3).min(13.0), 0.0), place.radius);
-            sheet.push(face.filled(Role::Paper).stroked(Role::Ink, 1.5, Dash::Dashed));
+            draw_second_face(sheet, place);
         }
         let is_speaker = standing.node == story.speaker;
         draw_disc(sheet, frame, standing, place, is_speaker);
-        if place.radius >= Placement::TITLED || (is_speaker && place.radius >= 16.0) {
-            draw_pill(sheet, frame, standing, place, is_speaker && !layout.is_wide);
+        let has_room = place.radius >= Placement::TITLED || (is_speaker && place.radius >= SPEAKER_PILL_RADIUS);
+        if has_room && let Some(pill) = pill_of(frame, standing, place, is_speaker && !layout.is_wide) {
+            draw_pill(sheet, pill, short_state(frame, standing), place);
         }
     }
 }
 
+/// Draws a dashed disc that shows to the right of a two-faced traitor's own.
+fn draw_second_face(sheet: &mut Sheet, place: Placement) {
+    const SHIFT_PER_RADIUS: f64 = 0.3;
+    const SHIFT_MAX: f64 = 13.0;
+    const LINE_WIDTH: f64 = 1.5;
+    let shift = (place.radius * SHIFT_PER_RADIUS).min(SHIFT_MAX);
+    let face = Shape::circle(place.center.by(shift, 0.0), place.radius);
+    sheet.push(face.filled(Role::Paper).stroked(Role::Ink, LINE_WIDTH, Dash::Dashed));
+}
+
+/// Draws a replica with its name and role. An honest one is filled according to its stage, in the hue of its request.
 pub(super) fn draw_disc(sheet: &mut Sheet, frame: &Frame<'_>, standing: &SlotStatus<'_>, place: Placement, is_speaker: bool) {
-    let (node, hue) = (standing.node, standing.request.map_or(Role::Muted, hue_of));
+    let node = standing.node;
+    let hue = standing.request.map_or(Role::Muted, hue_of);
     let fill = if frame.world.is_traitor(node) { Fill::Solid(Role::Ink) } else { standing.stage.fill(hue) };
-    let (name, role) = (frame.name(node), role(frame, standing));
+    let name = frame.name(node);
+    let role = role(frame, standing);
     // The viewer may play several traitors, and the others need their names.
-    let (name, remarks) = match frame.is_you(node) && (is_speaker || place.radius >= Placement::TITLED) {
-        true => (frame.word("you"), [format!("{name}, {role}"), name]),
-        false => (name, [role.clone(), role]),
-    };
+    let is_called_you = frame.is_you(node) && (is_speaker || place.radius >= Placement::TITLED);
+    let (name, remarks) =
+        if is_called_you { (frame.word("you"), [format!("{name}, {role}"), name]) } else { (name, [role.clone(), role]) };
     let disc = Disc { place, fill, name: &name, remarks: &[&remarks[0], &remarks[1]] };
     frame.actors.draw_node(sheet, &frame.nodes[node.index()], disc, || describe(frame, standing));
 }
 
 /// The word below a replica's name. Among traitors, it matters more that a backup is honest.
 pub(super) fn role(frame: &Frame<'_>, standing: &SlotStatus<'_>) -> String {
-    let has_traitors = || frame.config.group.ids().any(|node| frame.world.is_traitor(node));
-    match standing.replica {
-        Some(replica) if replica.is_primary() => words::word(frame.options.lang, "pbft.role.primary").to_owned(),
-        _ if !frame.world.is_traitor(standing.node) && has_traitors() => frame.word("honest"),
-        _ => words::word(frame.options.lang, "pbft.role.backup").to_owned(),
+    if standing.replica.is_some_and(|replica| replica.is_primary()) {
+        return words::word(frame.options.lang, "pbft.role.primary").to_owned();
     }
+    let has_traitors = frame.config.group.ids().any(|node| frame.world.is_traitor(node));
+    if has_traitors && !frame.world.is_traitor(standing.node) {
+        return frame.word("honest");
+    }
+    words::word(frame.options.lang, "pbft.role.backup").to_owned()
 }
 
-/// The speaker on a narrow stage has no room for its role in the disc, so its pill shows that.
-fn draw_pill(sheet: &mut Sheet, frame: &Frame<'_>, standing: &SlotStatus<'_>, place: Placement, is_narrow: bool) {
+/// The most important thing to say about a replica; `None` if it only waits for a request.
+fn pill_of(frame: &Frame<'_>, standing: &SlotStatus<'_>, place: Placement, is_narrow_speaker: bool) -> Option<Pill> {
     let node = standing.node;
-    let is_plain = frame.is_down(node) || asked_view(frame, standing).is_some();
-    let (text, role) = match standing.request {
-        _ if frame.is_down(node) => (state(frame, standing), Role::Muted),
-        _ if frame.second_audience(node).is_some() && place.radius >= Placement::TITLED => (frame.word("faces"), Role::Ink),
-        _ if frame.world.is_traitor(node) => (state(frame, standing), Role::Ink),
-        _ if is_narrow && place.radius < Placement::TITLED => (role(frame, standing), Role::Ink),
-        Some(request) if !is_plain => (short_state(frame, standing), hue_of(request)),
-        _ if standing.stage == Stage::Empty && !is_plain && standing.replica.is_some() => return,
-        _ if place.radius >= 42.0 => (state(frame, standing), Role::Ink),
-        _ => (short_state(frame, standing), Role::Ink),
-    };
-    let at = place.center.by(0.0, place.radius + if place.radius < Placement::TITLED { 5.0 } else { -2.0 });
-    let width = (2.0 * place.radius + 42.0).min(2.0 * at.x - 2.0);
-    if let Some(chip) = Chip::fitting([text, short_state(frame, standing)], Fill::Hollow(role), width, 20.0) {
-        chip.draw(sheet, at, Anchor::Middle);
+    let is_small = place.radius < Placement::TITLED;
+    if frame.is_down(node) {
+        return Some(Pill { text: state(frame, standing), color: Role::Muted });
+    }
+    if frame.second_audience(node).is_some() && !is_small {
+        return Some(Pill { text: frame.word("faces"), color: Role::Ink });
+    }
+    if frame.world.is_traitor(node) {
+        return Some(Pill { text: state(frame, standing), color: Role::Ink });
+    }
+    // The speaker on a narrow stage has no room for its role in the disc, so its pill shows that.
+    if is_narrow_speaker && is_small {
+        return Some(Pill { text: role(frame, standing), color: Role::Ink });
+    }
+    if asked_view(frame, standing).is_none() {
+        if let Some(request) = standing.request {
+            return Some(Pill { text: short_state(frame, standing), color: hue_of(request) });
+        }
+        if standing.stage == Stage::Empty && standing.replica.is_some() {
+            return None;
+        }
+    }
+    let text = if place.radius >= FULL_STATE_RADIUS { state(frame, standing) } else { short_state(frame, standing) };
+    Some(Pill { text, color: Role::Ink })
+}
+
+/// Draws a pill at the lower edge of a disc, with `short_text` if its own text does not fit.
+fn draw_pill(sheet: &mut Sheet, pill: Pill, short_text: String, disc: Placement) {
+    const HEIGHT: f64 = 20.0;
+    const WIDER_THAN_DISC: f64 = 42.0;
+    const BELOW_SMALL_DISC: f64 = 5.0;
+    const INSIDE_LARGE_DISC: f64 = 2.0;
+    let offset = if disc.radius < Placement::TITLED { BELOW_SMALL_DISC } else { -INSIDE_LARGE_DISC };
+    let center = disc.center.by(0.0, disc.radius + offset);
+    let width_within_stage = 2.0 * center.x - 2.0;
+    let width = (2.0 * disc.radius + WIDER_THAN_DISC).min(width_within_stage);
+    if let Some(chip) = Chip::fitting([pill.text, short_text], Fill::Hollow(pill.color), width, HEIGHT) {
+        chip.draw(sheet, center, Anchor::Middle);
     }
 }
 
 /// The view for which a replica asks, unless its part in a dispute matters more.
 fn asked_view(frame: &Frame<'_>, standing: &SlotStatus<'_>) -> Option<u64> {
-    standing.replica.filter(|replica| replica.is_changing && !standing.is_disputed(frame)).map(|replica| replica.view)
+    let replica = standing.replica?;
+    if replica.is_changing && !standing.is_disputed(frame) { Some(replica.view) } else { None }
 }
 
 /// A replica's state in a few words.
 pub(super) fn state(frame: &Frame<'_>, standing: &SlotStatus<'_>) -> String {
-    let (node, lang) = (standing.node, frame.options.lang);
+    let node = standing.node;
+    if frame.is_down(node) {
+        return words::status(frame.options.lang, frame.nodes[node.index()].status).to_owned();
+    }
+    if frame.world.is_traitor(node) {
+        return words::word(frame.options.lang, "traitor.pill").to_owned();
+    }
+    if standing.replica.is_none() {
+        return frame.word("retired");
+    }
     match asked_view(frame, standing) {
-        _ if frame.is_down(node) => words::status(lang, frame.nodes[node.index()].status).to_owned(),
-        _ if frame.world.is_traitor(node) => words::word(lang, "traitor.pill").to_owned(),
-        _ if standing.replica.is_none() => frame.word("retired"),
         Some(view) => frame.numbered("asks", view),
         None => standing.text(frame),
     }
@@ -94,43 +156,73 @@ pub(super) fn state(frame: &Frame<'_>, standing: &SlotStatus<'_>) -> String {
 
 /// The state for a pill, whose color already names the request.
 pub(super) fn short_state(frame: &Frame<'_>, standing: &SlotStatus<'_>) -> String {
-    match (asked_view(frame, standing), standing.stage) {
-        _ if frame.is_down(standing.node) || frame.world.is_traitor(standing.node) => state(frame, standing),
-        (Some(view), _) => frame.numbered("asks.short", view),
-        (None, Stage::Accepted) => frame.word("not-prepared"),
-        (None, Stage::Prepared) => frame.word("key.prepared"),
+    if frame.is_down(standing.node) || frame.world.is_traitor(standing.node) {
+        return state(frame, standing);
+    }
+    if let Some(view) = asked_view(frame, standing) {
+        return frame.numbered("asks.short", view);
+    }
+    match standing.stage {
+        Stage::Accepted => frame.word("not-prepared"),
+        Stage::Prepared => frame.word("key.prepared"),
         _ => state(frame, standing),
     }
 }
 
+/// A replica's disc for screen readers.
 fn describe(frame: &Frame<'_>, standing: &SlotStatus<'_>) -> String {
     let label = words::node_label(frame.options.lang, &frame.nodes[standing.node.index()], &frame.actors.names);
     let number = frame.numbered("number", standing.number);
     format!("{label}. {number}: {}. {}", state(frame, standing), votes::describe(frame, standing))
 }
 
-/// The area around each node on a side, with the number of the side.
-fn sides<'a>(frame: &'a Frame<'_>, story: &'a Story<'_>, layout: &'a Layout) -> impl Iterator<Item = (usize, Area)> {
-    let around = move |node: &NodeId| match node.index().checked_sub(frame.config.group.replicas.into()) {
-        Some(client) => layout.clients.get(client).copied(),
-        None => {
-            let Placement { center, radius } = layout.disc(*node);
-            let half = radius + (radius * 0.2).min(9.0);
-            Some(Area::around(center, half, half))
+/// A patch for each node of a partition that has a place in the picture.
+fn side_patches(frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) -> Vec<SidePatch> {
+    let mut patches = Vec::new();
+    for (side, nodes) in story.sides.iter().enumerate() {
+        for node in nodes {
+            if let Some(area) = area_around(frame, layout, *node) {
+                patches.push(SidePatch { side, area });
+            }
         }
-    };
-    story.sides.iter().enumerate().flat_map(move |(side, nodes)| nodes.iter().filter_map(around).map(move |area| (side, area)))
+    }
+    patches
+}
+
+/// A client's box, or a square with a margin around a replica's disc.
+fn area_around(frame: &Frame<'_>, layout: &Layout, node: NodeId) -> Option<Area> {
+    const MARGIN_PER_RADIUS: f64 = 0.2;
+    const MARGIN_MAX: f64 = 9.0;
+    if let Some(client) = node.index().checked_sub(frame.config.group.replicas.into()) {
+        return layout.clients.get(client).copied();
+    }
+    let Placement { center, radius } = layout.disc(node);
+    let half = radius + (radius * MARGIN_PER_RADIUS).min(MARGIN_MAX);
+    Some(Area::around(center, half, half))
 }
 
 pub(super) fn draw_sides(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) {
-    sides(frame, story, layout).for_each(|(side, area)| sheet.tint_side(area, side));
+    for SidePatch { side, area } in side_patches(frame, story, layout) {
+        sheet.tint_side(area, side);
+    }
 }
 
+/// Names the side of a partition at each node's patch, unless the patch is small or flat.
 pub(super) fn label_sides(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) {
-    for (side, area) in sides(frame, story, layout).filter(|(_, area)| area.width < 2.0 * area.height && area.height >= 30.0) {
-        let label = Label::new(words::side_letter(frame.options.lang, side), 12.0, Role::Ink).bold();
-        let above = (Point::new(area.middle().x, area.top - 7.0), Anchor::Middle);
-        let beside = (area.corner().by(-3.0, 7.0), Anchor::End);
-        sheet.label(&label, &[above, beside, (Point::new(area.middle().x + 8.0, area.bottom() + 11.0), Anchor::Start)]);
+    const HEIGHT_MIN: f64 = 30.0;
+    const FONT_SIZE: f64 = 12.0;
+    const HALF_LINE: f64 = 7.0;
+    const GAP_BESIDE: f64 = 3.0;
+    const INDENT_BELOW: f64 = 8.0;
+    const GAP_BELOW: f64 = 11.0;
+    for SidePatch { side, area } in side_patches(frame, story, layout) {
+        if area.height < HEIGHT_MIN || area.width >= 2.0 * area.height {
+            continue;
+        }
+        let label = Label::new(words::side_letter(frame.options.lang, side), FONT_SIZE, Role::Ink).bold();
+        let above = Point::new(area.middle().x, area.top - HALF_LINE);
+        let beside = area.corner().by(-GAP_BESIDE, HALF_LINE);
+        let below = Point::new(area.middle().x + INDENT_BELOW, area.bottom() + GAP_BELOW);
+        sheet.label(&label, &[(above, Anchor::Middle), (beside, Anchor::End), (below, Anchor::Start)]);
     }
 }

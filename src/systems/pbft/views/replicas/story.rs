@@ -27,16 +27,18 @@ pub(super) struct Story<'a> {
 
 impl<'a> Story<'a> {
     pub(super) fn new(frame: &Frame<'a>) -> Story<'a> {
-        let (view, dispute) = (frame.checks.decision_log.view, Dispute::new(frame));
+        let view = frame.checks.decision_log.view;
         let speaker = speaker(frame, frame.config.primary(view));
-        let number =
-            frame.checks.decision_log.disputed.or_else(|| drafted_number(frame, speaker)).unwrap_or_else(|| open_number(frame));
+        let number = match frame.checks.decision_log.disputed {
+            Some(disputed) => disputed,
+            None => drafted_number(frame, speaker).unwrap_or_else(|| open_number(frame)),
+        };
         Story {
             view,
             number,
             speaker,
             standings: frame.config.group.ids().map(|node| SlotStatus::new(frame, node, number)).collect(),
-            dispute,
+            dispute: Dispute::new(frame),
             change: Change::new(frame, view, number),
             sides: frame.actors.sides(frame.run),
         }
@@ -46,31 +48,56 @@ impl<'a> Story<'a> {
 /// The traitor whose turn it is, else one that the viewer plays, else a traitor among a few replicas, else the primary.
 fn speaker(frame: &Frame<'_>, primary: NodeId) -> NodeId {
     let traitors = || frame.config.group.ids().filter(|node| frame.world.is_traitor(*node));
-    let has_turn = |node: &NodeId| frame.world.traitor(*node).is_some_and(|traitor| !traitor.drafts.is_empty());
-    let played = traitors().find(has_turn).or_else(|| traitors().find(|node| frame.is_you(*node)));
-    let shown = traitors().next().filter(|_| frame.config.group.replicas <= FEW && !frame.world.is_traitor(primary));
-    played.or(shown).unwrap_or(primary)
+    if let Some(traitor) = traitors().find(|node| has_turn(frame, *node)) {
+        return traitor;
+    }
+    if let Some(played) = traitors().find(|node| frame.is_you(*node)) {
+        return played;
+    }
+    if frame.config.group.replicas > FEW || frame.world.is_traitor(primary) {
+        return primary;
+    }
+    traitors().next().unwrap_or(primary)
+}
+
+/// Whether a node is a traitor with a drafted message that waits to be sent.
+fn has_turn(frame: &Frame<'_>, node: NodeId) -> bool {
+    frame.world.traitor(node).is_some_and(|traitor| !traitor.drafts.is_empty())
 }
 
 /// The number that the speaker's turn is about.
 fn drafted_number(frame: &Frame<'_>, speaker: NodeId) -> Option<u64> {
-    Some(told::phase(&frame.world.traitor(speaker)?.drafts.front()?.message)?.number)
+    let draft = frame.world.traitor(speaker)?.drafts.front()?;
+    Some(told::phase(&draft.message)?.number)
 }
 
 /// The first unfinished number for which honest replicas hold different requests, else the oldest unfinished one, else the last.
 fn open_number(frame: &Frame<'_>) -> u64 {
     let Some(front) = frame.honest().map(Replica::executed).max() else {
         // All are down, so the picture shows the number at which they stopped.
-        return frame.config.group.ids().filter_map(|id| frame.replica(id)).map(Replica::executed).max().unwrap_or(0) + 1;
+        let replicas = frame.config.group.ids().filter_map(|id| frame.replica(id));
+        return replicas.map(Replica::executed).max().unwrap_or(0) + 1;
     };
+    let window = frame.config.in_flight;
     // A replica that is far behind must not hold the picture in the past.
-    let is_near = |executed: &u64| executed + frame.config.in_flight >= front;
-    let finished = frame.honest().map(Replica::executed).filter(is_near).min().unwrap_or(0);
-    let is_contested = |number: &u64| {
-        let mut requests = frame.honest().filter_map(|replica| SlotStatus::new(frame, replica.id(), *number).request);
-        requests.next().is_some_and(|first| requests.any(|other| other != first))
-    };
-    let has_begun = |node| !frame.is_down(node) && SlotStatus::new(frame, node, finished + 1).stage != Stage::Empty;
-    let contested = (finished + 1..=front + frame.config.in_flight).find(is_contested);
-    contested.unwrap_or_else(|| if frame.config.group.ids().any(has_begun) { finished + 1 } else { finished.max(1) })
+    let near_front = frame.honest().map(Replica::executed).filter(|executed| executed + window >= front);
+    let finished = near_front.min().unwrap_or(0);
+    let next = finished + 1;
+    if let Some(contested) = (next..=front + window).find(|number| is_contested(frame, *number)) {
+        return contested;
+    }
+    if has_begun(frame, next) { next } else { finished.max(1) }
+}
+
+/// Whether honest replicas hold different requests for a sequence number.
+fn is_contested(frame: &Frame<'_>, number: u64) -> bool {
+    let mut requests = frame.honest().filter_map(|replica| SlotStatus::new(frame, replica.id(), number).request);
+    let Some(first) = requests.next() else { return false };
+    requests.any(|other| other != first)
+}
+
+/// Whether a running replica has at least accepted a request for a sequence number.
+fn has_begun(frame: &Frame<'_>, number: u64) -> bool {
+    let mut running = frame.config.group.ids().filter(|node| !frame.is_down(*node));
+    running.any(|node| SlotStatus::new(frame, node, number).stage != Stage::Empty)
 }

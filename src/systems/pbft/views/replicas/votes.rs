@@ -3,6 +3,7 @@
 use crate::base::NodeId;
 use crate::drawing::frame::ViewFrame;
 use crate::systems::byzantine::core::signature::{Certificate, Digest, Kind, Signers};
+use crate::systems::pbft::core::proofs::Certified;
 use crate::systems::pbft::views::frame::{Frame, name_of};
 use crate::systems::pbft::views::standing::{SlotStatus, Stage};
 
@@ -15,38 +16,19 @@ pub(super) struct Votes {
 }
 
 impl Votes {
+    /// A replica's PREPAREs or COMMITs: those of its certificate if that applies, and otherwise those that it is collecting.
     pub(super) fn new(frame: &Frame<'_>, standing: &SlotStatus<'_>, kind: Kind) -> Votes {
-        let (rules, quorum) = (frame.config.rules, frame.config.quorum());
-        let (name, needed) = match kind {
-            Kind::Prepare => ("PREPARE", (0..quorum).find(|count| rules.is_prepared(*count, quorum))),
-            _ => ("COMMIT", (0..quorum).find(|count| rules.may_execute(*count, quorum))),
+        let name = if kind == Kind::Prepare { "PREPARE" } else { "COMMIT" };
+        let needed = votes_needed(frame, kind);
+        let cast = match shown_certificate(standing, kind, needed) {
+            Some(certified) => certified_votes(certified, kind),
+            None => collected_votes(standing, kind),
         };
-        let mut votes = Votes { name, cast: Vec::new(), needed: needed.unwrap_or(quorum) };
-        let Some((replica, slot)) = standing.replica.zip(standing.slot) else { return votes };
-        let (proposed, voters) = (slot.proposal.as_ref().map(|it| it.statement()), replica.voters(slot, kind));
-        // A certificate shows the votes on which the replica acted. It gives way to the votes of a later view for its request,
-        // and to those that a broken rule has counted in addition.
-        let held = if kind == Kind::Prepare { slot.prepared.as_ref() } else { slot.decision.as_ref() };
-        let kept = held.filter(|held| match proposed {
-            None => standing.stage != Stage::Empty,
-            Some(proposed) if proposed == held.proposal.statement() => held.votes.signers().count() >= votes.needed,
-            Some(proposed) => {
-                let held = held.proposal.statement();
-                kind == Kind::Commit && (held.digest != proposed.digest || held.view > proposed.view)
-            }
-        });
-        if let Some(kept) = kept {
-            let primary =
-                if kind == Kind::Prepare { Signers::only(kept.proposal.signature.signer()) } else { Signers::default() };
-            votes.cast.extend(kept.votes.signers().without(primary).iter().map(|voter| (voter, kept.votes.statement().digest)));
-        } else if let Some(proposed) = proposed {
-            // Under a broken rule, a vote for another request counts too.
-            let matching = slot.votes.of(proposed.as_kind(kind)).signers();
-            let other = |voter| rivals(standing, kind).find(|it| it.signers().contains(voter)).map(|it| it.statement().digest);
-            let request = |voter| if matching.contains(voter) { None } else { other(voter) }.unwrap_or(proposed.digest);
-            votes.cast.extend(voters.iter().map(|voter| (voter, request(voter))));
-        }
-        votes
+        Votes { name, cast, needed }
+    }
+
+    fn voters(&self) -> Signers {
+        self.cast.iter().fold(Signers::default(), |all, (voter, _)| all.with(Signers::only(*voter)))
     }
 
     /// "2 of 3", or the count with a tick if there are more votes than needed.
@@ -58,44 +40,110 @@ impl Votes {
     }
 }
 
+/// The fewest votes that complete a phase. The rules are asked, because a broken one can lower that number.
+fn votes_needed(frame: &Frame<'_>, kind: Kind) -> usize {
+    let rules = frame.config.rules;
+    let quorum = frame.config.quorum();
+    let fewer = match kind {
+        Kind::Prepare => (0..quorum).find(|count| rules.is_prepared(*count, quorum)),
+        _ => (0..quorum).find(|count| rules.may_execute(*count, quorum)),
+    };
+    fewer.unwrap_or(quorum)
+}
+
+/// The certificate with the votes on which a replica acted in a phase, unless its current votes matter more.
+fn shown_certificate<'a>(standing: &SlotStatus<'a>, kind: Kind, needed: usize) -> Option<&'a Certified> {
+    let slot = standing.slot?;
+    let held = if kind == Kind::Prepare { slot.prepared.as_deref()? } else { slot.decision.as_deref()? };
+    let certified = held.proposal.statement();
+    let is_shown = match slot.proposal.as_ref().map(|proposal| proposal.statement()) {
+        None => standing.stage != Stage::Empty,
+        // The certificate lacks the votes that a broken rule has counted in addition.
+        Some(proposed) if proposed == certified => held.votes.signers().count() >= needed,
+        // A decision gives way only to the votes of a later view for the same request.
+        Some(proposed) => kind == Kind::Commit && (certified.digest != proposed.digest || certified.view > proposed.view),
+    };
+    is_shown.then_some(held)
+}
+
+/// The votes in a certificate. The primary's PREPARE does not count, because its PRE-PREPARE stands for it.
+fn certified_votes(certified: &Certified, kind: Kind) -> Vec<(NodeId, Digest)> {
+    let mut voters = certified.votes.signers();
+    if kind == Kind::Prepare {
+        voters = voters.without(Signers::only(certified.proposal.signature.signer()));
+    }
+    let request = certified.votes.statement().digest;
+    voters.iter().map(|voter| (voter, request)).collect()
+}
+
+/// The votes that a replica counts toward the proposal that it has accepted, each with the request that it is really for.
+fn collected_votes(standing: &SlotStatus<'_>, kind: Kind) -> Vec<(NodeId, Digest)> {
+    let (Some(replica), Some(slot)) = (standing.replica, standing.slot) else { return Vec::new() };
+    let Some(proposal) = &slot.proposal else { return Vec::new() };
+    let proposed = proposal.statement();
+    let matching = slot.votes.of(proposed.as_kind(kind)).signers();
+    let mut cast = Vec::new();
+    for voter in replica.voters(slot, kind).iter() {
+        // Under a broken rule, a vote for another request counts too.
+        if !matching.contains(voter)
+            && let Some(rival) = rivals(standing, kind).find(|votes| votes.signers().contains(voter))
+        {
+            cast.push((voter, rival.statement().digest));
+        } else {
+            cast.push((voter, proposed.digest));
+        }
+    }
+    cast
+}
+
 /// The votes of a kind in the replica's view that are not for the request that it has accepted.
 fn rivals<'a>(standing: &SlotStatus<'a>, kind: Kind) -> impl Iterator<Item = &'a Certificate> {
     let accepted = standing.slot.and_then(|slot| Some(slot.proposal.as_ref()?.statement().digest));
     let view = standing.replica.map(|replica| replica.view);
     let all = standing.slot.into_iter().flat_map(|slot| slot.votes.iter());
-    all.filter(move |it| {
-        it.statement().kind == kind && Some(it.statement().view) == view && Some(it.statement().digest) != accepted
+    all.filter(move |votes| {
+        let statement = votes.statement();
+        statement.kind == kind && Some(statement.view) == view && Some(statement.digest) != accepted
     })
 }
 
 /// The request in the PRE-PREPARE that a replica has accepted, with the primary that signed it.
 pub(super) fn proposal(standing: &SlotStatus<'_>) -> Option<(NodeId, Digest)> {
     let slot = standing.slot?;
-    let earlier = || slot.prepared.as_ref().filter(|_| standing.stage != Stage::Empty).map(|it| &it.proposal);
-    slot.proposal.as_deref().or_else(earlier).map(|it| (it.signature.signer(), it.statement().digest))
+    let proposal = match (slot.proposal.as_deref(), &slot.prepared) {
+        (Some(current), _) => current,
+        (None, Some(earlier)) if standing.stage != Stage::Empty => &earlier.proposal,
+        (None, _) => return None,
+    };
+    Some((proposal.signature.signer(), proposal.statement().digest))
 }
 
+/// Says how far a replica has come with a sequence number, and what it still needs.
 pub(super) fn sentence(frame: &Frame<'_>, standing: &SlotStatus<'_>) -> String {
-    let SlotStatus { node, number, request, stage, slot, .. } = *standing;
+    let SlotStatus { node, number, request, stage, .. } = *standing;
     let say = |key| frame.about(key, node, request, 0);
     let Some(replica) = standing.replica else { return say("says.retired") };
-    let earlier = frame.checks.decision_log.executed_by(node, number);
-    match stage {
-        _ if frame.world.is_traitor(node) && !standing.is_disputed(frame) => say("says.traitor"),
-        Stage::Executed if request.is_none() => say("says.checkpoint"),
-        Stage::Executed if slot.is_none() => say("says.discarded"),
-        Stage::Executed if replica.is_changing && slot.is_some_and(|slot| slot.prepared.is_some()) => {
-            say("says.executed-reports")
+    if frame.world.is_traitor(node) && !standing.is_disputed(frame) {
+        return say("says.traitor");
+    }
+    if stage != Stage::Executed {
+        let executed_before_restart = frame.checks.decision_log.executed_by(node, number);
+        if executed_before_restart.is_some() {
+            return frame.about("says.restarted", node, executed_before_restart, 0);
         }
-        Stage::Executed if proposal(standing).map(|(_, proposed)| proposed) != request => say("says.proven"),
-        Stage::Executed => say("says.executed"),
-        _ if earlier.is_some() => frame.about("says.restarted", node, earlier, 0),
-        _ if frame.is_down(node) => say("says.down"),
-        _ if number <= replica.low_watermark() => say("says.behind"),
+        if frame.is_down(node) {
+            return say("says.down");
+        }
+        if number <= replica.low_watermark() {
+            return say("says.behind");
+        }
+    }
+    match stage {
+        Stage::Executed => say(executed_key(standing, replica.is_changing)),
         Stage::Decided => frame.about("says.gap", node, request, replica.executed() + 1),
         Stage::Prepared if replica.is_changing => say("says.reports"),
-        _ if replica.is_changing => say("says.no-certificate"),
         Stage::Prepared => lack(frame, standing, Kind::Commit),
+        Stage::Accepted | Stage::Empty if replica.is_changing => say("says.no-certificate"),
         Stage::Accepted => lack(frame, standing, Kind::Prepare),
         Stage::Empty if replica.is_primary() => say("says.idle"),
         Stage::Empty => match rivals(standing, Kind::Prepare).chain(rivals(standing, Kind::Commit)).next() {
@@ -105,33 +153,50 @@ pub(super) fn sentence(frame: &Frame<'_>, standing: &SlotStatus<'_>) -> String {
     }
 }
 
-/// Says why a phase is not complete.
+/// The key of the sentence about an executed sequence number. It depends on what the replica still holds of that number.
+fn executed_key(standing: &SlotStatus<'_>, is_changing_view: bool) -> &'static str {
+    if standing.request.is_none() {
+        return "says.checkpoint";
+    }
+    let Some(slot) = standing.slot else { return "says.discarded" };
+    if is_changing_view && slot.prepared.is_some() {
+        return "says.executed-reports";
+    }
+    let accepted = proposal(standing).map(|(_, request)| request);
+    if accepted == standing.request { "says.executed" } else { "says.proven" }
+}
+
+/// Says why a phase is not complete: the replica is still saving, votes went to another request, or votes are missing.
 fn lack(frame: &Frame<'_>, standing: &SlotStatus<'_>, kind: Kind) -> String {
     let votes = Votes::new(frame, standing, kind);
     let missing = votes.needed.saturating_sub(votes.cast.len()) as u64;
-    let counted = votes.cast.iter().fold(Signers::default(), |all, (voter, _)| all.with(Signers::only(*voter)));
-    let uncounted = rivals(standing, kind).map(|it| (it.signers().without(counted), it.statement().digest));
-    match uncounted.max_by_key(|(voters, _)| voters.count()).filter(|(voters, _)| voters.count() > 0) {
-        _ if missing == 0 => frame.about("says.saves", standing.node, None, 0),
-        Some((voters, other)) => {
-            let (n, request) = (voters.count().to_string(), standing.request.map(name_of).unwrap_or_default());
-            frame.say(
-                "says.rivals",
-                &[("n", &n), ("nodes", &frame.list(voters)), ("other", &name_of(other)), ("request", &request)],
-            )
-        }
-        None if kind == Kind::Prepare => frame.about("says.needs-prepare", standing.node, standing.request, missing),
-        None => frame.about("says.needs-commit", standing.node, standing.request, missing),
+    if missing == 0 {
+        return frame.about("says.saves", standing.node, None, 0);
     }
+    let counted = votes.voters();
+    let uncounted = rivals(standing, kind).map(|rival| (rival.signers().without(counted), rival.statement().digest));
+    if let Some((voters, other)) = uncounted.max_by_key(|(voters, _)| voters.count())
+        && voters.count() > 0
+    {
+        let n = voters.count().to_string();
+        let request = standing.request.map(name_of).unwrap_or_default();
+        let args = [("n", &*n), ("nodes", &*frame.list(voters)), ("other", &*name_of(other)), ("request", &*request)];
+        return frame.say("says.rivals", &args);
+    }
+    let key = if kind == Kind::Prepare { "says.needs-prepare" } else { "says.needs-commit" };
+    frame.about(key, standing.node, standing.request, missing)
 }
 
-/// A card for screen readers.
+/// A replica's card for screen readers: the voters of each phase that has any, and what the replica still needs.
 pub(super) fn describe(frame: &Frame<'_>, standing: &SlotStatus<'_>) -> String {
-    let phase = |kind| {
+    let mut text = String::new();
+    for kind in [Kind::Prepare, Kind::Commit] {
         let votes = Votes::new(frame, standing, kind);
-        let voters = votes.cast.iter().fold(Signers::default(), |all, (voter, _)| all.with(Signers::only(*voter)));
+        if votes.cast.is_empty() {
+            continue;
+        }
         let count = frame.say("count.long", &[("n", &votes.cast.len().to_string()), ("all", &votes.needed.to_string())]);
-        (voters.count() > 0).then(|| format!("{}: {count} ({}). ", votes.name, frame.list(voters)))
-    };
-    [Kind::Prepare, Kind::Commit].into_iter().filter_map(phase).chain([sentence(frame, standing)]).collect()
+        text += &format!("{}: {count} ({}). ", votes.name, frame.list(votes.voters()));
+    }
+    text + &sentence(frame, standing)
 }
