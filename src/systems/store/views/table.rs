@@ -3,6 +3,7 @@
 use crate::base::NodeId;
 use crate::contract::keys;
 use crate::contract::system::CheckedWorld;
+use crate::sim::World;
 use crate::systems::ViewInput;
 use crate::systems::store::Store;
 use crate::systems::store::core::ap::{self, Content, Object, Version};
@@ -39,31 +40,57 @@ pub(crate) struct Value {
 pub(super) fn keys(look: &ViewInput<'_>) -> Option<Vec<Key>> {
     let world = CheckedWorld::<Store>::of(look.run)?.world();
     let config = world.deployment().config();
-    let servers = || (0..config.replicas).map(NodeId);
-    let mut table: BTreeMap<u32, Vec<Holder>> = BTreeMap::new();
-    for node in servers() {
-        let mut add = |key: u32, values: Vec<Value>| {
-            let holders = table.entry(key).or_insert_with(|| servers().map(|node| Holder { node, values: Vec::new() }).collect());
-            holders[node.index()].values.extend(values);
-        };
+    let mut table = Table { replicas: config.replicas, rows: BTreeMap::new() };
+    for node in (0..config.replicas).map(NodeId) {
         if let Some(replica) = world.core(node).cp_replica() {
-            replica.entries().for_each(|(key, tagged)| add(key, vec![tagged_value(look, tagged)]));
+            for (key, tagged) in replica.entries() {
+                table.cell(key, node).push(tagged_value(look, tagged));
+            }
         }
         if let Some(replica) = world.core(node).ap().and_then(ap::Node::replica) {
-            replica.objects().for_each(|(key, object)| add(key, values(look, config, object, None)));
-            replica.hints().for_each(|(home, key, object)| add(key, values(look, config, object, Some(home))));
+            for (key, object) in replica.objects() {
+                table.cell(key, node).extend(values(look, config, object, None));
+            }
+            for (home, key, object) in replica.hints() {
+                table.cell(key, node).extend(values(look, config, object, Some(home)));
+            }
         }
     }
     let ring = ap::Ring::new(config);
-    let key = |(key, mut holders): (u32, Vec<Holder>)| {
-        let is_home = |holder: &Holder| world.core(holder.node).ap().is_none() || ring.is_home(holder.node, key);
-        holders.retain(|holder| is_home(holder) || !holder.values.is_empty());
-        let object = |holder: &Holder| world.core(holder.node).ap()?.replica()?.object(key);
-        let agree = |pair: &[Holder]| pair[0].values == pair[1].values && object(&pair[0]) == object(&pair[1]);
-        let agreed = holders.iter().all(is_home) && holders.windows(2).all(agree);
-        Key { name: keys::name(key), agreed, holders }
-    };
-    Some(table.into_iter().map(key).collect())
+    Some(table.rows.into_iter().map(|(key, holders)| compare_holders(world, &ring, key, holders)).collect())
+}
+
+/// The stored values, with a row for each key and a cell for each replica.
+struct Table {
+    replicas: u16,
+    rows: BTreeMap<u32, Vec<Holder>>,
+}
+
+impl Table {
+    /// A replica's values of a key. A new key gets a row of empty cells.
+    fn cell(&mut self, key: u32, node: NodeId) -> &mut Vec<Value> {
+        let empty_cells = (0..self.replicas).map(|n| Holder { node: NodeId(n), values: Vec::new() });
+        let row = self.rows.entry(key).or_insert_with(|| empty_cells.collect());
+        &mut row[node.index()].values
+    }
+}
+
+/// Keeps the replicas that a key belongs on or that have a copy of it, and finds out whether they agree.
+fn compare_holders(world: &World<Store>, ring: &ap::Ring, key: u32, mut holders: Vec<Holder>) -> Key {
+    // In the CP store, every key belongs on every replica.
+    let is_home = |holder: &Holder| world.core(holder.node).ap().is_none() || ring.is_home(holder.node, key);
+    holders.retain(|holder| is_home(holder) || !holder.values.is_empty());
+    let agreed = holders.iter().all(is_home) && holders.windows(2).all(|pair| agree(world, key, &pair[0], &pair[1]));
+    Key { name: keys::name(key), agreed, holders }
+}
+
+/// Whether two replicas have the same copy. Objects with equal values can still differ in the writes that they have seen.
+fn agree(world: &World<Store>, key: u32, one: &Holder, other: &Holder) -> bool {
+    one.values == other.values && object_at(world, one.node, key) == object_at(world, other.node, key)
+}
+
+fn object_at(world: &World<Store>, node: NodeId, key: u32) -> Option<&Object> {
+    world.core(node).ap()?.replica()?.object(key)
 }
 
 fn name(look: &ViewInput<'_>, node: NodeId) -> String {
@@ -76,32 +103,63 @@ fn value(look: &ViewInput<'_>, text: Option<String>, about: String) -> Value {
     Value { deleted: text.is_none(), text: text.unwrap_or_else(tombstone), about, ..Value::default() }
 }
 
+/// A value of the CP store, with its tag.
 fn tagged_value(look: &ViewInput<'_>, tagged: Tagged) -> Value {
-    let (n, writer) = (tagged.tag.counter.to_string(), name(look, tagged.tag.writer));
+    let n = tagged.tag.counter.to_string();
+    let writer = name(look, tagged.tag.writer);
     let about = words::format(look.options.lang, "store.replicas.tag", &[("n", &n), ("node", &writer)]);
     value(look, tagged.value.map(|value| value.to_string()), about)
 }
 
 /// Each version of a register, then the whole counter, set or map. `home` is the replica that a hint is for.
 fn values(look: &ViewInput<'_>, config: &Config, object: &Object, home: Option<NodeId>) -> Vec<Value> {
-    let lang = look.options.lang;
-    let hint = home.map(|home| words::format(lang, "store.replicas.hint", &[("node", &name(look, home))]));
-    let described = |content: &Content, versions: &[&Version], sibling: bool| {
-        let marks = hint.clone().into_iter().chain(sibling.then(|| words::word(lang, "store.replicas.sibling").to_owned()));
-        let about: Vec<String> = marks.chain(versions.iter().map(|version| version_text(look, config, version))).collect();
-        let text =
-            (*content != Content::Deleted).then(|| words::operations::named_sets(lang, look.names.system, &content.to_string()));
-        Value { sibling, hint: home.is_some(), ..value(look, text, about.join(", ")) }
-    };
     let (registers, parts): (Vec<&Version>, Vec<&Version>) = object.versions.iter().partition(|version| version.is_register());
-    let siblings = registers.iter().map(|version| described(&version.content, &[version], registers.len() > 1));
-    let merged = object.contents().into_iter().filter(|content| !matches!(content, Content::Value(_)));
-    siblings.chain(merged.map(|content| described(&content, &parts, false))).collect()
+    let mut values = Vec::new();
+    for &version in &registers {
+        let origin = Origin { versions: &[version], is_sibling: registers.len() > 1, hint_for: home };
+        values.push(versioned_value(look, config, &version.content, &origin));
+    }
+    let merged = Origin { versions: &parts, is_sibling: false, hint_for: home };
+    for content in object.contents() {
+        if !matches!(content, Content::Value(_)) {
+            values.push(versioned_value(look, config, &content, &merged));
+        }
+    }
+    values
+}
+
+/// Where a value of the AP store comes from.
+struct Origin<'a> {
+    versions: &'a [&'a Version],
+    is_sibling: bool,
+    hint_for: Option<NodeId>,
+}
+
+/// A value of the AP store, with a remark that lists its versions and says whether it is a hint or a sibling.
+fn versioned_value(look: &ViewInput<'_>, config: &Config, content: &Content, origin: &Origin<'_>) -> Value {
+    let lang = look.options.lang;
+    let mut about = Vec::new();
+    if let Some(home) = origin.hint_for {
+        about.push(words::format(lang, "store.replicas.hint", &[("node", &name(look, home))]));
+    }
+    if origin.is_sibling {
+        about.push(words::word(lang, "store.replicas.sibling").to_owned());
+    }
+    for version in origin.versions {
+        about.push(version_text(look, config, version));
+    }
+    let text = match content {
+        Content::Deleted => None,
+        _ => Some(words::operations::named_sets(lang, look.names.system, &content.to_string())),
+    };
+    Value { sibling: origin.is_sibling, hint: origin.hint_for.is_some(), ..value(look, text, about.join(", ")) }
 }
 
 /// What the conflict rule compares: a timestamp, or else the dot.
 fn version_text(look: &ViewInput<'_>, config: &Config, version: &Version) -> String {
-    let (lang, coordinator, stamp) = (look.options.lang, version.dot.actor.node, version.stamp);
+    let lang = look.options.lang;
+    let coordinator = version.dot.actor.node;
+    let stamp = version.stamp;
     if !config.ap.conflicts.by_clock() {
         return format!("{} #{}", name(look, coordinator), version.dot.n);
     }

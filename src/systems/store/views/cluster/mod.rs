@@ -45,7 +45,10 @@ pub(crate) fn topology(run: &dyn Run) -> Option<Topology> {
 /// The view, if the run is a store's and its nodes fit into a row.
 pub(crate) fn of(look: &ViewInput<'_>) -> Option<DrawCluster> {
     CheckedWorld::<Store>::of(look.run)?;
-    (look.options.layout != LayoutKind::TwoSites && Layout::fits(look)).then_some(scene as DrawCluster)
+    if look.options.layout == LayoutKind::TwoSites || !Layout::fits(look) {
+        return None;
+    }
+    Some(scene as DrawCluster)
 }
 
 fn scene(input: &DiagramInput<'_>) -> Scene {
@@ -55,24 +58,18 @@ fn scene(input: &DiagramInput<'_>) -> Scene {
     }
 }
 
+/// Draws the picture. The order matters, because each label avoids what is already on the sheet.
 fn draw(frame: &Frame<'_>, evidence: Option<&ViolationEvidence>) -> Scene {
-    let (look, messages) = (frame.look, frame.look.run.messages());
-    let (layout, mut sheet) = (Layout::new(look), Sheet::new(look.options));
+    let look = frame.look;
+    let messages = look.run.messages();
+    let layout = Layout::new(look);
     let quorums = Quorums::new(frame, &layout);
+
+    let mut sheet = Sheet::new(look.options);
     network::draw_sides(&mut sheet, frame, &layout);
     quorums.draw_outlines(&mut sheet, frame, &layout);
     nodes::draw(&mut sheet, frame, &layout, evidence);
-    frame.requests.iter().for_each(|request| requests::draw_outcome(&mut sheet, frame, &layout, request));
-    let (compared, mut others): (Vec<_>, Vec<_>) =
-        frame.requests.iter().filter(|request| !quorums.is_outlined(request)).partition(|request| quorums.is_compared(request));
-    // The count of a request without a quorum keeps clear of all other arrows.
-    sorted::sort_by_key(&mut others, |request| !request.has_quorum());
-    others.into_iter().for_each(|request| requests::draw_arrows(&mut sheet, frame, &layout, request));
-    let tally = quorums.draw_tally(&mut sheet, frame, &layout);
-    compared
-        .into_iter()
-        .filter(|_| tally.is_none())
-        .for_each(|request| requests::draw_arrows(&mut sheet, frame, &layout, request));
+    let tally = draw_requests(&mut sheet, frame, &layout, &quorums);
     nodes::draw_remarks(&mut sheet, frame, &layout);
     let finding = quorums.draw_callout(&mut sheet, frame, &layout, tally);
     network::draw_faulty_links(&mut sheet, frame, &layout);
@@ -80,10 +77,42 @@ fn draw(frame: &Frame<'_>, evidence: Option<&ViolationEvidence>) -> Scene {
     if look.options.naming != Naming::Full {
         return sheet.finish(String::new());
     }
-    let mut sentences = vec![words::cluster_label(frame.lang(), &frame.nodes, messages.len(), look.now_us as u64, &look.names)];
-    sentences.extend(layout.groups.iter().filter_map(|group| network::sentence(frame, group)));
-    sentences.extend(frame.requests.iter().map(|request| requests::sentence(frame, request)).chain(finding));
-    sheet.finish(sentences.join(" "))
+    sheet.finish(describe(frame, &layout, messages.len(), finding))
+}
+
+/// Draws each request's outcome, and its arrows unless an outline or the tally shows its quorum. Returns the tally's area.
+fn draw_requests(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout, quorums: &Quorums<'_>) -> Option<Area> {
+    for request in &frame.requests {
+        requests::draw_outcome(sheet, frame, layout, request);
+    }
+    let without_outline = frame.requests.iter().filter(|request| !quorums.is_outlined(request));
+    let (compared, mut others): (Vec<_>, Vec<_>) = without_outline.partition(|request| quorums.is_compared(request));
+    // A request without a quorum comes last, so that its count keeps clear of all other arrows.
+    sorted::sort_by_key(&mut others, |request| !request.has_quorum());
+    for request in others {
+        requests::draw_arrows(sheet, frame, layout, request);
+    }
+    let tally = quorums.draw_tally(sheet, frame, layout);
+    if tally.is_none() {
+        for request in compared {
+            requests::draw_arrows(sheet, frame, layout, request);
+        }
+    }
+    tally
+}
+
+/// The picture for screen readers: the cluster, its sides, the requests and the callout's finding.
+fn describe(frame: &Frame<'_>, layout: &Layout, in_flight: usize, finding: Option<String>) -> String {
+    let look = frame.look;
+    let mut sentences = vec![words::cluster_label(frame.lang(), &frame.nodes, in_flight, look.now_us as u64, &look.names)];
+    for group in &layout.groups {
+        sentences.extend(network::sentence(frame, group));
+    }
+    for request in &frame.requests {
+        sentences.push(requests::sentence(frame, request));
+    }
+    sentences.extend(finding);
+    sentences.join(" ")
 }
 
 /// Writes a label at the first free place. It has no halo, which would show on a side's gray.

@@ -15,77 +15,113 @@ use crate::drawing::sheet::{Sheet, rounded};
 use crate::drawing::tally::{Count, Mark, Quorum, STRIP, Tally};
 use crate::words;
 
+/// A length in pixels that grows with the layout's scale.
+struct Scaled {
+    base: f64,
+    growth: f64,
+}
+
+impl Scaled {
+    fn at(self, layout: &Layout) -> f64 {
+        self.base + self.growth * layout.scale
+    }
+}
+
+/// The room in an outline above its replicas.
+const OUTLINE_HEAD: Scaled = Scaled { base: 4.0, growth: 4.0 };
+/// The room below them, which has the title.
+const OUTLINE_FOOT: Scaled = Scaled { base: 19.0, growth: 22.0 };
+const OUTLINE_CORNER: Scaled = Scaled { base: 8.0, growth: 8.0 };
+const OUTLINE_STROKE: f64 = 2.5;
+const TITLE_FONT: Scaled = Scaled { base: 12.0, growth: 3.0 };
+/// The distance of the title's center from the outline's lower edge.
+const TITLE_RISE: Scaled = Scaled { base: 10.0, growth: 11.0 };
+/// The distance of the tally from the replicas.
+const TALLY_GAP: Scaled = Scaled { base: 12.0, growth: 18.0 };
+/// The width of a replica's column in a tally that is only a strip, pixels.
+const STRIP_COLUMN: f64 = 30.0;
+/// The width that such a strip needs for the full titles, pixels.
+const STRIP_FULL_TITLES: f64 = 210.0;
+
 pub(super) struct Quorums<'a> {
-    /// An acknowledged write of the followed key, and a read that began after it.
-    pair: Option<[&'a Request<'a>; 2]>,
-    /// The requests whose replicas are neighbors, each with its outline. Empty if two outlines would overlap.
-    outlines: Vec<(&'a Request<'a>, Area)>,
+    pair: Option<Pair<'a>>,
+    /// The latest write's and the latest read's. Empty unless each of them can have one.
+    outlines: Vec<Outline<'a>>,
+}
+
+/// An acknowledged write of the followed key, and a read that began after it.
+#[derive(Clone, Copy)]
+struct Pair<'a> {
+    write: &'a Request<'a>,
+    read: &'a Request<'a>,
+}
+
+/// A box around the replicas that have replied to a request.
+struct Outline<'a> {
+    request: &'a Request<'a>,
+    area: Area,
 }
 
 impl<'a> Quorums<'a> {
+    /// Finds the latest write and read of the followed key that have reached a quorum.
     pub(super) fn new(frame: &'a Frame<'a>, layout: &Layout) -> Quorums<'a> {
-        let served =
-            frame.requests.iter().filter(|it| layout.has_quorums && it.has_quorum() && it.operation.request.key == frame.key);
-        let newest = |is_read| served.clone().filter(|it| it.is_read() == is_read).max_by_key(|it| it.operation.invoked.0);
-        let (write, read) = (newest(false), newest(true));
-        let is_in_order = |[write, read]: &[&Request<'_>; 2]| {
-            write.operation.returned.as_ref().is_some_and(|(at_us, ..)| *at_us <= read.operation.invoked.0)
+        if !layout.has_quorums {
+            return Quorums { pair: None, outlines: Vec::new() };
+        }
+        let write = latest_with_quorum(frame, |request| !request.is_read());
+        let read = latest_with_quorum(frame, |request| request.is_read());
+        let pair = match (write, read) {
+            (Some(write), Some(read)) if precedes(write, read) => Some(Pair { write, read }),
+            _ => None,
         };
-        let outline = |request: &'a Request<'a>| {
-            let is_together = request.replied.iter().all(|replica| layout.cut_between(request.client, *replica).is_none());
-            let area = layout.around(&request.replied).filter(|_| is_together)?;
-            let (pad, foot) = (4.0 + 4.0 * layout.scale, 19.0 + 22.0 * layout.scale);
-            let (left, width) = (area.left - layout.margin, area.width + 2.0 * layout.margin);
-            Some((request, Area { left, width, top: area.top - pad, height: area.height + pad + foot }))
-        };
-        let both = Vec::from_iter(write.into_iter().chain(read));
-        let outlines = both.iter().copied().map(outline).collect::<Option<Vec<_>>>().unwrap_or_default();
-        // The arrows of a third request would run through an outline.
-        let is_crossed = |(own, area): &(&Request<'_>, Area)| {
-            let mut others = frame.requests.iter().filter(|other| other.client != own.client).flat_map(|other| &other.replied);
-            others.any(|replica| area.overlaps(layout.area(*replica)))
-        };
-        let outlines = if outlines.iter().any(is_crossed) { Vec::new() } else { outlines };
-        Quorums { pair: write.zip(read).map(<[_; 2]>::from).filter(is_in_order), outlines }
+        let mut outlines = Vec::new();
+        for request in write.into_iter().chain(read) {
+            match Outline::around(layout, request) {
+                Some(outline) if !outline.is_crossed(frame, layout) => outlines.push(outline),
+                _ => return Quorums { pair, outlines: Vec::new() },
+            }
+        }
+        Quorums { pair, outlines }
     }
 
     /// Whether an outline shows a request's quorum.
     pub(super) fn is_outlined(&self, request: &Request<'_>) -> bool {
-        self.outlines.iter().any(|(own, _)| own.client == request.client)
+        self.outlines.iter().any(|outline| outline.request.client == request.client)
     }
 
     /// Whether a request is one of the two that the tally compares.
     pub(super) fn is_compared(&self, request: &Request<'_>) -> bool {
-        self.pair.iter().flatten().any(|own| own.client == request.client)
+        self.pair.is_some_and(|pair| request.client == pair.write.client || request.client == pair.read.client)
     }
 
+    /// Draws the outlines with their titles and arrows. If one is too narrow for its full title, both get short ones.
     pub(super) fn draw_outlines(&self, sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
-        let title = |request, n: usize| Label::new(&titles(frame, request)[n], 12.0, Role::Ink).bold();
-        let is_narrow = self.outlines.iter().any(|(request, area)| title(request, 0).width() > area.width - 10.0);
-        for &(request, area) in &self.outlines {
-            let (hue, client) = (frame.hue(request), layout.area(request.client));
-            sheet.push(rounded(area, 8.0 + 8.0 * layout.scale).filled(Role::Paper).outlined(hue, 2.5));
-            let titles = titles(frame, request).map(|text| Label::new(text, (12.0 + 3.0 * layout.scale).floor(), hue).bold());
-            let at = Point::new(area.middle().x, area.bottom() - 10.0 - 11.0 * layout.scale);
-            sheet.write(&Label::first_within(titles.into_iter().skip(is_narrow.into()), area.width - 6.0), at, Anchor::Middle);
-            sheet.reserve(Area { top: area.bottom() - 20.0, height: 22.0, ..area });
-            let lower = Point::new(client.middle().x, client.top - 4.0);
-            requests::draw_arrow(
-                sheet,
-                frame,
-                request,
-                Point::new(area.inset(20.0).nearest(lower).x, area.bottom() + 4.0),
-                lower,
-            );
+        let is_narrow = self.outlines.iter().any(|outline| outline.is_narrow(frame));
+        for outline in &self.outlines {
+            outline.draw_box(sheet, frame, layout, is_narrow);
+            outline.draw_arrow(sheet, frame, layout);
         }
     }
 
     /// Draws the tally if there is a pair of requests without outlines, and returns its area.
     pub(super) fn draw_tally(&self, sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) -> Option<Area> {
-        draw_tally(sheet, frame, layout, self.pair.filter(|_| self.outlines.is_empty())?)
+        if !self.outlines.is_empty() {
+            return None;
+        }
+        let pair = self.pair?;
+        let replicas = Vec::from_iter(layout.groups.iter().flat_map(|group| &group.replicas));
+        let area = tally_area(sheet, frame, layout, &replicas)?;
+        let tally = Tally {
+            names: replicas.iter().map(|replica| frame.name(**replica)).collect(),
+            upper: tally_row(frame, pair.write, &replicas, area),
+            lower: Some(tally_row(frame, pair.read, &replicas, area)),
+            remark: String::new(),
+            short_remark: String::new(),
+        };
+        Some(tally.draw(sheet, area))
     }
 
-    /// Draws the callout, and returns its text.
+    /// Draws the callout about the overlap of the two quorums, or else about a discarded value. Returns its text.
     pub(super) fn draw_callout(
         &self,
         sheet: &mut Sheet,
@@ -93,33 +129,108 @@ impl<'a> Quorums<'a> {
         layout: &Layout,
         tally: Option<Area>,
     ) -> Option<String> {
-        let (callout, subjects) = match (self.pair, &self.outlines[..]) {
-            (Some(pair @ [write, read]), [(_, one), (_, other)]) => {
-                // The callout points at the gap between the outlines: from just below it, or else from the foot of the stage.
-                let gap = one.right().min(other.right()).midpoint(one.left.max(other.left));
-                let x = layout.cut_between(write.client, read.client).unwrap_or(gap);
-                let heights = [one.bottom().max(other.bottom()) + 2.0, frame.look.options.height - 46.0];
-                (overlap(frame, pair), heights.map(|y| Area::around(Point::new(x, y), 2.0, 2.0)).into())
-            }
-            // The tally itself marks the replicas that are in both.
-            (Some(pair @ [write, read]), _) => {
-                let is_disjoint = !write.replied.iter().any(|replica| read.replied.contains(replica));
-                (overlap(frame, pair), Vec::from_iter(tally.filter(|_| is_disjoint)))
-            }
-            (None, _) => discarded(frame, layout)?,
+        let (callout, subjects) = match self.pair {
+            Some(pair) => (overlap(frame, pair), self.overlap_subjects(frame, layout, pair, tally)),
+            None => discarded(frame, layout)?,
         };
         callout.draw(sheet, &subjects);
         Some(callout.text())
     }
+
+    /// The places at which the callout about a pair's overlap may point, best first.
+    fn overlap_subjects(&self, frame: &Frame<'_>, layout: &Layout, pair: Pair<'_>, tally: Option<Area>) -> Vec<Area> {
+        const SPOT_RADIUS: f64 = 2.0;
+        const FOOT_HEIGHT: f64 = 46.0;
+        let [Outline { area: one, .. }, Outline { area: other, .. }] = &self.outlines[..] else {
+            // The tally itself marks the replicas that are in both.
+            let overlaps = pair.write.replied.iter().any(|replica| pair.read.replied.contains(replica));
+            return if overlaps { Vec::new() } else { Vec::from_iter(tally) };
+        };
+        // The callout points at the gap between the outlines: from just below it, or else from the foot of the stage.
+        let gap = one.right().min(other.right()).midpoint(one.left.max(other.left));
+        let x = layout.cut_between(pair.write.client, pair.read.client).unwrap_or(gap);
+        let below = one.bottom().max(other.bottom()) + SPOT_RADIUS;
+        let foot = frame.look.options.height - FOOT_HEIGHT;
+        [below, foot].map(|y| Area::around(Point::new(x, y), SPOT_RADIUS, SPOT_RADIUS)).into()
+    }
+}
+
+impl<'a> Outline<'a> {
+    /// `None` unless the replicas that have replied are neighbors, and on their client's side of a partition.
+    fn around(layout: &Layout, request: &'a Request<'a>) -> Option<Outline<'a>> {
+        if request.replied.iter().any(|replica| layout.cut_between(request.client, *replica).is_some()) {
+            return None;
+        }
+        let replicas = layout.around(&request.replied)?;
+        let head = OUTLINE_HEAD.at(layout);
+        let area = Area {
+            left: replicas.left - layout.margin,
+            top: replicas.top - head,
+            width: replicas.width + 2.0 * layout.margin,
+            height: replicas.height + head + OUTLINE_FOOT.at(layout),
+        };
+        Some(Outline { request, area })
+    }
+
+    /// Whether a replica in it has replied to another client, whose arrows or outline would run through this one.
+    fn is_crossed(&self, frame: &Frame<'_>, layout: &Layout) -> bool {
+        let others = frame.requests.iter().filter(|other| other.client != self.request.client);
+        others.flat_map(|other| &other.replied).any(|replica| self.area.overlaps(layout.area(*replica)))
+    }
+
+    /// Whether the full title is too wide even in the smallest font.
+    fn is_narrow(&self, frame: &Frame<'_>) -> bool {
+        const PADDING: f64 = 10.0;
+        let [full_title, _] = titles(frame, self.request);
+        Label::new(full_title, TITLE_FONT.base, Role::Ink).bold().width() > self.area.width - PADDING
+    }
+
+    /// Draws the box with the title at its foot, and keeps other labels away from there.
+    fn draw_box(&self, sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout, skips_full_title: bool) {
+        const TITLE_PADDING: f64 = 6.0;
+        const RESERVED_INSIDE: f64 = 20.0;
+        const RESERVED_BELOW: f64 = 2.0;
+        let area = self.area;
+        let hue = frame.hue(self.request);
+        sheet.push(rounded(area, OUTLINE_CORNER.at(layout)).filled(Role::Paper).outlined(hue, OUTLINE_STROKE));
+        let titles = titles(frame, self.request).map(|text| Label::new(text, TITLE_FONT.at(layout).floor(), hue).bold());
+        let title = Label::first_within(titles.into_iter().skip(skips_full_title.into()), area.width - TITLE_PADDING);
+        let y = area.bottom() - TITLE_RISE.base - TITLE_RISE.growth * layout.scale;
+        sheet.write(&title, Point::new(area.middle().x, y), Anchor::Middle);
+        sheet.reserve(Area { top: area.bottom() - RESERVED_INSIDE, height: RESERVED_INSIDE + RESERVED_BELOW, ..area });
+    }
+
+    /// Draws one arrow for the whole quorum, between the client and the nearest point of the box's lower edge.
+    fn draw_arrow(&self, sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
+        const GAP: f64 = 4.0;
+        const CORNER_CLEARANCE: f64 = 20.0;
+        let client = layout.area(self.request.client);
+        let lower = Point::new(client.middle().x, client.top - GAP);
+        let upper = Point::new(self.area.inset(CORNER_CLEARANCE).nearest(lower).x, self.area.bottom() + GAP);
+        requests::draw_arrow(sheet, frame, self.request, upper, lower);
+    }
+}
+
+/// The newest of the wanted requests for the followed key that have reached a quorum.
+fn latest_with_quorum<'a>(frame: &'a Frame<'a>, is_wanted: fn(&Request<'_>) -> bool) -> Option<&'a Request<'a>> {
+    let served = frame.requests.iter().filter(|request| request.has_quorum() && request.operation.request.key == frame.key);
+    served.filter(|request| is_wanted(request)).max_by_key(|request| request.operation.invoked.0)
+}
+
+/// Whether a write had returned when a read began.
+fn precedes(write: &Request<'_>, read: &Request<'_>) -> bool {
+    let (invoked_us, _) = read.operation.invoked;
+    write.operation.returned.as_ref().is_some_and(|(returned_us, ..)| *returned_us <= invoked_us)
 }
 
 /// The name of a request's quorum, in full and in short.
 fn titles(frame: &Frame<'_>, request: &Request<'_>) -> [String; 2] {
-    if request.is_read() { ["read", "read.short"] } else { ["write", "write.short"] }.map(|key| frame.word(key))
+    let keys = if request.is_read() { ["read", "read.short"] } else { ["write", "write.short"] };
+    keys.map(|key| frame.word(key))
 }
 
 /// Whether the two quorums share a replica, and if not, why they need not.
-fn overlap(frame: &Frame<'_>, [write, read]: [&Request<'_>; 2]) -> Callout {
+fn overlap(frame: &Frame<'_>, Pair { write, read }: Pair<'_>) -> Callout {
     let name = |replica: &NodeId| frame.name(*replica);
     let shared = Vec::from_iter(write.replied.iter().filter(|replica| read.replied.contains(replica)).map(name));
     if !shared.is_empty() {
@@ -141,41 +252,69 @@ fn share(frame: &Frame<'_>, replied: usize, replicas: usize) -> Count {
     Count::share(replied, replicas, frame.say("count", &[("n", &replied.to_string()), ("of", &replicas.to_string())]))
 }
 
-/// Draws the tally below the replicas or else at the stage's foot, as large as there is room for.
-fn draw_tally(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout, pair: [&Request<'_>; 2]) -> Option<Area> {
-    let replicas = Vec::from_iter(layout.groups.iter().flat_map(|group| &group.replicas));
-    let (stage, columns) = (frame.look.options, replicas.len() as f64);
-    let cards =
-        [(52.0, 190.0), (44.0, 148.0), (36.0, 124.0)].map(|(column, height)| ((column * columns + 24.0).max(210.0), height));
-    let sizes = cards.into_iter().chain([210.0, 160.0, 60.0].map(|titles| (30.0 * columns + titles, STRIP)));
-    let below = replicas.iter().map(|replica| layout.area(**replica).bottom()).fold(0.0, f64::max) + 12.0 + 18.0 * layout.scale;
-    let places = |(width, height): (f64, f64)| {
-        [below, stage.height - 3.0 - height].map(|top| Area { left: (stage.width - width) / 2.0, top, width, height })
-    };
-    let area = sizes.flat_map(places).find(|area| sheet.is_free(area.inset(-2.0)) && sheet.room.covered(*area) == 0)?;
-    let [upper, lower] = pair.map(|request| Quorum {
-        title: titles(frame, request)[usize::from(area.height <= STRIP && area.width < 30.0 * columns + 210.0)].clone(),
+/// The largest free area for a tally: below the replicas, or else at the stage's foot. Cards are tried before strips.
+fn tally_area(sheet: &Sheet, frame: &Frame<'_>, layout: &Layout, replicas: &[&NodeId]) -> Option<Area> {
+    /// The width of a column and the height of each card.
+    const CARDS: [(f64, f64); 3] = [(52.0, 190.0), (44.0, 148.0), (36.0, 124.0)];
+    const CARD_PADDING: f64 = 24.0;
+    const CARD_WIDTH_MIN: f64 = 210.0;
+    const STRIP_TITLES: [f64; 3] = [STRIP_FULL_TITLES, 160.0, 60.0];
+    const STAGE_MARGIN: f64 = 3.0;
+    const CLEARANCE: f64 = 2.0;
+    let stage = frame.look.options;
+    let columns = replicas.len() as f64;
+    let cards = CARDS.map(|(column, height)| ((column * columns + CARD_PADDING).max(CARD_WIDTH_MIN), height));
+    let strips = STRIP_TITLES.map(|titles| (STRIP_COLUMN * columns + titles, STRIP));
+    let replicas_bottom = replicas.iter().map(|replica| layout.area(**replica).bottom()).fold(0.0, f64::max);
+    let below_replicas = replicas_bottom + TALLY_GAP.base + TALLY_GAP.growth * layout.scale;
+    for (width, height) in cards.into_iter().chain(strips) {
+        for top in [below_replicas, stage.height - STAGE_MARGIN - height] {
+            let area = Area { left: (stage.width - width) / 2.0, top, width, height };
+            if sheet.is_free(area.inset(-CLEARANCE)) && sheet.room.covered(area) == 0 {
+                return Some(area);
+            }
+        }
+    }
+    None
+}
+
+/// A request's row in a tally that fills `area`. It marks the replicas that have replied.
+fn tally_row(frame: &Frame<'_>, request: &Request<'_>, replicas: &[&NodeId], area: Area) -> Quorum {
+    let is_short_strip = area.height <= STRIP && area.width < STRIP_COLUMN * replicas.len() as f64 + STRIP_FULL_TITLES;
+    let [full_title, short_title] = titles(frame, request);
+    Quorum {
+        title: if is_short_strip { short_title } else { full_title },
         count: share(frame, request.replied.len(), replicas.len()),
         hue: frame.hue(request),
         value: None,
         marks: replicas.iter().map(|replica| if request.replied.contains(replica) { Mark::In } else { Mark::Out }).collect(),
-    });
-    let names = replicas.iter().map(|replica| frame.name(**replica)).collect();
-    Some(Tally { names, upper, lower: Some(lower), remark: String::new(), short_remark: String::new() }.draw(sheet, area))
+    }
 }
 
-/// The value that the latest conflict has removed from all replicas, with the areas of those that hold the other one.
+/// A callout about the value that last-writer-wins has removed from all replicas, with the areas of those that hold the winner.
 fn discarded(frame: &Frame<'_>, layout: &Layout) -> Option<(Callout, Vec<Area>)> {
     let conflict = frame.look.run.conflict().filter(|conflict| conflict.key == frame.key)?;
     let Resolution::LastWriter(winner) = conflict.resolution else { return None };
-    let named = |n: usize| words::operations::named_sets(frame.lang(), frame.look.names.system, &conflict.copies[n].value);
-    let args = [("key", &*keys::name(conflict.key)), ("kept", &*named(winner)), ("dropped", &*named(1 - winner))];
-    let is_tie = conflict.copies[0].timestamp == conflict.copies[1].timestamp;
-    let callout =
-        Callout::new(frame.say("discarded", &args), frame.say(if is_tie { "discarded.tie" } else { "discarded.why" }, &args));
-    let holders = |n: usize| {
-        let holds = |replica: &NodeId| frame.copy(*replica, frame.key).iter().any(|value| value.text == named(n));
-        Vec::from_iter((0..frame.config().replicas).rev().map(NodeId).filter(holds).map(|replica| layout.area(replica)))
-    };
-    holders(1 - winner).is_empty().then(|| (callout, holders(winner)))
+    let loser = &conflict.copies[1 - winner];
+    let winner = &conflict.copies[winner];
+    let kept = words::operations::named_sets(frame.lang(), frame.look.names.system, &winner.value);
+    let dropped = words::operations::named_sets(frame.lang(), frame.look.names.system, &loser.value);
+    if !holders(frame, layout, &dropped).is_empty() {
+        return None;
+    }
+    let args = [("key", &*keys::name(conflict.key)), ("kept", &*kept), ("dropped", &*dropped)];
+    let reason = if winner.timestamp == loser.timestamp { "discarded.tie" } else { "discarded.why" };
+    let callout = Callout::new(frame.say("discarded", &args), frame.say(reason, &args));
+    Some((callout, holders(frame, layout, &kept)))
+}
+
+/// The areas of the replicas that show this value for the followed key, the last replica first.
+fn holders(frame: &Frame<'_>, layout: &Layout, value: &str) -> Vec<Area> {
+    let mut areas = Vec::new();
+    for replica in (0..frame.config().replicas).rev().map(NodeId) {
+        if frame.copy(replica, frame.key).iter().any(|shown| shown.text == value) {
+            areas.push(layout.area(replica));
+        }
+    }
+    areas
 }
