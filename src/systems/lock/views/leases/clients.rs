@@ -16,11 +16,31 @@ use crate::words;
 /// The width of the mark for a brief hold, pixels.
 const BRIEF: f64 = 8.0;
 
+/// The lane and the time at which the arrow of a grant starts.
+struct GrantSource {
+    bar: Area,
+    granted_us: u64,
+}
+
+/// Draws a client's lane: its waits and holds, its faults above them, and a mark for each wait that has failed.
 pub(super) fn draw_client(canvas: &mut Canvas<'_>, lane: &Lane, client: NodeId) {
     let chart = canvas.chart;
-    let waits = || chart.waits.iter().filter(move |wait| wait.client == client);
-    for wait in waits() {
-        if canvas.x(wait.until_us) - canvas.x(wait.from_us) < 4.0 {
+    draw_waits(canvas, lane, client);
+    canvas.stack(lane, chart.holds_of(client).map(|hold| bars(chart, hold)).collect());
+    canvas.faults(lane, fault_strip(lane), client);
+    for wait in &chart.waits {
+        if wait.client == client && wait.has_failed {
+            canvas.mark(lane, wait.until_us, &[chart.text("fails", &[])]);
+        }
+    }
+}
+
+/// Draws a client's waits as dashed bars that give the time waited so far, unless they are too brief to see.
+fn draw_waits(canvas: &mut Canvas<'_>, lane: &Lane, client: NodeId) {
+    const WIDTH_MIN: f64 = 4.0;
+    let chart = canvas.chart;
+    for wait in chart.waits.iter().filter(|wait| wait.client == client) {
+        if canvas.x(wait.until_us) - canvas.x(wait.from_us) < WIDTH_MIN {
             continue;
         }
         let length = chart.duration(wait.until_us.min(chart.now_us).saturating_sub(wait.from_us));
@@ -28,114 +48,194 @@ pub(super) fn draw_client(canvas: &mut Canvas<'_>, lane: &Lane, client: NodeId) 
         let style = Fill::Dashed(chart.hue(client));
         canvas.bar(lane, lane.bar, Bar { from_us: wait.from_us, until_us: wait.until_us, style, texts });
     }
-    canvas.stack(lane, chart.holds_of(client).map(|hold| bars(chart, hold)).collect());
-    let height = (lane.headroom.height - 4.0).clamp(1.0, 52.0);
-    canvas.faults(lane, Area { top: lane.bar.top - 3.0 - height, height, ..lane.bar }, client);
-    for wait in waits().filter(|wait| wait.has_failed) {
-        canvas.mark(lane, wait.until_us, &[chart.text("fails", &[])]);
-    }
 }
 
-/// The holds of all clients without a lane of their own.
+/// The room for a client's faults, just above its bar.
+fn fault_strip(lane: &Lane) -> Area {
+    const HEIGHT_MAX: f64 = 52.0;
+    const GAP_ABOVE: f64 = 1.0;
+    const GAP_BELOW: f64 = 3.0;
+    let height = (lane.headroom.height - (GAP_ABOVE + GAP_BELOW)).clamp(1.0, HEIGHT_MAX);
+    Area { top: lane.bar.top - GAP_BELOW - height, height, ..lane.bar }
+}
+
+/// Draws the holds of all clients without a lane of their own. They share this one, so each bar has its client's name.
 pub(super) fn draw_others(canvas: &mut Canvas<'_>, lane: &Lane) {
-    let (chart, layout) = (canvas.chart, canvas.layout);
-    let named = |hold: &Hold| {
-        let texts = vec![chart.name(hold.token.client)];
-        bars(chart, hold).into_iter().map(|bar| Bar { texts: texts.clone(), ..bar }).collect()
-    };
-    let visible = chart.holds.iter().filter(|hold| hold.until_us as f64 > layout.axis.span().0);
-    canvas.stack(lane, visible.filter(|hold| layout.is_folded(hold.token.client)).map(named).collect());
+    let chart = canvas.chart;
+    let (first_us, _) = canvas.layout.axis.span();
+    let mut holds = Vec::new();
+    for hold in &chart.holds {
+        if hold.until_us as f64 > first_us && canvas.layout.is_folded(hold.token.client) {
+            let mut bars = bars(chart, hold);
+            for bar in &mut bars {
+                bar.texts = vec![chart.name(hold.token.client)];
+            }
+            holds.push(bars);
+        }
+    }
+    canvas.stack(lane, holds);
 }
 
 /// A hold as bars: the part that the lock service backs, then the part in which the client is wrong or cannot know.
 fn bars(chart: &Chart, hold: &Hold) -> Vec<Bar> {
-    let key = words::key_name(hold.key.into());
-    let bar = |from_us, until_us, style, keys: &[&str]| Bar {
-        from_us,
-        until_us,
-        style,
-        texts: keys.iter().map(|text| chart.text(text, &[("key", &key)])).collect(),
+    let backed_until_us = hold.backed_until_us.min(hold.until_us).max(hold.from_us);
+    let mut bars = vec![backed_bar(chart, hold, backed_until_us), mistaken_bar(chart, hold, backed_until_us)];
+    bars.extend(unaware_bar(chart, hold));
+    bars
+}
+
+/// The part of a hold that the lock service backs. It is marked as a violation if the lock has too many holders.
+fn backed_bar(chart: &Chart, hold: &Hold, until_us: u64) -> Bar {
+    let is_excess = chart.is_excess(hold);
+    let wordings: &[&str] = if is_excess {
+        &["excess"]
+    } else if hold.is_shared {
+        &["shares"]
+    } else if chart.has_many_keys() {
+        &["holds-key"]
+    } else if chart.permits > 1 {
+        &["holds-permit"]
+    } else if chart.is_playground && hold.until_us <= chart.now_us {
+        &["held", "held-key"]
+    } else {
+        &["holds", "holds-key"]
     };
-    let (hue, wrong) = (Fill::Tinted(chart.hue(hold.token.client)), Fill::Tinted(Role::Violated));
-    let (style, keys): (_, &[&str]) = match hold {
-        _ if chart.is_excess(hold) => (wrong, &["excess"]),
-        Hold { is_shared: true, .. } => (hue, &["shares"]),
-        _ if chart.has_many_keys() => (hue, &["holds-key"]),
-        _ if chart.permits > 1 => (hue, &["holds-permit"]),
-        _ if chart.is_playground && hold.until_us <= chart.now_us => (hue, &["held", "held-key"]),
-        _ => (hue, &["holds", "holds-key"]),
-    };
-    let split_us = hold.backed_until_us.clamp(hold.from_us, hold.until_us.max(hold.from_us));
-    let mistaken: &[&str] = if split_us == hold.from_us {
+    let hue = if is_excess { Role::Violated } else { chart.hue(hold.token.client) };
+    Bar { from_us: hold.from_us, until_us, style: Fill::Tinted(hue), texts: texts_about(chart, hold, wordings) }
+}
+
+/// The rest of a hold, in which only the client believes that it has the lock.
+fn mistaken_bar(chart: &Chart, hold: &Hold, from_us: u64) -> Bar {
+    let was_never_backed = from_us == hold.from_us;
+    let wordings: &[&str] = if was_never_backed {
         &["wrongly-believes", "mistaken"]
     } else {
         &["still-believes", "still-believes-short", "mistaken"]
     };
-    let mut bars = vec![bar(hold.from_us, split_us, style, keys), bar(split_us, hold.until_us, wrong, mistaken)];
-    if let Some(pause) =
-        chart.outage_at(hold.token.client, hold.until_us).filter(|outage| outage.is_pause && outage.from_us < hold.until_us)
-    {
-        bars.push(bar(hold.until_us, pause.to_us.unwrap_or(OPEN), Fill::Dashed(Role::Muted), &["unaware", "unaware-short"]));
-    }
-    bars
+    Bar { from_us, until_us: hold.until_us, style: Fill::Tinted(Role::Violated), texts: texts_about(chart, hold, wordings) }
+}
+
+/// The rest of a pause during which a hold has ended. The client cannot notice that until it resumes.
+fn unaware_bar(chart: &Chart, hold: &Hold) -> Option<Bar> {
+    let pause =
+        chart.outage_at(hold.token.client, hold.until_us).filter(|outage| outage.is_pause && outage.from_us < hold.until_us)?;
+    let texts = texts_about(chart, hold, &["unaware", "unaware-short"]);
+    Some(Bar { from_us: hold.until_us, until_us: pause.to_us.unwrap_or(OPEN), style: Fill::Dashed(Role::Muted), texts })
+}
+
+/// These texts of the catalog, with the name of a hold's key filled in.
+fn texts_about(chart: &Chart, hold: &Hold, wordings: &[&str]) -> Vec<String> {
+    let key = words::key_name(hold.key.into());
+    wordings.iter().map(|wording| chart.text(wording, &[("key", &key)])).collect()
 }
 
 /// Marks each past hold without a lease that is too brief for a bar.
 pub(super) fn draw_brief_holds(canvas: &mut Canvas<'_>) {
-    let (chart, layout) = (canvas.chart, canvas.layout);
-    for hold in chart.holds.iter().filter(|hold| hold.backed_until_us <= hold.from_us) {
-        let is_brief = canvas.shows(hold.until_us) && canvas.x(hold.until_us) - canvas.x(hold.from_us) < BRIEF;
-        let Some(lane) = layout.lane_of(hold.token.client).filter(|_| is_brief) else { continue };
+    let chart = canvas.chart;
+    let layout = canvas.layout;
+    for hold in &chart.holds {
+        let had_lease = hold.backed_until_us > hold.from_us;
+        if had_lease || !canvas.shows(hold.until_us) || canvas.x(hold.until_us) - canvas.x(hold.from_us) >= BRIEF {
+            continue;
+        }
+        let Some(lane) = layout.lane_of(hold.token.client) else { continue };
         let mark = Area { left: canvas.x(hold.from_us) - BRIEF / 2.0, width: BRIEF, ..lane.bar };
         canvas.sheet.span(mark, Fill::Solid(Role::Violated), &[]);
         let text = chart.text("holds-briefly", &[("key", &words::key_name(hold.key.into()))]);
         canvas.note(lane, hold.from_us, &text);
-        let label = Label::new(text, 12.0, Role::Violated).bold();
-        let [right, (left, _), ..] = beside(mark.middle(), BRIEF, 0.0);
-        let past = Area { width: canvas.x(OPEN) - lane.bar.left, ..layout.columns.plot };
-        if canvas.sheet.label_inside(past, &label, &[right]).is_none() && past.contains(label.area(left, Anchor::End)) {
-            canvas.sheet.panel(label.area(left, Anchor::End).inset(0.5), Fill::Solid(Role::Paper));
-            canvas.sheet.reserve(label.area(left.by(-BRIEF, 0.0), Anchor::End));
-            canvas.sheet.write(&label, left, Anchor::End);
-        }
+        label_brief_hold(canvas, lane, mark, text);
+    }
+}
+
+/// Writes a text to the right of a mark or else, covering what is there, to its left. The text never passes the cursor.
+fn label_brief_hold(canvas: &mut Canvas<'_>, lane: &Lane, mark: Area, text: String) {
+    const FONT_SIZE: f64 = 12.0;
+    let label = Label::new(text, FONT_SIZE, Role::Violated).bold();
+    let [right, (left, _), ..] = beside(mark.middle(), BRIEF, 0.0);
+    let past = Area { width: canvas.x(OPEN) - lane.bar.left, ..canvas.layout.columns.plot };
+    if canvas.sheet.label_inside(past, &label, &[right]).is_some() {
+        return;
+    }
+    let area = label.area(left, Anchor::End);
+    if past.contains(area) {
+        canvas.sheet.panel(area.inset(0.5), Fill::Solid(Role::Paper));
+        canvas.sheet.reserve(label.area(left.by(-BRIEF, 0.0), Anchor::End));
+        canvas.sheet.write(&label, left, Anchor::End);
     }
 }
 
 /// Draws an arrow from each grant to the moment at which its client learns of it.
 pub(super) fn draw_grants(canvas: &mut Canvas<'_>) {
-    let (chart, layout) = (canvas.chart, canvas.layout);
+    let chart = canvas.chart;
+    let layout = canvas.layout;
     for (n, hold) in chart.holds.iter().enumerate().rev() {
-        let is_first = || !chart.holds[..n].iter().any(|earlier| earlier.token == hold.token);
-        let Some(lane) = layout.lane(Subject::Client(hold.token.client)).filter(|_| canvas.shows(hold.from_us) && is_first())
-        else {
+        let client = hold.token.client;
+        let Some(lane) = layout.lane(Subject::Client(client)) else { continue };
+        // Of several holds under one grant, only the first gets an arrow.
+        if !canvas.shows(hold.from_us) || chart.holds[..n].iter().any(|earlier| earlier.token == hold.token) {
             continue;
-        };
-        let own = || chart.keys.iter().chain(&chart.leases).filter(|grant| grant.token == hold.token);
-        let source = |grant: &Grant| Some((layout.lane(grant.node.map_or(Subject::Service, Subject::Node))?.bar, grant.from_us));
-        let distance = |(bar, _): &(Area, u64)| (bar.top - lane.bar.top).abs();
-        let Some((bar, granted_us)) = own().filter_map(source).min_by(|a, b| distance(a).total_cmp(&distance(b))) else {
-            continue;
-        };
+        }
+        let Some(source) = nearest_source(canvas, hold, lane) else { continue };
         // The arrow would run through the pause's text.
-        if chart.outage_at(hold.token.client, granted_us).is_some() && bar.top < lane.bar.top {
+        if chart.outage_at(client, source.granted_us).is_some() && source.bar.top < lane.bar.top {
             continue;
         }
-        let (from_y, to_y) = if bar.top > lane.bar.top { (bar.top, lane.bar.bottom()) } else { (bar.bottom(), lane.bar.top) };
-        let x = |at_us: u64| (canvas.x(at_us) + 6.0).min(lane.bar.right());
-        let (from, to) = (Point::new(x(granted_us.min(hold.from_us)), from_y), Point::new(x(hold.from_us), to_y));
-        let hue = chart.hue(hold.token.client);
-        canvas.sheet.arrow(from, to, hue, 2.0, Head::Filled);
-        if to.x - from.x < 12.0 {
-            canvas.keep_clear(to.x, (from.y, to.y));
-        }
-        let mut texts = vec![chart.text("granted", &[])];
-        if layout.lane(Subject::Service).is_none() {
-            let votes = chart.lock_nodes().filter(|node| own().any(|grant| grant.node == Some(*node))).count().to_string();
-            let args = [("votes", &*votes), ("nodes", &*chart.lock_nodes().len().to_string())];
-            texts = vec![chart.text("granted-by", &args), chart.text("votes", &args)];
-        }
-        let y = to.y + ((from.y - to.y) / 2.0).clamp(-26.0, 26.0);
-        let places = vec![(Point::new(to.x + 9.0, y), Anchor::Start), (Point::new(from.x - 9.0, y), Anchor::End)];
-        canvas.label(texts.into_iter().map(|text| Label::new(text, canvas.font(), hue)).collect(), places);
+        draw_grant(canvas, hold, &source, lane.bar);
     }
+}
+
+/// The grants behind a hold, by the lock nodes and by the service as a whole.
+fn grants_of<'a>(chart: &'a Chart, hold: &'a Hold) -> impl Iterator<Item = &'a Grant> {
+    chart.keys.iter().chain(&chart.leases).filter(move |grant| grant.token == hold.token)
+}
+
+/// The grant of a hold whose lane is nearest to the client's, which gives the shortest arrow.
+fn nearest_source(canvas: &Canvas<'_>, hold: &Hold, client: &Lane) -> Option<GrantSource> {
+    let mut nearest = None;
+    let mut least_distance = f64::INFINITY;
+    for grant in grants_of(canvas.chart, hold) {
+        let Some(lane) = canvas.layout.lane(grant.node.map_or(Subject::Service, Subject::Node)) else { continue };
+        let distance = (lane.bar.top - client.bar.top).abs();
+        if distance < least_distance {
+            least_distance = distance;
+            nearest = Some(GrantSource { bar: lane.bar, granted_us: grant.from_us });
+        }
+    }
+    nearest
+}
+
+/// Draws a labeled arrow from a grant to the start of its hold, between the facing edges of their bars.
+fn draw_grant(canvas: &mut Canvas<'_>, hold: &Hold, source: &GrantSource, client_bar: Area) {
+    const INDENT: f64 = 6.0;
+    const LINE_WIDTH: f64 = 2.0;
+    /// An arrow that is narrower than this counts as a vertical line, which texts avoid.
+    const VERTICAL_WIDTH: f64 = 12.0;
+    let is_upward = source.bar.top > client_bar.top;
+    let from_x = (canvas.x(source.granted_us.min(hold.from_us)) + INDENT).min(client_bar.right());
+    let to_x = (canvas.x(hold.from_us) + INDENT).min(client_bar.right());
+    let from = Point::new(from_x, if is_upward { source.bar.top } else { source.bar.bottom() });
+    let to = Point::new(to_x, if is_upward { client_bar.bottom() } else { client_bar.top });
+    canvas.sheet.arrow(from, to, canvas.chart.hue(hold.token.client), LINE_WIDTH, Head::Filled);
+    if to.x - from.x < VERTICAL_WIDTH {
+        canvas.keep_clear(to.x, (from.y, to.y));
+    }
+    label_grant(canvas, hold, from, to);
+}
+
+/// Labels a grant's arrow near its tip. Without a lane for the service, the label counts the lock nodes that agreed.
+fn label_grant(canvas: &mut Canvas<'_>, hold: &Hold, from: Point, to: Point) {
+    const FROM_TIP_MAX: f64 = 26.0;
+    const GAP: f64 = 9.0;
+    let chart = canvas.chart;
+    let texts = if canvas.layout.lane(Subject::Service).is_some() {
+        vec![chart.text("granted", &[])]
+    } else {
+        let votes = chart.lock_nodes().filter(|node| grants_of(chart, hold).any(|grant| grant.node == Some(*node))).count();
+        let args = [("votes", &*votes.to_string()), ("nodes", &*chart.lock_nodes().len().to_string())];
+        vec![chart.text("granted-by", &args), chart.text("votes", &args)]
+    };
+    let hue = chart.hue(hold.token.client);
+    let labels = texts.into_iter().map(|text| Label::new(text, canvas.font(), hue)).collect();
+    let y = to.y + ((from.y - to.y) / 2.0).clamp(-FROM_TIP_MAX, FROM_TIP_MAX);
+    canvas.label(labels, vec![(Point::new(to.x + GAP, y), Anchor::Start), (Point::new(from.x - GAP, y), Anchor::End)]);
 }

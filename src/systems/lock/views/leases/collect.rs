@@ -7,13 +7,12 @@ use crate::base::{NodeId, sorted};
 use crate::contract::inspect::NodeStatus;
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
-use crate::node::Message as _;
 use crate::sim::plan::{Action, ClockAct, Plan};
 use crate::systems::ViewInput;
 use crate::systems::lock::Locks;
 use crate::systems::lock::checks::LockChecks;
 use crate::systems::lock::core::config::{Config, Variant};
-use crate::systems::lock::core::message::{Accepted, Message, Token};
+use crate::systems::lock::core::message::{Accepted, Kind, Token};
 use crate::systems::lock::journal::history::{End, Grant, OPEN, Sent, Value};
 use crate::systems::lock::journal::leases::{self, Belief, MOST};
 use crate::systems::lock::leases::{Lease, LeaseKind};
@@ -151,7 +150,7 @@ fn writes(chart: &Chart, checks: &LockChecks, run: &dyn Run) -> Vec<Write> {
     let mut messages = None;
     let mut is_under_way = |sent: &Sent| {
         let messages = messages.get_or_insert_with(|| run.message_sketches());
-        let is_write = |kind: u8| Message::KINDS.get(usize::from(kind)).is_some_and(|kind| kind.name == "Write");
+        let is_write = |kind: u8| Kind::of(kind) == Some(Kind::Write);
         let is_queued =
             chart.outage_at(chart.storage(), chart.now_us).is_some_and(|pause| pause.is_pause && pause.from_us <= sent.at_us);
         let own = (sent.write.token.client, sent.at_us);
