@@ -24,7 +24,7 @@ const LEARNER: RoleView = RoleView { key: "paxos.role.learner", letter: 'E', fil
 const NON_VOTER: RoleView = RoleView { key: "paxos.role.non-voter", letter: 'N', fill: Fill::Outline };
 const FOLLOWER: RoleView = RoleView { key: "paxos.role.follower", letter: 'F', fill: Fill::Outline };
 const CANDIDATE: RoleView = RoleView { key: "paxos.role.candidate", letter: 'C', fill: Fill::Half };
-const LEADER: RoleView = RoleView { key: "paxos.role.leader", letter: 'L', fill: Fill::Solid };
+pub(super) const LEADER: RoleView = RoleView { key: "paxos.role.leader", letter: 'L', fill: Fill::Solid };
 
 pub(super) const ROLES: &[RoleView] = &[PROPOSER, ACCEPTOR, LEARNER, NON_VOTER, FOLLOWER, CANDIDATE, LEADER, raft::show::CLIENT];
 

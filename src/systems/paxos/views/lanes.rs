@@ -11,6 +11,7 @@ use crate::drawing::scene::{Role, Scene};
 use crate::systems::lanes::{self, Interest};
 use crate::systems::past::{Flight, Past};
 use crate::systems::paxos::checks::Checks;
+use crate::systems::paxos::core::message::Kind;
 use crate::systems::paxos::core::notes;
 use crate::systems::paxos::core::value::{Ballot, Vote};
 use crate::systems::paxos::journal::states::{Change, State};
@@ -145,7 +146,9 @@ impl Frame<'_> {
         });
         for flight in past.flights(self.input.run, times_us) {
             let kind = self.input.names.messages[usize::from(flight.kind)].name;
-            let is_shown = matches!(kind, "Prepare" | "Accept") && flight.to == ACCEPTOR && flight.sent_us <= chart.span_us.1;
+            let is_shown = matches!(Kind::of(flight.kind), Some(Kind::Prepare | Kind::Accept))
+                && flight.to == ACCEPTOR
+                && flight.sent_us <= chart.span_us.1;
             let Some(arrow) = lanes::arrow(chart, &flight, self.hue(flight.from)).filter(|_| is_shown) else { continue };
             let rejection = rejections.iter().rfind(|(message, _)| *message == flight.id).map(|(_, ballots)| *ballots);
             let (end, label) = match (arrow.end, rejection) {

@@ -9,12 +9,41 @@ use crate::drawing::geometry::Area;
 use crate::drawing::label::{Label, fitting};
 use crate::drawing::scene::{Anchor, Role};
 use crate::drawing::sheet::{Sheet, rounded};
+use crate::systems::paxos::core::message::Kind;
 use crate::systems::paxos::core::value::{Ballot, Value};
 use crate::systems::paxos::journal::ballots::Promise;
 use crate::systems::paxos::show;
 
 /// The least width of a cell that can be selected, pixels.
 const WIDTH_MIN: f64 = 6.0;
+const CORNER_RADIUS: f64 = 6.0;
+/// The least size of a cell with larger fonts, pixels.
+const LARGE_WIDTH: f64 = 110.0;
+const LARGE_HEIGHT: f64 = 52.0;
+const SMALL_FONT: f64 = 12.0;
+const MEDIUM_FONT: f64 = 13.0;
+const LARGE_FONT: f64 = 16.0;
+
+/// The font sizes of a cell without a vote.
+#[derive(Clone, Copy)]
+struct Fonts {
+    title: f64,
+    detail: f64,
+}
+
+/// A higher ballot that should have kept an acceptor from voting.
+#[derive(Clone, Copy)]
+struct IgnoredBallot {
+    ballot: Ballot,
+    /// False if the acceptor had only voted in it.
+    was_promised: bool,
+}
+
+impl IgnoredBallot {
+    fn text(self, frame: &Frame<'_>) -> String {
+        frame.numbered(if self.was_promised { "despite" } else { "despite.vote" }, self.ballot)
+    }
+}
 
 pub(super) struct Cell<'a> {
     row: Row<'a>,
@@ -23,8 +52,7 @@ pub(super) struct Cell<'a> {
     vote: Option<Value>,
     /// A higher ballot that the acceptor has promised without voting in this one.
     closed_by: Option<Ballot>,
-    /// A higher ballot that the acceptor had promised or voted in when it voted in this one, with the key of the text that says which.
-    despite: Option<(&'static str, Ballot)>,
+    despite: Option<IgnoredBallot>,
     /// The name of the lost message that kept the acceptor or the proposer from going on.
     lost: Option<&'static str>,
     /// Whether its promise is part of the explanation, so that the report stays in view.
@@ -33,36 +61,35 @@ pub(super) struct Cell<'a> {
 }
 
 impl<'a> Cell<'a> {
+    /// Gathers what an acceptor has done in the ballot of a row.
     pub(super) fn new(frame: &Frame<'_>, story: &Story<'a>, row: Row<'a>, acceptor: NodeId) -> Cell<'a> {
         let promise = row.attempt.promise(acceptor);
-        let vote = row.attempt.proposal.filter(|_| row.round.is_some_and(|round| round.voters.contains(acceptor)));
+        let has_voted = row.round.is_some_and(|round| round.voters.contains(acceptor));
+        let vote = if has_voted { row.attempt.proposal } else { None };
         let is_counted = row.attempt.counted.iter().any(|promise| promise.acceptor == acceptor);
-        let candidates: &[&str] = match (vote, promise) {
+        // A loss matters only while the acceptor or the proposer still waits for that message.
+        let awaited: &[Kind] = match (vote, promise) {
             (Some(_), _) if row.attempt.ended_us.is_some() => &[],
-            (Some(_), _) => &["Accepted"],
-            (None, Some(_)) if is_counted => &["Accept"],
-            (None, Some(_)) => &["Promise", "Accept"],
-            (None, None) => &["Prepare", "Accept"],
+            (Some(_), _) => &[Kind::Accepted],
+            (None, Some(_)) if is_counted => &[Kind::Accept],
+            (None, Some(_)) => &[Kind::Promise, Kind::Accept],
+            (None, None) => &[Kind::Prepare, Kind::Accept],
         };
-        let promised_then = row.attempt.voted_under.iter().find(|(voter, _)| *voter == acceptor).map(|(_, ballot)| *ballot);
-        let with_key = |ballot| {
-            let mut attempts = frame.checks.ballots.attempts.iter();
-            let is_promised = attempts.any(|other| other.ballot == ballot && other.promise(acceptor).is_some());
-            (if is_promised { "despite" } else { "despite.vote" }, ballot)
-        };
+        let lost = awaited.iter().find(|kind| row.attempt.lost.contains(&(acceptor, **kind)));
         Cell {
             row,
             acceptor,
-            despite: promised_then.filter(|ballot| *ballot > row.attempt.ballot).map(with_key),
             promise,
             vote,
-            closed_by: closed_by(frame, story, row, acceptor).filter(|_| vote.is_none()),
-            lost: candidates.iter().copied().find(|name| row.attempt.lost.contains(&(acceptor, *name))),
+            closed_by: if vote.is_none() { closed_by(frame, story, row, acceptor) } else { None },
+            despite: ignored_ballot(frame, row, acceptor),
+            lost: lost.map(|kind| frame.names.messages[*kind as usize].name),
             explains: is_counted && row.is(story.later),
             is_violating: story.is_violating(row),
         }
     }
 
+    /// Draws the cell with the fullest label that fits. A vote fills it, a promise outlines it, and a higher promise grays it.
     pub(super) fn draw(&self, sheet: &mut Sheet, frame: &Frame<'_>, area: Area) {
         let hue = hue(self.row.attempt.ballot);
         let fill = match (self.vote, self.promise, self.closed_by) {
@@ -72,8 +99,9 @@ impl<'a> Cell<'a> {
             (None, None, None) => Fill::Dashed(Role::Line),
         };
         sheet.panel(area, fill);
-        if self.promise.and(self.closed_by).is_some() {
-            sheet.push(rounded(area, 6.0).outlined(hue, (area.width / 6.0).min(1.0)));
+        if self.promise.is_some() && self.closed_by.is_some() {
+            let line_width = (area.width / WIDTH_MIN).min(1.0);
+            sheet.push(rounded(area, CORNER_RADIUS).outlined(hue, line_width));
         }
         if area.width < WIDTH_MIN {
             return;
@@ -88,76 +116,146 @@ impl<'a> Cell<'a> {
 
     /// Alternative labels, the fullest first.
     fn labels(&self, frame: &Frame<'_>, area: Area) -> Vec<Label> {
-        let is_large = area.height >= 52.0 && area.width >= 110.0;
-        let (small, large) = if is_large { (13.0, 16.0) } else { (12.0, 12.0) };
         if let Some(value) = self.vote {
             return self.vote_labels(frame, value, area);
         }
-        let (closed, lost) = (self.closed_texts(frame), self.lost_texts(frame));
-        let Some(promise) = self.promise else {
-            if closed.is_empty() {
-                let stacked =
-                    self.lost.map(|name| Label::new(name, 12.0, Role::Muted).line(frame.word("lost.short"), 12.0, Role::Muted));
-                let mut labels: Vec<Label> = lost.iter().map(|text| Label::new(text, small, Role::Muted)).collect();
-                labels.splice(labels.len().min(1)..labels.len().min(1), stacked);
-                return labels;
-            }
-            let two =
-                closed.iter().map(|text| Label::new(frame.word("no-vote"), large, Role::Muted).line(text, 12.0, Role::Muted));
-            return two.chain(closed.iter().map(|text| Label::new(text, 12.0, Role::Muted))).collect();
-        };
-        let reports = report_texts(frame, promise, "reports");
-        let is_report = self.explains || (closed.is_empty() && lost.is_empty());
-        let details = if is_report {
-            reports
-        } else if closed.is_empty() {
-            lost
+        let fonts = if area.height >= LARGE_HEIGHT && area.width >= LARGE_WIDTH {
+            Fonts { title: LARGE_FONT, detail: MEDIUM_FONT }
         } else {
-            closed.clone()
+            Fonts { title: SMALL_FONT, detail: SMALL_FONT }
         };
-        let stands_out = is_report && promise.reported.is_some();
-        let detail = |label: Label, text: &String| match stands_out {
-            true => label.line(text, small, Role::Ink).bold(),
-            false => label.line(text, if is_report { small } else { 12.0 }, Role::Muted),
-        };
-        let (word, hue) = (frame.word("promised"), hue(self.row.attempt.ballot));
-        let titles = [Label::new(&word, large, hue).bold(), Label::new(&word, 12.0, hue)];
-        let two = details.iter().flat_map(|text| titles.clone().map(|title| detail(title, text)));
-        let alone =
-            details.iter().filter(|_| stands_out || !closed.is_empty()).map(|text| detail(Label::new("", 12.0, hue), text));
-        let value = promise.reported.filter(|_| stands_out).map(|vote| Label::new(show::label(vote.value), 12.0, Role::Ink));
-        let brief = Label::new(frame.word("promised.short"), 12.0, hue);
-        let both = details.first().map(|text| detail(Label::new("", 12.0, hue), &format!("{word}, {text}")));
-        two.chain(both).chain(alone).chain(value).chain(titles.clone()).chain([brief]).collect()
+        match self.promise {
+            Some(promise) => self.promise_labels(frame, promise, fonts),
+            None if self.closed_by.is_some() => self.closed_labels(frame, fonts),
+            None => self.lost_labels(frame, fonts),
+        }
     }
 
-    fn vote_labels(&self, frame: &Frame<'_>, value: Value, area: Area) -> Vec<Label> {
-        let (name, ink) = (show::label(value), Role::OnEpoch);
-        let size = (area.height * 0.32).clamp(12.0, 22.0).floor();
-        let voted = |size| Label::new(frame.about("voted-for", value, 0), size, ink).bold();
-        let despite =
-            |(key, ballot)| [key, "despite.short"].map(|key| voted(size.min(17.0)).line(frame.numbered(key, ballot), 12.0, ink));
-        let mut labels: Vec<Label> = self.despite.into_iter().flat_map(despite).collect();
-        if let Some(promise) = self.promise.filter(|_| self.explains) {
-            for report in report_texts(frame, promise, "reported").into_iter().take(2) {
-                labels.push(Label::new(report, 12.0, ink).line(frame.about("voted-for", value, 0), size.min(17.0), ink).bold());
-            }
+    /// The labels of an acceptor that cannot vote because of a higher promise: first with a title, then without.
+    fn closed_labels(&self, frame: &Frame<'_>, fonts: Fonts) -> Vec<Label> {
+        let texts = self.closed_texts(frame);
+        let mut labels = Vec::new();
+        for text in &texts {
+            labels.push(Label::new(frame.word("no-vote"), fonts.title, Role::Muted).line(text, SMALL_FONT, Role::Muted));
         }
-        let stacked = Label::new(frame.word("voted"), if size > 18.0 { 13.0 } else { 12.0 }, ink).line(&name, size, ink).bold();
-        labels.extend(self.lost.map(|_| voted(size.min(17.0)).line(format!("× {}", frame.word("reply-lost")), 12.0, ink)));
-        labels.extend([stacked, voted(12.0), Label::new(&name, 12.0, ink).bold(), Label::new(&name, 12.0, ink)]);
-        labels.extend(name.chars().next().map(|initial| Label::new(initial, 12.0, ink).bold()));
+        for text in &texts {
+            labels.push(Label::new(text, SMALL_FONT, Role::Muted));
+        }
         labels
     }
 
-    fn closed_texts(&self, frame: &Frame<'_>) -> Vec<String> {
-        let texts = |ballot| ["closed", "closed.medium", "closed.short"].map(|key| frame.numbered(key, ballot));
-        self.closed_by.into_iter().flat_map(texts).collect()
+    /// The labels of an acceptor that a lost message never reached. Two lines are tried before the message's name is left out.
+    fn lost_labels(&self, frame: &Frame<'_>, fonts: Fonts) -> Vec<Label> {
+        let Some(message) = self.lost else { return Vec::new() };
+        let mut labels: Vec<Label> =
+            self.lost_texts(frame).iter().map(|text| Label::new(text, fonts.detail, Role::Muted)).collect();
+        let two_lines = Label::new(message, SMALL_FONT, Role::Muted).line(frame.word("lost.short"), SMALL_FONT, Role::Muted);
+        labels.insert(1, two_lines);
+        labels
     }
 
+    /// The labels of a promise without a vote, the fullest first. Their detail is the promise's report, or why no vote followed.
+    fn promise_labels(&self, frame: &Frame<'_>, promise: Promise, fonts: Fonts) -> Vec<Label> {
+        let is_closed = self.closed_by.is_some();
+        let shows_report = self.explains || (!is_closed && self.lost.is_none());
+        let details = if shows_report {
+            report_texts(frame, promise, "reports")
+        } else if is_closed {
+            self.closed_texts(frame)
+        } else {
+            self.lost_texts(frame)
+        };
+        // A reported vote can decide the proposer's value, so it stands out.
+        let reported_vote = if shows_report { promise.reported } else { None };
+        let detail_size = if shows_report { fonts.detail } else { SMALL_FONT };
+        let with_detail = |title: &Label, text: &str| match reported_vote {
+            Some(_) => title.clone().line(text, detail_size, Role::Ink).bold(),
+            None => title.clone().line(text, detail_size, Role::Muted),
+        };
+        let hue = hue(self.row.attempt.ballot);
+        let promised = frame.word("promised");
+        let titles = [Label::new(&promised, fonts.title, hue).bold(), Label::new(&promised, SMALL_FONT, hue)];
+        let no_title = Label::new("", SMALL_FONT, hue);
+
+        let mut labels = Vec::new();
+        for detail in &details {
+            for title in &titles {
+                labels.push(with_detail(title, detail));
+            }
+        }
+        if let Some(detail) = details.first() {
+            labels.push(with_detail(&no_title, &format!("{promised}, {detail}")));
+        }
+        let detail_outranks_title = reported_vote.is_some() || is_closed;
+        if detail_outranks_title {
+            for detail in &details {
+                labels.push(with_detail(&no_title, detail));
+            }
+        }
+        if let Some(vote) = reported_vote {
+            labels.push(Label::new(show::label(vote.value), SMALL_FONT, Role::Ink));
+        }
+        labels.extend(titles);
+        labels.push(Label::new(frame.word("promised.short"), SMALL_FONT, hue));
+        labels
+    }
+
+    /// The labels of a vote, from those with a remark down to the initial of its value.
+    fn vote_labels(&self, frame: &Frame<'_>, value: Value, area: Area) -> Vec<Label> {
+        const FONT_PER_HEIGHT: f64 = 0.32;
+        const FONT_MAX: f64 = 22.0;
+        const FONT_MAX_WITH_REMARK: f64 = 17.0;
+        const FONT_MAX_WITH_SMALL_TITLE: f64 = 18.0;
+        let ink = Role::OnEpoch;
+        let name = show::label(value);
+        let voted_for = frame.about("voted-for", value, 0);
+        let size = (area.height * FONT_PER_HEIGHT).clamp(SMALL_FONT, FONT_MAX).floor();
+        let title_size = if size > FONT_MAX_WITH_SMALL_TITLE { MEDIUM_FONT } else { SMALL_FONT };
+        let mut labels = self.remarked_vote_labels(frame, &voted_for, size.min(FONT_MAX_WITH_REMARK));
+        labels.push(Label::new(frame.word("voted"), title_size, ink).line(&name, size, ink).bold());
+        labels.push(Label::new(voted_for, SMALL_FONT, ink).bold());
+        labels.push(Label::new(&name, SMALL_FONT, ink).bold());
+        labels.push(Label::new(&name, SMALL_FONT, ink));
+        if let Some(initial) = name.chars().next() {
+            labels.push(Label::new(initial, SMALL_FONT, ink).bold());
+        }
+        labels
+    }
+
+    /// A vote's text with each remark that applies, the most important first: an ignored ballot, its report, and a lost reply.
+    fn remarked_vote_labels(&self, frame: &Frame<'_>, voted_for: &str, size: f64) -> Vec<Label> {
+        let ink = Role::OnEpoch;
+        let with_remark = |remark: String| Label::new(voted_for, size, ink).bold().line(remark, SMALL_FONT, ink);
+        let mut labels = Vec::new();
+        if let Some(ignored) = self.despite {
+            labels.push(with_remark(ignored.text(frame)));
+            labels.push(with_remark(frame.numbered("despite.short", ignored.ballot)));
+        }
+        if self.explains
+            && let Some(promise) = self.promise
+        {
+            for report in report_texts(frame, promise, "reported") {
+                labels.push(Label::new(report, SMALL_FONT, ink).line(voted_for, size, ink).bold());
+            }
+        }
+        if self.lost.is_some() {
+            labels.push(with_remark(format!("× {}", frame.word("reply-lost"))));
+        }
+        labels
+    }
+
+    /// Alternative texts for the higher promise that rules out a vote, longest first.
+    fn closed_texts(&self, frame: &Frame<'_>) -> Vec<String> {
+        let Some(ballot) = self.closed_by else { return Vec::new() };
+        ["closed", "closed.medium", "closed.short"].map(|key| frame.numbered(key, ballot)).into()
+    }
+
+    /// Alternative texts for the lost message, longest first.
     fn lost_texts(&self, frame: &Frame<'_>) -> Vec<String> {
-        let texts = |name| [frame.say("lost", &[("message", name)]), frame.word("lost.short")].map(|text| format!("× {text}"));
-        self.lost.into_iter().flat_map(|name| texts(name).into_iter().chain(["×".to_owned()])).collect()
+        let Some(message) = self.lost else { return Vec::new() };
+        let long = frame.say("lost", &[("message", message)]);
+        let short = frame.word("lost.short");
+        vec![format!("× {long}"), format!("× {short}"), "×".to_owned()]
     }
 
     /// The cell for screen readers.
@@ -168,7 +266,7 @@ impl<'a> Cell<'a> {
             parts.extend([frame.word("promised"), report.unwrap_or_else(|| frame.word("reported.none"))]);
         }
         parts.extend(self.vote.map(|value| frame.about("voted-for", value, 0)));
-        parts.extend(self.despite.map(|(key, ballot)| frame.numbered(key, ballot)));
+        parts.extend(self.despite.map(|ignored| ignored.text(frame)));
         parts.extend(self.lost.map(|name| frame.say("lost", &[("message", name)])));
         parts.extend(self.closed_texts(frame).into_iter().next());
         let state = if parts.is_empty() { frame.word("nothing-yet") } else { parts.join(", ") };
@@ -180,12 +278,31 @@ impl<'a> Cell<'a> {
 
 /// The promise that keeps an acceptor from voting in a row: the next one in the table, or else its highest.
 fn closed_by(frame: &Frame<'_>, story: &Story<'_>, row: Row<'_>, acceptor: NodeId) -> Option<Ballot> {
-    let (saved, core) = (frame.checks.promises.highest(acceptor), frame.world.core(acceptor).acceptor()?);
+    let saved = frame.checks.promises.highest(acceptor);
+    let core = frame.world.core(acceptor).acceptor()?;
     // Under a broken rule, an acceptor can forget a promise.
     let highest = if core.is_voter { saved.min(core.promised) } else { saved };
     let higher = row.attempt.ballot + 1..=highest;
-    let closes = |other: &&Row<'_>| higher.contains(&other.attempt.ballot) && other.attempt.promise(acceptor).is_some();
-    (!higher.is_empty()).then(|| story.rows.iter().find(closes).map_or(highest, |other| other.attempt.ballot))
+    if higher.is_empty() {
+        return None;
+    }
+    for other in &story.rows {
+        if higher.contains(&other.attempt.ballot) && other.attempt.promise(acceptor).is_some() {
+            return Some(other.attempt.ballot);
+        }
+    }
+    Some(highest)
+}
+
+/// A higher ballot that an acceptor had already promised or voted in when it voted in a row.
+fn ignored_ballot(frame: &Frame<'_>, row: Row<'_>, acceptor: NodeId) -> Option<IgnoredBallot> {
+    let &(_, ballot) = row.attempt.voted_under.iter().find(|(voter, _)| *voter == acceptor)?;
+    if ballot <= row.attempt.ballot {
+        return None;
+    }
+    let mut attempts = frame.checks.ballots.attempts.iter();
+    let was_promised = attempts.any(|other| other.ballot == ballot && other.promise(acceptor).is_some());
+    Some(IgnoredBallot { ballot, was_promised })
 }
 
 /// Alternative texts for the vote that a promise reports, longest first. `tense` is the key of the longest.

@@ -13,7 +13,7 @@ pub(crate) use self::raft::draw as draw_raft;
 
 use self::facts::{Facts, Reason};
 use self::layout::{Layout, Page};
-use crate::contract::inspect::{self, NodeView};
+use crate::contract::inspect::NodeView;
 use crate::drawing::actors::{Actors, Disc};
 use crate::drawing::chip::Fill;
 use crate::drawing::frame::ViewFrame;
@@ -24,6 +24,7 @@ use crate::drawing::scene::{Anchor, Role, Scene};
 use crate::drawing::sheet::Sheet;
 use crate::systems::paxos::core::value::Value;
 use crate::systems::paxos::show;
+use crate::systems::paxos::show::LEADER;
 use crate::systems::replicated::text::spaced;
 use crate::systems::{Axis, View, ViewInput};
 use crate::words;
@@ -131,5 +132,5 @@ impl Frame<'_> {
 }
 
 fn is_leader(node: &NodeView) -> bool {
-    node.role.fill == inspect::Fill::Solid
+    node.role == LEADER
 }
