@@ -64,10 +64,11 @@ fn draw_trials(sheet: &mut Sheet, plot: &Plot<'_>, changes: &[BreakerChange], y:
         let all = &mut marks[usize::from(is_ok)];
         *all = Some(all.map_or(area, |all| all.union(area)));
     }
-    for (all, (key, role)) in marks.into_iter().zip([("plot.trial.fails", Role::Ink), ("plot.trial.succeeds", BREAKERS)]) {
+    for (all, is_ok) in marks.into_iter().zip([false, true]) {
+        let (key, role) = if is_ok { ("plot.trial.succeeds", BREAKERS) } else { ("plot.trial.fails", Role::Ink) };
         let (Some(all), label) = (all, plot.label(key, 14.0, role)) else { continue };
         let mut places = vec![(Point::new(all.right() + 5.0, y), Anchor::Start), (Point::new(all.left - 5.0, y), Anchor::End)];
-        if role == Role::Ink {
+        if !is_ok {
             places.reverse();
         }
         places.retain(|(at, anchor)| label.area(*at, *anchor).right() < plot.past().1);

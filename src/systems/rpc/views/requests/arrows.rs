@@ -63,7 +63,7 @@ pub(super) fn draw(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode) ->
 pub(super) fn draw_stems(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode) -> Vec<Area> {
     let stem = |&Arrow { flight, origin, content }: &Arrow| {
         let (node, at_us) = if content.is_reply() { (flight.to, flight.end_us) } else { (flight.from, flight.sent_us) };
-        let top = Point::new(layout.axis.x(at_us as f64), layout.calls[origin.call].1.bottom());
+        let top = Point::new(layout.axis.x(at_us as f64), layout.calls[origin.call].strip.bottom());
         let height = layout.hops[0].top - top.y;
         let is_there = !content.is_reply() || matches!(flight.fate, Fate::Delivered(_));
         (is_there && height > 1.0 && stage.input.names.cluster.is_client(node)).then(|| {

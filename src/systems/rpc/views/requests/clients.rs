@@ -1,7 +1,7 @@
 //! The diagram's calls on the clients' lanes: attempts, backoff, outcomes and titles.
 
 use super::calls::{AttemptEnd, Call, Episode, Origin, PhaseKind};
-use super::diagram::Layout;
+use super::diagram::{CallPlace, Layout};
 use super::stage::Stage;
 use crate::drawing::chip::Fill;
 use crate::drawing::frame::ViewFrame;
@@ -19,7 +19,8 @@ fn period(stage: &Stage<'_>, call: &Call) -> (f64, f64) {
 
 /// Draws a call's phases and the sign of its outcome.
 pub(super) fn draw_phases(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode, index: usize) {
-    let (call, (_, strip)) = (&episode.calls[index], layout.calls[index]);
+    let call = &episode.calls[index];
+    let strip = layout.calls[index].strip;
     let (_, end_us) = period(stage, call);
     let ends = call.phases.iter().skip(1).map(|next| next.from_us as f64).chain([end_us]);
     for (phase, to_us) in call.phases.iter().zip(ends) {
@@ -71,7 +72,8 @@ fn phase_texts(stage: &Stage<'_>, kind: PhaseKind) -> Vec<String> {
 
 /// Draws the bracket over a call, with its request and outcome, and describes the call.
 pub(super) fn draw_title(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode, index: usize) {
-    let (call, (row, strip)) = (&episode.calls[index], layout.calls[index]);
+    let call = &episode.calls[index];
+    let CallPlace { row, strip } = layout.calls[index];
     let Some(bar) = layout.axis.bar(period(stage, call), strip.middle().y, strip.height) else { return };
     let request = stage.request(&call.request);
     let key = if episode.calls.len() == 1 { "one-call" } else { "call" };

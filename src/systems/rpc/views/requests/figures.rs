@@ -25,13 +25,14 @@ struct Count {
     n: usize,
     /// The key of the noun that follows it.
     noun: &'static str,
-    remark: String,
+    /// The lines below the noun.
+    remarks: Vec<String>,
     role: Role,
 }
 
 impl Count {
-    fn new(n: usize, noun: &'static str, remark: String) -> Count {
-        Count { n, noun, remark, role: Role::Ink }
+    fn new(n: usize, noun: &'static str, remarks: Vec<String>) -> Count {
+        Count { n, noun, remarks, role: Role::Ink }
     }
 
     /// Draws the count at a height if there is room, and returns its text.
@@ -45,9 +46,13 @@ impl Count {
         if is_shown && stage.sheet.is_free(Area { width: side.width, ..number.area(place[0].0, Anchor::Start) }) {
             stage.sheet.label(&number, &place);
             let noun = Label::new(&noun, 15.0, self.role).bold();
-            stage.sheet.caption(row.split_left(number.width() + 8.0).1, noun, &self.remark.replace(", ", "\n"));
+            stage.sheet.caption(row.split_left(number.width() + 8.0).1, noun, &self.remarks.join("\n"));
         }
-        if self.remark.is_empty() { format!("{} {noun}.", self.n) } else { format!("{} {noun} ({}).", self.n, self.remark) }
+        if self.remarks.is_empty() {
+            format!("{} {noun}.", self.n)
+        } else {
+            format!("{} {noun} ({}).", self.n, self.remarks.join(", "))
+        }
     }
 }
 
@@ -60,12 +65,12 @@ fn draw(stage: &mut Stage<'_>, figure: &Figure, counts: &[(f64, Count)]) -> Stri
 }
 
 /// The numbers that are not 0, each in its text.
-fn listed(stage: &Stage<'_>, parts: &[(&str, usize)]) -> String {
-    parts.iter().filter(|(_, n)| *n > 0).map(|(key, n)| stage.counted(key, *n)).collect::<Vec<_>>().join(", ")
+fn listed(stage: &Stage<'_>, parts: &[(&str, usize)]) -> Vec<String> {
+    parts.iter().filter(|(_, n)| *n > 0).map(|(key, n)| stage.counted(key, *n)).collect()
 }
 
 /// The last tier's queue and dead letters.
-fn backlog(stage: &Stage<'_>) -> String {
+fn backlog(stage: &Stage<'_>) -> Vec<String> {
     let (queued, dead) = stage.input.requests.server.as_ref().map_or((0, 0), |server| (server.waiting.0, server.set_aside.1));
     listed(stage, &[("n.queued", queued), ("n.dead", dead)])
 }
@@ -80,12 +85,12 @@ pub(super) fn of_episode(stage: &mut Stage<'_>, layout: &Layout, episode: &Episo
         _ if shows_balance => balance(stage, episode),
         sent => late_replies(stage, episode, at_worker).filter(|_| !sent.is_violated).unwrap_or(sent),
     };
-    let client = layout.focus.map_or(layout.nodes.get(usize::from(stage.tiers())), |focus| Some(&layout.calls[focus].1));
+    let client = layout.focus.map_or(layout.nodes.get(usize::from(stage.tiers())), |focus| Some(&layout.calls[focus].strip));
     let mut counts: Vec<_> = client.map(|strip| (strip.middle().y, calls_count(stage, layout, episode))).into_iter().collect();
     let hops = (0..).map(NodeId).zip(&layout.hops).zip(&attempts).take(attempts.len() - usize::from(!shows_balance));
     for ((tier, hop), n) in hops {
         let remark = stage.say("to", &[("server", &stage.name(tier))]);
-        counts.push((hop.middle().y, Count::new(*n, "noun.attempts", remark)));
+        counts.push((hop.middle().y, Count::new(*n, "noun.attempts", vec![remark])));
     }
     if let Some(strip) = layout.nodes.get(stage.worker().index()).filter(|_| layout.account.is_some()) {
         counts.insert(1.min(counts.len()), (strip.middle().y, charges_count(stage, episode)));
@@ -117,7 +122,7 @@ fn charges_count(stage: &Stage<'_>, episode: &Episode) -> Count {
     let n = episode.charges.iter().filter(|charge| charge.lost_us.is_none()).count();
     let count = Count::new(n, "noun.charges", backlog(stage));
     match episode.repeated_charges().map(|charge| charge.times).max() {
-        Some(times) if times == n => Count { remark: stage.word("same-call"), role: Role::Violated, ..count },
+        Some(times) if times == n => Count { remarks: vec![stage.word("same-call")], role: Role::Violated, ..count },
         Some(_) => Count { role: Role::Violated, ..count },
         None => count,
     }
@@ -131,7 +136,7 @@ fn balance(stage: &Stage<'_>, episode: &Episode) -> Figure {
         let is_retried = episode.calls.len() == 1 && episode.attempts(NodeId(0), None) > 1;
         let is_once = is_retried && episode.account_charges().filter(|charge| charge.lost_us.is_none()).count() == 1;
         let finding = if is_once { stage.counted("charged", 1) } else { String::new() };
-        return Figure { finding, remark: backlog(stage), ..figure };
+        return Figure { finding, remark: backlog(stage).join(", "), ..figure };
     };
     let surplus: u64 = episode.repeated_charges().map(|charge| charge.after - charge.before).sum();
     Figure {
@@ -202,7 +207,7 @@ fn late_replies(stage: &Stage<'_>, episode: &Episode, attempts: usize) -> Option
         title: stage.word("late-replies"),
         value: episode.late_replies.to_string(),
         finding: attempts_text(stage, attempts),
-        remark: backlog(stage),
+        remark: backlog(stage).join(", "),
         ..Figure::default()
     })
 }

@@ -311,7 +311,7 @@ impl Reader {
                 Class::Request => sending.content.is_attempt() && sending.at_us == flight.sent_us,
                 Class::OneWay => sending.content == Content::Cancellation && sending.at_us == flight.sent_us,
             };
-            let is_other_call = matches!(flight.fate, Fate::Delivered(event) if u64::from(event.detail) != sending.call.1);
+            let is_other_call = matches!(flight.fate, Fate::Delivered(event) if u64::from(event.figure()) != sending.call.1);
             sending.from == flight.from && fits_class && !is_other_call
         };
         let sending = self.sendings.iter_mut().rev().filter(fits).max_by_key(|sending| (!sending.has_flight, sending.at_us))?;

@@ -120,7 +120,7 @@ impl Tally {
         let Some(Caller { sent, .. }) = callers.get_mut(link.node().index()).filter(|_| is_attempt) else { return };
         let first = sent.partition_point(|sent| sent.event < event.cause.n());
         let mut together = sent[first..].iter_mut().take_while(|sent| sent.event == event.cause.n());
-        let is_it = |sent: &Sent| fate == AttemptFate::Lost || sent.call == u64::from(event.detail);
+        let is_it = |sent: &Sent| fate == AttemptFate::Lost || sent.call == u64::from(event.figure());
         if let Some(sent) = together.find(|sent| sent.counted.is_none() && is_it(sent)) {
             sent.counted = Some(self.attempts.len());
             self.attempts.push(Attempt { tier: link.to(), at_us: event.at_us, is_retry: sent.is_retry, fate });
