@@ -10,6 +10,7 @@ use crate::drawing::scene::{Dash, Role, Shape};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::Sheet;
 use crate::sim::trace::{Event, EventKind, Loss};
+use crate::systems::clock::core::message::Kind;
 use crate::systems::clock::journal::event_log::{Activity, Subject};
 use crate::systems::past::{Fate, Flight, Past};
 
@@ -42,7 +43,7 @@ pub(super) fn arrows(frame: &Frame<'_>, past: Past<'_>, diagram: &Diagram<'_>) -
             Fate::Delivered(event) => diagram.marks.iter().position(|mark| mark.entry.event == event.id),
             _ => None,
         };
-        let is_background = matches!(run.info().messages.get(usize::from(flight.kind))?.name, "Gossip" | "Sync");
+        let is_background = matches!(Kind::of(flight.kind), Some(Kind::Gossip | Kind::Sync));
         if is_background && source.is_none() && target.is_none() {
             return None;
         }

@@ -15,6 +15,8 @@ pub(super) struct Reading {
     pub(super) title: String,
     pub(super) value_us: i64,
     pub(super) role: Role,
+    /// True for the time server's reading, with which an estimate is compared.
+    pub(super) is_reference: bool,
     /// The y position at which the stem starts.
     pub(super) from_y: f64,
 }
@@ -57,7 +59,7 @@ impl Picture<'_> {
     }
 
     fn card(&mut self, card: &Reading, value: String, area: Area) {
-        let fill = if card.role == Role::Ink { Fill::Tinted(card.role) } else { Fill::Solid(card.role) };
+        let fill = if card.is_reference { Fill::Tinted(card.role) } else { Fill::Solid(card.role) };
         let title = if area.height < 34.0 { "" } else { &card.title };
         let title = Label::new(title, (area.height * 0.17).floor().min(17.0), fill.ink()).bold();
         let size = ((area.height - title.height() - 3.1) / 1.25).floor().min(64.0);

@@ -82,7 +82,13 @@ pub(super) fn draw(moment: &Moment<'_>, commits: &Commits) -> Scene {
     rows().for_each(|(lane, side)| picture.lane(lane.server, side.lane));
     let card = |commit: &Commit| {
         let (_, side) = rows().find(|(lane, _)| lane.commit.is_some_and(|own| own.number == commit.number))?;
-        Some(Reading { title: title(moment, commit), value_us: commit.timestamp_us()?, role: hue(commit), from_y: side.lane.top })
+        Some(Reading {
+            title: title(moment, commit),
+            value_us: commit.timestamp_us()?,
+            role: hue(commit),
+            is_reference: false,
+            from_y: side.lane.top,
+        })
     };
     let (figure, is_wrong) = (figure(moment, &pair), is_out_of_order(&pair));
     let is_sequence = matches!(&pair[..], [first, second] if first.precedes(second));

@@ -84,10 +84,11 @@ pub(super) fn draw(moment: &Moment<'_>, estimates: &NodeMap<Estimate>) -> Scene 
     let figure = figure(moment, worst);
     let cards = worst.and_then(|(client, estimate)| {
         let (_, side) = rows().find(|(exchange, _)| exchange.client == client)?;
-        let card = |key, node, value_us, role| Reading {
+        let card = |key, node: NodeId, value_us, role| Reading {
             title: moment.say(key, &[("node", &moment.name(node))]),
             value_us,
             role,
+            is_reference: node == TIME_SERVER,
             from_y: side.edge,
         };
         Some([

@@ -68,18 +68,31 @@ fn draw_distances(plot: &mut Plot<'_>, stampings: &[Stamping]) {
 
 /// Draws the clocks with their jumps, and the limit above the subject's clock if it rejected a message.
 fn draw_clocks(plot: &mut Plot<'_>, named: &[NodeId]) {
+    const NAMED_CLOCK_WIDTH: f64 = 1.5;
+    const OTHER_CLOCK_WIDTH: f64 = 0.6;
     let (moment, chart) = (plot.moment, plot.chart);
     for node in moment.servers().filter(|node| !named.contains(node)).chain(named.iter().rev().copied()) {
-        let (role, width) = if named.contains(&node) { (hue(node), 1.5) } else { (Role::Line, 0.6) };
-        let (stretches, outlook) = (chart.clock(node), chart.outlook(node));
-        plot.line(outlook.from, outlook.to, role, width, Dash::Dotted);
-        stretches.iter().for_each(|stretch| plot.line(stretch.from, stretch.to, role, width, Dash::Solid));
-        stretches.windows(2).for_each(|pair| plot.line(pair[0].to, pair[1].from, role, width, Dash::Dashed));
+        let mut line = |from, to, dash| {
+            if named.contains(&node) {
+                plot.line(from, to, hue(node), NAMED_CLOCK_WIDTH, dash);
+            } else {
+                plot.background_line(from, to, OTHER_CLOCK_WIDTH, dash);
+            }
+        };
+        let outlook = chart.outlook(node);
+        line(outlook.from, outlook.to, Dash::Dotted);
+        let stretches = chart.clock(node);
+        for stretch in &stretches {
+            line(stretch.from, stretch.to, Dash::Solid);
+        }
+        for pair in stretches.windows(2) {
+            line(pair[0].to, pair[1].from, Dash::Dashed);
+        }
     }
     if chart.featured.is_some_and(|mark| mark.is_rejected) {
         let raised = |(at_us, reading_us): chart::Sample| (at_us, reading_us + moment.config.max_offset_us as f64);
         for stretch in chart.clock(chart.subject) {
-            plot.line(raised(stretch.from), raised(stretch.to), Role::Line, 1.2, Dash::Dashed);
+            plot.background_line(raised(stretch.from), raised(stretch.to), 1.2, Dash::Dashed);
         }
     }
 }

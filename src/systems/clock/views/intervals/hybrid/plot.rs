@@ -88,13 +88,20 @@ impl<'a> Plot<'a> {
         (from != to && from.1.min(to.1) <= high && from.1.max(to.1) >= low).then(|| (inside(from), inside(to)))
     }
 
+    /// Draws a line that labels avoid. No callout may cover a solid one.
     pub(super) fn line(&mut self, from: Sample, to: Sample, role: Role, width: f64, dash: Dash) {
         let Some((from, to)) = self.visible(from, to) else { return };
         self.sheet.push(Shape::line(from, to).stroked(role, width, dash));
-        if role != Role::Line {
-            self.avoid(from, to);
-            self.protected.extend(points(from, to).filter(|_| dash == Dash::Solid));
+        self.avoid(from, to);
+        if dash == Dash::Solid {
+            self.protected.extend(points(from, to));
         }
+    }
+
+    /// Draws a gray line that labels may cover.
+    pub(super) fn background_line(&mut self, from: Sample, to: Sample, width: f64, dash: Dash) {
+        let Some((from, to)) = self.visible(from, to) else { return };
+        self.sheet.push(Shape::line(from, to).stroked(Role::Line, width, dash));
     }
 
     /// Has labels avoid a line where they can.
