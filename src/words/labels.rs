@@ -362,7 +362,7 @@ pub(crate) fn delay(lang: Lang, min: u64, max: u64) -> String {
 
 /// One side of a partition: `Side A: S1, S2, client 1`.
 pub fn side(lang: Lang, number: usize, nodes: &[NodeId], names: &Names) -> String {
-    let letter = char::from(b'A' + (number % 26) as u8).to_string();
+    let letter = bare_side_letter(number);
     let all: Vec<String> = nodes.iter().map(|node| render::node(lang, names.nodes, *node)).collect();
     let args = [("letter", letter.into()), ("nodes", all.join(", ").into()), ("n", Arg::Number(all.len() as u64))];
     // Large sides are counted, not listed.
@@ -372,8 +372,13 @@ pub fn side(lang: Lang, number: usize, nodes: &[NodeId], names: &Names) -> Strin
 
 /// A side's short label: `Side A`.
 pub fn side_letter(lang: Lang, number: usize) -> String {
-    let letter = char::from(b'A' + (number % 26) as u8).to_string();
+    let letter = bare_side_letter(number);
     fill(text(lang, "view.island.letter").unwrap_or_default(), &[("letter", letter.into())])
+}
+
+/// A side's letter alone: `A`.
+pub(crate) fn bare_side_letter(number: usize) -> String {
+    char::from(b'A' + (number % 26) as u8).to_string()
 }
 
 /// The accessible label of an entry: `S3, entry 5, term 2: x=7, committed`.

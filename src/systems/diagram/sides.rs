@@ -46,9 +46,9 @@ pub(super) fn draw_letters(ground: &mut Scene, sheet: &mut Sheet, diagram: &Diag
     for (body, sides) in diagram.layout.bodies.iter().zip(&all) {
         let text = match sides[..] {
             [] => continue,
-            [side] => letter(diagram, side),
-            [first, second] => format!("{}+{}", letter(diagram, first), letter(diagram, second)),
-            [first, ..] => format!("{}+", letter(diagram, first)),
+            [side] => words::bare_side_letter(side),
+            [first, second] => format!("{}+{}", words::bare_side_letter(first), words::bare_side_letter(second)),
+            [first, ..] => format!("{}+", words::bare_side_letter(first)),
         };
         let is_cut_off = sides[..] != [largest];
         if is_cut_off {
@@ -74,11 +74,6 @@ pub(super) fn draw_letters(ground: &mut Scene, sheet: &mut Sheet, diagram: &Diag
 
 fn sides_of(diagram: &Diagram<'_>, body: &Body) -> Vec<usize> {
     (0..diagram.sides.len()).filter(|side| body.nodes.iter().any(|node| diagram.sides[*side].contains(node))).collect()
-}
-
-/// The last word of a side's name.
-fn letter(diagram: &Diagram<'_>, side: usize) -> String {
-    words::side_letter(diagram.lang(), side).rsplit(' ').next().unwrap_or_default().to_owned()
 }
 
 /// A sentence for screen readers about each side.

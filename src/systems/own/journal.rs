@@ -99,12 +99,14 @@ impl Sent {
 impl Halt {
     /// The reason in a sentence that names no node, followed by the engine's text.
     pub(crate) fn reason(&self, lang: Lang) -> String {
-        let sentences = words::word(lang, self.failure.reason.key);
-        let reason = sentences.split_once(". ").map_or(sentences, |(_, reason)| reason);
-        match self.failure.message.strip_prefix("SyntaxError: ").filter(|_| self.failure.kind() == "syntax") {
-            Some(detail) => format!("{}: {detail}", reason.trim_end_matches('.')),
-            None => format!("{reason} {}", self.failure.message).trim_end().to_owned(),
+        let failure = &self.failure;
+        if failure.kind() == "syntax"
+            && let Some(detail) = failure.message.strip_prefix("SyntaxError: ")
+        {
+            return words::format(lang, "own.halted.syntax.detail", &[("detail", detail)]);
         }
+        let reason = words::format(lang, &format!("{}.reason", failure.reason.key), &[]);
+        format!("{reason} {}", failure.message).trim_end().to_owned()
     }
 }
 

@@ -18,7 +18,7 @@ use crate::words::{self, Lang, MESSAGE_TYPE};
 pub(super) const SERVER: RoleView = RoleView { key: "own.role.server", letter: ' ', fill: Fill::Outline };
 const FOLLOWER: RoleView = RoleView { key: "own.role.follower", letter: 'F', fill: Fill::Outline };
 const CANDIDATE: RoleView = RoleView { key: "own.role.candidate", letter: 'C', fill: Fill::Half };
-const LEADER: RoleView = RoleView { key: "own.role.leader", letter: 'L', fill: Fill::Solid };
+pub(super) const LEADER: RoleView = RoleView { key: "own.role.leader", letter: 'L', fill: Fill::Solid };
 const SERVICE: RoleView = RoleView { key: "own.role.service", letter: ' ', fill: Fill::Diamond };
 const CLIENT: RoleView = RoleView { key: "own.role.client", letter: ' ', fill: Fill::Outline };
 

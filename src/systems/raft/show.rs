@@ -25,7 +25,7 @@ fn server(node: &Node) -> Option<&Server> {
 const FOLLOWER: RoleView = RoleView { key: "raft.role.follower", letter: 'F', fill: Fill::Outline };
 const PRE_CANDIDATE: RoleView = RoleView { key: "raft.role.pre-candidate", letter: 'P', fill: Fill::Half };
 const CANDIDATE: RoleView = RoleView { key: "raft.role.candidate", letter: 'C', fill: Fill::Half };
-const LEADER: RoleView = RoleView { key: "raft.role.leader", letter: 'L', fill: Fill::Solid };
+pub(super) const LEADER: RoleView = RoleView { key: "raft.role.leader", letter: 'L', fill: Fill::Solid };
 pub(in crate::systems) const CLIENT: RoleView = RoleView { key: "raft.role.client", letter: ' ', fill: Fill::Outline };
 
 /// Roles of servers.
@@ -72,7 +72,7 @@ fn sketch_server(server: &Server, conflict: Option<u64>) -> NodeDisplay {
         Role::Leader(_) => (LEADER, Timer::Heartbeat),
     };
     // Without a vote, the election timer starts nothing.
-    let is_idle = role.fill == Fill::Outline && !server.may_campaign();
+    let is_idle = matches!(server.role(), Role::Follower { .. }) && !server.may_campaign();
     NodeDisplay {
         role,
         epoch: Some(server.term()),

@@ -23,6 +23,7 @@ use crate::sim::World;
 use crate::systems::ViewInput;
 use crate::systems::own::Own;
 use crate::systems::own::core::raft_state::ShownEntry;
+use crate::systems::own::show::LEADER;
 use crate::systems::replicated::text::spaced;
 use crate::words::{self, render};
 
@@ -214,7 +215,7 @@ impl Frame<'_> {
             node.epoch.map(|term| words::epoch(self.lang(), self.look.names.system, term)).unwrap_or_default(),
         );
         let name = |size| Label::new(&role, size, if is_subject { Role::Violated } else { Role::Ink });
-        let names = [14.0, 12.0].map(|size| if fill == Fill::Solid(hue) { name(size).bold() } else { name(size) });
+        let names = [14.0, 12.0].map(|size| if node.role == LEADER { name(size).bold() } else { name(size) });
         let wordings = names.into_iter().map(|name| name.line(&term, 12.0, hue)).chain([Label::new(&term, 12.0, hue)]);
         let label = fitting(wordings, self.role, area.height).unwrap_or_default();
         sheet.write(&label, place.center.by(place.radius + 6.0, 0.0), Anchor::Start);
@@ -256,7 +257,7 @@ impl Frame<'_> {
 
     /// Draws an arrow from each voter to the leader of the highest term.
     fn draw_votes(&self, sheet: &mut Sheet) {
-        let leaders = self.rows.iter().filter(|row| self.story.has_election && row.node.role.fill == inspect::Fill::Solid);
+        let leaders = self.rows.iter().filter(|row| self.story.has_election && row.node.role == LEADER);
         let Some(leader) = leaders.max_by_key(|row| (row.node.epoch, row.node.id == self.story.node)) else { return };
         let has_voted = |row: &&Row| {
             (self.vote(row), row.node.epoch) == (Some(leader.node.id), leader.node.epoch) && row.node.id != leader.node.id

@@ -68,8 +68,9 @@ fn sentence(frame: &Frame<'_>, standing: &SlotStatus<'_>, width: f64, lines: usi
         (standing.stage == Stage::Executed && !frame.world.is_traitor(standing.node) && lines > 1).then(|| plain(15.0).bold());
     let fitted = fitting(large.into_iter().chain([plain(13.0), plain(12.0)]), width, f64::MAX);
     let short = || {
-        let unnamed = text.strip_prefix(&frame.name(standing.node)).map(|rest| Label::new(rest.trim_start(), 12.0, role));
-        fitting(unnamed, width, f64::MAX).unwrap_or_else(|| Label::new(nodes::state(frame, standing), 12.0, role).within(width))
+        let unnamed = Label::new(votes::sentence_about(frame, standing, "").trim_start(), 12.0, role);
+        fitting(Some(unnamed), width, f64::MAX)
+            .unwrap_or_else(|| Label::new(nodes::state(frame, standing), 12.0, role).within(width))
     };
     fitted
         .unwrap_or_else(|| if lines == 1 { short() } else { Label::new("", 12.0, role).wrapped(&text, 12.0, role, width, lines) })

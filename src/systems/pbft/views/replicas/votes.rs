@@ -120,8 +120,19 @@ pub(super) fn proposal(standing: &SlotStatus<'_>) -> Option<(NodeId, Digest)> {
 
 /// Says how far a replica has come with a sequence number, and what it still needs.
 pub(super) fn sentence(frame: &Frame<'_>, standing: &SlotStatus<'_>) -> String {
+    sentence_about(frame, standing, &frame.name(standing.node))
+}
+
+/// The text of a key with a replica's name, a request and a number.
+fn fill_in(frame: &Frame<'_>, key: &str, name: &str, request: Option<Digest>, n: u64) -> String {
+    let request = request.map(name_of).unwrap_or_default();
+    frame.say(key, &[("node", name), ("request", &request), ("n", &n.to_string())])
+}
+
+/// Says how far a replica has come, and calls it `name`. A narrow card passes an empty name.
+pub(super) fn sentence_about(frame: &Frame<'_>, standing: &SlotStatus<'_>, name: &str) -> String {
     let SlotStatus { node, number, request, stage, .. } = *standing;
-    let say = |key| frame.about(key, node, request, 0);
+    let say = |key| fill_in(frame, key, name, request, 0);
     let Some(replica) = standing.replica else { return say("says.retired") };
     if frame.world.is_traitor(node) && !standing.is_disputed(frame) {
         return say("says.traitor");
@@ -129,7 +140,7 @@ pub(super) fn sentence(frame: &Frame<'_>, standing: &SlotStatus<'_>) -> String {
     if stage != Stage::Executed {
         let executed_before_restart = frame.checks.decision_log.executed_by(node, number);
         if executed_before_restart.is_some() {
-            return frame.about("says.restarted", node, executed_before_restart, 0);
+            return fill_in(frame, "says.restarted", name, executed_before_restart, 0);
         }
         if frame.is_down(node) {
             return say("says.down");
@@ -140,14 +151,14 @@ pub(super) fn sentence(frame: &Frame<'_>, standing: &SlotStatus<'_>) -> String {
     }
     match stage {
         Stage::Executed => say(executed_key(standing, replica.is_changing)),
-        Stage::Decided => frame.about("says.gap", node, request, replica.executed() + 1),
+        Stage::Decided => fill_in(frame, "says.gap", name, request, replica.executed() + 1),
         Stage::Prepared if replica.is_changing => say("says.reports"),
-        Stage::Prepared => lack(frame, standing, Kind::Commit),
+        Stage::Prepared => lack(frame, standing, name, Kind::Commit),
         Stage::Accepted | Stage::Empty if replica.is_changing => say("says.no-certificate"),
-        Stage::Accepted => lack(frame, standing, Kind::Prepare),
+        Stage::Accepted => lack(frame, standing, name, Kind::Prepare),
         Stage::Empty if replica.is_primary() => say("says.idle"),
         Stage::Empty => match rivals(standing, Kind::Prepare).chain(rivals(standing, Kind::Commit)).next() {
-            Some(votes) => frame.about("says.only-votes", node, Some(votes.statement().digest), 0),
+            Some(votes) => fill_in(frame, "says.only-votes", name, Some(votes.statement().digest), 0),
             None => say("says.waits"),
         },
     }
@@ -167,11 +178,11 @@ fn executed_key(standing: &SlotStatus<'_>, is_changing_view: bool) -> &'static s
 }
 
 /// Says why a phase is not complete: the replica is still saving, votes went to another request, or votes are missing.
-fn lack(frame: &Frame<'_>, standing: &SlotStatus<'_>, kind: Kind) -> String {
+fn lack(frame: &Frame<'_>, standing: &SlotStatus<'_>, name: &str, kind: Kind) -> String {
     let votes = Votes::new(frame, standing, kind);
     let missing = votes.needed.saturating_sub(votes.cast.len()) as u64;
     if missing == 0 {
-        return frame.about("says.saves", standing.node, None, 0);
+        return fill_in(frame, "says.saves", name, None, 0);
     }
     let counted = votes.voters();
     let uncounted = rivals(standing, kind).map(|rival| (rival.signers().without(counted), rival.statement().digest));
@@ -184,7 +195,7 @@ fn lack(frame: &Frame<'_>, standing: &SlotStatus<'_>, kind: Kind) -> String {
         return frame.say("says.rivals", &args);
     }
     let key = if kind == Kind::Prepare { "says.needs-prepare" } else { "says.needs-commit" };
-    frame.about(key, standing.node, standing.request, missing)
+    fill_in(frame, key, name, standing.request, missing)
 }
 
 /// A replica's card for screen readers: the voters of each phase that has any, and what the replica still needs.

@@ -97,6 +97,8 @@ impl Layout {
 
 /// A period in a lane.
 struct Band {
+    /// The end of a fault is marked as a repair.
+    is_fault: bool,
     from_us: u64,
     /// `None` if it lasts at the cursor.
     to_us: Option<u64>,
@@ -183,7 +185,7 @@ impl<'a> Frame<'a> {
         let Some(mut area) = self.bar(lane, band.from_us, band.to_us) else { return };
         match band.to_us {
             None => area.width = area.width.max(LASTING_WIDTH.min(lane.right() - area.left)),
-            Some(to_us) if band.fill == Fill::Hatched => sheet.mark_repair(to_us, area),
+            Some(to_us) if band.is_fault => sheet.mark_repair(to_us, area),
             Some(_) => area.width = (area.width - 2.0).max(1.0),
         }
         sheet.span(area, band.fill, &Vec::from_iter(band.texts.iter().map(String::as_str)));
@@ -204,7 +206,8 @@ impl<'a> Frame<'a> {
         let nodes = self.input.run.cluster().nodes();
         for partition in partitions::since(first_us, past, nodes, self.lang(), self.input.names) {
             let to_us = (partition.until_us < u64::MAX).then_some(partition.until_us);
-            let band = Band { from_us: partition.from_us, to_us, fill: Fill::Hatched, texts: vec![partition.text] };
+            let band =
+                Band { is_fault: true, from_us: partition.from_us, to_us, fill: Fill::Hatched, texts: vec![partition.text] };
             self.draw_band(sheet, lane, "partition", words::word(self.lang(), "lanes.partition"), &band);
         }
     }

@@ -1,7 +1,7 @@
 //! The servers' lanes, with a band for each role.
 
 use super::{Band, Frame, NEW, Subject};
-use crate::contract::inspect::{self, NodeStatus, NodeView};
+use crate::contract::inspect::{NodeStatus, NodeView};
 use crate::drawing::chip::Fill;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
@@ -10,6 +10,7 @@ use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::Sheet;
 use crate::systems::raft::journal::roles::{Activity, Period, Periods};
+use crate::systems::raft::show::LEADER;
 use crate::words;
 
 /// The greatest height of a band.
@@ -42,7 +43,7 @@ impl Frame<'_> {
     /// Draws a line from the cursor to a server's election timeout, if that is visible, and returns its end.
     fn draw_timer(&self, sheet: &mut Sheet, lane: Area, node: &NodeView) -> Option<Point> {
         let due_us = node.timers.iter().find(|timer| timer.main)?.due_us as f64;
-        let waits = node.status == NodeStatus::Running && node.role.fill != inspect::Fill::Solid;
+        let waits = node.status == NodeStatus::Running && node.role != LEADER;
         if !waits || self.subject != Subject::Terms || !self.axis.shows(due_us) {
             return None;
         }
@@ -101,6 +102,7 @@ impl Frame<'_> {
         let candidate = if let Activity::Voted(candidate) = period.activity { self.name(candidate) } else { String::new() };
         let votes = self.share(period.votes.count_ones() as usize, period.voters.into());
         let texts = self.wordings(key, &[("node", &candidate), ("share", &votes), ("term", &period.term.to_string())]);
-        Band { from_us: period.from_us, to_us, fill, texts }
+        let is_fault = matches!(self.shown(period), Activity::Crashed | Activity::Paused | Activity::Halted);
+        Band { is_fault, from_us: period.from_us, to_us, fill, texts }
     }
 }

@@ -71,6 +71,6 @@ impl Frame<'_> {
         let leaders = render::nodes(self.lang(), &election.leaders, self.input.names.nodes);
         let mut texts = self.wordings(key, &[("term", &term), ("nodes", &leaders)]);
         texts.push(term);
-        Band { from_us: election.from_us, to_us, fill, texts }
+        Band { is_fault: false, from_us: election.from_us, to_us, fill, texts }
     }
 }

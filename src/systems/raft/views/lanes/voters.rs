@@ -30,7 +30,7 @@ impl Frame<'_> {
             if texts != band.texts {
                 band.to_us = Some(step.at_us);
                 self.draw_band(sheet, self.layout.top_lane, "voters", &name, &band);
-                band = Band { from_us: step.at_us, to_us: None, fill, texts };
+                band = Band { is_fault: false, from_us: step.at_us, to_us: None, fill, texts };
             }
         }
         self.draw_band(sheet, self.layout.top_lane, "voters", &name, &band);
@@ -44,7 +44,7 @@ impl Frame<'_> {
             Some(change) => (change.old_since_us, &change.old),
             None => (0, members::newest(self.world).map_or(&all, |membership| membership.voters())),
         };
-        Band { from_us, to_us: None, fill: Fill::Tinted(Role::Ink), texts: self.set_texts(voters) }
+        Band { is_fault: false, from_us, to_us: None, fill: Fill::Tinted(Role::Ink), texts: self.set_texts(voters) }
     }
 
     fn set_texts(&self, voters: &NodeSet) -> Vec<String> {

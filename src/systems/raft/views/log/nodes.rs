@@ -14,6 +14,7 @@ use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::{Sheet, rounded};
+use crate::systems::raft::core::Role as ServerRole;
 use crate::systems::replicated::text::spaced;
 use crate::words::{self, render};
 
@@ -67,9 +68,11 @@ impl Frame<'_> {
             if n > 0 {
                 sheet.push(Shape::line(band.corner(), band.corner().by(band.width, 0.0)).stroked(Role::Ink, 1.5, Dash::Dashed));
             }
-            let Some(name) = side.map(|side| words::side_letter(self.lang(), side)) else { continue };
+            let Some(names) = side.map(|side| [words::side_letter(self.lang(), side), words::bare_side_letter(side)]) else {
+                continue;
+            };
             sheet.push(rounded(band.inset(2.0), 8.0).filled(Role::Raised));
-            let wordings = [&name, name.rsplit(' ').next().unwrap_or_default()].map(|text| Label::new(text, 13.0, Role::Muted));
+            let wordings = names.map(|text| Label::new(text, 13.0, Role::Muted));
             let first = self.layout.server(NodeId(0));
             let label = Label::first_within(wordings, (first.center.x - first.radius - left).max(24.0) - 10.0);
             sheet.write(&label, band.corner().by(8.0, 13.0), Anchor::Start);
@@ -120,8 +123,9 @@ impl Frame<'_> {
         self.actors().draw_node(sheet, &NodeView { timers: Vec::new(), ..node.clone() }, disc, || self.description(node));
         let role = words::name(self.lang(), &format!("{}.short", node.role.key), words::word(self.lang(), node.role.key));
         let (role, term) = (render::capital(role.to_owned()), words::epoch(self.lang(), "raft", term));
+        let is_follower = matches!(self.facts.servers[node.id.index()].role(), ServerRole::Follower { .. });
         let wordings = match self.actors().status(node) {
-            NodeStatus::Running if fill == Fill::Hollow(hue) => Vec::new(),
+            NodeStatus::Running if is_follower => Vec::new(),
             NodeStatus::Running => {
                 let names =
                     [Label::new(&role, 14.0, hue).bold(), Label::new(&role, 12.0, hue).bold(), Label::new(&role, 12.0, hue)];

@@ -207,14 +207,13 @@ fn draw_phase(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, grid: &Gr
 }
 
 /// Draws a box with an outcome's value and its word, or else with the more telling of the two.
-fn draw_outcome(sheet: &mut Sheet, Outcome { fill, value, word, .. }: &Outcome, area: Area, font: f64) {
+fn draw_outcome(sheet: &mut Sheet, Outcome { fill, value, word, is_decided, .. }: &Outcome, area: Area, font: f64) {
     sheet.panel(area, *fill);
     sheet.reserve(area);
     let (ink, width) = (fill.ink(), area.width - (area.width / 10.0 - 5.0).max(2.0));
     let bold = |text: &str, size: f64| Label::new(text, size, ink).bold().flowed(width);
     let both = [font * 1.3, 12.0].map(|size| bold(value, size).line(word, font - 2.0, ink));
-    let is_final = matches!(fill, Fill::Solid(_)) && value.contains(' ');
-    let single = if value.is_empty() || is_final { word } else { value };
+    let single = if value.is_empty() || *is_decided { word } else { value };
     let labels = both.into_iter().filter(|_| !value.is_empty()).chain([
         bold(single, font),
         bold(single, 12.0),

@@ -45,6 +45,8 @@ pub(super) struct Outcome {
     /// A request's name or a count, and the word for it. One of them may be empty.
     pub(super) value: String,
     pub(super) word: String,
+    /// Once the request is decided, the word says more than the count.
+    pub(super) is_decided: bool,
 }
 
 impl Phase {
@@ -60,7 +62,7 @@ impl Phase {
     }
 
     fn add(&mut self, node: NodeId, fill: Fill, value: String, word: String) {
-        self.results.push(Outcome { node, fill, value, word });
+        self.results.push(Outcome { node, fill, value, word, is_decided: false });
     }
 }
 
@@ -102,7 +104,8 @@ pub(super) fn of_number(frame: &Frame<'_>, story: &Story<'_>) -> [Phase; 3] {
         // A replica's own COMMIT alone is no news.
         let counted = (count(Kind::Commit) > 1).then(|| of_all(frame, count(Kind::Commit)));
         if matches!(standing.stage, Stage::Decided | Stage::Executed) {
-            commits.add(node, Fill::Solid(hue), counted.unwrap_or_default(), standing.text(frame));
+            let value = counted.unwrap_or_default();
+            commits.results.push(Outcome { node, fill: Fill::Solid(hue), value, word: standing.text(frame), is_decided: true });
         } else if let Some(counted) = counted {
             commits.add(node, Fill::Dashed(hue), counted, String::new());
         }
