@@ -96,6 +96,7 @@ impl node::Message for Message {
 
 kind_enum! {
     /// The message kinds that checks and views tell apart.
+    #[derive(Debug)]
     enum Kind of Message { Prepare, Promise, Accept, Accepted }
 }
 

@@ -3,12 +3,11 @@
 //! A message belongs to the attempt in whose step it was sent. Its ballot would not tell, since broken rules use a ballot twice.
 
 use crate::base::{Chunked, EventId, NodeId};
-use crate::node::Message as _;
 use crate::sim::World;
 use crate::sim::kernel::Process;
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::paxos::checks::AnyPaxos;
-use crate::systems::paxos::core::message::Message;
+use crate::systems::paxos::core::message::Kind;
 use crate::systems::paxos::core::node::{Node, NodeKind};
 use crate::systems::paxos::core::output::Observation;
 use crate::systems::paxos::core::proposer::Phase;
@@ -33,8 +32,8 @@ pub(crate) struct Attempt {
     pub(crate) voted_under: Vec<(NodeId, Ballot)>,
     /// Whether the proposer learned a value while this was its latest attempt.
     pub(crate) has_learned: bool,
-    /// The names of the lost messages, each with the acceptor that sent it or was to receive it.
-    pub(crate) lost: Vec<(NodeId, &'static str)>,
+    /// The kinds of the lost messages, each with the acceptor that sent it or was to receive it.
+    pub(crate) lost: Vec<(NodeId, Kind)>,
     /// The events that sent its messages.
     steps: Vec<EventId>,
 }
@@ -122,14 +121,14 @@ impl Ballots {
         if event.kind != EventKind::Lost {
             return;
         }
-        let (name, link) = (Message::KINDS[usize::from(event.sub)].name, event.item.place());
-        let (proposer, acceptor) = match name {
-            "Prepare" | "Accept" => (link.node(), link.to()),
-            "Promise" | "Accepted" => (link.to(), link.node()),
-            _ => return,
+        let Some(kind) = Kind::of(event.sub) else { return };
+        let link = event.item.place();
+        let (proposer, acceptor) = match kind {
+            Kind::Prepare | Kind::Accept => (link.node(), link.to()),
+            Kind::Promise | Kind::Accepted => (link.to(), link.node()),
         };
         if let Some(attempt) = self.cause_of(proposer, event) {
-            attempt.lost.push((acceptor, name));
+            attempt.lost.push((acceptor, kind));
         }
     }
 

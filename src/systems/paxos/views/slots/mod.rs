@@ -131,6 +131,7 @@ impl Frame<'_> {
     }
 }
 
+/// The view also draws the servers of a Raft, whose leader's role has the same name under another key.
 fn is_leader(node: &NodeView) -> bool {
-    node.role == LEADER
+    node.role.name() == LEADER.name()
 }
