@@ -55,6 +55,7 @@ macro_rules! kind_enum {
 
         impl $type {
             /// The kind with this number, if the enum lists it.
+            #[allow(dead_code)] // A system may only need `Event::delivers`.
             pub(crate) fn of(number: u8) -> Option<Self> {
                 match number {
                     $(_ if number == Self::$name as u8 => Some(Self::$name),)+

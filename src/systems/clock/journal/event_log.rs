@@ -9,7 +9,7 @@ use crate::sim::{Deployment, World};
 use crate::systems::clock::core::broadcaster::Broadcaster;
 use crate::systems::clock::core::causal::Broadcast;
 use crate::systems::clock::core::dvv::Dotted;
-use crate::systems::clock::core::message::{Ask, Kind, Message, Object};
+use crate::systems::clock::core::message::{Ask, Kind, Object};
 use crate::systems::clock::core::node::Node;
 use crate::systems::clock::core::process::Process;
 use crate::systems::clock::core::replica::Replica;
