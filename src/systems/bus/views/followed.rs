@@ -113,7 +113,8 @@ fn is_among_latest(ledger: &Ledger, order: u32, count: usize) -> bool {
     ledger.known.latest(count).any(|known| *known == order)
 }
 
-/// Whether the views may stay with an order. A playground has no end, so it returns to its traffic, and sooner if the order is done.
+/// Whether the views may stay with an order.
+/// A playground has no end, so it returns to its traffic, and sooner if the order is done.
 fn may_stay_followed(world: &World<EventBus>, ledger: &Ledger, order: u32) -> bool {
     if !world.plan().is_playground() {
         return true;

@@ -187,7 +187,8 @@ impl<'a> Frame<'a> {
         (0..ledger.writes().len() as u32).rev().take(SEARCHED).map(move |number| ledger.get(number))
     }
 
-    /// The key that the views follow: that of the followed request, unless a write was lost since. Steady traffic does not change it.
+    /// The key that the views follow: that of the followed request, unless a write was lost since.
+    /// Steady traffic does not change it.
     /// Before any request, it is the plan's first key or else the lesson's.
     pub(super) fn key(&self, of_lesson: Option<&str>) -> Option<u32> {
         let request = self.followed_request();

@@ -227,7 +227,8 @@ fn pattern_lines(frame: &Frame<'_>, rule: usize, width: f64, height: f64) -> Vec
     longest
 }
 
-/// Writes a rule without its pattern: its name, and below it the number of retries or else its answer. A long name takes both lines.
+/// Writes a rule without its pattern: its name, and below it the number of retries or else its answer.
+/// A long name takes both lines.
 fn write_narrow_rule(canvas: &mut Canvas<'_>, area: Area, name: &str, answer: RuleMatch, retries: Retries) {
     let has_retries = !retries.tickets.is_empty();
     let remark = if has_retries { retries.count } else { answer.phrase(canvas.frame) };

@@ -129,7 +129,8 @@ impl Reader<'_> {
         Some((read.at_us, self.frame.numbered("backlog.missing", missing)))
     }
 
-    /// The index of the latest sample in which a few writes wait for longer than healthy replication takes, unless it has left the view.
+    /// The index of the latest sample in which a few writes wait for longer than healthy replication takes,
+    /// unless it has left the view.
     fn stuck_sample(&self, samples: &Samples<'_>) -> Option<usize> {
         let healthy_us = self.frame.config.settings.batch_us + RESEND_US / 2;
         for index in samples.latest().rev() {

@@ -46,7 +46,8 @@ impl<'a> Reader<'a> {
         Some([lost, self.frame.checks.ledger.get(winner)])
     }
 
-    /// The number of lost writes, with the RPO if one failure explains them all. With no loss or pending recovery, it adds the latency.
+    /// The number of lost writes, with the RPO if one failure explains them all.
+    /// With no loss or pending recovery, it adds the latency.
     fn lost_writes_card(&self) -> Figure {
         let frame = self.frame;
         let ledger = &frame.checks.ledger;
@@ -128,7 +129,8 @@ impl<'a> Reader<'a> {
         !self.frame.world.plan().is_playground() || lost.fate_us >= self.span_us.0
     }
 
-    /// The card of diverged copies, or of a cache that differs from its database. It needs a violation, which only a broken rule causes.
+    /// The card of diverged copies, or of a cache that differs from its database.
+    /// It needs a violation, which only a broken rule causes.
     fn divergence_card(&self, key: u32) -> Option<Figure> {
         let frame = self.frame;
         if frame.run.fallen() == 0 {
