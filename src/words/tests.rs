@@ -118,6 +118,18 @@ fn text_keys_are_unique() {
     assert_eq!(twice, None);
 }
 
+/// The banner above a program's cluster takes its headline from a verdict's first sentence, or else from the part after a colon.
+#[test]
+fn a_verdict_has_a_headline_in_every_language_or_in_none() {
+    let separator = |text: &str| [". ", ": "].into_iter().find(|separator| text.contains(*separator));
+    for (key, english) in texts().filter(|(key, _)| key.starts_with("own.") || key.starts_with("consistency.")) {
+        for lang in Lang::ALL {
+            let text = super::text(lang, key).expect("the key is in the catalog");
+            assert_eq!(separator(text), separator(english), "{}, {key}: {text}", lang.code());
+        }
+    }
+}
+
 #[test]
 fn every_language_has_every_key_with_the_same_placeholders() {
     for lang in Lang::ALL.into_iter().filter(|lang| *lang != Lang::En) {

@@ -265,7 +265,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("own.enough-succeed.holds", "The required share of operations has succeeded."),
     ("own.enough-succeed.violated", "Too few operations have succeeded: {ok} of {all}. The required share is {share}."),
     ("own.requests-succeed.no-commit", "Either commit_offsets or list_committed_offsets has never succeeded."),
-    ("own.requests-succeed.no-final", "All final reads of a key have failed, so its data may be lost."),
+    ("own.requests-succeed.no-final", "All final reads of a key have failed. Its data may be lost."),
     ("own.requests-succeed.no-restart", "No request has succeeded since the restart at {since}. The test may be too short."),
     ("own.requests-succeed.no-cas", "No cas has succeeded so far."),
     ("kafka-logs.name", "Consistent logs"),
