@@ -2,6 +2,7 @@
 
 use super::inspect::SystemInfo;
 use crate::base::NodeId;
+use crate::node::{Message, kind_number};
 use crate::sim::plan::{Cluster, Plan};
 
 /// A subject that has no effect unless one of the conditions holds. Without a condition it never has one. A subject may have
@@ -65,6 +66,16 @@ impl PartialEq for Fact {
 impl Eq for Fact {}
 
 impl Subject {
+    /// [`Subject::Messages`] with kinds of `M`. In a constant, a name that `M` lacks is a compile error.
+    pub(crate) const fn messages<M: Message>(names: &'static [&'static str]) -> Subject {
+        let mut index = 0;
+        while index < names.len() {
+            kind_number(M::KINDS, names[index]);
+            index += 1;
+        }
+        Subject::Messages(names)
+    }
+
     /// The requirement that one of these conditions holds.
     pub const fn need(self, any_of: &'static [Condition]) -> Requirement {
         Requirement { subject: self, any_of }

@@ -1,7 +1,8 @@
 //! The conditions under which this system's settings, broken rules and faults take effect.
 
+use super::core::message::Message;
 use crate::contract::requirements::Condition::{Broken, Is};
-use crate::contract::requirements::Subject::{Disks, Messages, Rules, Settings, WallClocks};
+use crate::contract::requirements::Subject::{Disks, Rules, Settings, WallClocks};
 use crate::contract::requirements::{Requirement, Subject, servers};
 use crate::sim::plan::Cluster;
 
@@ -26,18 +27,18 @@ pub(super) const ALL: &[Requirement] = &[
     Settings(&["prune_to"]).need(&[Broken("prune_oldest")]),
     Settings(&["members"]).need(&[Is("itc", 1)]),
     Rules(&["fork"]).need(&[Is("itc", 1)]),
-    Messages(&["Join", "Share", "Leave"]).need(&[Is("itc", 1)]),
+    Subject::messages::<Message>(&["Join", "Share", "Leave"]).need(&[Is("itc", 1)]),
     Settings(&["max_offset_us"]).need(&[Is("hybrid", 1)]),
     Rules(&["hybrid_time", "hybrid_accepts"]).need(&[Is("hybrid", 1)]),
     Settings(&["gossip_us"]).need(&[Is("broadcast", 1), Is("versions", 1)]),
     Rules(&["may_deliver", "collectable"]).need(&[Is("broadcast", 1)]),
-    Messages(&["Broadcast", "Gossip"]).need(&[Is("broadcast", 1)]),
+    Subject::messages::<Message>(&["Broadcast", "Gossip"]).need(&[Is("broadcast", 1)]),
     Rules(&["context_of_write", "dot_after_read"]).need(&[Is("versions", 1)]),
-    Messages(&["Get", "Put", "Values", "Stored", "Sync"]).need(&[Is("versions", 1)]),
+    Subject::messages::<Message>(&["Get", "Put", "Values", "Stored", "Sync"]).need(&[Is("versions", 1)]),
     Settings(&["epsilon_us"]).need(&[Is("truetime", 1)]),
     Rules(&["commit_wait_us", "commit_timestamp"]).need(&[Is("truetime", 1)]),
-    Messages(&["Commit", "Committed"]).need(&[Is("truetime", 1)]),
+    Subject::messages::<Message>(&["Commit", "Committed"]).need(&[Is("truetime", 1)]),
     Settings(&["poll_us", "samples", "drift_ppm"]).need(&[Is("sync", 1)]),
     Rules(&["offset_error_us"]).need(&[Is("sync", 1)]),
-    Messages(&["TimeRequest", "TimeReply"]).need(&[Is("sync", 1)]),
+    Subject::messages::<Message>(&["TimeRequest", "TimeReply"]).need(&[Is("sync", 1)]),
 ];

@@ -114,7 +114,7 @@ impl System for TwoPhaseCommit {
     const REQUIREMENTS: &[Requirement] = &[
         Subject::WallClocks(all_nodes).need(&[]),
         Subject::Disks(Cluster::is_client).need(&[]),
-        Subject::Messages(&["InDoubt"]).need(&[Condition::Is("ask_peers", 1)]),
+        Subject::messages::<Message>(&["InDoubt"]).need(&[Condition::Is("ask_peers", 1)]),
     ];
 
     fn info() -> &'static SystemInfo {

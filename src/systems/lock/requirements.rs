@@ -1,7 +1,8 @@
 //! The conditions under which this system's settings, broken rules and faults take effect.
 
+use super::core::message::Message;
 use crate::contract::requirements::Condition::{Broken, Is};
-use crate::contract::requirements::Subject::{Disks, Messages, Rules, Settings, WallClocks};
+use crate::contract::requirements::Subject::{self, Disks, Rules, Settings, WallClocks};
 use crate::contract::requirements::{Condition, Requirement, servers};
 use crate::sim::plan::Cluster;
 
@@ -31,7 +32,8 @@ pub(super) const ALL: &[Requirement] = &[
         "stay_away_us",
     ])
     .need(REDLOCK),
-    Messages(&["Set", "SetReply", "Raise", "RaiseReply", "Delete", "DeleteReply", "Extend", "ExtendReply"]).need(REDLOCK),
+    Subject::messages::<Message>(&["Set", "SetReply", "Raise", "RaiseReply", "Delete", "DeleteReply", "Extend", "ExtendReply"])
+        .need(REDLOCK),
     Settings(&["dead_leader_bars"]).need(ON_RAFT),
     Rules(&[
         "holds_after_wait",
@@ -44,7 +46,7 @@ pub(super) const ALL: &[Requirement] = &[
         "keep_alive_needs_log",
     ])
     .need(ON_RAFT),
-    Messages(&[
+    Subject::messages::<Message>(&[
         "PreVote",
         "PreVoteResponse",
         "RequestVote",

@@ -11,7 +11,6 @@ use crate::base::chunked::Chunked;
 use crate::base::ids::PlaceKind;
 use crate::base::{EventId, NodeId, Place};
 use crate::contract::checker::Checker;
-use crate::node::TimerName;
 use crate::sim::World;
 use crate::sim::trace::{Event, EventKind};
 use crate::words::{self, Lang};
@@ -147,7 +146,7 @@ impl Journal {
 
     fn record_final_reads(&mut self, event: &Event, world: &World<Own>, checks: &Checks) {
         let Some(Node::Client(client)) = event.node().map(|node| world.core(node)) else { return };
-        if event.kind == EventKind::TimerFired && event.sub == Timer::FinalReads.index() {
+        if event.fires(Timer::FinalReads) {
             self.final_reads_us.get_or_insert(event.at_us);
             if !checks.has_diverged() {
                 self.final_reads = FinalReads::begin(event, &world.deployment().design);

@@ -1,9 +1,10 @@
 //! The conditions under which this system's settings, broken rules and faults take effect.
 
 use super::core::config::Mode;
+use super::core::message::Message;
 use super::setup::config;
 use crate::contract::requirements::Condition::{Above, Is, Own};
-use crate::contract::requirements::Subject::{Disks, Messages, Rules, Settings, WallClocks};
+use crate::contract::requirements::Subject::{self, Disks, Rules, Settings, WallClocks};
 use crate::contract::requirements::{Condition, Fact, Requirement, all_nodes};
 use crate::sim::plan::Cluster;
 
@@ -46,6 +47,6 @@ pub(super) const ALL: &[Requirement] = &[
     Rules(&["majority"]).need(&[EVEN_ACCEPTORS]),
     Rules(&["majority"]).need(&[Is("prepare_quorum", 0), Is("accept_quorum", 0)]),
     Rules(&["prepare_quorum"]).need(&[SPARE_ACCEPTOR]),
-    Messages(&["Heartbeat", "Fetch", "ClientRequest", "ClientResponse", "ClientRedirect"]).need(&[MULTI]),
-    Messages(&["Chosen"]).need(&[MULTI, Above("learners", 0)]),
+    Subject::messages::<Message>(&["Heartbeat", "Fetch", "ClientRequest", "ClientResponse", "ClientRedirect"]).need(&[MULTI]),
+    Subject::messages::<Message>(&["Chosen"]).need(&[MULTI, Above("learners", 0)]),
 ];

@@ -1,7 +1,8 @@
 //! The conditions under which this system's settings, broken rules and faults take effect.
 
+use super::core::Message;
 use crate::contract::requirements::Condition::{Above, Is};
-use crate::contract::requirements::Subject::{Disks, Messages, Rules, Settings, WallClocks};
+use crate::contract::requirements::Subject::{self, Disks, Rules, Settings, WallClocks};
 use crate::contract::requirements::{Requirement, all_nodes};
 use crate::sim::plan::Cluster;
 
@@ -9,12 +10,13 @@ pub(super) const ALL: &[Requirement] = &[
     WallClocks(all_nodes).need(&[]),
     Disks(Cluster::is_client).need(&[]),
     Rules(&["term_of_a_refused_pre_vote"]).need(&[Is("pre_vote", 1)]),
-    Messages(&["PreVote", "PreVoteResponse"]).need(&[Is("pre_vote", 1)]),
+    Subject::messages::<Message>(&["PreVote", "PreVoteResponse"]).need(&[Is("pre_vote", 1)]),
     Rules(&["electorates"]).need(&[Is("joint_consensus", 1)]),
     Rules(&["read_index"]).need(&[Above("reads", 0)]),
     Rules(&["trusts_lease"]).need(&[Is("reads", 2)]),
     Settings(&["follower_reads"]).need(&[Above("reads", 0)]),
     Settings(&["lease_percent"]).need(&[Is("reads", 2)]),
-    Messages(&["ReadHeartbeat", "ReadHeartbeatResponse", "ReadIndex", "ReadIndexResponse"]).need(&[Above("reads", 0)]),
-    Messages(&["ReadIndex", "ReadIndexResponse"]).need(&[Is("follower_reads", 1)]),
+    Subject::messages::<Message>(&["ReadHeartbeat", "ReadHeartbeatResponse", "ReadIndex", "ReadIndexResponse"])
+        .need(&[Above("reads", 0)]),
+    Subject::messages::<Message>(&["ReadIndex", "ReadIndexResponse"]).need(&[Is("follower_reads", 1)]),
 ];

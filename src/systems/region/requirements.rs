@@ -1,8 +1,9 @@
 //! The conditions under which this system's settings, broken rules and faults take effect.
 
 use super::core::config::Mode;
+use super::core::message::Message;
 use crate::contract::requirements::Condition::Is;
-use crate::contract::requirements::Subject::{Disks, Messages, Rules, Settings, WallClocks};
+use crate::contract::requirements::Subject::{self, Disks, Rules, Settings, WallClocks};
 use crate::contract::requirements::{Condition, Requirement, all_nodes};
 use crate::sim::plan::Cluster;
 use crate::systems::store::core::ap::Conflicts;
@@ -30,10 +31,10 @@ pub(super) const ALL: &[Requirement] = &[
     Rules(&["after_local_write"]).need(&[BY_WALL_CLOCK]),
     Rules(&["may_hand_over"]).need(&[ONE_WRITER]),
     Rules(&["may_read"]).need(&[Is("sessions", 1)]),
-    Messages(&["Replicate", "Replicated"]).need(ASYNCHRONOUS),
-    Messages(&["Forward", "ForwardReply"]).need(&[STRONG, ONE_WRITER, HOME_REGION]),
-    Messages(&["Rebuild", "Assign", "Assigned", "Health"]).need(&[ONE_WRITER]),
-    Messages(&[
+    Subject::messages::<Message>(&["Replicate", "Replicated"]).need(ASYNCHRONOUS),
+    Subject::messages::<Message>(&["Forward", "ForwardReply"]).need(&[STRONG, ONE_WRITER, HOME_REGION]),
+    Subject::messages::<Message>(&["Rebuild", "Assign", "Assigned", "Health"]).need(&[ONE_WRITER]),
+    Subject::messages::<Message>(&[
         "Trim",
         "PreVote",
         "PreVoteResponse",

@@ -2,8 +2,9 @@
 
 use super::core::ap::Conflicts;
 use super::core::config::Mode;
+use super::core::node::Message;
 use crate::contract::requirements::Condition::{Above, BelowServers, Broken, Is};
-use crate::contract::requirements::Subject::{Disks, Messages, Rules, Settings, WallClocks};
+use crate::contract::requirements::Subject::{self, Disks, Rules, Settings, WallClocks};
 use crate::contract::requirements::{Condition, Requirement, servers};
 use crate::sim::plan::Cluster;
 
@@ -38,7 +39,7 @@ pub(super) const ALL: &[Requirement] = &[
         "may_rejoin",
     ])
     .need(&[CP]),
-    Messages(&["Query", "QueryOk", "Update", "UpdateOk"]).need(&[CP]),
+    Subject::messages::<Message>(&["Query", "QueryOk", "Update", "UpdateOk"]).need(&[CP]),
     Settings(&["conflicts", "client_timestamps", "n", "r", "w", "sloppy", "read_repair", "sessions", "sync_us", "max_age_us"])
         .need(&[AP]),
     Settings(&["client_timestamps"]).need(&[BY_WALL_CLOCK, BY_HYBRID_CLOCK, BY_CRDT, PURGED, PRUNED]),
@@ -59,7 +60,7 @@ pub(super) const ALL: &[Requirement] = &[
         "when_old",
     ])
     .need(&[AP]),
-    Messages(&[
+    Subject::messages::<Message>(&[
         "Read",
         "Write",
         "ReadOk",

@@ -13,7 +13,8 @@ use crate::systems::paxos::core::output::Observation;
 use crate::systems::paxos::core::proposer::Phase;
 use crate::systems::paxos::core::value::{Ballot, Value, Vote};
 
-/// One proposer's use of a ballot. Its votes are in the [`Round`](crate::systems::paxos::checks::votes::Round) with the same ballot and value.
+/// One proposer's use of a ballot. Its votes are in the [`Round`](crate::systems::paxos::checks::votes::Round) with the same
+/// ballot and value.
 #[derive(Clone, Debug)]
 pub(crate) struct Attempt {
     pub(crate) ballot: Ballot,
