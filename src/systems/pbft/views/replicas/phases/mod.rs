@@ -9,7 +9,6 @@ use super::story::Story;
 use super::view_change::{Change, entry_text};
 use super::{clients, heading, nodes, summary};
 use crate::base::NodeId;
-use crate::drawing::chip::Fill;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::{Label, fitting};
