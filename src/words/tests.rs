@@ -123,6 +123,10 @@ fn text_keys_are_unique() {
 fn a_verdict_has_a_headline_in_every_language_or_in_none() {
     let separator = |text: &str| [". ", ": "].into_iter().find(|separator| text.contains(*separator));
     for (key, english) in texts().filter(|(key, _)| key.starts_with("own.") || key.starts_with("consistency.")) {
+        // The reason for a halt is shown whole.
+        if key.ends_with(".reason") {
+            continue;
+        }
         for lang in Lang::ALL {
             let text = super::text(lang, key).expect("the key is in the catalog");
             assert_eq!(separator(text), separator(english), "{}, {key}: {text}", lang.code());
