@@ -53,9 +53,9 @@ impl Violation<'_> {
     /// The notices for the likely causes. Only linearizability is compared with Knossos.
     pub(super) fn causes(&self, is_linearizability: bool) -> Vec<Finding> {
         let mut notices = Vec::new();
-        if let Some(notice) = self.suspects().find_map(|reader| self.other_type(reader)) {
-            notices.push(notice);
-        } else if let Some(notice) = self.not_empty() {
+        // Both explain a value that no client wrote, so one of them is enough.
+        let wrong_type = self.suspects().find_map(|reader| self.other_type(reader));
+        if let Some(notice) = wrong_type.or_else(|| self.not_empty()) {
             notices.push(notice);
         }
         if is_linearizability && let Some(read) = self.suspects().find(|each| each.call == Call::Read(Value::NIL)) {

@@ -81,6 +81,7 @@ impl Reader<'_> {
             let shows_failure = arrow.end == ArrowEnd::Discarded && matches!(hop.result, Some((_, Handled::Failed)));
             if shows_failure {
                 arrow.label.clear();
+                arrow.short.clear();
                 if self.is_in_view(&arrow) && arrow.to.1 <= self.now_us {
                     latest_failure = Some(arrows.len());
                 }
