@@ -75,6 +75,7 @@ impl Playback {
         self.keep_move();
         self.session.compare(branch.map(BranchId))?;
         self.compared_interventions.clear();
+        self.compared_fault_log = None;
         if self.swap_cursors() {
             self.branch_changed();
             self.swap_cursors();
@@ -107,9 +108,15 @@ impl Playback {
     fn swap_cursors(&mut self) -> bool {
         let changed = self.session.change_places();
         if changed {
-            std::mem::swap(&mut self.interventions, &mut self.compared_interventions);
+            self.swap_branch_caches();
         }
         changed
+    }
+
+    /// Keeps each branch's script and fault log with it when the current and the compared branch change places.
+    pub(super) fn swap_branch_caches(&mut self) {
+        std::mem::swap(&mut self.interventions, &mut self.compared_interventions);
+        std::mem::swap(self.fault_log.get_mut(), &mut self.compared_fault_log);
     }
 
     /// Advances the compared branch to the main cursor's time, until the time budget is spent.
@@ -272,10 +279,12 @@ impl Playback {
         let saved = self.session.look_at_end(BranchId(branch))?;
         let playing = std::mem::take(&mut self.playing);
         let interventions = std::mem::take(&mut self.interventions);
+        let fault_log = self.fault_log.take();
         self.branch_changed();
         let seen = read(self);
         self.session.look_back(saved);
         self.interventions = interventions;
+        *self.fault_log.get_mut() = fault_log;
         self.playing = playing;
         Ok(seen)
     }

@@ -153,7 +153,7 @@ pub struct Playback {
     scripted_us: OnceCell<Option<u64>>,
     /// The stretch in which those runs are idle, likewise.
     scripted_idle_us: OnceCell<Option<(u64, u64)>>,
-    fault_log: RefCell<Option<FaultLog>>,
+    pub(super) fault_log: RefCell<Option<FaultLog>>,
     last_result: Option<challenge::LastResult>,
     pub(super) playing: bool,
     speed: f64,
@@ -173,6 +173,8 @@ pub struct Playback {
     pub(super) interventions: Vec<Intervention>,
     /// The user's actions on the compared branch.
     pub(super) compared_interventions: Vec<Intervention>,
+    /// The compared branch's fault log, once a view has read it.
+    pub(super) compared_fault_log: Option<FaultLog>,
     /// The action that a playground's caption is about.
     subject: Option<subject::Subject>,
     /// Snapshots of nodes just before a user action affected them.
@@ -256,6 +258,7 @@ impl Playback {
             by_event: false,
             waited_ms: 0.0,
             compared_interventions: Vec::new(),
+            compared_fault_log: None,
             subject: None,
             pause_on: PauseOn::default(),
             job: None,
@@ -708,7 +711,7 @@ impl Playback {
         let there = self.session.cursor().branch;
         self.session.switch_branch(BranchId(branch))?;
         if self.session.compared() == Some(there) {
-            std::mem::swap(&mut self.interventions, &mut self.compared_interventions);
+            self.swap_branch_caches();
         }
         self.branch_changed();
         Ok(())

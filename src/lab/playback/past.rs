@@ -129,10 +129,11 @@ impl Trace for Playback {
 #[cfg(test)]
 mod tests {
     use crate::base::time::SECOND;
-    use crate::base::visits;
+    use crate::base::{NodeId, visits};
     use crate::drawing::layout::ViewOptions;
     use crate::lab::playback::{Goals, Playback};
     use crate::scenario::file;
+    use crate::sim::plan::Action;
     use crate::systems::past::Past;
     use crate::timeline::{Config, Session};
     use crate::words::Lang;
@@ -229,6 +230,33 @@ mod tests {
             });
             assert!(rewound == fresh && rewound.contains("since 5."), "{rewound}\n{fresh}");
         }
+    }
+
+    #[test]
+    fn each_branch_keeps_its_own_faults_in_a_glance_and_in_a_comparison() {
+        fn outages(lab: &mut Playback) -> usize {
+            Past::of(&*lab).outages().len()
+        }
+        let mut lab = open("raft", "cluster.servers = 3", Config::default());
+        seek(&mut lab, SECOND);
+        let crashed = lab.fork(None);
+        lab.act(Action::Crash(NodeId(0))).expect("the server runs");
+        seek(&mut lab, 2 * SECOND);
+        lab.switch_branch(0).expect("the original exists");
+        seek(&mut lab, 2 * SECOND);
+
+        assert_eq!(lab.glance(crashed, outages).ok(), Some(1));
+        assert_eq!(outages(&mut lab), 0);
+
+        lab.compare(Some(crashed)).expect("the branch exists");
+        lab.catch_up().expect("the run is short");
+        assert_eq!(lab.on_other(outages), Some(1));
+        assert_eq!(outages(&mut lab), 0);
+
+        lab.switch_branch(crashed).expect("the branch exists");
+        seek(&mut lab, 2 * SECOND);
+        assert_eq!(outages(&mut lab), 1);
+        assert_eq!(lab.on_other(outages), Some(0));
     }
 
     #[test]
