@@ -20,7 +20,7 @@ const TEXT_MARGIN: f64 = 2.0;
 const ATTACHED_DEPTH: f64 = 4.0;
 /// The width and height below which a shape is a mark, pixels.
 const MARK_SIZE: f64 = 26.0;
-/// The size of the spot on a line that a callout points at, pixels.
+/// Half the side of the spot on a line that a callout points at, pixels.
 const LINE_SPOT: f64 = 2.0;
 /// The opacity below which a shape without an outline is a background.
 const PALE_OPACITY: f64 = 0.3;
