@@ -9,6 +9,7 @@ use crate::drawing::lanes::chart::{Band, BandState, CONTEXT};
 use crate::drawing::scene::Role;
 use crate::systems::lanes::rank_of_sole_writer;
 use crate::systems::store::core::ap::{Content, Object};
+use crate::systems::store::core::request::Response;
 use crate::systems::store::journal::copies::{Held, Value};
 use crate::words::{self, operations};
 use std::sync::Arc;
@@ -27,6 +28,37 @@ pub(super) enum Writers {
     },
     /// The value is the result of a merge.
     Several,
+}
+
+/// The bands of a lane, oldest first.
+pub(super) struct LaneBands {
+    pub(super) bands: Vec<Band>,
+    /// The value of each band; `None` where the replica has no copy.
+    values: Vec<Option<Value>>,
+}
+
+impl LaneBands {
+    /// The latest band that shows the whole result of a read.
+    pub(super) fn showing(&self, response: &Response) -> Option<&Band> {
+        let index = self.values.iter().rposition(|value| is_result(value.as_ref(), response))?;
+        Some(&self.bands[index])
+    }
+}
+
+/// Whether a read returned exactly this number or set, or nothing for a missing copy. Siblings and maps match no value.
+fn is_result(value: Option<&Value>, response: &Response) -> bool {
+    match (value, response) {
+        (None, Response::Values(values) | Response::Members(values)) => values.is_empty(),
+        (None, Response::Fields(fields)) => fields.is_empty(),
+        (Some(Value::Cp(tagged)), Response::Values(values)) => tagged.value.is_some_and(|stored| values[..] == [stored]),
+        (Some(Value::Ap(object)), _) if !object.has_tombstone_sibling() => match (&object.contents()[..], response) {
+            ([Content::Value(stored)], Response::Values(values)) => values[..] == [*stored],
+            ([Content::Sum(stored)], Response::Sum(sum)) => stored == sum,
+            ([Content::Set(stored)], Response::Members(members)) => !members.is_empty() && stored[..] == members[..],
+            _ => false,
+        },
+        _ => false,
+    }
 }
 
 /// The parts of a copy that get a band each: its siblings, or else the whole copy.
@@ -53,12 +85,13 @@ fn is_tombstone(value: &Value) -> bool {
 }
 
 impl Frame<'_> {
-    pub(super) fn bands(&self, replica: NodeId) -> Vec<Band> {
+    pub(super) fn bands(&self, replica: NodeId) -> LaneBands {
         let (first_us, last_us) = self.record.span_us;
         let mut copies = Vec::from_iter(&self.record.copies[replica.index()]);
         copies
             .dedup_by(|(.., new), (.., old)| new.is_pending == old.is_pending && is_same(new.value.as_ref(), old.value.as_ref()));
         let mut bands: Vec<Band> = Vec::new();
+        let mut values = Vec::new();
         // The index of each lasting band, with its part of the copy.
         let mut lasting: Vec<(usize, Option<Value>, bool)> = Vec::new();
         for (index, (at_us, event, Held { value, is_pending })) in copies.iter().enumerate().take_while(|(_, it)| it.0 <= last_us)
@@ -82,6 +115,7 @@ impl Frame<'_> {
             for part in new {
                 let row = (0..).find(|row| lasting.iter().all(|(band, ..)| bands[*band].row != *row)).unwrap_or(0);
                 bands.push(Band { row, event: *event, ..self.band(*at_us, part.as_ref(), is_pending) });
+                values.push(part.clone());
                 lasting.push((bands.len() - 1, part, is_pending));
             }
         }
@@ -89,7 +123,7 @@ impl Frame<'_> {
         if self.lane_of(replica) == Some(0) && bands.iter().any(|band| band.row > 0) {
             bands.iter_mut().for_each(|band| band.row = SIBLING_ROWS - 1 - band.row);
         }
-        bands
+        LaneBands { bands, values }
     }
 
     fn end(&self, band: &mut Band, at_us: u64, old: Option<&Value>, new: Option<&Value>) {

@@ -45,8 +45,9 @@ pub(crate) fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
         }
         frame.overwrites = frame.find_overwrites();
         for (lane, replica) in chart.lanes.iter_mut().zip(&frame.replicas) {
-            lane.bands = frame.bands(*replica);
-            lane.pins = frame.pins(*replica, &lane.bands);
+            let shown = frame.bands(*replica);
+            lane.pins = frame.pins(*replica, &shown);
+            lane.bands = shown.bands;
         }
         (chart.arrows, chart.bracket, chart.card) = (frame.arrows(), frame.bracket(), frame.card());
     }

@@ -1,11 +1,12 @@
 //! The requests at a replica, with their answers.
 
 use super::Frame;
+use super::bands::LaneBands;
 use super::record::{Request, Transfer, writes};
 use crate::base::NodeId;
 use crate::contract::keys;
 use crate::drawing::frame::ViewFrame;
-use crate::drawing::lanes::chart::{Band, CONTEXT, Pin, PinKind};
+use crate::drawing::lanes::chart::{CONTEXT, Pin, PinKind};
 use crate::drawing::scene::Role;
 use crate::node::Outcome;
 use crate::systems::store::core::config::Mode;
@@ -16,7 +17,7 @@ use crate::systems::store::show::response_text;
 use crate::words::{self, operations, render};
 
 impl Frame<'_> {
-    pub(super) fn pins(&self, replica: NodeId, bands: &[Band]) -> Vec<Pin> {
+    pub(super) fn pins(&self, replica: NodeId, bands: &LaneBands) -> Vec<Pin> {
         let own = self.record.requests.iter().filter(|request| request.replica == replica);
         let pin = |request: &Request<'_>| {
             let pin = if request.is_write() { self.write_pin(request) } else { self.read_pin(request, bands) };
@@ -94,13 +95,13 @@ impl Frame<'_> {
     }
 
     /// A read has the hue of the value that it returns.
-    fn read_pin(&self, request: &Request<'_>, bands: &[Band]) -> Pin {
+    fn read_pin(&self, request: &Request<'_>, bands: &LaneBands) -> Pin {
         let Some(response) = request.response() else {
             let [text, short] = self.wordings(request, "read", "");
             return Pin { short, answer: self.outcome(request), ..Pin::new(request.at_us, PinKind::Read, Role::Ink, text) };
         };
         let value = self.returned_text(response);
-        let hue = bands.iter().rfind(|band| band.short == value || band.text == value).map_or(Role::Ink, |band| band.hue);
+        let hue = bands.showing(response).map_or(Role::Ink, |band| band.hue);
         // After a lost write, the card says what the read has missed.
         let has_loss = self.record.requests.iter().any(|other| self.is_dropped(other.id()));
         let answer =
