@@ -21,9 +21,48 @@ use crate::words::{self, render};
 pub(super) struct Bar {
     pub(super) from_us: u64,
     pub(super) until_us: u64,
-    pub(super) style: Fill,
+    pub(super) kind: BarKind,
     /// The texts, longest first. The first that fits is written.
     pub(super) texts: Vec<String>,
+}
+
+/// The meaning of a bar, with its hue.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum BarKind {
+    /// A stored value that is shown without its key.
+    BareValue(Role),
+    /// A grant, or a stored value with its key.
+    Record(Role),
+    /// A client holds the lock, a server leads, or an expired key remains.
+    State(Role),
+    /// A client lacks the lock, or the storage has no value.
+    Absence(Role),
+    /// A pause, a crash, a partition or a lock delay.
+    Obstacle,
+}
+
+impl BarKind {
+    fn is_obstacle(self) -> bool {
+        matches!(self, BarKind::Obstacle)
+    }
+
+    fn fill(self) -> Fill {
+        match self {
+            BarKind::BareValue(hue) | BarKind::Record(hue) => Fill::Solid(hue),
+            BarKind::State(hue) => Fill::Tinted(hue),
+            BarKind::Absence(hue) => Fill::Dashed(hue),
+            BarKind::Obstacle => Fill::Hatched,
+        }
+    }
+
+    fn largest_font(self) -> f64 {
+        match self {
+            BarKind::BareValue(_) => 44.0,
+            BarKind::Obstacle => 21.0,
+            BarKind::Record(_) => 17.0,
+            BarKind::State(_) | BarKind::Absence(_) => 15.0,
+        }
+    }
 }
 
 /// The places at which a label may stand, best first.
@@ -128,16 +167,16 @@ impl<'a> Canvas<'a> {
     /// Draws a bar in a strip of a lane. If it lasts at the cursor, it fades out beyond it.
     pub(super) fn bar(&mut self, lane: &Lane, strip: Area, bar: Bar) {
         let Some(area) = self.area(strip, bar.from_us, bar.until_us) else { return };
-        if let Fill::Solid(role) | Fill::Tinted(role) = bar.style
+        if let BarKind::BareValue(role) | BarKind::Record(role) | BarKind::State(role) = bar.kind
             && bar.until_us > self.chart.now_us
             && (self.layout.overhang > 0.0 || bar.until_us != OPEN)
         {
-            let opacity = if bar.style == Fill::Solid(role) { 0.35 } else { 0.14 };
+            let opacity = if matches!(bar.kind, BarKind::State(_)) { 0.14 } else { 0.35 };
             let width = self.layout.overhang.max(self.layout.axis.x(bar.until_us as f64) - self.x(OPEN));
             let rest = Shape::rect(Point::new(self.x(OPEN), area.top), width, area.height, 0.0);
             self.sheet.push(rest.filled(role).faded(opacity));
         }
-        self.sheet.panel(if bar.style == Fill::Hatched { self.lasting(area, bar.until_us) } else { area }, bar.style);
+        self.sheet.panel(if bar.kind.is_obstacle() { self.lasting(area, bar.until_us) } else { area }, bar.kind.fill());
         bar.texts.iter().take(1).for_each(|text| self.note(lane, bar.from_us, text));
         self.bars.push((area, bar));
     }
@@ -151,7 +190,7 @@ impl<'a> Canvas<'a> {
             let (keys, end): (&[&str], _) =
                 if outage.is_pause { (&["paused-for", "paused"], "resumes") } else { (&["crashed"], "restarts") };
             let texts = keys.iter().map(|key| chart.title(key, &[("length", &length)])).collect();
-            self.bar(lane, strip, Bar { from_us, until_us, style: Fill::Hatched, texts });
+            self.bar(lane, strip, Bar { from_us, until_us, kind: BarKind::Obstacle, texts });
             if self.shows(until_us) {
                 let end_line = Area { left: self.x(until_us), width: 0.0, ..strip };
                 self.sheet.mark_repair(until_us, end_line);
@@ -207,7 +246,7 @@ impl<'a> Canvas<'a> {
         bars.iter().for_each(|(area, bar)| self.write_in(*area, bar));
         for (area, bar) in &bars {
             // A label may stand on the hatching above a lane, but not across its ends.
-            if bar.style == Fill::Hatched && self.layout.lanes.iter().all(|lane| !lane.bar.overlaps(*area)) {
+            if bar.kind.is_obstacle() && self.layout.lanes.iter().all(|lane| !lane.bar.overlaps(*area)) {
                 [area.left, area.right()].into_iter().for_each(|left| self.sheet.reserve(Area { left, width: 1.0, ..*area }));
             } else {
                 self.sheet.reserve(*area);
@@ -235,22 +274,15 @@ impl<'a> Canvas<'a> {
         if area.height < Text::LEAST + 2.0 || area.width < 14.0 {
             return;
         }
-        let largest = match bar.style {
-            Fill::Solid(_) => 44.0,
-            Fill::Hatched => 21.0,
-            _ => 15.0,
-        };
-        let role = bar.style.ink();
+        let role = bar.kind.fill().ink();
         let margin = if area.width > 110.0 && area.height > 20.0 { 11.0 } else { 4.0 };
         let crossings = self.lines.iter().copied().filter(|x| (area.left..area.right()).contains(x));
         let starts: Vec<Point> =
             [area.left].into_iter().chain(crossings).map(|x| Point::new(x + margin, area.middle().y)).collect();
         // A fault's text belongs at its start, even if only the short one fits there.
-        let first = if bar.style == Fill::Hatched { &starts[..1] } else { &starts[..] };
+        let first = if bar.kind.is_obstacle() { &starts[..1] } else { &starts[..] };
         for (starts, text) in [first, &starts].into_iter().flat_map(|starts| bar.texts.iter().map(move |text| (starts, text))) {
-            // Only a bare value is written large.
-            let largest = if text.contains(char::is_whitespace) && role == Role::OnEpoch { 17.0 } else { largest };
-            let size = (area.height * 0.56).floor().min(largest);
+            let size = (area.height * 0.56).floor().min(bar.kind.largest_font());
             let labels = [size, size * 0.8, size * 0.5].map(|size| Label::new(text, size.floor(), role).bold());
             let fits = |(at, label): &(Point, &Label)| {
                 at.x + label.width() <= area.right() - 4.0 && self.sheet.is_free(label.area(*at, Anchor::Start))

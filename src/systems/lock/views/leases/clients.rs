@@ -1,6 +1,6 @@
 //! The clients' lanes: their waits, beliefs and faults, and the arrows of their grants.
 
-use super::canvas::{Bar, Canvas};
+use super::canvas::{Bar, BarKind, Canvas};
 use super::chart::{Chart, Hold};
 use super::layout::{Lane, Subject};
 use crate::base::NodeId;
@@ -45,8 +45,8 @@ fn draw_waits(canvas: &mut Canvas<'_>, lane: &Lane, client: NodeId) {
         }
         let length = chart.duration(wait.until_us.min(chart.now_us).saturating_sub(wait.from_us));
         let texts = vec![chart.text("waits-for", &[("length", &length)]), chart.text("waits", &[])];
-        let style = Fill::Dashed(chart.hue(client));
-        canvas.bar(lane, lane.bar, Bar { from_us: wait.from_us, until_us: wait.until_us, style, texts });
+        let kind = BarKind::Absence(chart.hue(client));
+        canvas.bar(lane, lane.bar, Bar { from_us: wait.from_us, until_us: wait.until_us, kind, texts });
     }
 }
 
@@ -101,7 +101,7 @@ fn backed_bar(chart: &Chart, hold: &Hold, until_us: u64) -> Bar {
         &["holds", "holds-key"]
     };
     let hue = if is_excess { Role::Violated } else { chart.hue(hold.token.client) };
-    Bar { from_us: hold.from_us, until_us, style: Fill::Tinted(hue), texts: texts_about(chart, hold, wordings) }
+    Bar { from_us: hold.from_us, until_us, kind: BarKind::State(hue), texts: texts_about(chart, hold, wordings) }
 }
 
 /// The rest of a hold, in which only the client believes that it has the lock.
@@ -112,7 +112,7 @@ fn mistaken_bar(chart: &Chart, hold: &Hold, from_us: u64) -> Bar {
     } else {
         &["still-believes", "still-believes-short", "mistaken"]
     };
-    Bar { from_us, until_us: hold.until_us, style: Fill::Tinted(Role::Violated), texts: texts_about(chart, hold, wordings) }
+    Bar { from_us, until_us: hold.until_us, kind: BarKind::State(Role::Violated), texts: texts_about(chart, hold, wordings) }
 }
 
 /// The rest of a pause during which a hold has ended. The client cannot notice that until it resumes.
@@ -120,7 +120,7 @@ fn unaware_bar(chart: &Chart, hold: &Hold) -> Option<Bar> {
     let pause =
         chart.outage_at(hold.token.client, hold.until_us).filter(|outage| outage.is_pause && outage.from_us < hold.until_us)?;
     let texts = texts_about(chart, hold, &["unaware", "unaware-short"]);
-    Some(Bar { from_us: hold.until_us, until_us: pause.to_us.unwrap_or(OPEN), style: Fill::Dashed(Role::Muted), texts })
+    Some(Bar { from_us: hold.until_us, until_us: pause.to_us.unwrap_or(OPEN), kind: BarKind::Absence(Role::Muted), texts })
 }
 
 /// These texts of the catalog, with the name of a hold's key filled in.

@@ -1,6 +1,6 @@
 //! The lanes of a single lock on Raft: the time left on the leader's timer as a height, and below it the lock in each server's log.
 
-use super::canvas::{Bar, Canvas};
+use super::canvas::{Bar, BarKind, Canvas};
 use super::chart::Chart;
 use super::layout::{Lane, Layout, Subject};
 use crate::base::NodeId;
@@ -85,7 +85,7 @@ pub(super) fn draw_timer(canvas: &mut Canvas<'_>, lane: &Lane) {
     }
     for delay in &chart.delays {
         let texts = vec![chart.title("delay", &[])];
-        canvas.bar(lane, lane.bar, Bar { from_us: delay.from_us, until_us: delay.until_us, style: Fill::Hatched, texts });
+        canvas.bar(lane, lane.bar, Bar { from_us: delay.from_us, until_us: delay.until_us, kind: BarKind::Obstacle, texts });
     }
     let foot = Lane { bar: Area { top: lane.bar.bottom() - 18.0, height: 18.0, ..lane.bar }, ..*lane };
     for lease in chart.leases.iter().filter(|lease| lease.end == End::Expiry) {

@@ -1,8 +1,7 @@
 //! The periods in which links were cut: in the network's lane or, if that has no room, as a thin strip below the service.
 
-use super::canvas::{Bar, Canvas};
+use super::canvas::{Bar, BarKind, Canvas};
 use super::layout::{Lane, Subject};
-use crate::drawing::chip::Fill;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role};
@@ -26,7 +25,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, lane: &Lane) {
         } else if area.width < labels[1].width() + 8.0 {
             canvas.label(labels, vec![before, (Point::new(area.right() + 6.0, y), Anchor::Start)]);
         }
-        canvas.bar(lane, lane.bar, Bar { from_us, until_us, style: Fill::Hatched, texts });
+        canvas.bar(lane, lane.bar, Bar { from_us, until_us, kind: BarKind::Obstacle, texts });
     }
 }
 

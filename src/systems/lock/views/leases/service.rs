@@ -1,10 +1,9 @@
 //! The lanes of the lock service: its leases, the keys of single nodes, and Raft's leaders.
 
-use super::canvas::{Bar, Canvas};
+use super::canvas::{Bar, BarKind, Canvas};
 use super::chart::Chart;
 use super::layout::{Lane, Subject};
 use crate::base::NodeId;
-use crate::drawing::chip::Fill;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role, Shape};
@@ -15,7 +14,7 @@ pub(super) fn draw_service(canvas: &mut Canvas<'_>, lane: &Lane) {
     let chart = canvas.chart;
     let delays = chart.delays.iter().map(|delay| {
         let texts = vec![chart.title("delay", &[])];
-        vec![Bar { from_us: delay.from_us, until_us: delay.until_us, style: Fill::Hatched, texts }]
+        vec![Bar { from_us: delay.from_us, until_us: delay.until_us, kind: BarKind::Obstacle, texts }]
     });
     draw_grants(canvas, lane, chart.leases.iter().collect(), delays.collect());
     for lease in chart.leases.iter().filter(|lease| lease.end == End::Release) {
@@ -65,12 +64,16 @@ fn bars(chart: &Chart, grant: &Grant) -> Vec<Bar> {
         None => &["lease-for", "lease", "holder"],
     };
     let texts = keys.iter().map(|text| chart.title(text, &[("client", &client), ("key", &key), ("ttl", &ttl)])).collect();
-    let mut bars =
-        vec![Bar { from_us: grant.from_us, until_us: grant.until_us, style: Fill::Solid(chart.hue(grant.token.client)), texts }];
+    let mut bars = vec![Bar {
+        from_us: grant.from_us,
+        until_us: grant.until_us,
+        kind: BarKind::Record(chart.hue(grant.token.client)),
+        texts,
+    }];
     if chart.expired_keys_block && !chart.is_on_raft && grant.end == End::Expiry {
         let until_us = grant.node.and_then(|node| chart.crash_after(node, grant.until_us)).unwrap_or(OPEN);
         let texts = vec![chart.title("blocks", &[]), chart.title("blocked", &[])];
-        bars.push(Bar { from_us: grant.until_us, until_us, style: Fill::Tinted(Role::Violated), texts });
+        bars.push(Bar { from_us: grant.until_us, until_us, kind: BarKind::State(Role::Violated), texts });
     }
     bars
 }
@@ -85,7 +88,7 @@ pub(super) fn draw_leaders(canvas: &mut Canvas<'_>, lane: &Lane) {
         canvas.bar(
             lane,
             lane.bar,
-            Bar { from_us: leader.from_us, until_us: leader.until_us, style: Fill::Tinted(Role::Ink), texts },
+            Bar { from_us: leader.from_us, until_us: leader.until_us, kind: BarKind::State(Role::Ink), texts },
         );
     }
     for leader in &chart.leaders {

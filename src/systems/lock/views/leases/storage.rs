@@ -1,6 +1,6 @@
 //! The storage's lane: its values, and the writes that lead to it.
 
-use super::canvas::{Bar, Canvas};
+use super::canvas::{Bar, BarKind, Canvas};
 use super::chart::{Outcome, Write};
 use super::layout::{Lane, Subject};
 use crate::drawing::chip::{Chip, Fill};
@@ -22,13 +22,14 @@ pub(super) fn draw_values(canvas: &mut Canvas<'_>, lane: &Lane) {
     if chart.complete_from_us == 0 {
         let until_us = chart.values.iter().map(|value| value.from_us).min().unwrap_or(OPEN);
         let texts = vec![chart.text("no-value", &[])];
-        canvas.bar(lane, lane.bar, Bar { from_us: 0, until_us, style: Fill::Dashed(Role::Muted), texts });
+        canvas.bar(lane, lane.bar, Bar { from_us: 0, until_us, kind: BarKind::Absence(Role::Muted), texts });
     }
     let has_many_keys = chart.has_many_keys();
     let groups = chart.values.iter().map(|value| {
         let texts = vec![if has_many_keys { chart.value(value.write) } else { value.write.value.to_string() }];
-        let style = Fill::Solid(chart.hue(value.write.token.client));
-        vec![Bar { from_us: value.from_us, until_us: value.until_us, style, texts }]
+        let hue = chart.hue(value.write.token.client);
+        let kind = if has_many_keys { BarKind::Record(hue) } else { BarKind::BareValue(hue) };
+        vec![Bar { from_us: value.from_us, until_us: value.until_us, kind, texts }]
     });
     canvas.stack(lane, groups.collect());
     canvas.faults(lane, Area { top: lane.bar.top - 18.0, height: 16.0, ..lane.bar }, chart.storage());
