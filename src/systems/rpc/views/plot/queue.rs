@@ -16,6 +16,30 @@ const BACKLOG: u32 = 50;
 /// The same for the scale of a run in which a retry storm is possible.
 const STORM_BACKLOG: u32 = 1_000;
 
+/// The label of a backlog. Either part may be empty.
+#[derive(Default)]
+struct Finding {
+    /// The first line, which has no final period.
+    heading: String,
+    sentence: String,
+}
+
+impl Finding {
+    fn titled(heading: String) -> Finding {
+        Finding { heading, sentence: String::new() }
+    }
+
+    /// Adds both parts as sentences to a description for screen readers.
+    fn appended_to(&self, mut description: String) -> String {
+        for (part, ending) in [(&self.heading, "."), (&self.sentence, "")] {
+            if !part.is_empty() {
+                description = format!("{description} {part}{ending}");
+            }
+        }
+        description
+    }
+}
+
 /// Draws the panel, and returns its value at the cursor.
 pub(super) fn draw(sheet: &mut Sheet, plot: &Plot<'_>, lane: Area) -> Vec<Reading> {
     let (chart, area) = (plot.chart, plot.below_name(lane));
@@ -35,39 +59,40 @@ pub(super) fn draw(sheet: &mut Sheet, plot: &Plot<'_>, lane: Area) -> Vec<Readin
     let waiting = plot.count(chart.waiting);
     let name = plot.text(if plot.columns.is_narrow { "plot.queue.short" } else { "plot.queue" }, &[("n", &waiting)]);
     plot.name(sheet, lane, (&name, &plot.text("plot.queue.about", &[("server", &chart.server)])), Role::Ink);
-    let mut findings = Vec::new();
+    let mut finding = Finding::default();
     if let Some(backlog) = plot.longest(|second| peak >= BACKLOG && second.load.waiting >= peak - peak / 4) {
         let drained = plot.seconds.iter().find(|second| second.calls.n > backlog[0].calls.n && second.load.waiting < peak / 10);
         let (place, range) = match drained {
             Some(end) => (Place::Above(&curve), (plot.range(backlog).1, plot.past().1.min(plot.axis.x(end.span().1) + 130.0))),
             None => (Place::Between(&curve, &floor), (plot.range(backlog).0.min(plot.past().1 - 220.0), plot.range(backlog).1)),
         };
-        findings = if drained.is_some() { vec![plot.text("plot.queue.drains", &[])] } else { waits(plot, backlog) };
-        let head = Label::new(findings.first().map_or("", String::as_str), plot.size(16.0), Role::Ink).bold();
-        let whole = head.clone().line(findings.get(1).map_or("", String::as_str), plot.size(14.0), Role::Ink);
+        finding = if drained.is_some() { Finding::titled(plot.text("plot.queue.drains", &[])) } else { waits(plot, backlog) };
+        let head = Label::new(finding.heading.as_str(), plot.size(16.0), Role::Ink).bold();
+        let whole = head.clone().line(finding.sentence.as_str(), plot.size(14.0), Role::Ink);
         panel.label(sheet, &[whole, head], &[place, Place::Above(&curve)], range);
     }
     if !plot.columns.is_narrow {
         plot.tick(sheet, &panel, y(most), plot.count(most));
     }
     let sentence = || plot.text("plot.queue.label", &[("server", &chart.server), ("n", &chart.waiting.to_string())]);
-    let text = || findings.iter().fold(sentence(), |all, each| format!("{all} {}.", each.trim_end_matches('.')));
+    let text = || finding.appended_to(sentence());
     sheet.describe(lane, || "queue".to_owned(), text);
     vec![Reading { y: y(chart.waiting), role: Role::Ink, content: Content::Level(waiting, plot.text("plot.queue.unit", &[])) }]
 }
 
 /// How long the requests of a lasting backlog wait, and the timeout if they wait longer.
-fn waits(plot: &Plot<'_>, backlog: &[Second]) -> Vec<String> {
+fn waits(plot: &Plot<'_>, backlog: &[Second]) -> Finding {
     let config = &plot.chart.config;
     if config.order == Order::Lifo {
-        return vec![plot.text("plot.queue.newest-first", &[])];
+        return Finding::titled(plot.text("plot.queue.newest-first", &[]));
     }
     let Some(last) = backlog.last().filter(|last| last.load.wait_us > 0 && config.order == Order::Fifo) else {
-        return Vec::new();
+        return Finding::default();
     };
     let is_full = u64::from(last.load.waiting) * 100 >= u64::from(config.capacity) * 98;
     let wait = words::duration(plot.lang, last.load.wait_us);
     let timeout = || plot.text("plot.queue.timeout", &[("timeout", &words::duration(plot.lang, config.timeout_us))]);
-    let head = plot.text(if is_full { "plot.queue.full" } else { "plot.queue.wait" }, &[("wait", &wait)]);
-    [head].into_iter().chain((last.load.wait_us > config.timeout_us).then(timeout)).collect()
+    let heading = plot.text(if is_full { "plot.queue.full" } else { "plot.queue.wait" }, &[("wait", &wait)]);
+    let sentence = if last.load.wait_us > config.timeout_us { timeout() } else { String::new() };
+    Finding { heading, sentence }
 }
