@@ -438,17 +438,32 @@ pub fn isolated(text: &str) -> Cow<'_, str> {
 }
 
 /// Fills a template from this table or the catalog. Returns an empty string for an unknown key.
+///
+/// This function and [`Finding::args`] take all arguments as text. Only `n` is read as a count, because a host may be named 1.
 pub fn of_trace<'a>(language: Lang, key: &str, args: &[(&'a str, &'a str)]) -> String {
-    let english = || TEXTS.iter().find(|(known, _)| *known == key).map(|(_, text)| *text);
-    let template = lang::text(language, key).or_else(english).or_else(|| words::text(language, key));
-    template.map_or(String::new(), |template| with_foreign_names(language, template, args))
+    let count = args.iter().find(|(name, _)| *name == "n").and_then(|(_, digits)| digits.parse().ok());
+    with_foreign_names(language, template(language, key), count, args)
 }
 
-/// Fills a template with texts from a trace.
-pub(crate) fn with_foreign_names<'a>(language: Lang, template: &str, args: &[(&'a str, &'a str)]) -> String {
-    let number = |value: &str| value.parse().map_or_else(|_| Arg::from(value), Arg::Number);
-    // Only `n` is treated as a number, because a host may be named 1.
-    let arg =
-        |&(name, value): &(&'a str, &'a str)| (name, if name == "n" { number(value) } else { Arg::from(&*isolated(value)) });
-    fill_counts(language, template, &Vec::from_iter(args.iter().map(arg)))
+/// Like [`of_trace`], with the count `{n}` as a number.
+pub(super) fn counted(language: Lang, key: &str, count: u64, args: &[(&str, &str)]) -> String {
+    with_foreign_names(language, template(language, key), Some(count), args)
+}
+
+fn template(language: Lang, key: &str) -> &'static str {
+    let english = || TEXTS.iter().find(|(known, _)| *known == key).map(|(_, text)| *text);
+    lang::text(language, key).or_else(english).or_else(|| words::text(language, key)).unwrap_or_default()
+}
+
+/// Fills a template with the count `{n}` and with texts from a trace.
+pub(crate) fn with_foreign_names(language: Lang, template: &str, count: Option<u64>, texts: &[(&str, &str)]) -> String {
+    let mut args = Vec::new();
+    // The count comes first, so it takes precedence over a text of the same name.
+    if let Some(count) = count {
+        args.push(("n", Arg::Number(count)));
+    }
+    for &(name, text) in texts {
+        args.push((name, Arg::from(&*isolated(text))));
+    }
+    fill_counts(language, template, &args)
 }

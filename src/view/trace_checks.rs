@@ -1,6 +1,6 @@
 //! The verdicts on an imported Raft log, as rows for the page and the command line.
 
-use super::findings::of_trace;
+use super::findings::{counted, of_trace};
 use super::trace_report::TraceEventRow;
 use crate::base::sorted;
 use crate::import::traces::Trace;
@@ -66,7 +66,7 @@ pub fn verdict(lang: Lang, trace: &Trace, wordings: &[Wording]) -> TraceVerdict 
         n => ("violated", "violated", n),
     };
     let needs_wording = no_leader || count(Outcome::Unclear) > 0;
-    let text = of_trace(lang, &format!("log-check.result.{reason}"), &[("n", &n.to_string())]);
+    let text = counted(lang, &format!("log-check.result.{reason}"), n as u64, &[]);
     sorted::sort_by_key(&mut verdicts, |(_, verdict)| (verdict.evidence.is_empty(), std::cmp::Reverse(verdict.outcome)));
     let rows = verdicts.iter().map(|(property, verdict)| row(lang, trace, property, verdict)).collect();
     TraceVerdict { status, text, leaderless: reason == "no-leader" && !in_doubt, needs_wording, rows }
@@ -81,7 +81,7 @@ fn unread_line(lang: Lang, trace: &Trace) -> String {
 }
 
 fn row(lang: Lang, trace: &Trace, property: &'static str, verdict: &Verdict) -> TraceCheckRow {
-    let say = |key: &str| of_trace(lang, &format!("log-check.{key}"), &[("n", &verdict.lines.to_string())]);
+    let say = |key: &str| counted(lang, &format!("log-check.{key}"), verdict.lines, &[]);
     let own = |part: &str| say(&format!("{property}.{part}"));
     let (status, text) = match verdict.outcome {
         Outcome::Untold if verdict.evidence.is_empty() => ("unknown", own("needs")),

@@ -107,7 +107,7 @@ impl Sentences<'_> {
         let all = comparison.differences();
         let what = self.difference(traces, all.get(number)?);
         let key = if number == 0 { "diff.first" } else { "diff.number" };
-        Some(self.say(key, &[("number", &(number + 1).to_string()), ("n", &all.len().to_string()), ("what", &what)]))
+        Some(findings::counted(self.lang, key, all.len() as u64, &[("number", &(number + 1).to_string()), ("what", &what)]))
     }
 
     /// Describes a difference, starting in lower case.
@@ -167,7 +167,7 @@ impl Sentences<'_> {
         let text = shortened(text.map_or("", |event| trace.message(event)));
         match events.len() {
             0 | 1 => self.say("diff.text", &[("text", &text)]),
-            count => self.say("diff.several", &[("text", &text), ("n", &(count - 1).to_string())]),
+            count => findings::counted(self.lang, "diff.several", count as u64 - 1, &[("text", &text)]),
         }
     }
 

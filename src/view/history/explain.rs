@@ -232,8 +232,10 @@ impl Case<'_> {
             return None;
         }
         let whose = if self.view.model == Model::Linearizable { "sum" } else { "sum.own" };
-        let (all, sum) = (certain.len().to_string(), sum.to_string());
-        let mut sentence = self.about(whose, self.last, &[("all", &all), ("sum", &sum)]);
+        let client = self.view.client(self.last.client);
+        let what = self.view.object(self.last);
+        let mut sentence =
+            self.view.say_counted(whose, certain.len(), &[("client", &client), ("what", &what), ("sum", &sum.to_string())]);
         if start != 0 {
             sentence += &format!(" {}", self.view.say("sum.start", &[("start", &start.to_string())]));
         }

@@ -166,8 +166,8 @@ impl HistoryView<'_> {
     }
 
     pub(super) fn range_caption(&self, first: u32, last: u32) -> String {
-        let [first, last, all] = [first + 1, last + 1, self.source.count()].map(|n| n.to_string());
-        self.say("range", &[("first", &first), ("last", &last), ("all", &all)])
+        let [first, last] = [first + 1, last + 1].map(|n| n.to_string());
+        self.say_counted("range", self.source.count() as usize, &[("first", &first), ("last", &last)])
     }
 
     /// The evidence without the operations in between. If it is too large, the first ones of `wanted`.
@@ -180,7 +180,7 @@ impl HistoryView<'_> {
         let layout = if stacked.bars.len() > in_lanes.bars.len() && !suffices { stacked } else { in_lanes };
         let (key, all) =
             if layout.bars.len() < size { ("selection.part", size) } else { ("selection", self.source.count() as usize) };
-        Layout { caption: self.say(key, &[("n", &layout.bars.len().to_string()), ("all", &all.to_string())]), ..layout }
+        Layout { caption: self.say_counted(key, all, &[("n", &layout.bars.len().to_string())]), ..layout }
     }
 
     pub(super) fn place(&self, mut indexes: Vec<u32>, stacked: bool, width: f64, height: f64) -> Layout {

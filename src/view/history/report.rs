@@ -170,7 +170,7 @@ impl HistoryView<'_> {
             Finding::Passes if self.model == Model::Linearizable && self.is_live() => "one-copy",
             Finding::Passes if self.model <= Model::Sequential => "one-order",
             Finding::Passes => "fits",
-            Finding::PassesUpTo(count) => return self.say("fits-so-far", &[("all", &count.to_string())]),
+            Finding::PassesUpTo(count) => return self.say_counted("fits-so-far", count as usize, &[]),
             Finding::Unjudged => "unjudged",
             Finding::Unknown(Reason::TooManyOrders { stuck_at: None }) => "too-many",
             Finding::Unknown(Reason::TooManyOrders { .. }) => "too-many.at",

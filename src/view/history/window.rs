@@ -117,7 +117,7 @@ impl HistoryView<'_> {
         let caption = if is_consecutive {
             self.range_caption(first, last)
         } else {
-            self.say("selection.beside", &[("n", &shown.to_string()), ("all", &self.source.count().to_string())])
+            self.say_counted("selection.beside", self.source.count() as usize, &[("n", &shown.to_string())])
         };
         Layout { caption, ..layout }
     }

@@ -28,11 +28,20 @@ fn joined<T: Copy>(values: &[T], text: &dyn Fn(T) -> String) -> String {
 
 impl HistoryView<'_> {
     /// The text `judge.<key>`, filled in.
-    pub(super) fn say<'t>(&self, key: &str, args: &[(&str, &'t str)]) -> String {
-        // The count `all` chooses between singular and plural.
-        let arg =
-            |name: &str, text: &'t str| text.parse().ok().filter(|_| name == "all").map_or_else(|| text.into(), Arg::Number);
-        let args: Vec<(&str, Arg)> = args.iter().map(|&(name, text)| (name, arg(name, text))).collect();
+    pub(super) fn say(&self, key: &str, args: &[(&str, &str)]) -> String {
+        self.fill_text(key, None, args)
+    }
+
+    /// Like [`Self::say`], with the count `{all}`, which chooses between singular and plural.
+    pub(super) fn say_counted(&self, key: &str, all: usize, args: &[(&str, &str)]) -> String {
+        self.fill_text(key, Some(all), args)
+    }
+
+    fn fill_text(&self, key: &str, all: Option<usize>, args: &[(&str, &str)]) -> String {
+        let mut args: Vec<(&str, Arg)> = args.iter().map(|&(name, text)| (name, text.into())).collect();
+        if let Some(all) = all {
+            args.push(("all", Arg::Number(all as u64)));
+        }
         fill(words::word(self.lang, &format!("judge.{key}")), &args)
     }
 

@@ -21,6 +21,6 @@ impl Diagram {
             Some(Relation::Concurrent) => "order.concurrent",
         };
         let [a, b] = [a, b].map(|event| shortened(texts.event(event).trim_end_matches('.')));
-        with_foreign_names(lang, words::word(lang, key), &[("a", &a), ("b", &b)])
+        with_foreign_names(lang, words::word(lang, key), None, &[("a", &a), ("b", &b)])
     }
 }
