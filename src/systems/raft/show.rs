@@ -217,6 +217,33 @@ pub(in crate::systems) fn entries_of(server: &Server, first: u64, last: u64) -> 
     (first.max(server.log().first_index())..=last.min(server.log().last_index())).filter_map(view).collect()
 }
 
+/// Whether a message carries a single entry, which is a no-op.
+pub(super) fn is_lone_no_op(message: &Message) -> bool {
+    matches!(message, Message::AppendEntries { entries, .. } if entries.len() == 1 && entries.iter().all(|entry| is_no_op(&entry.command)))
+}
+
+/// The operation or the entries of a message. Leading no-ops are left out, but the last entry always stays.
+pub(super) fn caption(message: &Message) -> Option<String> {
+    match message {
+        Message::ClientRequest { op, .. } => Some(op_text(op)),
+        Message::AppendEntries { entries, .. } => {
+            let mut labels = Vec::new();
+            for (at, entry) in entries.iter().enumerate() {
+                let is_leading_no_op = labels.is_empty() && is_no_op(&entry.command);
+                if !is_leading_no_op || at + 1 == entries.len() {
+                    labels.push(command_label(&entry.command));
+                }
+            }
+            Some(labels.join(", "))
+        }
+        _ => None,
+    }
+}
+
+fn is_no_op(command: &Command) -> bool {
+    !matches!(command, Command::Configuration { .. }) && command.asked().is_none()
+}
+
 /// A command in short.
 fn command_label(command: &Command) -> String {
     match Membership::in_command(command) {

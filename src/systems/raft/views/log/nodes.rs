@@ -2,7 +2,7 @@
 
 use super::Frame;
 use crate::base::NodeId;
-use crate::contract::inspect::{self, FieldValue, MessageView, NodeStatus, NodeView};
+use crate::contract::inspect::{self, MessageView, NodeStatus, NodeView};
 use crate::drawing::actors::Disc;
 use crate::drawing::chip::Fill;
 use crate::drawing::curve::Curve;
@@ -14,7 +14,8 @@ use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::{Sheet, rounded};
-use crate::systems::raft::core::Role as ServerRole;
+use crate::systems::raft::core::{Message, Role as ServerRole};
+use crate::systems::raft::show;
 use crate::systems::replicated::text::spaced;
 use crate::words::{self, render};
 
@@ -203,19 +204,22 @@ impl Frame<'_> {
             let Some(route) = self.route(message.from, message.to) else { continue };
             let (at, hue) =
                 (route.at(self.way(&message, route)), message.epoch.map_or(Role::Ink, |term| Role::epoch(term.max(1))));
-            let payload = message.fields.iter().find_map(|field| match (field.key, &field.value) {
-                ("raft.field.entries" | "raft.field.operation", FieldValue::Data(text)) => Some(text.as_str()),
-                _ => None,
-            });
-            if message.faint || payload == Some("-") {
+            let payload = if message.faint { None } else { self.payload(&message) };
+            if message.faint || payload.is_some_and(show::is_lone_no_op) {
                 self.draw_routine(sheet, &message, at, hue);
                 continue;
             }
             sheet.push(Shape::polyline(route.points().collect()).outlined(hue, 1.0).faded(0.35));
             self.actors().draw_message(sheet, &message, at, 6.0, hue);
-            captions.extend(payload.map(|text| (spaced(text.trim_start_matches("-, ")), hue, at)));
+            captions.extend(payload.and_then(show::caption).map(|text| (spaced(&text), hue, at)));
         }
         sheet.label_messages(&captions, 6.0);
+    }
+
+    fn payload(&self, message: &MessageView) -> Option<&Message> {
+        let world = self.facts.world;
+        let (slot, _) = world.kernel().flights().find(|(_, flight)| flight.id == message.id)?;
+        world.payload(slot)
     }
 
     /// Draws a heartbeat, a no-op or an acknowledgment as a faint dot.
