@@ -13,6 +13,10 @@ pub fn sentence(lang: Lang, note: &Note, node: Option<NodeId>, names: &Names) ->
 
 /// Fills a template with a note's arguments. `{me}` is the node that made the note.
 pub(crate) fn fill_note(lang: Lang, template: &str, note: &Note, node: Option<NodeId>, names: &Names) -> String {
+    capital_unless_name(fill_arguments(lang, template, note, node, names), names)
+}
+
+fn fill_arguments(lang: Lang, template: &str, note: &Note, node: Option<NodeId>, names: &Names) -> String {
     let mut args: Vec<(&str, Arg)> = note
         .kind
         .args
@@ -29,7 +33,7 @@ pub(crate) fn fill_note(lang: Lang, template: &str, note: &Note, node: Option<No
     if let Some(node) = node {
         args.push(("me", render::node(lang, names.nodes, node).into()));
     }
-    capital_unless_name(fill_counts(lang, template, &args), names)
+    fill_counts(lang, template, &args)
 }
 
 /// The name of the lie with this [number](lie_number).
@@ -66,6 +70,45 @@ pub fn verdict_sentence(lang: Lang, verdict: &Verdict, names: &Names) -> String 
         let events = verdict.note.args[0].to_string();
         return format(lang, "verdict.unchecked", &[("property", property_name(lang, verdict.property)), ("events", &events)]);
     }
-    let node = verdict.witness.as_ref().and_then(|witness| witness.nodes.first().copied());
-    fill(&sentence(lang, &verdict.note, node, names), &[("property", property_name(lang, verdict.property).into())])
+    with_property(lang, &sentence(lang, &verdict.note, subject(verdict), names), verdict)
+}
+
+/// Like [`verdict_sentence`], for a run that has ended. It leaves out the words that are marked like `{~ so far}`.
+pub(crate) fn final_verdict_sentence(lang: Lang, verdict: &Verdict, names: &Names) -> String {
+    let node = subject(verdict);
+    if let Some(template) = template(lang, &verdict.note, node, names)
+        && let Some((before, marked)) = template.split_once("{~")
+        && let Some((_, after)) = marked.split_once('}')
+    {
+        return with_property(lang, &fill_note(lang, &[before, after].concat(), &verdict.note, node, names), verdict);
+    }
+    verdict_sentence(lang, verdict, names)
+}
+
+/// A headline without a final period, and the sentences that go with it.
+pub(crate) struct Report {
+    pub(crate) headline: String,
+    pub(crate) details: String,
+}
+
+/// A verdict in the two parts that its template marks: `Headline{.} Details.` or `Details{:} headline{.}`. `None` without marks.
+pub(crate) fn verdict_report(lang: Lang, verdict: &Verdict, names: &Names) -> Option<Report> {
+    let node = subject(verdict);
+    let filled = |part: &str| with_property(lang, &fill_arguments(lang, part, &verdict.note, node, names), verdict);
+    let (first, others) = template(lang, &verdict.note, node, names)?.split_once("{.}")?;
+    Some(match first.split_once("{:} ") {
+        Some((details, headline)) => {
+            Report { headline: render::capital(filled(headline)), details: capital_unless_name(filled(details), names) + "." }
+        }
+        None => Report { headline: capital_unless_name(filled(first), names), details: filled(others.trim_start()) },
+    })
+}
+
+/// The node that `{me}` stands for in a verdict.
+fn subject(verdict: &Verdict) -> Option<NodeId> {
+    verdict.witness.as_ref()?.nodes.first().copied()
+}
+
+fn with_property(lang: Lang, text: &str, verdict: &Verdict) -> String {
+    fill(text, &[("property", property_name(lang, verdict.property).into())])
 }

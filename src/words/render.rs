@@ -30,6 +30,11 @@ impl From<String> for Arg {
     }
 }
 
+/// The text of a mark, given without its braces. `{:}` and `{.}` delimit a headline, and `{~ so far}` is for a run that goes on.
+pub(super) fn marked_text(mark: &str) -> Option<&str> {
+    if matches!(mark, ":" | ".") { Some(mark) } else { mark.strip_prefix('~') }
+}
+
 /// Fills a template. Placeholders without an argument are left as written.
 pub(crate) fn fill(template: &str, args: &[(&str, Arg)]) -> String {
     let mut out = String::with_capacity(template.len() + 32);
@@ -44,7 +49,7 @@ pub(crate) fn fill(template: &str, args: &[(&str, Arg)]) -> String {
             (Some(Arg::Number(n)), Some(one), Some(many)) => out.push_str(if *n == 1 { one } else { many }),
             (Some(Arg::Number(n)), ..) => out.push_str(&n.to_string()),
             (Some(Arg::Words(words)), ..) => push_declined(&mut out, words),
-            (None, ..) => out.push_str(&rest[open..=open + length]),
+            (None, ..) => out.push_str(marked_text(place).unwrap_or(&rest[open..=open + length])),
         }
         rest = &rest[open + length + 1..];
     }

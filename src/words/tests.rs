@@ -50,7 +50,12 @@ fn kinds() -> impl Iterator<Item = &'static NoteKind> {
 
 /// The names of a template's placeholders.
 fn places(template: &str) -> BTreeSet<&str> {
-    template.split('{').skip(1).filter_map(|rest| rest.split(['}', '|']).next()).collect()
+    template
+        .split('{')
+        .skip(1)
+        .filter_map(|rest| rest.split(['}', '|']).next())
+        .filter(|name| render::marked_text(name).is_none())
+        .collect()
 }
 
 /// A typical value for an argument of this type.
@@ -118,20 +123,46 @@ fn text_keys_are_unique() {
     assert_eq!(twice, None);
 }
 
-/// The banner above a program's cluster takes its headline from a verdict's first sentence, or else from the part after a colon.
 #[test]
-fn a_verdict_has_a_headline_in_every_language_or_in_none() {
-    let separator = |text: &str| [". ", ": "].into_iter().find(|separator| text.contains(*separator));
-    for (key, english) in texts().filter(|(key, _)| key.starts_with("own.") || key.starts_with("consistency.")) {
-        // The reason for a halt is shown whole.
-        if key.ends_with(".reason") {
-            continue;
-        }
+fn a_headline_is_marked_in_every_language_in_one_of_two_forms() {
+    for (key, english) in texts() {
         for lang in Lang::ALL {
-            let text = super::text(lang, key).expect("the key is in the catalog");
-            assert_eq!(separator(text), separator(english), "{}, {key}: {text}", lang.code());
+            let text = lang::text(lang, key).unwrap_or(english);
+            let is_well_formed = match (text.matches("{:}").count(), text.matches("{.}").count()) {
+                (0, 0) => !english.contains("{.}"),
+                (0, 1) => text.contains("{.} "),
+                (1, 1) => text.contains("{:} ") && text.ends_with("{.}"),
+                _ => false,
+            };
+            assert!(is_well_formed, "{}, {key}: {text}", lang.code());
         }
     }
+}
+
+/// A verdict with the note of this key, whose arguments are 0, 1, 2 and so on.
+fn verdict_with(key: &str, status: Status) -> Verdict {
+    let kind = kinds().find(|kind| kind.key == key).expect("a checker declares the note");
+    Verdict { property: "code-runs", status, note: Note { kind, args: std::array::from_fn(|n| n as u64) }, witness: None }
+}
+
+#[test]
+fn marks_divide_a_verdict_into_headline_and_details() {
+    let verdict = verdict_with("own.raft-state.none", Status::Violated);
+    let Report { headline, details } = verdict_report(Lang::De, &verdict, &names()).expect("it has a headline");
+    assert_eq!(headline, "S1 zeigt keinen Zustand an");
+    assert_eq!(verdict_sentence(Lang::De, &verdict, &names()), format!("{headline}. {details}"));
+
+    let verdict = verdict_with("raft.election-safety.violated", Status::Violated);
+    let Report { headline, details } = verdict_report(Lang::En, &verdict, &names()).expect("it has a headline");
+    let lead = details.strip_suffix('.').expect("the details are a sentence");
+    assert_eq!(verdict_sentence(Lang::En, &verdict, &names()), format!("{lead}: {headline}."));
+}
+
+#[test]
+fn a_final_verdict_leaves_out_the_words_for_a_run_that_goes_on() {
+    let verdict = verdict_with("own.code-runs.holds", Status::Holds);
+    assert_eq!(verdict_sentence(Lang::En, &verdict, &names()), "The code has run without an error so far.");
+    assert_eq!(final_verdict_sentence(Lang::En, &verdict, &names()), "The code has run without an error.");
 }
 
 #[test]

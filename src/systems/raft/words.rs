@@ -495,55 +495,55 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
         "raft.leader-completeness.unknown-far",
         "Leader Completeness is unknown: an old leader committed an entry after too many later elections.",
     ),
-    ("raft.election-safety.violated", "Election Safety is violated at {at}: {a} and {b} both lead term {term}."),
+    ("raft.election-safety.violated", "Election Safety is violated at {at}{:} {a} and {b} both lead term {term}{.}"),
     (
         "raft.leader-append-only.violated",
-        "Leader Append-Only is violated at {at}: {leader}, leader of term {term}, deletes its own entry {index}.",
+        "Leader Append-Only is violated at {at}{:} {leader}, leader of term {term}, deletes its own entry {index}{.}",
     ),
     (
         "raft.log-matching.violated",
-        "Log Matching is violated at {at}: {a} and {b} share entry {index} of term {term}, but their logs differ up to there.",
+        "Log Matching is violated at {at}{:} {a} and {b} share entry {index} of term {term}, but their logs differ up to there{.}",
     ),
     (
         "raft.log-matching.violated.same",
-        "Log Matching is violated at {at}: {a} gets entry {index} of term {term} again, but its log now differs up to there.",
+        "Log Matching is violated at {at}{:} {a} gets entry {index} of term {term} again, but its log now differs up to there{.}",
     ),
     (
         "raft.leader-completeness.violated",
-        "Leader Completeness is violated at {at}: {leader} leads term {term} without entry {index}, committed in term {committed_term}.",
+        "Leader Completeness is violated at {at}{:} {leader} leads term {term} without entry {index}, committed in term {committed_term}{.}",
     ),
     (
         "raft.leader-completeness.violated-by-removal",
-        "Leader Completeness is violated at {at}: {leader} tells {node} to delete committed entry {index} (commit index {commit_index}).",
+        "Leader Completeness is violated at {at}{:} {leader} tells {node} to delete committed entry {index} (commit index {commit_index}){.}",
     ),
     (
         "raft.state-machine-safety.violated",
-        "State Machine Safety is violated at {at}: {a} and {b} apply different entries at index {index}.",
+        "State Machine Safety is violated at {at}{:} {a} and {b} apply different entries at index {index}{.}",
     ),
     (
         "raft.state-machine-safety.violated.same",
-        "State Machine Safety is violated at {at}: {a} applies a different entry at index {index} than it did before.",
+        "State Machine Safety is violated at {at}{:} {a} applies a different entry at index {index} than it did before{.}",
     ),
     (
         "raft.state-machine-safety.violated-by-gap",
-        "State Machine Safety is violated at {at}: {node} must apply entries up to {commit_index}, but its log ends at {last_index}.",
+        "State Machine Safety is violated at {at}{:} {node} must apply entries up to {commit_index}, but its log ends at {last_index}{.}",
     ),
     (
         "raft.state-machine-safety.violated-by-snapshot",
-        "State Machine Safety is violated at {at}: {node} loads a snapshot that does not match the state after entry {index}.",
+        "State Machine Safety is violated at {at}{:} {node} loads a snapshot that does not match the state after entry {index}{.}",
     ),
     (
         "raft.state-machine-safety.violated-by-assertion",
-        "State Machine Safety is violated at {at}: {node} fails an internal assertion and halts.",
+        "State Machine Safety is violated at {at}{:} {node} fails an internal assertion and halts{.}",
     ),
-    ("raft.monotonic-term.violated", "Monotonic term is violated at {at}: {node} goes back from term {before} to {after}."),
+    ("raft.monotonic-term.violated", "Monotonic term is violated at {at}{:} {node} goes back from term {before} to {after}{.}"),
     (
         "raft.monotonic-term.violated-vote",
-        "Monotonic term is violated at {at}: {node} forgets its vote for {voted_for} in term {term}.",
+        "Monotonic term is violated at {at}{:} {node} forgets its vote for {voted_for} in term {term}{.}",
     ),
     (
         "raft.monotonic-term.violated-vote.same",
-        "Monotonic term is violated at {at}: {node} forgets that it voted for itself in term {term}.",
+        "Monotonic term is violated at {at}{:} {node} forgets that it voted for itself in term {term}{.}",
     ),
     ("raft.monotonic-commit.violated", "Monotonic commit index is violated at {at}: {node} goes back from {before} to {after}."),
     (

@@ -5,7 +5,7 @@ use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
 use crate::contract::verdict::{Status, Verdict};
 use crate::node::Outcome;
-use crate::words::{Lang, Names, property_name, verdict_sentence};
+use crate::words::{Lang, Names, final_verdict_sentence, property_name};
 use serde::{Serialize, Serializer};
 
 /// The violations that only say that something had not arrived in the end.
@@ -142,8 +142,7 @@ fn checks(run: &CheckedWorld<Own>) -> Vec<Check> {
         property: verdict.property,
         name: property_name(Lang::En, verdict.property),
         status: verdict.status,
-        // The sentences are written for a run that goes on.
-        sentence: verdict_sentence(Lang::En, verdict, &names).replace(" so far", ""),
+        sentence: final_verdict_sentence(Lang::En, verdict, &names),
         evidence: evidence::of(run, verdict),
     };
     verdicts.iter().map(check).collect()

@@ -11,7 +11,7 @@ use crate::drawing::scene::{Anchor, Role, Text};
 use crate::drawing::text::abridged;
 use crate::systems::program_facts;
 use crate::systems::programs::{Halt, ProgramFacts};
-use crate::words::{self, render};
+use crate::words::{self, Report, render};
 
 const MARGIN: f64 = 4.0;
 /// The room for the sign, left of the text.
@@ -23,11 +23,6 @@ pub(in crate::view::cluster) struct Banner {
     label: Label,
     /// The whole text, for screen readers.
     pub(in crate::view::cluster) sentences: String,
-}
-
-struct Report {
-    headline: String,
-    details: String,
 }
 
 impl Banner {
@@ -90,18 +85,14 @@ fn halted(input: &ClusterInput<'_>, facts: &dyn ProgramFacts, first: &Halt) -> R
     Report { headline, details: abridged(&reason, DETAILS_CHARS_MAX) }
 }
 
-/// The first sentence of the earliest violation, and the others. The judge of histories makes its point after a colon.
+/// The earliest violation. If its text marks no headline, the headline names the property.
 fn violated(input: &ClusterInput<'_>, verdicts: &[Verdict]) -> Option<Report> {
     let lang = input.options.lang;
     let violations = verdicts.iter().filter_map(|verdict| Some((verdict.witness.as_ref()?.at_us, verdict)));
     let (_, earliest) = violations.min_by_key(|(at_us, _)| *at_us)?;
-    let text = words::verdict_sentence(lang, earliest, &input.names);
-    if let Some((first, others)) = text.split_once(". ") {
-        return Some(Report { headline: first.to_owned(), details: others.to_owned() });
+    if let Some(report) = words::verdict_report(lang, earliest, &input.names) {
+        return Some(report);
     }
-    if let Some((verdict, point)) = text.split_once(": ") {
-        let headline = render::capital(point.trim_end_matches('.').to_owned());
-        return Some(Report { headline, details: format!("{verdict}.") });
-    }
-    Some(Report { headline: words::violated_properties(lang, &[earliest.property]), details: text })
+    let headline = words::violated_properties(lang, &[earliest.property]);
+    Some(Report { headline, details: words::verdict_sentence(lang, earliest, &input.names) })
 }
