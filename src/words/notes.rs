@@ -74,6 +74,7 @@ pub fn verdict_sentence(lang: Lang, verdict: &Verdict, names: &Names) -> String 
 }
 
 /// Like [`verdict_sentence`], for a run that has ended. It leaves out the words that are marked like `{~ so far}`.
+#[cfg(any(feature = "cli", test))]
 pub(crate) fn final_verdict_sentence(lang: Lang, verdict: &Verdict, names: &Names) -> String {
     let node = subject(verdict);
     if let Some(template) = template(lang, &verdict.note, node, names)
