@@ -46,6 +46,8 @@ pub(super) struct Request<'a> {
 
 /// A value that a replica stores or a read returned.
 pub(super) struct Shown {
+    /// `None` for the placeholder of a missing copy.
+    pub(super) content: Option<Content>,
     pub(super) text: String,
     pub(super) hue: Role,
     pub(super) look: ValueState,
@@ -98,8 +100,8 @@ impl<'a> Frame<'a> {
 
     /// Whether two replicas have different copies of a key.
     fn is_disputed(&self, key: u32) -> bool {
-        let texts = |n: u16| Vec::from_iter(self.copy(NodeId(n), key).into_iter().map(|value| value.text));
-        (1..self.config().replicas).any(|n| texts(n) != texts(0))
+        let contents = |n: u16| Vec::from_iter(self.copy(NodeId(n), key).into_iter().map(|value| value.content));
+        (1..self.config().replicas).any(|n| contents(n) != contents(0))
     }
 
     pub(super) fn config(&self) -> &Config {
@@ -150,7 +152,7 @@ impl<'a> Frame<'a> {
         let mut shown = self.shown(key, content, None);
         if self.hue_of_write(key, content, None).is_none() {
             let mut copies = (0..self.config().replicas).flat_map(|n| self.copy(NodeId(n), key));
-            if let Some(equal) = copies.find(|copy| copy.text == shown.text) {
+            if let Some(equal) = copies.find(|copy| copy.content == shown.content) {
                 shown.hue = equal.hue;
             }
         }
@@ -180,7 +182,13 @@ impl<'a> Frame<'a> {
             Content::Deleted => (words::word(self.lang(), "stored.deleted").to_owned(), ValueState::Missing),
             _ => (words::operations::named_sets(self.lang(), self.look.names.system, &content.to_string()), ValueState::Followed),
         };
-        Shown { text, look, hue: self.hue_of_write(key, content, object).unwrap_or(Role::Muted), hint_for: None }
+        Shown {
+            content: Some(content.clone()),
+            text,
+            look,
+            hue: self.hue_of_write(key, content, object).unwrap_or(Role::Muted),
+            hint_for: None,
+        }
     }
 }
 

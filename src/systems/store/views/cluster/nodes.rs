@@ -70,10 +70,10 @@ fn draw_copy(sheet: &mut Sheet, frame: &Frame<'_>, node: &NodeView, area: Area) 
         _ => Vec::from(["hint", "hint.short"].map(|key| frame.say(key, &[("node", &homes.join(", "))]))),
     };
     // Hints for several homes are often the same value.
-    values.dedup_by(|one, other| one.text == other.text);
+    values.dedup_by(|one, other| one.content == other.content);
     if values.is_empty() {
         let text = frame.say("missing", &[("key", &keys::name(frame.key))]);
-        values.push(Shown { text, hue: Role::Muted, look: ValueState::Missing, hint_for: None });
+        values.push(Shown { content: None, text, hue: Role::Muted, look: ValueState::Missing, hint_for: None });
     }
     let note = notes.into_iter().find(|note| Text::width_of(note, Text::LEAST) <= area.width * 0.87);
     draw_values(sheet, area, &keys::name(frame.key), &values, &note.unwrap_or_default());
