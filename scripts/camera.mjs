@@ -31,52 +31,40 @@ export class Camera {
     this.frames.push({ png: await this.#page.screenshot({ animations: "disabled" }), ms });
   }
 
+  /** Lets time pass without filming. @param {number} frames */
+  async skip(frames) {
+    for (let frame = 0; frame < frames; frame++) await this.#page.clock.fastForward(FRAME_MS);
+  }
+
   /** @param {() => Promise<boolean>} isOver */
-  async shootUntil(isOver) {
-    await repeat(() => this.shoot(), isOver);
-  }
-
-  /** Lets time pass without filming. @param {() => Promise<boolean>} isOver */
   async skipUntil(isOver) {
-    await repeat(() => this.#page.clock.fastForward(FRAME_MS), isOver);
+    for (let frames = 0; frames < WAIT_FRAMES_MAX; frames++) {
+      await this.skip(1);
+      if (await isOver()) return;
+    }
+    throw new Error(`the page never reaches this state: ${isOver}`);
   }
 
-  /** Moves the pointer with a gentle start and stop. `afterStep` runs before each frame. @param {Point} to */
-  async move(to, ms = MOVE_MS, afterStep = async () => {}) {
+  /** Moves the pointer with a gentle start and stop. @param {Point} to @param {number} ms */
+  async move(to, ms) {
     const [from, steps] = [this.#pointer, Math.round(ms / FRAME_MS)];
     for (let step = 1; step <= steps; step++) {
       const part = (1 - Math.cos((Math.PI * step) / steps)) / 2;
       this.#pointer = { x: Math.round(from.x + (to.x - from.x) * part), y: Math.round(from.y + (to.y - from.y) * part) };
       await this.#page.mouse.move(this.#pointer.x, this.#pointer.y);
-      await afterStep();
       await this.shoot();
     }
   }
 
-  /** Moves the pointer onto an element, and presses the button. @param {import("playwright-core").Locator} element */
-  async press(element) {
+  /** Moves the pointer onto an element, and clicks it. @param {import("playwright-core").Locator} element */
+  async click(element) {
     const { x, y, width, height } = await element.boundingBox();
     const to = { x: Math.round(x + width - 14), y: Math.round(y + height * 0.6) };
     await this.move(to, Math.hypot(to.x - this.#pointer.x, to.y - this.#pointer.y) < 60 ? MOVE_MS / 2 : MOVE_MS);
     await this.#page.mouse.down();
     await this.shoot(4 * FRAME_MS);
-    return to;
-  }
-
-  /** @param {import("playwright-core").Locator} element */
-  async click(element) {
-    await this.press(element);
     await this.#page.mouse.up();
   }
-}
-
-/** @param {() => Promise<void>} step @param {() => Promise<boolean>} isOver */
-async function repeat(step, isOver) {
-  for (let frames = 0; frames < WAIT_FRAMES_MAX; frames++) {
-    await step();
-    if (await isOver()) return;
-  }
-  throw new Error(`the page never reaches this state: ${isOver}`);
 }
 
 /** Runs in the page. Screenshots lack the system's pointer, so this draws one, with a ring while the button is down. */

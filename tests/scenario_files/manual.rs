@@ -59,7 +59,7 @@ fn every_system_has_a_page_with_its_checks_its_limits_and_existing_scenarios() {
 fn the_commands_that_the_readme_gives_to_learners_and_teachers_succeed() {
     let readme = fs::read_to_string("README.md").unwrap();
     let folder = tempfile::TempDir::new().unwrap();
-    for heading in ["\n## Learn\n", "\n## Teach\n"] {
+    for heading in ["\n### Learn\n", "\n### Teach\n"] {
         let block = readme.split_once(heading).unwrap().1.split("```sh\n").nth(1).unwrap().split("```").next().unwrap();
         let script = format!("netsplit() {{ \"$0\" \"$@\"; }}\n{block}");
         let mut shell = std::process::Command::new("sh");

@@ -683,7 +683,7 @@ fn a_call_starts_at_the_target_of_the_previous_call() {
 /// What the README's example in JavaScript does; `tests/page/package/package.test.mjs` runs that as it stands there.
 #[test]
 fn the_example_of_the_readme_ends_with_the_fingerprint_that_it_names() {
-    let scenario = library::find("raft/leader-crash").expect("a built-in scenario");
+    let scenario = library::find("raft/play").expect("a built-in scenario");
     let compiled = compile(scenario, info(&scenario.system).expect("its system")).expect("it compiles");
     let mut lab = watched(Plan { seed: 7, ..compiled.plan }, Goals::from(&compiled.lesson));
     lab.seek_time(compiled.lesson.start_us);
