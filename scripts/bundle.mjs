@@ -9,7 +9,7 @@ import { build } from "esbuild";
 import { ENGINE_DEFINE, ENGINE_PACKAGES, ENGINE_PATH, ENGINE_WASM } from "./engine.mjs";
 import { SHORT } from "./esbuild-options.mjs";
 import { crateLicenses, packageLicenses } from "./licenses.mjs";
-import { writeManual } from "./manual.mjs";
+import { writeManual } from "./manual/index.mjs";
 import { sortFunctions } from "./sorted-wasm.mjs";
 import { textsIn } from "./texts.mjs";
 
@@ -104,8 +104,17 @@ await build({
   outdir: join(site, "styles"),
 });
 writeManual(join(www, ".."), site);
+// This script is not in lab/, which every visitor of the lab stores for offline use.
+const manual = await build({
+  ...SHORT,
+  entryPoints: [join(www, "manual/main.ts")],
+  outfile: join(site, "docs/manual.js"),
+  metafile: true,
+});
 copyFileSync(ENGINE_WASM, join(site, ENGINE_PATH));
-const bundled = Object.keys(metafile.inputs).flatMap((path) => /node_modules\/((@[^/]+\/)?[^/]+)/.exec(path)?.[1] ?? []);
+const bundled = Object.keys({ ...metafile.inputs, ...manual.metafile.inputs }).flatMap(
+  (path) => /node_modules\/((@[^/]+\/)?[^/]+)/.exec(path)?.[1] ?? [],
+);
 writeFileSync(join(site, "lab/package-licenses.txt"), packageLicenses(join(www, ".."), [...bundled, ...ENGINE_PACKAGES]));
 writeFileSync(join(site, "lab/crate-licenses.txt"), crateLicenses(join(www, "..")));
 

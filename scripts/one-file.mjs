@@ -9,7 +9,7 @@ import { ENGINE_DEFINE } from "./engine.mjs";
 import { SHORT } from "./esbuild-options.mjs";
 
 /** The files that pages load. The page's scripts and the glue are bundled instead. */
-const PACKED = /^(index\.html|embed\.html|.+\.wasm|(data|docs|styles)\/.+)$/;
+const PACKED = /^(index\.html|embed\.html|.+\.wasm|(data|docs|styles)\/.+(?<!\.js))$/;
 
 /**
  * @param {string} root the repository

@@ -1,8 +1,10 @@
 /** Entry point of `netsplit.html`. The query decides which page of the site it becomes: the lab, an embed, or the manual. */
 
 import { isTooOld } from "../app/too-old.ts";
+import { followOutline } from "../manual/outline.ts";
+import { offerSearch } from "../manual/search.ts";
 import { read } from "./archive.ts";
-import { loadStyles, pageUrl } from "./files.ts";
+import { fetchFile, loadStyles, pageUrl } from "./files.ts";
 import { adaptToSandbox } from "./sandbox.ts";
 
 adaptToSandbox();
@@ -61,11 +63,12 @@ function show(page: Document) {
 async function showManual(path: string, leadsToLab: boolean) {
   const page = await parse(path);
   const resolve = (relative: string | null) => new URL(relative ?? "", `site:/${path}`);
-  for (const link of page.querySelectorAll("a")) {
+  for (const link of page.querySelectorAll<HTMLAnchorElement>("a[href]:not([href^='#'])")) {
     const { protocol, pathname, hash } = resolve(link.getAttribute("href"));
     if (protocol !== "site:") continue;
     const target = pathname.slice(1);
-    if (target === "index.html" && !leadsToLab) link.remove();
+    // Without the lab, a scenario's id stays as text.
+    if (target === "index.html" && !leadsToLab) link.replaceWith(hash ? link.text : "");
     else if (target.endsWith(".html")) link.href = pageUrl(target).href + hash;
     else Object.assign(link, { href: await blobUrl(target), download: target.split("/").at(-1) });
   }
@@ -74,6 +77,8 @@ async function showManual(path: string, leadsToLab: boolean) {
   await loadStyles("styles/manual.css");
   show(page);
   document.getElementById(location.hash.slice(1))?.scrollIntoView();
+  followOutline();
+  offerSearch({ fetchFile, pageUrl });
 }
 
 /** The URL of a file in the archive. A missing image is empty, so its element reports an error as it does on the site. */

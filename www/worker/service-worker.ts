@@ -13,6 +13,7 @@ declare const BUILD: { version: string; listHash: string; names: string[] };
 
 const PAGES = ["index.html", "embed.html"];
 const FULL = "netsplit_bg.wasm";
+const MANUAL = "docs/";
 const IS_LOCAL = ["127.0.0.1", "localhost", "[::1]"].includes(location.hostname);
 
 const current = new VersionCache(BUILD.version);
@@ -50,6 +51,8 @@ async function openPage(event: FetchEvent, path: string) {
   const page = await current.get(path).catch(() => null);
   if (!page) return fromHost(event.request);
   await current.addClient(event.resultingClientId).catch(() => {});
+  // Whoever opens one page of the manual can read and search all of it offline.
+  if (path.startsWith(MANUAL)) event.waitUntil(current.keepFolder(MANUAL));
   return page;
 }
 

@@ -89,6 +89,12 @@ export class VersionCache {
     for (const path of paths) await this.get(path).catch(() => {});
   }
 
+  /** Caches a folder's files, as far as they are available. */
+  async keepFolder(folder: string) {
+    const paths = Object.keys(await this.#hashes());
+    await this.keep(paths.filter((path) => path.startsWith(folder)));
+  }
+
   /** The paths of all entries. */
   async paths() {
     const requests = await (await caches.open(this.#name)).keys();
@@ -121,8 +127,12 @@ export class VersionCache {
     return caches.delete(this.#name);
   }
 
+  async #hashes(): Promise<Hashes> {
+    return (await (await this.#stored(LIST))?.json()) ?? {};
+  }
+
   async #hashOf(path: string) {
-    const hashes: Hashes = (await (await this.#stored(LIST))?.json()) ?? {};
+    const hashes = await this.#hashes();
     return Object.hasOwn(hashes, path) ? hashes[path] : undefined;
   }
 

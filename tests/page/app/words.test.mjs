@@ -87,6 +87,8 @@ test("what looks like a text of the page goes through t", async () => {
   for (const path of await modules()) {
     // The engine's texts are JavaScript errors. Code can catch and send them, so they must not depend on the language.
     if (path.startsWith("engine/")) continue;
+    // The manual is in English.
+    if (path.startsWith("manual/")) continue;
     const code = (await source(path)).replaceAll(/\/\*[\s\S]*?\*\/|^\s*\/\/.*$/gm, "");
     // Words after an equals sign in brackets are selectors, and capitals after a dot are types.
     for (const { 1: before, 3: text } of code.matchAll(/(\bt\(\s*)?(["'])([A-Z][a-z]+(?:[ .:?].*?)?)\2/g)) {

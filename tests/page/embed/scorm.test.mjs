@@ -62,8 +62,8 @@ test("a later stage has the earlier stages' rules, and its manual does not lead 
   await embed.locator("summary", { hasText: "Build Raft 1" }).waitFor();
   assert.equal(await embed.locator(".fold .exercise-rules").count(), 2);
   await page.goto(await embed.locator("a[href]").getAttribute("href"));
-  await page.getByRole("link", { name: "Manual", exact: true }).waitFor();
-  assert.equal(await page.getByRole("link", { name: "Open the lab" }).count(), 0);
+  await page.locator("code", { hasText: "own/raft-persistence" }).first().waitFor();
+  assert.equal(await page.locator('a[href]:not([href^="#"], [href*="links=0"])').count(), 0);
 });
 
 test("a prediction is reported and resumes, but not for another learner", async (t) => {

@@ -103,6 +103,4 @@ test("the old address of a section that has moved shows a link to its new place"
     await page.locator(":target + a").click();
     await page.waitForURL(`${lab.url}docs/${to}`);
   }
-  await page.getByRole("link", { name: "Manual", exact: true }).click();
-  await page.waitForURL(`${lab.url}docs/index.html#manual`);
 });

@@ -14,9 +14,9 @@ import { cursorWhere, until } from "../support/reading.mjs";
 const browser = await launch();
 after(() => browser.close());
 
-/** The built site, with only one scenario's pictures and one page of the manual. */
+/** The built site, with only one scenario's pictures and two pages of the manual. */
 const PART =
-  /^(index\.html|embed\.html|netsplit(\.js|_bg\.wasm)|modules\/raft.+|lab\/.*\.(js|wasm)|styles\/.+|data\/(words|course)\/.+|data\/pictures\/raft-leader-crash\..*|docs\/publishing\.html)$/;
+  /^(index\.html|embed\.html|netsplit(\.js|_bg\.wasm)|modules\/raft.+|lab\/.*\.(js|wasm)|styles\/.+|data\/(words|course)\/.+|data\/pictures\/raft-leader-crash\..*|docs\/(publishing\.html|translating\.html|manual\.js|search\.json))$/;
 const built = new Map();
 for (const path of await readdir(DIST, { recursive: true }))
   if (PART.test(path)) built.set(path, await readFile(join(DIST, path)));
@@ -113,10 +113,19 @@ test("after one visit, which downloads each module once, the lab works offline i
   const order = site.sent.filter((path) => /_bg.wasm$|service-worker|raft-leader-crash|docs/.test(path));
   assert.deepEqual(order, ["/lab/modules/raft_bg.wasm", "/lab/netsplit_bg.wasm", "/lab/service-worker.js"]);
   await page.goto(`${site.url}lab/docs/publishing.html`);
+  const isStored = () =>
+    page.evaluate(async () =>
+      (await Promise.all(["search.json", "translating.html"].map((path) => caches.match(path)))).every(Boolean),
+    );
+  await until(page, isStored, Boolean);
   await site.stop();
   await (await page.context().newCDPSession(page)).send("Network.clearBrowserCache");
   await page.reload();
   await page.getByRole("heading", { level: 1, name: "Publishing" }).waitFor();
+  await page.getByRole("button", { name: "Search" }).click();
+  await page.getByRole("searchbox").fill("translating");
+  await page.locator("dialog a").first().click();
+  await page.getByRole("heading", { level: 1, name: "Translating" }).waitFor();
   await page.goto(`${site.url}lab/?lang=de`);
   await ready(page);
   await page.getByRole("button", { name: "Szenarien" }).waitFor();

@@ -81,7 +81,12 @@ test("Help opens the manual inside the file, with its links and pictures", async
   await page.getByRole("button", { name: "Help", exact: true }).click();
   await page.goto(await page.getByRole("link", { name: "Publishing" }).getAttribute("href"));
   await page.getByRole("heading", { level: 1, name: "Publishing" }).waitFor();
-  await page.getByRole("navigation").getByRole("link", { name: "Manual" }).click();
+  await page.getByRole("button", { name: "Search" }).click();
+  await page.getByRole("searchbox").fill("hotstuff");
+  await page.locator("dialog a").first().click();
+  await page.getByRole("heading", { level: 1, name: "HotStuff" }).waitFor();
+  assert.equal(await page.getByRole("link", { name: "hotstuff/play" }).first().getAttribute("href"), `${FILE}#hotstuff/play`);
+  await page.getByRole("link", { name: "Overview" }).click();
   await pictureIn(page, "main img");
   await page.getByRole("link", { name: "Open the lab" }).first().click();
   await ready(page);

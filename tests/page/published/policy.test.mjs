@@ -26,11 +26,10 @@ test("every page has the strict policy, before anything that loads", async () =>
     const html = await readFile(`${DIST}${page}`, "utf8");
     const policy = policyOf(html);
     assert.deepEqual(policy.get("default-src"), ["'none'"], page);
-    // The manual allows no scripts at all: `default-src` applies.
     const scripts = [...html.matchAll(/<script(?![^>]*\bsrc=)[^>]*>([\s\S]*?)<\/script>/g)].map(([, script]) => hashOf(script));
     const isManual = page.startsWith("docs/");
     assert.equal(scripts.length, isManual ? 0 : 1, `${page}: only the explanation for a disk is inline`);
-    assert.deepEqual(policy.get("script-src"), isManual ? undefined : ["'self'", "'wasm-unsafe-eval'", ...scripts], page);
+    assert.deepEqual(policy.get("script-src"), isManual ? ["'self'"] : ["'self'", "'wasm-unsafe-eval'", ...scripts], page);
     assert.deepEqual(policy.get("base-uri"), ["'none'"], page);
     assert.deepEqual(policy.get("form-action"), ["'none'"], page);
     // Beside files of the site: the one style element, as it was published.

@@ -1,0 +1,71 @@
+// The frame around a page of the manual: header, sidebar, outline and search dialog. Only the search needs www/manual/.
+import { linkFrom, published } from "./paths.mjs";
+
+/** @typedef {import("./sections.mjs").Section} Section */
+/** @typedef {{ name: string, pages: { title: string, path: string }[] }} Group a part of the sidebar */
+
+const POLICY =
+  "default-src 'none'; script-src 'self'; connect-src 'self'; style-src 'self'; img-src 'self' data:; base-uri 'none'; form-action 'none'";
+
+/**
+ * The sidebar and the outline are popovers, which the style sheet shows as columns where they fit.
+ * @param {string} path of the document in the repository @param {Section[]} sections @param {Group[]} contents
+ */
+export function page(path, sections, contents) {
+  return `<!doctype html>
+<html lang="en">
+<meta charset="utf-8" />
+<meta http-equiv="Content-Security-Policy" content="${POLICY}" />
+<meta name="viewport" content="width=device-width, initial-scale=1" />
+<title>${sections[0].title} · Netsplit manual</title>
+<link rel="icon" href="data:," />
+<link rel="stylesheet" href="${linkFrom(path, "styles/manual.css")}" />
+<script defer src="${linkFrom(path, "docs/manual.js")}"></script>
+<header>
+<a class="skip" href="#top">Skip to the text</a>
+<a class="home" href="${linkFrom(path, "docs/index.html")}">Netsplit manual</a>
+<button popovertarget="manual-contents">Contents</button>
+<button popovertarget="manual-outline">On this page</button>
+<button id="manual-search" aria-haspopup="dialog" aria-keyshortcuts="Control+K Meta+K" hidden>Search <kbd aria-hidden="true">Ctrl K</kbd></button>
+</header>
+<nav id="manual-contents" aria-label="Contents" popover>
+<a class="lab" href="${linkFrom(path, "index.html")}">Open the lab</a>
+${pageLink(path, { title: "Overview", path: "README.md" })}
+${contents.map((group) => sidebarGroup(path, group)).join("\n")}
+</nav>
+<nav id="manual-outline" aria-label="On this page" popover>
+<p>On this page</p>
+<ul>${sections.map(outlineItem).join("")}</ul>
+</nav>
+<main>
+${sections.map(sectionHtml).join("")}</main>
+<dialog aria-label="Search">
+<div><input type="search" aria-label="Search the manual" placeholder="Search the manual" maxlength="200" autocapitalize="off" spellcheck="false" /><button>Close</button></div>
+<p role="status"></p>
+<ol></ol>
+</dialog>
+</html>
+`;
+}
+
+/** @param {string} from @param {Group} group */
+function sidebarGroup(from, { name, pages }) {
+  const items = pages.map((each) => `<li>${pageLink(from, each)}</li>`);
+  return `<p>${name}</p><ul aria-label="${name}">${items.join("")}</ul>`;
+}
+
+/** @param {string} from @param {Group["pages"][number]} to */
+function pageLink(from, { title, path }) {
+  const current = path === from ? ' aria-current="page"' : "";
+  return `<a href="${linkFrom(from, published(path))}"${current}>${title}</a>`;
+}
+
+/** @param {Section} section */
+function outlineItem({ id, depth, titleHtml }) {
+  return depth > 3 ? "" : `<li class="depth-${depth}"><a href="#${id}">${titleHtml}</a></li>`;
+}
+
+/** A heading links to itself, so that a reader can copy its address. @param {Section} section */
+function sectionHtml({ id, depth, titleHtml, html }) {
+  return `<h${depth} id="${id}"><a href="#${id}">${titleHtml}</a></h${depth}>${html}`;
+}

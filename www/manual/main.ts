@@ -1,0 +1,10 @@
+/** Entry point of the manual's pages, published as `docs/manual.js`. */
+
+import { followOutline } from "./outline.ts";
+import { offerSearch } from "./search.ts";
+
+const script = document.currentScript as HTMLScriptElement;
+const pageUrl = (path: string) => new URL(`../${path}`, script.src);
+
+followOutline();
+offerSearch({ pageUrl, fetchFile: (path) => fetch(pageUrl(path)) });
