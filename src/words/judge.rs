@@ -168,11 +168,11 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ),
     (
         "judge.kafka.lost",
-        "Message {value} is lost{:} it was acknowledged at offset {n} of key {key}, and polls reached offset {other} without it{.}",
+        "Message {value} is lost{.} It was acknowledged at offset {n} of key {key}, and polls reached offset {other} without it.",
     ),
     (
         "judge.kafka.lost-at-end",
-        "Message {value} is lost{:} it was acknowledged for key {key}, but not even the final polls returned it{.}",
+        "Message {value} is lost{.} It was acknowledged for key {key}, but not even the final polls returned it.",
     ),
     ("judge.kafka.poll-unordered", "{client} polled key {key} and got offset {n} after offset {other}."),
     ("judge.kafka.poll-backward", "{client} polled key {key} from offset {other} and got the earlier offset {n}."),
