@@ -47,7 +47,9 @@ impl Playback {
         Some(ChallengeRow { result: last.result.clone(), parts: last.parts.clone(), ..row })
     }
 
-    /// Judges the attempt on this branch. Until that is decided, `is_allowed` says whether it keeps the challenge's rules.
+    /// Judges the attempt on this branch and each part of the challenge's goal; `None` outside a challenge. The result stays
+    /// empty until the attempt is decided. `is_allowed` says whether the attempt keeps the challenge's rules at the cursor, and
+    /// counts only while it is undecided.
     fn find_result(&mut self, inputs: Inputs, mut is_allowed: bool) -> Option<LastResult> {
         let scenario = self.scenario.as_deref()?;
         let lesson = &scenario.lesson;

@@ -67,7 +67,7 @@ impl Playback {
         words::format(self.row_context().lang, "chip.all-links", &[("fault", fault)])
     }
 
-    /// The fault that all links have: `30 % lost`.
+    /// The chip's text for a fault that all links share, such as `30 % lost`; `None` if there is none, or it gets no chip.
     pub(super) fn shared_fault_text(&self) -> Option<String> {
         if !self.names_shared_fault() {
             return None;
@@ -93,6 +93,8 @@ impl Playback {
     /// Adds one chip for all properties that are violated at the cursor, if there are any.
     fn add_violation_chip(&self, chips: &mut ChipRow) {
         let run = self.session.run();
+        // A test may find a violation only at its end. That one is backdated to its evidence, where the run has not counted it
+        // yet.
         let has_backdated = Past::of(self).backdated().is_some();
         if run.fallen() == 0 && !has_backdated {
             return;

@@ -56,8 +56,8 @@ impl Playback {
         latest
     }
 
-    /// Whether a partition is passed to the view as its sides. In a large cluster, it has too many links to process in one frame.
-    /// That of a program has no other form than its links.
+    /// Whether the view gets a partition as its sides instead of its cut links, of which a large cluster has too many for one
+    /// frame. A run of the reader's program is excluded, because its partitions exist only as links.
     fn summarizes_partitions(&self) -> bool {
         let run = self.session.run();
         run.cluster().nodes() > LISTED_LINKS && run.program().is_none()
@@ -72,6 +72,7 @@ impl Playback {
             // The latency of a recording is no fault.
             run.links().into_iter().filter(|link| link.cut).map(|link| LinkView { delay_us: None, ..link }).collect()
         } else if self.controls().delivers_by_hand || run.is_stepped() {
+            // All links may hold their messages so that the reader or a search can choose the order. That is no fault.
             faulty_links(run)
         } else {
             run.links()
@@ -116,8 +117,11 @@ impl Playback {
         let mut is_ending = false;
         let mut is_compared = false;
         if let Some(lesson) = self.lesson() {
+            // At the ending, the picture hides routine activity beside the lesson's conclusion.
             let has_conclusion = !lesson.takeaway.is_empty() && !lesson.is_walkthrough();
             is_ending = has_conclusion && !self.playing && self.is_at_ending();
+            // A lesson compares the decisive number (`figure`) of its second run, the fix, with that of its first run. The
+            // headline must then show even a count of zero.
             is_compared = lesson.is_fix && !lesson.story.written.figure.is_empty();
         }
         Context { rival_costs, cost, is_compared, is_playing: self.playing, shows_all: self.shows_all_nodes(options), is_ending }
@@ -132,7 +136,8 @@ impl Playback {
         if section(RunSide::First) == section(RunSide::Second) { Some([ours, theirs]) } else { None }
     }
 
-    /// The headline on the messages and the time per decision, beside another system. It is blank before the first decision.
+    /// The headline for comparing two systems: the number of messages per decision, and the words after it, which give the time
+    /// per decision. Both are empty before the first decision. `None` unless the run is paired with another system.
     fn cost_headline(&self, lang: Lang) -> Option<(String, String)> {
         let cost = self.cost_of(self.focus())?;
         let messages = self.messages_per_decision("tally.messages", cost.for_requests, cost);

@@ -62,7 +62,7 @@ impl Playback {
         let cuts = run.cuts();
         let mut named_links = Vec::new();
         for fault in (self.controls().faults)(run, self.row_context().lang) {
-            // A partition is one fault, even if it happens to blind a checker.
+            // A fault that only follows from a partition, such as a cut-off health checker, gets no row of its own.
             if fault.links.iter().all(|link| is_cut_individually(*link, &cuts)) {
                 named_links.extend_from_slice(&fault.links);
                 rows.push(FaultRow { spoken: fault.text, cut: !fault.links.is_empty() });
@@ -120,7 +120,8 @@ impl Playback {
         rows
     }
 
-    /// The switches of a panel; empty for an unknown id, or if the run has no use for them. In a pair of one system, either run may have.
+    /// The switches of the panel with this id; empty for an unknown id, or if the run has no use for them. In a pair of one
+    /// system, a focused run without such switches shows those of the other run.
     pub fn switches(&self, board: &str) -> Vec<SwitchGroup> {
         let Some(board) = self.controls().boards.iter().find(|known| known.id == board) else { return Vec::new() };
         let plan = self.session.plan();

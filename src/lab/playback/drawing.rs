@@ -48,6 +48,7 @@ impl Playback {
     }
 
     /// Draws the view with this id: one that all systems share, one of the focused run's system, or one of the other run's.
+    /// `None` if neither run has such a view.
     fn view_scene(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
         if self.lacks_view(view) {
             return Some(self.borrowed_view(view, options).unwrap_or_else(|| self.missing_view(view, options)));
@@ -101,6 +102,7 @@ impl Playback {
     }
 
     /// The history up to the cursor, judged by one model.
+    /// In a pair, the other run's history is placed beside it.
     pub fn history(&self, model: Model) -> HistoryView<'_> {
         let lang = self.row_context().lang;
         let focused = HistoryView::of_run(self.judged_run(), model, self.playing, lang);

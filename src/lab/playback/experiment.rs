@@ -44,7 +44,8 @@ pub(super) struct LastExperiment {
 }
 
 impl Playback {
-    /// The reader's experiment up to the cursor; `None` if there is none, or no lesson with steps.
+    /// Describes the actions up to the cursor that the reader took beyond the lesson's steps, cached by cursor and language.
+    /// `None` if there are none, or no lesson with steps is open.
     pub fn experiment(&mut self) -> Option<ExperimentRow> {
         let cursor = self.cursor();
         let lang = self.row_context().lang;
@@ -76,6 +77,7 @@ impl Playback {
         let actions: Vec<Action> = extras.into_iter().map(|extra| extra.action).collect();
         let text = extra_actions_sentence(lang, &actions, &names);
 
+        // Where the lesson has no next step to offer, the row reports the state that the actions led to.
         let mut measured = String::new();
         if is_stuck || after_ending {
             measured = outcome(&Reading::here(&self.session, lang), self.lesson()?).measured;
@@ -88,11 +90,13 @@ impl Playback {
         };
         // Looking ahead plays a copy of the run, so it waits until the cursor rests at the branch's end.
         let may_look_ahead = !self.playing && !self.is_previewing() && self.session.cursor().at_end;
+        // The repair "leads on" if the stuck step can be completed after it.
         let repair_leads_on = is_stuck && may_look_ahead && repair.is_some() && self.session.leads_on(repair.clone());
         Some(ExperimentRow { text, actions, from_us, after_ending, measured, repair, repair_text, repair_leads_on })
     }
 
-    /// The repair of the latest fault among these actions that no later one has repaired.
+    /// The action that undoes the latest unrepaired fault among these actions. Faults without a repair that the run would
+    /// accept are skipped; `None` if none is left.
     fn repair(&self, actions: &[Action]) -> Option<Action> {
         let run = self.session.whole();
         let plan = self.session.plan();

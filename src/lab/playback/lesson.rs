@@ -90,7 +90,8 @@ impl Playback {
         self.session.due_action()
     }
 
-    /// Like [`due_action`](Playback::due_action), followed by the step's further actions.
+    /// The actions that the lesson's open step still asks the reader to take, in order; empty if none is due. The list ends
+    /// before an action that the branch is about to replay, which would otherwise happen twice.
     pub fn due_actions(&self) -> Vec<Action> {
         let Some(lesson) = self.lesson() else { return Vec::new() };
         let Some(open_step) = self.steps_done().iter().position(|done| !done) else { return Vec::new() };
@@ -112,9 +113,10 @@ impl Playback {
         self.completed_at() == Some(Point { position: cursor.position, at_us: cursor.moment.at_us })
     }
 
-    /// The latest of the ends of the steps and the goal; `None` without a goal, or if one has not ended by the cursor.
+    /// The point at which all steps and the goal had ended; `None` without a goal, or if one has not ended by the cursor.
     fn completed_at(&self) -> Option<Point> {
         let ends = self.session.step_ends();
+        // The goal's end follows those of the steps.
         let has_goal = ends.len() > self.session.step_count();
         if !has_goal {
             return None;
@@ -257,7 +259,8 @@ impl Playback {
 }
 
 impl<'a> Named<'a> {
-    /// Collects the names in a lesson's goal, its steps, and its expectations for the end.
+    /// Collects the properties and node fields that a lesson's goal, steps and final expectations mention. These are the
+    /// results worth reporting to the reader.
     fn in_lesson(lesson: &'a Lesson) -> Named<'a> {
         let mut named = Named::default();
         named.add(&lesson.goal);

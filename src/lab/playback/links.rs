@@ -50,7 +50,8 @@ impl Playback {
         if self.code_waits() { self.at_opening(link) } else { link }
     }
 
-    /// Moves a link to the position at which the run was opened. The events of a waiting run are not those of its code.
+    /// Gives a link the cursor and fingerprints of the link that opened this run, or else those of time 0. This is for a run
+    /// whose code waits for an engine: its servers do nothing, so its own fingerprint would not match once the code runs.
     fn at_opening(&mut self, link: Link) -> Link {
         if let Some(opened) = &self.opened_link {
             let marks = opened.marks.clone();
@@ -95,7 +96,8 @@ impl Playback {
         self.opened_link.as_ref().map(|opened| opened.seek)
     }
 
-    /// Compares the run's fingerprint with the opened link's, if the job that has just ended is the seek to the link's cursor.
+    /// Records the run's fingerprint in `opened_link` and, if the link expects another, where the runs diverge. Does nothing
+    /// unless the finished `job` is the seek to the link's cursor, or while the run's code waits for an engine.
     pub(super) fn check_link(&mut self, job: JobId) {
         let actual = self.session.fingerprint();
         let Some(opened) = &self.opened_link else { return };
@@ -109,7 +111,8 @@ impl Playback {
         }
     }
 
-    /// Bisects a link's marks for the first one that the run does not match; `None` if the link has no marks.
+    /// The range of events in which this run first differs from a link's. It bisects the link's marks, which are fingerprints
+    /// after certain numbers of events; `None` if the link has none.
     fn find_divergence(&mut self, marks: Marks) -> Option<Divergence> {
         if marks.events == 0 {
             return None;
@@ -150,7 +153,8 @@ impl Playback {
         })
     }
 
-    /// Whether the run differs from its link, and a later correction keeps no old rule.
+    /// Whether the run differs from its opened link, and a correction since the link was made can explain that. This is so if a
+    /// later behavior version has no way to replay the rules before it.
     pub fn differs_by_correction(&self) -> bool {
         let Some(provenance) = self.provenance() else { return false };
         if provenance.matches != Some(false) {
@@ -164,6 +168,7 @@ impl Playback {
                 return true;
             }
         }
+        // Earlier versions of every system skipped such an action, because its node had not started.
         self.acts_on_a_node_at_zero()
     }
 

@@ -615,7 +615,8 @@ impl Playback {
         Ok(acted)
     }
 
-    /// Keeps a node's state from just before a user's action, for the sentence of the action's event. The oldest one makes room.
+    /// Keeps a node's state from just before a user's action, for the sentence of the action's event. When `BEFORE_MAX` states
+    /// are kept, the oldest is dropped.
     fn remember_before(&mut self, event: EventId, before: NodeBefore) {
         self.before.retain(|(id, _)| *id != event);
         if self.before.len() == BEFORE_MAX {

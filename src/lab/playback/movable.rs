@@ -61,7 +61,8 @@ impl Playback {
         rows
     }
 
-    /// The number of movable actions at the start of a script that one press took.
+    /// The number of actions at the start of a nonempty script that came from one button press, and so move in time together.
+    /// It is 0 if the first action cannot be moved.
     fn press_length(&self, script: &[Intervention]) -> usize {
         let alone = [script[0].n];
         let groups = self.groups.on(self.move_source());
@@ -72,7 +73,8 @@ impl Playback {
         movable_together(script).iter().take_while(|done| pressed.contains(&done.n)).count()
     }
 
-    /// Groups the opened plan's actions as the lesson's steps do, since a plan records no presses.
+    /// Records in `groups` which of the opened plan's actions move in time together. A plan does not say which came from one
+    /// button press, so simultaneous actions that match one of the lesson's steps form a group, and all others stand alone.
     pub(super) fn group_by_steps(&mut self, lesson: &Lesson) {
         let branch = self.session.cursor().branch;
         let mut rest = &self.interventions[..];
@@ -90,7 +92,8 @@ impl Playback {
         self.groups.on(branch).iter().any(|group| group.contains(&n))
     }
 
-    /// The row of the press whose actions have these indexes in the script.
+    /// Describes the actions of one button press, at these indexes in the script, so that the reader can move them in time:
+    /// their time, the allowed range, and their previous time if they were moved last.
     fn movable_row(&self, script: &[Intervention], indexes: Range<usize>) -> MovableRow {
         let press = &script[indexes.clone()];
         let first = &press[0];
@@ -171,7 +174,7 @@ impl Playback {
         keys
     }
 
-    /// The times that the lesson allows, up to `to_us` or a challenge's time limit.
+    /// The times to which the lesson lets the reader move an action, up to `to_us` or a challenge's earlier time limit.
     fn move_bounds(&self, to_us: u64) -> RangeInclusive<u64> {
         let Some(lesson) = self.lesson() else { return 0..=to_us };
         let last_us = if lesson.challenge.is_some() { lesson.end_us.min(to_us) } else { to_us };
@@ -187,7 +190,8 @@ impl Playback {
         Ok(Press { switched: self.switched_keys(press.actions()), ..press })
     }
 
-    /// A move plays the run again, which neither a recording nor code without an engine can do.
+    /// Fails if this run's actions cannot be moved in time. A move plays the run again, which neither a recording nor code
+    /// without an engine can do.
     fn check_can_move(&self) -> Result<(), Problem> {
         let lang = self.row_context().lang;
         if self.is_recording() {

@@ -123,10 +123,11 @@ impl Playback {
         Ok(PendingMove { ticket: Arc::clone(&self.moves.ticket), record, trial, seeks, is_kept })
     }
 
-    /// The trial in which a press of a branch happens at another time.
+    /// Prepares a trial: a tentative variant of the branch `source` in which the actions of one button press happen at `at_us`.
     pub(super) fn trial_of(&mut self, source: BranchId, press: &Press, at_us: u64) -> Option<Trial> {
         let name = BranchName::Acted { action: press.actions()[0].action.clone(), at_us };
         let is_moved = at_us != press.at_us();
+        // Starting from the script before this press was first moved brings back a repair that those moves have pushed along.
         let original = if is_moved { self.before_its_moves(source, press) } else { None };
         let mut script = original.as_ref().unwrap_or(press).moved(at_us, self.plans.len());
         if is_moved {
@@ -233,7 +234,9 @@ impl Playback {
         }
     }
 
-    /// The time to which the visited trial must go on, if the move has pushed the lesson's ending beyond the end of its source.
+    /// The time of the lesson's ending in the trial being played, if moving an action has delayed it beyond the end of the
+    /// branch `source`. The trial plays on to that time, so that a move does not take away an ending that the reader had
+    /// reached. `None` until the trial has caught up with `source`, and once it has its ending.
     fn delayed_ending_us(&self, source: BranchId) -> Option<u64> {
         let cursor = self.session.cursor();
         let source_end_us = self.session.end_us_on(source);
@@ -351,7 +354,9 @@ impl Playback {
         }
     }
 
-    /// Plays the scripted run once, as soon as this run has as many actions as the lesson's steps.
+    /// Plays the lesson as its steps prescribe and gives that run to the session, which needs it to recognize the same actions
+    /// at other times. The replay is costly, so it is tried only once, and only when this run has at least as many actions as
+    /// the steps.
     pub(super) fn load_scripted_run(&mut self) {
         if self.moves.has_tried_script {
             return;

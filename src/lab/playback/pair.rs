@@ -209,11 +209,12 @@ impl Playback {
             return None;
         }
         let recent = self.session.recent(Level::Story, OUTCOME_SEARCH_MAX);
-        recent.into_iter().rev().take_while(|n| *n >= from).find_map(|n| self.outcome(n))
+        recent.into_iter().rev().take_while(|n| *n >= from).find_map(|n| self.request_result_row(n))
     }
 
-    /// The row of the event with index `n`, if it ended a request of the user. In a pair, that must have ended in both runs.
-    fn outcome(&self, n: u64) -> Option<EventRow> {
+    /// The row of the event with index `n`, marked as a key event for the caption; `None` unless it ended a request of the
+    /// user. In a pair, the text gives both runs' results, so the row is also `None` until the request has ended in both.
+    fn request_result_row(&self, n: u64) -> Option<EventRow> {
         let event = self.session.event(n)?;
         let latest = self.session.part(event.id.which()).latest_operations(event.node()?);
         let mut ended_now = latest.iter().filter(|operation| operation.returned_us == Some(event.at_us));
@@ -313,7 +314,8 @@ impl Playback {
     }
 }
 
-/// Whether the sentence with this key is an action's own, and that action reached both runs. An action on one message does not.
+/// Whether an event's sentence with this key needs no run's name in a pair: it describes an action itself, not an effect, and
+/// that action reached both runs. An action on one message reaches only one.
 fn is_about_both_runs(event: &Event, key: &str) -> bool {
     // An action that reaches both runs has its event in the first.
     if event.id.which() != RunSide::First || !is_action(event) {

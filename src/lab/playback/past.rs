@@ -74,6 +74,7 @@ impl Trace for Playback {
         &self.fault_log
     }
 
+    /// The focused run's notes that mark the time bar, such as elections and commits, each with its node, newest first.
     fn milestones(&self) -> Box<dyn Iterator<Item = (NodeId, &Note)> + '_> {
         Box::new(self.session.marks_backward().filter_map(|mark| {
             let node = self.of_focus(&mark.event)?.node()?;
@@ -98,6 +99,7 @@ impl Trace for Playback {
         self.scenario.as_ref().map(|scenario| scenario.lesson.lanes.clone()).unwrap_or_default()
     }
 
+    /// The key of the first request with a key in the lesson's steps, so that a view can show the key that the lesson is about.
     fn first_key(&self) -> Option<&str> {
         for step in &self.lesson()?.steps {
             let Some(action) = &step.action else { continue };

@@ -258,7 +258,7 @@ impl Playback {
     /// A played message, by its own id or by that of a shape: `message:ID`, `edge:N`, or `event:N` for its delivery or loss.
     pub fn program_message(&self, id: &str) -> Option<ProgramMessage> {
         let journal = program_facts(self.session.furthest_run())?.journal();
-        let id = self.item_called(id)?;
+        let id = self.message_of_shape(id)?;
         let sent = journal.sent(id)?;
         Some(ProgramMessage {
             id,
@@ -277,7 +277,8 @@ impl Playback {
         self.facts_after(event)?.journal().sent(event.item)
     }
 
-    /// Replaces an event's own sentence, which has this key, with one that quotes a program's message.
+    /// Rewrites `text`, an event's sentence with this key, to quote the program's messages that the event sent or concerns.
+    /// Returns `text` unchanged without such a message, for a user's action, and for the sentence of a note on the event.
     pub(super) fn quoting(&self, event: &Event, key: &str, text: String) -> String {
         let Some(facts) = self.facts_after(event) else { return text };
         if key != event.class().key || event.by_hand() {
@@ -297,6 +298,7 @@ impl Playback {
     fn sending_sentences(&self, facts: &dyn ProgramFacts, event: &Event) -> Option<String> {
         let RowContext { lang, names } = self.context_of(event.id.which());
         let from = self.display_name(event.id.place().node());
+        // A run does not know that it is in a pair, so its journal always has the ids of a first run.
         let messages = Vec::from_iter(facts.journal().sent_by(event.id.in_run(RunSide::First)));
         if messages.is_empty() {
             return None;
@@ -350,7 +352,7 @@ impl Playback {
     }
 
     /// The message that a shape's id stands for. An edge of the space-time diagram ends in the message's delivery or loss.
-    fn item_called(&self, id: &str) -> Option<EventId> {
+    fn message_of_shape(&self, id: &str) -> Option<EventId> {
         let event = match id.split_once(':') {
             Some(("event", n)) => n.parse().ok()?,
             Some(("edge", n)) => {

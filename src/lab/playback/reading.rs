@@ -194,8 +194,8 @@ impl Playback {
         marks
     }
 
-    /// The marks of the current branch. A recording or a test is often judged at its end, long after the anomaly, so such a
-    /// violation loses its recorded mark and stands at its evidence.
+    /// The time bar's marks on the current branch. A recording or a test is often judged at its end, long after the anomaly.
+    /// Such a violation is therefore taken out of `recorded` and listed in `anomalies`, at the event of its evidence.
     pub(super) fn marks_and_anomalies(&self) -> Marks {
         let mut recorded = self.session.marks();
         let mut anomalies = Vec::new();
@@ -338,7 +338,8 @@ impl Playback {
         if self.is_recording() && furthest.fallen() > 0 { furthest } else { self.session.run() }
     }
 
-    /// A violation that the end of a test has found, and that stands at an earlier event.
+    /// A violation that was found only at the end of a program's test, placed at the earlier event of its evidence; `None` if
+    /// there is none.
     pub(super) fn backdated_violation(&self) -> Option<Anomaly> {
         let verdict = program_facts(self.session.furthest_run())?.backdated()?;
         let evidence = verdict.witness.as_ref()?;
@@ -346,7 +347,8 @@ impl Playback {
         Some(Anomaly { at_us: evidence.at_us, event, verdict })
     }
 
-    /// The verdicts of the judged run, with a backdated violation from its event onward.
+    /// The verdicts to show at the cursor. A violation that a test finds only at its end is backdated: it replaces its
+    /// property's verdict from the event of its evidence onward.
     pub(super) fn shown_verdicts(&self) -> Vec<Verdict> {
         let mut verdicts = self.judged_run().verdicts();
         if let Some(backdated) = self.backdated()
@@ -410,6 +412,7 @@ impl Playback {
     }
 
     /// The form of request that the system accepts for a verb: with an ordinary key, or else with a server's name as its key.
+    /// `None` if it accepts neither. `x` and `S2` are only samples of the two kinds of key.
     fn probe_verb(&self, verb: &'static str) -> Option<AskRow> {
         if let Some(ask) = self.probe_numbers(verb, "x") {
             return Some(ask);
@@ -422,6 +425,7 @@ impl Playback {
     }
 
     /// Tries out how many numbers the system accepts after a verb and a key, and whether such a request may name its target.
+    /// `None` if it accepts no such request.
     fn probe_numbers(&self, verb: &'static str, key: &str) -> Option<AskRow> {
         let mut operation = Operation { verb: verb.into(), key: key.into(), args: Vec::new(), target: None };
         let mut accepted = Vec::new();

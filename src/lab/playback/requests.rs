@@ -51,7 +51,8 @@ pub struct RequestForm {
 }
 
 impl Playback {
-    /// The request form for a verb; `None` if the clients do not accept it. After a request for a seat, the form starts with that seat.
+    /// The initial values and possible target servers of the form in which the user composes a request with this verb; `None`
+    /// if the clients do not accept the verb.
     pub fn form_for(&self, verb: &str) -> Option<RequestForm> {
         let run = self.session.run();
         let ask = self.asks().into_iter().find(|ask| ask.verb == verb)?;
@@ -80,7 +81,8 @@ impl Playback {
         words::text(*lang, &format!("{}.form.{verb}{suffix}", names.system))
     }
 
-    /// The key that a request form suggests: the seat of the user's last request, the verb's usual key, a key of the run, or `x`.
+    /// The key that a request form suggests, in order of preference: that of the user's last request if it is a seat such as
+    /// `14C`, the verb's usual key, a named key of the run, or `x`.
     fn initial_key(&self, verb: &str) -> String {
         let plan = self.session.plan();
         if let Some(request) = last_user_request(&plan)

@@ -79,12 +79,13 @@ impl Playback {
         *self.scripted_us.get_or_init(|| scripted_us(scenario))
     }
 
-    /// The stretch that a view compresses at the ending of this scripted run. It leaves out the times at which the lesson's other
-    /// run is busy, so that both have one axis.
+    /// The first and last time of the idle stretch that a view compresses on its axis, as `find` sees it at the lesson's
+    /// scripted ending; `None` if there is none. Where possible, it is narrowed to the time in which the lesson's other run is
+    /// idle too, so that both runs have the same axis.
     pub(super) fn find_idle_us(&self, find: FindIdle) -> Option<(u64, u64)> {
         let scenario = self.scenario.as_deref()?;
         let (from_us, to_us) = self.idle_at_ending_us(scenario, find)?;
-        if let Some(first) = first_of(scenario)
+        if let Some(first) = built_in_first_run(scenario)
             && let Some(other) = runs(&first).find(|run| run.plan != scenario.plan)
             && let Some((other_from_us, other_to_us)) = self.idle_at_ending_us(other, find)
         {
@@ -110,8 +111,9 @@ impl Playback {
     }
 }
 
-/// The first time of a late lesson's axis: shortly before its start or, if all its requests are already under way by then, the
-/// first of those, unless they would take more than half of the axis.
+/// The time at which the axis begins for a lesson that starts late in its run and lasts `script_us`. That is usually shortly
+/// before the lesson's start. If all planned requests up to its ending are sent even earlier, the axis begins at the first one
+/// to show them, provided that it is at most three quarters of `script_us` before the start.
 fn lead_in_us(scenario: &Compiled, script_us: u64) -> u64 {
     let workload = &scenario.plan.workload;
     let start_us = scenario.lesson.start_us;
@@ -132,6 +134,7 @@ fn lead_in_us(scenario: &Compiled, script_us: u64) -> u64 {
 }
 
 /// The time from a lesson's start to its ending. Its two runs share the longer one, unless one would then be too small to read.
+/// This sets the length of the lesson's fixed time axis; `None` if there is no scripted ending to measure.
 fn scripted_us(scenario: &Compiled) -> Option<u64> {
     let lesson = &scenario.lesson;
     // A challenge has no script. If it names its lanes, they show all of its plan.
@@ -141,7 +144,7 @@ fn scripted_us(scenario: &Compiled) -> Option<u64> {
     if lesson.challenge.is_some() || lesson.exercise.is_some() || lesson.search.is_some() {
         return None;
     }
-    let built_in = first_of(scenario);
+    let built_in = built_in_first_run(scenario);
     let first = built_in.as_ref().unwrap_or(scenario);
     let first_us = run_length_us(first, lesson);
     let Some(fix) = &first.lesson.fix else { return first_us };
@@ -155,7 +158,8 @@ fn scripted_us(scenario: &Compiled) -> Option<u64> {
     if lesson.is_fix { second_us } else { first_us }
 }
 
-/// The length of the axis that one scripted run needs from the lesson's start, with room for the move that the ending invites.
+/// The length of the axis that one scripted run needs from the lesson's start, with room for the "what if" in which the reader
+/// moves an action. `None` if the run has no ending after that start within `EVENTS_MAX` events.
 fn run_length_us(run: &Compiled, lesson: &Lesson) -> Option<u64> {
     let ending_us = ending_within(run, EVENTS_MAX)?;
     if ending_us <= lesson.start_us {
@@ -184,8 +188,9 @@ fn with_timestamps(lesson: &Lesson, script_us: u64) -> u64 {
     length_us
 }
 
-/// The built-in first run of a scenario's lesson, which a second run does not know. `None` if a moved switch has changed the steps.
-fn first_of(scenario: &Compiled) -> Option<Compiled> {
+/// Looks up the first run of a scenario's lesson in the library, because a second run has no reference to it. `None` if the
+/// lesson is not built in, or the scenario's plan is that of neither run, as after the reader has changed a switch.
+fn built_in_first_run(scenario: &Compiled) -> Option<Compiled> {
     let first = library::compiled(&scenario.lesson.id)?.ok()?;
     let is_unchanged = runs(&first).any(|run| run.plan == scenario.plan);
     if is_unchanged { Some(first) } else { None }

@@ -80,6 +80,8 @@ impl Playback {
         let scenario = self.scenario.as_deref()?;
         let fallback = if self.keeps_explanation(scenario) { Some(Explanation::Lesson) } else { None };
         let explanation = scenario.explanation(&mut self.session).or(fallback);
+        // The reader has strayed if the lesson covers these settings, but the actions differ from its steps in more than
+        // timing.
         let has_strayed =
             scenario.has_text_for(&self.session.plan()) && !self.session.is_scripted() && !self.session.is_retimed();
         let retiming = self.retiming();
@@ -91,7 +93,9 @@ impl Playback {
         Some(ending)
     }
 
-    /// A file without a condition or switches keeps its explanation under the settings that the page offers with it.
+    /// Whether the lesson's explanation still applies although the reader may have changed settings. A scenario without a
+    /// condition or switches has no way to tell, so the explanation is trusted if all steps were met and only the settings that
+    /// the page features were changed.
     fn keeps_explanation(&self, scenario: &Compiled) -> bool {
         if scenario.lesson.has_condition() || !scenario.lesson.switches.is_empty() {
             return false;
@@ -121,7 +125,8 @@ impl Playback {
         self.session.completed_at() == Some(self.session.point())
     }
 
-    /// The caption after this many steps, if the cursor is at its moment of the scripted run.
+    /// The author's caption after this many steps, with measured values filled in. It is verified only for one moment of the
+    /// unchanged, scripted run, so the result is `None` anywhere else.
     fn written_caption(&self, scenario: &Compiled, step: usize) -> Option<String> {
         let is_at_step = self.session.findings().turn(step) == Some(self.session.point());
         if !is_at_step || !scenario.is_verified_run(&self.session) {
@@ -132,7 +137,8 @@ impl Playback {
         filled_text(&reading, &scenario.lesson, &caption_key(step), template)
     }
 
-    /// The caption that the focused run's picture shows. There is none during playback.
+    /// The author's caption for the current step, with the shape that it points at. `None` during playback, at an ending where
+    /// the measured outcome replaces it, and if it names no subject in the focused run.
     pub(super) fn caption_on_picture(&self) -> Option<PictureCaption> {
         let scenario = self.scenario.as_deref()?;
         if self.playing || self.is_at_outcome(scenario) {

@@ -54,7 +54,9 @@ impl Playback {
         story
     }
 
-    /// The event that has waited for the caption, once the reader has had time to read about the subject and its request has ended.
+    /// Takes the routine event that was withheld to keep the caption on the reader's latest action, `subject`, and returns its
+    /// row. Continuous playback keeps withholding it (`None`) until the caption could be read and the action's request has
+    /// ended. An event that does not lie between the action and the cursor is discarded.
     fn release_withheld(&self, subject: &mut Subject) -> Option<EventRow> {
         let n = subject.withheld?;
         let cursor = self.session.cursor();

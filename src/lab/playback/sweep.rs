@@ -137,7 +137,8 @@ impl Playback {
         })
     }
 
-    /// The time at which a sweep that moves a press as far as `to_us` judges the runs without a lesson's ending.
+    /// The time at which a sweep judges a run that has no lesson's ending. It leaves the last action time to take effect, even
+    /// if the press is moved as late as `to_us`. A challenge is always judged at its time limit.
     fn default_judging_us(&self, press: &Press, to_us: u64) -> u64 {
         let last_action_us = press.script.last().map_or(0, |last| last.at.at_us).max(to_us);
         match self.lesson() {
@@ -154,6 +155,7 @@ impl Playback {
     }
 
     /// Whether the lesson has a text for this plan, and all actions outside the press have their scripted times.
+    /// Only then do the lesson's words for the times at which the outcome changes apply to a sweep of this press.
     fn is_scripted_apart_from(&self, press: &Press) -> bool {
         let Some(scenario) = &self.scenario else { return false };
         let Some(scripted) = self.session.scripted_run() else { return false };
@@ -209,7 +211,8 @@ impl Sweep {
         Problem::new(self.lang, "replaced", "", &[])
     }
 
-    /// The next time to try: a landmark, then one within the widest gap, and last the middle of a border.
+    /// The next time at which the sweep tries the action; `None` when the sweep is complete. The landmarks come first. After
+    /// them, it splits the widest gap between samples that is either too wide or contains a border, where the outcome changes.
     fn next_us(&self) -> Option<u64> {
         let is_new = |at_us: &u64| self.samples.iter().all(|known| known.at_us != *at_us);
         if let Some(at_us) = self.landmarks_us().into_iter().find(is_new) {
@@ -217,6 +220,7 @@ impl Sweep {
         }
         let unit_us = self.unit_us();
         let allowed_gap_us = (self.to_us - self.from_us) / u64::from(self.parts) + unit_us;
+        // An outcome that is a quantity, or that changes very often, has no borders worth locating.
         let has_borders = !self.varies();
         let mut widest_gap_us = 0;
         let mut next_us = None;
@@ -233,7 +237,8 @@ impl Sweep {
         next_us
     }
 
-    /// The action's own time, both ends, and the times halfway to other actions and just after them, where narrow stretches tend to lie.
+    /// The times that a sweep tries first: the action's own, both ends of the range, and those halfway to other actions and
+    /// just after them, where an outcome tends to hold too briefly for evenly spaced samples to find it.
     fn landmarks_us(&self) -> Vec<u64> {
         let own_us = self.press.at_us().clamp(self.from_us, self.to_us);
         let mut times = vec![own_us, self.from_us, self.to_us];
@@ -301,7 +306,9 @@ impl Sweep {
         }
     }
 
-    /// The key of the words for the times of one group of samples. The lesson's words for a border apply where it first occurs.
+    /// The key of the phrase that says when the outcome of the group of samples at `index` occurs: always, before, after or
+    /// between times. If the lesson has its own phrase for that change of outcome (`border`), the first group with it uses
+    /// that.
     fn when_key(&self, groups: &[&[SampleRow]], index: usize) -> &'static str {
         let is_last = index + 1 == groups.len();
         if index == 0 {
@@ -315,7 +322,8 @@ impl Sweep {
         if is_last { "sweep.after" } else { "sweep.between" }
     }
 
-    /// The round time, in words, of the border at which a stretch begins whose first sample has this time.
+    /// Formats the time at which the outcome changes, given the first sample with the new outcome. It is rounded down to the
+    /// sweep's unit.
     fn border_time(&self, sample_us: u64) -> String {
         // A moved action comes before the events at its time, so the border lies just before the sample.
         let is_moved = sample_us != self.press.at_us();

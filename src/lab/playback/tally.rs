@@ -10,7 +10,8 @@ use crate::words::{self, Lang, render};
 const DASH: &str = "–";
 
 impl Playback {
-    /// The results of the focused run's requests. Both runs of a pair have the same figures.
+    /// The figures on the focused run's requests and, beside another system, on its cost per decision. Two systems then list
+    /// the same kinds of figures, so that they can be compared.
     pub fn tally(&self) -> Vec<FigureRow> {
         let run = self.session.run();
         let Some(cost) = self.cost_of(self.focus()) else { return self.results(run, None) };

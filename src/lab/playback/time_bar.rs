@@ -151,7 +151,8 @@ impl Playback {
         Some(ShortMarkRow { at_us: mark.at_us, shape, label })
     }
 
-    /// The title of a planned action. A scenario's requests and its choice of the next event are not faults, and get none.
+    /// The title of the planned action behind a mark; `None` if it is no fault but a request (also as a system's action with a
+    /// client's verb) or a choice of the next event.
     fn fault_label(&self, mark: &Mark) -> Option<String> {
         match self.action_of(&mark.event)? {
             Action::Request { .. } | Action::Choose(_) => None,
@@ -188,7 +189,8 @@ fn insert_by_time(rows: &mut Vec<ShortMarkRow>, row: ShortMarkRow) {
     rows.insert(index, row);
 }
 
-/// A curve with all its changes near the cursor, and only the peaks of those farther away.
+/// Bounds the number of points of a time bar's curve of times and values. It keeps all changes near the cursor, and the peak
+/// and last value of each chunk farther away.
 fn thinned(curve: &[(u64, u32)], cursor_us: u64) -> Vec<(u64, u32)> {
     let here = curve.partition_point(|(at_us, _)| *at_us <= cursor_us);
     let from = here.saturating_sub(CURVE_POINTS);

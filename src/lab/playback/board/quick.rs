@@ -11,7 +11,8 @@ use crate::systems::board::{MainFault, QuickRequest};
 const ROUND_VALUE: u64 = 1_000;
 
 impl Playback {
-    /// The system's main fault, its usual request, its demonstration and the repair of everything, as far as it has them.
+    /// The one-click buttons: the system's main fault and its demonstration if it has them, its usual request, and the repair
+    /// of all faults. A button's `obstacle` says why it is disabled.
     pub fn quick_actions(&self) -> Vec<QuickAction> {
         let Some(board) = Board::new(self, self.focus()) else { return Vec::new() };
         let mut buttons = Vec::new();
