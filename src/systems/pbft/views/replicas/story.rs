@@ -45,7 +45,8 @@ impl<'a> Story<'a> {
     }
 }
 
-/// The traitor whose turn it is, else one that the viewer plays, else a traitor among a few replicas, else the primary.
+/// The replica that the picture features at its top left: a traitor with a message to send, else one that the viewer plays.
+/// Failing that it is the primary, but in a small cluster an honest primary gives that place to the first traitor.
 fn speaker(frame: &Frame<'_>, primary: NodeId) -> NodeId {
     let traitors = || frame.config.group.ids().filter(|node| frame.world.is_traitor(*node));
     if let Some(traitor) = traitors().find(|node| has_turn(frame, *node)) {
@@ -71,19 +72,20 @@ fn drafted_number(frame: &Frame<'_>, speaker: NodeId) -> Option<u64> {
     Some(told::phase(&draft.message)?.number)
 }
 
-/// The first unfinished number for which honest replicas hold different requests, else the oldest unfinished one, else the last.
+/// The sequence number that the picture shows: the first unfinished one for which honest replicas hold different requests, else
+/// the oldest unfinished one if work on it has begun, else the last finished one (1 at the start).
 fn open_number(frame: &Frame<'_>) -> u64 {
-    let Some(front) = frame.honest().map(Replica::executed).max() else {
+    let Some(highest_executed) = frame.honest().map(Replica::executed).max() else {
         // All are down, so the picture shows the number at which they stopped.
         let replicas = frame.config.group.ids().filter_map(|id| frame.replica(id));
         return replicas.map(Replica::executed).max().unwrap_or(0) + 1;
     };
     let window = frame.config.in_flight;
     // A replica that is far behind must not hold the picture in the past.
-    let near_front = frame.honest().map(Replica::executed).filter(|executed| executed + window >= front);
-    let finished = near_front.min().unwrap_or(0);
+    let keeping_up = frame.honest().map(Replica::executed).filter(|executed| executed + window >= highest_executed);
+    let finished = keeping_up.min().unwrap_or(0);
     let next = finished + 1;
-    if let Some(contested) = (next..=front + window).find(|number| is_contested(frame, *number)) {
+    if let Some(contested) = (next..=highest_executed + window).find(|number| is_contested(frame, *number)) {
         return contested;
     }
     if has_begun(frame, next) { next } else { finished.max(1) }

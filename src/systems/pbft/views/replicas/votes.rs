@@ -51,16 +51,18 @@ fn votes_needed(frame: &Frame<'_>, kind: Kind) -> usize {
     fewer.unwrap_or(quorum)
 }
 
-/// The certificate with the votes on which a replica acted in a phase, unless its current votes matter more.
+/// The certificate with which a replica completed a phase, for its card to show. `None` if it has none, or if the card should
+/// show the votes that the replica is collecting for its current proposal instead.
 fn shown_certificate<'a>(standing: &SlotStatus<'a>, kind: Kind, needed: usize) -> Option<&'a Certified> {
     let slot = standing.slot?;
     let held = if kind == Kind::Prepare { slot.prepared.as_deref()? } else { slot.decision.as_deref()? };
     let certified = held.proposal.statement();
     let is_shown = match slot.proposal.as_ref().map(|proposal| proposal.statement()) {
         None => standing.stage != Stage::Empty,
-        // The certificate lacks the votes that a broken rule has counted in addition.
+        // A broken rule can count votes that are not in the certificate, which would then look incomplete.
         Some(proposed) if proposed == certified => held.votes.signers().count() >= needed,
-        // A decision gives way only to the votes of a later view for the same request.
+        // The certificate is for another proposal. Its PREPAREs are outdated, but a decision stays in the picture unless a later
+        // view is voting on the same request again.
         Some(proposed) => kind == Kind::Commit && (certified.digest != proposed.digest || certified.view > proposed.view),
     };
     is_shown.then_some(held)
@@ -107,7 +109,8 @@ fn rivals<'a>(standing: &SlotStatus<'a>, kind: Kind) -> impl Iterator<Item = &'a
     })
 }
 
-/// The request in the PRE-PREPARE that a replica has accepted, with the primary that signed it.
+/// The signing primary and the request of the PRE-PREPARE that a replica has accepted. Without a current PRE-PREPARE, it takes
+/// the one in the replica's prepared certificate, unless the slot is shown as empty.
 pub(super) fn proposal(standing: &SlotStatus<'_>) -> Option<(NodeId, Digest)> {
     let slot = standing.slot?;
     let proposal = match (slot.proposal.as_deref(), &slot.prepared) {
@@ -129,11 +132,13 @@ fn fill_in(frame: &Frame<'_>, key: &str, name: &str, request: Option<Digest>, n:
     frame.say(key, &[("node", name), ("request", &request), ("n", &n.to_string())])
 }
 
-/// Says how far a replica has come, and calls it `name`. A narrow card passes an empty name.
+/// The sentence on a replica's card: how far it has come with a sequence number, or what it waits for. The sentence calls the
+/// replica `name`, which is empty on a narrow card.
 pub(super) fn sentence_about(frame: &Frame<'_>, standing: &SlotStatus<'_>, name: &str) -> String {
     let SlotStatus { node, number, request, stage, .. } = *standing;
     let say = |key| fill_in(frame, key, name, request, 0);
     let Some(replica) = standing.replica else { return say("says.retired") };
+    // A traitor's progress matters only if it is among the replicas that have executed different requests for this number.
     if frame.world.is_traitor(node) && !standing.is_disputed(frame) {
         return say("says.traitor");
     }
@@ -153,9 +158,9 @@ pub(super) fn sentence_about(frame: &Frame<'_>, standing: &SlotStatus<'_>, name:
         Stage::Executed => say(executed_key(standing, replica.is_changing)),
         Stage::Decided => fill_in(frame, "says.gap", name, request, replica.executed() + 1),
         Stage::Prepared if replica.is_changing => say("says.reports"),
-        Stage::Prepared => lack(frame, standing, name, Kind::Commit),
+        Stage::Prepared => explain_incomplete_phase(frame, standing, name, Kind::Commit),
         Stage::Accepted | Stage::Empty if replica.is_changing => say("says.no-certificate"),
-        Stage::Accepted => lack(frame, standing, name, Kind::Prepare),
+        Stage::Accepted => explain_incomplete_phase(frame, standing, name, Kind::Prepare),
         Stage::Empty if replica.is_primary() => say("says.idle"),
         Stage::Empty => match rivals(standing, Kind::Prepare).chain(rivals(standing, Kind::Commit)).next() {
             Some(votes) => fill_in(frame, "says.only-votes", name, Some(votes.statement().digest), 0),
@@ -174,11 +179,12 @@ fn executed_key(standing: &SlotStatus<'_>, is_changing_view: bool) -> &'static s
         return "says.executed-reports";
     }
     let accepted = proposal(standing).map(|(_, request)| request);
+    // A replica can execute a request without having accepted its PRE-PREPARE, if it has proof of the decision.
     if accepted == standing.request { "says.executed" } else { "says.proven" }
 }
 
 /// Says why a phase is not complete: the replica is still saving, votes went to another request, or votes are missing.
-fn lack(frame: &Frame<'_>, standing: &SlotStatus<'_>, name: &str, kind: Kind) -> String {
+fn explain_incomplete_phase(frame: &Frame<'_>, standing: &SlotStatus<'_>, name: &str, kind: Kind) -> String {
     let votes = Votes::new(frame, standing, kind);
     let missing = votes.needed.saturating_sub(votes.cast.len()) as u64;
     if missing == 0 {
