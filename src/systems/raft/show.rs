@@ -222,7 +222,8 @@ pub(super) fn is_lone_no_op(message: &Message) -> bool {
     matches!(message, Message::AppendEntries { entries, .. } if entries.len() == 1 && entries.iter().all(|entry| is_no_op(&entry.command)))
 }
 
-/// The operation or the entries of a message. Leading no-ops are left out, but the last entry always stays.
+/// The label beside a message in flight: a client's operation, or the entries of an AppendEntries; `None` for other messages.
+/// Leading no-ops are left out so that a command comes first, but a message of only no-ops keeps one.
 pub(super) fn caption(message: &Message) -> Option<String> {
     match message {
         Message::ClientRequest { op, .. } => Some(op_text(op)),

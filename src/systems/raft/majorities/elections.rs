@@ -17,13 +17,16 @@ pub(super) struct Elections {
 }
 
 impl Cluster<'_> {
-    /// Two elections of one term, else the campaign that is ahead, else the running leader's election after the term `since`.
-    pub(super) fn elections(&self, since: u64, is_violated: bool) -> Elections {
+    /// The votes that the picture shows: both elections if a term has two leaders, else the leading campaign, else the running
+    /// leader's election. Unless a property is violated, the last counts only if it came after `write_term`, the term of the
+    /// followed write.
+    pub(super) fn elections(&self, write_term: u64, is_violated: bool) -> Elections {
         let leader = members::leader(self.world);
-        // The search passes every later commit, so it is spared under a leader that has long been at work.
-        let has_new_leader = leader.is_some_and(|leader| since < leader.term());
-        let wanted = if is_violated { 2 } else { usize::from(has_new_leader) };
-        let won = self.decisions(Milestone::Epoch).take(wanted);
+        // Searching back for an election passes every later commit, so it is done only when needed. Only a run with a violation
+        // can have two leaders in a term.
+        let has_new_leader = leader.is_some_and(|leader| write_term < leader.term());
+        let elections_needed = if is_violated { 2 } else { usize::from(has_new_leader) };
+        let won = self.decisions(Milestone::Epoch).take(elections_needed);
         let mut won = won.map(|(winner, note)| self.group(Stage::Elected, winner, note.args[0], note));
         let latest = won.next();
         let previous = won.next();
@@ -33,7 +36,7 @@ impl Cluster<'_> {
         {
             return Elections { latest, rival: previous };
         }
-        // A pre-vote cannot unseat a leader.
+        // A campaign threatens a running leader only from a higher term, and a pre-vote does not raise the term.
         if let Some(mut campaign) = self.campaign()
             && leader.is_none_or(|leader| leader.term() < campaign.epoch)
         {
@@ -61,7 +64,8 @@ impl Cluster<'_> {
         Group { stage, leader, epoch, members, voters: decision.args[3] as usize, refusers: Vec::new() }
     }
 
-    /// The count of the candidate that is furthest ahead. Among pre-votes, one that was refused for its log comes first.
+    /// The votes of the leading campaign; `None` if no running server campaigns. The highest term leads, then a real election,
+    /// then a pre-vote that was refused for its log (the picture can explain that refusal), then the most votes.
     fn campaign(&self) -> Option<Group> {
         // `max_by_key` takes the last of equals, so the reversal gives a tie to the lowest id.
         let campaigning = self.servers.iter().rev().copied().filter(|server| self.is_campaigning(server));

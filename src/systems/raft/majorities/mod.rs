@@ -33,7 +33,8 @@ struct Cluster<'a> {
     requests: Vec<Request>,
 }
 
-/// The facts of a run; `None` if it is not Raft's, or too large.
+/// Gathers what the picture of majorities shows: the followed write, the servers that confirmed it or voted in a later election,
+/// their logs, and a callout. `None` if the run is not Raft's, or has too many servers.
 pub(super) fn of(run: &dyn Run, past: Past<'_>) -> Option<Majorities> {
     if run.cluster().servers > SERVERS_MAX {
         return None;
@@ -52,12 +53,12 @@ pub(super) fn of(run: &dyn Run, past: Past<'_>) -> Option<Majorities> {
         _ => followed.as_ref().and_then(|followed| cluster.confirmations(followed)),
     };
     // Servers can disagree about the membership, so the one that counts the majority decides.
-    let counter = match &group {
+    let counting_server = match &group {
         Some(group) => group.leader,
         None => cluster.leader()?.id(),
     };
     let mut facts = Majorities {
-        voters: cluster.servers.get(counter.index())?.voters().iter().collect(),
+        voters: cluster.servers.get(counting_server.index())?.voters().iter().collect(),
         logs: cluster.servers.iter().map(|server| cluster.cells(server, followed.as_ref())).collect(),
         emptied: cluster.emptied(),
         fact: None,
@@ -132,7 +133,8 @@ impl Cluster<'_> {
         members::leader(self.world).or_else(freshest)
     }
 
-    /// The one fact that the picture's callout states, with the server that it points at.
+    /// The one fact that the picture's callout states, with the server that it points at. A double vote comes first. The others
+    /// need an acknowledged write: what an election means for it, or else which running voters still lack it.
     fn fact(&self, facts: &Majorities, is_violated: bool) -> Option<(NodeId, Fact)> {
         if let (Some(group), Some(rival)) = (&facts.group, &facts.rival) {
             return self.double_vote(group, rival);
@@ -143,7 +145,7 @@ impl Cluster<'_> {
         let behind = Vec::from_iter(running_voters.filter(|voter| !write.holders.contains(voter)));
         if let Some(group) = &facts.group {
             match group.stage {
-                Stage::JustElected | Stage::Elected => return self.on_leader(write, group, &behind),
+                Stage::JustElected | Stage::Elected => return self.explain_new_leader(write, group, &behind),
                 Stage::PreVote | Stage::Election => return refusal(write, group, &behind),
                 _ => {}
             }
@@ -175,8 +177,9 @@ impl Cluster<'_> {
         !self.has_wiped_a_disk() && members::leader(self.world).is_some()
     }
 
-    /// The reason why a new leader has an earlier write, or lacks it.
-    fn on_leader(&self, write: &Write, group: &Group, behind: &[NodeId]) -> Option<(NodeId, Fact)> {
+    /// The callout that says why the leader elected by `group` has an earlier write or lacks it, with the server to point at.
+    /// `behind` has the running voters without the write. `None` if the leader may have the write only by luck.
+    fn explain_new_leader(&self, write: &Write, group: &Group, behind: &[NodeId]) -> Option<(NodeId, Fact)> {
         if write.holders.contains(&group.leader) {
             // With a broken rule or a lost disk, the election does not guarantee that the leader has the write.
             if !self.world.plan().mutants.is_empty() || self.has_wiped_a_disk() {

@@ -39,7 +39,8 @@ pub(super) struct Facts<'a> {
 }
 
 impl<'a> Facts<'a> {
-    /// `None` for long logs, and for runs whose subject only the grid shows.
+    /// Gathers what the log view needs to draw a row of entries for each server. `None` if the view must use its grid instead:
+    /// the logs are too long or not fully recorded, or the run has a traitor or a feature that rows cannot show.
     pub(super) fn read(look: &ViewInput<'a>, past: Past<'_>) -> Option<Facts<'a>> {
         let checked = CheckedWorld::<Raft>::of(look.run)?;
         let world = checked.world();
@@ -59,7 +60,8 @@ impl<'a> Facts<'a> {
         Some(facts)
     }
 
-    /// The first committed write that a later leader lacks, else the last one that is no retry, else the last one.
+    /// The index in `records` of the committed write that the view follows: the first that a later leader lacks, else the last
+    /// that is no retry, else the last. `None` until a write is committed.
     fn write_to_follow(&self) -> Option<usize> {
         let records = self.records;
         let mut committed = (0..records.len()).filter(|n| records[*n].entry.command.writes() && records[*n].commit.is_some());
@@ -84,7 +86,8 @@ impl<'a> Facts<'a> {
         None
     }
 
-    /// Adds the tally while a committed write passes to a later leader, or a term has two leaders. The rows then follow its write.
+    /// Adds the latest election, if it is newer than the followed write. It sets `refusers`. If a committed write is at stake or
+    /// a term has two leaders, it also sets the tally and its callout, and points `followed` at the tally's write.
     fn follow_election(&mut self, look: &ViewInput<'_>, past: Past<'_>) {
         let Some(majorities) = majorities::of(look.run, past) else { return };
         let Some(group) = &majorities.group else { return };
@@ -129,7 +132,8 @@ impl<'a> Facts<'a> {
         is_later && server.is_leader() && members::is_up(self.world, server) && !has(server, record)
     }
 
-    /// The candidate or leader of the highest term, from the second election onward and until its first request.
+    /// The server to which the view draws vote arrows: the running candidate or leader of the highest term. The arrows explain a
+    /// change of leader, so it is `None` in the first election, and once the new leader has appended a client's request.
     pub(super) fn candidate(&self) -> Option<&'a Server> {
         let running = self.servers.iter().copied().filter(|server| members::is_up(self.world, server));
         let contenders = running.filter(|server| matches!(server.role(), Role::Candidate { .. } | Role::Leader(_)));
@@ -140,7 +144,8 @@ impl<'a> Facts<'a> {
         if is_first_election || has_request { None } else { Some(candidate) }
     }
 
-    /// The client of an entry's request, and the outcome that it has received so far.
+    /// The client of an entry's request, and the request's outcome unless the client still waits. `None` if the entry has no
+    /// request, or the request is not among the latest [`OPERATIONS_MAX`].
     pub(super) fn outcome(&self, record: &EntryRecord) -> Option<(NodeId, Option<&'a Outcome<ApplyResult>>)> {
         let (client, n, _) = record.entry.command.asked()?;
         let operations = self.world.history().operations();
@@ -150,7 +155,7 @@ impl<'a> Facts<'a> {
     }
 }
 
-/// Whether a run has a feature or a broken rule that only the grid can show.
+/// Whether the log view must use its grid, because its simpler rows cannot show a feature or a broken rule of this run.
 fn needs_grid(world: &World<Raft>) -> bool {
     let config = &world.deployment().config;
     config.batch_commands
