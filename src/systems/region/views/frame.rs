@@ -49,8 +49,8 @@ struct KeyRequest {
 }
 
 impl KeyRequest {
-    /// Whether the views turn from an earlier request to this one. A read gives way to every request. A write gives way only to
-    /// a write: at once to one of the same user, and to another user's when that has ended.
+    /// Whether the views stop following an earlier request and follow this one. Any request displaces a read. Only a write
+    /// displaces a write: at once if both are from one user, and otherwise once this one has been executed or refused.
     fn displaces(&self, earlier: &KeyRequest) -> bool {
         if earlier.is_read {
             return true;
@@ -80,7 +80,8 @@ impl<'a> Frame<'a> {
         self.config.routing.regions[usize::from(region)].place
     }
 
-    /// A region that is about to start for the first time counts as running.
+    /// The status that the views show for a region. One that is about to start at time 0 counts as running, so that the first
+    /// picture shows no outage.
     pub(super) fn status(&self, region: u8) -> NodeStatus {
         match self.run.status(self.config.node(region)) {
             Some(NodeStatus::NotStarted) if self.now_us == 0 => NodeStatus::Running,
@@ -105,7 +106,8 @@ impl<'a> Frame<'a> {
         outages::is_cut_off(region, self.config, self.world)
     }
 
-    /// The writer that the controller has named, or the leader of the highest term.
+    /// The region through which all writes go: the one that the controller has named, or the working Raft leader of the highest
+    /// term. `None` without such a leader, and in the modes in which several regions write.
     pub(super) fn writer(&self) -> Option<u8> {
         if let (Mode::OneWriter, Node::Controller(controller)) = (self.mode(), self.world.core(Config::CONTROLLER)) {
             return Some(controller.assignment().writer);
@@ -122,7 +124,8 @@ impl<'a> Frame<'a> {
         leader.map(|(_, region)| region)
     }
 
-    /// The key of the word for a region's role. A home is that of the key that the view follows.
+    /// The translation key of a region's role; `None` if it has no special one. Each data key has its own home region, so only
+    /// the home of `key` is labeled as such.
     pub(super) fn role(&self, region: u8, key: Option<u32>) -> Option<&'static str> {
         let core = self.core(region)?;
         if core.has_lost_disk() {
@@ -187,10 +190,10 @@ impl<'a> Frame<'a> {
         (0..ledger.writes().len() as u32).rev().take(SEARCHED).map(move |number| ledger.get(number))
     }
 
-    /// The key that the views follow: that of the followed request, unless a write was lost since.
-    /// Steady traffic does not change it.
-    /// Before any request, it is the plan's first key or else the lesson's.
-    pub(super) fn key(&self, of_lesson: Option<&str>) -> Option<u32> {
+    /// The data key that the views follow: that of the followed request, or of a write that was lost since. Before any request,
+    /// it is the plan's first key or else the lesson's. Under steady traffic only single requests count, and the default is key
+    /// 0.
+    pub(super) fn key(&self, lesson_key: Option<&str>) -> Option<u32> {
         let request = self.followed_request();
         if self.config.has_steady_traffic {
             return Some(request.map_or(0, |request| request.key));
@@ -205,7 +208,7 @@ impl<'a> Frame<'a> {
         }
         let name = match self.world.plan().workload.operations.first() {
             Some(planned) => planned.operation.key.as_str(),
-            None => of_lesson?,
+            None => lesson_key?,
         };
         keys::seat(name).or_else(|| keys::number(name, "").ok())
     }
@@ -287,7 +290,7 @@ impl Frame<'_> {
         texts.join(" | ")
     }
 
-    /// The words for a cache entry that differs from the database.
+    /// The label that gives a region's cached value of a key. `None` unless the region works and its database has another value.
     pub(super) fn wrong_cache(&self, region: u8, key: u32) -> Option<String> {
         if !self.works(region) {
             return None;

@@ -105,8 +105,8 @@ impl Outage {
         }
     }
 
-    /// Notes the first moment at which DNS finds the region unhealthy, a new writer is ready, and the outage is over.
-    /// `has_executor` says whether any region executes writes.
+    /// Records when each of three milestones is first reached: DNS finds the region unhealthy, a failover's new writer is ready,
+    /// and the outage is over. The last two need `has_executor`, which says that some region executes writes.
     fn note_milestones(&mut self, healthy_in_dns: Regions, has_executor: bool, now_us: u64) {
         let is_back = self.until_us.is_some();
         if !is_back && !healthy_in_dns.has(self.region) {
@@ -131,14 +131,14 @@ pub(crate) struct Outages {
     /// The outages that are not over, as indexes.
     lasting: Vec<usize>,
     /// The time since which all outages are over, microseconds.
-    calm_us: u64,
+    all_over_us: u64,
     /// Each user's writes that have not returned.
     waiting: BTreeMap<NodeId, Vec<Waiting>>,
     stalls: Vec<Stall>,
     /// The index of the latest outage that has stalled users.
-    harmful: Option<usize>,
+    last_stalling: Option<usize>,
     /// The controller's latest decision.
-    named: Assignment,
+    assignment: Assignment,
 }
 
 /// Reading.
@@ -147,22 +147,22 @@ impl Outages {
         Outages {
             all: Chunked::default(),
             lasting: Vec::new(),
-            calm_us: 0,
+            all_over_us: 0,
             waiting: BTreeMap::new(),
             stalls: Vec::new(),
-            harmful: None,
-            named: Assignment::FIRST,
+            last_stalling: None,
+            assignment: Assignment::FIRST,
         }
     }
 
     /// The outage whose RTO is shown: the latest, unless it began while users were stalled by an earlier one.
     pub(crate) fn current(&self) -> Option<&Outage> {
         let latest = self.all.last()?;
-        let Some(index) = self.harmful else { return Some(latest) };
-        let harmful = &self.all[index];
-        match harmful.recovery {
+        let Some(index) = self.last_stalling else { return Some(latest) };
+        let last_stalling = &self.all[index];
+        match last_stalling.recovery {
             Recovery::At(recovered_us) if recovered_us <= latest.since_us => Some(latest),
-            _ => Some(harmful),
+            _ => Some(last_stalling),
         }
     }
 
@@ -177,22 +177,22 @@ impl Outages {
     }
 
     /// The index of the outage from which a region is not back.
-    fn open(&self, region: u8) -> Option<usize> {
+    fn open_outage(&self, region: u8) -> Option<usize> {
         self.lasting.iter().copied().find(|index| self.all[*index].region == region && self.all[*index].until_us.is_none())
     }
 
     pub(super) fn is_out(&self, region: u8) -> bool {
-        self.open(region).is_some()
+        self.open_outage(region).is_some()
     }
 
     /// The time since which a region is stopped, microseconds.
     pub(super) fn stopped_us(&self, region: u8) -> Option<u64> {
-        self.all[self.open(region)?].stopped_us
+        self.all[self.open_outage(region)?].stopped_us
     }
 
     /// The regions that execute writes now, except a writer that the controller has replaced.
     fn executors(&self, config: &Config, world: &World<impl AnyRegions>) -> Regions {
-        config.regions().filter(|region| executes_writes(region, self.named.epoch, config, world))
+        config.regions().filter(|region| executes_writes(region, self.assignment.epoch, config, world))
     }
 }
 
@@ -216,7 +216,7 @@ impl Outages {
         self.follow_stalls(event.at_us, config, world);
     }
 
-    /// Changes an outage. Checkpoints go on sharing one that stays the same.
+    /// Applies `change` to an outage. It writes only a real change, because writing copies storage that checkpoints share.
     fn update(&mut self, index: usize, change: impl FnOnce(&mut Outage)) {
         let mut outage = self.all[index];
         change(&mut outage);
@@ -229,7 +229,7 @@ impl Outages {
 
     /// Adds a lasting outage, and returns its index.
     fn begin(&mut self, outage: Outage) -> usize {
-        self.calm_us = NOT_YET;
+        self.all_over_us = NOT_YET;
         self.lasting.push(self.all.len());
         self.all.push(outage);
         self.all.len() - 1
@@ -238,11 +238,11 @@ impl Outages {
     /// Begins an outage for each region that has stopped or is cut off, and notes when such a region is back.
     fn follow_regions(&mut self, now_us: u64, config: &Config, world: &World<impl AnyRegions>) {
         // Of regions that fail together, the writer comes last, so that its outage is shown.
-        let writer = self.named.writer;
+        let writer = self.assignment.writer;
         for region in config.regions().set(writer, false).iter().chain([writer]) {
             let is_stopped = reach::is_stopped(region, config, world);
             let has_failed = is_stopped || is_cut_off(region, config, world);
-            let index = match self.open(region) {
+            let index = match self.open_outage(region) {
                 Some(index) => index,
                 None if has_failed => self.begin(Outage::new(region, now_us)),
                 None => continue,
@@ -260,16 +260,17 @@ impl Outages {
         }
     }
 
-    /// Notes a failover in the outage of the old writer, in later ones, and in the one that is stalling users.
+    /// Stores the controller's latest choice of writer. If that is a failover, it is noted in every outage whose recovery may
+    /// wait for it: the old writer's, later ones that still last, and the one that is stalling users.
     fn follow_controller(&mut self, event: &Event, world: &World<impl AnyRegions>) {
         let Node::Controller(controller) = world.core(Config::CONTROLLER) else { return };
-        let old = std::mem::replace(&mut self.named, controller.assignment());
-        let is_failover = self.named.epoch > old.epoch && self.named.is_forced;
+        let old = std::mem::replace(&mut self.assignment, controller.assignment());
+        let is_failover = self.assignment.epoch > old.epoch && self.assignment.is_forced;
         if !is_failover {
             return;
         }
         let at_us = event.at_us;
-        let writers_outage = match self.open(old.writer) {
+        let writers_outage = match self.open_outage(old.writer) {
             Some(index) => index,
             // The old writer works, so the failover itself is the outage.
             None => self.begin(Outage { until_us: Some(at_us), has_failed: false, ..Outage::new(old.writer, at_us) }),
@@ -281,7 +282,7 @@ impl Outages {
             }
         }
         if !self.stalls.is_empty()
-            && let Some(index) = self.harmful
+            && let Some(index) = self.last_stalling
         {
             self.note_failover(index, failover);
         }
@@ -294,16 +295,17 @@ impl Outages {
         });
     }
 
-    /// Advances the lasting outages and the latest one that has stalled users, and takes those that are over off the list.
+    /// Records the milestones of the lasting outages and of the latest one that has stalled users. Outages that are over leave
+    /// `lasting`, and `all_over_us` gets the time at which none is left.
     fn follow_lasting(&mut self, now_us: u64, config: &Config, world: &World<impl AnyRegions>) {
         let Node::Routing(Role::Dns(dns), _) = world.core(Routing::DNS) else { return };
         let has_executor = !self.executors(config, world).is_empty();
         let mut lasting = std::mem::take(&mut self.lasting);
-        for index in lasting.iter().copied().chain(self.harmful) {
+        for index in lasting.iter().copied().chain(self.last_stalling) {
             self.update(index, |outage| outage.note_milestones(dns.healthy(), has_executor, now_us));
         }
         lasting.retain(|index| self.all[*index].over_us == NOT_YET);
-        self.calm_us = if lasting.is_empty() { now_us } else { NOT_YET };
+        self.all_over_us = if lasting.is_empty() { now_us } else { NOT_YET };
         self.lasting = lasting;
     }
 }

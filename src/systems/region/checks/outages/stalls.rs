@@ -26,8 +26,7 @@ struct WritePath {
 /// A write that has not returned. Times are microseconds.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Waiting {
-    /// Its place in the history.
-    place: usize,
+    history_index: usize,
     path: WritePath,
     /// The region that the request names instead of asking DNS.
     target: Option<NodeId>,
@@ -67,15 +66,15 @@ impl Waiting {
         }
         let home = if config.settings.mode == Mode::HomeRegion { Some(config.home(op.key().0)) } else { None };
         let path = WritePath { user, home };
-        Some(Waiting { place: operations.len() - 1, path, target, invoked_us: event.at_us, served_us: None })
+        Some(Waiting { history_index: operations.len() - 1, path, target, invoked_us: event.at_us, served_us: None })
     }
 
     fn has_returned(&self, world: &World<impl AnyRegions>) -> bool {
-        world.history().operations()[self.place].returned.is_some()
+        world.history().operations()[self.history_index].returned.is_some()
     }
 
     fn is_acknowledged(&self, world: &World<impl AnyRegions>) -> bool {
-        matches!(world.history().operations()[self.place].returned, Some((.., Outcome::Ok(_))))
+        matches!(world.history().operations()[self.history_index].returned, Some((.., Outcome::Ok(_))))
     }
 
     /// Whether the write has waited long enough for its user to send it again.
@@ -139,7 +138,7 @@ impl Outages {
         if write.served_us.is_some() {
             return;
         }
-        let needs_reply = has_timed_out && !write.may_have_hit(self.calm_us);
+        let needs_reply = has_timed_out && !write.may_have_hit(self.all_over_us);
         match self.stalls.iter_mut().find(|stall| stall.path == write.path) {
             Some(stall) => stall.needs_reply |= needs_reply,
             None => self.stalls.push(Stall { path: write.path, target: write.target, needs_reply }),
@@ -147,12 +146,13 @@ impl Outages {
     }
 
     /// The index of the outage that explains a stalled write. That is the last one that stalled users, if the write began before
-    /// they recovered. Otherwise it is the latest one that the write may have hit.
+    /// they recovered. Otherwise it is the latest one that the write may have hit. `None` if the write began too long after all
+    /// outages.
     fn cause_of(&self, write: &Waiting) -> Option<usize> {
-        if !write.may_have_hit(self.calm_us) {
+        if !write.may_have_hit(self.all_over_us) {
             return None;
         }
-        if let Some(index) = self.harmful
+        if let Some(index) = self.last_stalling
             && let Recovery::At(recovered_us) = self.all[index].recovery
             && write.invoked_us < recovered_us
         {
@@ -163,7 +163,7 @@ impl Outages {
 
     /// Counts a stalled write against an outage, whose recovery then lasts at least until the write's user is served.
     fn blame(&mut self, index: usize, write: &Waiting) {
-        self.harmful = Some(index);
+        self.last_stalling = Some(index);
         let recovery = match (write.served_us, self.all[index].recovery) {
             (None, _) => Recovery::Pending,
             (Some(served_us), Recovery::At(recovered_us)) => Recovery::At(recovered_us.max(served_us)),
@@ -179,25 +179,27 @@ impl Outages {
         }
         self.stalls.retain(|stall| !has_ended(stall));
         if self.stalls.is_empty()
-            && let Some(index) = self.harmful
+            && let Some(index) = self.last_stalling
         {
             self.update(index, |outage| outage.recovery = Recovery::At(now_us));
         }
     }
 
-    /// Ends the stalls of idle users once all outages are over, and notes what the other stalled users are waiting for.
+    /// Records in the outage what its stalled users are waiting for, so that its RTO can be split by cause. Once all outages are
+    /// over, it also ends the stalls of idle users, who have no request left whose reply could end them.
     pub(super) fn follow_stalls(&mut self, now_us: u64, config: &Config, world: &World<impl AnyRegions>) {
-        let Some(index) = self.harmful else { return };
+        let Some(index) = self.last_stalling else { return };
         if self.lasting.is_empty() {
+            // A user whose write timed out even after the outages stays stalled until a reply shows otherwise.
             self.end_stalls(|stall| !stall.needs_reply && is_idle(stall.path.user, world), now_us);
         }
         let reasons = self.reasons(config, world);
         // A reason that applies has no end yet. Any other ends now, unless it has ended before.
         self.update(index, |outage| {
-            if let Some(part) = reasons.obstacle {
-                outage.obstacle = Some((part, NOT_YET));
-            } else if let Some((part, until_us)) = outage.obstacle {
-                outage.obstacle = Some((part, until_us.min(now_us)));
+            if let Some(obstacle) = reasons.obstacle {
+                outage.obstacle = Some((obstacle, NOT_YET));
+            } else if let Some((obstacle, until_us)) = outage.obstacle {
+                outage.obstacle = Some((obstacle, until_us.min(now_us)));
             }
             outage.misrouted_us = if reasons.is_misrouted { NOT_YET } else { outage.misrouted_us.min(now_us) };
         });
@@ -218,6 +220,7 @@ impl Outages {
             if !uses_failed_region {
                 continue;
             }
+            // DNS is to blame only if the user can reach it, another region works, and the request names no region itself.
             if !are_linked(stall.path.user, Routing::DNS, world) {
                 reasons.obstacle.get_or_insert(Part::CutOff);
             } else if has_alternative && stall.target.is_none() {
@@ -227,7 +230,8 @@ impl Outages {
         reasons
     }
 
-    /// The leader, writer or home region that the stalled writes need in this mode, if it is not among the `working` regions.
+    /// The obstacle to report if the leader, writer or home region that the stalled writes need is not among the `working`
+    /// regions. Multi-active mode has none, because every region executes writes.
     fn missing_executor(&self, working: Regions, config: &Config, world: &World<impl AnyRegions>) -> Option<Part> {
         let lacks_executor = || self.executors(config, world).and(working).is_empty();
         let mut homes = self.stalls.iter().filter_map(|stall| stall.path.home);
@@ -240,10 +244,11 @@ impl Outages {
     }
 }
 
-/// Notes in the waiting writes that their path works again. The acknowledgment of a later write or of a repeated one shows that.
+/// Sets `served_us` in the waiting writes with the same user and home region as an acknowledged one, so that they stop counting
+/// as stalled. An older write that succeeded at its first attempt proves nothing: it may have preceded the outage.
 fn mark_served(waiting: &mut [Waiting], acknowledged: &Waiting, now_us: u64) {
     for write in waiting {
-        let is_overtaken = write.place < acknowledged.place;
+        let is_overtaken = write.history_index < acknowledged.history_index;
         if write.path == acknowledged.path && (is_overtaken || acknowledged.is_repeated(now_us)) {
             write.served_us.get_or_insert(now_us);
         }

@@ -60,7 +60,7 @@ impl Samples<'_> {
 
     /// The indexes in `first..end` that are drawn: about [`SAMPLES_MAX`] at most, at even distances, and the peak.
     fn thinned(&self, first: usize, end: usize) -> Vec<usize> {
-        // Multiples of a power of two stay the same while the range moves.
+        // With a power of two as the stride, the same samples are chosen while the range scrolls, so the curve does not flicker.
         let stride = (end - first).div_ceil(SAMPLES_MAX).next_power_of_two();
         let mut chosen: Vec<usize> = (first.next_multiple_of(stride)..end).step_by(stride).collect();
         if let Some(highest) = chosen.iter().copied().max_by_key(|index| self.count(*index)) {
@@ -75,7 +75,8 @@ impl Samples<'_> {
 }
 
 impl Reader<'_> {
-    /// The writes that `target` lacks, in the hue that `source` had before their peak. A few stuck writes replace the curve.
+    /// The lane of the writes that `target` lacks: a curve of their number over time or, if only a few are stuck, a stripe for
+    /// each. It has the hue of the epoch that `source` was in before the peak.
     pub(super) fn backlog(&self, source: u8, target: u8) -> Backlog {
         let frame = self.frame;
         let samples = Samples(&frame.checks.journal.backlogs[usize::from(target)]);
@@ -84,7 +85,7 @@ impl Reader<'_> {
         let (peak_us, peak) = counts.iter().copied().max_by_key(|(_, count)| *count).unwrap_or_default();
         let epoch = self.periods(source).iter().rfind(|period| period.from_us < peak_us).map_or(1, |period| period.epoch);
         let hue = Role::epoch(epoch);
-        // The ripple of healthy replication stays low where it is dense.
+        // The count at the lane's top grows with the visible time, so that the dense spikes of healthy replication stay low.
         let full = (2 * STRIPES_MAX).max((to_us - from_us) / SECOND);
         let probe = self.stale_read_probe(&samples, target);
 
@@ -97,7 +98,8 @@ impl Reader<'_> {
         Backlog { hue, counts, full, stripes: Vec::new(), label, probe }
     }
 
-    /// The words for a backlog's size. If exactly that many writes are stranded in the source, they say so instead.
+    /// The label that gives a backlog's size; usually empty for 0. If exactly that many writes are stranded in `source`, it says
+    /// that only that region has them.
     fn backlog_label(&self, usual_template: &str, size: u64, source: u8) -> String {
         let is_stranded = self.stranded_writes(source) == Some(size);
         if size == 0 && !is_stranded {
@@ -107,7 +109,8 @@ impl Reader<'_> {
         self.frame.say(template, &[("n", &size.to_string()), ("region", &self.frame.region_name(source))])
     }
 
-    /// The number of writes that were lost with the source, or else that only it has while it is down or cut off.
+    /// The number of writes that were lost with the latest old writer or lost disk, or else that only `source` has while it is
+    /// down or cut off. `None` if there is no such loss and `source` can still replicate.
     fn stranded_writes(&self, source: u8) -> Option<u64> {
         let frame = self.frame;
         if let Some(rpo) = frame.checks.ledger.stranded_span(frame.now_us) {
@@ -119,7 +122,8 @@ impl Reader<'_> {
         Some(frame.checks.ledger.only_in(source, frame.now_us).waiting)
     }
 
-    /// The time of the latest stale read in a region, and the words for the writes that the region lacked then.
+    /// The marker on the backlog that explains a region's latest stale read: its time, and a label with the number of writes that
+    /// the region lacked then. `None` without such a read, or if no write was missing.
     fn stale_read_probe(&self, samples: &Samples<'_>, region: u8) -> Option<(u64, String)> {
         let read = self.requests.iter().rfind(|request| request.region == region && request.is_stale)?;
         let missing = samples.count_before(samples.index_after(read.at_us));
@@ -158,6 +162,7 @@ impl Reader<'_> {
         for index in samples.latest() {
             let at_us = samples.start_us(index);
             let rows = samples.count(index).min(STRIPES_MAX) as usize;
+            // Samples only count writes, so a falling count ends the stripes in the last rows, and a rising one adds rows.
             for mut stripe in open.drain(rows.min(open.len())..) {
                 stripe.to_us = Some(at_us);
                 if are_stuck_lost && stripe.row < stuck_rows {

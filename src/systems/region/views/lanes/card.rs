@@ -16,7 +16,8 @@ use crate::words::render;
 const LISTED_VALUES_MAX: usize = 2;
 
 impl<'a> Reader<'a> {
-    /// The card of the gravest finding. Without one, it shows the key's value, or that steady traffic has lost no write.
+    /// The card that sums up the lanes with their gravest finding, or else with the followed key's value. Under steady traffic it
+    /// counts the lost writes, or shows a stale read if none is lost. `None` if there is neither such traffic nor a key.
     pub(super) fn card(&self) -> Option<Figure> {
         if self.frame.config.has_steady_traffic {
             if self.frame.checks.ledger.lost.is_empty()
@@ -46,8 +47,8 @@ impl<'a> Reader<'a> {
         Some([lost, self.frame.checks.ledger.get(winner)])
     }
 
-    /// The number of lost writes, with the RPO if one failure explains them all.
-    /// With no loss or pending recovery, it adds the latency.
+    /// The card with the number of lost writes. It adds the RPO if one failure explains them all, or else the number of
+    /// acknowledged writes. If none is lost and no user is still stalled, it adds the median latency.
     fn lost_writes_card(&self) -> Figure {
         let frame = self.frame;
         let ledger = &frame.checks.ledger;
@@ -89,7 +90,8 @@ impl<'a> Reader<'a> {
         texts.join(" | ")
     }
 
-    /// The key's value. The finding is how many times a seat is sold, unless lost writes are the only harm.
+    /// The card with a key's value, on which other cards build. Its finding is that a seat is sold more than once, else that
+    /// writes are lost, else that all is well.
     fn value_card(&self, key: u32) -> Figure {
         let frame = self.frame;
         let title = if keys::is_seat(key) {
@@ -129,11 +131,12 @@ impl<'a> Reader<'a> {
         !self.frame.world.plan().is_playground() || lost.fate_us >= self.span_us.0
     }
 
-    /// The card of diverged copies, or of a cache that differs from its database.
-    /// It needs a violation, which only a broken rule causes.
+    /// The card for a key whose copies have diverged, or whose cache differs from its database. `None` unless a property is
+    /// violated, because a correct run can have such differences for a while.
     fn divergence_card(&self, key: u32) -> Option<Figure> {
         let frame = self.frame;
-        if frame.run.fallen() == 0 {
+        let violated_properties = frame.run.fallen();
+        if violated_properties == 0 {
             return None;
         }
         let regions = frame.config.regions();
@@ -150,11 +153,11 @@ impl<'a> Reader<'a> {
     /// Whether two copies of a key differ although they reflect the same writes, or will get no more.
     fn has_diverged(&self, key: u32) -> bool {
         let frame = self.frame;
-        let is_drained = frame.mode() == Mode::MultiActive && frame.checks.ledger.longest_lag(frame.now_us).is_none();
+        let is_all_replicated = frame.mode() == Mode::MultiActive && frame.checks.ledger.longest_lag(frame.now_us).is_none();
         let copies = || frame.config.regions().iter().filter_map(|region| frame.checks.saved(region).get(&key));
         for one in copies() {
             for other in copies() {
-                let must_agree = is_drained || one.seen == other.seen;
+                let must_agree = is_all_replicated || one.seen == other.seen;
                 if must_agree && one.versions != other.versions {
                     return true;
                 }
@@ -165,7 +168,8 @@ impl<'a> Reader<'a> {
 
     /// The card of a write that was acknowledged while it was on no disk. Only a broken rule causes one.
     fn unsaved_card(&self, key: u32) -> Option<Figure> {
-        if self.frame.run.fallen() == 0 {
+        let violated_properties = self.frame.run.fallen();
+        if violated_properties == 0 {
             return None;
         }
         let mut acknowledged = self.requests.iter().filter(|request| request.key() == key && request.is_acknowledged());
@@ -186,7 +190,7 @@ impl<'a> Reader<'a> {
         let card = Figure { struck: self.frame.short_value(key, &lost.version), ..self.value_card(key) };
         let acknowledged = self.writes().filter(|write| write.acknowledged.is_some()).count();
         if keys::is_seat(key) && acknowledged > 1 {
-            // The value's own finding can say that the seat is sold twice.
+            // A seat that is sold twice is the graver finding, and `value_card` already reports it.
             return Some(card);
         }
         let lost_to_earlier = self.conflict().is_some_and(|[loser, winner]| loser.written_us > winner.written_us);

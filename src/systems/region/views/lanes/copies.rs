@@ -26,7 +26,8 @@ struct Transfer<'a> {
 }
 
 impl Reader<'_> {
-    /// Adds the arrows. Returns the bracket of the latest copy that came too late, or else of the newest write.
+    /// Adds arrows for the asynchronous replication of the followed key's latest writes, and for database rebuilds. Returns the
+    /// bracket that measures the replication lag, if any. Strong mode replicates within a request, so it gets nothing here.
     pub(super) fn add_copies(&self, chart: &mut Chart, flights: &[Flight]) -> Option<Bracket> {
         if self.frame.mode() == Mode::Strong {
             return None;
@@ -51,7 +52,8 @@ impl Reader<'_> {
         self.lag_bracket(&transfers)
     }
 
-    /// Looks for a write among a region's changes of its key. `None` if it is not sent there, or its own region has no lane.
+    /// The replication of a write to `target`, with the first of that region's `changes` that has seen the write as its arrival.
+    /// `None` if the write was made there or discarded at once, or if either region has no lane.
     fn transfer<'a>(&self, write: &'a Write, target: u8, changes: &[&'a KeyChange]) -> Option<Transfer<'a>> {
         if write.region == target || matches!(write.fate, Fate::Discarded { .. }) {
             return None;
@@ -102,7 +104,8 @@ impl Reader<'_> {
         Arrow::new((transfer.source_lane, write.written_us), (transfer.target_lane, to_us), self.hue(write.version.op))
     }
 
-    /// The time at which a copy that is in flight, or still waits for its batch, will arrive if nothing stops it.
+    /// The time at which a copy that is in flight, or still waits for its batch, will arrive if nothing stops it. `None` if its
+    /// batch is no longer in flight, or its region is not working and so cannot send one.
     fn due_us(&self, transfer: &Transfer<'_>, batch: Option<&Flight>) -> Option<u64> {
         let frame = self.frame;
         let write = transfer.write;
@@ -137,7 +140,7 @@ impl Reader<'_> {
         } else if self.overwrites_rival(arrival) {
             arrow.label = self.frame.word(if stamp > arrival.before.latest() { "wins.later" } else { "wins" });
         } else if stamp.count > 0 && self.has_skewed_write() {
-            // A hybrid clock has passed a timestamp from the future.
+            // The hybrid clock used its counter to get past a skewed clock's timestamp, so the label shows the result.
             arrow.label = self.timestamp(&write.version);
         }
         arrow
@@ -151,7 +154,8 @@ impl Reader<'_> {
         numbers.any(|number| matches!(ledger.get(number).fate, Fate::Overwritten { .. }))
     }
 
-    /// The replication lag of the latest copy that was discarded on arrival, or else of the newest write's latest copy.
+    /// The bracket that measures replication lag, from a write to the arrival of its copy. It takes the latest copy that was
+    /// discarded on arrival, or else the newest write's latest copy. A write that came with a rebuilt database does not count.
     fn lag_bracket(&self, transfers: &[Transfer<'_>]) -> Option<Bracket> {
         let newest = self.writes().next()?;
         let mut bracket = None;
@@ -172,7 +176,8 @@ impl Reader<'_> {
         bracket
     }
 
-    /// The arrow of a new writer's database, which a lane took at this time.
+    /// The arrow of the message that brought a new writer's whole database to a lane's region at `at_us`. `None` if that message
+    /// is not among `flights`, or cannot be drawn in this chart.
     fn rebuild_arrow(&self, chart: &Chart, lane: usize, at_us: u64, flights: &[Flight]) -> Option<Arrow> {
         let mut rebuilds = flights.iter().filter(|flight| Kind::of(flight.kind) == Some(Kind::Rebuild));
         let flight = rebuilds.find(|flight| flight.end_us == at_us && chart.lane_of(flight.to) == Some(lane))?;

@@ -59,7 +59,8 @@ impl<'a> Request<'a> {
         self.op.key().0
     }
 
-    /// The user's own write that a read has returned, or else this request.
+    /// The request whose hue this one is drawn in. That is the request itself, except that a read which returns its user's own
+    /// write shares that write's hue.
     pub(super) fn subject(&self) -> OpId {
         if let Some(object) = self.read_result()
             && let Some(version) = object.versions.last()
@@ -75,7 +76,8 @@ impl<'a> Request<'a> {
         if self.op.is_read() { self.object } else { None }
     }
 
-    /// The copy that a read has returned, if it holds a number: it is not a seat's, empty or deleted.
+    /// The copy that a read has returned, if its pin can quote it as a number. `None` for a seat, and for a missing or deleted
+    /// value.
     fn number_read(&self) -> Option<&'a Object> {
         let object = self.read_result()?;
         if keys::is_seat(self.key()) || object.versions.is_empty() || object.is_deleted() {
@@ -140,7 +142,7 @@ impl Reader<'_> {
         parts.join(", ")
     }
 
-    /// A read, a write, or a write that its own region discarded at once because of its timestamp.
+    /// The kind of marker for a request: a read, a write, or a write that its own region discarded at once for its timestamp.
     fn pin_kind(&self, request: &Request<'_>) -> PinKind {
         if request.op.is_read() {
             return PinKind::Read;

@@ -28,7 +28,8 @@ struct NewWriter {
 
 /// The choice of lanes.
 impl Reader<'_> {
-    /// The source, the backlog (`None`), the region that it waits for, and another region if there is a reason to show it.
+    /// The region of each lane under steady traffic, in order: the source of the writes, `None` for the backlog's lane, the
+    /// region that lacks those writes, and further regions of interest while there is room. A single region gets one lane.
     pub(super) fn traffic_lanes(&self) -> Vec<Option<u8>> {
         let source = self.backlog_source();
         let Some(target) = self.backlog_target(source) else { return vec![Some(source)] };
@@ -37,7 +38,8 @@ impl Reader<'_> {
             if region == source || region == target {
                 continue;
             }
-            let interest = self.interest(region, false);
+            let is_used = false;
+            let interest = self.interest(region, is_used);
             if interest > Interest::None {
                 candidates.push((region, interest));
             }
@@ -52,7 +54,8 @@ impl Reader<'_> {
         matches!(self.frame.mode(), Mode::OneWriter | Mode::Strong)
     }
 
-    /// The region that the backlog comes from: the one that has lost writes, or else the one that takes the first user's.
+    /// The region whose writes the backlog counts: the one that has lost writes, or else the one to which the first users write.
+    /// With a single writer that is region 0, the initial writer.
     fn backlog_source(&self) -> u8 {
         let frame = self.frame;
         if let Some(rpo) = frame.checks.ledger.stranded_span(frame.now_us) {
@@ -205,7 +208,8 @@ impl Reader<'_> {
 
 /// The brackets.
 impl Reader<'_> {
-    /// The RTO of the latest outage, if it has stalled a user. It leads from the failed region to the present writer.
+    /// The bracket that measures the current outage's RTO, from the failed region's lane to the present writer's. `None` if no
+    /// user has stalled.
     fn downtime(&self) -> Option<Bracket> {
         let outage = self.frame.checks.outages.current()?;
         let rto_us = outage.rto_us(self.frame.now_us);
@@ -219,7 +223,8 @@ impl Reader<'_> {
         Some(self.bracket("bracket.rto", self.frame.config.node(outage.region), from, to))
     }
 
-    /// The time from the return of the latest region that failed until it has caught up.
+    /// The bracket from the return of the latest failed region until it has caught up, or until now. `None` if the region has no
+    /// lane, is not back, or was not behind on its return.
     fn catching_up(&self) -> Option<Bracket> {
         let outage = self.frame.checks.outages.latest_failure()?;
         let lane = self.lane_of(outage.region)?;

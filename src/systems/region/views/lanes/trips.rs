@@ -120,7 +120,8 @@ impl Reader<'_> {
         trip
     }
 
-    /// Finds the copies of a write's log entry that a leader has sent to the shown regions since a time.
+    /// The first AppendEntries that carries a request's log entry from `leader` to each shown region since `since_us`, with its
+    /// confirmation. Empty for a read, a refused request, and a write that this leader has not logged.
     fn appends_of<'a>(&self, request: &Request<'_>, flights: &Flights<'a>, leader: NodeId, since_us: u64) -> Vec<Append<'a>> {
         if request.is_refused || request.op.is_read() {
             return Vec::new();
@@ -171,6 +172,7 @@ impl Reader<'_> {
         if !is_entry_drawn {
             chart.arrows.extend(lanes::arrow(chart, entry, hue));
         }
+        // Only an executed write is known to have reached a majority.
         let label = if request.write.is_some() { self.frame.word("majority") } else { String::new() };
         draw_reply(chart, confirmation, hue, label);
     }
