@@ -92,6 +92,8 @@ impl Answers {
 }
 
 impl Zone {
+    /// Applies a record that DNS has written: it drains a region (figure 1), lists it again (0), or sets its weight. Other
+    /// records do not affect the zone.
     fn change(&mut self, config: &Config, record: RecordSummary) {
         let Some(region) = config.region_at(record.node) else { return };
         match record.kind {

@@ -41,7 +41,8 @@ struct Tally {
 }
 
 impl Tally {
-    /// Whether the votes justify this health of a region. Unheard checkers may count for it or against it.
+    /// Whether DNS may hold the verdict `is_healthy` on a region, which is healthy if more than `healthy_percent` of the checkers
+    /// say so. Checkers that DNS has not heard since its recent start may be counted either way.
     fn allows(&self, region: u8, is_healthy: bool, config: &Config) -> bool {
         let is_enough = |votes: u32| 100 * votes > config.healthy_percent * self.checkers;
         let votes = self.votes[usize::from(region)];
@@ -86,7 +87,8 @@ impl Votes {
         self.check_health(before, &self.tally(config, now_us), event, config, violations);
     }
 
-    /// Checks that a restart has made no region healthy. `before` has the healthy regions as DNS had saved them.
+    /// Reports a violation if DNS has forgotten in a restart that a region is unhealthy. `before` has the healthy regions as DNS
+    /// had saved them.
     fn check_restart(&self, before: Regions, event: &Event, config: &Config, violations: &mut Violations) {
         let Some(region) = self.healthy.without(before).iter().next() else { return };
         let node = config.region(region);

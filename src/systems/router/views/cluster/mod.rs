@@ -134,13 +134,15 @@ impl Content for Picture<'_> {
         wires::draw_labels(sheet, self, diagram);
     }
 
+    /// How a message in flight is drawn. Payments and an operator's changes always stand out. Routine messages are subdued, and
+    /// hidden in fast playback, where they would only flicker.
     fn message(&self, message: &MessageView) -> MessageLook {
         match Kind::of(message.kind) {
             Some(Kind::Pay | Kind::Paid | Kind::Charge | Kind::Charged | Kind::Change | Kind::Changed) => {
                 MessageLook::Glyph(Role::Ink)
             }
             _ if self.is_fast => MessageLook::Hidden,
-            // They would bury the thin bands of many regions.
+            // With so many regions that they share rows, these messages would bury the thin traffic bands.
             Some(Kind::Requests | Kind::Responses) if self.grid.has_shared_rows() => MessageLook::Hidden,
             Some(Kind::Requests | Kind::Responses) => MessageLook::Quiet(TRAFFIC),
             _ => MessageLook::Quiet(Role::Muted),

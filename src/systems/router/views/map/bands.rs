@@ -53,8 +53,9 @@ fn is_sparse(frame: &Frame<'_>) -> bool {
     frame.input.traffic.users.len() * frame.input.traffic.regions.len() <= FEW_PAIRS
 }
 
-/// All bands. Failing ones come last, so that they are drawn on top.
-fn all(frame: &Frame<'_>) -> Vec<Band> {
+/// A band for each flow of requests from users to a region. Failing ones come last, so that they are drawn on top. Unless the map
+/// is crowded, a band is emphasized (`matters`) if it fails, leads to the headline's region, or avoids a region in trouble.
+fn traffic_bands(frame: &Frame<'_>) -> Vec<Band> {
     let traffic = frame.input.traffic;
     let mut bands = Vec::new();
     let mut failing = Vec::new();
@@ -81,7 +82,8 @@ fn is_diverted(frame: &Frame<'_>, users: &UsersTraffic, region: &RegionTraffic) 
     nearest.is_some_and(|nearest| nearest.node != region.node && frame.is_troubled(nearest))
 }
 
-/// The curve from users to a region, with the first bow that is clear. A crowded map does not search.
+/// The curve from users to a region, with the first curvature in [`BOWS`] that avoids other nodes and the headline. It takes the
+/// first of all if none does, or if the map has too many bands to afford the search.
 fn way(frame: &Frame<'_>, users: &UsersTraffic, region: &RegionTraffic) -> Way {
     let from = frame.spots[users.node.index()].center;
     let to = frame.spots[region.node.index()].center;
@@ -111,11 +113,12 @@ fn is_clear(frame: &Frame<'_>, way: &Way, ends: [Point; 2]) -> bool {
 
 /// Draws traffic as bands whose width is the rate. Beside the bands that matter, the others are faint. Returns all bands.
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>) -> Vec<Band> {
-    let bands = all(frame);
+    let bands = traffic_bands(frame);
     let width_per_request = width_per_request(frame);
     let others_opacity = if bands.iter().any(|band| band.matters) { FAINT_OPACITY } else { USUAL_OPACITY };
     for band in &bands {
         if is_sparse(frame) {
+            // Labels that are placed later keep off these points if they can.
             sheet.room.avoided.extend(band.way.points());
         }
         let opacity = if band.matters { STRONG_OPACITY } else { others_opacity };

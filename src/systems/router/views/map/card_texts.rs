@@ -62,6 +62,7 @@ pub(super) fn region_card(frame: &Frame<'_>, region: &RegionTraffic, font_size: 
     Card { fill, title: title.bold(), value: value.bold(), lines }
 }
 
+/// The color of a running region's card border. Trouble stands out most, then the region that the headline is about.
 fn rim_color(frame: &Frame<'_>, region: &RegionTraffic) -> Role {
     if frame.is_troubled(region) {
         Role::Ink
@@ -72,7 +73,9 @@ fn rim_color(frame: &Frame<'_>, region: &RegionTraffic) -> Role {
     }
 }
 
-/// The lines below a region's name. The cause of its trouble comes first, because a small card loses the last ones.
+/// The lines below a region's name: its conditions, errors, earlier rate, load, share, place code and health votes. Signs of
+/// trouble are always listed, and most others only with room or under the pointer. The cause of trouble comes first, because a
+/// small card loses the last lines.
 fn region_lines(frame: &Frame<'_>, region: &RegionTraffic) -> Vec<String> {
     let input = frame.input;
     let Rate { requests, errors } = region.rate;
@@ -104,7 +107,8 @@ fn region_lines(frame: &Frame<'_>, region: &RegionTraffic) -> Vec<String> {
         lines.push(PLACES[usize::from(region.place)].code.to_owned());
     }
     let has_unhealthy_vote = region.votes() < region.voters;
-    if has_unhealthy_vote || (frame.is_subject(region) && frame.headline.routes.is_empty()) {
+    let headline_compares_routes = !frame.headline.routes.is_empty();
+    if has_unhealthy_vote || (frame.is_subject(region) && !headline_compares_routes) {
         lines.push(says::votes(input, region));
     }
     lines

@@ -42,51 +42,54 @@ const SUBJECT_FONT_STEP: f64 = 5.0;
 const VOTES_LINE_FONT: f64 = 15.0;
 
 /// The line from a node to its card.
-type Leader = (Point, Point);
+type Connector = (Point, Point);
 
-/// Draws all cards and names for which there is room, the most important first. Only a card that is pointed at may cover one of
-/// `routes`.
+/// Draws the map's cards and names for which there is room, the most important first, and the lines from cards to their nodes.
+/// `routes` are the emphasized bands, which only the card of a node that is pointed at may cover.
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, routes: &[Band], link_names: Vec<LinkName>) {
     let traffic = frame.input.traffic;
     let beneath_cards = sheet.scene().shapes.len();
-    let mut leaders = Vec::new();
+    let mut connectors = Vec::new();
     // A region's card names its place.
     let mut named_places: Vec<u8> = traffic.regions.iter().map(|region| region.place).collect();
 
-    draw_pointed_cards(sheet, frame, &mut leaders);
+    draw_pointed_cards(sheet, frame, &mut connectors);
     for point in routes.iter().flat_map(|band| band.way.points()) {
         sheet.reserve(Area::around(point, MARGIN, MARGIN));
     }
+    // A few names may take their places before the cards. More could leave no room for the most important card.
     if routes.len() <= EARLY_NAMES_MAX {
         name_users_on_routes(sheet, frame, routes, &mut named_places);
     }
     for region in regions_by_importance(frame) {
-        leaders.extend(draw_region_card(sheet, frame, region));
+        connectors.extend(draw_region_card(sheet, frame, region));
     }
     for name in link_names {
         let label = Label::new(name.text, Text::LEAST, Role::Ink).bold();
         write_near(sheet, &label, Placement { center: name.near, radius: CROSS_RADIUS });
     }
-    draw_unresolved_cards(sheet, frame, &mut leaders);
+    draw_unresolved_cards(sheet, frame, &mut connectors);
 
+    // A name that stands nearer to other users than to its own would be misread.
     sheet.room.landmarks.extend(traffic.users.iter().map(|users| frame.spots[users.node.index()].center));
     name_users_on_routes(sheet, frame, routes, &mut named_places);
     name_other_users(sheet, frame, &mut named_places);
-    sheet.scene().shapes.insert(beneath_cards, Shape::hatch(leaders).outlined(Role::Ink, 1.0));
+    sheet.scene().shapes.insert(beneath_cards, Shape::hatch(connectors).outlined(Role::Ink, 1.0));
 }
 
 /// Draws the card of each visible node that is pointed at, if need be over other nodes.
-fn draw_pointed_cards(sheet: &mut Sheet, frame: &Frame<'_>, leaders: &mut Vec<Leader>) {
+fn draw_pointed_cards(sheet: &mut Sheet, frame: &Frame<'_>, connectors: &mut Vec<Connector>) {
     for node in (0..frame.spots.len() as u16).map(NodeId) {
         if !frame.points_at(Selectable::Node(node)) {
             continue;
         }
+        // A node without a place on the map stands in the strip below it, and so is always visible.
         let is_in_foot = !frame.input.is_on_map(node);
         if is_in_foot || frame.sees(node) {
             let card = pointed_card(frame, node);
             let spot = frame.spots[node.index()];
             let area = sheet.room.near(spot, card.size(), &GAPS).unwrap_or_else(|| forced_area(frame, &card, spot));
-            leaders.push(attach(sheet, &card, area, spot));
+            connectors.push(attach(sheet, &card, area, spot));
         }
     }
 }
@@ -106,7 +109,8 @@ fn lacks_card(frame: &Frame<'_>, node: NodeId) -> bool {
     frame.sees(node) && !frame.points_at(Selectable::Node(node))
 }
 
-/// The regions that lack a card: first the subject, then those in trouble, then the busiest.
+/// The visible regions that still need a card, in the order in which they may claim room: the one that the headline is about,
+/// then those in trouble, then the busiest.
 fn regions_by_importance<'a>(frame: &Frame<'a>) -> Vec<&'a RegionTraffic> {
     let mut regions: Vec<_> = frame.input.traffic.regions.iter().filter(|region| lacks_card(frame, region.node)).collect();
     sorted::sort_by_key(&mut regions, |region| {
@@ -116,7 +120,7 @@ fn regions_by_importance<'a>(frame: &Frame<'a>) -> Vec<&'a RegionTraffic> {
 }
 
 /// Draws a card for users without an address, because they have no band that could show their errors.
-fn draw_unresolved_cards(sheet: &mut Sheet, frame: &Frame<'_>, leaders: &mut Vec<Leader>) {
+fn draw_unresolved_cards(sheet: &mut Sheet, frame: &Frame<'_>, connectors: &mut Vec<Connector>) {
     for users in &frame.input.traffic.users {
         if users.unresolved == 0 || !lacks_card(frame, users.node) {
             continue;
@@ -124,13 +128,13 @@ fn draw_unresolved_cards(sheet: &mut Sheet, frame: &Frame<'_>, leaders: &mut Vec
         let card = users_card(frame, users);
         let spot = frame.spots[users.node.index()];
         if let Some(area) = sheet.room.near(spot, card.size(), &[USUAL_GAP, TIGHT_GAP]) {
-            leaders.push(attach(sheet, &card, area, spot));
+            connectors.push(attach(sheet, &card, area, spot));
         }
     }
 }
 
 /// Draws a card, and keeps other labels off it and off the line to its node. Returns that line.
-fn attach(sheet: &mut Sheet, card: &Card, area: Area, Placement { center, radius }: Placement) -> Leader {
+fn attach(sheet: &mut Sheet, card: &Card, area: Area, Placement { center, radius }: Placement) -> Connector {
     card.draw(sheet, area, Anchor::Start);
     let end = area.nearest(center);
     sheet.reserve(area.inset(-MARGIN));
@@ -140,8 +144,8 @@ fn attach(sheet: &mut Sheet, card: &Card, area: Area, Placement { center, radius
 }
 
 /// Draws the fullest form of a region's card that has a place nearer to this region than to any other. If none has, it draws the
-/// briefest form that has a place at all.
-fn draw_region_card(sheet: &mut Sheet, frame: &Frame<'_>, region: &RegionTraffic) -> Option<Leader> {
+/// briefest form that has a place at all. Returns the line from the region to its card; `None` if nothing fits.
+fn draw_region_card(sheet: &mut Sheet, frame: &Frame<'_>, region: &RegionTraffic) -> Option<Connector> {
     let spot = frame.spots[region.node.index()];
     let may_stand_apart = frame.is_subject(region) || frame.input.traffic.regions.len() <= FEW_REGIONS;
     let gaps: &[f64] = if may_stand_apart { &GAPS } else { &[TIGHT_GAP] };
@@ -156,20 +160,22 @@ fn draw_region_card(sheet: &mut Sheet, frame: &Frame<'_>, region: &RegionTraffic
     }
     let (index, card, area) = placed?;
 
-    let leader = attach(sheet, &card, area, spot);
+    let connector = attach(sheet, &card, area, spot);
     let is_fullest = index == 0;
     if is_fullest && has_vote_dots(frame, region) {
         draw_votes(sheet, region, area);
     }
-    Some(leader)
+    Some(connector)
 }
 
-/// The forms of a region's card, from the fullest to the bare name. Only the first is enlarged for the subject.
+/// The forms of a region's card to try until one fits, from the fullest to the bare name. For the region that the headline is
+/// about, the first form has a larger font unless the stage is narrow.
 fn card_forms(frame: &Frame<'_>, region: &RegionTraffic) -> impl Iterator<Item = Card> + use<> {
     let font_size = if frame.stage.is_large() { LARGE_CARD_FONT } else { Text::LEAST };
     let is_enlarged = frame.is_subject(region) && !frame.stage.is_narrow();
     let mut fullest = region_card(frame, region, if is_enlarged { font_size + SUBJECT_FONT_STEP } else { font_size });
     if has_vote_dots(frame, region) {
+        // A blank line keeps room for the dots that `draw_votes` adds.
         fullest.lines.push(Label::new(" ", VOTES_LINE_FONT, Role::Ink));
     }
 
