@@ -91,11 +91,11 @@ fn draw_glyphs<'a>(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_>, al
         let is_pointed_at = frame.points_at(Selectable::Message(placed.message.id));
         let is_behind_text = labels.covers(area) && !is_pointed_at;
         let strength = strength(frame, placed.message) * if is_behind_text { BEHIND_TEXT } else { 1.0 };
-        faded(sheet, strength, |sheet| draw_one(sheet, frame, placed));
+        faded(sheet, strength, |sheet| draw_glyph(sheet, frame, placed));
         if is_behind_text {
             continue;
         }
-        let shows_write = !is_pointed_at && draw_copy(labels, frame, placed);
+        let shows_write = !is_pointed_at && draw_carried_write(labels, frame, placed);
         if !shows_write {
             labels.sheet.reserve(area);
             unlabeled.push(placed);
@@ -108,6 +108,7 @@ fn draw_glyphs<'a>(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_>, al
 fn label_glyphs(labels: &mut Labels, frame: &Frame<'_>, glyphs: Vec<&Placed<'_>>, has_lost_mark: bool) {
     let has_room_for_all = glyphs.len() <= WRITTEN_UP_TO && frame.options.width >= NARROW;
     let (routine, notable): (Vec<&Placed<'_>>, Vec<_>) = glyphs.into_iter().partition(|placed| placed.message.faint);
+    // Labels would distract from evidence or from a new leader's votes, and routine ones also from a write or a traitor.
     let labels_notable = notable.len() <= WRITTEN_UP_TO && frame.witness.is_none() && !frame.is_calm();
     let labels_routine = labels_notable && has_room_for_all && frame.followed_write().is_none() && frame.traitors.is_empty();
 
@@ -118,22 +119,24 @@ fn label_glyphs(labels: &mut Labels, frame: &Frame<'_>, glyphs: Vec<&Placed<'_>>
         let is_labeled = if message.faint { labels_routine } else { labels_notable };
         if frame.points_at(Selectable::Message(message.id)) {
             labels.insist(&label_places(placed), &wordings(frame, message)[0]);
-        } else if is_labeled && is_news(frame, message) {
+        } else if is_labeled && deserves_label(frame, message) {
             let wordings = if frame.actors().is_vanishing(message) { vec![lost.to_owned()] } else { wordings(frame, message) };
             label_once(labels, placed, wordings, &mut written);
         }
     }
 }
 
-/// Beside a write that is followed through steady traffic, only an election is news.
-fn is_news(frame: &Frame<'_>, message: &MessageView) -> bool {
+/// Whether a message is worth a label. While the picture follows one write through steady traffic, only election messages are,
+/// because the others repeat all the time.
+fn deserves_label(frame: &Frame<'_>, message: &MessageView) -> bool {
     if frame.followed_write().is_none() || !frame.has_steady_traffic() {
         return true;
     }
     frame.kind(message).is_some_and(|kind| kind.shape == Glyph::Election)
 }
 
-/// Writes the first wording that fits. Messages that say the same share one label, so `written` keeps their longest wordings.
+/// Labels a message with the first wording that fits, and adds its longest wording to `written`. Does nothing if that is already
+/// there, so that messages that say the same share one label.
 fn label_once(labels: &mut Labels, placed: &Placed<'_>, mut wordings: Vec<String>, written: &mut Vec<String>) {
     if written.contains(&wordings[0]) {
         return;
@@ -145,7 +148,7 @@ fn label_once(labels: &mut Labels, placed: &Placed<'_>, mut wordings: Vec<String
 }
 
 /// Covers a message that carries the followed write with that write, if there is room.
-fn draw_copy(labels: &mut Labels, frame: &Frame<'_>, placed: &Placed<'_>) -> bool {
+fn draw_carried_write(labels: &mut Labels, frame: &Frame<'_>, placed: &Placed<'_>) -> bool {
     if !placed.copy {
         return false;
     }
@@ -163,7 +166,8 @@ fn draw_copy(labels: &mut Labels, frame: &Frame<'_>, placed: &Placed<'_>) -> boo
     fits
 }
 
-/// A message's labels. Beside majorities, a label omits an epoch that the sender shows or has yet to reach.
+/// The possible labels of a message, longest first. In a picture of logs and majorities, they name the epoch only if the sender
+/// has since moved on to a later one.
 fn wordings(frame: &Frame<'_>, message: &MessageView) -> Vec<String> {
     let is_old = frame.nodes.get(message.from.index()).is_some_and(|sender| sender.epoch > message.epoch);
     if frame.majorities.is_some() && !is_old {
@@ -217,9 +221,10 @@ fn draw_dots(scene: &mut Scene, frame: &Frame<'_>, all: &[Placed<'_>]) {
     }
 }
 
-fn draw_one(sheet: &mut Sheet, frame: &Frame<'_>, &Placed { message, at, .. }: &Placed<'_>) {
+/// Draws the symbol of a message's kind, smaller for a routine message.
+fn draw_glyph(sheet: &mut Sheet, frame: &Frame<'_>, &Placed { message, at, .. }: &Placed<'_>) {
     let Some(kind) = frame.kind(message) else { return };
-    // A batch is a stack.
+    // Outlines behind the symbol make a batch of entries look like a stack.
     for depth in (1..words::batch_size(message).min(STACKED)).rev().map(|n| 3.5 * n as f64) {
         sheet.push(glyph(kind.shape, at.by(depth, -depth), HALF).filled(Role::Paper).outlined(hue(message), 1.5));
     }

@@ -148,7 +148,8 @@ pub(crate) fn run_scene(
     Picture { frame: &frame, short_chips, sides: &sides, banner, faces, rival_costs, headline }.draw(past)
 }
 
-/// With a traitor's two faces, no single write is followed: the cards compare two, and the logs are small.
+/// The logs and majorities through which the picture follows a write. `None` if the system has none, or if a traitor tells two
+/// groups different things (two faces), because the picture then compares two values.
 fn followed_majorities(run: &dyn Run, past: Past<'_>) -> Option<Majorities> {
     if run.traitors().iter().any(|traitor| traitor.second_face.is_some()) {
         return None;
@@ -156,7 +157,8 @@ fn followed_majorities(run: &dyn Run, past: Past<'_>) -> Option<Majorities> {
     crate::systems::majorities(run, past)
 }
 
-/// The evidence, with the other nodes that explain it and so must not be dimmed.
+/// The evidence of a violation, extended by the voters and traitors that explain it. The picture dims all other nodes. `None` if
+/// nothing is to be dimmed.
 fn shown_evidence(input: &ClusterInput<'_>, run: Option<&dyn Run>, elections: &[votes::Election]) -> Option<ViolationEvidence> {
     let mut evidence = votes::with_voters(input.witness?, elections);
     let Some(run) = run else { return Some(evidence) };
@@ -175,7 +177,8 @@ fn shown_evidence(input: &ClusterInput<'_>, run: Option<&dyn Run>, elections: &[
     Some(evidence)
 }
 
-/// The sides of the partition among all nodes, or else of one among only a program's servers.
+/// The nodes on each side of the partition; empty without one. In the run of a user's program, a partition may divide only the
+/// servers and spare the clients, as Maelstrom's do.
 fn partition_sides(input: &ClusterInput<'_>, run: Option<&dyn Run>) -> Vec<Vec<NodeId>> {
     let sides = match input.islands {
         Some(sides) => sides.to_vec(),
@@ -189,6 +192,7 @@ fn partition_sides(input: &ClusterInput<'_>, run: Option<&dyn Run>) -> Vec<Vec<N
     sides
 }
 
+/// What the picture is mainly about, which decides what the layout leaves room for.
 fn subject(run: Option<&dyn Run>, majorities: Option<&Majorities>, context: &Context<'_>) -> Subject {
     if majorities.is_some() {
         Subject::Logs
@@ -230,10 +234,11 @@ fn faded(sheet: &mut Sheet, strength: f64, draw: impl FnOnce(&mut Sheet)) {
     }
 }
 
-/// Gives a panel to each side of the partition, or of the one that the viewer is drafting.
+/// Places the nodes below a header of height `head`, with a panel for each side of the partition. A partition that the viewer is
+/// drafting takes the place of `sides`.
 fn arrange(input: &ClusterInput<'_>, run: Option<&dyn Run>, subject: Subject, head: f64, sides: &[Vec<NodeId>]) -> Arrangement {
     let draft: Option<Vec<_>> =
         input.options.draft.as_ref().map(|draft| draft.iter().filter(|side| !side.is_empty()).cloned().collect());
-    let unused = run.and_then(program_facts).map(ProgramFacts::unused).unwrap_or_default();
-    Arrangement::about(subject, input.cluster(), input.options, head, draft.as_deref().unwrap_or(sides), &unused)
+    let unused_services = run.and_then(program_facts).map(ProgramFacts::unused).unwrap_or_default();
+    Arrangement::about(subject, input.cluster(), input.options, head, draft.as_deref().unwrap_or(sides), &unused_services)
 }

@@ -21,7 +21,7 @@ pub(super) fn draw(scene: &mut Scene, frame: &Frame<'_>, node: &NodeView, placem
     let node = restyled.as_ref().unwrap_or(node);
     let shapes = node_shapes(frame, node, placement);
     // The rings pass beneath the epoch's capsule.
-    draw_pointed(scene, frame, node, placement);
+    draw_highlight_rings(scene, frame, node, placement);
     let strength = frame.strength(node.id);
     for shape in shapes {
         // Lines must not show through a dimmed node or its capsule.
@@ -43,7 +43,7 @@ fn restyled(frame: &Frame<'_>, node: &NodeView) -> Option<NodeView> {
     if is_traitor {
         node.role.fill = Fill::Solid;
     }
-    // The hue of an epoch would have no explanation.
+    // A picture that compares message counts names no epochs, so their hues would go unexplained.
     if frame.counts_messages() {
         node.epoch = None;
     }
@@ -111,6 +111,8 @@ pub(super) fn hue(node: &NodeView) -> Role {
     node.epoch.filter(|&epoch| epoch > 0).map_or(Role::Line, Role::epoch)
 }
 
+/// A node's unstyled outline: an octagon if it has halted, a rounded box for a client, or else its role's diamond or circle. A
+/// `radius` larger than the placement's gives a ring around the node.
 fn body(node: &NodeView, placement: Placement, radius: f64) -> Shape {
     let center = placement.center;
     if node.status == NodeStatus::Halted {
@@ -125,11 +127,11 @@ fn body(node: &NodeView, placement: Placement, radius: f64) -> Shape {
     }
 }
 
-/// A node for screen readers, with what it stores and its latest requests.
+/// Describes a node for screen readers, with what it stores and its latest requests.
 pub(super) fn label(frame: &Frame<'_>, node: &NodeView) -> String {
     let lang = frame.options.lang;
     let mut parts = vec![words::node_label(lang, node, &frame.names)];
-    // In a crowd, only the node that the reader is at: a thousand sentences would slow down playback.
+    // In a large cluster, only a highlighted node gets details, because a thousand sentences would slow down playback.
     let is_detailed = !frame.is_crowd() || frame.is_highlighted(Selectable::Node(node.id));
     if is_detailed && let Some(run) = frame.run {
         add_data_phrases(&mut parts, frame, run, node);
@@ -216,7 +218,7 @@ fn outline_dash(frame: &Frame<'_>, node: &NodeView) -> Dash {
     }
 }
 
-/// The lower half of a node's circle.
+/// The lower half of a node's circle, which is shaded to mark a role such as candidate.
 fn half(Placement { center, radius }: Placement) -> Shape {
     const SEGMENTS: u32 = 24;
     const THREE_O_CLOCK: f64 = 0.25;
@@ -279,12 +281,12 @@ fn draw_badges(shapes: &mut Vec<Shape>, node: &NodeView, placement: Placement) {
     }
 }
 
-/// Selection: ink, 3 wide. Focus: ink, 2 wide, with a gap of 2. Pointer: a hairline.
-fn draw_pointed(scene: &mut Scene, frame: &Frame<'_>, node: &NodeView, placement: Placement) {
+/// Draws a thick ring around a selected node or a thin one around a hovered node, and an outer ring for the keyboard focus.
+fn draw_highlight_rings(scene: &mut Scene, frame: &Frame<'_>, node: &NodeView, placement: Placement) {
     const SELECTION_DISTANCE: f64 = 9.5;
     let object = Selectable::Node(node.id);
     let selected = frame.is_selected(object);
-    // Around small and bare nodes the rings stay close.
+    // Only a large server needs room for its timer ring and badges. Around other nodes, the rings move inward.
     let near = if placement.radius >= Placement::NAMED && !node.client && !frame.is_bare(node) { 0.0 } else { -5.0 };
     let ring = |distance: f64| body(node, placement, placement.radius + (distance + near));
     if selected {

@@ -86,6 +86,7 @@ struct Column<'a> {
 }
 
 impl<'a> Column<'a> {
+    /// An empty column of notes beside or below a node, with the stored data to show. `at` is the place of its next row.
     fn new(frame: &'a Frame<'a>, node: &'a NodeView) -> Column<'a> {
         const SIDE_GAP: f64 = 5.0;
         const GAP_BELOW: f64 = 2.0;
@@ -96,7 +97,7 @@ impl<'a> Column<'a> {
             Some(run) if !frame.counts_messages() => run.stored(node.id),
             _ => Stored::default(),
         };
-        // With two faces, each side has its own last write.
+        // A traitor with two faces gives each group its own last write, so none is marked as the acknowledged one.
         if frame.traitors.iter().any(|traitor| traitor.second_face.is_some()) {
             stored.acknowledged = None;
         }
@@ -114,7 +115,7 @@ impl<'a> Column<'a> {
         (self.frame.members.is_some() && !self.node.client) || self.frame.run.is_some_and(|run| run.is_voter(self.node.id))
     }
 
-    /// Writes a name that is too long for its node.
+    /// Writes a name that does not fit inside its node as the column's heading. Does nothing for a name that fits.
     fn draw_name(&mut self, labels: &mut Labels) {
         let Some(name) = inscription::long_name(self.frame, self.node, self.placement) else { return };
         self.has_head = true;
@@ -130,7 +131,8 @@ impl<'a> Column<'a> {
         self.write(labels, &Remark::plain(Role::Ink, name));
     }
 
-    /// On a tight ring, a name goes only where it is clearly nearest to its own node. Below the node, it pushes the column down.
+    /// Writes a name on the first free side of its node where it cannot be taken for a neighbor's, or else leaves it out. Below
+    /// the node, it pushes the column down.
     fn draw_name_on_any_side(&mut self, labels: &mut Labels, name: &str) {
         const VERTICAL_DISTANCE: f64 = 9.0;
         const SIDE_GAP: f64 = 4.0;
@@ -172,7 +174,8 @@ impl<'a> Column<'a> {
         }
     }
 
-    /// Draws one item in each row that is free. A running node ticks the last acknowledged write.
+    /// Draws as many stored items as fit, one in each row, and records their keys in `self.shown`. Replicas prefer `shared_key`,
+    /// so that they can be compared. On a running node, the last acknowledged write gets a tick.
     fn draw_stored(&mut self, labels: &mut Labels, shared_key: Option<&FieldValue>) {
         const CRASHED_STRENGTH: f64 = 0.6;
         let (width, pitch) = self.placement.item_size();
@@ -186,7 +189,7 @@ impl<'a> Column<'a> {
             strength *= CRASHED_STRENGTH;
         }
         let shared_key = if shared_key.is_some() && self.is_replica() { shared_key } else { None };
-        for item in chosen(&self.stored.items, rows, shared_key) {
+        for item in items_for_rows(&self.stored.items, rows, shared_key) {
             let is_acknowledged = self.stored.acknowledged.as_ref().is_some_and(|write| write.item == *item);
             let draw = if is_acknowledged && self.node.status == NodeStatus::Running { item::ticked } else { item::shapes };
             let shapes = draw(item, (width, pitch - ROW_GAP), self.frame.options.lang, &self.frame.names);
@@ -212,7 +215,7 @@ impl<'a> Column<'a> {
         self.shows_write = self.node.client;
     }
 
-    /// Puts shapes at the head of the column, if they fit.
+    /// Draws shapes as the column's heading and moves the next row below them. Does nothing if they do not fit.
     fn draw_head(&mut self, labels: &mut Labels, shapes: Vec<Shape>) {
         let height = shapes.iter().map(Shape::area).reduce(Area::union).map_or(0.0, |area| area.height);
         if self.put(labels, shapes, self.at, self.notes) {
@@ -237,7 +240,9 @@ impl<'a> Column<'a> {
         }
     }
 
-    /// Writes the first wording that fits: on one line, on two, or else above or below a server.
+    /// Writes the first wording of a remark that fits into the column, and moves the next row below it. If none fits, the remark
+    /// is dropped, unless it belongs to a server and either is bold or has no items above it. Then it may go below or above the
+    /// node.
     fn write(&mut self, labels: &mut Labels, remark: &Remark) {
         for lines in self.line_choices(remark) {
             if self.put(labels, self.text_block(remark, &lines, self.notes), self.at.by(0.0, 1.0), self.notes) {
@@ -250,7 +255,7 @@ impl<'a> Column<'a> {
         }
     }
 
-    /// Centers the shortest wording below the node, or else above it.
+    /// Centers a remark's shortest wording below the node, or else above it. Writes nothing if neither place is free.
     fn write_outside_column(&self, labels: &mut Labels, remark: &Remark) {
         const CENTERED: Notes = Notes::Below(0);
         let Some(text) = remark.wordings.last() else { return };
@@ -268,6 +273,7 @@ impl<'a> Column<'a> {
         self.placement.radius >= radius_min
     }
 
+    /// The size of a remark in pixels. Only beside a large node is there room to make bold remarks larger than the others.
     fn font_size(&self, remark: &Remark) -> f64 {
         if !self.has_large_print() {
             12.0
@@ -292,7 +298,7 @@ impl<'a> Column<'a> {
         if prefers_longest && let Some(lines) = two_lines(&remark.wordings[0]) {
             choices.push(Vec::from(lines));
         }
-        // A third wording is the last resort.
+        // The two fullest wordings are tried on one line and then on two, before a third one that says less.
         for pair in remark.wordings.chunks(2) {
             for text in pair {
                 choices.push(vec![text.as_str()]);
@@ -344,7 +350,7 @@ fn alignment(notes: Notes) -> (Anchor, f64) {
 /// The items for this many rows: the first committed ones and the newest pending ones, of which at least one gets a row.
 ///
 /// The shared key always gets a row. A single row shows no other key, because replicas would seem to disagree.
-fn chosen<'a>(items: &'a [Item], rows: usize, shared_key: Option<&FieldValue>) -> Vec<&'a Item> {
+fn items_for_rows<'a>(items: &'a [Item], rows: usize, shared_key: Option<&FieldValue>) -> Vec<&'a Item> {
     let is_shared = |item: &&Item| Some(&item.key) == shared_key;
     if rows == 1 && shared_key.is_some() {
         return Vec::from_iter(items.iter().rfind(is_shared));

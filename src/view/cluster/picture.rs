@@ -55,6 +55,7 @@ impl Picture<'_> {
         let mut scene = sheet.finish(summary);
         scene.shapes.extend(labels.sheet.finish(String::new()).shapes);
         scene.shapes.extend(chips);
+        // The paper-colored halos around texts would show on the tinted sides of a partition.
         if frame.panels.len() > 1 {
             remove_halos(&mut scene.shapes);
         }
@@ -121,7 +122,7 @@ impl Picture<'_> {
     fn draw_explanations(&self, sheet: &mut Sheet, labels: &mut Labels) {
         let frame = self.frame;
         logs::draw_losses(sheet, labels, frame);
-        votes::avoid(labels, frame);
+        votes::keep_callout_off_arrows(labels, frame);
         logs::draw_callout(labels, frame);
         if let Some(headline) = &self.headline {
             headline::draw(labels, frame, headline);
@@ -138,7 +139,7 @@ impl Picture<'_> {
             Some(facts) => program::losses::draw(sheet, labels, frame, facts),
             None => false,
         };
-        // Without a past, the cut does not mark a program's losses a second time.
+        // The line between the sides marks the losses that it finds in the past. It gets an empty past if they are drawn already.
         let unmarked = if has_losses { Past::default() } else { past };
         let has_lost_mark = sides::draw_cut(sheet, labels, frame, unmarked);
         let messages = travel::place(frame);
@@ -195,7 +196,8 @@ fn letters_last(shapes: &mut Vec<Shape>, from: usize) {
     shapes.extend(others.into_iter().chain(bold).chain(plain));
 }
 
-/// Which hue is which epoch, from the second epoch on, if the nodes are too small to say so.
+/// Draws a legend for the hues of the latest epochs, if the nodes are too many or too small to show their epochs as numbers.
+/// There is none before the second epoch, or in a picture without such hues.
 fn draw_legend(labels: &mut Labels, frame: &Frame<'_>) {
     if !frame.is_crowd() && frame.placements.first().is_some_and(|placement| placement.radius >= Placement::READ) {
         return;

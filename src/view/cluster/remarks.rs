@@ -30,7 +30,7 @@ pub(super) fn of(frame: &Frame<'_>, node: &NodeView, stored: &Stored, shown: &[F
     if shows_only_results && let Some(run) = frame.run {
         return results::of(frame, run, node, stored, shows_write);
     }
-    let mut remarks = on_items(frame, node, stored, shown);
+    let mut remarks = remarks_on_items(frame, node, stored, shown);
     for remark in &stored.remarks {
         let wordings = words::stage::remark(frame.lang(), remark, &frame.names);
         remarks.push(Remark { role: Role::Ink, bold: false, wordings });
@@ -72,8 +72,9 @@ fn has_row_in_tally(frame: &Frame<'_>, node: &NodeView) -> bool {
     frame.side.is_some() && facts.group.iter().chain(&facts.rival).any(|group| group.leader == node.id)
 }
 
-/// The number of items that found no room, and the kind and the copies of a pending write.
-fn on_items(frame: &Frame<'_>, node: &NodeView, stored: &Stored, shown: &[FieldValue]) -> Vec<Remark> {
+/// The remarks below a node's stored items, of which those with the `shown` keys are drawn: how many more there are, which kind
+/// of write is pending, and how many copies it has.
+fn remarks_on_items(frame: &Frame<'_>, node: &NodeView, stored: &Stored, shown: &[FieldValue]) -> Vec<Remark> {
     let mut remarks = Vec::new();
     if !shown.is_empty() {
         let left_out = stored.items.iter().filter(|item| !shown.contains(&item.key)).count();
@@ -98,7 +99,7 @@ fn counts_copies(frame: &Frame<'_>, node: &NodeView, stored: &Stored, shown: &[F
         return false;
     }
     if shown.is_empty() {
-        // Beside its log, only a leader that is cut off from a majority counts its copies.
+        // In a picture of logs, the count appears only on a side without a majority, where it explains why the write is stuck.
         let Some(facts) = &frame.majorities else { return false };
         return 2 * frame.panel(node.id).servers.len() <= facts.voters.len();
     }
@@ -134,7 +135,7 @@ fn acknowledged_write(frame: &Frame<'_>, node: &NodeView, stored: &Stored) -> Op
 fn state(frame: &Frame<'_>, node: &NodeView) -> Vec<String> {
     let placement = frame.placement(node.id);
     let mut texts = words::node_remarks(frame.options.lang, node, &frame.names);
-    // A card gives the reason instead.
+    // The card of a program's server already says that it halted, and why.
     if frame.program.is_some() {
         texts.retain(|text| text != words::status(frame.lang(), NodeStatus::Halted));
     }
@@ -150,7 +151,8 @@ fn state(frame: &Frame<'_>, node: &NodeView) -> Vec<String> {
     texts
 }
 
-/// The position at which logs differ. Of all nodes that differ there, only the first one in the oldest epoch reports it.
+/// A remark with the position from which a node's log conflicts with another. To say it only once, it is `None` for all but the
+/// first such node in the oldest epoch. It is also `None` for a small node, and in a picture whose subject is the logs.
 fn conflict(frame: &Frame<'_>, node: &NodeView) -> Option<Remark> {
     let from = node.log?.conflict?;
     if !frame.placement(node.id).is_large() || frame.majorities.is_some() {

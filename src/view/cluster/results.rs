@@ -12,10 +12,11 @@ use crate::drawing::scene::Role;
 use crate::systems::replicated::majorities::{OVERDUE_US, Stage};
 use crate::words;
 
-/// A client's results from top to bottom. If `shows_write`, its request or last write already stands above them in large type.
+/// The remarks beside a client, from top to bottom: its last acknowledged write, its last other result and its open request. If
+/// `shows_write`, its request or last write already stands above them in large type.
 pub(super) fn of(frame: &Frame<'_>, run: &dyn Run, client: &NodeView, stored: &Stored, shows_write: bool) -> Vec<Remark> {
-    let has_request = requests::of(frame, client.id).is_some();
-    if has_request && shows_write {
+    let has_featured_request = requests::of(frame, client.id).is_some();
+    if has_featured_request && shows_write {
         return Vec::new();
     }
     let mut operations = run.latest_operations(client.id);
@@ -24,7 +25,7 @@ pub(super) fn of(frame: &Frame<'_>, run: &dyn Run, client: &NodeView, stored: &S
     let is_overdue = open.is_some_and(|open| (frame.now_us as u64).saturating_sub(open.invoked_us) >= OVERDUE_US);
     let is_small = frame.placement(client.id).radius < Placement::WIDE_CLIENT;
 
-    let is_write_superseded = has_request || (frame.attention.is_playground && open.is_some());
+    let is_write_superseded = has_featured_request || (frame.attention.is_playground && open.is_some());
     let write = if is_write_superseded { None } else { recent_write(frame, stored) };
     // An earlier result would distract from an overdue request, and beside a small client it would leave no room.
     let hides_last = is_overdue || (is_small && open.is_some());
@@ -42,9 +43,9 @@ pub(super) fn of(frame: &Frame<'_>, run: &dyn Run, client: &NodeView, stored: &S
     if let Some(last) = last {
         remarks.push(Remark { role: Role::Ink, bold: false, wordings: wordings(frame, run, last) });
     }
-    // Below a large write, only a request that waits in vain or for a long time is news.
-    let is_news = !shows_write || (is_overdue && !shows_new_leader(frame));
-    if is_news && let Some(open) = open {
+    // Below a write in large type, an open request appears only once it is overdue, and not while a new leader is the subject.
+    let mentions_open = !shows_write || (is_overdue && !shows_new_leader(frame));
+    if mentions_open && let Some(open) = open {
         let role = if is_overdue { Role::Ink } else { Role::Muted };
         remarks.push(Remark { role, bold: is_overdue && !has_bold_write, wordings: wordings(frame, run, open) });
     }
@@ -90,7 +91,8 @@ fn ticked(frame: &Frame<'_>, run: &dyn Run, write: &OperationView, is_small_clie
     Remark { role: Role::Ink, bold: true, wordings }
 }
 
-/// An operation with its result, longest first. If the request took a detour, a third wording omits that.
+/// The texts for an operation with its result, longest first. For a redirected request they name both servers, so a third,
+/// shorter text leaves those out.
 fn wordings(frame: &Frame<'_>, run: &dyn Run, operation: &OperationView) -> Vec<String> {
     let mut wordings = Vec::from(words::stage::result(frame.lang(), run, operation, frame.now_us as u64));
     if run.detour(operation).is_some() {

@@ -40,7 +40,8 @@ pub(super) fn draw_cut(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_>
     is_labeled
 }
 
-/// Draws a dashed line from a sender to a cross on the cut at `x`. Returns whether the word "lost" found room.
+/// Marks a message that the partition stopped, with a dashed line from its sender to a cross on the border between the sides at
+/// `x`. Returns whether the word "lost" found room.
 fn draw_loss(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_>, sender: &NodeView, x: f64, side: Area) -> bool {
     // The foot of the sides belongs to the results of clients.
     const LOWEST_SHARE: f64 = 0.72;

@@ -39,7 +39,8 @@ pub(super) fn draw_faces(shapes: &mut Vec<Shape>, frame: &Frame<'_>, traitor: &T
     }
 }
 
-/// Draws a pill on the upper edge of a traitor, or of a node that hears one of two faces.
+/// Draws a rounded label on a node's upper edge that marks it as a traitor, or says which of a traitor's two versions (faces) it
+/// hears. Draws nothing for other nodes, or if no wording fits.
 pub(super) fn draw_pill(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, placement: Placement) {
     const MARGINS: f64 = 10.0;
     const RADIUS: f64 = 8.5;
@@ -68,7 +69,8 @@ struct Pill {
     heard_face: Option<u8>,
 }
 
-/// A traitor's pill says that it is one, and that of another node says which face it hears.
+/// The wordings, longest first, that mark a node as a traitor or say which of a traitor's two versions (faces) it hears. `None`
+/// for all other nodes.
 fn pill_of(frame: &Frame<'_>, node: NodeId) -> Option<Pill> {
     let lang = frame.options.lang;
     if let Some(traitor) = frame.traitor(node) {
@@ -110,7 +112,8 @@ fn pill_center(node: &NodeView, Placement { center, radius }: Placement) -> Opti
     Some(Point::new(center.x, y))
 }
 
-/// At the left or right edge of the stage, a pill around `x` moves inward, but only as far as it overhangs its node.
+/// The horizontal shift that keeps a pill centered at `x` on the stage. It is at most the pill's overhang over its node, so that
+/// the pill stays on that node.
 fn inward_shift(frame: &Frame<'_>, x: f64, pill_width: f64, node_half_width: f64) -> f64 {
     const MARGIN: f64 = 2.0;
     let reach = pill_width / 2.0 + MARGIN;

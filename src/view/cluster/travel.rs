@@ -45,7 +45,7 @@ pub(super) struct Placed<'a> {
     pub(super) copy: bool,
 }
 
-/// Where all messages are.
+/// The position of each shown message in flight, and whether it is drawn as a glyph, as a dot or on a band of many.
 pub(super) fn place<'a>(frame: &Frame<'a>) -> Vec<Placed<'a>> {
     let messages = frame.input.messages;
     let mut all: Vec<Placed<'a>> = Vec::with_capacity(messages.len());
@@ -63,11 +63,12 @@ fn is_same_way(one: &MessageView, other: &MessageView) -> bool {
     one.from == other.from && one.to == other.to
 }
 
-/// Adds the shown messages of one link to those that are placed.
+/// Places the shown messages that travel in one direction of one link, and appends them to `all`.
 fn place_on_link<'a>(frame: &Frame<'_>, on_link: &'a [MessageView], all: &mut Vec<Placed<'a>>) {
     const BAND_BESIDE_LOGS_FROM: usize = 4 * BAND_FROM;
     let crowd = on_link.len();
     let link_start = all.len();
+    // A band is one thick line for many messages. A picture of logs draws it only for a much fuller link.
     let may_have_band = frame.majorities.is_none() || crowd > BAND_BESIDE_LOGS_FROM;
     // On a slow link, the foremost copy of the followed write stands out from the dots.
     let foremost_copy =
@@ -76,12 +77,13 @@ fn place_on_link<'a>(frame: &Frame<'_>, on_link: &'a [MessageView], all: &mut Ve
         if !is_shown(frame, message) {
             continue;
         }
+        // Among many messages, the search for overlaps covers only this link's, which limits its cost.
         let earlier = if all.len() <= APART_UP_TO { &all[..] } else { &all[link_start..] };
-        let Position { from, to, part } = position(frame, message, earlier, crowd);
-        let first = index == 0 && may_have_band;
-        let copy = foremost_copy == Some(index);
-        let dot = !copy && is_dot(frame, message, crowd);
-        all.push(Placed { message, from, to, at: from.towards(to, part), crowd, first, dot, copy });
+        let Position { from, to, progress } = position(frame, message, earlier, crowd);
+        let draws_band = index == 0 && may_have_band;
+        let shows_write = foremost_copy == Some(index);
+        let dot = !shows_write && is_dot(frame, message, crowd);
+        all.push(Placed { message, from, to, at: from.towards(to, progress), crowd, first: draws_band, dot, copy: shows_write });
     }
 }
 
@@ -104,7 +106,7 @@ fn is_dot(frame: &Frame<'_>, message: &MessageView, crowd: usize) -> bool {
 struct Position {
     from: Point,
     to: Point,
-    part: f64,
+    progress: f64,
 }
 
 /// Finds a message's place on its link. It steps aside from the `earlier` ones that it would cover, unless it waits or is in a band.
@@ -120,23 +122,25 @@ fn position(frame: &Frame<'_>, message: &MessageView, earlier: &[Placed<'_>], cr
 
     let ahead = earlier.iter().filter(|other| is_same_way(other.message, message));
     let waiting_ahead = ahead.clone().filter(|other| other.message.waiting).count();
-    let final_part = if message.lost { lost_at(frame, message.from, from, to) } else { 1.0 };
+    let final_progress = if message.lost { lost_at(frame, message.from, from, to) } else { 1.0 };
     let receiver = frame.nodes.get(message.to.index());
-    let part = frame.actors().progress(message, receiver, length, waiting_ahead, final_part);
+    let progress = frame.actors().progress(message, receiver, length, waiting_ahead, final_progress);
 
     if !message.waiting && crowd <= BAND_FROM && length > 0.0 {
-        let at = from.towards(to, part);
+        let at = from.towards(to, progress);
         let covered = ahead.filter(|other| other.at.distance(at) < OVERLAP_DISTANCE).count();
         if covered > 0 {
             let outer_lane = lane + SIDESTEP * covered.min(SIDESTEPS_MAX) as f64;
             (from, to) = link::ends(frame, message.from, message.to, outer_lane);
         }
     }
-    Position { from, to, part }
+    Position { from, to, progress }
 }
 
-/// Many messages between a server and a group of clients become dots, on one band per kind while the group is closed.
+/// Turns the messages of one kind between a server and a panel's many clients into dots, if they are too many to tell apart.
+/// While those clients are drawn as one group, the messages also share one band.
 fn bundle(frame: &Frame<'_>, all: &mut [Placed<'_>]) {
+    // The first of a panel's many clients stands for all of them, so that their messages count together.
     let end = |node: NodeId| {
         let panel = frame.panel(node);
         if panel.has_many_clients() && frame.cluster().is_client(node) { panel.clients[0] } else { node }
@@ -156,7 +160,8 @@ fn bundle(frame: &Frame<'_>, all: &mut [Placed<'_>]) {
     }
 }
 
-/// The part of its way at which a lost message ends: in the gap between two sides, if it would cross one.
+/// The fraction of its way, from 0 to 1, at which a lost message ends: in the gap between two sides if it would cross one, and
+/// otherwise at `LOST_AT`.
 pub(super) fn lost_at(frame: &Frame<'_>, sender: NodeId, from: Point, to: Point) -> f64 {
     let own = frame.panel(sender).area.inset(-gap(frame.options.width) / 2.0);
     let edge = own.nearest(to).x;

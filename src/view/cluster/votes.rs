@@ -43,7 +43,8 @@ impl Election {
     }
 }
 
-/// The elections to draw. Like links, they are left out in larger clusters.
+/// The elections whose votes are drawn as arrows: those of candidates, and those of leaders that have just won or whose win is
+/// evidence of a violation. Like links, they are left out in larger clusters.
 pub(super) fn elections(input: &ClusterInput<'_>, past: Past<'_>, majorities: Option<&Majorities>) -> Vec<Election> {
     if usize::from(input.cluster().servers) > DRAWN_UP_TO {
         return Vec::new();
@@ -110,8 +111,8 @@ pub(super) fn sentences(frame: &Frame<'_>) -> String {
     frame.elections.iter().map(sentence).collect()
 }
 
-/// Keeps a callout off the arrows, if it can stand elsewhere.
-pub(super) fn avoid(labels: &mut Labels, frame: &Frame<'_>) {
+/// Registers the lines of the votes' arrows before they are drawn, so that a callout avoids them if it can stand elsewhere.
+pub(super) fn keep_callout_off_arrows(labels: &mut Labels, frame: &Frame<'_>) {
     for election in &frame.elections {
         for voter in election.other_voters(frame) {
             labels.sheet.room.arrows.push(link::ends(frame, voter, election.node, 0.0));

@@ -62,7 +62,8 @@ impl Banner {
     }
 }
 
-/// The headline and the reason for all servers that halted as the first one did.
+/// The banner's text for a program that halted. It names all servers with the same kind of failure on the same line as the
+/// `first` one, and gives that one's reason.
 fn halted(input: &ClusterInput<'_>, facts: &dyn ProgramFacts, first: &Halt) -> Report {
     const DETAILS_CHARS_MAX: usize = 240;
     let lang = input.options.lang;
@@ -85,7 +86,8 @@ fn halted(input: &ClusterInput<'_>, facts: &dyn ProgramFacts, first: &Halt) -> R
     Report { headline, details: abridged(&reason, DETAILS_CHARS_MAX) }
 }
 
-/// The earliest violation. If its text marks no headline, the headline names the property.
+/// The banner's text for the earliest violation, or `None` if no verdict has evidence. If the verdict's template marks no
+/// headline, the headline names the property.
 fn violated(input: &ClusterInput<'_>, verdicts: &[Verdict]) -> Option<Report> {
     let lang = input.options.lang;
     let violations = verdicts.iter().filter_map(|verdict| Some((verdict.witness.as_ref()?.at_us, verdict)));

@@ -108,7 +108,8 @@ pub(in crate::view::cluster) fn phrases(frame: &Frame<'_>, facts: &dyn ProgramFa
     phrases
 }
 
-/// The wordings of a node's fault, longest first: why and where it halted, or else the value that it lacks.
+/// The wordings of a node's fault, longest first: why and where it halted, or else the value that it lacks. Empty without a
+/// fault.
 fn fault(frame: &Frame<'_>, facts: &dyn ProgramFacts, node: &NodeView) -> Vec<String> {
     if let Some(halt) = facts.halt(node.id) {
         let reason = frame.word(&format!("{}.short", halt.failure.reason.key));
@@ -147,7 +148,8 @@ fn best_form<'a>(labels: &Labels, frame: &Frame<'_>, cards: &'a [Card<'a>], need
     best
 }
 
-/// The cards that find a place: on the outer side of their node, or else below it or above it.
+/// Gives each card, in order, the first free area beside its node. Cards that are empty in this `form` or find no room are left
+/// out, so that the caller can compare how many cards each form shows.
 fn places<'a>(labels: &Labels, frame: &Frame<'_>, cards: &'a [Card<'a>], form: Form) -> Places<'a> {
     const CARD_GAP: f64 = 3.0;
     let mut placed: Places<'_> = Vec::new();
@@ -180,6 +182,7 @@ struct Surroundings<'a> {
 }
 
 impl<'a> Surroundings<'a> {
+    /// The areas that limit where a node's card can go. `ring` is the bounding box of the centers of its panel's servers.
     fn of(frame: &'a Frame<'_>, node: &NodeView) -> Surroundings<'a> {
         let panel = frame.panel(node.id);
         let node = frame.area(node);
@@ -187,7 +190,8 @@ impl<'a> Surroundings<'a> {
         Surroundings { node, panel, ring: centers.reduce(Area::union).unwrap_or(node) }
     }
 
-    /// Two places each on the node's outer side, below it and above it, all shifted into the panel.
+    /// The areas to try for a card of this size, best first: two on the side of the node that faces away from the ring, two
+    /// below it and two above it. All are shifted into the panel.
     fn places(&self, width: f64, height: f64) -> [Area; 6] {
         const SIDE_GAP: f64 = 3.0;
         const MIDDLE_TOLERANCE: f64 = 8.0;

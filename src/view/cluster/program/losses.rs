@@ -25,7 +25,7 @@ pub(in crate::view::cluster) fn draw(
     facts: &dyn ProgramFacts,
 ) -> bool {
     let mut labeled = None;
-    for lost in chosen(frame, facts) {
+    for lost in losses_to_draw(frame, facts) {
         let Some(sent) = facts.journal().sent(lost.id) else { continue };
         let cross = draw_way(sheet, labels, frame, lost, sent);
         if labeled.is_none() || frame.is_selected(Selectable::Message(lost.id)) {
@@ -39,7 +39,7 @@ pub(in crate::view::cluster) fn draw(
 
 /// The losses that explain a missing value and, in a paused picture, those of one recent broadcast. Any other loss that the
 /// reader selects is shown alone.
-fn chosen(frame: &Frame<'_>, facts: &dyn ProgramFacts) -> Vec<Lost> {
+fn losses_to_draw(frame: &Frame<'_>, facts: &dyn ProgramFacts) -> Vec<Lost> {
     let journal = facts.journal();
     let mut losses = journal.absence().map(|absence| absence.losses.clone()).unwrap_or_default();
     if !frame.is_playing && !frame.has_banner() {
@@ -68,7 +68,8 @@ fn is_same_broadcast(facts: &dyn ProgramFacts, one: &Lost, other: &Lost) -> bool
     link.node() == other_link.node() && link.to() != other_link.to() && sent_us(one) == sent_us(other)
 }
 
-/// A free place for a cross on a line, near its middle if possible. Without one, the cross covers the best place.
+/// The place on a lost message's way for the cross that marks the loss: a free one, near the middle if possible. If none is free,
+/// the cross covers whatever is near the middle.
 fn free_cross_place(labels: &Labels, from: Point, to: Point) -> Point {
     const PARTS_OF_WAY: [f64; 8] = [0.45, 0.55, 0.7, 0.38, 0.8, 0.3, 0.9, 0.2];
     const REACH: f64 = ARM + 2.0;
@@ -124,7 +125,8 @@ fn draw_label(labels: &mut Labels, frame: &Frame<'_>, lost: Lost, sent: &Sent, a
     }
 }
 
-/// The clearest free area for a label on a grid around a cross. The best place is right below it.
+/// The clearest free area for a label near the cross that marks a lost message, preferably right below it. `None` if no area is
+/// free.
 fn label_place(labels: &Labels, label: &Label, cross: Point) -> Option<Area> {
     const MARGINS: f64 = 4.0;
     const GAP: f64 = 14.0;
