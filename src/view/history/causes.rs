@@ -50,14 +50,15 @@ pub(super) struct Violation<'a> {
 }
 
 impl Violation<'_> {
-    /// The notices for the likely causes. Only linearizability is compared with Knossos.
+    /// Notices for likely causes of the violation that lie in the test or its record, and not in the system under test.
     pub(super) fn causes(&self, is_linearizability: bool) -> Vec<Finding> {
         let mut notices = Vec::new();
         // Both explain a value that no client wrote, so one of them is enough.
-        let wrong_type = self.suspects().find_map(|reader| self.other_type(reader));
-        if let Some(notice) = wrong_type.or_else(|| self.not_empty()) {
+        let wrong_type = self.suspects().find_map(|reader| self.type_mismatch(reader));
+        if let Some(notice) = wrong_type.or_else(|| self.initial_content()) {
             notices.push(notice);
         }
+        // Knossos, Jepsen's linearizability checker, lets a read of nil match any value, so its verdict may differ from ours.
         if is_linearizability && let Some(read) = self.suspects().find(|each| each.call == Call::Read(Value::NIL)) {
             notices.push(self.notice("history-nil-read", read, &[]));
         }
@@ -94,8 +95,9 @@ impl Violation<'_> {
         text.unwrap_or_else(|| value.0.to_string())
     }
 
-    /// A value that was written as a number and read as a text, or the other way around.
-    fn other_type(&self, reader: &Operation) -> Option<Finding> {
+    /// A notice that `reader` found as a text what was written as a number, or the other way around, which makes a correct read
+    /// look wrong. `None` if it found no such value.
+    fn type_mismatch(&self, reader: &Operation) -> Option<Finding> {
         let unwritten = self.unwritten_by_spelling(reader);
         if unwritten.is_empty() {
             return None;
@@ -117,7 +119,9 @@ impl Violation<'_> {
         None
     }
 
-    /// The values that a reader found although no operation stores them, by their spelling without quotes.
+    /// The values that a reader found although no operation stores them. They are keyed by their spelling without quotes, so that
+    /// a read of `"1"` can be matched with a write of `1`. The characters of an appended string are left out, because they are
+    /// not values of their own in the file.
     fn unwritten_by_spelling(&self, reader: &Operation) -> FxHashMap<String, Value> {
         let written: FxHashSet<&Value> = self.on_key(reader.key).flat_map(stored).collect();
         let mut unwritten = FxHashMap::default();
@@ -133,8 +137,9 @@ impl Violation<'_> {
         self.shown(value).replace('"', "")
     }
 
-    /// Content that was in the evidence's key before any client could have put it there.
-    fn not_empty(&self) -> Option<Finding> {
+    /// A notice that the evidence's key seems to have had content before the test began, although the judge assumes an empty one.
+    /// `None` if the history declares initial values, or if the clients' operations can explain the key's first read.
+    fn initial_content(&self) -> Option<Finding> {
         if !self.history.initial.is_empty() {
             return None;
         }
@@ -150,6 +155,7 @@ impl Violation<'_> {
             return None;
         }
         let what = match first_read.call {
+            // A count this small may come from a faulty counter that applies additions more than once.
             Call::ReadCounter(count) if i128::from(count).abs() <= REPEATS_MAX * self.added_before(first_read) => return None,
             Call::ReadCounter(count) => count.to_string(),
             _ => self.shown(self.foreign_value(first_read)?),
@@ -166,7 +172,7 @@ impl Violation<'_> {
             }
             let overwrites = matches!(other.call, Call::Write(_) | Call::WriteList(_) | Call::Cas { .. });
             let is_acknowledged = may_affect(other, read) && other.outcome == Outcome::Ok && other.returned < read.invoked;
-            // The steps of a transaction share their moments.
+            // The steps of a transaction have the same call time, so only their order in the list tells which came first.
             let is_earlier_step = is_listed_earlier && other.invoked == read.invoked;
             if overwrites && (is_acknowledged || is_earlier_step) {
                 return true;
@@ -175,7 +181,8 @@ impl Violation<'_> {
         false
     }
 
-    /// The sum of the absolute amounts of all additions that a read of a counter may have seen.
+    /// The sum of the absolute amounts of all additions that a read of a counter may have seen. A correct counter that starts at
+    /// 0 cannot be further from 0 than this.
     fn added_before(&self, read: &Operation) -> i128 {
         let mut sum = 0;
         for other in self.on_key(read.key) {
@@ -188,7 +195,8 @@ impl Violation<'_> {
         sum
     }
 
-    /// The first value that a read found although no client had tried to write it.
+    /// The first value that a read found although no client had tried to write it, which suggests that it was there from the
+    /// start. Single characters of an appended string do not count.
     fn foreign_value(&self, read: &Operation) -> Option<Value> {
         let earlier = self.on_key(read.key).filter(|other| may_affect(other, read));
         // A refused update counts too. If it shows in an answer, that is the system's fault.
@@ -202,7 +210,8 @@ fn may_affect(other: &Operation, read: &Operation) -> bool {
     other.invoked < read.returned && !std::ptr::eq(other, read)
 }
 
-/// The history with each step of a transaction as an operation of its own, which keeps the transaction's moments.
+/// The history with each step of a transaction as an operation of its own, so that the search for causes in plain histories
+/// applies. Each step keeps the transaction's call and return times.
 fn split_transactions(history: &History) -> History {
     let mut operations = Vec::new();
     for transaction in &history.operations {
@@ -213,7 +222,8 @@ fn split_transactions(history: &History) -> History {
     History { operations, initial: history.initial.clone() }
 }
 
-/// The index in `steps` of a transaction's first read of a value that no step wrote before the transaction returned.
+/// The index in `steps` of a transaction's first read of a value that no step wrote before the transaction returned, if any. Such
+/// a read may come from a mistake in the test, such as data left from an earlier run.
 fn first_unwritten_read(steps: &[Operation], transaction: &Operation) -> Option<usize> {
     let mut written = FxHashSet::default();
     for step in steps.iter().filter(|step| step.invoked < transaction.returned) {
@@ -222,6 +232,7 @@ fn first_unwritten_read(steps: &[Operation], transaction: &Operation) -> Option<
         }
     }
     for (index, step) in steps.iter().enumerate() {
+        // The call time identifies the transaction that a step belongs to.
         if step.invoked != transaction.invoked {
             continue;
         }

@@ -10,27 +10,29 @@ const WRAPPED_MAX: u32 = 48;
 const GAP: f64 = 12.0;
 
 impl HistoryView<'_> {
-    /// The bands of lanes from top to bottom; at least one. The last has the caption.
+    /// Lays out the history as bands of lanes, which wrap like lines of text: all operations if they fit, or else one band around
+    /// `position`. The last band has the caption.
     pub(super) fn bands(&self, position: Position, width: f64, height: f64) -> Vec<Layout> {
         let other = self.other.as_deref();
         // The runs of a pair show the same times, so one is shown whole only if both fit.
-        if let Some(bands) = self.whole(other, width, height)
-            && other.is_none_or(|other| other.whole(Some(self), width, height).is_some())
+        if let Some(bands) = self.wrapped_bands(other, width, height)
+            && other.is_none_or(|other| other.wrapped_bands(Some(self), width, height).is_some())
         {
             return bands;
         }
         vec![self.excerpt(position, width, height)]
     }
 
-    /// One band with the operations around a position. At the evidence, the runs of a pair agree on the times that they show.
+    /// One band with the operations around a position. At the evidence, two compared runs show the same times, which the run with
+    /// the higher precedence chooses. If both have a violation, each shows its own.
     fn excerpt(&self, position: Position, width: f64, height: f64) -> Layout {
         let Some(other) = self.other.as_deref() else { return self.layout(position, None, width, height) };
         let has_evidence_in_both = self.is_violated() && other.is_violated();
         if position != Position::Evidence || has_evidence_in_both {
             return self.layout(position, None, width, height);
         }
-        if other.weight() > self.weight() {
-            return self.following(other, width, height);
+        if other.precedence() > self.precedence() {
+            return self.layout_following(other, width, height);
         }
         self.layout(position, Some(other), width, height)
     }
@@ -39,14 +41,15 @@ impl HistoryView<'_> {
         self.evidence().is_some()
     }
 
-    /// The run of a pair with the greater weight chooses the times.
-    fn weight(&self) -> (bool, u32, bool) {
+    /// The run of a pair with the higher precedence chooses the times.
+    fn precedence(&self) -> (bool, u32, bool) {
         (self.is_violated(), self.source.count(), self.is_first)
     }
 
-    /// All operations of a live run, if they fit. A band ends only where no operation is open, and at the same place as in
-    /// an `other` history of the same length.
-    fn whole(&self, other: Option<&HistoryView<'_>>, width: f64, height: f64) -> Option<Vec<Layout>> {
+    /// All operations of a live run, wrapped into bands like lines of text. `None` if the history is not live, is empty or does
+    /// not fit legibly. A band ends only where no operation is open, and at the same place as in an `other` history of the same
+    /// length.
+    fn wrapped_bands(&self, other: Option<&HistoryView<'_>>, width: f64, height: f64) -> Option<Vec<Layout>> {
         let count = self.source.count();
         if !self.is_live() || !(1..=WRAPPED_MAX).contains(&count) {
             return None;
@@ -105,7 +108,7 @@ impl HistoryView<'_> {
     }
 
     /// The operations that were called in the times that the other run shows.
-    fn following(&self, leader: &HistoryView<'_>, width: f64, height: f64) -> Layout {
+    fn layout_following(&self, leader: &HistoryView<'_>, width: f64, height: f64) -> Layout {
         let led = leader.layout(Position::Evidence, Some(self), width, height);
         let indexes = self.called_during(leader, &led);
         let Some(&last) = indexes.last() else { return self.layout(Position::Evidence, None, width, height) };
@@ -122,7 +125,8 @@ impl HistoryView<'_> {
         Layout { caption, ..layout }
     }
 
-    /// The operations that were called between the call of any bar of the other run and that run's next call.
+    /// The indexes of this run's operations that belong beside the `other` run's `layout`, so that both show the same times. Each
+    /// bar there covers the time from its call to that run's next call.
     pub(super) fn called_during(&self, other: &HistoryView<'_>, layout: &Layout) -> Vec<u32> {
         let mut indexes = Vec::new();
         for bar in &layout.bars {
@@ -133,8 +137,8 @@ impl HistoryView<'_> {
         indexes
     }
 
-    /// The index in this history at the time of an index in the other one. Their starts match, and so do their ends, so that no
-    /// operation is left out.
+    /// The number of this history's calls before the `other` history calls its operation `index`. The other's start and end map
+    /// to this one's start and end, so that no operation is left out.
     fn matching_index(&self, other: &HistoryView<'_>, index: u32) -> u32 {
         if index == 0 {
             0

@@ -37,6 +37,8 @@ impl HistoryView<'_> {
         self.fill_text(key, Some(all), args)
     }
 
+    /// Fills the catalog's text `judge.<key>` with `args`. The count `all` is passed as a number, so that it can choose the
+    /// plural.
     fn fill_text(&self, key: &str, all: Option<usize>, args: &[(&str, &str)]) -> String {
         let mut args: Vec<(&str, Arg)> = args.iter().map(|&(name, text)| (name, text.into())).collect();
         if let Some(all) = all {
