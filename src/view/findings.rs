@@ -455,7 +455,8 @@ fn template(language: Lang, key: &str) -> &'static str {
     lang::text(language, key).or_else(english).or_else(|| words::text(language, key)).unwrap_or_default()
 }
 
-/// Fills a template with the count `{n}` and with texts from a trace.
+/// Fills a template with the count `{n}` and with texts from an imported trace. Right-to-left texts are isolated, so that they
+/// cannot reorder the sentence around them.
 pub(crate) fn with_foreign_names(language: Lang, template: &str, count: Option<u64>, texts: &[(&str, &str)]) -> String {
     let mut args = Vec::new();
     // The count comes first, so it takes precedence over a text of the same name.

@@ -72,12 +72,12 @@ pub(crate) fn plain(lang: Lang, event: &Event, names: &Names) -> String {
 /// Says which message was lost, and why.
 fn lost(lang: Lang, event: &Event, names: &Names) -> String {
     let message = names.messages.get(usize::from(event.sub)).map_or("?", |kind| kind.name);
-    capital(naming(lang, event, of_kind(lang, names, "called", message, "").unwrap_or(message), names))
+    capital(fill_message_template(lang, event, of_kind(lang, names, "called", message, "").unwrap_or(message), names))
 }
 
 /// The sentence for the delivery or loss of a program's message, whose text keeps its case.
 pub(crate) fn message_sentence(lang: Lang, event: &Event, message: &str, names: &Names) -> String {
-    let sentence = naming(lang, event, message, names);
+    let sentence = fill_message_template(lang, event, message, names);
     let begins_with_message = message_template(lang, event).starts_with("{message}");
     if begins_with_message { sentence } else { capital(sentence) }
 }
@@ -95,7 +95,7 @@ fn message_template(lang: Lang, event: &Event) -> &'static str {
     text(lang, key).unwrap_or(key)
 }
 
-fn naming(lang: Lang, event: &Event, message: &str, names: &Names) -> String {
+fn fill_message_template(lang: Lang, event: &Event, message: &str, names: &Names) -> String {
     let args = [
         ("message", message.into()),
         ("me", node(lang, names.nodes, event.id.place().node()).into()),

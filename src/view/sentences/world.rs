@@ -21,7 +21,8 @@ const EXTRA_NAMED_MAX: usize = 3;
 
 type Args = Vec<(&'static str, Arg)>;
 
-/// The sentence of an event of the world itself.
+/// The sentence for an event of the simulator, such as a crash or a delivery, as opposed to a protocol's note. An event that
+/// carries out an action is told as that action. The viewer's own actions are in the second person ("You crash S1").
 pub fn event_sentence(lang: Lang, event: &Event, context: Context<'_>, names: &Names) -> String {
     if let (
         EventKind::Acted | EventKind::Crashed | EventKind::Started | EventKind::Paused | EventKind::Resumed | EventKind::Invoked,

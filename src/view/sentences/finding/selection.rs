@@ -20,7 +20,8 @@ const STORY_NOTES_MAX: usize = 2;
 /// Maximum number of steps back along direct causes.
 const CAUSES_MAX: usize = 12;
 
-/// The indexes of the events to tell, ascending. The search began after `first` events.
+/// The indexes of the events that tell the story of a finding, ascending: every fault since the search began after `first`
+/// events, and the most important other events in the lines that remain.
 pub(super) fn select(record: &Record, first: usize) -> Vec<usize> {
     let entries = &record.entries;
     let mut is_told: Vec<bool> = entries.iter().enumerate().map(|(at, entry)| at >= first && is_fault(entry)).collect();
@@ -35,6 +36,7 @@ pub(super) fn select(record: &Record, first: usize) -> Vec<usize> {
     }
     // Routine is removed last, or less important events would take its lines.
     let evidence = past.evidence();
+    // The causes of the evidence, back to the nearest protocol decision, stay even if they are routine.
     let deciding = past.causes(&evidence, &|entry| !has_note(entry, Level::Protocol));
     let mut selected = Vec::new();
     for (at, is_told) in is_told.into_iter().enumerate() {
@@ -86,13 +88,14 @@ fn is_random_loss(entry: &Entry) -> bool {
     entry.event.loss() == Some(Loss::Chance)
 }
 
-/// Whether an event disturbs the run: an action other than a request, a chosen item, or a crash.
+/// Whether an event disturbs the run: an action other than a request, an event that was forced out of turn, or a crash. An action
+/// that missed its target disturbs nothing.
 fn is_fault(entry: &Entry) -> bool {
     if entry.event.kind == EventKind::Missed {
         return false;
     }
     match entry.action.as_deref() {
-        // These only steer the search. The item of a choice is a later event.
+        // These only steer the search. The event that a choice forces has an entry of its own.
         Some(Action::Choose(_) | Action::Redraw(_) | Action::StopDrawing) => false,
         Some(Action::Request { .. }) => false,
         Some(_) => true,
@@ -119,11 +122,13 @@ impl Past<'_> {
         Past { record, indexes }
     }
 
-    /// The events worth telling, most important first. An event may occur more than once.
+    /// The indexes of the events that explain the finding, most important first, so that a short story can take the top ones. An
+    /// index may occur more than once. The search began after `first` events.
     fn by_importance(&self, first: usize) -> Vec<usize> {
         let entries = &self.record.entries;
         let evidence = self.evidence();
         let candidates = Candidates { entries, first, precedes_evidence: self.causal_past(&evidence) };
+        // Key events are requests and story-level notes. Near causes are the protocol steps back to the first key event.
         let mut key_causes = self.causes(&evidence, &|_| true);
         key_causes.retain(|at| is_key_event(&entries[*at]));
         let mut near_causes = self.causes(&evidence, &|entry| !is_key_event(entry));
@@ -133,7 +138,7 @@ impl Past<'_> {
         let mut ranked = evidence;
         ranked.extend(candidates.all_if_few(SEVERAL, is_request));
         if let Some(crash) = candidates.latest_crash()
-            && let Some(decision) = self.forgotten(crash)
+            && let Some(decision) = self.broken_decision_before(crash)
         {
             ranked.push(decision);
         }
@@ -148,7 +153,8 @@ impl Past<'_> {
         ranked
     }
 
-    /// The last event, then the latest events that the checker points at.
+    /// The indexes of the events that show the finding: the run's last event, then those that the checker names, latest first.
+    /// There are at most `EXPLAINING_MIN`, so that a story always has room for them.
     fn evidence(&self) -> Vec<usize> {
         let entries = &self.record.entries;
         let Some(last) = entries.len().checked_sub(1) else { return Vec::new() };
@@ -169,7 +175,7 @@ impl Past<'_> {
     }
 
     /// The last decision that a broken rule made at a node before this crash.
-    fn forgotten(&self, crash: usize) -> Option<usize> {
+    fn broken_decision_before(&self, crash: usize) -> Option<usize> {
         let entries = &self.record.entries;
         let node = entries[crash].event.node();
         let is_broken = |entry: &Entry| entry.notes.iter().any(|note| self.record.is_by_broken_rule(note));
@@ -210,7 +216,8 @@ impl Past<'_> {
         }
     }
 
-    /// For each event, whether it happened before one of these.
+    /// For each event, whether it is one of the `effects` or happened before one in Lamport's sense, and so may have influenced
+    /// it.
     fn causal_past(&self, effects: &[usize]) -> Vec<bool> {
         let mut is_before = vec![false; self.record.entries.len()];
         let mut is_involved = vec![false; self.record.names.cluster.nodes()];

@@ -7,7 +7,8 @@ use crate::sim::plan::{Action, Channel, ChannelPatch, ChannelRule, ClockAct, Dis
 use crate::view::rows::RowContext;
 use crate::words::{self, Lang, render};
 
-/// Everything in which a plan differs from a bare one, except its faults and requests.
+/// The phrases that tell the setup of a finding: the cluster's size, the broken rules, and the settings, network, clocks and
+/// disks that differ from the defaults. Faults and requests are left to the story.
 pub(super) fn phrases(lang: Lang, plan: &Plan, record: &Record) -> Vec<String> {
     let counted = |key, n: u16| words::format(lang, key, &[("n", &n.to_string())]);
     let mut phrases = vec![counted("finding.servers", plan.cluster.servers)];
@@ -68,7 +69,7 @@ fn label_and_value(lang: Lang, setting: &'static SettingInfo, value: i64, record
     format!("{}: {}", row.label, context.setting_value(&row, value))
 }
 
-/// The plan's network and clocks, as the actions that would set them up.
+/// The plan's network and clocks as the actions that would set them up, so that the titles of actions can describe them.
 fn environment(plan: &Plan) -> Vec<Action> {
     let mut actions = Vec::new();
     let set = difference_from_default(plan.network.default);

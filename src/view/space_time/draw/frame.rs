@@ -122,7 +122,7 @@ impl Drawing<'_> {
         }
     }
 
-    /// In a strip above the axis, as every view of a run has them.
+    /// Draws the badges for broken rules and violated properties in the strip above the axis, if the diagram shows them.
     pub(super) fn chips(&mut self) {
         if self.diagram.strip && self.options.chips {
             draw_chips(

@@ -62,6 +62,7 @@ impl Drawing<'_> {
         let hits = self.diagram.sought.hits();
         let first = hits.partition_point(|event| *event < self.window.start);
         let count = hits[first..].partition_point(|event| *event < self.window.end);
+        // Very many matches are thinned out evenly, which limits the number of lines to draw.
         let step = count / FLAGS_MAX + 1;
         let flag_height = (self.metrics.row / 2.0 - LANE_INSET).min(FLAG_HEIGHT_MAX);
         let mut lines = Vec::new();
