@@ -147,7 +147,7 @@ impl Exploration {
         borrow(&self.dispatcher, self.read, work)
     }
 
-    /// The finding of a search that has ended.
+    /// A copy of the search's finding. Fails with `no-finding` if there is none, or if the search has not ended.
     fn found(&self) -> Fallible<Finding> {
         self.with(|dispatcher| match dispatcher.explorer.finding() {
             Some(finding) if dispatcher.explorer.is_over() => Ok(finding.clone()),
@@ -160,19 +160,22 @@ impl Exploration {
         let signal = self.read.signal(options)?;
         self.with(|dispatcher| {
             dispatcher.recall();
-            let Some(runner) = Runner::new(&dispatcher.query) else { return Err(foreign(self.read, "query")) };
+            let Some(runner) = Runner::new(&dispatcher.query) else { return Err(bad_data(self.read, "query")) };
             Ok(LocalSearch { runner, signal })
         })
     }
 
-    /// The finding's sentences in the caller's language, or else in that of the lab at the start.
+    /// The finding's sentences as a JavaScript value. Without `lang`, they are in the language that the lab had when the search
+    /// began.
     fn finding_in(&self, lang: &JsValue) -> Fallible<JsValue> {
         let finding = self.found()?;
         let lang = if is_absent(lang) { self.read.lang } else { self.read.lang(lang, "lang")? };
         Ok(row(&finding_rows(&finding, lang)))
     }
 
-    /// Begins to add the finding to the lab as a branch. Returns the remaining work, if any, and the finding's position.
+    /// Begins to add the finding to the lab as a branch. Returns the remaining work, which is `None` if the current branch
+    /// already leads there, and the finding's event position. Fails with `other-run` if its size, rules or settings differ from
+    /// the lab's.
     fn begin_graft(&self) -> Fallible<(Option<Graft>, u64)> {
         let Finding { plan, property, position, moment, .. } = self.found()?;
         with(&self.lab, |opened, read| {
@@ -202,7 +205,7 @@ impl Exploration {
         self.with(|dispatcher| {
             let is_accepted = dispatcher.report(&report);
             if !is_accepted {
-                return Err(foreign(self.read, "report"));
+                return Err(bad_data(self.read, "report"));
             }
             Ok(dispatcher.explorer.is_over())
         })
@@ -248,7 +251,7 @@ impl Searcher {
             return Err(ENGLISH.problem("stopped", "", &[]));
         }
         let query = chunk(ENGLISH, query)?;
-        let Some(runner) = Runner::new(&query) else { return Err(foreign(ENGLISH, "query")) };
+        let Some(runner) = Runner::new(&query) else { return Err(bad_data(ENGLISH, "query")) };
         Ok(Searcher { runner: Rc::new(RefCell::new(Some(runner))) })
     }
 
@@ -260,7 +263,7 @@ impl Searcher {
                 return Err(ENGLISH.problem("busy", "", &[]));
             }
             let is_accepted = runner.begin(&task);
-            if is_accepted { Ok(()) } else { Err(foreign(ENGLISH, "task")) }
+            if is_accepted { Ok(()) } else { Err(bad_data(ENGLISH, "task")) }
         })
     }
 }
@@ -285,6 +288,6 @@ fn bytes(bytes: &[u8]) -> JsValue {
 }
 
 /// The error for bytes that are damaged, or belong to another search.
-fn foreign(read: Arguments, what: &str) -> Problem {
+fn bad_data(read: Arguments, what: &str) -> Problem {
     read.problem("bad-data", what, &[("why", &format!("not a {what} of this search"))])
 }

@@ -94,7 +94,8 @@ impl Lab {
         sliced(begun, move |job, spent| job.work(&lab, spent))
     }
 
-    /// Begins a move, and plays it in slices. The result is a new branch if `is_kept`, and otherwise a preview.
+    /// Moves the actions `ids` to the time `at_us` and replays the run in slices, so that the page stays responsive. The result
+    /// is a new branch if `is_kept`, and otherwise a preview.
     fn move_job(&self, ids: &JsValue, at_us: &JsValue, options: &JsValue, is_kept: bool) -> Promise {
         let begun = self.with(|opened, read| {
             let signal = read.signal(options)?;
