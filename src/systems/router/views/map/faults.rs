@@ -28,8 +28,8 @@ pub(super) struct FaultLine<'a> {
 }
 
 impl<'a> Faults<'a> {
-    /// Sorts the faulty links into lines and marks. A link across a partition marks only its ends on the smaller sides.
-    /// `places` has the place of each node.
+    /// Decides for each faulty link whether the map shows it as a line or as marks on its nodes. A link across a partition marks
+    /// only its ends on the smaller sides. `places` has each node's location in the world.
     pub(super) fn new(input: &MapInput<'a>, places: &[Option<u8>]) -> Faults<'a> {
         let sides = sides_of_links(places.len(), input.links, &[]);
         let mut small_side_by_node = vec![None; places.len()];
@@ -50,6 +50,7 @@ impl<'a> Faults<'a> {
                 }
             }
         }
+        // So many lines would hide the map.
         if faults.lines.len() > LINES_UP_TO {
             for line in std::mem::take(&mut faults.lines) {
                 faults.mark_both_ends(line.link);
@@ -58,7 +59,8 @@ impl<'a> Faults<'a> {
         faults
     }
 
-    /// Adds a link that no partition explains. It gets a line if it joins two places, but a blind checker gets one mark for all.
+    /// Adds a faulty link that crosses no partition: as a line if it joins two places, or else as a mark on both ends. A blind
+    /// health checker, which reaches no region, gets one mark instead of a line to every region.
     fn add_within_side(&mut self, input: &MapInput<'_>, places: &[Option<u8>], link: &'a LinkView) {
         let place = |node: NodeId| places.get(node.index()).copied().flatten();
         if self.blind.contains(&link.from) {
@@ -75,7 +77,8 @@ impl<'a> Faults<'a> {
         }
     }
 
-    /// Adds a link to the line between its places. The first link with the most ends on the map stands for the line.
+    /// Adds a faulty link to the one line that all links between two places share. The line is drawn for the first link with the
+    /// most ends on the map itself, as opposed to the footer below it.
     fn add_line(&mut self, input: &MapInput<'_>, places: [u8; 2], link: &'a LinkView) {
         let Some(line) = self.lines.iter_mut().find(|line| line.places == places) else {
             self.lines.push(FaultLine { places, link });
@@ -123,7 +126,7 @@ fn blind_checkers(input: &MapInput<'_>) -> Vec<NodeId> {
     blind
 }
 
-/// The nodes outside a partition's largest side, each after the number of its side. Of equal sides, the first is the largest.
+/// The nodes that a partition cuts off from its largest side, as (side index, node). In a tie, the first side counts as largest.
 pub(super) fn separated_nodes(sides: &[Vec<NodeId>]) -> Vec<(usize, NodeId)> {
     let largest = (0..sides.len()).rev().max_by_key(|side| sides[*side].len());
     let mut separated = Vec::new();

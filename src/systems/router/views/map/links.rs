@@ -17,7 +17,7 @@ use crate::words;
 /// The bow of a line, which sets it apart from a band between the same places.
 const BOW: f64 = -0.06;
 /// Shorter lines have no room for a cross.
-const CROSSED: f64 = 36.0;
+const CROSSED_LINE_LENGTH_MIN: f64 = 36.0;
 /// The radius of the disc behind a cross.
 const CROSS: f64 = 7.0;
 /// The width of the patch around a separated node.
@@ -48,7 +48,8 @@ pub(super) fn draw_sides(sheet: &mut Sheet, frame: &Frame<'_>) {
     }
 }
 
-/// The nodes in view that are not on the largest side, each after the number of its side. A draft counts as a partition.
+/// The visible nodes outside a partition's largest side, as (side index, node). A partition that the viewer is still drafting
+/// replaces the real one.
 fn separated_in_view(frame: &Frame<'_>) -> Vec<(usize, NodeId)> {
     let sides = frame.input.options.draft.as_ref().unwrap_or(&frame.faults.sides);
     let mut nodes = separated_nodes(sides);
@@ -56,8 +57,8 @@ fn separated_in_view(frame: &Frame<'_>) -> Vec<(usize, NodeId)> {
     nodes
 }
 
-/// Draws the lines, and then a cross on each line and band that is cut. Returns the names of the checkers that have a line, and
-/// of the small sides.
+/// Draws the lines of faulty links, and a cross on each line or traffic band that is cut. Returns the labels that remain to be
+/// placed: the names of health checkers that have a line, and of a partition's smaller sides.
 pub(super) fn draw_lines(sheet: &mut Sheet, frame: &Frame<'_>, bands: &[Band]) -> Vec<LinkName> {
     let input = frame.input;
     let mut names = Vec::new();
@@ -71,7 +72,7 @@ pub(super) fn draw_lines(sheet: &mut Sheet, frame: &Frame<'_>, bands: &[Band]) -
         let to = line_end(frame, link.to);
         let way = draw_line(sheet, frame, link, from, to);
         let near = clearest_point(frame, &way, bands, None);
-        if link.cut && from.0.distance(to.0) > CROSSED {
+        if link.cut && from.0.distance(to.0) > CROSSED_LINE_LENGTH_MIN {
             crosses.push(near);
         }
         if let Some(checker) = input.traffic.checkers.iter().find(|checker| [link.from, link.to].contains(&checker.node)) {
@@ -94,7 +95,8 @@ fn joins(band: &Band, a: NodeId, b: NodeId) -> bool {
     (band.users == a && band.region == b) || (band.users == b && band.region == a)
 }
 
-/// The end of a line at a node. For a node that is drawn in the foot, the line leads to its place in the world.
+/// The point and the place at which a line to a node ends. For a node that is drawn in the footer below the map, the line leads
+/// to its location in the world.
 fn line_end(frame: &Frame<'_>, node: NodeId) -> End {
     let place = frame.places[node.index()].unwrap_or_default();
     if frame.input.is_on_map(node) {
@@ -142,8 +144,8 @@ fn clearest_point(frame: &Frame<'_>, way: &Way, bands: &[Band], own: Option<&Ban
     best.unwrap_or(middle)
 }
 
-/// The distance from a point to the nearest node or band other than `own`, up to the width of a cross. Among many users, only
-/// the bands that matter count.
+/// The room for a cross at a point: the distance to the nearest node or traffic band other than `own`. It is capped at the
+/// cross's width, so that all points with enough room tie. With many groups of users, only highlighted bands count.
 fn clearance(frame: &Frame<'_>, point: Point, bands: &[Band], own: Option<&Band>) -> f64 {
     let has_few_users = frame.input.traffic.users.len() <= LINES_UP_TO;
     let mut clearance = 2.0 * CROSS;

@@ -58,7 +58,8 @@ impl Stage {
         self.area.nearest(point) == point
     }
 
-    /// The position of every node, by number.
+    /// The center and radius of every node, indexed by node id. Regions and users are on the map, the nodes of `foot` are in the
+    /// footer below it, and all others are outside the picture.
     pub(super) fn spots(&self, input: &MapInput<'_>, foot: &Foot) -> Vec<Placement> {
         // The radius of users, as a share of a region's.
         const SINGLE_USER_SHARE: f64 = 0.35;
@@ -102,7 +103,8 @@ struct FigureSize {
 }
 
 impl FigureSize {
-    /// The figure is fixed in a large picture, takes a share of a medium one's width, and spans a small one.
+    /// The size of the headline number's card in a picture of this size. It is fixed in a large picture, takes a share of a
+    /// medium one's width, and spans a small one up to a limit.
     fn in_picture(width: f64, height: f64) -> FigureSize {
         const LARGE: FigureSize = FigureSize { width: 380.0, height: 76.0, margin: 12.0 };
         const MEDIUM: FigureSize = FigureSize { width: 340.0, height: 58.0, margin: 6.0 };
@@ -143,7 +145,8 @@ fn bar_area(figure: Area, options: &ViewOptions) -> Option<Area> {
     Some(Area { top: figure.top - ROW_HEIGHT, height: ROW_HEIGHT - GAP, ..figure })
 }
 
-/// The area for a comparison of routes: the figure's, extended upward to a share of the map's height.
+/// The area in which the headline compares the routes of a single group of users. It shares its width and lower edge with
+/// `figure`, the headline number's card, and takes a share of the map's height.
 fn routes_area(map: Area, figure: Area) -> Area {
     const SHARE: f64 = 0.44;
     const NARROW_SHARE: f64 = 0.3;
@@ -154,7 +157,8 @@ fn routes_area(map: Area, figure: Area) -> Area {
     Area { top: figure.bottom() - height, height, ..figure }
 }
 
-/// Crops the world to the regions and users, which give way upward or to the left until the headline's corner is empty.
+/// Crops the world map to the regions and users so that the headline in the lower right `corner` covers none of them. They are
+/// squeezed upward or to the left in growing steps, and as a last resort into the room above the corner.
 fn crop(input: &MapInput<'_>, area: Area, corner: Area) -> Atlas {
     /// The shares of the corner's height or width that the places give up, in the order in which they are tried.
     const SHARES: [f64; 4] = [0.0, 0.25, 0.5, 0.75];
@@ -180,7 +184,8 @@ fn is_vacant(input: &MapInput<'_>, atlas: &Atlas, area: Area) -> bool {
     used_places(input).all(|place| !area.overlaps(Area::around(atlas.place(place), CLEARANCE, CLEARANCE)))
 }
 
-/// Fits the used places into an area with margins, and leaves this many more pixels free on the right and below.
+/// The map projection that fits all regions and users into `area` with margins, and leaves this many more pixels free on the
+/// right and below.
 fn fit(input: &MapInput<'_>, area: Area, free_right: f64, free_below: f64) -> Atlas {
     const LEFT_SHARE: f64 = 0.08;
     const TOP_SHARE: f64 = 0.14;
