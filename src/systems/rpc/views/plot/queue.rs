@@ -29,7 +29,7 @@ impl Finding {
         Finding { heading, sentence: String::new() }
     }
 
-    /// Adds both parts as sentences to a description for screen readers.
+    /// Returns a description for screen readers with the heading and the sentence appended.
     fn appended_to(&self, mut description: String) -> String {
         for (part, ending) in [(&self.heading, "."), (&self.sentence, "")] {
             if !part.is_empty() {
@@ -80,8 +80,10 @@ pub(super) fn draw(sheet: &mut Sheet, plot: &Plot<'_>, lane: Area) -> Vec<Readin
     vec![Reading { y: y(chart.waiting), role: Role::Ink, content: Content::Level(waiting, plot.text("plot.queue.unit", &[])) }]
 }
 
-/// How long the requests of a lasting backlog wait, and the timeout if they wait longer.
+/// The label of a backlog that does not drain. For a FIFO queue it gives the latest wait, and the timeout if the wait exceeds it.
+/// For a LIFO queue it only names the order. It is empty without a wait, and for CoDel, which switches between both orders.
 fn waits(plot: &Plot<'_>, backlog: &[Second]) -> Finding {
+    const FULL_FROM_PERCENT: u64 = 98;
     let config = &plot.chart.config;
     if config.order == Order::Lifo {
         return Finding::titled(plot.text("plot.queue.newest-first", &[]));
@@ -89,7 +91,7 @@ fn waits(plot: &Plot<'_>, backlog: &[Second]) -> Finding {
     let Some(last) = backlog.last().filter(|last| last.load.wait_us > 0 && config.order == Order::Fifo) else {
         return Finding::default();
     };
-    let is_full = u64::from(last.load.waiting) * 100 >= u64::from(config.capacity) * 98;
+    let is_full = u64::from(last.load.waiting) * 100 >= u64::from(config.capacity) * FULL_FROM_PERCENT;
     let wait = words::duration(plot.lang, last.load.wait_us);
     let timeout = || plot.text("plot.queue.timeout", &[("timeout", &words::duration(plot.lang, config.timeout_us))]);
     let heading = plot.text(if is_full { "plot.queue.full" } else { "plot.queue.wait" }, &[("wait", &wait)]);

@@ -17,7 +17,7 @@ use crate::systems::past::Fate;
 const CALL_ROW: f64 = 1.0;
 const BARE_ROW: f64 = 0.6;
 const MINOR_ROW: f64 = 0.36;
-const HOPS: f64 = 1.7;
+const SINGLE_HOP: f64 = 1.7;
 const HOP_IN_CHAIN: f64 = 1.3;
 const RELAY: f64 = 0.2;
 const WORKER: f64 = 0.45;
@@ -81,12 +81,14 @@ struct QueueCorner {
 }
 
 impl Layout {
-    /// Stacks the clients' rows, then a hop and a lane for each tier, and last the account or the queue.
+    /// Divides the diagram's height by weights. From the top: the clients' rows, then for each tier of servers a gap for the
+    /// arrows (a hop) and a lane, and last the chart of the account's balance or of the queue's length.
     fn new(stage: &Stage<'_>, episode: &Episode) -> Layout {
         let cluster = stage.input.names.cluster;
         let tiers = usize::from(stage.tiers());
         let rows = rows(episode, cluster.servers, cluster.clients);
-        let focus = counted_call(stage, episode);
+        let focus = most_amplified_call(stage, episode);
+        // Before the first call, a single server is shown with an empty account.
         let has_account = episode.account.is_some() || (episode.calls.is_empty() && tiers == 1);
         let is_crowded = stage.input.options.is_short() && rows.len() > 2;
         let has_titles = !is_crowded || has_different_requests(stage, episode);
@@ -94,7 +96,7 @@ impl Layout {
         let call_row = if has_titles { CALL_ROW } else { BARE_ROW };
         let mut weights: Vec<f64> = rows.iter().map(|row| if row.is_minor(focus) { MINOR_ROW } else { call_row }).collect();
         for tier in 1..=tiers {
-            weights.push(if tiers == 1 { HOPS } else { HOP_IN_CHAIN });
+            weights.push(if tiers == 1 { SINGLE_HOP } else { HOP_IN_CHAIN });
             weights.push(if tier == tiers { WORKER } else { RELAY });
         }
         weights.push(if has_account { ACCOUNT } else { QUEUE });
@@ -123,7 +125,8 @@ impl Layout {
         layout
     }
 
-    /// Puts a row's calls into a strip at the foot of its lane, below their titles. A client's strip spans all its rows.
+    /// Records the place of a row's calls: a strip at the bottom of `lane`, which leaves room for titles above. Also adds the
+    /// strip to its client's in `self.nodes`, so rows must be placed in the order of their clients.
     fn place_row(&mut self, row: &Row, lane: Area) {
         const BARE_SHARE: f64 = 0.8;
         const TITLED_SHARE: f64 = 0.54;
@@ -154,8 +157,9 @@ impl Layout {
     }
 }
 
-/// In a chain of tiers, the call that reaches the last tier most often, if it does so more than once.
-fn counted_call(stage: &Stage<'_>, episode: &Episode) -> Option<usize> {
+/// The index of the call on which the diagram shows how retries multiply: the one that reaches the last tier most often. `None`
+/// with a single tier, or if no call arrives there more than once.
+fn most_amplified_call(stage: &Stage<'_>, episode: &Episode) -> Option<usize> {
     if stage.tiers() <= 1 {
         return None;
     }
@@ -232,7 +236,8 @@ fn event_times(stage: &Stage<'_>, episode: &Episode) -> Vec<u64> {
     times
 }
 
-/// Draws the diagram. Ids: `node:0`, `call:1:1`, `figure`, and those of messages.
+/// Draws the sequence diagram of a few calls. Its shapes have ids such as `node:0`, `call:1:1` and `figure`, and those of
+/// messages.
 pub(super) fn draw(mut stage: Stage<'_>, episode: &Episode) -> Scene {
     const NAME_FONT: f64 = 12.0;
     let names = stage.input.nodes.iter().map(|node| Label::new(stage.name(node.id), NAME_FONT, Role::Ink).bold().width());
