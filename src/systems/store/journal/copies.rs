@@ -90,7 +90,8 @@ impl Journal {
         self.base.values().chain(self.entries.iter())
     }
 
-    /// Records the message that an event ends, and the copies and messages that its step produces.
+    /// Adds an event to the journal: a message's delivery or loss, and the stored copies that the handling node changed and the
+    /// messages that it sent. Old entries are trimmed in batches.
     pub(crate) fn step(&mut self, event: &Event, world: &World<impl AnyStore>) {
         if matches!(event.kind, EventKind::Delivered | EventKind::Lost) {
             self.push(event, Fact::Ended(event.item, event.kind == EventKind::Delivered));
@@ -145,7 +146,7 @@ impl Journal {
                 }
             }
             Node::Cp(cp::Node::Replica(replica)) => {
-                // A value is recorded when it is pending, and again when it is on disk. The figure of that write is its key.
+                // A value is recorded when it is pending, and again when it is on disk. A disk event's figure is the key.
                 let changed_key =
                     if event.kind == EventKind::Persisted { Some(event.figure()) } else { replica.last_unsaved_key() };
                 if let Some(key) = changed_key {
@@ -186,7 +187,7 @@ impl Journal {
         let slots = world.launched();
         for (index, &slot) in slots.iter().enumerate() {
             let Some(flight) = world.kernel().flight(slot) else { continue };
-            // A user's action adds to the list of the previous step.
+            // After a user's action, the list still has the messages of the previous step, which are recorded already.
             if flight.envelope.from != sender || flight.sent_us != event.at_us {
                 continue;
             }

@@ -36,7 +36,8 @@ pub(crate) struct Value {
     pub(crate) hint: bool,
 }
 
-/// All keys that any server stores; `None` if the run is not a store's.
+/// The rows of the table of replicas: each stored key with every replica's values and hints, and whether they agree. `None` if
+/// the run is not a store's.
 pub(super) fn keys(look: &ViewInput<'_>) -> Option<Vec<Key>> {
     let world = CheckedWorld::<Store>::of(look.run)?.world();
     let config = world.deployment().config();
@@ -75,7 +76,8 @@ impl Table {
     }
 }
 
-/// Keeps the replicas that a key belongs on or that have a copy of it, and finds out whether they agree.
+/// A key's table row, with the replicas that the key belongs on or that have a copy of it. They do not count as agreed while a
+/// stand-in still holds a copy.
 fn compare_holders(world: &World<Store>, ring: &ap::Ring, key: u32, mut holders: Vec<Holder>) -> Key {
     // In the CP store, every key belongs on every replica.
     let is_home = |holder: &Holder| world.core(holder.node).ap().is_none() || ring.is_home(holder.node, key);
@@ -111,7 +113,8 @@ fn tagged_value(look: &ViewInput<'_>, tagged: Tagged) -> Value {
     value(look, tagged.value.map(|value| value.to_string()), about)
 }
 
-/// Each version of a register, then the whole counter, set or map. `home` is the replica that a hint is for.
+/// The entries of an object's table cell: one for each version of a register, then one for a counter, set or map, whose versions
+/// merge. `home` is the replica that a hint is for.
 fn values(look: &ViewInput<'_>, config: &Config, object: &Object, home: Option<NodeId>) -> Vec<Value> {
     let (registers, parts): (Vec<&Version>, Vec<&Version>) = object.versions.iter().partition(|version| version.is_register());
     let mut values = Vec::new();

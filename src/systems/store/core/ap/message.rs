@@ -159,6 +159,8 @@ impl Record {
         self.hint_for.is_some() && self.op.is_some()
     }
 
+    /// The arguments of the sentence that reports this record's disk write: its kind, the replica that a hint is for (else node
+    /// 0), and its key.
     pub(super) fn summary(&self) -> RecordSummary {
         let kind = if self.is_forward() {
             Record::FORWARD

@@ -147,7 +147,8 @@ impl<'a> Frame<'a> {
         contents.iter().map(|content| self.returned(key, content)).collect()
     }
 
-    /// One value of a read. If its write is unknown, it takes the hue of an equal copy.
+    /// The text and hue of one value that a read returned. If no recent write explains the value, it takes the hue of an equal
+    /// copy on a replica, so that both look alike.
     fn returned(&self, key: u32, content: &Content) -> Shown {
         let mut shown = self.shown(key, content, None);
         if self.hue_of_write(key, content, None).is_none() {
@@ -167,8 +168,8 @@ impl<'a> Frame<'a> {
         }
     }
 
-    /// A register has the hue of its value's write, and any other content that of the newest write in its object.
-    /// `None` if that write is not among the latest.
+    /// The hue of the recent write that produced `content`. A register's write is found by key and value. For other content it is
+    /// the newest write among the versions of `object`. `None` if no recent write matches.
     fn hue_of_write(&self, key: u32, content: &Content, object: Option<&Object>) -> Option<Role> {
         let wrote = |(op, request, _): &&(OpId, request::Request, Role)| match content {
             Content::Value(value) => request.key == key && [Op::Put(*value), Op::Resolve(*value)].contains(&request.op),

@@ -80,7 +80,8 @@ fn draw(frame: &Frame<'_>, evidence: Option<&ViolationEvidence>) -> Scene {
     sheet.finish(describe(frame, &layout, messages.len(), finding))
 }
 
-/// Draws each request's outcome, and its arrows unless an outline or the tally shows its quorum. Returns the tally's area.
+/// Draws each request's outcome and the replicas that replied to it. Arrows show those, unless an outline around them does, or
+/// the tally, a table that compares a write quorum with a read quorum. Returns the tally's area, if it is drawn.
 fn draw_requests(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout, quorums: &Quorums<'_>) -> Option<Area> {
     for request in &frame.requests {
         requests::draw_outcome(sheet, frame, layout, request);

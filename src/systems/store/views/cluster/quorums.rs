@@ -63,7 +63,9 @@ struct Outline<'a> {
 }
 
 impl<'a> Quorums<'a> {
-    /// Finds the latest write and read of the followed key that have reached a quorum.
+    /// Finds the latest write and read of the followed key that have reached a quorum. They form a pair to compare only if the
+    /// write returned before the read began, because only then must the read see it. If either quorum cannot be outlined cleanly,
+    /// neither is.
     pub(super) fn new(frame: &'a Frame<'a>, layout: &Layout) -> Quorums<'a> {
         if !layout.has_quorums {
             return Quorums { pair: None, outlines: Vec::new() };
@@ -103,7 +105,8 @@ impl<'a> Quorums<'a> {
         }
     }
 
-    /// Draws the tally if there is a pair of requests without outlines, and returns its area.
+    /// Draws a table of the replicas in the write quorum and in the read quorum, and returns its area. `None` if outlines show
+    /// the quorums already, if there is no pair to compare, or if there is no room.
     pub(super) fn draw_tally(&self, sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) -> Option<Area> {
         if !self.outlines.is_empty() {
             return None;
@@ -137,7 +140,8 @@ impl<'a> Quorums<'a> {
         Some(callout.text())
     }
 
-    /// The places at which the callout about a pair's overlap may point, best first.
+    /// The places, best first, at which the callout may point that says whether the write and read quorums overlap. Without two
+    /// outlines, that is the tally if the quorums are disjoint, and otherwise nothing.
     fn overlap_subjects(&self, frame: &Frame<'_>, layout: &Layout, pair: Pair<'_>, tally: Option<Area>) -> Vec<Area> {
         const SPOT_RADIUS: f64 = 2.0;
         const FOOT_HEIGHT: f64 = 46.0;
@@ -156,7 +160,8 @@ impl<'a> Quorums<'a> {
 }
 
 impl<'a> Outline<'a> {
-    /// `None` unless the replicas that have replied are neighbors, and on their client's side of a partition.
+    /// The box around the replicas that have replied to a request. `None` unless they are neighbors in the picture, and on their
+    /// client's side of a partition.
     fn around(layout: &Layout, request: &'a Request<'a>) -> Option<Outline<'a>> {
         if request.replied.iter().any(|replica| layout.cut_between(request.client, *replica).is_some()) {
             return None;
@@ -252,7 +257,8 @@ fn share(frame: &Frame<'_>, replied: usize, replicas: usize) -> Count {
     Count::share(replied, replicas, frame.say("count", &[("n", &replied.to_string()), ("of", &replicas.to_string())]))
 }
 
-/// The largest free area for a tally: below the replicas, or else at the stage's foot. Cards are tried before strips.
+/// The first free area for the table of quorums, below the replicas or else at the bottom of the stage. Tall cards are tried
+/// before flat strips, each from large to small. `None` if all would cover a label or an arrow.
 fn tally_area(sheet: &Sheet, frame: &Frame<'_>, layout: &Layout, replicas: &[&NodeId]) -> Option<Area> {
     /// The width of a column and the height of each card.
     const CARDS: [(f64, f64); 3] = [(52.0, 190.0), (44.0, 148.0), (36.0, 124.0)];
@@ -292,6 +298,7 @@ fn tally_row(frame: &Frame<'_>, request: &Request<'_>, replicas: &[&NodeId], are
 }
 
 /// A callout about the value that last-writer-wins has removed from all replicas, with the areas of those that hold the winner.
+/// `None` if the followed key has no such conflict, or while a replica still shows the losing value.
 fn discarded(frame: &Frame<'_>, layout: &Layout) -> Option<(Callout, Vec<Area>)> {
     let conflict = frame.look.run.conflict().filter(|conflict| conflict.key == frame.key)?;
     let Resolution::LastWriter(winner) = conflict.resolution else { return None };

@@ -71,7 +71,8 @@ impl<'a> Frame<'a> {
         drawn.drain(drawn.len().saturating_sub(COPIES_MAX)..).map(|(arrow, _)| arrow).collect()
     }
 
-    /// The writers of a copy. Of siblings, only those count that the receiver lacks.
+    /// The clients whose writes a copy brings to a replica that holds `before`. They decide the hue of the copy's arrow. If the
+    /// copy has siblings, only the versions that the replica lacks count.
     fn new_writers(&self, object: &Object, before: Option<&Value>) -> Writers {
         let known = if object.has_conflict() { writes(before) } else { Vec::new() };
         let versions = object.versions.iter().filter(|version| !known.contains(&version.op)).cloned().collect();

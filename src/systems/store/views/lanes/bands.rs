@@ -45,7 +45,8 @@ impl LaneBands {
     }
 }
 
-/// Whether a read returned exactly this number or set, or nothing for a missing copy. Siblings and maps match no value.
+/// Whether a replica's copy is exactly what a read returned, so that the read can take the copy's hue. A missing copy (`None`)
+/// matches an empty result. A copy with siblings, a map or an empty set never matches.
 fn is_result(value: Option<&Value>, response: &Response) -> bool {
     match (value, response) {
         (None, Response::Values(values) | Response::Members(values)) => values.is_empty(),
@@ -200,6 +201,8 @@ impl Frame<'_> {
         }
     }
 
+    /// The color of a value: that of its last write if one client wrote it, a separate one for a merge, and a neutral one if it
+    /// holds only background writes.
     pub(super) fn hue_of_writers(&self, writers: Writers) -> Role {
         match writers {
             Writers::None => CONTEXT,
@@ -208,16 +211,17 @@ impl Frame<'_> {
         }
     }
 
-    /// The clients whose writes a value holds, apart from context.
+    /// Whether a value holds writes of no, one or several clients, which decides its hue. Writes that are only the background of
+    /// the picture's story do not count.
     pub(super) fn writers(&self, value: &Value) -> Writers {
-        // A broken rule leaves the writer out of the tag.
+        // A broken rule leaves the writer out of the tag, which then names a replica. Such a write is found by its value.
         let anonymous = value.cp().filter(|tagged| tagged.tag.writer.0 < self.config().replicas);
         let has_value = |request: &&Request<'_>| anonymous.is_some_and(|it| it.value == request.value());
-        let named = self.record.requests.iter().filter(|request| request.is_write()).rfind(has_value).map(Request::id);
-        let own = if anonymous.is_some() { named.into_iter().collect() } else { writes(Some(value)) };
-        let mut news = own.into_iter().filter(|write| !self.is_context(*write));
-        match news.next_back() {
-            Some(last) if news.all(|other| other.client == last.client) => Writers::One { last_write: last },
+        let found_by_value = self.record.requests.iter().filter(|request| request.is_write()).rfind(has_value).map(Request::id);
+        let held = if anonymous.is_some() { found_by_value.into_iter().collect() } else { writes(Some(value)) };
+        let mut relevant = held.into_iter().filter(|write| !self.is_context(*write));
+        match relevant.next_back() {
+            Some(last) if relevant.all(|other| other.client == last.client) => Writers::One { last_write: last },
             Some(_) => Writers::Several,
             None => Writers::None,
         }
