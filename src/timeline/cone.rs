@@ -123,6 +123,7 @@ impl Aim {
         }
     }
 
+    /// Adds the link from each sender to each receiver to those that the action changes.
     fn links_one_way(&mut self, senders: &[NodeId], receivers: &[NodeId]) {
         for &from in senders {
             for &to in receivers {
@@ -206,7 +207,7 @@ impl Change {
         change
     }
 
-    /// Marks the receivers of the links and messages that the action aims at, each from its first affected delivery.
+    /// Marks as changed the receivers of the links and messages that the action aims at, each from its first affected delivery.
     fn seed_receivers(&mut self, original: &[Event], changed: &[Event]) {
         let whole_link = self.aim.messages.is_empty();
         for (sender, receiver) in self.aim.links.clone() {
@@ -214,6 +215,7 @@ impl Change {
                 self.touch(receiver, at_us);
             }
         }
+        // A targeted message always counts, because it may change places with others of the same microsecond.
         for event in original.iter().chain(changed) {
             if event.kind == EventKind::Delivered
                 && self.aim.messages.contains(&event.item)
@@ -224,7 +226,8 @@ impl Change {
         }
     }
 
-    /// Grows the cone along full queues and along the causes of both branches, until it stops growing.
+    /// Extends `self.nodes`, the time from which each node may differ between the branches, to a fixed point. A change spreads
+    /// from cause to effect, and to a node whose queue overflows in only one branch.
     fn spread(&mut self, original: &[Event], changed: &[Event]) {
         let original_by_id = by_id(original);
         let changed_by_id = by_id(changed);
@@ -244,7 +247,8 @@ impl Change {
         }
     }
 
-    /// Marks the receiver of an overflow that only one branch has, if a changed link or sender can have filled its queue.
+    /// Marks as changed a node whose queue overflows in only one branch, if the intervention can explain that: it changed a link
+    /// to the node, or some node, which may be a sender, has changed by then.
     fn follow_overflow(&mut self, overflow: &Overflow) {
         let has_changed_link = self.aim.links.iter().any(|(_, to)| *to == overflow.receiver);
         if has_changed_link || self.nodes.values().any(|from_us| *from_us <= overflow.at_us) {
@@ -252,7 +256,7 @@ impl Change {
         }
     }
 
-    /// Marks each node that handles the intervention, or an event whose cause is inside the cone.
+    /// Marks a node as changed from the time at which it handles the intervention, or an event whose cause may have changed.
     fn follow_causes(&mut self, events: &[Event], by_id: &BTreeMap<EventId, &Event>) {
         for event in events {
             let Some(node) = event.node() else { continue };
@@ -335,7 +339,8 @@ struct Delivery {
     planned_before: usize,
 }
 
-/// The deliveries on a link, in order. Planned actions are counted only if the intervention acts on the `whole_link`.
+/// The deliveries on a link in order, for comparing two branches. If the intervention acts on the `whole_link` rather than on
+/// single messages, each also counts the planned actions before it, so that changing places with one is a difference.
 fn deliveries(link: (NodeId, NodeId), whole_link: bool, events: &[Event]) -> Vec<Delivery> {
     let mut deliveries = Vec::new();
     let mut planned_before = 0;
@@ -350,7 +355,7 @@ fn deliveries(link: (NodeId, NodeId), whole_link: bool, events: &[Event]) -> Vec
     deliveries
 }
 
-/// The time of the first delivery on a link that only one of two branches has.
+/// The time of the first delivery on a link that only one of two branches has. `None` if their deliveries are the same.
 fn first_difference(link: (NodeId, NodeId), whole_link: bool, original: &[Event], changed: &[Event]) -> Option<u64> {
     let original = deliveries(link, whole_link, original);
     let changed = deliveries(link, whole_link, changed);

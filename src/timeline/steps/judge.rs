@@ -97,8 +97,10 @@ impl Judge {
         }
     }
 
-    /// The next time after `now_us`, and before the run's next event, at which time alone may change a result.
+    /// The next time after `now_us` at which a lesson must be judged without an event: a timed condition changes, the lesson
+    /// starts, or a deadline or a wait ends. `None` if there is no such time before the run's next event, which is judged anyway.
     pub(crate) fn alarm_us(&self, steps: &Steps, found: &Findings, run: &dyn Run, now_us: u64) -> Option<u64> {
+        // The goal's index follows those of the steps.
         let goal = steps.list.len();
         let is_goal_open = steps.goal.is_some() && found.end(goal).is_none();
         let open_step = found.open(steps);
@@ -126,8 +128,9 @@ impl Judge {
         }
     }
 
-    /// Whether the open step has an action that was never taken and that the world would accept.
+    /// Whether a lesson's step has a next action for the reader that the world would accept. A success is cached in `self.trial`.
     fn can_act(&mut self, now: Now<'_>, found: &Findings, step: usize) -> bool {
+        // The number of actions taken is the index of the next one.
         let action = found.acted_ever(step);
         let position = now.point.position;
         // A trial copies the world, so a recent success is reused.
@@ -153,7 +156,8 @@ struct Now<'a> {
 }
 
 impl Now<'_> {
-    /// Whether everything due at a time has happened. The nodes start at time 0.
+    /// Whether everything due up to `at_us` has happened. Reaching that time is not enough, because more events may be due in the
+    /// same microsecond, such as the nodes' starts at time 0.
     fn is_past(self, at_us: u64) -> bool {
         if self.point.at_us == at_us {
             return self.run.next_due_us().is_none_or(|due_us| due_us > at_us);
