@@ -32,7 +32,8 @@ impl ChipRow {
     }
 }
 
-/// Draws chips side by side, starting at the left end of the first. Returns the x at which another one would begin.
+/// Draws the badges of broken rules and violated properties in a row from `at`, on a stage of this `width`. A chip without room
+/// for its text uses its entry in `short_texts`. Returns the x at which another one would begin.
 pub(crate) fn draw_chips(shapes: &mut Vec<Shape>, chips: &[Chip], short_texts: &[String], mut at: Point, width: f64) -> f64 {
     let chips = &chips[..chips.len().min(DRAWN_MAX)];
     let mut sheet = Sheet::new(&ViewOptions::default());
@@ -58,7 +59,7 @@ pub(crate) fn draw_chips(shapes: &mut Vec<Shape>, chips: &[Chip], short_texts: &
     at.x
 }
 
-/// Draws the sign of a violation, or else a circle that is struck out.
+/// Draws a chip's icon: the violation sign for a violated property, or a struck-out circle for a broken rule.
 fn draw_sign(sheet: &mut Sheet, chip: &Chip, left_end: Point) {
     const MIDDLE: f64 = SIGN_WIDTH / 2.0;
     const RADIUS: f64 = 6.5;

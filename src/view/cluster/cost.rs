@@ -26,8 +26,9 @@ fn mean(cost: &Cost, total: u64) -> u64 {
     (total * 1_000 / cost.decisions.max(1) + 50) / 100 * 100
 }
 
-/// The most frequent kinds in the protocol's order, each with its mean.
-fn kinds(cost: &Cost) -> Vec<(usize, u64)> {
+/// The most frequent kinds of message, which get a bar each, in the protocol's order. Each is (kind, thousandths of a message per
+/// decision).
+fn frequent_kinds(cost: &Cost) -> Vec<(usize, u64)> {
     let mut frequent = Vec::new();
     for (kind, &total) in cost.by_kind.iter().enumerate() {
         // Of two equally frequent kinds, the earlier one ranks higher.
@@ -48,7 +49,8 @@ fn decision_time(frame: &Frame<'_>, cost: &Cost) -> String {
     }
 }
 
-/// Draws the card of the first of two runs: its messages per decision at the left, and their kinds above the wait at the right.
+/// Draws a card with the cost of a decision in the `own` run: the number of messages at the left, and bars for their kinds above
+/// the mean wait at the right. The `rival` run only affects the bars' scale.
 pub(super) fn draw(labels: &mut Labels, frame: &Frame<'_>, [own, rival]: [&Cost; 2], top: f64) {
     const MARGIN: f64 = 3.0;
     const NUMBER_SHARE: f64 = 0.44;
@@ -81,8 +83,8 @@ pub(super) fn draw(labels: &mut Labels, frame: &Frame<'_>, [own, rival]: [&Cost;
 
 /// Draws a bar for each frequent kind of message. The bars of both runs have one scale, so that they compare.
 fn draw_bars(sheet: &mut Sheet, frame: &Frame<'_>, [own, rival]: [&Cost; 2], first_row: Area, font: f64) {
-    let longest = [own, rival].into_iter().flat_map(kinds).map(|(_, mean)| mean).fold(1, u64::max);
-    for (n, (kind, mean)) in kinds(own).into_iter().enumerate() {
+    let longest = [own, rival].into_iter().flat_map(frequent_kinds).map(|(_, mean)| mean).fold(1, u64::max);
+    for (n, (kind, mean)) in frequent_kinds(own).into_iter().enumerate() {
         let row = nth_row(first_row, n);
         let share = mean as f64 / longest as f64;
         let bar = Area { width: row.width * share, ..row.inset(1.0) };

@@ -57,7 +57,8 @@ struct NodeCard {
 }
 
 impl Faces {
-    /// `None` unless a replicated log has exactly one traitor, which is up and has two faces.
+    /// Gathers what a two-faced traitor tells each of its audiences about one key, and what they store. `None` unless a
+    /// replicated log has exactly one traitor, which is up and has two faces, and few enough servers to leave room for the cards.
     pub(super) fn of(frame: &Frame<'_>) -> Option<Faces> {
         let run = frame.run?;
         let [traitor] = &frame.traitors[..] else { return None };
@@ -127,7 +128,8 @@ impl Faces {
         cards
     }
 
-    /// A card for each honest server that is running and has a value, on the side of its notes.
+    /// A card with the stored value for each running server that hears the traitor and has a value. The card goes right of the
+    /// server if its notes do, and otherwise left.
     fn listener_cards(&self, frame: &Frame<'_>, size: f64) -> Vec<NodeCard> {
         let mut cards = Vec::new();
         for face in &self.faces {
@@ -140,7 +142,8 @@ impl Faces {
         cards
     }
 
-    /// The points halfway between two servers that hear different faces and have committed different values.
+    /// The candidate places for the ≠ sign: halfway between any two servers that hear different faces of the traitor and have
+    /// committed different values.
     fn disagreements(&self, frame: &Frame<'_>) -> Vec<Point> {
         let [first_face, second_face] = &self.faces;
         let mut middles = Vec::new();
@@ -155,8 +158,9 @@ impl Faces {
         middles
     }
 
-    /// Marks two honest servers with different committed values. Without a violation, one of them is merely behind.
+    /// Draws one ≠ card, as large as fits, between two honest servers with different committed values.
     fn draw_disagreement(&self, labels: &mut Labels, frame: &Frame<'_>) {
+        // Unless a property is violated, one of the two servers is merely behind.
         if frame.run.is_none_or(|run| run.fallen() == 0) {
             return;
         }
@@ -202,7 +206,8 @@ impl Face {
         self.item.as_ref().map_or_else(|| frame.word("faces.nothing"), |item| item_text(frame, item, " = "))
     }
 
-    /// The size of its group among the running voters, once it has a value to commit. A joint configuration has no single majority.
+    /// A text that says how many running voters back this face, the traitor included, and whether they are a majority. `None`
+    /// unless the face leads and has a value to commit, and in a joint configuration, which has no single majority.
     fn majority(&self, frame: &Frame<'_>) -> Option<String> {
         let is_joint = frame.members.as_ref().is_some_and(|members| !members.old_voters.is_empty());
         if !self.leads || self.item.is_none() || is_joint {
@@ -243,7 +248,8 @@ fn sizes(frame: &Frame<'_>) -> impl Iterator<Item = f64> {
     SIZES.into_iter().filter(|size| *size <= frame.options.height / 11.0)
 }
 
-/// The first item about whose key two faces disagree, or else their first item.
+/// The item whose key the cards show: the first on which a traitor's two faces disagree, or else the first that either stores.
+/// `None` if both are empty.
 fn disputed_item<'a>(first: &'a Stored, second: &'a Stored) -> Option<&'a Item> {
     let mut items = first.items.iter().chain(&second.items);
     let disputed = items.find(|item| newest_version(first, item) != newest_version(second, item));
@@ -288,7 +294,7 @@ fn stored_card(frame: &Frame<'_>, face: &Face, item: &Item, size: f64) -> Card {
     Card { lines, ..Card::new(fill, Label::new(item_text(frame, item, " = "), size, fill.ink()).bold()) }
 }
 
-/// Draws cards in the largest size at which all have a place, and returns their nodes.
+/// Draws cards in the largest size at which all have a place, and returns their nodes. If no size fits, it draws none.
 fn draw_largest(labels: &mut Labels, frame: &Frame<'_>, cards_of_size: &dyn Fn(f64) -> Vec<NodeCard>) -> Vec<NodeId> {
     const ALL: usize = usize::MAX;
     // A card shrinks a little before it leaves its best place.

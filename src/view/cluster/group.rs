@@ -16,7 +16,8 @@ use crate::drawing::scene::{Anchor, Role, Scene, Shape};
 use crate::drawing::selectable::Selectable;
 use litemap::LiteMap;
 
-/// Draws a closed group at the place of its first member, with its size and its members' roles as a caption.
+/// Draws a collapsed group of clients as one stack at the place of its first member, with its size and its members' roles as a
+/// caption.
 pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, frame: &Frame<'_>, members: &[NodeId]) {
     const CAPTION_DISTANCE: f64 = 14.0;
     const LINE: f64 = 15.0;
@@ -39,7 +40,8 @@ pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, frame: &Frame<'_>, me
     }
 }
 
-/// Draws three cards with the count on the top one, which selects the first member.
+/// Draws a group of clients as a stack of three cards. The top one shows their number, and a click on it selects the first
+/// member.
 fn draw_stack(scene: &mut Scene, frame: &Frame<'_>, members: &[&NodeView], area: Area, name: &str) {
     const LOWER_CARD_OFFSETS: [f64; 2] = [6.0, 3.0];
     let card = Shape::rect(area.corner(), area.width, area.height, area.height / 5.0);

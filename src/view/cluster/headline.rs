@@ -32,9 +32,12 @@ pub(crate) struct Context<'a> {
     pub(crate) shows_all: bool,
 }
 
-/// The most telling number: the cost of a decision, or else an unusual number of leaders, or else the unanswered requests.
+/// The number that sums up a run, with its caption: the cost of a decision beside a rival protocol, or else an unusual number of
+/// leaders, or else the unanswered requests. The last two apply only to small clusters of a built-in replicated log. `None` if
+/// there is nothing to report.
 pub(super) fn of(frame: &Frame<'_>, run: &dyn Run, context: Context<'_>) -> Option<Headline> {
     if let Some((number, words)) = context.cost {
+        // The cost is empty until the first decision.
         return if number.is_empty() { None } else { Some((number, words)) };
     }
     if frame.nodes.len() > super::DETAILED || !super::has_log(run) || frame.program.is_some() {
@@ -43,7 +46,8 @@ pub(super) fn of(frame: &Frame<'_>, run: &dyn Run, context: Context<'_>) -> Opti
     leaders(frame).or_else(|| unanswered(frame, run, context.is_compared))
 }
 
-/// The requests that clients gave up on, if links are cut without forming sides. Zero is a result only in a comparison.
+/// A headline with the number of requests that clients gave up on. `None` unless links are cut without splitting the cluster into
+/// sides. Zero is reported only if the run is compared with another one.
 fn unanswered(frame: &Frame<'_>, run: &dyn Run, is_compared: bool) -> Option<Headline> {
     let is_partly_cut = frame.panels.len() <= 1 && frame.links.iter().any(|link| link.cut);
     if !is_partly_cut {
@@ -60,13 +64,14 @@ fn counted(frame: &Frame<'_>, key: &str, n: u64, of: &str) -> Headline {
     (words::render::count(frame.lang(), n), frame.say(key, &[("n", &n.to_string()), ("of", of)]))
 }
 
-/// The leaders of the newest epoch, if there are several, or if no side of a partition has any.
-/// A protocol without a log has no leaders.
+/// A headline with the number of leaders, if it is unusual: several in the newest epoch, or none on any side of a partition.
+/// `None` otherwise, before the first election, and for a protocol without a log, which has no leaders.
 fn leaders(frame: &Frame<'_>) -> Option<Headline> {
     let newest_epoch = frame.nodes.iter().filter_map(|node| node.epoch).max()?;
     if newest_epoch == 0 || frame.nodes.iter().all(|node| node.log.is_none()) {
         return None;
     }
+    // A solid fill is how a protocol declares a leading role.
     let mut leaders =
         frame.nodes.iter().filter(|node| !node.client && !frame.actors().is_down(node) && node.role.fill == RoleFill::Solid);
     let count = leaders.clone().filter(|node| node.epoch == Some(newest_epoch)).count() as u64;
@@ -77,7 +82,7 @@ fn leaders(frame: &Frame<'_>) -> Option<Headline> {
     Some(counted(frame, "headline.leaders", count, &words::epoch(frame.lang(), frame.names.system, newest_epoch)))
 }
 
-/// Draws the largest card that fits along the top or, failing that, anywhere, with the widest margin that it has room for.
+/// Draws the headline on the largest card that fits in an upper corner or, failing that, anywhere. Without room it is left out.
 pub(super) fn draw(labels: &mut Labels, frame: &Frame<'_>, (number, words): &Headline) {
     const FONT_AND_WORDS_WIDTH: [(f64, f64); 4] = [(40.0, 90.0), (26.0, 90.0), (20.0, 280.0), (22.0, 60.0)];
     const SMALL_PRINT: f64 = 0.35;
@@ -104,7 +109,8 @@ fn top_corners(frame: &Frame<'_>) -> Vec<Point> {
     if frame.panels.len() > 1 { vec![right, left] } else { vec![left, right] }
 }
 
-/// A grid of spots from top to bottom, in fractions of the stage. In each row the edges come first.
+/// The spots to try for a headline that fits in no upper corner: a grid from top to bottom, in fractions of the stage. In each
+/// row the edges come first.
 fn whole_stage() -> Vec<Point> {
     const ROWS: u32 = 20;
     const COLUMNS: [f64; 4] = [1.0, 0.0, 0.5, 0.35];
@@ -128,7 +134,8 @@ impl HeadlineCard {
         (self.number.height() / 6.0).floor()
     }
 
-    /// The clearest free area at one of these spots, which are fractions of the stage. Wider margins are tried first.
+    /// The free area for this card that covers the fewest lines; `None` if none is free. Each of the `spots`, which are fractions
+    /// of the stage, is tried with ever narrower margins to the stage's edge.
     fn free_place(&self, labels: &Labels, stage: Area, spots: &[Point]) -> Option<Area> {
         const MARGINS: [f64; 3] = [12.0, 6.0, 2.0];
         let width = self.number.width() + self.words.width() + 3.0 * self.padding();
@@ -145,6 +152,7 @@ impl HeadlineCard {
         labels.sheet.room.clearest((width, height), &centers)
     }
 
+    /// Draws the number and its caption side by side in a frame, and keeps other labels off it.
     fn draw(&self, labels: &mut Labels, area: Area) {
         let at = Point::new(area.left + self.padding(), area.middle().y);
         labels.sheet.panel(area, Fill::Hollow(Role::Line));

@@ -13,11 +13,11 @@ use crate::words;
 use crate::words::render::capital;
 
 /// The width of a title with a margin to the outline, in radii.
-const SPACIOUS: f64 = 1.6;
+const WIDTH_WITH_MARGIN: f64 = 1.6;
 /// The width of a title that stays inside its node, in radii.
-const WITHIN: f64 = 1.82;
+const WIDTH_INSIDE_NODE: f64 = 1.82;
 /// The width of a title that crosses the outline of an unfilled node, in radii.
-const ACROSS: f64 = 2.1;
+const WIDTH_ACROSS_OUTLINE: f64 = 2.1;
 
 /// Writes as much on a node as its size allows.
 pub(super) fn draw(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, placement: Placement) {
@@ -57,7 +57,8 @@ impl Inscription<'_> {
         Shape::text(self.placement.center.by(0.0, down), text, size).filled(role_ink(self.node))
     }
 
-    /// A server whose name stands beside it shows the letter of its role, never a number that no sentence uses.
+    /// The name to write on a server. If its name is so long that it stands beside the server, this is the letter of its role,
+    /// because a server number would match none of the sentences on screen.
     fn server_name(&self) -> String {
         if long_name(self.frame, self.node, self.placement).is_some() {
             return self.node.role.letter.to_string();
@@ -69,7 +70,8 @@ impl Inscription<'_> {
         if self.node.status != NodeStatus::NotStarted && shows_epoch(self.frame, self.node) { self.node.epoch } else { None }
     }
 
-    /// The letter of the role. It is empty if the node has no role, or one that goes without saying.
+    /// The letter of the role. It is empty if the node has no role, is down, or is a follower in a picture of logs, where that
+    /// role goes without saying.
     fn role_letter(&self) -> String {
         let letter = self.node.role.letter;
         if letter.is_whitespace() || is_down(self.node) || is_plain(self.frame, self.node) {
@@ -89,7 +91,8 @@ impl Inscription<'_> {
         }
     }
 
-    /// The title or, if that is too long for a node with an epoch, the letter of its role.
+    /// The role or status to write below a server's name. If it is too long, a node that shows an epoch gets its role's letter,
+    /// and any other node gets nothing.
     fn title_or_letter(&self) -> Title {
         if let Some(title) = fitted_title(self.frame, self.node, self.placement) {
             return title;
@@ -115,7 +118,7 @@ impl Inscription<'_> {
             let line = self.line(top + name_height + pitch * (n as f64 + 0.55), text, title.size);
             let area = line.area();
             // The node's outline must not run through a long title.
-            if area.width > placement.radius * WITHIN {
+            if area.width > placement.radius * WIDTH_INSIDE_NODE {
                 shapes.push(Shape::rect(area.corner(), area.width, area.height, 4.0).filled(Role::Paper));
             }
             shapes.push(line);
@@ -159,7 +162,8 @@ impl Inscription<'_> {
         }
     }
 
-    /// The two lines on a small server. Sentences use names, so a name goes before role and epoch. In a crowd, names are too long.
+    /// The upper and lower line on a small server: its name and, if there is room, its role's letter and epoch. The name has
+    /// priority because the sentences on screen use it. The tiny nodes of a large cluster have room only for letter and epoch.
     fn small_lines(&self) -> [String; 2] {
         const CROWD_EPOCH_FROM: f64 = 14.0;
         let radius = self.placement.radius;
@@ -206,12 +210,15 @@ pub(super) fn reserve_capsules(sheet: &mut Sheet, frame: &Frame<'_>, nodes: &[&N
     }
 }
 
-/// Beside logs, a follower shows its epoch only if no leader has it, and a crashed server shows none.
+/// Whether a node's epoch is written on it. A picture of logs leaves it out for a server that is down, and for a follower that is
+/// still in epoch 0 or whose epoch can be read on a leader.
 fn shows_epoch(frame: &Frame<'_>, node: &NodeView) -> bool {
-    if frame.majorities.is_none() {
+    let shows_logs = frame.majorities.is_some();
+    if !shows_logs {
         return true;
     }
-    if !is_plain(frame, node) {
+    let is_follower = is_plain(frame, node);
+    if !is_follower {
         return !is_down(node);
     }
     let has_leader = frame.nodes.iter().any(|other| other.role.fill == Fill::Solid && other.epoch == node.epoch);
@@ -259,7 +266,8 @@ pub(super) fn has_title(frame: &Frame<'_>, node: &NodeView, placement: Placement
     !node.client && placement.radius >= Placement::TITLED && fitted_title(frame, node, placement).is_some()
 }
 
-/// Fits the title to a node: in a large font, in a small one, on two lines, or abbreviated. `None` if it is still too long.
+/// Fits a node's role or status into its circle: in a large font, in a small one, on two lines, or abbreviated. `None` if it is
+/// still too long. The title has no lines for a node without a role, or for a follower in a picture of logs.
 fn fitted_title(frame: &Frame<'_>, node: &NodeView, placement: Placement) -> Option<Title> {
     const FONT_IN_RADII: f64 = 0.27;
     const TWO_LINES_FROM: f64 = 36.0;
@@ -269,18 +277,18 @@ fn fitted_title(frame: &Frame<'_>, node: &NodeView, placement: Placement) -> Opt
     }
     let mut title = capital(title(frame, node).to_owned());
     let large = (placement.radius * FONT_IN_RADII).floor().max(Text::LEAST);
-    if Text::width_of(&title, large) <= placement.radius * SPACIOUS {
+    if Text::width_of(&title, large) <= placement.radius * WIDTH_WITH_MARGIN {
         return Some(Title { lines: vec![title], size: large });
     }
     let fits = |line: &str, radii: f64| Text::width_of(line, Text::LEAST) <= placement.radius * radii;
-    if fits(&title, WITHIN) {
+    if fits(&title, WIDTH_INSIDE_NODE) {
         return Some(Title::small(vec![title]));
     }
     // The circle is narrower at the second line.
     if placement.radius >= TWO_LINES_FROM
         && let Some([first, second]) = two_lines(&title)
-        && fits(first, WITHIN)
-        && fits(second, SPACIOUS)
+        && fits(first, WIDTH_INSIDE_NODE)
+        && fits(second, WIDTH_WITH_MARGIN)
     {
         return Some(Title::small(vec![first.to_owned(), second.to_owned()]));
     }
@@ -289,7 +297,7 @@ fn fitted_title(frame: &Frame<'_>, node: &NodeView, placement: Placement) -> Opt
     {
         title = capital(short.to_owned());
     }
-    let widest = if is_filled(node) { WITHIN } else { ACROSS };
+    let widest = if is_filled(node) { WIDTH_INSIDE_NODE } else { WIDTH_ACROSS_OUTLINE };
     if fits(&title, widest) { Some(Title::small(vec![title])) } else { None }
 }
 

@@ -59,7 +59,8 @@ impl Cuts {
     }
 }
 
-/// Whether a faulty link needs no line, because the gap between two sides or the cross of a dead link stands for it.
+/// Whether a faulty link needs no line, because the picture shows the fault already: by the gap between a partition's sides, or
+/// by the cross for messages that were lost with their crashed sender.
 fn is_shown_otherwise(frame: &Frame<'_>, link: &LinkView, cuts: &Cuts, sides: &[Vec<NodeId>]) -> bool {
     let side_of = |node: NodeId| sides.iter().position(|side| side.contains(&node));
     let is_between_sides = cuts.has_both_ways(link.from, link.to) && side_of(link.from) != side_of(link.to);
@@ -85,7 +86,8 @@ fn draw_healthy(scene: &mut Scene, frame: &Frame<'_>, topology: &Topology, cuts:
     }
 }
 
-/// Whether two nodes have a line even without a message on it. A client of peers has none, because it would cross the ring's lines.
+/// Whether two nodes have a line even without a message on it. Where the servers talk to each other, clients have none, because
+/// their lines would cross those between the servers.
 fn has_permanent_line(frame: &Frame<'_>, topology: &Topology, a: NodeId, b: NodeId) -> bool {
     let cluster = frame.cluster();
     let has_peers = cluster.servers < 2 || topology.talks(NodeId(0), NodeId(1));
@@ -113,7 +115,8 @@ fn hairline(frame: &Frame<'_>, a: NodeId, b: NodeId) -> Shape {
     frame.actors().named(line, object, label).faded(frame.strength_between(a, b))
 }
 
-/// The two ends of the line between two nodes, `lane` to the right of the way from the first to the second.
+/// The two ends of the line between two nodes, just outside each. The line is shifted `lane` pixels to the right, as seen from
+/// `from`.
 pub(super) fn ends(frame: &Frame<'_>, from: NodeId, to: NodeId, lane: f64) -> (Point, Point) {
     let way = frame.placements[from.index()].center.direction(frame.placements[to.index()].center);
     let start = exit_point(frame, from, way);

@@ -14,13 +14,15 @@ use crate::systems::replicated::majorities::{EndCell, LogEnd};
 /// The least radius of a server with a log. A crowd shows logs only when zoomed in, which saves painting hundreds of cells.
 const RADIUS_MIN: f64 = 5.0;
 
-/// Draws the logs of those servers that have none yet.
+/// Draws the last log entries as a small row of cells at each server that is large enough and whose log is not yet in the
+/// picture.
 pub(super) fn draw(labels: &mut Labels, frame: &Frame<'_>, nodes: &[&NodeView]) {
     let Some(run) = frame.run else { return };
-    let least = if frame.is_crowd() { Placement::NAMED } else { RADIUS_MIN };
+    // A large cluster shows logs only when zoomed in, which saves painting hundreds of cells.
+    let radius_min = if frame.is_crowd() { Placement::NAMED } else { RADIUS_MIN };
     let mut servers = Vec::new();
     for node in nodes {
-        let can_show_log = !node.client && frame.placement(node.id).radius >= least;
+        let can_show_log = !node.client && frame.placement(node.id).radius >= radius_min;
         if can_show_log && !labels.logs.iter().any(|(id, _)| *id == node.id) {
             servers.push(node.id);
         }
@@ -78,9 +80,10 @@ fn draw_log(labels: &mut Labels, frame: &Frame<'_>, LogEnd { server, faces }: &L
     labels.logs.push((*server, area));
 }
 
-/// A free area next to a server. A small server, or one without such an area, carries its log on its upper edge.
+/// The area for a server's log: a free one next to it or, if there is none or the server is small, on its upper edge. `None` only
+/// in a run with a traitor, if no side is free.
 fn place(labels: &Labels, frame: &Frame<'_>, node: &NodeView, width: f64, height: f64) -> Option<Area> {
-    // In a run with a traitor, the upper edge belongs to the pills.
+    // In a run with a traitor, the upper edge is taken by the badges that mark the traitor and its audiences.
     if !frame.traitors.is_empty() {
         return free_place(labels, frame, node, width, height);
     }
@@ -92,7 +95,8 @@ fn place(labels: &Labels, frame: &Frame<'_>, node: &NodeView, width: f64, height
     Some(free_place(labels, frame, node, width, height).unwrap_or(on_edge))
 }
 
-/// The first free area on one of a server's four sides. The side with its notes is not the first choice.
+/// The first free area for a log below, above, right or left of a server, within its panel. Above comes first if the server's
+/// notes need the room below.
 fn free_place(labels: &Labels, frame: &Frame<'_>, node: &NodeView, width: f64, height: f64) -> Option<Area> {
     const GAP: f64 = 1.0;
     const GAP_FOR_PILL: f64 = 9.0;

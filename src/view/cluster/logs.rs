@@ -54,7 +54,8 @@ struct CellSizes {
 }
 
 impl CellSizes {
-    /// The large cell takes what three small ones leave of the log's room, and at least its share.
+    /// The sizes of a log's cells at a server. The large cell, which shows the followed write, takes the width that three small
+    /// ones leave, but no less than a fixed share.
     fn for_server(placement: Placement) -> CellSizes {
         const LARGE_SHARE_MIN: f64 = 0.74;
         const SMALL_ASPECT: f64 = 0.3;
@@ -82,7 +83,7 @@ pub(super) fn draw_log(labels: &mut Labels, frame: &Frame<'_>, node: &NodeView) 
     let facts = frame.majorities.as_ref()?;
     let log = facts.logs.get(node.id.index())?;
     let sizes = CellSizes::for_server(frame.placement(node.id));
-    // While too few servers are running, the logs of the others are dimmed.
+    // While the running voters are no majority, the logs of all other servers are dimmed.
     let is_out = facts.too_few.as_ref().is_some_and(|running| !running.contains(&node.id));
     let strength = if is_out { DIMMED } else { frame.strength(node.id) };
     for cells in shortened(log) {
@@ -96,7 +97,8 @@ pub(super) fn draw_log(labels: &mut Labels, frame: &Frame<'_>, node: &NodeView) 
     None
 }
 
-/// The area of a log on the side of its server's notes. `None` if that is below the server and too small.
+/// The area for a log of this size, on the side of its server that the layout keeps for notes. `None` if that side is below, and
+/// has no rows for notes or too little width between the neighbors.
 fn log_area(frame: &Frame<'_>, node: &NodeView, width: f64, height: f64) -> Option<Area> {
     const SIDE_GAP: f64 = 1.0;
     let center = frame.placement(node.id).center;
@@ -124,7 +126,7 @@ fn room_in_row(frame: &Frame<'_>, server: NodeId, log_height: f64) -> f64 {
     room
 }
 
-/// Draws cells from left to right. Only the large one has a text.
+/// Draws a log's entries from left to right, colored by epoch. Only the large cell of the followed write has a text.
 fn draw_cells(sheet: &mut Sheet, frame: &Frame<'_>, cells: &[Cell], sizes: &CellSizes, area: Area) {
     let missing = frame.word("majorities.missing");
     let mut left = area.left;
@@ -140,7 +142,8 @@ fn draw_cells(sheet: &mut Sheet, frame: &Frame<'_>, cells: &[Cell], sizes: &Cell
     }
 }
 
-/// A log and ever shorter parts of it. Older entries go first, and the large cell stays.
+/// A log and ever shorter parts of it, to try until one fits. Older entries are dropped first, then newer ones. The large cell of
+/// the followed write always stays or, without one, the last entry.
 fn shortened(cells: &[Cell]) -> impl Iterator<Item = &[Cell]> {
     let kept = cells.iter().position(|cell| cell.large.is_some()).unwrap_or(cells.len().saturating_sub(1));
     let without_older = (0..=kept).map(move |first| &cells[first..]);
@@ -189,7 +192,8 @@ pub(super) fn draw_at_client(
     None
 }
 
-/// Draws the callout at its server or, if it is about a gap, at the server's log.
+/// Draws the callout that explains the logs, unless the viewer is drafting a partition. It prefers to point at its server alone,
+/// but includes the log if it says that an acknowledged write is missing there.
 pub(super) fn draw_callout(labels: &mut Labels, frame: &Frame<'_>) {
     if frame.options.draft.is_some() {
         return;
@@ -206,8 +210,8 @@ pub(super) fn draw_callout(labels: &mut Labels, frame: &Frame<'_>) {
         Some((_, log)) => log.union(alone),
         None => alone,
     };
-    let is_about_gap = matches!(facts.fact, Some((_, Fact::Lags(_))));
-    let subjects = if is_about_gap { [with_log, alone] } else { [alone, with_log] };
+    let is_about_missing_write = matches!(facts.fact, Some((_, Fact::Lags(_))));
+    let subjects = if is_about_missing_write { [with_log, alone] } else { [alone, with_log] };
     if let Some(area) = callout.draw(&mut labels.sheet, &subjects) {
         labels.protect(area);
     }
@@ -218,7 +222,8 @@ pub(super) fn is_dead(frame: &Frame<'_>, from: NodeId, to: NodeId) -> bool {
     frame.majorities.as_ref().is_some_and(|facts| facts.emptied.contains(&(from, to)))
 }
 
-/// Draws a cross on each dead link, and says how many copies of the write were lost there.
+/// Draws a cross on each link whose messages were lost with their crashed sender, and one label that says how many copies of the
+/// followed write were among them.
 pub(super) fn draw_losses(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_>) {
     let Some(facts) = &frame.majorities else { return };
     let mut crosses = Vec::new();
