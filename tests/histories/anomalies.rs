@@ -48,7 +48,7 @@ fn a_poll_continues_where_its_client_left_off() {
     for (rest, status, says) in [
         ("b {k [[5 8] [6 9]]} | b {} | b {k nil}", "passes", "Each offset"),
         ("b {}", "passes", "before 2 of"),
-        ("b {k [[6 9]]}", "violated", "Message 8 is lost: it was acknowledged at offset 5 of key k"),
+        ("b {k [[6 9]]}", "violated", "Message 8 is lost. It was acknowledged at offset 5 of key k"),
         ("c {k [[5 8]]} | b {k [[6 9]]}", "violated", "got offset 6, which skips message 8 at offset 5"),
         ("b assign [k j] | b {k [[0 7]]}", "violated", "from offset 1 and got the earlier offset 0"),
         ("b assign [j] | b assign [k] | b {k [[0 7]]}", "passes", ""),
