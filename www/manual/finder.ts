@@ -16,7 +16,7 @@ export type Entry = {
   text: string;
 };
 
-/** `terms` are the stems that matched. */
+/** `terms` are those of `termsOf` that matched. */
 export type Hit = { entry: Entry; terms: string[] };
 
 /** Short texts score high, so without these weights the reference tables would bury the explanations. */
@@ -29,10 +29,19 @@ const TYPOS = 0.25;
 /** The words of a typed question that say nothing about its subject. */
 const FILLERS = new Set("a an and are can do does how i in is my of the to what why".split(" "));
 
-/** The stems of a text's words. So "grade" also finds "grading", and "pre-vote" finds `pre_vote`. */
+/** Splits at all punctuation, so that "pre-vote" finds `pre_vote`. */
+const wordsOf = (text: string): string[] => text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
+
+/** What a text is found by: its stems, so that "grade" finds "grading", and its whole words, for a reader who is still typing. */
 export function termsOf(text: string): string[] {
-  const words = text.toLowerCase().split(/[^\p{L}\p{N}]+/u);
-  return words.filter((word) => !FILLERS.has(word)).map(stemmer);
+  return wordsOf(text).flatMap((word) => [word, stemmer(word)]);
+}
+
+/** The stems of a query. Fillers count only if it has nothing else, as for the key `do`. */
+function soughtTerms(query: string): string[] {
+  const words = wordsOf(query);
+  const subjects = words.filter((word) => !FILLERS.has(word));
+  return (subjects.length > 0 ? subjects : words).map(stemmer);
 }
 
 export class Finder {
@@ -40,7 +49,7 @@ export class Finder {
   readonly #index = new MiniSearch({
     fields: ["title", "within", "text"],
     tokenize: termsOf,
-    searchOptions: { boost: { title: 3 }, prefix: true, combineWith: "AND" },
+    searchOptions: { tokenize: soughtTerms, boost: { title: 3 }, prefix: true, combineWith: "AND" },
   });
 
   /** Builds the index in slices, so that the reader can type meanwhile. */

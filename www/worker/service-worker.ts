@@ -51,7 +51,7 @@ async function openPage(event: FetchEvent, path: string) {
   const page = await current.get(path).catch(() => null);
   if (!page) return fromHost(event.request);
   await current.addClient(event.resultingClientId).catch(() => {});
-  // Whoever opens one page of the manual can read and search all of it offline.
+  // One page of the manual brings all others along, so that its search and links work offline.
   if (path.startsWith(MANUAL)) event.waitUntil(current.keepFolder(MANUAL));
   return page;
 }

@@ -43,7 +43,7 @@ test("the search finds subjects, settings and mistyped words, by keyboard", asyn
   for (const [query, place] of [
     ["fencing token", "systems/lock.html"],
     ["scorm", "embedding.html#scorm-packages"],
-    ["hotstuf", "systems/hotstuff.html"],
+    ["translati", "translating.html"],
     ["lecturres", "lecturers.html"],
     ["check_quorum", "--check_quorum"],
   ]) {
