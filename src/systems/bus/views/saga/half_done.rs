@@ -31,7 +31,8 @@ pub(super) struct Period {
     to_us: f64,
 }
 
-/// The saga's half-done periods, oldest first. An open one ends where the saga's steps were erased, or else at the cursor.
+/// The periods in which some of the saga's steps are in effect, but not all, oldest first. A period without an end lasts until a
+/// lost disk erased the last of those steps, or else until the cursor.
 pub(super) fn periods(frame: &Frame<'_>, saga: &Saga) -> Vec<Period> {
     let erased_us = frame.checks.journal().erased_us(&saga.progress);
     let mut periods = Vec::new();

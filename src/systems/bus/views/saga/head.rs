@@ -49,7 +49,8 @@ enum State {
 }
 
 impl State {
-    /// Judges a saga by the number of its steps that are in effect, unless one of its tasks has gone wrong.
+    /// The state of a saga, by how many of its steps are in effect: all, some or none. Two errors take precedence: the
+    /// compensation of a step that was never done, and a task that was committed more than once.
     fn of(frame: &Frame<'_>, saga: &Saga) -> State {
         if saga.placed_us.is_none() {
             return State::NoOrder;
@@ -78,6 +79,7 @@ impl State {
         }
     }
 
+    /// The state's name within the keys of the text catalog.
     fn key(self) -> &'static str {
         match self {
             State::NoOrder => "none",
