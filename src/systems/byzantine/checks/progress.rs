@@ -86,7 +86,8 @@ impl Progress {
         self.waited_us - self.excused_us
     }
 
-    /// The reason why progress cannot be demanded, if a client has given up or requests have waited for longer than a view timeout.
+    /// The reason why the verdict on progress is unknown: a client has given up, or a fault or a setting may explain a wait of
+    /// more than a view timeout. `None` if neither is the case.
     pub(super) fn why_unknown(&self, faulty: u64, group: &Group, world: &World<impl Deployment>) -> Option<Note> {
         let is_overdue = self.is_overdue(group, world.kernel().now_us());
         if is_overdue && let Some(obstacle) = obstacle(faulty, group, world) {
@@ -154,9 +155,8 @@ fn is_hindered(node: &NodeState) -> bool {
     node.process == Process::Paused || node.slow.is_some() || node.clock.rate_ppm() != 0
 }
 
-/// Whether a fault holds a message back, or delays it beyond the longest delay of any link.
-///
-/// A link's own delay, duplicates and bounded reordering are no obstacle, and a lossy link counts with each loss.
+/// Whether a fault holds a message back, or delays it beyond the longest delay of any link. Such a message excuses a lack of
+/// progress, which a link's ordinary delay and bounded reordering do not.
 fn is_late(flight: &Flight, links: &Links, longest_delay_us: u64) -> bool {
     let due_us = links.unclogged((flight.envelope.from, flight.envelope.to), flight.due_us);
     flight.held || due_us.saturating_sub(flight.sent_us) > longest_delay_us
@@ -173,6 +173,7 @@ fn longest_round_us(delay_us: u64, group: &Group, world: &World<impl Deployment>
 /// Whether a view outlasts a round, and a client waits long enough for an honest leader to take over and finish one.
 fn timeouts_allow(round_us: u64, faulty: u64, group: &Group) -> bool {
     let settings = &group.settings;
+    // At worst, the client has to retry, and then the current view and one view for each faulty leader time out.
     let takeover_us = settings.client_retry_us + (faulty + 1) * settings.view_timeout_us;
     settings.view_timeout_us > round_us && settings.client_deadline_us > takeover_us.saturating_add(round_us)
 }
