@@ -35,11 +35,12 @@ enum Side {
     Below,
 }
 
-/// Writes all labels, the most important first, since each takes room from the later ones. Returns the findings as sentences.
+/// Writes all labels, the most important first, since each takes room from the later ones. Returns the sentences that explain the
+/// featured timestamp, which is the one furthest from its clock; an empty text if there is none.
 pub(super) fn draw(plot: &mut Plot<'_>, stampings: &[Stamping], named: &[NodeId], senders: &[Mark]) -> String {
     for node in (0..plot.moment.config.servers).rev().map(NodeId) {
         if !named.contains(&node) {
-            describe_server(plot, node, None);
+            make_selectable(plot, node, None);
         }
     }
     let featured = plot.chart.featured;
@@ -52,21 +53,22 @@ pub(super) fn draw(plot: &mut Plot<'_>, stampings: &[Stamping], named: &[NodeId]
     let mut findings = Vec::new();
     if let Some(mark) = &featured {
         findings.push(write_distance(plot, mark));
+        // The line of the server's own timestamps is important only if the featured one lies on it.
         if features_own_timestamp {
-            name_stampings(plot, stampings);
+            name_timestamp_line(plot, stampings);
         }
         findings.push(draw_callout(plot, mark, stampings));
     }
     for &node in named {
         let name = name_clock(plot, node);
-        describe_server(plot, node, name);
+        make_selectable(plot, node, name);
     }
     name_events(plot, senders);
     for &node in named {
         name_jump(plot, node);
     }
     if !features_own_timestamp {
-        name_stampings(plot, stampings);
+        name_timestamp_line(plot, stampings);
     }
     name_limit(plot);
     findings.join(" ")
@@ -83,7 +85,7 @@ fn timestamp_font(plot: &Plot<'_>) -> f64 {
 }
 
 /// A reading in whole milliseconds.
-fn value(us: u64) -> String {
+fn milliseconds(us: u64) -> String {
     (us / 1_000).to_string()
 }
 
@@ -109,9 +111,9 @@ fn write_on_axis(plot: &mut Plot<'_>, label: Label, at: Point) {
 /// Writes the time of the featured timestamp and its clock's reading beside the axis.
 fn write_featured_values(plot: &mut Plot<'_>, mark: &Mark) {
     let event = mark.event;
-    let stamp = Label::new(value(event.stamp.l), timestamp_font(plot), role(event.source)).bold();
+    let stamp = Label::new(milliseconds(event.stamp.l), timestamp_font(plot), role(event.source)).bold();
     write_on_axis(plot, stamp, plot.place(mark));
-    let reading = Label::new(value(event.reading_us), plot.size, hue(event.node));
+    let reading = Label::new(milliseconds(event.reading_us), plot.size, hue(event.node));
     write_on_axis(plot, reading, reading_place(plot, mark));
 }
 
@@ -131,21 +133,23 @@ fn write_present_readings(plot: &mut Plot<'_>, named: &[NodeId]) {
     }
 }
 
-/// Writes the time of the subject's latest timestamp at its event, unless the axis has it as the featured one.
+/// Labels the followed server's latest event with the time of its timestamp. Does nothing if the featured timestamp has the same
+/// time, because that is already written beside the axis.
 fn write_latest_timestamp(plot: &mut Plot<'_>) {
     let chart = plot.chart;
     let Some(mark) = chart.marks.iter().rfind(|mark| mark.event.node == chart.subject && !mark.is_rejected) else { return };
     if chart.featured.is_some_and(|featured| featured.event.stamp.l == mark.event.stamp.l) {
         return;
     }
-    let label = Label::new(value(mark.event.stamp.l), timestamp_font(plot), role(mark.event.source)).bold();
+    let label = Label::new(milliseconds(mark.event.stamp.l), timestamp_font(plot), role(mark.event.source)).bold();
     let offset = plot.radius + label.height() / 2.0 + 0.5;
     let above = plot.place(mark).by(0.0, -offset);
     let below = plot.place(mark).by(0.0, offset);
     plot.sheet.label(&label, &[(above, Anchor::Middle), (above, Anchor::End), (below, Anchor::Start), (below, Anchor::Middle)]);
 }
 
-/// Writes the distance of a timestamp from its clock beside the upright line. Returns it as a sentence.
+/// Writes how far a timestamp is ahead of its server's clock or behind it, beside the line between them. Returns that as a
+/// sentence.
 fn write_distance(plot: &mut Plot<'_>, mark: &Mark) -> String {
     const EXTRA_FONT_PER_RADIUS: f64 = 0.45;
     let moment = plot.moment;
@@ -163,13 +167,14 @@ fn write_distance(plot: &mut Plot<'_>, mark: &Mark) -> String {
     let color = if is_violation(plot, mark) { Role::Violated } else { role(mark.event.source) };
     let number = Label::new(&time, plot.size + plot.radius * EXTRA_FONT_PER_RADIUS, color).bold();
     let [long, short] = [&relation, &brief].map(|text| number.clone().line(text, plot.size - 1.0, Role::Ink));
-    write_beside_upright(plot, mark, &long, &short);
-    moment.say("distance", &[("value", &value(mark.event.stamp.l)), ("node", &node), ("time", &time), ("where", &relation)])
+    write_beside_distance_line(plot, mark, &long, &short);
+    moment
+        .say("distance", &[("value", &milliseconds(mark.event.stamp.l)), ("node", &node), ("time", &time), ("where", &relation)])
 }
 
-/// Writes a label beside a mark's upright line, where it covers no other line. Failing that, the short label may cover lines,
-/// or stand beyond the ends of the upright one.
-fn write_beside_upright(plot: &mut Plot<'_>, mark: &Mark, long: &Label, short: &Label) {
+/// Labels the vertical line from a timestamp to its clock's reading, with `long` or else `short`, where that covers no other
+/// line. Failing that, `short` may cover lines, or lie beyond the ends of the vertical one.
+fn write_beside_distance_line(plot: &mut Plot<'_>, mark: &Mark, long: &Label, short: &Label) {
     const TOLERATED_OVERLAP: f64 = 2.0;
     let stamp_y = plot.place(mark).y;
     let reading_y = reading_place(plot, mark).y;
@@ -179,19 +184,19 @@ fn write_beside_upright(plot: &mut Plot<'_>, mark: &Mark, long: &Label, short: &
     // The callout needs the room beside the cross of a rejected timestamp.
     let [best, second] = if mark.is_rejected { [middle_y, reading_y - offset] } else { [stamp_y + toward_reading, middle_y] };
     for label in [long, short] {
-        let mut centers = centers_beside_upright(plot, mark, label, &[best, second]);
+        let mut centers = centers_beside_distance_line(plot, mark, label, &[best, second]);
         centers.retain(|at| plot.sheet.room.covered(label.area(*at, Anchor::Middle).inset(TOLERATED_OVERLAP)) == 0);
         if plot.sheet.label_clear(label, &centers) {
             return;
         }
     }
     let centers =
-        centers_beside_upright(plot, mark, short, &[best, second, stamp_y - toward_reading, reading_y + toward_reading]);
+        centers_beside_distance_line(plot, mark, short, &[best, second, stamp_y - toward_reading, reading_y + toward_reading]);
     plot.sheet.label_clear(short, &centers);
 }
 
-/// A label's possible centers at these heights, to the right and to the left of a mark's upright line.
-fn centers_beside_upright(plot: &Plot<'_>, mark: &Mark, label: &Label, ys: &[f64]) -> Vec<Point> {
+/// A label's possible centers at these heights, right and left of the vertical line from a timestamp to its clock's reading.
+fn centers_beside_distance_line(plot: &Plot<'_>, mark: &Mark, label: &Label, ys: &[f64]) -> Vec<Point> {
     const GAP_PER_RADIUS: f64 = 0.4;
     const GAP_MIN: f64 = 3.0;
     let gap = plot.radius * GAP_PER_RADIUS + GAP_MIN;
@@ -203,22 +208,23 @@ fn centers_beside_upright(plot: &Plot<'_>, mark: &Mark, label: &Label, ys: &[f64
 /// Draws the callout about the featured mark, and returns its text.
 fn draw_callout(plot: &mut Plot<'_>, mark: &Mark, stampings: &[Stamping]) -> String {
     const MARK_CORE_RADIUS: f64 = 5.0;
-    const ALONG_UPRIGHT: f64 = 0.55;
+    const ALONG_DISTANCE_LINE: f64 = 0.55;
     const SPOT_RADIUS: f64 = 3.0;
     let (callout, subject) = callout(plot, mark, stampings);
     plot.protect_lines(subject);
     let stamp = plot.place(mark);
-    // A callout about the mark itself may also point at its upright line.
+    // A callout about the mark itself may also point at the line from the mark to its clock.
     if subject.contains(Area::around(stamp, MARK_CORE_RADIUS, MARK_CORE_RADIUS)) {
-        let upright = stamp.towards(reading_place(plot, mark), ALONG_UPRIGHT);
-        callout.draw(&mut plot.sheet, &[subject, Area::around(upright, SPOT_RADIUS, SPOT_RADIUS)]);
+        let on_line = stamp.towards(reading_place(plot, mark), ALONG_DISTANCE_LINE);
+        callout.draw(&mut plot.sheet, &[subject, Area::around(on_line, SPOT_RADIUS, SPOT_RADIUS)]);
     } else {
         callout.draw(&mut plot.sheet, &[subject]);
     }
     callout.text()
 }
 
-/// What the featured mark means, and the place to which that applies.
+/// The callout that explains why a timestamp differs from its server's clock or was rejected, and the area that it points at.
+/// That is the timestamp's mark, or the point at which the clock catches up with a valid timestamp.
 fn callout(plot: &Plot<'_>, mark: &Mark, stampings: &[Stamping]) -> (Callout, Area) {
     const SPOT_RADIUS: f64 = 4.0;
     let moment = plot.moment;
@@ -240,11 +246,13 @@ fn callout(plot: &Plot<'_>, mark: &Mark, stampings: &[Stamping]) -> (Callout, Ar
     };
     let source = adopted_from.map(|source| moment.name(source)).unwrap_or_default();
     let limit = moment.duration(moment.config.max_offset_us);
-    let args = [("node", &*moment.name(event.node)), ("source", &*source), ("value", &*value(event.stamp.l)), ("time", &*limit)];
+    let args =
+        [("node", &*moment.name(event.node)), ("source", &*source), ("value", &*milliseconds(event.stamp.l)), ("time", &*limit)];
     (Callout { title: moment.say(title, &args), reason: moment.say(reason, &args), is_violated }, subject)
 }
 
-/// Whether the subject's clock reaches the time of a mark's timestamp in this stretch, while its timestamps stay at that time.
+/// Whether the server's physical clock catches up with a mark's timestamp during `stamping`. Only a stretch after the mark
+/// counts, in which new timestamps still have the mark's time.
 fn catches_up(stamping: &Stamping, mark: &Mark) -> bool {
     let level_us = mark.event.stamp.l as f64;
     let (start_us, stamped_us) = stamping.stretch.from;
@@ -268,8 +276,8 @@ fn centers_along(plot: &Plot<'_>, label: &Label, line: Segment, preferred: Side)
     let mut centers = Vec::new();
     for sign in [1.0, -1.0] {
         for gap in [LINE_GAP, plot.radius + DISC_GAP] {
-            for part in ALONG {
-                centers.push(line.from.towards(line.to, part).along(normal, sign * (touching + gap)));
+            for share in ALONG {
+                centers.push(line.from.towards(line.to, share).along(normal, sign * (touching + gap)));
             }
         }
     }
@@ -307,7 +315,8 @@ fn longest(plot: &Plot<'_>, stretches: impl Iterator<Item = Stretch>) -> Option<
     visible.max_by(|a, b| a.length().total_cmp(&b.length()))
 }
 
-/// Names a clock after its latest jump: the subject's below its line, and the others above theirs.
+/// Labels a clock's line after its latest jump: the followed server's from below, and the others from above. Returns the label's
+/// area; `None` if the clock has no line or the label finds no room.
 fn name_clock(plot: &mut Plot<'_>, node: NodeId) -> Option<Area> {
     const END_GAP: f64 = 8.0;
     let last = *plot.chart.clock(node).last()?;
@@ -327,6 +336,7 @@ fn name_clock(plot: &mut Plot<'_>, node: NodeId) -> Option<Area> {
 }
 
 /// Writes a server's name in the top row, as far to the right as there is room.
+/// Returns the name's area; `None` if the row is full.
 fn list_server(plot: &mut Plot<'_>, node: NodeId) -> Option<Area> {
     const FONT_SIZE: f64 = 12.0;
     const ROW_Y: f64 = 11.0;
@@ -337,8 +347,9 @@ fn list_server(plot: &mut Plot<'_>, node: NodeId) -> Option<Area> {
     plot.sheet.label(&Label::new(plot.moment.name(node), FONT_SIZE, Role::Muted).bold(), &places)
 }
 
-/// Makes a server selectable by the name of its clock or, if that has none, by its own name in the top row.
-fn describe_server(plot: &mut Plot<'_>, node: NodeId, clock_name: Option<Area>) {
+/// Lets the user select a server by its clock's label or, without one, by a name that this adds to the top row. While the user
+/// draws a partition, the name is tinted in the color of the server's side.
+fn make_selectable(plot: &mut Plot<'_>, node: NodeId, clock_name: Option<Area>) {
     const GAP_TO_NEXT_NAME: f64 = 6.0;
     const TINT_MARGIN: f64 = 3.0;
     let moment = plot.moment;
@@ -351,7 +362,8 @@ fn describe_server(plot: &mut Plot<'_>, node: NodeId, clock_name: Option<Area>) 
     moment.actors().select_box(&mut plot.sheet, area, || Selectable::Node(node).id(), text);
 }
 
-/// Names the servers of the events that are not the subject's, newest first. If senders are few, their labels say that they send.
+/// Labels each event with its server's name, except those of the followed server. Newer events get room first. If few messages
+/// are drawn, their send events also say that the server sends.
 fn name_events(plot: &mut Plot<'_>, senders: &[Mark]) {
     const FEW_SENDERS: usize = 3;
     const GAP_X: f64 = 3.0;
@@ -370,8 +382,9 @@ fn name_events(plot: &mut Plot<'_>, senders: &[Mark]) {
     }
 }
 
-/// Names the thick line of the subject's timestamps, at best where it stays level at the featured time.
-fn name_stampings(plot: &mut Plot<'_>, stampings: &[Stamping]) {
+/// Labels the thick line of the followed server's timestamps. If they stay at the featured timestamp's time for a while, the
+/// label goes on that level part and says so if it fits. Otherwise it goes on the longest visible part.
+fn name_timestamp_line(plot: &mut Plot<'_>, stampings: &[Stamping]) {
     const OVERHANG_MAX: f64 = 80.0;
     let moment = plot.moment;
     let level_us = plot.chart.featured.filter(|mark| !mark.is_rejected).map(|mark| mark.event.stamp.l);
@@ -381,7 +394,7 @@ fn name_stampings(plot: &mut Plot<'_>, stampings: &[Stamping]) {
         None => longest(plot, stampings.iter().map(|stamping| stamping.stretch)),
     };
     let Some(line) = line else { return };
-    let args = [("node", &*moment.name(plot.chart.subject)), ("value", &*value(level_us.unwrap_or(0)))];
+    let args = [("node", &*moment.name(plot.chart.subject)), ("value", &*milliseconds(level_us.unwrap_or(0)))];
     let keys: &[&str] = if level.is_some() { &["timestamps-stay", "timestamps-of"] } else { &["timestamps-of"] };
     for key in keys {
         let label = Label::new(moment.say(key, &args), plot.size, Role::Ink).bold();
@@ -392,7 +405,7 @@ fn name_stampings(plot: &mut Plot<'_>, stampings: &[Stamping]) {
     }
 }
 
-/// The whole stretch in which the subject's timestamps stay at one time.
+/// The horizontal part of the line of timestamps at `level_us`, joined into one stretch; `None` if they never stay at that time.
 fn level_stretch(stampings: &[Stamping], level_us: f64) -> Option<Stretch> {
     let stretches = stampings.iter().map(|stamping| stamping.stretch);
     let mut level = stretches.filter(|stretch| stretch.from.1 == level_us && stretch.to.1 == level_us);
@@ -401,7 +414,7 @@ fn level_stretch(stampings: &[Stamping], level_us: f64) -> Option<Stretch> {
     Some(Stretch { from: first.from, to: last.to })
 }
 
-/// Names a clock's latest jump.
+/// Labels a clock's latest jump, if it is visible, with how far the clock was set ahead or back.
 fn name_jump(plot: &mut Plot<'_>, node: NodeId) {
     const WIDTH_EM: f64 = 5.6;
     let stretches = plot.chart.clock(node);
@@ -413,7 +426,7 @@ fn name_jump(plot: &mut Plot<'_>, node: NodeId) {
     write_along(plot, &label, line, Side::Below);
 }
 
-/// Names the limit above the clock of a subject that rejected a message.
+/// If the featured timestamp was rejected, labels the limit that it exceeded: the receiver's clock plus the maximum offset.
 fn name_limit(plot: &mut Plot<'_>) {
     let chart = plot.chart;
     let has_rejected = chart.featured.is_some_and(|mark| mark.is_rejected);

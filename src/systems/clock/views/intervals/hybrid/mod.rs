@@ -66,11 +66,13 @@ fn draw_distances(plot: &mut Plot<'_>, stampings: &[Stamping]) {
     }
 }
 
-/// Draws the clocks with their jumps, and the limit above the subject's clock if it rejected a message.
+/// Draws each server's clock: its past solid, its jumps dashed, and its future dotted. Only the `named` ones have a color. If the
+/// featured timestamp was rejected, adds the limit that it exceeded: the receiver's clock plus the maximum offset.
 fn draw_clocks(plot: &mut Plot<'_>, named: &[NodeId]) {
     const NAMED_CLOCK_WIDTH: f64 = 1.5;
     const OTHER_CLOCK_WIDTH: f64 = 0.6;
     let (moment, chart) = (plot.moment, plot.chart);
+    // `named` begins with the most important clock, which is drawn last so that it lies on top.
     for node in moment.servers().filter(|node| !named.contains(node)).chain(named.iter().rev().copied()) {
         let mut line = |from, to, dash| {
             if named.contains(&node) {
