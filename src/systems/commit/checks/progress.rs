@@ -42,8 +42,9 @@ enum Obstacle {
 }
 
 impl Progress {
-    /// Counts the rounds of the oldest doubt. It violates the property if it lasts too long, or if nothing is pending that could
-    /// end it, unless a lasting fault explains it.
+    /// Checks that the participant in doubt about the oldest transaction learns the decision. The check fails after too many
+    /// rounds without a fault, or if nothing is pending that could end the doubt, unless a lasting fault explains it. A round
+    /// ends when all messages, writes and timers that were pending at its start have come due.
     pub(super) fn step(&mut self, event: &Event, world: &World<impl Deployment>, ledger: &Ledger, violations: &mut Violations) {
         let is_fault = self.note_fault(event, world);
         let previous = self.watched.take();
@@ -58,7 +59,7 @@ impl Progress {
         // A search picks events in any order, so its time says nothing about rounds.
         let is_search = world.budgets().is_some();
         if event.at_us > self.round_ends_us && !is_search {
-            // After a pause, everything that is pending may be overdue.
+            // The next round cannot end in the past, even if everything that is pending is overdue after a pause.
             self.round_ends_us = pending_us(world).fold(event.at_us, u64::max);
             doubt.rounds += 1;
         }
