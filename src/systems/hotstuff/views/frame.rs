@@ -57,7 +57,8 @@ impl<'a> Frame<'a> {
         self.config.group.ids().flat_map(move |id| world.faces(id)).filter_map(|face| face.replica())
     }
 
-    /// The newest block that an honest replica has committed, and that of the other side of a conflict.
+    /// The newest block that an honest replica has committed. If another honest replica has committed a conflicting chain, the
+    /// newest block of that chain follows.
     pub(super) fn roots(&self) -> impl Iterator<Item = BlockId> {
         let newest = self.honest.first().map_or_else(genesis, |replica| replica.tree.root());
         let rival = self.conflict.map(|[other, _]| other.replica.tree.root());

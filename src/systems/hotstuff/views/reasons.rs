@@ -53,12 +53,14 @@ impl Reason {
     }
 }
 
-/// The reasons, the most important first. A commit comes before a wait until a later block has a certificate.
+/// The explanations to show below the blocks, the most important first: a conflict, why the newest commits happened, and what the
+/// next commit waits for. A single explanation leaves room for one about skipped views.
 pub(super) fn find(frame: &Frame<'_>) -> Vec<Reason> {
     let mut reasons: Vec<Reason> = frame.roots().filter_map(|root| committed(frame, root)).collect();
     if let Some(conflict) = conflict(frame) {
         reasons.insert(0, conflict);
     } else if let Some(waiting) = waiting(frame) {
+        // A commit is listed before the wait only until a block beyond its chain gets a certificate.
         let certified_view = frame.honest.iter().map(|replica| replica.position.highest.statement().view).max().unwrap_or(0);
         let fresh_commits = reasons.iter().filter(|reason| reason.views.last() >= Some(&certified_view)).count();
         reasons.insert(fresh_commits, waiting);
@@ -71,7 +73,8 @@ pub(super) fn find(frame: &Frame<'_>) -> Vec<Reason> {
     reasons
 }
 
-/// Explains the views without a block just before `view`, if they end one leader's turn and `view` begins another's.
+/// Explains a gap just before `view`: the leader of the previous block had its remaining views skipped, and another leader took
+/// over. `None` if there is no gap, or if it is not such a change of leader.
 fn skipped(frame: &Frame<'_>, view: u64) -> Option<Reason> {
     let last_with_block = frame.blocks.views_before(view).next()?;
     if last_with_block + 1 >= view {
@@ -116,19 +119,21 @@ fn committed(frame: &Frame<'_>, root: BlockId) -> Option<Reason> {
     Some(Reason::new(frame, Kind::Committed, views, key, &[("block", &frame.block_name(root))]))
 }
 
-/// The views of the chain from `root` to `third`, if the certificate of `third` commits `root` by the rule in force.
+/// The views of the chain of blocks that commits `root`, from `root` to `third`. The commit rule looks at `third`, its parent and
+/// its grandparent. `None` if `third` has no certificate, or if the rule does not commit `root` with these three.
 fn committing_views(frame: &Frame<'_>, root: BlockId, third: &SeenBlock) -> Option<Vec<u64>> {
     let first = frame.blocks.get(third.parent)?.parent;
     let chain = [first, third.parent, third.id];
     let views = chain.map(|block| block.view);
-    let committed = frame.config.rules.committed_block(views)?;
-    if !third.is_certified || chain[committed] != root {
+    let committed_index = frame.config.rules.committed_block(views)?;
+    if !third.is_certified || chain[committed_index] != root {
         return None;
     }
-    Some(views[committed..].to_vec())
+    Some(views[committed_index..].to_vec())
 }
 
-/// Says what the next commit on the newest branch lacks, if a request on that branch waits for it.
+/// Explains how many certificates the next commit on the newest branch still needs, and in which views. `None` if no uncommitted
+/// block on that branch holds a request.
 fn waiting(frame: &Frame<'_>) -> Option<Reason> {
     let tip = frame.tip()?;
     let root = frame.roots().next()?;
@@ -138,11 +143,13 @@ fn waiting(frame: &Frame<'_>) -> Option<Reason> {
         return None;
     }
 
-    // A broken rule can allow gaps, or be content with two blocks. Two sample chains of views reveal that.
+    // A commit needs three certified blocks in consecutive views, but a broken rule may allow gaps or need only two. Sample views
+    // reveal which rule is in force: it returns the index of the block that it would commit.
     let rules = frame.config.rules;
     let allows_gaps = rules.committed_block([1, 3, 5]).is_some();
     let needed = 3 - rules.committed_block([1, 2, 3])?;
 
+    // Only the blocks since the last gap count, and the oldest of them commits next.
     let unbroken = uncommitted.chunk_by(|child, parent| allows_gaps || parent.id.view + 1 == child.id.view).next()?;
     let chain = &unbroken[unbroken.len().saturating_sub(needed)..];
     let next_to_commit = chain.last()?;
@@ -150,6 +157,7 @@ fn waiting(frame: &Frame<'_>) -> Option<Reason> {
     let views = chain.iter().rev().map(|block| block.id.view).chain(future_views).take(needed).collect();
     let missing = needed - chain.iter().filter(|block| block.is_certified).count();
     let key = if missing == 0 {
+        // All certificates exist, but no honest replica has acted on the last one.
         "waiting.unknown"
     } else if unbroken.len() < uncommitted.len() {
         "waiting.gap"
