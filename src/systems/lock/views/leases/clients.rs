@@ -76,7 +76,8 @@ pub(super) fn draw_others(canvas: &mut Canvas<'_>, lane: &Lane) {
     canvas.stack(lane, holds);
 }
 
-/// A hold as bars: the part that the lock service backs, then the part in which the client is wrong or cannot know.
+/// The bars for a time in which a client believes that it holds the lock: while the lock service agrees, and after that. Either
+/// may be empty. A third bar follows if the hold ends while the client is paused.
 fn bars(chart: &Chart, hold: &Hold) -> Vec<Bar> {
     let backed_until_us = hold.backed_until_us.min(hold.until_us).max(hold.from_us);
     let mut bars = vec![backed_bar(chart, hold, backed_until_us), mistaken_bar(chart, hold, backed_until_us)];
@@ -84,7 +85,8 @@ fn bars(chart: &Chart, hold: &Hold) -> Vec<Bar> {
     bars
 }
 
-/// The part of a hold that the lock service backs. It is marked as a violation if the lock has too many holders.
+/// The bar for the part of a hold in which the lock service agrees that the client has the lock. Its texts name the kind of hold,
+/// in the past tense for a plain lock that has ended in a playground. It shows a violation if the lock has too many holders.
 fn backed_bar(chart: &Chart, hold: &Hold, until_us: u64) -> Bar {
     let is_excess = chart.is_excess(hold);
     let wordings: &[&str] = if is_excess {
@@ -147,7 +149,8 @@ pub(super) fn draw_brief_holds(canvas: &mut Canvas<'_>) {
     }
 }
 
-/// Writes a text to the right of a mark or else, covering what is there, to its left. The text never passes the cursor.
+/// Labels the mark of a hold that is too brief for a bar: to its right if there is room, or else to its left on a blank panel
+/// that covers what is there. The label is left out if it would leave the plot or pass the cursor.
 fn label_brief_hold(canvas: &mut Canvas<'_>, lane: &Lane, mark: Area, text: String) {
     const FONT_SIZE: f64 = 12.0;
     let label = Label::new(text, FONT_SIZE, Role::Violated).bold();
@@ -176,7 +179,7 @@ pub(super) fn draw_grants(canvas: &mut Canvas<'_>) {
             continue;
         }
         let Some(source) = nearest_source(canvas, hold, lane) else { continue };
-        // The arrow would run through the pause's text.
+        // A client's pause or crash is drawn above its bar, so an arrow from above would run through its text.
         if chart.outage_at(client, source.granted_us).is_some() && source.bar.top < lane.bar.top {
             continue;
         }
@@ -189,7 +192,8 @@ fn grants_of<'a>(chart: &'a Chart, hold: &'a Hold) -> impl Iterator<Item = &'a G
     chart.keys.iter().chain(&chart.leases).filter(move |grant| grant.token == hold.token)
 }
 
-/// The grant of a hold whose lane is nearest to the client's, which gives the shortest arrow.
+/// The start of a hold's grant arrow. Several lock nodes may have granted the hold, and the one whose lane is nearest to the
+/// client's gives the shortest arrow. `None` if no grant has a lane.
 fn nearest_source(canvas: &Canvas<'_>, hold: &Hold, client: &Lane) -> Option<GrantSource> {
     let mut nearest = None;
     let mut least_distance = f64::INFINITY;
