@@ -96,7 +96,8 @@ impl Sent {
 }
 
 impl Halt {
-    /// The reason in a sentence that names no node, followed by the engine's text.
+    /// Why the code halted, in a sentence that names no node, followed by the JavaScript engine's error message. A syntax error's
+    /// message loses its prefix, which would repeat the sentence.
     pub(crate) fn reason(&self, lang: Lang) -> String {
         let failure = &self.failure;
         if failure.kind() == "syntax"

@@ -45,7 +45,8 @@ impl Election {
         }
     }
 
-    /// Checks that a term has only one leader, and follows whether the connected majority has elected one.
+    /// Checks that a term has only one leader, and records whether the connected majority has elected one. Each fault or repair
+    /// determines that majority anew, and gives it a new deadline for the election.
     pub(super) fn step(&mut self, step: &mut Step<'_>, quiet: &Quiet) {
         let world = step.world;
         let now_us = step.event.at_us;
@@ -62,6 +63,7 @@ impl Election {
             self.is_elected = false;
         }
         if self.majority.is_empty() {
+            // Without a fast, connected majority no leader can be demanded, but one that appears lets the check pass.
             let leaders = servers(world).filter(|node| leads(world, *node)).count();
             self.is_elected |= leaders == 1;
         } else {
@@ -69,11 +71,12 @@ impl Election {
         }
     }
 
-    /// Records whether the majority has exactly one current leader.
+    /// Sets `is_elected` to whether the majority has exactly one current leader. Once a leader has settled, a plain election
+    /// stays passed, and `leader-stays` judges a later loss. Raft must replace a lost leader, so its deadline moves ahead while
+    /// it has one.
     fn follow_majority(&mut self, world: &World<Own>, now_us: u64) {
         let quiet_us = world.deployment().timing.quiet_us;
-        // A leader from before the repair soon steps down. The loss of a later one is a matter for `leader-stays`,
-        // and only a Raft must then elect another.
+        // A leader in the first half of the quiet time may be left over from before the repair, and about to step down.
         let has_settled = self.is_elected && now_us - self.since_us > quiet_us / 2;
         if has_settled {
             if !world.deployment().design.is_raft {

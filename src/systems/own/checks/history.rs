@@ -73,6 +73,7 @@ impl HistoryCheck {
     }
 
     /// The judge's sentence on the present history, and whether it is a pass.
+    /// If the history has not been judged since its last outcome, the sentence says that the verdict is open.
     pub(super) fn assessment(&self, world: &World<Own>) -> (Note, bool) {
         let is_current = self.judged == world.history().returns().len();
         match self.assessment {
@@ -114,7 +115,7 @@ fn check_availability(step: &mut Step<'_>, ppm: u32) {
 fn fail(step: &mut Step<'_>, property: PropertyId, note: Note, evidence: &[&Operation]) {
     let moments = calls_and_outcomes(evidence);
     let violating = match moments.last() {
-        // A recording keeps its verdicts while one rewinds, so its violation can stand where the evidence is complete.
+        // A recorded run keeps its verdicts when the user rewinds, so the violation can be dated back to its last evidence.
         Some(&(at_us, id)) if step.world.deployment().is_recorded() => Event { at_us, id, ..*step.event },
         _ => *step.event,
     };
@@ -146,7 +147,7 @@ fn participants(operations: &[&Operation]) -> Vec<NodeId> {
     nodes
 }
 
-/// Whether every operation has its outcome, and the plan has no more.
+/// Whether the history is final: every operation has its outcome, and neither the generator nor the script will start another.
 pub(crate) fn is_complete(world: &World<Own>) -> bool {
     if world.history().count(PENDING) > 0 {
         return false;
@@ -161,6 +162,6 @@ pub(crate) fn is_complete(world: &World<Own>) -> bool {
     if workload.operations.last().is_some_and(|last| now_us < last.at_us) {
         return false;
     }
-    // This comes last, because listing the scheduled items is slow.
+    // Only planned faults may remain scheduled. This test comes last, because listing the scheduled items is slow.
     world.kernel().scheduled().iter().all(|(item, _)| item.place().kind() == PlaceKind::Plan)
 }

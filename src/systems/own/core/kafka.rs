@@ -34,7 +34,8 @@ encode_fields!(Consumer {
 });
 
 impl Consumer {
-    /// The request that it makes in place of a drawn one. It first commits what it has polled, and polls from its own positions.
+    /// The request to send in place of the randomly drawn one, so that the client acts as a Kafka consumer. It first commits the
+    /// offsets that it has polled, and a poll continues from its positions. Otherwise the drawn request stays.
     pub fn next(&self, drawn: Op) -> Op {
         if !self.uncommitted.is_empty() {
             return Op::Commit(self.uncommitted[..].into());
@@ -45,7 +46,8 @@ impl Consumer {
         drawn
     }
 
-    /// Version 1's next final poll of these rising keys; `None` once each has had an empty one.
+    /// The next of the polls that read every log at the end of a run. It continues the unfinished keys and adds new ones from
+    /// `keys`, which must ascend. `None` once all keys have had an empty poll. A policy with `repeats_final_polls` does not use this.
     pub fn final_poll(&self, keys: impl Iterator<Item = u32>) -> Option<Op> {
         // Final polls read every log from its start, so the positions of ordinary polls do not count.
         let begun: &[(u32, i64)] = if self.last_final_key.is_some() { &self.positions } else { &[] };
@@ -57,7 +59,8 @@ impl Consumer {
         Some(Op::Poll { from, is_final: true })
     }
 
-    /// Follows a request that the client sends. A poll or a listing assigns its keys to the consumer.
+    /// Updates the consumer for a request that its client sends. A poll or a listing of committed offsets replaces the assigned
+    /// keys, and a commit leaves nothing to commit. The keys of sends and final polls determine which final polls are still due.
     pub fn on_request(&mut self, op: &Op) {
         match op {
             Op::Send { key, .. } => self.remember_sent_key(*key),
@@ -73,6 +76,8 @@ impl Consumer {
         }
     }
 
+    /// Records a key that the final polls must read. They read all numbered keys up to the highest, so only named keys are
+    /// listed.
     fn remember_sent_key(&mut self, key: u32) {
         if self.named_keys.contains(&key) {
             return;

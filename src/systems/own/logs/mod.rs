@@ -25,7 +25,8 @@ use crate::words;
 
 pub(super) const VIEW: View = View { draw, ..log_grid::VIEW };
 
-/// A failure replaces the grid, unless the reader has scrolled away from the newest entries.
+/// Draws the servers' logs as a grid, or a placeholder while there are none. The explanation of a failed check replaces the grid,
+/// unless the user has scrolled away from the newest entries.
 fn draw(look: &ViewInput<'_>) -> Scene {
     if CheckedWorld::<Own>::of(look.run).is_some_and(|run| !are_kept(run.world())) {
         return draw_placeholder(look);
@@ -116,7 +117,8 @@ fn has_conflict(world: &World<Own>, index: u64, term: u64) -> bool {
     running.any(|(_, state)| state.log.get(index).is_some_and(|entry| entry.term != term))
 }
 
-/// The logs of these servers at the last positions that any server has.
+/// The strips of log entries for the `shown` servers in the cluster view. All strips cover the last indexes of the longest log,
+/// so that they can be compared. Empty in a run without logs.
 pub(super) fn ends(run: &dyn Run, shown: &[NodeId]) -> Vec<LogEnd> {
     let Some(world) = CheckedWorld::<Own>::of(run).map(CheckedWorld::world) else { return Vec::new() };
     let mut last = 0;

@@ -62,7 +62,8 @@ impl Commits {
         Some(first_difference(self.last_index(), has))
     }
 
-    /// Records new commits. Those of a log that contradicts earlier ones violate State Machine Safety instead.
+    /// Records the entries that the changed server is the first to commit. A log that lacks an earlier committed entry is
+    /// ignored, because its commits are left to the check of State Machine Safety.
     pub(super) fn follow(&mut self, servers: &[Observed], change: &Change) {
         let moment = change.moment;
         let log = &servers[moment.node.index()].log;
@@ -77,6 +78,7 @@ impl Commits {
 
     /// Fails a step in which a running server deletes a committed entry.
     pub(super) fn check_kept(&self, inspection: &mut Inspection<'_, '_>, servers: &[Observed], change: &Change) {
+        // This is the first index at which the old log and the new one can differ.
         let index = change.kept + 1;
         let Some(commit) = self.get(index) else { return };
         let is_start = change.before.is_none();
@@ -119,6 +121,7 @@ impl Commits {
     }
 
     /// Whether an entry that contains a value was committed at or after a time.
+    /// A write's own entry cannot be committed before its call, so older entries with the same value do not count.
     fn has_value_since(&self, value: i64, since_us: u64) -> bool {
         let newest_first = (0..self.all.len()).rev().map(|n| &self.all[n]);
         let mut recent = newest_first.take_while(|commit| commit.moment.at_us >= since_us);
@@ -142,7 +145,8 @@ impl Commits {
 }
 
 impl Electable<'_> {
-    /// The story if the step has lost a copy of the entry, in a restart or by deleting it.
+    /// Explains a server that became electable because this step lost a copy of the committed entry, and names the rule to blame.
+    /// A loss in a restart means that the entry was not saved or not restored. Any other loss is a deletion.
     fn explain_loss(&self, servers: &[Observed], change: &Change) -> Failure {
         let loser = change.moment.node;
         let is_restart = change.before.is_none();
@@ -159,15 +163,17 @@ impl Electable<'_> {
             .step(loss, change.moment)
     }
 
-    /// The story if the commit came too early: the entry has too few copies, or the electable server's log counts as newer.
+    /// Explains a server that is electable because the entry was committed too early, and names the rule to blame. Either no
+    /// majority has the entry, or the electable server's log counts as newer than theirs (paper figure 8).
     fn explain_commit(&self, servers: &[Observed], change: &Change) -> Failure {
         let commit = self.commit;
         let copies = copies(servers, self.index, &commit.entry);
         let lacks_majority = 2 * copies <= servers.len();
-        let is_earlier_step = commit.moment.event != change.moment.event;
-        let rule = if is_earlier_step {
+        let was_committed_earlier = commit.moment.event != change.moment.event;
+        let rule = if was_committed_earlier {
             rule::LEADER_COMMITS
         } else if change.after.leads && lacks_majority {
+            // The leader has miscounted the copies: either its match indexes or its test for a majority is wrong.
             rule::MATCH.or(rule::LEADER_COMMITS)
         } else {
             rule_of_commit(change)

@@ -21,7 +21,8 @@ pub(super) struct Progress {
 encode_fields!(Progress { majority, has_written });
 
 impl Progress {
-    /// Follows faults and repairs, and demands commits once the quiet time after the last one has passed.
+    /// Demands that the connected majority commits each entry within the quiet time, once that long has passed without a fault. A
+    /// fault or repair determines the majority anew, and the check then needs another successful write to pass.
     pub(super) fn step(&mut self, inspection: &mut Inspection<'_, '_>, servers: &[Observed], quiet: &Quiet) {
         let event = inspection.step.event;
         let world = inspection.step.world;
