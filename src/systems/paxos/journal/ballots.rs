@@ -114,7 +114,8 @@ impl Ballots {
         Some(())
     }
 
-    /// Records a lost message, and ends the attempt of a proposer that is down.
+    /// Ends the attempt of a proposer that is down. Adds a lost message of either phase to the attempt that caused it, so that
+    /// the table of ballots can show why a promise or a vote is missing.
     pub(crate) fn note_fault(&mut self, event: &Event, world: &World<impl AnyPaxos>) {
         if let Some(node) = event.node().filter(|node| !matches!(world.process(*node), Process::Running | Process::Paused)) {
             self.end(node, event.at_us);

@@ -52,11 +52,11 @@ pub(super) struct Cell<'a> {
     vote: Option<Value>,
     /// A higher ballot that the acceptor has promised without voting in this one.
     closed_by: Option<Ballot>,
-    despite: Option<IgnoredBallot>,
+    ignored_ballot: Option<IgnoredBallot>,
     /// The name of the lost message that kept the acceptor or the proposer from going on.
     lost: Option<&'static str>,
     /// Whether its promise is part of the explanation, so that the report stays in view.
-    explains: bool,
+    explains_proposal: bool,
     is_violating: bool,
 }
 
@@ -82,9 +82,9 @@ impl<'a> Cell<'a> {
             promise,
             vote,
             closed_by: if vote.is_none() { closed_by(frame, story, row, acceptor) } else { None },
-            despite: ignored_ballot(frame, row, acceptor),
+            ignored_ballot: ignored_ballot(frame, row, acceptor),
             lost: lost.map(|kind| frame.names.messages[*kind as usize].name),
-            explains: is_counted && row.is(story.later),
+            explains_proposal: is_counted && row.is(story.later),
             is_violating: story.is_violating(row),
         }
     }
@@ -114,7 +114,8 @@ impl<'a> Cell<'a> {
         sheet.reserve(area);
     }
 
-    /// Alternative labels, the fullest first.
+    /// The cell's alternative labels, the fullest first, of which one that fits is drawn. They show the acceptor's vote, or else
+    /// its promise, or else why it gave neither. Empty if there is nothing to say.
     fn labels(&self, frame: &Frame<'_>, area: Area) -> Vec<Label> {
         if let Some(value) = self.vote {
             return self.vote_labels(frame, value, area);
@@ -154,10 +155,12 @@ impl<'a> Cell<'a> {
         labels
     }
 
-    /// The labels of a promise without a vote, the fullest first. Their detail is the promise's report, or why no vote followed.
+    /// The alternative labels of a promise without a vote, the fullest first. Their detail says why no vote followed: a higher
+    /// promise or a lost message. If there is neither, or if the promise explains the proposal, it says which earlier vote was
+    /// reported.
     fn promise_labels(&self, frame: &Frame<'_>, promise: Promise, fonts: Fonts) -> Vec<Label> {
         let is_closed = self.closed_by.is_some();
-        let shows_report = self.explains || (!is_closed && self.lost.is_none());
+        let shows_report = self.explains_proposal || (!is_closed && self.lost.is_none());
         let details = if shows_report {
             report_texts(frame, promise, "reports")
         } else if is_closed {
@@ -222,16 +225,17 @@ impl<'a> Cell<'a> {
         labels
     }
 
-    /// A vote's text with each remark that applies, the most important first: an ignored ballot, its report, and a lost reply.
+    /// Alternative labels of a vote with one remark each, the most important first: the vote ignored a higher ballot, the
+    /// acceptor's promise explains the proposal, or the reply was lost. Empty if no remark applies.
     fn remarked_vote_labels(&self, frame: &Frame<'_>, voted_for: &str, size: f64) -> Vec<Label> {
         let ink = Role::OnEpoch;
         let with_remark = |remark: String| Label::new(voted_for, size, ink).bold().line(remark, SMALL_FONT, ink);
         let mut labels = Vec::new();
-        if let Some(ignored) = self.despite {
+        if let Some(ignored) = self.ignored_ballot {
             labels.push(with_remark(ignored.text(frame)));
             labels.push(with_remark(frame.numbered("despite.short", ignored.ballot)));
         }
-        if self.explains
+        if self.explains_proposal
             && let Some(promise) = self.promise
         {
             for report in report_texts(frame, promise, "reported") {
@@ -266,7 +270,7 @@ impl<'a> Cell<'a> {
             parts.extend([frame.word("promised"), report.unwrap_or_else(|| frame.word("reported.none"))]);
         }
         parts.extend(self.vote.map(|value| frame.about("voted-for", value, 0)));
-        parts.extend(self.despite.map(|ignored| ignored.text(frame)));
+        parts.extend(self.ignored_ballot.map(|ignored| ignored.text(frame)));
         parts.extend(self.lost.map(|name| frame.say("lost", &[("message", name)])));
         parts.extend(self.closed_texts(frame).into_iter().next());
         let state = if parts.is_empty() { frame.word("nothing-yet") } else { parts.join(", ") };
@@ -276,11 +280,13 @@ impl<'a> Cell<'a> {
     }
 }
 
-/// The promise that keeps an acceptor from voting in a row: the next one in the table, or else its highest.
+/// The higher ballot whose promise keeps an acceptor from voting in a row's ballot: the next one in the table, or else the
+/// highest that it has promised. `None` if it has promised no higher ballot.
 fn closed_by(frame: &Frame<'_>, story: &Story<'_>, row: Row<'_>, acceptor: NodeId) -> Option<Ballot> {
     let saved = frame.checks.promises.highest(acceptor);
     let core = frame.world.core(acceptor).acceptor()?;
-    // Under a broken rule, an acceptor can forget a promise.
+    // Under a broken rule, a voting acceptor can forget a promise, which then does not stop it. An acceptor that abstains after
+    // losing its disk still keeps all its promises.
     let highest = if core.is_voter { saved.min(core.promised) } else { saved };
     let higher = row.attempt.ballot + 1..=highest;
     if higher.is_empty() {
@@ -295,6 +301,7 @@ fn closed_by(frame: &Frame<'_>, story: &Story<'_>, row: Row<'_>, acceptor: NodeI
 }
 
 /// A higher ballot that an acceptor had already promised or voted in when it voted in a row.
+/// Only a broken rule allows such a vote. `None` if the acceptor voted correctly, or not at all.
 fn ignored_ballot(frame: &Frame<'_>, row: Row<'_>, acceptor: NodeId) -> Option<IgnoredBallot> {
     let &(_, ballot) = row.attempt.voted_under.iter().find(|(voter, _)| *voter == acceptor)?;
     if ballot <= row.attempt.ballot {
