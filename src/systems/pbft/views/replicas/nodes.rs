@@ -33,7 +33,8 @@ struct SidePatch {
     area: Area,
 }
 
-/// Draws each replica's disc, with a pill if the disc is large enough.
+/// Draws each replica's disc, and a pill with its state if the disc is large enough. The speaker, which is the featured traitor
+/// or else the primary, gets its pill at a smaller size than the others.
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) {
     for standing in &story.standings {
         let place = layout.disc(standing.node);
@@ -66,7 +67,8 @@ pub(super) fn draw_disc(sheet: &mut Sheet, frame: &Frame<'_>, standing: &SlotSta
     let fill = if frame.world.is_traitor(node) { Fill::Solid(Role::Ink) } else { standing.stage.fill(hue) };
     let name = frame.name(node);
     let role = role(frame, standing);
-    // The viewer may play several traitors, and the others need their names.
+    // The viewer may play several traitors. A small disc has no room for a name below "you", so it keeps its name unless it is
+    // the featured one.
     let is_called_you = frame.is_you(node) && (is_speaker || place.radius >= Placement::TITLED);
     let (name, remarks) =
         if is_called_you { (frame.word("you"), [format!("{name}, {role}"), name]) } else { (name, [role.clone(), role]) };
@@ -74,7 +76,7 @@ pub(super) fn draw_disc(sheet: &mut Sheet, frame: &Frame<'_>, standing: &SlotSta
     frame.actors.draw_node(sheet, &frame.nodes[node.index()], disc, || describe(frame, standing));
 }
 
-/// The word below a replica's name. Among traitors, it matters more that a backup is honest.
+/// The word below a replica's name: primary or backup. In a run with traitors, an honest backup is called honest instead.
 pub(super) fn role(frame: &Frame<'_>, standing: &SlotStatus<'_>) -> String {
     if standing.replica.is_some_and(|replica| replica.is_primary()) {
         return words::word(frame.options.lang, "pbft.role.primary").to_owned();
@@ -86,7 +88,8 @@ pub(super) fn role(frame: &Frame<'_>, standing: &SlotStatus<'_>) -> String {
     words::word(frame.options.lang, "pbft.role.backup").to_owned()
 }
 
-/// The most important thing to say about a replica; `None` if it only waits for a request.
+/// The status label on a replica's disc; `None` if the replica only waits for a request. Being down or a traitor matters most,
+/// then asking for a view change, then the progress of its request, which is shown in the request's color.
 fn pill_of(frame: &Frame<'_>, standing: &SlotStatus<'_>, place: Placement, is_narrow_speaker: bool) -> Option<Pill> {
     let node = standing.node;
     let is_small = place.radius < Placement::TITLED;
@@ -154,7 +157,7 @@ pub(super) fn state(frame: &Frame<'_>, standing: &SlotStatus<'_>) -> String {
     }
 }
 
-/// The state for a pill, whose color already names the request.
+/// A replica's state in few words, for the pill on its disc. It leaves out the request, which the pill's color shows.
 pub(super) fn short_state(frame: &Frame<'_>, standing: &SlotStatus<'_>) -> String {
     if frame.is_down(standing.node) || frame.world.is_traitor(standing.node) {
         return state(frame, standing);
@@ -176,7 +179,7 @@ fn describe(frame: &Frame<'_>, standing: &SlotStatus<'_>) -> String {
     format!("{label}. {number}: {}. {}", state(frame, standing), votes::describe(frame, standing))
 }
 
-/// A patch for each node of a partition that has a place in the picture.
+/// The area around each drawn node of a partition, with the node's side, so that the sides can be tinted and labeled.
 fn side_patches(frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) -> Vec<SidePatch> {
     let mut patches = Vec::new();
     for (side, nodes) in story.sides.iter().enumerate() {
