@@ -76,6 +76,7 @@ impl FaultLog {
         log
     }
 
+    /// A log without faults, in which every clock is accurate from the start.
     fn empty(cluster: Cluster) -> FaultLog {
         let mut nodes = Vec::new();
         for _ in 0..cluster.nodes() {
@@ -96,9 +97,11 @@ impl FaultLog {
             }
             self.end = position;
         }
+        // The trace ends at the cursor, so this counts the events before the cursor.
         self.cursor = trace.position_at(u64::MAX);
     }
 
+    /// Records an event that pauses, resumes, crashes or starts a node, from which its outages are derived. Ignores other events.
     fn add_status(&mut self, position: u64, event: &Event) {
         if matches!(event.kind, EventKind::Paused | EventKind::Resumed | EventKind::Crashed | EventKind::Started)
             && let Some(id) = event.node()
@@ -108,10 +111,11 @@ impl FaultLog {
         }
     }
 
+    /// Records an action. If it sets a clock, or cuts or heals links, also records the resulting skew or set of cut links.
     fn add_action(&mut self, position: u64, event: Event, action: Action) {
         let at_us = event.at_us;
         if let Action::Clock { node, act } = action {
-            self.set_clock(node, act, position, at_us);
+            self.add_skew(node, act, position, at_us);
         }
         let changes_links = match &action {
             Action::Cut(cut) => self.links.cut(cut).is_ok(),
@@ -124,7 +128,8 @@ impl FaultLog {
         self.actions.push(Change { position, at_us, state: (event, action) });
     }
 
-    fn set_clock(&mut self, id: NodeId, act: ClockAct, position: u64, at_us: u64) {
+    /// Records a clock's error after a jump or a change of rate. The offset includes the drift since the previous record.
+    fn add_skew(&mut self, id: NodeId, act: ClockAct, position: u64, at_us: u64) {
         let Some(node) = self.nodes.get_mut(id.index()) else { return };
         let Some(last) = node.skews.last() else { return };
         let mut skew = last.state;
@@ -145,7 +150,7 @@ impl FaultLog {
         self.before_cursor(&self.actions).iter().map(|change| change.state.clone()).collect()
     }
 
-    /// All pauses and crashes, in the order of their events.
+    /// All pauses and crashes before the cursor, in the order of their events.
     pub(super) fn outages(&self) -> Vec<Outage> {
         let mut outages = Vec::new();
         for (id, node) in (0..).map(NodeId).zip(&self.nodes) {
@@ -186,7 +191,8 @@ impl FaultLog {
         &changes[..changes.partition_point(|change| change.position <= self.cursor)]
     }
 
-    /// The changes in a span, with the two before it and the one after it: a fault and its repair, and the end of a lasting fault.
+    /// The changes that a view of a span needs, up to the cursor, and at most the latest `CHANGES_MAX`. Two changes before the
+    /// span are included for the previous fault and its repair, and one after it for the end of a fault that outlasts the span.
     fn around<'a, T>(&self, changes: &'a [Change<T>], (from_us, to_us): (u64, u64)) -> &'a [Change<T>] {
         let known = self.before_cursor(changes);
         let first_inside = known.partition_point(|change| change.at_us < from_us);

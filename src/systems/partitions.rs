@@ -17,7 +17,8 @@ pub(crate) struct Partition {
     pub(crate) text: String,
 }
 
-/// The partitions that last beyond a time, oldest first. Only links among the first `nodes` nodes count.
+/// The partitions that last beyond `from_us`, oldest first, each with its cut-off nodes and a caption. One that has not healed
+/// ends at `u64::MAX`. Only links among the first `nodes` nodes count. Empty if the run was not recorded.
 pub(crate) fn since(from_us: u64, past: Past<'_>, nodes: usize, lang: Lang, names: Names) -> Vec<Partition> {
     let Some(log) = past.fault_log() else { return Vec::new() };
     let changes = log.cuts_since(from_us);

@@ -212,7 +212,8 @@ impl<'a> Past<'a> {
         self.0.is_some_and(|trace| trace.is_moved())
     }
 
-    /// The fault log at the cursor; `None` if the run was not recorded. Drop it before the next query about faults.
+    /// The trace's cached fault log, brought up to the cursor; `None` if the run was not recorded. The result borrows the cache
+    /// mutably, so another query about faults panics until it is dropped.
     pub(super) fn fault_log(&self) -> Option<RefMut<'a, FaultLog>> {
         let trace = self.0?;
         let place = trace.fault_log().borrow_mut();
