@@ -47,7 +47,7 @@ impl Consumer {
     }
 
     /// The next of the polls that read every log at the end of a run. It continues the unfinished keys and adds new ones from
-    /// `keys`, which must ascend. `None` once all keys have had an empty poll. A policy with `repeats_final_polls` does not use this.
+    /// `keys`, which must ascend. `None` once all keys have had an empty poll. Unused if the policy repeats final polls.
     pub fn final_poll(&self, keys: impl Iterator<Item = u32>) -> Option<Op> {
         // Final polls read every log from its start, so the positions of ordinary polls do not count.
         let begun: &[(u32, i64)] = if self.last_final_key.is_some() { &self.positions } else { &[] };
