@@ -118,6 +118,7 @@ impl<'a> Reader<'a> {
         self.refusal(Cause::ExpectedSign, signs, self.tokens.position())
     }
 
+    /// The syntax error at byte `at`, with its line and column. It quotes `what`, unless a known typo explains the error better.
     fn refusal(&self, cause: Cause, what: &str, at: usize) -> Refusal {
         let cause = if at == self.text.len() { Cause::EndsEarly } else { cause };
         let before = self.text[..at].replace("\r\n", "\n");

@@ -30,7 +30,7 @@ pub(super) fn explain(cause: Cause, before: &str, after: &str) -> Option<Typo> {
     }
 }
 
-/// A typo in the token at which the parser stopped, which begins `after`.
+/// The common typo, if any, in the token at which the JSON parser stopped. `before` and `after` are the text on either side.
 fn at_token(before: &str, after: &str) -> Option<Typo> {
     let rest = after.trim_start_matches(|letter: char| letter.is_ascii_alphanumeric() || letter == '.');
     let word = &after[..after.len() - rest.len()];
@@ -47,7 +47,7 @@ fn at_token(before: &str, after: &str) -> Option<Typo> {
     Some(Typo { name: foreign_syntax(after)?, quoted: String::new() })
 }
 
-/// A character that looks like a quote, a space or nothing, but that JSON does not accept as such.
+/// The typo if a character is a curly quote, or a space or an invisible character outside ASCII, which JSON does not accept.
 fn lookalike(letter: char) -> Option<Typo> {
     if CURLY_QUOTES.contains(&letter) {
         return Some(Typo { name: "curly-quote", quoted: letter.to_string() });
@@ -74,7 +74,8 @@ fn foreign_syntax(text: &str) -> Option<&'static str> {
     }
 }
 
-/// A curly quote that was meant to close a string. The error shows only later in the line.
+/// The typo if a curly quote was meant to close a string. The parser reads past such a quote, so this looks back for it in
+/// `before`, the text up to the error.
 fn closing_quote(before: &str) -> Option<Typo> {
     let line = before.rsplit(['\n', '\r']).next()?;
     let string = line.trim_end().trim_end_matches('"').rsplit('"').next()?;

@@ -33,7 +33,8 @@ struct Placeholder<'a> {
     after: &'a str,
 }
 
-/// A match, and the assumptions that it needs.
+/// Tries to make an event match a template's pattern by assuming values for its placeholders. Returns the matcher's decision and
+/// a remark for each assumption; `None` if the pattern has no placeholders, or the guessed values give no match.
 pub(super) fn for_match(
     bounds: &Bounds,
     choices: &Choices,
@@ -59,10 +60,11 @@ pub(super) fn for_match(
     Some((decision, remarks))
 }
 
-/// Reads values for a pattern's placeholders off the event's texts in the same fields.
+/// Guesses the values that a pattern's placeholders need for a match, from the event's texts in the same fields. `choices` has
+/// the allowed values of the template's parameters.
 fn guess(pattern: &Value, event: &Value, choices: &Choices) -> Vec<Assumption> {
     let mut candidates = Vec::new();
-    collect(pattern, event, &mut candidates);
+    collect_candidates(pattern, event, &mut candidates);
     // Tests with few gaps are the least ambiguous, and their values fill gaps of the later ones.
     sorted::sort_by_key(&mut candidates, |candidate| candidate.wildcard.matches(['$', '*']).count());
     let mut assumed = Vec::new();
@@ -93,7 +95,8 @@ fn is_possible(Assumption { name, value }: &Assumption, choices: &Choices) -> bo
     }
 }
 
-/// Removes the tests that an entry passes if it is sent in the stack's own account and region.
+/// Removes the tests for the stack's own account and region where the event lacks that field, as a PutEvents entry does. It
+/// passes them if it is sent from there, so each removal returns a remark that states this assumption.
 fn remove_own_fields(pattern: &mut Value, event: &Event) -> Vec<Remark> {
     let Json::Object(members) = pattern else { return Vec::new() };
     let mut remarks = Vec::new();
@@ -115,26 +118,27 @@ fn lists_parameter(tests: &Value, parameter: &str) -> bool {
     placeholders.any(|found| found.name == parameter && found.before.is_empty() && found.after.is_empty())
 }
 
-/// Pairs each test that has a placeholder with the event's texts in its field.
-fn collect<'e>(pattern: &Value, event: &'e Value, found: &mut Vec<Candidate<'e>>) {
+/// Adds to `found` each test that has a placeholder, paired with each of the event's texts in its field. The placeholders' values
+/// are later guessed from these pairs.
+fn collect_candidates<'e>(pattern: &Value, event: &'e Value, found: &mut Vec<Candidate<'e>>) {
     if found.len() >= CANDIDATES_MAX {
         return;
     }
     match (pattern, event) {
         (_, Json::Array(values)) => {
             for value in values.iter().take(CANDIDATES_MAX) {
-                collect(pattern, value, found);
+                collect_candidates(pattern, value, found);
             }
         }
         (Json::Array(tests), _) => {
             for test in tests {
-                collect(test, event, found);
+                collect_candidates(test, event, found);
             }
         }
         (Json::Object(fields), Json::Object(_)) => {
             for (key, tests) in fields {
                 if let Some(value) = tested_value(event, key) {
-                    collect(tests, value, found);
+                    collect_candidates(tests, value, found);
                 }
             }
         }
@@ -168,7 +172,8 @@ fn as_wildcard(test: &Value) -> Option<String> {
     }
 }
 
-/// The values that turn a wildcard into a text. Each gap ends where the text after it first occurs.
+/// The placeholder values with which a wildcard spells `text`: `app-${Stage}` and `app-prod` give `Stage` = `prod`. Each value
+/// ends where the literal text after it first occurs. `None` if the literal parts do not fit, or there is no gap to fill.
 fn read_off(wildcard: &str, text: &str) -> Option<Vec<Assumption>> {
     // A placeholder absorbs a star beside it. Any other star becomes a placeholder without a name.
     let wildcard = wildcard.replace("}*", "}").replace("*${", "${").replace('*', "${}");
@@ -202,7 +207,8 @@ fn first_placeholder(text: &str) -> Option<Placeholder<'_>> {
     Some(Placeholder { before, name, after })
 }
 
-/// Replaces the placeholders that have an assumed value, until the result exceeds the size limit of a pattern.
+/// The text with the assumed values in place of their placeholders. Other placeholders stay, and so does the rest of the text
+/// once the result exceeds the size limit of a pattern.
 fn filled_text(mut text: &str, assumed: &[Assumption]) -> String {
     let mut result = String::new();
     while result.len() <= CHARACTERS_MAX {
