@@ -45,7 +45,7 @@ pub(crate) enum Owner {
 }
 
 impl Owner {
-    /// The value that a setting has here. For a run, `plan` is the plan of that run alone.
+    /// The value of a setting for this run, node or link, or else its default. For a run, `plan` is the plan of that run alone.
     fn value_in(self, plan: &Plan, setting: &SettingInfo) -> i64 {
         let value = match self {
             Owner::Run(_) => plan.setting(setting.name),
@@ -62,7 +62,8 @@ impl Change {
     }
 }
 
-/// The settings and rules in which `plan` differs from `original`. What an old run keeps of corrected behavior is not listed.
+/// The user's changes to a scenario's `original` plan: design, cluster, load, systems, settings and rules. Settings and rules
+/// that only preserve the behavior of a run from an older version are left out, because the user did not choose them.
 pub(crate) fn changes(original: &Plan, plan: &Plan) -> Vec<Change> {
     let mut changes = Vec::new();
     if plan.design != original.design {
@@ -105,7 +106,8 @@ struct Comparison<'a> {
 }
 
 impl Comparison<'_> {
-    /// Adds the changed settings of a run, except the old defaults that it has only because it predates the `kept` corrections.
+    /// Adds the settings of a run that differ from the original's. `kept` are the corrections of the system that the run
+    /// predates. The old defaults that it has for that reason are not the user's changes, and are left out.
     fn add_settings(&mut self, run: RunSide, kept: &[&Correction]) {
         let owner = Owner::Run(run);
         for setting in known_settings(self.plan) {
@@ -121,7 +123,8 @@ impl Comparison<'_> {
         }
     }
 
-    /// Adds the rules that a run breaks, then those that it fixes. The old rule of a `kept` correction does not count.
+    /// Adds the rules that a run breaks and the original does not, then the reverse. A rule that is broken only to preserve the
+    /// behavior before one of the `kept` corrections is not the user's change, and is left out.
     fn add_rules(&mut self, run: RunSide, kept: &[&Correction]) {
         for mutant in &self.plan.mutants {
             let is_old_rule = kept.iter().any(|correction| correction.mutant == Some(mutant.as_str()));
@@ -209,8 +212,8 @@ impl Compiled {
         }
     }
 
-    /// The steps for a run of this plan. Only the scenario's own plan is known to meet them. In any other, even one with another
-    /// seed or an older behavior, no wait takes longer than the whole scenario. That is also a challenge's time limit.
+    /// The lesson's steps for a run of `plan`, with a time limit where one is needed. Only the scenario's own plan is known to
+    /// reach every step. Any other could wait forever, so its waits are limited to the scenario's duration. So are a challenge's.
     pub(crate) fn steps_of(&self, plan: &Plan) -> Steps {
         let is_own = Plan { interventions: self.plan.interventions.clone(), ..plan.clone() } == self.plan;
         let has_limit = !is_own || self.lesson.challenge.is_some();

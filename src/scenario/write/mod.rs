@@ -42,6 +42,7 @@ pub fn run(plan: &Plan, story: Option<&Scenario>, until_us: u64) -> Result<Strin
     if !plan.design.as_deref().is_none_or(design::is_writable) {
         return Err(unwritable("its design has a value that TOML lacks, such as null"));
     }
+    // The story, or else the system's template, supplies the pace and the minimum duration.
     let template = story.or_else(|| library::find(systems::entry(&plan.system)?.template));
     let writer = Writer { plan, info, names: None };
     let end_us = last_us(plan).max(until_us).max(template.map_or(0, |template| template.plan.end.us));
@@ -100,6 +101,7 @@ fn lesson_for_run(story: &Scenario, info: &SystemInfo, plan: &Plan, written: &sc
     if !applies {
         return None;
     }
+    // The texts still apply, but the expectations, the twin and the fix were written for the original run.
     Some(Scenario { plan: written.clone(), expect: Vec::new(), twin: None, fix: None, ..story.clone() })
 }
 
@@ -109,7 +111,8 @@ fn has_same_tests(a: &Plan, b: &Plan) -> bool {
     tested(a) == tested(b)
 }
 
-/// A file sorts links and verbs and spells out a second run's defaults. Only a replay shows whether that matters.
+/// Whether a plan and its saved form give the same run up to `end_us`. Saving sorts links and verbs and spells out a second run's
+/// defaults, so plans that differ are replayed and compared by fingerprint.
 fn is_same_run(mut plans: [Plan; 2], end_us: u64) -> bool {
     for plan in &mut plans {
         sorted::sort_by(&mut plan.settings, |a, b| a.name.cmp(&b.name));
