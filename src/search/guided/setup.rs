@@ -23,14 +23,15 @@ const BYZANTINE_SERVERS_MIN: u16 = 4;
 const CHOICES_MAX: u64 = 5;
 const SEED_MAX: u64 = 999_999;
 
-/// The start of a random variant of the origin's plan, within the assumptions of a property. The plan's own settings stay.
+/// A starting point for the search: a random variant of the origin's plan that keeps its explicit settings and stays within the
+/// assumptions of `property`. `is_tight` asks for few nodes and low limits. `None` if the variant cannot be started.
 pub(super) fn vary(origin: &Origin, property: &str, is_tight: bool, draws: &mut Sequence) -> Option<Origin> {
     let run = origin.player.run();
     let mut variant = Variant { origin, property, plan: origin.plan.clone() };
-    variant.resize(cluster(run, is_tight, draws));
+    variant.resize(draw_cluster(run, is_tight, draws));
     // The user's code is written for the plan's timeouts.
     if !origin.has_program() {
-        variant.add_settings(settings(run, &origin.plan, is_tight, draws));
+        variant.add_settings(draw_settings(run, &origin.plan, is_tight, draws));
     }
     variant.draw_environment(is_tight, draws);
     variant.plan.seed = draws.range(0, SEED_MAX);
@@ -46,6 +47,7 @@ struct Variant<'a> {
 
 impl Variant<'_> {
     /// Adopts a changed plan, unless its cluster is too large, the system refuses it, or the property is not promised for it.
+    /// Returns whether it did.
     fn try_adopt(&mut self, changed: Plan) -> bool {
         let changed = systems::sized(changed);
         if changed.cluster.nodes() > self.origin.plan.cluster.nodes() + GROWTH_MAX {
@@ -59,7 +61,7 @@ impl Variant<'_> {
         true
     }
 
-    /// Tries this cluster, or else only its number of clients.
+    /// Gives the plan this cluster. If that is refused, it tries to change only the number of clients.
     fn resize(&mut self, cluster: Cluster) {
         if !self.try_adopt(Plan { cluster, ..self.plan.clone() }) {
             let mut changed = self.plan.clone();
@@ -97,35 +99,37 @@ impl Variant<'_> {
     /// Tries a random network and random disks, and sometimes clocks that are as wrong as the property tolerates.
     fn draw_environment(&mut self, is_tight: bool, draws: &mut Sequence) {
         let mut changed = self.plan.clone();
-        changed.network.default = channel(is_tight, draws);
-        changed.disk = disk(draws);
+        changed.network.default = draw_channel(is_tight, draws);
+        changed.disk = draw_disk(draws);
         if self.origin.has_program() {
-            // This would also duplicate the clients' requests.
+            // The user's code is spared duplicates, because the default channel would also duplicate the clients' requests.
             changed.network.default.duplicate_ppm = 0;
         }
         if draws.one_in(4)
             && let Ok(run) = systems::open(&changed)
         {
-            changed.clocks = clocks(changed.cluster, &run.tolerance(self.property), draws);
+            changed.clocks = draw_clocks(changed.cluster, &run.tolerance(self.property), draws);
         }
         self.try_adopt(changed);
     }
 }
 
 /// Random numbers of servers and clients. A tight run has few of both.
-fn cluster(run: &dyn Run, is_tight: bool, draws: &mut Sequence) -> Cluster {
+fn draw_cluster(run: &dyn Run, is_tight: bool, draws: &mut Sequence) -> Cluster {
     let mut servers = if is_tight { draws.one_of([2, 3, 3, 3, 3]) } else { draws.one_of(SERVERS) };
     let clients = if is_tight { 2 } else { draws.one_of([1, 2, 2, 3, 3, 4]) };
-    if run.lies().is_some_and(|lies| !lies.is_empty()) {
+    let traitors_can_lie = run.lies().is_some_and(|lies| !lies.is_empty());
+    if traitors_can_lie {
         servers = servers.max(BYZANTINE_SERVERS_MIN);
     }
     Cluster { servers, clients }
 }
 
-/// The settings that the plan's broken rules need, then random others. None has its default value or is named by the plan.
-fn settings(run: &dyn Run, plan: &Plan, is_tight: bool, draws: &mut Sequence) -> Vec<Setting> {
+/// Random settings to add to a plan. Those that its broken rules need to take effect come first, so that they are tried first.
+/// Default values are left out, and so are the settings that the plan already has.
+fn draw_settings(run: &dyn Run, plan: &Plan, is_tight: bool, draws: &mut Sequence) -> Vec<Setting> {
     let info = run.info();
-    let needs = needs(run, plan, draws);
+    let needs = draw_needs(run, plan, draws);
     let choices_ppm = draws.one_of([200_000, 600_000, 1_000_000]);
     let numbers_ppm = draws.one_of([0, 100_000, 300_000, 600_000]);
     let mut unset: Vec<&SettingInfo> = info.settings.iter().filter(|known| plan.setting(known.name).is_none()).collect();
@@ -137,7 +141,7 @@ fn settings(run: &dyn Run, plan: &Plan, is_tight: bool, draws: &mut Sequence) ->
             tight_value(info, known, switches_off, draws)
         } else {
             let change_ppm = if is_choice(info, known) { choices_ppm } else { numbers_ppm };
-            if draws.chance(change_ppm) { Some(value(info, known, draws)) } else { None }
+            if draws.chance(change_ppm) { Some(draw_value(info, known, draws)) } else { None }
         };
         let needed = needed_value(info, known, &needs, drawn, draws);
         let Some(value) = needed.or(drawn) else { continue };
@@ -166,7 +170,7 @@ fn needed_value(
         match *need {
             Condition::Is(name, value) if name == setting.name => return Some(value),
             Condition::Above(name, bound) if name == setting.name => {
-                let drawn = drawn.unwrap_or_else(|| value(info, setting, draws));
+                let drawn = drawn.unwrap_or_else(|| draw_value(info, setting, draws));
                 return Some(drawn.max(bound + 1));
             }
             _ => {}
@@ -175,8 +179,8 @@ fn needed_value(
     None
 }
 
-/// One condition of each requirement without which a broken rule of the plan has no effect.
-fn needs(run: &dyn Run, plan: &Plan, draws: &mut Sequence) -> Vec<Condition> {
+/// The conditions under which the plan's broken rules can take effect. Where a requirement has alternatives, one is drawn.
+fn draw_needs(run: &dyn Run, plan: &Plan, draws: &mut Sequence) -> Vec<Condition> {
     let mut needs = Vec::new();
     for requirement in run.requirements() {
         let Subject::Rules(rules) = requirement.subject else { continue };
@@ -199,8 +203,9 @@ pub(super) fn is_duration(setting: &SettingInfo) -> bool {
     setting.name.split('_').any(|word| word == "us")
 }
 
-/// Any value of a choice. Numbers tend to be smaller than their default, so that limits are reached in a short run.
-fn value(info: &SystemInfo, setting: &SettingInfo, draws: &mut Sequence) -> i64 {
+/// A random value within a setting's range. A choice takes any of its values. A number tends to be smaller than its default, so
+/// that limits are reached in a short run.
+fn draw_value(info: &SystemInfo, setting: &SettingInfo, draws: &mut Sequence) -> i64 {
     let SettingInfo { default, min, max, .. } = *setting;
     if is_choice(info, setting) {
         return min + draws.range(0, max.abs_diff(min)) as i64;
@@ -222,8 +227,8 @@ fn value(info: &SystemInfo, setting: &SettingInfo, draws: &mut Sequence) -> i64 
     (value as i64).clamp(min, max)
 }
 
-/// A value for a tight run, or `None` for the default. Some faults show only when several switches are off together, a batch has
-/// one entry, or a lease is as short as an election.
+/// A random value for a tight run, which is one with low limits; `None` keeps the default. Some faults show only when several
+/// switches are off together, a batch has one entry, or a lease is as short as an election.
 fn tight_value(info: &SystemInfo, setting: &SettingInfo, switches_off: bool, draws: &mut Sequence) -> Option<i64> {
     let SettingInfo { default, min, max, .. } = *setting;
     let is_switched_on = min == 0 && max == 1 && default == 1;
@@ -232,7 +237,7 @@ fn tight_value(info: &SystemInfo, setting: &SettingInfo, switches_off: bool, dra
     }
     if is_choice(info, setting) {
         if draws.one_in(3) {
-            return Some(value(info, setting, draws).clamp(min, max));
+            return Some(draw_value(info, setting, draws).clamp(min, max));
         }
     } else if is_duration(setting) {
         if default > SECOND as i64 && draws.one_in(2) {
@@ -247,7 +252,7 @@ fn tight_value(info: &SystemInfo, setting: &SettingInfo, switches_off: bool, dra
 }
 
 /// A channel with random delays. Half of the runs that are not tight may also lose, duplicate and reorder messages.
-fn channel(is_tight: bool, draws: &mut Sequence) -> Channel {
+fn draw_channel(is_tight: bool, draws: &mut Sequence) -> Channel {
     let delay_us_max = draws.magnitude(2 * MS, 120 * MS);
     let delay_us_min = draws.one_of([MS, MS, delay_us_max / 2, delay_us_max]);
     let calm = Channel { delay_us_min, delay_us_max, ..Channel::default() };
@@ -265,7 +270,7 @@ fn channel(is_tight: bool, draws: &mut Sequence) -> Channel {
 }
 
 /// The default disk, or in a third of the runs one with a random fsync time that may tear its last write.
-fn disk(draws: &mut Sequence) -> DiskSettings {
+fn draw_disk(draws: &mut Sequence) -> DiskSettings {
     if !draws.one_in(3) {
         return DiskSettings::default();
     }
@@ -275,7 +280,7 @@ fn disk(draws: &mut Sequence) -> DiskSettings {
 }
 
 /// Draws one skew and one drift within the tolerance. Each node gets each of them forward, backward or not at all.
-fn clocks(cluster: Cluster, tolerance: &Tolerance, draws: &mut Sequence) -> Vec<ClockPlan> {
+fn draw_clocks(cluster: Cluster, tolerance: &Tolerance, draws: &mut Sequence) -> Vec<ClockPlan> {
     const SIGNS: [i64; 3] = [-1, 0, 1];
     let skew_us = draws.magnitude(MS, 4 * SECOND).min(tolerance.skew_us_max);
     let drift_ppm = draws.one_of([0, drift_ppm_max(tolerance)]);

@@ -34,7 +34,7 @@ impl Copies<'_> {
         }
     }
 
-    /// Adds a copy without each item of a list.
+    /// Adds `count` copies of the plan. Each lacks a different item of the list that `list` selects.
     fn add_without_each<T>(&mut self, count: usize, list: impl Fn(&mut Plan) -> &mut Vec<T>) {
         for at in 0..count {
             self.add(&|plan| {
@@ -97,7 +97,8 @@ pub(super) fn setups(plan: &Plan, origin: &Origin, run: &dyn Run) -> Vec<Plan> {
     copies.all
 }
 
-/// Removes the generator, replaces it with a script, ends it earlier, or gives it fewer verbs or keys.
+/// Adds copies of the plan with a simpler workload for the minimizer to try: without the generator, with a script in its place,
+/// with an earlier end, or with fewer verbs or keys. `run` is the plan's run at the goal.
 fn workloads(copies: &mut Copies<'_>, run: &dyn Run) {
     let Some(generator) = &copies.plan.workload.generator else { return };
     copies.add(&|plan| plan.workload.generator = None);
@@ -122,7 +123,8 @@ fn workloads(copies: &mut Copies<'_>, run: &dyn Run) {
     copies.add_generator(&|generator| generator.keys = 1);
 }
 
-/// The operations that the generator has made so far; `None` if there are too many, or if their texts do not parse.
+/// The requests that the generator has made so far, as a script that can replace it and be shortened one request at a time.
+/// `None` if there are too many, or if their texts do not parse.
 pub(crate) fn generated(plan: &Plan, run: &dyn Run) -> Option<Vec<PlannedOperation>> {
     if run.operation_count() > SCRIPTED_MAX {
         return None;
@@ -144,7 +146,8 @@ fn lists_request(plan: &Plan, client: NodeId, at_us: u64) -> bool {
         || plan.interventions.iter().any(|done| done.at.at_us == at_us && is_request(&done.action))
 }
 
-/// The operation that a request's text describes. A server's name in parentheses is its target.
+/// Turns an executed request back into a planned one by parsing its text, such as `put x 1 (S2)`: the verb, then optionally a
+/// key, numbers and the target server. `None` if the text has another form.
 fn scripted(view: &OperationView, run: &dyn Run) -> Option<PlannedOperation> {
     let mut command = view.request.as_str();
     let mut target = None;
@@ -160,7 +163,7 @@ fn scripted(view: &OperationView, run: &dyn Run) -> Option<PlannedOperation> {
     Some(PlannedOperation { at_us: view.invoked_us, client: view.client, operation: Operation { verb, key, args, target } })
 }
 
-/// Replaces each planned fault with each of its milder forms.
+/// Adds a copy of the plan for each milder form of each planned fault, unless there are too many faults to try.
 fn faults(copies: &mut Copies<'_>) {
     let plan = copies.plan;
     if plan.faults.len() > FAULTS_MAX {
@@ -173,7 +176,8 @@ fn faults(copies: &mut Copies<'_>) {
     }
 }
 
-/// Removes or weakens each channel rule, removes each random fault of the network, and restores the original delays.
+/// Adds copies of the plan whose network is simpler in one way: a channel rule removed or weakened, no loss, no duplicates, no
+/// reordering, or the delays of `original`, the plan from which the search began.
 fn networks(copies: &mut Copies<'_>, original: &Plan) {
     copies.add_without_each(copies.plan.network.rules.len(), |plan| &mut plan.network.rules);
     for (at, rule) in copies.plan.network.rules.iter().enumerate() {
@@ -202,7 +206,8 @@ fn clocks(copies: &mut Copies<'_>) {
     }
 }
 
-/// Gives each disk fault its default chance, and restores the original duration of an fsync.
+/// Adds copies of the plan whose disks are simpler in one way: the default chance of a fault, or the fsync times of `original`,
+/// the plan from which the search began.
 fn disks(copies: &mut Copies<'_>, original: &Plan) {
     let usual = DiskSettings::default();
     copies.add(&|plan| plan.disk.torn_tail_ppm = usual.torn_tail_ppm);
@@ -229,7 +234,8 @@ fn settings(copies: &mut Copies<'_>, original: &Plan) {
     }
 }
 
-/// Removes the overrides of each node and link that the original plan lacks, first together and then one at a time.
+/// Adds simpler copies of the plan for each node and link whose own settings are not those of `original`: one without all of
+/// these settings, and one without each.
 fn overrides(copies: &mut Copies<'_>, original: &Plan) {
     for (at, own) in copies.plan.nodes.iter().enumerate() {
         if !original.nodes.contains(own) {

@@ -57,7 +57,8 @@ impl Continuations {
         self.gaps_after(&self.retrace(), whole)
     }
 
-    /// The gaps, given how the search fared when it retraced the plan's own run.
+    /// The reasons why the systematic search may miss a run of its plan. `retraced` tells whether the search could reproduce the
+    /// plan's own run. `whole` is the plan with all its interventions, including those after the start of the search.
     fn gaps_after(&self, retraced: &Retraced, whole: &Plan) -> Vec<Gap> {
         let plan = &self.origin.plan;
         let run = self.origin.player.run();
@@ -91,7 +92,7 @@ impl Continuations {
     }
 }
 
-/// Whether a traitor writes its messages by hand, or is planned to.
+/// Whether a traitor writes its messages by hand, or is planned to. A systematic search never sends such drafts.
 fn has_drafts(plan: &Plan, run: &dyn Run) -> bool {
     if run.traitors().iter().any(|traitor| traitor.conduct == Behavior::Write) {
         return true;
