@@ -188,7 +188,7 @@ impl Event {
         self.decode_detail(EventKind::Lost, &Loss::ALL)
     }
 
-    /// The meaning of `detail`, if the event is of this kind. `meanings` is in the order of their numbers.
+    /// Reads the event's `detail` as an index into `meanings`; `None` if it is out of range, or the event is of another kind.
     #[inline]
     fn decode_detail<T: Copy>(&self, kind: EventKind, meanings: &[T]) -> Option<T> {
         if self.kind != kind {
@@ -197,8 +197,8 @@ impl Event {
         meanings.get(self.detail as usize).copied()
     }
 
-    /// The [figure](crate::node::Message::figure) of a delivered message or of a written record. Other events have none, so
-    /// the caller checks the event's kind.
+    /// The [number that summarizes](crate::node::Message::figure) a delivered message or a written record, such as a key or an
+    /// index. Other events use `detail` differently, so the caller checks the event's kind.
     #[inline]
     pub(crate) fn figure(&self) -> u32 {
         self.detail

@@ -41,7 +41,8 @@ impl<D: Deployment> World<D> {
         }
     }
 
-    /// Appends the part of the state that usually tells a node from its peers: its host, and the kinds of its messages.
+    /// Appends a summary by which symmetry reduction can usually tell a node from its peers: its host's state, and how many
+    /// messages of each kind are in flight from it and to it.
     pub(crate) fn encode_signature(&self, node: NodeId, to: &mut Encoder) {
         self.encode_host(node, to);
         let mut sent = 0u64;
@@ -50,7 +51,7 @@ impl<D: Deployment> World<D> {
             if flight.lost.is_some() {
                 continue;
             }
-            // A sum does not depend on the order of the messages.
+            // Each kind is counted in a few bits of a sum, which does not depend on the order of the messages.
             let weight = 1u64.rotate_left(BITS_PER_KIND * u32::from(flight.envelope.kind));
             if flight.envelope.from == node {
                 sent = sent.wrapping_add(weight);
@@ -129,7 +130,8 @@ impl<D: Deployment> World<D> {
         }
     }
 
-    /// Appends whether a timer is armed, and those of its times that the cores or a systematic search can observe.
+    /// Appends whether a timer is armed, and those of its times that the cores or a systematic search can observe. Other times
+    /// are left out, so that states that behave alike have the same encoding.
     fn encode_timer(&self, node: NodeId, timer: u8, to: &mut Encoder) {
         let armed = self.kernel.timer(node, timer);
         to.bool(armed.is_some());
@@ -141,19 +143,21 @@ impl<D: Deployment> World<D> {
             to.put(&(span_us, left_us));
         }
         if self.kernel.is_drawing_suspended() {
+            // A systematic search draws no timeout, so both ends of the timer's range matter.
             let earliest_us = self.kernel.timer_earliest_us(node, timer);
             let least_left_us = earliest_us.map(|at_us| self.remaining_us(at_us));
             to.put(&(least_left_us, left_us));
         }
     }
 
+    /// Appends a message in flight to the state's encoding. Its arrival time counts only where it can affect the run.
     fn encode_flight(&self, slot: u32, flight: &Flight, to: &mut Encoder) {
         to.put(&flight.envelope.from);
         to.put(&flight.envelope.to);
         to.bool(flight.lost.is_some());
         to.bool(flight.held);
         to.bool(flight.queued);
-        // A copy cannot be duplicated again.
+        // This tells an original from a duplicate, which cannot be duplicated again.
         to.bool(flight.id.place().kind() == PlaceKind::Link);
         // A systematic search chooses when a held message arrives.
         let arrival_time_matters =
@@ -179,7 +183,8 @@ impl<D: Deployment> World<D> {
         }
     }
 
-    /// Appends which message a planned action means by its number: one in flight, or one that is still to be sent.
+    /// Appends the message that a planned action refers to: the number of sends on its link until it exists, and its payload if
+    /// it is in flight. The id alone would not do, because it can mean different messages in otherwise equal states.
     fn encode_target(&self, message: EventId, to: &mut Encoder) {
         let place = message.place();
         if place.kind() == PlaceKind::Link {

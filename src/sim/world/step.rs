@@ -235,6 +235,7 @@ impl<D: Deployment> World<D> {
         self.missed_as(MissedItem::Routine, 0, item, sink)
     }
 
+    /// Reports and returns the event for a scheduled `item` that could not be executed. `reason` is its refusal's number, or 0.
     pub(super) fn missed_as(&mut self, missed: MissedItem, reason: u8, item: EventId, sink: &mut (impl Sink + ?Sized)) -> Event {
         let detail = missed as u32;
         let event = Event { detail, sub: reason, ..self.kernel.event(EventKind::Missed, EventPlace::Item, item, EventId::NONE) };
