@@ -64,7 +64,7 @@ impl Sagas {
         self.judge(case, &orders, ledger);
     }
 
-    /// Tells the journal if a participant restarts with an empty disk.
+    /// Resets a saga participant's balance in the journal if it restarts with an empty disk, which has erased its transactions.
     pub(super) fn on_event(&mut self, case: &Case<'_>, node: NodeId) {
         if case.event.boot() == Some(Boot::EmptyDisk)
             && let Part::Consumer(consumer) = case.design.part(node)

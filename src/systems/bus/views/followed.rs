@@ -51,7 +51,7 @@ pub(super) fn order_of(verdict: &Verdict) -> Option<u32> {
     u32::try_from(verdict.note.args[at]).ok()
 }
 
-/// The order that is followed while none is selected: that of the latest violation, if there is one.
+/// The order that the views follow while none is selected: that of the latest violation, or else the most notable one.
 pub(super) fn by_default(world: &World<EventBus>, ledger: &Ledger, violations: &[Verdict]) -> Option<u32> {
     let mut latest = None;
     for verdict in violations {
@@ -67,7 +67,8 @@ pub(super) fn by_default(world: &World<EventBus>, ledger: &Ledger, violations: &
     }
 }
 
-/// The order to follow in a run without a violation. Ongoing trouble comes before past trouble.
+/// The order to follow in a run without a violation. Ongoing trouble comes first, then the latest dead letter or request of the
+/// user, then a recent incident, and last the ordinary order that the ledger features.
 fn most_notable(world: &World<EventBus>, ledger: &Ledger) -> Option<u32> {
     if let Some(failure) = incidents(ledger).rfind(|incident| is_ongoing_failure(ledger, incident)) {
         return Some(failure.order);
@@ -75,8 +76,9 @@ fn most_notable(world: &World<EventBus>, ledger: &Ledger) -> Option<u32> {
     if let Some(order) = ledger.known.latest(NEWER_MAX).find(|order| is_poison_on_its_way(ledger, **order)) {
         return Some(*order);
     }
-    let later_of_both = latest_dead_letter(ledger).max(readers_request(world, ledger));
-    if let Some((_, order)) = later_of_both
+    // Both are pairs of a time and an order, so the later one wins.
+    let dead_letter_or_request = latest_dead_letter(ledger).max(readers_request(world, ledger));
+    if let Some((_, order)) = dead_letter_or_request
         && may_stay_followed(world, ledger, order)
     {
         return Some(order);
@@ -113,8 +115,8 @@ fn is_among_latest(ledger: &Ledger, order: u32, count: usize) -> bool {
     ledger.known.latest(count).any(|known| *known == order)
 }
 
-/// Whether the views may stay with an order.
-/// A playground has no end, so it returns to its traffic, and sooner if the order is done.
+/// Whether the views may keep following an order. In a lesson they always may. A playground has no end, so its views move on
+/// after a number of newer orders, which is smaller if this order is finished.
 fn may_stay_followed(world: &World<EventBus>, ledger: &Ledger, order: u32) -> bool {
     if !world.plan().is_playground() {
         return true;
@@ -130,7 +132,8 @@ fn latest_dead_letter(ledger: &Ledger) -> Option<(u64, u32)> {
     Some((letter.at_us, letter.order))
 }
 
-/// The time and the order of the reader's latest request, if that is recent and its order is known.
+/// The time and the order number of the latest request that the user sent, as opposed to the workload. Only recent requests whose
+/// order already has an event count.
 fn readers_request(world: &World<EventBus>, ledger: &Ledger) -> Option<(u64, u32)> {
     for (request, order) in requests(world).take(NEWER_MAX) {
         let is_known = ledger.traces_of(order).next().is_some();

@@ -45,9 +45,12 @@ pub(super) fn deliveries_at<'a>(traces: &[&'a EventTrace], consumer: NodeId) -> 
 }
 
 impl Outcome {
-    /// The outcome of the order with these events at the consumer with this index.
+    /// Words what a consumer has done with an order, given the order's events and the consumer's index. The reason why an event
+    /// is not handled replaces any effect. A lost event, a repeated effect or a check that blames the consumer marks it as
+    /// violated.
     pub(super) fn new(frame: &Frame<'_>, traces: &[&EventTrace], consumer: usize) -> Outcome {
-        let (node, job) = (frame.design.consumer_node(consumer), frame.design.consumers[consumer].job);
+        let node = frame.design.consumer_node(consumer);
+        let job = frame.design.consumers[consumer].job;
         let deliveries = deliveries_at(traces, node);
         let Some(order) = deliveries.first().map(|(event, _)| event.order) else {
             return Outcome { effect: "0".to_owned(), ..Outcome::default() };
@@ -158,13 +161,14 @@ fn trouble(
     deliveries: &[(&BusinessEvent, ConsumerDeliveries)],
 ) -> Option<Trouble> {
     let worded = |key| Trouble { text: frame.word(key), short: frame.word(key), is_lost: false };
+    // This returns `None` if every event is consumed.
     let failures = deliveries.iter().filter(|(_, own)| !own.is_consumed()).map(|(_, own)| own.failed).max()?;
     let queue = frame.design.consumers[consumer].queue;
-    let has = |kind, node| incidents(frame.ledger).any(|own| (own.order, own.kind, own.node) == (order, kind, node));
+    let has_incident = |kind, node| incidents(frame.ledger).any(|own| (own.order, own.kind, own.node) == (order, kind, node));
     if frame.dead.iter().any(|letter| (letter.event.order, letter.queue) == (order, queue)) {
         Some(worded("dead-letter"))
     } else if deliveries.iter().any(|(_, own)| own.is_lost && !own.is_consumed()) {
-        let is_dropped = has(IncidentKind::Dropped, frame.design.queue_node(queue));
+        let is_dropped = has_incident(IncidentKind::Dropped, frame.design.queue_node(queue));
         Some(Trouble { is_lost: true, ..worded(if is_dropped { "dropped" } else { "lost" }) })
     } else if frame.stuck.iter().any(|own| (own.delivery.envelope.event.order, frame.target(own).queue) == (order, queue)) {
         Some(worded("pending"))

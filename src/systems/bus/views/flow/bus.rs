@@ -58,6 +58,7 @@ struct Retries {
     summary: Phrase,
 }
 
+/// Draws the bus's box with its state and the rules that have room. Screen readers get all rules.
 pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout) {
     let frame = canvas.frame;
     let descriptions = (0..frame.design.rules.len()).map(|rule| describe_rule(frame, rule));
@@ -77,7 +78,7 @@ impl RuleMatch {
     /// Compares what a rule did with the followed order's latest published event, and what its present pattern would do.
     fn of(frame: &Frame<'_>, rule: usize) -> RuleMatch {
         let Some(trace) = frame.traces.iter().rfind(|trace| trace.published > 0) else { return RuleMatch::NoEvent };
-        // The lab does not route the last event of a loop.
+        // The bus ends a rule loop by testing no rule on its last event, so an earlier match counts instead.
         let is_routed = is_matched_by(trace, rule) || (frame.violates("no-rule-loop") && has_matched(frame, rule));
         let matches_now = matches_after_edit(frame, rule, trace.event).unwrap_or(is_routed);
         if is_routed && matches_now {
@@ -136,7 +137,7 @@ fn pending_count(frame: &Frame<'_>, count: usize) -> String {
     frame.counted("n-pending", format!("{count}{suffix}"))
 }
 
-/// A rule for screen readers.
+/// A rule's text for screen readers: its name, whether it matches the followed order's event, and its retries.
 fn describe_rule(frame: &Frame<'_>, rule: usize) -> String {
     let answer = RuleMatch::of(frame, rule).phrase(frame);
     let retries = Retries::of(frame, rule);
@@ -161,7 +162,8 @@ fn draw_head(canvas: &mut Canvas<'_>, layout: &Layout) {
     canvas.write_ends(row.split_left(HEAD_INDENT).1, &Tone::Strong.of(frame.name(BUS)), &remark);
 }
 
-/// Draws a rule's box, in the form for which it has room.
+/// Draws a rule's box, highlighted if it has matched the followed order. It takes the narrow form if it is too small for the full
+/// one, or if on a short stage its name leaves no room for the tick that marks a match.
 fn draw_rule(canvas: &mut Canvas<'_>, area: Area, rule: usize) {
     let frame = canvas.frame;
     let name = Tone::Strong.of(frame.rule_name(rule));
@@ -177,7 +179,7 @@ fn draw_rule(canvas: &mut Canvas<'_>, area: Area, rule: usize) {
     }
 }
 
-/// Writes a rule in rows: its name and answer, as much of its pattern as fits, and its retries if it has any.
+/// Writes a rule in rows: its name and whether it matches, as much of its pattern as fits, and its retries if it has any.
 fn write_full_rule(canvas: &mut Canvas<'_>, area: Area, rule: usize, name: &Phrase, answer: RuleMatch, retries: &Retries) {
     const LINE_SPACING: f64 = 1.25;
     /// Keeps a rounding error from shrinking the font to fit its row.
@@ -185,7 +187,8 @@ fn write_full_rule(canvas: &mut Canvas<'_>, area: Area, rule: usize, name: &Phra
 
     let inner = padded(area);
     let has_retries = !retries.tickets.is_empty();
-    let name_size = sizes(area).0.min(NAME_SIZE_MAX);
+    let (title_size, _) = sizes(area);
+    let name_size = title_size.min(NAME_SIZE_MAX);
     let title_height = name_size * LINE_SPACING + SLACK;
     let retries_height = if has_retries { (area.height - NAME_HEIGHT_MIN).clamp(LINE, RETRIES_HEIGHT_MAX) } else { 0.0 };
     let pattern = pattern_lines(canvas.frame, rule, inner.width, area.height - title_height - retries_height - RULE_MARGINS);
@@ -200,7 +203,8 @@ fn write_full_rule(canvas: &mut Canvas<'_>, area: Area, rule: usize, name: &Phra
     }
 }
 
-/// Writes a rule's name on the left and its answer on the right. Where both do not fit, a match shrinks to a tick.
+/// Writes a rule's name on the left and whether it matches on the right. Where both do not fit, a match shrinks to a tick, and
+/// any other answer is left out.
 fn write_title(canvas: &mut Canvas<'_>, row: Area, name: &Phrase, name_size: f64, answer: RuleMatch) {
     let mut phrase = answer.phrase(canvas.frame).sized(name_size - ANSWER_SIZE_STEP);
     if name.width() + phrase.width() + ANSWER_GAP > row.width {
@@ -227,8 +231,8 @@ fn pattern_lines(frame: &Frame<'_>, rule: usize, width: f64, height: f64) -> Vec
     longest
 }
 
-/// Writes a rule without its pattern: its name, and below it the number of retries or else its answer.
-/// A long name takes both lines.
+/// Writes a rule without its pattern: its name, and below it the number of stuck deliveries or else whether it matches. A long
+/// name takes both lines.
 fn write_narrow_rule(canvas: &mut Canvas<'_>, area: Area, name: &str, answer: RuleMatch, retries: Retries) {
     let has_retries = !retries.tickets.is_empty();
     let remark = if has_retries { retries.count } else { answer.phrase(canvas.frame) };

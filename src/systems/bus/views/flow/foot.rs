@@ -16,6 +16,7 @@ use crate::systems::bus::views::outcome;
 /// The height that a panel needs for its title and two facts.
 const TWO_FACTS_HEIGHT: f64 = 3.0 * LINE;
 
+/// Draws the row below the flow: the dead letters, if the layout has a box for them, and the headline number.
 pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout) {
     if let Some(area) = layout.dead_letters {
         draw_dead_letters(canvas, area);
@@ -23,7 +24,8 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout) {
     figure(canvas.frame).draw(&mut canvas.sheet, layout.figure);
 }
 
-/// The work of the consumer that has trouble, or else that of the first one. A job with nothing to count shows its backlog.
+/// The view's headline number: the charges, parcels or checks of the consumer in trouble, or else of the first one. Other jobs
+/// show their queue's backlog, and a saga shows its parcels. Without an order or a consumer, it is the number of orders.
 fn figure(frame: &Frame<'_>) -> Figure {
     let design = frame.design;
     let consumer = frame.troubled().unwrap_or(0);

@@ -17,11 +17,12 @@ struct Stop {
 }
 
 impl Reader<'_> {
-    /// The visible arrows of an order. Those of an order that is only context have no labels.
+    /// The visible arrows of an order: its steps without a message, its replies, and its way from each lane to the next. An order
+    /// that is shown only as context gets no labels.
     pub(super) fn arrows(&self, order: &Order<'_>) -> Vec<Arrow> {
         let mut arrows = self.implied_arrows(order);
         for hop in &order.hops {
-            arrows.extend(self.reply(order, hop));
+            arrows.extend(self.reply_arrow(order, hop));
         }
         let mut previous: Option<Stop> = None;
         for station in Station::WAY {
@@ -29,7 +30,7 @@ impl Reader<'_> {
             let to = Stop { station, lane };
             if let Some(from) = previous {
                 for hop in self.departures(order, from.station) {
-                    arrows.extend(self.under_way(order, hop, from, to));
+                    arrows.extend(self.under_way_arrow(order, hop, from, to));
                 }
                 self.add_arrivals(&mut arrows, order, from, to);
             }
@@ -56,7 +57,7 @@ impl Reader<'_> {
         Arrow { end, message: Some(hop.message), ..Arrow::new((from_lane, hop.sent_us), (to_lane, end_us), hue) }
     }
 
-    /// The time at which a hop in flight is due, kept after the cursor and, if possible, in view.
+    /// The time at which the arrow of a message in flight ends: when it is due, but after the cursor and, if possible, in view.
     fn due_us(&self, hop: &Hop) -> u64 {
         let kernel = self.frame.world.kernel();
         let flight = kernel.find(hop.message).and_then(|slot| kernel.flight(slot));
@@ -77,7 +78,7 @@ impl Reader<'_> {
     fn add_arrivals(&self, arrows: &mut Vec<Arrow>, order: &Order<'_>, from: Stop, to: Stop) {
         let mut latest_failure = None;
         for hop in order.hops_to(self.route.node(to.station)) {
-            let Some(mut arrow) = self.arrival(order, hop, from, to) else { continue };
+            let Some(mut arrow) = self.arrival_arrow(order, hop, from, to) else { continue };
             let shows_failure = arrow.end == ArrowEnd::Discarded && matches!(hop.result, Some((_, Handled::Failed)));
             if shows_failure {
                 arrow.label.clear();
@@ -93,13 +94,14 @@ impl Reader<'_> {
         }
     }
 
-    /// The arrow that a hop into a lane completes. It begins when the copy left the previous lane, and ends when it is saved.
-    fn arrival(&self, order: &Order<'_>, hop: &Hop, from: Stop, to: Stop) -> Option<Arrow> {
+    /// The arrow of an event's copy from one lane to the next, where `hop` is the last message on that way. It begins when the
+    /// copy left `from`, and ends when it is saved, handled or lost. `None` if its departure is unknown.
+    fn arrival_arrow(&self, order: &Order<'_>, hop: &Hop, from: Stop, to: Stop) -> Option<Arrow> {
         let is_repeat = order.is_repeat(hop.item, hop.sent_us);
         let mut arrow = self.hop_arrow(hop, from.lane, to.lane, order.hue_of(hop.item, is_repeat));
         arrow.from.1 = self.departure_us(order, hop, from.station)?;
         if to.station == Station::Consumer {
-            return Some(self.receive(order, hop, arrow));
+            return Some(self.finish_at_consumer(order, hop, arrow));
         }
         if hop.is_lost {
             return Some(Arrow { label: self.frame.word("lost"), ..arrow });
@@ -115,7 +117,8 @@ impl Reader<'_> {
         Some(arrow)
     }
 
-    /// The time at which the copy in a hop left a station: in this hop, or in the latest one that was delivered before it.
+    /// The time at which the copy that `hop` carries left `station`. If the hop starts further along the route, that is the
+    /// sending of the latest message from the station that had delivered the copy by then; `None` without one.
     fn departure_us(&self, order: &Order<'_>, hop: &Hop, station: Station) -> Option<u64> {
         if Some(hop.from()) == self.route.node(station) {
             return Some(hop.sent_us);
@@ -129,7 +132,8 @@ impl Reader<'_> {
         None
     }
 
-    /// A receive has the second hue if its copy or its effect is a repeat.
+    /// The hue of a delivery to a consumer. It counts as a repeat if the bus accepted an earlier copy of the event, or if an
+    /// earlier delivery has taken effect.
     pub(super) fn hue_of_receive(&self, order: &Order<'_>, hop: &Hop) -> Role {
         let receives = order.hops_to(Some(hop.to()));
         let mut earlier = receives.filter(|other| other.item.id == hop.item.id && other.sent_us < hop.sent_us);
@@ -137,8 +141,9 @@ impl Reader<'_> {
         order.hue_of(hop.item, is_repeat)
     }
 
-    /// Labels the arrow to a consumer, and continues it up to the end of the consumer's work unless that has a band.
-    fn receive(&self, order: &Order<'_>, hop: &Hop, mut arrow: Arrow) -> Arrow {
+    /// Completes the arrow of a delivery to a consumer with its hue and label. Unless the consumer's work is drawn as a band, the
+    /// arrow extends to the end of that work, and says why if the work had no effect.
+    fn finish_at_consumer(&self, order: &Order<'_>, hop: &Hop, mut arrow: Arrow) -> Arrow {
         arrow.hue = self.hue_of_receive(order, hop);
         if hop.is_lost {
             return Arrow { label: self.frame.word("lost"), ..arrow };
@@ -166,7 +171,8 @@ impl Reader<'_> {
     }
 }
 
-/// The time at which the receiver of a hop saved its copy; `None` if a later hop may have brought the saved one.
+/// The time at which the receiver of a hop saved its copy; `None` if it has not, or if a later hop may have brought the saved
+/// one.
 fn saved_us(order: &Order<'_>, hop: &Hop) -> Option<u64> {
     let saved_us = order.stay_after(hop.to(), hop.item, hop.end_us?)?.from_us;
     let meanwhile_us = hop.sent_us + 1..saved_us;
@@ -181,7 +187,8 @@ fn is_replayed(order: &Order<'_>, hop: &Hop) -> bool {
     order.trace(hop.item).is_some_and(|trace| trace.published == 1 && trace.replayed > 0)
 }
 
-/// A hop of an older version of the order, if this hop takes effect ahead of that version.
+/// Detects events that are handled out of order. If `hop` takes effect before an older version of the order has, this returns a
+/// hop of that older version.
 fn overtaken_by<'a>(order: &'a Order<'_>, hop: &Hop) -> Option<&'a Hop> {
     if !hop.has_effect() {
         return None;
@@ -200,8 +207,9 @@ fn overtaken_by<'a>(order: &'a Order<'_>, hop: &Hop) -> Option<&'a Hop> {
 /// Copies at stations without a lane.
 impl Reader<'_> {
     /// The arrow of a copy that has left one lane for a station without a lane. It points at the time at which the copy is
-    /// expected in the next lane.
-    fn under_way(&self, order: &Order<'_>, hop: &Hop, from: Stop, to: Stop) -> Option<Arrow> {
+    /// expected in the next lane. `None` if the hop goes straight to that lane, the copy will never get there, or a later message
+    /// has the arrow.
+    fn under_way_arrow(&self, order: &Order<'_>, hop: &Hop, from: Stop, to: Stop) -> Option<Arrow> {
         if Some(hop.to()) == self.route.node(to.station) {
             return None;
         }
@@ -225,6 +233,7 @@ impl Reader<'_> {
         if overdue_us > 0 && !order.trace(hop.item)?.is_on_its_way() {
             return None;
         }
+        // The arrow's end stays ahead of the cursor, and recedes the longer the copy is overdue.
         arrow.to.1 = usual_us.max(self.now_us + flight_us + work_us + overdue_us);
         Some(arrow)
     }
@@ -249,7 +258,7 @@ impl Reader<'_> {
 /// Replies.
 impl Reader<'_> {
     /// The arrow of an acknowledgment, a rejection or a delete, if it is worth showing and both of its ends have a lane.
-    fn reply(&self, order: &Order<'_>, hop: &Hop) -> Option<Arrow> {
+    fn reply_arrow(&self, order: &Order<'_>, hop: &Hop) -> Option<Arrow> {
         let (from, to) = match hop.leg {
             Leg::Delete if self.shows_delete(order, hop) => (Station::Consumer, Station::Queue),
             Leg::Delete | Leg::Forward => return None,
@@ -274,7 +283,8 @@ impl Reader<'_> {
         Some(arrow)
     }
 
-    /// A delete matters after long work on the followed order, or if it removes a message that is not handled.
+    /// Whether a consumer's delete gets an arrow. It does for the followed order if the work is long enough to be drawn as a
+    /// band, and for any order if it removes a message that was never handled.
     fn shows_delete(&self, order: &Order<'_>, delete: &Hop) -> bool {
         if self.shows_work() && self.frame.follows(order.number) {
             return true;

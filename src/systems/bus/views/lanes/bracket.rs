@@ -15,7 +15,8 @@ struct Repeat<'a> {
 }
 
 impl Reader<'_> {
-    /// The first of these that is in view: a repeated message, the wait for publishing, or the time until the effect.
+    /// The bracket above the lanes, which marks the period that explains what happened to the followed order. It is the first of
+    /// these that is in view: the wait before a repeated message, the wait for publishing, or the time until the effect.
     pub(super) fn bracket(&self) -> Option<Bracket> {
         let order = self.followed()?;
         self.repeat_bracket(order, Station::Queue, Station::Consumer)
@@ -25,7 +26,8 @@ impl Reader<'_> {
             .or_else(|| self.end_to_end_bracket(order))
     }
 
-    /// The time that a sender waited before it sent one of the order's events again.
+    /// The bracket over the time that `sender` waited before it sent one of the order's events again; `None` if no repeat is in
+    /// view.
     fn repeat_bracket(&self, order: &Order<'_>, sender: Station, receiver: Station) -> Option<Bracket> {
         let Repeat { first, second } = self.first_repeat(order, receiver)?;
         let key = match receiver {
@@ -66,8 +68,8 @@ impl Reader<'_> {
         hops.any(|other| other.message == hop.message && matches!(other.result, Some((_, Handled::NotTried))))
     }
 
-    /// The time that an event waits in the publisher's memory, where a crash erases it. An outbox makes that wait harmless, so
-    /// with one it is shown only if a crash did fall into it.
+    /// The bracket over the time that an event waits in the publisher's memory, where a crash erases it. An outbox makes that
+    /// wait harmless, so with one it is shown only if a crash did fall into it.
     fn publish_delay_bracket(&self, order: &Order<'_>) -> Option<Bracket> {
         let stay = order.stays_in(self.route.node(Station::Publisher), Place::Memory).next()?;
         let due_us = stay.from_us + self.frame.config(ORDERS).publish_delay_us;
@@ -78,7 +80,7 @@ impl Reader<'_> {
         self.visible_bracket((Station::Publisher, stay.from_us), (Station::Publisher, due_us), "due", "")
     }
 
-    /// The time from saving the order until its effect at the consumer.
+    /// The bracket from saving the order until its effect at the consumer; `None` before that effect, or if it is not in view.
     fn end_to_end_bracket(&self, order: &Order<'_>) -> Option<Bracket> {
         let saved = order.stays_in(Some(ORDERS), Place::Row).next()?;
         let consumer = self.route.node(Station::Consumer)?;

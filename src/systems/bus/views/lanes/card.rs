@@ -15,7 +15,9 @@ use crate::systems::bus::views::outcome::{self, Outcome, is_charge, status_word,
 use crate::words::render;
 
 impl Reader<'_> {
-    /// The card about the followed order. A lost or phantom event overrides every other finding.
+    /// The card beside the lanes, with the followed order's result at the route's consumer; `None` without an event or a
+    /// consumer. An event that is lost (saved, never published) or a phantom (published, never saved) overrides every other
+    /// finding.
     pub(super) fn card(&self) -> Option<Figure> {
         let frame = self.frame;
         let order = self.followed()?;
@@ -55,7 +57,8 @@ impl Reader<'_> {
         self.effects_card(order)
     }
 
-    /// The status that a tracking consumer shows, against the database's.
+    /// The card with an order's status at a tracking consumer, placed or canceled. Its finding says whether the database agrees,
+    /// or that an event was applied repeatedly.
     fn status_card(&self, order: &Order<'_>) -> Figure {
         let shown = current_row(order, self.route.node(Station::Consumer));
         let saved = current_row(order, Some(ORDERS));
@@ -77,6 +80,7 @@ impl Reader<'_> {
 
     /// The number of requests that have timed out, with the fate of a poison message.
     fn timeouts_card(&self, poison: &Order<'_>) -> Figure {
+        // The history records a request that timed out with the outcome `unknown`.
         let timeouts = self.frame.world.history().count("unknown");
         Figure {
             title: self.word("timeouts"),
@@ -86,7 +90,8 @@ impl Reader<'_> {
         }
     }
 
-    /// The number of shown orders that are done, and the fate of a poison message or of the order behind it.
+    /// The card that shows how far a poison message holds up other orders: how many of the shown ones are done. Its finding names
+    /// a dead letter, or else an order that is stuck behind the poison, if there is one.
     fn progress_card(&self, poison: &Order<'_>) -> Figure {
         let all = self.orders.len();
         let done = self.orders.iter().filter(|order| self.lasting_effects(order) > 0).count();
@@ -107,7 +112,8 @@ impl Reader<'_> {
         }
     }
 
-    /// The money, parcels or other effects that an order has led to.
+    /// The card with the money, parcels or other effects of placing an order. Its finding says if the event is not routed to the
+    /// consumer, was skipped as a duplicate, or was lost. The order must have an event.
     fn effects_card(&self, order: &Order<'_>) -> Figure {
         let placed = order.traces[0];
         let count = self.lasting_effects(order);

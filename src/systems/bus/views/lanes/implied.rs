@@ -30,7 +30,8 @@ impl Reader<'_> {
         arrows
     }
 
-    /// Adds the arrow into a stay among a node's dead letters, and the arrow back if a redrive ended it.
+    /// Adds the arrow from the bus or the queue to its dead letters at the start of `stay`, and the arrow back if a redrive ended
+    /// it.
     fn add_dead_letter(&self, arrows: &mut Vec<Arrow>, order: &Order<'_>, node: NodeId, stay: &Stay) {
         let owner = if node == BUS { Station::Bus } else { Station::Queue };
         if let Some(arrow) = self.implied_arrow(order, (owner, stay.from_us), (Station::DeadLetters, stay.from_us)) {
@@ -45,7 +46,8 @@ impl Reader<'_> {
         }
     }
 
-    /// The arrow from the database to a stay in memory that began when the same node saved the order's row.
+    /// The arrow from the database to the publisher for an event that a node put in memory as it saved the order's row. No
+    /// message shows that step. `None` if `stay`, the event's time in memory, began at another moment.
     fn copy_to_memory(&self, order: &Order<'_>, node: NodeId, stay: &Stay) -> Option<Arrow> {
         let begins_with_row = order.stays_in(Some(node), Place::Row).any(|row| row.from_us == stay.from_us);
         if !begins_with_row {
@@ -62,6 +64,7 @@ impl Reader<'_> {
         if !is_lost || order.publications(stay.item, u64::MAX) > 0 || due_us > self.now_us {
             return None;
         }
+        // No message was sent, so the arrow's duration is a fixed share of the visible time.
         let to_us = due_us + (self.span_us.1 - self.span_us.0) / UNSENT_SPAN_DIVISOR;
         let arrow = self.implied_arrow(order, (Station::Publisher, due_us), (Station::Bus, to_us))?;
         Some(Arrow { label: self.word("never-published"), ..arrow })

@@ -28,7 +28,8 @@ impl Reader<'_> {
         pins
     }
 
-    /// The pin of a request, in the hue of its order. If that order is not shown, only the reader's own request gets one.
+    /// The pin that marks a request and its reply on the database's lane, in the hue of its order. `None` if that order is not
+    /// shown, unless the user sent the request.
     fn pin(&self, request: &Operation<Request, u32>, order_number: u32) -> Option<Pin> {
         let is_cancel = matches!(request.request, Request::Purchase(Purchase::Cancel(_)));
         let hue = match self.orders.iter().find(|order| order.number == order_number) {

@@ -43,8 +43,9 @@ pub(super) struct Route {
 }
 
 impl Route {
-    /// The route with the strongest claim to be shown; of equals, the first in the design. `chosen` are the lesson's nodes.
-    /// They keep their lanes unless the reader's run needs the room.
+    /// Chooses the queue and consumer that the lanes show, and the stations on the way that get a lane. Of equally relevant
+    /// routes, the first in the design wins. `chosen` are the lesson's nodes, which keep their lanes unless trouble elsewhere
+    /// needs the room.
     pub(super) fn new(frame: &Frame<'_>, chosen: &[NodeId], outages: &[Outage]) -> Route {
         let design = frame.design;
         let consumers = design.consumers.iter().enumerate();
@@ -109,7 +110,8 @@ impl Route {
         stations
     }
 
-    /// The strength of a station's claim to a lane; `None` if the lesson has chosen other nodes and nothing went wrong here.
+    /// The strength of a station's claim to a lane; `None` if the lesson has chosen other nodes and nothing went wrong here. The
+    /// levels serve only as ranks here: `Evidence` beats `Fault`, then come `Operation` and `Interest::None`.
     fn interest(&self, frame: &Frame<'_>, station: Station, chosen: &[NodeId], outages: &[Outage]) -> Option<Interest> {
         let node = self.node(station)?;
         // Without an outbox the publisher shares its node with the database, so a lesson always names it by the relay.

@@ -54,7 +54,8 @@ struct Scale {
     high: i64,
 }
 
-/// Draws the plot from back to front. Texts come last, in the order of their claim to a free place.
+/// Plots the stock and the money charged during a saga, over bands for the periods in which it is half done. Texts come last, the
+/// most important first, because they compete for free space.
 pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout, saga: &Saga) {
     let frame = canvas.frame;
     let lanes = [STOCK, PAYMENT].map(|step| Lane::new(frame, layout, saga, step));
@@ -119,7 +120,7 @@ impl Scale {
 }
 
 impl Lane {
-    /// Reads the items left in stock, or the money charged, from the journal.
+    /// The lane of one balance over time, read from the journal: the items left if `step` is `STOCK`, or else the money charged.
     fn new(frame: &Frame<'_>, layout: &Layout, saga: &Saga, step: usize) -> Lane {
         let journal = frame.checks.journal();
         let initial_stock = i64::from(frame.config(saga.participants[STOCK]).stock);
@@ -254,7 +255,8 @@ impl Lane {
     }
 }
 
-/// The dip in the stock's curve, if the followed order's reservation of one item alone makes it.
+/// The area of the dip that the followed order's reservation makes in the stock's curve, to hold an explanation. `None` if there
+/// is no such dip, or if the stock varies by more than the one item that the explanation speaks of.
 fn reservation_dip(frame: &Frame<'_>, layout: &Layout, saga: &Saga, stock: &Lane) -> Option<Area> {
     let Scale { low, high } = stock.scale;
     if high - low != 1 {
