@@ -114,6 +114,7 @@ impl TimeAxis {
         }
     }
 
+    /// Draws a tick with its time below the axis and, with `has_grid`, a faint line up through the plot.
     fn draw_tick(&self, sheet: &mut Sheet, lang: Lang, at_us: f64, has_grid: bool) {
         let foot = self.on_base(self.x(at_us));
         if has_grid {

@@ -92,6 +92,12 @@ impl Band {
     pub(crate) fn missing(from_us: u64, text: impl Into<String>) -> Band {
         Band { state: BandState::Missing, ..Band::new(from_us, CONTEXT, text) }
     }
+
+    /// Whether the band is only context, such as a starting value, and stands for no writer, message or attempt that the chart
+    /// follows. A view marks such a band with the hue [`CONTEXT`], and the painter draws it faintly.
+    pub(crate) fn is_context(&self) -> bool {
+        self.hue == CONTEXT
+    }
 }
 
 /// How firmly a lane holds a value.

@@ -22,7 +22,7 @@ const LEGIBLE: f64 = 15.0;
 /// headline, which would be true of one run only.
 pub fn thumbnail(scene: Scene, is_pair: bool, width: f64, height: f64) -> Scene {
     let mut shapes = painted(scene.shapes);
-    // The headline's shapes leave the picture of a pair, too.
+    // The headline is taken out even for a pair, so that it does not remain as a part of the picture.
     let headline = Headline::take(&mut shapes);
     reduce(Scene::new(width, height, scene.label), shapes, if is_pair { None } else { headline })
 }
@@ -62,6 +62,7 @@ fn shrink(mut shapes: Vec<Shape>, headline: Option<&Headline>, room: Area) -> Ve
         labels.retain(|label| headline.words != label.text.content);
     }
     drop_stray_marks(&mut shapes);
+    // Masks show nothing and the lines of lanes may run off the thumbnail, so neither affects the scale.
     let essential = shapes.iter().filter(|shape| !is_mask(shape) && !is_lane(shape));
     let Some(content) = essential.map(Shape::area).reduce(Area::union) else { return Vec::new() };
 

@@ -67,7 +67,7 @@ fn centers_along(label: &Label, &Stroke { from, to, .. }: &Stroke<'_>) -> [[Poin
 }
 
 impl<'a> Painter<'a> {
-    /// Draws the visible arrows without their labels.
+    /// Draws the visible arrows without their labels. Returns their strokes, which are labeled once all shapes are drawn.
     pub(super) fn draw_arrows(&self, sheet: &mut Sheet) -> Vec<Stroke<'a>> {
         let mut strokes: Vec<Stroke<'a>> = Vec::new();
         for arrow in &self.chart.arrows {
@@ -80,9 +80,9 @@ impl<'a> Painter<'a> {
                 strokes.push(stroke);
             }
         }
-        // All grounds come first, so that none hides another arrow.
+        // A halo erases what lies beneath it, so all halos come before the first arrow.
         for stroke in &strokes {
-            self.draw_ground(sheet, stroke);
+            self.draw_halo(sheet, stroke);
         }
         for stroke in &strokes {
             self.draw_stroke(sheet, stroke);
@@ -93,7 +93,8 @@ impl<'a> Painter<'a> {
         strokes
     }
 
-    /// The height at which an arrow meets a lane from above or below.
+    /// The y coordinate at which an arrow meets a lane from above or below: on the line of a lane without bands, at the edge of a
+    /// backlog or an outage, or else at the edge of a band, preferably one of this hue.
     fn meeting_y(&self, (lane, at_us): (usize, u64), hue: Option<Role>, is_above: bool) -> f64 {
         const GAP: f64 = 1.0;
         if self.is_bare_line(lane, at_us) {
@@ -117,7 +118,8 @@ impl<'a> Painter<'a> {
         self.chart.lanes[lane].bands.is_empty() && !self.is_one_block(lane, at_us)
     }
 
-    /// The row of the band that an arrow touches: the nearest one of its hue, or else the nearest one.
+    /// The row of the band that an arrow touches: the nearest one of its hue, or else the nearest one. It is row 0 if the lane
+    /// has no band at that time.
     fn meeting_row(&self, lane: usize, at_us: u64, hue: Option<Role>, is_above: bool) -> usize {
         const VALUE_WIDTH: f64 = 24.0;
         let bands = self.chart.lanes[lane].bands.iter().filter(|band| is_during(at_us, band.from_us, band.to_us));
@@ -156,7 +158,7 @@ impl<'a> Painter<'a> {
         }
         let (start, end) = self.whole_way(arrow);
         let (first_us, last_us) = self.axis.span();
-        // An implied step is no message in flight, so the cursor does not clip it.
+        // An implied step, such as a timeout, is not a message in flight, so the cursor does not clip it.
         let shown_until_us = if arrow.kind == ArrowKind::Implied { last_us } else { self.actors.now_us.min(last_us) };
 
         let final_part = if arrow.end == ArrowEnd::Lost { self.lost_at(arrow, start.y, end.y) } else { 1.0 };
@@ -174,7 +176,8 @@ impl<'a> Painter<'a> {
         Some(Stroke { arrow, from: point_at(from_part), to: point_at(to_part), has_cross })
     }
 
-    /// The part of its way at which an arrow is lost: the edge of the first partition that it meets, or else in the last gap.
+    /// Where a lost arrow ends in its cross, from 0 at the sender to 1 at the receiver: at the edge of the first partition that
+    /// it meets, or else in the gap before the receiver's lane.
     fn lost_at(&self, arrow: &Arrow, from_y: f64, to_y: f64) -> f64 {
         const UNCROSSED_SHARE_OF_GAP: f64 = 0.4;
         let &Arrow { from: (source, sent_us), to: (target, due_us), .. } = arrow;
@@ -205,7 +208,7 @@ impl<'a> Painter<'a> {
     }
 
     /// Clears an arrow's way across other lanes, and makes it selectable.
-    fn draw_ground(&self, sheet: &mut Sheet, &Stroke { arrow, from, to, .. }: &Stroke<'_>) {
+    fn draw_halo(&self, sheet: &mut Sheet, &Stroke { arrow, from, to, .. }: &Stroke<'_>) {
         let id = || shape_id(format_args!("copy-{}-{}-{}", arrow.from.0, arrow.to.0, arrow.from.1), arrow.message, arrow.event);
         let width = self.line_width(arrow) + HALO;
         if let Some((role, extra)) = self.actors.highlight(id) {

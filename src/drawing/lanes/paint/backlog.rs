@@ -39,7 +39,8 @@ impl Painter<'_> {
         area.split_top((self.layout.font + 6.0).min(area.height / 2.0)).1
     }
 
-    /// The visible counts as points. The scale grows if a count exceeds `backlog.full`.
+    /// The curve of a backlog's size over the visible time. Its full height stands for `backlog.full`, or for the greatest
+    /// visible count if that is more.
     fn outline(&self, lane: usize, backlog: &Backlog) -> Vec<Point> {
         let visible = backlog.counts.iter().filter(|(at_us, _)| self.shows(*at_us));
         let full = visible.clone().map(|(_, count)| *count).fold(backlog.full.max(1), u64::max) as f64;
@@ -47,7 +48,8 @@ impl Painter<'_> {
         visible.map(|&(at_us, count)| Point::new(self.x(at_us), body.bottom() - body.height * count as f64 / full)).collect()
     }
 
-    /// The point of the outline that the probe measures.
+    /// The point on the outline at which the backlog is measured, for example by a read. `None` if the backlog has no such probe,
+    /// or if its time is not visible or lies after the outline's end.
     fn probe(&self, backlog: &Backlog, outline: &[Point]) -> Option<Point> {
         let &(at_us, _) = backlog.probe.as_ref()?;
         if !self.shows(at_us) {
@@ -82,7 +84,8 @@ impl Painter<'_> {
     pub(super) fn label_backlog(&self, sheet: &mut Sheet, lane: usize) {
         let Some(backlog) = &self.chart.lanes[lane].backlog else { return };
         let outline = self.outline(lane, backlog);
-        let stripes = self.stripes(lane, backlog).into_iter().filter(|(stripe, _)| stripe.hue != CONTEXT);
+        // The label does not count the stripes that are only context, so it stands above the others.
+        let stripes = self.stripes(lane, backlog).into_iter().filter(|(stripe, _)| !stripe.is_context());
         if let Some(stack) = stripes.map(|(_, area)| area).reduce(Area::union) {
             let label = self.words(&backlog.label, backlog.hue).bold();
             let half_width = label.width() / 2.0;

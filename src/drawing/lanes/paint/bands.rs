@@ -9,7 +9,7 @@ use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::drawing::sheet::{Sheet, rounded};
 
 /// The least height of a band with a text in it, pixels.
-const LETTERED: f64 = 13.0;
+const TEXT_HEIGHT_MIN: f64 = 13.0;
 
 /// The texts that fit into a band.
 struct BandTexts {
@@ -19,14 +19,14 @@ struct BandTexts {
 }
 
 fn is_solid(band: &Band) -> bool {
-    band.state == BandState::Stored && band.hue != CONTEXT
+    band.state == BandState::Stored && !band.is_context()
 }
 
 /// Draws the box of a band or a stripe.
 pub(super) fn fill(sheet: &mut Sheet, area: Area, band: &Band) {
     let corner_radius = (area.height / 5.0).min(6.0);
     let rect = || rounded(area, corner_radius);
-    let line = if band.hue == CONTEXT { Role::Line } else { band.hue };
+    let line = if band.is_context() { Role::Line } else { band.hue };
     sheet.push(rect().filled(if is_solid(band) { band.hue } else { Role::Paper }));
     match band.state {
         BandState::Stored if is_solid(band) => {}
@@ -36,7 +36,7 @@ pub(super) fn fill(sheet: &mut Sheet, area: Area, band: &Band) {
             sheet.push(rect().outlined(line, 1.25));
         }
         BandState::Missing => {
-            sheet.push(rect().stroked(line, 1.25, Dash::Dashed).faded(if band.hue == CONTEXT { 0.6 } else { 1.0 }))
+            sheet.push(rect().stroked(line, 1.25, Dash::Dashed).faded(if band.is_context() { 0.6 } else { 1.0 }))
         }
     }
     sheet.reserve(area);
@@ -84,7 +84,7 @@ impl Painter<'_> {
     /// The visible parts of a band that no crash or pause covers.
     fn pieces(&self, lane: usize, band: &Band) -> Vec<Area> {
         let row = self.layout.row(lane, band.row);
-        let least = self.value(band, &band.text, row).width() + 2.0 * padding(row) + 1.0;
+        let text_width = self.value_label(band, &band.text, row).width() + 2.0 * padding(row) + 1.0;
         let mut pieces = Vec::new();
         let mut from_us = band.from_us;
         for outage in self.chart.hatches.iter().filter(|hatch| hatch.place == HatchPlace::On(lane)) {
@@ -93,19 +93,20 @@ impl Painter<'_> {
             if is_before || is_after {
                 continue;
             }
-            pieces.extend(self.period(row, from_us, Some(outage.from_us), least));
+            pieces.extend(self.period(row, from_us, Some(outage.from_us), text_width));
             let Some(resumed_us) = outage.to_us else { return pieces };
             from_us = resumed_us;
         }
-        pieces.extend(self.period(row, from_us, band.to_us, least));
+        pieces.extend(self.period(row, from_us, band.to_us, text_width));
         pieces
     }
 
-    /// A value in a bold font that grows with its row. The mere absence of a value gets small words.
-    fn value(&self, band: &Band, text: &str, row: Area) -> Label {
+    /// The label for a band's value, in a bold font that grows with the row. An absence that is only context is small and gray
+    /// instead.
+    fn value_label(&self, band: &Band, text: &str, row: Area) -> Label {
         const SIZE_MAX: f64 = 24.0;
         const MARGINS: f64 = 4.0;
-        if band.state == BandState::Missing && band.hue == CONTEXT {
+        if band.state == BandState::Missing && band.is_context() {
             return self.words(text, CONTEXT);
         }
         let preferred_size = row.height * 0.3 + 8.0;
@@ -115,13 +116,13 @@ impl Painter<'_> {
 
     /// The full or the short value, whichever fits a width first. It is empty if neither does.
     fn value_within(&self, band: &Band, row: Area, width: f64) -> Label {
-        Label::first_within([&band.text, &band.short].map(|text| self.value(band, text, row)), width)
+        Label::first_within([&band.text, &band.short].map(|text| self.value_label(band, text, row)), width)
     }
 
     /// The value that fits into a band, and the words of its loss if they fit beside it.
     fn band_texts(&self, area: Area, band: &Band) -> BandTexts {
         const CROSS_AND_GAPS: f64 = 28.0;
-        if area.height < LETTERED {
+        if area.height < TEXT_HEIGHT_MIN {
             return BandTexts { value: Label::default(), loss: None };
         }
         let room = area.width - 2.0 * padding(area);
@@ -145,6 +146,7 @@ impl Painter<'_> {
         let mut right = area.right() - padding(area);
         sheet.write(&value, left, Anchor::Start);
 
+        // An outage may split the band, and the loss belongs only in the piece in which the band ends.
         let reaches_end = band.to_us.is_none_or(|to_us| self.x(to_us) - area.right() < END_TOLERANCE);
         if reaches_end && let Some(loss) = loss {
             write_loss(sheet, &loss, Point::new(right, left.y), ink(band));

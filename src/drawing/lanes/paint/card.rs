@@ -38,7 +38,8 @@ fn write_struck(sheet: &mut Sheet, label: &Label, at: Point) {
 }
 
 impl Painter<'_> {
-    /// Draws the card in the middle of its column, as high as its lines are.
+    /// Draws the card with the run's result, centered in its column: the title, the value with any lost value struck through, and
+    /// the finding. The card is as high as these texts.
     pub(super) fn draw_card(&self, sheet: &mut Sheet, card: &Figure) {
         const STRUCK_GAP: f64 = 16.0;
         const ROW_GAP: f64 = 2.0;
@@ -73,7 +74,8 @@ impl Painter<'_> {
         sheet.write(&finding, next_row(finding.height() + ROW_GAP), Anchor::Start);
     }
 
-    /// Draws the value, and beside it the title above the finding. The value gets the room that they leave.
+    /// Draws the card with the run's result as a flat strip, for a narrow stage. The value and any lost value are on the left.
+    /// Beside them are the title and the finding, or only one of the two if both do not fit.
     pub(super) fn draw_strip(&self, sheet: &mut Sheet, card: &Figure) {
         const PADDING: f64 = 10.0;
         const MARGINS: f64 = 28.0;

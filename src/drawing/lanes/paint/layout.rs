@@ -64,6 +64,8 @@ fn names_width(chart: &Chart, stage_width: f64, name_font: f64) -> f64 {
 }
 
 impl Layout {
+    /// Divides the stage among the lanes' names, the plot with its lanes, and the card. The card is a column on the right or, on
+    /// a narrow stage, a strip at the bottom.
     pub(super) fn new(chart: &Chart, options: &ViewOptions) -> Layout {
         let ViewOptions { width, height, .. } = *options;
         let is_narrow = width < NARROW;
@@ -147,7 +149,8 @@ impl Layout {
         Slot { need: contents.max(empty.need), ..empty }
     }
 
-    /// The height of a row if the plot, less the room for pins, were divided in fixed proportions. The chart must have a lane.
+    /// A first estimate of a row's height, for which each gap and each backlog counts as a fixed number of rows. It leaves room
+    /// for pins above and below the lanes. The chart must have a lane.
     fn usual_row_height(&self, chart: &Chart, all_rows: f64) -> f64 {
         const ROWS_PER_GAP: f64 = 1.7;
         const ROWS_PER_BACKLOG: f64 = 1.5;
@@ -157,7 +160,8 @@ impl Layout {
         (self.plot.height - 2.0 * (self.pin_height() + self.font)) / units
     }
 
-    /// Gaps and lanes in turn, from the top margin to the bottom margin. The need of a lane with bands is still zero.
+    /// The height requirements of the top margin, of the lanes and the gaps between them, and of the bottom margin, from top to
+    /// bottom. A lane with bands asks for nothing yet, because its height depends on what the others leave.
     fn slots(&self, chart: &Chart, usual_row_height: f64) -> Vec<Slot> {
         const BACKLOG: Slot = Slot { need: 36.0, share: 2.6 };
         const BANDS: Slot = Slot { need: 0.0, share: 0.0 };
@@ -179,7 +183,8 @@ impl Layout {
         slots
     }
 
-    /// Divides the plot's height among the lanes and the gaps around them.
+    /// Divides the plot's height among the lanes and the gaps around them. Sets `self.lanes`, and `self.pitch`, which is the
+    /// distance from one row of bands to the next.
     fn stack(&mut self, chart: &Chart, stage_height: f64) {
         const PITCH_MIN: f64 = 18.0;
         const PITCH_MAX: f64 = 60.0;
@@ -196,6 +201,7 @@ impl Layout {
         let possible_pitch = (stage_height * PITCH_SHARE_MAX).min(PITCH_MAX).min(spare / all_rows);
         self.pitch = wanted_pitch.min(possible_pitch).max(PITCH_MIN).floor();
         for (index, lane) in chart.lanes.iter().enumerate().filter(|(_, lane)| lane.backlog.is_none()) {
+            // Each lane's slot follows that of the gap or margin above it.
             slots[2 * index + 1].need = rows(lane) as f64 * self.pitch - ROW_GAP;
         }
         let (heights, scale) = divide(&slots, self.plot.height);
@@ -209,7 +215,7 @@ impl Layout {
         }
     }
 
-    /// A row of a lane, across the plot.
+    /// A row of a lane, across the plot. Row 0 is the lowest.
     pub(super) fn row(&self, lane: usize, row: usize) -> Area {
         let lane = self.lanes[lane];
         let height = (self.pitch - ROW_GAP).max(1.0);
@@ -238,7 +244,8 @@ impl Layout {
     }
 }
 
-/// The heights of the slots, and the factor by which all had to shrink below their needs.
+/// Divides a height among slots in proportion to their shares, giving each at least its need. If the needs do not fit, all slots
+/// shrink by one factor. Returns the heights and that factor, which is 1 if they fit.
 fn divide(slots: &[Slot], height: f64) -> (Vec<f64>, f64) {
     const BISECTIONS: usize = 12;
     let heights = |unit: f64| slots.iter().map(move |slot| slot.need.max(slot.share * unit));

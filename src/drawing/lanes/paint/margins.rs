@@ -112,7 +112,8 @@ impl Painter<'_> {
         sheet.describe(area, || Selectable::Node(node).id(), text);
     }
 
-    /// Draws the bracket above the plot. An end beyond the axis is an arrow.
+    /// Draws the bracket above the plot, which spans the period that explains the result. If that period ends beyond the axis,
+    /// the bracket ends in an arrow.
     fn draw_bracket(&self, sheet: &mut Sheet) {
         const ABOVE_PLOT: f64 = 9.0;
         const HOOK: f64 = 7.0;

@@ -53,7 +53,8 @@ impl Chart {
         TimeAxis::new(plot, (from_us as f64, to_us as f64)).compressed_by(self.compression_bounds(), COMPRESSION_MAX)
     }
 
-    /// The times between which the axis looks for a stretch to compress. A fixed stretch goes first, if all of it is visible.
+    /// The times whose longest gap the axis may compress; empty if it must not compress any. They are the ends of the chart's
+    /// preset stretch if that applies, or else the times at which something happens.
     fn compression_bounds(&self) -> Vec<u64> {
         if let Some((from_us, to_us)) = self.fixed_idle_us {
             let is_visible = self.span_us.0 <= from_us && to_us <= self.span_us.1;
@@ -68,7 +69,8 @@ impl Chart {
         !self.busy_times().iter().any(|&at_us| from_us < at_us && at_us < to_us)
     }
 
-    /// The times at which something begins or ends, and the end of the span.
+    /// The times at which something begins or ends, and the end of the span. They are unsorted. The axis may compress the idle
+    /// time between them.
     fn busy_times(&self) -> Vec<u64> {
         let mut times = vec![self.span_us.1];
         for lane in &self.lanes {
@@ -164,8 +166,9 @@ impl Painter<'_> {
         from_us <= self.chart.span_us.1 && to_us.is_none_or(|to_us| to_us > self.chart.span_us.0.max(from_us))
     }
 
-    /// The part of a row that a period covers. One that lasts passes the cursor, and is at least `least` pixels wide.
-    fn period(&self, row: Area, from_us: u64, to_us: Option<u64>, least: f64) -> Option<Area> {
+    /// The part of a row that a period covers; `None` if it is not visible. An ongoing period, which has no `to_us`, reaches a
+    /// little past the cursor and is at least `ongoing_width_min` wide, as far as the plot allows.
+    fn period(&self, row: Area, from_us: u64, to_us: Option<u64>, ongoing_width_min: f64) -> Option<Area> {
         const GAP_TO_NEXT: f64 = 1.5;
         const WIDTH_MIN: f64 = 1.5;
         if !self.shows_period(from_us, to_us) {
@@ -176,7 +179,7 @@ impl Painter<'_> {
             Some(to_us) => self.x(to_us) - GAP_TO_NEXT,
             None => {
                 let past_cursor = self.axis.x(self.actors.now_us) + LEAD;
-                past_cursor.max(left + least).min(self.layout.plot.right())
+                past_cursor.max(left + ongoing_width_min).min(self.layout.plot.right())
             }
         };
         Some(Area { left, width: (right - left).max(WIDTH_MIN), ..row })
@@ -187,7 +190,8 @@ impl Painter<'_> {
         Label::new(text, self.layout.font, role)
     }
 
-    /// Writes a label left or right of a point, whichever covers fewer arrows, or else above or below it.
+    /// Writes a label left or right of a point, whichever covers fewer arrows, or else above or below it. Returns whether it
+    /// found room.
     fn label_beside(&self, sheet: &mut Sheet, label: &Label, at: Point) -> bool {
         const SIDE_GAP: f64 = 12.0;
         const VERTICAL_GAP: f64 = 8.0;

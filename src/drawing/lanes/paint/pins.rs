@@ -67,7 +67,8 @@ impl Painter<'_> {
         }
     }
 
-    /// Stems rise from the first lane, and hang from the others.
+    /// The vertical extent of the stems, the lines that join a lane to the boxes of its operations. They rise from the first
+    /// lane, and hang from the others.
     fn stems(&self, lane: usize) -> Stems {
         let area = self.layout.lanes[lane];
         let length = self.layout.stem(self.chart, lane);
@@ -126,7 +127,8 @@ impl Painter<'_> {
         }
     }
 
-    /// Draws a pin's box with the longest wording that finds a place. It prefers places that touch no other stem.
+    /// Draws a pin's box with the longest wording that finds a place. A shorter wording wins if it touches fewer stems. Returns
+    /// the box's area; `None` if no place is free.
     fn draw_box(&self, sheet: &mut Sheet, pins: &[&Pin], index: usize, stems: Stems) -> Option<Area> {
         const MARGIN: f64 = 3.0;
         let pin = pins[index];

@@ -10,7 +10,8 @@ use crate::drawing::text::joined;
 const TOLD_MAX: usize = 30;
 
 impl Painter<'_> {
-    /// The visible things in the order of time, then the backlogs, the bracket, the card and the nodes without a lane.
+    /// The chart in words, for the scene's summary: the latest visible events in the order of time, then the backlogs, the
+    /// bracket, the card and the nodes without a lane.
     pub(super) fn story(&self) -> String {
         let mut sentences = self.latest_sentences();
         for lane in &self.chart.lanes {
