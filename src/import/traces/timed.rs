@@ -43,7 +43,8 @@ struct Line<'a> {
 }
 
 impl<'a> Line<'a> {
-    /// Splits off the time, then a level and a source in any order. With `letters`, a level may be one letter.
+    /// Splits off the time, then a level and a source in any order. With `letters`, a level may be one letter. `None` if the line
+    /// does not begin with a time, or has no text after these parts.
     fn of(line: &'a str, letters: bool) -> Option<Line<'a>> {
         let (at_us, length) = time::leading(line)?;
         let mut line = Line { at_us, level: None, source: None, rest: trim(&line[length..]) };
@@ -53,7 +54,8 @@ impl<'a> Line<'a> {
         if line.rest.is_empty() { None } else { Some(line) }
     }
 
-    /// Reads the next word if it is a level or a source, and returns the text after it. The first level counts.
+    /// Stores the next word in `self` if it is a log level or the first source location, and returns the text after it. A second
+    /// level is skipped. With `letters`, a level may be one letter.
     fn read_level_or_source(&mut self, letters: bool) -> Option<&'a str> {
         let (word, after) = split(self.rest);
         let word = name(word);
@@ -83,7 +85,8 @@ impl<'a> Line<'a> {
         first_word(after_host).ends_with(':')
     }
 
-    /// The host that the line names, and the text after it. A marked name may follow a component, as in `[main] node1:`.
+    /// The host that the line names, and the text after it; `None` if it names none. The host is the first word, unless that is a
+    /// component of the program. Then it is the second word, if that is numbered and set apart as in `[main] node1:`.
     fn host(&self, layout: Layout) -> Option<(&'a str, &'a str)> {
         if layout.unnamed {
             return None;
@@ -155,7 +158,8 @@ fn name(word: &str) -> &str {
     word.trim_matches(['[', ']', '(', ')', '<', '>', ':', '"', ' '])
 }
 
-/// Whether the lines give their levels as letters: most begin with such a letter, and one of those is I or W or precedes a bar.
+/// Whether a file writes its log levels as single letters. Most of its first lines must have such a letter after the time.
+/// Because D and E could be hosts, one of the letters must also be I or W, or precede a `|`.
 fn has_level_letters(text: &Text, file: File) -> bool {
     let mut lines = 0;
     let mut with_letter = 0;
@@ -184,8 +188,8 @@ enum HostSource<'a> {
     },
 }
 
-/// Decides from a file's first lines whether they name their hosts; `None` if they are sentences of an unknown host.
-/// `path` is the file's name if it is one of several.
+/// Decides from a file's first lines whether each line names its host, or the whole file is one host. `None` if nothing suggests
+/// either. `path` is the file's name if it is one of several.
 fn host_source<'a>(lines: &[Line<'a>], layout: Layout, path: Option<&str>) -> Option<HostSource<'a>> {
     let Some((example, _)) = lines.iter().find_map(|line| line.host(layout)) else { return Some(HostSource::File) };
     let named = lines.iter().filter(|line| line.host(layout).is_some());
@@ -194,7 +198,7 @@ fn host_source<'a>(lines: &[Line<'a>], layout: Layout, path: Option<&str>) -> Op
     let are_marked = layout.syslog || words.iter().all(|word| is_set_apart(word) || has_digit(word) || is_component(word));
     let distinct = words.iter().collect::<BTreeSet<_>>().len();
 
-    // Among known components, another name without a number is one too.
+    // If many lines begin with a known component such as [main], other names without a number are components too.
     let a_third_are_components = words.len() * 3 <= lines.len() * 2;
     let has_numbered_host = are_marked && words.iter().any(|word| has_digit(word));
     if a_third_are_components && !has_numbered_host {

@@ -163,7 +163,8 @@ impl<'a> Record<'a> {
         self.length.ok().map(|length| self.start + length as u32)
     }
 
-    /// Removes and returns the member named `keys[0]`, or else one with an alias from `keys` that `fits`. `null` counts as absent.
+    /// Removes and returns the member named exactly `keys[0]`; `None` if its value is `null`. Without such a member, takes one
+    /// that has any of the `keys` in any spelling and whose value `fits`, and records that guess for a notice.
     fn take(&mut self, keys: &[&'static str], fits: fn(&Member<'a>) -> bool) -> Option<Member<'a>> {
         let proper_key = keys[0];
         if let Some(member) = self.members.extract_if(.., |member| member.key == proper_key).last() {
@@ -186,6 +187,7 @@ impl<'a> Record<'a> {
         Some(clock)
     }
 
+    /// Removes and returns the members that have a meaning in the trace format. The remaining ones become fields of the event.
     fn take_known(&mut self) -> Known<'a> {
         Known {
             host: self.take(HOST, Member::is_name),
@@ -198,21 +200,25 @@ impl<'a> Record<'a> {
         }
     }
 
-    /// The event's time: the number or date in `at_us`, or without that member another one that looks like a time.
+    /// The event's time in microseconds, from the number or timestamp in `at_us`. If that member is absent, another one that
+    /// looks like a time stands in. `None` if there is no readable time.
     fn time_us(&mut self, known: &Known<'_>, days: &mut Days) -> Option<u64> {
         let Some(written) = &known.time else {
-            // Beside a vector clock, a small number may well be a logical time.
+            // A number without a unit counts as seconds, except beside a vector clock, where it may well be a logical time.
             let fallback = if known.vector.is_some() { None } else { Some(Unit::S) };
             return self.other_time(days, fallback);
         };
         if let Some(us) = Unit::US.read(written.value.trim()) {
             return Some(us);
         }
-        Some(days.place(time::whole(&written.value)?))
+        let timestamp_us = time::whole(&written.value)?;
+        // A timestamp without a day or a year may have rolled over since the previous event, which `days` corrects.
+        Some(days.place(timestamp_us))
     }
 
-    /// The time in microseconds from a member other than `at_us`; that member remains a field. `fallback` is the unit to use if
-    /// neither the key nor the magnitude implies one.
+    /// The time in microseconds from the first readable member with a key such as `ts` or `time_ms`. Records the guess for a
+    /// notice; the member remains a field. `fallback` is the unit if neither the key nor the magnitude implies one. `days`
+    /// corrects a timestamp that rolls over at midnight or New Year.
     fn other_time(&mut self, days: &mut Days, fallback: Option<Unit>) -> Option<u64> {
         for member in &self.members {
             // The first letter rules out most keys before they are compared with every name and suffix.
@@ -235,7 +241,8 @@ impl<'a> Record<'a> {
         None
     }
 
-    /// Adds the event, or a finding about why there is none. Returns whether an event was added.
+    /// Adds the record to its execution as an event, and returns whether it did. An invalid record adds an error instead. The
+    /// file's header and an initial state, whose clock is all zeros, are not events.
     pub(super) fn add(mut self, text: &Text, into: &mut Executions, assumed: &mut Assumed) -> bool {
         let is_well_formed = self.length.is_ok();
         let is_header = is_well_formed && self.members.iter().any(|member| member.key == "netsplit-trace");
@@ -270,12 +277,14 @@ impl<'a> Record<'a> {
         if known.vector.is_some() {
             draft.event(entry, text);
         } else {
+            // Without a vector clock, the event is ordered by its position and its direct predecessors.
             draft.event_after(entry);
         }
         true
     }
 
-    /// Gives the draft the event's host and clock. Returns the host, or the first error of the record.
+    /// Gives the draft the event's host and clock. Returns the host, or the first error of the record. Notes the position of an
+    /// unpaired surrogate in the clock, for a notice.
     fn begin_event<'k>(&mut self, known: &'k Known<'_>, draft: &mut Draft) -> Result<&'k str, Invalid<'k>> {
         let host = known.host.as_ref().and_then(Member::name);
         // This comes before the checks, because an event that is left out still counts among its host's events.

@@ -74,14 +74,14 @@ impl Line<'_> {
         let mut rest = line;
         for _ in 0..PARTS_MAX {
             rest = rest.trim_start_matches(SEPARATORS);
-            let Some(after) = prefix.part(rest) else { break };
+            let Some(after) = prefix.read_part(rest) else { break };
             rest = after;
             if prefix.host.is_some() {
                 break;
             }
         }
         let (host, text) = match prefix.host {
-            Some(host) => (host, prefix.after_host(rest)),
+            Some(host) => (host, prefix.read_after_host(rest)),
             None => prefix.fallback?,
         };
         let Prefix { at_us, ticks, topic, term, .. } = prefix;
@@ -91,25 +91,27 @@ impl Line<'_> {
 
 /// Each method reads from the start of a text and returns the rest; `None` if the text starts with something else.
 impl<'a> Prefix<'a> {
-    /// Reads one part of a prefix. Tags come last, because they accept the most.
-    fn part(&mut self, text: &'a str) -> Option<&'a str> {
-        if let Some(rest) = self.stamp(text) {
-            return Some(self.syslog(rest).unwrap_or(rest));
+    /// Reads the next part of a log line's prefix into `self`: a time, the server, the term or a tag. Returns the text after it;
+    /// `None` if the text starts with none of these. Tags are tried last, because they would match other parts too.
+    fn read_part(&mut self, text: &'a str) -> Option<&'a str> {
+        if let Some(rest) = self.read_timestamp(text) {
+            return Some(self.read_syslog(rest).unwrap_or(rest));
         }
-        if let Some((inside, rest)) = group(text) {
-            return self.bracketed(text, inside, rest);
+        if let Some((inside, rest)) = split_brackets(text) {
+            return self.read_bracketed(text, inside, rest);
         }
-        self.elapsed(text)
-            .or_else(|| self.server(text))
-            .or_else(|| self.term(text))
-            .or_else(|| python_logger(text))
-            .or_else(|| self.plain_tag(text))
-            .or_else(|| self.long_tag(text))
+        self.read_elapsed(text)
+            .or_else(|| self.read_server(text))
+            .or_else(|| self.read_term(text))
+            .or_else(|| skip_python_logger(text))
+            .or_else(|| self.read_plain_tag(text))
+            .or_else(|| self.read_long_tag(text))
     }
 
-    /// Reads the group in brackets that begins `text`: a port, a server's state, a server with more text, or a tag.
-    fn bracketed(&mut self, text: &'a str, inside: &'a str, rest: &'a str) -> Option<&'a str> {
-        // Before the time, such a number would be a count of ticks.
+    /// Reads the group in brackets that begins `text`: a port, a server's state, a server with more text, or a tag. `inside` is
+    /// its content, and `rest` follows it. Returns the unread text; `None` if the group is not part of a prefix.
+    fn read_bracketed(&mut self, text: &'a str, inside: &'a str, rest: &'a str) -> Option<&'a str> {
+        // A port identifies the server if the line names none. Before the time, such a number would be a count of ticks.
         if self.at_us.is_some()
             && PORT_DIGITS.contains(&inside.len())
             && let Ok(port) = inside.parse()
@@ -117,15 +119,15 @@ impl<'a> Prefix<'a> {
             self.fallback = Some((('S', port), rest.trim_start_matches(SEPARATORS)));
             return Some(rest);
         }
-        if self.try_state(inside) {
+        if self.try_read_state(inside) {
             return Some(rest);
         }
         let after_bracket = &text[1..];
-        self.server(after_bracket).or_else(|| self.tag(inside, rest))
+        self.read_server(after_bracket).or_else(|| self.read_tag(inside, rest))
     }
 
     /// Reads a date or a time of day.
-    fn stamp(&mut self, text: &'a str) -> Option<&'a str> {
+    fn read_timestamp(&mut self, text: &'a str) -> Option<&'a str> {
         let (at_us, length) = time::leading(text)?;
         self.at_us = Some(at_us);
         self.ticks = false;
@@ -133,7 +135,7 @@ impl<'a> Prefix<'a> {
     }
 
     /// Reads the machine and the program that syslog adds.
-    fn syslog(&mut self, text: &'a str) -> Option<&'a str> {
+    fn read_syslog(&mut self, text: &'a str) -> Option<&'a str> {
         let (machine, rest) = word(text.trim_start());
         let (program, rest) = rest.trim_start().split_once(": ")?;
         let has_syslog_date = self.at_us.is_some_and(time::lacks_year);
@@ -144,8 +146,10 @@ impl<'a> Prefix<'a> {
         Some(rest)
     }
 
-    /// Reads the time since the start, which is more precise than a date before it. After a topic, a number is the server.
-    fn elapsed(&mut self, text: &'a str) -> Option<&'a str> {
+    /// Reads a leading time since the program's start, and returns the text after it. It replaces an earlier date in
+    /// `self.at_us`, because it is more precise. `None` if there is no such time, or if the prefix is past the place for one.
+    fn read_elapsed(&mut self, text: &'a str) -> Option<&'a str> {
+        // After a time and a topic, a bare number is the server.
         let has_time_and_topic = self.at_us.is_some() && !self.topic.is_empty();
         if self.host.is_some() || has_time_and_topic {
             return None;
@@ -157,7 +161,7 @@ impl<'a> Prefix<'a> {
         Some(rest)
     }
 
-    fn server(&mut self, text: &'a str) -> Option<&'a str> {
+    fn read_server(&mut self, text: &'a str) -> Option<&'a str> {
         if self.host.is_some() {
             return None;
         }
@@ -166,7 +170,8 @@ impl<'a> Prefix<'a> {
         Some(rest)
     }
 
-    fn term(&mut self, text: &'a str) -> Option<&'a str> {
+    /// Reads a leading Raft term such as `T3` or `term=3` into `self.term`, and returns the text after it.
+    fn read_term(&mut self, text: &'a str) -> Option<&'a str> {
         let Numbered { name, number, rest } = numbered(text)?;
         if !is_among(name, "t term currentterm curterm") {
             return None;
@@ -177,7 +182,7 @@ impl<'a> Prefix<'a> {
 
     /// Reads the inside of a group that holds only a time, the server and its state, such as `Id: 1 | Term: 2 | Leader`.
     /// Returns false and changes nothing if the group holds anything else.
-    fn try_state(&mut self, mut inside: &'a str) -> bool {
+    fn try_read_state(&mut self, mut inside: &'a str) -> bool {
         let mut read = *self;
         let mut has_counters = false;
         for _ in 0..PARTS_MAX {
@@ -190,7 +195,7 @@ impl<'a> Prefix<'a> {
                 *self = read;
                 return true;
             }
-            if let Some(rest) = read.state_part(inside) {
+            if let Some(rest) = read.read_state_part(inside) {
                 inside = rest;
             } else if let Some(rest) = skip_counter(inside) {
                 has_counters = true;
@@ -202,17 +207,20 @@ impl<'a> Prefix<'a> {
         false
     }
 
-    /// Reads a time, the server, its term or its role inside a group.
-    fn state_part(&mut self, text: &'a str) -> Option<&'a str> {
-        self.stamp(text)
-            .or_else(|| self.elapsed(text))
-            .or_else(|| self.server(text))
-            .or_else(|| self.term(text))
-            .or_else(|| self.state_word(text))
+    /// Reads the next item inside brackets into `self`: a time, the server, its term or its role. Returns the text after it;
+    /// `None` if the text starts with anything else.
+    fn read_state_part(&mut self, text: &'a str) -> Option<&'a str> {
+        self.read_timestamp(text)
+            .or_else(|| self.read_elapsed(text))
+            .or_else(|| self.read_server(text))
+            .or_else(|| self.read_term(text))
+            .or_else(|| self.read_state_word(text))
     }
 
-    /// Reads a role or a bare number. The first number is the server, as in `[1-0-2]`, unless it is as large as a group's id.
-    fn state_word(&mut self, text: &'a str) -> Option<&'a str> {
+    /// Skips a word such as `Leader` or a bare number, and returns the text after it; `None` for other words. If the server is
+    /// still unknown, the number sets it, as the 1 in `[1-0-2]` does. A large number there is a Raft group's id, and gives
+    /// `None`.
+    fn read_state_word(&mut self, text: &'a str) -> Option<&'a str> {
         let end = text.find(|sign: char| !sign.is_alphanumeric()).unwrap_or(text.len());
         let (word, rest) = text.split_at(end);
         let Ok(number) = word.parse::<u64>() else {
@@ -229,7 +237,7 @@ impl<'a> Prefix<'a> {
     }
 
     /// Accepts any bracketed text as the topic, unless it names a Raft group.
-    fn tag(&mut self, inside: &'a str, rest: &'a str) -> Option<&'a str> {
+    fn read_tag(&mut self, inside: &'a str, rest: &'a str) -> Option<&'a str> {
         if !is_source(inside) && (self.topic.is_empty() || !is_level(inside)) {
             self.topic = inside.trim();
         }
@@ -237,12 +245,12 @@ impl<'a> Prefix<'a> {
     }
 
     /// Reads a word that cannot begin a sentence: a topic, a level, a place in the program or a separator.
-    fn plain_tag(&mut self, text: &'a str) -> Option<&'a str> {
+    fn read_plain_tag(&mut self, text: &'a str) -> Option<&'a str> {
         let (tag, rest) = word(text);
         let name = tag.trim_end_matches(':');
         if is_level_and_date(name) {
             // glog adds the time and the thread.
-            return Some(self.stamp(rest)?.trim_start().trim_start_matches(|sign: char| sign.is_ascii_digit()));
+            return Some(self.read_timestamp(rest)?.trim_start().trim_start_matches(|sign: char| sign.is_ascii_digit()));
         }
         if name.is_empty() || names_group(text) {
             return text.strip_prefix(']');
@@ -260,12 +268,14 @@ impl<'a> Prefix<'a> {
         Some(rest)
     }
 
-    /// Reads up to three words before a server or a term. Other words may make that server the object, as in `sends to S2`.
-    fn long_tag(&mut self, text: &'a str) -> Option<&'a str> {
+    /// Reads a routine's name of up to three words, such as `vote handler`, into `self.topic` if a server or a term follows. Also
+    /// skips `in` or `at` before a term. Returns the text after these words. Any others give `None`, because the server after
+    /// them may not be the line's author, as in `sends to S2`.
+    fn read_long_tag(&mut self, text: &'a str) -> Option<&'a str> {
         for (space, _) in text.match_indices(' ').take(3) {
             let tag = text[..space].trim_end_matches(':');
             let rest = text[space..].trim_start();
-            let term_follows = Prefix::default().term(rest).is_some();
+            let term_follows = Prefix::default().read_term(rest).is_some();
             if names_routine(tag) && (term_follows || starts_with_named_host(rest)) {
                 self.topic = tag;
                 return Some(rest);
@@ -278,29 +288,31 @@ impl<'a> Prefix<'a> {
     }
 
     /// Reads what may follow the server: a time, a level, a place in the program and groups with its state. Returns the text.
-    fn after_host(&mut self, mut rest: &'a str) -> &'a str {
+    fn read_after_host(&mut self, mut rest: &'a str) -> &'a str {
         for _ in 0..PARTS_MAX {
             rest = rest.trim_start_matches(|sign| SEPARATORS.contains(&sign) || "]})>".contains(sign));
-            let Some(after) = self.part_after_host(rest) else { break };
+            let Some(after) = self.read_part_after_host(rest) else { break };
             rest = after;
         }
         rest
     }
 
-    /// Reads one more part of the prefix after the server; `None` where the line's text begins.
-    fn part_after_host(&mut self, text: &'a str) -> Option<&'a str> {
-        if let Some((inside, rest)) = group(text) {
-            return self.group_after_host(inside, rest);
+    /// Reads one more part of the prefix after the server: a bracketed group, a dash, a source location or the time. Returns the
+    /// text after it; `None` where the line's message begins.
+    fn read_part_after_host(&mut self, text: &'a str) -> Option<&'a str> {
+        if let Some((inside, rest)) = split_brackets(text) {
+            return self.read_group_after_host(inside, rest);
         }
         let (first, rest) = word(text);
         if first == "-" || is_source(first) {
             return Some(rest);
         }
-        if self.at_us.is_none() { self.stamp(text) } else { None }
+        if self.at_us.is_none() { self.read_timestamp(text) } else { None }
     }
 
-    /// Reads a group after the server if it holds a level, a place in the program or the server's state.
-    fn group_after_host(&mut self, inside: &'a str, rest: &'a str) -> Option<&'a str> {
+    /// Returns `rest` if the bracketed group before it still belongs to the prefix: a log level, a source location, or the
+    /// server's state, which is read into `self`. `None` if the group begins the line's message.
+    fn read_group_after_host(&mut self, inside: &'a str, rest: &'a str) -> Option<&'a str> {
         // In "[Candidate] -> [Leader]", the groups are the text.
         if rest.trim_start().starts_with("->") {
             return None;
@@ -308,8 +320,9 @@ impl<'a> Prefix<'a> {
         if is_level(inside) || is_source(inside) {
             return Some(rest);
         }
+        // A list such as [1 2 3] would pass as a state, but belongs to the message.
         let is_list_of_numbers = inside.contains(' ') && !inside.contains(char::is_alphabetic);
-        if !is_list_of_numbers && self.try_state(inside) { Some(rest) } else { None }
+        if !is_list_of_numbers && self.try_read_state(inside) { Some(rest) } else { None }
     }
 }
 
@@ -334,7 +347,8 @@ fn starts_with_named_host(text: &str) -> bool {
     text.starts_with(char::is_alphabetic) && host(text).is_some()
 }
 
-/// Skips a counter such as `index=4` or `commit:2`. The id of a Raft group is not one.
+/// The text after a leading counter such as `index=4` or `commit:2`; `None` if there is none. The id of a Raft group is not a
+/// counter.
 fn skip_counter(text: &str) -> Option<&str> {
     let counter = numbered(text)?;
     let (first, _) = word(text);
@@ -346,8 +360,8 @@ pub(super) fn is_topic(word: &str) -> bool {
     word.chars().take_while(char::is_ascii_uppercase).count() >= 2 && !word.contains(char::is_lowercase)
 }
 
-/// Skips the default prefix of Python's logger, such as `INFO:root:`.
-fn python_logger(text: &str) -> Option<&str> {
+/// Skips the default prefix of Python's logger, such as `INFO:root:`. Returns the unread text; `None` without that prefix.
+fn skip_python_logger(text: &str) -> Option<&str> {
     let (first, _) = word(text);
     let (level, after_level) = first.split_once(':')?;
     let (logger, _) = after_level.split_once(':')?;
@@ -368,8 +382,9 @@ fn word(text: &str) -> (&str, &str) {
     text.split_at(text.find([' ', '\t', '[', ']', '|', ',']).unwrap_or(text.len()))
 }
 
-/// Splits a text that starts with a bracket into the inside of the brackets and the rest.
-fn group(text: &str) -> Option<(&str, &str)> {
+/// Splits a text that starts with a bracket into the inside of the brackets and the rest. `None` unless the bracket closes within
+/// [`TAG_MAX`] bytes.
+fn split_brackets(text: &str) -> Option<(&str, &str)> {
     let open = text.bytes().next()?;
     let close = match open {
         b'[' => b']',
@@ -392,7 +407,8 @@ fn group(text: &str) -> Option<(&str, &str)> {
     None
 }
 
-/// Parses an elapsed time such as `008258`, `825ms` or `0.825`.
+/// Parses an elapsed time such as `008258`, `825ms` or `0.825`. Without a unit, an integer counts ticks and a decimal counts
+/// seconds. A short integer gives `None`, because it may be a server.
 fn elapsed(word: &str) -> Option<Elapsed> {
     let word = word.trim_end_matches(':');
     let number = word.trim_end_matches(char::is_alphabetic);

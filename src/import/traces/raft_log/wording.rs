@@ -72,8 +72,9 @@ impl Wording {
         Some(groups.collect())
     }
 
-    /// Whether the host is a word of the pattern. Then the line names no server, and its first word was taken for one.
-    fn needs_host(&self, trace: &Trace, event: &Event) -> bool {
+    /// Whether the pattern, which matches the event's line, does so only with the word that was read as the host. Then the line
+    /// names no server, and the first word of its sentence was mistaken for one.
+    fn is_host_part_of_phrase(&self, trace: &Trace, event: &Event) -> bool {
         let host = trace.host(event);
         if !host.chars().all(char::is_alphabetic) || self.groups(trace.message(event)).is_some() {
             return false;
@@ -82,13 +83,15 @@ impl Wording {
         self.groups(&with_other_host).is_none()
     }
 
-    /// The fields that the pattern gives an event. An empty value hides what the known phrases made of the line.
+    /// The Raft fields that the user's pattern gives an event: the new role or the vote, and any captured term and server. `None`
+    /// if the pattern does not match. A line that names no server is only marked as a possible leader or vote.
     fn fields(&self, trace: &Trace, event: &Event) -> Option<Fields> {
         let groups = self.find(trace, event)?;
-        if !groups.contains_key("server") && self.needs_host(trace, event) {
+        if !groups.contains_key("server") && self.is_host_part_of_phrase(trace, event) {
             let maybe = if self.meaning == Meaning::Leader { MAYBE_LEADER } else { MAYBE_VOTE };
             return Some(vec![(maybe, unclear::UNNAMED.to_owned())]);
         }
+        // The pattern settles what the line means, so empty values override the guesses of the built-in phrases.
         let mut fields = vec![(MAYBE_LEADER, String::new()), (MAYBE_VOTE, String::new())];
         if let Some(term) = groups.get("term") {
             fields.push((TERM, term.trim_start_matches(char::is_alphabetic).to_owned()));
@@ -104,7 +107,8 @@ impl Wording {
     }
 }
 
-/// The server that a line votes for: the one that the pattern captures, or else the one other server that the text names.
+/// The server that a line votes for: the one that the pattern captures, or else the one other server that the text names. It is
+/// `?` if the text names none or several.
 fn candidate(trace: &Trace, event: &Event, groups: &BTreeMap<&str, &str>) -> String {
     if let Some(&captured) = groups.get("candidate").or(groups.get("for")) {
         return captured.to_owned();
@@ -138,7 +142,7 @@ fn is_host(trace: &Trace, name: &str) -> bool {
     trace.hosts.iter().any(|host| host.name == name)
 }
 
-/// The number in a name such as `S2`, `node-2` or `2`.
+/// The number in a server's name such as `S2`, `node-2` or `2`; `None` for any other name.
 fn number(name: &str) -> Option<u64> {
     let digits = name.trim_start_matches(|letter: char| letter.is_ascii_alphabetic());
     let word = name[..name.len() - digits.len()].to_ascii_lowercase();
@@ -150,9 +154,10 @@ fn number(name: &str) -> Option<u64> {
     digits.trim_start_matches([' ', '-', '_']).parse().ok()
 }
 
-/// Adds the fields that the known phrases find in an event's text.
+/// Adds the Raft fields, such as a role or a vote, that the built-in phrases find in an event's text.
 fn add_known_phrases(trace: &Trace, event: &Event, fields: &mut Fields) {
     let text = trace.message(event);
+    // A host without a number gets one that no other server has.
     let server = number(trace.host(event)).unwrap_or(u64::MAX);
     let term = field(trace, event, "term").and_then(|term| term.parse().ok());
     fields.extend(Facts::of(server, "", term, text).fields);
@@ -173,7 +178,8 @@ pub(crate) struct Reading<'a> {
 }
 
 impl<'a> Reading<'a> {
-    /// Applies the patterns. If a parser has read the trace, so that it has no Raft fields, applies the known phrases too.
+    /// Derives Raft fields for each event from the user's patterns, and from the built-in phrases if the trace has no such fields
+    /// yet. Also indexes the hosts by number, so that `2` in a line can be resolved to the host `S2`.
     pub(crate) fn new(trace: &'a Trace, wordings: &[Wording]) -> Reading<'a> {
         let lacks_facts = !has_facts(trace);
         let mut added = BTreeMap::new();

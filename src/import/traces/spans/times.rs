@@ -34,12 +34,14 @@ impl Written {
         }
     }
 
-    /// The unit of a numeric moment. In a format of microseconds, a small number is a simulated time and not Unix seconds.
+    /// The unit of a numeric timestamp: the one that its key names, or else the one that makes it a plausible Unix time, or else
+    /// `usual`, the unit of the file's format.
     fn unit(&self, usual: Unit) -> Unit {
         if let Some(named) = self.named_unit() {
             return named;
         }
         match Unit::of_unix(&self.value) {
+            // In a format of microseconds, a number this small is a simulated time and not Unix seconds.
             Some(Unit::S) if usual == Unit::US => usual,
             Some(unit) => unit,
             None => usual,
@@ -51,7 +53,9 @@ impl Written {
         self.unit(usual).read(&self.value).or_else(|| time::whole(&self.value)).or_else(|| seconds_and_nanos(&self.value))
     }
 
-    /// Reads a duration that is a number with a unit, a bare number, or a pair of seconds and nanoseconds.
+    /// Reads a duration that is a number with a unit, a bare number, or a pair of seconds and nanoseconds. A bare number takes
+    /// its unit from the key, the span's `start`, or the format's `usual` unit. `None` if the value is unreadable or its unit is
+    /// unknown.
     pub(super) fn duration_us(&self, start: Option<&Written>, usual: Unit) -> Option<u64> {
         for (suffix, unit) in UNITS {
             if let Some(number) = self.value.strip_suffix(suffix)
@@ -73,7 +77,8 @@ impl Written {
     }
 }
 
-/// The unit of a duration that is a bare number: that of a numeric start. Beside a date, it is known only for some exporters.
+/// The unit of a span's duration that is a bare number. It is that of a numeric `start`, or the format's `usual` unit without a
+/// start. If the start is a date, the result is `None` unless its key identifies the exporter.
 fn implied_unit(start: Option<&Written>, usual: Unit) -> Option<Unit> {
     let Some(start) = start else { return Some(usual) };
     // The collector's exporters for Elasticsearch and ClickHouse.

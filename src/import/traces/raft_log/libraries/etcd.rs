@@ -18,7 +18,8 @@ const RECEIVES_REPLY: &[&str] = &[
     "received vote rejection from ",
 ];
 
-/// Whether a line is certainly from this library, and not from homework with the same wording.
+/// Whether a line is certainly from etcd's Raft library, and not from homework with the same wording. A long, hashed member id is
+/// typical of etcd. A short id counts only if the logger is `raft` and the log is not the output of `go test`.
 pub(super) fn recognizes(envelope: &Envelope, has_tests: bool) -> bool {
     let Some((id, text)) = member(&envelope.message) else { return false };
     if id.len() >= HASH_DIGITS {
@@ -58,8 +59,10 @@ fn library_statement(message: &str, id: &str, text: &str) -> Statement {
     } else if let Some(role) = new_role(text) {
         statement.role = Some(role);
         statement.term = term;
+        // Terms never decrease, so a member that enters term 0 has just started with an empty disk.
         statement.restarts = term == Some(0);
         if role == "candidate" {
+            // A candidate votes for itself.
             statement.vote = Some(id.to_owned());
         }
     } else if let Some(leader) = new_leader(text) {
@@ -78,6 +81,7 @@ fn new_role(text: &str) -> Option<&'static str> {
     ["follower", "candidate", "leader"].into_iter().find(|role| *role == named)
 }
 
+/// The new leader's id in `elected leader X` or `changed leader from W to X`; `None` for any other text.
 fn new_leader(text: &str) -> Option<&str> {
     if let Some(leader) = after(text, "elected leader ") {
         return Some(leader);
@@ -86,8 +90,8 @@ fn new_leader(text: &str) -> Option<&str> {
     after(change, " to ")
 }
 
-/// Adds the vote request or reply that a line receives, and the one that it sends.
-/// Pre-votes repeat within a term and are left out.
+/// Sets the vote request or reply that a line receives, and the one that it sends, so that the two ends of a message can be
+/// joined. Pre-votes are left out, because they repeat within a term.
 fn add_ballots(statement: &mut Statement, text: &str, term: Option<u64>) {
     let Some(term) = term else {
         statement.received = request_with_higher_term(text);
@@ -124,7 +128,7 @@ fn peer<'a>(text: &'a str, keys: &[&str]) -> Option<&'a str> {
     keys.iter().find_map(|key| after(text, key))
 }
 
-/// Splits a message into the id of the member that logs it and the rest.
+/// Splits a message into the id of the member that logs it and the rest. `None` if it does not begin with an id.
 fn member(message: &str) -> Option<(&str, &str)> {
     let from_id = message.strip_prefix("raft.node: ").or(message.strip_prefix("newRaft ")).unwrap_or(message);
     let (id, text) = split(from_id);

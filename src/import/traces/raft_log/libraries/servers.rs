@@ -23,7 +23,7 @@ pub(super) fn attribute(records: &mut [Record], streams: &[Stream]) -> Vec<u32> 
         candidates.update(&record.statement, record.at_us);
     }
     assign_clusters(records);
-    doubts(records)
+    doubtful_lines(records)
 }
 
 /// The servers of one stream that are running an election, by name.
@@ -50,6 +50,7 @@ impl Candidates {
 
     /// The candidate of this term, or of any term if it is unknown; `None` unless there is exactly one.
     fn only_one_in(&self, term: Option<u64>) -> Option<&String> {
+        // This search may run for every line, so the limit keeps reading linear.
         if self.0.len() > CANDIDATES_MAX {
             return None;
         }
@@ -85,7 +86,8 @@ fn assign_clusters(records: &mut [Record]) {
     }
 }
 
-/// The one server of each stream; `None` if it has several, or is another program's part of a shared file.
+/// For each stream of lines, the server that wrote all of it. The stream's own name stands in if its lines name no server. `None`
+/// if they name several, or if the stream shares its file and says nothing about Raft, as another program's would.
 fn owners(records: &[Record], streams: &[Stream]) -> Vec<Option<String>> {
     let mut named = vec![BTreeSet::new(); streams.len()];
     for record in records {
@@ -125,9 +127,9 @@ fn shares_file(streams: &[Stream], n: usize) -> bool {
     with_previous || streams.get(n + 1).is_some_and(|next| next.file == file)
 }
 
-/// The lines that could hide a second leader or vote: a victory or a voter's vote recurs in a term, and the lines do not show
-/// whether different servers logged it. Or a victory has no server, and no server becomes leader in its term.
-fn doubts(records: &[Record]) -> Vec<u32> {
+/// The numbers of the lines that could hide a second leader or a double vote, because their server is uncertain. Such a line
+/// repeats a victory or a received vote within a term, or announces a leader without naming it.
+fn doubtful_lines(records: &[Record]) -> Vec<u32> {
     let statements = records.iter().map(|record| &record.statement);
     let known_leaders = statements.filter(|statement| statement.role == Some("leader") && statement.server.is_some());
     let terms_with_leader: BTreeSet<_> = known_leaders.map(|statement| statement.term).collect();
@@ -136,8 +138,8 @@ fn doubts(records: &[Record]) -> Vec<u32> {
     for record in records {
         let statement = &record.statement;
         let is_anonymous_leader = statement.server.is_none() && statement.role == Some("leader");
-        let is_claimed = statement.wins && terms_with_leader.contains(&statement.term);
-        let mut is_in_doubt = is_anonymous_leader && !is_claimed;
+        let is_win_of_known_leader = statement.wins && terms_with_leader.contains(&statement.term);
+        let mut is_in_doubt = is_anonymous_leader && !is_win_of_known_leader;
         if let Some(term) = statement.term
             && (statement.wins || statement.voter.is_some())
         {
@@ -156,6 +158,7 @@ fn may_hide_second_server(earlier: &Record, later: &Record) -> bool {
     if earlier.statement.server.is_none() || later.statement.server.is_none() {
         return true;
     }
-    // No server wins a term twice, but a line with the same server and time is a copy.
+    // No server wins a term twice, so two victories under one name suggest two servers. With equal times, one line is just a copy
+    // of the other.
     later.statement.wins && earlier.statement.server == later.statement.server && earlier.at_us != later.at_us
 }
