@@ -105,12 +105,12 @@ fn may_see(reader: &Operation, writer: &Operation, model: Model) -> bool {
     if writer.key != reader.key || writer.call.is_read() || std::ptr::eq(writer, reader) {
         return false;
     }
-    // Only linearizability knows that another client's later call came too late.
+    // Only linearizability orders different clients by real time. In other models, a read may see another client's later write.
     writer.invoked < reader.returned || (model != Model::Linearizable && writer.client != reader.client)
 }
 
-/// Among the updates that a reader may have seen: all additions to a counter, a refused addition that shows in a set, or the
-/// likeliest writer of a value.
+/// The history indexes of the updates that explain a reader's result, to be shown with the evidence: all additions to a counter
+/// that did not fail, a failed insertion that shows in a set, or the likeliest writer of a value.
 fn sources_of(reader: &Operation, updates: &[Update<'_>], initial: &[Value]) -> Vec<u32> {
     let source = match &reader.call {
         Call::ReadCounter(_) => return updates.iter().filter(|update| !update.has_failed()).map(|update| update.index).collect(),
@@ -120,7 +120,8 @@ fn sources_of(reader: &Operation, updates: &[Update<'_>], initial: &[Value]) -> 
     source.into_iter().collect()
 }
 
-/// The failed insertion of the first element that was found in a set although nothing else put it there.
+/// The history index of a failed insertion that took effect anyway. It looks at the first element in `found` that neither the
+/// initial set nor another update explains. `None` if there is no such element, or no client tried to insert it.
 fn refused_insert(found: &[Value], updates: &[Update<'_>], initial: &[Value]) -> Option<u32> {
     if found.is_empty() {
         return None;
@@ -131,10 +132,11 @@ fn refused_insert(found: &[Value], updates: &[Update<'_>], initial: &[Value]) ->
     Some(refused.index)
 }
 
-/// The update that most likely wrote the value that a reader returned. Among equals, one that was called in time wins, and then
-/// the latest.
+/// The history index of the update that most likely wrote the value that a reader returned; `None` if none can have. Among
+/// equally likely ones, an update called before the reader returned wins, and then the latest.
 fn likeliest_writer(reader: &Operation, updates: &[Update<'_>], initial: &[Value]) -> Option<u32> {
     let value = returned_value(&reader.call)?;
+    // An empty or initial value can be read without any write, so a failed write is not blamed for it.
     let needs_writer = !value.is_empty() && value != initial;
     let stored = LazyCell::new(|| stored_values(updates));
     let mut best = None;
@@ -147,7 +149,7 @@ fn likeliest_writer(reader: &Operation, updates: &[Update<'_>], initial: &[Value
             (_, Outcome::Fail) if needs_writer => Likelihood::Refused,
             (_, Outcome::Fail) => continue,
             (Call::Cas { expected, .. }, Outcome::Unknown) => {
-                // It probably found another value, and certainly if nothing stores the one that it expects.
+                // An unanswered compare-and-set cannot have succeeded if the value that it expects never existed.
                 if expected.as_list() != initial && !stored.contains(expected) {
                     continue;
                 }

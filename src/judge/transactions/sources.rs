@@ -23,7 +23,8 @@ struct Writers {
 }
 
 impl Writers {
-    /// Adds a writer that was called after all previous ones.
+    /// Records a writer of the value; writers must come in the order of their calls. The latest one that did not fail is the
+    /// likeliest source. A failed one stands in only while there is no other.
     fn add(&mut self, writer: u32, outcome: Outcome) {
         if outcome != Outcome::Fail {
             self.likeliest = Some(writer);
@@ -43,23 +44,26 @@ struct Origin {
     possible: usize,
 }
 
-/// Puts the evidence into the order of answers and adds its sources: a writer that failed, if that is all that
-/// a value has; else the writers whose atomicity or timing the contradiction needs; else those of the last values read.
+/// The verdict for a violation, with the evidence sorted by return time and with its sources: other transactions that wrote what
+/// the evidence read, and so help to understand it. The first of three choices that yields any sources is used.
 pub(super) fn added(evidence: Evidence, group: Option<Group<'_>>, history: &[Operation], fuel: &mut Fuel) -> Judgment {
     let Evidence { operations: kept, minimal, .. } = evidence;
     let mut operations = kept.clone();
     sorted::sort_by_key(&mut operations, |index| history[*index as usize].returned);
     let readers = &operations[operations.len().saturating_sub(EXPLAINED)..];
     let origins: Vec<Origin> = readers.iter().flat_map(|reader| origins(&history[*reader as usize], history)).collect();
+    // First choice: failed writers of values that no other transaction can have written.
     let mut sources = unlisted_writers(&origins, &operations, |origin| origin.possible == 0);
     if sources.is_empty()
         && minimal
         && let Some(group) = group
     {
+        // Second choice: writers whose atomicity or timing the contradiction depends on.
         let sole_writers = unlisted_writers(&origins, &operations, |origin| origin.possible == 1);
-        sources = needed(sole_writers, &kept, group, fuel);
+        sources = essential_writers(sole_writers, &kept, group, fuel);
     }
     if sources.is_empty() {
+        // Third choice: the writer of the last value in each list that was read.
         sources = unlisted_writers(&origins, &operations, |origin| origin.is_last);
     }
     Judgment::Violated(Evidence { operations, sources, minimal })
@@ -74,8 +78,10 @@ fn unlisted_writers(origins: &[Origin], evidence: &[u32], is_wanted: fn(&Origin)
     writers
 }
 
-/// The candidates that the contradiction needs as whole transactions at their times.
-fn needed(candidates: Vec<u32>, kept: &[u32], group: Group<'_>, fuel: &mut Fuel) -> Vec<u32> {
+/// The candidates whose atomicity or timing the contradiction among the operations `kept` depends on. The test makes the other
+/// candidates loose: each of their keys may be updated separately and at any time. The result is empty if the contradiction
+/// remains with all of them loose, or if that test runs out of fuel.
+fn essential_writers(candidates: Vec<u32>, kept: &[u32], group: Group<'_>, fuel: &mut Fuel) -> Vec<u32> {
     let refutes = |whole: &[u32], fuel: &mut Fuel| {
         let loose: Vec<u32> = candidates.iter().copied().filter(|index| whole.binary_search(index).is_err()).collect();
         group.refutes(kept, &loose, fuel)
@@ -90,7 +96,8 @@ fn needed(candidates: Vec<u32>, kept: &[u32], group: Group<'_>, fuel: &mut Fuel)
     }
 }
 
-/// For each value that an operation read, its latest possible writer, or else one that failed. Later calls do not count.
+/// For each value that an operation read, its latest writer that did not fail, or else one that failed. Only writers called
+/// before the reader returned count, and a value without any is left out.
 fn origins(reader: &Operation, history: &[Operation]) -> Vec<Origin> {
     let writers = writers_by_value(reader, history);
     let mut origins = Vec::new();
@@ -106,7 +113,8 @@ fn origins(reader: &Operation, history: &[Operation]) -> Vec<Origin> {
     origins
 }
 
-/// The writers of each key and value that an operation read, found in one pass over the history.
+/// The writers of each key and value that an operation read, found in one pass over the history. A writer that was called after
+/// the reader returned cannot be its source.
 fn writers_by_value(reader: &Operation, history: &[Operation]) -> FxHashMap<(u32, Value), Writers> {
     let mut by_value = FxHashMap::default();
     for (key, call) in reader.steps() {
