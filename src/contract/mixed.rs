@@ -57,7 +57,8 @@ impl<'a> Systems<'a> {
         self.union(|info| info.properties.to_vec())
     }
 
-    /// Every kind of message, with its number in plans.
+    /// The message kinds of both systems, each with the number that plans use for it. A kind that both have is listed once, with
+    /// the first system's number.
     pub(crate) fn kinds(self) -> impl Iterator<Item = (u8, &'static MessageKind)> + Clone {
         let first = self.first().messages;
         let of_first = (0..SECOND_KINDS).zip(first);
@@ -81,7 +82,8 @@ impl<'a> Systems<'a> {
         }
     }
 
-    /// The plan without the channel rules that reach only this run.
+    /// A copy of the plan without the channel rules for message kinds that only the run `which` has, so that the other run can be
+    /// opened alone.
     pub(crate) fn without_rules_of(self, which: RunSide, plan: &Plan) -> Plan {
         let mut plan = plan.clone();
         plan.network.rules.retain(|rule| self.only_run(rule) != Some(which));
@@ -97,7 +99,8 @@ impl<'a> Systems<'a> {
 
     /// The second system's number for a plan's message kind, or [`NOTHING`] if that system lacks the kind.
     fn kind_in_second(self, kind: u8) -> u8 {
-        if kind >= SECOND_KINDS {
+        let is_only_in_second = kind >= SECOND_KINDS;
+        if is_only_in_second {
             return kind - SECOND_KINDS;
         }
         let Some(in_first) = self.first().messages.get(usize::from(kind)) else { return NOTHING };
