@@ -46,7 +46,8 @@ struct TextBlock {
     is_plain: bool,
 }
 
-/// Adds the callout, unless the picture has one, lacks the subject, or has no room even without its minor labels.
+/// Adds a lesson's caption to a picture, as a callout at the shape `subject`. It may replace plain labels and messages. Nothing
+/// changes if the picture already has a callout, lacks the subject, or has no room even then.
 pub(super) fn annotate(scene: &mut Scene, caption: &str, subject: &str) {
     if scene.find(callout::ID).is_some() || scene.find(callout::BRIEF_ID).is_some() {
         return;
@@ -101,7 +102,8 @@ fn is_message(shape: &Shape) -> bool {
     shape.id.as_deref().is_some_and(|id| id.starts_with("message:")) && is_small(shape.area())
 }
 
-/// Sorts what a picture shows by whether a callout at `subject` may replace it.
+/// The areas in the way of a callout at `subject`. Major ones must stay visible. Minor ones, which are messages and plain labels
+/// away from the subject, may be removed to make room.
 pub(super) fn obstacles(scene: &Scene, subject: Area) -> Obstacles {
     let mut minor = Vec::new();
     for message in scene.shapes.iter().filter(|shape| is_message(shape)) {
@@ -134,7 +136,8 @@ fn is_small(area: Area) -> bool {
     area.width.max(area.height) < MARK_SIZE
 }
 
-/// The area of the shape with this id, unless it is outside the picture. `kind:` stands for the first shape of a kind.
+/// The area that a callout points at: that of the shape with the id `subject`, or a spot in the middle of a line. A subject such
+/// as `node:` means the first shape of that kind. `None` if the shape is missing or outside the picture.
 pub(super) fn find(scene: &Scene, subject: &str) -> Option<Area> {
     let shape = scene.shapes.iter().find(|shape| has_id_or_kind(shape, subject))?;
     let area = match &shape.form {
@@ -194,7 +197,7 @@ pub(super) fn avoid_lines(shape: &Shape, avoided: &mut Vec<Point>) {
     }
 }
 
-/// Divides a straight line into equal parts, and adds the middle of each.
+/// Adds evenly spaced points along a straight line to those that a callout prefers not to cover.
 fn avoid_segment(from: Point, to: Point, avoided: &mut Vec<Point>) {
     let parts = (from.distance(to) / LINE_STEP).clamp(1.0, LINE_POINTS_MAX) as u8;
     for n in 0..parts {
