@@ -186,7 +186,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("majorities.committed", "Committed: a majority has confirmed it."),
     ("majorities.committed.short", "Committed"),
     ("majorities.no-majority", "That is no majority, which would be {n}."),
-    ("majorities.no-majority.short", "That is no majority, which would be {n}"),
+    ("majorities.no-majority.short", "That is no majority"),
     ("majorities.overlap", "Two majorities always share a server."),
     ("majorities.overlap.short", "Two majorities always share a server"),
     ("majorities.twice", "{node} voted twice in {epoch}."),

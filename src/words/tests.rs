@@ -171,10 +171,6 @@ fn every_language_has_every_key_with_the_same_placeholders() {
         for (key, english) in texts() {
             let text = lang::text(lang, key).unwrap_or_else(|| panic!("{} has no {key}", lang.code()));
             assert!(!text.is_empty() && !text.contains('!'), "{}, {key}: {text}", lang.code());
-            // The German remark has its number in a second sentence, which the short form leaves out.
-            if key == "majorities.no-majority.short" && places(text).is_empty() {
-                continue;
-            }
             assert_eq!(places(text), places(english), "{}, {key}: {text}", lang.code());
         }
     }
