@@ -324,7 +324,8 @@ impl Playback {
         is_undone
     }
 
-    /// The previewed move, or the one that made the current branch if the reader has not acted since.
+    /// The latest shift of an action in time: the previewed one, or else the one that made the current branch. `None` once the
+    /// reader has acted again, because the run's ending is then not that shift's result.
     pub(super) fn latest_move(&self) -> Option<Move> {
         let latest = match &self.moves.preview {
             Some(preview) => preview.record,

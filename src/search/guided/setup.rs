@@ -245,6 +245,7 @@ fn tight_value(info: &SystemInfo, setting: &SettingInfo, switches_off: bool, dra
             return Some(short_us.clamp(min, max));
         }
     } else if draws.one_in(2) {
+        // Switches count as choices, so this is an amount, such as the size of a batch.
         let few: i64 = draws.one_of([1, 1, 2]);
         return Some(few.clamp(min, max));
     }

@@ -219,7 +219,7 @@ impl<'a> Prefix<'a> {
 
     /// Skips a word such as `Leader` or a bare number, and returns the text after it; `None` for other words. If the server is
     /// still unknown, the number sets it, as the 1 in `[1-0-2]` does. A large number there is a Raft group's id, and gives
-    /// `None`.
+    /// `None`, so that it is not mistaken for a server.
     fn read_state_word(&mut self, text: &'a str) -> Option<&'a str> {
         let end = text.find(|sign: char| !sign.is_alphanumeric()).unwrap_or(text.len());
         let (word, rest) = text.split_at(end);
@@ -231,6 +231,7 @@ impl<'a> Prefix<'a> {
             if number >= GROUP_ID_MIN {
                 return None;
             }
+            // A host is the letter S for a server or C for a client, and a number.
             self.host = Some(('S', number));
         }
         Some(rest)

@@ -76,8 +76,10 @@ impl Election {
     /// it has one.
     fn follow_majority(&mut self, world: &World<Own>, now_us: u64) {
         let quiet_us = world.deployment().timing.quiet_us;
-        // A leader in the first half of the quiet time may be left over from before the repair, and about to step down.
-        let has_settled = self.is_elected && now_us - self.since_us > quiet_us / 2;
+        let since_last_fault_us = now_us.saturating_sub(self.since_us);
+        // The servers get the quiet time to elect a leader. One in its first half may be left over from before the repair, and
+        // about to step down.
+        let has_settled = self.is_elected && since_last_fault_us > quiet_us / 2;
         if has_settled {
             if !world.deployment().design.is_raft {
                 return;

@@ -191,8 +191,8 @@ impl<'a> Frame<'a> {
     }
 
     /// The data key that the views follow: that of the followed request, or of a write that was lost since. Before any request,
-    /// it is the plan's first key or else the lesson's. Under steady traffic only single requests count, and the default is key
-    /// 0.
+    /// it is the plan's first key or else the lesson's. Under steady traffic only the followed request counts, and the default
+    /// is key 0.
     pub(super) fn key(&self, lesson_key: Option<&str>) -> Option<u32> {
         let request = self.followed_request();
         if self.config.has_steady_traffic {
