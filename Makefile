@@ -11,7 +11,7 @@ check:        ## the quick checks, for after a change
 	@scripts/check
 
 test:         ## test every part: natively (cargo test), as wasm, and the page's main paths
-	@scripts/test build native wasm page
+	@scripts/test build_and_browser native
 
 test-slow:    ## the rest: all cases of the native tests, the whole published page, Firefox, WebKit, the npm package and the examples
 	@scripts/test publish cases example site package
