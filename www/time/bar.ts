@@ -7,7 +7,7 @@ import { branchesOf } from "../app/branches.ts";
 import { loadFlags, withParts } from "../app/on-demand.ts";
 import { singleKey } from "../app/preferences.ts";
 import { isLesson } from "../story/quiet.ts";
-import { h, redraw, setText } from "../ui/dom.ts";
+import { h, redraw } from "../ui/dom.ts";
 import { itemFor } from "../ui/fit.ts";
 import { icon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
@@ -30,7 +30,9 @@ class TimeBar extends Part {
     onclick: () => this.app.presenter.togglePlay(),
   });
   #speed = h("select", { "aria-label": t("Speed"), onchange: () => this.#choose() });
-  #now = h("output", { class: "now", "aria-label": t("Time"), "aria-live": "off" });
+  /** The time changes in every frame. A new node for it would make the browser apply the page's `:has()` rules again each time. */
+  #nowText = new Text();
+  #now = h("output", { class: "now", "aria-label": t("Time"), "aria-live": "off" }, this.#nowText);
   #range = h("input", {
     type: "range",
     step: 1,
@@ -140,7 +142,7 @@ class TimeBar extends Part {
         h("option", { value, selected: value === cursor.speed && !cursor.by_event }, speed(value)),
       ),
     ]);
-    setText(this.#now, time(cursor.at_us));
+    this.#nowText.data = time(cursor.at_us);
     // Fork applies only in the past.
     this.#disable(this.#fork, cursor.at_end);
     const { from_us, to_us } = this.app.run.limits;

@@ -21,6 +21,17 @@ test("one event forward, one back: the same moment and the same state", async (t
   assert.ok(there.equals(await picture()), "the picture is a function of the moment");
 });
 
+test("the time changes within its text node, because a new node would restyle the page in every frame", async (t) => {
+  const { page } = await lab.visit(t, calm);
+  const text = await page.locator("output.now").evaluateHandle((output) => output.firstChild);
+  const start = await cursor(page);
+  const before = await page.locator("output.now").innerText();
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.time.seekTime(0));
+  await cursorWhere(page, (at) => at.event < start.event);
+  assert.notEqual(await page.locator("output.now").innerText(), before);
+  assert.ok(await text.evaluate((node) => node.isConnected));
+});
+
 test("the scrubber seeks as it is dragged, and by click", async (t) => {
   const { page } = await lab.visit(t, calm);
   const start = await cursor(page);
