@@ -4,10 +4,23 @@ import { requestFrame } from "./settled.ts";
 
 /**
  * open: another run; moment: the run or the cursor moved; look: view, selection or hover; turn: playback stopped for a traitor's turn;
- * search: the explorer's choices, progress or result; code: the editor's text or its notices.
+ * search: the explorer's choices, progress or result; code: the editor's text or its notices; hand: the time or the outcomes of the
+ * flag that is being moved.
  */
 export type Change =
-  "open" | "moment" | "branches" | "caption" | "look" | "panel" | "mode" | "settings" | "failed" | "turn" | "search" | "code";
+  | "open"
+  | "moment"
+  | "branches"
+  | "caption"
+  | "look"
+  | "panel"
+  | "mode"
+  | "settings"
+  | "failed"
+  | "turn"
+  | "search"
+  | "code"
+  | "hand";
 
 /** The work that frames do besides notifying. */
 type Driver = {

@@ -116,7 +116,7 @@ export class Flags extends Part {
     // An action's range grows as the run plays on.
     this.#movables = this.app.actions.movable;
     const current = this.#movables.find((each) => keyOf(each) === keyOf(movable)) ?? movable;
-    this.#hand = new Hand(this.app, current, () => this.#changed());
+    this.#hand = new Hand(this.app, current);
     if (this.app.run.playground && this.#picture.hasAxis(this.app)) timeWindow(this.app).narrow(current.at_us);
     return this.#hand;
   }

@@ -31,13 +31,12 @@ export class Hand {
   constructor(
     private readonly app: App,
     public movable: Movable,
-    private readonly changed: () => void,
   ) {
     this.at_us = movable.at_us;
     this.takeaway = app.lab?.story()?.ending?.takeaway ?? "";
     this.#others = this.#readOthers();
     this.#until_us = app.actions.movedEndUs;
-    this.#sampler = new Sampler(app, movable.ids, this.#until_us, changed);
+    this.#sampler = new Sampler(app, movable.ids, this.#until_us);
     timeWindow(app).freeze();
   }
 
@@ -116,7 +115,7 @@ export class Hand {
     if (at_us === this.at_us) return;
     this.at_us = at_us;
     this.#open ??= { stop: new AbortController(), caption: this.app.caption.current, missed: this.missed };
-    this.changed();
+    this.app.changed("hand");
     void this.#replay();
   }
 
@@ -141,7 +140,7 @@ export class Hand {
     this.missed = missed;
     this.#shown = sample;
     if (sample) this.#sampler.check(sample);
-    this.changed();
+    this.app.changed("hand");
   }
 
   /** Makes the move a branch. */

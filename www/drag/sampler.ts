@@ -23,7 +23,6 @@ export class Sampler {
     private readonly app: App,
     private readonly ids: number[],
     private readonly until_us: number,
-    private readonly changed: () => void,
   ) {}
 
   /** The sweep with the reader's own runs. If one of them refutes a stretch, only the single runs are left. */
@@ -64,8 +63,7 @@ export class Sampler {
     const show = (sweep: Sweep | null, problem: string | null = null) => {
       if (signal.aborted) return;
       [this.#swept, this.problem] = [sweep, problem];
-      // The Lab reports its progress from within a call, where the page must not read it.
-      queueMicrotask(this.changed);
+      this.app.changed("hand");
     };
     const tools = wasm.tools ?? (await Promise.race([wasm.useFull(), wasm.download.failure()]).catch(() => null));
     const copy = tools && !signal.aborted && (await wasm.withTools(run.need()));

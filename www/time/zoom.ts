@@ -59,7 +59,7 @@ class Zoom extends Part {
     this.#whole.addEventListener("pointermove", (event) => this.#whole.hasPointerCapture(event.pointerId) && this.#moveTo(event));
     this.on(["open", "moment", "look"], () => this.#draw());
     this.on(["open", "moment", "look"], () => this.#align(), { slow: true });
-    this.on(["open", "moment", "search", "look"], () => this.#drawMarks(), { slow: true });
+    this.on(["open", "moment", "search", "look", "hand"], () => this.#drawMarks(), { slow: true });
     this.onResize(() => this.#resized(), this.#marks);
   }
 

@@ -103,6 +103,29 @@ test("a dragged flag changes the ending while the axis holds still, and letting 
   assert.match(await caption(page), /^Undone: "Resume client 1" is back at 12/);
 });
 
+test("the track is drawn once a frame, however often the pointer moves", async (t) => {
+  const { page } = await ending(t);
+  await page.evaluate(() => addEventListener("pointerdown", (down) => Object.assign(window, { down }), { capture: true }));
+  await grasp(page, resume(page));
+  await settled(page);
+  const before = await timeOf(resume(page));
+  const drawings = await page.evaluate(async () => {
+    const flags = document.querySelector("netsplit-flags");
+    const draw = flags.draw.bind(flags);
+    let drawings = 0;
+    flags.draw = (track) => {
+      drawings += 1;
+      draw(track);
+    };
+    const { pointerId, clientX } = window.down;
+    for (const pixels of [20, 40, 60]) dispatchEvent(new PointerEvent("pointermove", { pointerId, clientX: clientX - pixels }));
+    await new Promise(requestAnimationFrame);
+    return drawings;
+  });
+  assert.equal(drawings, 1);
+  assert.ok((await timeOf(resume(page))) < before);
+});
+
 test("the end of a pause is grasped in the picture, right above its flag, and a fault pushes its repair", async (t) => {
   const { page } = await ending(t);
   await page.locator(".repair-grip").hover();
