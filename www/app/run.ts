@@ -115,6 +115,10 @@ export class OpenRun {
   readProgram() {
     const program = this.need().program();
     [this.program, this.recording] = isRecorded(program) ? [null, program] : [program, null];
+  }
+
+  /** Withholds the views for which a new run's code has shown nothing yet. Call it after `readProgram`. */
+  hideEmptyViews() {
     this.#emptyViews = this.program ? this.need().emptyViews() : [];
   }
 

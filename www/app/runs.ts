@@ -186,6 +186,7 @@ export class Runs {
     this.run.lab = lab;
     this.run.module = this.wasm.follow(lab);
     this.run.readProgram();
+    this.run.hideEmptyViews();
     this.run.file = null;
     this.isOpen();
     this.run.n = n;

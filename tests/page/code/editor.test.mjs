@@ -124,12 +124,22 @@ test("a failure's link and the time bar lead to the loss, and a run that passes 
   assert.ok(await page.locator(".code-clues").isHidden());
 });
 
-test("the Log tab appears once the code has saved a log", async (t) => {
+test("the Log tab appears once the code has saved a log, and stays after seeking back and a change of language", async (t) => {
   const { page } = await open(t, "#own/replicated-log");
   await page.locator("#view-cluster").waitFor();
   assert.equal(await page.locator("#view-log").count(), 0);
   await press(page, "Run");
   await page.locator("#view-log").waitFor();
+
+  await page.locator("#view-cluster").click();
+  await page.evaluate(async () => {
+    const root = document.querySelector("netsplit-lab");
+    await root.app.time.seekTime(0);
+    await root.app.speak("de");
+    root.rebuild();
+  });
+  await settled(page);
+  assert.equal(await page.locator("#view-log").count(), 1);
 });
 
 test("a Raft stage links its rules to lessons, and the callout in the Log view leads to the line", async (t) => {
