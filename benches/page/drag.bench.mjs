@@ -21,17 +21,12 @@ try {
         .then(() => {}),
     );
     await playToEnding(page);
-    await flags(page).last().hover();
-    await page.evaluate(() =>
-      addEventListener("pointerdown", (down) => Object.assign(window, { grasped: down, graspedAt: Date.now() }), {
-        capture: true,
-      }),
-    );
+    const flag = flags(page).last();
+    await page.evaluate(() => addEventListener("pointerdown", () => (window.graspedAt = Date.now()), { capture: true }));
+    await flag.hover();
     await page.mouse.down();
     figure(`page: drag, ${name} lesson, strip`, await page.evaluate(timeToStrip), "ms");
-    const place = async (name) => xOf(page, Number(await flags(page).last().getAttribute(`aria-value${name}`)));
-    const [min, max, now] = await Promise.all(["min", "max", "now"].map(place));
-    const { pictures, places } = await page.evaluate(drag, { seconds: SECONDS, left: min - now, right: max - now });
+    const { pictures, places } = await drag(page, flag);
     figure(`page: drag, ${name} lesson, frames`, pictures, "1/s");
     figure(`page: drag, ${name} lesson, frames of the flag`, places, "1/s");
     await page.mouse.up();
@@ -49,23 +44,37 @@ async function timeToStrip() {
   return Date.now() - window.graspedAt;
 }
 
-/** Runs in the page. Moves the pointer to and fro, and counts the frames that show a new run, and a new place of the flag. */
-async function drag({ seconds, left, right }) {
-  const { run } = document.querySelector("netsplit-lab").app;
-  const { pointerId, clientX } = window.grasped;
-  const flag = document.querySelector("netsplit-flags > .handle");
-  const pictures = new Set();
-  const begin = Date.now();
-  let [last, moves] = [flag.ariaValueNow, 0];
-  while (Date.now() - begin < seconds * 1000) {
-    const phase = ((Date.now() - begin) / 1000) % 2;
-    const by = left + (right - left) * Math.abs(1 - phase);
-    dispatchEvent(new PointerEvent("pointermove", { pointerId, clientX: clientX + by }));
-    await new Promise(requestAnimationFrame);
-    pictures.add(run.previews);
-    if (flag.ariaValueNow !== last) moves += 1;
-    last = flag.ariaValueNow;
+/** Moves the mouse to and fro over the flag's range. Returns how many new runs and new places of the flag are drawn in a second. */
+async function drag(page, flag) {
+  const left = await xOf(page, Number(await flag.getAttribute("aria-valuemin")));
+  const right = await xOf(page, Number(await flag.getAttribute("aria-valuemax")));
+  const { y, height } = await flag.boundingBox();
+  const drawn = await flag.evaluateHandle(countDrawings);
+  const begin = performance.now();
+  let seconds = 0;
+  while (seconds < SECONDS) {
+    const share = Math.abs(1 - (seconds % 2));
+    await page.mouse.move(left + (right - left) * share, y + height / 2);
+    seconds = (performance.now() - begin) / 1000;
   }
-  const perSecond = (count) => (count * 1000) / (Date.now() - begin);
-  return { pictures: perSecond(pictures.size - 1), places: perSecond(moves) };
+  const { pictures, places } = await drawn.jsonValue();
+  return { pictures: pictures / seconds, places: places / seconds };
+}
+
+/** Runs in the page. The counts that it returns keep growing. A replay counts only if a frame draws it. */
+function countDrawings(flag) {
+  const { app } = document.querySelector("netsplit-lab");
+  const drawn = { pictures: 0, places: 0 };
+  let preview = app.run.previews;
+  app.on(["moment"], () => {
+    if (app.run.previews !== preview) drawn.pictures += 1;
+    preview = app.run.previews;
+  });
+  let place = flag.ariaValueNow;
+  requestAnimationFrame(function look() {
+    if (flag.ariaValueNow !== place) drawn.places += 1;
+    place = flag.ariaValueNow;
+    requestAnimationFrame(look);
+  });
+  return drawn;
 }
