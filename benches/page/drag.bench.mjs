@@ -1,4 +1,5 @@
 /** Dragging a flag at a lesson's ending: the frames of the picture, and the time until the strip of outcomes is complete. */
+import { setTimeout } from "node:timers/promises";
 import { flags, playToEnding, xOf } from "../../tests/page/support/drag.mjs";
 import { launch, serve, sizes } from "../../tests/page/support/harness.mjs";
 import { settled } from "../../tests/page/support/reading.mjs";
@@ -6,6 +7,8 @@ import { figure, SECONDS } from "./measure.mjs";
 
 /** By the time that a replay takes. */
 const LESSONS = { median: "lock/pause-unfenced", slowest: "rpc/metastable" };
+/** A common mouse reports its position 125 times a second. */
+const MOUSE_MS = 8;
 
 const site = await serve();
 const browser = await launch();
@@ -22,7 +25,9 @@ try {
     );
     await playToEnding(page);
     const flag = flags(page).last();
-    await page.evaluate(() => addEventListener("pointerdown", () => (window.graspedAt = Date.now()), { capture: true }));
+    await page.evaluate(() =>
+      addEventListener("pointerdown", ({ x, y }) => (window.grasped = { x, y, at: Date.now() }), { capture: true }),
+    );
     await flag.hover();
     await page.mouse.down();
     figure(`page: drag, ${name} lesson, strip`, await page.evaluate(timeToStrip), "ms");
@@ -41,23 +46,28 @@ try {
 /** Runs in the page. Returns the milliseconds since the flag was grasped. */
 async function timeToStrip() {
   while (!document.querySelector(".outcome-strip:not([hidden], .sampling)")) await new Promise(requestAnimationFrame);
-  return Date.now() - window.graspedAt;
+  return Date.now() - window.grasped.at;
 }
 
 /** Moves the mouse to and fro over the flag's range. Returns how many new runs and new places of the flag are drawn in a second. */
 async function drag(page, flag) {
-  const left = await xOf(page, Number(await flag.getAttribute("aria-valuemin")));
-  const right = await xOf(page, Number(await flag.getAttribute("aria-valuemax")));
-  const { y, height } = await flag.boundingBox();
+  const place = async (name) => xOf(page, Number(await flag.getAttribute(`aria-value${name}`)));
+  const [min, max, now] = await Promise.all(["min", "max", "now"].map(place));
+  const { x, y } = await page.evaluate(() => window.grasped);
+  const devtools = await page.context().newCDPSession(page);
   const drawn = await flag.evaluateHandle(countDrawings);
   const begin = performance.now();
+  const moves = [];
   let seconds = 0;
   while (seconds < SECONDS) {
-    const share = Math.abs(1 - (seconds % 2));
-    await page.mouse.move(left + (right - left) * share, y + height / 2);
+    const target = min + (max - min) * Math.abs(1 - (seconds % 2));
+    // Unlike Playwright's mouse, a real one does not wait for the page.
+    moves.push(devtools.send("Input.dispatchMouseEvent", { type: "mouseMoved", button: "left", x: x + target - now, y }));
+    await setTimeout(MOUSE_MS);
     seconds = (performance.now() - begin) / 1000;
   }
   const { pictures, places } = await drawn.jsonValue();
+  await Promise.all(moves);
   return { pictures: pictures / seconds, places: places / seconds };
 }
 
