@@ -5,7 +5,7 @@ import { requestFrame } from "./settled.ts";
 /**
  * open: another run; moment: the run or the cursor moved; look: view, selection or hover; turn: playback stopped for a traitor's turn;
  * search: the explorer's choices, progress or result; code: the editor's text or its notices; hand: the time or the outcomes of the
- * flag that is being moved.
+ * flag in hand.
  */
 export type Change =
   | "open"

@@ -117,7 +117,7 @@ export class OpenRun {
     [this.program, this.recording] = isRecorded(program) ? [null, program] : [program, null];
   }
 
-  /** Withholds the views for which a new run's code has shown nothing yet. Call it after `readProgram`. */
+  /** Withholds the views for which a new run's code has shown nothing yet. A change of language must not hide them again. */
   hideEmptyViews() {
     this.#emptyViews = this.program ? this.need().emptyViews() : [];
   }

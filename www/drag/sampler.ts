@@ -60,6 +60,7 @@ export class Sampler {
 
   async #sample({ from, to }: Range, signal: AbortSignal) {
     const { wasm, run } = this.app;
+    // The Lab reports its progress from within a call, so this must not read the Lab.
     const show = (sweep: Sweep | null, problem: string | null = null) => {
       if (signal.aborted) return;
       [this.#swept, this.problem] = [sweep, problem];

@@ -142,7 +142,8 @@ class TimeBar extends Part {
         h("option", { value, selected: value === cursor.speed && !cursor.by_event }, speed(value)),
       ),
     ]);
-    this.#nowText.data = time(cursor.at_us);
+    const now = time(cursor.at_us);
+    if (this.#nowText.data !== now) this.#nowText.data = now;
     // Fork applies only in the past.
     this.#disable(this.#fork, cursor.at_end);
     const { from_us, to_us } = this.app.run.limits;

@@ -103,7 +103,7 @@ test("a dragged flag changes the ending while the axis holds still, and letting 
   assert.match(await caption(page), /^Undone: "Resume client 1" is back at 12/);
 });
 
-test("the track is drawn once a frame, however often the pointer moves", async (t) => {
+test("the moves of a pointer within one frame draw the track once", async (t) => {
   const { page } = await ending(t);
   await page.evaluate(() => addEventListener("pointerdown", (down) => Object.assign(window, { down }), { capture: true }));
   await grasp(page, resume(page));
