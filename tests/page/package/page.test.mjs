@@ -6,7 +6,7 @@ import { once } from "node:events";
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { laboratory, ROOT, serve } from "../support/harness.mjs";
+import { closeVisitsTo, laboratory, ROOT, serve } from "../support/harness.mjs";
 import { installedPackage } from "../support/package.mjs";
 
 const lab = laboratory();
@@ -19,8 +19,12 @@ const hashOf = (content) => createHash("sha256").update(content).digest("base64"
 test("serve opens the lab on loopback, sends only its files, and explains a busy port", async (t) => {
   const project = await installedPackage();
   const server = spawn(process.execPath, [COMMAND, "serve", "--port", "0"], alone(project));
-  t.after(() => server.kill());
-  const url = new URL(/http:\/\/127\.0\.0\.1:\d+\//.exec(await once(server.stdout, "data"))[0]);
+  let url;
+  t.after(async () => {
+    await closeVisitsTo(url?.port);
+    server.kill();
+  });
+  url = new URL(/http:\/\/127\.0\.0\.1:\d+\//.exec(await once(server.stdout, "data"))[0]);
   await lab.visit(t, { path: url.href, sites: [url.origin], calm: true });
   assert.equal((await fetch(`${url}..%2Fpackage.json`)).status, 404);
   assert.match(command(project, "serve", "--port", url.port).stderr, /is in use/);

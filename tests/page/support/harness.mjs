@@ -114,10 +114,14 @@ export async function serve(folder = DIST, base = BASE, caching = "no-store", { 
 /** The visits whose windows are open. */
 const visits = new Set();
 
-/** Stops an HTTP server. The windows that use it close first, because a page loads files in the background. */
-export async function stopHost(server) {
-  const port = String(server.address()?.port);
+/** Closes the windows that use a port. Do this before its server stops, because a page loads files in the background. */
+export async function closeVisitsTo(port) {
   for (const visit of visits) if (visit.origins.some((origin) => origin.endsWith(`:${port}`))) await visit.close();
+}
+
+/** Stops an HTTP server, after closing the windows that use it. */
+export async function stopHost(server) {
+  await closeVisitsTo(server.address()?.port);
   await new Promise((stopped) => server.close(stopped).closeAllConnections());
 }
 
