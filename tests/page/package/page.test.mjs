@@ -24,7 +24,8 @@ test("serve opens the lab on loopback, sends only its files, and explains a busy
     await closeVisitsTo(url?.port);
     server.kill();
   });
-  url = new URL(/http:\/\/127\.0\.0\.1:\d+\//.exec(await once(server.stdout, "data"))[0]);
+  const [greeting] = await once(server.stdout, "data", { signal: AbortSignal.timeout(60_000) });
+  url = new URL(/http:\/\/127\.0\.0\.1:\d+\//.exec(greeting)[0]);
   await lab.visit(t, { path: url.href, sites: [url.origin], calm: true });
   assert.equal((await fetch(`${url}..%2Fpackage.json`)).status, 404);
   assert.match(command(project, "serve", "--port", url.port).stderr, /is in use/);
