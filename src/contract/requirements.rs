@@ -94,7 +94,7 @@ impl Requirement {
         self.any_of.iter().any(|condition| match *condition {
             Condition::Is(name, wanted) => any_value(name, &|value| value == wanted),
             Condition::Above(name, least) => any_value(name, &|value| value > least),
-            Condition::BelowServers(name) => any_value(name, &|value| value < plan.cluster.servers.into()),
+            Condition::BelowServers(name) => any_value(name, &|value| value < i64::from(plan.cluster.servers)),
             Condition::Broken(id) => plan.mutants.iter().any(|on| on == id),
             Condition::NoDesign => plan.design.is_none(),
             Condition::Own(fact) => (fact.is_true)(plan),

@@ -227,5 +227,5 @@ impl<'a> Machine<'a> {
 fn can_overflow(entries: &[Entry<'_>], start: i128) -> bool {
     let amounts = entries.iter().map(|entry| if let Call::Add(amount) = entry.call() { i128::from(*amount) } else { 0 });
     let (least, most) = amounts.fold((start, start), |(least, most), amount| (least + amount.min(0), most + amount.max(0)));
-    least < i64::MIN.into() || most > i64::MAX.into()
+    least < i128::from(i64::MIN) || most > i128::from(i64::MAX)
 }

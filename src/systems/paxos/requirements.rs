@@ -19,7 +19,7 @@ const EVEN_ACCEPTORS: Condition = Own(&Fact {
 const SPARE_ACCEPTOR: Condition = Own(&Fact {
     key: "paxos.needs.spare-acceptor",
     hint: "use more acceptors than `accept_quorum`",
-    is_true: |plan| config(plan).is_ok_and(|config| config.accept_quorum() < config.acceptors.into()),
+    is_true: |plan| config(plan).is_ok_and(|config| config.accept_quorum() < usize::from(config.acceptors)),
 });
 const TWO_PROPOSERS: Condition = Own(&Fact {
     key: "paxos.needs.two-proposers",

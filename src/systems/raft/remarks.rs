@@ -50,7 +50,7 @@ fn leadership(world: &World<Raft>, leader: &Server) -> Vec<Remark> {
             left_us => remark("raft.remark.lease", [("left", FieldValue::DurationUs(left_us.div_ceil(1_000) * 1_000))]),
         });
     }
-    let full = leader.followers().filter(|(_, progress)| progress.inflight() >= config.max_inflight.into());
+    let full = leader.followers().filter(|(_, progress)| progress.inflight() >= u64::from(config.max_inflight));
     let full: Vec<_> = full.map(|(follower, _)| follower).collect();
     if !full.is_empty() {
         remarks.push(remark("raft.remark.window", [("followers", FieldValue::Nodes(full))]));

@@ -23,7 +23,7 @@ pub(super) fn parse(config: &Config, operation: &Operation) -> Result<Request, S
     let copies = if config.mode == Mode::Ap { config.ap.n } else { config.replicas };
     let quorum = match args.get(takes..) {
         Some([] | [0]) => None,
-        Some(&[quorum]) if quorum <= copies.into() => Some(quorum as u16),
+        Some(&[quorum]) if quorum <= u64::from(copies) => Some(quorum as u16),
         Some([quorum]) => return Err(format!("a request cannot wait for {quorum} of N = {copies} copies")),
         _ => {
             let numbers = ["a key", "a key and a number", "a key and two numbers"][takes];

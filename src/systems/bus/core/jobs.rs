@@ -220,7 +220,7 @@ impl ConsumerState {
         let is_told_to = self.declining > 0;
         self.declining = self.declining.saturating_sub(1);
         is_told_to
-            || (self.job == Job::Stock && self.balance >= config.stock.into())
+            || (self.job == Job::Stock && self.balance >= i64::from(config.stock))
             || (self.job == Job::Payment && event.basket.total > config.card_limit)
     }
 

@@ -11,10 +11,10 @@ use std::sync::Arc;
 impl Replica {
     pub(super) fn has_unfinished_work(&self) -> bool {
         // The votes of traitors alone prove no work.
-        let is_backed = |votes: &Certificate| votes.signers().count() > self.config.group.tolerated.into();
+        let is_backed = |votes: &Certificate| votes.signers().count() > usize::from(self.config.group.tolerated);
         let has_begun = |slot: &Slot| slot.proposal.is_some() || slot.decision.is_some() || slot.votes.iter().any(is_backed);
         // A replica that asks for a view alone needs no answer while it has nothing to execute.
-        let is_joined = || self.asking_for(self.view).count() > self.config.group.tolerated.into();
+        let is_joined = || self.asking_for(self.view).count() > usize::from(self.config.group.tolerated);
         (self.is_changing && (self.config.group.is_version_1 || is_joined()))
             || self.is_behind
             || !self.service.pending.is_empty()

@@ -30,7 +30,7 @@ impl<'a> Change<'a> {
         let asking = || frame.honest().filter(|replica| replica.view > entered);
         // A few replicas can ask in vain forever, while the others go on.
         let is_left_behind = asking().map(Replica::executed).max() < frame.honest().map(Replica::executed).max();
-        let matters = asking().count() > frame.config.group.tolerated.into() || !is_left_behind;
+        let matters = asking().count() > usize::from(frame.config.group.tolerated) || !is_left_behind;
         if let Some(view) = asking().map(|replica| replica.view).min().filter(|_| matters) {
             let primary = frame.replica(frame.config.primary(view));
             let held =

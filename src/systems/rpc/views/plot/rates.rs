@@ -204,7 +204,8 @@ fn readings(plot: &Plot<'_>, scale: &Scale) -> Vec<Reading> {
     let mut readings = vec![Reading { y: scale.y(load.attempts), role: OFFERED, content: offered }];
     if let Some(capacity) = chart.capacity_at(chart.now_us).filter(|capacity| *capacity <= scale.most) {
         let content = Content::Level(plot.count(capacity.round() as u32), plot.text("plot.capacity.unit", &[]));
-        readings.insert(usize::from(capacity < load.attempts.into()), Reading { y: scale.y(capacity), role: Role::Ink, content });
+        readings
+            .insert(usize::from(capacity < f64::from(load.attempts)), Reading { y: scale.y(capacity), role: Role::Ink, content });
     }
     readings.push(Reading { y: scale.y(calls.goodput), role: GOODPUT, content: Content::Card(figure(plot, calls.goodput)) });
     let total = chart.successes.map(|n| Content::Main(plot.count(n), plot.text("plot.successes.unit", &[])));

@@ -146,7 +146,7 @@ pub(super) fn draw_remarks(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout
 /// Draws a bracket above the key's homes, if they are neighbors and there are other replicas.
 fn draw_homes(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
     let homes = Vec::from_iter((0..frame.config().replicas).map(NodeId).filter(|node| frame.is_home(*node)));
-    let Some(area) = layout.around(&homes).filter(|_| homes.len() < frame.config().replicas.into()) else { return };
+    let Some(area) = layout.around(&homes).filter(|_| homes.len() < usize::from(frame.config().replicas)) else { return };
     let (y, tick) = (area.top - 12.0 - 14.0 * layout.scale, 5.0 + 6.0 * layout.scale);
     let [left, right] = [area.left, area.right()].map(|x| Point::new(x, y));
     let text = frame.say("homes", &[("key", &keys::name(frame.key)), ("n", &homes.len().to_string())]);
