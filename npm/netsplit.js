@@ -25,6 +25,7 @@ export async function loadEngine() {
 }
 
 function unpacked(wasm) {
-  const stream = new Blob([wasm]).stream().pipeThrough(new DecompressionStream("gzip"));
+  // Not a Blob, because that of jsdom has no `stream`.
+  const stream = new Response(wasm).body.pipeThrough(new DecompressionStream("gzip"));
   return new Response(stream, { headers: { "content-type": "application/wasm" } });
 }

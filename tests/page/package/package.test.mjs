@@ -38,6 +38,13 @@ test("the README's example ends as it says there in Node, and Node with it", asy
   assert.ok(stdout.trimEnd().endsWith(said), stdout);
 });
 
+test("the lab and the engine start where a Blob has no stream, as under jsdom", async () => {
+  const script = `delete Blob.prototype.stream;\n${example}\nawait (await import("netsplit")).loadEngine();`;
+  await writeFile(join(project, "jsdom.mjs"), script);
+  const { stdout } = await run("node", ["jsdom.mjs"], { cwd: project, timeout: 60_000 });
+  assert.ok(stdout.trimEnd().endsWith(said), stdout);
+});
+
 test("the README's example ends as it says there in a plain page, however slow the machine is", async (t) => {
   const script = example.replace('"netsplit"', '"./node_modules/netsplit/netsplit.js"');
   await writeFile(
