@@ -95,6 +95,8 @@ fn one_mistake_gives_one_message_that_names_its_cause() {
         ("\"500 ms\"", "500ms", "6:18", "double quotes: \"500ms\""),
         ("\"1 s\"", "1", "4:7", "a time with its unit"),
         ("\"1 s\"", "\"1 s", "4:11", "string is not closed"),
+        ("\"S1\"", "\"S1", "6:51", "string is not closed"),
+        ("servers = 3 }", "servers = 3", "3:24", "table is not closed"),
         ("end =", "end\u{a0}=", "4:4", "no-break"),
         ("end =", "end:", "4:4", "`key = value`"),
         ("end =", "ned =", "4:1", "did you mean `end`?"),
