@@ -1,4 +1,4 @@
-//! Runs in Node. For a browser, add `wasm_bindgen_test_configure!(run_in_browser);`.
+//! Runs in Node. The README says how to run it in a browser.
 
 use netsplit::contract::inspect::{NodeStatus, Status};
 use netsplit::timeline::{Config, Session};
