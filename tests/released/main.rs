@@ -11,6 +11,8 @@ mod members;
 mod api;
 #[path = "1b2b049/api.rs"]
 mod api_1b2b049;
+#[path = "1ceee99/api.rs"]
+mod api_1ceee99;
 #[path = "4c4cfcd/api.rs"]
 mod api_4c4cfcd;
 #[path = "b5056cd/api.rs"]
@@ -19,6 +21,8 @@ mod api_b5056cd;
 mod api_c7c1986;
 #[path = "1b2b049/members.rs"]
 mod members_1b2b049;
+#[path = "1ceee99/members.rs"]
+mod members_1ceee99;
 #[path = "4c4cfcd/members.rs"]
 mod members_4c4cfcd;
 #[path = "b5056cd/members.rs"]
@@ -36,7 +40,7 @@ use regex_lite::Regex;
 use std::collections::BTreeSet;
 
 /// The releases after the first, whose folders have files of the same names and formats.
-const RELEASES: [&str; 4] = ["c7c1986", "b5056cd", "1b2b049", "4c4cfcd"];
+const RELEASES: [&str; 5] = ["c7c1986", "b5056cd", "1b2b049", "4c4cfcd", "1ceee99"];
 
 fn read(release: &str, name: &str) -> String {
     let path = format!("{}/tests/released/{release}/{name}", env!("CARGO_MANIFEST_DIR"));
@@ -125,7 +129,10 @@ fn every_name_that_was_released_is_still_there() {
         let (own_types, _) = declarations.split_once("export class").expect("classes");
         pairs.extend([(lists(&read(release, "systems.txt")), &systems), (types(own_types), &lab)]);
     }
-    assert_eq!(pairs.iter().map(|(released, _)| released.len()).collect::<Vec<_>>(), [42, 81, 62, 107, 139, 140, 26, 37, 10, 18]);
+    assert_eq!(
+        pairs.iter().map(|(released, _)| released.len()).collect::<Vec<_>>(),
+        [42, 81, 62, 107, 139, 140, 26, 37, 10, 18, 8, 32]
+    );
     for (released, now) in pairs {
         for (name, words) in released {
             let (_, known) =

@@ -37,7 +37,7 @@ fn every_help_page_still_lists_its_commands_flags_values_and_defaults() {
     };
     let help = RELEASES.map(|release| read(release, "help.txt")).concat();
     let pages: Vec<&str> = help.split("$ netsplit ").skip(1).collect();
-    assert_eq!(pages.len(), 13 + 15 + 3 + 2);
+    assert_eq!(pages.len(), 13 + 15 + 3 + 2 + 9);
     for page in pages {
         let (command, released) = page.split_once('\n').expect("a command and its help");
         let (released, now) = (items(released), items(&printed(command, 0)));
@@ -91,7 +91,8 @@ fn scenarios_and_broken_rules_are_listed_as_they_were() {
 #[test]
 fn a_solution_that_was_handed_in_still_solves_its_challenge() {
     let solved = read("b5056cd", "challenge.jsonl");
-    for [challenge, link] in [rows("b5056cd", "solutions.txt", 10), rows("1b2b049", "solutions.txt", 5)].concat() {
+    let tables = [("b5056cd", 10), ("1b2b049", 5), ("1ceee99", 3)].map(|(release, count)| rows(release, "solutions.txt", count));
+    for [challenge, link] in tables.concat() {
         let result = printed(&format!("run --challenge {challenge} --link {link} --json"), 0);
         assert_kept(&solved, &result, &["type", "status"]);
     }

@@ -2,12 +2,13 @@
 //! The links in `corrected.txt` give another run, and say why.
 
 use crate::{read, rows};
+use netsplit::base::NodeId;
 use netsplit::import::json::Json;
 use netsplit::lab::playback::{Goals, Playback};
 use netsplit::scenario::{file, library, verify, write};
 use netsplit::share::saved::SavedRun;
 use netsplit::share::{Link, link_text};
-use netsplit::sim::plan::Plan;
+use netsplit::sim::plan::{Action, Plan};
 use netsplit::systems::open;
 use netsplit::timeline::{Config, Session};
 use netsplit::view::words::Lang;
@@ -46,9 +47,16 @@ fn link(name: &str, text: &str) -> Link {
 
 #[test]
 fn the_link_of_every_scenario_gives_its_run_and_its_story() {
-    for (release, count) in [("c7c1986", 218), ("b5056cd", 359), ("1b2b049", 161), ("4c4cfcd", 1)] {
-        for [scenario, fingerprint, events, text] in rows(release, "links.txt", count) {
-            let name = &format!("{release}/links.txt {scenario}");
+    for (release, table, count) in [
+        ("c7c1986", "links.txt", 218),
+        ("b5056cd", "links.txt", 359),
+        ("1b2b049", "links.txt", 161),
+        ("4c4cfcd", "links.txt", 1),
+        ("1ceee99", "links.txt", 386),
+        ("1ceee99", "playground-links.txt", 12),
+    ] {
+        for [scenario, fingerprint, events, text] in rows(release, table, count) {
+            let name = &format!("{release}/{table} {scenario}");
             let link = link(name, &text);
             let lab = follow(name, &link);
             if !is_corrected(name) {
@@ -59,6 +67,30 @@ fn the_link_of_every_scenario_gives_its_run_and_its_story() {
             let story = library::compiled(&scenario).unwrap_or_else(|| panic!("{name}: if it has another id now, see RENAMED"));
             assert!(!story.expect("it compiles").lesson_of(&link.plan).other_rules, "{name}: nobody changed a rule");
         }
+    }
+}
+
+/// A link carries its own plan, so it would still replay after its scenario's plan had changed.
+#[test]
+fn every_lesson_walkthrough_and_playground_keeps_its_plan() {
+    for [id, _, _, text] in [rows("1ceee99", "links.txt", 386), rows("1ceee99", "playground-links.txt", 12)].concat() {
+        let mut released = link(&id, &text).plan;
+        released.interventions.clear();
+        // After a correction, a link's plan also names the version whose rules it keeps.
+        released.settings.retain(|setting| setting.name != "behaviour");
+        if let Some(second) = &mut released.second {
+            second.settings.retain(|setting| setting.name != "behaviour");
+        }
+        let today = library::compiled(&id).expect(&id).expect("it compiles").plan;
+        assert_eq!(today, released, "{id}: a new plan needs a new id");
+    }
+}
+
+#[test]
+fn every_link_of_1ceee99_restarts_a_node_by_hand() {
+    let restart = Action::Restart { node: NodeId(0), empty: false };
+    for [id, _, _, text] in rows("1ceee99", "links.txt", 386) {
+        assert!(link(&id, &text).plan.interventions.iter().any(|taken| taken.action == restart), "{id}");
     }
 }
 
@@ -93,9 +125,13 @@ fn links_of_rough_runs_give_their_runs_also_when_shared_again_or_saved() {
 
 #[test]
 fn a_lesson_file_still_passes_and_its_link_gives_its_run_and_its_lesson() {
-    for (release, files, count) in
-        [("c7c1986", "c7c1986", 6), ("b5056cd", "b5056cd", 12), ("1b2b049", "b5056cd", 6), ("4c4cfcd", "4c4cfcd", 1)]
-    {
+    for (release, files, count) in [
+        ("c7c1986", "c7c1986", 6),
+        ("b5056cd", "b5056cd", 12),
+        ("1b2b049", "b5056cd", 6),
+        ("4c4cfcd", "4c4cfcd", 1),
+        ("1ceee99", "1ceee99", 5),
+    ] {
         for [file, fingerprint, text] in rows(release, "lessons.txt", count) {
             let (name, row) = (&format!("{release}/{file}"), &format!("{release}/lessons.txt {file}"));
             let (scenario, compiled) = file::read(name, &read(files, &file)).unwrap_or_else(|wrong| panic!("{name}: {wrong:#?}"));
@@ -117,7 +153,7 @@ fn a_lesson_file_still_passes_and_its_link_gives_its_run_and_its_lesson() {
 
 #[test]
 fn a_saved_run_gives_its_run_with_and_without_its_version() {
-    for (release, count) in [("c7c1986", 2), ("b5056cd", 4), ("1b2b049", 4)] {
+    for (release, count) in [("c7c1986", 2), ("b5056cd", 4), ("1b2b049", 4), ("1ceee99", 4)] {
         for [file, end_us, fingerprint] in rows(release, "saved-runs.txt", count) {
             let name = format!("{release}/{file}");
             let text = read(release, &file);

@@ -10,7 +10,7 @@ import { released } from "./files.mjs";
 const { readCommand } = await importFromPage(["embed/commands.ts"]);
 
 const read = (path) => readFile(resolve(ROOT, path), "utf8");
-const COMMANDS = ["96ed6b2", "4c4cfcd"].flatMap((release) => JSON.parse(released(`${release}/embed.json`)).commands);
+const COMMANDS = ["96ed6b2", "4c4cfcd", "1ceee99"].flatMap((release) => JSON.parse(released(`${release}/embed.json`)).commands);
 
 test("every message of version 1 is still understood", () => {
   for (const command of COMMANDS) {
@@ -40,6 +40,7 @@ const KNOWN = {
   b5056cd: ["Lab.static open", "HistoryFile.judge", "TraceFile.push", ".readScenario"],
   "1b2b049": ["Lab.testCode", ".setEngine"],
   "4c4cfcd": ["Lab.moveAction", "Lab.sweep"],
+  "1ceee99": ["Lab.service", "Lab.goToStop", ".verifyScenario"],
 };
 
 for (const [release, known] of Object.entries(KNOWN)) {

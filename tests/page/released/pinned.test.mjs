@@ -91,6 +91,8 @@ for (const table of [
   "b5056cd/links.txt",
   "1b2b049/links.txt",
   "4c4cfcd/links.txt",
+  "1ceee99/links.txt",
+  "1ceee99/playground-links.txt",
 ]) {
   for (const row of rowsOf(table)) {
     LINKS.push({ name: `${table} ${row[0]}`, link: row.at(-1) });

@@ -1,4 +1,4 @@
-// A learner's work from 4c4cfcd still opens: a progress file, and what a SCORM platform has saved.
+// A learner's work from 4c4cfcd and 1ceee99 still opens: a progress file, and what a SCORM platform has saved.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory } from "../support/harness.mjs";
@@ -10,6 +10,7 @@ import { released } from "./files.mjs";
 const lab = laboratory();
 
 const SCORM = JSON.parse(released("4c4cfcd/scorm.json"));
+const SCORM_2 = JSON.parse(released("1ceee99/scorm.json"));
 
 test("a progress file restores its finished scenarios and every version of its code", async () => {
   const modules = ["course/progress-file.ts", "course/progress.ts", "course/imported-code.ts", "app/drafts.ts"];
@@ -77,4 +78,21 @@ test("the code for an exercise file resumes in its corrected package, with the n
   });
   await embed.locator(".cm-content").getByText("// My attempt.").waitFor();
   await embed.locator(".code-tests").getByText("Corrected").waitFor();
+});
+
+test("a SCORM record of version 2 resumes the learner's run", async (t) => {
+  const { scenario, values, run } = SCORM_2.lesson;
+  const { page, embed, launch } = await openPlatform(lab, t, await packageOf({ scenario }));
+  await launch(values);
+  const fingerprint = () => embed.locator("netsplit-lab").evaluate(({ app }) => app.lab.fingerprint());
+  await until(page, fingerprint, (found) => found === run.fingerprint);
+});
+
+test("a SCORM record of version 2 has the learner's code and grade", async (t) => {
+  const { scenario, values } = SCORM_2.exercise;
+  const { sco, embed, launch } = await openPlatform(lab, t, await packageOf({ scenario }));
+  // Without the platform's status and score, the grade can only come from the record.
+  await launch({ [STUDENT]: values[STUDENT], [RECORD]: values[RECORD] });
+  await embed.locator(".cm-content").getByText("// Edited in version 2.").waitFor();
+  await sco.getByText("Passed.", { exact: true }).waitFor();
 });

@@ -1,4 +1,4 @@
-// Free play and moved actions are as in 4c4cfcd.
+// Free play and moved actions are as in 4c4cfcd, and playgrounds and walkthroughs as in 1ceee99.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { headless } from "../support/headless.mjs";
@@ -52,4 +52,26 @@ test("a link with a moved action opens its lesson, with the action at its new ti
     assert.equal(lab.scenario().id, row[0]);
     lab.free();
   }
+});
+
+test("a link from a playground opens as that playground, and misses no action", async () => {
+  const { openLink, unwrap } = await headless();
+  const rows = rowsOf("1ceee99/playground-links.txt");
+  assert.equal(rows.length, 12);
+  for (const [id, , , link] of rows) {
+    const lab = unwrap(await openLink(link));
+    assert.equal(`${lab.playground().system}/play`, id);
+    assert.equal(lab.branches()[0].interventions.filter(({ missed }) => !missed).length, 4, id);
+    lab.free();
+  }
+});
+
+test("the link of a user's walkthrough opens at its stop, and keeps the name of its key", async () => {
+  const { openLink, unwrap } = await headless();
+  const [, , link] = rowsOf("1ceee99/lessons.txt").find(([file]) => file === "walkthrough.toml");
+  const lab = unwrap(await openLink(link));
+  const { stop, text } = lab.walkthrough();
+  assert.deepEqual([stop, text], [3, "The write is acknowledged."]);
+  assert.equal(lab.plan().interventions[0].action.request.operation.key, "balance");
+  lab.free();
 });
