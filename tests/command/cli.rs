@@ -1,6 +1,6 @@
 //! The native command line, as a shell sees it.
 
-use crate::support::cases::one_in;
+use crate::support::cases::scenario_sample;
 use crate::support::command::netsplit_command;
 use crate::support::lab::{lab_of, seek};
 use netsplit::scenario::{compile, library};
@@ -472,7 +472,7 @@ fn told(arguments: &str) -> String {
 fn every_lesson_is_described_in_100_lines_from_its_question_to_its_takeaway() {
     let lessons = Vec::from_iter(library::all().iter().filter(|it| !it.takeaway.is_empty() && it.system != "own"));
     assert!(lessons.len() > 55);
-    for lesson in one_in(12, lessons) {
+    for lesson in scenario_sample(12, lessons) {
         let text = told(&format!("run {} --steps", lesson.id));
         assert!(text.lines().count() <= 100 && text.contains(&format!("question  {}\n", lesson.question)), "{text}");
         assert_eq!(text.lines().nth_back(2), Some(&*format!(" takeaway  {}", lesson.takeaway)), "{text}");

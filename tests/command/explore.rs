@@ -1,6 +1,5 @@
 //! `netsplit explore`: its exit status, its counts, and findings that replay.
 
-use crate::support::cases::one_in;
 use crate::support::command::netsplit_command;
 use serde_json::Value;
 
@@ -176,7 +175,7 @@ fn a_search_for_a_condition_empties_no_disk_that_a_property_needs() {
 fn the_number_of_threads_changes_nothing() {
     let searches =
         [(TWO_LEADERS, 1), ("explore --system commit --seeds 0..3", 0), ("explore --system raft --systematic --depth 6", 0)];
-    for (search, status) in one_in(2, searches) {
+    for (search, status) in searches {
         assert_eq!(rows(search, &["--threads", "1"], status), rows(search, &["--threads", "3"], status), "{search}");
     }
 }

@@ -2,7 +2,6 @@
 
 #![cfg(unix)]
 
-use crate::support::cases::one_in;
 use serde_json::Value;
 use std::process::Command;
 
@@ -146,7 +145,7 @@ fn under_a_memory_limit_a_history_of_lists_passes_or_is_refused() {
     let polls = r#"for (k = 0; k < n; k++) { op("send", "[[:send " k " 1]]", "[[:send " k " [0 1]]]"); all = all " " k }
         all = "[" all "] :seek-to-beginning? true"; op("assign", all, all)
         for (k = 0; k < n; k++) op("poll", "[[:poll]]", "[[:poll {" k " [[0 1]]}]]")"#;
-    for program in one_in(2, [lists, polls]) {
+    for program in [lists, polls] {
         let check =
             format!("awk -v n=$n '{op} BEGIN {{ {program} }}' | (ulimit -d 16000; netsplit check - >/dev/null; printf $?)");
         let statuses = sh(&format!("for n in 2000 4000 6000 8000 11000 16000 30000; do {check}; done"), 0).0;

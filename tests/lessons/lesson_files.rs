@@ -1,6 +1,6 @@
 //! Runs saved as scenario files, and lessons in links.
 
-use crate::support::cases::one_in;
+use crate::support::cases::scenario_sample;
 use crate::support::command::netsplit_command;
 use crate::support::lab::session_of;
 use crate::support::scenarios::from_toml;
@@ -39,7 +39,7 @@ fn sorted(mut plan: Plan) -> Plan {
 
 #[test]
 fn every_built_in_scenario_survives_saving_with_actions() {
-    for story in one_in(10, library::all()) {
+    for story in scenario_sample(10, library::all()) {
         let read = |text: &str| file::read("saved.toml", text).unwrap_or_else(|wrong| panic!("{wrong:?}\n{text}"));
         let (again, compiled) = read(&write::lesson(story));
         // A link leaves out a challenge's solution; see `challenges.rs`.

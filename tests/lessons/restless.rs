@@ -1,6 +1,6 @@
 //! A restless reader plays, pauses, seeks, undoes, moves switches and presses steps in any order. Every lesson stays true.
 
-use crate::support::cases::{case_count, one_in};
+use crate::support::cases::{case_count, scenario_sample};
 use crate::support::lab::session_of;
 use crate::support::scenarios::{built_in, is_walkthrough};
 use netsplit::base::NodeId;
@@ -213,7 +213,7 @@ fn check_all(is_chosen: impl Fn(&Scenario) -> bool, check: fn(&Scenario, &Compil
     let chosen =
         library::all().iter().filter(|scenario| !scenario.steps.is_empty() && !is_walkthrough(scenario) && is_chosen(scenario));
     let fails = |id: &&str| std::panic::catch_unwind(|| check(written_and_compiled(id).0, &written_and_compiled(id).1)).is_err();
-    assert_eq!(one_in(9, chosen).map(|scenario| scenario.id.as_str()).filter(fails).collect::<Vec<_>>(), [""; 0]);
+    assert_eq!(scenario_sample(9, chosen).map(|scenario| scenario.id.as_str()).filter(fails).collect::<Vec<_>>(), [""; 0]);
 }
 
 fn needs_story(scenario: &Scenario) -> bool {

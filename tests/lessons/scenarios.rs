@@ -1,6 +1,6 @@
 //! The scenarios that come with the laboratory keep what they promise, and a broken text is told where it is broken.
 
-use crate::support::cases::one_in;
+use crate::support::cases::scenario_sample;
 use crate::support::scenarios::is_walkthrough;
 use netsplit::base::Note;
 use netsplit::contract::inspect::{FieldKind, FieldValue, NodeView, SystemInfo};
@@ -65,8 +65,9 @@ fn every_event_of_every_scenario_is_a_sentence_that_says_what_it_means() {
     const EVENTS: usize = 1_500;
     let fallback =
         regex_lite::Regex::new(r" (receives|empfängt) [^:,;]+ (from|von) [^:,;]+\.$| timer fires\.|Der Timer „").unwrap();
-    let plans = native().flat_map(|scenario| by_system(compiled(scenario).plan).into_iter().map(move |plan| (scenario, plan)));
-    for (scenario, plan) in one_in(20, plans) {
+    let plans = scenario_sample(20, native())
+        .flat_map(|scenario| by_system(compiled(scenario).plan).into_iter().map(move |plan| (scenario, plan)));
+    for (scenario, plan) in plans {
         let mut run = systems::open(&plan).expect("it opens");
         let names = words::Names::new(run.info(), run.cluster());
         let mut teller = Teller { row_context: RowContext { lang: Lang::En, names }, told: Vec::new() };
@@ -278,7 +279,7 @@ impl Sink for Names {
 /// Predicates may name what these lists hold, and nothing else.
 #[test]
 fn systems_list_the_events_the_roles_and_the_fields_that_their_runs_show() {
-    for info in one_in(6, native_systems()) {
+    for info in native_systems() {
         let mut names = Names::default();
         for scenario in library::all().iter().filter(|scenario| scenario.system == info.id) {
             let Compiled { plan, lesson } = compiled(scenario);

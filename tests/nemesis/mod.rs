@@ -6,7 +6,7 @@
 //! and clients must be served again. [`silence`] also takes away their deadlines. In another third disks lose data;
 //! [`expected`] asks the system which properties cannot survive that.
 //!
-//! `NETSPLIT_ALL_CASES=250 cargo test nemesis` runs 100,000 seeds of each system;
+//! `NETSPLIT_ALL_CASES=250 cargo test nemesis` runs 100,000 seeds of each system, and `NETSPLIT_NEMESIS_SEEDS=40` enlarges the sample.
 //! `NETSPLIT_NEMESIS_FIRST=7000` begins elsewhere, `NETSPLIT_NEMESIS_SYSTEM=lock` runs one system only. Raft also has a swarm of its
 //! own, in [`raft`].
 
@@ -23,7 +23,7 @@ mod settings;
 mod silence;
 mod traitors;
 
-use crate::support::cases::{all_cases, case_count, one_in};
+use crate::support::cases::case_count;
 use crate::support::lab::{seek, session_of};
 use netsplit::contract::inspect::SystemInfo;
 use netsplit::lab::playback::{Goals, Playback};
@@ -86,7 +86,7 @@ fn no_system_violates_a_property_with_extreme_settings() {
     let (first, rounds) = (first_seed(), seed_count().div_ceil(SEEDS));
     let mut wrong = Vec::new();
     for info in chosen_systems() {
-        let edges = Vec::from_iter(one_in(25, settings::edges(info)));
+        let edges = settings::edges(info);
         let (tally, refused) = (Mutex::new(Tally::new(info)), Mutex::new(BTreeSet::new()));
         swarm(0..rounds * edges.len() as u64, |n| {
             let at = n as usize % edges.len();
@@ -100,9 +100,6 @@ fn no_system_violates_a_property_with_extreme_settings() {
         let refused: Vec<&Edge> = refused.into_inner().expect("nobody panics with it").iter().map(|at| &edges[*at]).collect();
         let texts: Vec<String> = refused.iter().map(|edge| settings::text(edge)).collect();
         println!("{}: {} edges, of which it refuses {texts:?}", info.id, edges.len());
-        if !all_cases() {
-            continue;
-        }
         let has_run = |name| edges.iter().any(|edge| matches!(&edge[..], [own] if own.name == name) && !refused.contains(&edge));
         let missed: Vec<&str> = info.settings.iter().map(|own| own.name).filter(|name| !has_run(*name)).collect();
         assert!(missed.is_empty(), "{}: no edge of {missed:?} was run", info.id);
@@ -115,7 +112,7 @@ fn no_system_violates_a_property_with_extreme_settings() {
 /// need a certain lie at a certain moment, so `traitors.rs` searches for each of them instead.
 #[test]
 fn the_nemesis_finds_broken_rules_of_every_system() {
-    for info in one_in(11, chosen_systems().filter(|info| info.id != "hotstuff")) {
+    for info in chosen_systems().filter(|info| info.id != "hotstuff") {
         let found = Mutex::new(BTreeSet::new());
         swarm(0..info.mutants.len() as u64 * 4, |seed| {
             let mutant = info.mutants[seed as usize % info.mutants.len()];
@@ -132,7 +129,8 @@ fn the_nemesis_finds_broken_rules_of_every_system() {
 }
 
 fn seed_count() -> u64 {
-    case_count(SAMPLED_SEEDS, SEEDS)
+    let sampled = std::env::var("NETSPLIT_NEMESIS_SEEDS").map_or(SAMPLED_SEEDS, |value| value.parse().expect("a number"));
+    case_count(sampled, SEEDS)
 }
 
 fn first_seed() -> u64 {

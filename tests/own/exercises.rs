@@ -1,7 +1,6 @@
 //! Exercises: their format, their judge, shrinking, the explorer and the command line.
 
 use super::kit::{self, reply};
-use crate::support::cases::one_in;
 use crate::support::command::netsplit_command;
 use crate::support::scenarios::from_toml;
 use netsplit::contract::program::with_code;
@@ -230,7 +229,7 @@ fn explore(query: &Query) -> Explorer {
 
 #[test]
 fn the_guided_search_breaks_the_starter_and_not_a_solution() {
-    for varies in one_in(2, [false, true]) {
+    for varies in [false, true] {
         starter();
         let found = explore(&guided(varies)).finding().expect("a lost value").clone();
         assert_eq!(found.property.as_deref(), Some("values-spread"));

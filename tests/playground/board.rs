@@ -1,6 +1,6 @@
 //! The board of faults and the playground's buttons, against what the run itself reports.
 
-use crate::support::cases::{case_count, one_in};
+use crate::support::cases::case_count;
 use netsplit::base::NodeId;
 use netsplit::base::random::{Purpose, Sequence};
 use netsplit::base::time::{MS, SECOND};
@@ -194,7 +194,7 @@ fn every_playground_takes_its_request_and_its_main_fault() {
 
 #[test]
 fn a_forced_split_vote_leaves_a_term_without_a_leader() {
-    for servers in one_in(2, 3..=9) {
+    for servers in 3..=9 {
         for pre_vote in [0, 1] {
             let mut plan = plan_of("raft/play");
             plan.cluster.servers = servers;

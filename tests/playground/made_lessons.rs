@@ -1,7 +1,7 @@
 //! A played run becomes a lesson, and a reader who follows its steps gets that run.
 
 use super::service::{random_action, wait};
-use crate::support::cases::{case_count, one_in};
+use crate::support::cases::{case_count, scenario_sample};
 use crate::support::lab::{lab_at, lab_of, seek, session_of};
 use crate::support::scenarios::{built_in, from_toml, plan_of, plan_with_steps};
 use netsplit::base::random::{Purpose, Sequence};
@@ -101,7 +101,7 @@ fn random_play_in_each_system_becomes_a_lesson_with_the_same_run() {
 #[test]
 fn the_run_of_a_built_in_lesson_becomes_a_lesson() {
     let lessons = library::all().iter().filter(|it| it.lesson.is_some() && !it.steps.is_empty() && it.system != "own");
-    for lesson in one_in(2, lessons.step_by(3)) {
+    for lesson in scenario_sample(2, lessons.step_by(3)) {
         let end_us = ends_us(&built_in(&lesson.id)).expect(&lesson.id);
         assert_becomes_lesson(lab_at(plan_with_steps(&lesson.id), end_us), &lesson.id);
     }

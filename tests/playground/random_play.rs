@@ -1,7 +1,7 @@
 //! Plays with random faults, and reads the Cluster view.
 
 use super::service::{random_action, wait};
-use crate::support::cases::{case_count, one_in};
+use crate::support::cases::case_count;
 use crate::support::lab::{lab_of, seek};
 use crate::support::legibility::text_faults;
 use crate::support::scenarios::{built_in, plan_with_steps};
@@ -58,7 +58,7 @@ pub(super) fn assert_always_legible(plans: &[Plan], step_us: u64, lessons: &[&st
     for plan in plans {
         play(plan, step_us, &mut |lab| faults.extend(illegible_texts(lab)));
     }
-    for id in one_in(2, lessons) {
+    for id in lessons {
         faults.extend(illegible_texts(&ending(id)));
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));

@@ -1,6 +1,5 @@
 //! The playgrounds: their closed-loop traffic, their controls, and long play.
 
-use crate::support::cases::one_in;
 use netsplit::base::NodeId;
 use netsplit::base::time::{MS, SECOND};
 use netsplit::contract::inspect::OperationView;
@@ -252,7 +251,7 @@ fn combinations(system: &str) -> Vec<Playback> {
 #[test]
 fn every_combination_of_controls_serves_its_clients() {
     for system in systems() {
-        for mut lab in one_in(3, combinations(system)) {
+        for mut lab in combinations(system) {
             let name = format!("{system} {:?}", chosen(&lab));
             assert!(lab.playground().expect(&name).suggestions.len() >= 2, "{name}");
             let has_generator = lab.session().plan().workload.generator.is_some();
@@ -303,7 +302,7 @@ fn a_lesson_is_no_playground_even_with_its_plan() {
 /// The router's hour has millions of events, so only the benchmark plays it.
 #[test]
 fn a_playground_is_still_busy_and_small_after_an_hour() {
-    for system in one_in(3, ["raft", "lock", "clock"]) {
+    for system in ["raft", "lock", "clock"] {
         let mut lab = playground(system);
         watch(&mut lab, 3_600);
         let before = (lab.cursor().event, lab.session().run().operations_with("ok"));

@@ -1,6 +1,6 @@
 //! A fork changes only what was changed, on the real systems: over seeds, plans, and kinds of intervention.
 
-use crate::support::cases::{all_cases, case_count};
+use crate::support::cases::case_count;
 use netsplit::base::{EventId, NodeId, Note};
 use netsplit::scenario::{compile, library};
 use netsplit::sim::nemesis::{self, Spec};
@@ -165,7 +165,7 @@ fn future(session: &Session, from: u64) -> (Vec<Event>, Vec<Vec<Note>>) {
 #[test]
 fn an_intervention_changes_nothing_outside_its_cone() {
     let config = ProptestConfig {
-        cases: case_count(90, 900) as u32,
+        cases: case_count(450, 900) as u32,
         rng_seed: SEED,
         failure_persistence: None,
         ..ProptestConfig::default()
@@ -186,7 +186,7 @@ fn an_intervention_changes_nothing_outside_its_cone() {
     outcome.unwrap_or_else(|failure| panic!("{failure}"));
     let done = done.into_inner();
     println!("interventions done, by kind: {done:?}");
-    assert!(!all_cases() || done.iter().all(|count| *count > 0), "a kind of intervention was never done: {done:?}");
+    assert!(done.iter().all(|count| *count > 0), "a kind of intervention was never done: {done:?}");
 }
 
 /// False if the intervention was impossible or refused.

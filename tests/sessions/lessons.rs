@@ -1,6 +1,6 @@
 //! Lessons as the page plays them: the same steps as in `verify`, and an end also with other settings.
 
-use crate::support::cases::one_in;
+use crate::support::cases::scenario_sample;
 use crate::support::lab::{seek, session_of};
 use crate::support::scenarios::{built_in, plan_of};
 use netsplit::base::{NodeId, RunSide};
@@ -82,7 +82,7 @@ fn assert_as_verified(scenario: &Compiled) {
 #[test]
 fn every_built_in_lesson_ends_in_the_page_when_it_does_in_verify() {
     let guided = library::all().iter().filter(|scenario| scenario.challenge.is_none() && scenario.search.is_none());
-    for scenario in one_in(8, guided.filter(|scenario| !netsplit::systems::runs_programs(&scenario.system))) {
+    for scenario in scenario_sample(8, guided.filter(|scenario| !netsplit::systems::runs_programs(&scenario.system))) {
         assert_as_verified(&built_in(&scenario.id));
     }
 }

@@ -1,7 +1,6 @@
 //! Moving an action to another time, and sweeping its times. Both are compared with fresh runs of the same plans.
 
 use super::strips::visible_sweep;
-use crate::support::cases::one_in;
 use crate::support::lab::{seek, session_of};
 use crate::support::scenarios::{built_in, plan_of};
 use netsplit::base::{NodeId, RunSide};
@@ -96,7 +95,7 @@ fn violated(session: &Session) -> BTreeSet<&'static str> {
 
 #[test]
 fn moved_runs_and_the_borders_of_a_sweep_equal_fresh_runs_in_every_system() {
-    for entry in one_in(3, SYSTEMS.iter().filter(|entry| entry.id != "own")) {
+    for entry in SYSTEMS.iter().filter(|entry| entry.id != "own") {
         let plan = Plan { interventions: Vec::new(), ..plan_of(entry.template) };
         let mut lab = played(plan, &crash_and_restart(150 * MS, 300 * MS), 400 * MS);
         let original = lab.session().plan();

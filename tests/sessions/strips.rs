@@ -1,7 +1,7 @@
 //! The strip of every lesson's flags, against fresh runs at times that it did not sample.
 
 use super::moves::{completed, sweep};
-use crate::support::cases::{all_cases, one_in};
+use crate::support::cases::{all_cases, scenario_sample};
 use crate::support::lab::session_of;
 use crate::support::scenarios::{built_in, is_walkthrough};
 use netsplit::lab::playback::{MovableRow, Playback, SampleRow, SweepRow};
@@ -80,14 +80,12 @@ fn check_flags(scenario: &Compiled) {
 
 #[test]
 fn every_flags_strip_agrees_with_fresh_runs_between_its_samples() {
-    let course = library::all()
-        .iter()
-        .filter(|scenario| scenario.lesson.is_some() && !is_walkthrough(scenario))
-        .map(|scenario| built_in(&scenario.id));
-    let lessons = course
-        .filter(|Compiled { lesson, .. }| lesson.challenge.is_none() && lesson.exercise.is_none() && lesson.search.is_none());
+    let course = library::all().iter().filter(|scenario| scenario.lesson.is_some() && !is_walkthrough(scenario));
+    let lessons =
+        course.filter(|scenario| scenario.challenge.is_none() && scenario.exercise.is_none() && scenario.search.is_none());
     let mut failed = Vec::new();
-    for scenario in one_in(3, lessons) {
+    for written in scenario_sample(3, lessons) {
+        let scenario = built_in(&written.id);
         if catch_unwind(AssertUnwindSafe(|| check_flags(&scenario))).is_err() {
             failed.push(scenario.lesson.id);
         }

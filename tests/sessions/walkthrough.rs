@@ -1,6 +1,5 @@
 //! A walkthrough's claims, the ways between its stops, and a reader who breaks its run.
 
-use crate::support::cases::one_in;
 use crate::support::lab::{seek, session_of};
 use crate::support::scenarios::{built_in, from_toml, is_walkthrough};
 use netsplit::base::NodeId;
@@ -65,7 +64,7 @@ fn next(lab: &mut Playback) {
 
 #[test]
 fn next_back_and_a_link_arrive_at_the_same_stops() {
-    let written = one_in(3, library::all().iter().filter(|scenario| is_walkthrough(scenario)));
+    let written = library::all().iter().filter(|scenario| is_walkthrough(scenario));
     for scenario in written.map(|scenario| built_in(&scenario.id)).chain([from_toml(FILE)]) {
         let mut lab = opened(&scenario, scenario.plan.clone());
         let mut seen = vec![place(&lab)];

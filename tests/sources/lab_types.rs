@@ -1,7 +1,7 @@
 //! Checks the rows of real runs against `rows.d.ts`. The compiler does not check the parts of it that attributes spell out: the
 //! values of string fields, and whether such a field can be null.
 
-use crate::support::cases::{all_cases, one_in};
+use crate::support::cases::{all_cases, one_in, scenario_sample};
 use crate::support::lab::{lab_of, seek};
 use netsplit::base::NodeId;
 use netsplit::drawing::layout::ViewOptions;
@@ -212,7 +212,7 @@ fn cards_and_texts_of_all_scenarios_fit_their_declared_types() {
     seen.all("ScenarioCard", &netsplit::view::rows::cards(Lang::En));
     seen.all("Shelf", &netsplit::view::rows::shelves(Lang::En));
     seen.check("Course", &netsplit::view::rows::course(Lang::En));
-    for scenario in one_in(15, netsplit::scenario::library::all()) {
+    for scenario in scenario_sample(15, netsplit::scenario::library::all()) {
         let info = netsplit::systems::info(&scenario.system).expect("the system exists");
         let compiled = netsplit::scenario::compile(scenario, info).expect("built-in scenarios compile");
         seen.check("ScenarioText", &netsplit::view::rows::ScenarioText::new(Lang::En, &compiled.lesson));

@@ -2,7 +2,6 @@
 //! times as long. With at most k attempts, the system is vulnerable if load x k exceeds capacity. Backoff and jitter do not help;
 //! a retry budget, dropping expired requests or serving the newest first does.
 
-use crate::support::cases::{all_cases, one_in};
 use netsplit::base::time::SECOND;
 use netsplit::contract::run::Run;
 use netsplit::contract::system::CheckedWorld;
@@ -92,7 +91,7 @@ fn retries_keep_an_overloaded_server_down_whatever_their_delays() {
         &[("backoff", 3)],
         &[("backoff", 3), ("backoff_base_us", 1_000_000), ("backoff_cap_us", 20_000_000)],
     ];
-    for delays in one_in(4, backoffs) {
+    for delays in backoffs {
         let settings: Vec<_> = [NO_BUDGET].into_iter().chain(delays.iter().copied()).collect();
         assert_near(&format!("{delays:?}"), figures(80, &settings, CARELESS), [80.0, 0.0, 0.0, 320.0]);
     }
@@ -102,9 +101,6 @@ fn retries_keep_an_overloaded_server_down_whatever_their_delays() {
 fn load_times_attempts_above_the_capacity_is_the_boundary() {
     assert_near("30 x 4", figures(30, &[NO_BUDGET], CARELESS), [30.0, 0.0, 0.0, 120.0]);
     assert_near("20 x 4", figures(20, &[NO_BUDGET], CARELESS), [20.0, 20.0, 20.0, 20.0]);
-    if !all_cases() {
-        return;
-    }
     assert_near("80 x 2", figures(80, &[NO_BUDGET, ("attempts", 2)], CARELESS), [80.0, 0.0, 0.0, 160.0]);
     assert_near("40 x 2", figures(40, &[NO_BUDGET, ("attempts", 2)], CARELESS), [40.0, 39.0, 40.0, 40.0]);
 }
@@ -120,9 +116,6 @@ fn retry_budgets_load_shedding_and_lifo_end_the_overload() {
         ("budget_returns", 0),
     ];
     assert_near("10 %", figures(80, &percent, CARELESS), [80.0, 48.0, 80.0, 80.0]);
-    if !all_cases() {
-        return;
-    }
     assert_near("AWS 500/14", figures(80, &[], CARELESS), [80.0, 62.0, 80.0, 80.0]);
     assert_near("dropping", figures(80, &[NO_BUDGET], &["no_cancel"]), [80.0, 59.0, 80.0, 80.0]);
     let codel = [NO_BUDGET, ("queue", 2), ("codel_target_us", 100_000), ("codel_interval_us", 500_000)];
@@ -133,10 +126,9 @@ fn retry_budgets_load_shedding_and_lifo_end_the_overload() {
 /// Canceling alone, and a short queue alone, are ways out too.
 #[test]
 fn a_server_that_avoids_abandoned_work_is_not_vulnerable() {
-    for (settings, mutants) in one_in(
-        3,
-        [(&[NO_BUDGET][..], &["ignores_deadline"][..]), (&[NO_BUDGET], &[]), (&[NO_BUDGET, ("queue_capacity", 25)], CARELESS)],
-    ) {
+    let servers =
+        [(&[NO_BUDGET][..], &["ignores_deadline"][..]), (&[NO_BUDGET], &[]), (&[NO_BUDGET, ("queue_capacity", 25)], CARELESS)];
+    for (settings, mutants) in servers {
         assert_near(&format!("{settings:?} {mutants:?}"), figures(80, settings, mutants), [80.0, 79.0, 80.0, 80.0]);
     }
 }

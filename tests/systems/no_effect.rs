@@ -1,6 +1,6 @@
 //! A setting, broken rule or fault that is said to have no effect has none: the run is the same with and without it.
 
-use crate::support::cases::one_in;
+use crate::support::cases::scenario_sample;
 use crate::support::scenarios::plan_of;
 use netsplit::base::{EventId, NodeId, Note};
 use netsplit::scenario::library;
@@ -83,7 +83,9 @@ fn with_all_idle_parts(mut plan: Plan) -> Plan {
 #[test]
 fn a_part_reported_as_ineffective_changes_no_scenario() {
     let mut differing = Vec::new();
-    for scenario in one_in(10, library::all().iter().filter(|scenario| !netsplit::systems::runs_programs(&scenario.system))) {
+    for scenario in
+        scenario_sample(10, library::all().iter().filter(|scenario| !netsplit::systems::runs_programs(&scenario.system)))
+    {
         let both = plan_of(&scenario.id);
         for plan in both.runs().iter().map(|which| both.alone(*which)).filter(|plan| plan.cluster.nodes() < 50) {
             let changed = with_all_idle_parts(plan.clone());

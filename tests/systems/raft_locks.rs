@@ -1,6 +1,6 @@
 //! Locks on a replicated log: the correct rules violate no property under faults, and clients get the lock in turn.
 
-use crate::support::cases::{case_count, one_in};
+use crate::support::cases::case_count;
 use crate::support::runs::{self, Planned, at, drifting, field, others, rough, run, trouble, workload};
 use netsplit::base::NodeId;
 use netsplit::base::time::{MS, SECOND};
@@ -43,7 +43,7 @@ const RUNS: [&[(&str, i64)]; 5] = [
 
 #[test]
 fn without_a_mutant_no_property_is_violated() {
-    for settings in one_in(4, RUNS) {
+    for settings in RUNS {
         let mut granted = 0;
         let seeds = case_count(1, 4);
         for seed in 0..seeds {
@@ -58,7 +58,7 @@ fn without_a_mutant_no_property_is_violated() {
 /// Crashes, pauses, partitions, delays and wall clock jumps violate no property while drift stays within the allowance.
 #[test]
 fn crashes_pauses_partitions_and_jumps_violate_no_property() {
-    for settings in one_in(4, RUNS) {
+    for settings in RUNS {
         for seed in 0..case_count(1, 6) {
             let mut plan = busy(settings, seed);
             plan.faults = trouble(&plan, 25 * SECOND);

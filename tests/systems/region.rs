@@ -1,6 +1,6 @@
 //! Data in many regions: what each mode promises and costs, what a failover loses, and which plans are refused.
 
-use crate::support::cases::one_in;
+use crate::support::cases::{case_count, one_in};
 use crate::support::runs::{at, field, others, restart, run, trouble};
 use netsplit::base::NodeId;
 use netsplit::base::random::{Purpose, Sequence};
@@ -531,7 +531,8 @@ fn a_session_token_makes_another_region_wait_for_the_own_write() {
 
 #[test]
 fn every_mode_settles_after_random_faults() {
-    for seed in one_in(7, 0..24) {
+    // The first 16 seeds pair each mode with each rule for conflicts.
+    for seed in 0..case_count(16, 24) as usize {
         let (mode, conflicts) = (MODES[seed % 4], ["siblings", "wall_clock", "hybrid_clock", "crdt"][seed / 4 % 4]);
         let mut plan = Plan {
             seed: seed as u64,

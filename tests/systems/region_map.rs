@@ -1,6 +1,5 @@
 //! The map of regions and the figures of the lane view: they agree with the run, and the map's labels stay apart.
 
-use crate::support::cases::one_in;
 use crate::support::legibility::assert_legible;
 use crate::support::runs::{at, restart, run, trouble};
 use crate::support::scenes::texts;
@@ -229,7 +228,7 @@ fn every_region_can_be_selected_and_then_has_its_name() {
 #[test]
 fn labels_stay_apart_and_inside_under_random_faults() {
     let variants = MODES.map(|mode| (3, mode)).into_iter().chain([(1, MODES[0]), (5, MODES[2]), (21, MODES[0])]);
-    for (regions, mode) in one_in(3, variants) {
+    for (regions, mode) in variants {
         let mut plan = plan(regions, &[("mode", mode), ("auto_failover", "1"), ("check_interval_us", "2000000")]);
         keep_busy(&mut plan, if regions > 5 { 4 } else { 20 }, &["put", "get", "book"]);
         plan.faults = trouble(&plan, 15 * SECOND);

@@ -1,6 +1,5 @@
 //! The sentences of built-in scenarios say what happens in their runs, also where a broken rule makes the usual one untrue.
 
-use crate::support::cases::{all_cases, one_in};
 use crate::support::lab::{lab_of, seek};
 use crate::support::runs::{at, quiet};
 use crate::support::scenarios::built_in;
@@ -85,9 +84,7 @@ fn a_change_of_members_is_described_in_voters_and_not_in_servers() {
 fn no_timer_says_what_the_next_line_denies() {
     const EVENTS: u64 = 2_000;
     let mut decisions = Vec::new();
-    for scenario in
-        one_in(12, library::all().iter().filter(|it| it.search.is_none() && !netsplit::systems::runs_programs(&it.system)))
-    {
+    for scenario in library::all().iter().filter(|it| it.search.is_none() && !netsplit::systems::runs_programs(&it.system)) {
         let (mut lab, _) = performed(&scenario.id);
         lab.seek_event(EVENTS);
         lab.work(&mut |_| false);
@@ -102,10 +99,6 @@ fn no_timer_says_what_the_next_line_denies() {
                 assert_eq!(sent, None, "{}: {lines:?}", scenario.id);
             }
         }
-    }
-    assert!(!decisions.is_empty());
-    if !all_cases() {
-        return;
     }
     for system in ["paxos.", "commit.", "raft."] {
         assert!(decisions.iter().any(|key| key.starts_with(system)), "no timer of {system} has decided anything");

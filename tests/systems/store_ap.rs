@@ -91,14 +91,13 @@ fn every_conflict_rule_converges_after_random_faults() {
 fn the_judge_finds_session_anomalies_only_without_the_guarantees() {
     let violated = |run: &dyn Run| GUARANTEES.map(|model| run.consistency().expect("judged").status(model) == Status::Violated);
     let mut without = Vec::new();
-    for seed in 0..case_count(8, 64) {
+    for seed in 0..case_count(64, 64) {
         let [off, on] = [false, true].map(|sessions| run(&roaming(seed, sessions), 6 * SECOND));
         assert_eq!((violated(&*on), on.fallen()), ([false; 4], 0), "seed {seed}");
         without.push(violated(&*off));
     }
     let counts = [0, 1, 2, 3].map(|model| without.iter().filter(|violated| violated[model]).count());
-    assert_ne!(counts, [0; 4]);
-    assert!(!all_cases() || !counts.contains(&0), "{counts:?}");
+    assert!(!counts.contains(&0), "{counts:?}");
 }
 
 #[test]

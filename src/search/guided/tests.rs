@@ -53,9 +53,8 @@ fn the_search_finds_rules_that_need_a_setting_a_clock_an_empty_disk_or_a_traitor
         ("store", 3, "rejoins_empty", "write-on-majority"),
         ("rpc", 1, "fixed_window", "effect-once"),
         ("pbft", 4, "first_reply", "true-replies"),
-    ]
-    .into_iter();
-    for (system, servers, mutant, property) in cases.step_by(crate::sample_or_all(5, 1)) {
+    ];
+    for (system, servers, mutant, property) in cases {
         let finding = find(&origin(&bare(system, servers, mutant), 0, &violation(property)), true);
         assert_eq!(finding.property.as_deref(), Some(property));
         assert!(is_promised(&finding.plan, property), "{mutant}");
@@ -97,9 +96,11 @@ fn a_search_from_the_cursor_only_adds_interventions() {
 #[test]
 fn correct_cores_survive_a_campaign() {
     let cases = systems::systems().into_iter().filter(|info| !systems::runs_programs(info.id));
-    for info in cases.step_by(crate::sample_or_all(12, 1)) {
+    for info in cases {
         let plan = library::empty_cluster(info.id).expect("a system");
-        let ended = campaign(&origin(&plan, 0, &Goal::AnyViolation), true, 1);
+        let mut campaign = Campaign::new(&origin(&plan, 0, &Goal::AnyViolation), true, 1);
+        campaign.steps_max = crate::sample_or_all(STEPS / 8, STEPS);
+        let ended = campaign.work(&mut || false).expect("nothing interrupts it");
         assert_eq!(ended.finding, None, "{}", info.id);
         assert!(ended.faults > 100, "{}", info.id);
     }

@@ -74,7 +74,7 @@ fn a_crash_can_come_between_a_reply_and_its_write() {
 #[test]
 fn no_correct_system_fails() {
     let cases = systems::systems().into_iter().filter(|info| !systems::runs_programs(info.id));
-    for info in cases.step_by(crate::sample_or_all(6, 1)) {
+    for info in cases {
         let bounds = Bounds { losses: 1, states: 2_000, ..Bounds::default() };
         let (frontier, finding) = search(&plan(info.id, &[]), Moment::default(), &Goal::AnyViolation, bounds);
         assert_eq!(finding, None);

@@ -58,7 +58,7 @@ const CASES: &[Case] = &[
 #[test]
 fn equal_states_have_equal_futures() {
     let mut wrong = Vec::new();
-    for case in CASES.iter().step_by(crate::sample_or_all(8, 1)) {
+    for case in CASES {
         // The second search begins in a running cluster, between two requests.
         for (first_us, from_us) in [(0, 0), (SECOND, SECOND + 4 * MS)] {
             let plan = if first_us == 0 { at_once(plan(*case, 0, 4)) } else { plan(*case, first_us, 4) };

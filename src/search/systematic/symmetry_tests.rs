@@ -43,8 +43,8 @@ fn nodes_are_interchangeable_until_something_singles_one_out() {
 #[test]
 fn a_fingerprint_stands_for_exactly_one_class_of_renamed_runs() {
     let leases = ("raft", 3, &[("pre_vote", 0), ("reads", 2), ("snapshot_entries", 1)][..], &[][..]);
-    let cases = [(ELECTION, 0), (leases, 0), (("raft", 4, &[], &[]), 0), (COMMIT, 1), (DECREE, 2)].into_iter();
-    for (case, requests) in cases.step_by(crate::sample_or_all(5, 1)) {
+    let cases = [(ELECTION, 0), (leases, 0), (("raft", 4, &[], &[]), 0), (COMMIT, 1), (DECREE, 2)];
+    for (case, requests) in cases {
         let model = model(&plan(case, 0, requests), 0, Bounds { losses: 1, ..Bounds::default() });
         let renamings = permutations(&model.interchangeable);
         let (mut by_class, mut by_print) = (BTreeMap::new(), BTreeMap::new());
@@ -71,8 +71,8 @@ fn a_fingerprint_stands_for_exactly_one_class_of_renamed_runs() {
 
 #[test]
 fn symmetry_finds_an_equally_short_counterexample_in_fewer_states() {
-    let cases = [(ELECTION, "no_persist_vote", "election-safety"), (COMMIT, "abort_on_timeout", "atomic-commit")].into_iter();
-    for (case, mutant, property) in cases.step_by(crate::sample_or_all(2, 1)) {
+    let cases = [(ELECTION, "no_persist_vote", "election-safety"), (COMMIT, "abort_on_timeout", "atomic-commit")];
+    for (case, mutant, property) in cases {
         let plan = Plan { mutants: vec![mutant.to_owned()], ..plan(case, 0, 1) };
         let [(depth, all), (reduced_depth, reduced)] = [false, true].map(|symmetry| {
             let origin = Origin::new(&plan, Moment::default(), &Goal::Violation(property.to_owned())).unwrap();

@@ -10,7 +10,7 @@ use crate::sim::trace::{Event, NoTrace, Sink};
 
 #[test]
 fn the_state_of_the_cores_grows_with_the_backlog_and_not_with_time() {
-    for mode in 0..crate::sample_or_all(1, 4) {
+    for mode in 0..4 {
         let mut plan = Plan::new("region", 6, 1);
         plan.cluster.clients = 3;
         plan.settings = [("mode", mode), ("sessions", 1)].map(|(name, value)| Setting { name: name.to_owned(), value }).into();

@@ -3,7 +3,7 @@
 use super::database::{Workload, generate};
 use super::{long, steps};
 use crate::judge::generator::Random;
-use crate::support::cases::{all_cases, case_count};
+use crate::support::cases::case_count;
 use netsplit::judge::{Budget, Call, History, Isolation, Judgment, Labels, Model, Operation, Outcome, Value, judge};
 use netsplit::view::history::{Judged, Report};
 use netsplit::words::Lang;
@@ -121,7 +121,7 @@ fn weak_levels_agree_with_brute_force() {
     let mut sentences = BTreeSet::new();
     for (level, lists) in ["read-uncommitted", "read-committed"].into_iter().flat_map(|level| [(level, false), (level, true)]) {
         let mut passed = 0;
-        let seeds = case_count(300, 3_000);
+        let seeds = case_count(3_000, 3_000);
         for seed in 0..seeds {
             let history = interleaved(seed, lists);
             let transactions = history.operations.iter().map(|each| (each.outcome, steps(each))).collect();
@@ -137,9 +137,7 @@ fn weak_levels_agree_with_brute_force() {
         }
         assert!((seeds / 10..seeds * 9 / 10).contains(&passed), "{level}: {passed}");
     }
-    if all_cases() {
-        assert_eq!(sentences.len(), 11, "two passes and nine anomalies: {sentences:#?}");
-    }
+    assert_eq!(sentences.len(), 11, "two passes and nine anomalies: {sentences:#?}");
 }
 
 #[test]
