@@ -13,8 +13,8 @@ check:        ## the quick checks, for after a change
 test:         ## test every part: natively (cargo test), as wasm, and the page's main paths
 	@scripts/test build_and_browser native
 
-test-slow:    ## the rest: all cases of the native tests, the whole published page, Firefox, WebKit, the npm package and the examples
-	@scripts/test publish cases example site package
+test-slow:    ## the gate of a release: all other tests (PARTS="cases code lessons site examples")
+	@scripts/test-slow $(PARTS)
 
 lint:         ## formatting, Biome, clippy (natively, for wasm32, of fuzz/) and the API docs
 	@scripts/lint
@@ -29,9 +29,8 @@ test-page:    ## only its tests of the page
 	@scripts/test page
 
 test-package: ## check the npm package, run the Node and Playwright examples
-	@scripts/setup chromium
 	@scripts/build
-	@scripts/test package
+	@scripts/test package playwright
 
 build:        ## build the page into dist/, ready for any static host
 	@scripts/build

@@ -8,6 +8,9 @@ permissions:
   contents: read
 
 jobs:
+  test:
+    uses: ./.github/workflows/test.yml
+
   site:
     runs-on: ubuntu-latest
     steps:
@@ -52,7 +55,7 @@ jobs:
           if-no-files-found: error
 
   publish:
-    needs: [site, command]
+    needs: [test, site, command]
     runs-on: ubuntu-latest
     permissions:
       contents: write

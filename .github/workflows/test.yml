@@ -4,6 +4,8 @@ on:
   push:
     branches: [main]
   pull_request:
+  # A release waits for all of these jobs.
+  workflow_call:
 
 permissions:
   contents: read
@@ -14,12 +16,23 @@ concurrency:
 
 jobs:
   test:
+    name: ${{ matrix.command }}
+    strategy:
+      fail-fast: false
+      matrix:
+        command:
+          - .ci/run
+          - make test-slow PARTS=cases
+          - make test-slow PARTS=code
+          - make test-slow PARTS=lessons
+          - make test-slow PARTS=site
+          - make test-slow PARTS=examples
     runs-on: ubuntu-latest
     # `make` installs the browsers from Debian's packages. Ubuntu has other ones.
     container:
       image: rust:1.95-bookworm
       options: --init --shm-size 2g
-    timeout-minutes: 150
+    timeout-minutes: 90
     env:
       NETSPLIT_TOOLS: /opt/netsplit
     steps:
@@ -32,8 +45,7 @@ jobs:
           path: /opt/netsplit
           key: debian-tools-${{ hashFiles('scripts/env', 'Cargo.lock') }}
       # The container runs as root, and Firefox refuses to start in GitHub's home folder, which belongs to another user.
-      - run: HOME=/root .ci/run
-      - run: HOME=/root scripts/test cases
+      - run: HOME=/root ${{ matrix.command }}
 
   # The command has code for each operating system, which must compile before a release needs it.
   check:

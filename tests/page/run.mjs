@@ -1,44 +1,15 @@
 // Runs page tests. The files of a folder share one process, and so one Chromium with one compiled wasm.
-//   node tests/page/run.mjs quick             the page's main paths
-//   node tests/page/run.mjs slow              all other files
+//   node tests/page/run.mjs quick             a list of lists.mjs
 //   node tests/page/run.mjs story app/words   the files whose paths start like this
 
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-
-/** The page's main paths. They need only Trunk's build: nothing from `scripts/publish.mjs`, and no command line. */
-const QUICK = [
-  "access/by-ear",
-  "app/settled",
-  "details/settings",
-  "released/code",
-  "story/lesson-parts",
-  "story/newcomer",
-  "systems/systems",
-  "time/time",
-  // These need no browser.
-  "app/words",
-  "layout/styles",
-  "released/calls",
-];
+import { ALL, filesOf } from "./lists.mjs";
 
 /** The folders that take longest. They start first, so that no core is idle at the end. */
 const LONG = ["layout", "code", "course", "embed", "time", "story"];
-
-const ALL = readdirSync(new URL(".", import.meta.url), { recursive: true })
-  .filter((path) => path.endsWith(".test.mjs"))
-  .sort();
-
-/** @param {string} name a tier, or the start of a path */
-function filesOf(name) {
-  if (name === "quick") return QUICK.flatMap((name) => filesOf(`${name}.`));
-  if (name === "slow") return ALL.filter((file) => !filesOf("quick").includes(file));
-  const files = ALL.filter((file) => file.startsWith(name));
-  if (files.length === 0) throw new Error(`no test file starts with tests/page/${name}`);
-  return files;
-}
 
 /**
  * A module that runs a folder's files. Its first test keeps the others waiting until all are declared.

@@ -1,25 +1,13 @@
 // The set-up on other people's machines, which stand-ins for their programs imitate.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { findBrowser } from "../../../scripts/browsers.mjs";
+import { folderWith } from "./stand-ins.mjs";
 
 const SETUP = fileURLToPath(new URL("../../../scripts/setup", import.meta.url));
-
-/** A folder with these shell scripts, by path. */
-function folderWith(t, programs) {
-  const folder = mkdtempSync(join(tmpdir(), "netsplit-"));
-  t.after(() => rmSync(folder, { recursive: true }));
-  for (const [path, script] of Object.entries(programs)) {
-    mkdirSync(dirname(join(folder, path)), { recursive: true });
-    writeFileSync(join(folder, path), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
-  }
-  return folder;
-}
 
 /** Sets up Firefox for a user who is not root, and whose `sudo` only prints its arguments. */
 function setUpFirefox(t, programs, FIREFOX = "") {
