@@ -1,6 +1,5 @@
 //! Challenges: the judge that the page and the command line share, and the built-in ones.
 
-use crate::support::cases::one_in;
 use crate::support::command::{netsplit_command, output_for};
 use crate::support::lab::{seek, session_of};
 use crate::support::scenarios::{built_in, from_toml};
@@ -332,7 +331,7 @@ fn near_misses(challenge: &Compiled) -> Vec<Plan> {
 
 #[test]
 fn all_parts_are_met_exactly_in_a_solution_and_each_has_a_number_and_a_reason() {
-    for challenge in one_in(6, all_challenges()) {
+    for challenge in all_challenges() {
         let id = &challenge.lesson.id;
         let plans = if challenge.lesson.switches.is_empty() { near_misses(&challenge) } else { every_position(&challenge) };
         let mut statuses = BTreeSet::new();

@@ -71,6 +71,7 @@ fn the_link_of_every_scenario_gives_its_run_and_its_story() {
 }
 
 /// A link carries its own plan, so it would still replay after its scenario's plan had changed.
+/// The exercises have no such links, because their tests may become stricter.
 #[test]
 fn every_lesson_walkthrough_and_playground_keeps_its_plan() {
     for [id, _, _, text] in [rows("1ceee99", "links.txt", 386), rows("1ceee99", "playground-links.txt", 12)].concat() {

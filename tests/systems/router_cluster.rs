@@ -145,7 +145,7 @@ fn dns_lists_the_regions_that_get_requests_under_every_policy() {
 #[test]
 fn the_failures_are_those_of_the_playgrounds_card() {
     let mut harmful = 0;
-    for seed in 0..case_count(3, 12) {
+    for seed in 0..case_count(6, 12) {
         let mut plan = Plan { seed, ..plan(4, seed as i64 % 6) };
         plan.faults = trouble(&plan, 3 * SECOND);
         // Stalling all links of 34 nodes would take most of the test's time.

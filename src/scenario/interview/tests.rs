@@ -105,7 +105,7 @@ fn disagreements(Case { texts, figures, claims }: &Case) -> Vec<String> {
 #[test]
 fn every_figure_is_that_of_its_run() {
     let of_case = |case: &Case| disagreements(case).iter().map(|why| format!("{}: {why}", case.texts[0].id)).collect::<Vec<_>>();
-    let wrong: Vec<String> = cases().iter().step_by(crate::sample_or_all(5, 1)).flat_map(of_case).collect();
+    let wrong: Vec<String> = cases().iter().flat_map(of_case).collect();
     assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
 }
 
