@@ -29,8 +29,7 @@ test-page:    ## only its tests of the page
 	@scripts/test page
 
 test-package: ## check the npm package, run the Node and Playwright examples
-	@scripts/build
-	@scripts/test package playwright
+	@NETSPLIT_PROFILE=page scripts/test build_and_package playwright
 
 build:        ## build the page into dist/, ready for any static host
 	@scripts/build

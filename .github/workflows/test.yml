@@ -43,7 +43,8 @@ jobs:
       - uses: actions/cache@v5
         with:
           path: /opt/netsplit
-          key: debian-tools-${{ hashFiles('scripts/env', 'Cargo.lock') }}
+          # The jobs install different tools.
+          key: debian-tools-${{ strategy.job-index }}-${{ hashFiles('scripts/env', 'Cargo.lock') }}
       # The container runs as root, and Firefox refuses to start in GitHub's home folder, which belongs to another user.
       - run: HOME=/root ${{ matrix.command }}
 

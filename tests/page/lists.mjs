@@ -16,6 +16,7 @@ const QUICK = [
   "app/words",
   "layout/styles",
   "released/calls",
+  "scripts/gates",
 ];
 
 /**
@@ -33,9 +34,12 @@ const LANDING = [
   "play/service",
   "play/traffic",
   "play/ways",
-  "published/manual-links",
   "published/policy",
   "published/sizes",
+  // These also test what was released.
+  "course/progress-file",
+  "files/links",
+  "published/manual-links",
 ];
 
 export const ALL = readdirSync(new URL(".", import.meta.url), { recursive: true })

@@ -41,21 +41,21 @@ test("the slow parts share one build, go on after a failure, and name it at the 
   const { status, stdout } = run(t, "scripts/test-slow code lessons site");
   assert.equal(status, 1);
   assert.equal(stdout.match(/BUILT/g).length, 1);
-  assert.match(stdout, /2 passed, 1 failed .*\(code \S+ FAILED, lessons \S+, site \S+\)\n$/);
+  assert.match(stdout, /2 passed, 1 failed .*\(code \S+, lessons \S+, site \S+\), FAILED in code\n$/);
 });
 
 test("a slow part whose build fails does not test an older one", (t) => {
   for (const program of ["scripts/build", "bin/cargo"]) {
     const { status, stdout } = run(t, "scripts/test-slow lessons site", { [program]: "exit 1" });
     assert.equal(status, 1, program);
-    assert.match(stdout, /0 passed, 0 failed .*\(lessons \S+ FAILED, site \S+ FAILED\)/, program);
+    assert.match(stdout, /0 passed, 0 failed .*FAILED in lessons site/, program);
   }
 });
 
 test("other commands stop at the first step that fails", (t) => {
   const { status, stdout } = run(t, "NETSPLIT_PROFILE=page scripts/test code lessons");
   assert.equal(status, 1);
-  assert.match(stdout, /0 passed, 1 failed .*\(code \S+ FAILED\)/);
+  assert.match(stdout, /0 passed, 1 failed .*\(code \S+\), FAILED in code/);
 });
 
 test("every page test is quick or in exactly one slow part", () => {
