@@ -13,13 +13,13 @@ let started;
 let engine;
 
 /** Starts the lab. Called again, it starts nothing anew. */
-export default function init(source = { module_or_path: unpacked(gzipped) }) {
-  return (started ??= load(source));
+export default function init(source) {
+  return (started ??= load(source ?? { module_or_path: unpacked(gzipped) }));
 }
 
 /** Loads the engine once, and lets it run all code. */
 export async function loadEngine() {
-  await (started ?? init());
+  await init();
   engine ??= WebAssembly.compileStreaming(unpacked(quickJs)).then((module) => new QuickJsEngine(module, () => true));
   setEngine(await engine);
 }

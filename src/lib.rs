@@ -1,38 +1,40 @@
-//! Netsplit: a distributed-systems laboratory.
+//! Netsplit is a distributed-systems laboratory. Real protocol cores run as simulated nodes in a deterministic world, natively and
+//! in wasm. The scenario, the seed and your actions determine every event.
 //!
-//! Real protocol cores run as simulated nodes in a deterministic world that can be stopped, rewound, forked and broken. The
-//! same state machines run natively, in the page and under the checkers; seed, scenario and interventions determine every
-//! event, bit for bit.
+//! # Test a cluster
+//!
+//! Start with [`simulate`]. It opens a scenario with your [`Options`], and hands your test a [`Cluster`] for each seed.
 //!
 //! ```
-//! use netsplit::sim::plan::{Action, Plan};
-//! use netsplit::sim::trace::NoTrace;
-//! use netsplit::contract::inspect::{NodeStatus, NodeView, Status};
-//! use netsplit::systems::open;
+//! use netsplit::{Options, simulate};
 //!
-//! // Five Raft servers; two virtual seconds later one of them leads.
-//! let mut run = open(&Plan::new("raft", 5, 7))?;
-//! while run.next_due_us().is_some_and(|due_us| due_us <= 2_000_000) {
-//!     run.step(&mut NoTrace);
-//! }
-//! let leader = run.nodes().into_iter().find(|node| node.role.name() == "leader").expect("a leader").id;
-//!
-//! // It crashes, and the others elect another one.
-//! run.act(0, &Action::Crash(leader), &mut NoTrace).expect("it was running");
-//! while run.next_due_us().is_some_and(|due_us| due_us <= 4_000_000) {
-//!     run.step(&mut NoTrace);
-//! }
-//! let leads = |node: &&NodeView| {
-//!     node.role.name() == "leader" && node.status == NodeStatus::Running
-//! };
-//! assert_eq!(run.nodes().iter().filter(leads).count(), 1);
-//! assert!(run.verdicts().iter().all(|verdict| verdict.status == Status::Holds));
-//! # Ok::<(), netsplit::contract::validate::OpenError>(())
+//! simulate("raft/play", Options::new().seeds(10), |cluster| {
+//!     cluster.ask("put z 7");
+//!     cluster.crash(cluster.one("leader"));
+//!     assert_eq!(cluster.ask("get z").response, "7");
+//! });
 //! ```
 //!
-//! The layers, from lowest to highest: [`base`], [`judge`], [`node`], [`import`], [`pattern`], [`sim`], [`contract`], [`words`], [`drawing`],
-//! [`systems`], [`timeline`], [`search`], [`scenario`], [`share`], [`view`], [`lab`], and `web`, the only one that uses the browser.
-//! ARCHITECTURE.md has the map and the invariants.
+//! The system's safety properties are checked after every event. A failure prints its seed, and a link that opens its moment in
+//! the lab. The other playgrounds are `SYSTEM/play` for `lock`, `clock`, `router`, `paxos`, `commit`, `pbft`, `hotstuff`, `store`,
+//! `region`, `rpc` and `bus`.
+//!
+//! # Use a core alone
+//!
+//! A [`Core`] is a state machine without a clock, randomness or I/O. It takes an [`Input`] and appends each [`Effect`] to a list.
+//! Each of these modules has an example that runs without the simulator:
+//!
+//! | Core | Example |
+//! |---|---|
+//! | [Raft](systems::raft::core#example) | A server times out and asks for votes |
+//! | [Locks](systems::lock::core#example) | A lock server grants a key once |
+//! | [Clocks](systems::clock::core#example) | Vector clocks order two events |
+//! | [DNS routing](systems::router::core#example) | A policy passes over an unhealthy region |
+//!
+//! # Go further
+//!
+//! A [`Session`](timeline::Session) rewinds and forks a run, [`scenario`] reads scenario files, and [`judge`] checks histories. To
+//! add a system, implement the traits of [`node`] and [`contract`]. ARCHITECTURE.md has the map and the invariants.
 
 // The unit tests are native: they need `proptest` and `ts_rs`, and the wasm runner does not run `#[test]`.
 #![cfg(not(all(test, target_arch = "wasm32")))]
@@ -57,10 +59,19 @@ pub mod search;
 pub mod share;
 pub mod sim;
 pub mod systems;
+pub mod testing;
 pub mod timeline;
+#[doc(hidden)]
 pub mod view;
 pub mod web;
 pub mod words;
+
+#[doc(inline)]
+pub use {
+    base::{LocalTime, NodeId},
+    node::{Core, Effect, Effects, Input},
+    testing::{Cluster, Options, Reply, Request, Service, Time, simulate},
+};
 
 /// `web` compiles only to wasm, but its TypeScript declarations are generated natively.
 #[cfg(test)]

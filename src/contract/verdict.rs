@@ -1,6 +1,7 @@
 //! A checker's verdict: *holds*, *violated* with evidence, or *unknown* with a reason.
 
 use crate::base::{EventId, NodeId};
+use std::fmt;
 
 /// Whether a property holds in this run, so far.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -52,6 +53,13 @@ pub struct Verdict {
     pub note: crate::base::Note,
     /// The evidence, if the property is violated.
     pub witness: Option<ViolationEvidence>,
+}
+
+/// The property and its status. `words::verdict_sentence` gives the explanation, for which it needs the nodes' names.
+impl fmt::Display for Verdict {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}: {}", self.property, self.status.name())
+    }
 }
 
 released_names!(verdict);

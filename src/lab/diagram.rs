@@ -172,6 +172,17 @@ impl Playback {
         read
     }
 
+    /// Reads the run into the diagram up to this event, or to its end.
+    pub(crate) fn read_space_time_through(&mut self, event: u32) {
+        let mut read_before = None;
+        loop {
+            let Read { read, .. } = self.space_time_follow(1_024);
+            if read > u64::from(event) || read_before.replace(read) == Some(read) {
+                return;
+            }
+        }
+    }
+
     fn take_space_time(&mut self) -> Box<LiveDiagram> {
         let context = *self.row_context();
         let mut live = self.space_time.take().unwrap_or_else(|| Box::new(LiveDiagram::new(&context)));

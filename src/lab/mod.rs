@@ -20,5 +20,6 @@ pub mod pair;
 pub mod pictures;
 pub mod playback;
 pub mod recorder;
+pub(crate) mod testing;
 #[doc(hidden)] // Public only for the command line and the tests.
 pub mod verification;

@@ -1,7 +1,6 @@
 //! A scenario's texts, steps and expectations: everything except the input of the run.
 
 use super::challenge::Challenge;
-use super::compile;
 use super::diagnostic::Diagnostic;
 use super::exercise::Exercise;
 use super::fix::Fix;
@@ -13,7 +12,6 @@ use super::switch::Switch;
 use crate::base::sorted::sort_few;
 use crate::base::{NodeId, RunSide};
 use crate::contract::inspect::{NodeStatus, NodeView};
-use crate::contract::pair::systems_of;
 use crate::contract::run::Run;
 use crate::sim::plan::{Action, Plan};
 use crate::sim::trace::NoTrace;
@@ -191,8 +189,7 @@ impl Lesson {
     /// The action of a step with index `n`, in the current state.
     pub(crate) fn nth_action(&self, step: usize, n: usize, run: &dyn Run) -> Option<Result<Action, Diagnostic>> {
         let action = self.steps.get(step)?.action.as_ref()?.parts().get(n)?;
-        let nodes = run.nodes();
-        Some(compile::action_of_either(action, run.naming(), systems_of(run), &roles(&nodes)))
+        Some(super::written_action::resolve(action, run))
     }
 
     /// A step's actions from index `from` on. Each is resolved in the state that the earlier ones leave, so `follower` can name
@@ -257,7 +254,7 @@ pub(crate) fn node_named(name: &str, run: &dyn Run) -> Option<NodeId> {
 }
 
 /// The roles of running nodes: servers first, latest epoch first.
-fn roles(nodes: &[NodeView]) -> Vec<(&'static str, NodeId)> {
+pub(crate) fn roles(nodes: &[NodeView]) -> Vec<(&'static str, NodeId)> {
     let mut running: Vec<&NodeView> = nodes.iter().filter(|node| node.status == NodeStatus::Running).collect();
     sort_few(&mut running, |a, b| (a.client, std::cmp::Reverse(a.epoch), a.id) < (b.client, std::cmp::Reverse(b.epoch), b.id));
     running.iter().map(|node| (node.role.name(), node.id)).collect()

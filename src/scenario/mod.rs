@@ -10,6 +10,7 @@
 //! - `interview`: questions whose answers point to those scenarios;
 //! - `exercise`: tests the reader's code, and shrinks a run that fails;
 //! - `free_play`: each system's run without a lesson;
+//! - `overrides` and `written_action`: a program's changes to a plan, and its actions, in the words of scenario files;
 //! - [`write`](mod@write): a run as a scenario file.
 //!
 //! An error is a [`Diagnostic`] with a location, a message and a hint. No input makes this module panic.
@@ -32,6 +33,7 @@ pub mod lesson;
 pub mod library;
 pub(crate) mod measure;
 mod names;
+pub(crate) mod overrides;
 pub mod predicate;
 mod prediction;
 mod recorded;
@@ -46,6 +48,7 @@ pub mod verify;
 pub(crate) mod walkthrough;
 mod what_if;
 pub mod write;
+pub(crate) mod written_action;
 
 pub use challenge::Challenge;
 pub use compile::{Compiled, compile};

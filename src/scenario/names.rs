@@ -93,7 +93,7 @@ pub(super) fn field(name: &str, info: &SystemInfo) -> Known {
 }
 
 /// Checks the field of a condition, which may also name a stored key.
-pub(super) fn tested_field(name: &str, info: &SystemInfo) -> Known {
+pub(crate) fn tested_field(name: &str, info: &SystemInfo) -> Known {
     let Some(key) = stored::key_in(name) else { return field(name, info) };
     if keys::seat(key).is_some() {
         return Ok(());

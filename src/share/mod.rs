@@ -1,9 +1,8 @@
 //! The formats for sharing a run: a [`link`] of a few hundred bytes, and a [`saved`] run in JSON.
 //!
-//! `link_text` (feature `cli`) compresses a link into its text natively; the page uses the browser's compression.
+//! [`link_text`] compresses a link into its text; the page uses the browser's compression.
 
 pub mod link;
-#[cfg(feature = "cli")]
 pub mod link_text;
 pub mod saved;
 

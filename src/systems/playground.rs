@@ -141,7 +141,7 @@ pub(crate) fn set(plan: &mut Plan, name: &str, value: i64) {
 }
 
 /// Changes a setting in one run's list.
-pub(super) fn set_in(settings: &mut Vec<Setting>, name: &str, value: i64) {
+pub(crate) fn set_in(settings: &mut Vec<Setting>, name: &str, value: i64) {
     match settings.iter_mut().rfind(|setting| setting.name == name) {
         Some(setting) => setting.value = value,
         None => settings.push(Setting { name: name.to_owned(), value }),

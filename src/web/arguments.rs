@@ -114,6 +114,24 @@ impl Arguments {
         decode(&self.copy(value, place, LENGTH_MAX)?).map_err(|error| self.bad_data(place, &error))
     }
 
+    /// The data in an object's property; `None` if it is undefined or null.
+    pub(super) fn optional<T: DeserializeOwned>(self, object: &JsValue, key: &str, place: &str) -> Fallible<Option<T>> {
+        let value = self.property(object, key, place)?;
+        if is_absent(&value) { Ok(None) } else { self.data(&value, &format!("{place}.{key}")).map(Some) }
+    }
+
+    /// An object's keys that have a value and are not among `known`.
+    pub(super) fn unknown_keys(self, object: &JsValue, known: &[&str]) -> Vec<String> {
+        let Ok(keys) = Reflect::own_keys(object) else { return Vec::new() };
+        let mut unknown = Vec::new();
+        for key in keys.iter().filter_map(|key| key.as_string()) {
+            if !known.contains(&key.as_str()) && self.property(object, &key, "").is_ok_and(|value| !is_absent(&value)) {
+                unknown.push(key);
+            }
+        }
+        unknown
+    }
+
     /// The plan that replays a [`SavedRun`], and the texts that accompany it.
     pub(super) fn run(self, value: &JsValue, place: &str) -> Fallible<(Plan, Attachments)> {
         let design = self.property(value, "design", place).unwrap_or_default();
@@ -124,7 +142,7 @@ impl Arguments {
         Ok((plan, Attachments { lesson, engine }))
     }
 
-    fn bad_data(self, place: &str, error: &DecodeError) -> Problem {
+    pub(super) fn bad_data(self, place: &str, error: &DecodeError) -> Problem {
         self.problem("bad-data", &[place, &error.place].concat(), &[("why", &error.why)])
     }
 

@@ -15,7 +15,7 @@ use crate::base::Level;
 use crate::base::sorted;
 use crate::drawing::palette::Theme;
 use crate::drawing::svg::to_svg;
-use crate::timeline::causal_graph::cone::{Cones, Relation};
+use crate::timeline::causal_graph::cone::Cones;
 use crate::timeline::causal_graph::motif::Motif;
 use crate::timeline::causal_graph::{Axis, LaneKind, NONE, chain};
 use crate::view::space_time::{Detail, DiagramOptions, Hit, SearchState, Way};
@@ -293,29 +293,28 @@ macro_rules! diagram_calls {
                 found.unwrap_or(JsValue::NULL)
             }
 
-            /// The causal relation between two events, and the chain with the fewest messages between them.
+            /// The causal relation between two events, and the chain with the fewest messages between them. It fails for
+            /// an event that is not in the diagram.
             #[wasm_bindgen(js_name = spaceTimeBetween, unchecked_return_type = "Result<SpaceTimeBetween>")]
             pub fn space_time_between(
                 &self,
                 #[wasm_bindgen(unchecked_param_type = "number")] a: JsValue,
                 #[wasm_bindgen(unchecked_param_type = "number")] b: JsValue,
             ) -> JsValue {
+                for event in [&a, &b].into_iter().filter_map(JsValue::as_f64) {
+                    self.read_through(event as u32);
+                }
                 answer(self.diagram(|read, graph, diagram, _, texts| {
                     let a = read.whole(&a, "a", NONE.into())? as u32;
                     let b = read.whole(&b, "b", NONE.into())? as u32;
-                    Ok({
-                        let relation = Cones::of(graph, b).and_then(|cones| cones.relation(graph, a));
-                        let relation = match relation {
-                            Some(Relation::Same) => "same",
-                            Some(Relation::Before) => "before",
-                            Some(Relation::After) => "after",
-                            Some(Relation::Concurrent) | None => "concurrent",
-                        };
-                        let chain = chain::shortest(graph, a.min(b), a.max(b)).unwrap_or_default();
-                        let messages = chain.iter().filter(|link| link.message.is_some()).count();
-                        let text = diagram.order(graph, [a, b], texts, read.lang);
-                        row(&SpaceTimeBetween { relation, chain: chain.iter().map(|link| link.event).collect(), messages, text })
-                    })
+                    let missing =
+                        |place: &str, event: u32| read.problem("not-in-diagram", place, &[("event", &event.to_string())]);
+                    let cones = Cones::of(graph, b).ok_or_else(|| missing("b", b))?;
+                    let relation = cones.relation(graph, a).ok_or_else(|| missing("a", a))?.name();
+                    let chain = chain::shortest(graph, a.min(b), a.max(b)).unwrap_or_default();
+                    let messages = chain.iter().filter(|link| link.message.is_some()).count();
+                    let text = diagram.order(graph, [a, b], texts, read.lang);
+                    Ok(row(&SpaceTimeBetween { relation, chain: chain.iter().map(|link| link.event).collect(), messages, text }))
                 }))
             }
 

@@ -108,6 +108,9 @@ impl TraceDiagram {
         TraceDiagram { file: file.handle(), execution, drawn, diagram, lang }
     }
 
+    /// A trace's events get their numbers as they are read, so a caller knows no unread one.
+    pub(super) fn read_through(&self, _event: u32) {}
+
     pub(super) fn diagram<T>(
         &self,
         work: impl FnOnce(Arguments, &CausalGraph, &mut Diagram, Option<Now>, &dyn Texts) -> Fallible<T>,

@@ -3,9 +3,14 @@
 use super::answers::{Fallible, answer, row};
 use super::lab::{Lab, OpenLab, empty_list, lesson_for};
 use super::rows::{Acted, ActedThere};
+use super::tools::tools;
 use crate::base::NodeId;
+use crate::base::json::decode;
 use crate::lab::compare::ActedInBoth;
+use crate::scenario::compile;
 use crate::sim::plan::{Action, Operation};
+use crate::view::problem::Problem;
+use serde_json::Value;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -69,25 +74,32 @@ impl Lab {
 
     /// Applies an action at the cursor: `{crash: 0}`, `{cut: {isolate: 2}}`, `{message: {message: "n0>n1#3", act: "drop"}}`. At
     /// the end of a branch it continues the run; in the past it creates a new branch. During a comparison it applies to both
-    /// branches, and fails until the other one has caught up (`compared().there`).
+    /// branches, and fails until the other one has caught up (`compared().there`). It also takes the forms of scenario files, such
+    /// as `{restart: "S1"}`.
     #[wasm_bindgen(unchecked_return_type = "Result<Acted>")]
-    pub fn act(&self, #[wasm_bindgen(unchecked_param_type = "Action")] action: JsValue) -> JsValue {
+    pub fn act(&self, #[wasm_bindgen(unchecked_param_type = "Action | WrittenAction")] action: JsValue) -> JsValue {
         answer(self.with(|opened, read| {
-            let action: Action = read.data(&action, "action")?;
+            let action = opened.read_action(&read.data(&action, "action")?, "action")?;
             opened.act_all(vec![action]).map(|acted| row(&acted))
         }))
     }
 
-    /// Lets a client invoke an operation now.
+    /// Lets a client invoke an operation now, such as `"put x 7"`.
     #[wasm_bindgen(unchecked_return_type = "Result<Acted>")]
     pub fn request(
         &self,
         #[wasm_bindgen(unchecked_param_type = "number")] client: JsValue,
-        #[wasm_bindgen(unchecked_param_type = "Operation")] operation: JsValue,
+        #[wasm_bindgen(unchecked_param_type = "Operation | string")] operation: JsValue,
     ) -> JsValue {
         answer(self.with(|opened, read| {
             let client = NodeId(read.whole(&client, "client", u16::MAX.into())? as u16);
-            let operation: Operation = read.data(&operation, "operation")?;
+            let operation: Operation = if operation.is_string() {
+                let parsed =
+                    compile::operation(&read.text(&operation, "operation")?, None, opened.playback.session().run().info());
+                parsed.map_err(|wrong| Problem::of_text("bad-data", "operation", &wrong))?
+            } else {
+                read.data(&operation, "operation")?
+            };
             opened.act_all(vec![Action::Request { client, operation }]).map(|acted| row(&acted))
         }))
     }
@@ -128,6 +140,19 @@ impl Lab {
 }
 
 impl OpenLab {
+    /// Reads an action in the form of plans, or else in that of scenario files. An error says why neither fits.
+    pub(super) fn read_action(&self, action: &Value, place: &str) -> Fallible<Action> {
+        let problem = match decode(action) {
+            Ok(action) => return Ok(action),
+            Err(error) => self.read().bad_data(place, &error),
+        };
+        let Some(tools) = tools() else { return Err(problem) };
+        (tools.read_action)(action, self.playback.session().whole()).map_err(|wrong| {
+            let message = format!("{} As an action of a scenario file: {}.", problem.message, wrong.message);
+            Problem { message, hint: if wrong.hint.is_empty() { problem.hint } else { wrong.hint }, ..problem }
+        })
+    }
+
     /// Acts on the current and the compared branch. Success on either one counts as success.
     pub(super) fn act_all(&mut self, actions: Vec<Action>) -> Fallible<Acted> {
         let (here, there) = if self.playback.session().compared().is_some() {

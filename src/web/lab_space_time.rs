@@ -17,6 +17,14 @@ use wasm_bindgen::prelude::wasm_bindgen;
 const SLICE: u32 = 256;
 
 impl Lab {
+    /// Reads the run into the diagram up to this event. The call that follows reports an unavailable lab.
+    pub(super) fn read_through(&self, event: u32) {
+        let _ = self.with(|opened, _| {
+            opened.playback.read_space_time_through(event);
+            Ok(())
+        });
+    }
+
     pub(super) fn diagram<T>(
         &self,
         work: impl FnOnce(Arguments, &CausalGraph, &mut Diagram, Option<Now>, &dyn Texts) -> Fallible<T>,

@@ -4,10 +4,11 @@ use super::answers::{Fallible, answer, row};
 use super::arguments::{Arguments, is_absent};
 use super::lab::{Lab, OpenLab, with};
 use super::promises::{promise, stopwatch};
+use super::tools::tools;
 use crate::base::json::SAFE_INTEGER_MAX;
 use crate::lab::playback::{JobId, JobState, PauseOn, StoryStepRow, TickRow};
 use crate::scenario;
-use crate::timeline::{StepKind, Stop};
+use crate::timeline::{Predicate, StepKind, Stop};
 use crate::view::problem::Problem;
 use js_sys::Promise;
 use serde::Serialize;
@@ -26,6 +27,8 @@ const STORY_LIMIT_US: u64 = 60_000_000;
 #[derive(Serialize)]
 struct ReachedRow {
     reached: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    hint: Option<String>,
 }
 
 impl Lab {
@@ -120,7 +123,7 @@ impl Lab {
             let limit_us = opened.limit(read, &limit, STORY_LIMIT_US)?;
             Ok(opened.playback.step_story(limit_us))
         };
-        self.job_with(&options, begin, |opened, stop| row(&StoryStepRow::new(&mut opened.playback, stop)))
+        self.job_with(&options, begin, |opened, stop| Ok(row(&StoryStepRow::new(&mut opened.playback, stop))))
     }
 
     /// Steps back one event, or to just after the previous story event. Does nothing at the start.
@@ -159,33 +162,27 @@ impl Lab {
         })
     }
 
-    /// Plays until a predicate holds, as text (`1 node with role = leader`) or as data, or until `limit_us` of virtual time (ten minutes
-    /// from the cursor if it is left out). A name that the run's system does not have is an error.
-    #[wasm_bindgen(js_name = runUntil, unchecked_return_type = "Promise<Result<{reached: boolean}>>")]
+    /// Plays until a predicate holds, as text (`1 server with role = leader, status = running`) or as data. It gives up at the time
+    /// `limit_us`, by default ten minutes after the cursor. With `within_us` it gives up that long after the cursor, and then fails
+    /// with `not-reached`. A name that the run's system does not have is an error. `hint` warns of a misleading test of a role.
+    #[wasm_bindgen(js_name = runUntil, unchecked_return_type = "Promise<Result<{reached: boolean, hint?: string}>>")]
     pub fn run_until(
         &self,
         #[wasm_bindgen(unchecked_param_type = "string | object")] predicate: JsValue,
-        #[wasm_bindgen(unchecked_optional_param_type = "RunUntilOptions")] options: JsValue,
+        #[wasm_bindgen(unchecked_optional_param_type = "RunUntilOptions & { within_us?: Microseconds }")] options: JsValue,
     ) -> Promise {
-        let limit = options.clone();
-        self.job(&options, |opened, read| {
-            let limit_us = opened.limit(read, &limit, LIMIT_US)?;
-            let (run, bad) = (opened.playback.session().whole(), |wrong| Problem::of_text("bad-predicate", "predicate", &wrong));
-            let predicate = if predicate.is_string() {
-                let text = read.text(&predicate, "predicate")?;
-                scenario::predicate::parse_in(&text, run).map_err(bad)?
-            } else {
-                let predicate = read.data(&predicate, "predicate")?;
-                scenario::predicate::check_in(&predicate, run).map_err(bad)?;
-                predicate
-            };
-            Ok(opened.playback.run_until(predicate, limit_us))
-        })
+        let wait = match self.with(|opened, read| Wait::read(opened, read, &predicate, &options)) {
+            Ok(wait) => wait,
+            Err(problem) => return Promise::resolve(&answer(Err(problem))),
+        };
+        let Wait { condition, limit_us, .. } = wait.clone();
+        let begin = |opened: &mut OpenLab, _| Ok(opened.playback.run_until(condition, limit_us));
+        self.job_with(&options, begin, move |opened, stop| wait.result(opened, stop))
     }
 
     /// Starts a job, and returns a promise that resolves when it ends.
     pub(super) fn job(&self, options: &JsValue, begin: impl FnOnce(&mut OpenLab, Arguments) -> Fallible<JobId>) -> Promise {
-        self.job_with(options, begin, |_, stop| row(&ReachedRow { reached: stop == Stop::Reached }))
+        self.job_with(options, begin, |_, stop| Ok(row(&ReachedRow { reached: stop == Stop::Reached, hint: None })))
     }
 
     /// Like `job`, but `told` builds the result from the reason the job stopped.
@@ -193,7 +190,7 @@ impl Lab {
         &self,
         options: &JsValue,
         begin: impl FnOnce(&mut OpenLab, Arguments) -> Fallible<JobId>,
-        told: fn(&mut OpenLab, Stop) -> JsValue,
+        told: impl Fn(&mut OpenLab, Stop) -> Fallible<JsValue> + 'static,
     ) -> Promise {
         let begun = self.with(|opened, read| {
             let signal = read.signal(options)?;
@@ -204,7 +201,47 @@ impl Lab {
             Err(problem) => return Promise::resolve(&answer(Err(problem))),
         };
         let opened = Rc::clone(&self.opened);
-        promise(move |spent| job_slice(&opened, id, aborted(&signal), told, spent).map(answer))
+        promise(move |spent| job_slice(&opened, id, aborted(&signal), &told, spent).map(answer))
+    }
+}
+
+/// The arguments of `runUntil`.
+#[derive(Clone)]
+struct Wait {
+    condition: Predicate,
+    limit_us: u64,
+    fails_at_limit: bool,
+}
+
+impl Wait {
+    fn read(opened: &mut OpenLab, read: Arguments, predicate: &JsValue, options: &JsValue) -> Fallible<Wait> {
+        let within = read.property(options, "within_us", "options")?;
+        let far_us = read.whole_or(&within, "options.within_us", SAFE_INTEGER_MAX, LIMIT_US)?;
+        let mut limit_us = opened.limit(read, options, far_us)?;
+        let fails_at_limit = !is_absent(&within);
+        if fails_at_limit {
+            limit_us = limit_us.min(opened.playback.cursor().at_us + far_us);
+        }
+        let run = opened.playback.session().whole();
+        let bad = |wrong| Problem::of_text("bad-predicate", "predicate", &wrong);
+        let condition = if predicate.is_string() {
+            scenario::predicate::parse_in(&read.text(predicate, "predicate")?, run).map_err(bad)?
+        } else {
+            let condition = read.data(predicate, "predicate")?;
+            scenario::predicate::check_in(&condition, run).map_err(bad)?;
+            condition
+        };
+        Ok(Wait { condition, limit_us, fails_at_limit })
+    }
+
+    fn result(&self, opened: &OpenLab, stop: Stop) -> Fallible<JsValue> {
+        let reached = stop == Stop::Reached;
+        let hint = tools().and_then(|tools| (tools.role_hint)(&self.condition, opened.playback.session().whole()));
+        if self.fails_at_limit && !reached {
+            let problem = opened.read().problem("not-reached", "predicate", &[]);
+            return Err(Problem { hint: hint.unwrap_or(problem.hint), ..problem });
+        }
+        Ok(row(&ReachedRow { reached, hint }))
     }
 }
 
@@ -223,7 +260,7 @@ fn job_slice(
     opened: &RefCell<Option<OpenLab>>,
     id: JobId,
     aborted: bool,
-    told: fn(&mut OpenLab, Stop) -> JsValue,
+    told: &dyn Fn(&mut OpenLab, Stop) -> Fallible<JsValue>,
     spent: &mut dyn FnMut() -> bool,
 ) -> Option<Fallible<JsValue>> {
     let result = with(opened, |opened, read| {
@@ -241,7 +278,7 @@ fn job_slice(
         match opened.playback.job(id) {
             JobState::Working => Ok(None),
             JobState::Ended(Stop::Dropped) => Err(read.problem("replaced", "", &[])),
-            JobState::Ended(stop) => Ok(Some(told(opened, stop))),
+            JobState::Ended(stop) => told(opened, stop).map(Some),
         }
     });
     result.transpose()

@@ -39,6 +39,7 @@ mod lab_program_output;
 mod lab_reading;
 mod lab_search;
 mod lab_service;
+mod lab_source;
 mod lab_space_time;
 mod lab_time;
 pub mod panic;
@@ -48,6 +49,8 @@ mod promises;
 mod record;
 mod rows;
 pub mod stage;
+#[doc(hidden)]
+pub mod testing;
 #[doc(hidden)]
 pub mod tools;
 mod types;

@@ -1,12 +1,12 @@
-//! The panic report: what the page needs to know before a panic ends the instance.
+//! The panic report: what the page needs to know before a panic ends the instance. Also catches the panic of a test.
 
 use super::answers::set;
-use js_sys::{Function, Object};
+use js_sys::{Array, Function, Object, WebAssembly};
 use std::cell::{Cell, RefCell};
-use std::panic::PanicHookInfo;
+use std::panic::{AssertUnwindSafe, PanicHookInfo};
 use std::rc::Rc;
-use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen::{JsCast, JsValue};
 
 /// Where a lab has got to, kept outside of it: the lab itself cannot be read while it panics.
 #[derive(Default)]
@@ -33,6 +33,25 @@ thread_local! {
 extern "C" {
     #[wasm_bindgen(js_namespace = console, js_name = error)]
     fn console_error(text: &str);
+
+    #[wasm_bindgen(catch, js_namespace = Reflect, js_name = apply)]
+    fn call_from_javascript(work: &mut dyn FnMut(), this: &JsValue, arguments: &Array) -> Result<(), JsValue>;
+}
+
+/// Catches the panic of a test. In wasm a panic does not unwind, but JavaScript can catch the trap that follows it.
+pub(crate) fn catch(work: &mut dyn FnMut()) -> Result<(), JsValue> {
+    let mut work = AssertUnwindSafe(work);
+    call_from_javascript(&mut move || (*work)(), &JsValue::UNDEFINED, &Array::new())
+}
+
+/// The message of an exception from JavaScript. A panic's trap has none, because only the panic hook gets that message.
+pub(crate) fn message_of(caught: &JsValue) -> Option<String> {
+    if caught.is_instance_of::<WebAssembly::RuntimeError>() { None } else { Some(format!("{caught:?}")) }
+}
+
+/// Passes on what [`catch`] has caught.
+pub(crate) fn resume(caught: JsValue) -> ! {
+    wasm_bindgen::throw_val(caught)
 }
 
 #[wasm_bindgen(start)]
@@ -44,7 +63,7 @@ fn start() {
 /// other than a function removes the callback.
 #[wasm_bindgen(js_name = onPanic)]
 pub fn on_panic(#[wasm_bindgen(unchecked_param_type = "((report: PanicReport) => void) | null")] callback: JsValue) {
-    CALLBACK.set(wasm_bindgen::JsCast::dyn_into(callback).ok());
+    CALLBACK.set(callback.dyn_into().ok());
 }
 
 /// Panics on purpose, to test how a page handles it.

@@ -7,7 +7,7 @@ use super::lab_drawing::view_options;
 use crate::base::NodeId;
 use crate::drawing::layout::Naming;
 use crate::lab::playback::Census;
-use crate::sim::plan::Action;
+use serde_json::Value;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -60,9 +60,13 @@ impl Lab {
     /// Applies several actions at the cursor as one step for `undo`. Impossible actions are skipped; the call fails only if all
     /// are.
     #[wasm_bindgen(js_name = actAll, unchecked_return_type = "Result<Acted>")]
-    pub fn act_all(&self, #[wasm_bindgen(unchecked_param_type = "Action[]")] actions: JsValue) -> JsValue {
+    pub fn act_all(&self, #[wasm_bindgen(unchecked_param_type = "(Action | WrittenAction)[]")] actions: JsValue) -> JsValue {
         answer(self.with(|opened, read| {
-            let actions: Vec<Action> = read.data(&actions, "actions")?;
+            let written: Vec<Value> = read.data(&actions, "actions")?;
+            let mut actions = Vec::new();
+            for (n, action) in written.iter().enumerate() {
+                actions.push(opened.read_action(action, &format!("actions[{n}]"))?);
+            }
             opened.act_all(actions).map(|acted| row(&acted))
         }))
     }

@@ -1,29 +1,44 @@
-//! The tools that opening a run may need. A small module has none; `modules/link` leaves out the calls of all other tools.
+//! The tools that ordinary Lab calls may need. A small module has none; `modules/link` leaves out the calls of all other tools.
 
 use super::answers::Fallible;
 use crate::base::linked::replaceable;
+use crate::contract::run::Run;
 use crate::contract::validate::OpenError;
+use crate::scenario::overrides::Overrides;
+use crate::scenario::predicate::actual::role_hint;
 use crate::scenario::schema::Scenario;
 use crate::scenario::verify::with_steps;
-use crate::scenario::{Compiled, Diagnostic, file};
+use crate::scenario::{Compiled, Diagnostic, file, written_action};
 use crate::share::Link;
 use crate::share::link::{Attachments, OLD_LINKS, OldLinks};
-use crate::sim::plan::Plan;
+use crate::sim::plan::{Action, Plan};
+use crate::timeline::Predicate;
 use crate::view::problem::Problem;
+use serde_json::Value;
 
-/// The readers of old links and of scenario files, and the player of a lesson's steps, which may include a search.
+/// The readers of old links and of scenario files, the player of a lesson's steps, and conveniences that the page does not use.
 #[derive(Debug)]
 pub struct Tools {
     old_links: OldLinks,
     lesson: fn(&str) -> ReadLesson,
     pub(super) with_steps: fn(&Compiled) -> Result<Plan, OpenError>,
+    pub(super) apply_overrides: fn(&Overrides, Plan) -> Result<Plan, Diagnostic>,
+    pub(super) read_action: fn(&Value, &dyn Run) -> Result<Action, Diagnostic>,
+    pub(super) role_hint: fn(&Predicate, &dyn Run) -> Option<String>,
 }
 
 type ReadLesson = Result<(Scenario, Compiled), Vec<Diagnostic>>;
 
 replaceable! {
     pub(super) fn tools() -> Option<&'static Tools> {
-        NETSPLIT_TOOLS = Some(&Tools { old_links: OLD_LINKS, lesson: |text| file::read("lesson", text), with_steps })
+        NETSPLIT_TOOLS = Some(&Tools {
+            old_links: OLD_LINKS,
+            lesson: |text| file::read("lesson", text),
+            with_steps,
+            apply_overrides: Overrides::apply,
+            read_action: written_action::read,
+            role_hint,
+        })
     }
 }
 

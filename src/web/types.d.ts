@@ -62,10 +62,45 @@ export interface LessonForm {
  * lesson once. It fails with `no-steps` for a challenge, a plan without a lesson, and a plan that already has actions.
  */
 export type LabSource =
-  | { scenario: string; seed?: number | bigint | string; plan?: object; steps?: boolean }
-  | { plan: object; seed?: number | bigint | string; steps?: boolean }
-  | { system: string; seed?: number | bigint | string; free_play?: boolean }
+  | ({ scenario: string; seed?: number | bigint | string; plan?: object; steps?: boolean } & PlanChanges)
+  | ({ plan: object; seed?: number | bigint | string; steps?: boolean } & PlanChanges)
+  | ({ system: string; seed?: number | bigint | string; free_play?: boolean } & PlanChanges)
   | { link: Uint8Array };
+/** Changes to a plan. A name that starts with `second.` belongs to the second run of a pair. */
+export interface PlanChanges {
+  /** A value is a number, a switch, a time such as `"5 s"`, or the name of a choice. */
+  settings?: Record<string, number | boolean | string>;
+  /** The ids of further broken rules. */
+  mutants?: string[];
+  servers?: number;
+  clients?: number;
+}
+/** A node's name, its number from 0, or the role of a running node. */
+export type NodeName = string | number;
+/** An action as scenario files write it. The manual's page Actions explains the keys. */
+export type WrittenAction =
+  | { crash: NodeName } | { restart: NodeName } | { "restart-empty": NodeName } | { pause: NodeName } | { resume: NodeName }
+  | { slow: { node: NodeName; service: string; queue: number } }
+  | { cut: WrittenCut }
+  | { heal: string[] } | { hold: string[] } | { release: string[] }
+  | { channel: Record<string, unknown> } | "reset-channels"
+  | { clog: { links: string[]; lasts: string } }
+  | { "swizzle-clog": { nodes: NodeName[]; step: string; free: NodeName[] } }
+  | { deliver: string } | { drop: string } | { duplicate: string } | { swap: [string, string] } | { choose: string }
+  | { delay: { message: string; by: string } }
+  | { "clock-jump": { node: NodeName; by: string } }
+  | { "clock-rate": { node: NodeName; ppm: number } }
+  | { disk: { node: NodeName; act: Record<string, boolean | number | string> } }
+  | { request: { client: NodeName; ask: string; of?: NodeName } }
+  | { system: { verb: string; node: NodeName; args?: number[]; text?: string } }
+  | { traitor: { node: NodeName; lie: string; to?: NodeName[] } }
+  | { "two-faces": { node: NodeName; second: NodeName[] } }
+  | { "write-by-hand": NodeName }
+  | { tell: { node: NodeName; lies?: Record<string, string> } };
+export type WrittenCut =
+  | { islands: NodeName[][] } | { isolate: NodeName } | { ring: NodeName[] } | { links: string[] }
+  | { bridge: { bridge: NodeName; left: NodeName[]; right: NodeName[] } }
+  | { "one-way": { from: NodeName[]; to: NodeName[] } };
 /** A language code. Languages other than English must be added with `addLanguage`. */
 export type Lang = "en" | "de";
 export interface LabOptions { lang?: Lang }

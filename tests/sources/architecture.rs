@@ -7,9 +7,9 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The top-level modules, lowest first. Each may use itself and those before it.
-const LAYERS: [&str; 18] = [
+const LAYERS: [&str; 19] = [
     "base", "judge", "node", "import", "pattern", "sim", "contract", "words", "drawing", "systems", "timeline", "search",
-    "scenario", "share", "view", "lab", "web", "released",
+    "scenario", "share", "view", "lab", "web", "testing", "released",
 ];
 
 /// Systems that use another one. What is in `diagram`, `replicated` and `service` is for all of them.

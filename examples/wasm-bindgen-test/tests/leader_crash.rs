@@ -1,24 +1,12 @@
-//! Runs in Node. The README says how to run it in a browser.
+//! The shortest test. It runs in Node, so it needs no browser.
 
-use netsplit::contract::inspect::{NodeStatus, Status};
-use netsplit::timeline::{Config, Session};
-use netsplit::{base::NodeId, scenario::library, sim::plan::Action, systems};
+use netsplit::testing::{Options, simulate};
 
 #[wasm_bindgen_test::wasm_bindgen_test]
-fn raft_replaces_a_crashed_leader() {
-    let playground = library::compiled("raft/play").unwrap().unwrap();
-    let mut session = Session::open(playground.plan, Config::default(), systems::open).unwrap();
-    session.seek_time(1_000_000); // microseconds
-    let first_leader = leader(&session);
-    session.act(Action::Crash(first_leader)).unwrap();
-    session.seek_time(3_000_000);
-
-    assert_ne!(leader(&session), first_leader);
-    assert!(session.run().verdicts().iter().all(|check| check.status != Status::Violated));
-}
-
-fn leader(session: &Session) -> NodeId {
-    let nodes = session.run().nodes();
-    let mut running = nodes.iter().filter(|node| node.status == NodeStatus::Running);
-    running.find(|node| node.role.name() == "leader").unwrap().id
+fn a_write_survives_its_leader() {
+    simulate("raft/play", Options::new().seeds(10), |cluster| {
+        cluster.ask("put z 7");
+        cluster.crash(cluster.one("leader"));
+        assert_eq!(cluster.ask("get z").response, "7");
+    });
 }

@@ -81,7 +81,7 @@ impl Playback {
         self.session.run().program().is_some_and(|program| program.recorded_until_us.is_some())
     }
 
-    pub(super) fn code_waits(&self) -> bool {
+    pub(in crate::lab) fn code_waits(&self) -> bool {
         self.session.run().program().is_some_and(|program| program.waits)
     }
 }

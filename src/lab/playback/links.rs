@@ -35,19 +35,23 @@ struct Divergence {
 impl Playback {
     /// A link to this branch at the cursor. `scenario` is the id of the scenario whose lesson it shows.
     pub fn link(&mut self, scenario: Option<&str>) -> Link {
-        let marks = self.link_marks();
+        let link = Link { marks: self.link_marks(), ..self.link_without_marks(scenario) };
+        if self.code_waits() { self.at_opening(link) } else { link }
+    }
+
+    /// A shorter link. Its replay notices a difference from this run, but cannot say where that begins.
+    pub(in crate::lab) fn link_without_marks(&self, scenario: Option<&str>) -> Link {
         let branches = self.session.branches();
         let is_original = branches.iter().any(|branch| branch.current && branch.name == BranchName::Original);
-        let link = Link {
+        Link {
             scenario: scenario.map(str::to_owned),
             plan: self.session.plan(),
             branch: if is_original { None } else { Some(self.name_of(self.session.cursor().branch)) },
             cursor: self.session.cursor().moment,
             behaviour: self.session.part(RunSide::First).info().behaviour,
             fingerprint: self.session.fingerprint(),
-            marks,
-        };
-        if self.code_waits() { self.at_opening(link) } else { link }
+            marks: Marks::default(),
+        }
     }
 
     /// Gives a link the cursor and fingerprints of the link that opened this run, or else those of time 0. This is for a run

@@ -39,28 +39,32 @@ mod traitors;
 mod walkthrough;
 
 pub use crate::systems::service::ServiceState;
-pub use board::{ActiveFault, FaultBoard, FaultSlider, FaultSwitch, FaultSwitchRow, Press, QuickAction, SliderStop};
-pub use code::ProgramRow;
-pub use controls::{BoardRow, FaultRow};
-pub use experiment::ExperimentRow;
-pub use lesson::{ChangeRow, EndRow};
-pub use made_lesson::{LessonForm, MadeLesson, MadeStep};
-pub use movable::MovableRow;
-pub use moved_ending::SampleRow;
-pub use moves::{MovedRow, PendingMove};
-pub use pair::{DifferenceRow, FigureRow, PairRow, RunRow};
-pub use playground::{PlaygroundRow, SetupControlRow};
-pub use program_output::{
-    FailedLine, ProgramError, ProgramFailure, ProgramField, ProgramLog, ProgramLogLine, ProgramMessage, ProgramNode, ProgramSend,
-    ProgramStep,
+// The rows are the data of the page's panels. `netsplit.d.ts` documents them.
+#[doc(hidden)]
+pub use {
+    board::{ActiveFault, FaultBoard, FaultSlider, FaultSwitch, FaultSwitchRow, Press, QuickAction, SliderStop},
+    code::ProgramRow,
+    controls::{BoardRow, FaultRow},
+    experiment::ExperimentRow,
+    lesson::{ChangeRow, EndRow},
+    made_lesson::{LessonForm, MadeLesson, MadeStep},
+    movable::MovableRow,
+    moved_ending::SampleRow,
+    moves::{MovedRow, PendingMove},
+    pair::{DifferenceRow, FigureRow, PairRow, RunRow},
+    playground::{PlaygroundRow, SetupControlRow},
+    program_output::{
+        FailedLine, ProgramError, ProgramFailure, ProgramField, ProgramLog, ProgramLogLine, ProgramMessage, ProgramNode,
+        ProgramSend, ProgramStep,
+    },
+    requests::{RequestForm, RouteRow},
+    rows::{BranchRow, Census, CursorRow, InterventionRow, LogPartRow, MarkRow, ProvenanceRow, StoryStepRow, TickRow},
+    service::{OutageRow, ServiceRow},
+    story::StoryRow,
+    sweep::{StretchRow, Sweep, SweepOptions, SweepRow},
+    time_bar::{RoleSpanRow, ShortMarkRow, TimeBarRow},
+    walkthrough::WalkthroughRow,
 };
-pub use requests::{RequestForm, RouteRow};
-pub use rows::{BranchRow, Census, CursorRow, InterventionRow, LogPartRow, MarkRow, ProvenanceRow, StoryStepRow, TickRow};
-pub use service::{OutageRow, ServiceRow};
-pub use story::StoryRow;
-pub use sweep::{StretchRow, Sweep, SweepOptions, SweepRow};
-pub use time_bar::{RoleSpanRow, ShortMarkRow, TimeBarRow};
-pub use walkthrough::WalkthroughRow;
 
 use super::diagram::LiveDiagram;
 use super::groups::Groups;

@@ -87,7 +87,7 @@ impl Playback {
         OutageRow { from_us: start.at_us, to_us, state: start.state, harm: start.has_users, labels: vec![label, time] }
     }
 
-    pub(super) fn with_run_name(&self, which: RunSide, text: String) -> String {
+    pub(in crate::lab) fn with_run_name(&self, which: RunSide, text: String) -> String {
         if self.is_pair() { format!("{}: {text}", self.run_name(which)) } else { text }
     }
 }

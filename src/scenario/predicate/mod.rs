@@ -21,14 +21,17 @@
 //! Commas separate conditions on one node, and `and` joins predicates. `not` binds tighter than `and`, and `and` tighter than
 //! `or`.
 
+pub(crate) mod actual;
 mod parser;
 mod printer;
 #[cfg(test)]
 mod tests;
 mod tokens;
 
+pub(crate) use self::parser::parse_for_test;
 pub(super) use self::parser::parse_with;
 pub use self::printer::Shown;
+pub(crate) use super::names::tested_field;
 pub use super::names::{check, check_in};
 
 use super::diagnostic::Diagnostic;
@@ -61,7 +64,7 @@ pub const OUTCOMES: [&str; 4] = ["ok", "fail", "unknown", "pending"];
 pub const STATUSES: [&str; 3] = ["holds", "violated", "unknown"];
 
 /// "nodes are S1 to S5, client 1 and client 2"
-pub(super) fn names_of(cluster: &NodeNames) -> String {
+pub(crate) fn names_of(cluster: &NodeNames) -> String {
     let all = (0..cluster.nodes() as u16).map(NodeId);
     if all.clone().any(|node| cluster.given(node).is_some()) {
         return format!("nodes are {}", all.map(|node| cluster.name(node)).collect::<Vec<_>>().join(", "));

@@ -3,8 +3,10 @@
 use super::tokens::{Kind, Token, tokens};
 use super::{COMPARISONS, OUTCOMES, STATUSES, names_of};
 use crate::base::{NodeId, RunSide};
-use crate::contract::inspect::SystemInfo;
+use crate::contract::inspect::{NodeStatus, SystemInfo};
 use crate::contract::mixed::Systems;
+use crate::contract::pair::systems_of;
+use crate::contract::run::Run;
 use crate::scenario::diagnostic::{Diagnostic, did_you_mean, nearest};
 use crate::scenario::names;
 use crate::scenario::schema::Time;
@@ -17,10 +19,28 @@ const DEPTH_MAX: u32 = 64;
 
 /// Reports every unknown name, up to the first syntax error.
 pub(crate) fn parse_with(text: &str, cluster: NodeNames, systems: Option<Systems<'_>>) -> Result<Predicate, Vec<Diagnostic>> {
+    parse_as(text, cluster, systems, Roles::LastKnown)
+}
+
+/// Parses the condition of a headless test, in which a role means a running node.
+pub(crate) fn parse_for_test(text: &str, run: &dyn Run) -> Result<Predicate, Diagnostic> {
+    parse_as(text, run.naming(), Some(systems_of(run)), Roles::Running).map_err(|mut wrong| wrong.swap_remove(0))
+}
+
+/// What a test of the field `role` means.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Roles {
+    /// A stopped node keeps its role, and the word `node` means a server. Released scenario files rely on both.
+    LastKnown,
+    /// The node must run, unless the condition tests its status itself. `1 node with role = …` also counts clients.
+    Running,
+}
+
+fn parse_as(text: &str, cluster: NodeNames, systems: Option<Systems<'_>>, roles: Roles) -> Result<Predicate, Vec<Diagnostic>> {
     let tokens = tokens(text, |name| cluster.node(name).is_some()).map_err(|wrong| vec![wrong])?;
     let end = text.chars().count() as u32 + 1;
     let [info, second] = RunSide::BOTH.map(|which| systems.map(|systems| systems.of(which)));
-    let mut parser = Parser { tokens: &tokens, at: 0, cluster, info, second, end, depth: 0, unknown: Vec::new() };
+    let mut parser = Parser { tokens: &tokens, at: 0, cluster, info, second, roles, end, depth: 0, unknown: Vec::new() };
     match parser.complete() {
         Ok(predicate) if parser.unknown.is_empty() => Ok(predicate),
         parsed => Err(parser.unknown.into_iter().chain(parsed.err()).collect()),
@@ -35,6 +55,7 @@ struct Parser<'a> {
     info: Option<&'a SystemInfo>,
     /// The system that takes its place after the word `second`.
     second: Option<&'a SystemInfo>,
+    roles: Roles,
     /// Column after the last character.
     end: u32,
     depth: u32,
@@ -152,11 +173,12 @@ impl Parser<'_> {
             return Some(Err(self.no_such_node(name, column)));
         };
         let (field, column) = (field.to_owned(), column + name.chars().count() as u32 + 1);
-        Some(self.comparison(field, column).map(|test| Predicate::Nodes { of: vec![node], count: Count::All, tests: vec![test] }))
+        Some(self.comparison(field, column).map(|test| self.on_nodes(vec![node], Count::All, vec![test])))
     }
 
     fn nodes(&mut self, count: Count, column: u32) -> Parsed<Predicate> {
-        let of = if self.take("servers") || self.take("server") || self.take("nodes") || self.take("node") {
+        let says_node = self.take("nodes") || self.take("node");
+        let mut of = if says_node || self.take("servers") || self.take("server") {
             if self.take("of") { self.node_list()? } else { Vec::new() }
         } else if self.take("clients") || self.take("client") && !matches!(self.peek(), Some(Token { kind: Kind::Number(_), .. }))
         {
@@ -185,7 +207,20 @@ impl Parser<'_> {
         while self.take(",") {
             tests.push(self.test()?);
         }
-        Ok(Predicate::Nodes { of, count, tests })
+        let seeks_role = count != Count::All && tests.iter().any(|test| test.field == "role" && test.compare == Compare::Equal);
+        if self.roles == Roles::Running && says_node && seeks_role && of.is_empty() {
+            of = (0..self.cluster.nodes() as u16).map(NodeId).collect();
+        }
+        Ok(self.on_nodes(of, count, tests))
+    }
+
+    fn on_nodes(&self, of: Vec<NodeId>, count: Count, mut tests: Vec<Test>) -> Predicate {
+        let is_tested = |field: &str| tests.iter().any(|test| test.field == field);
+        if self.roles == Roles::Running && is_tested("role") && !is_tested("status") {
+            let running = Operand::Name(NodeStatus::Running.name().to_owned());
+            tests.push(Test { field: "status".to_owned(), compare: Compare::Equal, with: running });
+        }
+        Predicate::Nodes { of, count, tests }
     }
 
     fn event(&mut self, times: Count) -> Parsed<Predicate> {

@@ -23,6 +23,7 @@ use super::challenge::AttemptStatus;
 use super::compile::Compiled;
 use super::lesson::{Expectation, When};
 use super::predicate::Shown;
+use super::predicate::actual::actual_values;
 use super::search::{STATES_MAX, Searched};
 use crate::base::{Fingerprint, Note, RunSide};
 use crate::contract::consistency;
@@ -364,6 +365,22 @@ struct Watched<'a> {
     that: Watch,
     /// When it was checked, and whether it was true.
     found: Option<(u64, bool)>,
+    /// The values that made it false.
+    actual: Vec<String>,
+}
+
+impl Watched<'_> {
+    fn check(&mut self, run: &dyn Run, now_us: u64) {
+        let is_true = self.that.holds(run, now_us);
+        self.found = Some((now_us, is_true));
+        if !is_true {
+            self.actual = actual_values(&self.expectation.that, run, now_us);
+        }
+    }
+
+    fn actual_text(&self) -> String {
+        if self.actual.is_empty() { String::new() } else { format!(" (found: {})", self.actual.join("; ")) }
+    }
 }
 
 impl<'a> Reader<'a> {
@@ -377,6 +394,7 @@ impl<'a> Reader<'a> {
             },
             that: Watch::new(expectation.that.clone()),
             found: None,
+            actual: Vec::new(),
         };
         let steps = lesson.judged();
         Ok(Reader {
@@ -422,7 +440,7 @@ impl<'a> Reader<'a> {
             }
         }
         for watched in self.expectations.iter_mut().filter(|watched| watched.expectation.when == When::End) {
-            watched.found = Some((end_us, watched.that.holds(&*self.run, end_us)));
+            watched.check(&*self.run, end_us);
         }
     }
 
@@ -438,7 +456,7 @@ impl<'a> Reader<'a> {
                 _ => false,
             };
             if due {
-                watched.found = Some((now, watched.that.holds(&*self.run, now)));
+                watched.check(&*self.run, now);
             }
         }
         while !std::mem::replace(&mut self.judged, true) {
@@ -598,7 +616,9 @@ impl<'a> Reader<'a> {
             at_us: watched.found.map(|(at_us, _)| at_us),
             failure: match (watched.found, &watched.expectation.when) {
                 (Some((_, true)), _) => None,
-                (Some((_, false)), _) => Some(format!("not true: {}", self.text(&watched.expectation.that))),
+                (Some((_, false)), _) => {
+                    Some(format!("not true: {}{}", self.text(&watched.expectation.that), watched.actual_text()))
+                }
                 (None, When::First(when)) => Some(format!("its `when` condition never became true: {}", self.text(when))),
                 (None, _) => Some("the run ended before this could be checked".to_owned()),
             },

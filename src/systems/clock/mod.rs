@@ -5,6 +5,7 @@
 //! a vector.
 
 mod board;
+#[doc(hidden)]
 pub mod checks;
 pub mod core;
 mod journal;

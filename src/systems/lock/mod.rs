@@ -2,15 +2,19 @@
 //! that compete for it. The setting `raft` chooses the variant.
 
 mod board;
+#[doc(hidden)]
 pub mod checks;
 pub mod core;
+#[doc(hidden)]
 pub mod journal;
+#[doc(hidden)]
 pub mod leases;
 mod playground;
 mod requirements;
 mod service;
 mod show;
 mod tolerance;
+#[doc(hidden)]
 pub mod views;
 
 use super::raft::show::{SERVER_FIELDS, SERVER_ROLES};

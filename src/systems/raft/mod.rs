@@ -2,6 +2,7 @@
 
 mod actions;
 mod board;
+#[doc(hidden)]
 pub mod checks;
 mod controls;
 pub mod core;

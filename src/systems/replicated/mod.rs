@@ -5,6 +5,7 @@ pub(crate) mod calls;
 pub mod command;
 pub mod kv;
 pub mod locks;
+#[doc(hidden)]
 pub mod log_grid;
 pub mod machine;
 pub(crate) mod majorities;

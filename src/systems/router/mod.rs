@@ -1,11 +1,14 @@
 //! Global routing as the catalog offers it: users all over the world, regions that serve them, name servers that send them there,
 //! and health checkers that probe the regions.
 
+#[doc(hidden)]
 pub mod checks;
 mod conditions;
 pub(crate) mod controls;
 pub mod core;
+#[doc(hidden)]
 pub mod failover;
+#[doc(hidden)]
 pub mod journal;
 mod playground;
 mod requirements;
@@ -15,7 +18,9 @@ pub(crate) mod show;
 mod summary;
 mod tolerance;
 mod topology;
+#[doc(hidden)]
 pub mod traffic;
+#[doc(hidden)]
 pub mod views;
 
 use crate::base::NodeId;

@@ -1,15 +1,19 @@
 //! The RPC system: clients that call one server, or a chain of tiers whose last server does the work.
 
 mod board;
+#[doc(hidden)]
 pub mod checks;
 pub mod core;
+#[doc(hidden)]
 pub mod journal;
 mod playground;
+#[doc(hidden)]
 pub mod requests;
 mod requirements;
 mod service;
 mod show;
 mod tolerance;
+#[doc(hidden)]
 pub mod views;
 
 use crate::base::NodeId;

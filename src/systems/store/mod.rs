@@ -1,10 +1,13 @@
 //! Replicated key-value stores. The setting `mode` chooses a CP or an AP store; both have the same replicas, clients and requests.
 
 mod board;
+#[doc(hidden)]
 pub mod checks;
 mod continents;
 pub mod core;
+#[doc(hidden)]
 pub mod journal;
+#[doc(hidden)]
 pub mod label;
 mod playground;
 mod requests;

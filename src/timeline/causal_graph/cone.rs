@@ -30,6 +30,18 @@ pub enum Relation {
     Concurrent,
 }
 
+impl Relation {
+    /// Its name in tests and in JavaScript.
+    pub(crate) fn name(self) -> &'static str {
+        match self {
+            Relation::Same => "same",
+            Relation::Before => "before",
+            Relation::After => "after",
+            Relation::Concurrent => "concurrent",
+        }
+    }
+}
+
 impl Cones {
     /// The cones of an event; `None` if it is on no lane.
     pub fn of(graph: &CausalGraph, event: u32) -> Option<Cones> {

@@ -501,6 +501,7 @@ impl Session {
     }
 
     /// Runs until the predicate holds, in one call.
+    #[must_use = "the limit may come before the predicate holds"]
     pub fn run_until(&mut self, predicate: Predicate, limit_us: u64) -> Stop {
         self.run_until_begin(predicate, limit_us);
         self.finish()

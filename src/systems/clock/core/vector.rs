@@ -10,6 +10,9 @@ use std::cmp::Ordering;
 use std::fmt;
 
 /// How many events of each process lie in the past of an event, the event included. `A` names the processes.
+///
+/// Only [`compare`](Vector::compare) gives the causal order. `<` and `Ord` sort vectors for use as keys, and may put an effect
+/// before its cause.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Vector<A> {
     /// By process, each once, counters above zero.

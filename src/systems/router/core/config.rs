@@ -3,6 +3,7 @@
 use super::places::PLACES;
 use super::policy::Policy;
 use super::rules::Rules;
+use crate::base::time::{MS, SECOND};
 use crate::base::{NodeId, encode_fields};
 
 /// The greatest number of regions: one for each place.
@@ -86,6 +87,33 @@ pub struct UsersConfig {
     pub least_ttl_us: u64,
     /// How long a connection stays open and is used again, microseconds.
     pub connection_us: u64,
+}
+
+/// The defaults of the system's settings, without any regions, checkers or users.
+impl Default for Config {
+    fn default() -> Config {
+        Config {
+            policy: Policy::Latency,
+            ttl_us: 60 * SECOND,
+            has_default: true,
+            healthy_percent: 18,
+            timeout_us: 2 * SECOND,
+            attempts: 2,
+            regions: Vec::new(),
+            checkers: Vec::new(),
+            users: Vec::new(),
+            luck: 0,
+            rules: Rules::default(),
+            is_version_1: false,
+        }
+    }
+}
+
+/// The defaults of the system's settings, at the first place.
+impl Default for RegionConfig {
+    fn default() -> RegionConfig {
+        RegionConfig { place: 0, weight: 100, bias: 0, capacity: 1_000, queue: 1_000, service_us: 20 * MS, deep_check: true }
+    }
 }
 
 impl Config {

@@ -1,0 +1,96 @@
+import type { Lab, OperationRow, Service, WrittenAction } from "./netsplit.js";
+
+/**
+ * Runs a test on a built-in scenario, such as `raft/play`, once for each seed. Return or await the result.
+ *
+ * It rejects if an option is invalid, if a call of the cluster fails, if a property is violated, or if the test throws. The
+ * message gives the seed, the time, the service's status, the last events and a link to that moment.
+ */
+export function simulate(scenario: string, options: Options, test: (cluster: Cluster) => unknown): Promise<void>;
+export function simulate(scenario: string, test: (cluster: Cluster) => unknown): Promise<void>;
+
+export interface Options {
+  /** Runs the test with each seed from 1 to this number. The default is 1. */
+  seeds?: number;
+  /** Runs only this seed, whatever `seeds` says. Use it to repeat a failure. */
+  seed?: number | bigint | string;
+  /** A playground's size as its Setup counts it, such as the number of Raft servers, lock servers or regions. */
+  size?: number;
+  /** The number of all nodes that are not clients. */
+  servers?: number;
+  clients?: number;
+  /** With `false`, a playground has no requests or events besides those of the test. */
+  traffic?: boolean;
+  /** A value is a number, a switch, a time such as `"5 s"`, or the name of a choice. */
+  settings?: Record<string, number | boolean | string>;
+  /** The ids of rules to break. */
+  broken?: readonly string[];
+  /** The ids of properties whose violation does not fail the test. */
+  allow?: readonly string[];
+  /** The address of the lab that links open. The default is `http://127.0.0.1:8080/`. */
+  base?: string;
+}
+
+/** The result of a request, as its client sees it. */
+export interface Reply extends OperationRow {
+  /** `unknown` means that the client gave up, and that the request may still take effect. */
+  outcome: "ok" | "fail" | "unknown";
+  /** The seconds from the request to its result. */
+  latency: number;
+}
+
+/** A time is in seconds, and a node is its name. Null stands for no node, or for a stored key without a value. */
+export type FieldValue = number | boolean | string | null | (string | number)[];
+
+/**
+ * One run of a test. Simulated time passes only in the members that return a promise, and is written as in `"150 ms"` or `"2 s"`.
+ * A node is given by its name, such as `S1`, `client 2` or `Virginia`, or by a role. A role always means a running node.
+ */
+export interface Cluster {
+  /** Lets this much time pass. */
+  run(time: string): Promise<void>;
+  /** Runs until a condition such as `service = up` is true, and gives the seconds that this took. It fails if the time runs out. */
+  within(time: string, condition: string): Promise<number>;
+  /** Lets this much time pass, and fails as soon as the condition is false. */
+  throughout(time: string, condition: string): Promise<void>;
+  /** Waits up to a minute for a running node with this role, and gives its name. Of several, it takes the first of `all`. */
+  one(role: string): Promise<string>;
+  /**
+   * Sends a request such as `put x 7`, and waits up to a minute for its result. That result may be a failure. The first client
+   * asks, unless `client` names another. `of` is the server that is asked first.
+   */
+  ask(request: string, options?: { client?: string; of?: string }): Promise<Reply>;
+
+  /** Crashes a node, which loses all but its disk. */
+  crash(node: string): void;
+  /** Restarts a crashed node with its disk. */
+  restart(node: string): void;
+  /** Pauses a node. Its messages and timers wait. */
+  pause(node: string): void;
+  /** Resumes a paused node. */
+  resume(node: string): void;
+  /** Cuts these nodes off from all others, including clients. Earlier partitions stay. */
+  partition(...nodes: string[]): void;
+  partition(nodes: readonly string[]): void;
+  /** Ends all partitions. */
+  heal(): void;
+  /** Performs any action of a scenario file, as an object or as its TOML. */
+  act(action: WrittenAction | (string & {})): void;
+  /** Adds a local event to a process of `clock`, and returns its number for `order`. */
+  event(process: string): number;
+  /** Sends a message between two processes of `clock`, and returns the number of the sending event. */
+  send(from: string, to: string): number;
+
+  /** The names of the running nodes with this role. Those with the highest term come first. */
+  all(role: string): string[];
+  /** A node's field, by its name in conditions: `field<number>("S1", "term")`. */
+  field<T extends FieldValue = FieldValue>(node: string, field: string): T;
+  /** What the clients get now, and why. */
+  service(): Service;
+  /** The causal relation of event `a` to event `b`. It comes from the run's messages, whatever the nodes' clocks say. */
+  order(a: number, b: number): "before" | "after" | "concurrent" | "same";
+  /** The address that opens this moment in the lab. */
+  link(): string;
+  /** The whole lab, for logs, messages and pictures. Its calls return their errors, so pass each result to `unwrap`. */
+  readonly lab: Lab;
+}

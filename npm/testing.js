@@ -1,0 +1,212 @@
+// The entry `netsplit/testing`, which testing.d.ts documents. The logic is in src/lab/testing/. This file checks the types of
+// arguments, and turns failures into exceptions.
+import init, { Simulation } from "./netsplit.js";
+
+/** Each member's arguments, as examples. Only their number and their types count. */
+const EXAMPLES = {
+  run: ["2 s"],
+  within: ["2 s", "service = up"],
+  throughout: ["2 s", "service = up"],
+  one: ["leader"],
+  ask: ["put x 7", { client: "client 2" }],
+  crash: ["S1"],
+  restart: ["S1"],
+  pause: ["S1"],
+  resume: ["S1"],
+  heal: [],
+  event: ["S1"],
+  send: ["S1", "S2"],
+  all: ["follower"],
+  field: ["S1", "term"],
+  service: [],
+  order: [12, 13],
+  link: [],
+};
+
+/** @type {typeof import("./testing.js").simulate} */
+export async function simulate(scenario, ...rest) {
+  const [options, test] = rest.length === 1 ? [{}, rest[0]] : rest;
+  if (typeof test !== "function" || rest.length > 2)
+    throw new TypeError('Call it as simulate("raft/play", { seeds: 10 }, async (cluster) => { … }).');
+  await init();
+  const simulation = valueOrThrow(Simulation.prepare(scenario, options));
+  try {
+    for (;;) {
+      const lab = valueOrThrow(simulation.nextLab());
+      if (!lab) return;
+      await new Run(simulation, lab).perform(test);
+    }
+  } finally {
+    simulation.free();
+  }
+}
+
+/** The test of one seed. */
+class Run {
+  #simulation;
+  #lab;
+  #hasEnded = false;
+  /** @type {WeakSet<Error>} the errors that have their report already */
+  #reported = new WeakSet();
+  /** @type {Rejection[]} */
+  #rejections = [];
+
+  /** @param {Simulation} simulation @param {import("./netsplit.js").Lab} lab */
+  constructor(simulation, lab) {
+    this.#simulation = simulation;
+    this.#lab = lab;
+  }
+
+  /** @param {(cluster: import("./testing.js").Cluster) => unknown} test */
+  async perform(test) {
+    try {
+      this.#call("start");
+      await test(this.#cluster());
+      const ignored = this.#ignoredError();
+      if (ignored) throw ignored;
+      // The test may have used `lab` itself.
+      this.#call("check");
+    } catch (thrown) {
+      throw this.#ignoredError() ?? this.#withReport(thrown);
+    } finally {
+      this.#hasEnded = true;
+      this.#lab.free();
+    }
+  }
+
+  /** @returns {import("./testing.js").Cluster} */
+  #cluster() {
+    const cluster = {
+      lab: this.#lab,
+      act: (...args) => this.#member("act", args, [typeof args[0] === "string" ? "reset-channels" : { crash: "S1" }]),
+      partition: (...nodes) => this.#partition(nodes),
+    };
+    for (const name of Object.keys(EXAMPLES)) cluster[name] = (...args) => this.#member(name, args);
+    for (const name of ["run", "within", "throughout", "one"])
+      cluster[name] = (...args) => this.#promise(() => this.#member(name, args));
+    cluster.ask = (request, asker = {}, ...rest) => this.#promise(() => withLatency(this.#member("ask", [request, asker, ...rest])));
+    return cluster;
+  }
+
+  /** @param {unknown[]} args names, or one list of names as in Rust */
+  #partition(args) {
+    const nodes = args.length === 1 && Array.isArray(args[0]) ? args[0] : args;
+    if (nodes.some((node) => typeof node !== "string")) throw misuse("partition", nodes, ["S1", "S2"]);
+    this.#call({ partition: nodes });
+  }
+
+  /** @param {string} name @param {unknown[]} args @param {unknown[]} examples */
+  #member(name, args, examples = EXAMPLES[name]) {
+    const fits = args.length === examples.length && args.every((value, n) => typeof value === typeof examples[n]);
+    if (!fits || hasPromise(args)) throw misuse(name, args, examples);
+    if (args.length === 0) return this.#call(name);
+    return this.#call({ [name]: args.length === 1 ? args[0] : args });
+  }
+
+  /** @param {string | object} call a `Call` of src/web/testing.rs */
+  #call(call) {
+    if (this.#hasEnded) throw new Error("This cluster's test has ended. Is an await missing?");
+    return valueOrThrow(this.#simulation.call(this.#lab, call));
+  }
+
+  /**
+   * Does the work at once, so that a missing `await` cannot change the order of calls.
+   * @template T
+   * @param {() => T} work
+   * @returns {Promise<T>}
+   */
+  #promise(work) {
+    try {
+      return Promise.resolve(work());
+    } catch (error) {
+      if (this.#hasEnded) throw error;
+      const rejection = Rejection.of(this.#withReport(error));
+      this.#rejections.push(rejection);
+      return rejection;
+    }
+  }
+
+  /** The first failure of a call that the test did not await. */
+  #ignoredError() {
+    return this.#rejections.find((rejection) => !rejection.isAwaited)?.error;
+  }
+
+  /**
+   * Adds the report to the error itself, so that a test runner still shows its line and its diff.
+   * @param {unknown} thrown
+   */
+  #withReport(thrown) {
+    if (this.#reported.has(thrown)) return thrown;
+    const isError = typeof thrown?.message === "string" && Object.isExtensible(thrown);
+    const error = isError ? thrown : new Error(String(thrown), { cause: thrown });
+    const report = this.#simulation.call(this.#lab, "report");
+    if (report.ok) append(error, `\n\n${report.value}\n`);
+    this.#reported.add(error);
+    return error;
+  }
+}
+
+/** A rejected promise that notices whether anything awaits it. */
+class Rejection extends Promise {
+  static [Symbol.species] = Promise;
+  isAwaited = false;
+  /** @type {Error | undefined} */
+  error;
+
+  /** @param {Error} error */
+  static of(error) {
+    const rejection = Rejection.reject(error);
+    // `Run` reports it, so the runtime must not.
+    rejection.catch(() => {});
+    return Object.assign(rejection, { error, isAwaited: false });
+  }
+
+  // biome-ignore lint/suspicious/noThenProperty: This is a promise.
+  then(...handlers) {
+    this.isAwaited = true;
+    return super.then(...handlers);
+  }
+}
+
+/**
+ * Test runners print an error's message, or else its stack, which has a copy of the message.
+ * @param {Error} error
+ * @param {string} text
+ */
+function append(error, text) {
+  const stack = String(error.stack ?? "");
+  const message = error.message.trimEnd() + text;
+  const hasCopy = error.message !== "" && stack.includes(error.message);
+  const changed = { message, stack: hasCopy ? stack.replace(error.message, () => message) : `${message}\n${stack}` };
+  for (const [key, value] of Object.entries(changed))
+    Object.defineProperty(error, key, { value, writable: true, configurable: true });
+}
+
+/** @param {{ invoked_us: number, returned_us: number }} operation */
+function withLatency(operation) {
+  return { ...operation, latency: (operation.returned_us - operation.invoked_us) / 1e6 };
+}
+
+/** @param {string} name @param {unknown[]} args @param {unknown[]} examples */
+function misuse(name, args, examples) {
+  if (hasPromise(args)) return new TypeError(`\`${name}\` got a promise. Is an await missing?`);
+  const types = args.map((value) => (Array.isArray(value) ? "array" : typeof value));
+  const usage = examples.map((example) => JSON.stringify(example));
+  return new TypeError(`\`${name}\` does not take (${types.join(", ")}). Call it as in ${name}(${usage.join(", ")}).`);
+}
+
+/** @param {unknown} value @param {number} depth the levels to search, which a cycle would never exhaust */
+function hasPromise(value, depth = 6) {
+  if (typeof value !== "object" || value === null || depth === 0) return false;
+  return typeof value.then === "function" || Object.values(value).some((inner) => hasPromise(inner, depth - 1));
+}
+
+/**
+ * @template T
+ * @param {import("./netsplit.js").Result<T>} result
+ */
+function valueOrThrow(result) {
+  if (result.ok) return result.value;
+  const { place, message, hint } = result.error;
+  throw new Error([place && `${place}:`, message, hint].filter(Boolean).join(" "));
+}

@@ -1,0 +1,313 @@
+//! The calls of a test that act or let time pass. Each ends by checking the run's properties.
+
+use super::{Case, Failure, Tested, reading, report};
+use crate::base::time::SECOND;
+use crate::base::{NodeId, RunSide};
+use crate::contract::inspect::{OperationView, Status};
+use crate::lab::playback::Playback;
+use crate::scenario::schema::{self, Time};
+use crate::scenario::{predicate, written_action};
+use crate::sim::plan::Action;
+use crate::timeline::causal_graph::cone::Cones;
+use crate::timeline::{Predicate, Stop};
+use crate::view::problem::Problem;
+use crate::words;
+use serde_json::Value;
+
+/// How long `one` and `ask` wait.
+const PATIENCE: Time = Time { us: 60 * SECOND };
+/// The longest time that one call simulates. A longer one is more likely a wrong unit than a test.
+const WAIT_US_MAX: u64 = 24 * 3_600 * SECOND;
+
+/// A request for [`Cluster::ask`](crate::testing::Cluster::ask), with its client and its first server.
+///
+/// ```
+/// # use netsplit::testing::Request;
+/// let request = Request::new("get x").client("client 2").of("S3");
+/// ```
+#[derive(Clone, Copy, Debug)]
+#[must_use]
+pub struct Request<'a> {
+    pub(crate) text: &'a str,
+    pub(crate) client: Option<&'a str>,
+    pub(crate) of: Option<&'a str>,
+}
+
+impl<'a> Request<'a> {
+    /// A verb, a key and any numbers, such as `put x 7`.
+    pub fn new(text: &'a str) -> Request<'a> {
+        Request { text, client: None, of: None }
+    }
+
+    /// The client that asks. By default it is the first one.
+    pub fn client(self, client: &'a str) -> Request<'a> {
+        Request { client: Some(client), ..self }
+    }
+
+    /// The server that is asked first. By default the client chooses.
+    pub fn of(self, server: &'a str) -> Request<'a> {
+        Request { of: Some(server), ..self }
+    }
+}
+
+impl<'a, Text: AsRef<str> + ?Sized> From<&'a Text> for Request<'a> {
+    fn from(text: &'a Text) -> Request<'a> {
+        Request::new(text.as_ref())
+    }
+}
+
+/// Reads a time such as `2 s`.
+pub(crate) fn duration_us(text: &str) -> Tested<u64> {
+    let time: Time = text.parse().map_err(|why: String| Failure::new(&why, ""))?;
+    Ok(time.us)
+}
+
+/// Drives the playback of one seed.
+pub(crate) struct Driver<'a> {
+    pub(crate) case: &'a Case,
+    pub(crate) playback: &'a mut Playback,
+}
+
+impl Driver<'_> {
+    /// Goes to the moment at which the page opens the scenario.
+    pub(crate) fn start(&mut self) -> Tested<()> {
+        if self.playback.code_waits() {
+            return Err(Failure::new(
+                "This scenario runs code, but there is no engine",
+                "In JavaScript, await `loadEngine()` first",
+            ));
+        }
+        self.seek(self.case.scenario.lesson.start_us);
+        self.check_properties()
+    }
+
+    pub(crate) fn run(&mut self, us: u64) -> Tested<()> {
+        self.seek(self.time_after(us)?);
+        self.check_properties()
+    }
+
+    /// Runs until a condition is true, and returns the microseconds that this took.
+    pub(crate) fn within(&mut self, us: u64, text: &str) -> Tested<u64> {
+        let condition = self.condition(text)?;
+        let from_us = self.now_us();
+        if !self.reaches(&condition, us)? {
+            return Err(self.unmet(&format!("Not within {}: {text}", Time { us }), &condition));
+        }
+        Ok(self.now_us() - from_us)
+    }
+
+    pub(crate) fn throughout(&mut self, us: u64, text: &str) -> Tested<()> {
+        let opposite = Predicate::Not(Box::new(self.condition(text)?));
+        let from_us = self.now_us();
+        if self.reaches(&opposite, us)? {
+            let lasted = Time { us: self.now_us() - from_us };
+            return Err(self.unmet(&format!("Not true after {lasted} of {}: {text}", Time { us }), &opposite));
+        }
+        Ok(())
+    }
+
+    /// Waits for a running node with this role. Of several, it returns the one that the role names in an action.
+    pub(crate) fn one(&mut self, role: &str) -> Tested<NodeId> {
+        reading::all(self.playback, role)?;
+        let condition = self.condition(&format!("1 node with role = {role}"))?.in_run(self.playback.focus());
+        self.reaches(&condition, PATIENCE.us)?;
+        match reading::all(self.playback, role)?.first() {
+            Some(node) => Ok(*node),
+            None => Err(self.unmet(&format!("No running node had the role `{role}` within {PATIENCE}."), &condition)),
+        }
+    }
+
+    /// Sends a request, and runs until its client has a result.
+    pub(crate) fn ask(&mut self, request: Request<'_>) -> Tested<OperationView> {
+        let client = self.client(request.client)?;
+        let earlier = self.playback.session.run().operation_count();
+        let limit_us = self.time_after(PATIENCE.us)?;
+        let name = self.playback.session.run().naming().name(client);
+        self.perform(&schema::Action::Request { client: name, ask: request.text.to_owned(), of: request.of.map(str::to_owned) })?;
+
+        let result = self.await_result(client, earlier, limit_us);
+        self.check_properties()?;
+        result.ok_or_else(|| Failure(format!("No result within {PATIENCE}: {}", request.text)))
+    }
+
+    fn client(&self, name: Option<&str>) -> Tested<NodeId> {
+        let cluster = self.playback.session.run().cluster();
+        match name {
+            Some(name) => reading::node(self.playback, name),
+            None if cluster.clients > 0 => Ok(cluster.client(0)),
+            None => Err(Failure::new("This cluster has no client that could ask", "Set the option `clients`")),
+        }
+    }
+
+    /// Runs to the return of the client's first operation after the `earlier` ones of the history, or else to the limit.
+    fn await_result(&mut self, client: NodeId, earlier: usize, limit_us: u64) -> Option<OperationView> {
+        let mut returned_before = None;
+        loop {
+            let run = self.playback.session.run();
+            let returned = run.operation_count() - run.operations_with("pending");
+            if returned_before.replace(returned) != Some(returned) {
+                let own =
+                    run.operations(run.operation_count() - earlier).into_iter().find(|operation| operation.client == client);
+                if own.as_ref().is_some_and(|own| own.returned_us.is_some()) {
+                    return own;
+                }
+            }
+            if self.playback.session.whole().next_due_us().is_none_or(|due_us| due_us > limit_us) {
+                self.seek(limit_us);
+                return None;
+            }
+            self.playback.session.step();
+        }
+    }
+
+    /// Performs an action in the form of scenario files, and returns the number of its event.
+    pub(crate) fn act(&mut self, written: &Value) -> Tested<u64> {
+        let action = written_action::read(written, self.playback.session.whole())?;
+        self.apply(action)
+    }
+
+    /// Performs an action that names only a node, such as [`schema::Action::Crash`].
+    pub(crate) fn act_on(&mut self, node: &str, action: fn(String) -> schema::Action) -> Tested<u64> {
+        self.perform(&action(self.name_of(node)?))
+    }
+
+    pub(crate) fn partition(&mut self, nodes: &[&str]) -> Tested<u64> {
+        let side = nodes.iter().map(|node| self.name_of(node)).collect::<Tested<_>>()?;
+        self.perform(&schema::Action::Cut(schema::Cut::Islands(vec![side])))
+    }
+
+    pub(crate) fn heal(&mut self) -> Tested<u64> {
+        self.apply(Action::Heal(Vec::new()))
+    }
+
+    pub(crate) fn event(&mut self, process: &str) -> Tested<u64> {
+        self.act_in_system("event", process, Vec::new())
+    }
+
+    pub(crate) fn send(&mut self, from: &str, to: &str) -> Tested<u64> {
+        // The verb counts servers from 1.
+        let receiver = u64::from(reading::node(self.playback, to)?.0) + 1;
+        self.act_in_system("send", from, vec![receiver])
+    }
+
+    /// The true causal relation of event `a` to event `b`, from the run's messages.
+    pub(crate) fn order(&mut self, a: u64, b: u64) -> Tested<&'static str> {
+        let [first, second] = [a, b].map(|event| u32::try_from(event).unwrap_or(u32::MAX));
+        self.playback.read_space_time_through(first.max(second));
+        let relation = self.playback.with_space_time(|graph, _, _, _| Cones::of(graph, second)?.relation(graph, first));
+        match relation {
+            Some(relation) => Ok(relation.name()),
+            None => Err(Failure(format!("{a} and {b} are not both events at a node. Pass results of `event` or `send`."))),
+        }
+    }
+
+    /// Fails for the earliest violation that the test does not allow, and moves the cursor to it.
+    pub(crate) fn check_properties(&mut self) -> Tested<()> {
+        let violations = self.violations();
+        let Some(Violation { position, message }) = violations.into_iter().min_by_key(|violation| violation.position) else {
+            return Ok(());
+        };
+        self.playback.halt();
+        self.playback.session.seek(position);
+        Err(Failure(message))
+    }
+
+    fn violations(&self) -> Vec<Violation> {
+        let session = &self.playback.session;
+        let runs = if self.playback.is_pair() { &RunSide::BOTH[..] } else { &[RunSide::First] };
+        let mut violations = Vec::new();
+        for &which in runs {
+            let context = self.playback.context_of(which);
+            for verdict in session.part(which).verdicts() {
+                let property = verdict.property;
+                if verdict.status != Status::Violated || self.case.options.allow.iter().any(|allowed| allowed == property) {
+                    continue;
+                }
+                let position = match session.violation_of(&format!("{}{property}", which.prefix())) {
+                    Some((_, event)) => event + 1,
+                    None => session.cursor().position,
+                };
+                let sentence = words::verdict_sentence(context.lang, &verdict, &context.names);
+                let message = format!("The check `{property}` failed. {}", self.playback.with_run_name(which, sentence));
+                violations.push(Violation { position, message });
+            }
+        }
+        violations
+    }
+
+    fn act_in_system(&mut self, verb: &str, node: &str, args: Vec<u64>) -> Tested<u64> {
+        let node = reading::node(self.playback, node)?;
+        self.apply(Action::System { verb: verb.to_owned(), node, args, text: String::new() })
+    }
+
+    fn perform(&mut self, action: &schema::Action) -> Tested<u64> {
+        self.apply(written_action::resolve(action, self.playback.session.whole())?)
+    }
+
+    fn apply(&mut self, action: Action) -> Tested<u64> {
+        match self.playback.act(action.clone()) {
+            Ok(acted) => {
+                self.check_properties()?;
+                Ok(acted.position)
+            }
+            Err(error) => {
+                let context = self.playback.row_context();
+                let Failure(why) = Problem::of_session(context.lang, &error, &context.names).into();
+                Err(Failure(format!("The action \"{}\" was refused. {why}", self.playback.action_title(&action))))
+            }
+        }
+    }
+
+    fn name_of(&self, name_or_role: &str) -> Tested<String> {
+        Ok(self.playback.session.run().naming().name(reading::node(self.playback, name_or_role)?))
+    }
+
+    fn condition(&self, text: &str) -> Tested<Predicate> {
+        let parsed = predicate::parse_for_test(text, self.playback.session.whole());
+        let condition = parsed.map_err(|wrong| Failure::new(&format!("In `{text}`: {}", wrong.message), &wrong.hint))?;
+        if condition.needs_second() && !self.playback.is_pair() {
+            return Err(Failure(format!("In `{text}`: this scenario has no second run.")));
+        }
+        Ok(condition)
+    }
+
+    /// Runs until the condition is true, or for `us` microseconds. Returns whether it is true then.
+    fn reaches(&mut self, condition: &Predicate, us: u64) -> Tested<bool> {
+        let limit_us = self.time_after(us)?;
+        self.playback.halt();
+        let mut is_true = self.playback.session.run_until(condition.clone(), limit_us) == Stop::Reached;
+        if !is_true {
+            // An idle run stops before the limit, and time alone can end a lease.
+            self.seek(limit_us);
+            is_true = self.playback.session.holds(condition);
+        }
+        self.check_properties()?;
+        Ok(is_true)
+    }
+
+    fn unmet(&self, headline: &str, condition: &Predicate) -> Failure {
+        Failure(format!("{headline}{}", report::findings(&self.playback.session, condition)))
+    }
+
+    fn seek(&mut self, at_us: u64) {
+        self.playback.halt();
+        self.playback.session.seek_time(at_us);
+    }
+
+    fn time_after(&self, us: u64) -> Tested<u64> {
+        if us > WAIT_US_MAX {
+            return Err(Failure(format!("{} is too long. One call simulates at most 24 hours.", Time { us })));
+        }
+        Ok(self.now_us() + us)
+    }
+
+    fn now_us(&self) -> u64 {
+        self.playback.session.cursor().moment.at_us
+    }
+}
+
+struct Violation {
+    /// The number of events up to and including the violating one.
+    position: u64,
+    message: String,
+}

@@ -1,0 +1,80 @@
+//! The calls of a test that only read the run at the cursor.
+
+use super::{Failure, Tested};
+use crate::base::NodeId;
+use crate::contract::inspect::FieldValue;
+use crate::contract::stored;
+use crate::lab::playback::{Playback, ServiceRow};
+use crate::scenario::diagnostic::did_you_mean;
+use crate::scenario::lesson::roles;
+use crate::scenario::predicate::actual::{field_values, value_text};
+use crate::scenario::predicate::{names_of, tested_field};
+use crate::sim::naming::NodeNames;
+use serde_json::Value;
+
+/// The node with this name, or else the first running node with this role.
+pub(crate) fn node(playback: &Playback, name: &str) -> Tested<NodeId> {
+    let names = playback.session.run().naming();
+    if let Some(node) = names.node(name) {
+        return Ok(node);
+    }
+    match all(playback, name).as_deref() {
+        Ok([first, ..]) => Ok(*first),
+        Ok([]) => Err(Failure(format!("No running node has the role `{name}` now. `one` waits for such a node."))),
+        Err(_) => Err(Failure::new(&format!("No node is named `{name}`"), &format!("The {}", names_of(&names)))),
+    }
+}
+
+/// The running nodes with this role: servers first, then by falling term, then by number.
+pub(crate) fn all(playback: &Playback, role: &str) -> Tested<Vec<NodeId>> {
+    let run = playback.session.run();
+    let known = run.info().roles.iter().map(|known| known.name());
+    if !known.clone().any(|known| known.eq_ignore_ascii_case(role)) {
+        return Err(Failure::new(&format!("There is no role `{role}`"), &did_you_mean(role, known)));
+    }
+    let running = roles(&run.nodes()).into_iter();
+    Ok(running.filter(|(own, _)| own.eq_ignore_ascii_case(role)).map(|(_, node)| node).collect())
+}
+
+/// A field as plain data. `duration` turns microseconds into the caller's form. A stored key without a value is null, and
+/// siblings are a list.
+pub(crate) fn field(playback: &Playback, node_name: &str, field: &str, duration: fn(u64) -> Value) -> Tested<Value> {
+    let run = playback.session.run();
+    let id = node(playback, node_name)?;
+    tested_field(field, run.info())?;
+    let names = run.naming();
+    match &field_values(run, id, field)[..] {
+        [] if stored::key_in(field).is_some() => Ok(Value::Null),
+        [] => Err(lacks_field(playback, id, field)),
+        [value] => Ok(plain(value, &names, duration)),
+        siblings => Ok(siblings.iter().map(|value| plain(value, &names, duration)).collect()),
+    }
+}
+
+pub(crate) fn service(playback: &Playback) -> Tested<ServiceRow> {
+    playback.service(playback.focus()).ok_or_else(|| Failure::new("This system does not say whether its service works", ""))
+}
+
+fn plain(value: &FieldValue, names: &NodeNames, duration: fn(u64) -> Value) -> Value {
+    match value {
+        FieldValue::Int(number) => Value::from(*number),
+        FieldValue::Bool(is_true) => Value::from(*is_true),
+        FieldValue::DurationUs(us) => duration(*us),
+        FieldValue::Node(None) => Value::Null,
+        FieldValue::Nodes(nodes) => nodes.iter().map(|node| names.name(*node)).collect(),
+        FieldValue::Node(Some(_)) | FieldValue::Word(_) | FieldValue::Data(_) => Value::from(value_text(value, names)),
+    }
+}
+
+fn lacks_field(playback: &Playback, node: NodeId, field: &str) -> Failure {
+    let run = playback.session.run();
+    let mut present = vec!["role", "status"];
+    for (key, _) in run.info().fields {
+        let name = key.rsplit('.').next().unwrap_or(key);
+        if !present.contains(&name) && !field_values(run, node, name).is_empty() {
+            present.push(name);
+        }
+    }
+    let message = format!("{} has no field `{field}` now", run.naming().name(node));
+    Failure::new(&message, &format!("It has: {}", present.join(", ")))
+}

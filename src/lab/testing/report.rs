@@ -1,0 +1,68 @@
+//! The text of a failure: what the test found, what the cluster was doing, and a link to that moment.
+
+use super::{Case, Failure, Tested};
+use crate::base::{Level, RunSide};
+use crate::lab::playback::Playback;
+use crate::scenario::predicate::actual::{actual_values, atoms, role_hint};
+use crate::share::link_text;
+use crate::timeline::{Predicate, Session};
+use crate::words::{self, Lang};
+
+/// Where `make run` and `netsplit-page serve` offer the lab.
+const LOCAL_LAB: &str = "http://127.0.0.1:8080/";
+/// The number of recent events in a report.
+const SENTENCES: usize = 5;
+
+impl Case {
+    /// Describes the moment at the cursor. It follows the message of a failure.
+    pub(crate) fn report(&self, playback: &Playback) -> String {
+        let plan = playback.session.plan();
+        let time = words::time(Lang::En, playback.cursor().at_us);
+        let mut lines = vec![format!("Seed {} of {}, at {time}.", plan.seed, self.scenario.lesson.id)];
+        for service in plan.runs().iter().filter_map(|which| playback.service(*which)) {
+            lines.push(format!("Status: {}. {}", service.headline.trim_end_matches('.'), service.reason));
+        }
+        for event in playback.recent(Level::Story, SENTENCES) {
+            lines.push(format!("  {}  {}", words::time(Lang::En, event.at_us), event.text));
+        }
+        lines.push(format!("To repeat this run, set the option `seed` to {}. To watch it, open:", plan.seed));
+        match self.link(playback) {
+            Ok(link) => lines.push(link),
+            Err(Failure(why)) => lines.push(format!("(There is no link. {why})")),
+        }
+        // A template's narrow and unbreakable spaces would hinder a search in the output.
+        lines.join("\n").replace(['\u{a0}', '\u{202f}'], " ")
+    }
+
+    /// The address that opens the run at the cursor.
+    pub(crate) fn link(&self, playback: &Playback) -> Tested<String> {
+        let link = playback.link_without_marks(Some(&self.scenario.lesson.id));
+        let text = link_text::write(&link).map_err(|error| Failure::new(&error.diagnostic.message, ""))?;
+        let base = self.options.base.as_deref().unwrap_or(LOCAL_LAB);
+        let page = base.split('#').next().unwrap_or(base);
+        Ok(format!("{page}{text}"))
+    }
+}
+
+/// What the run has where a condition looks. Each line of the result starts with a line break.
+pub(super) fn findings(session: &Session, condition: &Predicate) -> String {
+    let mut found = actual_values(condition, session.whole(), session.cursor().moment.at_us);
+    found.extend(event_counts(session, condition));
+    let mut text = if found.is_empty() { String::new() } else { format!("\nFound:\n  {}", found.join("\n  ")) };
+    if let Some(hint) = role_hint(condition, session.whole()) {
+        text += &format!("\n{hint}");
+    }
+    text
+}
+
+fn event_counts(session: &Session, condition: &Predicate) -> Vec<String> {
+    let mut lines = Vec::new();
+    for (which, atom) in atoms(condition) {
+        let Predicate::Event { key, node, .. } = atom else { continue };
+        let count = session.count(&format!("{}{key}", which.prefix()), node, session.cursor().position);
+        let run = if which == RunSide::Second { "second " } else { "" };
+        let place = node.map(|node| format!(" at {}", session.part(which).naming().name(node)));
+        lines.push(format!("{run}{count} x event {key}{}", place.unwrap_or_default()));
+    }
+    lines
+}

@@ -1,0 +1,131 @@
+//! Says what a run has where a condition looks, for the message of a failed wait or expectation.
+
+use crate::base::{NodeId, RunSide};
+use crate::contract::inspect::{FieldValue, NodeStatus};
+use crate::contract::run::Run;
+use crate::contract::{consistency, pair, stored};
+use crate::scenario::schema::Time;
+use crate::sim::naming::NodeNames;
+use crate::systems;
+use crate::timeline::predicate::{Predicate, SERVICE, Test};
+use crate::timeline::watch::{field_of, passes};
+
+/// The most nodes that are listed for one condition.
+const NODES_MAX: usize = 12;
+
+/// The values that a condition tests, such as `S1 has term = 2`. It leaves out counts of events, which a run does not keep.
+pub(crate) fn actual_values(condition: &Predicate, whole: &dyn Run, now_us: u64) -> Vec<String> {
+    let mut lines = Vec::new();
+    for (which, atom) in atoms(condition) {
+        let prefix = if which == RunSide::Second { "second " } else { "" };
+        for value in values_of_atom(&atom, pair::part(whole, which), now_us) {
+            let line = format!("{prefix}{value}");
+            if !lines.contains(&line) {
+                lines.push(line);
+            }
+        }
+    }
+    lines
+}
+
+/// Warns of a condition on a role that overlooks a client, or that only a stopped node meets.
+pub(crate) fn role_hint(condition: &Predicate, whole: &dyn Run) -> Option<String> {
+    for (which, atom) in atoms(condition) {
+        let Predicate::Nodes { of, tests, .. } = atom else { continue };
+        if !tests.iter().any(|test| test.field == "role") || !of.is_empty() {
+            continue;
+        }
+        let run = pair::part(whole, which);
+        let matching: Vec<_> = run.nodes().into_iter().filter(|node| passes(run, node.id, &tests)).collect();
+        let Some(first) = matching.first() else { continue };
+        let name = run.naming().name(first.id);
+        if first.client {
+            return Some(format!(
+                "This condition counts only servers, but {name} would meet it. Write `client` to count clients."
+            ));
+        }
+        let tests_status = tests.iter().any(|test| test.field == "status");
+        if !tests_status && matching.iter().all(|node| node.status != NodeStatus::Running) {
+            let status = first.status.name();
+            return Some(format!("{name} is {status}, but keeps its last role. Add `status = running` to leave it out."));
+        }
+    }
+    None
+}
+
+/// The parts of a condition between `and`, `or` and `not`, each with its run and with plain names.
+pub(crate) fn atoms(condition: &Predicate) -> Vec<(RunSide, Predicate)> {
+    match condition {
+        Predicate::And(parts) | Predicate::Or(parts) => parts.iter().flat_map(atoms).collect(),
+        Predicate::Not(part) => atoms(part),
+        atom => match atom.of_second() {
+            Some(plain) => vec![(RunSide::Second, plain)],
+            None => vec![(RunSide::First, atom.clone())],
+        },
+    }
+}
+
+/// The values of a node's field, by its name in conditions. There is none if the node lacks it, and a stored key may have several.
+pub(crate) fn field_values(run: &dyn Run, id: NodeId, field: &str) -> Vec<FieldValue> {
+    if let Some(key) = stored::key_in(field) {
+        return run.stored(id).values_of(key).collect();
+    }
+    let Some(node) = run.node(id) else { return Vec::new() };
+    if field == "status" {
+        return vec![FieldValue::Word(node.status.name())];
+    }
+    field_of(&node, field).into_iter().map(|value| value.into_owned()).collect()
+}
+
+fn values_of_atom(atom: &Predicate, run: &dyn Run, now_us: u64) -> Vec<String> {
+    match atom {
+        Predicate::Nodes { of, tests, .. } => values_of_nodes(of, tests, run),
+        Predicate::Verdict { property, .. } => verdict_value(property, run, now_us).into_iter().collect(),
+        Predicate::Operations { outcome, .. } => vec![format!("{} operations {outcome}", run.results_with(outcome))],
+        Predicate::Event { .. } | Predicate::Time { .. } | Predicate::And(_) | Predicate::Or(_) | Predicate::Not(_) => Vec::new(),
+    }
+}
+
+fn verdict_value(property: &str, run: &dyn Run, now_us: u64) -> Option<String> {
+    if property == SERVICE {
+        return Some(format!("service = {}", systems::service_at(run, now_us)?.state.name()));
+    }
+    let status = match consistency::model(property) {
+        Some(model) => run.consistency()?.status(model),
+        None => run.verdicts().iter().find(|verdict| verdict.property == property)?.status,
+    };
+    Some(format!("verdict {property} = {}", status.name()))
+}
+
+fn values_of_nodes(of: &[NodeId], tests: &[Test], run: &dyn Run) -> Vec<String> {
+    let nodes = if of.is_empty() { (0..run.cluster().servers).map(NodeId).collect() } else { of.to_vec() };
+    let mut lines = Vec::new();
+    for &node in nodes.iter().take(NODES_MAX) {
+        let fields: Vec<String> = tests.iter().map(|test| field_text(run, node, &test.field)).collect();
+        lines.push(format!("{} has {}", run.naming().name(node), fields.join(", ")));
+    }
+    if nodes.len() > NODES_MAX {
+        lines.push(format!("and {} more", nodes.len() - NODES_MAX));
+    }
+    lines
+}
+
+fn field_text(run: &dyn Run, node: NodeId, field: &str) -> String {
+    let values: Vec<String> = field_values(run, node, field).iter().map(|value| value_text(value, &run.naming())).collect();
+    if values.is_empty() { format!("no {field}") } else { format!("{field} = {}", values.join(" and ")) }
+}
+
+/// A value as a condition would write it.
+pub(crate) fn value_text(value: &FieldValue, names: &NodeNames) -> String {
+    match value {
+        FieldValue::Int(number) => number.to_string(),
+        FieldValue::Node(Some(node)) => names.name(*node),
+        FieldValue::Node(None) => "none".to_owned(),
+        FieldValue::Nodes(nodes) => format!("[{}]", nodes.iter().map(|node| names.name(*node)).collect::<Vec<_>>().join(", ")),
+        FieldValue::Bool(true) => "yes".to_owned(),
+        FieldValue::Bool(false) => "no".to_owned(),
+        FieldValue::DurationUs(us) => Time { us: *us }.to_string(),
+        FieldValue::Word(key) => key.rsplit('.').next().unwrap_or(key).to_owned(),
+        FieldValue::Data(text) => text.clone(),
+    }
+}

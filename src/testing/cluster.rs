@@ -1,0 +1,291 @@
+//! The cluster that a Rust test gets. It converts arguments and results, and turns failures into panics.
+
+use crate::base::NodeId;
+use crate::lab::playback::Playback;
+use crate::lab::testing::{Case, Driver, Failure, Request, Tested, duration_us, reading};
+use crate::scenario::schema::Action;
+use crate::systems;
+use crate::timeline::{Config, Session};
+use crate::words::Lang;
+use serde::de::DeserializeOwned;
+use serde_json::{Value, json};
+use std::cell::{Cell, Ref, RefCell};
+use std::time::Duration;
+
+/// One run of a test. Time passes only in [`run`](Self::run), [`within`](Self::within), [`throughout`](Self::throughout),
+/// [`one`](Self::one) and [`ask`](Self::ask).
+///
+/// A node is given by its name, such as `S1`, `client 2` or `Virginia`, or by a role. A role always means a running node.
+///
+/// # Panics
+///
+/// Every method panics if it cannot do what it says, or if the run violates a property meanwhile.
+pub struct Cluster<'a> {
+    case: &'a Case,
+    seed: u64,
+    /// The nodes' names, by number.
+    names: Vec<String>,
+    /// In a cell, so that one call can be the argument of another.
+    playback: RefCell<Playback>,
+    has_reported: Cell<bool>,
+}
+
+/// The result of a request, as its client sees it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Reply {
+    /// `ok`, `fail`, or `unknown` if the client gave up and the request may still take effect.
+    pub outcome: &'static str,
+    /// The answer, such as `7` or `done`. It is empty if there is none.
+    pub response: String,
+    /// The time from the request to its result.
+    pub latency: Duration,
+}
+
+/// What the clients get, as on the playground's status card.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Service {
+    /// `up`, `partial`, `down` or `idle`.
+    pub state: &'static str,
+    /// The card's first line.
+    pub headline: String,
+    /// The cause, in full sentences.
+    pub reason: String,
+}
+
+/// A span of simulated time. Pass a [`Duration`], or a text such as `"150 ms"`, `"2 s"` or `"3 min"`.
+#[derive(Debug)]
+pub struct Time(Tested<u64>);
+
+impl From<&str> for Time {
+    fn from(text: &str) -> Time {
+        Time(duration_us(text))
+    }
+}
+
+impl From<&String> for Time {
+    fn from(text: &String) -> Time {
+        Time(duration_us(text))
+    }
+}
+
+impl From<Duration> for Time {
+    fn from(duration: Duration) -> Time {
+        Time(Ok(u64::try_from(duration.as_micros()).unwrap_or(u64::MAX)))
+    }
+}
+
+/// # Waiting
+impl Cluster<'_> {
+    /// Lets this much time pass.
+    #[track_caller]
+    pub fn run(&self, time: impl Into<Time>) {
+        self.drive(|driver| driver.run(time.into().0?));
+    }
+
+    /// Runs until a condition such as `service = up` is true, and returns how long that took. It panics if the time runs out.
+    #[track_caller]
+    pub fn within(&self, time: impl Into<Time>, condition: &str) -> Duration {
+        Duration::from_micros(self.drive(|driver| driver.within(time.into().0?, condition)))
+    }
+
+    /// Lets this much time pass, and panics as soon as the condition is false.
+    #[track_caller]
+    pub fn throughout(&self, time: impl Into<Time>, condition: &str) {
+        self.drive(|driver| driver.throughout(time.into().0?, condition));
+    }
+
+    /// Waits up to a minute for a running node with this role, and returns its name. Of several, it takes the first of
+    /// [`all`](Self::all).
+    #[track_caller]
+    pub fn one(&self, role: &str) -> &str {
+        self.name(self.drive(|driver| driver.one(role)))
+    }
+
+    /// Sends a request such as `"put x 7"` or a [`Request`], and waits up to a minute for its result. That result may be a failure.
+    #[track_caller]
+    pub fn ask<'r>(&self, request: impl Into<Request<'r>>) -> Reply {
+        let operation = self.drive(|driver| driver.ask(request.into()));
+        let latency_us = operation.returned_us.map_or(0, |returned_us| returned_us - operation.invoked_us);
+        Reply {
+            outcome: operation.outcome,
+            response: operation.response.unwrap_or_default(),
+            latency: Duration::from_micros(latency_us),
+        }
+    }
+}
+
+/// # Acting
+impl Cluster<'_> {
+    /// Crashes a node, which loses all but its disk.
+    #[track_caller]
+    pub fn crash(&self, node: &str) {
+        self.drive(|driver| driver.act_on(node, Action::Crash));
+    }
+
+    /// Restarts a crashed node with its disk.
+    #[track_caller]
+    pub fn restart(&self, node: &str) {
+        self.drive(|driver| driver.act_on(node, Action::Restart));
+    }
+
+    /// Pauses a node. Its messages and timers wait.
+    #[track_caller]
+    pub fn pause(&self, node: &str) {
+        self.drive(|driver| driver.act_on(node, Action::Pause));
+    }
+
+    /// Resumes a paused node.
+    #[track_caller]
+    pub fn resume(&self, node: &str) {
+        self.drive(|driver| driver.act_on(node, Action::Resume));
+    }
+
+    /// Cuts these nodes off from all others, including clients. Earlier partitions stay.
+    #[track_caller]
+    pub fn partition(&self, nodes: &[&str]) {
+        self.drive(|driver| driver.partition(nodes));
+    }
+
+    /// Ends all partitions.
+    #[track_caller]
+    pub fn heal(&self) {
+        self.drive(|driver| driver.heal());
+    }
+
+    /// Performs any action of a scenario file, such as `"{ clock-jump = { node = 'S1', by = '2 s' } }"`.
+    #[track_caller]
+    pub fn act(&self, action: &str) {
+        self.drive(|driver| driver.act(&Value::from(action)));
+    }
+
+    /// Adds a local event to a process of `clock`, and returns its number for [`order`](Self::order).
+    #[track_caller]
+    pub fn event(&self, process: &str) -> u64 {
+        self.drive(|driver| driver.event(process))
+    }
+
+    /// Sends a message between two processes of `clock`, and returns the number of the sending event.
+    #[track_caller]
+    pub fn send(&self, from: &str, to: &str) -> u64 {
+        self.drive(|driver| driver.send(from, to))
+    }
+}
+
+/// # Reading
+impl Cluster<'_> {
+    /// The names of the running nodes with this role. Those with the highest term come first.
+    #[track_caller]
+    #[must_use]
+    pub fn all(&self, role: &str) -> Vec<&str> {
+        let nodes = self.expect(reading::all(&self.lab(), role));
+        nodes.into_iter().map(|node| self.name(node)).collect()
+    }
+
+    /// A node's field, by its name in conditions: `field::<u64>("S1", "term")`.
+    ///
+    /// `T` is an integer type, `bool`, [`Duration`], `String` for a word or a node, or `Vec<String>` for several nodes. Use an
+    /// `Option` for a node or a stored key that may have no value.
+    #[track_caller]
+    #[must_use]
+    pub fn field<T: DeserializeOwned>(&self, node: &str, field: &str) -> T {
+        let value = self.expect(reading::field(&self.lab(), node, field, |us| json!(Duration::from_micros(us))));
+        let Ok(typed) = T::deserialize(&value) else {
+            let found = if value.is_object() { "a `Duration`".to_owned() } else { value.to_string() };
+            self.fail(&format!("`{field}` of {node} is {found}, which is not a `{}`.", std::any::type_name::<T>()));
+        };
+        typed
+    }
+
+    /// What the clients get now, and why.
+    #[track_caller]
+    #[must_use]
+    pub fn service(&self) -> Service {
+        let row = self.expect(reading::service(&self.lab()));
+        Service { state: row.state.name(), headline: row.headline, reason: row.reason }
+    }
+
+    /// Whether event `a` happened `before` or `after` event `b`, is `concurrent` with it, or is the `same`. The answer comes from
+    /// the run's messages, whatever the nodes' clocks say.
+    #[track_caller]
+    #[must_use]
+    pub fn order(&self, a: u64, b: u64) -> &'static str {
+        self.drive(|driver| driver.order(a, b))
+    }
+
+    /// The address that opens this moment in the lab.
+    #[track_caller]
+    #[must_use]
+    pub fn link(&self) -> String {
+        self.expect(self.case.link(&self.lab()))
+    }
+
+    /// The whole lab, to read logs, messages and pictures. Drop the result before the next call that acts or waits.
+    pub fn lab(&self) -> Ref<'_, Playback> {
+        self.playback.borrow()
+    }
+
+    /// Paints the cluster diagram at the canvas's size, in the light theme.
+    #[cfg(target_arch = "wasm32")]
+    #[track_caller]
+    pub fn paint(&self, canvas: &crate::web::testing::HtmlCanvasElement) {
+        self.expect(crate::web::testing::paint(&self.lab(), canvas));
+    }
+}
+
+impl<'a> Cluster<'a> {
+    #[track_caller]
+    pub(super) fn open(case: &'a Case, seed: u64) -> Cluster<'a> {
+        let plan = case.plan(seed);
+        let scenario = case.scenario.clone().for_plan(&plan);
+        let session = Session::open(plan, Config::default(), systems::open).expect("the case has opened this plan");
+        let naming = session.run().naming();
+        let cluster = Cluster {
+            case,
+            seed,
+            names: (0..naming.nodes() as u16).map(|node| naming.name(NodeId(node))).collect(),
+            playback: RefCell::new(Playback::of_lesson(session, Lang::En, scenario)),
+            has_reported: Cell::new(false),
+        };
+        cluster.drive(|driver| driver.start());
+        cluster
+    }
+
+    /// Whether a panic has carried the report already.
+    pub(super) fn has_reported(&self) -> bool {
+        self.has_reported.get()
+    }
+
+    #[track_caller]
+    pub(super) fn fail(&self, message: &str) -> ! {
+        self.has_reported.set(true);
+        let report = match self.playback.try_borrow() {
+            Ok(playback) => self.case.report(&playback),
+            // In wasm, a panic inside the simulator leaves the playback borrowed.
+            Err(_) => format!("Seed {}.", self.seed),
+        };
+        panic!("{message}\n\n{report}\n");
+    }
+
+    #[track_caller]
+    fn drive<T>(&self, call: impl FnOnce(&mut Driver<'_>) -> Tested<T>) -> T {
+        let result = match self.playback.try_borrow_mut() {
+            Ok(mut playback) => call(&mut Driver { case: self.case, playback: &mut playback }),
+            Err(_) => Err(Failure::new("The result of `lab()` is still in use", "Drop it before this call")),
+        };
+        self.expect(result)
+    }
+
+    #[track_caller]
+    fn expect<T>(&self, result: Tested<T>) -> T {
+        match result {
+            Ok(value) => value,
+            Err(Failure(message)) => self.fail(&message),
+        }
+    }
+
+    fn name(&self, node: NodeId) -> &str {
+        &self.names[node.index()]
+    }
+}

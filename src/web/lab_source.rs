@@ -1,0 +1,67 @@
+//! The keys of `Lab.open`'s source that change its plan, and the warning about keys that mean nothing.
+
+use super::answers::Fallible;
+use super::arguments::Arguments;
+use super::tools::tools;
+use crate::scenario::diagnostic::did_you_mean;
+use crate::scenario::overrides::Overrides;
+use crate::sim::plan::Plan;
+use crate::view::problem::Problem;
+use serde_json::{Map, Value};
+use wasm_bindgen::JsValue;
+use wasm_bindgen::prelude::wasm_bindgen;
+
+/// The keys of a source without a link.
+pub(super) const KEYS: [&str; 11] =
+    ["scenario", "plan", "system", "link", "seed", "steps", "free_play", "settings", "mutants", "servers", "clients"];
+/// A link has its whole run.
+pub(super) const KEYS_OF_LINK: [&str; 2] = ["link", "steps"];
+
+#[wasm_bindgen]
+extern "C" {
+    #[wasm_bindgen(js_namespace = console, js_name = warn)]
+    fn console_warn(text: &str);
+}
+
+/// Unknown keys are no error, because released programs may pass them.
+pub(super) fn warn_of_ignored_keys(read: Arguments, source: &JsValue, known: &[&str]) {
+    for key in read.unknown_keys(source, known) {
+        let hint = if KEYS.contains(&key.as_str()) { "a link cannot be changed".to_owned() } else { did_you_mean(&key, KEYS) };
+        console_warn(&format!("Lab.open ignores the key `{key}`: {hint}"));
+    }
+}
+
+/// The plan with the source's `settings`, `mutants`, `servers` and `clients`.
+pub(super) fn overridden(read: Arguments, source: &JsValue, plan: Plan) -> Fallible<Plan> {
+    let overrides = read_overrides(read, source, "source", "mutants")?;
+    if overrides == Overrides::default() {
+        return Ok(plan);
+    }
+    let Some(tools) = tools() else {
+        return Err(read.problem("bad-data", "source", &[("why", "this module cannot change a plan")]));
+    };
+    (tools.apply_overrides)(&overrides, plan).map_err(|wrong| Problem {
+        code: "bad-value",
+        place: format!("source.{}", wrong.place.path),
+        message: wrong.message,
+        hint: wrong.hint,
+    })
+}
+
+/// Reads the changes to a plan from the argument `place`, which lists its broken rules under `mutants_key`.
+pub(super) fn read_overrides(read: Arguments, object: &JsValue, place: &str, mutants_key: &str) -> Fallible<Overrides> {
+    let values: Map<String, Value> = read.optional(object, "settings", place)?.unwrap_or_default();
+    let mut settings = Vec::new();
+    for (name, value) in values {
+        match value {
+            Value::String(text) => settings.push((name, text)),
+            other => settings.push((name, crate::base::json::to_json(&other))),
+        }
+    }
+    Ok(Overrides {
+        servers: read.optional(object, "servers", place)?,
+        clients: read.optional(object, "clients", place)?,
+        settings,
+        mutants: read.optional(object, mutants_key, place)?.unwrap_or_default(),
+    })
+}

@@ -1,0 +1,163 @@
+//! The calls behind `npm/testing.js`, and the canvas of a Rust test. The logic is in [`crate::lab::testing`].
+
+use super::answers::{Fallible, answer, row};
+use super::arguments::{Arguments, is_absent};
+use super::canvas;
+use super::lab::{Lab, OpenLab};
+use super::lab_source::read_overrides;
+use crate::base::NodeId;
+use crate::drawing::layout::ViewOptions;
+use crate::drawing::palette::Theme;
+use crate::lab::playback::Playback;
+use crate::lab::testing::{Case, Driver, Failure, Options, Request, Tested, duration_us, reading};
+use crate::scenario::diagnostic::did_you_mean;
+use crate::scenario::schema::Action;
+use crate::view::problem::Problem;
+use crate::words::Lang;
+use serde::Deserialize;
+use serde_json::Value;
+use std::ops::RangeInclusive;
+use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen::{JsCast, JsValue};
+pub(crate) use web_sys::HtmlCanvasElement;
+
+const READ: Arguments = Arguments { lang: Lang::En };
+const OPTIONS: [&str; 10] = ["seeds", "seed", "size", "servers", "clients", "traffic", "settings", "broken", "allow", "base"];
+
+/// One call of `simulate`. Only `netsplit/testing` uses it, so it has no declared type.
+#[wasm_bindgen(skip_typescript)]
+pub struct Simulation {
+    case: Case,
+    seeds_left: RangeInclusive<u64>,
+}
+
+/// A member of the cluster with its arguments, whose types `npm/testing.js` has checked.
+#[derive(Deserialize)]
+#[serde(rename_all = "lowercase")]
+enum Call {
+    Start,
+    Run(String),
+    Within(String, String),
+    Throughout(String, String),
+    One(String),
+    Ask(String, Asker),
+    Crash(String),
+    Restart(String),
+    Pause(String),
+    Resume(String),
+    Partition(Vec<String>),
+    Heal,
+    Act(Value),
+    Event(String),
+    Send(String, String),
+    All(String),
+    Field(String, String),
+    Service,
+    Order(u64, u64),
+    Link,
+    Check,
+    Report,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Asker {
+    client: Option<String>,
+    of: Option<String>,
+}
+
+#[wasm_bindgen]
+impl Simulation {
+    /// Checks the scenario and the options.
+    #[wasm_bindgen(skip_typescript)]
+    pub fn prepare(scenario: JsValue, options: JsValue) -> JsValue {
+        answer(Simulation::new(&scenario, &options).map(JsValue::from))
+    }
+
+    fn new(scenario: &JsValue, options: &JsValue) -> Fallible<Simulation> {
+        let case = Case::new(&READ.text(scenario, "scenario")?, read_options(options)?).map_err(problem)?;
+        Ok(Simulation { seeds_left: case.seeds(), case })
+    }
+
+    /// Opens the lab of the next seed. The value is null after the last one.
+    #[wasm_bindgen(js_name = nextLab, skip_typescript)]
+    pub fn next_lab(&mut self) -> JsValue {
+        let Some(seed) = self.seeds_left.next() else { return answer(Ok(JsValue::NULL)) };
+        let opened = OpenLab::open(Lang::En, self.case.plan(seed), Some(self.case.scenario.clone()), None);
+        answer(opened.map(|opened| Lab::from(opened).into()))
+    }
+
+    /// Performs one call of a test on a lab.
+    #[wasm_bindgen(skip_typescript)]
+    pub fn call(&self, lab: &Lab, call: JsValue) -> JsValue {
+        answer(lab.with(|opened, _| {
+            let call = READ.data(&call, "cluster")?;
+            perform(Driver { case: &self.case, playback: &mut opened.playback }, call).map_err(problem)
+        }))
+    }
+}
+
+fn read_options(options: &JsValue) -> Fallible<Options> {
+    if let Some(key) = READ.unknown_keys(options, &OPTIONS).first() {
+        return Err(problem(Failure::new(&format!("There is no option `{key}`"), &did_you_mean(key, OPTIONS))));
+    }
+    let seed = READ.property(options, "seed", "options")?;
+    Ok(Options {
+        seeds: READ.optional(options, "seeds", "options")?,
+        seed: if is_absent(&seed) { None } else { Some(READ.seed(&seed, "options.seed")?) },
+        size: READ.optional(options, "size", "options")?,
+        traffic: READ.optional(options, "traffic", "options")?,
+        overrides: read_overrides(READ, options, "options", "broken")?,
+        allow: READ.optional(options, "allow", "options")?.unwrap_or_default(),
+        base: READ.optional(options, "base", "options")?,
+    })
+}
+
+fn perform(mut driver: Driver<'_>, call: Call) -> Tested<JsValue> {
+    let names = driver.playback.session().run().naming();
+    let name = |node: NodeId| names.name(node);
+    Ok(match call {
+        Call::Start => row(&driver.start()?),
+        Call::Run(time) => row(&driver.run(duration_us(&time)?)?),
+        Call::Within(time, condition) => row(&seconds(driver.within(duration_us(&time)?, &condition)?)),
+        Call::Throughout(time, condition) => row(&driver.throughout(duration_us(&time)?, &condition)?),
+        Call::One(role) => row(&name(driver.one(&role)?)),
+        Call::Ask(text, Asker { client, of }) => {
+            let operation = driver.ask(Request { text: &text, client: client.as_deref(), of: of.as_deref() })?;
+            row(&driver.playback.row_context().operation(&operation))
+        }
+        Call::Crash(node) => row(&driver.act_on(&node, Action::Crash)?),
+        Call::Restart(node) => row(&driver.act_on(&node, Action::Restart)?),
+        Call::Pause(node) => row(&driver.act_on(&node, Action::Pause)?),
+        Call::Resume(node) => row(&driver.act_on(&node, Action::Resume)?),
+        Call::Partition(nodes) => row(&driver.partition(&nodes.iter().map(String::as_str).collect::<Vec<_>>())?),
+        Call::Heal => row(&driver.heal()?),
+        Call::Act(action) => row(&driver.act(&action)?),
+        Call::Event(process) => row(&driver.event(&process)?),
+        Call::Send(from, to) => row(&driver.send(&from, &to)?),
+        Call::All(role) => row(&reading::all(driver.playback, &role)?.into_iter().map(name).collect::<Vec<_>>()),
+        Call::Field(node, field) => row(&reading::field(driver.playback, &node, &field, seconds)?),
+        Call::Service => row(&reading::service(driver.playback)?),
+        Call::Order(a, b) => row(driver.order(a, b)?),
+        Call::Link => row(&driver.case.link(driver.playback)?),
+        Call::Check => row(&driver.check_properties()?),
+        Call::Report => row(&driver.case.report(driver.playback)),
+    })
+}
+
+fn seconds(us: u64) -> Value {
+    Value::from(us as f64 / 1e6)
+}
+
+fn problem(Failure(message): Failure) -> Problem {
+    Problem { code: "test-failed", place: String::new(), message, hint: String::new() }
+}
+
+/// Paints the cluster diagram at the canvas's size.
+pub(crate) fn paint(playback: &Playback, target: &HtmlCanvasElement) -> Tested<()> {
+    let options = ViewOptions { width: target.width().into(), height: target.height().into(), ..ViewOptions::default() };
+    let scene = playback.scene("cluster", &options).ok_or_else(|| Failure::new("This run has no cluster diagram", ""))?;
+    let Ok(Some(context)) = target.get_context("2d") else { return Err(Failure::new("This canvas has no 2D context", "")) };
+    let painted = canvas::paint(context.unchecked_ref(), &scene, Theme::default().palette(), 1.0);
+    painted.map_err(|thrown| Failure(format!("Painting failed: {thrown:?}")))
+}
