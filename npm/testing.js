@@ -84,7 +84,8 @@ class Run {
     for (const name of Object.keys(EXAMPLES)) cluster[name] = (...args) => this.#member(name, args);
     for (const name of ["run", "within", "throughout", "one"])
       cluster[name] = (...args) => this.#promise(() => this.#member(name, args));
-    cluster.ask = (request, asker = {}, ...rest) => this.#promise(() => withLatency(this.#member("ask", [request, asker, ...rest])));
+    cluster.ask = (request, asker = {}, ...rest) =>
+      this.#promise(() => withLatency(this.#member("ask", [request, asker, ...rest])));
     return cluster;
   }
 

@@ -11,27 +11,10 @@ use crate::sim::plan::Action;
 use serde_json::Value;
 
 /// The keys whose values name nodes. A program may give a node's number there.
+#[rustfmt::skip]
 const NODE_KEYS: [&str; 20] = [
-    "crash",
-    "restart",
-    "restart-empty",
-    "pause",
-    "resume",
-    "write-by-hand",
-    "node",
-    "nodes",
-    "free",
-    "client",
-    "of",
-    "second",
-    "islands",
-    "isolate",
-    "bridge",
-    "left",
-    "right",
-    "ring",
-    "from",
-    "to",
+    "crash", "restart", "restart-empty", "pause", "resume", "write-by-hand", "node", "nodes", "free", "client", "of", "second",
+    "islands", "isolate", "bridge", "left", "right", "ring", "from", "to",
 ];
 
 /// Reads an action as JSON data, or as a string with its TOML. Roles such as `leader` mean the run's present nodes.

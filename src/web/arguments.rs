@@ -111,7 +111,17 @@ impl Arguments {
 
     /// Any data that has a JSON form.
     pub(super) fn data<T: DeserializeOwned>(self, value: &JsValue, place: &str) -> Fallible<T> {
-        decode(&self.copy(value, place, LENGTH_MAX)?).map_err(|error| self.bad_data(place, &error))
+        self.typed(&self.untyped(value, place)?, place)
+    }
+
+    /// The first half of [`data`](Arguments::data), for an argument with several forms.
+    pub(super) fn untyped(self, value: &JsValue, place: &str) -> Fallible<Value> {
+        self.copy(value, place, LENGTH_MAX)
+    }
+
+    /// The second half.
+    pub(super) fn typed<T: DeserializeOwned>(self, json: &Value, place: &str) -> Fallible<T> {
+        decode(json).map_err(|error| self.bad_data(place, &error))
     }
 
     /// The data in an object's property; `None` if it is undefined or null.
@@ -142,7 +152,7 @@ impl Arguments {
         Ok((plan, Attachments { lesson, engine }))
     }
 
-    pub(super) fn bad_data(self, place: &str, error: &DecodeError) -> Problem {
+    fn bad_data(self, place: &str, error: &DecodeError) -> Problem {
         self.problem("bad-data", &[place, &error.place].concat(), &[("why", &error.why)])
     }
 

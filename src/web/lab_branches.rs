@@ -5,7 +5,6 @@ use super::lab::{Lab, OpenLab, empty_list, lesson_for};
 use super::rows::{Acted, ActedThere};
 use super::tools::tools;
 use crate::base::NodeId;
-use crate::base::json::decode;
 use crate::lab::compare::ActedInBoth;
 use crate::scenario::compile;
 use crate::sim::plan::{Action, Operation};
@@ -79,7 +78,7 @@ impl Lab {
     #[wasm_bindgen(unchecked_return_type = "Result<Acted>")]
     pub fn act(&self, #[wasm_bindgen(unchecked_param_type = "Action | WrittenAction")] action: JsValue) -> JsValue {
         answer(self.with(|opened, read| {
-            let action = opened.read_action(&read.data(&action, "action")?, "action")?;
+            let action = opened.read_action(&read.untyped(&action, "action")?, "action")?;
             opened.act_all(vec![action]).map(|acted| row(&acted))
         }))
     }
@@ -142,9 +141,9 @@ impl Lab {
 impl OpenLab {
     /// Reads an action in the form of plans, or else in that of scenario files. An error says why neither fits.
     pub(super) fn read_action(&self, action: &Value, place: &str) -> Fallible<Action> {
-        let problem = match decode(action) {
+        let problem = match self.read().typed(action, place) {
             Ok(action) => return Ok(action),
-            Err(error) => self.read().bad_data(place, &error),
+            Err(problem) => problem,
         };
         let Some(tools) = tools() else { return Err(problem) };
         (tools.read_action)(action, self.playback.session().whole()).map_err(|wrong| {

@@ -1,13 +1,14 @@
 //! The keys of `Lab.open`'s source that change its plan, and the warning about keys that mean nothing.
 
 use super::answers::Fallible;
-use super::arguments::Arguments;
+use super::arguments::{Arguments, is_absent};
 use super::tools::tools;
+use crate::base::json::to_json;
 use crate::scenario::diagnostic::did_you_mean;
 use crate::scenario::overrides::Overrides;
 use crate::sim::plan::Plan;
 use crate::view::problem::Problem;
-use serde_json::{Map, Value};
+use serde_json::Value;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -50,18 +51,27 @@ pub(super) fn overridden(read: Arguments, source: &JsValue, plan: Plan) -> Falli
 
 /// Reads the changes to a plan from the argument `place`, which lists its broken rules under `mutants_key`.
 pub(super) fn read_overrides(read: Arguments, object: &JsValue, place: &str, mutants_key: &str) -> Fallible<Overrides> {
-    let values: Map<String, Value> = read.optional(object, "settings", place)?.unwrap_or_default();
+    Ok(Overrides {
+        servers: read.optional(object, "servers", place)?,
+        clients: read.optional(object, "clients", place)?,
+        settings: read_settings(read, &read.property(object, "settings", place)?, &format!("{place}.settings"))?,
+        mutants: read.optional(object, mutants_key, place)?.unwrap_or_default(),
+    })
+}
+
+fn read_settings(read: Arguments, object: &JsValue, place: &str) -> Fallible<Vec<(String, String)>> {
+    if is_absent(object) {
+        return Ok(Vec::new());
+    }
+    let Value::Object(values) = read.untyped(object, place)? else {
+        return Err(read.problem("bad-data", place, &[("why", "not an object")]));
+    };
     let mut settings = Vec::new();
     for (name, value) in values {
         match value {
             Value::String(text) => settings.push((name, text)),
-            other => settings.push((name, crate::base::json::to_json(&other))),
+            other => settings.push((name, to_json(&other))),
         }
     }
-    Ok(Overrides {
-        servers: read.optional(object, "servers", place)?,
-        clients: read.optional(object, "clients", place)?,
-        settings,
-        mutants: read.optional(object, mutants_key, place)?.unwrap_or_default(),
-    })
+    Ok(settings)
 }

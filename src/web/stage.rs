@@ -62,7 +62,9 @@ impl Lab {
     #[wasm_bindgen(js_name = actAll, unchecked_return_type = "Result<Acted>")]
     pub fn act_all(&self, #[wasm_bindgen(unchecked_param_type = "(Action | WrittenAction)[]")] actions: JsValue) -> JsValue {
         answer(self.with(|opened, read| {
-            let written: Vec<Value> = read.data(&actions, "actions")?;
+            let Value::Array(written) = read.untyped(&actions, "actions")? else {
+                return Err(read.problem("bad-data", "actions", &[("why", "not a list")]));
+            };
             let mut actions = Vec::new();
             for (n, action) in written.iter().enumerate() {
                 actions.push(opened.read_action(action, &format!("actions[{n}]"))?);

@@ -47,7 +47,6 @@ enum Call {
     Resume(String),
     Partition(Vec<String>),
     Heal,
-    Act(Value),
     Event(String),
     Send(String, String),
     All(String),
@@ -57,6 +56,9 @@ enum Call {
     Link,
     Check,
     Report,
+    /// The action is read later, against the run.
+    #[serde(skip)]
+    Act(Value),
 }
 
 #[derive(Deserialize)]
@@ -91,7 +93,11 @@ impl Simulation {
     #[wasm_bindgen(skip_typescript)]
     pub fn call(&self, lab: &Lab, call: JsValue) -> JsValue {
         answer(lab.with(|opened, _| {
-            let call = READ.data(&call, "cluster")?;
+            let json = READ.untyped(&call, "cluster")?;
+            let call = match json.get("act") {
+                Some(action) => Call::Act(action.clone()),
+                None => READ.typed(&json, "cluster")?,
+            };
             perform(Driver { case: &self.case, playback: &mut opened.playback }, call).map_err(problem)
         }))
     }

@@ -8,7 +8,7 @@ use netsplit::contract::inspect::{Fill, NodeStatus};
 use netsplit::lab::playback::ServiceState::{Down, Idle, Partial, Up};
 use netsplit::lab::playback::{PauseOn, Playback, ServiceRow, ServiceState};
 use netsplit::scenario::library;
-use netsplit::sim::plan::{Action, ClockAct, Cut, Plan, Setting};
+use netsplit::sim::plan::{Action, Cut, Plan, Setting};
 
 const SECOND: u64 = 1_000_000;
 
@@ -164,6 +164,7 @@ fn a_dead_cluster_is_down_without_any_traffic() {
         assert!(matches!(card(&lab).state, Up | Idle), "{}", says(&lab));
         crash(&mut lab, 0..servers);
         assert_eq!(card(&lab).state, Down, "{}: {}", scenario.id, says(&lab));
+        assert_eq!(card(&lab).harm, scenario.system != "clock", "only clocks have no users");
     }
 }
 
@@ -179,16 +180,6 @@ fn each_run_of_a_pair_has_its_own_card() {
 }
 
 #[test]
-fn raft_names_the_client_on_the_minority_side() {
-    let mut lab = lab_of(plan("raft/play"));
-    let leader = await_solid(&mut lab);
-    lab.act(Action::Cut(Cut::Islands(vec![vec![leader, NodeId((leader.0 + 1) % 5), NodeId(5)]]))).expect("a partition");
-    assert_eq!(card(&lab).state, Down);
-    wait(&mut lab, 4 * SECOND);
-    assert_eq!(says(&lab), "Only client 2 can write. Client 1 reaches 2 of 5 servers. A write needs 3.");
-}
-
-#[test]
 fn raft_blames_a_network_that_is_slower_than_its_elections() {
     let mut plan = plan("raft/play");
     plan.network.default.delay_us_min = SECOND;
@@ -196,66 +187,6 @@ fn raft_blames_a_network_that_is_slower_than_its_elections() {
     let mut lab = lab_of(plan);
     wait(&mut lab, 3 * SECOND);
     assert_eq!(says(&lab), "No client can write. There is no leader. Votes take longer than the election timeout of 300 ms.");
-}
-
-#[test]
-fn a_paused_holder_is_no_outage_but_a_crashed_one_is() {
-    let mut lab = lab_of(plan("lock/play"));
-    let holder = await_solid(&mut lab);
-    lab.act(Action::Pause(holder)).expect("it runs");
-    wait(&mut lab, 3 * SECOND);
-    assert!(says(&lab).starts_with(&format!("Client {} holds the lock. It is paused", holder.0 - 5)), "{}", says(&lab));
-    lab.act(Action::Crash(holder)).expect("it is up");
-    assert!(card(&lab).harm && says(&lab).contains("has left keys behind"), "{}", says(&lab));
-    wait(&mut lab, 15 * SECOND);
-    assert_eq!(card(&lab).state, Up);
-}
-
-#[test]
-fn two_holders_are_an_outage() {
-    let mut lab = lab_of(plan("lock/play"));
-    lab.set_pause_on(PauseOn { violation: false, ..lab.pause_on() });
-    let holder = await_solid(&mut lab);
-    lab.act(Action::Pause(holder)).expect("it runs");
-    let fast_clocks = (0..5).map(|node| Action::Clock { node: NodeId(node), act: ClockAct::Rate(4_000_000) });
-    lab.act_all(fast_clocks.collect()).expect("the keys expire early");
-    let samples = sample(&mut lab, 8 * SECOND);
-    assert!(samples.iter().any(|(_, card)| card.state == Down && card.headline == "2 clients hold the lock"), "{samples:?}");
-    assert!(!lab.session().violated().is_empty());
-}
-
-#[test]
-fn every_kind_of_clock_counts_the_events_that_a_process_has_missed() {
-    for kind in ["lamport", "vector", "hybrid", "itc"] {
-        let by_hand = with(with(plan("clock/play"), "every_us_min", 0), "every_us_max", 0);
-        let mut lab = lab_of(with(with(by_hand, "vector", 0), kind, 1));
-        // S3 hears of S1's first event and S2's first two. Nobody hears of its own receive.
-        for (from, to) in [(0, 2), (1, 3), (0, 2)] {
-            wait(&mut lab, SECOND);
-            let send = Action::System { verb: "send".to_owned(), node: NodeId(from), args: vec![to], text: String::new() };
-            lab.act(send).expect("it can send");
-        }
-        wait(&mut lab, SECOND);
-        lab.act(Action::Cut(Cut::Islands(vec![vec![NodeId(2)]]))).expect("a partition");
-        assert_eq!(says(&lab), "The two sides diverge. S3 has missed 2 events. S1 and S2 have missed 1.", "{kind}");
-        assert!(!card(&lab).harm);
-    }
-}
-
-#[test]
-fn the_router_explains_each_phase_of_a_failover() {
-    let mut lab = lab_of(plan("router/play"));
-    wait(&mut lab, 40 * SECOND);
-    let virginia = lab.session().run().naming().node("Virginia").expect("a region");
-    lab.act(Action::Crash(virginia)).expect("it runs");
-    let mut phases: Vec<_> = sample(&mut lab, 200 * SECOND).into_iter().map(|(_, card)| (card.state, card.reason)).collect();
-    phases.dedup();
-    let expected = [
-        (Partial, "Virginia is not running, but DNS still finds it healthy."),
-        (Partial, "DNS has dropped Virginia, but some users still have it cached."),
-        (Up, "DNS has dropped Virginia, and sends users elsewhere."),
-    ];
-    assert_eq!(phases, expected.map(|(state, reason)| (state, reason.to_owned())));
 }
 
 #[test]

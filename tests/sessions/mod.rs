@@ -5,6 +5,7 @@ mod compare;
 mod failures;
 mod fork;
 mod free_play;
+mod headless;
 mod lesson_parts;
 mod lessons;
 mod moves;

@@ -544,7 +544,7 @@ fn a_condition_sees_a_proof_in_the_event_that_brings_it() {
     play(&mut session, [tell(R0, &[(REPLICAS[2], "equivocate")])], 0);
     assert_eq!(session.run().fired().of(FaultKind::Lie), 1);
     check(&session, "R0.convicted = no and event traitor.lies at R0");
-    session.run_until(predicate::parse_in("R0.convicted = yes", session.whole()).unwrap(), 100 * MS);
+    let _ = session.run_until(predicate::parse_in("R0.convicted = yes", session.whole()).unwrap(), 100 * MS);
     let proof = traitor(&session).conviction.expect("two receivers compare");
     assert_eq!(proof.messages.map(|message| message.at_us).into_iter().max(), Some(session.run().now_us()));
 }

@@ -256,17 +256,6 @@ fn validity_is_measured_in_the_world() {
     assert_eq!(valid_for(1), (201, Some(FieldValue::DurationUs(9_797 * MS))));
 }
 
-/// A holder that is gone blocks the lock for the time to live and no longer (deadlock freedom): the first request after it has it.
-#[test]
-fn a_lock_is_obtainable_again_after_its_time_to_live() {
-    for (asked_ms, got) in [(9_000, false), (10_200, true)] {
-        let mut plan = quiet(&[("attempts", 1)], &[(100, C1, "acquire", &[]), (asked_ms, C2, "acquire", &[])]);
-        plan.faults = vec![at(1_000, Action::Crash(C1))];
-        let run = run(&plan, (asked_ms + 100) * MS);
-        assert_eq!(field(&*run, C2, "believes"), Some(FieldValue::Bool(got)), "asked at {asked_ms} ms");
-    }
-}
-
 /// What a failed attempt leaves is gone after the time its deletions take; at nodes that it does not reach, after the time to live.
 #[test]
 fn a_failed_attempt_leaves_nothing_behind() {

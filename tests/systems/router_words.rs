@@ -95,7 +95,7 @@ fn after_steps(id: &str) -> Session {
         if let Some(action) = lesson.action(n, session.run()) {
             session.act(action.expect("it compiles")).expect("it is accepted");
         }
-        session.run_until(step.until.clone(), lesson.end_us);
+        let _ = session.run_until(step.until.clone(), lesson.end_us);
         if step.wait_us > 0 {
             session.seek_time(session.run().now_us() + step.wait_us);
         }

@@ -83,9 +83,9 @@ export function nameOf(action: Action): string {
       return Array.isArray(content) ? "" : content?.empty ? "restart-empty" : "restart";
     case "message":
       return act;
-    // The id of a message names a link.
+    // The id of a message names a link. A scenario file writes `message 3 from S1 to S2` instead.
     case "choose":
-      return typeof content !== "string" ? "" : content.includes(">") ? "deliver" : "choose";
+      return typeof content !== "string" ? "" : />|^\s*message /.test(content) ? "deliver" : "choose";
     case "system":
       return String(content?.verb ?? "");
     case "traitor":

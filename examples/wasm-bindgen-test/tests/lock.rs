@@ -52,6 +52,7 @@ fn a_paused_holder_is_no_outage_but_a_crashed_one_is() {
         let holder = cluster.one("holder");
         cluster.pause(holder);
         cluster.throughout("3 s", "service = up");
+        assert_eq!(cluster.service().headline.to_lowercase(), format!("{holder} holds the lock"));
         assert!(cluster.service().reason.starts_with("It is paused"));
 
         cluster.crash(holder);
@@ -107,6 +108,7 @@ fn fast_clocks_give_the_lock_to_two_clients() {
         assert_eq!(cluster.all("holder"), ["client 1", "client 2"]);
         assert_eq!(cluster.service().state, "down");
         assert_eq!(cluster.service().headline, "2 clients hold the lock");
+        cluster.within("0 s", "verdict exclusion-by-belief = violated");
     });
 }
 
@@ -137,7 +139,15 @@ fn pause_the_holder_past_its_lease(cluster: &Cluster) {
 #[wasm_bindgen_test]
 fn the_canvas_shows_a_crash_and_a_partition() {
     simulate("lock/play", Options::new(), |cluster| {
-        picture::assert_shows(cluster, "crashed", || cluster.crash("S2"), || cluster.restart("S2"));
-        picture::assert_shows(cluster, "side B", || cluster.partition(&["S2"]), || cluster.heal());
+        cluster.crash("S2");
+        assert!(picture::has_badge(cluster, "S2"));
+        assert!(!picture::has_badge(cluster, "S3"));
+        cluster.restart("S2");
+        assert!(!picture::has_badge(cluster, "S2"));
+
+        cluster.partition(&["S2"]);
+        assert!(picture::shows(cluster, "Side B"));
+        cluster.heal();
+        assert!(!picture::shows(cluster, "Side B"));
     });
 }

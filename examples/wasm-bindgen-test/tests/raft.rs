@@ -132,7 +132,15 @@ fn read_from_a_deposed_leader(cluster: &Cluster) {
 #[wasm_bindgen_test]
 fn the_canvas_shows_a_crash_and_a_partition() {
     simulate("raft/play", Options::new(), |cluster| {
-        picture::assert_shows(cluster, "crashed", || cluster.crash("S2"), || cluster.restart("S2"));
-        picture::assert_shows(cluster, "side B", || cluster.partition(&["S2"]), || cluster.heal());
+        cluster.crash("S2");
+        assert!(picture::has_badge(cluster, "S2"));
+        assert!(!picture::has_badge(cluster, "S3"));
+        cluster.restart("S2");
+        assert!(!picture::has_badge(cluster, "S2"));
+
+        cluster.partition(&["S2"]);
+        assert!(picture::shows(cluster, "Side B"));
+        cluster.heal();
+        assert!(!picture::shows(cluster, "Side B"));
     });
 }

@@ -94,7 +94,7 @@ fn one_checker_that_cannot_reach_a_region_is_outvoted() {
     simulate("router/play", quick(), |cluster| {
         cluster.act("{ cut = { links = ['checker Sydney <-> Ireland'] } }");
         cluster.throughout("1 min", "DNS.healthy = 4");
-        assert_eq!(cluster.field::<Vec<String>>("checker Sydney", "reaches"), ["Virginia", "Tokyo", "Oregon"]);
+        assert_eq!(cluster.field::<Vec<String>>("checker Sydney", "healthy"), ["Virginia", "Tokyo", "Oregon"]);
     });
 }
 
@@ -121,7 +121,15 @@ fn a_payment_whose_reply_is_lost_is_charged_once() {
 #[wasm_bindgen_test]
 fn the_canvas_shows_a_crash_and_a_partition() {
     simulate("router/play", Options::new(), |cluster| {
-        picture::assert_shows(cluster, "down", || cluster.crash("Tokyo"), || cluster.restart("Tokyo"));
-        picture::assert_shows(cluster, "side B", || cluster.partition(&["Tokyo"]), || cluster.heal());
+        cluster.crash("Tokyo");
+        assert!(picture::has_badge(cluster, "Tokyo"));
+        assert!(!picture::has_badge(cluster, "Ireland"));
+        cluster.restart("Tokyo");
+        assert!(!picture::has_badge(cluster, "Tokyo"));
+
+        cluster.partition(&["Tokyo"]);
+        assert!(picture::shows(cluster, "cannot reach it"));
+        cluster.heal();
+        assert!(!picture::shows(cluster, "cannot reach it"));
     });
 }

@@ -4,11 +4,13 @@ use super::{Case, Failure, Tested, reading, report};
 use crate::base::time::SECOND;
 use crate::base::{NodeId, RunSide};
 use crate::contract::inspect::{OperationView, Status};
-use crate::lab::playback::Playback;
+use crate::lab::playback::{Playback, ServiceState};
+use crate::scenario::predicate::actual::atoms;
 use crate::scenario::schema::{self, Time};
 use crate::scenario::{predicate, written_action};
 use crate::sim::plan::Action;
 use crate::timeline::causal_graph::cone::Cones;
+use crate::timeline::predicate::SERVICE;
 use crate::timeline::{Predicate, Stop};
 use crate::view::problem::Problem;
 use crate::words;
@@ -152,11 +154,10 @@ impl Driver<'_> {
                     return own;
                 }
             }
-            if self.playback.session.whole().next_due_us().is_none_or(|due_us| due_us > limit_us) {
+            if !self.step_up_to(limit_us) {
                 self.seek(limit_us);
                 return None;
             }
-            self.playback.session.step();
         }
     }
 
@@ -223,8 +224,8 @@ impl Driver<'_> {
                 if verdict.status != Status::Violated || self.case.options.allow.iter().any(|allowed| allowed == property) {
                     continue;
                 }
-                let position = match session.violation_of(&format!("{}{property}", which.prefix())) {
-                    Some((_, event)) => event + 1,
+                let position = match session.violating_event(which, property) {
+                    Some(event) => event + 1,
                     None => session.cursor().position,
                 };
                 let sentence = words::verdict_sentence(context.lang, &verdict, &context.names);
@@ -275,7 +276,11 @@ impl Driver<'_> {
     fn reaches(&mut self, condition: &Predicate, us: u64) -> Tested<bool> {
         let limit_us = self.time_after(us)?;
         self.playback.halt();
-        let mut is_true = self.playback.session.run_until(condition.clone(), limit_us) == Stop::Reached;
+        let mut is_true = if self.playback.is_playground() && is_only_about_service(condition) {
+            self.reaches_service(condition, limit_us)
+        } else {
+            self.playback.session.run_until(condition.clone(), limit_us) == Stop::Reached
+        };
         if !is_true {
             // An idle run stops before the limit, and time alone can end a lease.
             self.seek(limit_us);
@@ -283,6 +288,32 @@ impl Driver<'_> {
         }
         self.check_properties()?;
         Ok(is_true)
+    }
+
+    /// Judging the service can cost more than an event. A playground records its changes anyway, so this looks only after those.
+    fn reaches_service(&mut self, condition: &Predicate, limit_us: u64) -> bool {
+        let mut states_before = None;
+        loop {
+            let states = RunSide::BOTH.map(|which| self.recorded_service(which));
+            if states_before.replace(states) != Some(states) && self.playback.session.holds(condition) {
+                return true;
+            }
+            if !self.step_up_to(limit_us) {
+                return false;
+            }
+        }
+    }
+
+    fn recorded_service(&self, which: RunSide) -> Option<ServiceState> {
+        let now_us = self.now_us();
+        let latest = self.playback.session.service_changes(which).iter().rfind(|change| change.at_us <= now_us)?;
+        Some(latest.state)
+    }
+
+    /// Executes the next event, unless there is none by this time.
+    fn step_up_to(&mut self, limit_us: u64) -> bool {
+        let is_due = self.playback.session.whole().next_due_us().is_some_and(|due_us| due_us <= limit_us);
+        is_due && self.playback.session.step() == Stop::Reached
     }
 
     fn unmet(&self, headline: &str, condition: &Predicate) -> Failure {
@@ -310,4 +341,8 @@ struct Violation {
     /// The number of events up to and including the violating one.
     position: u64,
     message: String,
+}
+
+fn is_only_about_service(condition: &Predicate) -> bool {
+    atoms(condition).iter().all(|(_, atom)| matches!(atom, Predicate::Verdict { property, .. } if property == SERVICE))
 }

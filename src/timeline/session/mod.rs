@@ -545,6 +545,14 @@ impl Session {
         violations.iter().find(|(violated, _)| *violated == property).copied()
     }
 
+    /// The index of the event that violated a property in one run of a pair, or in the only run.
+    pub(crate) fn violating_event(&self, which: RunSide, property: &str) -> Option<u64> {
+        let branch = self.tree.branch(self.here.branch);
+        let mut violations = branch.violations.iter().zip(&branch.violated_in);
+        let ((_, event), _) = violations.find(|((violated, _), run)| *violated == property && **run == which)?;
+        Some(*event)
+    }
+
     /// The world just after an event of the current branch.
     pub(crate) fn player_after(&mut self, index: u64) -> Option<Player> {
         self.tree.player_at(self.here.branch, index + 1)

@@ -13,11 +13,11 @@ import { until } from "../support/reading.mjs";
 const run = promisify(execFile);
 const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
 
-const readme = await readFile(join(ROOT, "README.md"), "utf8");
-const [, example = ""] = /```js\n(import init, \{ Lab, unwrap \}[\s\S]*?)```/.exec(readme) ?? [];
-// `tests/sessions/playback.rs` does the same natively, and holds the fingerprint in the README against that.
+const manual = await readFile(join(ROOT, "docs/javascript.md"), "utf8");
+const [, example = ""] = /```js\n(import init, \{ Lab, unwrap \}[\s\S]*?)```/.exec(manual) ?? [];
+// `tests/sessions/playback.rs` does the same natively, and holds the fingerprint in the manual against that.
 const [, said = ""] = /"([0-9a-f]{32})"/.exec(example) ?? [];
-assert(said, "the README has an example in JavaScript, which names a fingerprint");
+assert(said, "the manual has an example in JavaScript, which names a fingerprint");
 
 const lab = laboratory();
 /** A project that has nothing but the lab's package. */
@@ -31,7 +31,7 @@ before(async () => {
   await netsplit.default();
 });
 
-test("the README's example ends as it says there in Node, and Node with it", async () => {
+test("the manual's example ends as it says there in Node, and Node with it", async () => {
   // So long that it takes many slices.
   await writeFile(join(project, "example.mjs"), `${example}\nawait lab.seekTime(10_000_000);`);
   const { stdout } = await run("node", ["example.mjs"], { cwd: project, timeout: 60_000 });
@@ -45,7 +45,7 @@ test("the lab and the engine start where a Blob has no stream, as under jsdom", 
   assert.ok(stdout.trimEnd().endsWith(said), stdout);
 });
 
-test("the README's example ends as it says there in a plain page, however slow the machine is", async (t) => {
+test("the manual's example ends as it says there in a plain page, however slow the machine is", async (t) => {
   const script = example.replace('"netsplit"', '"./node_modules/netsplit/netsplit.js"');
   await writeFile(
     join(project, "index.html"),

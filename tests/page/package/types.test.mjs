@@ -10,6 +10,7 @@ import { installedPackage } from "../support/package.mjs";
 
 const run = promisify(execFile);
 const STRICT = ["--ignoreConfig", "--noEmit", "--strict", "--module", "nodenext", "--target", "es2022"];
+const PLAYWRIGHT = join(ROOT, "node_modules/@playwright/test/index.js");
 const NODE_TYPES = ["--types", "node", "--typeRoots", join(ROOT, "node_modules/@types")];
 
 /** The globals that an example takes from its surroundings: Playwright's page, and a server in the lab's editor. */
@@ -42,13 +43,13 @@ function examples() {
 
 async function assertCompiles(files, libraries) {
   const cwd = await installedPackage();
-  for (const { name, source } of files) writeFileSync(join(cwd, name), source);
+  for (const { name, source } of files) writeFileSync(join(cwd, name), source.replace("@playwright/test", PLAYWRIGHT));
   const args = [...STRICT, ...NODE_TYPES, "--lib", libraries, ...files.map(({ name }) => name)];
   await run(join(ROOT, "node_modules/.bin/tsc"), args, { cwd }).catch(({ stdout }) => assert.fail(stdout));
 }
 
 test("the examples that import the package compile by themselves, without the DOM library", async () => {
-  const headless = examples().filter(({ source }) => source.includes('from "netsplit"'));
+  const headless = examples().filter(({ source }) => source.includes('from "netsplit') && !source.includes("playwright"));
   assert.ok(headless.length >= 9);
   await assertCompiles(headless, "es2022");
 });

@@ -16,3 +16,20 @@ export function watchedCanvas() {
 export function visibleTexts(canvas) {
   return canvas.visibleTexts;
 }
+
+/**
+ * The number of nearly black pixels in a square.
+ * @param {HTMLCanvasElement} canvas
+ * @param {number} left
+ * @param {number} top
+ * @param {number} side
+ */
+export function blackPixels(canvas, left, top, side) {
+  const { data } = canvas.getContext("2d").getImageData(left, top, side, side);
+  let count = 0;
+  for (let at = 0; at < data.length; at += 4) {
+    const [red, green, blue, alpha] = data.subarray(at, at + 4);
+    if (alpha === 255 && Math.max(red, green, blue) < 60) count++;
+  }
+  return count;
+}

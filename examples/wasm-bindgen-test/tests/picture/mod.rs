@@ -1,5 +1,6 @@
-//! Paints a cluster on a real canvas, and reads what appears there.
+//! Paints a cluster on a real canvas, and reads its pixels.
 
+use netsplit::drawing::layout::ViewOptions;
 use netsplit::testing::Cluster;
 use wasm_bindgen::prelude::wasm_bindgen;
 use web_sys::HtmlCanvasElement;
@@ -11,23 +12,27 @@ extern "C" {
 
     #[wasm_bindgen(js_name = visibleTexts)]
     fn visible_texts(canvas: &HtmlCanvasElement) -> Vec<String>;
+
+    #[wasm_bindgen(js_name = blackPixels)]
+    fn black_pixels(canvas: &HtmlCanvasElement, left: f64, top: f64, side: f64) -> u32;
 }
 
-/// Asserts that the canvas shows these words after the fault, but neither before it nor after its repair.
-#[track_caller]
-pub fn assert_shows(cluster: &Cluster, words: &str, fault: impl Fn(), repair: impl Fn()) {
-    let before = painted_text(cluster);
-    assert!(!before.contains(words), "`{words}` shows before the fault: {before}");
-    fault();
-    let during = painted_text(cluster);
-    assert!(during.contains(words), "`{words}` does not show: {during}");
-    repair();
-    let after = painted_text(cluster);
-    assert!(!after.contains(words), "`{words}` still shows after the repair: {after}");
+/// Whether the canvas shows these words.
+pub fn shows(cluster: &Cluster, words: &str) -> bool {
+    visible_texts(&painted(cluster)).iter().any(|text| text.contains(words))
 }
 
-fn painted_text(cluster: &Cluster) -> String {
+/// Whether the canvas has the black badge of a stopped node at this node's upper right corner.
+pub fn has_badge(cluster: &Cluster, node: &str) -> bool {
+    let canvas = painted(cluster);
+    let size = ViewOptions { width: canvas.width().into(), height: canvas.height().into(), ..ViewOptions::default() };
+    let shapes = cluster.lab().scene("cluster", &size).expect("every system has this view").targets();
+    let shape = shapes.iter().find(|shape| shape.label.starts_with(&format!("{node}:"))).expect("the node is drawn");
+    black_pixels(&canvas, shape.x + shape.width - 20.0, shape.y - 10.0, 30.0) > 60
+}
+
+fn painted(cluster: &Cluster) -> HtmlCanvasElement {
     let canvas = watched_canvas();
     cluster.paint(&canvas);
-    visible_texts(&canvas).join(" | ")
+    canvas
 }

@@ -1,0 +1,172 @@
+// What `netsplit/testing` adds to the logic that tests/sessions/headless.rs covers, and the Lab calls that share that logic.
+import assert from "node:assert/strict";
+import { execFile } from "node:child_process";
+import { readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { before, test } from "node:test";
+import { pathToFileURL } from "node:url";
+import { promisify } from "node:util";
+import { ROOT } from "../support/harness.mjs";
+import { installedPackage } from "../support/package.mjs";
+
+let project, simulate, Lab, openLink, unwrap;
+
+before(async () => {
+  project = await installedPackage();
+  const entry = (file) => import(pathToFileURL(join(project, "node_modules/netsplit", file)));
+  ({ simulate } = await entry("testing.js"));
+  const netsplit = await entry("netsplit.js");
+  await netsplit.default();
+  ({ Lab, openLink, unwrap } = netsplit);
+});
+
+const read = (path) => readFile(join(ROOT, path), "utf8");
+
+/** The error with which a test of Raft fails. */
+async function failure(body, options = {}) {
+  try {
+    await simulate("raft/play", options, body);
+  } catch (error) {
+    return error;
+  }
+  assert.fail(`it passed: ${body}`);
+}
+
+test("the README's examples are those of the manual, and the one for Node passes", async () => {
+  const readme = await read("README.md");
+  const manual = await read("docs/testing.md");
+  const [, script] = /```js\n(import .*?)```/s.exec(readme);
+  assert.ok(manual.includes(script));
+  assert.ok(manual.includes(/```rust\n.*?```/s.exec(readme)[0]));
+  await writeFile(join(project, "readme.mjs"), script);
+  const options = { cwd: project, env: { PATH: process.env.PATH } };
+  const { stdout } = await promisify(execFile)("node", ["--test-reporter=tap", "readme.mjs"], options);
+  assert.match(stdout, /^# pass 1$/m);
+});
+
+test("the manual's report is a real one", async () => {
+  const [, shown] = /```text\n(.*?#v1)/s.exec(await read("docs/testing.md"));
+  const loseMajority = (cluster) => {
+    cluster.crash("leader");
+    cluster.crash("follower");
+    return cluster.within("1 s", "1 server with role = leader");
+  };
+  const { message } = await failure(loseMajority, { size: 3 });
+  assert.equal(message.slice(0, shown.length), shown);
+});
+
+test("a failed assertion stays that error, and gains a link to its moment", async () => {
+  let fingerprint;
+  const failsWithSeed2 = async (cluster) => {
+    await cluster.ask("put z 7", { client: "client 2", of: "S3" });
+    fingerprint = cluster.lab.fingerprint();
+    assert.equal(cluster.lab.seed(), "1");
+  };
+  const error = await failure(failsWithSeed2, { seeds: 3 });
+  assert.equal(error.actual, "2");
+  for (const text of [error.message, error.stack]) assert.equal(text.match(/Seed 2 of raft\/play/g).length, 1);
+  assert.equal(unwrap(await openLink(error.message.trim().split("\n").at(-1))).fingerprint(), fingerprint);
+  assert.equal((await failure(failsWithSeed2, { seeds: 3, seed: 2n })).message, error.message);
+});
+
+test("a wrong argument, a missing await and a thrown text all fail with a report", async () => {
+  for (const [body, cause] of [
+    [(cluster) => cluster.crash("S1", "S2"), /does not take \(string, string\)/],
+    [(cluster) => cluster.run(2000), /as in run\("2 s"\)/],
+    [(cluster) => cluster.ask("get x", { from: "client 2" }), /`from`.*client, of/],
+    [(cluster) => cluster.crash(cluster.one("leader")), /await missing/],
+    [(cluster) => cluster.partition(cluster.one("leader")), /await missing/],
+    [(cluster) => cluster.act({ cut: { isolate: cluster.one("leader") } }), /await missing/],
+    [(cluster) => void cluster.within("1 s", "service = down"), /Not within 1 s/],
+    [() => Promise.reject("my text"), /^my text/],
+  ]) {
+    const { message } = await failure(body);
+    assert.match(message, cause);
+    assert.match(message, /#v1\./);
+  }
+  await simulate("raft/play", (cluster) => assert.rejects(cluster.within("1 s", "service = down")));
+});
+
+test("wrong options fail, and so does a violation behind the cluster's back", async () => {
+  for (const [options, cause] of [
+    [{ setings: {} }, /Did you mean `settings`/],
+    [{ seeds: 1.5 }, /options\.seeds/],
+    [{ seeds: Number.NaN }, /options\.seeds/],
+    [{ broken: "fig8" }, /options\.broken/],
+    [{ settings: { pre_vote: null } }, /cannot be `null`/],
+    [10, /not an object/],
+  ])
+    assert.match((await failure(() => {}, options)).message, cause);
+  await assert.rejects(simulate("raft/play", {}), TypeError);
+  const options = { broken: ["receive_without_merge"], traffic: false };
+  const sendAndSeek = (cluster) => cluster.send("S1", "S2") && cluster.lab.seekTime(2e6);
+  await assert.rejects(simulate("clock/play", options, sendAndSeek), /The check `exact-order` failed/);
+});
+
+test("results are plain values, with times in seconds", () =>
+  simulate("lock/play", { traffic: false, size: 3, settings: { ttl_us: 4e6 } }, async (cluster) => {
+    const { outcome, latency } = await cluster.ask("acquire x");
+    assert.equal(outcome, "ok");
+    assert.ok(Math.abs(latency + cluster.field("S1", "left") - 4.2) < 0.06);
+    assert.equal(cluster.field("S1", "holder"), "client 1");
+    assert.equal(cluster.field("holder", "believes"), true);
+    assert.deepEqual(cluster.all("locked"), ["S1", "S2", "S3"]);
+    cluster.partition(cluster.all("locked"));
+    await cluster.throughout("1 s", "S1.keys = 1");
+    cluster.heal();
+    assert.equal(cluster.service().state, "up");
+    cluster.act({ crash: "S1" });
+    cluster.act('{ pause = "S2" }');
+    assert.deepEqual(cluster.all("locked"), ["S3"]);
+  }));
+
+test("`lab.act` reads every action of the manual as a scenario file does", async () => {
+  const [table] = /### `do`.*?###/s.exec(await read("docs/action-keys.md"));
+  const forms = [...table.matchAll(/^\| `(.*?)` \|/gm)].map(([, toml]) => toml);
+  assert.ok(forms.length >= 29);
+  const outcome = (action) => {
+    const lab = unwrap(Lab.open({ scenario: "raft/play" }));
+    const result = lab.act(action);
+    assert.notEqual(result.error?.code, "bad-data", `${JSON.stringify(action)}: ${result.error?.message}`);
+    return result.ok ? lab.plan().interventions : result.error;
+  };
+  for (const toml of forms) {
+    const json = toml.replace(/([\w-]+) = /g, '"$1": ');
+    assert.deepEqual(outcome(JSON.parse(json)), outcome(toml));
+    assert.deepEqual(outcome(JSON.parse(json.replaceAll('"S1"', "0"))), outcome(toml));
+  }
+  assert.deepEqual(outcome({ crash: "leader" }), outcome({ crash: 0 }));
+});
+
+test("`Lab.open` changes the plan, and warns of a key that it ignores", (t) => {
+  const warn = t.mock.method(console, "warn", () => {});
+  const source = { scenario: "raft/play", servers: 3, mutants: ["fig8"], settings: { heartbeat_us: "20 ms" } };
+  const plan = unwrap(Lab.open(source)).plan();
+  assert.deepEqual([plan.cluster.servers, plan.mutants, plan.settings.at(-1).value], [3, ["fig8"], 20_000]);
+  assert.equal(Lab.open({ ...source, settings: { heartbeat: 1 } }).error.place, "source.settings");
+  assert.equal(warn.mock.callCount(), 0);
+  unwrap(Lab.open({ scenario: "raft/play", sed: 1 }));
+  assert.match(warn.mock.calls[0].arguments[0], /`sed`: did you mean `seed`/);
+});
+
+test("`runUntil` can wait from the cursor and fail, and it warns of misleading roles", async () => {
+  const raft = unwrap(Lab.open({ scenario: "raft/play" }));
+  unwrap(raft.request(5, "put z 7"));
+  unwrap(raft.actAll([{ crash: "leader" }]));
+  assert.match(unwrap(await raft.runUntil("1 node with role = leader")).hint, /is crashed.*status = running/);
+  assert.deepEqual(unwrap(await raft.runUntil("service = up", { within_us: 800_000 })), { reached: true });
+
+  const lock = unwrap(Lab.open({ scenario: "lock/play" }));
+  const { error } = await lock.runUntil("1 node with role = holder", { within_us: 1e6 });
+  assert.equal(error.code, "not-reached");
+  assert.match(error.hint, /Write `client`/);
+  assert.equal(lock.cursor().at_us, 3e6);
+});
+
+test("`spaceTimeBetween` needs no earlier read, and refuses events that do not exist", () =>
+  simulate("clock/play", async (cluster) => {
+    const sent = cluster.send("S1", "S2");
+    await cluster.run("1 s");
+    assert.equal(unwrap(cluster.lab.spaceTimeBetween(sent, cluster.event("S2"))).relation, "before");
+    assert.equal(cluster.lab.spaceTimeBetween(sent, 1e6).error.code, "not-in-diagram");
+  }));

@@ -1,0 +1,220 @@
+//! `netsplit::testing`: nothing fails in silence, and a failure leads to its moment. The stories of the four cores are in
+//! `examples/wasm-bindgen-test/`.
+
+use crate::support::lab::lab_of;
+use netsplit::lab::playback::Playback;
+use netsplit::scenario::library;
+use netsplit::share::link_text;
+use netsplit::testing::{Cluster, Options, Request, simulate};
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::time::Duration;
+
+type Test = fn(&Cluster<'_>);
+
+#[track_caller]
+fn failure(scenario: &str, options: Options, test: impl FnMut(&Cluster<'_>)) -> String {
+    let panic = catch_unwind(AssertUnwindSafe(|| simulate(scenario, options, test))).expect_err("the test must fail");
+    *panic.downcast().expect("it has a message")
+}
+
+#[track_caller]
+fn assert_has(message: &str, part: &str) {
+    assert!(message.contains(part), "`{part}` is not in:\n{message}");
+}
+
+/// The run that a failure's link opens.
+fn followed(message: &str) -> Playback {
+    let link = link_text::read(message.trim_end().lines().last().expect("it has lines")).expect("the last line is a link");
+    let mut lab = lab_of(link.plan.clone());
+    lab.follow(&link);
+    lab.work(&mut |_| false);
+    assert_eq!(lab.provenance().expect("it came from a link").matches, Some(true));
+    lab
+}
+
+fn seed_of(cluster: &Cluster<'_>) -> u64 {
+    cluster.lab().session().plan().seed
+}
+
+#[test]
+fn every_playground_answers_goes_down_and_recovers() {
+    for scenario in library::playgrounds() {
+        let request = match scenario.system.as_str() {
+            "lock" => "acquire z",
+            "clock" => "event x",
+            "router" => "pay z 7",
+            "rpc" => "charge z 7",
+            "bus" => "order book 70",
+            _ => "put z 7",
+        };
+        simulate(&scenario.id, Options::new().clients(2), |cluster| {
+            assert_eq!(cluster.ask(request).outcome, "ok");
+            let servers: Vec<_> = cluster.lab().nodes().into_iter().filter(|node| !node.client).collect();
+            for server in &servers {
+                cluster.crash(&server.name);
+                assert_eq!(cluster.field::<String>(&server.name, "status"), "crashed");
+            }
+            cluster.throughout("1 s", "service = down");
+            for server in &servers {
+                cluster.restart(&server.name);
+            }
+            cluster.within("2 min", "service = up");
+        });
+    }
+}
+
+#[test]
+fn a_wrong_call_fails_with_its_cause_and_a_link() {
+    let cases: [(Test, &str); 17] = [
+        (|cluster| cluster.restart("S1"), "was refused"),
+        (|cluster| cluster.resume("S1"), "was refused"),
+        (|cluster| cluster.partition(&[]), "was refused"),
+        (|cluster| _ = cluster.event("S1"), "was refused"),
+        (|cluster| cluster.crash("S9"), "No node is named `S9`. The servers are S1 to S5"),
+        (|cluster| cluster.crash("candidate"), "No running node has the role `candidate` now"),
+        (|cluster| _ = cluster.one("leeder"), "Did you mean `leader`?"),
+        (|cluster| _ = cluster.ask("putt x 1"), "Did you mean `put`?"),
+        (|cluster| _ = cluster.ask(Request::new("get x").client("S1")), "S1 is not a client"),
+        (|cluster| cluster.act("{ crsh = 'S1' }"), "Did you mean `crash`?"),
+        (|cluster| cluster.run("2"), "`2` is not a duration"),
+        (|cluster| cluster.run(Duration::MAX), "at most 24 hours"),
+        (|cluster| cluster.throughout("1 s", "S1.trem = 1"), "Did you mean `term`?"),
+        (|cluster| cluster.throughout("1 s", "not second service = down"), "no second run"),
+        (|cluster| _ = cluster.field::<bool>("S1", "term"), "`term` of S1 is 1, which is not a `bool`"),
+        (|cluster| _ = cluster.field::<u64>("client 1", "term"), "Client 1 has no field `term` now"),
+        (|cluster| _ = cluster.order(1, 999_999), "are not both events"),
+    ];
+    for (test, cause) in cases {
+        let message = failure("raft/play", Options::new(), test);
+        assert_has(&message, cause);
+        followed(&message);
+    }
+}
+
+#[test]
+fn a_wrong_option_fails_before_the_test_runs() {
+    let new = Options::new;
+    for (scenario, options, cause) in [
+        ("raft/paly", new(), "Did you mean `raft/play`?"),
+        ("raft/play", new().seeds(0), "would not run"),
+        ("raft/play", new().size(0), "`size` cannot be 0"),
+        ("raft/play", new().servers(u16::MAX), "at most 1000 nodes"),
+        ("raft/play", new().broken("fig9"), "Did you mean `fig8`?"),
+        ("raft/play", new().allow("linearisable"), "Did you mean `linearizable`?"),
+        ("raft/play", new().setting("pre_vote", 2), "`pre_vote` cannot be `2`"),
+        ("raft/play", new().setting("second.pre_vote", true), "no second run"),
+        ("raft/leader-crash", new().size(3), "does not take the option `size`"),
+        ("router/play", new().setting("ttl", "5 s"), "Did you mean `ttl_us`?"),
+        ("router/play", new().setting("policy", "wieghted"), "Did you mean `weighted`?"),
+        ("clock/play", new().broken("no_commit_wait"), "no effect"),
+        ("bus/play", new().servers(3), "call for 9 servers"),
+        ("own/echo", new(), "there is no engine"),
+    ] {
+        assert_has(&failure(scenario, options, |_| panic!("the test ran")), cause);
+    }
+}
+
+#[test]
+fn a_role_means_a_running_node() {
+    let waits: [Test; 3] = [
+        |cluster| _ = cluster.one("leader"),
+        |cluster| _ = cluster.within("1 s", "1 node with role = leader"),
+        |cluster| _ = cluster.within("1 s", "S1.role = leader"),
+    ];
+    for wait in waits {
+        let message = failure("raft/play", Options::new().size(1), |cluster| {
+            cluster.crash(cluster.one("leader"));
+            cluster.throughout("1 ms", "1 server with role = leader, status = crashed");
+            wait(cluster);
+        });
+        assert_has(&message, "Found:\n  S1 has role = leader, status = crashed");
+    }
+}
+
+#[test]
+fn a_node_with_a_role_may_be_a_client_but_a_server_may_not() {
+    let message = failure("lock/play", Options::new(), |cluster| {
+        cluster.within("20 s", "1 node with role = holder");
+        cluster.within("1 ms", "1 server with role = holder");
+    });
+    assert_has(&message, "Not within 1 ms");
+    assert_has(&message, "Write `client` to count clients.");
+}
+
+#[test]
+fn a_wait_counts_from_now_also_in_an_idle_run() {
+    let message = failure("clock/play", Options::new().traffic(false), |cluster| {
+        cluster.throughout("1 s", "S1.events = 0");
+        assert_eq!(cluster.within("1 s", "time >= 2 s"), Duration::from_millis(400));
+        cluster.send("S1", "S2");
+        cluster.throughout("1 s", "S2.events = 0 and no event world.crashed");
+    });
+    assert_has(&message, "Not true after 60 ms of 1 s");
+    assert_has(&message, "Found:\n  S2 has events = 1\n  0 x event world.crashed\n\nSeed 1 of clock/play, at 2.060 s.");
+}
+
+#[test]
+fn a_wait_for_the_service_ends_when_an_equivalent_condition_does() {
+    for (scenario, node) in [("raft/play", "leader"), ("lock/play", "holder"), ("router/play", "Virginia")] {
+        let mut times = Vec::new();
+        for condition in ["service = up", "service = up and time >= 0 s"] {
+            simulate(scenario, Options::new(), |cluster| {
+                cluster.crash(node);
+                times.push(cluster.within("3 min", condition));
+            });
+        }
+        assert!(times[0] == times[1] && !times[0].is_zero(), "{scenario}: {times:?}");
+    }
+}
+
+#[test]
+fn a_failed_assertion_gets_its_seed_and_a_link_and_that_seed_repeats_it() {
+    let mut seeds = Vec::new();
+    let mut test = |cluster: &Cluster<'_>| {
+        seeds.push(seed_of(cluster));
+        cluster.crash("S2");
+        cluster.run("100 ms");
+        assert_ne!(cluster.lab().session().plan().seed, 3, "my own words");
+    };
+    let options = Options::new().seeds(10).base("https://example.org/lab/");
+    let message = failure("raft/play", options.clone(), &mut test);
+    for part in ["my own words", "Seed 3 of raft/play, at 1.000 s.\nStatus: ", "You crash S2", "\nhttps://example.org/lab/#v1."] {
+        assert_has(&message, part);
+    }
+    assert_eq!(followed(&message).cursor().at_us, 1_000_000);
+    assert_eq!(failure("raft/play", options.seed(3), &mut test), message);
+    assert_eq!(seeds, [1, 2, 3, 3]);
+}
+
+#[test]
+fn the_link_of_a_violation_opens_its_event_in_either_run() {
+    for (scenario, rule) in [("clock/play", "receive_without_merge"), ("store/play", "second.ack_before_disk")] {
+        let options = Options::new().broken(rule);
+        let options = if rule.starts_with("second.") { options.setting("second.mode", "cp") } else { options };
+        let message = failure(scenario, options.seeds(5), |cluster| {
+            for server in ["S1", "S2", "S3"] {
+                cluster.act(&format!("disk = {{ node = '{server}', act = {{ fsync = '300 ms' }} }}"));
+            }
+            cluster.run("10 s");
+        });
+        assert_has(&message, "The check `");
+        let mut lab = followed(&message);
+        assert!(lab.session().whole().fallen() > 0, "{message}");
+        lab.step_back(netsplit::timeline::StepKind::Event);
+        assert_eq!(lab.session().whole().fallen(), 0, "{message}");
+    }
+}
+
+#[test]
+fn fields_have_their_types() {
+    simulate("raft/play", Options::new().size(3), |cluster| {
+        let leader = cluster.one("leader");
+        assert_eq!(cluster.all("follower").len(), 2);
+        assert_eq!(cluster.field::<Option<u64>>(leader, "stored.z"), None);
+        let reply = cluster.ask(Request::new("put z 7").of(leader));
+        assert!((120..200).contains(&reply.latency.as_millis()), "two round trips: {reply:?}");
+        assert_eq!(cluster.field::<Option<u64>>(leader, "stored.z"), Some(7));
+        assert_eq!(cluster.field::<String>("follower", "leader"), leader);
+        assert!(cluster.field::<bool>(leader, "has-committed"));
+    });
+}
