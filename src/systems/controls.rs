@@ -57,7 +57,7 @@ pub struct Mode {
 }
 
 /// Draws a view from the run at the cursor and its earlier events.
-type DrawPast = fn(&ViewInput<'_>, Past<'_>) -> Scene;
+pub(crate) type DrawPast = fn(&ViewInput<'_>, Past<'_>) -> Scene;
 
 /// The visible rows of a table, and the number of all its rows.
 type TableRows = (Range<usize>, usize);

@@ -33,6 +33,7 @@ pub mod store;
 pub(crate) mod topology;
 #[cfg(test)]
 pub(crate) mod toy;
+mod view_list;
 
 pub use registry::listed_choice;
 #[cfg(feature = "cli")]
@@ -43,6 +44,7 @@ pub(crate) use registry::{
 };
 pub use size::sized;
 pub(crate) use size::sized_by_name;
+use view_list::{PastView, view_list};
 
 use crate::base::{NoteKind, RunSide};
 use crate::contract::corrections::Correction;

@@ -1,7 +1,7 @@
 //! The trace up to the cursor, for views that show how a run came to its state.
 //!
-//! Such a view is listed in [`Controls::draw_past`](super::controls::Controls::draw_past). Its cost grows with the events that it
-//! reads, so it reads the visible times only.
+//! Such a view is a `PastView`, or is listed in [`Controls::draw_past`](super::controls::Controls::draw_past).
+//! Its cost grows with the events that it reads, so it reads the visible times only.
 
 use super::ViewInput;
 use super::attention::Attention;

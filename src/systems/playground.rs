@@ -8,7 +8,6 @@ use crate::sim::resize::resized;
 /// A playground's controls and things to try.
 #[derive(Debug)]
 pub(crate) struct Setup {
-    pub(crate) system: &'static str,
     /// The views that have a tab, in order. The others are under a menu. If it is empty, all have a tab.
     pub(crate) tabs: &'static [&'static str],
     pub(crate) controls: &'static [Control],

@@ -27,7 +27,7 @@ pub struct Package {
     pub(super) hooks: Hooks,
 }
 
-/// A system's additions to the shared views and rows. Each function answers only for the system's own runs, plans and keys.
+/// A system's additions to the shared views and rows. A run or a plan goes only to the hooks of its own system.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Hooks {
     pub(super) majorities: fn(&dyn Run, Past<'_>) -> Option<Majorities>,
@@ -126,43 +126,51 @@ pub(crate) fn entries() -> impl Iterator<Item = &'static Entry> {
     super::linked().iter().map(|package| package.entry)
 }
 
+fn hooks_of(system: &str) -> &'static Hooks {
+    match super::linked().iter().find(|package| package.entry.id == system) {
+        Some(package) => &package.hooks,
+        None => &Hooks::NONE,
+    }
+}
+
+/// For questions about a key or a name. Systems that reuse a core share its notes, so those questions go to all.
 fn hooks() -> impl Iterator<Item = &'static Hooks> {
     super::linked().iter().map(|package| &package.hooks)
 }
 
 /// The logs and majorities for the cluster view, if the run's system reports them.
 pub(crate) fn majorities(run: &dyn Run, past: Past<'_>) -> Option<Majorities> {
-    hooks().find_map(|hooks| (hooks.majorities)(run, past))
+    (hooks_of(run.info().id).majorities)(run, past)
 }
 
 /// A single run's state and its system's choices for the board of faults.
 pub(crate) fn board_spec(run: &dyn Run, lang: Lang) -> Option<BoardSpec<'_>> {
-    hooks().find_map(|hooks| (hooks.board)(run, lang))
+    (hooks_of(run.info().id).board)(run, lang)
 }
 
 /// The ends of these servers' logs, if the run's system reports them.
 pub(crate) fn log_ends(run: &dyn Run, servers: &[NodeId]) -> Vec<LogEnd> {
-    hooks().flat_map(|hooks| (hooks.log_ends)(run, servers)).collect()
+    (hooks_of(run.info().id).log_ends)(run, servers)
 }
 
 /// The groups of a single run's nodes, and which nodes talk.
 pub(crate) fn topology_of(run: &dyn Run) -> Topology {
-    hooks().find_map(|hooks| (hooks.topology)(run)).unwrap_or_else(|| Topology::peers(run.cluster()))
+    (hooks_of(run.info().id).topology)(run).unwrap_or_else(|| Topology::peers(run.cluster()))
 }
 
 /// The view that replaces the shared cluster view for this run on this stage, if its system has one.
 pub(crate) fn own_cluster(look: &ViewInput<'_>) -> Option<DrawCluster> {
-    hooks().find_map(|hooks| (hooks.cluster)(look))
+    (hooks_of(look.run.info().id).cluster)(look)
 }
 
 /// The output and state of a run's program; `None` if it has none.
 pub(crate) fn program_facts(run: &dyn Run) -> Option<&dyn ProgramFacts> {
-    hooks().find_map(|hooks| (hooks.program_facts)(run))
+    (hooks_of(run.info().id).program_facts)(run)
 }
 
 /// The notes on a step whose words depend on the run. `run` has executed the step.
 pub(crate) fn explanations(run: &dyn Run, step: &Event, lang: Lang) -> Vec<Explanation> {
-    hooks().flat_map(|hooks| (hooks.explanations)(run, step, lang)).collect()
+    (hooks_of(run.info().id).explanations)(run, step, lang)
 }
 
 /// Whether a note with this key gets a line even if another note gives its step the main sentence.
@@ -178,7 +186,7 @@ pub(crate) fn is_failure(key: &str) -> bool {
 /// The system's own account of a run's requests, if it has one.
 #[cfg(feature = "cli")]
 pub(crate) fn summary(run: &dyn Run, lang: Lang) -> Option<Summary> {
-    hooks().find_map(|hooks| (hooks.summary)(run, lang))
+    (hooks_of(run.info().id).summary)(run, lang)
 }
 
 /// Whether a view fits its time axis to the latest events.
@@ -193,17 +201,17 @@ pub(crate) fn is_refusal(key: &str) -> bool {
 
 /// The notices about a plan's design, each with its path in a scenario file.
 pub(crate) fn design_notices(plan: &Plan, lang: Lang) -> Vec<(String, String)> {
-    hooks().flat_map(|hooks| (hooks.design_notices)(plan, lang)).collect()
+    (hooks_of(&plan.system).design_notices)(plan, lang)
 }
 
 /// The controls of a system's playground, if it has one.
 pub(crate) fn playground_setup(system: &str) -> Option<&'static Setup> {
-    hooks().filter_map(|hooks| hooks.playground).find(|setup| setup.system == system)
+    hooks_of(system).playground
 }
 
 /// What a run's clients get at a time between its last event and its next one.
 pub(crate) fn service_at(run: &dyn Run, at_us: u64) -> Option<Service> {
-    hooks().find_map(|hooks| (hooks.service)(run, at_us))
+    (hooks_of(run.info().id).service)(run, at_us)
 }
 
 /// A setting's value as its list of choices spells it: `Virginia` for `us-east-1`. Any other word stays as it is.

@@ -2,7 +2,7 @@
 
 use super::core::config::{BATCH_MAX, BUS};
 use super::core::notes;
-use super::{ENTRY, EventBus, setup};
+use super::{EventBus, setup};
 use crate::base::Level;
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
@@ -37,7 +37,7 @@ pub(super) fn explanations(run: &dyn Run, step: &Event, lang: Lang) -> Vec<(&'st
 
 /// The notices about the patterns of a declared design, each with its path in a scenario file.
 pub(super) fn design_notices(plan: &Plan, lang: Lang) -> Vec<(String, String)> {
-    let design = (plan.system == ENTRY.id && plan.design.is_some()).then(|| setup::design(plan).ok()).flatten();
+    let design = if plan.design.is_some() { setup::design(plan).ok() } else { None };
     let mut notices = Vec::new();
     for (n, rule) in design.iter().flat_map(|design| &design.rules).enumerate() {
         for notice in words::pattern_notices(lang, &rule.pattern.pattern) {

@@ -72,11 +72,9 @@ pub static ENTRY: Entry = Entry {
         mode: controls::mode,
         prefill: controls::prefill,
         table_rows: views::ledger::rows,
-        draw_past: &[("lanes", views::lanes::draw), ("saga", views::saga::draw)],
         overlay: views::overlay,
         ..Controls::NONE
     },
-    views: &[views::flow::VIEW, views::lanes::VIEW, views::saga::VIEW, views::ledger::VIEW],
     template: "bus/shop",
     usual_verb: "order",
     numbers: &[
@@ -86,7 +84,8 @@ pub static ENTRY: Entry = Entry {
         ("publish", &[Number { key: "bus.ask.event", usual: DefaultValue::Is(1) }]),
     ],
     ..Entry::new("bus", info, live::<EventBus>)
-};
+}
+.with_views(super::view_list![views::flow::VIEW, views::lanes::VIEW, views::saga::VIEW, views::ledger::VIEW]);
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.
 const BEHAVIOUR: u32 = 2;

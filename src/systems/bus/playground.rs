@@ -3,7 +3,6 @@
 use crate::systems::playground::{Control, Options, STEADY, Setup, TRAFFIC, Target};
 
 pub(super) static SETUP: Setup = Setup {
-    system: "bus",
     tabs: &[],
     controls: &[
         Control::size(&[1, 2, 3], Target::Clients),

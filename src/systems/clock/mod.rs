@@ -41,10 +41,9 @@ use crate::systems::clock::core::rules::{MUTANTS, Rules};
 use crate::systems::clock::core::stamp::Carried;
 use crate::systems::clock::show::{FIELDS, ROLES, describe, describe_node, request_text, response_text};
 use crate::systems::controls::Controls;
-use crate::systems::past::Past;
 use crate::systems::registry::Hooks;
 use crate::systems::service::Probe;
-use crate::systems::{Axis, Category, Entry, VALUE, View, live};
+use crate::systems::{Category, Entry, VALUE, live};
 use std::sync::{Arc, OnceLock};
 
 pub(super) const HOOKS: Hooks = Hooks {
@@ -71,21 +70,14 @@ pub static ENTRY: Entry = Entry {
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
     words: crate::words::index::clock::TEXTS,
-    views: &[
-        views::clocks::VIEW,
-        View { id: "intervals", axis: Axis::None, draw: |input| views::intervals::draw(input, Past::default()) },
-    ],
-    controls: Controls {
-        draw_past: &[("clocks", views::clocks::draw), ("intervals", views::intervals::draw)],
-        request_words: show::command_words,
-        ..Controls::NONE
-    },
+    controls: Controls { request_words: show::command_words, ..Controls::NONE },
     shelf: Category { id: "order", broken_rules: false },
     template: "clock/vectors-tell",
     usual_verb: "put",
     numbers: &[("put", &[VALUE]), ("broadcast", &[VALUE])],
     ..Entry::new("clock", info, live::<Clocks>)
-};
+}
+.with_views(super::view_list![views::clocks::VIEW, views::intervals::VIEW]);
 
 /// Version of the behaviour: bumped whenever a pinned fingerprint changes.
 pub const BEHAVIOUR: u32 = 5;

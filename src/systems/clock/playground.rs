@@ -4,7 +4,6 @@ use crate::sim::plan::Plan;
 use crate::systems::playground::{Control, OTHER, Options, STEADY, Setup, TRAFFIC, Target, set, setting_value};
 
 pub(super) static SETUP: Setup = Setup {
-    system: "clock",
     tabs: &[],
     controls: &[
         Control::size(&[2, 3, 4, 5, 6], Target::Servers { others: 0 }),

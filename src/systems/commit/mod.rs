@@ -50,19 +50,14 @@ pub static ENTRY: Entry = Entry {
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
     words: crate::words::index::commit::TEXTS,
-    controls: Controls {
-        faults: show::faults,
-        overlay: show::overlay,
-        draw_past: &[("votes", views::votes::draw)],
-        ..Controls::NONE
-    },
-    views: &[views::votes::VIEW],
+    controls: Controls { faults: show::faults, overlay: show::overlay, ..Controls::NONE },
     shelf: Category { id: "paxos", broken_rules: true },
     template: "commit/no-vote",
     usual_verb: "put",
     numbers: &[("put", &[VALUE]), ("veto", &[Number { key: "commit.ask.participant", usual: DefaultValue::Is(1) }])],
     ..Entry::new("commit", info, live::<TwoPhaseCommit>)
-};
+}
+.with_views(super::view_list![views::votes::VIEW]);
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.
 const BEHAVIOUR: u32 = 1;

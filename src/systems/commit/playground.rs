@@ -3,7 +3,6 @@
 use crate::systems::playground::{Control, Options, STEADY, Setup, TRAFFIC, Target};
 
 pub(super) static SETUP: Setup = Setup {
-    system: "commit",
     tabs: &[],
     controls: &[
         Control::size(&[2, 3, 4, 5], Target::Servers { others: 1 }),

@@ -3,7 +3,6 @@
 use crate::systems::playground::{Control, Options, Setup, TRAFFIC, Target};
 
 pub(super) static SETUP: Setup = Setup {
-    system: "hotstuff",
     tabs: &[],
     controls: &[
         Control::size(&[4, 5, 6, 7], Target::Servers { others: 0 }),

@@ -35,7 +35,6 @@ use crate::node::{Message as _, TimerName};
 use crate::sim::naming::NodeNames;
 use crate::sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use crate::sim::{Deployment, World};
-use crate::systems::controls::Controls;
 use crate::systems::lock::checks::{LockChecks, PROPERTIES};
 use crate::systems::lock::core::config::{Config, ConfigError, Variant};
 use crate::systems::lock::core::message::{Ask, LockResponse, Message, Request, Timer};
@@ -73,13 +72,12 @@ pub static ENTRY: Entry = Entry {
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
     words: crate::words::index::lock::TEXTS,
-    views: &[views::leases::VIEW, log_grid::VIEW],
-    controls: Controls { draw_past: &[("leases", views::leases::draw_past)], ..Controls::NONE },
     template: "lock/holder-crash",
     usual_verb: "acquire",
     numbers: &[("write", &[VALUE]), ("use", &[WORK_MS, VALUE]), ("read", &[WORK_MS])],
     ..Entry::new("lock", info, live::<Locks>)
-};
+}
+.with_views(super::view_list![views::leases::VIEW, log_grid::VIEW]);
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.
 pub const BEHAVIOUR: u32 = 5;

@@ -6,7 +6,6 @@ use crate::systems::playground::{Control, Options, STEADY, Setup, TRAFFIC, Targe
 use crate::systems::raft::core as raft;
 
 pub(super) static SETUP: Setup = Setup {
-    system: "lock",
     tabs: &[],
     controls: &[
         Control::size(&[3, 4, 5, 6, 7], Target::Servers { others: 1 }),

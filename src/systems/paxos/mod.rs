@@ -56,14 +56,16 @@ pub static ENTRY: Entry = Entry {
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
     words: crate::words::index::paxos::TEXTS,
-    views: &[views::BALLOTS, views::lanes::VIEW, log_grid::SLOTS_VIEW, views::SLOTS],
     controls: controls::CONTROLS,
     shelf: Category { id: "paxos", broken_rules: true },
     template: "paxos/one-value",
     usual_verb: "put",
     numbers: super::replicated::requests::NUMBERS,
     ..Entry::new("paxos", info, live::<Paxos>)
-};
+}
+.with_views(
+    super::view_list![views::BALLOTS, views::lanes::VIEW, log_grid::SLOTS_VIEW, views::SLOTS; ("slots:raft", views::draw_raft)],
+);
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.
 const BEHAVIOUR: u32 = 2;

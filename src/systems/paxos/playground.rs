@@ -4,7 +4,6 @@ use crate::sim::plan::Plan;
 use crate::systems::playground::{Control, Options, STEADY, Setup, TRAFFIC, Target, set, setting_value};
 
 pub(super) static SETUP: Setup = Setup {
-    system: "paxos",
     tabs: &[],
     controls: &[
         Control::size(&[3, 4, 5, 6, 7], Target::Servers { others: 0 }),

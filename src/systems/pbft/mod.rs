@@ -29,7 +29,6 @@ use crate::systems::byzantine::core::notes as shared_notes;
 use crate::systems::byzantine::core::signature::Statement;
 use crate::systems::byzantine::deployment::{self, ProtocolAdapter, Replicas};
 use crate::systems::byzantine::{checks, show};
-use crate::systems::controls::Controls;
 use crate::systems::registry::Hooks;
 use crate::systems::replicated::requests;
 use crate::systems::service::Probe;
@@ -54,14 +53,13 @@ pub static ENTRY: Entry = Entry {
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
     words: crate::words::index::pbft::TEXTS,
-    views: &[views::REPLICAS, views::PHASES, views::NUMBERS],
-    controls: Controls { draw_past: &[("phases", views::draw_phases)], ..Controls::NONE },
     shelf: Category { id: "byzantine", broken_rules: true },
     template: "pbft/silent-primary",
     usual_verb: "put",
     numbers: requests::NUMBERS,
     ..Entry::new("pbft", Replica::info, live::<Pbft>)
-};
+}
+.with_views(super::view_list![views::REPLICAS, views::PHASES, views::NUMBERS]);
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.
 const BEHAVIOUR: u32 = 3;

@@ -70,17 +70,10 @@ pub static ENTRY: Entry = Entry {
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
     words: crate::words::index::raft::TEXTS,
-    views: &[views::log::VIEW, views::lanes::LANES, views::lanes::MEMBERS, views::snapshot::VIEW],
     controls: Controls {
         mode: views::offer::mode,
         commands: controls::commands,
         plan_for_command: controls::plan_for_command,
-        draw_past: &[
-            ("log", views::log::draw),
-            ("lanes", views::lanes::draw_lanes),
-            ("members", views::lanes::draw_members),
-            ("snapshot", views::snapshot::draw),
-        ],
         ..Controls::NONE
     },
     shelf: Category { id: "agree", broken_rules: false },
@@ -88,7 +81,8 @@ pub static ENTRY: Entry = Entry {
     usual_verb: "put",
     numbers: requests::NUMBERS,
     ..Entry::new("raft", info, live::<Raft>)
-};
+}
+.with_views(super::view_list![views::log::VIEW, views::lanes::LANES, views::lanes::MEMBERS, views::snapshot::VIEW]);
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.
 pub const BEHAVIOUR: u32 = 4;

@@ -3,7 +3,6 @@
 use crate::systems::playground::{Control, Options, STEADY, Setup, TRAFFIC, Target};
 
 pub(super) static SETUP: Setup = Setup {
-    system: "raft",
     tabs: &[],
     controls: &[
         Control::size(&[3, 4, 5, 6, 7, 8, 9], Target::Servers { others: 0 }),

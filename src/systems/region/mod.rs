@@ -65,12 +65,12 @@ pub static ENTRY: Entry = Entry {
     says: checks::notes::ALL,
     words: crate::words::index::region::TEXTS,
     controls: controls::CONTROLS,
-    views: &[views::map::VIEW, views::replicas::VIEW, views::lanes::VIEW],
     template: "region/same-seat",
     usual_verb: "put",
     numbers: &[("put", &[VALUE]), ("book", &[VALUE]), ("cas", &[EXPECTED, VALUE]), ("add", &[AMOUNT])],
     ..Entry::new("region", info, live::<GlobalTable>)
-};
+}
+.with_views(super::view_list![views::map::VIEW, views::replicas::VIEW, views::lanes::VIEW]);
 
 const EXPECTED: Number = Number { key: "region.ask.expected", usual: DefaultValue::Last };
 const AMOUNT: Number = Number { key: "store.ask.amount", usual: DefaultValue::Is(1) };

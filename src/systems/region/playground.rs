@@ -3,7 +3,6 @@
 use crate::systems::playground::{Control, Options, STEADY, Setup, TRAFFIC, Target};
 
 pub(super) static SETUP: Setup = Setup {
-    system: "region",
     tabs: &[],
     controls: &[
         Control::size(&[2, 3, 4], Target::Clients),

@@ -5,7 +5,6 @@ use crate::sim::resize::resized;
 use crate::systems::playground::{Control, Options, Setup, Target, set, setting_value};
 
 pub(super) static SETUP: Setup = Setup {
-    system: "router",
     tabs: &["cluster", "map", "load", "space-time"],
     controls: &[
         Control::size(&[2, 3, 4, 5, 6], Target::Custom { read: regions, write: set_regions }),

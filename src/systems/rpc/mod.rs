@@ -30,7 +30,6 @@ use crate::contract::validate::{OpenError, check_operations};
 use crate::node::{Message as _, TimerName};
 use crate::sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use crate::sim::{Deployment, World};
-use crate::systems::controls::Controls;
 use crate::systems::registry::Hooks;
 use crate::systems::rpc::checks::{PROPERTIES, RpcChecks};
 use crate::systems::rpc::core::backoff::Backoff;
@@ -73,13 +72,12 @@ pub static ENTRY: Entry = Entry {
         ("no_dead_letters", "rpc/head-of-the-line"),
         ("hedges_free", "rpc/hedge-storm"),
     ],
-    views: &[views::requests::VIEW, views::plot::VIEW],
-    controls: Controls { draw_past: &[("requests", views::requests::draw)], ..Controls::NONE },
     template: "rpc/first-call",
     usual_verb: "charge",
     numbers: &[("charge", &[AMOUNT]), ("faulty", &[AMOUNT]), ("reuse", &[AMOUNT, CALL])],
     ..Entry::new("rpc", info, live::<Calls>)
-};
+}
+.with_views(super::view_list![views::requests::VIEW, views::plot::VIEW]);
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.
 pub const BEHAVIOUR: u32 = 5;

@@ -56,13 +56,7 @@ pub static ENTRY: Entry = Entry {
     rules: include_str!("core/rules.rs"),
     says: join!(label::ALL, checks::cp::notes::ALL, checks::ap::notes::ALL),
     words: crate::words::index::store::TEXTS,
-    views: &[views::lanes::VIEW, views::replicas::VIEW],
-    controls: Controls {
-        featured: setup::featured,
-        table_rows: views::replicas::rows,
-        draw_past: &[("lanes", views::lanes::draw)],
-        ..Controls::NONE
-    },
+    controls: Controls { featured: setup::featured, table_rows: views::replicas::rows, ..Controls::NONE },
     shelf: Category { id: "stores", broken_rules: true },
     template: "store/one-partition",
     usual_verb: "put",
@@ -82,7 +76,8 @@ pub static ENTRY: Entry = Entry {
         ("fields", &[QUORUM]),
     ],
     ..Entry::new("store", info, live::<Store>)
-};
+}
+.with_views(super::view_list![views::lanes::VIEW, views::replicas::VIEW]);
 
 pub(super) const HOOKS: Hooks = Hooks {
     topology: views::cluster::topology,

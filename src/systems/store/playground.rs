@@ -5,7 +5,6 @@ use crate::sim::plan::Plan;
 use crate::systems::playground::{Control, Options, STEADY, Setup, TRAFFIC, Target, set_in, setting_value};
 
 pub(super) static SETUP: Setup = Setup {
-    system: "store",
     tabs: &[],
     controls: &[
         Control::size(&[3, 4, 5], Target::Servers { others: 0 }),

@@ -6,13 +6,7 @@ use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
 use crate::systems::controls::{Controls, Mode};
 
-pub(super) const CONTROLS: Controls = Controls {
-    mode,
-    overlay: views::overlay,
-    draw_past: &[("lanes", views::lanes::draw), ("slots:raft", views::draw_raft)],
-    delivers_by_hand: true,
-    ..Controls::NONE
-};
+pub(super) const CONTROLS: Controls = Controls { mode, overlay: views::overlay, delivers_by_hand: true, ..Controls::NONE };
 
 static SINGLE: Mode = Mode { id: "paxos.single", views: &["ballots", "lanes", "cluster", "space-time"], client_keys: &CITIES };
 static MULTI: Mode = Mode { id: "paxos.multi", views: &["cluster", "log", "slots", "space-time", "history"], client_keys: &[] };

@@ -16,10 +16,10 @@ use crate::systems::paxos::core::notes;
 use crate::systems::paxos::core::value::{Ballot, Vote};
 use crate::systems::paxos::journal::states::{Change, State};
 use crate::systems::paxos::{Paxos, show};
-use crate::systems::{Axis, View, ViewInput};
+use crate::systems::{Axis, PastView, ViewInput};
 use crate::words;
 
-pub(crate) const VIEW: View = View { id: "lanes", axis: Axis::Ahead, draw: |input| draw(input, Past::default()) };
+pub(crate) const VIEW: PastView = PastView { id: "lanes", axis: Axis::Ahead, draw };
 
 const ACCEPTOR: NodeId = NodeId(0);
 const USUAL_SPAN_US: u64 = 1_000_000;
@@ -28,7 +28,7 @@ const CHANGES_MAX: usize = 48;
 /// Among more arrows than this, labels would cover their neighbors.
 const LABELED_MAX: usize = 10;
 
-pub(crate) fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
+fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
     let mut chart = Chart { span_us: lanes::span(input, USUAL_SPAN_US), ..Chart::default() };
     if let Some(live) = CheckedWorld::<Paxos>::of(input.run).filter(|live| live.world().deployment().config.is_single()) {
         let frame = Frame { input, checks: live.checks() };

@@ -7,4 +7,4 @@ mod standing;
 
 pub(super) use numbers::VIEW as NUMBERS;
 pub(super) use replicas::VIEW as REPLICAS;
-pub(super) use replicas::phases::{VIEW as PHASES, draw_past as draw_phases};
+pub(super) use replicas::phases::VIEW as PHASES;

@@ -32,7 +32,6 @@ pub(super) const CONTROLS: Controls = Controls {
     featured: setup::featured,
     faults,
     table_rows: views::replicas::rows,
-    draw_past: &[("lanes", views::lanes::draw_past)],
     overlay: overlay::overlay,
     ..Controls::NONE
 };

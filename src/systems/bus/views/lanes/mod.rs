@@ -22,17 +22,17 @@ use crate::systems::bus::core::jobs::{Change, Job};
 use crate::systems::bus::core::record::Handled;
 use crate::systems::bus::journal::itinerary::{Hop, Item, Leg, Place, Stay};
 use crate::systems::past::{Outage, Past};
-use crate::systems::{Axis, View, ViewInput, lanes};
+use crate::systems::{Axis, PastView, ViewInput, lanes};
 
 /// The view.
-pub(crate) const VIEW: View = View { id: "lanes", axis: Axis::Ahead, draw: |input| draw(input, Past::default()) };
+pub(crate) const VIEW: PastView = PastView { id: "lanes", axis: Axis::Ahead, draw };
 
 /// The distance from the followed order's number within which its neighbors are looked for.
 const NEAR: u32 = 16;
 /// The most orders that are shown behind a poison message.
 const BEHIND_MAX: usize = 2;
 
-pub(crate) fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
+fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
     let Some(mut frame) = Frame::new(input) else { return Scene::new(input.options.width, input.options.height, "") };
     let is_forgotten = |trace: &&EventTrace| Some(trace.since_us) <= frame.checks.itineraries.forgotten_until_us();
     if frame.traces.first().is_some_and(is_forgotten) {

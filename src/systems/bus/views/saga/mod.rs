@@ -14,15 +14,15 @@ use super::frame::Frame;
 use super::outcome;
 use crate::drawing::scene::{Role, Scene};
 use crate::systems::past::Past;
-use crate::systems::{Axis, View, ViewInput};
+use crate::systems::{Axis, PastView, ViewInput};
 
 /// The view. Its time axis spans one order, however long the run is, or else its lesson.
-pub(crate) const VIEW: View = View { id: "saga", axis: Axis::None, draw: |input| draw(input, Past::default()) };
+pub(crate) const VIEW: PastView = PastView { id: "saga", axis: Axis::None, draw };
 
 /// The color of compensations.
 const UNDO: Role = Role::Epoch(1);
 
-pub(crate) fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
+fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
     let frame = Frame::new(input);
     let Some((frame, saga)) = frame.as_ref().and_then(|frame| Some((frame, Saga::new(frame)?))) else {
         return Scene::new(input.options.width, input.options.height, "");

@@ -26,11 +26,11 @@ use crate::systems::clock::core::config::Mode;
 use crate::systems::clock::core::stamp::{Actor, Stamp};
 use crate::systems::clock::journal::event_log::{EventLog, LogEntry, Subject};
 use crate::systems::past::Past;
-use crate::systems::{Axis, View, ViewInput};
+use crate::systems::{Axis, PastView, ViewInput};
 use crate::words;
 use comparison::Comparison;
 
-pub(crate) const VIEW: View = View { id: "clocks", axis: Axis::None, draw: |input| draw(input, Past::default()) };
+pub(crate) const VIEW: PastView = PastView { id: "clocks", axis: Axis::None, draw };
 
 /// The names of the two compared things.
 const LETTERS: [&str; 2] = ["A", "B"];
@@ -64,7 +64,7 @@ struct Frame<'a> {
 }
 
 /// Draws the view.
-pub(crate) fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
+fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
     let mut sheet = Sheet::new(input.options);
     let stage = Area { left: 0.0, top: 0.0, width: input.options.width, height: input.options.height };
     let Some(frame) = Frame::new(input, past) else {

@@ -25,10 +25,13 @@ use crate::systems::clock::core::config::Config;
 use crate::systems::clock::journal::readings::Readings;
 use crate::systems::partitions::{self, Partition};
 use crate::systems::past::{Flight, Past};
+use crate::systems::{Axis, PastView};
 use crate::words;
 
+pub(crate) const VIEW: PastView = PastView { id: "intervals", axis: Axis::None, draw };
+
 /// Draws the view.
-pub(in crate::systems::clock) fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
+fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
     let Some(run) = CheckedWorld::<Clocks>::of(input.run) else {
         return Scene::new(input.options.width, input.options.height, "");
     };

@@ -14,12 +14,12 @@ use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role, Scene};
 use crate::drawing::sheet::Sheet;
 use crate::systems::past::Past;
-use crate::systems::{Axis, View, ViewInput};
+use crate::systems::{Axis, PastView, ViewInput};
 
 /// The view.
-pub(crate) const VIEW: View = View { id: "votes", axis: Axis::None, draw: |input| draw(input, Past::default()) };
+pub(crate) const VIEW: PastView = PastView { id: "votes", axis: Axis::None, draw };
 
-pub(crate) fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
+fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
     let mut sheet = Sheet::new(input.options);
     let Some(frame) = Frame::new(input, past.attention()) else { return sheet.finish(String::new()) };
     let layout = Layout::new(input.options, frame.participants().count());

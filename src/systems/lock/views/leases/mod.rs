@@ -23,14 +23,14 @@ use crate::drawing::layout::ViewOptions;
 use crate::drawing::scene::Scene;
 use crate::systems::lock::leases::LeasesView;
 use crate::systems::past::Past;
-use crate::systems::{Axis, View, ViewInput};
+use crate::systems::{Axis, PastView, ViewInput};
 use crate::words::Names;
 
 /// The view.
-pub(crate) const VIEW: View = View { id: "leases", axis: Axis::Ahead, draw: |input| draw_past(input, Past::default()) };
+pub(crate) const VIEW: PastView = PastView { id: "leases", axis: Axis::Ahead, draw: draw_past };
 
 /// Draws the view of a run, with the pauses, crashes, partitions and clock jumps of its past.
-pub(crate) fn draw_past(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
+fn draw_past(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
     match collect::of_run(input, past) {
         Some(chart) => draw(&chart, input.options),
         None => Scene::new(input.options.width, input.options.height, ""),

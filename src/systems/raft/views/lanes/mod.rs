@@ -23,13 +23,11 @@ use crate::systems::past::Past;
 use crate::systems::raft::Raft;
 use crate::systems::raft::journal::changes::ChangeRecord;
 use crate::systems::raft::journal::roles::Periods;
-use crate::systems::{Axis, View, ViewInput, lanes, partitions};
+use crate::systems::{Axis, PastView, ViewInput, lanes, partitions};
 use crate::words;
 
-pub(in crate::systems::raft) const LANES: View =
-    View { id: "lanes", axis: Axis::Ahead, draw: |input| draw_lanes(input, Past::default()) };
-pub(in crate::systems::raft) const MEMBERS: View =
-    View { id: "members", axis: Axis::Ahead, draw: |input| draw_members(input, Past::default()) };
+pub(in crate::systems::raft) const LANES: PastView = PastView { id: "lanes", axis: Axis::Ahead, draw: draw_lanes };
+pub(in crate::systems::raft) const MEMBERS: PastView = PastView { id: "members", axis: Axis::Ahead, draw: draw_members };
 
 const USUAL_SPAN_US: u64 = 3_000_000;
 /// The hue of learners and of new voters.
@@ -107,11 +105,11 @@ struct Band {
     texts: Vec<String>,
 }
 
-pub(in crate::systems::raft) fn draw_lanes(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
+fn draw_lanes(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
     draw(input, past, Subject::Terms)
 }
 
-pub(in crate::systems::raft) fn draw_members(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
+fn draw_members(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
     draw(input, past, Subject::Voters)
 }
 

@@ -18,10 +18,10 @@ use crate::drawing::scene::Scene;
 use crate::drawing::sheet::Sheet;
 use crate::systems::past::Past;
 use crate::systems::replicated::log_grid::{self, log_rows, log_window};
-use crate::systems::{View, ViewInput};
+use crate::systems::{PastView, ViewInput};
 use crate::words;
 
-pub(in crate::systems::raft) const VIEW: View = View { draw: |look| draw(look, Past::default()), ..log_grid::VIEW };
+pub(in crate::systems::raft) const VIEW: PastView = PastView { id: log_grid::VIEW.id, axis: log_grid::VIEW.axis, draw };
 
 /// The run at the cursor, as the rows show it.
 struct Frame<'a> {
@@ -41,7 +41,7 @@ impl ViewFrame for Frame<'_> {
     }
 }
 
-pub(in crate::systems::raft) fn draw(look: &ViewInput<'_>, past: Past<'_>) -> Scene {
+fn draw(look: &ViewInput<'_>, past: Past<'_>) -> Scene {
     let Some(frame) = Frame::of(look, past) else { return grid::draw(look, past) };
     let mut sheet = Sheet::new(look.options);
     frame.draw_sides(&mut sheet);

@@ -21,10 +21,10 @@ use crate::drawing::sheet::{Sheet, rounded};
 use crate::systems::past::Past;
 use crate::systems::raft::core::{Index, Server};
 use crate::systems::raft::{Raft, members};
-use crate::systems::{Axis, View, ViewInput};
+use crate::systems::{Axis, PastView, ViewInput};
 use crate::words::{self, render};
 
-pub(crate) const VIEW: View = View { id: "snapshot", axis: Axis::None, draw: |look| draw(look, Past::default()) };
+pub(crate) const VIEW: PastView = PastView { id: "snapshot", axis: Axis::None, draw };
 
 /// The facts with their places.
 struct Frame<'a> {
@@ -45,7 +45,7 @@ impl ViewFrame for Frame<'_> {
     }
 }
 
-pub(crate) fn draw(look: &ViewInput<'_>, past: Past<'_>) -> Scene {
+fn draw(look: &ViewInput<'_>, past: Past<'_>) -> Scene {
     let mut sheet = Sheet::new(look.options);
     let facts = CheckedWorld::<Raft>::of(look.run).and_then(|run| Facts::read(run.world(), past, &look.run.cut_links()));
     let Some(facts) = facts else { return sheet.finish(String::new()) };

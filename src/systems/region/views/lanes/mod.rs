@@ -20,12 +20,12 @@ use crate::drawing::scene::{Role, Scene};
 use crate::systems::lanes::{self, Interest, LANES_MAX};
 use crate::systems::past::Past;
 use crate::systems::region::core::config::Mode;
-use crate::systems::{Axis, View, ViewInput};
+use crate::systems::{Axis, PastView, ViewInput};
 
 /// The view.
-pub(crate) const VIEW: View = View { id: "lanes", axis: Axis::Ahead, draw: |input| draw_past(input, Past::default()) };
+pub(crate) const VIEW: PastView = PastView { id: "lanes", axis: Axis::Ahead, draw: draw_past };
 
-pub(crate) fn draw_past(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
+fn draw_past(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
     let mut chart = read(input, past);
     if chart.lanes.iter().all(|lane| lane.backlog.is_none()) {
         chart.fixed_idle_us = past.lesson_idle_us(|input, past| read(input, past).idle_us());

@@ -27,14 +27,14 @@ use crate::systems::past::{Outage, Past};
 use crate::systems::rpc::Calls;
 use crate::systems::rpc::core::config::Trigger;
 use crate::systems::rpc::requests::{RequestsView, requests_of};
-use crate::systems::{Axis, View, ViewInput};
+use crate::systems::{Axis, PastView, ViewInput};
 use crate::words::Names;
 use calls::Episode;
 use stage::Stage;
 use tally::Tally;
 
 /// The view.
-pub(crate) const VIEW: View = View { id: "requests", axis: Axis::Ahead, draw: |input| draw(input, Past::default()) };
+pub(crate) const VIEW: PastView = PastView { id: "requests", axis: Axis::Ahead, draw };
 
 /// The most clients that get a lane each.
 const CLIENTS_MAX: u16 = 4;
@@ -88,7 +88,7 @@ pub fn requests_scene(input: &RequestsInput<'_>) -> Scene {
 }
 
 /// Draws the view of a run.
-pub(crate) fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
+fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
     let &ViewInput { run, names, options, now_us } = input;
     let requests = requests_of(run).unwrap_or_default();
     let input = RequestsInput { requests: &requests, nodes: &run.node_sketches(), names, options };

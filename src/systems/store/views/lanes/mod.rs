@@ -21,15 +21,15 @@ use crate::systems::store::Store;
 use crate::systems::store::core::config::{Config, Mode};
 use crate::systems::store::core::request::Op;
 use crate::systems::store::core::rules::Rules;
-use crate::systems::{Axis, View, ViewInput};
+use crate::systems::{Axis, PastView, ViewInput};
 use crate::words;
 
-pub(crate) const VIEW: View = View { id: "lanes", axis: Axis::Ahead, draw: |input| draw(input, Past::default()) };
+pub(crate) const VIEW: PastView = PastView { id: "lanes", axis: Axis::Ahead, draw };
 
 /// The length of the axis, unless the viewer asks for another.
 const USUAL_SPAN_US: u64 = 2_000_000;
 
-pub(crate) fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
+fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
     let mut chart = Chart { span_us: lanes::span(input, USUAL_SPAN_US), ..Chart::default() };
     if let Some(live) = CheckedWorld::<Store>::of(input.run) {
         let record = Record::read(live, chart.span_us);

@@ -20,10 +20,10 @@ use crate::drawing::tally::{STRIP, Tally};
 use crate::systems::past::Past;
 use crate::systems::pbft::core::message::Message;
 use crate::systems::pbft::views::frame::{Frame, hue_of};
-use crate::systems::{Axis, View, ViewInput};
+use crate::systems::{Axis, PastView, ViewInput};
 
 /// The view.
-pub(crate) const VIEW: View = View { id: "phases", axis: Axis::None, draw: |input| draw_past(input, Past::default()) };
+pub(crate) const VIEW: PastView = PastView { id: "phases", axis: Axis::None, draw: draw_past };
 
 /// The greatest number of replicas whose arrows have heads, and whose messages in flight are drawn.
 const FEW: u16 = 7;
@@ -93,7 +93,7 @@ impl Grid {
     }
 }
 
-pub(crate) fn draw_past(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
+fn draw_past(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
     let mut sheet = Sheet::new(input.options);
     let Some(frame) = Frame::new(input) else { return sheet.finish(String::new()) };
     let story = Story::new(&frame);
