@@ -134,7 +134,14 @@ impl<'a> Strain<'a> {
             Action::Pause(_) | Action::Hold(_) | Action::Slow { .. } => Strain::Delay(u64::MAX),
             Action::Traitor { node, .. } => Strain::Traitor(*node),
             Action::Request { operation, .. } => Strain::Request(at_us, operation),
-            _ => return None,
+            // No tolerance limits the other actions.
+            Action::Restart { empty: false, .. } | Action::Resume(_) | Action::Release(_) | Action::ResetChannels => return None,
+            Action::Cut(_) | Action::Heal(_) | Action::Clog { .. } | Action::SwizzleClog { .. } => return None,
+            Action::Disk { act: DiskAct::Full(_) | DiskAct::Fsync(..), .. } => return None,
+            Action::Disk { act: DiskAct::LoseUnsynced(_) | DiskAct::TornTail(_), .. } => return None,
+            Action::Message { act: MessageAct::Deliver | MessageAct::Drop, .. } => return None,
+            Action::Message { act: MessageAct::Duplicate | MessageAct::Swap(_), .. } => return None,
+            Action::Choose(_) | Action::Redraw(_) | Action::StopDrawing | Action::System { .. } => return None,
         })
     }
 }

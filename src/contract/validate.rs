@@ -116,7 +116,7 @@ pub(crate) fn check(plan: &Plan, info: &SystemInfo) -> Result<(), OpenError> {
         return error("disk", "a probability is above 1,000,000 parts per million", "from 0 to 1,000,000");
     }
     for (n, planned) in plan.faults.iter().enumerate() {
-        if let Some(node) = target(&planned.action)
+        if let Some(node) = planned.action.node()
             && !node_exists(plan, node)
         {
             let message = format!("no node has the number {}", node.0);
@@ -225,28 +225,4 @@ fn check_workload(plan: &Plan) -> Result<(), OpenError> {
 
 fn node_exists(plan: &Plan, node: NodeId) -> bool {
     node.index() < plan.cluster.nodes()
-}
-
-/// The node that an action targets, if it targets a single node.
-fn target(action: &Action) -> Option<NodeId> {
-    match action {
-        Action::Crash(node) | Action::Pause(node) | Action::Resume(node) => Some(*node),
-        Action::Restart { node, .. } | Action::Slow { node, .. } | Action::Clock { node, .. } | Action::Disk { node, .. } => {
-            Some(*node)
-        }
-        Action::Request { client, .. } => Some(*client),
-        Action::System { node, .. } | Action::Traitor { node, .. } => Some(*node),
-        Action::Cut(_)
-        | Action::Heal(_)
-        | Action::Channel(_)
-        | Action::ResetChannels
-        | Action::Clog { .. }
-        | Action::SwizzleClog { .. }
-        | Action::Hold(_)
-        | Action::Release(_)
-        | Action::Message { .. }
-        | Action::Choose(_)
-        | Action::StopDrawing
-        | Action::Redraw(_) => None,
-    }
 }

@@ -7,12 +7,10 @@ use super::lesson::{Lesson, LessonStep};
 use super::measure::Reading;
 use super::schema::GoalPart;
 use super::switch::Switch;
-use crate::base::ids::PlaceKind;
 use crate::base::sorted;
 use crate::contract::validate::OpenError;
-use crate::sim::plan::{Action, ClockAct, KEPT_BEHAVIOUR, MessageAct, Plan, Setting};
+use crate::sim::plan::{KEPT_BEHAVIOUR, Plan, Setting};
 use crate::sim::repartition::repartitions;
-use crate::sim::traitor::TraitorAct;
 use crate::systems;
 use crate::timeline::Session;
 use crate::timeline::steps::End;
@@ -21,7 +19,7 @@ use serde::{Deserialize, Serialize};
 /// The rules, hints and solution of a challenge.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Challenge {
-    /// The allowed actions, by their [names](name_of).
+    /// The allowed actions, by their names in scenario files.
     pub(crate) may: Vec<String>,
     /// The actions that are allowed a single time.
     pub(crate) once: Vec<String>,
@@ -99,7 +97,7 @@ pub(crate) struct LastReplay(Option<(Plan, bool)>);
 impl Challenge {
     /// Whether `cut` includes the heal that makes way for it. That holds if a heal can end nothing but the reader's own partitions.
     fn cut_heals(&self, plan: &Plan) -> bool {
-        let planned = || plan.faults.iter().map(|fault| name_of(&fault.action));
+        let planned = || plan.faults.iter().map(|fault| fault.action.name());
         let mut possible = planned().chain(self.may.iter().chain(&self.once).map(String::as_str));
         planned().all(|name| name != "cut") && !possible.any(|name| matches!(name, "hold" | "clog" | "swizzle-clog"))
     }
@@ -153,7 +151,7 @@ impl Compiled {
         replaced.retain(|range| range.end <= taken.len() || (end.is_none() && range.start < taken.len()));
         let cut_heals = challenge.cut_heals(&self.plan);
         let is_included = |n: &usize| cut_heals && replaced.iter().any(|range| range.start == *n);
-        let names = || (0..taken.len()).filter(|n| !is_included(n)).map(|n| name_of(&taken[n].action));
+        let names = || (0..taken.len()).filter(|n| !is_included(n)).map(|n| taken[n].action.name());
         let unused = challenge.once.iter().filter(|once| names().all(|name| name != *once)).cloned().collect();
         let forbidden = names().find(|name| !challenge.may.iter().chain(&challenge.once).any(|allowed| allowed == name));
         let repeated = challenge.once.iter().find(|once| names().filter(|name| name == once).count() > 1);
@@ -252,44 +250,4 @@ fn tidy(system: &str, settings: &mut Vec<Setting>, mutants: &mut [String]) {
     settings.dedup_by(|a, b| a.name == b.name);
     settings.retain(|setting| !is_default(setting));
     sorted::sort_by(mutants, Ord::cmp);
-}
-
-/// An action's name in scenario files, or the verb of a system's own action.
-fn name_of(action: &Action) -> &str {
-    match action {
-        Action::Crash(_) => "crash",
-        Action::Restart { empty: false, .. } => "restart",
-        Action::Restart { empty: true, .. } => "restart-empty",
-        Action::Pause(_) => "pause",
-        Action::Resume(_) => "resume",
-        Action::Slow { .. } => "slow",
-        Action::Cut(_) => "cut",
-        Action::Heal(_) => "heal",
-        Action::Channel(_) => "channel",
-        Action::ResetChannels => "reset-channels",
-        Action::Clog { .. } => "clog",
-        Action::SwizzleClog { .. } => "swizzle-clog",
-        Action::Hold(_) => "hold",
-        Action::Release(_) => "release",
-        Action::Message { act: MessageAct::Deliver, .. } => "deliver",
-        Action::Message { act: MessageAct::Drop, .. } => "drop",
-        Action::Message { act: MessageAct::Duplicate, .. } => "duplicate",
-        Action::Message { act: MessageAct::Delay(_), .. } => "delay",
-        Action::Message { act: MessageAct::Swap(_), .. } => "swap",
-        Action::Clock { act: ClockAct::Jump(_), .. } => "clock-jump",
-        Action::Clock { act: ClockAct::Rate(_), .. } => "clock-rate",
-        Action::Disk { .. } => "disk",
-        Action::Request { .. } => "request",
-        // The page delivers a message by choosing it.
-        Action::Choose(item) if matches!(item.place().kind(), PlaceKind::Link | PlaceKind::Copy | PlaceKind::HandCopy) => {
-            "deliver"
-        }
-        Action::Choose(_) => "choose",
-        Action::Redraw(_) | Action::StopDrawing => "redraw",
-        Action::System { verb, .. } => verb,
-        Action::Traitor { act: TraitorAct::Behave { .. }, .. } => "traitor",
-        Action::Traitor { act: TraitorAct::Split(_), .. } => "two-faces",
-        Action::Traitor { act: TraitorAct::Write, .. } => "write-by-hand",
-        Action::Traitor { act: TraitorAct::Tell(_), .. } => "tell",
-    }
 }

@@ -5,6 +5,7 @@
 //! [`history`] what comes out of it. This module does not depend on any checker.
 
 pub(crate) mod action;
+pub(crate) mod action_facts;
 pub mod choices;
 pub mod clock;
 pub mod disk;

@@ -4,10 +4,9 @@
 //! (`lab::playback::moves`) is one trial, and a `sweep` plays one per sample. Every call that adds a branch first keeps an open preview.
 //! `session::retimed` gives a lesson an ending when its steps' actions come at other times.
 
-use crate::base::NodeId;
 use crate::base::ids::PlaceKind;
-use crate::sim::plan::{Action, ClockAct, DiskAct, Intervention, Moment};
-use std::mem::{Discriminant, discriminant};
+use crate::sim::action_facts::Subject;
+use crate::sim::plan::{Action, Intervention, Moment};
 use std::ops::{Range, RangeInclusive};
 
 /// A fault that pushes its repair keeps one of this many parts of its length.
@@ -20,23 +19,6 @@ pub(crate) struct Press {
     pub(crate) indexes: Range<usize>,
     /// The keys whose requests count as faults and repairs.
     pub(crate) switched: Vec<String>,
-}
-
-/// What a fault and its repair both change.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Subject {
-    Process(NodeId),
-    Pause(NodeId),
-    Speed(NodeId),
-    Clock(NodeId, Discriminant<ClockAct>),
-    Disk(NodeId, Discriminant<DiskAct>),
-    /// The state behind a system's own actions at a node.
-    System(NodeId),
-    Traitor(NodeId),
-    /// A key whose requests switch faults on and off, by its index among such keys.
-    Switched(usize),
-    Links,
-    Channels,
 }
 
 impl Press {
@@ -147,20 +129,10 @@ pub(crate) fn is_movable(action: &Action) -> bool {
     }
 }
 
-fn subject(action: &Action, switched: &[String]) -> Option<Subject> {
-    Some(match *action {
-        Action::Crash(node) | Action::Restart { node, .. } => Subject::Process(node),
-        Action::Pause(node) | Action::Resume(node) => Subject::Pause(node),
-        Action::Slow { node, .. } => Subject::Speed(node),
-        Action::Clock { node, ref act } => Subject::Clock(node, discriminant(act)),
-        Action::Disk { act: DiskAct::Corrupt(_) | DiskAct::Misdirect(_), .. } => return None,
-        Action::Disk { node, ref act } => Subject::Disk(node, discriminant(act)),
-        Action::System { node, .. } => Subject::System(node),
-        Action::Traitor { node, .. } => Subject::Traitor(node),
-        Action::Request { ref operation, .. } => Subject::Switched(switched.iter().position(|key| *key == operation.key)?),
-        Action::Cut(_) | Action::Heal(_) | Action::Hold(_) | Action::Release(_) => Subject::Links,
-        Action::Clog { .. } | Action::SwizzleClog { .. } => Subject::Links,
-        Action::Channel(_) | Action::ResetChannels => Subject::Channels,
-        _ => return None,
-    })
+/// A request has a subject only if its key is among the `switched` ones.
+fn subject<'a>(action: &'a Action, switched: &[String]) -> Option<Subject<'a>> {
+    match action.subject()? {
+        Subject::Key(key) if !switched.iter().any(|known| known == key) => None,
+        subject => Some(subject),
+    }
 }

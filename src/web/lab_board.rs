@@ -4,11 +4,18 @@ use super::answers::{Fallible, row};
 use super::arguments::{Arguments, is_absent};
 use super::lab::{Lab, empty_list};
 use crate::base::NodeId;
+use crate::sim::action_facts;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 #[wasm_bindgen]
 impl Lab {
+    /// The actions that all systems have, with what they act on and what repairs them.
+    #[wasm_bindgen(js_name = actionKinds, unchecked_return_type = "ActionKind[]")]
+    pub fn action_kinds(&self) -> JsValue {
+        row(&action_facts::KINDS[..])
+    }
+
     /// The faults at the cursor, with the switches and sliders that change them. A large cluster has switches only for `selected`.
     #[wasm_bindgen(js_name = faultBoard, unchecked_return_type = "FaultBoard | null")]
     pub fn fault_board(&self, #[wasm_bindgen(unchecked_param_type = "number | null")] selected: JsValue) -> JsValue {

@@ -1,53 +1,31 @@
-//! The Lab's calls for a lesson's steps, explanation, fix and switches, for a challenge, and for free play.
+//! The Lab's calls for the kind of run, for a lesson's steps, explanation, fix and switches, and for a challenge.
 
 use super::answers::{Fallible, answer, row};
 use super::arguments::Arguments;
 use super::lab::{Lab, lesson_for};
 use super::rows::SwitchedRun;
 use super::tools::tools;
+use crate::scenario::Compiled;
 use crate::scenario::verify::with_own_steps;
-use crate::scenario::{Compiled, free_play};
 use crate::sim::plan::{Action, Intervention, Plan};
 use crate::sim::traitor::TraitorAct;
 use crate::view::problem::Problem;
 use crate::view::rows::LessonParts;
-use crate::words;
-use serde::Serialize;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// The result of `Lab.freePlay`.
-#[derive(Serialize)]
-struct FreePlay {
-    view: String,
-    about: String,
-    suggestions: Vec<&'static str>,
-}
-
 #[wasm_bindgen]
 impl Lab {
-    /// The first view, the introduction and the things to try of a run that began as free play or a playground; otherwise null.
-    #[wasm_bindgen(js_name = freePlay, unchecked_return_type = "{ view: ViewName; about: string; suggestions: string[] } | null")]
+    /// The kind of this run, which never changes. Later versions may add kinds.
+    #[wasm_bindgen(unchecked_return_type = "RunKind")]
+    pub fn kind(&self) -> JsValue {
+        self.get(JsValue::NULL, |opened| opened.playback.kind())
+    }
+
+    /// The `opening` of `kind()`, or null if it has none.
+    #[wasm_bindgen(js_name = freePlay, unchecked_return_type = "Opening | null")]
     pub fn free_play(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| {
-            let playground = opened.playback.playground();
-            if opened.lesson.is_some() && playground.is_none() {
-                return None;
-            }
-            let free = free_play::of_plan(&opened.playback.session().plan())?;
-            // Other settings may rule out the script.
-            free.plan.faults.iter().try_for_each(|planned| opened.playback.session().run().accepts(&planned.action)).ok()?;
-            let (lang, prefix) = (opened.read().lang, format!("{}.free-play", free.plan.system));
-            let about = match &playground {
-                Some(playground) if free.plan.is_playground() => playground.about.clone(),
-                _ => words::format(lang, &format!("{prefix}.about"), &[]),
-            };
-            let suggestions = match playground {
-                Some(playground) => playground.suggestions,
-                None => words::with_prefix(lang, &format!("{prefix}.try.")).into_iter().map(|(_, text)| text).collect(),
-            };
-            Some(FreePlay { view: free.lesson.view, about, suggestions })
-        })
+        self.get(JsValue::NULL, |opened| opened.playback.opening())
     }
 
     /// The lesson's explanation in paragraphs, its takeaway, fix and switches; null if a bare plan was opened.

@@ -149,8 +149,20 @@ export type Action = {
   };
 } | "stop-drawing";
 
+/** A variant of an action, for controls and limits. */
+export interface ActionKind {
+  /** What it acts on. */
+  family: "nodes" | "messages" | "links" | "partitions" | "time" | "disks" | "order" | "other";
+  /** Its names in scenario files. */
+  names: Array<string>;
+  /** The names of the actions that can repair it. */
+  repairs: Array<string>;
+}
+
 /** A fault at the cursor. */
 export interface ActiveFault {
+  /** Tells it from the other faults while it lasts, in any language. */
+  id: string;
   /** The sentence about it. */
   text: string;
   /** Whether the switches and sliders already show it. */
@@ -1400,6 +1412,13 @@ export interface NoticeRow {
   hint: string;
 }
 
+/** The first view, the introduction and the things to try of a built-in plan without a lesson. */
+export interface Opening {
+  view: ViewName;
+  about: string;
+  suggestions: Array<string>;
+}
+
 /** A client operation in a generic form, which each system parses into its own request type. */
 export interface Operation {
   /** The kind of operation: `get`, `put`, `delete`, `cas`, `append`, ... */
@@ -1914,6 +1933,27 @@ export interface RulesText {
     choices: Array<string>;
   }>;
 }
+
+/** The kind of the open run, with those of its data that do not depend on the cursor. */
+export type RunKind = {
+  "name": "custom";
+  opening: Opening | null;
+} | {
+  "name": "recording";
+  program: ProgramRow;
+} | {
+  "name": "playground";
+  playground: Playground;
+  opening: Opening | null;
+} | {
+  "name": "lesson";
+} | {
+  "name": "walkthrough";
+} | {
+  "name": "challenge";
+} | {
+  "name": "exercise";
+};
 
 /** One run at the cursor. */
 export interface RunSummary {

@@ -79,6 +79,7 @@ fn declarations() -> String {
         crate::scenario::interview { InterviewGroup }
         crate::scenario::library { Card }
         crate::search { Progress }
+        crate::sim::action_facts { ActionKind }
         crate::systems::controls { CommandGroup, SwitchGroup }
         view::notices { NoticeRow }
         view::pattern_match { PatternMatch }
@@ -105,6 +106,7 @@ fn declarations() -> String {
         lab::playback { ProgramRow, ProvenanceRow, RequestForm, RouteRow, StoryRow, StoryStepRow, TickRow, TimeBarRow }
         lab::playback { WalkthroughRow }
         lab::playback { MadeLesson, OutageRow, ServiceRow }
+        lab::playback::kind { KindRow }
         lab::verification { Verification }
         rows { Acted, Glance, Grafted, HistoryContents, RunWithLesson, ScenarioFile, StepState, TraceDifference, TraceOrigin }
         rows { SpaceTimeBetween, SpaceTimeDiff, SpaceTimeEvent, SpaceTimeFound, SpaceTimeHit, SpaceTimeLane<'static> }

@@ -45,7 +45,7 @@ pub fn error(lang: Lang, code: &str, args: &[(&str, &str)]) -> (String, String) 
 
 fn both(lang: Lang, key: &str, args: &[(&str, Arg)]) -> (String, String) {
     let hint = text(lang, &format!("{key}.hint")).map_or(String::new(), |hint| fill(hint, args));
-    (capital(fill(text(lang, key).unwrap_or(key), args)), hint)
+    (capital(fill(word(lang, key), args)), hint)
 }
 
 fn word_or(lang: Lang, key: &str) -> String {
@@ -61,8 +61,8 @@ fn item(lang: Lang, id: EventId, names: &Names) -> String {
     let ends = [("from", render::node(lang, names.nodes, place.node())), ("to", render::node(lang, names.nodes, place.to()))];
     match place.kind() {
         PlaceKind::Link | PlaceKind::Copy | PlaceKind::HandCopy | PlaceKind::Loss => {
-            fill(text(lang, "item.message").unwrap_or("{from} {to}"), &ends.map(|(end, name)| (end, Arg::from(name))))
+            fill(word(lang, "item.message"), &ends.map(|(end, name)| (end, Arg::from(name))))
         }
-        _ => fill(text(lang, "item.other").unwrap_or("{n}"), &[("n", Arg::Number(id.n() as u64))]),
+        _ => fill(word(lang, "item.other"), &[("n", Arg::Number(id.n() as u64))]),
     }
 }

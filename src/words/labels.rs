@@ -89,7 +89,7 @@ pub fn cluster_label(lang: Lang, nodes: &[NodeView], messages: usize, now_us: u6
 /// The accessible label of the whole log grid.
 pub fn log_label(lang: Lang, rows: usize, first: u64, last: u64) -> String {
     let args = [("rows", Arg::Number(rows as u64)), ("first", Arg::Number(first)), ("last", Arg::Number(last))];
-    fill(text(lang, "view.log").unwrap_or_default(), &args)
+    fill(word(lang, "view.log"), &args)
 }
 
 /// The visible part of the log grid. `positions` and `rows` are each (first visible, last visible, total).
@@ -104,7 +104,7 @@ pub fn log_part(lang: Lang, positions: (u64, u64, u64), rows: (usize, usize, usi
         ("rows", number(rows.2)),
     ];
     let key = if rows.1 - rows.0 + 1 == rows.2 { "view.log.part" } else { "view.log.part.rows" };
-    fill(text(lang, key).unwrap_or_default(), &args)
+    fill(word(lang, key), &args)
 }
 
 /// A node's accessible label: `S3: leader, term 4, running, log up to 12, committed up to 10`.
@@ -147,7 +147,7 @@ pub fn node_in_short(lang: Lang, node: &NodeView, names: &Names) -> String {
 
 /// The remarks beneath a node: its status (unless running), votes, queue and clock.
 pub fn node_remarks(lang: Lang, node: &NodeView, names: &Names) -> Vec<String> {
-    let words = |key: &str, args: &[(&str, Arg)]| fill(text(lang, key).unwrap_or(key), args);
+    let words = |key: &str, args: &[(&str, Arg)]| fill(word(lang, key), args);
     let mut remarks = Vec::new();
     if node.status != NodeStatus::Running {
         remarks.push(word(lang, status_key(node.status)).to_owned());
@@ -228,7 +228,7 @@ fn status_key(status: NodeStatus) -> &'static str {
 
 /// A node's status in a word.
 pub fn status(lang: Lang, status: NodeStatus) -> &'static str {
-    text(lang, status_key(status)).unwrap_or_default()
+    word(lang, status_key(status))
 }
 
 fn kind_name<'a>(message: &'a MessageView, names: &Names) -> &'a str {
@@ -275,7 +275,7 @@ pub fn message_label(lang: Lang, message: &MessageView, names: &Names) -> String
         ("from", render::node(lang, names.nodes, message.from).into()),
         ("to", render::node(lang, names.nodes, message.to).into()),
     ];
-    let mut parts = vec![fill(text(lang, "message.label").unwrap_or_default(), &args)];
+    let mut parts = vec![fill(word(lang, "message.label"), &args)];
     parts.extend(message.epoch.map(|n| epoch(lang, names.system, n)));
     let size = batch_size(message);
     parts.extend((size > 1).then(|| format(lang, "message.batch", &[("n", &size.to_string())])));
@@ -283,7 +283,7 @@ pub fn message_label(lang: Lang, message: &MessageView, names: &Names) -> String
     parts.extend(flag(message.copy, "message.copy"));
     parts.extend(flag(message.delayed, "message.delayed"));
     match message.due_us.filter(|_| !message.waiting) {
-        Some(due) => parts.push(fill(text(lang, "message.due").unwrap_or_default(), &[("at", render::time(lang, due).into())])),
+        Some(due) => parts.push(fill(word(lang, "message.due"), &[("at", render::time(lang, due).into())])),
         None => parts.push(word(lang, "message.waiting").to_owned()),
     }
     parts.join(", ")
@@ -292,7 +292,7 @@ pub fn message_label(lang: Lang, message: &MessageView, names: &Names) -> String
 /// A healthy link: `Link between S1 and S2`.
 pub fn healthy_link(lang: Lang, a: NodeId, b: NodeId, names: &Names) -> String {
     let args = [("a", render::node(lang, names.nodes, a).into()), ("b", render::node(lang, names.nodes, b).into())];
-    fill(text(lang, "link.healthy").unwrap_or_default(), &args)
+    fill(word(lang, "link.healthy"), &args)
 }
 
 /// A link's label: `30 % lost, S1 to S2`, or without a fault, `S1 to S2`.
@@ -303,22 +303,18 @@ pub fn link_label(lang: Lang, link: &LinkView, names: &Names) -> String {
 /// A fault and its direction: `30 % lost, S1 to S2`.
 pub fn link_words(lang: Lang, fault: &str, from: NodeId, to: NodeId, names: &Names) -> String {
     let args = [("from", render::node(lang, names.nodes, from).into()), ("to", render::node(lang, names.nodes, to).into())];
-    let way = fill(text(lang, "links.one").unwrap_or_default(), &args);
+    let way = fill(word(lang, "links.one"), &args);
     if fault.is_empty() { way } else { capital(format!("{fault}, {way}")) }
 }
 
 /// The same fault on many links: `20 links: 30 % lost`.
 pub fn links_summary(lang: Lang, fault: &str, count: usize) -> String {
-    fill_counts(
-        lang,
-        text(lang, "link.summary").unwrap_or_default(),
-        &[("fault", fault.into()), ("n", Arg::Number(count as u64))],
-    )
+    fill_counts(lang, word(lang, "link.summary"), &[("fault", fault.into()), ("n", Arg::Number(count as u64))])
 }
 
 /// A link's fault without the direction: `30 % lost`.
 pub fn link_fault(lang: Lang, link: &LinkView, _names: &Names) -> String {
-    let words = |key: &str, args: &[(&str, Arg)]| fill(text(lang, key).unwrap_or(key), args);
+    let words = |key: &str, args: &[(&str, Arg)]| fill(word(lang, key), args);
     let mut parts = Vec::new();
     if link.cut {
         parts.push(words("link.cut", &[]));
@@ -357,7 +353,7 @@ pub fn link_fault(lang: Lang, link: &LinkView, _names: &Names) -> String {
 pub(crate) fn delay(lang: Lang, min: u64, max: u64) -> String {
     let key = if min == max { "link.delay.fixed" } else { "link.delay" };
     let ends = [("min", render::duration(lang, min).into()), ("max", render::duration(lang, max).into())];
-    fill(text(lang, key).unwrap_or(key), &ends)
+    fill(word(lang, key), &ends)
 }
 
 /// One side of a partition: `Side A: S1, S2, client 1`.
@@ -367,13 +363,13 @@ pub fn side(lang: Lang, number: usize, nodes: &[NodeId], names: &Names) -> Strin
     let args = [("letter", letter.into()), ("nodes", all.join(", ").into()), ("n", Arg::Number(all.len() as u64))];
     // Large sides are counted, not listed.
     let key = if all.len() <= 7 { "view.island" } else { "view.island.large" };
-    fill(text(lang, key).unwrap_or_default(), &args)
+    fill(word(lang, key), &args)
 }
 
 /// A side's short label: `Side A`.
 pub fn side_letter(lang: Lang, number: usize) -> String {
     let letter = bare_side_letter(number);
-    fill(text(lang, "view.island.letter").unwrap_or_default(), &[("letter", letter.into())])
+    fill(word(lang, "view.island.letter"), &[("letter", letter.into())])
 }
 
 /// A side's letter alone: `A`.

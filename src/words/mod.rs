@@ -70,6 +70,16 @@ pub fn text(lang: Lang, key: &str) -> Option<&'static str> {
     lang::text(lang, key).or_else(|| index::text(key))
 }
 
+/// Like [`text`], for a key that must exist. In this project's own tests, a missing one panics. Elsewhere the caller falls back, because
+/// a user's system may come without texts.
+fn required(lang: Lang, key: &str) -> Option<&'static str> {
+    let found = text(lang, key);
+    if cfg!(self_checks) && option_env!("NETSPLIT_STRICT_TEXTS").is_some() {
+        assert!(found.is_some(), "the catalog has no text `{key}`");
+    }
+    found
+}
+
 /// The translation of a part of a scenario, such as `title` or `steps.1`, if there is one.
 pub fn scenario_text(lang: Lang, scenario: &str, part: &str) -> Option<&'static str> {
     lang::text(lang, &format!("{scenario}.{part}"))
@@ -115,7 +125,7 @@ pub(crate) fn lie_text(lang: Lang, system: &str, lie: &str, part: &str) -> Optio
 pub fn format(lang: Lang, key: &str, args: &[(&str, &str)]) -> String {
     let args: Vec<(&str, Arg)> =
         args.iter().map(|&(name, value)| (name, value.parse().map_or_else(|_| Arg::from(value), Arg::Number))).collect();
-    fill_counts(lang, text(lang, key).unwrap_or(key), &args)
+    fill_counts(lang, required(lang, key).unwrap_or(key), &args)
 }
 
 /// Like [`format()`], with a capital first letter.
@@ -125,7 +135,7 @@ pub fn format_sentence(lang: Lang, key: &str, args: &[(&str, &str)]) -> String {
 
 /// The word with this key: a role, a status, a label. The last part of the key if the catalog has none.
 pub fn word(lang: Lang, key: &str) -> &str {
-    text(lang, key).unwrap_or_else(|| key.rsplit('.').next().unwrap_or(key))
+    required(lang, key).unwrap_or_else(|| key.rsplit('.').next().unwrap_or(key))
 }
 
 /// The key of a system's own wording of a common text, such as `paxos.entry.label`; the common key if it has none.

@@ -1,7 +1,7 @@
 //! Templates and their arguments. Numbers are formatted from integers, so every platform prints the same digits.
 
 use super::names::{push_declined, translated};
-use super::{Lang, Names, text};
+use super::{Lang, Names, text, word};
 use crate::base::{ArgType, NodeId, NodesArg, key_names};
 use crate::sim::naming::NodeNames;
 use std::borrow::Cow;
@@ -123,7 +123,7 @@ pub(crate) fn node(lang: Lang, naming: NodeNames, node: NodeId) -> String {
         return naming.chosen_by(node).and_then(|system| translated(lang, system, &name)).unwrap_or(name);
     }
     let n = u64::from(node.0) + 1 - u64::from(naming.servers);
-    fill(text(lang, "name.client").unwrap_or("{n}"), &[("n", Arg::Number(n))])
+    fill(word(lang, "name.client"), &[("n", Arg::Number(n))])
 }
 
 /// Lists of up to this many nodes name every node.
@@ -142,7 +142,7 @@ fn some_nodes(lang: Lang, nodes: &NodesArg, naming: NodeNames) -> String {
     let mut names: Vec<String> = named.iter().map(|id| node(lang, naming, *id)).collect();
     let others = nodes.others + nodes.named.len() - named.len();
     if others > 0 {
-        names.push(fill(text(lang, "list.others").unwrap_or("{n}"), &[("n", Arg::Number(others as u64))]));
+        names.push(fill(word(lang, "list.others"), &[("n", Arg::Number(others as u64))]));
     }
     listed(lang, &names)
 }
@@ -150,9 +150,9 @@ fn some_nodes(lang: Lang, nodes: &NodesArg, naming: NodeNames) -> String {
 /// A list as `a, b and c`, or `none` for an empty list.
 pub(crate) fn listed(lang: Lang, names: &[String]) -> String {
     match names {
-        [] => text(lang, "list.none").unwrap_or_default().to_owned(),
+        [] => word(lang, "list.none").to_owned(),
         [only] => only.clone(),
-        [first @ .., last] => format!("{}{}{last}", first.join(", "), text(lang, "list.and").unwrap_or(", ")),
+        [first @ .., last] => format!("{}{}{last}", first.join(", "), word(lang, "list.and")),
     }
 }
 
@@ -184,7 +184,7 @@ pub(crate) fn count(lang: Lang, n: u64) -> String {
     fn grouped(n: u64, separator: &str) -> String {
         if n < 1_000 { n.to_string() } else { format!("{}{separator}{:03}", grouped(n / 1_000, separator), n % 1_000) }
     }
-    if n < SEPARATED_FROM { n.to_string() } else { grouped(n, text(lang, "number.separator").unwrap_or_default()) }
+    if n < SEPARATED_FROM { n.to_string() } else { grouped(n, word(lang, "number.separator")) }
 }
 
 /// A number of thousandths as a decimal: `14`, `0.1`.
@@ -197,7 +197,7 @@ pub(crate) fn thousandths(lang: Lang, n: u64) -> String {
 
 /// The decimal separator.
 fn point(lang: Lang) -> &'static str {
-    text(lang, "number.point").unwrap_or(".")
+    word(lang, "number.point")
 }
 
 /// A duration: `850 µs`, `3.2 ms`, `214 ms`, `1.2 s`.

@@ -1,7 +1,7 @@
 //! The names and explanations of properties and broken rules.
 
 use super::render::{Arg, fill};
-use super::{Lang, text};
+use super::{Lang, text, word};
 
 /// The published name of a property: `Election Safety`.
 pub fn property_name(lang: Lang, property: &str) -> &str {
@@ -25,18 +25,18 @@ pub fn mutant_about(lang: Lang, system: &str, mutant: &str) -> &'static str {
 
 /// The chip of a broken rule: `Rule broken: Half is a majority`.
 pub fn broken_rule(lang: Lang, system: &str, mutant: &str) -> String {
-    fill(text(lang, "chip.rule-broken").unwrap_or("{mutant}"), &[("mutant", mutant_name(lang, system, mutant).into())])
+    fill(word(lang, "chip.rule-broken"), &[("mutant", mutant_name(lang, system, mutant).into())])
 }
 
 /// The chip that stands for several broken rules: `4 rules broken`.
 pub fn broken_rules(lang: Lang, n: usize) -> String {
-    fill(text(lang, "chip.rules-broken").unwrap_or("{n}"), &[("n", Arg::Number(n as u64))])
+    fill(word(lang, "chip.rules-broken"), &[("n", Arg::Number(n as u64))])
 }
 
 /// The chip of violated properties: `Violated: Election Safety`, `2 properties violated`.
 pub fn violated_properties(lang: Lang, properties: &[&str]) -> String {
     match properties {
-        [one] => fill(text(lang, "chip.violated").unwrap_or("{property}"), &[("property", property_name(lang, one).into())]),
-        many => fill(text(lang, "chip.violated-many").unwrap_or("{n}"), &[("n", Arg::Number(many.len() as u64))]),
+        [one] => fill(word(lang, "chip.violated"), &[("property", property_name(lang, one).into())]),
+        many => fill(word(lang, "chip.violated-many"), &[("n", Arg::Number(many.len() as u64))]),
     }
 }

@@ -483,6 +483,39 @@ fn actions() -> Vec<Action> {
 }
 
 #[test]
+fn the_page_is_told_the_name_and_the_repair_of_every_action() {
+    use crate::sim::action_facts::{KINDS, Repair};
+    let manual = include_str!("../../docs/action-keys.md");
+    let table = manual.split("###").nth(1).expect("the first table has all actions");
+    for row in table.lines().filter_map(|line| line.strip_prefix("| `{ ")) {
+        let name = row.split(' ').next().expect("a row starts with a name");
+        assert!(name == "system" || KINDS.iter().any(|kind| kind.names.contains(&name)), "{name}");
+    }
+    let examples = actions();
+    for (number, kind) in (0..).zip(&KINDS) {
+        let own: Vec<&Action> = examples.iter().filter(|action| action.number() == number).collect();
+        assert!(!own.is_empty() || kind.names.is_empty(), "`actions` has no example of {:?}", kind.names);
+        for action in own {
+            assert!(
+                kind.names.contains(&action.name()) || matches!(action, Action::System { .. } | Action::Choose(_)),
+                "{action:?}"
+            );
+            if let Some(Repair::By(repair)) = action.repair() {
+                assert!(kind.repairs.contains(&repair.name()), "{action:?}");
+                assert_eq!(repair.subject(), action.subject());
+            }
+        }
+    }
+}
+
+#[test]
+#[cfg(self_checks)]
+#[should_panic(expected = "the catalog has no text `board.donw`")]
+fn a_missing_text_fails_in_tests() {
+    word(Lang::En, "board.donw");
+}
+
+#[test]
 fn every_action_is_described_in_the_second_and_in_the_third_person() {
     for (lang, action) in Lang::ALL.into_iter().flat_map(|lang| actions().into_iter().map(move |action| (lang, action))) {
         let you = if lang == Lang::De { "Sie " } else { "You " };

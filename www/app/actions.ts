@@ -127,7 +127,7 @@ export class Actions {
 
   /** The same with a challenge's rules, which limit neither Undo nor the host page. */
   #whyForbidden(actions: Action[]) {
-    if (this.run.recording) return unchangeable();
+    if (!this.run.traits.allowsActions) return unchangeable();
     if (this.run.limits.allowsAll(actions)) return this.#whyNotInEmbed(actions);
     return this.#whyNotInEmbed(actions) ?? t("The rules of this challenge do not allow that.");
   }
@@ -218,7 +218,7 @@ export class Actions {
   /** Whether no step is left to follow: the run has no lesson, or its cursor has reached the lesson's ending. */
   get #isFree() {
     const lab = this.run.need();
-    if (lab.scenario() === null || this.run.playground || lab.walkthrough()) return true;
+    if (this.run.traits.playsAfterActions) return true;
     return lab.cursor().event >= (lab.story()?.ending?.event ?? Infinity);
   }
 
@@ -308,7 +308,7 @@ export class Actions {
   }
 
   fork() {
-    if (this.run.recording) return this.caption.say(unchangeable());
+    if (!this.run.traits.allowsActions) return this.caption.say(unchangeable());
     if (this.run.needsRun()) return;
     const lab = this.run.need();
     const parent = currentBranchOf(lab)?.name;
@@ -375,7 +375,7 @@ export class Actions {
     const undone = gone.find(({ action }) => nameOf(action) === named) ?? gone[0];
     if (before && after && undone) {
       // A playground's buttons take many actions, for which no single one stands.
-      const isBatch = this.run.playground !== null && gone.length > 1 && nameOf(undone.action) !== named;
+      const isBatch = this.run.traits.hasQuickButtons && gone.length > 1 && nameOf(undone.action) !== named;
       const what = isBatch ? t("your last {n} actions.", { n: gone.length }) : sentence(undone.text);
       this.caption.say(t('Undone: {what} That timeline is saved as "{branch}".', { what, branch: before.name }));
     }

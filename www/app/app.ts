@@ -158,9 +158,7 @@ export class App {
     if (!this.lab) return;
     this.lab.setLanguage(code);
     this.run.scenario = toldOf(this.lab);
-    this.run.system = this.lab.system();
-    this.run.playground = this.lab.playground();
-    this.run.readProgram();
+    this.run.describe();
     this.runs.translate();
     this.runs.title();
     const { text, event, verdict } = this.caption.current;

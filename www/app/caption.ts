@@ -12,6 +12,8 @@ export type Caption = {
   verdict: VerdictRow | null;
   /** The time that the sentence is about, if it describes the state of the run. */
   at_us?: number;
+  /** Whether a lesson's opening caption replaces it. */
+  isMinor?: boolean;
 };
 
 /** The age, in virtual microseconds, from which a sentence always carries its time. */
@@ -129,7 +131,7 @@ export class Captions {
     if (event) {
       // If a frame has several events, use the newest. In a playground, the lab has already chosen.
       const missed =
-        now || this.run.playground
+        now || this.run.traits.isLive
           ? []
           : this.run
               .need()

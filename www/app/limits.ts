@@ -70,7 +70,7 @@ export class Limits {
 }
 
 /**
- * An action's name in scenario files, as `name_of` in `src/scenario/challenge.rs` gives it.
+ * An action's name in scenario files, as `Action::name` in `src/sim/action_facts.rs` gives it.
  * @param action may come from the host page; a form that the page itself never writes has an empty name
  */
 export function nameOf(action: Action): string {
@@ -105,18 +105,3 @@ const TRAITOR_ACTS = new Map([
 
 /** The actions that make a server a traitor. */
 export const BETRAYALS = ["traitor", "two-faces", "write-by-hand"];
-
-/** The actions that can end a fault. */
-export const REPAIRS = ["restart", "resume", "heal", "release", "reset-channels", "clock-jump", "clock-rate", "slow", "disk"];
-
-/** The names of the actions that are not a system's own, by what they act on. */
-export const ACTION_NAMES = {
-  nodes: ["crash", "restart", "restart-empty", "pause", "resume", "slow"],
-  messages: ["deliver", "drop", "duplicate", "delay", "swap"],
-  links: ["channel", "reset-channels", "hold", "release", "clog", "swizzle-clog"],
-  partitions: ["cut", "heal"],
-  clocks: ["clock-jump", "clock-rate"],
-  disks: ["disk"],
-  order: ["choose"],
-  other: ["request", "redraw", ...TRAITOR_ACTS.values()],
-};

@@ -46,8 +46,8 @@ type Restore = {
 };
 
 export class Navigation {
-  /** Whether a bare system id opens free play. An embed opens the empty cluster, to which its page may send requests. */
-  opensFreePlay = true;
+  /** Whether a bare system id opens with a few requests. An embed opens the empty cluster, to which its page may send requests. */
+  addsScriptedRequests = true;
 
   constructor(
     private readonly settings: Settings,
@@ -164,7 +164,7 @@ export class Navigation {
     const scenario = address.scenario ?? HOME;
     if (scenario.startsWith(OWN_LESSON)) return this.#openOwnLesson(hash, scenario);
     const isSystem = this.wasm.catalogue.some(({ system }) => system === scenario);
-    const named = isSystem ? { system: scenario, free_play: this.opensFreePlay } : { scenario };
+    const named = isSystem ? { system: scenario, free_play: this.addsScriptedRequests } : { scenario };
     const source = { ...named, ...(address.seed === null ? {} : { seed: address.seed }) };
     const cursor = left && { event: left.event, at_us: left.at_us };
     if (!(await this.runs.open(source, { ...cursor, core: this.wasm.coreFor(module) }))) await this.#openHome();

@@ -86,7 +86,13 @@ export class Presenter {
   /** False for a challenge, a run without steps, and a link with its author's actions, to which nothing may be added. */
   get hasSteps() {
     const { lab, scenario, hasSharedActions } = this.run;
-    return this.mayPerform && lab !== null && Boolean(scenario?.steps.length) && !hasSharedActions && lab.challenge() === null;
+    return (
+      this.mayPerform &&
+      lab !== null &&
+      Boolean(scenario?.steps.length) &&
+      !hasSharedActions &&
+      this.run.traits.allowsShowingSteps
+    );
   }
 
   get progress(): Progress {
@@ -252,7 +258,7 @@ export class Presenter {
     const lab = this.run.need();
     const { at_us } = lab.cursor();
     if (lab.goal() && !this.#recorded.some((done) => done.at_us > at_us)) return false;
-    const end_us = this.run.playground ? 0 : (this.run.scenario?.end_us ?? 0);
+    const end_us = this.run.traits.isLive ? 0 : (this.run.scenario?.end_us ?? 0);
     if (end_us > 0 && at_us === end_us && !this.#recorded.some((done) => done.at_us >= at_us)) return false;
     void this.time.step("story", { limit_us: end_us > at_us ? end_us : Infinity });
     return true;

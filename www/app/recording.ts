@@ -1,6 +1,6 @@
 /** A recording of `netsplit test`: its texts, its opening position, and its return after a reload. */
 
-import type { Lab, ProgramRow } from "../netsplit.js";
+import type { ProgramRow } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import { duration } from "../ui/words.ts";
 import type { App } from "./app.ts";
@@ -8,11 +8,9 @@ import type { Left } from "./reload.ts";
 
 export const unchangeable = () => t("A recording cannot be changed. Run netsplit test again for another run.");
 
-/** The texts that replace those of a custom run; null for any other run. */
-export function recordingTexts(lab: Lab) {
-  const program = lab.program();
-  if (!isRecorded(program)) return null;
-  const args = { workload: program.workload, n: program.servers, time: duration(program.recorded_until_us) };
+/** The texts that replace those of a custom run. */
+export function recordingTexts(program: ProgramRow) {
+  const args = { workload: program.workload, n: program.servers, time: duration(program.recorded_until_us ?? 0) };
   return {
     title: t("Recording of {workload}", args),
     question: t("What did the program do?"),

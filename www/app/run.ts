@@ -2,12 +2,13 @@
 
 import type { Comparison } from "../compare/compare.ts";
 import type {
+  ActionKind,
   Branch,
   Lab,
   Plan,
-  Playground,
   ProgramRow,
   Provenance,
+  RunKind,
   ScenarioText,
   SystemText,
   VerdictRow,
@@ -17,6 +18,7 @@ import { fill } from "../ui/language.ts";
 import { branchesOf } from "./branches.ts";
 import { Stopped } from "./core.ts";
 import type { Frames } from "./frames.ts";
+import { openingOf, TRAITS } from "./kinds.ts";
 import { Limits } from "./limits.ts";
 import type { Module } from "./modules.ts";
 import { isRecorded, type Recording } from "./recording.ts";
@@ -68,8 +70,10 @@ export class OpenRun {
   kept: Kept | null = null;
   /** The scenario's texts. */
   scenario: ScenarioText | null = null;
-  /** The texts and the setup controls of a playground. Null for any other run. */
-  playground: Playground | null = null;
+  /** The page that is still loading opens with a lesson. */
+  kind: RunKind = { name: "lesson" };
+  traits = TRAITS.lesson;
+  #actionKinds: ActionKind[] = [];
   #keptAt = 0;
   /** The run's serial number. Distinguishes runs with the same name. */
   n = 0;
@@ -112,9 +116,37 @@ export class OpenRun {
 
   constructor(private readonly frames: Frames) {}
 
-  readProgram() {
-    const program = this.need().program();
+  /** Reads what stays the same throughout a run, until the language changes. */
+  describe() {
+    const lab = this.need();
+    const program = lab.program();
     [this.program, this.recording] = isRecorded(program) ? [null, program] : [program, null];
+    this.system = lab.system();
+    this.kind = lab.kind();
+    this.traits = TRAITS[this.kind.name];
+    // A scenario file may tell a lesson about a recording.
+    if (this.recording) this.traits = { ...this.traits, allowsActions: false };
+    this.#actionKinds = lab.actionKinds();
+  }
+
+  /** The texts and the setup controls of a playground. */
+  get playground() {
+    return this.kind.name === "playground" ? this.kind.playground : null;
+  }
+
+  /** Whether the run is there only for the reader's own actions. */
+  get invitesActions() {
+    return openingOf(this.kind) !== null;
+  }
+
+  /** The names of the actions of all systems that act on these things, or on any. */
+  actionNames(...families: ActionKind["family"][]) {
+    const kinds = this.#actionKinds.filter(({ family }) => families.length === 0 || families.includes(family));
+    return kinds.flatMap(({ names }) => names);
+  }
+
+  get offersRepairs() {
+    return this.#actionKinds.some(({ repairs }) => this.limits.offers(...repairs));
   }
 
   /** Withholds the views for which a new run's code has shown nothing yet. A change of language must not hide them again. */
@@ -125,7 +157,7 @@ export class OpenRun {
   /** The embed's limits, and those of a recording or of a challenge at the cursor. */
   get limits() {
     if (!this.lab || this.failure) return this.embedLimits;
-    if (this.recording) return new Limits(this.embedLimits.from_us, this.embedLimits.to_us, []);
+    if (!this.traits.allowsActions) return new Limits(this.embedLimits.from_us, this.embedLimits.to_us, []);
     return (this.#limits ??= this.embedLimits.within(this.lab.challenge()));
   }
 
@@ -288,9 +320,9 @@ export class OpenRun {
 
 /** A fork without an action of its own has the actions of the branch that it was made on, which need not be its parent. */
 function placeOf({ id, parent, from_event, from_us, events, end_us, interventions }: Branch, all: Branch[]): BranchPlace {
-  const hasSameActions = (other: Branch) =>
-    other.interventions.length === interventions.length &&
-    other.interventions.every(({ at_us, text }, n) => at_us === interventions[n]?.at_us && text === interventions[n]?.text);
-  const source = all.find((other) => other.id < id && hasSameActions(other))?.id ?? parent;
+  const own = scriptOf(interventions);
+  const source = all.find((other) => other.id < id && scriptOf(other.interventions) === own)?.id ?? parent;
   return { source, from_event, from_us, events, end_us };
 }
+
+const scriptOf = (actions: Branch["interventions"]) => JSON.stringify(actions.map(({ at_us, action }) => [at_us, action]));

@@ -1,8 +1,8 @@
 /** The open run, and earlier runs that were saved because the user acted in them. */
 
-import type { Lab, LessonSwitch, ScenarioText, TraceFile } from "../netsplit.js";
+import type { Lab, LessonSwitch, RunKind, ScenarioText, TraceFile } from "../netsplit.js";
 import { changedRun } from "../pair/plan.ts";
-import { freePlayTexts } from "../story/suggestions.ts";
+import { unchangedOpening } from "../story/suggestions.ts";
 import { language, t } from "../ui/language.ts";
 import { list, refusal, time } from "../ui/words.ts";
 import { alone } from "./address.ts";
@@ -11,6 +11,7 @@ import { currentBranchOf, type StoredTree } from "./branches.ts";
 import type { Captions } from "./caption.ts";
 import type { Basics, Source } from "./core.ts";
 import type { Frames } from "./frames.ts";
+import { openingOf, TRAITS } from "./kinds.ts";
 import type { Look } from "./look.ts";
 import type { Module } from "./modules.ts";
 import { withParts } from "./on-demand.ts";
@@ -45,10 +46,13 @@ export type Run = {
   lab: Lab | null;
   module: Module;
   kept: Kept;
+  kind: RunKind["name"];
   scenario: ScenarioText;
   hash: string;
   /** The scenario's title, or the settings and rules that differ from it. */
   name: string;
+  /** Whether it has the settings and rules with which it opened. Its name is then only a title. */
+  isUnchanged: boolean;
   /** The user's last action. */
   actions: string;
 };
@@ -106,7 +110,7 @@ export class Runs {
     const kept = this.#leave();
     this.address.hash = this.address.opened;
     this.#adopt(opened.value, scenario);
-    if (kept) this.caption.say(t("Your previous run is saved."));
+    if (kept) this.caption.show({ text: t("Your previous run is saved."), event: null, verdict: null, isMinor: true });
     if (event !== undefined) void this.run.onceRunning(() => this.time.seekEvent(event, at_us));
     if (event === undefined || this.run.awaitsRun) {
       this.#startNodes();
@@ -185,15 +189,13 @@ export class Runs {
     this.trace = null;
     this.run.lab = lab;
     this.run.module = this.wasm.follow(lab);
-    this.run.readProgram();
+    this.run.describe();
     this.run.hideEmptyViews();
     this.run.file = null;
     this.isOpen();
     this.run.n = n;
     this.look.forgetNodes(scenario.id);
     this.run.scenario = scenario;
-    this.run.system = lab.system();
-    this.run.playground = lab.playground();
     lab.pauseOn("violation", this.settings.values.stopAtViolation);
     this.run.hasNoAddress = this.run.isPreview = this.run.awaitsBranches = false;
     this.run.kept = { scenario: scenario.id, seed: lab.seed(), link: null, plan: null, event: 0, branch: 0, branches: new Map() };
@@ -229,9 +231,9 @@ export class Runs {
     this.look.followChallenge();
     if (this.caption.current.text === "") this.caption.tellLatest();
     // The time bar also offers the saved run, so the lesson's own caption comes first.
-    const { event, text } = this.caption.current;
-    if (event || text === "" || text === t("Your previous run is saved.")) this.caption.tellPicture();
-    if (this.#plays && startsByItself(this.run.need())) this.time.play();
+    const { event, text, isMinor } = this.caption.current;
+    if (event || text === "" || isMinor) this.caption.tellPicture();
+    if (this.#plays && (this.run.invitesActions || isReadyToAct(this.run.need()))) this.time.play();
     document.documentElement.dataset.lab = "ready";
   }
 
@@ -328,9 +330,8 @@ export class Runs {
   }
 }
 
-/** A playground and free play do, and so does a lesson whose first action is right at any time. */
-function startsByItself(lab: Lab) {
-  if (lab.playground() || lab.freePlay()) return true;
+/** Whether a lesson's first action is right at any time. */
+function isReadyToAct(lab: Lab) {
   const story = lab.story();
   return story?.next === "act" && !story.waits;
 }
@@ -341,19 +342,27 @@ function describe(lab: Lab, { title }: ScenarioText) {
   const last = currentBranchOf(lab)?.interventions.at(-1);
   return {
     name: changes.length > 0 ? t("the run with {changes}", { changes: list(changes) }) : title,
+    kind: lab.kind().name,
+    isUnchanged: changes.length === 0,
     actions: last ? t("{action} at {time}", { action: last.text, time: time(last.at_us) }) : t("no actions"),
   };
 }
 
 /** The scenario's texts, or generic ones. */
 export function toldOf(lab: Lab): ScenarioText {
-  const playground = lab.playground();
-  if (!playground) return lessonOf(lab) ?? untold(lab);
-  return { ...(lab.scenario() ?? untold(lab)), title: playground.title, sentences: playground.about };
+  const kind = lab.kind();
+  switch (kind.name) {
+    case "playground":
+      return { ...(lab.scenario() ?? untold(lab, kind)), title: kind.playground.title, sentences: kind.playground.about };
+    case "recording":
+      return { ...untold(lab, kind), ...recordingTexts(kind.program) };
+    default:
+      return lessonOf(lab, kind) ?? untold(lab, kind);
+  }
 }
 
 /** The scenario's texts, without those that describe other settings or rules. A file may have no question or introduction. */
-function lessonOf(lab: Lab): ScenarioText | null {
+function lessonOf(lab: Lab, kind: RunKind): ScenarioText | null {
   const lesson = lab.scenario();
   if (!lesson) return null;
   const invitation =
@@ -364,8 +373,8 @@ function lessonOf(lab: Lab): ScenarioText | null {
     sentences: lesson.sentences || (lab.lessonParts()?.is_fix ? t("This is the lesson's second run.") : invitation),
   };
   const changes = lab.changes();
-  // A challenge, an exercise or a playground asks for changes.
-  if (changes.length === 0 || lab.challenge() || lab.exercise() || lab.playground()) return texts;
+  // A task asks for changes.
+  if (changes.length === 0 || TRAITS[kind.name].isTask) return texts;
   // The switches show their own positions, and the question stays.
   const position = lab.lessonParts()?.has_result && lab.lessonParts()?.switches;
   if (position) return { ...texts, prediction: null, sentences: `${positionOf(position).join(". ")}.` };
@@ -390,14 +399,14 @@ export const positionOf = (switches: LessonSwitch[]) =>
   switches.flatMap(({ label, options, chosen }) => (chosen === null ? [] : `${label}: ${options[chosen]}`));
 
 /** Texts for a run that belongs to no scenario. */
-function untold(lab: Lab): ScenarioText {
+function untold(lab: Lab, kind: RunKind): ScenarioText {
   const { id: system, name: system_name, views } = lab.system();
-  const [freePlay, texts] = [lab.freePlay(), freePlayTexts(lab)];
+  const texts = unchangedOpening(lab, kind);
   return {
     id: "",
     system,
     system_name,
-    title: texts ? t("Free play") : t("Custom run"),
+    title: texts ? t("Playground") : t("Custom run"),
     question: t("What happens in this run?"),
     sentences:
       texts?.about ??
@@ -410,11 +419,10 @@ function untold(lab: Lab): ScenarioText {
     sources: [],
     level: "first",
     minutes: 0,
-    view: freePlay?.view ?? views[0] ?? "cluster",
+    view: openingOf(kind)?.view ?? views[0] ?? "cluster",
     pace: lab.cursor().speed,
     start_us: 0,
     end_us: lab.cursor().end_us,
     other_rules: false,
-    ...recordingTexts(lab),
   };
 }

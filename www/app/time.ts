@@ -183,12 +183,12 @@ export class Time {
   get #quiet() {
     if (this.run.recording) return t("The recording ends here.");
     if (this.#waitsForDelivery) return t("Nothing more happens until you deliver a message.");
-    return this.run.need().freePlay() ? t("The run waits for your next action.") : t("Nothing more will happen in this run.");
+    return this.run.invitesActions ? t("The run waits for your next action.") : t("Nothing more will happen in this run.");
   }
 
-  /** Free play keeps the last event's sentence, which is the result of the user's action. */
+  /** A playground keeps the last event's sentence, which is the result of the user's action. */
   #tellQuiet() {
-    if (!this.run.need().freePlay()) return this.caption.say(this.#quiet);
+    if (!this.run.invitesActions) return this.caption.say(this.#quiet);
     this.caption.tellLatest();
     this.caption.say(`${this.caption.current.text} ${this.#quiet}`.trim());
   }

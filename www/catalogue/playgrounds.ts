@@ -25,7 +25,7 @@ export function playgroundLinks(host: Host, playgrounds = host.app.wasm.course.p
 
 /** The playgrounds that have every word of a query in their system's names, or among the words for a playground. */
 export function searchPlaygrounds({ wasm }: App, typed: string): PlaygroundEntry[] {
-  const synonyms = ["playground", "free play", "sandbox", t("Playground"), t("Free play"), t("Sandbox")];
+  const synonyms = ["playground", "free play", "sandbox", t("Playground"), "freies Spiel", t("Sandbox")];
   const textsOf = ({ system, name }: PlaygroundEntry) => {
     const card = wasm.catalogue.find((each) => each.system === system);
     return [name, system, card?.system_name ?? "", ...synonyms];

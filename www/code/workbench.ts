@@ -49,14 +49,10 @@ class Workbench extends TabPart {
     this.replaceChildren();
     this.ariaLabel = t("Workbench");
     // Both listeners come before those of the editor and the lab.
-    const onKey = (event: KeyboardEvent) => this.#key(event);
-    addEventListener("keydown", onKey, true);
-    this.onDisconnect(() => removeEventListener("keydown", onKey, true));
+    this.onWindow("keydown", (event) => this.#key(event), true);
     this.addEventListener("drop", (event) => this.#drop(event), true);
     this.#clues = new Clues(app);
-    this.onDisconnect(() => this.#clues?.element.remove());
     this.#task = new TaskPane(app, () => this.#draw());
-    this.onDisconnect(() => this.#task?.remove());
     this.keep(["look"], () => this.#draw());
     this.on(["code", "panel"], () => this.#draw());
     this.onResize(() => {
@@ -69,6 +65,11 @@ class Workbench extends TabPart {
       this.querySelector<HTMLElement>("[role=tab][aria-selected=true]")?.focus({ preventScroll: true });
     // Run tries again, and reports a failure.
     app.wasm.loadEngine().catch(() => {});
+  }
+
+  tearDown() {
+    this.#clues?.element.remove();
+    this.#task?.remove();
   }
 
   #draw() {

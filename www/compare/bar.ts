@@ -188,8 +188,7 @@ export class CompareBar extends Part {
       this.app.address.enterLink(links, { state: pair });
   }
 
-  disconnectedCallback() {
-    super.disconnectedCallback();
+  tearDown() {
     clearTimeout(this.#timer);
   }
 }

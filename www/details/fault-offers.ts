@@ -1,17 +1,17 @@
 /** Which parts of the Faults tab the limits of an embed or a challenge leave. */
 
 import type { App } from "../app/app.ts";
-import { ACTION_NAMES } from "../app/limits.ts";
 
-const { nodes, links, partitions, clocks, disks, order } = ACTION_NAMES;
+/** The family of actions in each form. */
+const FORMS = { links: "links", clockErrors: "time", disks: "disks", order: "order" } as const;
 
-/** The actions of each form. */
-const FORMS = { links, slowNodes: ["slow"], clockErrors: clocks, disks, order };
+export const offersGroup = ({ run }: App, group: keyof typeof FORMS | "slowNodes") =>
+  group === "slowNodes" ? run.limits.offers("slow") : run.limits.offers(...run.actionNames(FORMS[group]));
 
-export const offersGroup = (app: App, group: keyof typeof FORMS) => app.run.limits.offers(...FORMS[group]);
-
-export const hasFaultsTab = (app: App) => app.run.limits.offers(...nodes, ...links, ...partitions, ...clocks, ...disks, ...order);
+/** Without limits, the tab is there even before the lab has loaded. */
+export const hasFaultsTab = ({ run }: App) =>
+  run.limits.offersAll || run.limits.offers(...run.actionNames("nodes", "partitions", ...Object.values(FORMS)));
 
 /** Whether the tab offers an action that has no button of its own in the toolbar. */
-export const needsFaultsTab = (app: App) =>
-  app.run.limits.offers("pause", "resume", "slow", ...links, "clock-rate", ...disks, ...order);
+export const needsFaultsTab = ({ run }: App) =>
+  run.limits.offers("pause", "resume", "slow", "clock-rate", ...run.actionNames("links", "disks", "order"));

@@ -153,7 +153,7 @@ class Inspect extends TabPart {
   /** The settings that a node can have for itself. They last as long as the run, so they are read once. */
   #ownSettings({ id, name }: NodeRow) {
     const { run } = this.app;
-    if (run.recording) return null;
+    if (!run.traits.allowsActions) return null;
     const section = () => {
       const values = settingsOf(this.app, id);
       const change = button(t("Change the settings of {node}", { node: name }), () => openNodeSettings(this.app, id));

@@ -63,7 +63,7 @@ class Panel extends Part {
 
   /** The Messages tab exists during delivery by hand, and stays while it is open. */
   #names(): [Tab, string][] {
-    if (this.app.run.recording) return readingTabs();
+    if (!this.app.run.traits.allowsActions) return readingTabs();
     const byHand = this.app.lab?.byHand();
     // The code takes the place of a system's rules.
     const tabs = commonTabs().filter(([id]) =>

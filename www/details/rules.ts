@@ -30,7 +30,7 @@ class Rules extends TabPart {
       h(
         "p",
         null,
-        this.app.run.limits.challenge
+        !this.app.run.traits.allowsOtherPlans
           ? t("In a challenge, only its own switches change rules and settings.")
           : t(
               "Each switch breaks one rule and restarts this run with your actions. Each link opens a scenario that shows the consequences.",
@@ -68,7 +68,7 @@ class Rules extends TabPart {
       { class: "broken-rules" },
       h("h3", null, t("Broken in this run")),
       notices.map(({ text }) => h("p", { class: "setting-refused" }, text)),
-      !this.app.run.limits.challenge &&
+      this.app.run.traits.allowsOtherPlans &&
         h(
           "button",
           { type: "button", key: "correct", onclick: () => runWithCorrectRules(this.app) },
@@ -106,7 +106,7 @@ class Rules extends TabPart {
       role: "switch",
       key: mutant.id,
       checked: mutant.on,
-      disabled: this.app.run.limits.challenge !== null,
+      disabled: !this.app.run.traits.allowsOtherPlans,
       onchange: () => this.#switch(mutant, input),
     });
     const card = this.app.run.allowsLinks && this.#card(mutant);

@@ -130,8 +130,7 @@ class SpaceTime extends Part {
     this.#resized();
   }
 
-  disconnectedCallback() {
-    super.disconnectedCallback();
+  tearDown() {
     cancelAnimationFrame(this.#frame);
     this.#subject?.free();
     if (this.#window instanceof TimeWindow) this.#window.leave();

@@ -53,10 +53,13 @@ export class Flags extends Part {
     this.on(["open", "branches"], () => this.#read());
     this.on(["moment"], () => this.app.run.playing && this.#putDown());
     this.onWindow("resize", () => this.#hand && this.#list.place());
-    this.onDisconnect(() => this.#release());
     this.on(["open", "moment"], () => this.#takeLinked());
     this.#read();
     this.#takeLinked();
+  }
+
+  tearDown() {
+    this.#release();
   }
 
   /** A link to a moved run's ending opens with the moved flag in hand. */
@@ -117,7 +120,7 @@ export class Flags extends Part {
     this.#movables = this.app.actions.movable;
     const current = this.#movables.find((each) => keyOf(each) === keyOf(movable)) ?? movable;
     this.#hand = new Hand(this.app, current);
-    if (this.app.run.playground && this.#picture.hasAxis(this.app)) timeWindow(this.app).narrow(current.at_us);
+    if (this.app.run.traits.isLive && this.#picture.hasAxis(this.app)) timeWindow(this.app).narrow(current.at_us);
     return this.#hand;
   }
 

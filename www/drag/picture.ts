@@ -63,7 +63,7 @@ export class Picture {
     const window = timeWindow(app);
     const hasSpan = Boolean(look.sight.span ?? lab.lessonSpan(look.view));
     const view = `${run.n} ${look.view}`;
-    const slides = !hasSpan && run.playground && view !== this.#timeless && !run.limits.hasRange;
+    const slides = !hasSpan && run.traits.isLive && view !== this.#timeless && !run.limits.hasRange;
     if (!hasSpan && !slides) return this.#forget();
     const moment = (run.playing && !slides) || [lab.cursor(), run.previews];
     const key = JSON.stringify([run.n, look.view, window.shown, { ...stage.options(), hover: null }, moment]);

@@ -7,7 +7,7 @@ import { silenceStopped } from "../app/core.ts";
 import type { Download } from "../app/download.ts";
 import { loadStyles } from "../app/files.ts";
 import { listenToKeys } from "../app/keys.ts";
-import { ACTION_NAMES, Limits } from "../app/limits.ts";
+import { Limits } from "../app/limits.ts";
 import { moduleOf } from "../app/modules.ts";
 import { onNewWorker } from "../app/offline.ts";
 import { loadGlossary } from "../app/on-demand.ts";
@@ -56,7 +56,7 @@ export async function openLab(
   const root = new LabRoot();
   const { app } = root;
   app.runs.opensPlaying = false;
-  app.navigation.opensFreePlay = false;
+  app.navigation.addsScriptedRequests = false;
   app.presenter.mayPerform = options.performs;
   app.run.embedLimits = new Limits(options.from_us ?? 0, options.to_us, options.allowed);
   app.run.allowsLinks = options.links;
@@ -125,7 +125,7 @@ export async function toOpening({ lab, run, time }: App, options: EmbedOptions) 
 
 /** Whether an allowed name is neither an action of all systems nor one of this system's own. */
 function hasUnknownAction({ run }: App) {
-  const known = [...Object.values(ACTION_NAMES).flat(), ...(run.system?.verbs ?? [])];
+  const known = [...run.actionNames(), ...(run.system?.verbs ?? [])];
   return run.system !== null && Boolean(run.limits.actions?.some((name) => !known.includes(name)));
 }
 
@@ -171,9 +171,9 @@ function regions(more: More, { links }: EmbedOptions) {
 
 /** Adds or removes the parts that depend on the options and the open run. */
 function arrange(root: LabRoot, options: EmbedOptions, more: More) {
-  const isChallenge = Boolean(root.app.lab?.challenge());
-  const isExercise = Boolean(root.app.lab?.exercise());
-  const isPlayground = root.app.run.playground !== null;
+  const isChallenge = root.app.run.kind.name === "challenge";
+  const isExercise = root.app.run.kind.name === "exercise";
+  const isPlayground = root.app.run.traits.panel === "playground";
   const { story, actions } = partsOf(options, root.app.lab);
   // The workbench covers the picture in a narrow frame, so there it opens only for a task.
   if (more.code.hidden) root.app.look.showsCode = options.story ?? (isExercise || innerWidth >= 960);

@@ -5,6 +5,7 @@
 
 import { HOME, isLink, parseAddress } from "../app/address.ts";
 import { IS_ONE_FILE, pageUrl } from "../app/files.ts";
+import { TRAITS } from "../app/kinds.ts";
 import { isPublished } from "../app/published.ts";
 import type { Lab } from "../netsplit.js";
 
@@ -81,14 +82,13 @@ export function readOptions(search: string, hash: string): EmbedOptions {
  * and its card takes the story's place.
  */
 export function partsOf({ story, actions }: EmbedOptions, lab: Lab | null) {
-  if (lab?.playground()) return { story: false, actions: actions ?? hasButtonsByDefault(lab) };
-  if (lab?.walkthrough()) return { story: false, actions: actions ?? false };
-  const isTask = Boolean(lab?.challenge() || lab?.exercise());
+  const { panel, isTask } = TRAITS[lab?.kind()?.name ?? "lesson"];
+  if (lab && panel !== "story") return { story: false, actions: actions ?? hasButtonsByDefault(lab) };
   return { story: story ?? isTask, actions: actions ?? isTask };
 }
 
-/** Free play has no scenario. Its published embeds leave `actions` out to mean no buttons. */
-export const hasButtonsByDefault = (lab: Lab) => lab.playground() !== null && lab.scenario() !== null;
+/** A bare system id has no scenario. Its published embeds leave `actions` out to mean no buttons. */
+export const hasButtonsByDefault = (lab: Lab) => TRAITS[lab.kind().name].hasQuickButtons && lab.scenario() !== null;
 
 /** The time at which an embed opens this run, or null for its cursor. A link to the very start would show no running node. */
 export function openingOf(lab: Lab, { from_us, to_us }: Pick<EmbedOptions, "from_us" | "to_us">): number | null {

@@ -4,7 +4,6 @@
  */
 
 import { html, nothing, render } from "lit-html";
-import { REPAIRS } from "../app/limits.ts";
 import { singleKey } from "../app/preferences.ts";
 import type { ActiveFault, FaultBoard, FaultSwitch, FaultSwitchRow, Press } from "../netsplit.js";
 import { pressQuick } from "../stage/quick.ts";
@@ -59,12 +58,12 @@ class Board extends Part {
   }
 
   #head({ faults }: FaultBoard) {
-    const { limits, playground } = this.app.run;
+    const { offersRepairs, traits } = this.app.run;
     const repair = html`
       <button type="button" class="quiet" aria-disabled=${faults.length === 0}
-        aria-keyshortcuts=${(playground && singleKey("r")) || nothing}
+        aria-keyshortcuts=${(traits.hasQuickButtons && singleKey("r")) || nothing}
         @click=${() => pressQuick(this.app, "repair")}>${t("Repair everything")}</button>`;
-    return html`<div class="board-head" data-row><h3>${t("Faults")}</h3>${limits.offers(...REPAIRS) ? repair : null}</div>`;
+    return html`<div class="board-head" data-row><h3>${t("Faults")}</h3>${offersRepairs ? repair : null}</div>`;
   }
 
   #row({ name, switches }: FaultSwitchRow) {
@@ -107,8 +106,8 @@ class Board extends Part {
       ${unlisted > 0 ? html`<p class="muted">${t("{n} more {n|fault is|faults are} active.", { n: unlisted })}</p>` : null}`;
   }
 
-  #line({ text, repair }: ActiveFault) {
-    const press = () => this.#press(this.#read()?.faults.find((fault) => fault.text === text)?.repair);
+  #line({ id, text, repair }: ActiveFault) {
+    const press = () => this.#press(this.#read()?.faults.find((fault) => fault.id === id)?.repair);
     const button = html`<button type="button" class="quiet" aria-label=${`${t("Repair")}: ${text}`} @click=${press}>${t("Repair")}</button>`;
     return html`<li data-row><span>${text}</span>${this.#allows(repair) ? button : null}</li>`;
   }

@@ -7,7 +7,7 @@ export function followPlayground(root: LabRoot) {
   const { run, runs, explorer } = root.app;
   root.app.on(["open", "search"], () => {
     // The story tells the steps of a search's result.
-    const isShown = run.playground !== null && !runs.trace && !explorer.found;
+    const isShown = run.traits.panel === "playground" && !runs.trace && !explorer.found;
     const element = root.querySelector("netsplit-playground");
     root.toggleAttribute("data-playground", isShown);
     if (!isShown) element?.remove();

@@ -21,9 +21,12 @@ class ServiceCard extends Part {
     this.append(this.#cards, this.#status);
     this.on(["open"], () => this.#draw());
     this.on(["moment"], () => this.#draw(this.app.run.playing), { slow: true });
-    this.onDisconnect(() => clearTimeout(this.#timer));
     this.#draw();
     this.#announced = this.#outages;
+  }
+
+  tearDown() {
+    clearTimeout(this.#timer);
   }
 
   get #outages() {

@@ -72,7 +72,7 @@ class Settings extends TabPart {
     const { system } = this.app.run;
     if (!lab || !system) return;
     const plan = lab.plan();
-    const isFixed = this.app.run.limits.challenge !== null;
+    const isFixed = !this.app.run.traits.allowsOtherPlans;
     redraw(this, [plan, isFixed, this.#node, this.#edits], () => {
       const own = lab.nodeSettings();
       const nodes = system.nodes.filter(({ id }) => own[id]?.length);
@@ -98,9 +98,9 @@ class Settings extends TabPart {
   }
 
   get #effectOfChange() {
-    const { limits, playground } = this.app.run;
-    if (limits.challenge) return t("In a challenge, only its own switches change rules and settings.");
-    if (playground) return t("Changing a setting starts a new run without your actions.");
+    const { allowsOtherPlans, replaysActions } = this.app.run.traits;
+    if (!allowsOtherPlans) return t("In a challenge, only its own switches change rules and settings.");
+    if (!replaysActions) return t("Changing a setting starts a new run without your actions.");
     return t("Changing a setting restarts the scenario with the same seed and replays your actions.");
   }
 
@@ -185,7 +185,7 @@ class Settings extends TabPart {
   }
 
   #run(changed: Plan, { key, label }: Field | Choice, value: string) {
-    if (this.app.run.playground) return this.#startCleanRun(changed, key, { setting: label, value });
+    if (!this.app.run.traits.replaysActions) return this.#startCleanRun(changed, key, { setting: label, value });
     const plan = this.#withoutRefusedRequests(changed);
     const otherNodes = this.#otherNodes(plan);
     const bare = otherNodes ?? this.#otherMode(plan);
@@ -211,16 +211,16 @@ class Settings extends TabPart {
     const tried = this.app.wasm.core?.open({ plan });
     if (!tried) return;
     if (!tried.ok) return this.#show({ key, reason: explain(tried.error, this.app.run.need().rules().settings) });
-    // Free play is recognized by its script, which this change may have ruled out.
+    // A playground with scripted requests is recognized by them, and this change may have ruled them out.
     if (!tried.value.playground()) plan.settings = [...plan.settings, { name: "playground", value: 1 }];
     tried.value.free();
     restart(this.app, plan, t("A new run starts. {setting}: {value}.", change));
     this.#show(null);
   }
 
-  /** Free play's own requests, and then its planned actions, give way to settings that rule them out. */
+  /** A playground's own requests, and then its planned actions, give way to settings that rule them out. */
   #withoutRefusedRequests(plan: Plan): Plan {
-    if (!this.app.run.playground && !this.app.lab?.freePlay()) return plan;
+    if (!this.app.run.invitesActions) return plan;
     const opens = (plan: Plan) => {
       const tried = this.app.wasm.core?.open({ plan });
       if (tried?.ok) tried.value.free();

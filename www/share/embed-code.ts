@@ -24,7 +24,7 @@ export function embedOptions(app: App, link: string): HTMLElement {
   const { scenario } = app.run;
   const places: [string, string][] = [["here", t("This run, at event {n}", { n: count(lab?.cursor().event ?? 0) })]];
   if (lab?.scenario()) places.push(["start", t("The start of the scenario")]);
-  const isTask = Boolean(lab?.challenge() || lab?.exercise());
+  const { isTask } = app.run.traits;
   // An author who has tried a lesson or a challenge does not mean to hand out its end.
   const start = select("start", places, isTask || scenario?.steps.length ? "start" : "here");
   const size = select(
@@ -47,7 +47,7 @@ export function embedOptions(app: App, link: string): HTMLElement {
   );
   const [story, views] = [check("story", t("Question and steps")), check("views", t("View tabs"))];
   story.input.checked = isTask;
-  story.label.hidden = app.run.playground !== null;
+  story.label.hidden = app.run.traits.panel === "playground";
   const clicker = h("p", { class: "muted", hidden: isTask || !scenario?.steps.length });
   const limits = limitFields(app, isTask);
   const source = sourceField();

@@ -1,7 +1,7 @@
 /** The fields of Share > Embed that limit the reader to a time range and to chosen actions. */
 
 import type { App } from "../app/app.ts";
-import { ACTION_NAMES, BETRAYALS, nameOf } from "../app/limits.ts";
+import { BETRAYALS, nameOf } from "../app/limits.ts";
 import { hasButtonsByDefault, TIME_MAX_US } from "../embed/options.ts";
 import { h } from "../ui/dom.ts";
 import { check, field, select } from "../ui/fields.ts";
@@ -62,7 +62,6 @@ export function limitFields(app: App, isTask: boolean) {
 /** The kinds of actions that this run has, each with a label and its names. An address can also choose single names. */
 function choicesOf(app: App): [string, string[]][] {
   const lab = app.run.need();
-  const { messages, links, partitions, clocks, disks, order } = ACTION_NAMES;
   const commands = lab
     .commands()
     .map(({ title, commands }): [string, string[]] => [title, commands.map(({ action }) => nameOf(action))]);
@@ -77,13 +76,13 @@ function choicesOf(app: App): [string, string[]][] {
     [t("Restart"), ["restart"]],
     [t("Restart with an empty disk"), ["restart-empty"]],
     [t("Pause and resume nodes"), ["pause", "resume"]],
-    [t("Partition the network and heal it"), partitions],
+    [t("Partition the network and heal it"), app.run.actionNames("partitions")],
     [t("Send a request"), ["request"]],
-    [t("Drop, delay or deliver messages"), messages],
-    [t("Slow down nodes and disturb links"), ["slow", ...links]],
-    [t("Trigger timers"), order],
-    [t("Clocks"), clocks],
-    [t("Disks"), disks],
+    [t("Drop, delay or deliver messages"), app.run.actionNames("messages")],
+    [t("Slow down nodes and disturb links"), ["slow", ...app.run.actionNames("links")]],
+    [t("Trigger timers"), app.run.actionNames("order")],
+    [t("Clocks"), app.run.actionNames("time")],
+    [t("Disks"), app.run.actionNames("disks")],
     [t("Traitors"), lab.lies() ? [...BETRAYALS, "tell"] : []],
     ...commands,
     ...boards,

@@ -40,7 +40,7 @@ export async function openShare(app: App) {
     t("Share"),
     (close) => html`
       ${text === null ? tooLong(app) : linked(app, text, event)}
-      ${app.run.recording ? "" : lessonPart(app, close)}
+      ${app.run.traits.allowsActions ? lessonPart(app, close) : ""}
       ${picture(app, name)}
       <h3>${t("File")}</h3>
       <div class="row">

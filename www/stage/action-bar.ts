@@ -83,20 +83,20 @@ class Actions extends Part {
   #draw() {
     const { lab } = this.app;
     const { cut } = this.app.look;
-    this.hidden = this.app.run.recording !== null;
+    this.hidden = !this.app.run.traits.allowsActions;
     this.classList.toggle("away", cut !== null);
     // Until the lab loads, show the buttons for a healthy cluster; see `app/early.ts`.
     const census = lab?.census() ?? { cut: false, down: 0 };
     // A playground always has both repairs, so that a fault does not rebuild its toolbar.
-    const isPlayground = this.app.run.playground !== null;
-    const hurt = isPlayground || census.cut;
-    const down = isPlayground || census.down > 0;
+    const { hasQuickButtons } = this.app.run.traits;
+    const hurt = hasQuickButtons || census.cut;
+    const down = hasQuickButtons || census.down > 0;
     const quick = quickButtons(this.app);
     const focused = this.contains(document.activeElement);
     this.title = this.app.run.isPair ? t("Each action reaches both runs") : "";
     // Outside a playground, the cluster view has the same buttons in every system. Its nodes' menus have the switches.
     const isCluster = this.app.look.view === "cluster";
-    const boards = isCluster && !isPlayground ? [] : boardsOf(this.app);
+    const boards = isCluster && !hasQuickButtons ? [] : boardsOf(this.app);
     this.classList.toggle("with-boards", boards.length > 0);
     const byHand = lab?.byHand() ?? null;
     const { challenge, left } = this.app.run.limits;
@@ -137,7 +137,7 @@ class Actions extends Part {
       () => [
         isSpent && h("p", { class: "muted" }, t("You have used all your actions. Undo takes one back.")),
         quick.filter(({ id }) => id !== "over").map((each) => this.#quick(each)),
-        isPlayground ? this.#send() : this.#senders(),
+        hasQuickButtons ? this.#send() : this.#senders(),
         featuresJump(this.app) && this.#button("jump", `${t("Make a clock jump")}…`, () => openJump(this.app)),
         boards.length > 0 ? this.#own(boards) : commands ? this.#commands(commands) : this.#common(hasMenu),
         byHand !== null && (isChallenge ? this.#waiting() : this.#offers(byHand ? "release" : "hold") && this.#byHand(byHand)),
@@ -180,7 +180,7 @@ class Actions extends Part {
 
   #isAlwaysFolded(button: HTMLButtonElement) {
     const { run, look, settings } = this.app;
-    if (!run.playground) return this.#isBasic && !button.matches(BASIC);
+    if (!run.traits.hasQuickButtons) return this.#isBasic && !button.matches(BASIC);
     if (button.dataset.key !== "quick-repair") return button.matches(COVERED);
     return innerWidth >= BOARD_WIDTH_MIN && !look.tab && !settings.values.present && !this.closest("[data-embed]");
   }
@@ -241,10 +241,10 @@ class Actions extends Part {
   }
 
   /** The commands and faults that have no button beside the featured commands. */
-  #otherCommands(featured: { label: string }[]): Item[] {
+  #otherCommands(featured: { id: string }[]): Item[] {
     const { app } = this;
     return [
-      ...commandItems(app).filter((item) => !featured.some(({ label }) => label === item.label)),
+      ...commandItems(app).filter((item) => !featured.some(({ id }) => id === item.group)),
       { label: t("Partition…"), offered: !this.#isBasic && this.#offers("cut"), run: () => startCut(app) },
       { label: t("More faults"), offered: needsFaultsTab(app), run: () => app.look.openPanel("faults") },
     ];
@@ -255,7 +255,7 @@ class Actions extends Part {
     const own = boards.map((board) => this.#button(board.id, `${board.title}…`, () => openBoard(this.app, board)));
     own[0]?.classList.add("first-board");
     const crash = this.app.look.view === "cluster" && this.#crash();
-    if (this.app.run.playground) return [this.#request(), ...own, crash, this.#cut(), this.#moreFaults()];
+    if (this.app.run.traits.hasQuickButtons) return [this.#request(), ...own, crash, this.#cut(), this.#moreFaults()];
     return this.app.run.system?.views.includes("history") ? [this.#request(), ...own] : own;
   }
 
@@ -302,7 +302,7 @@ class Actions extends Part {
     const isPicked = sendingServers(this.app).length > 0;
     if (isPicked && !this.app.run.system?.nodes.some(({ client }) => client)) return false;
     const label = isPicked ? t("Other…#request") : requestLabel(this.app);
-    const shortcut = this.app.run.playground ? "Shift+C" : "c";
+    const shortcut = this.app.run.traits.hasQuickButtons ? "Shift+C" : "c";
     return this.#offers("request") && this.#button("request", label, () => openRequest(this.app), shortcut);
   }
 

@@ -8,8 +8,8 @@ import { t } from "../ui/language.ts";
 import { type Item, openMenu } from "../ui/menu.ts";
 
 /** An item for each group, or only for the commands of one node. */
-export function commandItems(app: App, node?: number): Item[] {
-  return groupsAt(app, node).map((group) => groupItem(app, group, node));
+export function commandItems(app: App, node?: number): (Item & { group: string })[] {
+  return groupsAt(app, node).map((group) => ({ ...groupItem(app, group, node), group: group.id }));
 }
 
 /** Whether the commands matter more than the common faults, and so come first. */
@@ -35,8 +35,8 @@ export function runGroup(app: App, id: string, at: Element | DOMRect, node?: num
 
 /** The groups with the commands that are on offer, at one node or at all. */
 export function groupsAt(app: App, node?: number): CommandGroup[] {
-  const { limits, isPair } = app.run;
-  const keepsPlan = isPair || !limits.isFree || limits.challenge !== null;
+  const { limits, isPair, traits } = app.run;
+  const keepsPlan = isPair || !limits.isFree || !traits.allowsOtherPlans;
   const isOffered = ({ action }: Command) => limits.allows(action) && !(keepsPlan && app.lab?.planForCommand(action));
   const fits = (command: Command) => (node === undefined || command.node === node) && isOffered(command);
   return (app.lab?.commands() ?? [])

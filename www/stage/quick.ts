@@ -1,7 +1,6 @@
 /** The playground's buttons and their keys. Each acts at once, on a target that the lab chooses. */
 
 import type { App } from "../app/app.ts";
-import { REPAIRS } from "../app/limits.ts";
 import { startPlaygroundOver } from "../app/run-again.ts";
 import type { Press, QuickAction } from "../netsplit.js";
 import { t } from "../ui/language.ts";
@@ -21,9 +20,9 @@ const SHORTCUTS = { fault: "x", request: "c", demonstration: "v", repair: "r" };
 /** The buttons that the limits leave. Only a playground has any. */
 export function quickButtons(app: App): QuickButton[] {
   const { lab, run } = app;
-  if (!lab || !run.playground) return [];
+  if (!lab || !run.traits.hasQuickButtons) return [];
   const isOffered = ({ id, needs }: QuickAction) =>
-    id === "repair" ? run.limits.offers(...REPAIRS) : needs.every((name) => run.limits.offers(name));
+    id === "repair" ? run.offersRepairs : needs.every((name) => run.limits.offers(name));
   const buttons: QuickButton[] = lab
     .quickActions()
     .filter(isOffered)

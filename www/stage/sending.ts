@@ -1,4 +1,4 @@
-/** Sending a message in a challenge or in free play: the reader picks the sender, then the receiver. */
+/** Sending a message in a challenge or in a playground: the reader picks the sender, then the receiver. */
 
 import type { App } from "../app/app.ts";
 import type { Action, Operation } from "../netsplit.js";
@@ -10,7 +10,7 @@ import { actionItem } from "./action-item.ts";
 function sendVerb({ lab, run }: App) {
   const verb = run.system?.verbs.find((verb) => run.term(`request.sender.${verb}`) !== null);
   if (verb === undefined) return undefined;
-  const isOffered = run.limits.challenge ? run.limits.offers("request") : run.limits.offers(verb) && lab?.freePlay();
+  const isOffered = run.limits.challenge ? run.limits.offers("request") : run.limits.offers(verb) && run.invitesActions;
   return isOffered && lab?.asks().some((ask) => ask.verb === verb) ? verb : undefined;
 }
 
@@ -23,7 +23,7 @@ export const nextPick = (app: App) =>
 
 /**
  * Picks the sender or the receiver. Picking the sender again cancels in a challenge, and is left to the server's menu
- * in free play.
+ * in a playground.
  * @returns false if the node was not picked
  */
 export function pickToSend(app: App, node: number | null): boolean {
@@ -31,7 +31,7 @@ export function pickToSend(app: App, node: number | null): boolean {
   const server = sendingServers(app).find(({ id }) => id === node);
   if (!verb || !server) return false;
   const isChallenge = app.run.limits.challenge !== null;
-  // In free play, a server that is down is selected as usual, and sends nothing.
+  // In a playground, a server that is down is selected as usual, and sends nothing.
   const canSend = (id: number) => isChallenge || app.lab?.node(id)?.status === "running";
   const picked = app.look.sight.sender;
   const sender = (app.look.sight.sender = picked !== null && canSend(picked) ? picked : null);
@@ -74,7 +74,7 @@ function openReceivers(app: App, verb: string, sender: number, at: Element) {
   openMenu(app.run.term(`request.receiver.${verb}`) ?? "", [...receivers, ...localEventItem(app, sender)], at);
 }
 
-/** The menu item for an event that involves no other server, in free play. */
+/** The menu item for an event that involves no other server, in a playground. */
 export const localEventItem = (app: App, node: number): Item[] =>
   app.run.limits.challenge === null && sendingServers(app).some(({ id }) => id === node)
     ? [actionItem(app, t("Add a local event"), { system: { verb: "event", node, args: [] } })]

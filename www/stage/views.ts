@@ -176,7 +176,7 @@ class Views extends Part {
     const [violated, unknown, holds] = [many("violated"), many("unknown"), many("holds")];
     const runs = violated === 0 && holds > 0 ? lab.summaries() : [];
     const own = outcome(lab, runs);
-    const checks = (!this.app.run.playground && promise(runs)) || summary(violated, holds, unknown);
+    const checks = (!this.app.run.traits.isLive && promise(runs)) || summary(violated, holds, unknown);
     const worst = violated > 0 ? "violated" : holds > 0 ? "holds" : "unknown";
     const shown = own?.harm ? "violated" : own?.isExplained ? "holds" : worst;
     const most = { violated, holds, unknown }[shown];
@@ -187,7 +187,7 @@ class Views extends Part {
     const verdict = shown === "violated" && !own?.harm ? violation(lab, verdicts) : own?.verdict;
     const count = verdict && violated > 0 && shown === "violated" && h("small", null, " ", checks);
     // In a playground, a tick would seem to say that the service works.
-    const isPlain = shown === "holds" && Boolean(this.app.run.playground);
+    const isPlain = shown === "holds" && this.app.run.traits.isLive;
     const isNew = redraw(this.#chip, [shown, verdict, checks, isHidden, isPlain, most], () => [
       !isPlain && verdictIcon(shown),
       h("span", { class: "hidden" }, `${t("Properties")}: `),

@@ -44,9 +44,9 @@ class CaptionBar extends Part {
     this.on(["moment"], () => this.#waits && !this.app.run.playing && this.#speak());
   }
 
-  disconnectedCallback() {
-    super.disconnectedCallback();
+  tearDown() {
     clearTimeout(this.#waits);
+    this.#waits = 0;
   }
 
   get #spoken() {
@@ -94,7 +94,9 @@ class CaptionBar extends Part {
     const from = this.app.time.lookedUpFrom;
     redraw(this.#more, [why, seen, shorter, from?.event, hidesCode], () => [
       hidesCode && h("button", { type: "button", key: "code", onclick: () => this.app.code.reveal() }, t("Show the code")),
-      from && !this.app.run.recording && h("span", { class: "muted", key: "past" }, t("Any action here starts a new branch.")),
+      from &&
+        this.app.run.traits.allowsActions &&
+        h("span", { class: "muted", key: "past" }, t("Any action here starts a new branch.")),
       from &&
         h(
           "button",

@@ -54,7 +54,7 @@ customElements.define("netsplit-question", Question);
 
 /** Whether the cursor rests on a lesson's ending. */
 function isAtEnding(app: App) {
-  const ending = app.run.playing || app.runs.trace || app.lab?.challenge() || app.walk.place ? null : currentEnding(app);
+  const ending = app.run.playing || app.runs.trace || !app.run.traits.hasStepLine ? null : currentEnding(app);
   return ending !== null && (app.searchLesson.isOn || app.lab?.cursor().event === ending.event);
 }
 
@@ -85,7 +85,7 @@ class Step extends Part {
 
   #draw() {
     const { lab, run, runs, presenter } = this.app;
-    const parts = presenter.isOn && !runs.trace && lab?.challenge() === null && !lab.walkthrough() ? lab.lessonParts() : null;
+    const parts = presenter.isOn && !runs.trace && lab && run.traits.hasStepLine ? lab.lessonParts() : null;
     const isOver = parts !== null && presenter.isComplete;
     const isSearch = presenter.mayPerform && this.app.searchLesson.isOn;
     this.hidden = !parts || !(isOver || isSearch || (presenter.hasSteps && !this.app.time.isAtLimit));

@@ -8,8 +8,8 @@ import { currentEnding } from "./outcome.ts";
 const explored = new Set<string>();
 
 /** Whether the open run has steps to follow. The page that is still loading counts, since it opens with a lesson. */
-export const isLesson = ({ run: { scenario, program, limits }, searchLesson }: App) =>
-  scenario === null || ((scenario.steps.length > 0 || searchLesson.isOn) && !program && !limits.challenge);
+export const isLesson = ({ run: { scenario, program, traits }, searchLesson }: App) =>
+  scenario === null || ((scenario.steps.length > 0 || searchLesson.isOn) && !program && !traits.isTask);
 
 /** Whether the open lesson is still on the way to its first ending, with its own settings and rules. */
 export function isQuiet(app: App) {

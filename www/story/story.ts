@@ -55,7 +55,7 @@ class Story extends Part {
     this.on(["open"], () => this.#opened());
     this.on(["open", "moment", "search"], () => this.#draw(), { slow: true });
     this.onWindow("resize", () => this.#fit());
-    this.onDisconnect(onProgress(() => this.app.changed("moment")));
+    this.whileConnected(() => onProgress(() => this.app.changed("moment")));
   }
 
   #opened() {
@@ -127,7 +127,7 @@ class Story extends Part {
     const { found } = this.app.explorer;
     // The workbench has the task of a run with a program, and needs the room.
     const isInWorkbench = this.app.run.program !== null && scenario.steps.length === 0 && !lab.challenge();
-    const isReplaced = (this.app.run.playground !== null || this.app.walk.place !== null) && !found;
+    const isReplaced = this.app.run.traits.panel !== "story" && !found;
     this.hidden = isInWorkbench || isReplaced;
     const ending = found || this.hidden ? null : currentEnding(this.app);
     this.toggleAttribute("data-over", ending !== null);

@@ -1,13 +1,14 @@
-/** The things to try in free play. */
+/** The things to try in a run without a lesson. */
 
-import type { Lab } from "../netsplit.js";
+import { openingOf } from "../app/kinds.ts";
+import type { Lab, RunKind } from "../netsplit.js";
 import { h } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { unbroken } from "../ui/words.ts";
 
-/** The texts of free play, unless the run has other settings than those they describe. */
-export function freePlayTexts(lab: Lab) {
-  const texts = lab.freePlay();
+/** The texts of the run's opening, unless the run has other settings than those they describe. */
+export function unchangedOpening(lab: Lab, kind: RunKind) {
+  const texts = openingOf(kind);
   return texts && lab.changes().every(({ rule }) => rule) ? texts : null;
 }
 

@@ -167,7 +167,7 @@ class TimeBar extends Part {
     if (!lab) return;
     const branches = branchesOf(lab);
     const focused = this.querySelector(":focus");
-    this.#fork.hidden = this.#undo.hidden = this.app.run.recording !== null;
+    this.#fork.hidden = this.#undo.hidden = !this.app.run.traits.allowsActions;
     this.#fork.classList.toggle("folded", isLesson(this.app));
     this.#disable(this.#undo, !this.app.actions.canUndo);
     if (branches.length < 2) this.#tree?.remove();

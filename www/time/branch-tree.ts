@@ -94,8 +94,7 @@ class Branches extends Part {
     this.#draw();
   }
 
-  disconnectedCallback() {
-    super.disconnectedCallback();
+  tearDown() {
     this.#seen.disconnect();
     this.#forks.remove();
   }

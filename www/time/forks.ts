@@ -57,8 +57,7 @@ class Forks extends Part {
     this.#draw();
   }
 
-  disconnectedCallback() {
-    super.disconnectedCallback();
+  tearDown() {
     this.#leave();
   }
 

@@ -39,13 +39,18 @@ export function drawSavedRuns(app: App, element: HTMLElement) {
     if (!newest) return [];
     const button = { type: "button", class: "quiet", key: "runs" };
     const name = shortened(newest.label, NAME_MAX[narrow.matches ? "narrow" : "wide"]);
-    // All runs without a scenario have the same name, and so have those of one playground.
-    const isNamesake = [t("Custom run"), t("Free play"), app.run.playground?.title].includes(name);
-    const label = isNamesake ? t("Back to previous run") : t("Back to {run}", { run: name });
+    const label = hasOnlyCommonName(app, runs.at(-1), name) ? t("Back to previous run") : t("Back to {run}", { run: name });
     if (items.length === 1 && name === newest.label) return [h("button", { ...button, onclick: newest.run }, label)];
     const open = () => openMenu(t("Back to…"), items, element);
     return [h("button", { ...button, "aria-haspopup": "menu", onclick: open }, `${label}…`)];
   });
+}
+
+/** All runs without a scenario have the same name, and so have those of one playground. `shown` may add details to it. */
+function hasOnlyCommonName({ run }: App, saved: Run | undefined, shown: string) {
+  if (!saved?.isUnchanged || shown.length !== saved.name.length) return false;
+  if (saved.kind === "playground") return run.kind.name === "playground" && saved.scenario.system === run.scenario?.system;
+  return saved.kind === "custom";
 }
 
 /** As many of a name's words as fit into `max` characters. */

@@ -150,13 +150,13 @@ export class TimeWindow extends Window {
 
   /** Whether the run is too long to show in full by default. */
   get isLong() {
-    return this.end > (this.#app.run.playground ? this.#recent : LONG * this.#watched) && !this.#fixed;
+    return this.end > (this.#app.run.traits.isLive ? this.#recent : LONG * this.#watched) && !this.#fixed;
   }
 
   /** The length of a long run's window. A playground's time bar keeps its outages for longer, unless a view shares its range. */
   get #recent() {
     const { run, look } = this.#app;
-    if (!run.playground) return this.#watched;
+    if (!run.traits.isLive) return this.#watched;
     const isShared = look.diagram !== null || look.viewText()?.axis === "time";
     return isShared ? Math.max(this.#watched, this.#least) : LONG * this.#watched;
   }

@@ -63,8 +63,7 @@ class Zoom extends Part {
     this.onResize(() => this.#resized(), this.#marks);
   }
 
-  disconnectedCallback() {
-    super.disconnectedCallback();
+  tearDown() {
     this.#grasp(false);
     this.#ends.abort();
   }

@@ -21,8 +21,10 @@ class DownloadStatus extends Part {
       retry.remove();
       if (hadFocus) focusNear(this.parentElement ?? this);
     };
-    download.addEventListener("change", draw);
-    this.onDisconnect(() => download.removeEventListener("change", draw));
+    this.whileConnected(() => {
+      download.addEventListener("change", draw);
+      return () => download.removeEventListener("change", draw);
+    });
     draw();
   }
 }

@@ -56,8 +56,8 @@ class Header extends Part {
   /** What a scenario outside a track is, unless it is an ordinary one. */
   get #kind() {
     const { lab } = this.app;
-    if (lab?.challenge()) return t("Challenge");
-    if (lab?.exercise()) return t("Exercise");
+    if (this.app.run.kind.name === "challenge") return t("Challenge");
+    if (this.app.run.kind.name === "exercise") return t("Exercise");
     return lab?.lessonParts()?.incident ? t("Incident") : null;
   }
 }

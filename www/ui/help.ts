@@ -29,7 +29,8 @@ type Shortcut = [string[], string];
 
 function actionKeys(app: App): Shortcut[] {
   const shortcuts = quickButtons(app).map(({ shortcut, label }): Shortcut => [[shortcut.toUpperCase()], label]);
-  if (app.run.limits.offers("request")) shortcuts.push([[app.run.playground ? t("Shift + C") : "C"], t("Send a request")]);
+  if (app.run.limits.offers("request"))
+    shortcuts.push([[app.run.traits.hasQuickButtons ? t("Shift + C") : "C"], t("Send a request")]);
   return shortcuts;
 }
 

@@ -1,12 +1,16 @@
-/** The base class of the page's elements: finds its lab and sets itself up once. */
+/** The base class of the page's elements: finds its lab, sets itself up once, and is subscribed whenever it is in the page. */
 
 import type { App } from "../app/app.ts";
 import type { Change } from "../app/frames.ts";
 import type { LabRoot } from "../app/root.ts";
 
+/** Starts listening, and returns the function that stops it. */
+type Subscribe = () => () => void;
+
 export class Part extends HTMLElement {
   #ready = false;
-  #stops: (() => void)[] = [];
+  /** Each subscription, with the function that ends it while it is active. */
+  #subscriptions = new Map<Subscribe, (() => void) | null>();
 
   get app(): App {
     const root = this.closest("netsplit-lab") as LabRoot | null;
@@ -15,48 +19,61 @@ export class Part extends HTMLElement {
   }
 
   connectedCallback() {
+    for (const [subscribe, stop] of this.#subscriptions) this.#subscriptions.set(subscribe, stop ?? subscribe());
     if (this.#ready) return;
     this.#ready = true;
     this.setUp();
   }
 
-  /** Like `App.on`, but unsubscribes on disconnect. */
-  on(changes: Change[], listener: () => void, options?: { slow?: boolean }) {
-    const stop = this.app.on(changes, listener, options);
-    this.#stops.push(stop);
-    return stop;
+  disconnectedCallback() {
+    // An element that is moved in one step is in its new place by now.
+    if (this.isConnected) return;
+    for (const [subscribe, stop] of this.#subscriptions) {
+      stop?.();
+      this.#subscriptions.set(subscribe, null);
+    }
+    this.tearDown();
   }
 
-  /** Observes an element's size until disconnect. */
+  /** Subscribes now, and again whenever the element returns to the page. The result ends that for good. */
+  whileConnected(subscribe: Subscribe) {
+    this.#subscriptions.set(subscribe, subscribe());
+    return () => {
+      this.#subscriptions.get(subscribe)?.();
+      this.#subscriptions.delete(subscribe);
+    };
+  }
+
+  /** Like `App.on`, while the element is connected. */
+  on(changes: Change[], listener: () => void, options?: { slow?: boolean }) {
+    return this.whileConnected(() => this.app.on(changes, listener, options));
+  }
+
   onResize(listener: () => void, element: Element = this) {
     const observer = new ResizeObserver(listener);
-    observer.observe(element);
-    this.#stops.push(() => observer.disconnect());
+    this.whileConnected(() => {
+      observer.observe(element);
+      return () => observer.disconnect();
+    });
   }
 
-  /** Listens to a window event until disconnect. */
-  onWindow(type: string, listener: () => void) {
-    addEventListener(type, listener);
-    this.#stops.push(() => removeEventListener(type, listener));
+  onWindow<Type extends keyof WindowEventMap>(type: Type, listener: (event: WindowEventMap[Type]) => void, capture = false) {
+    this.whileConnected(() => {
+      addEventListener(type, listener, capture);
+      return () => removeEventListener(type, listener, capture);
+    });
   }
 
-  /** A timeout that fires only if the element is still connected. */
+  /** A timeout that fires only if the element is connected. */
   later(run: () => void, ms: number) {
-    const timer = setTimeout(run, ms);
-    this.#stops.push(() => clearTimeout(timer));
-  }
-
-  /** Calls `stop` on disconnect. */
-  onDisconnect(stop: () => void) {
-    this.#stops.push(stop);
-  }
-
-  disconnectedCallback() {
-    for (const stop of this.#stops) stop();
+    setTimeout(() => this.isConnected && run(), ms);
   }
 
   /** Builds the static content and subscribes to changes. */
   setUp() {}
+
+  /** Releases what the element holds, when it leaves the page. */
+  tearDown() {}
 }
 
 /** A tab of the panel. It is created when opened, and notified only while open. */

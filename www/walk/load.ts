@@ -5,9 +5,9 @@ import type { LabRoot } from "../app/root.ts";
 import { focusNear } from "../ui/dom.ts";
 
 export function followWalkthrough(root: LabRoot) {
-  const { walk, runs, explorer } = root.app;
+  const { run, runs, explorer } = root.app;
   root.app.on(["open", "search"], async () => {
-    const isShown = walk.place !== null && !runs.trace && !explorer.found;
+    const isShown = run.traits.panel === "walkthrough" && !runs.trace && !explorer.found;
     const present = root.querySelector("netsplit-walkthrough");
     if (!isShown && present) remove(present, root);
     if (!isShown || present) return;

@@ -40,7 +40,7 @@ class WalkthroughPart extends Part {
     // A stop's text must go at once when the reader acts.
     this.on(["branches", "caption", "settings"], () => this.#draw());
     this.onWindow("resize", () => this.#draw());
-    this.onDisconnect(onProgress(() => this.#draw()));
+    this.whileConnected(() => onProgress(() => this.#draw()));
     this.#opened();
     // The link that led here has left the page with its story.
     const isFocusLost = document.activeElement?.matches("body, [hidden] *") && navigator.userActivation?.isActive;

@@ -1,15 +1,24 @@
 //! A challenge at the cursor, and the result of the attempt on the current branch.
 
 use super::Playback;
-use crate::scenario::challenge::{Attempt, AttemptStatus};
+use super::kind::RunKind;
+use crate::scenario::Compiled;
+use crate::scenario::challenge::{Attempt, AttemptStatus, LastReplay};
 use crate::scenario::measure::Reading;
 use crate::sim::plan::Plan;
+use crate::timeline::Session;
 use crate::timeline::steps::Point;
 use crate::view::rows::{ChallengePart, ChallengeResult, ChallengeRow};
 use crate::words::Lang;
 
-/// The latest result and parts. Finding them may take a replay, and the page asks in every frame.
-pub(super) struct LastResult {
+/// Finding a result may take a replay, and the page asks in every frame.
+#[derive(Default)]
+pub(super) struct ChallengeCache {
+    replay: LastReplay,
+    last: Option<LastResult>,
+}
+
+struct LastResult {
     inputs: Inputs,
     result: Option<ChallengeResult>,
     parts: Vec<ChallengePart>,
@@ -29,33 +38,41 @@ struct Inputs {
 impl Playback {
     /// The challenge's rules and its result at the cursor; `None` if the scenario is not a challenge.
     pub fn challenge(&mut self) -> Option<ChallengeRow> {
-        let scenario = self.scenario.as_deref()?;
-        let challenge = scenario.lesson.challenge.as_ref()?;
         let lang = self.row_context().lang;
-        let attempt = scenario.attempt(&mut self.session, &mut self.last_replay)?;
+        let RunKind::Challenge(script, cache) = &mut self.kind else { return None };
+        let scenario = &script.scenario;
+        let challenge = scenario.lesson.challenge.as_ref()?;
+        let attempt = scenario.attempt(&mut self.session, &mut cache.replay)?;
         let is_allowed = keeps_rules(&attempt);
         let row = ChallengeRow::new(lang, &scenario.lesson, challenge, attempt);
 
         let end = self.session.completed_at();
         let point = end.unwrap_or(self.session.point());
         let inputs = Inputs { plan: self.session.plan(), point, has_ended: end.is_some(), lang };
-        let is_cached = self.last_result.as_ref().is_some_and(|last| last.inputs == inputs);
+        let is_cached = cache.last.as_ref().is_some_and(|last| last.inputs == inputs);
         if !is_cached {
-            self.last_result = self.find_result(inputs, is_allowed);
+            cache.last = cache.find_result(scenario, &mut self.session, inputs, is_allowed);
         }
-        let last = self.last_result.as_ref()?;
+        let last = cache.last.as_ref()?;
         Some(ChallengeRow { result: last.result.clone(), parts: last.parts.clone(), ..row })
     }
+}
 
+impl ChallengeCache {
     /// Judges the attempt on this branch and each part of the challenge's goal; `None` outside a challenge. The result stays
     /// empty until the attempt is decided. `is_allowed` says whether the attempt keeps the challenge's rules at the cursor, and
     /// counts only while it is undecided.
-    fn find_result(&mut self, inputs: Inputs, mut is_allowed: bool) -> Option<LastResult> {
-        let scenario = self.scenario.as_deref()?;
+    fn find_result(
+        &mut self,
+        scenario: &Compiled,
+        session: &mut Session,
+        inputs: Inputs,
+        mut is_allowed: bool,
+    ) -> Option<LastResult> {
         let lesson = &scenario.lesson;
         let challenge = lesson.challenge.as_ref()?;
         let mut result = None;
-        if let Some(decided) = scenario.decided_attempt(&mut self.session, &mut self.last_replay) {
+        if let Some(decided) = scenario.decided_attempt(session, &mut self.replay) {
             is_allowed = keeps_rules(&decided);
             let row = ChallengeRow::new(inputs.lang, lesson, challenge, decided);
             result = Some(ChallengeResult { status: row.status, sentence: row.sentence });
@@ -64,7 +81,7 @@ impl Playback {
         // The parts' texts are written for runs that keep the rules.
         if is_allowed
             && !challenge.parts.is_empty()
-            && let Some(reading) = Reading::at(&mut self.session, inputs.point, inputs.lang)
+            && let Some(reading) = Reading::at(session, inputs.point, inputs.lang)
         {
             let marks = if inputs.has_ended { scenario.part_marks(&inputs.plan, &reading) } else { Vec::new() };
             for (n, part) in challenge.parts.iter().enumerate() {

@@ -127,7 +127,7 @@ impl Playback {
 
     /// Whether the lesson has a prediction that its run has not answered yet.
     fn is_outcome_open(&self) -> bool {
-        let asks = self.scenario.as_ref().is_some_and(|scenario| scenario.lesson.prediction.is_some());
+        let asks = self.kind.scenario().is_some_and(|scenario| scenario.lesson.prediction.is_some());
         asks && self.session.completed_at().is_none() && self.session.run().fallen() == 0
     }
 }

@@ -176,7 +176,7 @@ impl Playback {
         let plan = self.session.plan();
         let lang = self.row_context().lang;
         let mut rows = notices(&plan, lang);
-        let skipped = match self.scenario.as_deref() {
+        let skipped = match self.kind.scenario() {
             Some(scenario) if scenario.plan == plan => {
                 let whole_lesson = Extent { until_us: scenario.lesson.end_us, is_end: true, events: REHEARSED_EVENTS };
                 skipped::in_lesson(scenario, whole_lesson, lang)

@@ -3,8 +3,9 @@
 use super::{CursorRow, JobId, Playback};
 use crate::contract::run::Run;
 use crate::scenario::measure::Reading;
+use crate::sim::action_facts::Repair;
 use crate::sim::links::Links;
-use crate::sim::plan::{Action, ClockAct, Cut, DiskAct, Plan};
+use crate::sim::plan::{Action, Cut, Plan};
 use crate::systems::controls::{Change, Switch};
 use crate::timeline::steps::after;
 use crate::timeline::{Error, NextMove};
@@ -49,12 +50,15 @@ impl Playback {
     pub fn experiment(&mut self) -> Option<ExperimentRow> {
         let cursor = self.cursor();
         let lang = self.row_context().lang;
-        let is_cached = self.last_experiment.as_ref().is_some_and(|last| last.cursor == cursor && last.lang == lang);
-        if !is_cached {
-            let row = self.find_experiment();
-            self.last_experiment = Some(LastExperiment { cursor, lang, row });
+        if let Some(last) = &self.kind.story_mut()?.last_experiment
+            && last.cursor == cursor
+            && last.lang == lang
+        {
+            return last.row.clone();
         }
-        self.last_experiment.as_ref()?.row.clone()
+        let row = self.find_experiment();
+        self.kind.story_mut()?.last_experiment = Some(LastExperiment { cursor, lang, row: row.clone() });
+        row
     }
 
     /// Returns to the moment before the experiment, on a new branch without it and all later actions.
@@ -101,10 +105,11 @@ impl Playback {
         let run = self.session.whole();
         let plan = self.session.plan();
         for fault in unrepaired(actions).into_iter().rev() {
-            let repair = match fault {
-                Action::Cut(cut) => heal(cut, run, &plan),
-                Action::Request { .. } | Action::System { .. } => self.switch_off(fault, &plan),
-                _ => inverse(fault),
+            let repair = match fault.repair() {
+                Some(Repair::By(action)) => Some(action),
+                Some(Repair::Heal(cut)) => heal(cut, run, &plan),
+                Some(Repair::BySystem) => self.switch_off(fault, &plan),
+                None => None,
             };
             let Some(repair) = repair else { continue };
             let is_accepted = after(run, &repair).is_some();
@@ -151,28 +156,13 @@ impl Playback {
 fn unrepaired(actions: &[Action]) -> Vec<&Action> {
     let mut faults: Vec<&Action> = Vec::new();
     for action in actions {
-        if let Some(repaired) = faults.iter().position(|fault| inverse(fault).as_ref() == Some(action)) {
+        if let Some(repaired) = faults.iter().position(|fault| fault.repair() == Some(Repair::By(action.clone()))) {
             faults.remove(repaired);
         } else {
             faults.push(action);
         }
     }
     faults
-}
-
-/// The action that ends a fault, if the fault alone determines it.
-fn inverse(fault: &Action) -> Option<Action> {
-    Some(match *fault {
-        Action::Crash(node) => Action::Restart { node, empty: false },
-        Action::Pause(node) => Action::Resume(node),
-        Action::Slow { node, service_us: 1.., queue } => Action::Slow { node, service_us: 0, queue },
-        Action::Channel(_) => Action::ResetChannels,
-        Action::Hold(ref links) => Action::Release(links.clone()),
-        Action::Clock { node, act: ClockAct::Jump(by_us) } => Action::Clock { node, act: ClockAct::Jump(by_us.checked_neg()?) },
-        Action::Clock { node, act: ClockAct::Rate(ppm) } if ppm != 0 => Action::Clock { node, act: ClockAct::Rate(0) },
-        Action::Disk { node, act: DiskAct::Full(true) } => Action::Disk { node, act: DiskAct::Full(false) },
-        _ => return None,
-    })
 }
 
 /// The action that heals a partition and leaves the lesson's own faults alone; `None` if none of its links is cut.

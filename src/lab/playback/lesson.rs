@@ -1,11 +1,12 @@
 //! A lesson at the cursor: its steps, how the run differs from its scenario, and what was measured.
 
+use super::kind::RunKind;
 use super::{Goals, Playback};
 use crate::base::sorted::sort_few;
 use crate::base::{NodeId, RunSide};
 use crate::contract::inspect::{Status, Verdict};
 use crate::scenario::changes::{Change, Owner, changes};
-use crate::scenario::{Compiled, Lesson, When, free_play, library};
+use crate::scenario::{Compiled, Lesson, When, library};
 use crate::sim::plan::{Action, Plan};
 use crate::timeline::steps::{End, Point};
 use crate::timeline::{Predicate, Session};
@@ -57,21 +58,19 @@ impl Playback {
     pub fn of_lesson(session: Session, lang: words::Lang, scenario: Compiled) -> Playback {
         let plan = session.plan();
         let goals = Goals { plays_on: scenario.clone().lesson_of(&plan).plays_on, ..Goals::default() };
-        let mut playback = Playback::new(session, lang, goals, scenario.lesson.pace_us_per_ms as f64);
-        if super::playground::is_only_playground(&scenario) {
-            playback.playground_texts = Some(Box::new(scenario.lesson));
-            return playback;
+        let kind = RunKind::of(&plan, session.run(), Some(scenario.clone()));
+        let mut playback = Playback::of_kind(kind, session, lang, goals, scenario.lesson.pace_us_per_ms as f64);
+        if playback.kind.scenario().is_some() {
+            playback.session.set_steps(scenario.steps_of(&plan));
+            playback.group_by_steps(&scenario.lesson);
         }
-        playback.session.set_steps(scenario.steps_of(&plan));
-        playback.group_by_steps(&scenario.lesson);
-        playback.scenario = Some(Box::new(scenario));
-        playback.session.record_service(playback.is_playground());
         playback
     }
 
     /// The scenario, if it is an exercise and this run has a program.
+    #[allow(dead_code, reason = "only the page asks")]
     pub(crate) fn exercise(&self) -> Option<&Compiled> {
-        self.scenario.as_deref().filter(|scenario| scenario.lesson.exercise.is_some() && self.session.run().program().is_some())
+        if let RunKind::Exercise(script) = &self.kind { Some(&script.scenario) } else { None }
     }
 
     /// The end of each step, followed by that of the goal; `None` for those that have not ended by the cursor.
@@ -129,7 +128,7 @@ impl Playback {
         latest
     }
 
-    /// The differences between the run and its scenario or, without a scenario, its system's free play or empty cluster.
+    /// The differences between the run and its scenario or, without a scenario, its system's playground or empty cluster.
     pub fn changes(&self) -> Vec<ChangeRow> {
         let plan = self.session.plan();
         let Some(original) = self.original_plan(&plan) else { return Vec::new() };
@@ -146,11 +145,8 @@ impl Playback {
 
     /// The plan from which the reader started, before changing it into this one.
     fn original_plan(&self, plan: &Plan) -> Option<Plan> {
-        if let Some(scenario) = &self.scenario {
-            return Some(scenario.plan.clone());
-        }
-        match free_play::of_plan(plan) {
-            Some(free) => Some(free.plan),
+        match self.kind.origin() {
+            Some(origin) => Some(origin.plan.clone()),
             None => library::empty_cluster(&plan.system),
         }
     }

@@ -4,7 +4,6 @@ use super::Playback;
 use crate::base::RunSide;
 use crate::contract::inspect::Status;
 use crate::contract::pair::part;
-use crate::scenario::free_play;
 use crate::scenario::schema::{Expect, Prediction, Scenario, Story};
 use crate::scenario::write::played::{EVENTS_MAX, Obstacle, PlayedRun, PlayedStep, STEPS_MAX};
 use crate::sim::plan::{Action, Intervention};
@@ -85,7 +84,7 @@ impl Playback {
         let lang = self.row_context().lang;
         let mut plan = self.session.plan();
         let later = plan.interventions.split_off(self.session.player().next_intervention());
-        let origin = self.scenario.as_deref().cloned().or_else(|| free_play::of_plan(&plan));
+        let origin = self.kind.origin().cloned();
         let opening_us = origin.as_ref().map_or(0, |origin| origin.lesson.start_us);
         let lanes = origin.map(|origin| origin.lesson.lanes).unwrap_or_default();
         let lanes = lanes.into_iter().filter(|node| node.index() < plan.cluster.nodes());

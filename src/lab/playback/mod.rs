@@ -13,6 +13,7 @@ mod code;
 mod controls;
 mod drawing;
 mod experiment;
+pub(crate) mod kind;
 mod lesson;
 mod links;
 mod made_lesson;
@@ -71,17 +72,16 @@ use super::groups::Groups;
 use crate::base::{EventId, Level, NodeId, RunSide, sorted};
 use crate::contract::inspect::{NodeBefore, NodeStatus, RequestWay};
 use crate::contract::run::Run;
-use crate::scenario::challenge::LastReplay;
-use crate::scenario::walkthrough::Route;
-use crate::scenario::{Compiled, Lesson};
+use crate::scenario::Lesson;
 use crate::sim::plan::{Action, Intervention, Moment, Plan};
 use crate::systems::fault_log::FaultLog;
 use crate::timeline::steps::Steps;
 use crate::timeline::{Acted, BranchId, BranchInfo, BranchName, Predicate, Progress, Session, StepKind, Stop};
 use crate::view::rows::{EventRow, RowContext};
 use crate::words::{self, Names};
+use kind::RunKind;
 use serde::Serialize;
-use std::cell::{OnceCell, RefCell};
+use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -142,23 +142,8 @@ pub struct Playback {
     pub(super) space_time: Option<Box<LiveDiagram>>,
     /// By run.
     row_contexts: [RowContext; 2],
-    /// The scenario whose lesson is played, with its own plan.
-    scenario: Option<Box<Compiled>>,
-    /// The scripted run, if the scenario is a walkthrough.
-    route: OnceCell<Route>,
-    /// Whether the plan is that of a playground, once a caller has asked.
-    has_playground_plan: OnceCell<bool>,
-    /// The texts of the playground's scenario, which may be a user's file.
-    playground_texts: Option<Box<Lesson>>,
-    last_replay: LastReplay,
-    last_ending: Option<story::LastEnding>,
-    last_experiment: Option<experiment::LastExperiment>,
-    /// The length of the lesson's scripted runs, once a view has asked for it.
-    scripted_us: OnceCell<Option<u64>>,
-    /// The stretch in which those runs are idle, likewise.
-    scripted_idle_us: OnceCell<Option<(u64, u64)>>,
+    kind: RunKind,
     pub(super) fault_log: RefCell<Option<FaultLog>>,
-    last_result: Option<challenge::LastResult>,
     pub(super) playing: bool,
     speed: f64,
     /// True while playing one event at a time, however far apart the events are.
@@ -179,8 +164,6 @@ pub struct Playback {
     pub(super) compared_interventions: Vec<Intervention>,
     /// The compared branch's fault log, once a view has read it.
     pub(super) compared_fault_log: Option<FaultLog>,
-    /// The action that a playground's caption is about.
-    subject: Option<subject::Subject>,
     /// Snapshots of nodes just before a user action affected them.
     before: Vec<(EventId, NodeBefore)>,
     /// Actions that are undone together.
@@ -234,7 +217,12 @@ const PENDING_MAX: usize = 10_000;
 
 impl Playback {
     /// A paused playback of a session; `speed` is in virtual microseconds per real millisecond.
-    pub fn new(mut session: Session, lang: words::Lang, goals: Goals, speed: f64) -> Playback {
+    pub fn new(session: Session, lang: words::Lang, goals: Goals, speed: f64) -> Playback {
+        let kind = RunKind::of(&session.plan(), session.run(), None);
+        Playback::of_kind(kind, session, lang, goals, speed)
+    }
+
+    fn of_kind(kind: RunKind, mut session: Session, lang: words::Lang, goals: Goals, speed: f64) -> Playback {
         let row_contexts = RunSide::BOTH.map(|which| RowContext { lang, names: Names::of(session.part(which)) });
         session.set_steps(Steps::watching(goals.steps, goals.goal));
         session.play_on(goals.plays_on);
@@ -246,24 +234,14 @@ impl Playback {
             session,
             space_time: None,
             row_contexts,
-            scenario: None,
-            route: OnceCell::new(),
-            has_playground_plan: OnceCell::new(),
-            playground_texts: None,
-            last_replay: LastReplay::default(),
-            last_ending: None,
-            last_experiment: None,
-            scripted_us: OnceCell::new(),
-            scripted_idle_us: OnceCell::new(),
+            kind,
             fault_log: RefCell::default(),
-            last_result: None,
             playing: false,
             speed: speed.clamp(SPEED_MIN, SPEED_MAX),
             by_event: false,
             waited_ms: 0.0,
             compared_interventions: Vec::new(),
             compared_fault_log: None,
-            subject: None,
             pause_on: PauseOn::default(),
             job: None,
             begun: None,
@@ -309,7 +287,7 @@ impl Playback {
 
     /// The lesson that is played, if any.
     fn lesson(&self) -> Option<&Lesson> {
-        self.scenario.as_deref().map(|scenario| &scenario.lesson)
+        self.kind.scenario().map(|scenario| &scenario.lesson)
     }
 
     /// The run of a pair that does not have the focus, or the only run.
@@ -597,7 +575,9 @@ impl Playback {
             }
         }
         self.session.start_nodes_for(&action)?;
-        let mut before = target(&action).and_then(|node| self.session.part(RunSide::First).node_before(node));
+        // The sentence of a betrayal does not depend on the earlier state.
+        let target = if matches!(action, Action::Traitor { .. }) { None } else { action.node() };
+        let mut before = target.and_then(|node| self.session.part(RunSide::First).node_before(node));
         let client = if let Action::Request { client, .. } = &action { Some(*client) } else { None };
         let sent_before = client.map(|client| self.sent_by(client));
         let parent = self.session.cursor().branch;
@@ -797,16 +777,5 @@ fn number_duplicates(names: &mut [String]) {
         }
         taken.insert(own, n);
         taken.entry(name.clone()).or_insert(0);
-    }
-}
-
-/// The node that an action targets, if there is exactly one.
-fn target(action: &Action) -> Option<NodeId> {
-    match action {
-        Action::Crash(node) | Action::Pause(node) | Action::Resume(node) => Some(*node),
-        Action::Restart { node, .. } | Action::Slow { node, .. } => Some(*node),
-        Action::Clock { node, .. } | Action::Disk { node, .. } | Action::System { node, .. } => Some(*node),
-        Action::Request { client, .. } => Some(*client),
-        _ => None,
     }
 }

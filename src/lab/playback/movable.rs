@@ -150,7 +150,7 @@ impl Playback {
 
     /// The plan's end, or the end of what was played if that is later.
     pub(super) fn horizon_us(&self) -> u64 {
-        let planned_us = self.scenario.as_ref().map_or(0, |scenario| scenario.lesson.end_us);
+        let planned_us = self.kind.scenario().map_or(0, |scenario| scenario.lesson.end_us);
         planned_us.max(self.session.end_us_on(self.move_source()))
     }
 

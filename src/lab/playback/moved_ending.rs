@@ -67,7 +67,7 @@ impl Playback {
         if !self.session.is_retimed() {
             return None;
         }
-        let scenario = self.scenario.as_deref()?;
+        let scenario = self.kind.scenario()?;
         let scripted = &self.session.scripted_run()?.actions;
         let script = self.interventions.get(..scripted.len())?;
         let first = self.first_moved(script, None)?;

@@ -279,8 +279,10 @@ impl Playback {
             shared = self.session.leave(preview.origin).map_or(0, |left| left.shared().min(shared));
             self.branch_changed();
         }
-        self.last_ending = None;
-        self.last_experiment = None;
+        if let Some(script) = self.kind.story_mut() {
+            script.last_ending = None;
+            script.last_experiment = None;
+        }
         self.last_reported = None;
         if let Some(live) = &mut self.space_time {
             live.rewind(shared);
@@ -296,7 +298,9 @@ impl Playback {
         self.moves.kept.push((branch, record));
         // The actions now meet other states.
         self.before.clear();
-        self.last_experiment = None;
+        if let Some(script) = self.kind.story_mut() {
+            script.last_experiment = None;
+        }
     }
 
     /// Copies the parent's groups to the current branch, which is new, and its move as long as no action of that run is gone.
@@ -362,7 +366,7 @@ impl Playback {
         if self.moves.has_tried_script {
             return;
         }
-        let Some(scenario) = self.scenario.as_deref() else { return };
+        let Some(scenario) = self.kind.scenario() else { return };
         let scripted_actions: usize = scenario.lesson.steps.iter().map(|step| step.action_count()).sum();
         if scripted_actions == 0 || self.interventions.len() < scripted_actions {
             return;

@@ -96,7 +96,7 @@ impl Trace for Playback {
     }
 
     fn lanes(&self) -> Vec<NodeId> {
-        self.scenario.as_ref().map(|scenario| scenario.lesson.lanes.clone()).unwrap_or_default()
+        self.kind.scenario().map(|scenario| scenario.lesson.lanes.clone()).unwrap_or_default()
     }
 
     /// The key of the first request with a key in the lesson's steps, so that a view can show the key that the lesson is about.
@@ -124,7 +124,7 @@ impl Trace for Playback {
     }
 
     fn lesson_idle_us(&self, find: FindIdle) -> Option<(u64, u64)> {
-        *self.scripted_idle_us.get_or_init(|| self.find_idle_us(find))
+        *self.kind.script()?.idle_us.get_or_init(|| self.find_idle_us(find))
     }
 }
 

@@ -1,12 +1,12 @@
 //! The playground: a live cluster without a lesson, with the controls that start a new run.
 
 use super::Playback;
-use crate::scenario::{Compiled, free_play};
+use super::kind::{PlaygroundRun, RunKind};
+use crate::scenario::free_play;
 use crate::sim::plan::{Cluster, KEPT_BEHAVIOUR, Plan};
 use crate::sim::resize::resized;
+use crate::systems;
 use crate::systems::playground::{Control, Options, Setup, TRAFFIC, setting_value};
-use crate::systems::{self, playground_setup};
-use crate::timeline::Predicate;
 use crate::words::{self, Lang};
 use serde::Serialize;
 
@@ -51,23 +51,23 @@ pub struct SetupControlRow {
 }
 
 impl Playback {
-    /// Whether the run is a playground. The free play of a system with a playground counts as one.
     pub(crate) fn is_playground(&self) -> bool {
-        self.scenario.is_none() && *self.has_playground_plan.get_or_init(|| is_playground_plan(&self.plans[0]))
+        matches!(self.kind, RunKind::Playground(_))
     }
 
-    /// Whether time goes on while no event is pending. Free play pauses then, and programs may wait for that.
+    /// Whether time goes on while no event is pending. A plan with scripted requests pauses then, and programs may wait for that.
     pub(super) fn is_endless(&self) -> bool {
         self.is_playground() && self.plans[0].is_playground()
     }
 
     /// The playground's texts and controls; `None` if the run is no playground.
     pub fn playground(&self) -> Option<PlaygroundRow> {
-        let setup = self.playground_controls()?;
+        let RunKind::Playground(playground) = &self.kind else { return None };
+        let setup = playground.setup;
         let plan = self.session.plan();
         let lang = self.row_context().lang;
         let built_in = free_play::playground(&plan.system)?.lesson;
-        let lesson = self.playground_texts.as_deref().unwrap_or(&built_in);
+        let lesson = playground.texts.as_ref().unwrap_or(&built_in);
         Some(PlaygroundRow {
             title: words::scenario_text(lang, &lesson.id, "title").unwrap_or(&lesson.title).to_owned(),
             about: words::scenario_text(lang, &lesson.id, "about").unwrap_or(&lesson.about).to_owned(),
@@ -93,7 +93,8 @@ impl Playback {
 
     /// Like [`playground_plan`](Playback::playground_plan), with an option of one control; `None` if there is no such option.
     pub fn playground_plan_with(&self, control: &str, option: usize) -> Option<Plan> {
-        let setup = self.playground_controls()?;
+        let RunKind::Playground(playground) = &self.kind else { return None };
+        let setup = playground.setup;
         let control = setup.controls.iter().find(|known| known.id == control)?;
         let value = *control.options.values().get(option)?;
         let plan = self.playground_plan()?;
@@ -103,50 +104,33 @@ impl Playback {
         if plan.is_playground() || keeps_script {
             return Some(changed);
         }
-        Some(setup.changed(from_free_play(setup, &plan, &usual)?, control, value, &usual))
-    }
-
-    fn playground_controls(&self) -> Option<&'static Setup> {
-        if self.is_playground() { playground_setup(&self.plans[0].system) } else { None }
+        Some(setup.changed(with_steady_traffic(playground, &plan, &usual), control, value, &usual))
     }
 }
 
-fn is_playground_plan(plan: &Plan) -> bool {
-    if playground_setup(&plan.system).is_none() {
-        return false;
+/// The playground's `usual` plan, with the controls of a scripted one and the seed, settings and rules that the user changed there.
+fn with_steady_traffic(playground: &PlaygroundRun, scripted: &Plan, usual: &Plan) -> Plan {
+    let setup = playground.setup;
+    let original = &playground.origin.plan;
+    let mut plan = Plan { mutants: scripted.mutants.clone(), ..usual.clone() };
+    if scripted.seed != original.seed {
+        plan.seed = scripted.seed;
     }
-    // A free play without a script matches every plan without requests, even one with a schedule of faults.
-    plan.is_playground() || free_play::of_plan(plan).is_some_and(|free| free.plan.faults == plan.faults)
-}
-
-/// Whether a scenario is a playground to which no author has added a task.
-pub(super) fn is_only_playground(Compiled { plan, lesson }: &Compiled) -> bool {
-    let has_goal = lesson.goal != Predicate::Time { at_us: lesson.end_us };
-    plan.is_playground() && lesson.steps.is_empty() && lesson.challenge.is_none() && lesson.exercise.is_none() && !has_goal
-}
-
-/// The playground's `usual` plan, with the controls of a free play and the seed, settings and rules that the user has changed there.
-fn from_free_play(setup: &Setup, free: &Plan, usual: &Plan) -> Option<Plan> {
-    let original = free_play::of_plan(free)?.plan;
-    let mut plan = Plan { mutants: free.mutants.clone(), ..usual.clone() };
-    if free.seed != original.seed {
-        plan.seed = free.seed;
-    }
-    if free.cluster.clients != original.cluster.clients {
-        plan = resized(&plan, Cluster { clients: free.cluster.clients, ..plan.cluster });
+    if scripted.cluster.clients != original.cluster.clients {
+        plan = resized(&plan, Cluster { clients: scripted.cluster.clients, ..plan.cluster });
     }
     for control in setup.controls {
-        plan = setup.changed(plan, control, control.value(free), usual);
+        plan = setup.changed(plan, control, control.value(scripted), usual);
     }
-    for setting in &free.settings {
-        if setting.value != setting_value(&original, &setting.name) {
+    for setting in &scripted.settings {
+        if setting.value != setting_value(original, &setting.name) {
             systems::playground::set(&mut plan, &setting.name, setting.value);
         }
     }
-    if free.second != original.second {
-        plan.second = free.second.clone();
+    if scripted.second != original.second {
+        plan.second = scripted.second.clone();
     }
-    Some(systems::sized(plan))
+    systems::sized(plan)
 }
 
 fn suggestions(lang: Lang, setup: &Setup, plan: &Plan) -> Vec<&'static str> {

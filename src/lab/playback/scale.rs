@@ -54,7 +54,7 @@ impl Playback {
     /// The first and last time of the lesson's axis, at least `least_us` apart. It begins at 0 unless the time before the lesson
     /// exceeds `lead_percent` of the lesson's. `None` if the cursor is before the axis, or the run has gone far beyond it.
     pub(super) fn scripted_span(&self, least_us: u64, lead_percent: u64) -> Option<(u64, u64)> {
-        let scenario = self.scenario.as_deref()?;
+        let scenario = self.kind.scenario()?;
         let start_us = scenario.lesson.start_us;
         let script_us = self.script_length_us()?;
         let starts_early = start_us <= script_us / 100 * lead_percent;
@@ -75,15 +75,15 @@ impl Playback {
 
     /// The time from the lesson's start to its scripted ending. It is cached, because finding it plays the lesson.
     fn script_length_us(&self) -> Option<u64> {
-        let scenario = self.scenario.as_deref()?;
-        *self.scripted_us.get_or_init(|| scripted_us(scenario))
+        let script = self.kind.script()?;
+        *script.length_us.get_or_init(|| scripted_us(&script.scenario))
     }
 
     /// The first and last time of the idle stretch that a view compresses on its axis, as `find` sees it at the lesson's
     /// scripted ending; `None` if there is none. Where possible, it is narrowed to the time in which the lesson's other run is
     /// idle too, so that both runs have the same axis.
     pub(super) fn find_idle_us(&self, find: FindIdle) -> Option<(u64, u64)> {
-        let scenario = self.scenario.as_deref()?;
+        let scenario = self.kind.scenario()?;
         let (from_us, to_us) = self.idle_at_ending_us(scenario, find)?;
         if let Some(first) = built_in_first_run(scenario)
             && let Some(other) = runs(&first).find(|run| run.plan != scenario.plan)
@@ -104,7 +104,7 @@ impl Playback {
         let script_us = self.script_length_us()?;
         let session = run.performed_within(&run.plan, usize::MAX, EVENTS_MAX).ok()?;
         let ended = Playback::of_lesson(session, self.row_context().lang, run.clone());
-        ended.scripted_us.get_or_init(|| Some(script_us));
+        ended.kind.script()?.length_us.get_or_init(|| Some(script_us));
         let (from_us, to_us) = ended.scripted_span(0, LANES_LEAD_PERCENT)?;
         let options = ViewOptions { span: Some((from_us as f64, to_us as f64)), ..ViewOptions::default() };
         find(&ended.view_input(&options), Past::of(&ended))

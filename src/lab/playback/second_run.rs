@@ -33,7 +33,7 @@ impl Playback {
 
     /// The scripted first run of this second one, played to its ending.
     fn first_run(&self) -> Option<Session> {
-        let second = self.scenario.as_deref()?;
+        let second = self.kind.scenario()?;
         if !second.lesson.is_fix || second.lesson.search.is_some() {
             return None;
         }

@@ -1,6 +1,7 @@
 //! A lesson as its reader sees it: the steps that earned their ticks, the main button's next move, and the ending.
 
 use super::Playback;
+use super::kind::RunKind;
 use crate::drawing::selectable::Selectable;
 use crate::scenario::Compiled;
 use crate::scenario::lesson::node_named;
@@ -49,7 +50,7 @@ pub(super) struct PictureCaption {
 impl Playback {
     /// The lesson's progress; `None` in a challenge, in an exercise and without a scenario.
     pub fn story(&mut self) -> Option<StoryRow> {
-        if self.lesson()?.challenge.is_some() || self.exercise().is_some() {
+        if !matches!(self.kind, RunKind::Lesson(_) | RunKind::Walkthrough(..)) {
             return None;
         }
         self.recognize_retiming();
@@ -66,18 +67,19 @@ impl Playback {
         let end = self.session.completed_at()?;
         let branch = self.session.cursor().branch;
         let lang = self.row_context().lang;
-        let is_cached =
-            self.last_ending.as_ref().is_some_and(|last| last.branch == branch && last.end == end && last.lang == lang);
-        if !is_cached {
-            let row = self.find_ending(end, lang)?;
-            self.last_ending = Some(LastEnding { branch, end, lang, row });
+        if let Some(last) = &self.kind.story_mut()?.last_ending
+            && (last.branch, last.end, last.lang) == (branch, end, lang)
+        {
+            return Some(last.row.clone());
         }
-        Some(self.last_ending.as_ref()?.row.clone())
+        let row = self.find_ending(end, lang)?;
+        self.kind.story_mut()?.last_ending = Some(LastEnding { branch, end, lang, row: row.clone() });
+        Some(row)
     }
 
     /// Measures the run at the lesson's `end`, and chooses the texts that are true of it.
     fn find_ending(&mut self, end: Point, lang: Lang) -> Option<EndingRow> {
-        let scenario = self.scenario.as_deref()?;
+        let scenario = self.kind.scenario()?;
         let fallback = if self.keeps_explanation(scenario) { Some(Explanation::Lesson) } else { None };
         let explanation = scenario.explanation(&mut self.session).or(fallback);
         // The reader has strayed if the lesson covers these settings, but the actions differ from its steps in more than
@@ -108,7 +110,7 @@ impl Playback {
         if let Some(place) = self.walkthrough() {
             return place.text;
         }
-        let scenario = self.scenario.as_deref()?;
+        let scenario = self.kind.scenario()?;
         if next == NextMove::Stuck || self.is_at_outcome(scenario) {
             return Some(outcome(&Reading::here(&self.session, self.row_context().lang), &scenario.lesson).measured);
         }
@@ -140,7 +142,7 @@ impl Playback {
     /// The author's caption for the current step, with the shape that it points at. `None` during playback, at an ending where
     /// the measured outcome replaces it, and if it names no subject in the focused run.
     pub(super) fn caption_on_picture(&self) -> Option<PictureCaption> {
-        let scenario = self.scenario.as_deref()?;
+        let scenario = self.kind.scenario()?;
         if self.playing || self.is_at_outcome(scenario) {
             return None;
         }

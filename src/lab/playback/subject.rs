@@ -4,6 +4,7 @@
 //! the action. All others are steady traffic. They wait until the action and its last effect have been read, and its request has ended.
 
 use super::Playback;
+use super::kind::RunKind;
 use crate::base::Level;
 use crate::sim::trace::{Event, EventKind};
 use crate::view::rows::EventRow;
@@ -50,7 +51,9 @@ impl Playback {
             }
             self.release_withheld(&mut subject)
         };
-        self.subject = Some(subject);
+        if let RunKind::Playground(playground) = &mut self.kind {
+            playground.subject = Some(subject);
+        }
         story
     }
 
@@ -76,7 +79,8 @@ impl Playback {
 
     /// The subject at the cursor: the known one, unless an action, a seek or an undo has changed it.
     fn take_subject(&mut self) -> Option<Subject> {
-        let known = self.subject.take();
+        let RunKind::Playground(playground) = &mut self.kind else { return None };
+        let known = playground.subject.take();
         let &(position, event) = self.session.faults_backward().find(|(_, event)| event.by_hand())?;
         if let Some(known) = known
             && known.position == position

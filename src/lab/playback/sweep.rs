@@ -157,7 +157,7 @@ impl Playback {
     /// Whether the lesson has a text for this plan, and all actions outside the press have their scripted times.
     /// Only then do the lesson's words for the times at which the outcome changes apply to a sweep of this press.
     fn is_scripted_apart_from(&self, press: &Press) -> bool {
-        let Some(scenario) = &self.scenario else { return false };
+        let Some(scenario) = self.kind.scenario() else { return false };
         let Some(scripted) = self.session.scripted_run() else { return false };
         if !scenario.has_text_for(&self.session.plan()) {
             return false;

@@ -1,5 +1,6 @@
 //! A walkthrough at the cursor: its current stop, the way to any other, and the picture with the stop's callout.
 
+use super::kind::RunKind;
 use super::story::caption_key;
 use super::{Playback, stop_callout};
 use crate::drawing::callout::Callout;
@@ -76,8 +77,8 @@ impl Playback {
     }
 
     fn scripted_route(&self) -> Option<(&Compiled, &Route)> {
-        let scenario = self.scenario.as_deref().filter(|scenario| scenario.lesson.is_walkthrough())?;
-        Some((scenario, self.route.get_or_init(|| scenario.route())))
+        let RunKind::Walkthrough(script, route) = &self.kind else { return None };
+        Some((&script.scenario, route.get_or_init(|| script.scenario.route())))
     }
 
     /// Changes to a branch that has no actions but the route's, and makes one if there is none.
@@ -117,7 +118,7 @@ impl Playback {
 
     /// The picture of a run on its route. The callout stands beside its subject or, without room there, in a band below the view.
     pub(super) fn route_scene(&self, place: &WalkthroughRow, view: &str, options: &ViewOptions) -> Option<Scene> {
-        let scenario = self.scenario.as_deref()?;
+        let scenario = self.kind.scenario()?;
         let mut options = ViewOptions { callout_elsewhere: true, ..options.clone() };
         // A small stage keeps its band between the stops, so that the picture does not jump.
         let lasting_band = if stop_callout::is_small(&options) { self.tallest_band(scenario, options.width) } else { 0.0 };

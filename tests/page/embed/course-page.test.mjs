@@ -1,10 +1,8 @@
 // Embeds in quizzes and graded challenges: their limits, the messages for grading, and the snippet's picture.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { transform } from "esbuild";
 import { BINARY, laboratory, serve } from "../support/harness.mjs";
 import { ask, frame, hostPage } from "../support/host-page.mjs";
 import { misplaced } from "../support/layout.mjs";
@@ -93,16 +91,6 @@ test("the author's action before the range cannot be undone, and a misspelled ac
   await embed.locator(".play").press("ControlOrMeta+z");
   await embed.locator(".caption-text", { hasText: "does not allow" }).waitFor();
   assert.equal((await stateOf(page)).fingerprint, state.fingerprint);
-});
-
-test("the page names actions as scenario files do", async () => {
-  const { code } = await transform(await readFile(new URL("../../../www/app/limits.ts", import.meta.url), "utf8"), {
-    loader: "ts",
-  });
-  const { ACTION_NAMES } = await import(`data:text/javascript,${encodeURIComponent(code)}`);
-  const rust = await readFile(new URL("../../../src/scenario/challenge.rs", import.meta.url), "utf8");
-  const names = new Set(rust.slice(rust.indexOf("fn name_of")).match(/(?<=")[a-z-]+(?=")/g));
-  assert.deepEqual(Object.values(ACTION_NAMES).flat().sort(), [...names].sort());
 });
 
 test("a frame with an opaque origin acts, and gives verdicts and a link; bad actions change nothing", async (t) => {

@@ -54,7 +54,7 @@ impl<'a> Channels<'a> {
                 && covers_all(rule)
                 && set.duplicate_ppm.or(set.reorder_ppm).is_none()
                 && (set.delay_us.is_none() || !self.has_distances());
-            faults.push(ActiveFault { has_control, ..self.board.fault(format!("{title}."), repair) });
+            faults.push(ActiveFault { has_control, ..self.board.fault(format!("channel:{n}"), format!("{title}."), repair) });
         }
         faults
     }

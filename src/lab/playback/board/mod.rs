@@ -107,11 +107,11 @@ impl<'a> Board<'a> {
     }
 
     /// A fault that no switch or slider shows. The last of several actions would not explain its repair, so that gets a caption.
-    fn fault(&self, text: String, actions: Vec<Action>) -> ActiveFault {
+    fn fault(&self, id: String, text: String, actions: Vec<Action>) -> ActiveFault {
         let caption = match actions.len() {
             0 | 1 => String::new(),
             _ => words::format(self.lang, "board.repaired", &[("fault", &text)]),
         };
-        ActiveFault { text, has_control: false, repair: Press { actions, caption } }
+        ActiveFault { id, text, has_control: false, repair: Press { actions, caption } }
     }
 }

@@ -15,11 +15,11 @@ const DRIFT_PPM: i64 = 4_000_000;
 impl Board<'_> {
     pub(super) fn node_faults(&self) -> Vec<ActiveFault> {
         let mut faults = self.common_faults();
-        for own in &self.spec.own_faults {
+        for (n, own) in self.spec.own_faults.iter().enumerate() {
             let Some(text) = own.active.clone() else { continue };
             let repair = if own.is_blocked { Vec::new() } else { Vec::from_iter(own.flip.clone()) };
             let has_control = own.label.is_some() && self.spec.nodes.contains(&own.node);
-            faults.push(ActiveFault { has_control, ..self.fault(text, repair) });
+            faults.push(ActiveFault { has_control, ..self.fault(format!("own:{n}:{}", own.node.0), text, repair) });
         }
         faults
     }
@@ -56,7 +56,11 @@ impl Board<'_> {
             }
             let act = TraitorAct::Behave { lie: TRUTH.to_owned(), to: Vec::new() };
             let text = self.lab.row_context().traitor(&traitor, &|_| None).spoken;
-            faults.push(self.fault(text, vec![Action::Traitor { node: traitor.node, act }]));
+            faults.push(self.fault(
+                format!("traitor:{}", traitor.node.0),
+                text,
+                vec![Action::Traitor { node: traitor.node, act }],
+            ));
         }
         faults
     }
@@ -66,7 +70,11 @@ impl Board<'_> {
         let now = disk.settings;
         let usual = self.spec.plan.disk;
         let mut add = |key: &str, amount: &str, act: DiskAct| {
-            faults.push(self.fault(self.sentence(key, node, amount), vec![Action::Disk { node, act }]));
+            faults.push(self.fault(
+                format!("{key}:{}", node.0),
+                self.sentence(key, node, amount),
+                vec![Action::Disk { node, act }],
+            ));
         };
         if disk.is_full {
             add("world.disk.full", "", DiskAct::Full(false));
@@ -102,7 +110,7 @@ impl Board<'_> {
             text = Some(self.sentence(key, node, &render::per_cent(self.lang, clock.rate_ppm().unsigned_abs())));
             repair.push(Action::Clock { node, act: ClockAct::Rate(0) });
         }
-        let mut fault = self.fault(text?, repair);
+        let mut fault = self.fault(format!("clock:{}", node.0), text?, repair);
         fault.repair.caption = self.sentence("board.clock.reset", node, "");
         fault.has_control = self.spec.nodes.contains(&node) && self.skew(node).is_some();
         Some(fault)
@@ -121,7 +129,7 @@ impl Board<'_> {
     fn slowness(&self, node: NodeId) -> Option<ActiveFault> {
         let slow = self.spec.kernel.node(node)?.slow?;
         let text = self.sentence("board.slow", node, &render::duration(self.lang, slow.service_us));
-        Some(self.fault(text, vec![Action::Slow { node, service_us: 0, queue: slow.capacity }]))
+        Some(self.fault(format!("slow:{}", node.0), text, vec![Action::Slow { node, service_us: 0, queue: slow.capacity }]))
     }
 
     fn outage(&self, node: NodeId) -> Option<ActiveFault> {
@@ -131,7 +139,7 @@ impl Board<'_> {
             NodeStatus::Running | NodeStatus::NotStarted => return None,
         };
         let has_control = is_offered && self.spec.nodes.contains(&node);
-        Some(ActiveFault { has_control, ..self.fault(self.sentence(key, node, ""), vec![repair]) })
+        Some(ActiveFault { has_control, ..self.fault(format!("{key}:{}", node.0), self.sentence(key, node, ""), vec![repair]) })
     }
 
     /// A node keeps its disk, unless it would refuse to start from the damaged records there.

@@ -4,6 +4,7 @@
 
 use super::{ActiveFault, Board, Press};
 use crate::base::NodeId;
+use crate::base::json::to_json;
 use crate::drawing::sides::sides_of;
 use crate::lab::playback::controls::is_cut_individually;
 use crate::sim::links::{Link, Links};
@@ -76,17 +77,24 @@ impl<'a> Partition<'a> {
         if let Some(side) = self.sides.first() {
             let text = self.describe(&Cut::Islands(self.sides.clone()));
             let has_control = self.sides.len() == 1 && side.iter().all(|node| self.has_switch(*node));
-            faults.push(ActiveFault { has_control, ..board.fault(text, self.replace(&self.partial_cuts, &[])) });
+            faults.push(ActiveFault {
+                has_control,
+                ..board.fault("partition".to_owned(), text, self.replace(&self.partial_cuts, &[]))
+            });
         }
         self.add_partial_cuts(&mut faults);
         if self.stalled > 0 {
             let mut repair = heal_but_hold(Vec::new(), self.held.clone());
             repair.extend(self.links.cuts().iter().cloned().map(Action::Cut));
-            faults.push(board.fault(words::format(board.lang, "board.stalled", &[("n", &self.stalled.to_string())]), repair));
+            faults.push(board.fault(
+                "stalled".to_owned(),
+                words::format(board.lang, "board.stalled", &[("n", &self.stalled.to_string())]),
+                repair,
+            ));
         }
         if self.holds_are_faults() {
             let text = words::format(board.lang, "board.held", &[("n", &self.held.len().to_string())]);
-            faults.push(board.fault(text, vec![Action::Release(Vec::new())]));
+            faults.push(board.fault("held".to_owned(), text, vec![Action::Release(Vec::new())]));
         }
         faults
     }
@@ -120,11 +128,19 @@ impl<'a> Partition<'a> {
             if !named.links.is_empty() && named.links.iter().all(|link| is_cut_individually(*link, &self.partial_cuts)) {
                 let cut = Cut::Links(named.links);
                 unnamed = without(&unnamed, &cut);
-                faults.push(board.fault(named.text, self.replace(&without(&self.partial_cuts, &cut), &self.sides)));
+                faults.push(board.fault(
+                    to_json(&cut),
+                    named.text,
+                    self.replace(&without(&self.partial_cuts, &cut), &self.sides),
+                ));
             }
         }
         for cut in &unnamed {
-            faults.push(board.fault(self.describe(cut), self.replace(&without(&self.partial_cuts, cut), &self.sides)));
+            faults.push(board.fault(
+                to_json(cut),
+                self.describe(cut),
+                self.replace(&without(&self.partial_cuts, cut), &self.sides),
+            ));
         }
     }
 

@@ -105,6 +105,8 @@ pub struct SliderStop {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct ActiveFault {
+    /// Tells it from the other faults while it lasts, in any language.
+    pub id: String,
     /// The sentence about it.
     pub text: String,
     /// Whether the switches and sliders already show it.

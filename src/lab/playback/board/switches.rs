@@ -38,7 +38,7 @@ impl Board<'_> {
             }
             for mut switch in switches {
                 let name = std::mem::replace(&mut switch.label, self.short_name(node));
-                match rows.iter_mut().find(|row| row.name == name) {
+                match rows.iter_mut().find(|row| row.switches[0].kind == switch.kind) {
                     Some(row) => row.switches.push(switch),
                     None => rows.push(FaultSwitchRow { name, switches: vec![switch] }),
                 }

@@ -1,0 +1,198 @@
+//! The kind of run that a playback has open. It is decided once, at the opening, and holds what only that kind needs.
+//!
+//! A second run, a compared branch and the user's code are independent of the kind.
+
+use super::challenge::ChallengeCache;
+use super::experiment::LastExperiment;
+use super::story::LastEnding;
+use super::subject::Subject;
+use super::{Playback, PlaygroundRow, ProgramRow};
+use crate::contract::run::Run;
+use crate::scenario::walkthrough::Route;
+use crate::scenario::{Compiled, Lesson, free_play};
+use crate::sim::plan::Plan;
+use crate::systems::playground::Setup;
+use crate::systems::playground_setup;
+use crate::timeline::Predicate;
+use crate::words;
+use serde::Serialize;
+use std::cell::OnceCell;
+
+pub(super) enum RunKind {
+    /// A plan without a scenario, with the built-in plan from which it began, if that can be told.
+    Custom(Option<Box<Compiled>>),
+    /// A recording of `netsplit test` without a scenario.
+    Recording,
+    Playground(Box<PlaygroundRun>),
+    /// A lesson, one of its variants, or a scenario with only a plan.
+    Lesson(Box<Script>),
+    Walkthrough(Box<Script>, OnceCell<Route>),
+    Challenge(Box<Script>, Box<ChallengeCache>),
+    Exercise(Box<Script>),
+}
+
+pub(super) struct PlaygroundRun {
+    pub(super) setup: &'static Setup,
+    /// `SYSTEM/play`, or the released plan with a few scripted requests that a bare system's address opens.
+    pub(super) origin: Compiled,
+    /// The texts of the scenario that was opened, which may be a user's file.
+    pub(super) texts: Option<Lesson>,
+    /// The action that the caption is about.
+    pub(super) subject: Option<Subject>,
+}
+
+/// A scenario with its own plan, and the results that take a replay to find.
+pub(super) struct Script {
+    pub(super) scenario: Compiled,
+    pub(super) last_ending: Option<LastEnding>,
+    pub(super) last_experiment: Option<LastExperiment>,
+    /// The length of its scripted runs.
+    pub(super) length_us: OnceCell<Option<u64>>,
+    /// The stretch in which those runs are idle.
+    pub(super) idle_us: OnceCell<Option<(u64, u64)>>,
+}
+
+/// The kind of the open run, with those of its data that do not depend on the cursor.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "RunKind"))]
+#[serde(tag = "name", rename_all = "lowercase")]
+pub(crate) enum KindRow {
+    Custom { opening: Option<OpeningRow> },
+    Recording { program: ProgramRow },
+    Playground { playground: PlaygroundRow, opening: Option<OpeningRow> },
+    Lesson,
+    Walkthrough,
+    Challenge,
+    Exercise,
+}
+
+/// The first view, the introduction and the things to try of a built-in plan without a lesson.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Opening"))]
+pub(crate) struct OpeningRow {
+    #[cfg_attr(test, ts(type = "ViewName"))]
+    view: String,
+    about: String,
+    suggestions: Vec<&'static str>,
+}
+
+impl RunKind {
+    /// The kind of a plan's run, whose scenario may have another plan.
+    pub(super) fn of(plan: &Plan, run: &dyn Run, scenario: Option<Compiled>) -> RunKind {
+        match scenario {
+            None => RunKind::of_plan(plan, run, None),
+            Some(scenario) if is_only_playground(&scenario) => RunKind::of_plan(plan, run, Some(scenario.lesson)),
+            Some(scenario) => RunKind::of_scenario(scenario, run),
+        }
+    }
+
+    fn of_plan(plan: &Plan, run: &dyn Run, texts: Option<Lesson>) -> RunKind {
+        if run.program().is_some_and(|program| program.recorded_until_us.is_some()) {
+            return RunKind::Recording;
+        }
+        let Some(origin) = free_play::of_plan(plan) else { return RunKind::Custom(None) };
+        // An origin without a script matches every plan without requests, even one with a schedule of faults.
+        let has_own_schedule = !plan.is_playground() && origin.plan.faults != plan.faults;
+        match playground_setup(&plan.system) {
+            Some(setup) if !has_own_schedule => {
+                RunKind::Playground(Box::new(PlaygroundRun { setup, origin, texts, subject: None }))
+            }
+            _ => RunKind::Custom(Some(Box::new(origin))),
+        }
+    }
+
+    fn of_scenario(scenario: Compiled, run: &dyn Run) -> RunKind {
+        let script = Box::new(Script {
+            scenario,
+            last_ending: None,
+            last_experiment: None,
+            length_us: OnceCell::new(),
+            idle_us: OnceCell::new(),
+        });
+        let lesson = &script.scenario.lesson;
+        if lesson.is_walkthrough() {
+            RunKind::Walkthrough(script, OnceCell::new())
+        } else if lesson.challenge.is_some() {
+            RunKind::Challenge(script, Box::default())
+        } else if lesson.exercise.is_some() && run.program().is_some() {
+            RunKind::Exercise(script)
+        } else {
+            RunKind::Lesson(script)
+        }
+    }
+
+    pub(super) fn script(&self) -> Option<&Script> {
+        match self {
+            Self::Lesson(script) | Self::Walkthrough(script, _) | Self::Challenge(script, _) | Self::Exercise(script) => {
+                Some(script)
+            }
+            Self::Custom(_) | Self::Recording | Self::Playground(_) => None,
+        }
+    }
+
+    /// The script of a run that has a story: steps to follow, and an ending.
+    pub(super) fn story_mut(&mut self) -> Option<&mut Script> {
+        match self {
+            Self::Lesson(script) | Self::Walkthrough(script, _) => Some(script),
+            Self::Challenge(..) | Self::Exercise(_) | Self::Custom(_) | Self::Recording | Self::Playground(_) => None,
+        }
+    }
+
+    /// The scenario whose steps or task the reader follows.
+    pub(super) fn scenario(&self) -> Option<&Compiled> {
+        Some(&self.script()?.scenario)
+    }
+
+    /// The scenario or built-in plan from which the reader began.
+    pub(super) fn origin(&self) -> Option<&Compiled> {
+        match self {
+            Self::Custom(origin) => origin.as_deref(),
+            Self::Playground(playground) => Some(&playground.origin),
+            _ => self.scenario(),
+        }
+    }
+}
+
+/// Whether a scenario is a playground to which no author has added a task.
+fn is_only_playground(Compiled { plan, lesson }: &Compiled) -> bool {
+    let has_goal = lesson.goal != Predicate::Time { at_us: lesson.end_us };
+    plan.is_playground() && lesson.steps.is_empty() && lesson.challenge.is_none() && lesson.exercise.is_none() && !has_goal
+}
+
+#[allow(dead_code, reason = "only the page asks")]
+impl Playback {
+    pub(crate) fn kind(&self) -> Option<KindRow> {
+        Some(match self.kind {
+            RunKind::Custom(_) => KindRow::Custom { opening: self.opening() },
+            RunKind::Recording => KindRow::Recording { program: self.program()? },
+            RunKind::Playground(_) => KindRow::Playground { playground: self.playground()?, opening: self.opening() },
+            RunKind::Lesson(_) => KindRow::Lesson,
+            RunKind::Walkthrough(..) => KindRow::Walkthrough,
+            RunKind::Challenge(..) => KindRow::Challenge,
+            RunKind::Exercise(_) => KindRow::Exercise,
+        })
+    }
+
+    pub(crate) fn opening(&self) -> Option<OpeningRow> {
+        if self.kind.scenario().is_some() {
+            return None;
+        }
+        let Compiled { plan, lesson } = self.kind.origin()?;
+        // Other settings may rule out the script.
+        if plan.faults.iter().any(|planned| self.session.run().accepts(&planned.action).is_err()) {
+            return None;
+        }
+        let lang = self.row_context().lang;
+        let prefix = format!("{}.free-play", plan.system);
+        let playground = self.playground();
+        let about = match &playground {
+            Some(playground) if plan.is_playground() => playground.about.clone(),
+            _ => words::format(lang, &format!("{prefix}.about"), &[]),
+        };
+        let suggestions = match playground {
+            Some(playground) => playground.suggestions,
+            None => words::with_prefix(lang, &format!("{prefix}.try.")).into_iter().map(|(_, text)| text).collect(),
+        };
+        Some(OpeningRow { view: lesson.view.clone(), about, suggestions })
+    }
+}
