@@ -202,3 +202,21 @@ fn no_text_of_a_last_picture_overlaps_another() {
         }
     }
 }
+
+#[test]
+fn a_phone_names_the_homes_of_a_key_beside_the_names_of_the_sides() {
+    let scene = stage(&played(plan("sloppy-quorum")), RunSide::First, &ViewOptions::sized(360.0, 280.0));
+    assert_shows(&scene, "Side B");
+    assert_shows(&scene, "x's 3 homes");
+}
+
+#[test]
+fn a_write_that_loses_to_a_delete_has_a_callout() {
+    let text = "system = 'store'\n[plan]\ncluster = { servers = 3, clients = 1 }\nend = '6 s'\n\
+        choices = { mode = 'ap', conflicts = 'wall_clock' }\nclocks = [{ node = 'R1', ahead = '60 s' }]\noperations = [\n\
+        { at = '1 s', client = 'client 1', ask = 'delete x', of = 'R1' },\n\
+        { at = '2 s', client = 'client 1', ask = 'put x 2', of = 'R2' }]";
+    let (_, scenario) = file::read("delete.toml", text).expect("it compiles");
+    let scene = stage(&played(scenario.plan), RunSide::First, &ViewOptions::sized(1100.0, 600.0));
+    assert_shows(&scene, "x = 2 was discarded.");
+}

@@ -14,6 +14,9 @@ use crate::words;
 
 pub(super) fn draw(sheet: &mut Sheet, diagram: &Diagram<'_>, content: &dyn Content) {
     for body in &diagram.layout.bodies {
+        if let Some(area) = body.attachment {
+            sheet.faded(diagram.strength(body), &mut |sheet| content.draw_attachment(sheet, diagram, body, area));
+        }
         draw_highlight(sheet, diagram, body);
         // Lines must not show through a dimmed body.
         sheet.push(body.shape(0.0).filled(Role::Paper));
@@ -41,6 +44,9 @@ fn name(sheet: &mut Sheet, diagram: &Diagram<'_>, body: &Body, content: &dyn Con
         let node = &diagram.nodes[id.index()];
         let label = || joined([words::node_label(diagram.lang(), node, &actors.names), content.describe(id)], ", ");
         sheet.push(actors.named(body.shape(0.0), Selectable::Node(id), label));
+        if let Some(attachment) = body.attachment {
+            sheet.describe(attachment, || Selectable::Node(id).id(), label);
+        }
     }
 }
 

@@ -1,6 +1,6 @@
 //! The facts that all parts of a diagram share.
 
-use super::{Body, Content, DiagramInput, Layout, routes};
+use super::{Body, Content, DiagramInput, Layout, LineLook, routes};
 use crate::base::NodeId;
 use crate::contract::inspect::{MessageView, NodeView};
 use crate::drawing::actors::{Actors, DIMMED};
@@ -15,6 +15,8 @@ use std::cell::OnceCell;
 
 /// In a cluster of more nodes, messages come without their content.
 const LABELED_UP_TO: usize = 100;
+/// The opacity of a link with [`LineLook::OnlyFaults`].
+const FAINT: f64 = 0.55;
 
 /// A diagram at one moment, with the bodies where the user has put them.
 pub(crate) struct Diagram<'a> {
@@ -162,6 +164,8 @@ impl LinkFrame for Diagram<'_> {
     }
 
     fn link_strength(&self, from: NodeId, to: NodeId) -> f64 {
-        self.ends(from, to).map_or(1.0, |(from, to)| self.strength(from).min(self.strength(to)))
+        let Some((from, to)) = self.ends(from, to) else { return 1.0 };
+        let strength = self.strength(from).min(self.strength(to));
+        if self.content.line(from, to) == LineLook::OnlyFaults { strength * FAINT } else { strength }
     }
 }

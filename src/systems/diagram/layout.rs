@@ -16,6 +16,8 @@ pub(crate) struct Layout {
     pub(crate) headings: Vec<Heading>,
     /// The sides' areas, if the layout moves the sides apart. The top of each is for its name: see [`Panel::header`].
     pub(crate) panels: Vec<Panel>,
+    /// Filled shapes that lie on the panels, and beneath all lines.
+    pub(crate) grounds: Vec<Shape>,
 }
 
 /// The circle or box of a node, or of several nodes that are drawn as one. Lines end at it, and a click on it selects its first node.
@@ -25,6 +27,8 @@ pub(crate) struct Body {
     pub(crate) nodes: Vec<NodeId>,
     pub(crate) area: Area,
     pub(crate) is_round: bool,
+    /// A box beside it, such as its value, that moves with it. A click on the box selects the body.
+    pub(crate) attachment: Option<Area>,
 }
 
 /// The name of a column or a row.
@@ -45,15 +49,17 @@ impl Layout {
         self.panels.iter().find(|panel| panel.servers.contains(&node) || panel.clients.contains(&node))
     }
 
-    /// A body that the user moved stays on its side.
-    pub(super) fn apply_moves(&mut self, options: &ViewOptions) {
+    /// A body that the user moved stays on its side. A second call changes nothing.
+    pub(crate) fn apply_moves(&mut self, options: &ViewOptions) {
         let stage = Area { left: 0.0, top: 0.0, width: options.width, height: options.height };
         for &(node, x, y) in &options.moved {
             let limits = self.panel_of(node).map_or(stage, |panel| panel.area);
             let Some(body) = self.bodies.iter_mut().find(|body| body.nodes.contains(&node)) else { continue };
             let wanted = Anchor::Middle.area(Point::new(x * stage.width, y * stage.height), body.area.width, body.area.height);
-            let shift = limits.pull(wanted);
-            body.area = Area { left: wanted.left + shift.x, top: wanted.top + shift.y, ..wanted };
+            body.move_to(wanted.corner());
+            let whole = body.attachment.map_or(wanted, |attachment| attachment.union(wanted));
+            let shift = limits.pull(whole);
+            body.move_to(wanted.corner().by(shift.x, shift.y));
         }
     }
 
@@ -66,16 +72,24 @@ impl Layout {
 
 impl Body {
     pub(crate) fn circle(node: NodeId, center: Point, radius: f64) -> Body {
-        Body { nodes: vec![node], area: Area::around(center, radius, radius), is_round: true }
+        Body { nodes: vec![node], area: Area::around(center, radius, radius), is_round: true, attachment: None }
     }
 
     pub(crate) fn card(nodes: &[NodeId], area: Area) -> Body {
-        Body { nodes: nodes.to_vec(), area, is_round: false }
+        Body { nodes: nodes.to_vec(), area, is_round: false, attachment: None }
     }
 
     /// Its first node.
     pub(crate) fn node(&self) -> NodeId {
         self.nodes[0]
+    }
+
+    fn move_to(&mut self, corner: Point) {
+        if let Some(attachment) = &mut self.attachment {
+            attachment.left += corner.x - self.area.left;
+            attachment.top += corner.y - self.area.top;
+        }
+        self.area = Area { left: corner.x, top: corner.y, ..self.area };
     }
 
     /// The largest circle in it.

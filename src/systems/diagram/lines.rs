@@ -13,7 +13,7 @@ use crate::drawing::sheet::Sheet;
 use crate::words;
 
 /// Of more lines than this, the hairlines are left out.
-const HAIRLINES_UP_TO: usize = 90;
+pub(super) const HAIRLINES_UP_TO: usize = 90;
 /// Of more lines than this, the hairlines are fainter.
 const FEW: usize = 20;
 
@@ -51,7 +51,7 @@ pub(super) fn draw(scene: &mut Scene, sheet: &mut Sheet, diagram: &Diagram<'_>, 
 /// Prefers a link that is open, because a group is cut off only if all its nodes are.
 fn line_between(diagram: &Diagram<'_>, first: &Body, second: &Body, content: &dyn Content) -> Option<Line> {
     let look = content.line(first, second);
-    if look == LineLook::Own {
+    if matches!(look, LineLook::Own | LineLook::OnlyFaults) {
         return None;
     }
     let mut line = None;
@@ -91,5 +91,5 @@ pub(super) fn draw_faults(scene: &mut Scene, labels: &mut Labels, diagram: &Diag
             faults.push(link);
         }
     }
-    links::draw_faults(scene, labels, diagram.actors(), diagram, &faults, HAIRLINES_UP_TO);
+    links::draw_faults(scene, labels, diagram.actors(), diagram, &faults, content.faults_max());
 }

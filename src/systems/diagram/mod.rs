@@ -18,7 +18,7 @@ mod routes;
 mod sides;
 
 pub(crate) use frame::Diagram;
-pub(crate) use layout::{Body, Layout};
+pub(crate) use layout::{Body, Heading, Layout};
 
 use super::ViewInput;
 use super::past::Past;
@@ -62,6 +62,8 @@ pub(crate) enum LineLook {
     Strong(Role, f64),
     /// The system shows this connection and its cuts in [`Content::draw_beneath`].
     Own,
+    /// No line unless the link is faulty, and then a faint one.
+    OnlyFaults,
 }
 
 /// The look of a message in flight.
@@ -83,6 +85,11 @@ pub(crate) trait Content {
         LineLook::Hairline
     }
 
+    /// More faulty links than this are only counted.
+    fn faults_max(&self) -> usize {
+        lines::HAIRLINES_UP_TO
+    }
+
     /// The way of messages and faulty links along a line that the system draws itself.
     fn route(&self, _diagram: &Diagram<'_>, _from: &Body, _to: &Body) -> Option<Route> {
         None
@@ -95,6 +102,9 @@ pub(crate) trait Content {
 
     /// Draws bands and other shapes that lie beneath the bodies.
     fn draw_beneath(&self, _sheet: &mut Sheet, _diagram: &Diagram<'_>) {}
+
+    /// Draws a body's [`Body::attachment`], which the body and its marks may overlap.
+    fn draw_attachment(&self, _sheet: &mut Sheet, _diagram: &Diagram<'_>, _body: &Body, _area: Area) {}
 
     /// Draws a body, its name, and what stands beside it. A body that is down should be hollow, because it gets a hatching.
     fn draw_body(&self, sheet: &mut Sheet, diagram: &Diagram<'_>, body: &Body);
@@ -133,6 +143,7 @@ pub(crate) fn draw(input: &DiagramInput<'_>, layout: Layout, content: &dyn Conte
         labels.sheet.reserve(body.area);
     }
     sides::draw_grounds(&mut scene, &mut labels, diagram, content);
+    scene.shapes.extend_from_slice(&diagram.layout.grounds);
     lines::draw(&mut scene, &mut labels.sheet, diagram, content);
     content.draw_beneath(&mut labels.sheet, diagram);
     bodies::draw(&mut labels.sheet, diagram, content);
@@ -143,7 +154,7 @@ pub(crate) fn draw(input: &DiagramInput<'_>, layout: Layout, content: &dyn Conte
     lines::draw_faults(&mut scene, &mut labels, diagram, content);
     messages::draw(&mut scene, &mut labels, diagram, content);
     scene.shapes.extend(labels.sheet.finish(String::new()).shapes);
-    if !diagram.sides.is_empty() {
+    if !diagram.sides.is_empty() || diagram.layout.grounds.iter().any(|ground| ground.fill != Some(Role::Paper)) {
         remove_halos(&mut scene.shapes);
     }
     if options.naming == Naming::Full {

@@ -1,7 +1,6 @@
 //! The run at the cursor as the picture reads it: the followed key, its copies, and each client's last request.
 
 use crate::base::{NodeId, OpId};
-use crate::contract::inspect::NodeView;
 use crate::contract::keys;
 use crate::contract::system::CheckedWorld;
 use crate::drawing::actors::Actors;
@@ -24,7 +23,6 @@ const REMEMBERED: usize = 64;
 pub(super) struct Frame<'a> {
     pub(super) look: &'a ViewInput<'a>,
     pub(super) run: &'a CheckedWorld<Store>,
-    pub(super) nodes: Vec<NodeView>,
     /// The key of the newest request, or x under generated load. After a violation, a key whose copies differ comes first.
     pub(super) key: u32,
     /// In the order of their clients.
@@ -89,7 +87,7 @@ impl<'a> Frame<'a> {
         let writes = recent.zip((1..=quorums.writes()).rev()).map(|(it, n)| (it.op, it.request, Role::epoch(n))).collect();
         let newest = all.last().filter(|_| run.world().plan().workload.generator.is_none());
         let key = readers.or(newest).map_or(keys::first_of(run.world().plan()), |operation| operation.request.key);
-        let frame = Frame { look, run, nodes: look.run.node_sketches(), key, requests, writes };
+        let frame = Frame { look, run, key, requests, writes };
         let is_about_copies = look.run.fallen() > 0 && run.checks().reads().stale_count() == 0;
         let disputed = [key, 0, 1, 2]
             .into_iter()

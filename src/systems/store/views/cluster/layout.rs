@@ -2,10 +2,16 @@
 
 use crate::base::{NodeId, sorted};
 use crate::contract::system::CheckedWorld;
+use crate::drawing::arrangement::Panel;
 use crate::drawing::geometry::{Area, Point};
+use crate::drawing::label::Label;
 use crate::drawing::layout::{NARROW, Placement};
+use crate::drawing::links::Route;
+use crate::drawing::scene::{Anchor, Role};
+use crate::drawing::sheet::rounded;
 use crate::drawing::tally::STRIP;
 use crate::systems::ViewInput;
+use crate::systems::diagram::{self, Body, Heading};
 use crate::systems::store::Store;
 use crate::systems::store::core::config::Mode;
 use crate::words;
@@ -24,9 +30,10 @@ const BESIDE: f64 = 215.0;
 /// The nodes of a side of the partition, of a place, or of neither.
 pub(super) struct Group {
     pub(super) area: Area,
-    pub(super) title: Option<String>,
+    /// The name of its place, such as Tokyo.
+    pub(super) place: Option<&'static str>,
     /// The number of its side, from 0.
-    pub(super) side: Option<usize>,
+    side: Option<usize>,
     /// From left to right.
     pub(super) replicas: Vec<NodeId>,
     pub(super) clients: Vec<NodeId>,
@@ -49,8 +56,13 @@ pub(super) struct Layout {
 }
 
 impl Group {
-    pub(super) fn has(&self, node: NodeId) -> bool {
+    fn has(&self, node: NodeId) -> bool {
         self.replicas.contains(&node) || self.clients.contains(&node)
+    }
+
+    fn panel(&self) -> Panel {
+        let servers = self.replicas.clone();
+        Panel { area: self.area, side: self.side, servers, clients: self.clients.clone(), grouped: false, is_band: true }
     }
 
     fn weight(&self) -> f64 {
@@ -65,17 +77,19 @@ fn groups(look: &ViewInput<'_>) -> (Vec<Group>, f64) {
     let stage =
         Area { left: 0.0, top: 0.0, width: options.width, height: options.height }.inset(if is_small { 4.0 } else { 10.0 });
     let mut free = Vec::from_iter((0..cluster.nodes() as u16).map(NodeId));
-    let group = |title, side, nodes: Vec<NodeId>| {
+    let group = |place, side, nodes: Vec<NodeId>| {
         let (clients, replicas) = nodes.into_iter().partition(|node| cluster.is_client(*node));
-        Group { area: stage, title, side, replicas, clients }
+        Group { area: stage, place, side, replicas, clients }
     };
     let mut groups = Vec::new();
-    let mut add = |title: String, side: Option<usize>, nodes: &[NodeId]| {
-        groups.push(group(Some(title), side, free.extract_if(.., |node| nodes.contains(node)).collect()));
+    let mut add = |place, side, nodes: &[NodeId]| {
+        groups.push(group(place, side, free.extract_if(.., |node| nodes.contains(node)).collect()));
     };
-    sides.iter().enumerate().for_each(|(n, side)| add(words::side_letter(options.lang, n), Some(n), side));
+    for (n, side) in sides.iter().filter(|side| !side.is_empty()).enumerate() {
+        add(None, Some(n), side);
+    }
     for (name, nodes) in look.run.places().iter().filter(|_| sides.is_empty()) {
-        add(words::word(options.lang, name).to_owned(), None, nodes);
+        add(Some(words::word(options.lang, name)), None, nodes);
     }
     // A bridge stands between the sides that it connects.
     groups.insert(groups.len().min(1), group(None, None, free));
@@ -148,21 +162,54 @@ impl Layout {
             }
         }
         let (radius, margin) = ((12.0 + 6.0 * scale.min(1.0)).min(width / 2.6).floor(), ((pitch - width) / 2.0 - 1.0).min(16.0));
-        let mut layout = Layout { groups, boxes, outcomes, radius, margin, scale: scale.min(1.0), has_quorums };
-        look.options.moved.iter().for_each(|&(node, x, y)| layout.drag(node, x * look.options.width, y * look.options.height));
-        layout
+        Layout { groups, boxes, outcomes, radius, margin, scale: scale.min(1.0), has_quorums }
     }
 
-    /// Moves a node with all that belongs to it, within its group.
-    fn drag(&mut self, node: NodeId, x: f64, y: f64) {
-        let Some(group) = self.group(node) else { return };
-        let (own, outcome) = (self.boxes[node.index()], self.outcomes[node.index()]);
-        let is_client = group.clients.contains(&node);
-        let (from, whole) = if is_client { (own.middle(), own) } else { (self.disc(node).center, self.column(node)) };
-        let shifted = |area: Area, by: Point| Area { left: area.left + by.x, top: area.top + by.y, ..area };
-        let wanted = Point::new(x - from.x, y - from.y);
-        let back = group.area.pull(shifted(whole, wanted));
-        [self.boxes[node.index()], self.outcomes[node.index()]] = [own, outcome].map(|it| shifted(it, wanted.by(back.x, back.y)));
+    /// The bodies, sides and places for the diagram, with the nodes where the user has moved them.
+    pub(super) fn for_diagram(&self, look: &ViewInput<'_>) -> diagram::Layout {
+        let mut shared = diagram::Layout::default();
+        for node in (0..self.boxes.len() as u16).map(NodeId) {
+            shared.bodies.push(if look.run.cluster().is_client(node) {
+                Body::card(&[node], self.area(node))
+            } else {
+                Body { attachment: Some(self.area(node)), ..Body::circle(node, self.disc(node).center, self.radius) }
+            });
+        }
+        for group in &self.groups {
+            shared.panels.push(group.panel());
+            let Some(place) = group.place else { continue };
+            let ground = rounded(group.area, 14.0).filled(Role::Raised);
+            shared.grounds.push(if look.options.hueless { ground.outlined(Role::Line, 1.0) } else { ground });
+            let name = Label::new(place, (12.0 + 2.0 * self.scale).floor(), Role::Muted);
+            let label = Label::first_within([name], group.area.width - 12.0);
+            let at = group.area.corner().by(10.0, 11.0 + 6.0 * self.scale);
+            shared.headings.push(Heading { label, at, anchor: Anchor::Start });
+        }
+        shared.apply_moves(look.options);
+        shared
+    }
+
+    /// Takes the boxes from bodies that may have moved. A client's outcome follows its box.
+    pub(super) fn follow(&mut self, bodies: &[Body]) {
+        for body in bodies {
+            let n = body.node().index();
+            let moved = body.attachment.unwrap_or(body.area);
+            self.outcomes[n].left += moved.left - self.boxes[n].left;
+            self.outcomes[n].top += moved.top - self.boxes[n].top;
+            self.boxes[n] = moved;
+        }
+    }
+
+    /// Links between replicas arch above the row. A client's links end at the lower edge of a value.
+    pub(super) fn route(&self, from: &Body, to: &Body) -> Route {
+        if !from.is_round || !to.is_round {
+            return Route::straight(request_port(from), request_port(to));
+        }
+        let [from, to] = [from, to].map(|body| Point::new(body.area.middle().x, body.area.top - 4.0));
+        let ceiling = if self.groups.len() > 1 { 32.0 + 12.0 * self.scale } else { 14.0 };
+        let room = (from.y.min(to.y) - ceiling).max(0.0);
+        let rise = (10.0 + from.distance(to) * 0.09).min(room);
+        Route { from, to, bulge: Point::new(0.0, -rise) }
     }
 
     pub(super) fn group(&self, node: NodeId) -> Option<&Group> {
@@ -185,7 +232,7 @@ impl Layout {
     }
 
     /// A replica with its value.
-    pub(super) fn column(&self, replica: NodeId) -> Area {
+    fn column(&self, replica: NodeId) -> Area {
         self.area(replica).union(Area::around(self.disc(replica).center, self.radius, self.radius))
     }
 
@@ -202,6 +249,14 @@ impl Layout {
         let (from, to) = (side(from)?, side(to)?);
         let left = if from < to { from } else { from.checked_sub(1)? };
         (from != to).then(|| self.groups[left].area.right().midpoint(self.groups[left + 1].area.left))
+    }
+}
+
+/// The end of a link between a client and a replica: below the replica's value, or above the client.
+fn request_port(body: &Body) -> Point {
+    match body.attachment {
+        Some(value) => Point::new(value.middle().x, value.bottom() + 2.0),
+        None => Point::new(body.area.middle().x, body.area.top - 2.0),
     }
 }
 

@@ -4,28 +4,25 @@
 
 mod frame;
 mod layout;
-mod network;
 mod nodes;
 mod quorums;
 mod requests;
 
-use crate::base::sorted;
-use crate::contract::inspect::ViolationEvidence;
+use crate::base::{NodeId, sorted};
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
 use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::layout::{LayoutKind, Naming};
-use crate::drawing::scene::{Anchor, Scene};
-use crate::drawing::sheet::Sheet;
+use crate::drawing::geometry::Area;
+use crate::drawing::layout::LayoutKind;
+use crate::drawing::links::Route;
+use crate::drawing::scene::{Role, Scene};
+use crate::drawing::sheet::{Sheet, rounded};
 use crate::systems::ViewInput;
-use crate::systems::diagram::DiagramInput;
+use crate::systems::diagram::{self, Body, Content, Diagram, DiagramInput, LineLook};
 use crate::systems::registry::DrawCluster;
 use crate::systems::store::Store;
 use crate::systems::store::core::config::Mode;
 use crate::systems::topology::{Topology, clients, servers};
-use crate::words;
 use frame::Frame;
 use layout::Layout;
 use quorums::Quorums;
@@ -52,32 +49,83 @@ pub(crate) fn of(look: &ViewInput<'_>) -> Option<DrawCluster> {
 }
 
 fn scene(input: &DiagramInput<'_>) -> Scene {
-    match Frame::new(&input.look, input.past.attention()) {
-        Some(frame) => draw(&frame, input.evidence),
-        None => Scene::new(input.look.options.width, input.look.options.height, ""),
-    }
+    let look = &input.look;
+    let Some(frame) = &Frame::new(look, input.past.attention()) else {
+        return Scene::new(look.options.width, look.options.height, "");
+    };
+    let mut layout = Layout::new(look);
+    let mut shared = layout.for_diagram(look);
+    layout.follow(&shared.bodies);
+    let quorums = Quorums::new(frame, &layout);
+    shared.grounds.extend(quorums.grounds(frame, &layout));
+    // The values of all replicas explain a violation, so its evidence is outlined and nothing is dimmed.
+    let in_evidence = input.evidence.map_or(&[][..], |evidence| &evidence.nodes);
+    diagram::draw(&DiagramInput { evidence: None, ..*input }, shared, &Picture { frame, layout: &layout, quorums, in_evidence })
 }
 
-/// Draws the picture. The order matters, because each label avoids what is already on the sheet.
-fn draw(frame: &Frame<'_>, evidence: Option<&ViolationEvidence>) -> Scene {
-    let look = frame.look;
-    let messages = look.run.messages();
-    let layout = Layout::new(look);
-    let quorums = Quorums::new(frame, &layout);
+/// The store's part of the diagram.
+struct Picture<'a> {
+    frame: &'a Frame<'a>,
+    layout: &'a Layout,
+    quorums: Quorums<'a>,
+    in_evidence: &'a [NodeId],
+}
 
-    let mut sheet = Sheet::new(look.options);
-    network::draw_sides(&mut sheet, frame, &layout);
-    quorums.draw_outlines(&mut sheet, frame, &layout);
-    nodes::draw(&mut sheet, frame, &layout, evidence);
-    let tally = draw_requests(&mut sheet, frame, &layout, &quorums);
-    nodes::draw_remarks(&mut sheet, frame, &layout);
-    let finding = quorums.draw_callout(&mut sheet, frame, &layout, tally);
-    network::draw_faulty_links(&mut sheet, frame, &layout);
-    network::draw_messages(&mut sheet, frame, &layout, &messages);
-    if look.options.naming != Naming::Full {
-        return sheet.finish(String::new());
+impl Content for Picture<'_> {
+    /// A line for each link would hide the arrows of the requests.
+    fn line(&self, _a: &Body, _b: &Body) -> LineLook {
+        LineLook::OnlyFaults
     }
-    sheet.finish(describe(frame, &layout, messages.len(), finding))
+
+    fn faults_max(&self) -> usize {
+        12
+    }
+
+    fn route(&self, _diagram: &Diagram<'_>, from: &Body, to: &Body) -> Option<Route> {
+        Some(self.layout.route(from, to))
+    }
+
+    fn draw_beneath(&self, sheet: &mut Sheet, diagram: &Diagram<'_>) {
+        self.quorums.label_outlines(sheet, self.frame, self.layout);
+        for node in diagram.nodes.iter().filter(|node| self.in_evidence.contains(&node.id)) {
+            sheet.push(rounded(self.layout.area(node.id).inset(-3.0), 9.0).outlined(Role::Violated, 2.0));
+        }
+    }
+
+    fn draw_attachment(&self, sheet: &mut Sheet, diagram: &Diagram<'_>, body: &Body, area: Area) {
+        nodes::draw_copy(sheet, self.frame, &diagram.nodes[body.node().index()], area);
+    }
+
+    fn draw_body(&self, sheet: &mut Sheet, diagram: &Diagram<'_>, body: &Body) {
+        nodes::draw_body(sheet, self.frame, body, diagram.is_down(body));
+    }
+
+    /// The order matters, because each label avoids what is already on the sheet.
+    fn draw_above(&self, sheet: &mut Sheet, diagram: &Diagram<'_>) {
+        let tally = draw_requests(sheet, self.frame, self.layout, &self.quorums);
+        nodes::draw_remarks(sheet, self.frame, self.layout, &diagram.nodes);
+        if let Some((callout, subjects)) = self.quorums.callout(self.frame, self.layout, tally) {
+            callout.draw(sheet, &subjects);
+        }
+        self.quorums.reserve_outlines(sheet);
+    }
+
+    fn describe(&self, node: NodeId) -> String {
+        nodes::describe(self.frame, node)
+    }
+
+    fn sentences(&self) -> Vec<String> {
+        let frame = self.frame;
+        let mut sentences = Vec::new();
+        for group in &self.layout.groups {
+            let Some(place) = group.place else { continue };
+            let names = Vec::from_iter(group.replicas.iter().chain(&group.clients).map(|node| frame.name(*node)));
+            sentences.push(format!("{place}: {}.", names.join(", ")));
+        }
+        sentences.extend(frame.requests.iter().map(|request| requests::sentence(frame, request)));
+        sentences.extend(self.quorums.callout(frame, self.layout, None).map(|(callout, _)| callout.text()));
+        sentences
+    }
 }
 
 /// Draws each request's outcome and the replicas that replied to it. Arrows show those, unless an outline around them does, or
@@ -100,25 +148,4 @@ fn draw_requests(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout, quorums:
         }
     }
     tally
-}
-
-/// The picture for screen readers: the cluster, its sides, the requests and the callout's finding.
-fn describe(frame: &Frame<'_>, layout: &Layout, in_flight: usize, finding: Option<String>) -> String {
-    let look = frame.look;
-    let mut sentences = vec![words::cluster_label(frame.lang(), &frame.nodes, in_flight, look.now_us as u64, &look.names)];
-    for group in &layout.groups {
-        sentences.extend(network::sentence(frame, group));
-    }
-    for request in &frame.requests {
-        sentences.push(requests::sentence(frame, request));
-    }
-    sentences.extend(finding);
-    sentences.join(" ")
-}
-
-/// Writes a label at the first free place. It has no halo, which would show on a side's gray.
-fn put(sheet: &mut Sheet, label: &Label, places: &[(Point, Anchor)]) -> Option<Area> {
-    let &(at, anchor) = places.iter().find(|(at, anchor)| sheet.is_free(label.area(*at, *anchor)))?;
-    sheet.write(label, at, anchor);
-    Some(label.area(at, anchor))
 }

@@ -2,60 +2,41 @@
 
 use super::frame::{Frame, Shown};
 use super::layout::Layout;
-use super::put;
 use crate::base::NodeId;
-use crate::contract::inspect::{FieldValue, NodeView, ViolationEvidence};
+use crate::contract::inspect::{FieldValue, NodeView};
 use crate::contract::keys;
-use crate::drawing::actors::Disc;
-use crate::drawing::chip::Fill;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::{Label, fitting};
 use crate::drawing::layout::Placement;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape, Text};
-use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::{Sheet, rounded};
 use crate::drawing::value::{Value, ValueState};
+use crate::systems::diagram::Body;
 use crate::words;
 
 /// The least width of each of several values side by side, pixels.
 const SIBLING: f64 = 24.0;
+/// The room around a client that its remarks leave for a badge, pixels.
+const BADGE: f64 = 5.0;
 
-pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout, evidence: Option<&ViolationEvidence>) {
-    for node in &frame.nodes {
-        let area = layout.area(node.id);
-        if evidence.is_some_and(|evidence| evidence.nodes.contains(&node.id)) {
-            sheet.push(rounded(area.inset(-3.0), 9.0).outlined(Role::Violated, 2.0));
-        }
-        if node.client {
-            draw_client(sheet, frame, node, area);
-        } else {
-            draw_copy(sheet, frame, node, area);
-            let disc =
-                Disc { place: layout.disc(node.id), fill: Fill::Hollow(Role::Ink), name: &frame.name(node.id), remarks: &[] };
-            frame.actors().draw_node(sheet, node, disc, || label(frame, node));
-            // A click on the value selects its replica too.
-            sheet.describe(area, || Selectable::Node(node.id).id(), || label(frame, node));
-        }
-    }
+/// Draws a replica's circle or a client's box, with its name.
+pub(super) fn draw_body(sheet: &mut Sheet, frame: &Frame<'_>, body: &Body, is_down: bool) {
+    let (role, dash) = if is_down { (Role::Muted, Dash::Dashed) } else { (Role::Ink, Dash::Solid) };
+    sheet.push(body.shape(0.0).filled(Role::Paper).stroked(role, if body.is_round { 2.0 } else { 1.5 }, dash));
+    let name = frame.name(body.node());
+    let number = body.node().0 + 1;
+    let label = if body.is_round {
+        let whole = Label::new(name, 12.0, role);
+        Label::first_within([whole.clone().bold(), whole, Label::new(number.to_string(), 12.0, role)], body.area.width - 2.0)
+    } else {
+        let names = [name, format!("c{}", number - frame.config().replicas)];
+        Label::first_within(names.map(|name| Label::new(name, 14.0, role)), body.area.width - 6.0)
+    };
+    sheet.write(&label, body.area.middle(), Anchor::Middle);
 }
 
-fn draw_client(sheet: &mut Sheet, frame: &Frame<'_>, node: &NodeView, area: Area) {
-    let actors = frame.actors();
-    let (role, dash) = if actors.is_down(node) { (Role::Muted, Dash::Dashed) } else { (Role::Ink, Dash::Solid) };
-    let body = rounded(area, area.height / 3.2).filled(Role::Paper).stroked(role, 1.5, dash);
-    sheet.outline(area.inset(-4.0), 12.0, actors.node_highlight(node.id));
-    sheet.push(actors.named(body, Selectable::Node(node.id), || label(frame, node)));
-    let names = [frame.name(node.id), format!("c{}", node.id.0 + 1 - frame.config().replicas)];
-    sheet.write(
-        &Label::first_within(names.map(|name| Label::new(name, 14.0, role)), area.width - 6.0),
-        area.middle(),
-        Anchor::Middle,
-    );
-    sheet.reserve(area);
-}
-
-fn draw_copy(sheet: &mut Sheet, frame: &Frame<'_>, node: &NodeView, area: Area) {
+pub(super) fn draw_copy(sheet: &mut Sheet, frame: &Frame<'_>, node: &NodeView, area: Area) {
     let mut values = frame.copy(node.id, frame.key);
     for value in values.iter_mut().filter(|value| value.look == ValueState::Followed) {
         if value.hint_for.is_some() || frame.actors().is_down(node) {
@@ -129,15 +110,19 @@ fn write_long(sheet: &mut Sheet, area: Area, Shown { text, hue, look, .. }: &Sho
 }
 
 /// Writes each node's status, queue and clock beside or above it, and names the key's homes.
-pub(super) fn draw_remarks(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
-    for node in frame.nodes.iter().filter(|node| frame.actors().status(node) == node.status) {
+pub(super) fn draw_remarks(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout, nodes: &[NodeView]) {
+    for node in nodes.iter().filter(|node| frame.actors().status(node) == node.status) {
         let Placement { center, radius } = layout.disc(node.id);
-        let at = if node.client { layout.area(node.id) } else { Area::around(center.by(0.0, -3.0), radius + 2.0, radius) };
+        let at = if node.client {
+            layout.area(node.id).inset(-BADGE)
+        } else {
+            Area::around(center.by(0.0, -3.0), radius + 2.0, radius)
+        };
         let (y, top) = (at.middle().y, at.top - 9.0);
         let places =
             [(at.right() + 3.0, y, Anchor::Start), (at.middle().x, top, Anchor::Middle), (at.left - 3.0, y, Anchor::End)];
         for remark in words::node_remarks(frame.lang(), node, &frame.look.names) {
-            put(sheet, &Label::new(remark, 12.0, Role::Ink), &places.map(|(x, y, anchor)| (Point::new(x, y), anchor)));
+            sheet.label(&Label::new(remark, 12.0, Role::Ink), &places.map(|(x, y, anchor)| (Point::new(x, y), anchor)));
         }
     }
     draw_homes(sheet, frame, layout);
@@ -151,20 +136,25 @@ fn draw_homes(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
     let [left, right] = [area.left, area.right()].map(|x| Point::new(x, y));
     let text = frame.say("homes", &[("key", &keys::name(frame.key)), ("n", &homes.len().to_string())]);
     let label = Label::new(text, (12.0 + 3.0 * layout.scale).floor(), Role::Ink).bold();
-    let places = [0.5, 0.35, 0.65].map(|part| (left.towards(right, part).by(0.0, -2.0 - label.height() / 2.0), Anchor::Middle));
-    if put(sheet, &label, &places).is_some() {
-        sheet.push(Shape::polyline(vec![left.by(0.0, tick), left, right, right.by(0.0, tick)]).outlined(Role::Ink, 1.25));
-    }
+    // On a low stage, a side's name leaves room only on the bracket itself.
+    let places = [-2.0 - label.height() / 2.0, 1.0]
+        .map(|down| [0.5, 0.35, 0.65].map(|part| (left.towards(right, part).by(0.0, down), Anchor::Middle)));
+    let Some(written) = sheet.label(&label, places.as_flattened()) else { return };
+    let bracket = Shape::polyline(vec![left.by(0.0, tick), left, right, right.by(0.0, tick)]);
+    sheet.reserve(bracket.area());
+    sheet.push(bracket.outlined(Role::Ink, 1.25));
+    // A plate keeps the cut and faulty links out of the text.
+    let plate = Area::around(written.middle(), written.width / 2.0 + 3.0, written.height / 2.0 - 1.0);
+    sheet.push(rounded(plate, 4.0).filled(Role::Paper));
 }
 
-/// A node for screen readers, with what it stores and its latest requests.
-fn label(frame: &Frame<'_>, node: &NodeView) -> String {
+/// A node's stored values and latest requests, for screen readers.
+pub(super) fn describe(frame: &Frame<'_>, node: NodeId) -> String {
     let (lang, run, names) = (frame.lang(), frame.look.run, &frame.look.names);
-    let mut parts = vec![words::node_label(lang, node, names)];
-    parts.extend(words::stage::stored(lang, &run.stored(node.id), names));
-    let homes = frame.copy(node.id, frame.key).into_iter().filter_map(|value| value.hint_for);
+    let mut parts = Vec::from_iter(words::stage::stored(lang, &run.stored(node), names));
+    let homes = frame.copy(node, frame.key).into_iter().filter_map(|value| value.hint_for);
     parts.extend(homes.map(|home| frame.say("hint", &[("node", &frame.name(home))])));
-    for operation in run.latest_operations(node.id) {
+    for operation in run.latest_operations(node) {
         let [_, short] = words::stage::result(lang, run, &operation, 0);
         parts.push(short);
     }

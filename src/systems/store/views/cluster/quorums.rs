@@ -10,7 +10,7 @@ use crate::drawing::callout::Callout;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Role};
+use crate::drawing::scene::{Anchor, Role, Shape};
 use crate::drawing::sheet::{Sheet, rounded};
 use crate::drawing::tally::{Count, Mark, Quorum, STRIP, Tally};
 use crate::words;
@@ -96,12 +96,24 @@ impl<'a> Quorums<'a> {
         self.pair.is_some_and(|pair| request.client == pair.write.client || request.client == pair.read.client)
     }
 
-    /// Draws the outlines with their titles and arrows. If one is too narrow for its full title, both get short ones.
-    pub(super) fn draw_outlines(&self, sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
+    /// The boxes of the outlines. They are opaque, so they must lie beneath the faulty links.
+    pub(super) fn grounds(&self, frame: &Frame<'_>, layout: &Layout) -> Vec<Shape> {
+        self.outlines.iter().map(|outline| outline.shape(frame, layout)).collect()
+    }
+
+    /// Draws the titles and arrows of the outlines. If one is too narrow for its full title, both get short ones.
+    pub(super) fn label_outlines(&self, sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
         let is_narrow = self.outlines.iter().any(|outline| outline.is_narrow(frame));
         for outline in &self.outlines {
-            outline.draw_box(sheet, frame, layout, is_narrow);
+            outline.draw_title(sheet, frame, layout, is_narrow);
             outline.draw_arrow(sheet, frame, layout);
+        }
+    }
+
+    /// Keeps the labels of links and messages off the outlines.
+    pub(super) fn reserve_outlines(&self, sheet: &mut Sheet) {
+        for outline in &self.outlines {
+            sheet.reserve(outline.area);
         }
     }
 
@@ -124,20 +136,12 @@ impl<'a> Quorums<'a> {
         Some(tally.draw(sheet, area))
     }
 
-    /// Draws the callout about the overlap of the two quorums, or else about a discarded value. Returns its text.
-    pub(super) fn draw_callout(
-        &self,
-        sheet: &mut Sheet,
-        frame: &Frame<'_>,
-        layout: &Layout,
-        tally: Option<Area>,
-    ) -> Option<String> {
-        let (callout, subjects) = match self.pair {
-            Some(pair) => (overlap(frame, pair), self.overlap_subjects(frame, layout, pair, tally)),
-            None => discarded(frame, layout)?,
-        };
-        callout.draw(sheet, &subjects);
-        Some(callout.text())
+    /// The callout about the overlap of the two quorums, or else about a discarded value, with the areas at which it may point.
+    pub(super) fn callout(&self, frame: &Frame<'_>, layout: &Layout, tally: Option<Area>) -> Option<(Callout, Vec<Area>)> {
+        match self.pair {
+            Some(pair) => Some((overlap(frame, pair), self.overlap_subjects(frame, layout, pair, tally))),
+            None => discarded(frame, layout),
+        }
     }
 
     /// The places, best first, at which the callout may point that says whether the write and read quorums overlap. Without two
@@ -190,14 +194,17 @@ impl<'a> Outline<'a> {
         Label::new(full_title, TITLE_FONT.base, Role::Ink).bold().width() > self.area.width - PADDING
     }
 
-    /// Draws the box with the title at its foot, and keeps other labels away from there.
-    fn draw_box(&self, sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout, skips_full_title: bool) {
+    fn shape(&self, frame: &Frame<'_>, layout: &Layout) -> Shape {
+        rounded(self.area, OUTLINE_CORNER.at(layout)).filled(Role::Paper).outlined(frame.hue(self.request), OUTLINE_STROKE)
+    }
+
+    /// Writes the title at the foot of the box, and keeps other labels away from there.
+    fn draw_title(&self, sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout, skips_full_title: bool) {
         const TITLE_PADDING: f64 = 6.0;
         const RESERVED_INSIDE: f64 = 20.0;
         const RESERVED_BELOW: f64 = 2.0;
         let area = self.area;
         let hue = frame.hue(self.request);
-        sheet.push(rounded(area, OUTLINE_CORNER.at(layout)).filled(Role::Paper).outlined(hue, OUTLINE_STROKE));
         let titles = titles(frame, self.request).map(|text| Label::new(text, TITLE_FONT.at(layout).floor(), hue).bold());
         let title = Label::first_within(titles.into_iter().skip(skips_full_title.into()), area.width - TITLE_PADDING);
         let y = area.bottom() - TITLE_RISE.base - TITLE_RISE.growth * layout.scale;
@@ -306,20 +313,22 @@ fn discarded(frame: &Frame<'_>, layout: &Layout) -> Option<(Callout, Vec<Area>)>
     let winner = &conflict.copies[winner];
     let kept = words::operations::named_sets(frame.lang(), frame.look.names.system, &winner.value);
     let dropped = words::operations::named_sets(frame.lang(), frame.look.names.system, &loser.value);
-    if !holders(frame, layout, &dropped).is_empty() {
+    if !holders(frame, layout, &loser.value).is_empty() {
         return None;
     }
     let args = [("key", &*keys::name(conflict.key)), ("kept", &*kept), ("dropped", &*dropped)];
     let reason = if winner.timestamp == loser.timestamp { "discarded.tie" } else { "discarded.why" };
     let callout = Callout::new(frame.say("discarded", &args), frame.say(reason, &args));
-    Some((callout, holders(frame, layout, &kept)))
+    Some((callout, holders(frame, layout, &winner.value)))
 }
 
-/// The areas of the replicas that show this value for the followed key, the last replica first.
+/// The areas of the replicas that hold a value of the followed key, the last replica first. `value` is in the core's notation, which
+/// is the same in all languages.
 fn holders(frame: &Frame<'_>, layout: &Layout, value: &str) -> Vec<Area> {
     let mut areas = Vec::new();
     for replica in (0..frame.config().replicas).rev().map(NodeId) {
-        if frame.copy(replica, frame.key).iter().any(|shown| shown.text == value) {
+        let mut contents = frame.copy(replica, frame.key).into_iter().filter_map(|shown| shown.content);
+        if contents.any(|content| content.to_string() == value) {
             areas.push(layout.area(replica));
         }
     }
