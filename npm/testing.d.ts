@@ -14,7 +14,7 @@ export interface Options {
   seeds?: number;
   /** Runs only this seed, whatever `seeds` says. Use it to repeat a failure. */
   seed?: number | bigint | string;
-  /** A playground's size as its Setup counts it, such as the number of Raft servers, lock servers or regions. */
+  /** A playground's size as its Setup counts it, such as the number of Raft servers, lock nodes or regions. */
   size?: number;
   /** The number of all nodes that are not clients. */
   servers?: number;

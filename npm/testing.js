@@ -78,12 +78,14 @@ class Run {
   #cluster() {
     const cluster = {
       lab: this.#lab,
-      act: (...args) => this.#member("act", args, [typeof args[0] === "string" ? "reset-channels" : { crash: "S1" }]),
+      act: (...args) => void this.#member("act", args, [typeof args[0] === "string" ? "reset-channels" : { crash: "S1" }]),
       partition: (...nodes) => this.#partition(nodes),
     };
     for (const name of Object.keys(EXAMPLES)) cluster[name] = (...args) => this.#member(name, args);
     for (const name of ["run", "within", "throughout", "one"])
       cluster[name] = (...args) => this.#promise(() => this.#member(name, args));
+    for (const name of ["crash", "restart", "pause", "resume", "heal"])
+      cluster[name] = (...args) => void this.#member(name, args);
     cluster.ask = (request, asker = {}, ...rest) =>
       this.#promise(() => withLatency(this.#member("ask", [request, asker, ...rest])));
     return cluster;
@@ -208,6 +210,7 @@ function hasPromise(value, depth = 6) {
  */
 function valueOrThrow(result) {
   if (result.ok) return result.value;
-  const { place, message, hint } = result.error;
+  const { code, place, message } = result.error;
+  const hint = code === "bad-data" ? "The manual's page Testing has the format." : result.error.hint;
   throw new Error([place && `${place}:`, message, hint].filter(Boolean).join(" "));
 }

@@ -107,6 +107,23 @@ pub(super) fn holds_nodes(field: &str, info: &SystemInfo) -> bool {
     stored::key_in(field).is_some() || info.fields.iter().any(|(key, kind)| last_part(key) == field && nodes(kind))
 }
 
+/// Whether a field holds a time.
+pub(crate) fn is_time(field: &str, info: &SystemInfo) -> bool {
+    info.fields.iter().any(|(key, kind)| last_part(key) == field && *kind == FieldKind::Duration)
+}
+
+/// Checks that a number other than 0 has a unit if, and only if, its field holds a time.
+pub(super) fn unit(Test { field, with, .. }: &Test, has_unit: bool, info: &SystemInfo) -> Known {
+    match with {
+        Operand::Int(0) | Operand::Name(_) | Operand::Node(_) => Ok(()),
+        Operand::Int(_) if has_unit == is_time(field, info) => Ok(()),
+        Operand::Int(_) if has_unit => Err(Diagnostic::at("", format!("`{field}` is not a time"), "leave out the unit")),
+        Operand::Int(number) => {
+            Err(Diagnostic::at("", format!("`{field}` is a time"), format!("add a unit, as in `{number} ms`")))
+        }
+    }
+}
+
 /// Checks that a field can have the value that it is compared with.
 pub(super) fn value(test: &Test, cluster: &NodeNames, info: &SystemInfo) -> Known {
     let field = test.field.as_str();

@@ -110,7 +110,7 @@ fn setting_value(info: &SystemInfo, name: &str, text: &str) -> Result<i64, Diagn
         return Ok(value);
     }
     let hint = match choices {
-        [] => format!("it ranges from {} to {}, and the default is {}", setting.min, setting.max, setting.default),
+        [] => format!("it ranges from {} to {}", setting.min, setting.max),
         _ => did_you_mean(text, choices.iter().copied()),
     };
     Err(Diagnostic::at("settings", format!("`{name}` cannot be `{text}`"), hint))

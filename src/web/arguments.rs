@@ -114,12 +114,12 @@ impl Arguments {
         self.typed(&self.untyped(value, place)?, place)
     }
 
-    /// The first half of [`data`](Arguments::data), for an argument with several forms.
+    /// The JSON of an argument that has several forms.
     pub(super) fn untyped(self, value: &JsValue, place: &str) -> Fallible<Value> {
         self.copy(value, place, LENGTH_MAX)
     }
 
-    /// The second half.
+    /// Decodes the result of [`untyped`](Arguments::untyped).
     pub(super) fn typed<T: DeserializeOwned>(self, json: &Value, place: &str) -> Fallible<T> {
         decode(json).map_err(|error| self.bad_data(place, &error))
     }

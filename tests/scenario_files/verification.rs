@@ -15,7 +15,7 @@ fn each_failure_has_its_sentence_and_its_line() {
     assert_eq!(failures[0], "a.toml:12:9: step: Wait: never became true: 1 operation fail");
     assert_eq!(
         failures.last().unwrap(),
-        "a.toml:16:8: expectation 2 at 1.000 s: not true: S2.term = 99 (found: S2 has term = 1)"
+        "a.toml:16:8: expectation 2 at 1.000 s: not true: S2.term = 99 (found: S2 has term = 2)"
     );
 }
 

@@ -65,7 +65,12 @@ fn every_playground_answers_goes_down_and_recovers() {
 
 #[test]
 fn a_wrong_call_fails_with_its_cause_and_a_link() {
-    let cases: [(Test, &str); 17] = [
+    let cases: [(Test, &str); 22] = [
+        (|cluster| cluster.throughout("1 s", "0 servers with role = leader"), "Write `no`"),
+        (|cluster| cluster.throughout("1 s", "not S1.lease-left > 5"), "Add a unit"),
+        (|cluster| cluster.throughout("1 s", "not S1.term > 2s"), "`term` is not a time"),
+        (|cluster| cluster.throughout("1 s", "no server with role = client"), "but client 1 has"),
+        (|cluster| cluster.throughout("1 s", "no server with queue > 0"), "but client 1 has"),
         (|cluster| cluster.restart("S1"), "was refused"),
         (|cluster| cluster.resume("S1"), "was refused"),
         (|cluster| cluster.partition(&[]), "was refused"),
@@ -125,8 +130,10 @@ fn a_role_means_a_running_node() {
         let message = failure("raft/play", Options::new().size(1), |cluster| {
             cluster.crash(cluster.one("leader"));
             cluster.throughout("1 ms", "1 server with role = leader, status = crashed");
+            cluster.throughout("1 ms", "S1.role != leader and exactly 2 nodes with status = running");
             wait(cluster);
         });
+        assert!(!message.starts_with("Not true"), "{message}");
         assert_has(&message, "Found:\n  S1 has role = leader, status = crashed");
     }
 }
@@ -151,6 +158,15 @@ fn a_wait_counts_from_now_also_in_an_idle_run() {
     });
     assert_has(&message, "Not true after 60 ms of 1 s");
     assert_has(&message, "Found:\n  S2 has events = 1\n  0 x event world.crashed\n\nSeed 1 of clock/play, at 2.060 s.");
+}
+
+#[test]
+fn a_wait_sees_a_lease_run_down_between_events() {
+    simulate("lock/play", Options::new().traffic(false), |cluster| {
+        cluster.ask("acquire x");
+        cluster.within("20 s", "S1.left < 5 s");
+        assert!(cluster.field::<Duration>("S1", "left") >= Duration::from_millis(4_980));
+    });
 }
 
 #[test]

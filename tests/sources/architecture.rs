@@ -160,9 +160,13 @@ fn forbidden_uses(module: &str, source: &str) -> Vec<String> {
         let said = words.iter().filter(|word| code.contains(*word) && !ALLOWED.contains(&(module, **word)));
         found.extend(said.map(|word| format!("says {word}: {why}")));
     }
-    let web_only = ["wasm_bindgen", "web_sys", "js_sys", "getrandom", "target_arch"];
+    let web_only = ["wasm_bindgen", "web_sys", "js_sys", "getrandom"];
     if !is_in(module, "web") {
         found.extend(web_only.iter().filter(|word| code.contains(*word)).map(|word| format!("says {word}: only web may")));
+    }
+    // The front end for tests catches a panic in one way natively, and through `web` in wasm.
+    if code.contains("target_arch") && !is_in(module, "web") && !is_in(module, "testing") {
+        found.push("says target_arch: only web and testing may".to_owned());
     }
     found
 }

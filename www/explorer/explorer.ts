@@ -196,15 +196,9 @@ export class Explorer {
     const start = actions[first];
     if (!start) return [...violations, ...others];
     const setup = actions.slice(first, first + 2).filter(({ action }) => action === "stop-drawing" || "hold" in Object(action));
-    const setupAt = (mark: Mark) => (mark.at_us === start.at_us ? setup.find(({ n }) => this.#executes(mark, n)) : undefined);
-    const kept = others.filter((mark) => (setupAt(mark) ?? start) === start);
-    return [...violations, ...kept.map((mark) => (setupAt(mark) ? { ...mark, label: t("The search starts") } : mark))];
-  }
-
-  /** Whether a mark's event is the action with this number. */
-  #executes({ event }: Mark, action: number) {
-    const [row] = this.app.run.need().events(event, event + 1);
-    return [row?.id, row?.item].includes(`hand#${action}`);
+    const isSetup = (mark: Mark) => setup.some(({ at_us, text }) => at_us === mark.at_us && text === mark.label);
+    const kept = others.filter((mark) => !isSetup(mark) || mark.label === start.text);
+    return [...violations, ...kept.map((mark) => (isSetup(mark) ? { ...mark, label: t("The search starts") } : mark))];
   }
 
   /** An event that ends a step gets the step's sentence. The search's own actions are not told as the user's. */

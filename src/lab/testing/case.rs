@@ -47,7 +47,7 @@ impl Options {
         Options { seed: Some(seed), ..self }
     }
 
-    /// Sets a playground's size as its *Setup* does, such as the number of Raft servers, lock servers or regions.
+    /// Sets a playground's size as its *Setup* does, such as the number of Raft servers, lock nodes or regions.
     pub fn size(self, size: u16) -> Options {
         Options { size: Some(size), ..self }
     }
@@ -112,13 +112,20 @@ impl Case {
             if !(1..=MAX_NODES).contains(&size.into()) {
                 return Err(Failure(format!("`size` cannot be {size}. A cluster has 1 to {MAX_NODES} nodes.")));
             }
+            if options.overrides.servers.is_some() {
+                return Err(Failure::new("`size` and `servers` do not go together", "Set only one of them"));
+            }
             plan = with_control(plan, &scenario, "size", size.into())?;
         }
         if options.traffic == Some(false) {
             plan = with_control(plan, &scenario, "traffic", 0)?;
         }
         let plan = options.overrides.apply(plan)?;
-        systems::open(&plan).map_err(|error| Problem::of_plan(Lang::En, error))?;
+        if let Err(error) = systems::open(&plan) {
+            let Problem { place, message, hint, .. } = Problem::of_plan(Lang::En, error);
+            let hint = if hint.is_empty() { hint } else { format!("Hint: {hint}") };
+            return Err(Failure::new(&format!("These options make `{place}` invalid: {message}"), &hint));
+        }
         check_effect(&plan, &options.overrides)?;
         check_properties(&plan, &options.allow)?;
         Ok(Case { scenario, plan, options })

@@ -1,11 +1,11 @@
 //! The calls of a test that act or let time pass. Each ends by checking the run's properties.
 
 use super::{Case, Failure, Tested, reading, report};
-use crate::base::time::SECOND;
+use crate::base::time::{MS, SECOND};
 use crate::base::{NodeId, RunSide};
 use crate::contract::inspect::{OperationView, Status};
 use crate::lab::playback::{Playback, ServiceState};
-use crate::scenario::predicate::actual::atoms;
+use crate::scenario::predicate::actual::{atoms, overlooked_client};
 use crate::scenario::schema::{self, Time};
 use crate::scenario::{predicate, written_action};
 use crate::sim::plan::Action;
@@ -20,6 +20,8 @@ use serde_json::Value;
 const PATIENCE: Time = Time { us: 60 * SECOND };
 /// The longest time that one call simulates. A longer one is more likely a wrong unit than a test.
 const WAIT_US_MAX: u64 = 24 * 3_600 * SECOND;
+/// How often a wait looks at a field that holds a time, besides at events.
+const LOOKS_MAX: u64 = 1_000;
 
 /// A request for [`Cluster::ask`](crate::testing::Cluster::ask), with its client and its first server.
 ///
@@ -95,6 +97,7 @@ impl Driver<'_> {
         if !self.reaches(&condition, us)? {
             return Err(self.unmet(&format!("Not within {}: {text}", Time { us }), &condition));
         }
+        self.check_counted_nodes(text, &condition)?;
         Ok(self.now_us() - from_us)
     }
 
@@ -105,7 +108,15 @@ impl Driver<'_> {
             let lasted = Time { us: self.now_us() - from_us };
             return Err(self.unmet(&format!("Not true after {lasted} of {}: {text}", Time { us }), &opposite));
         }
-        Ok(())
+        self.check_counted_nodes(text, &opposite)
+    }
+
+    /// `no server with errors > 0` is true for the wrong reason if only clients count errors.
+    fn check_counted_nodes(&self, text: &str, condition: &Predicate) -> Tested<()> {
+        let run = self.playback.session.whole();
+        let Some(client) = overlooked_client(condition, run) else { return Ok(()) };
+        let message = format!("In `{text}`: no server has that field or role, but {} has", run.naming().name(client));
+        Err(Failure::new(&message, "Write `client` to count clients, or name the servers"))
     }
 
     /// Waits for a running node with this role. Of several, it returns the one that the role names in an action.
@@ -137,7 +148,10 @@ impl Driver<'_> {
         match name {
             Some(name) => reading::node(self.playback, name),
             None if cluster.clients > 0 => Ok(cluster.client(0)),
-            None => Err(Failure::new("This cluster has no client that could ask", "Set the option `clients`")),
+            None => Err(Failure::new(
+                "This cluster has no client that could ask",
+                "Set the option `clients`, or use `event` and `send` for clocks",
+            )),
         }
     }
 
@@ -275,6 +289,28 @@ impl Driver<'_> {
     /// Runs until the condition is true, or for `us` microseconds. Returns whether it is true then.
     fn reaches(&mut self, condition: &Predicate, us: u64) -> Tested<bool> {
         let limit_us = self.time_after(us)?;
+        // A field such as a lease's time left also changes between events.
+        let interval_us = if self.tests_a_time(condition) { (us / LOOKS_MAX).max(MS) } else { us };
+        loop {
+            let is_true = self.reaches_by(condition, limit_us.min(self.now_us() + interval_us));
+            if is_true || self.now_us() >= limit_us {
+                self.check_properties()?;
+                return Ok(is_true);
+            }
+        }
+    }
+
+    fn tests_a_time(&self, condition: &Predicate) -> bool {
+        for (which, atom) in atoms(condition) {
+            let Predicate::Nodes { tests, .. } = atom else { continue };
+            if tests.iter().any(|test| predicate::is_time(&test.field, self.playback.session.part(which).info())) {
+                return true;
+            }
+        }
+        false
+    }
+
+    fn reaches_by(&mut self, condition: &Predicate, limit_us: u64) -> bool {
         self.playback.halt();
         let mut is_true = if self.playback.is_playground() && is_only_about_service(condition) {
             self.reaches_service(condition, limit_us)
@@ -286,8 +322,7 @@ impl Driver<'_> {
             self.seek(limit_us);
             is_true = self.playback.session.holds(condition);
         }
-        self.check_properties()?;
-        Ok(is_true)
+        is_true
     }
 
     /// Judging the service can cost more than an event. A playground records its changes anyway, so this looks only after those.

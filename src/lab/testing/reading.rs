@@ -5,7 +5,7 @@ use crate::base::NodeId;
 use crate::contract::inspect::FieldValue;
 use crate::contract::stored;
 use crate::lab::playback::{Playback, ServiceRow};
-use crate::scenario::diagnostic::did_you_mean;
+use crate::scenario::diagnostic::{did_you_mean, nearest};
 use crate::scenario::lesson::roles;
 use crate::scenario::predicate::actual::{field_values, value_text};
 use crate::scenario::predicate::{names_of, tested_field};
@@ -21,7 +21,13 @@ pub(crate) fn node(playback: &Playback, name: &str) -> Tested<NodeId> {
     match all(playback, name).as_deref() {
         Ok([first, ..]) => Ok(*first),
         Ok([]) => Err(Failure(format!("No running node has the role `{name}` now. `one` waits for such a node."))),
-        Err(_) => Err(Failure::new(&format!("No node is named `{name}`"), &format!("The {}", names_of(&names)))),
+        Err(_) => {
+            let hint = match nearest(name, playback.session.run().info().roles.iter().map(|role| role.name())) {
+                Some(role) => format!("Did you mean the role `{role}`? The {}", names_of(&names)),
+                None => format!("The {}", names_of(&names)),
+            };
+            Err(Failure::new(&format!("No node is named `{name}`"), &hint))
+        }
     }
 }
 

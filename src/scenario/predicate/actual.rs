@@ -7,7 +7,7 @@ use crate::contract::{consistency, pair, stored};
 use crate::scenario::schema::Time;
 use crate::sim::naming::NodeNames;
 use crate::systems;
-use crate::timeline::predicate::{Predicate, SERVICE, Test};
+use crate::timeline::predicate::{Compare, Predicate, SERVICE, Test};
 use crate::timeline::watch::{field_of, passes};
 
 /// The most nodes that are listed for one condition.
@@ -51,6 +51,32 @@ pub(crate) fn role_hint(condition: &Predicate, whole: &dyn Run) -> Option<String
         }
     }
     None
+}
+
+/// A client that has a field or role for which the condition searches all servers, none of which has it.
+pub(crate) fn overlooked_client(condition: &Predicate, whole: &dyn Run) -> Option<NodeId> {
+    for (which, atom) in atoms(condition) {
+        let Predicate::Nodes { of, tests, .. } = atom else { continue };
+        if !of.is_empty() {
+            continue;
+        }
+        let run = pair::part(whole, which);
+        for test in &tests {
+            // Servers come first.
+            let first = (0..run.cluster().nodes() as u16).map(NodeId).find(|node| has_subject_of(test, run, *node));
+            if first.is_some_and(|node| run.cluster().is_client(node)) {
+                return first;
+            }
+        }
+    }
+    None
+}
+
+fn has_subject_of(test: &Test, run: &dyn Run, node: NodeId) -> bool {
+    if test.field == "role" && test.compare == Compare::Equal {
+        return passes(run, node, std::slice::from_ref(test));
+    }
+    stored::key_in(&test.field).is_some() || !field_values(run, node, &test.field).is_empty()
 }
 
 /// The parts of a condition between `and`, `or` and `not`, each with its run and with plain names.

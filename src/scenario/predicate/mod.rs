@@ -31,8 +31,8 @@ mod tokens;
 pub(crate) use self::parser::parse_for_test;
 pub(super) use self::parser::parse_with;
 pub use self::printer::Shown;
-pub(crate) use super::names::tested_field;
 pub use super::names::{check, check_in};
+pub(crate) use super::names::{is_time, tested_field};
 
 use super::diagnostic::Diagnostic;
 use crate::base::NodeId;

@@ -19,28 +19,33 @@ const DEPTH_MAX: u32 = 64;
 
 /// Reports every unknown name, up to the first syntax error.
 pub(crate) fn parse_with(text: &str, cluster: NodeNames, systems: Option<Systems<'_>>) -> Result<Predicate, Vec<Diagnostic>> {
-    parse_as(text, cluster, systems, Roles::LastKnown)
+    parse_as(text, cluster, systems, Dialect::Scenario)
 }
 
 /// Parses the condition of a headless test, in which a role means a running node.
 pub(crate) fn parse_for_test(text: &str, run: &dyn Run) -> Result<Predicate, Diagnostic> {
-    parse_as(text, run.naming(), Some(systems_of(run)), Roles::Running).map_err(|mut wrong| wrong.swap_remove(0))
+    parse_as(text, run.naming(), Some(systems_of(run)), Dialect::Test).map_err(|mut wrong| wrong.swap_remove(0))
 }
 
-/// What a test of the field `role` means.
+/// Released files keep their meaning, so only tests get the stricter reading.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Roles {
-    /// A stopped node keeps its role, and the word `node` means a server. Released scenario files rely on both.
-    LastKnown,
-    /// The node must run, unless the condition tests its status itself. `1 node with role = …` also counts clients.
-    Running,
+enum Dialect {
+    /// A stopped node keeps its role, the word `node` means a server, and a bare time is in microseconds.
+    Scenario,
+    /// A role means a running node, `node` includes clients, a time needs its unit, and a count of at least 0 is refused.
+    Test,
 }
 
-fn parse_as(text: &str, cluster: NodeNames, systems: Option<Systems<'_>>, roles: Roles) -> Result<Predicate, Vec<Diagnostic>> {
+fn parse_as(
+    text: &str,
+    cluster: NodeNames,
+    systems: Option<Systems<'_>>,
+    dialect: Dialect,
+) -> Result<Predicate, Vec<Diagnostic>> {
     let tokens = tokens(text, |name| cluster.node(name).is_some()).map_err(|wrong| vec![wrong])?;
     let end = text.chars().count() as u32 + 1;
     let [info, second] = RunSide::BOTH.map(|which| systems.map(|systems| systems.of(which)));
-    let mut parser = Parser { tokens: &tokens, at: 0, cluster, info, second, roles, end, depth: 0, unknown: Vec::new() };
+    let mut parser = Parser { tokens: &tokens, at: 0, cluster, info, second, dialect, end, depth: 0, unknown: Vec::new() };
     match parser.complete() {
         Ok(predicate) if parser.unknown.is_empty() => Ok(predicate),
         parsed => Err(parser.unknown.into_iter().chain(parsed.err()).collect()),
@@ -55,7 +60,7 @@ struct Parser<'a> {
     info: Option<&'a SystemInfo>,
     /// The system that takes its place after the word `second`.
     second: Option<&'a SystemInfo>,
-    roles: Roles,
+    dialect: Dialect,
     /// Column after the last character.
     end: u32,
     depth: u32,
@@ -129,7 +134,7 @@ impl Parser<'_> {
             return Ok(Predicate::Verdict { property, status: self.one_of(&STATUSES)? });
         }
         if self.take(SERVICE) {
-            self.expect("=", "`service = up`")?;
+            self.expect("=", "`service = up` or `not service = down`")?;
             return Ok(Predicate::Verdict { property: SERVICE.to_owned(), status: self.one_of(&ServiceState::NAMES)? });
         }
         if self.take("event") {
@@ -148,6 +153,11 @@ impl Parser<'_> {
             };
             return Err(self.unexpected("a predicate", &hint));
         };
+        if self.dialect == Dialect::Test && count == Count::AtLeast(0) {
+            return Err(
+                Diagnostic::at("", "a number means at least that many, so 0 is always true", "write `no`").at_column(column)
+            );
+        }
         if self.take("x") {
             self.expect("event", "`event` and its key")?;
             return self.event(count);
@@ -207,16 +217,20 @@ impl Parser<'_> {
         while self.take(",") {
             tests.push(self.test()?);
         }
-        let seeks_role = count != Count::All && tests.iter().any(|test| test.field == "role" && test.compare == Compare::Equal);
-        if self.roles == Roles::Running && says_node && seeks_role && of.is_empty() {
+        if self.dialect == Dialect::Test && says_node && of.is_empty() {
             of = (0..self.cluster.nodes() as u16).map(NodeId).collect();
         }
         Ok(self.on_nodes(of, count, tests))
     }
 
-    fn on_nodes(&self, of: Vec<NodeId>, count: Count, mut tests: Vec<Test>) -> Predicate {
+    fn on_nodes(&self, of: Vec<NodeId>, mut count: Count, mut tests: Vec<Test>) -> Predicate {
         let is_tested = |field: &str| tests.iter().any(|test| test.field == field);
-        if self.roles == Roles::Running && is_tested("role") && !is_tested("status") {
+        if self.dialect == Dialect::Test && is_tested("role") && !is_tested("status") {
+            // A stopped node is not the leader, so `all: role != leader` means that no running node is.
+            if let (Count::All, [only @ Test { compare: Compare::NotEqual, .. }]) = (count, &mut tests[..]) {
+                only.compare = Compare::Equal;
+                count = Count::Exactly(0);
+            }
             let running = Operand::Name(NodeStatus::Running.name().to_owned());
             tests.push(Test { field: "status".to_owned(), compare: Compare::Equal, with: running });
         }
@@ -276,6 +290,10 @@ impl Parser<'_> {
         // A node's name may coincide with a field value.
         let nodes = self.info.is_none_or(|info| names::holds_nodes(&field, info));
         let test = Test { field, compare, with: self.operand(nodes)? };
+        if exists && self.dialect == Dialect::Test {
+            let has_unit = matches!(self.tokens[self.at - 1].kind, Kind::Word(_));
+            self.known(column, |info| names::unit(&test, has_unit, info));
+        }
         if exists {
             let cluster = self.cluster;
             self.known(column, |info| names::value(&test, &cluster, info));
