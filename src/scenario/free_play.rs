@@ -1,5 +1,5 @@
-//! Free play: a cluster with a few requests to watch and no lesson. Each system describes it in its `free-play.toml`, and
-//! its playground, which has steady traffic, in `play.toml`.
+//! The two plans of a system's playground. `play.toml` has steady traffic. `free-play.toml` is the released plan with a few scripted
+//! requests, which the system's bare name opens.
 
 use super::compile::{Compiled, compile};
 use super::library::{self, decoded};

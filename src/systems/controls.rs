@@ -25,7 +25,7 @@ pub struct Controls {
     pub request_words: fn(&Operation, Lang, &str) -> Option<String>,
     /// The rows of the system's scrolling table, if it has one other than the log view.
     pub table_rows: fn(&ViewInput<'_>) -> Option<TableRows>,
-    /// The views that also read the trace, by id. The lab calls these functions instead of [`View::draw`](super::View::draw), which
+    /// The views that may read the trace, by id. The lab calls these functions instead of [`View::draw`](super::View::draw), which
     /// passes `Past::default()` to them. An id `VIEW:SYSTEM` draws the view for a pair's other run, if that is of the named system.
     pub draw_past: &'static [(&'static str, DrawPast)],
     /// The system's phases and curve on the time bar, from the start of the run up to its present.

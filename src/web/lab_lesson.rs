@@ -22,10 +22,10 @@ impl Lab {
         self.get(JsValue::NULL, |opened| opened.playback.kind())
     }
 
-    /// The `opening` of `kind()`, or null if it has none.
-    #[wasm_bindgen(js_name = freePlay, unchecked_return_type = "Opening | null")]
+    /// The `introduction` of `kind()`, or null if it has none.
+    #[wasm_bindgen(js_name = freePlay, unchecked_return_type = "Introduction | null")]
     pub fn free_play(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.opening())
+        self.get(JsValue::NULL, |opened| opened.playback.introduction())
     }
 
     /// The lesson's explanation in paragraphs, its takeaway, fix and switches; null if a bare plan was opened.

@@ -35,7 +35,7 @@ pub(super) fn warn_of_ignored_keys(read: Arguments, source: &JsValue, known: &[&
 /// The plan with the source's `settings`, `mutants`, `servers` and `clients`.
 pub(super) fn overridden(read: Arguments, source: &JsValue, plan: Plan) -> Fallible<Plan> {
     // A program may have spread a whole plan into the source, which has always opened its system's empty cluster.
-    if !is_absent(&read.property(source, "cluster", "source")?) {
+    if !is_absent(&read.property(source, "workload", "source")?) {
         return Ok(plan);
     }
     let overrides = read_overrides(read, source, "source", "mutants")?;

@@ -1055,6 +1055,13 @@ export interface InterviewQuestion {
   experiment: string;
 }
 
+/** The first view, the description and the things to try of a built-in plan without a lesson. */
+export interface Introduction {
+  view: ViewName;
+  about: string;
+  suggestions: Array<string>;
+}
+
 /** An error as a value. A call that returns one has changed nothing. */
 export interface LabError {
   /** The kind of error: does not change with the language. */
@@ -1410,13 +1417,6 @@ export interface NoticeRow {
   text: string;
   /** The change that it would need in a scenario file, in English; empty if none would help. */
   hint: string;
-}
-
-/** The first view, the introduction and the things to try of a built-in plan without a lesson. */
-export interface Opening {
-  view: ViewName;
-  about: string;
-  suggestions: Array<string>;
 }
 
 /** A client operation in a generic form, which each system parses into its own request type. */
@@ -1937,14 +1937,14 @@ export interface RulesText {
 /** The kind of the open run, with those of its data that do not depend on the cursor. */
 export type RunKind = {
   "name": "custom";
-  opening: Opening | null;
+  introduction: Introduction | null;
 } | {
   "name": "recording";
   program: ProgramRow;
 } | {
   "name": "playground";
   playground: Playground;
-  opening: Opening | null;
+  introduction: Introduction | null;
 } | {
   "name": "lesson";
 } | {

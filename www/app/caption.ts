@@ -13,7 +13,7 @@ export type Caption = {
   /** The time that the sentence is about, if it describes the state of the run. */
   at_us?: number;
   /** Whether a lesson's opening caption replaces it. */
-  isMinor?: boolean;
+  yieldsToLesson?: boolean;
 };
 
 /** The age, in virtual microseconds, from which a sentence always carries its time. */

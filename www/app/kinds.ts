@@ -5,7 +5,7 @@ import type { RunKind } from "../netsplit.js";
 export type Traits = {
   /** The part that stands beside the picture. */
   panel: "story" | "playground" | "walkthrough";
-  /** Whether the reader may add faults and requests, and so fork and undo. */
+  /** Whether the reader may change the run at all. Without that, only the controls and tabs that read it appear. */
   allowsActions: boolean;
   /** Whether the reader may change settings and rules, or let a search act. */
   allowsOtherPlans: boolean;
@@ -17,7 +17,7 @@ export type Traits = {
   isTask: boolean;
   /** Whether the run plays on after an action, even before an ending. */
   playsAfterActions: boolean;
-  /** Whether the run has no planned end, so that the time axis and the caption follow the present. */
+  /** Whether the run has no planned end, so that the time axis, the caption and the verdict chip follow the present. */
   isLive: boolean;
   /** Whether the toolbar and the single keys are those of `stage/quick.ts`. */
   hasQuickButtons: boolean;
@@ -56,4 +56,4 @@ export const TRAITS: Record<RunKind["name"], Traits> = {
 };
 
 /** The texts of a built-in plan without a lesson. Such a run starts by itself, and then waits for the reader's actions. */
-export const openingOf = (kind: RunKind) => ("opening" in kind ? kind.opening : null);
+export const introductionOf = (kind: RunKind) => ("introduction" in kind ? kind.introduction : null);

@@ -18,7 +18,7 @@ import { fill } from "../ui/language.ts";
 import { branchesOf } from "./branches.ts";
 import { Stopped } from "./core.ts";
 import type { Frames } from "./frames.ts";
-import { openingOf, TRAITS } from "./kinds.ts";
+import { introductionOf, TRAITS } from "./kinds.ts";
 import { Limits } from "./limits.ts";
 import type { Module } from "./modules.ts";
 import { isRecorded, type Recording } from "./recording.ts";
@@ -136,7 +136,7 @@ export class OpenRun {
 
   /** Whether the run is there only for the reader's own actions. */
   get invitesActions() {
-    return openingOf(this.kind) !== null;
+    return introductionOf(this.kind) !== null;
   }
 
   /** The names of the actions of all systems that act on these things, or on any. */

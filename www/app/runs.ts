@@ -2,7 +2,7 @@
 
 import type { Lab, LessonSwitch, RunKind, ScenarioText, TraceFile } from "../netsplit.js";
 import { changedRun } from "../pair/plan.ts";
-import { unchangedOpening } from "../story/suggestions.ts";
+import { unchangedIntroduction } from "../story/suggestions.ts";
 import { language, t } from "../ui/language.ts";
 import { list, refusal, time } from "../ui/words.ts";
 import { alone } from "./address.ts";
@@ -11,7 +11,7 @@ import { currentBranchOf, type StoredTree } from "./branches.ts";
 import type { Captions } from "./caption.ts";
 import type { Basics, Source } from "./core.ts";
 import type { Frames } from "./frames.ts";
-import { openingOf, TRAITS } from "./kinds.ts";
+import { introductionOf, TRAITS } from "./kinds.ts";
 import type { Look } from "./look.ts";
 import type { Module } from "./modules.ts";
 import { withParts } from "./on-demand.ts";
@@ -110,7 +110,7 @@ export class Runs {
     const kept = this.#leave();
     this.address.hash = this.address.opened;
     this.#adopt(opened.value, scenario);
-    if (kept) this.caption.show({ text: t("Your previous run is saved."), event: null, verdict: null, isMinor: true });
+    if (kept) this.caption.show({ text: t("Your previous run is saved."), event: null, verdict: null, yieldsToLesson: true });
     if (event !== undefined) void this.run.onceRunning(() => this.time.seekEvent(event, at_us));
     if (event === undefined || this.run.awaitsRun) {
       this.#startNodes();
@@ -231,8 +231,8 @@ export class Runs {
     this.look.followChallenge();
     if (this.caption.current.text === "") this.caption.tellLatest();
     // The time bar also offers the saved run, so the lesson's own caption comes first.
-    const { event, text, isMinor } = this.caption.current;
-    if (event || text === "" || isMinor) this.caption.tellPicture();
+    const { event, text, yieldsToLesson } = this.caption.current;
+    if (event || text === "" || yieldsToLesson) this.caption.tellPicture();
     if (this.#plays && (this.run.invitesActions || isReadyToAct(this.run.need()))) this.time.play();
     document.documentElement.dataset.lab = "ready";
   }
@@ -401,7 +401,7 @@ export const positionOf = (switches: LessonSwitch[]) =>
 /** Texts for a run that belongs to no scenario. */
 function untold(lab: Lab, kind: RunKind): ScenarioText {
   const { id: system, name: system_name, views } = lab.system();
-  const texts = unchangedOpening(lab, kind);
+  const texts = unchangedIntroduction(lab, kind);
   return {
     id: "",
     system,
@@ -419,7 +419,7 @@ function untold(lab: Lab, kind: RunKind): ScenarioText {
     sources: [],
     level: "first",
     minutes: 0,
-    view: openingOf(kind)?.view ?? views[0] ?? "cluster",
+    view: introductionOf(kind)?.view ?? views[0] ?? "cluster",
     pace: lab.cursor().speed,
     start_us: 0,
     end_us: lab.cursor().end_us,

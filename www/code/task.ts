@@ -10,7 +10,7 @@ import { fold } from "../story/folds.ts";
 import { hintList } from "../story/hints.ts";
 import { nextLink, related } from "../story/onward.ts";
 import { takeawayLine } from "../story/outcome.ts";
-import { suggestionList, unchangedOpening } from "../story/suggestions.ts";
+import { suggestionList, unchangedIntroduction } from "../story/suggestions.ts";
 import { h, redraw } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { verdictIcon } from "../ui/verdict-icon.ts";
@@ -23,7 +23,7 @@ type Format = (text: string) => ReturnType<typeof formatted>;
 /** Returns whether the content has changed. */
 export function drawTask(app: App, place: HTMLElement, scenario: ScenarioText, exercise: Exercise | null) {
   const solved = testsOf(app).pass ? t("Solved") : isFinished(idOfRun(app)) && t("Solved earlier");
-  const suggestions = app.run.limits.offersAll ? unchangedOpening(app.run.need(), app.run.kind)?.suggestions : undefined;
+  const suggestions = app.run.limits.offersAll ? unchangedIntroduction(app.run.need(), app.run.kind)?.suggestions : undefined;
   const { question, sentences } = scenario;
   return redraw(place, [question, sentences, suggestions, exercise, exercise && [solved, whereNext(app)]], () => [
     h("h2", { tabindex: -1 }, unbroken(question)),

@@ -159,8 +159,9 @@ export class Embed {
     this.#playsNext = null;
     // A walkthrough's first stop has yet to be read.
     if (app.walk.place && !byHost) return;
+    const { allowsShowingSteps, isTask } = app.run.traits;
     // A challenge's clock must not run before its task has been read, and an exercise's code would cover its task.
-    if (app.lab && !app.lab.challenge() && !(app.lab.exercise() && app.run.awaitsRun)) await app.presenter.play(byHost);
+    if (app.lab && allowsShowingSteps && !(isTask && app.run.awaitsRun)) await app.presenter.play(byHost);
   }
 }
 

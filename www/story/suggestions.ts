@@ -1,14 +1,14 @@
 /** The things to try in a run without a lesson. */
 
-import { openingOf } from "../app/kinds.ts";
+import { introductionOf } from "../app/kinds.ts";
 import type { Lab, RunKind } from "../netsplit.js";
 import { h } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { unbroken } from "../ui/words.ts";
 
-/** The texts of the run's opening, unless the run has other settings than those they describe. */
-export function unchangedOpening(lab: Lab, kind: RunKind) {
-  const texts = openingOf(kind);
+/** The run's introduction, unless the run has other settings than those it describes. */
+export function unchangedIntroduction(lab: Lab, kind: RunKind) {
+  const texts = introductionOf(kind);
   return texts && lab.changes().every(({ rule }) => rule) ? texts : null;
 }
 

@@ -72,7 +72,7 @@ export class Part extends HTMLElement {
   /** Builds the static content and subscribes to changes. */
   setUp() {}
 
-  /** Releases what the element holds, when it leaves the page. */
+  /** Releases what the element holds, when it leaves the page. A move does not call it, and a return does not undo it. */
   tearDown() {}
 }
 

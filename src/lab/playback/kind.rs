@@ -57,19 +57,19 @@ pub(super) struct Script {
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "RunKind"))]
 #[serde(tag = "name", rename_all = "lowercase")]
 pub(crate) enum KindRow {
-    Custom { opening: Option<OpeningRow> },
+    Custom { introduction: Option<IntroductionRow> },
     Recording { program: ProgramRow },
-    Playground { playground: PlaygroundRow, opening: Option<OpeningRow> },
+    Playground { playground: PlaygroundRow, introduction: Option<IntroductionRow> },
     Lesson,
     Walkthrough,
     Challenge,
     Exercise,
 }
 
-/// The first view, the introduction and the things to try of a built-in plan without a lesson.
+/// The first view, the description and the things to try of a built-in plan without a lesson.
 #[derive(Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Opening"))]
-pub(crate) struct OpeningRow {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Introduction"))]
+pub(crate) struct IntroductionRow {
     #[cfg_attr(test, ts(type = "ViewName"))]
     view: String,
     about: String,
@@ -163,9 +163,9 @@ fn is_only_playground(Compiled { plan, lesson }: &Compiled) -> bool {
 impl Playback {
     pub(crate) fn kind(&self) -> Option<KindRow> {
         Some(match self.kind {
-            RunKind::Custom(_) => KindRow::Custom { opening: self.opening() },
+            RunKind::Custom(_) => KindRow::Custom { introduction: self.introduction() },
             RunKind::Recording => KindRow::Recording { program: self.program()? },
-            RunKind::Playground(_) => KindRow::Playground { playground: self.playground()?, opening: self.opening() },
+            RunKind::Playground(_) => KindRow::Playground { playground: self.playground()?, introduction: self.introduction() },
             RunKind::Lesson(_) => KindRow::Lesson,
             RunKind::Walkthrough(..) => KindRow::Walkthrough,
             RunKind::Challenge(..) => KindRow::Challenge,
@@ -173,7 +173,7 @@ impl Playback {
         })
     }
 
-    pub(crate) fn opening(&self) -> Option<OpeningRow> {
+    pub(crate) fn introduction(&self) -> Option<IntroductionRow> {
         if self.kind.scenario().is_some() {
             return None;
         }
@@ -193,6 +193,6 @@ impl Playback {
             Some(playground) => playground.suggestions,
             None => words::with_prefix(lang, &format!("{prefix}.try.")).into_iter().map(|(_, text)| text).collect(),
         };
-        Some(OpeningRow { view: lesson.view.clone(), about, suggestions })
+        Some(IntroductionRow { view: lesson.view.clone(), about, suggestions })
     }
 }

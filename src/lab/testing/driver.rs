@@ -20,8 +20,8 @@ use serde_json::Value;
 const PATIENCE: Time = Time { us: 60 * SECOND };
 /// The longest time that one call simulates. A longer one is more likely a wrong unit than a test.
 const WAIT_US_MAX: u64 = 24 * 3_600 * SECOND;
-/// How often a wait looks at a field that holds a time, besides at events.
-const LOOKS_MAX: u64 = 1_000;
+/// The most times that a wait reads a field that holds a time, besides at events.
+const SAMPLES_MAX: u64 = 1_000;
 
 /// A request for [`Cluster::ask`](crate::testing::Cluster::ask), with its client and its first server.
 ///
@@ -115,7 +115,7 @@ impl Driver<'_> {
     fn check_counted_nodes(&self, text: &str, condition: &Predicate) -> Tested<()> {
         let run = self.playback.session.whole();
         let Some(client) = overlooked_client(condition, run) else { return Ok(()) };
-        let message = format!("In `{text}`: no server has that field or role, but {} has", run.naming().name(client));
+        let message = format!("In `{text}`: no server has that field or role, but {} does", run.naming().name(client));
         Err(Failure::new(&message, "Write `client` to count clients, or name the servers"))
     }
 
@@ -290,7 +290,7 @@ impl Driver<'_> {
     fn reaches(&mut self, condition: &Predicate, us: u64) -> Tested<bool> {
         let limit_us = self.time_after(us)?;
         // A field such as a lease's time left also changes between events.
-        let interval_us = if self.tests_a_time(condition) { (us / LOOKS_MAX).max(MS) } else { us };
+        let interval_us = if self.tests_a_time(condition) { (us / SAMPLES_MAX).max(MS) } else { us };
         loop {
             let is_true = self.reaches_by(condition, limit_us.min(self.now_us() + interval_us));
             if is_true || self.now_us() >= limit_us {

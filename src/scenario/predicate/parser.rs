@@ -217,7 +217,9 @@ impl Parser<'_> {
         while self.take(",") {
             tests.push(self.test()?);
         }
-        if self.dialect == Dialect::Test && says_node && of.is_empty() {
+        // Clients lack the fields of servers, so `all nodes: term = 2` could never be true with them.
+        let suits_clients = count != Count::All || tests.iter().all(|test| test.field == "status");
+        if self.dialect == Dialect::Test && says_node && suits_clients && of.is_empty() {
             of = (0..self.cluster.nodes() as u16).map(NodeId).collect();
         }
         Ok(self.on_nodes(of, count, tests))

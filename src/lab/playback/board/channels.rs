@@ -3,6 +3,7 @@
 //! The plan's delays are the healthy ones. Its chances of loss, duplication and reordering are faults like any others.
 
 use super::{ActiveFault, Board, FaultSlider, Press, SliderStop};
+use crate::base::json::to_json;
 use crate::base::time::MS;
 use crate::sim::plan::{Action, ChannelPatch, ChannelRule, Selector};
 use crate::words::{self, render};
@@ -54,7 +55,7 @@ impl<'a> Channels<'a> {
                 && covers_all(rule)
                 && set.duplicate_ppm.or(set.reorder_ppm).is_none()
                 && (set.delay_us.is_none() || !self.has_distances());
-            faults.push(ActiveFault { has_control, ..self.board.fault(format!("channel:{n}"), format!("{title}."), repair) });
+            faults.push(ActiveFault { has_control, ..self.board.fault(to_json(&self.rules[n]), format!("{title}."), repair) });
         }
         faults
     }
