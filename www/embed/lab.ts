@@ -174,7 +174,7 @@ function arrange(root: LabRoot, options: EmbedOptions, more: More) {
   const isChallenge = root.app.run.kind.name === "challenge";
   const isExercise = root.app.run.kind.name === "exercise";
   const isPlayground = root.app.run.traits.panel === "playground";
-  const { story, actions } = partsOf(options, root.app.lab);
+  const { story, actions } = partsOf(options, root.app.run);
   // The workbench covers the picture in a narrow frame, so there it opens only for a task.
   if (more.code.hidden) root.app.look.showsCode = options.story ?? (isExercise || innerWidth >= 960);
   more.code.hidden = !root.app.run.program;

@@ -10,8 +10,7 @@
 
 import type { App } from "../app/app.ts";
 import { textOf } from "../app/link.ts";
-import type { Verdict } from "../app/run.ts";
-import type { Lab } from "../netsplit.js";
+import type { OpenRun, Verdict } from "../app/run.ts";
 import { t } from "../ui/language.ts";
 import { refusal } from "../ui/words.ts";
 import { type Command, type MessageId, readCommand, VERSION } from "./commands.ts";
@@ -76,7 +75,7 @@ export function listen(embed: Embed) {
   let told = "";
   const measure = () => {
     // Ignore height-only changes, which the host page controls.
-    const height = heightOf(embed.options, innerWidth, embed.app?.lab ?? null);
+    const height = heightOf(embed.options, innerWidth, embed.app?.run);
     if (told === `${innerWidth} ${height}` || innerWidth === 0) return;
     told = `${innerWidth} ${height}`;
     tell("resize", { height });
@@ -91,8 +90,8 @@ export function listen(embed: Embed) {
 }
 
 /** The preferred height for these options, in CSS pixels. */
-function heightOf(options: EmbedOptions, width: number, lab: Lab | null): number {
-  const { story, actions } = partsOf(options, lab);
+function heightOf(options: EmbedOptions, width: number, run: OpenRun | undefined): number {
+  const { story, actions } = partsOf(options, run);
   const stage = Math.min(600, 120 + Math.round(width / 2));
   // Wide frames show the story beside the stage.
   return stage + (story && width < 960 ? 100 : 0) + (actions ? 50 : 0);

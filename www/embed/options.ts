@@ -5,8 +5,8 @@
 
 import { HOME, isLink, parseAddress } from "../app/address.ts";
 import { IS_ONE_FILE, pageUrl } from "../app/files.ts";
-import { TRAITS } from "../app/kinds.ts";
 import { isPublished } from "../app/published.ts";
+import type { OpenRun } from "../app/run.ts";
 import type { Lab } from "../netsplit.js";
 
 export type Theme = "light" | "dark" | "system";
@@ -81,14 +81,14 @@ export function readOptions(search: string, hash: string): EmbedOptions {
  * Which optional parts an embed shows, unless they are turned off. A challenge or an exercise has both. A playground has the actions,
  * and its card takes the story's place.
  */
-export function partsOf({ story, actions }: EmbedOptions, lab: Lab | null) {
-  const { panel, isTask } = TRAITS[lab?.kind()?.name ?? "lesson"];
-  if (lab && panel !== "story") return { story: false, actions: actions ?? hasButtonsByDefault(lab) };
+export function partsOf({ story, actions }: EmbedOptions, run: OpenRun | undefined) {
+  if (run && run.traits.panel !== "story") return { story: false, actions: actions ?? hasButtonsByDefault(run) };
+  const isTask = run?.traits.isTask ?? false;
   return { story: story ?? isTask, actions: actions ?? isTask };
 }
 
 /** A bare system id has no scenario. Its published embeds leave `actions` out to mean no buttons. */
-export const hasButtonsByDefault = (lab: Lab) => TRAITS[lab.kind().name].hasQuickButtons && lab.scenario() !== null;
+export const hasButtonsByDefault = ({ traits, lab }: OpenRun) => traits.hasQuickButtons && Boolean(lab?.scenario());
 
 /** The time at which an embed opens this run, or null for its cursor. A link to the very start would show no running node. */
 export function openingOf(lab: Lab, { from_us, to_us }: Pick<EmbedOptions, "from_us" | "to_us">): number | null {

@@ -10,7 +10,7 @@ import { count } from "../ui/words.ts";
 
 /** @param isTask a challenge or an exercise has the buttons unless its address turns them off, as a playground does */
 export function limitFields(app: App, isTask: boolean) {
-  const usual = isTask || hasButtonsByDefault(app.run.need()) ? "1" : "0";
+  const usual = isTask || hasButtonsByDefault(app.run) ? "1" : "0";
   const actions = select(
     "actions",
     [
