@@ -8,6 +8,7 @@ pub mod clock;
 pub mod commit;
 pub mod controls;
 pub mod corrections;
+pub(crate) mod decisive;
 pub(crate) mod diagram;
 pub(crate) mod fault_log;
 pub mod hotstuff;
@@ -39,8 +40,8 @@ pub use registry::listed_choice;
 #[cfg(feature = "cli")]
 pub(crate) use registry::summary;
 pub(crate) use registry::{
-    board_spec, design_notices, entries, explanations, is_always_told, is_close_up, is_failure, is_refusal, log_ends, majorities,
-    own_cluster, playground_setup, program_facts, service_at, topology_of,
+    board_spec, decisive_events, design_notices, entries, explanations, is_always_told, is_close_up, is_failure, is_refusal,
+    log_ends, majorities, own_cluster, playground_setup, program_facts, service_at, topology_of,
 };
 pub use size::sized;
 pub(crate) use size::sized_by_name;

@@ -1,6 +1,7 @@
 //! The only way from the layers above to a system's code and data. A small module of the page links only some systems.
 
 use super::board::BoardSpec;
+use super::decisive::Decisive;
 use super::diagram::DiagramInput;
 use super::past::Past;
 use super::playground::Setup;
@@ -48,6 +49,7 @@ pub(super) struct Hooks {
     pub(super) is_refusal: fn(&str) -> bool,
     pub(super) design_notices: fn(&Plan, Lang) -> Vec<(String, String)>,
     pub(super) playground: Option<&'static Setup>,
+    pub(super) decisive: &'static [Decisive],
     pub(super) service: fn(&dyn Run, u64) -> Option<Service>,
     pub(super) listed_choice: fn(&str) -> Option<&'static str>,
 }
@@ -85,6 +87,7 @@ impl Hooks {
         is_refusal: |_| false,
         design_notices: |_, _| Vec::new(),
         playground: None,
+        decisive: &[],
         service: |_, _| None,
         listed_choice: |_| None,
     };
@@ -207,6 +210,11 @@ pub(crate) fn design_notices(plan: &Plan, lang: Lang) -> Vec<(String, String)> {
 /// The controls of a system's playground, if it has one.
 pub(crate) fn playground_setup(system: &str) -> Option<&'static Setup> {
     hooks_of(system).playground
+}
+
+/// The kinds of events at which a system's playground slows down.
+pub(crate) fn decisive_events(system: &str) -> &'static [Decisive] {
+    hooks_of(system).decisive
 }
 
 /// What a run's clients get at a time between its last event and its next one.

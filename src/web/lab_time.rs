@@ -68,6 +68,21 @@ impl Lab {
         }))
     }
 
+    /// Sets whether a playground slows down at decisive events, with a callout, and hurries through waiting (off by default).
+    #[wasm_bindgen(js_name = setPacing, unchecked_return_type = "Result<null>")]
+    pub fn set_pacing(&self, #[wasm_bindgen(unchecked_param_type = "boolean")] on: JsValue) -> JsValue {
+        answer(self.with(|opened, read| {
+            opened.playback.set_pacing(read.flag(&on, "on")?);
+            Ok(JsValue::NULL)
+        }))
+    }
+
+    /// The effect of `setPacing` at the cursor.
+    #[wasm_bindgen(unchecked_return_type = "Pacing | null")]
+    pub fn pacing(&self) -> JsValue {
+        self.get(JsValue::NULL, |opened| opened.playback.pacing())
+    }
+
     /// Plays one event at a time, at a readable pace, until a speed is set.
     #[wasm_bindgen(js_name = playByEvent, unchecked_return_type = "Result<null>")]
     pub fn play_by_event(&self) -> JsValue {

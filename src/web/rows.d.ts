@@ -1467,6 +1467,14 @@ export interface Outage {
   labels: Array<string>;
 }
 
+/** How playback departs from the chosen speed at the cursor. */
+export interface Pacing {
+  /** The multiple of the chosen speed at which the latest frame played. */
+  factor: number;
+  /** The callout of the decisive event on which playback dwells. */
+  callout: string | null;
+}
+
 /** A second run of another system that the page can offer. */
 export interface Partner {
   /** The heading that the run would have, such as `Multi-Paxos`. */
@@ -2586,7 +2594,7 @@ export interface TickResult {
   paused_there: boolean;
   /** True if the time budget ran out before the cursor reached its target. */
   behind: boolean;
-  /** The newest story event before the cursor, if it changed since the last tick. The end of a user's request takes priority, and so does a change of its server. */
+  /** The newest story event before the cursor, if it changed since the last tick. The end of a user's request takes priority, and so does a change of its server. With pacing, a decisive event comes before both. */
   story: EventRow | null;
 }
 

@@ -105,7 +105,7 @@ fn declarations() -> String {
         lab::playback { MovableRow, MovedRow, PlaygroundRow, SetupControlRow, SweepRow }
         lab::playback { ProgramRow, ProvenanceRow, RequestForm, RouteRow, StoryRow, StoryStepRow, TickRow, TimeBarRow }
         lab::playback { WalkthroughRow }
-        lab::playback { MadeLesson, OutageRow, ServiceRow }
+        lab::playback { MadeLesson, OutageRow, PacingRow, ServiceRow }
         lab::playback::kind { KindRow }
         lab::verification { Verification }
         rows { Acted, Glance, Grafted, HistoryContents, RunWithLesson, ScenarioFile, StepState, TraceDifference, TraceOrigin }

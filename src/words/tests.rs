@@ -309,6 +309,28 @@ fn every_kind_of_note_has_a_sentence_that_uses_its_own_arguments() {
 }
 
 #[test]
+fn every_decisive_event_is_a_note_with_a_short_callout_that_uses_its_arguments() {
+    for entry in SYSTEMS.iter().filter(|entry| crate::systems::playground_setup(entry.id).is_some()) {
+        let events = crate::systems::decisive_events(entry.id);
+        assert!(!events.is_empty(), "{}", entry.id);
+        for decisive in events {
+            let kind = kinds().find(|kind| kind.key == decisive.note).expect(decisive.note);
+            let mut known: BTreeSet<&str> = kind.args.iter().map(|(name, _)| *name).collect();
+            assert!(decisive.subject.is_none_or(|name| known.contains(name)), "{}", decisive.note);
+            known.extend(if decisive.is_shared { &["who", "many"][..] } else { &["me"] });
+            for earlier in decisive.follows {
+                assert!(events.iter().any(|other| other.meaning == *earlier), "{earlier}");
+            }
+            for lang in Lang::ALL {
+                let template = word(lang, decisive.meaning);
+                assert!(places(template).is_subset(&known), "{}: {template}", decisive.note);
+                assert!(template.chars().count() <= longest(lang), "{template}");
+            }
+        }
+    }
+}
+
+#[test]
 fn a_verdict_on_consistency_names_its_model() {
     for (lang, kind) in Lang::ALL.into_iter().flat_map(|lang| consistency::notes::ALL.iter().map(move |kind| (lang, *kind))) {
         let note = Note { kind, args: std::array::from_fn(|n| kind.args.get(n).map_or(0, |(_, ty)| typical(*ty))) };

@@ -4,6 +4,7 @@ mod board;
 mod clock_cluster;
 mod lock_cluster;
 mod made_lessons;
+mod pacing;
 mod pictures;
 mod random_play;
 mod service;

@@ -252,26 +252,12 @@ fn present_failures_outrank_a_finished_failover() {
 }
 
 #[test]
-fn steady_traffic_waits_until_the_readers_fault_has_been_read() {
-    let [mut untouched, mut player] = ["raft/play"; 2].map(Player::of);
-    untouched.watch(20);
-    player.watch(20);
-    player.act(Action::Crash(NodeId((player.leader().0 + 1) % 5)));
-    assert!(!untouched.watch(3).is_empty());
-    assert_eq!(player.watch(3), [""; 0]);
-    assert!(!player.watch(2).is_empty());
-    player.act(Action::Crash(player.leader()));
-    let captions = player.watch(15);
-    assert!(captions.iter().any(|text| text.contains("leader")), "{captions:?}");
-}
-
-#[test]
 fn the_readers_request_is_the_subject_until_its_result_has_been_read() {
     let mut player = Player::of("raft/play");
     player.watch(20);
     player.write_777(None);
     assert!((0..8).any(|_| player.watch(1).iter().any(|text| text.contains("the result of your request"))));
-    assert_eq!(player.watch(2), [""; 0]);
+    player.watch(2);
     player.assert_shows(&["✓ x = 777", "Has x = 777"], &[]);
     assert!(!player.watch(15).is_empty());
     player.assert_shows(&[], &["777"]);

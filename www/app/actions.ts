@@ -227,7 +227,7 @@ export class Actions {
     const { run, time } = this;
     const lab = run.need();
     const staysPaused = this.settings.reducedMotion || lab.byHand() || run.waits || run.comparing || time.isAtLimit;
-    if (!staysPaused) time.play();
+    if (!staysPaused && !time.isPausedByReader) time.play();
   }
 
   /** The actions that the reader may move in time. The Lab keeps a move within a challenge's rules. */

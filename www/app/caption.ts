@@ -43,8 +43,8 @@ export class Captions {
   retell = (event: EventRow) => event;
   #captionSince = 0;
   #aside = { reason: "", picture: "" };
-  /** The newest story event waiting to be shown. */
-  #waiting: EventRow | null = null;
+  /** Whether a story event has been played since the caption appeared. */
+  #isBehind = false;
   #violations = 0;
   /** The event last shown as a user action. */
   #lastAction: EventRow | null = null;
@@ -123,36 +123,31 @@ export class Captions {
   }
 
   /**
-   * Queues a story event. It is shown once the current caption has had its time, or immediately if it has priority or `now` is
-   * set. It never replaces a queued event of higher priority.
-   * @param event null to process only the queued event
+   * Follows one frame of playback. A key event is told at once, unless an equal one is being read. Otherwise the caption moves on to
+   * the newest event when it has had its time. No sentence waits for its turn, because the picture would have moved on.
+   * @param newest the frame's story event
    */
-  tellSoon(event: EventRow | null, now: boolean) {
-    if (event) {
-      // If a frame has several events, use the newest. In a playground, the lab has already chosen.
-      const missed =
-        now || this.run.traits.isLive
-          ? []
-          : this.run
-              .need()
-              .recentEvents("story", FRAME_EVENTS_MAX)
-              .filter(({ n }) => n > Math.min(this.#played, event.n - 1));
-      const next = [...missed, event].findLast((each) => this.#weighs(each)) ?? event;
-      if (now || !this.#weighs(this.#waiting) || this.#weighs(next)) this.#waiting = next;
-    }
-    const { event: told } = this.current;
-    const outweighs = told && !this.#weighs(told) && this.#weighs(this.#waiting);
-    const atOnce = now && (!this.#isUnread || this.#weighs(this.#waiting));
-    // The results repeat the request, so they need not wait until it has been read.
-    const answers = told === this.#lastAction && this.#waiting?.key === "pair.results";
-    if (this.#waiting && (atOnce || answers || this.#stood || outweighs)) this.tell(this.#waiting);
-    this.#played = event?.n ?? this.#played;
+  follow(newest: EventRow | null) {
+    const event = newest && this.#weightiestUpTo(newest);
+    const isEqual = this.isUnreadEvent && event?.key === this.current.event?.key;
+    if (event && (this.#stood || (event.weighty && !isEqual))) this.tell(event);
+    else if (event && event.n !== this.current.event?.n) this.#isBehind = true;
+    else if (this.#stood) this.catchUp();
+    this.#played = newest?.n ?? this.#played;
   }
 
-  /** Shows the queued event, unless that would hide a priority event such as the refusal of a forgery. Users know their own action. */
-  tellAtTurn() {
-    if (this.#waiting && this.current.event === this.#lastAction) this.tell(this.#waiting);
-    else this.tellSoon(null, true);
+  /** Shows the newest event, unless that would hide a key event such as the refusal of a forgery. Users know their own action. */
+  catchUp() {
+    if (!this.#isBehind || this.isUnreadEvent) return;
+    const [event] = this.run.need().recentEvents("story", 1);
+    if (event) this.tell(event);
+  }
+
+  /** The last key event of a frame, or else its newest event. In a playground, the lab has already chosen. */
+  #weightiestUpTo(newest: EventRow) {
+    if (newest.weighty || this.run.traits.isLive) return newest;
+    const recent = this.run.need().recentEvents("story", FRAME_EVENTS_MAX);
+    return recent.findLast(({ n, weighty }) => weighty && n > this.#played) ?? newest;
   }
 
   /** Leader changes and user actions take priority over other captions. */
@@ -160,14 +155,10 @@ export class Captions {
     return event !== null && (event === this.#lastAction || event.weighty);
   }
 
-  /** Whether a priority caption still needs time to be read. */
-  get #isUnread() {
-    return this.#weighs(this.current.event) && !this.#stood;
-  }
-
-  /** Like `#isUnread`, but not for the user's own action, which the picture has overtaken when a step ends. */
+  /** Whether a key event's caption still needs time to be read. The user's own action does not count. */
   get isUnreadEvent() {
-    return this.#isUnread && this.current.event !== this.#lastAction;
+    const { event } = this.current;
+    return Boolean(event?.weighty) && event !== this.#lastAction && !this.#stood;
   }
 
   /** Whether the caption has been shown long enough to read. */
@@ -234,7 +225,7 @@ export class Captions {
   }
 
   show(caption: Caption) {
-    this.#waiting = null;
+    this.#isBehind = false;
     this.current = caption;
     this.#captionSince = performance.now();
     this.frames.changed("caption");

@@ -1,5 +1,6 @@
 /**
- * Global keyboard shortcuts. They are disabled in fields, menus and dialogs, and a focused button keeps Space and Enter.
+ * Global keyboard shortcuts. They are disabled in fields, menus and dialogs, and a button that the keyboard has reached keeps
+ * Space and Enter.
  * Single-key shortcuts can be turned off under Display.
  */
 
@@ -11,10 +12,15 @@ import type { App } from "./app.ts";
 import { withParts } from "./on-demand.ts";
 
 export function listenToKeys(app: App) {
+  const focus = watchFocus();
   addEventListener("keydown", (event) => {
     const target = event.target as HTMLElement;
     if (event.defaultPrevented || !app.lab || app.run.failure) return;
     if (isClicker(app, event)) return click(app, event);
+    if (focus.isFromPointer && isPlaybackSpace(app, event)) {
+      if (!event.repeat) app.presenter.togglePlay();
+      return event.preventDefault();
+    }
     const fields = "dialog, [popover], textarea, select, [contenteditable], input:not([type=range], [type=checkbox])";
     // The form of a turn takes the focus by itself, and a playground's choice keeps it. They leave all keys but their own to the lab.
     const sharesKeys = target.matches("netsplit-turn input, netsplit-setup [type=radio]");
@@ -22,6 +28,34 @@ export function listenToKeys(app: App) {
     const done = event.key === "Escape" ? leave(app) : holdsOn(app, event) || shortcut(app, event, target);
     if (done) event.preventDefault();
   });
+}
+
+/** Tracks what has put the focus where it is. `:focus-visible` cannot tell, because any key turns it on. */
+function watchFocus() {
+  const focus = { isFromPointer: false };
+  let navigatesByKeys = true;
+  const onPointer = () => {
+    navigatesByKeys = false;
+    focus.isFromPointer = true;
+  };
+  const onKey = ({ key }: KeyboardEvent) => {
+    navigatesByKeys ||= /^(Tab|Enter|Home|End|Arrow)/.test(key);
+  };
+  addEventListener("pointerdown", onPointer, { capture: true });
+  addEventListener("keydown", onKey, { capture: true });
+  addEventListener("focusin", () => {
+    if (navigatesByKeys) focus.isFromPointer = false;
+  });
+  return focus;
+}
+
+/** Whether Space belongs to playback, and not to the control that was clicked. A paused lesson leaves it to its main button. */
+function isPlaybackSpace({ run, runs, settings }: App, event: KeyboardEvent) {
+  if (event.key !== " " || event.shiftKey || event.ctrlKey || event.metaKey || event.altKey) return false;
+  const target = event.target as Element;
+  const isControl = target.matches("button, a, summary, select, [type=checkbox], [type=radio]");
+  if (!isControl || target.closest("dialog, [popover], netsplit-turn")) return false;
+  return settings.values.shortcuts && !runs.trace && (run.traits.isLive || run.playing);
 }
 
 /** Clickers send Page Up and Page Down. They must also work after the mouse has left the focus on the speed or the time bar. */

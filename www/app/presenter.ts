@@ -115,7 +115,7 @@ export class Presenter {
   }
 
   togglePlay() {
-    if (this.run.playing) this.time.pause();
+    if (this.run.playing) this.time.pauseForReader();
     else void this.play();
   }
 

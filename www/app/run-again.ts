@@ -132,7 +132,7 @@ function playClean(app: App, plan: Result<Plan>, said: string) {
   if (!accepted || !restart(app, accepted.value, said)) return;
   const { from_us } = app.run.limits;
   if (from_us > 0) void app.time.seekTime(from_us);
-  else if (!app.settings.reducedMotion && !app.run.playing) app.time.play();
+  else if (!app.settings.reducedMotion && !app.run.playing && !app.time.isPausedByReader) app.time.play();
 }
 
 /** Restarts a challenge without the reader's actions or an old version. The switches stay, unless the plan breaks the rules. */

@@ -17,11 +17,18 @@ const STEPS_MAX = 3;
 /** A rate covers the last full second, so it shows a change up to this many seconds later. */
 const RATE_DELAY_S = 2;
 
+/** Pacing is offered up to this multiple of a playground's own speed. Beyond it, the reader wants to skip ahead. */
+const PACED_MULTIPLE_MAX = 4;
+
 const second = ({ at_us }: { at_us: number }) => Math.floor(at_us / 1e6);
 
 export class Time {
   /** The scenario step to play to. One past the last step means the goal. */
   watched: number | null = null;
+  /** Whether a playground slows down at decisive events. */
+  wantsPacing = true;
+  /** True from a deliberate pause or step until Play. An action does not resume playback then. */
+  isPausedByReader = false;
   /** The target of the queued seek. */
   #nextSeek: number | null = null;
   #seeking = false;
@@ -89,10 +96,22 @@ export class Time {
     this.caption.say(`${this.caption.current.text} ${t("This embed ends at {time}.", { time: time(to_us) })}`.trim());
   }
 
+  allowsPacingAt(usPerMs: number) {
+    return this.run.traits.isLive && usPerMs <= PACED_MULTIPLE_MAX * (this.run.scenario?.pace ?? usPerMs);
+  }
+
+  get isPaced() {
+    if (!this.wantsPacing || !this.run.traits.isLive) return false;
+    const { speed, by_event } = this.run.need().cursor();
+    return !by_event && this.allowsPacingAt(speed);
+  }
+
   /** @param elapsed milliseconds */
   advance(elapsed: number) {
     const lab = this.run.need();
     if (this.#reachesLimit(elapsed)) return void this.#stopAtLimit();
+    // A chain of events ends in a pause of its own.
+    lab.setPacing(this.isPaced && !this.#nextDue);
     const [tick, wasWatched] = [lab.tick(Math.min(elapsed, this.#msUntilDue())), this.watched !== null];
     if (tick.paused_by === "step" && this.#isBeforePrediction) {
       tick.paused_by = null;
@@ -100,11 +119,10 @@ export class Time {
     }
     if (tick.moved) this.run.moved();
     this.run.keepPlanIfDue();
-    // On a pause, show the event now, because no further frame will.
     const isTurn = tick.paused_by === "turn";
     const keepsCaption = wasWatched && !tick.paused_by && this.caption.isKept;
-    if (!keepsCaption) this.caption.tellSoon(tick.story, Boolean(tick.paused_by) && !isTurn);
-    if (isTurn) this.caption.tellAtTurn();
+    if (!keepsCaption) this.caption.follow(tick.story);
+    if (tick.paused_by) this.caption.catchUp();
     if (tick.paused_by) this.frames.changed("moment", "caption");
     if (tick.paused_there)
       this.caption.say(t('A property is violated here in "{branch}".', { branch: lab.compared()?.name ?? "" }));
@@ -233,6 +251,7 @@ export class Time {
 
   /** Plays on with the same stops as before. */
   resume() {
+    this.isPausedByReader = false;
     if (this.run.needsRun()) return;
     if (this.run.waits) return this.#askForTurn();
     this.#violations = this.caption.violatedCount;
@@ -280,8 +299,14 @@ export class Time {
   pause() {
     this.#watch(null);
     this.run.need().pause();
-    this.caption.tellSoon(null, true);
+    this.caption.catchUp();
     this.frames.changed("moment");
+  }
+
+  /** Pauses until the reader presses Play. */
+  pauseForReader() {
+    this.isPausedByReader = true;
+    this.pause();
   }
 
   setSpeed(usPerMs: number) {
@@ -308,6 +333,7 @@ export class Time {
   async step(kind: "event" | "story", { limit_us = Infinity, byHost = false } = {}) {
     const lab = this.run.need();
     lab.pause();
+    this.isPausedByReader = true;
     if (this.run.needsRun() || this.#holds(byHost)) return;
     if (this.#nextIsBeyond) return this.#stopAtLimit();
     if (kind === "story") return this.#stepStory(Math.min(limit_us, this.run.embedLimits.to_us));
@@ -328,6 +354,7 @@ export class Time {
     if (this.run.needsRun()) return;
     const lab = this.run.need();
     lab.pause();
+    this.isPausedByReader = true;
     if (this.caption.accept(lab.stepBack(kind))) this.caption.tellLatest(kind === "event" ? "everything" : "story");
     this.run.moved();
     return this.#keepInRange();

@@ -137,7 +137,7 @@ async function obey(embed: Embed, command: Command, tell: Tell): Promise<Outcome
       await app.presenter.play(true);
       return {};
     case "pause":
-      app.time.pause();
+      app.time.pauseForReader();
       return {};
     case "verdicts":
       return { answer: { verdicts: app.run.verdicts().map(verdictOf) } };

@@ -7,6 +7,8 @@ import { Part } from "../ui/part.ts";
 
 /** A state is announced once it has lasted this long, so that fast playback does not flood a screen reader. */
 const ANNOUNCE_MS = 800;
+/** The time between two drawings during playback. */
+const DRAW_MS = 125;
 
 class ServiceCard extends Part {
   #cards = h("div", { class: "service-cards", role: "group", "aria-label": t("What clients get now") });
@@ -14,13 +16,16 @@ class ServiceCard extends Part {
   #status = h("p", { role: "status", class: "hidden" });
   #services: Service[] = [];
   #hesitates = false;
+  #drawnAt = 0;
   #announced = "";
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   setUp() {
     this.append(this.#cards, this.#status);
-    this.on(["open"], () => this.#draw());
-    this.on(["moment"], () => this.#draw(this.app.run.playing), { slow: true });
+    // An action, or a key event in the caption, reaches the card in the same frame as the picture.
+    this.on(["open", "branches"], () => this.#draw());
+    this.on(["caption"], () => this.app.caption.current.event?.weighty && this.#draw());
+    this.on(["moment"], () => this.#follow());
     this.#draw();
     this.#announced = this.#outages;
   }
@@ -33,7 +38,13 @@ class ServiceCard extends Part {
     return outagesOf(this.#services);
   }
 
+  #follow() {
+    const { playing } = this.app.run;
+    if (!playing || performance.now() - this.#drawnAt >= DRAW_MS) this.#draw(playing);
+  }
+
   #draw(isPlaying = false) {
+    this.#drawnAt = performance.now();
     const { lab } = this.app;
     if (!lab) return;
     const before = this.#outages;

@@ -141,7 +141,8 @@ class CaptionBar extends Part {
     // Autoplay does not interrupt a screen reader until the user has interacted with the page.
     if (this.app.run.playing && navigator.userActivation?.hasBeenActive === false) return;
     this.#spokenAt = performance.now();
-    setText(this.#status, `${owed} ${this.#spoken}`.trim());
+    const meaning = this.app.run.failure ? null : this.app.lab?.pacing()?.callout;
+    setText(this.#status, `${owed} ${this.#spoken} ${meaning ?? ""}`.trim());
   }
 }
 customElements.define("netsplit-caption", CaptionBar);

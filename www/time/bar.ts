@@ -13,12 +13,11 @@ import { icon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
 import { openMenu } from "../ui/menu.ts";
 import { Part } from "../ui/part.ts";
-import { count, speed, speeds, time } from "../ui/words.ts";
+import { count, time } from "../ui/words.ts";
 import { drawSavedRuns } from "./saved-runs.ts";
+import { chooseSpeed, drawSpeeds } from "./speed-menu.ts";
 import { timeWindow } from "./window.ts";
 
-/** The speed option for stepping event by event. */
-const BY_EVENT = "event";
 /** The buttons that a small window has in a menu. */
 const FOLDED = ".fork:not([hidden]), netsplit-zoom button, netsplit-branches > [data-key=unfold], .kept > button";
 
@@ -29,7 +28,7 @@ class TimeBar extends Part {
     "aria-keyshortcuts": singleKey("k Space"),
     onclick: () => this.app.presenter.togglePlay(),
   });
-  #speed = h("select", { "aria-label": t("Speed"), onchange: () => this.#choose() });
+  #speed: HTMLSelectElement = h("select", { "aria-label": t("Speed"), onchange: () => chooseSpeed(this.app, this.#speed) });
   /** The time changes in every frame. A new node for it would make the browser apply the page's `:has()` rules again each time. */
   #nowText = new Text();
   #now = h("output", { class: "now", "aria-label": t("Time"), "aria-live": "off" }, this.#nowText);
@@ -123,25 +122,13 @@ class TimeBar extends Part {
     button.toggleAttribute("disabled", isDisabled);
   }
 
-  #choose() {
-    const { value } = this.#speed;
-    if (value === BY_EVENT) this.app.time.playByEvent();
-    else this.app.time.setSpeed(Number(value));
-  }
-
   #drawTime() {
     const { lab } = this.app;
     const { playing } = this.app.run;
     redraw(this.#play, playing, () => [icon(playing ? "pause" : "play"), playing ? t("Pause") : t("Play")]);
     if (!lab) return;
     const cursor = lab.cursor();
-    const pace = this.app.run.scenario?.pace ?? cursor.speed;
-    redraw(this.#speed, [cursor.speed, cursor.by_event, pace], () => [
-      h("option", { value: BY_EVENT, selected: cursor.by_event }, t("event by event")),
-      ...speeds(cursor.speed, pace).map((value) =>
-        h("option", { value, selected: value === cursor.speed && !cursor.by_event }, speed(value)),
-      ),
-    ]);
+    drawSpeeds(this.app, this.#speed);
     const now = time(cursor.at_us);
     if (this.#nowText.data !== now) this.#nowText.data = now;
     // Fork applies only in the past.

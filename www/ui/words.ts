@@ -62,6 +62,12 @@ export function speed(usPerMs: number) {
   return n > 1 ? t("1/{n} speed", { n }) : t("{n}× speed", { n: trimmed(usPerMs / 1000) });
 }
 
+/** A speed as a bare ratio: `1/13`, `10×`. */
+export function briefSpeed(usPerMs: number) {
+  const n = Math.round(1000 / usPerMs);
+  return n > 1 ? `1/${n}` : `${trimmed(usPerMs / 1000)}×`;
+}
+
 /**
  * The speeds to choose from, slowest first.
  * @param usPerMs speeds that must be among them

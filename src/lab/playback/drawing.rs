@@ -23,6 +23,9 @@ impl Playback {
         if let Some(place) = self.walkthrough() {
             return if place.off_route { self.bare_scene(view, options) } else { self.route_scene(&place, view, options) };
         }
+        if let Some(scene) = self.dwelling_scene(view, options) {
+            return Some(scene);
+        }
         let caption = match self.caption_on_picture() {
             Some(caption) if options.draft.is_none() => caption,
             _ => return self.bare_scene(view, options),

@@ -4,8 +4,8 @@
 
 use super::challenge::ChallengeCache;
 use super::experiment::LastExperiment;
+use super::pacing::Pacer;
 use super::story::LastEnding;
-use super::subject::Subject;
 use super::{Playback, PlaygroundRow, ProgramRow};
 use crate::contract::run::Run;
 use crate::scenario::walkthrough::Route;
@@ -37,8 +37,9 @@ pub(super) struct PlaygroundRun {
     pub(super) origin: Compiled,
     /// The texts of the scenario that was opened, which may be a user's file.
     pub(super) texts: Option<Lesson>,
-    /// The action that the caption is about.
-    pub(super) subject: Option<Subject>,
+    /// Whether playback slows down at decisive events.
+    pub(super) is_paced: bool,
+    pub(super) pacer: Option<Pacer>,
 }
 
 /// A scenario with its own plan, and the results that take a replay to find.
@@ -95,7 +96,7 @@ impl RunKind {
         let has_own_schedule = !plan.is_playground() && origin.plan.faults != plan.faults;
         match playground_setup(&plan.system) {
             Some(setup) if !has_own_schedule => {
-                RunKind::Playground(Box::new(PlaygroundRun { setup, origin, texts, subject: None }))
+                RunKind::Playground(Box::new(PlaygroundRun { setup, origin, texts, is_paced: false, pacer: None }))
             }
             _ => RunKind::Custom(Some(Box::new(origin))),
         }

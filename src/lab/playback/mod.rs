@@ -20,6 +20,7 @@ mod made_lesson;
 mod movable;
 mod moved_ending;
 mod moves;
+mod pacing;
 mod pair;
 mod past;
 mod playground;
@@ -32,7 +33,6 @@ mod second_run;
 mod service;
 mod stop_callout;
 mod story;
-mod subject;
 mod sweep;
 mod tally;
 mod time_bar;
@@ -52,6 +52,7 @@ pub use {
     movable::MovableRow,
     moved_ending::SampleRow,
     moves::{MovedRow, PendingMove},
+    pacing::PacingRow,
     pair::{DifferenceRow, FigureRow, PairRow, RunRow},
     playground::{PlaygroundRow, SetupControlRow},
     program_output::{
@@ -196,6 +197,16 @@ impl From<&Lesson> for Goals {
             plays_on: lesson.plays_on.clone(),
         }
     }
+}
+
+/// How far one frame plays.
+#[derive(Clone, Copy)]
+struct Stride {
+    /// The real time to play at the chosen speed.
+    elapsed_ms: f64,
+    limit_us: u64,
+    /// It tells apart the events of one instant.
+    position_max: u64,
 }
 
 /// The slowest speed, in virtual microseconds per real millisecond: one microsecond in ten seconds.
@@ -361,12 +372,18 @@ impl Playback {
             self.work(spent);
             TickRow { moved: self.session.cursor().position != position || self.job.is_none(), ..TickRow::default() }
         } else if self.playing && elapsed_ms > 0.0 {
-            self.play(elapsed_ms.min(TICK_MS_MAX), spent)
+            self.play_frame(elapsed_ms.min(TICK_MS_MAX), spent)
         } else {
             TickRow::default()
         };
         self.advance_compared(&mut row, spent);
-        let newest = self.unreported_story();
+        let mut newest = self.unreported_story();
+        if let Some(routine) = &mut newest
+            && self.pacer().is_some()
+        {
+            // A lesson's key event, such as a commit, is steady traffic in a playground.
+            routine.weighty &= routine.elects;
+        }
         let mut update = None;
         if row.events > 0 {
             update = self.request_update(position, from_us);
@@ -374,12 +391,11 @@ impl Playback {
                 update = self.outcome_since(position);
             }
         }
-        let follows_action = (self.playing || row.events > 0) && self.is_playground();
-        row.story = if follows_action { self.story_on_subject(position, update, newest) } else { update.or(newest) };
+        row.story = row.story.or(update).or(newest);
         row
     }
 
-    fn play(&mut self, elapsed_ms: f64, spent: Spent<'_>) -> TickRow {
+    fn play(&mut self, Stride { elapsed_ms, limit_us, position_max }: Stride, spent: Spent<'_>) -> TickRow {
         self.waited_ms += elapsed_ms;
         if self.by_event && self.waited_ms < EVENT_MS {
             return TickRow::default();
@@ -387,12 +403,17 @@ impl Playback {
         self.waited_ms = 0.0;
         let cursor = self.session.cursor();
         let advance_us = elapsed_ms * self.speed + f64::from(cursor.fraction_ppm) / 1e6;
-        let until_us = if self.by_event { u64::MAX } else { cursor.moment.at_us.saturating_add(advance_us as u64) };
+        let until_us = if self.by_event { u64::MAX } else { cursor.moment.at_us.saturating_add(advance_us as u64).min(limit_us) };
         let slice = if self.by_event { 1 } else { SLICE };
         let mut row = TickRow { moved: true, ..TickRow::default() };
         self.session.play_begin(until_us);
         loop {
-            let Progress { events, stop } = self.session.slice(slice);
+            let events_left = position_max.saturating_sub(cursor.position + row.events);
+            if events_left == 0 {
+                self.session.drop_job();
+                break;
+            }
+            let Progress { events, stop } = self.session.slice(slice.min(events_left));
             row.events += events;
             match stop {
                 None if self.by_event && row.events > 0 => self.session.drop_job(),

@@ -13,6 +13,9 @@ use crate::systems::past::{FindIdle, Trace};
 use std::cell::RefCell;
 use std::ops::Range;
 
+/// The real time for which pictures keep the result of the reader's request, milliseconds.
+const READING_MS: f64 = 4_000.0;
+
 impl Playback {
     /// The event as it would be in a single run; `None` if it belongs to the other run of a pair.
     fn of_focus(&self, event: &Event) -> Option<Event> {
@@ -31,7 +34,7 @@ impl Trace for Playback {
 
     fn attention(&self) -> Attention {
         let now_us = self.session.cursor().moment.at_us;
-        let unread_from_us = now_us.saturating_sub(self.reading_us());
+        let unread_from_us = now_us.saturating_sub((READING_MS * self.speed) as u64);
         let speed = if self.playing { self.speed } else { 0.0 };
         let mut attention = Attention { is_playground: self.is_playground(), unread_from_us, speed, ..Attention::default() };
         for done in self.interventions.iter().take_while(|done| done.at.at_us <= now_us) {

@@ -56,7 +56,7 @@ pub struct TickRow {
     /// True if the time budget ran out before the cursor reached its target.
     pub behind: bool,
     /// The newest story event before the cursor, if it changed since the last tick. The end of a user's request takes priority,
-    /// and so does a change of its server.
+    /// and so does a change of its server. With pacing, a decisive event comes before both.
     pub story: Option<EventRow>,
 }
 

@@ -1,4 +1,4 @@
-//! Adds the callout of a walkthrough's stop to a finished picture. It is always whole, and hides no label or message.
+//! Adds a whole callout to a finished picture, where playback stops: in a walkthrough, and at a playground's decisive event.
 
 use super::annotation::{Obstacles, avoid_lines, find, obstacles};
 use crate::drawing::callout::{self, Callout};
@@ -30,6 +30,9 @@ const DOT_GAP: f64 = 6.0;
 const FORM_COST: f64 = 20.0;
 const LINE_COST: f64 = 25.0;
 const BLOCKED_COST: f64 = 90.0;
+/// The same for a hidden square pixel of a major and of a minor obstacle.
+const MAJOR_COST: f64 = 0.5;
+const MINOR_COST: f64 = 0.2;
 
 pub(super) fn is_small(options: &ViewOptions) -> bool {
     options.width < SMALL.0 || options.height < SMALL.1
@@ -39,6 +42,43 @@ pub(super) fn is_small(options: &ViewOptions) -> bool {
 pub(super) fn add_beside(scene: &mut Scene, callout: &Callout, subject: &str) -> bool {
     let Some(subject) = subject_area(scene, subject) else { return false };
     let sheet = sheet_over(scene, subject);
+    let hiding_cost = |area: Area| if sheet.is_free(area) { 0.0 } else { f64::INFINITY };
+    let Some((area, label)) = best_place(scene, &sheet, callout, subject, &hiding_cost) else { return false };
+    scene.shapes.extend(paint(sheet, callout, &label, area, Some(subject)));
+    true
+}
+
+/// The shapes of a callout that stays only for a moment, so that the picture does not make room for it. It hides as little as it can.
+pub(super) fn over(scene: &Scene, callout: &Callout, subject: Option<Area>) -> Vec<Shape> {
+    let near = subject.unwrap_or(Area::around(Point::new(scene.width / 2.0, 0.0), 0.0, 0.0));
+    let sheet = sheet_over(scene, near);
+    let Obstacles { major, minor } = obstacles(scene, near);
+    let hiding_cost = |area: Area| MAJOR_COST * hidden_by(area, &major) + MINOR_COST * hidden_by(area, &minor);
+    match best_place(scene, &sheet, callout, near, &hiding_cost) {
+        Some((area, label)) => paint(sheet, callout, &label, area, subject),
+        None => Vec::new(),
+    }
+}
+
+/// The square pixels of these obstacles that an area covers.
+fn hidden_by(area: Area, obstacles: &[Area]) -> f64 {
+    let mut hidden = 0.0;
+    for obstacle in obstacles.iter().filter(|obstacle| obstacle.overlaps(area)) {
+        let width = area.right().min(obstacle.right()) - area.left.max(obstacle.left);
+        let height = area.bottom().min(obstacle.bottom()) - area.top.max(obstacle.top);
+        hidden += width * height;
+    }
+    hidden
+}
+
+/// The area and the form of the bubble that cost least.
+fn best_place(
+    scene: &Scene,
+    sheet: &Sheet,
+    callout: &Callout,
+    subject: Area,
+    hiding_cost: &dyn Fn(Area) -> f64,
+) -> Option<(Area, Label)> {
     let mut best = None;
     let mut least_cost = f64::INFINITY;
     for (rank, (size, width)) in FORMS.into_iter().enumerate() {
@@ -48,7 +88,11 @@ pub(super) fn add_beside(scene: &mut Scene, callout: &Callout, subject: &str) ->
             for left in grid(scene.width - bubble.width) {
                 let area = Area { left, top, ..bubble };
                 let mut cost = rank as f64 * FORM_COST + area.nearest(subject.middle()).distance(subject.middle());
-                if cost >= least_cost || area.overlaps(subject.inset(-GRID)) || !sheet.is_free(area.inset(-MARGIN)) {
+                if cost >= least_cost || area.overlaps(subject.inset(-GRID)) {
+                    continue;
+                }
+                cost += hiding_cost(area.inset(-MARGIN));
+                if cost >= least_cost {
                     continue;
                 }
                 cost += sheet.room.covered(area) as f64 * LINE_COST;
@@ -62,9 +106,7 @@ pub(super) fn add_beside(scene: &mut Scene, callout: &Callout, subject: &str) ->
             }
         }
     }
-    let Some((area, label)) = best else { return false };
-    scene.shapes.extend(paint(sheet, callout, &label, area, Some(subject)));
-    true
+    best
 }
 
 /// The height of the band that a callout needs on a stage of this width.
@@ -83,7 +125,7 @@ pub(super) fn add_in_band(scene: &mut Scene, callout: &Callout, subject: &str, b
 }
 
 /// The subject with the texts on its edge, such as a node's badge, which the pointer must not cross.
-fn subject_area(scene: &Scene, subject: &str) -> Option<Area> {
+pub(super) fn subject_area(scene: &Scene, subject: &str) -> Option<Area> {
     let body = find(scene, subject)?;
     let texts = scene.shapes.iter().filter(|shape| matches!(shape.form, Form::Text(_))).map(Shape::area);
     Some(texts.filter(|text| text.overlaps(body) && text.width < 2.0 * body.width).fold(body, Area::union))

@@ -6,6 +6,7 @@ mod checks;
 mod controls;
 #[allow(private_interfaces, unreachable_pub)] // The traits expose its node and message types, which stay opaque.
 mod core;
+mod decisive;
 mod design;
 mod explain;
 mod journal;
@@ -52,6 +53,7 @@ pub(super) const HOOKS: Hooks = Hooks {
     is_always_told: explain::is_always_told,
     design_notices: explain::design_notices,
     playground: Some(&playground::SETUP),
+    decisive: decisive::EVENTS,
     board: board::spec,
     close_ups: &["saga"],
     service: |run, at_us| Probe::judge(run, at_us, service::judge),

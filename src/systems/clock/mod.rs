@@ -8,6 +8,7 @@ mod board;
 #[doc(hidden)]
 pub mod checks;
 pub mod core;
+mod decisive;
 mod journal;
 mod playground;
 mod requirements;
@@ -54,6 +55,7 @@ pub(super) const HOOKS: Hooks = Hooks {
         )
     },
     playground: Some(&playground::SETUP),
+    decisive: decisive::EVENTS,
     board: board::spec,
     close_ups: &["clocks", "intervals"],
     topology: views::cluster::topology,

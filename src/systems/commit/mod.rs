@@ -5,6 +5,7 @@ mod board;
 mod checks;
 #[allow(private_interfaces, unreachable_pub)] // The traits expose its node and message types, which stay opaque.
 mod core;
+mod decisive;
 mod playground;
 mod requests;
 mod service;
@@ -39,6 +40,7 @@ pub(super) const HOOKS: Hooks = Hooks {
     topology: views::cluster::topology,
     cluster: views::cluster::of,
     playground: Some(&playground::SETUP),
+    decisive: decisive::EVENTS,
     board: board::spec,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     ..Hooks::NONE

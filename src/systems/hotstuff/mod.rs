@@ -3,6 +3,7 @@
 mod board;
 #[allow(unreachable_pub, private_interfaces, private_bounds)] // The traits expose its types, which stay opaque.
 mod core;
+mod decisive;
 mod playground;
 mod service;
 mod views;
@@ -35,6 +36,7 @@ use std::sync::OnceLock;
 
 pub(super) const HOOKS: Hooks = Hooks {
     playground: Some(&playground::SETUP),
+    decisive: decisive::EVENTS,
     board: board::spec,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     ..Hooks::NONE

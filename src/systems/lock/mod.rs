@@ -5,6 +5,7 @@ mod board;
 #[doc(hidden)]
 pub mod checks;
 pub mod core;
+mod decisive;
 #[doc(hidden)]
 pub mod journal;
 #[doc(hidden)]
@@ -56,6 +57,7 @@ const WORK_MS: Number = Number { key: "lock.ask.work", usual: DefaultValue::Is(1
 
 pub(super) const HOOKS: Hooks = Hooks {
     playground: Some(&playground::SETUP),
+    decisive: decisive::EVENTS,
     board: board::spec,
     topology: views::cluster::topology,
     cluster: views::cluster::view,

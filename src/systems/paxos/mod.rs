@@ -6,6 +6,7 @@ mod checks;
 mod controls;
 #[allow(private_interfaces)] // The traits expose its node and message types, which stay opaque.
 mod core;
+mod decisive;
 mod journal;
 mod log;
 mod playground;
@@ -45,6 +46,7 @@ pub(super) const HOOKS: Hooks = Hooks {
     topology: views::cluster::topology,
     cluster: views::cluster::of,
     playground: Some(&playground::SETUP),
+    decisive: decisive::EVENTS,
     board: board::spec,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     ..Hooks::NONE

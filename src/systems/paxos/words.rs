@@ -562,6 +562,13 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("paxos.play.mode", "Agree on"),
     ("paxos.play.mode.0", "one value"),
     ("paxos.play.mode.1", "a log"),
+    ("paxos.meaning.leader", "A quorum has promised {me}. Its members now refuse every lower ballot."),
+    (
+        "paxos.meaning.timeout",
+        "{who} {many|asks|ask} for promises. Without heartbeats, {many|it assumes|they assume} that nobody leads.",
+    ),
+    ("paxos.meaning.outbid", "{me} is outbid. A higher ballot always wins."),
+    ("paxos.meaning.adopts", "{me} must give up its own value. The reported one may be chosen already."),
     ("paxos.play.try.leader", "Set the leader to \"Down\". Which server starts the next ballot?"),
     ("paxos.play.try.minority", "\"Cut off\" the leader and client 1. Which client can still write?"),
     ("paxos.play.try.replace", "Let P2 propose a value. Can it replace one that is already chosen?"),

@@ -3,6 +3,7 @@
 mod board;
 #[allow(unreachable_pub, private_interfaces, private_bounds)] // The traits expose its types, which stay opaque.
 pub(crate) mod core;
+mod decisive;
 mod playground;
 mod service;
 mod views;
@@ -37,6 +38,7 @@ use std::sync::OnceLock;
 
 pub(super) const HOOKS: Hooks = Hooks {
     playground: Some(&playground::SETUP),
+    decisive: decisive::EVENTS,
     board: board::spec,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     failures: &["pbft.client-abandons", "pbft.client-gives-up"],

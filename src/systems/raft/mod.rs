@@ -6,6 +6,7 @@ mod board;
 pub mod checks;
 mod controls;
 pub mod core;
+mod decisive;
 mod features;
 pub(crate) mod journal;
 mod majorities;
@@ -58,6 +59,7 @@ pub(super) const HOOKS: Hooks = Hooks {
     majorities: majorities::of,
     log_ends: majorities::log_ends::of,
     playground: Some(&playground::SETUP),
+    decisive: decisive::EVENTS,
     board: board::spec,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     ..Hooks::NONE

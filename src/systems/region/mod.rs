@@ -5,6 +5,7 @@ mod checks;
 mod controls;
 #[allow(private_interfaces)] // The traits expose its node and message types, which stay opaque.
 mod core;
+mod decisive;
 mod journal;
 mod playground;
 mod requests;
@@ -52,6 +53,7 @@ pub(super) const HOOKS: Hooks = Hooks {
     cluster: views::cluster::of,
     is_refusal: |key| matches!(key, "region.is-writer" | "region.has-lost-disk"),
     playground: Some(&playground::SETUP),
+    decisive: decisive::EVENTS,
     board: controls::board::spec,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     ..crate::systems::router::HOOKS

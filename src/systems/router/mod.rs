@@ -6,6 +6,7 @@ pub mod checks;
 mod conditions;
 pub(crate) mod controls;
 pub mod core;
+mod decisive;
 #[doc(hidden)]
 pub mod failover;
 #[doc(hidden)]
@@ -54,6 +55,7 @@ use std::sync::{Arc, OnceLock};
 pub(super) const HOOKS: Hooks = Hooks {
     listed_choice: |word| Some(self::core::places::PLACES[usize::from(self::core::places::named(word)?)].name),
     playground: Some(&playground::SETUP),
+    decisive: decisive::EVENTS,
     topology: topology::of,
     cluster: views::cluster::of,
     board: controls::board::spec,

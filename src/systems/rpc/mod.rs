@@ -4,6 +4,7 @@ mod board;
 #[doc(hidden)]
 pub mod checks;
 pub mod core;
+mod decisive;
 #[doc(hidden)]
 pub mod journal;
 mod playground;
@@ -51,6 +52,7 @@ pub(super) const HOOKS: Hooks = Hooks {
     topology: views::cluster::topology,
     cluster: views::cluster::of,
     playground: Some(&playground::SETUP),
+    decisive: decisive::EVENTS,
     board: board::spec,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     failures: &["rpc.fails", "rpc.gives-up"],

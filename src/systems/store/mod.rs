@@ -5,6 +5,7 @@ mod board;
 pub mod checks;
 mod continents;
 pub mod core;
+mod decisive;
 #[doc(hidden)]
 pub mod journal;
 #[doc(hidden)]
@@ -83,6 +84,7 @@ pub(super) const HOOKS: Hooks = Hooks {
     topology: views::cluster::topology,
     cluster: views::cluster::of,
     playground: Some(&playground::SETUP),
+    decisive: decisive::EVENTS,
     board: board::spec,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     ..Hooks::NONE

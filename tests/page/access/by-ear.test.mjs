@@ -167,7 +167,7 @@ test("while it plays, a sentence that comes within two seconds is spoken later, 
   // What the run tells keeps out of the way, and time passes when it is let.
   await page.evaluate(() => {
     const { app } = document.querySelector("netsplit-lab");
-    app.caption.tellSoon = () => {};
+    app.caption.follow = () => {};
     app.time.play();
   });
   await page.clock.pauseAt(new Date(Date.now() + 3_600_000));

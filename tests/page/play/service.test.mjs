@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory } from "../support/harness.mjs";
+import { caption, cursor } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -40,4 +41,40 @@ test("each run of a pair has a card with its name", async (t) => {
   await toggleDown(page, "R1", "R2");
   await page.locator("[data-harm] > .service-headline", { hasText: "CP: No client is served" }).waitFor();
   await page.locator(".service-card:not([data-harm])", { hasText: /^AP: .*R1 and R2 are down/ }).waitFor();
+});
+
+test("a pause outlasts faults and writes, and Space plays and pauses after a click", async (t) => {
+  const { page } = await lab.visit(t, { path: "#raft/play" });
+  await page.locator("button.play", { hasText: "Pause" }).waitFor();
+  await toggleDown(page, "S5");
+  await page.keyboard.press("Space");
+  const paused = await cursor(page);
+  assert.equal(paused.playing, false);
+  await toggleDown(page, "S4", "S3");
+  await page.getByRole("button", { name: "Write", exact: true }).click({ clickCount: 3 });
+  const arranged = await cursor(page);
+  assert.deepEqual([arranged.playing, arranged.at_us, arranged.event], [false, paused.at_us, paused.event + 5]);
+  await page.keyboard.press("Space");
+  assert.equal((await cursor(page)).playing, true);
+  assert.equal(await page.locator("netsplit-board [aria-pressed=true]").count(), 3);
+});
+
+test("card, caption, callout and speed tell a leader's crash together, until a constant speed is chosen", async (t) => {
+  const { page } = await lab.visit(t, { path: "#raft/play" });
+  await page.locator(".service-reason", { hasText: "S1 leads" }).waitFor();
+  const cardInNextFrame = await page.evaluate(async () => {
+    document.querySelector("netsplit-lab").app.actions.act({ crash: 0 });
+    await new Promise(requestAnimationFrame);
+    return document.querySelector(".service-card").dataset.state;
+  });
+  assert.equal(cardInNextFrame, "down");
+  const callout = page.locator("#stage-callout", { hasText: "for votes" });
+  await callout.waitFor({ state: "attached" });
+  assert.match(await caption(page), /starts an election/);
+  const speed = page.locator("netsplit-time option:checked");
+  assert.equal(await speed.textContent(), "1/13, slowed");
+  await page.getByLabel("Speed").selectOption("50");
+  await callout.waitFor({ state: "detached" });
+  await page.locator(".caption-text", { hasText: "becomes leader" }).waitFor({ timeout: 30_000 });
+  assert.equal(await speed.textContent(), "1/20 speed");
 });

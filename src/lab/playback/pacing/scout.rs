@@ -1,0 +1,181 @@
+//! Finds the next decisive event by playing a copy of the run ahead of the cursor.
+
+use crate::base::{NodeId, Note, RunSide};
+use crate::contract::pair::part;
+use crate::sim::plan::Intervention;
+use crate::sim::trace::{Event, Sink};
+use crate::systems::decisive::{Decisive, Occurrence};
+use crate::systems::decisive_events;
+use crate::timeline::player::Player;
+use crate::timeline::{Session, Stepped};
+
+// These times are on screen, at the chosen speed, in milliseconds.
+/// How far the scout looks ahead.
+const HORIZON_MS: f64 = 25_000.0;
+/// The time within which equal events share a sentence.
+const SHARED_MS: f64 = 500.0;
+/// An event is a repeat if an equal one came this recently, and the reader has not acted since.
+const REPEAT_MS: f64 = 30_000.0;
+
+/// The most events that the scout plays in one frame.
+const FRAME_EVENTS: usize = 200;
+
+/// A decisive event, or several equal ones. The fields describe the last of them, after which their sentence is true.
+pub(super) struct Highlight {
+    pub(super) kind: &'static Decisive,
+    pub(super) note: Note,
+    pub(super) event: Event,
+    /// The number of events up to and including it.
+    pub(super) position: u64,
+    /// The nodes of all the events, in order of their ids.
+    pub(super) nodes: Vec<NodeId>,
+    pub(super) subject: NodeId,
+    /// See [`Decisive::shape`].
+    pub(super) shape: Option<String>,
+    /// The time of the next event of any kind.
+    pub(super) next_us: u64,
+    /// The latest time at which an equal event joins it.
+    open_until_us: u64,
+}
+
+pub(super) struct Scout {
+    player: Player,
+    script: Vec<Intervention>,
+    /// The reader's latest action.
+    action: Option<Event>,
+    /// Each kind of decisive event since then, at its latest occurrence.
+    seen: Vec<Seen>,
+    /// The highlights between the cursor and the scout, in order.
+    found: Vec<Highlight>,
+}
+
+struct Seen {
+    meaning: &'static str,
+    run: RunSide,
+    at_us: u64,
+}
+
+/// Collects the notes of one step.
+struct Notes(Vec<Note>);
+
+impl Sink for Notes {
+    fn event(&mut self, _: &Event) {}
+
+    fn note(&mut self, note: &Note) {
+        self.0.push(*note);
+    }
+}
+
+impl Scout {
+    /// A scout at the session's cursor.
+    pub(super) fn new(session: &Session, action: Option<Event>) -> Scout {
+        let script = session.script_on(session.cursor().branch).to_vec();
+        Scout { player: session.player().clone(), script, action, seen: Vec::new(), found: Vec::new() }
+    }
+
+    pub(super) fn next(&self) -> Option<&Highlight> {
+        self.found.first()
+    }
+
+    /// Takes the next highlight, if a cursor at this position has reached it.
+    pub(super) fn take_at(&mut self, position: u64) -> Option<Highlight> {
+        if self.next()?.position == position { Some(self.found.remove(0)) } else { None }
+    }
+
+    /// The time of the first event that the scout has not played.
+    pub(super) fn unknown_from_us(&self) -> u64 {
+        self.player.next_us(&self.script).unwrap_or(u64::MAX)
+    }
+
+    /// Does one frame's share of the search. `speed` is in microseconds per millisecond on screen.
+    pub(super) fn look_ahead(&mut self, now_us: u64, speed: f64) {
+        let horizon_us = now_us.saturating_add((HORIZON_MS * speed) as u64);
+        let mut notes = Notes(Vec::new());
+        for _ in 0..FRAME_EVENTS {
+            if self.unknown_from_us() > self.next().map_or(horizon_us, |next| next.open_until_us) {
+                return;
+            }
+            notes.0.clear();
+            match self.player.step(&self.script, &mut notes) {
+                Stepped::Event(event) => {
+                    if let Some(highlight) = self.highlight_of(&event, &notes.0, speed) {
+                        self.add(highlight, speed);
+                    }
+                }
+                Stepped::Acted(event) => {
+                    self.action = Some(event);
+                    self.seen.clear();
+                }
+                Stepped::Missed { .. } => {}
+                Stepped::Quiet => return,
+            }
+        }
+    }
+
+    /// The event that the scout has just played, if its system calls it decisive.
+    fn highlight_of(&self, event: &Event, notes: &[Note], speed: f64) -> Option<Highlight> {
+        if notes.is_empty() {
+            return None;
+        }
+        let node = event.node()?;
+        let run = part(self.player.run(), event.id.which());
+        for kind in decisive_events(run.info().id) {
+            let Some(note) = notes.iter().find(|note| note.kind.key == kind.note) else { continue };
+            let occurrence = Occurrence { run, event, node, note, action: self.action.as_ref() };
+            let is_in_turn = kind.follows.is_empty() || self.seen.iter().any(|seen| kind.follows.contains(&seen.meaning));
+            if is_in_turn && (kind.applies)(&occurrence) {
+                return Some(Highlight {
+                    kind,
+                    note: *note,
+                    event: *event,
+                    position: self.player.position(),
+                    nodes: vec![node],
+                    subject: kind.subject.and_then(|name| occurrence.named(name)).unwrap_or(node),
+                    shape: (kind.shape)(&occurrence),
+                    next_us: self.unknown_from_us(),
+                    open_until_us: event.at_us.saturating_add((SHARED_MS * speed) as u64),
+                });
+            }
+        }
+        None
+    }
+
+    /// Joins a highlight to an equal one, drops it as a repeat, or else keeps it.
+    fn add(&mut self, mut highlight: Highlight, speed: f64) {
+        let previous_us = self.remember(&highlight);
+        let is_repeat = previous_us.is_some_and(|at_us| highlight.event.at_us.abs_diff(at_us) < (REPEAT_MS * speed) as u64);
+        if let Some(equal) = self.found.pop_if(|last| last.shares_sentence_with(&highlight)) {
+            highlight.open_until_us = equal.open_until_us;
+            for node in equal.nodes {
+                if let Err(index) = highlight.nodes.binary_search(&node) {
+                    highlight.nodes.insert(index, node);
+                }
+            }
+            self.found.push(highlight);
+        } else if !is_repeat {
+            self.found.push(highlight);
+        }
+    }
+
+    /// Records an occurrence, and returns the time of the previous one of its kind.
+    fn remember(&mut self, highlight: &Highlight) -> Option<u64> {
+        let now = Seen { meaning: highlight.kind.meaning, run: highlight.run(), at_us: highlight.event.at_us };
+        if let Some(known) = self.seen.iter_mut().find(|seen| seen.meaning == now.meaning && seen.run == now.run) {
+            return Some(std::mem::replace(known, now).at_us);
+        }
+        self.seen.push(now);
+        None
+    }
+}
+
+impl Highlight {
+    pub(super) fn run(&self) -> RunSide {
+        self.event.id.which()
+    }
+
+    fn shares_sentence_with(&self, later: &Highlight) -> bool {
+        let is_equal = self.kind.meaning == later.kind.meaning && self.run() == later.run();
+        let has_same_subject = self.kind.subject.is_none() || self.subject == later.subject;
+        self.kind.is_shared && is_equal && has_same_subject && later.event.at_us <= self.open_until_us
+    }
+}

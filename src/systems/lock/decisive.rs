@@ -1,0 +1,37 @@
+//! The events at which the playground slows down.
+
+use super::Locks;
+use super::checks::clock;
+use super::core::role::Role;
+use crate::base::NodeId;
+use crate::contract::system::CheckedWorld;
+use crate::systems::decisive::{Decisive, Occurrence};
+
+pub(super) static EVENTS: &[Decisive] = &[
+    Decisive::new("lock.asks", "lock.meaning.expired").when(have_keys_expired),
+    Decisive::new("lock.stores", "lock.meaning.expired").when(have_keys_expired),
+    Decisive::new("lock.expires", "lock.meaning.lease-expired").about("client"),
+    Decisive::new("lock.holds", "lock.meaning.next-holder").after(&["lock.meaning.expired", "lock.meaning.lease-expired"]),
+    Decisive::new("lock.rejects", "lock.meaning.rejected"),
+    Decisive::new("lock.writes-not", "lock.meaning.noticed"),
+    Decisive::new("lock.too-late", "lock.meaning.too-late"),
+    Decisive::new("lock.stays-silent", "lock.meaning.abstains").shared(),
+    Decisive::new("raft.becomes-leader", "raft.meaning.leader"),
+];
+
+/// Whether the latest holder's keys have run out on a majority of the nodes. No event marks that in Redlock, because a node
+/// keeps an expired key until another one replaces it.
+fn have_keys_expired(occurrence: &Occurrence<'_>) -> bool {
+    let Some(live) = CheckedWorld::<Locks>::of(occurrence.run) else { return false };
+    let Some(hold) = live.checks().leases().beliefs().last() else { return false };
+    let world = live.world();
+    let config = world.deployment().config();
+    let mut expired = 0;
+    for node in (0..config.nodes()).map(NodeId) {
+        let Role::Node(lock) = world.core(node) else { continue };
+        let is_expired = lock.keys().any(|(_, key)| key.token == hold.token && lock.left_us(key, clock(world, node)) == 0);
+        expired += usize::from(is_expired);
+    }
+    let just_replaced = usize::from(occurrence.node.0 < config.nodes());
+    expired > 0 && expired + just_replaced >= config.rules.quorum(config.nodes()) as usize
+}
