@@ -8,7 +8,7 @@ mod telling;
 
 use super::kind::RunKind;
 use super::{Playback, Spent, Stride, TickRow};
-use crate::sim::trace::EventKind;
+use crate::sim::trace::{Event, EventKind};
 use crate::timeline::{BranchId, Session};
 use scout::{Highlight, Scout};
 use serde::Serialize;
@@ -84,11 +84,12 @@ impl Playback {
         playground.pacer.as_ref().filter(|pacer| pacer.place == Place::of(&self.session))
     }
 
-    /// Plays one frame. The result has a story only if the frame has reached a decisive event.
+    /// Plays one frame. The result has a story only if the frame has reached a decisive event or a recorded action.
     pub(super) fn play_frame(&mut self, elapsed_ms: f64, spent: Spent<'_>) -> TickRow {
         let Some(mut pacer) = self.take_pacer() else {
             return self.play(Stride { elapsed_ms, limit_us: u64::MAX, position_max: u64::MAX }, spent);
         };
+        let actions_before = self.session.player().next_intervention();
         let mut row = match pacer.stride(elapsed_ms, self.speed, self.is_in_outage()) {
             Some(stride) => self.play(stride, spent),
             None => TickRow { moved: true, ..TickRow::default() },
@@ -97,6 +98,10 @@ impl Playback {
         if let Some(highlight) = pacer.scout.take_at(pacer.place.position) {
             row.story = self.caption_of(&highlight);
             pacer.dwell(self.reading_ms(&highlight), highlight);
+        } else if self.session.player().next_intervention() != actions_before {
+            // A replayed action gets as much time as when it was taken.
+            pacer = Pacer::new(&self.session);
+            row.story = self.caption_of_action();
         }
         if let RunKind::Playground(playground) = &mut self.kind {
             playground.pacer = Some(pacer);
@@ -127,7 +132,7 @@ impl Playback {
 impl Pacer {
     fn new(session: &Session) -> Pacer {
         let place = Place::of(session);
-        let action = session.faults_backward().map(|(_, event)| *event).find(|event| event.by_hand());
+        let action = latest_action(session).map(|(_, event)| event);
         let just_done = action.filter(|action| action.at_us == place.at_us);
         Pacer {
             place,
@@ -161,7 +166,7 @@ impl Pacer {
             (Some(told), _) => told.next_us.checked_sub(1)?,
             (None, Some(next)) if self.reading_ms > 0.0 => next.event.at_us.checked_sub(1)?,
             (None, Some(next)) => next.event.at_us,
-            (None, None) => self.scout.unknown_from_us().checked_sub(1)?,
+            (None, None) => self.scout.action_us().or(self.scout.unknown_from_us().checked_sub(1))?,
         };
         if limit_us < now_us {
             return None;
@@ -175,8 +180,8 @@ impl Pacer {
         if let Some(told) = &self.dwells_on {
             return DWELL_FACTOR.min(distance_to(told.next_us) / self.reading_ms);
         }
-        let Some(next) = self.scout.next() else { return 1.0 };
-        let distance_ms = distance_to(next.event.at_us);
+        let Some(next_us) = self.scout.next().map(|next| next.event.at_us).or(self.scout.action_us()) else { return 1.0 };
+        let distance_ms = distance_to(next_us);
         if self.reading_ms > 0.0 {
             (distance_ms / self.reading_ms).min(1.0)
         } else if distance_ms < EASE_FROM_MS {
@@ -194,4 +199,9 @@ impl Place {
         let cursor = session.cursor();
         Place { branch: cursor.branch, position: cursor.position, at_us: cursor.moment.at_us }
     }
+}
+
+/// The reader's latest action before the cursor, with its index.
+fn latest_action(session: &Session) -> Option<(u64, Event)> {
+    session.faults_backward().find(|(_, event)| event.by_hand()).copied()
 }

@@ -1,4 +1,4 @@
-//! Finds the next decisive event by playing a copy of the run ahead of the cursor.
+//! Finds the next decisive event by playing a copy of the run ahead of the cursor, up to the next recorded action.
 
 use crate::base::{NodeId, Note, RunSide};
 use crate::contract::pair::part;
@@ -87,27 +87,23 @@ impl Scout {
         self.player.next_us(&self.script).unwrap_or(u64::MAX)
     }
 
+    /// The time of the recorded action at which the scout has stopped.
+    pub(super) fn action_us(&self) -> Option<u64> {
+        self.player.next_action(&self.script).map(|_| self.unknown_from_us())
+    }
+
     /// Does one frame's share of the search. `speed` is in microseconds per millisecond on screen.
     pub(super) fn look_ahead(&mut self, now_us: u64, speed: f64) {
         let horizon_us = now_us.saturating_add((HORIZON_MS * speed) as u64);
         let mut notes = Notes(Vec::new());
         for _ in 0..FRAME_EVENTS {
-            if self.unknown_from_us() > self.next().map_or(horizon_us, |next| next.open_until_us) {
+            if self.action_us().is_some() || self.unknown_from_us() > self.next().map_or(horizon_us, |next| next.open_until_us) {
                 return;
             }
             notes.0.clear();
-            match self.player.step(&self.script, &mut notes) {
-                Stepped::Event(event) => {
-                    if let Some(highlight) = self.highlight_of(&event, &notes.0, speed) {
-                        self.add(highlight, speed);
-                    }
-                }
-                Stepped::Acted(event) => {
-                    self.action = Some(event);
-                    self.seen.clear();
-                }
-                Stepped::Missed { .. } => {}
-                Stepped::Quiet => return,
+            let Stepped::Event(event) = self.player.step(&self.script, &mut notes) else { return };
+            if let Some(highlight) = self.highlight_of(&event, &notes.0, speed) {
+                self.add(highlight, speed);
             }
         }
     }
