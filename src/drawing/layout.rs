@@ -1,7 +1,7 @@
 //! The viewer's display options, and the positions and sizes of nodes.
 
 use super::arrangement::Arrangement;
-use super::geometry::Point;
+use super::geometry::{Area, Point};
 use crate::base::NodeId;
 use crate::sim::plan::Cluster;
 use crate::words::Lang;
@@ -178,6 +178,22 @@ impl Placement {
     /// The radius of a server with its timer ring.
     pub(crate) fn reach(self) -> f64 {
         self.radius + if self.radius >= Placement::NAMED { 8.0 } else { 2.0 }
+    }
+
+    /// The font size of a candidate's epoch beside a grid of logs. It is the largest in the picture.
+    pub(crate) fn rising_epoch_size(self) -> f64 {
+        (self.radius * 0.6).floor().max(16.0)
+    }
+
+    /// The room for a server beside a grid of logs, with its epoch in a capsule below and, if it is small, its role in one above.
+    pub(crate) fn with_capsules(self) -> Area {
+        let node = Area::around(self.center, self.reach(), self.reach());
+        if self.radius < Placement::READ {
+            return node;
+        }
+        let size = self.rising_epoch_size();
+        let top = self.center.y - self.radius - 9.0;
+        node.union(Area { left: self.center.x - 2.3 * size, top, width: 4.6 * size, height: 2.0 * self.radius + size + 7.0 })
     }
 
     pub(crate) fn client_half_width(self) -> f64 {

@@ -5,11 +5,13 @@ use super::diagram::DiagramInput;
 use super::past::Past;
 use super::playground::Setup;
 use super::programs::ProgramFacts;
+use super::replicated::log_grid::live::LiveLogs;
 use super::replicated::majorities::{LogEnd, Majorities};
 use super::service::Service;
 use super::topology::Topology;
 use super::{Entry, ViewInput};
 use crate::base::{Level, NodeId};
+use crate::contract::inspect::NodeView;
 use crate::contract::run::Run;
 use crate::drawing::scene::Scene;
 use crate::sim::plan::Plan;
@@ -32,6 +34,7 @@ pub struct Package {
 pub(super) struct Hooks {
     pub(super) majorities: fn(&dyn Run, Past<'_>) -> Option<Majorities>,
     pub(super) board: fn(&dyn Run, Lang) -> Option<BoardSpec<'_>>,
+    pub(super) live_logs: fn(&ViewInput<'_>, Past<'_>, &[NodeView], u64) -> Option<LiveLogs>,
     pub(super) log_ends: fn(&dyn Run, &[NodeId]) -> Vec<LogEnd>,
     pub(super) topology: fn(&dyn Run) -> Option<Topology>,
     pub(super) cluster: fn(&ViewInput<'_>) -> Option<DrawCluster>,
@@ -73,6 +76,7 @@ impl Hooks {
     pub(super) const NONE: Hooks = Hooks {
         majorities: |_, _| None,
         board: |_, _| None,
+        live_logs: |_, _, _, _| None,
         log_ends: |_, _| Vec::new(),
         topology: |_| None,
         cluster: |_| None,
@@ -146,6 +150,11 @@ pub(crate) fn majorities(run: &dyn Run, past: Past<'_>) -> Option<Majorities> {
 /// A single run's state and its system's choices for the board of faults.
 pub(crate) fn board_spec(run: &dyn Run, lang: Lang) -> Option<BoardSpec<'_>> {
     (hooks_of(run.info().id).board)(run, lang)
+}
+
+/// The logs for a grid of this many columns beside the ring, if the run's system has such a picture.
+pub(crate) fn live_logs(look: &ViewInput<'_>, past: Past<'_>, nodes: &[NodeView], columns: u64) -> Option<LiveLogs> {
+    (hooks_of(look.run.info().id).live_logs)(look, past, nodes, columns)
 }
 
 /// The ends of these servers' logs, if the run's system reports them.

@@ -1,6 +1,7 @@
 //! Raft's snapshots, members, pipelines and reads, on the stage and in the log grid.
 
 use super::pictures::golden;
+use crate::playground::ring_and_logs::at_deletion;
 use crate::support::lab::session_of;
 use crate::support::legibility::{Fault, assert_legible_except};
 use crate::support::scenarios::built_in;
@@ -39,6 +40,12 @@ fn wide() -> ViewOptions {
 
 fn phone() -> ViewOptions {
     ViewOptions { lang: Lang::De, ..ViewOptions::sized(360.0, 280.0) }
+}
+
+#[test]
+fn ring_and_logs_show_a_deleted_entry() {
+    let scene = at_deletion(5, 1_500).scene("cluster", &ViewOptions::sized(1026.0, 429.0)).expect("Raft has this view");
+    golden("raft-ring-and-logs", &scene, Theme::Light);
 }
 
 #[test]

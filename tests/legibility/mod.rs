@@ -75,7 +75,7 @@ fn assert_finite_when_tiny(lab: &Playback, lesson: &Lesson, id: &str) {
 }
 
 /// Writes pictures in rows into one file, if sheets are asked for.
-fn write_sheet(name: &str, scenes: &[Scene]) {
+pub(crate) fn write_sheet(name: &str, scenes: &[Scene]) {
     const WIDTH: f64 = 1820.0;
     let Ok(folder) = std::env::var("NETSPLIT_SHEETS") else { return };
     let (mut at, mut bottom, mut body) = (Point::default(), 0.0_f64, String::new());

@@ -21,6 +21,12 @@ fn has_subject(lab: &Playback, scene: &Scene, about: &str) -> bool {
     if let Some(kind) = about.strip_suffix(':') {
         return ids.any(|id| id.split(':').next() == Some(kind));
     }
+    // Without the grid of logs, a server stands in for a part of its row.
+    if let ["entry" | "applied", server, ..] = Vec::from_iter(about.split(':'))[..]
+        && scene.find("log:0").is_none()
+    {
+        return scene.find(&format!("node:{server}")).is_some();
+    }
     let run = lab.session().run();
     let with_role = run.nodes().iter().find(|node| node.role.name().eq_ignore_ascii_case(about)).map(|node| node.id);
     let wanted = run.naming().node(about).or(with_role).map_or(about.to_owned(), |node| format!("node:{}", node.0));

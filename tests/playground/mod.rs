@@ -6,5 +6,6 @@ mod lock_cluster;
 mod made_lessons;
 mod pictures;
 mod random_play;
+pub(crate) mod ring_and_logs;
 mod service;
 mod traffic;

@@ -3,9 +3,11 @@
 //! The result depends on the cluster's size, the sides and the options only, so nodes stay in place while their data changes.
 
 mod clients;
+mod grid;
 mod logs;
 mod servers;
 
+pub(crate) use grid::SharedStage;
 pub(crate) use logs::log_size;
 
 use super::geometry::{Area, Point};
@@ -29,6 +31,8 @@ pub(crate) enum Subject {
     Servers,
     /// The servers are small and have their logs beside them. A tally has an area of its own.
     Logs,
+    /// The servers keep their ring, and their logs are a grid in an area of its own.
+    Grid,
     /// The servers are small, and have wide cards outside their ring.
     Programs,
     /// The servers have no data, and keep their ring so that no link runs through one.
@@ -54,8 +58,15 @@ pub(crate) struct Arrangement {
     pub(crate) notes: Vec<Notes>,
     pub(crate) panels: Vec<Panel>,
     pub(crate) panel_of: Vec<usize>,
-    /// The area for a tally, if the subject has one and there is room.
+    /// The area for a tally or a grid, if the subject has one and there is room.
     pub(crate) side: Option<Area>,
+}
+
+impl Subject {
+    /// The distance between two of its panels on a stage of this width.
+    pub(crate) fn gap(self, width: f64) -> f64 {
+        if self == Subject::Grid { grid::SIDE_GAP } else { gap(width) }
+    }
 }
 
 impl Panel {
@@ -95,10 +106,13 @@ impl Arrangement {
         // Small nodes do not show their epoch, so they need the legend at the foot.
         let foot = if cluster.servers > 12 && subject != Subject::Programs && !options.is_short() { STRIP } else { 0.0 };
         let stage = Area { left: 0.0, top: head, width: options.width, height: options.height - head - foot };
-        let margin = if options.width < NARROW || stage.height < 360.0 { 3.0 } else { 12.0 };
+        let margin = if subject == Subject::Grid || options.width < NARROW || stage.height < 360.0 { 3.0 } else { 12.0 };
         let inner = stage.inset(margin);
-        let (inner, side) =
-            if subject == Subject::Logs { logs::with_tally(inner, cluster.servers, options) } else { (inner, None) };
+        let (inner, side) = match (subject, SharedStage::of(cluster, options, head)) {
+            (Subject::Logs, _) => logs::with_tally(inner, cluster.servers, options),
+            (Subject::Grid, Some(shared)) => (shared.ring, Some(shared.grid)),
+            _ => (inner, None),
+        };
         let panels = panels(subject, cluster, options, inner, sides, hidden);
         let mut placements = vec![Placement { center: stage.middle(), radius: 0.0 }; cluster.nodes()];
         let (mut notes, mut panel_of) = (vec![Notes::Below(0); placements.len()], vec![0; placements.len()]);
@@ -114,35 +128,50 @@ impl Arrangement {
         if let Some(places) = ring.and_then(|mut rooms| rooms.pop()).filter(|places| !places.is_empty()) {
             put(0, &panels[0].clients, vec![logs::client(inner, places[0].0)]);
             put(0, &panels[0].servers, places);
-            return Arrangement { placements, notes, panels, panel_of, side }.viewed(options);
+            return Arrangement { placements, notes, panels, panel_of, side }.viewed(subject, options);
         }
         let mut rooms = Vec::new();
         for (n, panel) in panels.iter().enumerate() {
             let inner = panel.area.split_top(panel.header()).1.inset(margin - 2.0);
             let is_foot = subject == Subject::Programs && panel.side.is_none() && panel.servers.is_empty();
-            let (places, rest) = if is_foot { (clients::foot(panel), inner) } else { clients::place(panel, inner, options) };
+            let (places, rest) = if is_foot {
+                (clients::foot(panel), inner)
+            } else if subject == Subject::Grid {
+                grid::place_clients(panel, inner)
+            } else {
+                clients::place(panel, inner, options)
+            };
             put(n, &panel.clients, places);
             rooms.push((panel.servers.len(), rest));
         }
-        let places = has_logs.then(|| logs::place(&rooms)).flatten().unwrap_or_else(|| servers::place(&rooms, layout, subject));
+        let places = match subject {
+            Subject::Grid => grid::place_servers(&rooms),
+            _ if has_logs => logs::place(&rooms),
+            _ => None,
+        };
+        let places = places.unwrap_or_else(|| servers::place(&rooms, layout, subject));
         for (n, places) in places.into_iter().enumerate() {
             put(n, &panels[n].servers, places);
         }
-        Arrangement { placements, notes, panels, panel_of, side }.viewed(options)
+        Arrangement { placements, notes, panels, panel_of, side }.viewed(subject, options)
     }
 
-    fn viewed(mut self, options: &ViewOptions) -> Arrangement {
-        self.apply_moves(options);
+    fn viewed(mut self, subject: Subject, options: &ViewOptions) -> Arrangement {
+        self.apply_moves(subject, options);
         self.apply_camera(options);
         self
     }
 
-    /// A node that the user moved stays on its side. A group moves with its first member.
-    fn apply_moves(&mut self, options: &ViewOptions) {
+    /// A node that the user moved stays on its side, and off a grid. A group moves with its first member.
+    fn apply_moves(&mut self, subject: Subject, options: &ViewOptions) {
         let whole = Area { left: 0.0, top: 0.0, width: options.width, height: options.height };
         for &(node, x, y) in &options.moved {
             let Some(placement) = self.placements.get_mut(node.index()) else { continue };
-            let area = if self.panels.len() > 1 { self.panels[self.panel_of[node.index()]].area } else { whole };
+            let area = if self.panels.len() > 1 || subject == Subject::Grid {
+                self.panels[self.panel_of[node.index()]].area
+            } else {
+                whole
+            };
             placement.center = area.inset(placement.radius).nearest(Point::new(x * options.width, y * options.height));
         }
         for panel in self.panels.iter().filter(|panel| panel.grouped) {
@@ -157,7 +186,7 @@ impl Arrangement {
         if zoom <= 1.0 {
             return;
         }
-        // The enlarged cluster needs the tally's room.
+        // The enlarged cluster needs the room of the tally or the grid.
         self.side = None;
         let project = |at: Point| options.camera.look(at, options.width, options.height);
         for (placement, notes) in self.placements.iter_mut().zip(&mut self.notes) {
@@ -207,7 +236,7 @@ fn panels(
     }
     // Clients that reach all sides stand in a row below them.
     let (upper, foot) = stage.split_top(stage.height - if below.is_empty() { 0.0 } else { (stage.height * 0.15).min(72.0) });
-    tile(&mut panels, upper, gap(options.width));
+    tile(&mut panels, upper, subject.gap(options.width));
     panels.extend((!below.is_empty()).then(|| Panel { area: foot, ..panel(None, below) }));
     panels
 }

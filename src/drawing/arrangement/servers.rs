@@ -94,7 +94,7 @@ fn crowded(count: u16, area: Area, layout: LayoutKind) -> Crowd {
 }
 
 /// Positions from -1 to 1 on both axes, best pattern first.
-fn patterns(count: usize, area: Area, layout: LayoutKind) -> Vec<Vec<Point>> {
+pub(super) fn patterns(count: usize, area: Area, layout: LayoutKind) -> Vec<Vec<Point>> {
     let pattern = |at: &dyn Fn(usize) -> Point| (0..count).map(at).collect::<Vec<_>>();
     // The nth of some evenly spaced positions around 0, of which `most` would reach from -1 to 1.
     let spaced = |n: usize, of: usize, most: usize| (2.0 * n as f64 + 1.0 - of as f64) / (most.max(2) - 1) as f64;

@@ -124,7 +124,17 @@ impl Playback {
             // headline must then show even a count of zero.
             is_compared = lesson.is_fix && !lesson.story.written.figure.is_empty();
         }
-        Context { rival_costs, cost, is_compared, is_playing: self.playing, shows_all: self.shows_all_nodes(options), is_ending }
+        let is_walkthrough = self.lesson().is_some_and(|lesson| lesson.is_walkthrough());
+        let prefers_grid = (self.is_playground() || is_walkthrough) && !self.is_pair();
+        Context {
+            rival_costs,
+            cost,
+            is_compared,
+            is_playing: self.playing,
+            shows_all: self.shows_all_nodes(options),
+            is_ending,
+            prefers_grid,
+        }
     }
 
     /// The costs of the focused run and of the other, if they are of two systems that solve the same problem.

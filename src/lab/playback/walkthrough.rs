@@ -133,12 +133,14 @@ impl Playback {
         let subject = self.subject_id(scenario.lesson.story.written.subjects.get(place.stop).map_or("", |about| about.trim()));
         if !stop_callout::is_small(&options) {
             let mut scene = self.bare_scene(view, &options)?;
+            let subject = shown_subject(&scene, &subject);
             if stop_callout::add_beside(&mut scene, &callout, &subject) {
                 return Some(scene);
             }
         }
         let band = stop_callout::band_height(&callout, options.width).max(lasting_band);
         let mut scene = self.scene_above(band, view, &options)?;
+        let subject = shown_subject(&scene, &subject);
         stop_callout::add_in_band(&mut scene, &callout, &subject, band);
         Some(scene)
     }
@@ -161,5 +163,16 @@ impl Playback {
         let mut scene = self.bare_scene(view, &upper)?;
         scene.height = options.height;
         Some(scene)
+    }
+}
+
+/// The id that a callout points at. In a picture without room for the grid of logs, a server stands in for a part of its row.
+fn shown_subject(scene: &Scene, subject: &str) -> String {
+    let mut parts = subject.split(':');
+    match (parts.next(), parts.next()) {
+        (Some("entry" | "applied"), Some(server)) if !server.is_empty() && scene.find(subject).is_none() => {
+            format!("node:{server}")
+        }
+        _ => subject.to_owned(),
     }
 }

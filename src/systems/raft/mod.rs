@@ -56,6 +56,7 @@ use std::sync::{Arc, OnceLock};
 pub(super) const HOOKS: Hooks = Hooks {
     is_refusal: |key| key.starts_with("raft.refuses-"),
     majorities: majorities::of,
+    live_logs: views::log::live::of,
     log_ends: majorities::log_ends::of,
     playground: Some(&playground::SETUP),
     board: board::spec,

@@ -10,12 +10,14 @@ use crate::contract::run::Run;
 use crate::drawing::actors::Actors;
 use crate::drawing::arrangement::{Arrangement, Notes, Panel, Subject};
 use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::Area;
+use crate::drawing::geometry::{Area, Point, segment_distance};
 use crate::drawing::layout::Placement;
+use crate::drawing::scene::Shape;
 use crate::drawing::selectable::Selectable;
 use crate::systems::attention::Attention;
 use crate::systems::program_facts;
 use crate::systems::programs::{ProgramFacts, ShownField};
+use crate::systems::replicated::log_grid::live::LiveLogs;
 use crate::systems::replicated::majorities::{Majorities, Stage, Write};
 use std::ops::Deref;
 
@@ -27,7 +29,7 @@ pub(super) struct Frame<'a> {
     pub(super) notes: Vec<Notes>,
     pub(super) panels: Vec<Panel>,
     panel_of: Vec<usize>,
-    /// The area for the tally.
+    /// The area for the tally or the grid.
     pub(super) side: Option<Area>,
     pub(super) subject: Subject,
     pub(super) is_playing: bool,
@@ -42,6 +44,8 @@ pub(super) struct Frame<'a> {
     pub(super) members: Option<Members>,
     /// The logs and majorities, if they are the picture's subject.
     pub(super) majorities: Option<Majorities>,
+    /// The logs, if they are a grid beside the ring.
+    pub(super) live_logs: Option<LiveLogs>,
     pub(super) program: Option<&'a dyn ProgramFacts>,
     /// The fields that a program shows, by server.
     pub(super) shown: Vec<Vec<ShownField>>,
@@ -92,6 +96,7 @@ impl<'a> Frame<'a> {
             traitors: run.map(Run::traitors).unwrap_or_default(),
             members: run.and_then(|run| run.members(&Vec::from_iter((0..input.cluster().servers).map(NodeId)))),
             majorities: None,
+            live_logs: None,
             program,
             shown: program.map(ProgramFacts::fields).unwrap_or_default(),
             selected: object(&input.options.selected),
@@ -127,6 +132,16 @@ impl<'a> Frame<'a> {
         self.majorities.as_ref()?.write.as_ref()
     }
 
+    /// Whether a grid takes the place of the tally and of the logs beside the servers.
+    pub(super) fn has_grid(&self) -> bool {
+        self.subject == Subject::Grid
+    }
+
+    /// Whether a line passes through a node of the narrow ring beside a grid. False in every other picture.
+    pub(super) fn crosses_node(&self, from: Point, to: Point) -> bool {
+        self.has_grid() && self.placements.iter().any(|node| segment_distance(node.center, from, to) <= node.radius)
+    }
+
     pub(super) fn has_steady_traffic(&self) -> bool {
         self.majorities.as_ref().is_some_and(|facts| facts.is_busy)
     }
@@ -154,6 +169,9 @@ impl<'a> Frame<'a> {
         let queue = if node.queue.is_some() && placement.radius >= Placement::NAMED { 12.0 } else { 0.0 };
         let reach = if self.is_bare(node) { placement.reach().min(placement.radius + 4.0) } else { placement.reach() };
         let area = Area::around(placement.center.by(-queue / 2.0, 0.0), reach + queue / 2.0, reach);
+        if self.has_grid() && placement.radius >= Placement::READ {
+            return inscription::capsules(self, node, placement).iter().map(Shape::area).fold(area, Area::union);
+        }
         let capsule = if inscription::has_capsule(self, node, placement) { placement.radius + 12.0 - reach } else { 0.0 };
         Area { height: area.height + capsule, ..area }
     }

@@ -30,6 +30,8 @@ pub(crate) struct Context<'a> {
     pub(crate) is_ending: bool,
     /// True if the nodes outside the evidence are not dimmed.
     pub(crate) shows_all: bool,
+    /// True if the logs are to be a grid beside the ring, where the system has one and the stage has room.
+    pub(crate) prefers_grid: bool,
 }
 
 /// The number that sums up a run, with its caption: the cost of a decision beside a rival protocol, or else an unusual number of
@@ -41,6 +43,10 @@ pub(super) fn of(frame: &Frame<'_>, run: &dyn Run, context: Context<'_>) -> Opti
         return if number.is_empty() { None } else { Some((number, words)) };
     }
     if frame.nodes.len() > super::DETAILED || !super::has_log(run) || frame.program.is_some() {
+        return None;
+    }
+    // A playground's card says that there is no leader.
+    if frame.has_grid() && run.fallen() == 0 {
         return None;
     }
     leaders(frame).or_else(|| unanswered(frame, run, context.is_compared))

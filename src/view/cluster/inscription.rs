@@ -8,7 +8,7 @@ use crate::drawing::geometry::Area;
 use crate::drawing::labels::two_lines;
 use crate::drawing::layout::Placement;
 use crate::drawing::scene::{Role, Shape, Text};
-use crate::drawing::sheet::Sheet;
+use crate::drawing::sheet::{Sheet, rounded};
 use crate::words;
 use crate::words::render::capital;
 
@@ -24,6 +24,8 @@ pub(super) fn draw(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, 
     let inscription = Inscription { frame, node, placement };
     if node.client {
         inscription.draw_on_client(shapes);
+    } else if frame.has_grid() && placement.radius >= Placement::READ {
+        inscription.draw_beside_grid(shapes);
     } else if placement.radius >= Placement::TITLED {
         inscription.draw_on_large_server(shapes);
     } else if has_capsule(frame, node, placement) {
@@ -101,10 +103,31 @@ impl Inscription<'_> {
         Title::small(if self.shown_epoch().is_some() && !letter.is_empty() { vec![letter] } else { Vec::new() })
     }
 
-    /// Centers the name above the title, and puts the epoch in a capsule.
+    /// Writes name, role and epoch in full at every size.
+    fn draw_beside_grid(&self, shapes: &mut Vec<Shape>) {
+        if has_title(self.frame, self.node, self.placement) {
+            self.draw_name_and_title(shapes);
+        } else {
+            shapes.push(self.line(0.0, &self.server_name(), (self.placement.radius * 0.55).floor().max(Text::LEAST)).bold());
+        }
+        shapes.extend(capsules(self.frame, self.node, self.placement));
+    }
+
+    /// Writes the name and the title, and puts the epoch in a capsule.
     fn draw_on_large_server(&self, shapes: &mut Vec<Shape>) {
-        const LINE_GAP: f64 = 2.0;
         let Inscription { frame, node, placement } = *self;
+        self.draw_name_and_title(shapes);
+        if self.shown_epoch().is_some()
+            && let Some(epoch) = words::node_epoch(frame.lang(), frame.names.system, node)
+        {
+            draw_capsule(shapes, epoch, hue(node), placement);
+        }
+    }
+
+    /// Centers the name above the title.
+    fn draw_name_and_title(&self, shapes: &mut Vec<Shape>) {
+        const LINE_GAP: f64 = 2.0;
+        let Inscription { node, placement, .. } = *self;
         let name = self.server_name();
         let name_height = name_size(&name, node, placement).unwrap_or(Text::LEAST);
         let title = self.title_or_letter();
@@ -122,11 +145,6 @@ impl Inscription<'_> {
                 shapes.push(Shape::rect(area.corner(), area.width, area.height, 4.0).filled(Role::Paper));
             }
             shapes.push(line);
-        }
-        if self.shown_epoch().is_some()
-            && let Some(epoch) = words::node_epoch(frame.lang(), frame.names.system, node)
-        {
-            draw_capsule(shapes, epoch, hue(node), placement);
         }
     }
 
@@ -192,9 +210,35 @@ pub(super) fn is_plain(frame: &Frame<'_>, node: &NodeView) -> bool {
 /// Whether a small leader beside its log has its role in a capsule.
 pub(super) fn has_capsule(frame: &Frame<'_>, node: &NodeView, placement: Placement) -> bool {
     frame.majorities.is_some()
+        && !frame.has_grid()
         && node.role.fill == Fill::Solid
         && !is_down(node)
         && (Placement::READ..Placement::TITLED).contains(&placement.radius)
+}
+
+/// The capsules of a server beside a grid: its epoch on the lower edge, large while it campaigns, and on the upper edge a role that
+/// has no room inside.
+pub(super) fn capsules(frame: &Frame<'_>, node: &NodeView, placement: Placement) -> Vec<Shape> {
+    const OVERLAP: f64 = 5.0;
+    let Placement { center, radius } = placement;
+    let mut shapes = Vec::new();
+    if let Some(epoch) = words::node_epoch(frame.lang(), frame.names.system, node) {
+        let is_rising = node.role.fill == Fill::Half && !is_down(node);
+        let size = if is_rising { placement.rising_epoch_size() } else { (radius * 0.33).floor().max(Text::LEAST) };
+        let size =
+            size.min((placement.with_capsules().width - 8.0) / Text::width_of(&epoch, Text::BOLD)).floor().max(Text::LEAST);
+        let hue = if is_down(node) { Role::Line } else { hue(node) };
+        shapes.extend(capsule(Shape::text(center.by(0.0, radius - OVERLAP + size / 2.0), epoch, size).bold(), size, hue));
+    }
+    if !is_plain(frame, node) && !is_down(node) && !has_title(frame, node, placement) {
+        let role = words::name(frame.lang(), &format!("{}.short", node.role.key), title(frame, node));
+        shapes.extend(capsule(
+            Shape::text(center.by(0.0, -radius), capital(role.to_owned()), Text::LEAST),
+            Text::LEAST,
+            hue(node),
+        ));
+    }
+    shapes
 }
 
 /// Keeps labels off the capsules of small leaders, which are wider than their nodes.
@@ -303,11 +347,14 @@ fn fitted_title(frame: &Frame<'_>, node: &NodeView, placement: Placement) -> Opt
 
 /// A text, usually the epoch, in a capsule on the lower edge.
 fn draw_capsule(shapes: &mut Vec<Shape>, text: String, hue: Role, placement: Placement) {
-    const RADIUS: f64 = 8.5;
-    const MARGINS: f64 = 12.0;
     let at = placement.center.by(0.0, placement.radius - 1.0);
-    let text = Shape::text(at, text, Text::LEAST).filled(if hue == Role::Line { Role::Muted } else { hue }).bold();
-    let width = text.area().width + MARGINS;
-    let capsule = Shape::rect(at.by(-width / 2.0, -RADIUS), width, 2.0 * RADIUS, RADIUS);
-    shapes.extend([capsule.filled(Role::Paper).outlined(hue, 1.0), text]);
+    shapes.extend(capsule(Shape::text(at, text, Text::LEAST).bold(), Text::LEAST, hue));
+}
+
+/// A text of this font size with a rounded outline.
+fn capsule(text: Shape, size: f64, hue: Role) -> [Shape; 2] {
+    const MARGIN: f64 = 6.0;
+    let radius = size / 2.0 + 2.5;
+    let area = Area::around(text.area().middle(), text.area().width / 2.0 + MARGIN, radius);
+    [rounded(area, radius).filled(Role::Paper).outlined(hue, 1.0), text.filled(if hue == Role::Line { Role::Muted } else { hue })]
 }

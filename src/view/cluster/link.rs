@@ -79,7 +79,7 @@ fn draw_healthy(scene: &mut Scene, frame: &Frame<'_>, topology: &Topology, cuts:
     for a in (0..linked).map(NodeId).filter(is_shown) {
         for b in (a.0 + 1..linked).map(NodeId).filter(is_shown) {
             let is_broken = cuts.has_both_ways(a, b) || logs::is_dead(frame, a, b) || logs::is_dead(frame, b, a);
-            if !is_broken && (has_permanent_line(frame, topology, a, b) || has_traffic(frame, a, b)) {
+            if !is_broken && !is_blocked(frame, a, b) && (has_permanent_line(frame, topology, a, b) || has_traffic(frame, a, b)) {
                 scene.push(hairline(frame, a, b));
             }
         }
@@ -95,6 +95,12 @@ fn has_permanent_line(frame: &Frame<'_>, topology: &Topology, a: NodeId, b: Node
         return false;
     }
     topology.talks(a, b)
+}
+
+/// Whether a client's line is left out because a server is in its way.
+fn is_blocked(frame: &Frame<'_>, server: NodeId, client: NodeId) -> bool {
+    let (from, to) = ends(frame, server, client, 0.0);
+    frame.cluster().is_client(client) && frame.crosses_node(from, to)
 }
 
 fn has_traffic(frame: &Frame<'_>, a: NodeId, b: NodeId) -> bool {

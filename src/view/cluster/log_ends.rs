@@ -18,6 +18,9 @@ const RADIUS_MIN: f64 = 5.0;
 /// picture.
 pub(super) fn draw(labels: &mut Labels, frame: &Frame<'_>, nodes: &[&NodeView]) {
     let Some(run) = frame.run else { return };
+    if frame.has_grid() {
+        return;
+    }
     // A large cluster shows logs only when zoomed in, which saves painting hundreds of cells.
     let radius_min = if frame.is_crowd() { Placement::NAMED } else { RADIUS_MIN };
     let mut servers = Vec::new();

@@ -6,14 +6,16 @@ use crate::base::NodeId;
 use crate::contract::inspect::{Fill, NodeView};
 use crate::contract::stored::AcknowledgedWrite;
 use crate::drawing::arrangement::{self, Notes};
+use crate::drawing::callout::Callout;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::labels::Labels;
 use crate::drawing::layout::Placement;
-use crate::drawing::scene::{Anchor, Role};
+use crate::drawing::scene::{Anchor, Role, Shape};
 use crate::drawing::sheet::Sheet;
 use crate::drawing::value::{Value, ValueState};
+use crate::systems::replicated::log_grid::live::{self, LiveGrid};
 use crate::systems::replicated::majorities::{Cell, Fact, Stage};
 use crate::words;
 
@@ -24,21 +26,39 @@ const GAP_BELOW: f64 = 2.0;
 pub(super) fn sentences(frame: &Frame<'_>) -> String {
     let Some(facts) = &frame.majorities else { return String::new() };
     let mut text = String::new();
-    if let Some(tally) = facts.tally(frame.actors()) {
+    if !frame.has_grid()
+        && let Some(tally) = facts.tally(frame.actors())
+    {
         text.push(' ');
         text += &tally.text();
     }
-    if let Some((_, callout)) = facts.callout(frame.actors()) {
+    if let Some((_, callout)) = callout(frame) {
         text.push(' ');
         text += &callout.text();
     }
     text
 }
 
+/// The callout with its server. Beside a grid, playback explains the events, so only a violation has one.
+fn callout(frame: &Frame<'_>) -> Option<(NodeId, Callout)> {
+    let (server, callout) = frame.majorities.as_ref()?.callout(frame.actors())?;
+    if frame.has_grid() && !callout.is_violated { None } else { Some((server, callout)) }
+}
+
+/// The grid of all logs, if the picture has one.
+pub(super) fn grid(frame: &Frame<'_>, sides: &[Vec<NodeId>]) -> Vec<Shape> {
+    let (Some(facts), Some(area)) = (&frame.live_logs, frame.side) else { return Vec::new() };
+    let layout = live::Layout::new(area, frame.cluster().servers, frame.options.height);
+    LiveGrid { actors: frame.actors(), nodes: frame.nodes, sides, facts, layout }.shapes()
+}
+
+/// Draws the tally, or keeps labels off the grid that takes its place.
 pub(super) fn draw_tally(labels: &mut Labels, frame: &Frame<'_>) {
     let Some(facts) = &frame.majorities else { return };
     let Some(area) = frame.side else { return };
-    if let Some(tally) = facts.tally(frame.actors()) {
+    if frame.has_grid() {
+        labels.protect(area);
+    } else if let Some(tally) = facts.tally(frame.actors()) {
         let used = tally.draw(&mut labels.sheet, area);
         labels.protect(used);
     }
@@ -175,7 +195,8 @@ pub(super) fn draw_at_client(
 ) -> Option<Area> {
     const SMALL_PRINT: f64 = 0.62;
     let own = frame.area(node);
-    let largest = (frame.placements[0].radius * 0.6).floor().max(14.0);
+    let size_in_radii = if frame.has_grid() { 0.46 } else { 0.6 };
+    let largest = (frame.placements[0].radius * size_in_radii).floor().max(14.0);
     let panel = frame.panel(node.id).area;
     for size in [largest, 14.0, 12.0] {
         let label = Label::new(text, size, hue).bold().line(state, size * SMALL_PRINT, role);
@@ -199,7 +220,7 @@ pub(super) fn draw_callout(labels: &mut Labels, frame: &Frame<'_>) {
         return;
     }
     let Some(facts) = &frame.majorities else { return };
-    let Some((server, callout)) = facts.callout(frame.actors()) else { return };
+    let Some((server, callout)) = callout(frame) else { return };
     // Once the new leader is at work, its messages need the room.
     if frame.is_playing && facts.stage() == Some(Stage::Elected) && !callout.is_violated {
         return;

@@ -54,7 +54,7 @@ pub(super) fn draw_beneath(scene: &mut Scene, frame: &Frame<'_>, all: &[Placed<'
             scene.push(Shape::line(from, at).outlined(hue(message), band_width(message.count)).faded(0.3 * strength));
         }
         let ends_at_cut = message.lost && frame.are_apart(message.from, message.to);
-        if ends_at_cut && !dot && !message.faint {
+        if ends_at_cut && !dot && !message.faint && !frame.crosses_node(from, at) {
             scene.push(Shape::line(from, at).stroked(Role::Line, 1.0, Dash::Dashed).faded(0.5 * strength));
         }
         if message.delayed {
@@ -85,17 +85,18 @@ pub(super) fn draw(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_>, al
 
 /// Draws the messages that are not dots. Returns those that may get a label, because they neither pass a text nor show a write.
 fn draw_glyphs<'a>(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_>, all: &'a [Placed<'a>]) -> Vec<&'a Placed<'a>> {
+    let draw_content = if frame.has_grid() { draw_payload } else { draw_carried_write };
     let mut unlabeled = Vec::new();
     for placed in all.iter().filter(|placed| !placed.dot && in_view(frame, placed.at)) {
         let area = Area::around(placed.at, HALF, HALF);
         let is_pointed_at = frame.points_at(Selectable::Message(placed.message.id));
-        let is_behind_text = labels.covers(area) && !is_pointed_at;
-        let strength = strength(frame, placed.message) * if is_behind_text { BEHIND_TEXT } else { 1.0 };
+        let is_behind = (labels.covers(area) || frame.crosses_node(placed.at, placed.at)) && !is_pointed_at;
+        let strength = strength(frame, placed.message) * if is_behind { BEHIND_TEXT } else { 1.0 };
         faded(sheet, strength, |sheet| draw_glyph(sheet, frame, placed));
-        if is_behind_text {
+        if is_behind {
             continue;
         }
-        let shows_write = !is_pointed_at && draw_carried_write(labels, frame, placed);
+        let shows_write = !is_pointed_at && draw_content(labels, frame, placed);
         if !shows_write {
             labels.sheet.reserve(area);
             unlabeled.push(placed);
@@ -145,6 +146,21 @@ fn label_once(labels: &mut Labels, placed: &Placed<'_>, mut wordings: Vec<String
     if wordings.iter().any(|text| labels.put(&places, text)) {
         written.push(wordings.swap_remove(0));
     }
+}
+
+/// Covers a message with the entries or the request that it carries, if there is room.
+fn draw_payload(labels: &mut Labels, frame: &Frame<'_>, &Placed { message, at, .. }: &Placed<'_>) -> bool {
+    let Some(logs) = &frame.live_logs else { return false };
+    let Some((_, text)) = logs.payloads.iter().find(|(id, _)| *id == message.id) else { return false };
+    let area = Area::around(at, Value::least_width(text) / 2.0, 10.0);
+    // Beside the votes for a new leader, its first entries would hide the arrows.
+    let is_plain = !(message.waiting || message.copy || message.lost || frame.elections.iter().any(|it| it.node == message.from));
+    let fits = is_plain && frame.witness.is_none() && area.left >= 0.0 && !labels.covers(area);
+    if fits {
+        labels.protect(area);
+        Value::new(text, hue(message), ValueState::Context).draw(&mut labels.sheet, area);
+    }
+    fits
 }
 
 /// Covers a message that carries the followed write with that write, if there is room.

@@ -34,7 +34,7 @@ use crate::base::NodeId;
 use crate::contract::inspect::{LinkView, MessageView, NodeView, ViolationEvidence};
 use crate::contract::run::Run;
 use crate::drawing::actors::DIMMED;
-use crate::drawing::arrangement::{Arrangement, Subject};
+use crate::drawing::arrangement::{Arrangement, SharedStage, Subject};
 use crate::drawing::layout::{self, ViewOptions};
 use crate::drawing::scene::Scene;
 use crate::drawing::sheet::Sheet;
@@ -42,10 +42,11 @@ use crate::drawing::sides::sides_of_links;
 use crate::node::MessageKind;
 use crate::sim::plan::{Cluster, Cut};
 use crate::systems::past::Past;
-use crate::systems::program_facts;
 use crate::systems::programs::ProgramFacts;
 use crate::systems::replicated::log_grid;
+use crate::systems::replicated::log_grid::live::{self, LiveLogs};
 use crate::systems::replicated::majorities::Majorities;
+use crate::systems::{ViewInput, program_facts};
 use crate::words::Names;
 pub(crate) use chips::{ChipRow, draw_chips};
 use faces::Faces;
@@ -126,17 +127,19 @@ pub(crate) fn run_scene(
     context: Context<'_>,
 ) -> Scene {
     let majorities = run.and_then(|run| followed_majorities(run, past));
-    let elections = votes::elections(input, past, majorities.as_ref());
+    let live_logs = run.and_then(|run| live_logs(input, run, past, &context));
+    let subject = if live_logs.is_some() { Subject::Grid } else { subject(run, majorities.as_ref(), &context) };
+    let elections = votes::elections(input, past, majorities.as_ref(), subject);
     let evidence = shown_evidence(input, run, &elections);
     let banner = run.and_then(|run| Banner::of(input, run, past.backdated()));
     let input = &ClusterInput { witness: evidence.as_ref(), ..*input };
     let sides = partition_sides(input, run);
 
-    let subject = subject(run, majorities.as_ref(), &context);
     let head = head_height(input, banner.as_ref(), &context);
     let mut frame = Frame::new(input, run, elections, arrange(input, run, subject, head, &sides));
     frame.subject = subject;
     frame.majorities = majorities;
+    frame.live_logs = live_logs;
     frame.is_playing = context.is_playing;
     frame.is_ending = context.is_ending;
     frame.shows_all = context.shows_all;
@@ -155,6 +158,17 @@ fn followed_majorities(run: &dyn Run, past: Past<'_>) -> Option<Majorities> {
         return None;
     }
     crate::systems::majorities(run, past)
+}
+
+/// The facts for a grid of logs beside the ring. `None` if the picture has no grid, which also cannot show a traitor's two logs.
+fn live_logs(input: &ClusterInput<'_>, run: &dyn Run, past: Past<'_>, context: &Context<'_>) -> Option<LiveLogs> {
+    if !context.prefers_grid || !run.traitors().is_empty() {
+        return None;
+    }
+    let ClusterInput { names, now_us, options, nodes, .. } = *input;
+    let stage = SharedStage::of(input.cluster(), options, chips_height(input))?;
+    let layout = live::Layout::new(stage.grid, input.cluster().servers, options.height);
+    crate::systems::live_logs(&ViewInput { run, names, now_us, options }, past, nodes, layout.columns)
 }
 
 /// The evidence of a violation, extended by the voters and traitors that explain it. The picture dims all other nodes. `None` if

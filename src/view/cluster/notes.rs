@@ -101,6 +101,9 @@ impl<'a> Column<'a> {
         if frame.traitors.iter().any(|traitor| traitor.second_face.is_some()) {
             stored.acknowledged = None;
         }
+        if let Some(logs) = &frame.live_logs {
+            stored.remarks.retain(|remark| !logs.covered_remarks.contains(&remark.key));
+        }
         // The first row stays in place when more rows appear.
         let top = placement.center.y - placement.radius * if node.client { 1.0 } else { 0.62 };
         let at = match notes {
@@ -206,6 +209,7 @@ impl<'a> Column<'a> {
         let area = match (requests::of(self.frame, self.node.id), &self.stored.acknowledged) {
             (Some(request), _) => requests::draw(labels, self.frame, self.node, request),
             (None, Some(write)) if self.node.client => logs::draw_acknowledged(labels, self.frame, self.node, write),
+            _ if self.frame.has_grid() => None,
             _ => logs::draw_log(labels, self.frame, self.node),
         };
         let Some(area) = area else { return };
@@ -226,7 +230,7 @@ impl<'a> Column<'a> {
 
     fn draw_remarks(&mut self, labels: &mut Labels) {
         let mut remarks = remarks::of(self.frame, self.node, &self.stored, &self.shown, self.shows_write);
-        if self.frame.options.is_short() && !self.node.client {
+        if (self.frame.options.is_short() || self.frame.has_grid()) && !self.node.client {
             // Minor remarks would take the room of the decisive one.
             sorted::sort_by_key(&mut remarks, |remark| !remark.bold);
         }
@@ -236,7 +240,33 @@ impl<'a> Column<'a> {
             self.at.y = self.placement.center.y - (LINE * lines as f64 / 2.0).min(self.placement.radius) + 1.0;
         }
         for remark in &remarks {
-            self.write(labels, remark);
+            if self.frame.has_grid() && !self.node.client {
+                self.write_around(labels, remark);
+            } else {
+                self.write(labels, remark);
+            }
+        }
+    }
+
+    /// Writes a remark on a free side of a server. It prefers the outside of the ring, where no votes arrive.
+    fn write_around(&self, labels: &mut Labels, remark: &Remark) {
+        const GAP: f64 = 2.0;
+        let area = self.frame.area(self.node);
+        let center = self.placement.center;
+        let middle = self.frame.panel(self.node.id).area.middle();
+        for lines in self.line_choices(remark) {
+            let height = self.line_pitch(remark) * lines.len() as f64;
+            let above = (Point::new(center.x, area.top - height - GAP), Notes::Below(0));
+            let below = (Point::new(center.x, area.bottom() + GAP), Notes::Below(0));
+            let left = (Point::new(area.left - GAP, center.y - height / 2.0), Notes::Left);
+            let right = (Point::new(area.right() + GAP, center.y - height / 2.0), Notes::Right);
+            let [outer_end, inner_end] = if center.y < middle.y { [above, below] } else { [below, above] };
+            let [outer_side, inner_side] = if center.x < middle.x { [left, right] } else { [right, left] };
+            for (at, notes) in [outer_end, outer_side, inner_end, inner_side] {
+                if self.put(labels, self.text_block(remark, &lines, notes), at, notes) {
+                    return;
+                }
+            }
         }
     }
 
@@ -294,7 +324,8 @@ impl<'a> Column<'a> {
     fn line_choices<'r>(&self, remark: &'r Remark) -> Vec<Vec<&'r str>> {
         let mut choices = Vec::new();
         // Beside a large server, there is room to say the point in full.
-        let prefers_longest = remark.bold && self.has_large_print() && !self.node.client && remark.wordings.len() > 1;
+        let prefers_longest =
+            remark.bold && self.has_large_print() && !self.node.client && remark.wordings.len() > 1 && !self.frame.has_grid();
         if prefers_longest && let Some(lines) = two_lines(&remark.wordings[0]) {
             choices.push(Vec::from(lines));
         }

@@ -54,6 +54,7 @@ impl Picture<'_> {
         let summary = if options.naming == Naming::Full { self.summary() } else { String::new() };
         let mut scene = sheet.finish(summary);
         scene.shapes.extend(labels.sheet.finish(String::new()).shapes);
+        scene.shapes.extend(logs::grid(frame, self.sides));
         scene.shapes.extend(chips);
         // The paper-colored halos around texts would show on the tinted sides of a partition.
         if frame.panels.len() > 1 {
@@ -135,6 +136,7 @@ impl Picture<'_> {
         let frame = self.frame;
         link::draw(sheet.scene(), labels, frame, self.sides);
         votes::draw(sheet, labels, frame);
+        votes::draw_refusals(sheet, labels, frame);
         let has_losses = match frame.program {
             Some(facts) => program::losses::draw(sheet, labels, frame, facts),
             None => false,

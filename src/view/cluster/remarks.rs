@@ -50,10 +50,14 @@ pub(super) fn of(frame: &Frame<'_>, node: &NodeView, stored: &Stored, shown: &[F
 fn add_votes_and_state(remarks: &mut Vec<Remark>, frame: &Frame<'_>, node: &NodeView, shown: &[FieldValue]) {
     let election = frame.elections.iter().find(|election| election.node == node.id);
     let votes = election.map(|election| election.tally(frame));
-    if let Some(votes) = &votes
+    if let Some(election) = election
         && !has_row_in_tally(frame, node)
     {
-        remarks.push(Remark { bold: true, ..Remark::plain(Role::Ink, votes.clone()) });
+        let mut wordings = vec![election.tally(frame)];
+        if frame.has_grid() {
+            wordings.push(election.share(frame));
+        }
+        remarks.push(Remark { role: Role::Ink, bold: true, wordings });
     }
     let stamp = words::stamp(&node.fields);
     for text in state(frame, node) {
@@ -69,7 +73,7 @@ fn add_votes_and_state(remarks: &mut Vec<Remark>, frame: &Frame<'_>, node: &Node
 
 fn has_row_in_tally(frame: &Frame<'_>, node: &NodeView) -> bool {
     let Some(facts) = &frame.majorities else { return false };
-    frame.side.is_some() && facts.group.iter().chain(&facts.rival).any(|group| group.leader == node.id)
+    frame.side.is_some() && !frame.has_grid() && facts.group.iter().chain(&facts.rival).any(|group| group.leader == node.id)
 }
 
 /// The remarks below a node's stored items, of which those with the `shown` keys are drawn: how many more there are, which kind

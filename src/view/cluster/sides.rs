@@ -49,7 +49,9 @@ fn draw_loss(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_>, sender: 
     const LABEL_DISTANCE: f64 = 18.0;
     let sender = frame.area(sender);
     let at = Point::new(x, sender.middle().y.min(side.top + side.height * LOWEST_SHARE));
-    if let Some(&(from, to)) = labels.clear_parts(sender.nearest(at), at).last() {
+    if let Some(&(from, to)) = labels.clear_parts(sender.nearest(at), at).last()
+        && !frame.crosses_node(from, to)
+    {
         sheet.push(Shape::line(from, to).stroked(Role::Line, 1.0, Dash::Dashed));
     }
     labels.sheet.reserve(sheet.cross(at, ARM));

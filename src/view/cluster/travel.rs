@@ -4,7 +4,6 @@ use super::frame::Frame;
 use super::{link, logs};
 use crate::base::NodeId;
 use crate::contract::inspect::MessageView;
-use crate::drawing::arrangement::gap;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Point;
 use crate::drawing::layout::Placement;
@@ -163,7 +162,7 @@ fn bundle(frame: &Frame<'_>, all: &mut [Placed<'_>]) {
 /// The fraction of its way, from 0 to 1, at which a lost message ends: in the gap between two sides if it would cross one, and
 /// otherwise at `LOST_AT`.
 pub(super) fn lost_at(frame: &Frame<'_>, sender: NodeId, from: Point, to: Point) -> f64 {
-    let own = frame.panel(sender).area.inset(-gap(frame.options.width) / 2.0);
+    let own = frame.panel(sender).area.inset(-frame.subject.gap(frame.options.width) / 2.0);
     let edge = own.nearest(to).x;
     if edge == to.x || from.x == to.x { LOST_AT } else { ((edge - from.x) / (to.x - from.x)).clamp(0.0, 1.0) }
 }

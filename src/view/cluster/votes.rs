@@ -4,14 +4,17 @@ use super::frame::Frame;
 use super::{ClusterInput, faded, link, node};
 use crate::base::{ArgType, Milestone, NodeId, NodesArg, Note};
 use crate::contract::inspect::{Fill, NodeStatus, ViolationEvidence};
+use crate::drawing::arrangement::Subject;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
+use crate::drawing::label::Label;
 use crate::drawing::labels::Labels;
 use crate::drawing::links::label_places;
 use crate::drawing::marks::Head;
-use crate::drawing::scene::Role;
+use crate::drawing::scene::{Role, Shape};
 use crate::drawing::sheet::Sheet;
 use crate::systems::past::Past;
+use crate::systems::replicated::log_grid::live::Refusal;
 use crate::systems::replicated::majorities::{Majorities, Stage};
 use crate::words::{self, render};
 
@@ -34,6 +37,12 @@ impl Election {
         self.voters.iter().copied().filter(|voter| *voter != self.node && voter.index() < frame.placements.len())
     }
 
+    /// `2 of 4`.
+    pub(super) fn share(&self, frame: &Frame<'_>) -> String {
+        let servers = words::voter_count(&frame.nodes[self.node.index()], &frame.names);
+        frame.say("majorities.count", &[("n", &self.voters.len().to_string()), ("of", &servers.to_string())])
+    }
+
     /// `2 of 4 votes`.
     pub(super) fn tally(&self, frame: &Frame<'_>) -> String {
         let servers = frame.nodes.get(self.node.index()).map_or(0, |node| words::voter_count(node, &frame.names));
@@ -44,9 +53,14 @@ impl Election {
 }
 
 /// The elections whose votes are drawn as arrows: those of candidates, and those of leaders that have just won or whose win is
-/// evidence of a violation. Like links, they are left out in larger clusters.
-pub(super) fn elections(input: &ClusterInput<'_>, past: Past<'_>, majorities: Option<&Majorities>) -> Vec<Election> {
-    if usize::from(input.cluster().servers) > DRAWN_UP_TO {
+/// evidence of a violation. Like links, they are left out in larger clusters, unless a grid has replaced the tally.
+pub(super) fn elections(
+    input: &ClusterInput<'_>,
+    past: Past<'_>,
+    majorities: Option<&Majorities>,
+    subject: Subject,
+) -> Vec<Election> {
+    if usize::from(input.cluster().servers) > DRAWN_UP_TO && subject != Subject::Grid {
         return Vec::new();
     }
     let mut winning_voters = voters_in_evidence(input, past);
@@ -108,7 +122,41 @@ pub(super) fn sentences(frame: &Frame<'_>) -> String {
         let key = words::own_key(frame.names.system, "node.voters");
         format!(" {}", frame.say(&key, &[("node", &name(&election.node)), ("voters", &voters)]))
     };
-    frame.elections.iter().map(sentence).collect()
+    let mut text: String = frame.elections.iter().map(sentence).collect();
+    for Refusal { voter, candidate } in refusals(frame) {
+        text.push(' ');
+        text += &frame.say("log.live.refused.label", &[("voter", &name(voter)), ("candidate", &name(candidate))]);
+    }
+    text
+}
+
+fn refusals<'a>(frame: &'a Frame<'_>) -> &'a [Refusal] {
+    frame.live_logs.as_ref().map_or(&[], |logs| &logs.refusals)
+}
+
+/// Draws each refused vote as a line from the voter that ends at a bar before the candidate. A cross would mean a lost message.
+pub(super) fn draw_refusals(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_>) {
+    const LANE: f64 = -6.0;
+    const REACH: f64 = 0.7;
+    const HALF_BAR: f64 = 7.0;
+    let word = Label::new(frame.word("log.live.refused"), 12.0, Role::Violated).bold();
+    let mut labeled = Vec::new();
+    for &Refusal { voter, candidate } in refusals(frame) {
+        let (from, to) = link::ends(frame, voter, candidate, LANE);
+        let end = from.towards(to, REACH);
+        let across = from.direction(to).right();
+        for (from, to) in labels.clear_parts(from, end) {
+            sheet.push(Shape::line(from, to).outlined(Role::Violated, 1.5));
+        }
+        sheet.push(Shape::line(end.along(across, -HALF_BAR), end.along(across, HALF_BAR)).outlined(Role::Violated, 3.5));
+        labels.sheet.reserve(Area::around(end, 4.0, 4.0));
+        if !labeled.contains(&candidate)
+            && let Some(area) = labels.sheet.label(&word, &label_places(from, end, frame.panel(voter).area.middle()))
+        {
+            labels.protect(area);
+            labeled.push(candidate);
+        }
+    }
 }
 
 /// Registers the lines of the votes' arrows before they are drawn, so that a callout avoids them if it can stand elsewhere.

@@ -6,6 +6,9 @@ use crate::base::{Chunked, encode_fields};
 use std::sync::Arc;
 use xxhash_rust::xxh3::xxh3_64_with_seed;
 
+/// The number of deleted entries that a log keeps for pictures.
+const DELETED_MAX: usize = 16;
+
 /// A server's log (paper 5.3). Cloning shares its chunks.
 ///
 /// The *prefix hash* of an index is a chain over the entries up to it: two logs agree up to an index exactly if their hashes
@@ -18,7 +21,7 @@ pub struct Log {
     start: Start,
     /// The number of entries before the first slot: those in the snapshot, or those that [`Log::forget_before`] has dropped.
     forgotten: Index,
-    truncations: u32,
+    truncations: Truncations,
     first_changed: Option<Index>,
 }
 
@@ -29,6 +32,13 @@ encode_fields!(Log {
     start => start.term;
     skip forgotten, truncations, first_changed
 });
+
+/// What checkers and pictures need to know about removed entries. The protocol reads none of it.
+#[derive(Clone, Debug, Default)]
+struct Truncations {
+    count: u32,
+    latest: Option<Arc<(Index, Vec<Entry>)>>,
+}
 
 #[derive(Clone, Copy, Debug, Default)]
 struct Start {
@@ -140,7 +150,12 @@ impl Log {
 
     /// How often entries were removed since the process started.
     pub fn truncations(&self) -> u32 {
-        self.truncations
+        self.truncations.count
+    }
+
+    /// The index from which entries were last removed, and the first few of them.
+    pub(crate) fn last_deleted(&self) -> (Index, &[Entry]) {
+        self.truncations.latest.as_deref().map_or((0, &[]), |(first, entries)| (*first, entries))
     }
 
     /// The lowest index that was added or removed while the latest input was handled; `None` if the log is as it was.
@@ -184,7 +199,7 @@ impl Log {
         let header = &snapshot.header;
         self.start = Start { index: header.index, term: header.term, prefix_hash: header.prefix_hash };
         (self.slots, self.forgotten, self.snapshot) = (Chunked::new(), self.start.index, Some(snapshot));
-        self.truncations = self.truncations.wrapping_add(1);
+        self.truncations.count = self.truncations.count.wrapping_add(1);
         self.changed_at(self.first_index());
     }
 
@@ -193,8 +208,10 @@ impl Log {
         if from > self.last_index() {
             return;
         }
+        let deleted = (from..).map_while(|index| self.get(index)).take(DELETED_MAX).copied().collect();
+        self.truncations.latest = Some(Arc::new((from, deleted)));
         self.slots.truncate(from.saturating_sub(self.forgotten + 1) as usize);
-        self.truncations = self.truncations.wrapping_add(1);
+        self.truncations.count = self.truncations.count.wrapping_add(1);
         self.changed_at(from.max(1));
     }
 

@@ -4,6 +4,7 @@
 //! one of twenty, and a thousand servers as much as fifteen.
 
 mod extras;
+pub(crate) mod live;
 mod slots;
 
 pub(crate) use extras::{Configuration, Extras, Installation, Repair};
@@ -99,6 +100,9 @@ struct Metrics {
     column: f64,
     row: f64,
     top: f64,
+    /// The distance from the top of a row to its cells.
+    cell_top: f64,
+    cell_height: f64,
 }
 
 impl Metrics {
@@ -109,14 +113,15 @@ impl Metrics {
         let top = HEAD + ((room - row * rows as f64) / 2.0).max(0.0);
         // On a phone the longest state, German "angehalten", just ends before the first entry.
         let (name, left, column) = if narrow { ((2.0, 73.0, 8.0), 76.0, 55.0) } else { ((4.0, 88.0, 14.0), 96.0, 62.0) };
-        Metrics { name, left, column, row, top }
+        let cell_height = (row - 20.0).clamp(15.0, 44.0);
+        // Leave room below for the applied bar and the leader's markers.
+        let cell_top = ((row - cell_height) / 2.0 - 2.0).min(row - cell_height - 11.5);
+        Metrics { name, left, column, row, top, cell_top, cell_height }
     }
 
     /// The corner, width and height of the cell whose column and row begin at `at`.
     fn cell(&self, at: Point) -> (Point, f64, f64) {
-        let (width, height) = (self.column - 6.0, (self.row - 20.0).clamp(15.0, 44.0));
-        // Leave room below for the applied bar and the leader's markers.
-        (at.by(3.0, ((self.row - height) / 2.0 - 2.0).min(self.row - height - 11.5)), width, height)
+        (at.by(3.0, self.cell_top), self.column - 6.0, self.cell_height)
     }
 
     fn columns(&self, options: &ViewOptions) -> u64 {
@@ -312,15 +317,12 @@ fn draw_entry(scene: &mut Scene, &Row { input, metrics, node, extras, .. }: &Row
     let configuration = extras.configurations.iter().find(|configuration| configuration.index == entry.index);
     let strength = if node.status == NodeStatus::Crashed { 0.75 } else { 1.0 };
     let id = format!("entry:{}:{}", node.id.0, entry.index);
-    let hue = Role::epoch(entry.epoch);
     let (corner, width, height) = metrics.cell(at);
     let committed = entry.state >= EntryState::Committed;
     let cell = Shape::rect(corner, width, height, if configuration.is_some() { (height / 2.0).min(12.0) } else { 4.0 });
-    let cell =
-        if committed { cell.filled(hue).outlined(hue, 1.5) } else { cell.filled(Role::Paper).stroked(hue, 1.5, Dash::Dashed) };
     let spoken = configuration.map(|configuration| EntryView { label: configuration.spoken.clone(), ..entry.clone() });
     let label = words::entry_label(input.options.lang, node.id, spoken.as_ref().unwrap_or(entry), &input.names);
-    scene.push(cell.faded(strength).named(id.clone(), label));
+    scene.push(entry_box(cell, entry).faded(strength).named(id.clone(), label));
     let ink = if committed { Role::OnEpoch } else { Role::Ink };
     let (epoch, room) = (entry.epoch.to_string(), width - 2.0);
     let named = words::epoch(input.options.lang, input.names.system, entry.epoch);
@@ -343,6 +345,16 @@ fn draw_entry(scene: &mut Scene, &Row { input, metrics, node, extras, .. }: &Row
         scene.shapes.extend(unequal(corner.by(width + 2.0, -2.0)));
     }
     draw_rings(scene, input, &id, (corner, width, height));
+}
+
+/// Colors a cell by its entry's epoch: solid if its server knows that it is committed, and otherwise dashed.
+fn entry_box(cell: Shape, entry: &EntryView) -> Shape {
+    let hue = Role::epoch(entry.epoch);
+    if entry.state >= EntryState::Committed {
+        cell.filled(hue).outlined(hue, 1.5)
+    } else {
+        cell.filled(Role::Paper).stroked(hue, 1.5, Dash::Dashed)
+    }
 }
 
 /// Marks a cell that is selected, pointed at or focused.

@@ -37,15 +37,23 @@ fn extras(
         agreed: takeover.map_or(0, |takeover| takeover.agreed(server, window.first, window.last)),
         repair: takeover.and_then(|takeover| takeover.repair(server, look.options.lang)),
         placeholder: None,
-        snapshot: server.log().snapshot().map(|snapshot| snapshot.last_index()),
-        snapshot_data: server.log().snapshot().map(|snapshot| store_text(&snapshot.state().0)).unwrap_or_default(),
         hides_progress: !shows_progress(look, world, server),
         hides_applied: false,
-        installation: features::installation(world, server),
         configurations: (window.first..=window.last).filter_map(|index| configuration(look, server, index)).collect(),
         send_window: Some(server.config().max_inflight.into()),
         read_indexes: reads.filter_map(|read| read.index).collect(),
+        ..snapshots(world, server)
     })
+}
+
+/// A server's snapshot, and the one that it is receiving.
+pub(super) fn snapshots(world: &World<Raft>, server: &Server) -> Extras {
+    Extras {
+        snapshot: server.log().snapshot().map(|snapshot| snapshot.last_index()),
+        snapshot_data: server.log().snapshot().map(|snapshot| store_text(&snapshot.state().0)).unwrap_or_default(),
+        installation: features::installation(world, server),
+        ..Extras::default()
+    }
 }
 
 /// Whether the leader's view of a server's log matters: a server is selected, the run batches its commands, a broken rule misleads
@@ -65,7 +73,7 @@ fn shows_progress(look: &ViewInput<'_>, world: &World<Raft>, server: &Server) ->
 }
 
 /// The texts of the entry at `index`, if it is a configuration.
-fn configuration(look: &ViewInput<'_>, server: &Server, index: u64) -> Option<Configuration> {
+pub(super) fn configuration(look: &ViewInput<'_>, server: &Server, index: u64) -> Option<Configuration> {
     let (now, before) = (Membership::in_command(&server.log().get(index)?.command)?, server.membership_at(index - 1));
     let (lang, naming) = (look.options.lang, look.names.nodes);
     let promoted = now.all_voters().difference(&before.all_voters());

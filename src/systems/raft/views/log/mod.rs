@@ -4,6 +4,7 @@ mod cells;
 mod facts;
 mod grid;
 mod layout;
+pub(in crate::systems::raft) mod live;
 mod nodes;
 mod remarks;
 mod takeover;

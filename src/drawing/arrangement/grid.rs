@@ -1,0 +1,123 @@
+//! Shares the stage between a ring and a grid of logs, and places the nodes in the ring's part.
+
+use super::{Notes, Panel, servers};
+use crate::drawing::geometry::{Area, Point, segment_distance};
+use crate::drawing::layout::{LayoutKind, Placement, ViewOptions};
+use crate::sim::plan::Cluster;
+
+/// The distance between the sides of a partition, pixels.
+pub(super) const SIDE_GAP: f64 = 12.0;
+/// The width from which the grid stands beside the ring instead of below it.
+const BESIDE_FROM: f64 = 700.0;
+const WIDTH_MIN: f64 = 340.0;
+const SERVERS_MAX: u16 = 9;
+const CLIENTS_MAX: u16 = 3;
+/// The radii of servers, best first.
+const RADII: [f64; 11] = [54.0, 46.0, 40.0, 35.0, 30.0, 26.0, 22.0, 19.0, 16.0, 12.0, 8.0];
+
+/// The two parts of a stage.
+#[derive(Clone, Copy)]
+pub(crate) struct SharedStage {
+    pub(crate) ring: Area,
+    pub(crate) grid: Area,
+}
+
+impl SharedStage {
+    /// Divides the stage below `head`. `None` if it is too small for both parts, which neither a chip nor a partition changes.
+    pub(crate) fn of(cluster: Cluster, options: &ViewOptions, head: f64) -> Option<SharedStage> {
+        const RING_SHARE: f64 = 0.46;
+        const ROW_MIN: f64 = 22.0;
+        const ROW_MAX: f64 = 44.0;
+        const INDEX_LINE: f64 = 20.0;
+        if cluster.servers > SERVERS_MAX || cluster.clients > CLIENTS_MAX || options.layout != LayoutKind::Ring {
+            return None;
+        }
+        let rows = f64::from(cluster.servers);
+        let ring_height_min = 240.0 + 20.0 * (rows - 5.0).max(0.0);
+        let stage = Area { left: 0.0, top: head, width: options.width, height: options.height - head }.inset(3.0);
+        if options.width >= BESIDE_FROM && options.height >= ring_height_min {
+            let (ring, rest) = stage.split_left((stage.width * RING_SHARE).round());
+            return Some(SharedStage { ring, grid: rest.split_left(SIDE_GAP).1 });
+        }
+        let spare = options.height - ring_height_min - INDEX_LINE - ROW_MIN * rows;
+        if options.width < WIDTH_MIN || spare < 0.0 {
+            return None;
+        }
+        let row = (ROW_MIN + spare / 4.0 / rows).min(ROW_MAX).floor();
+        let (ring, grid) = stage.split_top(stage.height - INDEX_LINE - row * rows);
+        Some(SharedStage { ring, grid })
+    }
+}
+
+/// Places a panel's clients in a row at the foot of `area`, each with room for its request. Returns the rest of the area too.
+pub(super) fn place_clients(panel: &Panel, area: Area) -> (Vec<(Placement, Notes)>, Area) {
+    const NAME_AND_REQUEST: f64 = 172.0;
+    const NUMBER_AND_REQUEST: f64 = 122.0;
+    const NAME: f64 = 78.0;
+    if panel.clients.is_empty() {
+        return (Vec::new(), area);
+    }
+    let step = area.width / panel.clients.len() as f64;
+    let is_low = area.height < 250.0;
+    let is_beside = step >= if is_low { NUMBER_AND_REQUEST } else { NAME_AND_REQUEST };
+    let has_name = step >= if is_beside { NAME_AND_REQUEST } else { NAME };
+    let size = Placement { center: Point::default(), radius: if has_name { Placement::WIDE_CLIENT } else { 13.0 } };
+    let height = if is_beside { (area.height / 8.0).clamp(36.0, 72.0) } else { 72.0 };
+    let (rest, foot) = area.split_top(area.height - height);
+    let mut places = Vec::new();
+    for n in 0..panel.clients.len() {
+        let corner = foot.corner().by(step * n as f64, 0.0);
+        places.push(if is_beside {
+            let indent = ((step - NAME_AND_REQUEST) / 4.0).max(2.0) + size.client_half_width();
+            (Placement { center: corner.by(indent, height / 2.0), ..size }, Notes::Right)
+        } else {
+            (Placement { center: corner.by(step / 2.0, size.radius + 2.0), ..size }, Notes::Below(0))
+        });
+    }
+    (places, rest)
+}
+
+/// The largest rings of equal servers that fit into the rooms, which are given as a number of servers and their area.
+pub(super) fn place_servers(rooms: &[(usize, Area)]) -> Option<Vec<Vec<(Placement, Notes)>>> {
+    RADII.into_iter().find_map(|radius| rooms.iter().map(|&(count, area)| ring(count, area, radius)).collect())
+}
+
+/// Spreads servers over an area. `None` if their capsules would touch, or a link would pass through one of them.
+fn ring(count: usize, area: Area, radius: f64) -> Option<Vec<(Placement, Notes)>> {
+    if count == 0 {
+        return Some(Vec::new());
+    }
+    let margins = Placement { center: Point::default(), radius }.with_capsules();
+    let half_width = (area.width - margins.width) / 2.0 - 2.0;
+    let half_height = (area.height - margins.height) / 2.0;
+    if half_width < 0.0 || half_height < 0.0 || radius > (area.height / 11.0).max(35.0) {
+        return None;
+    }
+    // A few servers stay together, which leaves room for the remarks around them.
+    let spread_max = (radius * (count as f64 * 0.5 + 1.5)).max(count as f64 * 27.0);
+    let middle = area.middle().by(0.0, -margins.middle().y);
+    let mut places = Vec::new();
+    for at in &servers::patterns(count, area, LayoutKind::Ring)[0] {
+        let center = middle.by(at.x * half_width.min(spread_max * 1.1), at.y * half_height.min(spread_max * 0.95));
+        places.push(Placement { center, radius });
+    }
+    if is_crowded(&places) { None } else { Some(places.into_iter().map(|place| (place, Notes::Below(0))).collect()) }
+}
+
+fn is_crowded(ring: &[Placement]) -> bool {
+    const DISTANCE_IN_RADII: f64 = 3.6;
+    for (n, server) in ring.iter().enumerate() {
+        for other in &ring[..n] {
+            let is_near = server.center.distance(other.center) < DISTANCE_IN_RADII * server.radius;
+            if is_near || server.with_capsules().overlaps(other.with_capsules()) {
+                return true;
+            }
+        }
+        let previous = ring[(n + ring.len() - 1) % ring.len()].center;
+        let next = ring[(n + 1) % ring.len()].center;
+        if ring.len() > 2 && segment_distance(server.center, previous, next) <= server.radius {
+            return true;
+        }
+    }
+    false
+}

@@ -1,0 +1,146 @@
+//! The facts for the ring and the grid beside it. Only the entries in view and the latest events are read.
+
+use super::grid;
+use crate::base::{EventId, NodeId, Note};
+use crate::contract::inspect::{EntryState, EntryView, NodeStatus, NodeView};
+use crate::contract::keys;
+use crate::contract::system::CheckedWorld;
+use crate::drawing::scene::Role as Hue;
+use crate::sim::World;
+use crate::systems::ViewInput;
+use crate::systems::past::Past;
+use crate::systems::raft::core::{Command, Entry, Index, Message, Role, Server, notes};
+use crate::systems::raft::{Raft, members, show, stored};
+use crate::systems::replicated::log_grid::Window;
+use crate::systems::replicated::log_grid::live::{self, LiveLog, LiveLogs, Refusal};
+use crate::systems::replicated::text::{label_of, spaced};
+use crate::words::{self, Lang};
+
+/// The time for which a deleted entry or a refused vote stays in the picture, microseconds.
+const SHOWN_US: u64 = 300_000;
+/// The number of applied entries that are searched for the last write.
+const SEARCHED: usize = 32;
+
+/// The logs in a grid of this many columns. `None` if the run is not Raft's.
+pub(in crate::systems::raft) fn of(look: &ViewInput<'_>, past: Past<'_>, nodes: &[NodeView], columns: u64) -> Option<LiveLogs> {
+    let world = CheckedWorld::<Raft>::of(look.run)?.world();
+    let recent = Recent::read(past, look.now_us as u64);
+    let deletions = members::servers(world).filter_map(|server| recent.deleted_by(server).next());
+    let conflicts = nodes.iter().filter_map(|node| node.log?.conflict);
+    let kept = Vec::from_iter(deletions.map(|(index, _)| index).chain(conflicts));
+    let newest = members::servers(world).map(|server| server.log().last_index()).max()?;
+    let windows = live::windows(columns, newest, &kept);
+    let logs = members::servers(world).map(|server| log_of(look, world, server, &windows, &recent)).collect();
+    let mut refusals = recent.refusals;
+    refusals.retain(|refusal| is_campaigning(world, refusal.candidate));
+    let payloads = payloads(world, look.options.lang);
+    Some(LiveLogs { windows, logs, refusals, payloads, covered_remarks: &["raft.remark.snapshot", "raft.remark.installing"] })
+}
+
+/// The deletions and refusals of the last [`SHOWN_US`].
+#[derive(Default)]
+struct Recent {
+    deleters: Vec<NodeId>,
+    refusals: Vec<Refusal>,
+}
+
+impl Recent {
+    fn read(past: Past<'_>, now_us: u64) -> Recent {
+        let mut recent = Recent::default();
+        past.visit(now_us.saturating_sub(SHOWN_US)..=now_us, |event, notes| {
+            let Some(server) = event.node() else { return };
+            for note in notes {
+                recent.follow(server, note);
+            }
+        });
+        recent
+    }
+
+    fn follow(&mut self, server: NodeId, note: &Note) {
+        let key = note.kind.key;
+        let campaigns = [&notes::TIMES_OUT, &notes::TIMES_OUT_PRE, &notes::ASKS_AGAIN, &notes::WINS_PRE_VOTE, &notes::TAKES_OVER];
+        if key == notes::TRUNCATES.key {
+            self.deleters.push(server);
+        } else if campaigns.iter().any(|kind| kind.key == key) {
+            self.refusals.retain(|refusal| refusal.candidate != server);
+        } else if key.starts_with("raft.vote-refused-") || key.starts_with("raft.pre-vote-refused-") {
+            let refusal = Refusal { voter: server, candidate: NodeId(note.args[0] as u16) };
+            if !self.refusals.contains(&refusal) {
+                self.refusals.push(refusal);
+            }
+        }
+    }
+
+    fn deleted_by<'a>(&self, server: &'a Server) -> impl Iterator<Item = (Index, &'a Entry)> {
+        let (first, entries) = if self.deleters.contains(&server.id()) { server.log().last_deleted() } else { (0, &[][..]) };
+        (first..).zip(entries)
+    }
+}
+
+fn is_campaigning(world: &World<Raft>, node: NodeId) -> bool {
+    let Some(server) = world.core(node).as_server() else { return false };
+    matches!(server.role(), Role::Candidate { .. } | Role::PreCandidate { .. }) && members::is_up(world, server)
+}
+
+fn log_of(look: &ViewInput<'_>, world: &World<Raft>, server: &Server, windows: &[Window], recent: &Recent) -> LiveLog {
+    let lang = look.options.lang;
+    let mut entries = Vec::from_iter(windows.iter().flat_map(|window| show::entries_of(server, window.first, window.last)));
+    for view in &mut entries {
+        if let Some(configuration) = grid::configuration(look, server, view.index) {
+            view.label = configuration.change;
+        } else if let Some(entry) = server.log().get(view.index) {
+            view.label = command_text(entry, lang);
+        }
+    }
+    let mut deleted = Vec::new();
+    for (index, entry) in recent.deleted_by(server) {
+        if windows.iter().any(|window| (window.first..=window.last).contains(&index)) {
+            let label = command_text(entry, lang);
+            deleted.push(EntryView { index, epoch: entry.term, label, state: EntryState::Appended, conflict: true });
+        }
+    }
+    LiveLog {
+        entries,
+        deleted,
+        // A crash loses the state machine.
+        applied: if look.run.status(server.id()) == Some(NodeStatus::Crashed) { None } else { applied(look, server) },
+        confirmed: members::leader(world).and_then(|leader| leader.progress(server.id())).map(|progress| progress.match_index),
+        extras: grid::snapshots(world, server),
+    }
+}
+
+fn command_text(entry: &Entry, lang: Lang) -> String {
+    match entry.command.asked() {
+        Some((.., op)) => spaced(&label_of(&op)),
+        None if matches!(entry.command, Command::Configuration { .. }) => words::word(lang, "raft.live.configuration").to_owned(),
+        None => words::word(lang, "raft.live.no-op").to_owned(),
+    }
+}
+
+/// The stored value of the key that a server has written last or, if that entry is compacted, of its first key.
+fn applied(look: &ViewInput<'_>, server: &Server) -> Option<(String, Hue)> {
+    let store = server.store()?;
+    let mut latest = (1..=server.last_applied()).rev().take(SEARCHED).filter_map(|index| server.log().get(index));
+    let (key, hue) = match latest.find(|entry| entry.command.writes()) {
+        Some(Entry { term, command: Command::Client { op, .. } }) => (op.key(), Hue::epoch(*term)),
+        _ => (store.iter().next()?.0, Hue::Ink),
+    };
+    let value = words::field_value(look.options.lang, &stored::list_value(&store.get(key)?), &look.names);
+    Some((format!("{} = {value}", keys::name(key.0)), hue))
+}
+
+fn payloads(world: &World<Raft>, lang: Lang) -> Vec<(EventId, String)> {
+    world.kernel().flights().filter_map(|(slot, flight)| Some((flight.id, payload_text(world.payload(slot)?, lang)?))).collect()
+}
+
+fn payload_text(message: &Message, lang: Lang) -> Option<String> {
+    match message {
+        Message::ClientRequest { op, .. } => Some(spaced(&label_of(op))),
+        Message::AppendEntries { prev_index, entries, .. } if entries.len() > 1 => {
+            let [first, last] = [1, entries.len() as u64].map(|n| (prev_index + n).to_string());
+            Some(words::format(lang, "raft.live.entries", &[("first", &first), ("last", &last)]))
+        }
+        Message::AppendEntries { entries, .. } => Some(command_text(entries.first()?, lang)),
+        _ => None,
+    }
+}

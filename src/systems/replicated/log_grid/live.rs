@@ -1,0 +1,377 @@
+//! The grid beside a ring: the newest entries of each server, what it knows to be committed, and what it has applied.
+//!
+//! Rows and columns have fixed places, through which the entries move to the left. An index at which logs conflict stays in the
+//! first columns, so the entry that a healed partition deletes is in view however long the partition lasted.
+
+use super::extras::Row;
+use super::{Extras, LogGridInput, Metrics, Window, entry_box, triangle};
+use crate::base::{EventId, NodeId, sorted};
+use crate::contract::inspect::{EntryState, EntryView, Fill, NodeStatus, NodeView};
+use crate::drawing::actors::Actors;
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::label::{Label, fitting};
+use crate::drawing::scene::{Anchor, Dash, Role, Shape, Text};
+use crate::drawing::sheet::{Sheet, rounded};
+use crate::words;
+
+/// The heights of the line of indexes and of the legend, pixels.
+const LINE: f64 = 20.0;
+/// The height of a row whose cells have two lines.
+const TWO_LINES: f64 = 39.0;
+/// The height that stays free for a callout above the rows, unless that would cost their second line.
+const CALLOUT_BAND: f64 = 96.0;
+const DOWN_STRENGTH: f64 = 0.75;
+
+/// What a ring and the grid beside it show of a replicated log.
+pub(crate) struct LiveLogs {
+    /// The indexes in view, in runs without a gap.
+    pub(crate) windows: Vec<Window>,
+    /// By the server's number.
+    pub(crate) logs: Vec<LiveLog>,
+    pub(crate) refusals: Vec<Refusal>,
+    /// The messages in flight that carry entries or a request, with those in short.
+    pub(crate) payloads: Vec<(EventId, String)>,
+    /// The keys of the remarks on a server that its row makes needless.
+    pub(crate) covered_remarks: &'static [&'static str],
+}
+
+/// One server's row.
+pub(crate) struct LiveLog {
+    /// The entries in view, labeled for their cells.
+    pub(crate) entries: Vec<EntryView>,
+    /// The entries in view that it has just deleted.
+    pub(crate) deleted: Vec<EntryView>,
+    /// The key that it has written last with its value, and the color of that entry.
+    pub(crate) applied: Option<(String, Role)>,
+    /// The newest leader's match index for it.
+    pub(crate) confirmed: Option<u64>,
+    pub(crate) extras: Extras,
+}
+
+/// A vote that a candidate did not get in its present campaign.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) struct Refusal {
+    pub(crate) voter: NodeId,
+    pub(crate) candidate: NodeId,
+}
+
+/// The indexes for this many columns: the newest ones, after those of `kept` that would be out of view. `kept` has the most
+/// important first.
+pub(crate) fn windows(columns: u64, newest: u64, kept: &[u64]) -> Vec<Window> {
+    const NEWEST_MIN: u64 = 2;
+    let last = newest.max(columns);
+    let mut indexes = Vec::new();
+    for index in (last + 1 - NEWEST_MIN..=last).chain(kept.iter().copied()).chain((1..=last).rev()) {
+        if indexes.len() as u64 == columns {
+            break;
+        }
+        if !indexes.contains(&index) {
+            indexes.push(index);
+        }
+    }
+    sorted::sort(&mut indexes);
+    indexes.chunk_by(|left, right| left + 1 == *right).map(|run| Window { first: run[0], last: run[run.len() - 1] }).collect()
+}
+
+/// The places of rows and columns. They depend only on the stage and the number of servers.
+pub(crate) struct Layout {
+    /// All rows, with the names and the applied values.
+    body: Area,
+    row: f64,
+    name_width: f64,
+    column: f64,
+    pub(crate) columns: u64,
+    has_legend: bool,
+}
+
+impl Layout {
+    pub(crate) fn new(area: Area, servers: u16, stage_height: f64) -> Layout {
+        let rows = f64::from(servers);
+        let has_legend = area.height > stage_height * 0.7;
+        let foot = if has_legend { 2.0 * LINE } else { LINE };
+        let row_max = (area.width / 9.5).clamp(48.0, 84.0);
+        let below_band = ((stage_height - CALLOUT_BAND - foot) / rows).clamp(TWO_LINES, row_max);
+        let row = below_band.min((area.height - foot) / rows).floor();
+        let height = row * rows;
+        let lift = if has_legend { ((stage_height - CALLOUT_BAND - foot - height) / 2.0).max(0.0) } else { 0.0 };
+        let name_width = if area.width < 460.0 { 28.0 } else { 54.0 };
+        // The applied values take one more column.
+        let slots = ((area.width - name_width) / (area.width / 8.0).clamp(64.0, 100.0)).floor();
+        Layout {
+            body: Area { top: area.bottom() - lift - foot - height, height, ..area },
+            row,
+            name_width,
+            column: ((area.width - name_width) / slots).floor(),
+            columns: slots as u64 - 1,
+            has_legend,
+        }
+    }
+
+    fn row(&self, server: NodeId) -> Area {
+        Area { top: self.body.top + self.row * f64::from(server.0), height: self.row, ..self.body }
+    }
+
+    fn column_left(&self, column: u64) -> f64 {
+        self.body.left + self.name_width + self.column * column as f64
+    }
+
+    fn cell_height(&self) -> f64 {
+        (self.row * 0.79).floor()
+    }
+
+    fn font_size(&self) -> f64 {
+        (self.row * 0.28).floor().max(Text::LEAST)
+    }
+
+    /// The measures of a window that begins in this column.
+    fn metrics(&self, column: u64) -> Metrics {
+        Metrics {
+            name: Default::default(),
+            left: self.column_left(column),
+            column: self.column,
+            row: self.row,
+            top: self.body.top,
+            cell_top: (self.row - self.cell_height()) / 2.0,
+            cell_height: self.cell_height(),
+        }
+    }
+
+    fn cell(&self, server: NodeId, column: u64) -> Area {
+        let (corner, width, height) = self.metrics(column).cell(Point::new(self.column_left(column), self.row(server).top));
+        Area { left: corner.x, top: corner.y, width, height }
+    }
+}
+
+/// The grid at the cursor.
+pub(crate) struct LiveGrid<'a> {
+    pub(crate) actors: Actors<'a>,
+    pub(crate) nodes: &'a [NodeView],
+    /// The sides of the partition; empty without one.
+    pub(crate) sides: &'a [Vec<NodeId>],
+    pub(crate) facts: &'a LiveLogs,
+    pub(crate) layout: Layout,
+}
+
+impl ViewFrame for LiveGrid<'_> {
+    const WORDS: &'static str = "log.live.";
+
+    fn actors(&self) -> Actors<'_> {
+        self.actors
+    }
+}
+
+impl LiveGrid<'_> {
+    /// Ids: `log:0` for a server's row, `entry:0:5`, `snapshot:0`, `applied:0`, and `deleted:0` for its first deleted entry.
+    pub(crate) fn shapes(&self) -> Vec<Shape> {
+        let mut sheet = Sheet::new(self.actors.options);
+        for (node, log) in self.nodes.iter().zip(&self.facts.logs) {
+            self.draw_name(&mut sheet, node);
+            let strength = if self.actors.is_down(node) { DOWN_STRENGTH } else { 1.0 };
+            sheet.faded(strength, &mut |sheet| self.draw_log(sheet, node, log));
+            self.draw_applied(&mut sheet, node.id, log);
+        }
+        for (node, log) in self.nodes.iter().zip(&self.facts.logs) {
+            self.draw_confirmed(&mut sheet, node.id, log);
+        }
+        self.draw_indexes(&mut sheet);
+        self.draw_gaps(&mut sheet);
+        if self.layout.has_legend {
+            self.draw_legend(&mut sheet);
+        }
+        sheet.finish(String::new()).shapes
+    }
+
+    fn indexes(&self) -> impl Iterator<Item = u64> {
+        self.facts.windows.iter().flat_map(|window| window.first..=window.last)
+    }
+
+    /// The column of an index in view, or else that of the next one in view.
+    fn column(&self, index: u64) -> u64 {
+        self.indexes().take_while(|shown| *shown < index).count() as u64
+    }
+
+    fn is_in_view(&self, index: u64) -> bool {
+        self.indexes().any(|shown| shown == index)
+    }
+
+    /// Writes a server's name with its side, and shades the row of a leader.
+    fn draw_name(&self, sheet: &mut Sheet, node: &NodeView) {
+        let row = self.layout.row(node.id);
+        if node.role.fill == Fill::Solid && node.status == NodeStatus::Running {
+            sheet.push(rounded(row, 8.0).filled(Role::Raised));
+        }
+        sheet.describe(row, || format!("log:{}", node.id.0), || self.row_sentence(node));
+        let ink = if self.actors.is_down(node) { Role::Muted } else { Role::Ink };
+        let room = self.layout.name_width - 5.0;
+        let name = Label::new(self.name(node.id), self.layout.font_size(), ink).bold().within(room);
+        let side = self.sides.iter().position(|side| side.contains(&node.id));
+        let with_side = side.map(|side| name.clone().line(words::side_letter(self.lang(), side), Text::LEAST, Role::Muted));
+        let label = fitting(with_side, room, row.height).unwrap_or(name);
+        sheet.write(&label, Point::new(row.left + 5.0, row.middle().y), Anchor::Start);
+    }
+
+    fn row_sentence(&self, node: &NodeView) -> String {
+        let Some(log) = node.log else { return String::new() };
+        let [last, committed] = [log.last, log.committed].map(|index| index.to_string());
+        self.say("row.label", &[("node", &self.name(node.id)), ("last", &last), ("committed", &committed)])
+    }
+
+    fn draw_log(&self, sheet: &mut Sheet, node: &NodeView, log: &LiveLog) {
+        self.draw_snapshots(sheet, node, &log.extras);
+        for entry in &log.entries {
+            let cell = self.layout.cell(node.id, self.column(entry.index));
+            if log.deleted.iter().all(|deleted| deleted.index != entry.index) {
+                self.draw_entry(sheet, node.id, entry, cell);
+            } else if let (_, Some(below)) = self.shared(cell) {
+                self.draw_entry(sheet, node.id, entry, below);
+            }
+        }
+        for (n, entry) in log.deleted.iter().enumerate() {
+            let (area, _) = self.shared(self.layout.cell(node.id, self.column(entry.index)));
+            self.draw_deleted(sheet, entry, area);
+            if n == 0 {
+                sheet.describe(area, || format!("deleted:{}", node.id.0), || self.deleted_sentence(node.id, entry));
+            }
+        }
+        if log.extras.installation.is_none() && log.deleted.is_empty() {
+            self.draw_end(sheet, node);
+        }
+    }
+
+    /// Divides a cell between a deleted entry and the one that replaces it. A low cell has room only for the deleted one.
+    fn shared(&self, cell: Area) -> (Area, Option<Area>) {
+        if self.layout.row < TWO_LINES {
+            return (cell, None);
+        }
+        let both = Area { top: cell.top - 3.0, height: cell.height + 5.0, ..cell };
+        let (upper, lower) = both.split_top((both.height / 2.0).floor());
+        (upper, Some(lower.split_top(3.0).1))
+    }
+
+    fn draw_snapshots(&self, sheet: &mut Sheet, node: &NodeView, extras: &Extras) {
+        let Actors { names, options, .. } = self.actors;
+        for &window in &self.facts.windows {
+            let input = &LogGridInput { nodes: self.nodes, entries: &[], window, names, options };
+            let metrics = &self.layout.metrics(self.column(window.first));
+            let row = Row { input, metrics, node, extras, top: self.layout.row(node.id).top };
+            row.draw_snapshot(sheet.scene());
+            if self.facts.windows.last() == Some(&window) {
+                row.draw_installation(sheet.scene());
+            }
+        }
+    }
+
+    fn draw_entry(&self, sheet: &mut Sheet, server: NodeId, entry: &EntryView, area: Area) {
+        sheet.push(entry_box(rounded(area, 5.0), entry));
+        let ink = if entry.state >= EntryState::Committed { Role::OnEpoch } else { Role::epoch(entry.epoch) };
+        let room = area.width - 4.0;
+        let command = self.command(&entry.label, ink, area);
+        let short_epoch = self.numbered("epoch", entry.epoch);
+        let epoch = words::epoch(self.lang(), self.actors.names.system, entry.epoch);
+        let stacked =
+            [&epoch, &short_epoch].map(|epoch| command.clone().line(epoch, (self.layout.font_size() * 0.7).floor(), ink));
+        let mut wordings = Vec::from(stacked);
+        if self.layout.row < TWO_LINES {
+            wordings.push(Label::new(format!("{} {short_epoch}", entry.label.replace(' ', "")), Text::LEAST, ink));
+        }
+        sheet.write(&fitting(wordings, room + 2.0, area.height).unwrap_or(command), area.middle(), Anchor::Middle);
+        let id = || format!("entry:{}:{}", server.0, entry.index);
+        self.actors.select_box(sheet, area, id, || words::entry_label(self.lang(), server, entry, &self.actors.names));
+    }
+
+    /// `x = 7` as large as an area allows. It loses its spaces and then its weight before it is shortened.
+    fn command(&self, text: &str, ink: Role, area: Area) -> Label {
+        let room = area.width - 4.0;
+        let size = self.layout.font_size().min((area.height * 0.75).floor());
+        let tight = Label::new(text.replace(" = ", "="), size, ink);
+        let label = Label::first_within([Label::new(text, size, ink).bold(), tight.clone().bold()], room);
+        if label.width() > 0.0 { label } else { tight.within(room) }
+    }
+
+    fn draw_deleted(&self, sheet: &mut Sheet, entry: &EntryView, area: Area) {
+        let hue = Role::epoch(entry.epoch);
+        sheet.push(entry_box(rounded(area, 5.0), entry));
+        sheet.write(&self.command(&entry.label, hue, area), area.middle(), Anchor::Middle);
+        // A level line would merge with the equals sign.
+        let reach = area.width / 2.0 - 2.0;
+        let rise = area.height / 4.0;
+        sheet.push(Shape::line(area.middle().by(-reach, rise), area.middle().by(reach, -rise)).outlined(Role::Violated, 2.0));
+    }
+
+    fn deleted_sentence(&self, server: NodeId, entry: &EntryView) -> String {
+        self.say("deleted.label", &[("node", &self.name(server)), ("n", &entry.index.to_string()), ("command", &entry.label)])
+    }
+
+    /// Says where a log ends if that is out of view.
+    fn draw_end(&self, sheet: &mut Sheet, node: &NodeView) {
+        let last = node.log.map_or(0, |log| log.last);
+        if self.is_in_view(last) {
+            return;
+        }
+        let Some(newest) = self.facts.windows.last() else { return };
+        let cell = self.layout.cell(node.id, self.column(newest.first));
+        let text = if last == 0 { self.word("empty") } else { self.numbered("ends", last) };
+        let label = Label::new(text, 13.0, Role::Muted).within(self.layout.column_left(self.layout.columns) - cell.left - 4.0);
+        sheet.write(&label, Point::new(cell.left + 4.0, cell.middle().y), Anchor::Start);
+    }
+
+    fn draw_applied(&self, sheet: &mut Sheet, server: NodeId, log: &LiveLog) {
+        let area = self.layout.cell(server, self.layout.columns);
+        let Some((text, hue)) = &log.applied else {
+            return sheet.write(&Label::new("–", Text::LEAST, Role::Muted), area.middle(), Anchor::Middle);
+        };
+        sheet.write(&self.command(text, *hue, area), area.middle(), Anchor::Middle);
+        let sentence = || self.say("applied.label", &[("node", &self.name(server)), ("value", text)]);
+        sheet.describe(area, || format!("applied:{}", server.0), sentence);
+    }
+
+    /// Marks the end of the entries that a server has confirmed to the leader. Without a legend, the mark would be a riddle.
+    fn draw_confirmed(&self, sheet: &mut Sheet, server: NodeId, log: &LiveLog) {
+        let Some(index) = log.confirmed else { return };
+        if self.layout.has_legend && self.is_in_view(index) {
+            let cell = self.layout.cell(server, self.column(index));
+            sheet.push(triangle(Point::new(cell.right() + 3.0, cell.bottom() + 6.0), Role::Ink));
+        }
+    }
+
+    /// Names the columns below the rows, where no callout covers them.
+    fn draw_indexes(&self, sheet: &mut Sheet) {
+        let layout = &self.layout;
+        let y = layout.body.bottom() + LINE / 2.0 + 1.0;
+        let size = layout.font_size().min(14.0);
+        let middle = |column| Point::new(layout.column_left(column) + layout.column / 2.0, y);
+        for (column, index) in (0..).zip(self.indexes()) {
+            sheet.write(&Label::new(index.to_string(), size, Role::Ink), middle(column), Anchor::Middle);
+        }
+        let applied = [self.word("applied"), self.word("applied.short")].map(|text| Label::new(text, 13.0, Role::Muted));
+        sheet.write(&Label::first_within(applied, layout.column), middle(layout.columns), Anchor::Middle);
+        let entry = Label::new(self.word("entry"), Text::LEAST, Role::Muted);
+        sheet.label(&entry, &[(Point::new(layout.body.left + 5.0, y), Anchor::Start)]);
+    }
+
+    /// Draws a line and an ellipsis where indexes are left out.
+    fn draw_gaps(&self, sheet: &mut Sheet) {
+        let body = self.layout.body;
+        for window in self.facts.windows.iter().skip(1) {
+            let foot = Point::new(self.layout.column_left(self.column(window.first)), body.bottom());
+            sheet.push(Shape::line(foot.by(0.0, -body.height), foot).stroked(Role::Ink, 1.5, Dash::Dotted));
+            sheet.write(&Label::new("…", 14.0, Role::Ink), foot.by(0.0, LINE / 2.0), Anchor::Middle);
+        }
+    }
+
+    /// Explains the marks in one line, as far as they fit.
+    fn draw_legend(&self, sheet: &mut Sheet) {
+        const MARK: f64 = 16.0;
+        let square = || Shape::rect(Point::new(0.0, -6.0), 12.0, 12.0, 2.0);
+        let items = [(square().filled(Role::Muted), "committed"), (triangle(Point::new(6.0, 3.0), Role::Ink), "confirmed")];
+        let mut at = Point::new(self.layout.body.left + 5.0, self.layout.body.bottom() + 1.5 * LINE + 1.0);
+        for (mark, key) in items {
+            let label = Label::new(self.word(key), Text::LEAST, Role::Muted);
+            if sheet.label(&label, &[(at.by(MARK, 0.0), Anchor::Start)]).is_some() {
+                sheet.push(mark.moved(at.x, at.y));
+                at.x += label.width() + 2.0 * MARK;
+            }
+        }
+    }
+}

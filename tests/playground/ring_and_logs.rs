@@ -1,0 +1,276 @@
+//! Raft's ring with the grid of its logs, against the state of the servers.
+
+use crate::legibility::write_sheet;
+use crate::support::lab::{lab_at, seek};
+use crate::support::legibility::text_faults;
+use crate::support::scenarios::built_in;
+use crate::support::scenes::{assert_shows, label_of, text_of, texts};
+use netsplit::base::NodeId;
+use netsplit::base::time::MS;
+use netsplit::contract::inspect::{EntryState, FieldValue, Fill, NodeStatus, NodeView};
+use netsplit::drawing::layout::{Naming, ViewOptions};
+use netsplit::drawing::scene::{Form, Role, Scene};
+use netsplit::lab::playback::Playback;
+use netsplit::sim::plan::{Action, Cut};
+use netsplit::words::Lang;
+
+const LAPTOP: (f64, f64) = (1026.0, 429.0);
+const PROJECTOR: (f64, f64) = (768.0, 317.0);
+const PHONE: (f64, f64) = (360.0, 400.0);
+const WINDOWS: [(f64, f64); 6] = [LAPTOP, PROJECTOR, (940.0, 420.0), PHONE, (390.0, 460.0), (1500.0, 800.0)];
+
+fn playground(servers: u16) -> Playback {
+    let mut plan = built_in("raft/play").plan;
+    plan.cluster.servers = servers;
+    lab_at(plan, 2_000 * MS)
+}
+
+fn wait_ms(lab: &mut Playback, ms: u64) {
+    seek(lab, lab.cursor().at_us + ms * MS);
+}
+
+/// Plays until the laptop's picture passes a test.
+#[track_caller]
+fn wait_for(lab: &mut Playback, test: impl Fn(&Scene) -> bool) {
+    for _ in 0..1_000 {
+        if test(&picture(lab, LAPTOP)) {
+            return;
+        }
+        wait_ms(lab, 5);
+    }
+    panic!("the picture never shows it");
+}
+
+fn act(lab: &mut Playback, action: Action) {
+    lab.act(action).expect("the action is possible");
+}
+
+fn picture(lab: &Playback, (width, height): (f64, f64)) -> Scene {
+    lab.scene("cluster", &ViewOptions::sized(width, height)).expect("the view exists")
+}
+
+fn servers(lab: &Playback) -> Vec<NodeView> {
+    lab.session().run().nodes().into_iter().filter(|node| !node.client).collect()
+}
+
+fn with_role(lab: &Playback, fill: Fill) -> NodeId {
+    servers(lab).iter().find(|node| node.role.fill == fill).expect("a server has the role").id
+}
+
+/// Cuts off the leader and the first client with the largest minority, before that client's next write.
+fn cut_off_leader(lab: &mut Playback) {
+    wait_for(lab, |scene| scene.label.matches(": acknowledged.").count() == 2);
+    let cluster = lab.session().run().cluster();
+    let leader = with_role(lab, Fill::Solid);
+    let minority = (0..(cluster.servers - 1) / 2).map(|n| NodeId((leader.0 + n) % cluster.servers));
+    act(lab, Action::Cut(Cut::Islands(vec![minority.chain([cluster.client(0)]).collect()])));
+}
+
+/// The moment at which the old leader deletes what it has appended in a partition of this length.
+pub(crate) fn at_deletion(servers: u16, partition_ms: u64) -> Playback {
+    let mut lab = playground(servers);
+    let id = format!("deleted:{}", with_role(&lab, Fill::Solid).0);
+    cut_off_leader(&mut lab);
+    wait_ms(&mut lab, partition_ms);
+    act(&mut lab, Action::Heal(Vec::new()));
+    wait_for(&mut lab, |scene| scene.find(&id).is_some());
+    lab
+}
+
+/// Visits the moments of a partition, its healing and a leader's crash.
+fn tour(servers: u16, mut visit: impl FnMut(&mut Playback, &str)) {
+    let mut lab = playground(servers);
+    let mut watch = |lab: &mut Playback, phase: &str, step_ms| {
+        for step in 0..8 {
+            wait_ms(lab, step_ms);
+            visit(lab, &format!("{servers}-{phase}-{step}"));
+        }
+    };
+    cut_off_leader(&mut lab);
+    watch(&mut lab, "cut", 230);
+    act(&mut lab, Action::Heal(Vec::new()));
+    watch(&mut lab, "healed", 90);
+    let leader = with_role(&lab, Fill::Solid);
+    act(&mut lab, Action::Crash(leader));
+    watch(&mut lab, "crashed", 45);
+}
+
+/// The texts on a shape, without spaces.
+fn written_on(scene: &Scene, id: &str) -> String {
+    let (left, top, right, bottom) = scene.find(id).expect(id).bounds();
+    let all = scene.shapes.iter().filter_map(text_of);
+    let inside = all.filter(|text| (left..right).contains(&text.at.x) && (top..bottom).contains(&text.at.y));
+    inside.map(|text| text.content.replace(' ', "")).collect()
+}
+
+fn illegible(lab: &mut Playback, moment: &str) -> Vec<String> {
+    let mut faults = Vec::new();
+    for lang in [Lang::De, Lang::En] {
+        lab.set_lang(lang);
+        let name = format!("ring.{moment}.{}", lang.code());
+        let options = WINDOWS.map(|(width, height)| ViewOptions { lang, ..ViewOptions::sized(width, height) });
+        let scenes = options.map(|options| lab.scene("cluster", &options).expect("the view exists"));
+        write_sheet(&name, &scenes);
+        for scene in scenes.iter().filter(|scene| scene.find("log:0").is_some()) {
+            faults.extend(text_faults(scene).iter().map(|fault| format!("{name}, {}: {fault}", scene.width)));
+        }
+    }
+    faults
+}
+
+fn assert_row_is_true(lab: &Playback, scene: &Scene, server: &NodeView) {
+    let log = server.log.expect("a server has a log");
+    let has_end = scene.find(&format!("entry:{}:{}", server.id.0, log.last)).is_some();
+    assert!(has_end || written_on(scene, &format!("log:{}", server.id.0)).contains(&format!("endsatentry{}", log.last)));
+    for entry in lab.session().run().log(server.id, 1, log.last) {
+        let id = format!("entry:{}:{}", server.id.0, entry.index);
+        let Some(cell) = scene.find(&id) else { continue };
+        let command = if entry.label == "-" { "no-op" } else { &entry.label };
+        let shares_cell = scene.find(&format!("deleted:{}", server.id.0)).is_some();
+        let text = written_on(scene, &id);
+        assert!(text == format!("{command}term{}", entry.epoch) || (shares_cell && text == command), "{id}: {text}");
+        let is_solid = scene.shapes.iter().any(|it| it.bounds() == cell.bounds() && it.fill == Some(Role::epoch(entry.epoch)));
+        assert_eq!(is_solid, entry.state >= EntryState::Committed, "{id}");
+    }
+    let store = &server.fields.iter().find(|field| field.key == "raft.field.store").expect("a server has a store").value;
+    let id = format!("applied:{}", server.id.0);
+    if server.status == NodeStatus::Running && *store != FieldValue::Data(String::new()) {
+        assert_eq!(FieldValue::Data(written_on(scene, &id)), *store);
+    } else {
+        assert!(scene.find(&id).is_none());
+    }
+}
+
+#[test]
+fn each_row_stays_in_place_and_shows_what_its_server_knows() {
+    for count in 3..=9 {
+        let first = picture(&playground(count), LAPTOP);
+        tour(count, |lab, moment| {
+            let scene = picture(lab, LAPTOP);
+            for server in servers(lab) {
+                let id = format!("log:{}", server.id.0);
+                assert_eq!(scene.find(&id).expect(&id).bounds(), first.find(&id).expect(&id).bounds(), "{moment}");
+                assert_row_is_true(lab, &scene, &server);
+            }
+        });
+    }
+}
+
+#[test]
+fn three_to_nine_servers_are_legible() {
+    let mut faults = Vec::new();
+    for count in 3..=9 {
+        tour(count, |lab, moment| faults.extend(illegible(lab, moment)));
+    }
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
+
+#[test]
+fn no_link_passes_through_a_server() {
+    for count in 3..=9 {
+        tour(count, |lab, moment| {
+            let scene = picture(lab, LAPTOP);
+            for link in scene.shapes.iter().filter(|shape| shape.id.as_ref().is_some_and(|id| id.starts_with("link:"))) {
+                let Form::Line { points } = &link.form else { continue };
+                for server in 0..count {
+                    let node = scene.find(&format!("node:{server}")).expect("every server is drawn");
+                    let Form::Circle { center, radius } = node.form else { panic!("a server is a circle") };
+                    let mut way = (0..=20).map(|n| points[0].towards(points[1], f64::from(n) / 20.0));
+                    assert!(way.all(|at| at.distance(center) > radius), "{moment}: {:?}", link.id);
+                }
+            }
+        });
+    }
+}
+
+#[test]
+fn a_deleted_entry_stays_for_a_moment_even_after_a_long_partition() {
+    let id = format!("deleted:{}", with_role(&playground(5), Fill::Solid).0);
+    for partition_ms in [1_500, 20_000] {
+        let mut lab = at_deletion(5, partition_ms);
+        let at_us = lab.cursor().at_us;
+        let scene = picture(&lab, LAPTOP);
+        assert_eq!(illegible(&mut lab, &format!("deleted-{partition_ms}")), [""; 0]);
+        for (ms, is_shown) in [(290, true), (20, false)] {
+            wait_ms(&mut lab, ms);
+            for (width, height) in WINDOWS {
+                let options = ViewOptions { naming: Naming::Ids, ..ViewOptions::sized(width, height) };
+                assert_eq!(lab.scene("cluster", &options).expect("the view exists").find(&id).is_some(), is_shown);
+            }
+        }
+        seek(&mut lab, at_us - 5 * MS);
+        let row_before = written_on(&picture(&lab, LAPTOP), &id.replace("deleted", "log"));
+        assert!(written_on(&scene, &id).starts_with("x=") && row_before.contains(&written_on(&scene, &id)), "{row_before}");
+        seek(&mut lab, at_us);
+        assert!(picture(&lab, LAPTOP) == scene);
+    }
+}
+
+#[test]
+fn the_minoritys_client_gets_no_answer() {
+    let mut lab = playground(5);
+    cut_off_leader(&mut lab);
+    wait_ms(&mut lab, 1_000);
+    wait_for(&mut lab, |scene| texts(scene).contains(&"acknowledged"));
+    for window in WINDOWS {
+        assert_shows(&picture(&lab, window), &["no answer", "acknowledged"]);
+    }
+}
+
+#[test]
+fn a_cut_off_followers_term_is_the_largest_figure_and_its_votes_are_refused() {
+    let mut lab = playground(5);
+    let follower = with_role(&lab, Fill::Outline);
+    act(&mut lab, Action::Cut(Cut::Isolate(follower)));
+    wait_ms(&mut lab, 1_000);
+    assert_eq!(illegible(&mut lab, "isolated"), [""; 0]);
+    let term = format!("term {}", servers(&lab)[follower.index()].epoch.expect("a server has a term"));
+    for window in WINDOWS {
+        let scene = picture(&lab, window);
+        assert_shows(&scene, &["Candidate", "1 of 5 votes"]);
+        let largest = scene.shapes.iter().filter_map(text_of).max_by(|a, b| a.size.total_cmp(&b.size));
+        assert_eq!(largest.expect("there are texts").content, term, "{window:?}");
+    }
+    act(&mut lab, Action::Heal(Vec::new()));
+    wait_for(&mut lab, |scene| scene.label.matches("refuses to vote").count() > 1);
+    assert_eq!(illegible(&mut lab, "refused"), [""; 0]);
+    assert_shows(&picture(&lab, LAPTOP), &["refused"]);
+}
+
+#[test]
+fn a_snapshot_takes_the_place_of_its_entries() {
+    let mut plan = built_in("raft/play").plan;
+    plan.settings.iter_mut().find(|setting| setting.name == "snapshot_entries").expect("the plan names it").value = 4;
+    let mut lab = lab_at(plan, 900 * MS);
+    let node = with_role(&lab, Fill::Outline);
+    act(&mut lab, Action::Crash(node));
+    wait_ms(&mut lab, 5_000);
+    assert_eq!(illegible(&mut lab, "snapshot"), [""; 0]);
+    act(&mut lab, Action::Restart { node, empty: false });
+    let id = format!("snapshot:{}", node.0);
+    wait_for(&mut lab, |scene| scene.find(&id).is_some());
+    let last = servers(&lab)[node.index()].log.expect("a server has a log").first - 1;
+    let scene = picture(&lab, LAPTOP);
+    assert!(label_of(&scene, &id).ends_with(&format!("up to {last}")));
+    assert!(written_on(&scene, &format!("applied:{}", node.0)).starts_with("x="));
+}
+
+#[test]
+fn a_phone_has_the_grid_below_the_ring_and_small_embeds_and_lessons_have_none() {
+    let lab = playground(5);
+    let scene = picture(&lab, PHONE);
+    let edges = |id: &str| scene.find(id).expect(id).bounds();
+    assert!((0..7).all(|node| edges(&format!("node:{node}")).3 < edges("log:0").1));
+    assert!(picture(&lab, (640.0, 324.0)).find("log:0").is_none());
+    assert!(picture(&lab_at(built_in("raft/leader-crash").plan, 900 * MS), LAPTOP).find("log:0").is_none());
+}
+
+#[test]
+fn a_long_log_needs_no_more_shapes() {
+    let mut lab = playground(5);
+    let [early, late] = [2_000, 60_000].map(|ms| {
+        wait_ms(&mut lab, ms);
+        picture(&lab, LAPTOP).shapes.len()
+    });
+    assert!(late < early + 40, "{early} shapes, then {late}");
+}
