@@ -238,6 +238,33 @@ fn a_cut_off_followers_term_is_the_largest_figure_and_its_votes_are_refused() {
 }
 
 #[test]
+fn servers_can_be_cut_off_one_by_one() {
+    let mut faults = Vec::new();
+    for count in 3..=9 {
+        let mut lab = playground(count);
+        let leader = with_role(&lab, Fill::Solid);
+        for n in 1..count {
+            act(&mut lab, Action::Cut(Cut::Isolate(NodeId((leader.0 + n) % count))));
+            wait_ms(&mut lab, 600);
+            faults.extend(illegible(&mut lab, &format!("{count}-isolated-{n}")));
+            if n == 1 {
+                assert_shows(&picture(&lab, LAPTOP), &["Candidate", "client 1"]);
+            }
+        }
+    }
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
+
+#[test]
+fn a_dragged_server_stays_off_the_grid_and_can_be_clicked() {
+    let options = ViewOptions { moved: vec![(NodeId(1), 0.9, 0.5)], ..ViewOptions::sized(LAPTOP.0, LAPTOP.1) };
+    let scene = playground(5).scene("cluster", &options).expect("the view exists");
+    let (left, _, right, _) = scene.find("node:1").expect("it is drawn").bounds();
+    assert!(right < scene.find("log:0").expect("there is a grid").bounds().0);
+    assert_eq!(scene.hit(left.midpoint(right), LAPTOP.1 / 2.0), Some("node:1"));
+}
+
+#[test]
 fn a_snapshot_takes_the_place_of_its_entries() {
     let mut plan = built_in("raft/play").plan;
     plan.settings.iter_mut().find(|setting| setting.name == "snapshot_entries").expect("the plan names it").value = 4;

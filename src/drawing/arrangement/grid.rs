@@ -33,7 +33,7 @@ impl SharedStage {
             return None;
         }
         let rows = f64::from(cluster.servers);
-        let ring_height_min = 240.0 + 20.0 * (rows - 5.0).max(0.0);
+        let ring_height_min = 240.0 + 18.0 * (rows - 5.0).max(0.0);
         let stage = Area { left: 0.0, top: head, width: options.width, height: options.height - head }.inset(3.0);
         if options.width >= BESIDE_FROM && options.height >= ring_height_min {
             let (ring, rest) = stage.split_left((stage.width * RING_SHARE).round());
@@ -62,7 +62,14 @@ pub(super) fn place_clients(panel: &Panel, area: Area) -> (Vec<(Placement, Notes
     let is_beside = step >= if is_low { NUMBER_AND_REQUEST } else { NAME_AND_REQUEST };
     let has_name = step >= if is_beside { NAME_AND_REQUEST } else { NAME };
     let size = Placement { center: Point::default(), radius: if has_name { Placement::WIDE_CLIENT } else { 13.0 } };
-    let height = if is_beside { (area.height / 8.0).clamp(36.0, 72.0) } else { 72.0 };
+    // In one of many small sides, the servers need the room more than the requests do.
+    let height = if area.height < 150.0 {
+        32.0
+    } else if is_beside {
+        (area.height / 8.0).clamp(36.0, 72.0)
+    } else {
+        72.0
+    };
     let (rest, foot) = area.split_top(area.height - height);
     let mut places = Vec::new();
     for n in 0..panel.clients.len() {

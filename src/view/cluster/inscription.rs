@@ -4,7 +4,7 @@ use super::frame::Frame;
 use super::node::{hue, is_down, is_filled, role_ink};
 use crate::contract::inspect::{Fill, NodeStatus, NodeView};
 use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::Area;
+use crate::drawing::geometry::{Area, Point};
 use crate::drawing::labels::two_lines;
 use crate::drawing::layout::Placement;
 use crate::drawing::scene::{Role, Shape, Text};
@@ -228,15 +228,11 @@ pub(super) fn capsules(frame: &Frame<'_>, node: &NodeView, placement: Placement)
         let size =
             size.min((placement.with_capsules().width - 8.0) / Text::width_of(&epoch, Text::BOLD)).floor().max(Text::LEAST);
         let hue = if is_down(node) { Role::Line } else { hue(node) };
-        shapes.extend(capsule(Shape::text(center.by(0.0, radius - OVERLAP + size / 2.0), epoch, size).bold(), size, hue));
+        shapes.extend(capsule(center.by(0.0, radius - OVERLAP + size / 2.0), epoch, size, hue));
     }
     if !is_plain(frame, node) && !is_down(node) && !has_title(frame, node, placement) {
         let role = words::name(frame.lang(), &format!("{}.short", node.role.key), title(frame, node));
-        shapes.extend(capsule(
-            Shape::text(center.by(0.0, -radius), capital(role.to_owned()), Text::LEAST),
-            Text::LEAST,
-            hue(node),
-        ));
+        shapes.extend(capsule(center.by(0.0, -radius), capital(role.to_owned()), Text::LEAST, hue(node)));
     }
     shapes
 }
@@ -348,13 +344,14 @@ fn fitted_title(frame: &Frame<'_>, node: &NodeView, placement: Placement) -> Opt
 /// A text, usually the epoch, in a capsule on the lower edge.
 fn draw_capsule(shapes: &mut Vec<Shape>, text: String, hue: Role, placement: Placement) {
     let at = placement.center.by(0.0, placement.radius - 1.0);
-    shapes.extend(capsule(Shape::text(at, text, Text::LEAST).bold(), Text::LEAST, hue));
+    shapes.extend(capsule(at, text, Text::LEAST, hue));
 }
 
 /// A text of this font size with a rounded outline.
-fn capsule(text: Shape, size: f64, hue: Role) -> [Shape; 2] {
+fn capsule(at: Point, text: String, size: f64, hue: Role) -> [Shape; 2] {
     const MARGIN: f64 = 6.0;
     let radius = size / 2.0 + 2.5;
-    let area = Area::around(text.area().middle(), text.area().width / 2.0 + MARGIN, radius);
+    let text = Shape::text(at, text, size).bold();
+    let area = Area::around(at, text.area().width / 2.0 + MARGIN, radius);
     [rounded(area, radius).filled(Role::Paper).outlined(hue, 1.0), text.filled(if hue == Role::Line { Role::Muted } else { hue })]
 }

@@ -5,7 +5,7 @@
 
 use super::frame::Frame;
 use super::travel::{BAND_FROM, HALF, Placed};
-use super::{DIMMED, faded};
+use super::{DIMMED, faded, votes};
 use crate::contract::inspect::MessageView;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
@@ -18,6 +18,7 @@ use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::Sheet;
 use crate::drawing::value::{Value, ValueState};
 use crate::node::{Class, Shape as Glyph};
+use crate::systems::replicated::log_grid::live::Refusal;
 use crate::words;
 
 /// Kinds are written while no more than this many messages that are not routine are in view.
@@ -130,6 +131,10 @@ fn label_glyphs(labels: &mut Labels, frame: &Frame<'_>, glyphs: Vec<&Placed<'_>>
 /// Whether a message is worth a label. While the picture follows one write through steady traffic, only election messages are,
 /// because the others repeat all the time.
 fn deserves_label(frame: &Frame<'_>, message: &MessageView) -> bool {
+    // The line of a refused vote has a label, which the message's name would seem to contradict.
+    if votes::refusals(frame).contains(&Refusal { voter: message.from, candidate: message.to }) {
+        return false;
+    }
     if frame.followed_write().is_none() || !frame.has_steady_traffic() {
         return true;
     }

@@ -130,7 +130,7 @@ pub(super) fn sentences(frame: &Frame<'_>) -> String {
     text
 }
 
-fn refusals<'a>(frame: &'a Frame<'_>) -> &'a [Refusal] {
+pub(super) fn refusals<'a>(frame: &'a Frame<'_>) -> &'a [Refusal] {
     frame.live_logs.as_ref().map_or(&[], |logs| &logs.refusals)
 }
 
@@ -143,9 +143,10 @@ pub(super) fn draw_refusals(sheet: &mut Sheet, labels: &mut Labels, frame: &Fram
     let mut labeled = Vec::new();
     for &Refusal { voter, candidate } in refusals(frame) {
         let (from, to) = link::ends(frame, voter, candidate, LANE);
-        let end = from.towards(to, REACH);
+        let parts = labels.clear_parts(from, from.towards(to, REACH));
+        let Some(&(_, end)) = parts.last() else { continue };
         let across = from.direction(to).right();
-        for (from, to) in labels.clear_parts(from, end) {
+        for (from, to) in parts {
             sheet.push(Shape::line(from, to).outlined(Role::Violated, 1.5));
         }
         sheet.push(Shape::line(end.along(across, -HALF_BAR), end.along(across, HALF_BAR)).outlined(Role::Violated, 3.5));

@@ -66,7 +66,7 @@ pub(crate) fn windows(columns: u64, newest: u64, kept: &[u64]) -> Vec<Window> {
         if indexes.len() as u64 == columns {
             break;
         }
-        if !indexes.contains(&index) {
+        if index <= last && !indexes.contains(&index) {
             indexes.push(index);
         }
     }

@@ -25,16 +25,32 @@ const SEARCHED: usize = 32;
 pub(in crate::systems::raft) fn of(look: &ViewInput<'_>, past: Past<'_>, nodes: &[NodeView], columns: u64) -> Option<LiveLogs> {
     let world = CheckedWorld::<Raft>::of(look.run)?.world();
     let recent = Recent::read(past, look.now_us as u64);
-    let deletions = members::servers(world).filter_map(|server| recent.deleted_by(server).next());
-    let conflicts = nodes.iter().filter_map(|node| node.log?.conflict);
-    let kept = Vec::from_iter(deletions.map(|(index, _)| index).chain(conflicts));
     let newest = members::servers(world).map(|server| server.log().last_index()).max()?;
-    let windows = live::windows(columns, newest, &kept);
+    let windows = live::windows(columns, newest, &disputed(world, nodes, &recent));
     let logs = members::servers(world).map(|server| log_of(look, world, server, &windows, &recent)).collect();
     let mut refusals = recent.refusals;
     refusals.retain(|refusal| is_campaigning(world, refusal.candidate));
     let payloads = payloads(world, look.options.lang);
     Some(LiveLogs { windows, logs, refusals, payloads, covered_remarks: &["raft.remark.snapshot", "raft.remark.installing"] })
+}
+
+/// The indexes that stay in view, most important first: where deleted or conflicting entries begin, and then where they end,
+/// because a client may still wait for the last one.
+fn disputed(world: &World<Raft>, nodes: &[NodeView], recent: &Recent) -> Vec<Index> {
+    let mut firsts = Vec::new();
+    let mut lasts = Vec::new();
+    for server in members::servers(world) {
+        let mut deleted = recent.deleted_by(server).map(|(index, _)| index);
+        firsts.extend(deleted.next());
+        lasts.extend(deleted.last());
+    }
+    for log in nodes.iter().filter_map(|node| node.log) {
+        if let Some(first) = log.conflict {
+            firsts.push(first);
+            lasts.push(log.last);
+        }
+    }
+    [firsts, lasts].concat()
 }
 
 /// The deletions and refusals of the last [`SHOWN_US`].
