@@ -7,5 +7,6 @@ mod made_lessons;
 mod pacing;
 mod pictures;
 mod random_play;
+pub(crate) mod ring_and_logs;
 mod service;
 mod traffic;
