@@ -4,6 +4,7 @@ use crate::base::NodeId;
 use crate::contract::run::Run;
 use crate::contract::system::{CheckedWorld, System};
 use crate::sim::kernel::Kernel;
+use crate::sim::links::Link;
 use crate::sim::plan::{Action, DiskSettings, Plan};
 
 /// A run at the cursor, and the faults that matter to its system.
@@ -24,6 +25,7 @@ pub(crate) struct BoardSpec<'a> {
     /// Whether *Skewed* makes the clocks of all other nodes run fast.
     pub(crate) offers_drift: bool,
     pub(crate) own_faults: Vec<OwnFault>,
+    pub(crate) link_switches: Vec<LinkSwitch>,
     pub(crate) main_fault: Option<MainFault>,
     pub(crate) request: QuickRequest,
     /// The request's first number, if the form's would not suit a lecture.
@@ -48,6 +50,14 @@ pub(crate) struct OwnFault {
     pub(crate) flip: Option<Action>,
     /// Whether that action works only after other faults are repaired.
     pub(crate) is_blocked: bool,
+}
+
+/// A switch that cuts only some of a node's links.
+pub(crate) struct LinkSwitch {
+    pub(crate) node: NodeId,
+    /// The key of its label. The captions of a press add `.cut` and `.healed`.
+    pub(crate) label: &'static str,
+    pub(crate) links: Vec<Link>,
 }
 
 /// The fault that a lecture on the system begins with.
@@ -110,6 +120,7 @@ impl<'a> BoardSpec<'a> {
             clock_jump_us: None,
             offers_drift: false,
             own_faults: Vec::new(),
+            link_switches: Vec::new(),
             main_fault: None,
             request: QuickRequest::Operation("put"),
             first_number: None,

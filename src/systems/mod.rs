@@ -39,8 +39,8 @@ pub use registry::listed_choice;
 #[cfg(feature = "cli")]
 pub(crate) use registry::summary;
 pub(crate) use registry::{
-    board_spec, design_notices, entries, explanations, is_always_told, is_close_up, is_failure, is_refusal, log_ends, majorities,
-    own_cluster, playground_setup, program_facts, service_at, topology_of,
+    below_ring, board_spec, design_notices, entries, explanations, is_always_told, is_close_up, is_failure, is_refusal, log_ends,
+    majorities, own_cluster, playground_setup, program_facts, remove_added_servers, service_at, topology_of,
 };
 pub use size::sized;
 pub(crate) use size::sized_by_name;

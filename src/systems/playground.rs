@@ -10,6 +10,11 @@ use crate::sim::resize::resized;
 pub(crate) struct Setup {
     /// The views that have a tab, in order. The others are under a menu. If it is empty, all have a tab.
     pub(crate) tabs: &'static [&'static str],
+    /// The ids of the views, panels of switches and quick buttons that the page does not offer for a plan. An address still opens
+    /// such a view, and the nodes' menus keep such a panel's switches.
+    pub(crate) omitted: fn(&Plan) -> &'static [&'static str],
+    /// Whether its picture has a second part below the nodes, for which a phone's page may scroll.
+    pub(crate) is_tall: bool,
     pub(crate) controls: &'static [Control],
     /// The names of the texts `SYSTEM.play.try.NAME`, each with the conditions under which it makes sense.
     pub(crate) suggestions: &'static [(&'static str, &'static [Condition])],

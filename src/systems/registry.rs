@@ -12,7 +12,7 @@ use super::{Entry, ViewInput};
 use crate::base::{Level, NodeId};
 use crate::contract::run::Run;
 use crate::drawing::scene::Scene;
-use crate::sim::plan::Plan;
+use crate::sim::plan::{Action, Plan};
 use crate::sim::trace::Event;
 use crate::words::Lang;
 
@@ -32,9 +32,11 @@ pub struct Package {
 pub(super) struct Hooks {
     pub(super) majorities: fn(&dyn Run, Past<'_>) -> Option<Majorities>,
     pub(super) board: fn(&dyn Run, Lang) -> Option<BoardSpec<'_>>,
+    pub(super) remove_added_servers: fn(&mut Plan, &[&Action]),
     pub(super) log_ends: fn(&dyn Run, &[NodeId]) -> Vec<LogEnd>,
     pub(super) topology: fn(&dyn Run) -> Option<Topology>,
     pub(super) cluster: fn(&ViewInput<'_>) -> Option<DrawCluster>,
+    pub(super) below_ring: fn(&ViewInput<'_>) -> Option<Scene>,
     /// The ids of the views that fit their time axis to the latest events. They take a requested span, but decide themselves
     /// whether a lesson's span suits them.
     pub(super) close_ups: &'static [&'static str],
@@ -73,9 +75,11 @@ impl Hooks {
     pub(super) const NONE: Hooks = Hooks {
         majorities: |_, _| None,
         board: |_, _| None,
+        remove_added_servers: |_, _| {},
         log_ends: |_, _| Vec::new(),
         topology: |_| None,
         cluster: |_| None,
+        below_ring: |_| None,
         close_ups: &[],
         program_facts: |_| None,
         explanations: |_, _, _| Vec::new(),
@@ -148,6 +152,11 @@ pub(crate) fn board_spec(run: &dyn Run, lang: Lang) -> Option<BoardSpec<'_>> {
     (hooks_of(run.info().id).board)(run, lang)
 }
 
+/// Reverses what [`Controls::plan_for_command`](super::controls::Controls::plan_for_command) did to a plan for these actions.
+pub(crate) fn remove_added_servers(plan: &mut Plan, actions: &[&Action]) {
+    (hooks_of(&plan.system).remove_added_servers)(plan, actions);
+}
+
 /// The ends of these servers' logs, if the run's system reports them.
 pub(crate) fn log_ends(run: &dyn Run, servers: &[NodeId]) -> Vec<LogEnd> {
     (hooks_of(run.info().id).log_ends)(run, servers)
@@ -161,6 +170,11 @@ pub(crate) fn topology_of(run: &dyn Run) -> Topology {
 /// The view that replaces the shared cluster view for this run on this stage, if its system has one.
 pub(crate) fn own_cluster(look: &ViewInput<'_>) -> Option<DrawCluster> {
     (hooks_of(look.run.info().id).cluster)(look)
+}
+
+/// The strip that a playground shows below the shared cluster view, if its system has one and this stage has room.
+pub(crate) fn below_ring(look: &ViewInput<'_>) -> Option<Scene> {
+    (hooks_of(look.run.info().id).below_ring)(look)
 }
 
 /// The output and state of a run's program; `None` if it has none.

@@ -1945,6 +1945,8 @@ export type RunKind = {
   "name": "playground";
   playground: Playground;
   introduction: Introduction | null;
+  omitted: Array<string>;
+  is_tall: boolean;
 } | {
   "name": "lesson";
 } | {

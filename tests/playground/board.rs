@@ -182,6 +182,35 @@ fn a_failing_region_is_repaired_even_while_it_is_cut_off() {
 }
 
 #[test]
+fn the_checkers_of_a_region_have_a_switch_that_leaves_its_partition_alone() {
+    let mut lab = open(plan_of("router/play"));
+    flip(&mut lab, "Ireland: Cut off");
+    let partition = lab.session().run().cut_links();
+    assert!(!switch(&lab, "Ireland: Checkers cut off").on);
+    for _ in 0..2 {
+        for region in ["Oregon", "Virginia", "Ireland", "Tokyo"] {
+            flip(&mut lab, &format!("{region}: Checkers cut off"));
+            assert!(board(&lab).faults.iter().all(|fault| fault.has_control), "{:?}", lines(&lab));
+        }
+    }
+    assert_eq!(lab.session().run().cut_links(), partition);
+}
+
+#[test]
+fn starting_over_drops_an_added_server_even_after_undo() {
+    let usual = plan_of("raft/play");
+    let add_s6 = Action::System { verb: "add-server".into(), node: NodeId(0), args: vec![6], text: String::new() };
+    let grown = open(usual.clone()).plan_for_command(&add_s6).expect("S6 is new");
+    let mut lab = open(grown.clone());
+    assert_eq!(lab.playground_plan(), Some(grown), "an unused spare is a setting");
+    lab.act(add_s6).expect("S1 leads");
+    assert_eq!(lab.playground_plan().as_ref(), Some(&usual));
+    lab.undo().expect("there is an action");
+    lab.work(&mut |_| false);
+    assert_eq!(lab.playground_plan(), Some(usual));
+}
+
+#[test]
 fn every_playground_takes_its_request_and_its_main_fault() {
     for scenario in library::playgrounds() {
         let mut lab = open(plan_of(&scenario.id));

@@ -155,6 +155,40 @@ fn a_slower_link_stands_out_on_a_slow_network() {
 }
 
 #[test]
+fn hotstuff_shows_its_messages_its_chain_and_a_change_of_leader() {
+    for size in [LAPTOP, (360.0, 400.0)] {
+        let mut player = Player::of("hotstuff/play");
+        player.act(Action::Crash(player.leader()));
+        let mut film = String::new();
+        for _ in 0..100 {
+            player.wait_ms(7);
+            film += &player.texts(size);
+            let ids = Vec::from_iter(player.scene(size).shapes.into_iter().filter_map(|shape| shape.id));
+            assert!(["node:0", "node:3", "block:"].iter().all(|part| ids.iter().any(|id| id.starts_with(part))), "{ids:?}");
+        }
+        for text in ["Timeout 11|", "R1|Leader|", "Proposal 11|", "Vote 11|", "gap|"] {
+            assert!(film.contains(text), "{text} at {size:?}");
+        }
+    }
+}
+
+#[test]
+fn rafts_lanes_show_a_change_of_members_while_it_is_in_sight() {
+    let mut player = Player::of("raft/play");
+    let shows_members = |player: &Player| {
+        let [lanes, members] =
+            ["lanes", "members"].map(|view| player.lab.scene(view, &ViewOptions::sized(900.0, 400.0)).expect(view));
+        lanes.label == members.label
+    };
+    assert!(!shows_members(&player));
+    player.act(Action::System { verb: "remove-server".into(), node: player.leader(), args: vec![5], text: String::new() });
+    player.wait_ms(300);
+    assert!(shows_members(&player));
+    player.wait_ms(20_000);
+    assert!(!shows_members(&player));
+}
+
+#[test]
 fn the_regions_show_single_requests() {
     let mut player = Player::of("region/play");
     player.wait_ms(10_000);

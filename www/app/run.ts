@@ -204,7 +204,12 @@ export class OpenRun {
 
   /** Whether the reader can choose one of the views. A link or a lesson may open it even before that. */
   offersView(view: string) {
-    return !this.#emptyViews.includes(view);
+    return !this.#emptyViews.includes(view) && !this.omits(view);
+  }
+
+  /** Whether a playground leaves out the view, the panel of switches or the quick button with this id. */
+  omits(id: string) {
+    return this.kind.name === "playground" && this.kind.omitted.includes(id);
   }
 
   /** Whether a long task is running. */

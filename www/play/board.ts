@@ -12,6 +12,9 @@ import { Part } from "../ui/part.ts";
 import { BoardFocus } from "./board-focus.ts";
 import { BoardSlider } from "./board-slider.ts";
 
+/** The number of labeled switches that always fit beside a node's name. */
+const ROOMY_COLUMNS = 4;
+
 class Board extends Part {
   #focus = new BoardFocus(this);
   #sliders: BoardSlider[] = [];
@@ -34,7 +37,9 @@ class Board extends Part {
     if (!board) return;
     const rows = this.#offered(board.rows);
     this.toggleAttribute("data-by-node", board.by_node);
-    this.style.setProperty("--columns", String(Math.max(1, ...rows.map(({ switches }) => switches.length))));
+    const columns = Math.max(1, ...rows.map(({ switches }) => switches.length));
+    this.style.setProperty("--columns", String(columns));
+    this.toggleAttribute("data-crowded", board.by_node && columns > ROOMY_COLUMNS);
     const content = html`
       ${this.#head(board)}
       <div class="board-rows">${rows.map((row) => this.#row(row))}</div>

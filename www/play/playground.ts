@@ -51,6 +51,8 @@ class Playground extends Part {
   }
 
   #opened() {
+    const { kind } = this.app.run;
+    this.toggleAttribute("data-tall", kind.name === "playground" && kind.is_tall);
     setText(this.#heading, t("Playground: {system}", { system: this.app.run.system?.name ?? "" }));
     // An embed without actions has no toolbar, and so no board either.
     const hasActions = document.querySelector("netsplit-actions") !== null;

@@ -13,7 +13,7 @@ class Setup extends Part {
   #dragged: { id: string; option: number } | null = null;
 
   setUp() {
-    this.on(["open"], () => this.#draw());
+    this.on(["open", "settings"], () => this.#draw());
     this.#draw();
   }
 
@@ -23,7 +23,10 @@ class Setup extends Part {
     this.hidden = !limits.isFree || controls.length === 0;
     // A checked radio button that is reused under another name would uncheck the right one.
     const rows = controls.map((control) => keyed(control.id, this.#row(control)));
-    render(html`<h3>${t("Changes here start a new run")}</h3>${rows}`, this);
+    const form = html`<div class="setup-rows"><h3>${t("Changes here start a new run")}</h3>${rows}</div>`;
+    // With a projector's large text, the board needs the room.
+    const isFolded = this.app.settings.values.present;
+    render(isFolded ? html`<details><summary>${t("Setup")}</summary>${form}</details>` : form, this);
   }
 
   #row(control: SetupControl) {

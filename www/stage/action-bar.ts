@@ -252,7 +252,9 @@ class Actions extends Part {
 
   /** A view's own switches. A system that keeps a history is also explored by single requests. */
   #own(boards: Board[]) {
-    const own = boards.map((board) => this.#button(board.id, `${board.title}…`, () => openBoard(this.app, board)));
+    const own = boards.map((board) =>
+      this.app.run.omits(board.id) ? null : this.#button(board.id, `${board.title}…`, () => openBoard(this.app, board)),
+    );
     own[0]?.classList.add("first-board");
     const crash = this.app.look.view === "cluster" && this.#crash();
     if (this.app.run.traits.hasQuickButtons) return [this.#request(), ...own, crash, this.#cut(), this.#moreFaults()];

@@ -22,7 +22,7 @@ export function quickButtons(app: App): QuickButton[] {
   const { lab, run } = app;
   if (!lab || !run.traits.hasQuickButtons) return [];
   const isOffered = ({ id, needs }: QuickAction) =>
-    id === "repair" ? run.offersRepairs : needs.every((name) => run.limits.offers(name));
+    id === "repair" ? run.offersRepairs : !run.omits(id) && needs.every((name) => run.limits.offers(name));
   const buttons: QuickButton[] = lab
     .quickActions()
     .filter(isOffered)

@@ -68,7 +68,7 @@ class Views extends Part {
       "aria-label": t("More views"),
       onclick: () => this.#openMore(),
     },
-    h("span", null, t("More")),
+    h("span", null, t("More views")),
     icon("down"),
   );
   #chip = h("button", { type: "button", class: "chip", onclick: () => this.#openChecks() });

@@ -12,7 +12,7 @@ use crate::drawing::scene::Scene;
 use crate::drawing::sides::sides_of;
 use crate::systems::diagram::DiagramInput;
 use crate::systems::past::Past;
-use crate::systems::{ViewInput, entry, own_cluster};
+use crate::systems::{ViewInput, below_ring, entry, own_cluster};
 use crate::view::cluster::{ChipRow, ClusterInput, Context, run_scene};
 use crate::words::{self, Lang};
 
@@ -33,6 +33,13 @@ impl Playback {
         let evidence = self.latest_evidence(&verdicts);
         let links = &self.shown_links();
         let look = self.view_input(options);
+        // An enlarged ring needs the strip's room.
+        if self.is_playground()
+            && options.camera.zoom() <= 1.0
+            && let Some(strip) = below_ring(&look)
+        {
+            return above_strip(strip, options, |above| self.peers_scene(links, evidence, above));
+        }
         let Some(draw) = own_cluster(&look) else { return self.peers_scene(links, evidence, options) };
         let shows_all = self.shows_all_nodes(options);
         let input = DiagramInput { look, past: Past::of(self), evidence, shows_all, links, sides: &look.actors().sides(run) };
@@ -169,6 +176,23 @@ impl Playback {
         }
         pulses
     }
+}
+
+/// Puts a strip at the foot of the stage, and draws a picture in the rest.
+fn above_strip(mut strip: Scene, stage: &ViewOptions, draw: impl FnOnce(&ViewOptions) -> Scene) -> Scene {
+    let mut above = ViewOptions { height: stage.height - strip.height, ..stage.clone() };
+    // A dragged node's y is a fraction of the whole stage.
+    for (_, _, y) in &mut above.moved {
+        *y *= stage.height / above.height;
+    }
+    let mut scene = draw(&above);
+    strip.lower(above.height);
+    scene.height = stage.height;
+    scene.shapes.extend(strip.shapes);
+    if !strip.label.is_empty() {
+        scene.label += &format!(" {}", strip.label);
+    }
+    scene
 }
 
 /// Draws a system's own cluster view in the lowest `height` pixels of the stage. It zooms by drawing on a larger stage, of which the

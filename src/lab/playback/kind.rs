@@ -59,7 +59,7 @@ pub(super) struct Script {
 pub(crate) enum KindRow {
     Custom { introduction: Option<IntroductionRow> },
     Recording { program: ProgramRow },
-    Playground { playground: PlaygroundRow, introduction: Option<IntroductionRow> },
+    Playground { playground: PlaygroundRow, introduction: Option<IntroductionRow>, omitted: Vec<&'static str>, is_tall: bool },
     Lesson,
     Walkthrough,
     Challenge,
@@ -162,10 +162,15 @@ fn is_only_playground(Compiled { plan, lesson }: &Compiled) -> bool {
 #[allow(dead_code, reason = "only the page asks")]
 impl Playback {
     pub(crate) fn kind(&self) -> Option<KindRow> {
-        Some(match self.kind {
+        Some(match &self.kind {
             RunKind::Custom(_) => KindRow::Custom { introduction: self.introduction() },
             RunKind::Recording => KindRow::Recording { program: self.program()? },
-            RunKind::Playground(_) => KindRow::Playground { playground: self.playground()?, introduction: self.introduction() },
+            RunKind::Playground(run) => KindRow::Playground {
+                playground: self.playground()?,
+                introduction: self.introduction(),
+                omitted: self.omitted(),
+                is_tall: run.setup.is_tall,
+            },
             RunKind::Lesson(_) => KindRow::Lesson,
             RunKind::Walkthrough(..) => KindRow::Walkthrough,
             RunKind::Challenge(..) => KindRow::Challenge,

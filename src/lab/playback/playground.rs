@@ -78,12 +78,27 @@ impl Playback {
         })
     }
 
-    /// The playground's plan without the user's actions, in today's version; `None` if the run is no playground.
+    /// The ids that [`Setup::omitted`] lists for every run.
+    pub(super) fn omitted(&self) -> Vec<&'static str> {
+        let omitted_for = |plan: &Plan| systems::playground_setup(&plan.system).map_or(&[][..], |setup| (setup.omitted)(plan));
+        let mut ids = omitted_for(&self.plans[0]).to_vec();
+        ids.retain(|id| self.plans.iter().all(|plan| omitted_for(plan).contains(id)));
+        ids
+    }
+
+    /// The playground's plan in today's version, without the user's actions and the servers that they added; `None` if the run
+    /// is no playground.
     pub fn playground_plan(&self) -> Option<Plan> {
         if !self.is_playground() {
             return None;
         }
         let mut plan = Plan { interventions: Vec::new(), ..self.session.plan() };
+        // An action that was undone has left its server behind, so all branches count.
+        let mut actions = Vec::new();
+        for branch in self.session.branches() {
+            actions.extend(self.session.script_on(branch.id).iter().map(|done| &done.action));
+        }
+        systems::remove_added_servers(&mut plan, &actions);
         plan.settings.retain(|setting| setting.name != KEPT_BEHAVIOUR);
         if let Some(second) = &mut plan.second {
             second.settings.retain(|setting| setting.name != KEPT_BEHAVIOUR);

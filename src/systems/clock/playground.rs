@@ -5,6 +5,8 @@ use crate::systems::playground::{Control, OTHER, Options, STEADY, Setup, TRAFFIC
 
 pub(super) static SETUP: Setup = Setup {
     tabs: &[],
+    omitted: |plan| if reads_physical_clocks(plan) { &[] } else { &["intervals"] },
+    is_tall: false,
     controls: &[
         Control::size(&[2, 3, 4, 5, 6], Target::Servers { others: 0 }),
         Control { target: Target::Custom { read: traffic, write: set_traffic }, ..TRAFFIC },
@@ -24,6 +26,10 @@ pub(super) static SETUP: Setup = Setup {
 const CLOCKS: [&str; 3] = ["lamport", "vector", "hybrid"];
 /// The settings that replace those clocks.
 const OTHER_MODES: [&str; 5] = ["itc", "broadcast", "versions", "truetime", "sync"];
+
+fn reads_physical_clocks(plan: &Plan) -> bool {
+    ["hybrid", "truetime", "sync"].iter().any(|name| setting_value(plan, name) != 0)
+}
 
 /// There are no clients, so steady traffic means that the processes act by themselves.
 fn traffic(plan: &Plan) -> i64 {

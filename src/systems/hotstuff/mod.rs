@@ -36,6 +36,7 @@ use std::sync::OnceLock;
 pub(super) const HOOKS: Hooks = Hooks {
     playground: Some(&playground::SETUP),
     board: board::spec,
+    below_ring: views::chain::draw,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     ..Hooks::NONE
 };

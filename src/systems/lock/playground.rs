@@ -7,6 +7,8 @@ use crate::systems::raft::core as raft;
 
 pub(super) static SETUP: Setup = Setup {
     tabs: &[],
+    omitted: |_| &[],
+    is_tall: false,
     controls: &[
         Control::size(&[3, 4, 5, 6, 7], Target::Servers { others: 1 }),
         TRAFFIC,

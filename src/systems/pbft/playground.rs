@@ -4,6 +4,8 @@ use crate::systems::playground::{Control, Options, Setup, TRAFFIC, Target};
 
 pub(super) static SETUP: Setup = Setup {
     tabs: &[],
+    omitted: |_| &[],
+    is_tall: false,
     controls: &[
         Control::size(&[4, 5, 6, 7], Target::Servers { others: 0 }),
         TRAFFIC,

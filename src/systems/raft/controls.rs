@@ -5,9 +5,10 @@ use super::{Raft, actions, members};
 use crate::base::NodeId;
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
-use crate::sim::plan::{Action, Plan, Setting};
-use crate::sim::resize::with_idle_server;
+use crate::sim::plan::{Action, Cluster, Plan};
+use crate::sim::resize::{resized, with_idle_server};
 use crate::systems::controls::{Command, CommandGroup};
+use crate::systems::playground::{set_in, setting_value};
 use crate::words::{self, Lang};
 
 const SPARE_SERVERS: &str = "spare_servers";
@@ -53,15 +54,31 @@ pub(super) fn commands(run: &dyn Run, lang: Lang) -> Vec<CommandGroup> {
 
 /// The plan with one more spare, if the action names the server after the last one.
 pub(super) fn plan_for_command(plan: &Plan, action: &Action) -> Option<Plan> {
-    let servers = plan.cluster.servers + 1;
-    if !matches!(action, Action::System { args, .. } if args.contains(&servers.into())) {
+    if !names_server(action, plan.cluster.servers + 1) {
         return None;
     }
     let mut grown = with_idle_server(plan);
-    let spares = grown.settings.iter().rfind(|setting| setting.name == SPARE_SERVERS).map_or(0, |setting| setting.value);
-    grown.settings.retain(|setting| setting.name != SPARE_SERVERS);
-    grown.settings.push(Setting { name: SPARE_SERVERS.to_owned(), value: spares + 1 });
+    set_in(&mut grown.settings, SPARE_SERVERS, setting_value(plan, SPARE_SERVERS) + 1);
     Some(grown)
+}
+
+/// Removes the last server for as long as it is a spare that one of the actions names.
+pub(super) fn remove_added_servers(plan: &mut Plan, actions: &[&Action]) {
+    // No command changes the plan of a pair.
+    if plan.second.is_some() {
+        return;
+    }
+    let mut spares = setting_value(plan, SPARE_SERVERS);
+    while spares > 0 && actions.iter().any(|action| names_server(action, plan.cluster.servers)) {
+        spares -= 1;
+        *plan = resized(plan, Cluster { servers: plan.cluster.servers - 1, ..plan.cluster });
+        set_in(&mut plan.settings, SPARE_SERVERS, spares);
+    }
+}
+
+/// Whether an operator's request is about the server with this number, from 1.
+fn names_server(action: &Action, number: u16) -> bool {
+    matches!(action, Action::System { args, .. } if args.contains(&number.into()))
 }
 
 /// Makes the commands that go to one server.

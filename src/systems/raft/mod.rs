@@ -59,6 +59,7 @@ pub(super) const HOOKS: Hooks = Hooks {
     log_ends: majorities::log_ends::of,
     playground: Some(&playground::SETUP),
     board: board::spec,
+    remove_added_servers: controls::remove_added_servers,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     ..Hooks::NONE
 };

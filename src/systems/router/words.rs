@@ -473,6 +473,8 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("router.switch.unchecked", "Checkers cut off"),
     ("router.switch.unchecked.on", "Cut the checkers off from {name}"),
     ("router.switch.unchecked.off", "Reconnect the checkers to {name}"),
+    ("router.switch.unchecked.cut", "You cut the health checkers off from {node}."),
+    ("router.switch.unchecked.healed", "You reconnect the health checkers to {node}."),
     ("router.switch.serving.on", "Add a region in {name}"),
     ("router.switch.serving.off", "Remove the region in {name}"),
     // Active faults, and the requests that cause them
@@ -695,7 +697,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("router.play.try.down", "Set Virginia to \"Down\". How long do requests fail?"),
     ("router.play.try.ttl", "Change \"DNS TTL\", then fail a region. How long is the outage now?"),
     ("router.play.try.overload", "Set all regions but one to \"Down\". Can the last one serve all users?"),
-    ("router.play.try.checkers", "In \"Cluster\", cut the checkers off from Ireland. Do its users notice?"),
+    ("router.play.try.checkers", "Set Ireland to \"Checkers cut off\". Do its users notice?"),
     ("router.play.try.back", "After a failover, \"Repair everything\". When do the users come back?"),
     // What clients get
     ("router.service.no-region", "No region is running."),

@@ -4,6 +4,8 @@ use crate::systems::playground::{Control, Options, STEADY, Setup, TRAFFIC, Targe
 
 pub(super) static SETUP: Setup = Setup {
     tabs: &[],
+    omitted: |_| &[],
+    is_tall: false,
     controls: &[
         Control::size(&[1, 2, 3], Target::Clients),
         TRAFFIC,

@@ -6,6 +6,8 @@ use crate::systems::playground::{Control, Options, STEADY, Setup, TRAFFIC, Targe
 
 pub(super) static SETUP: Setup = Setup {
     tabs: &[],
+    omitted: |_| &[],
+    is_tall: false,
     controls: &[
         Control::size(&[3, 4, 5], Target::Servers { others: 0 }),
         TRAFFIC,

@@ -30,6 +30,24 @@ fn act_and_wait(lab: &mut Playback, action: Action, us: u64) {
 }
 
 #[test]
+fn hotstuffs_ring_and_chain_are_legible_through_a_change_of_leader() {
+    for servers in [4, 7] {
+        let mut plan = plan_of("hotstuff/play");
+        plan.cluster.servers = servers;
+        let mut lab = lab_at(plan, 400 * MS);
+        for action in [Action::Crash(NodeId(0)), Action::Cut(Cut::Isolate(NodeId(1))), Action::Heal(Vec::new())] {
+            act_and_wait(&mut lab, action, 330 * MS);
+            for size in [LAPTOP, (360.0, 400.0), (558.0, 308.0), (768.0, 270.0)] {
+                for lang in Lang::ALL {
+                    let faults = text_faults_except(&[], &scene(&lab, lang, size));
+                    assert!(faults.is_empty(), "{servers} replicas, {size:?}: {faults:?}");
+                }
+            }
+        }
+    }
+}
+
+#[test]
 fn cards_are_legible_under_faults_in_every_window() {
     let mut faults = Vec::new();
     for id in RUNS {

@@ -113,7 +113,7 @@ test("the router's playground keeps two views under a menu, and an address still
   const visit = await lab.visit(t, { path: "?view=health#router/play", size: sizes.laptop, calm: true });
   const { page } = visit;
   const tabs = page.locator("netsplit-views").getByRole("tab");
-  const main = ["Cluster", "Map", "Load", "Space-time"];
+  const main = ["Cluster", "Map", "Load"];
   await page.getByRole("tab", { name: "Health check", selected: true }).waitFor();
   await button(page, "More views").click();
   await page.getByRole("menuitem", { name: "Regions" }).click();
@@ -121,4 +121,66 @@ test("the router's playground keeps two views under a menu, and an address still
   await page.getByRole("tab", { name: "Cluster", selected: true }).waitFor();
   assert.deepEqual(await tabs.allTextContents(), main);
   await visit.assertAccessible();
+});
+
+test("a playground offers only the views and buttons that it needs, and an address opens the other views", async (t) => {
+  const { page } = await lab.visit(t, { path: "?view=members#raft/play", size: sizes.laptop, calm: true });
+  const tabs = page.locator("netsplit-views").getByRole("tab");
+  await page.getByRole("tab", { name: "Members", selected: true }).press("ArrowRight");
+  assert.deepEqual(await tabs.allTextContents(), ["Cluster", "Log", "Space-time"]);
+  await button(page, "More views").click();
+  assert.deepEqual(await page.getByRole("menuitem").allTextContents(), ["Snapshot", "Lanes", "History"]);
+  await page.keyboard.press("Escape");
+
+  await go(page, "router/play");
+  await button(page, "Take a region down").waitFor();
+  await page.getByRole("tab", { name: "Cluster" }).click();
+  await settled(page);
+  assert.doesNotMatch(await page.locator("netsplit-actions").textContent(), /Pay|Fail a region|Cut off checkers/);
+
+  await go(page, "clock/play");
+  await page.getByRole("tab", { name: "Clocks" }).waitFor();
+  assert.deepEqual(await tabs.allTextContents(), ["Cluster", "Clocks", "Space-time"]);
+  await page.getByRole("radio", { name: "hybrid" }).click();
+  await page.getByRole("tab", { name: "Intervals" }).waitFor();
+});
+
+test("a projector gives the picture half of the screen beside the open board, and folds the setup", async (t) => {
+  const visit = await lab.visit(t, { path: "?present=1#raft/play", calm: true });
+  const { page } = visit;
+  await button(page, "Faults").click();
+  for (const size of [
+    { width: 1920, height: 1080 },
+    { width: 1024, height: 768 },
+    { width: 1280, height: 720 },
+  ]) {
+    await page.setViewportSize(size);
+    await drawn(page);
+    const stage = await box(page, "#stage");
+    assert.ok(2 * stage.width * stage.height >= size.width * size.height, `${stage.width} x ${stage.height}`);
+  }
+  assert.equal(await button(page, "Increase").isVisible(), false);
+  await page.locator("netsplit-setup summary").press("Enter");
+  await button(page, "Increase").click();
+  await button(page, "S6: Down").waitFor();
+  assert.ok(await button(page, "Increase").isVisible());
+  await visit.assertAccessible();
+});
+
+test("a short phone opens with the buttons above the time bar, and a picture of full height", async (t) => {
+  for (const size of [
+    { width: 390, height: 664 },
+    { width: 360, height: 650 },
+  ]) {
+    const { page } = await lab.visit(t, { path: "#raft/play", size, touch: true, calm: true });
+    await button(page, "Faults").waitFor();
+    assert.ok((await box(page, "netsplit-actions")).bottom <= (await box(page, "netsplit-time")).top);
+    assert.ok((await box(page, "#stage")).height >= 400);
+  }
+});
+
+test("an embed of the README's size shows the card's reason", async (t) => {
+  const { page } = await lab.visit(t, { path: "embed.html?from=1s#raft/play", size: { width: 640, height: 420 }, calm: true });
+  const reason = await box(page, ".service-reason");
+  assert.ok(reason.width > 100 && reason.bottom <= (await box(page, ".service-card")).bottom);
 });

@@ -49,14 +49,15 @@ test("an embed opens the empty cluster, and plays after an action up to its limi
 test("Play works beside a drawer, which follows the run", async (t) => {
   for (const size of [sizes.laptop, sizes.phone]) {
     const { page } = await lab.visit(t, { path: "#router", calm: true, size });
-    await pressAction(page, "Fail a region…");
-    const virginia = page.getByRole("dialog").getByRole("group", { name: "Virginia" });
-    await button(virginia, "Down").click();
+    await pressAction(page, "Blind a checker…");
+    const checker = page.getByRole("dialog").getByRole("group").first();
+    await button(checker, "Blind").click();
+    const vote = await checker.locator("p").innerText();
     await button(page, "Play").click();
-    await virginia.getByText(/[1-9]\d*\s\/s fail/).waitFor();
+    await checker.locator("p", { hasNotText: vote }).waitFor();
     await button(page, "Pause").click();
     await page.keyboard.press("Escape");
-    await virginia.waitFor({ state: "detached" });
+    await checker.waitFor({ state: "detached" });
   }
 });
 

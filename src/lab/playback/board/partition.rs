@@ -9,6 +9,7 @@ use crate::drawing::sides::sides_of;
 use crate::lab::playback::controls::is_cut_individually;
 use crate::sim::links::{Link, Links};
 use crate::sim::plan::{Action, Cut};
+use crate::systems::board::LinkSwitch;
 use crate::words;
 
 /// The cut links, divided into those between sides and all others.
@@ -71,6 +72,30 @@ impl<'a> Partition<'a> {
         Press { actions: self.replace(&self.partial_cuts, &sides), caption }
     }
 
+    /// Whether each of these links is cut by itself, and not just by a partition.
+    pub(super) fn cuts_individually(&self, links: &[Link]) -> bool {
+        links.iter().all(|link| is_cut_individually(*link, self.links.cuts()))
+    }
+
+    /// Cuts a switch's links, or ends that cut and keeps all others.
+    pub(super) fn flip_links(&self, switch: &LinkSwitch) -> Press {
+        let cut = Cut::Links(switch.links.clone());
+        let is_cut = self.cuts_individually(&switch.links);
+        let key = format!("{}.{}", switch.label, if is_cut { "healed" } else { "cut" });
+        let caption = self.board.sentence(&key, switch.node, "");
+        if !is_cut {
+            return Press { actions: vec![Action::Cut(cut)], caption };
+        }
+        Press { actions: self.replace(&without(&self.partial_cuts, &cut), &self.sides), caption }
+    }
+
+    /// The links whose cut a switch shows.
+    fn switched_links(&self) -> Vec<Link> {
+        let spec = &self.board.spec;
+        let on = spec.link_switches.iter().filter(|own| spec.nodes.contains(&own.node) && self.cuts_individually(&own.links));
+        on.flat_map(|own| own.links.iter().copied()).collect()
+    }
+
     pub(super) fn faults(&self) -> Vec<ActiveFault> {
         let board = self.board;
         let mut faults = Vec::new();
@@ -123,16 +148,15 @@ impl<'a> Partition<'a> {
             return;
         }
         let board = self.board;
+        let switched = self.switched_links();
         let mut unnamed = self.partial_cuts.clone();
         for named in (board.lab.controls().faults)(board.spec.run, board.lang) {
             if !named.links.is_empty() && named.links.iter().all(|link| is_cut_individually(*link, &self.partial_cuts)) {
+                let has_control = named.links.iter().all(|link| switched.contains(link));
                 let cut = Cut::Links(named.links);
                 unnamed = without(&unnamed, &cut);
-                faults.push(board.fault(
-                    to_json(&cut),
-                    named.text,
-                    self.replace(&without(&self.partial_cuts, &cut), &self.sides),
-                ));
+                let repair = self.replace(&without(&self.partial_cuts, &cut), &self.sides);
+                faults.push(ActiveFault { has_control, ..board.fault(to_json(&cut), named.text, repair) });
             }
         }
         for cut in &unnamed {

@@ -71,6 +71,15 @@ impl Board<'_> {
             };
             switches.push(self.switch(node, label, "request", own.active.is_some(), press));
         }
+        for own in self.spec.link_switches.iter().filter(|own| own.node == node) {
+            switches.push(self.switch(
+                node,
+                own.label,
+                "cut",
+                partition.cuts_individually(&own.links),
+                partition.flip_links(own),
+            ));
+        }
         switches
     }
 

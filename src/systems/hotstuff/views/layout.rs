@@ -131,6 +131,20 @@ impl Layout {
         Layout { is_narrow, columns, placed, names, head, tree, reasons, rows, key, lanes, room }
     }
 
+    /// Only the heads and the blocks of the newest views, in a strip of this height.
+    pub(super) fn strip(frame: &Frame<'_>, height: f64) -> Layout {
+        let stage = Area { left: MARGIN, top: MARGIN, width: frame.options.width - 2.0 * MARGIN, height: height - MARGIN };
+        let is_narrow = stage.width < 600.0;
+        let names = 48.0;
+        let wide = if is_narrow { [44.0, 52.0] } else { [92.0, 108.0] };
+        let room = Widths { width: stage.width - names, narrow: 44.0, wide };
+        let columns = columns(frame, &[], &room);
+        let placed = place(frame, &columns);
+        let lanes = placed.iter().map(|placed| placed.lane + 1).max().unwrap_or(1);
+        let (head, tree) = stage.split_top(30.0);
+        Layout { is_narrow, columns, placed, names, head, tree, reasons: Vec::new(), rows: tree, key: None, lanes, room }
+    }
+
     /// The column with this index, from the head down to the last row.
     pub(super) fn column(&self, index: usize) -> Area {
         let wide = self.room.share(&self.columns);

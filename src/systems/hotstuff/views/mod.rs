@@ -2,7 +2,9 @@
 //! progress matters, each has a row of pins.
 //!
 //! [`frame`] reads the run, [`reasons`] finds out why a block is committed or not, and [`layout`] gives everything its place.
+//! [`chain`] is a low form of the tree for the playground.
 
+pub(super) mod chain;
 mod frame;
 mod jobs;
 mod layout;

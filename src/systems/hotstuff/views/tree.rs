@@ -14,6 +14,13 @@ use crate::drawing::sheet::{Sheet, rounded};
 use crate::words;
 
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout, jobs: &[Job]) {
+    draw_columns_and_arrows(sheet, frame, layout);
+    for placed in &layout.placed {
+        draw_block(sheet, frame, placed, layout.block(placed), jobs.iter().find(|job| job.block == placed.block.id));
+    }
+}
+
+pub(super) fn draw_columns_and_arrows(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
     let titles = Label::new(frame.word("head.view"), 12.0, Role::Muted).line(frame.word("head.leader"), 12.0, Role::Muted);
     sheet.write(&titles, Point::new(layout.head.left + 3.0, layout.head.middle().y), Anchor::Start);
     for (index, column) in layout.columns.iter().enumerate() {
@@ -21,9 +28,6 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout, jobs: 
     }
     // Dead branches lie below the others where arrows meet.
     layout.placed.iter().rev().for_each(|placed| draw_arrow(sheet, frame, layout, placed));
-    for placed in &layout.placed {
-        draw_block(sheet, frame, placed, layout.block(placed), jobs.iter().find(|job| job.block == placed.block.id));
-    }
 }
 
 fn draw_column(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout, column: Column, area: Area) {
@@ -128,7 +132,7 @@ fn job_labels(job: &Job, fill: Fill, area: Area) -> Vec<Label> {
 }
 
 /// Alternative texts for how far a block has come, longest first. Votes count once the next leader has them.
-fn state(frame: &Frame<'_>, Placed { block, is_dead, .. }: &Placed) -> Vec<String> {
+pub(super) fn state(frame: &Frame<'_>, Placed { block, is_dead, .. }: &Placed) -> Vec<String> {
     let texts = |key: &str| vec![frame.word(key), frame.word(&format!("{key}.short"))];
     match block.is_certified {
         _ if block.id.view == 0 => vec![String::new()],
@@ -146,7 +150,7 @@ fn state(frame: &Frame<'_>, Placed { block, is_dead, .. }: &Placed) -> Vec<Strin
 }
 
 /// A block for screen readers.
-fn sentence(frame: &Frame<'_>, placed: &Placed, state: &str) -> String {
+pub(super) fn sentence(frame: &Frame<'_>, placed: &Placed, state: &str) -> String {
     let id = placed.block.id;
     if id.view == 0 {
         return frame.word("genesis.long");

@@ -1,12 +1,12 @@
 //! The board of faults: a row for each region.
 
-use super::faults::{Order, orders};
+use super::faults::{Order, orders, probes_of};
 use super::place_name;
 use crate::base::NodeId;
 use crate::contract::inspect::NodeStatus;
 use crate::contract::run::Run;
 use crate::sim::plan::Action;
-use crate::systems::board::{BoardSpec, MainFault, OwnFault, QuickRequest};
+use crate::systems::board::{BoardSpec, LinkSwitch, MainFault, OwnFault, QuickRequest};
 use crate::systems::router::traffic::{RegionTraffic, Traffic, traffic_of};
 use crate::systems::router::views::cluster::eastward;
 use crate::systems::router::{Router, conditions};
@@ -19,6 +19,8 @@ pub(in crate::systems::router) fn spec(run: &dyn Run, lang: Lang) -> Option<Boar
         for order in orders(run, &traffic, region) {
             spec.own_faults.push(fault(&spec, &traffic, region, order, lang));
         }
+        let links = probes_of(&traffic.checkers, region.node);
+        spec.link_switches.push(LinkSwitch { node: region.node, label: "router.switch.unchecked", links });
     }
     // The rows have the order of the diagram.
     let regions = eastward(traffic.regions.iter().map(|region| (region.node, region.place)).collect());

@@ -48,7 +48,7 @@ struct Frame<'a> {
     subject: Subject,
     world: &'a World<Raft>,
     roles: &'a [Periods],
-    /// The latest change of members. Only the Members view has it.
+    /// The latest change of members, if the voters are the subject.
     change: Option<&'a ChangeRecord>,
     layout: Layout,
     axis: TimeAxis,
@@ -106,19 +106,27 @@ struct Band {
 }
 
 fn draw_lanes(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
-    draw(input, past, Subject::Terms)
+    let subject = if follows_change(input) { Subject::Voters } else { Subject::Terms };
+    draw(input, past, LANES.id, subject)
+}
+
+/// A playground offers only the Lanes view, which turns to the voters while a change of members is under way or in sight.
+fn follows_change(input: &ViewInput<'_>) -> bool {
+    let Some(checked) = CheckedWorld::<Raft>::of(input.run) else { return false };
+    let Some(change) = checked.checks().change(input.run.executed()) else { return false };
+    let (from_us, _) = lanes::span(input, USUAL_SPAN_US);
+    checked.world().plan().is_playground() && change.steps.last().is_some_and(|step| !step.is_committed || step.at_us >= from_us)
 }
 
 fn draw_members(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
-    draw(input, past, Subject::Voters)
+    draw(input, past, MEMBERS.id, Subject::Voters)
 }
 
-fn draw(input: &ViewInput<'_>, past: Past<'_>, subject: Subject) -> Scene {
+fn draw(input: &ViewInput<'_>, past: Past<'_>, view: &str, subject: Subject) -> Scene {
     let mut sheet = Sheet::new(input.options);
     let Some(frame) = Frame::of(input, subject) else { return sheet.finish(String::new()) };
     let layout = &frame.layout;
     // The page pans and zooms over the shape that has the view's name.
-    let view = if subject == Subject::Terms { LANES.id } else { MEMBERS.id };
     sheet.describe(layout.plot, || view.to_owned(), || words::format(frame.lang(), &format!("view.{view}.name"), &[]));
     frame.axis.draw(&mut sheet, frame.lang());
     frame.axis.draw_cursor(&mut sheet, input.now_us);
