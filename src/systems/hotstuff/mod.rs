@@ -38,6 +38,7 @@ pub(super) const HOOKS: Hooks = Hooks {
     playground: Some(&playground::SETUP),
     decisive: decisive::EVENTS,
     board: board::spec,
+    below_ring: views::chain::draw,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     ..Hooks::NONE
 };

@@ -62,6 +62,7 @@ pub(super) const HOOKS: Hooks = Hooks {
     playground: Some(&playground::SETUP),
     decisive: decisive::EVENTS,
     board: board::spec,
+    remove_added_servers: controls::remove_added_servers,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     ..Hooks::NONE
 };
