@@ -40,8 +40,9 @@ pub use registry::listed_choice;
 #[cfg(feature = "cli")]
 pub(crate) use registry::summary;
 pub(crate) use registry::{
-    below_ring, board_spec, decisive_events, live_logs, design_notices, entries, explanations, is_always_told, is_close_up, is_failure, is_refusal, log_ends,
-    majorities, own_cluster, playground_setup, program_facts, remove_added_servers, service_at, topology_of,
+    below_ring, board_spec, decisive_events, design_notices, entries, explanations, is_always_told, is_close_up, is_failure,
+    is_refusal, live_logs, log_ends, majorities, own_cluster, playground_setup, program_facts, remove_added_servers, service_at,
+    topology_of,
 };
 pub use size::sized;
 pub(crate) use size::sized_by_name;

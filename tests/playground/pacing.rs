@@ -236,7 +236,7 @@ fn playback_hurries_to_the_expiry_of_a_crashed_holders_keys() {
 fn a_failover_is_told_from_the_first_failed_check_to_the_expired_answers() {
     let mut viewer = Viewer::of("router");
     viewer.press("fault");
-    assert_eq!(keys(&viewer.watch(30)), ["router.check-fails", "router.takes-out", "router.move", "router.leave"]);
+    assert_eq!(keys(&viewer.watch(30)), ["router.check-fails", "router.takes-out", "router.move"]);
 }
 
 #[test]

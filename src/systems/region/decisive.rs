@@ -7,5 +7,5 @@ pub(super) static EVENTS: &[Decisive] = &[
     Decisive::new("router.takes-out", "router.meaning.taken-out").about("region"),
     Decisive::new("region.moves", "region.meaning.moved").about("region"),
     Decisive::new("region.resends", "region.meaning.lagging"),
-    Decisive::new("region.caught-up", "region.meaning.caught-up").when(has_reader_acted),
+    Decisive::new("region.caught-up", "region.meaning.caught-up").about("peer").when(has_reader_acted),
 ];

@@ -1,6 +1,6 @@
 //! The events at which the playground slows down.
 
-use crate::systems::decisive::Decisive;
+use crate::systems::decisive::{Decisive, Occurrence};
 
 const CHANGED_ANSWER: &[&str] = &["router.meaning.taken-out", "router.meaning.put-back"];
 
@@ -9,7 +9,11 @@ pub(super) static EVENTS: &[Decisive] = &[
     Decisive::new("router.finds-none-healthy", "router.meaning.none-healthy").about("region"),
     Decisive::new("router.takes-out", "router.meaning.taken-out").about("region"),
     Decisive::new("router.puts-back", "router.meaning.put-back").about("region"),
-    Decisive::new("router.leave", "router.meaning.moved").after(CHANGED_ANSWER),
-    Decisive::new("router.move", "router.meaning.moving").after(CHANGED_ANSWER),
+    Decisive::new("router.move", "router.meaning.moving").after(CHANGED_ANSWER).when(is_under_way),
     Decisive::new("router.is-full", "router.meaning.overloaded"),
 ];
+
+/// The map draws the traffic of the last full second, so it does not yet show the first users that move.
+fn is_under_way(occurrence: &Occurrence<'_>) -> bool {
+    occurrence.number("percent") >= Some(40)
+}

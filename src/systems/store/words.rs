@@ -534,7 +534,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("store.play.conflicts.0", "siblings"),
     ("store.meaning.refused", "No quorum, no result. This store would rather fail than be wrong."),
     ("store.meaning.unknown", "A timeout undoes nothing. Some replicas may have the value."),
-    ("store.meaning.retry", "Any replica will do. This store needs no majority."),
+    ("store.meaning.retry", "Any replica takes requests. There is no leader to wait for."),
     ("store.meaning.conflict", "Two writes conflict, and only one survives. Nobody tells {loser}."),
     ("store.play.try.cut", "\"Cut off\" R1 and client 1. Does either store accept its writes?"),
     ("store.play.try.heal", "After a partition, \"Repair everything\". Which value remains?"),

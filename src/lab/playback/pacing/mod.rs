@@ -8,7 +8,7 @@ mod telling;
 
 use super::kind::RunKind;
 use super::{Playback, Spent, Stride, TickRow};
-use crate::sim::trace::{Event, EventKind};
+use crate::sim::plan::Action;
 use crate::timeline::{BranchId, Session};
 use scout::{Highlight, Scout};
 use serde::Serialize;
@@ -132,15 +132,15 @@ impl Playback {
 impl Pacer {
     fn new(session: &Session) -> Pacer {
         let place = Place::of(session);
-        let action = latest_action(session).map(|(_, event)| event);
-        let just_done = action.filter(|action| action.at_us == place.at_us);
+        let done = &session.script_on(place.branch)[..session.player().next_intervention()];
+        let just_done = done.last().filter(|last| last.at.at_us == place.at_us);
         Pacer {
             place,
-            scout: Scout::new(session, action),
+            scout: Scout::new(session),
             dwells_on: None,
             callouts: PlacedCallouts::default(),
             reading_ms: if just_done.is_some() { ACTION_MS } else { 0.0 },
-            awaits_effect: just_done.is_some_and(|action| action.kind != EventKind::Invoked),
+            awaits_effect: just_done.is_some_and(|last| !matches!(last.action, Action::Request { .. })),
             factor: 1.0,
         }
     }
@@ -199,9 +199,4 @@ impl Place {
         let cursor = session.cursor();
         Place { branch: cursor.branch, position: cursor.position, at_us: cursor.moment.at_us }
     }
-}
-
-/// The reader's latest action before the cursor, with its index.
-fn latest_action(session: &Session) -> Option<(u64, Event)> {
-    session.faults_backward().find(|(_, event)| event.by_hand()).copied()
 }

@@ -68,7 +68,8 @@ impl Sink for Notes {
 
 impl Scout {
     /// A scout at the session's cursor.
-    pub(super) fn new(session: &Session, action: Option<Event>) -> Scout {
+    pub(super) fn new(session: &Session) -> Scout {
+        let action = session.faults_backward().map(|(_, event)| *event).find(|event| event.by_hand());
         let script = session.script_on(session.cursor().branch).to_vec();
         Scout { player: session.player().clone(), script, action, seen: Vec::new(), found: Vec::new() }
     }
