@@ -5,7 +5,7 @@ use crate::systems::decisive::{Decisive, Occurrence};
 const CHANGED_ANSWER: &[&str] = &["router.meaning.taken-out", "router.meaning.put-back"];
 
 pub(super) static EVENTS: &[Decisive] = &[
-    Decisive::new("router.check-fails", "router.meaning.suspected").about("region"),
+    Decisive::new("router.check-fails", "router.meaning.suspected").about("region").when(|check| check.number("of") > Some(1)),
     Decisive::new("router.finds-none-healthy", "router.meaning.none-healthy").about("region"),
     Decisive::new("router.takes-out", "router.meaning.taken-out").about("region"),
     Decisive::new("router.puts-back", "router.meaning.put-back").about("region"),

@@ -10,6 +10,7 @@ use super::kind::RunKind;
 use super::{Playback, Spent, Stride, TickRow};
 use crate::sim::plan::Action;
 use crate::timeline::{BranchId, Session};
+use crate::view::rows::EventRow;
 use scout::{Highlight, Scout};
 use serde::Serialize;
 use telling::PlacedCallouts;
@@ -101,7 +102,7 @@ impl Playback {
         } else if self.session.player().next_intervention() != actions_before {
             // A replayed action gets as much time as when it was taken.
             pacer = Pacer::new(&self.session);
-            row.story = self.caption_of_action();
+            row.story = self.latest().map(|action| EventRow { weighty: true, ..action });
         }
         if let RunKind::Playground(playground) = &mut self.kind {
             playground.pacer = Some(pacer);
@@ -171,8 +172,7 @@ impl Pacer {
         if limit_us < now_us {
             return None;
         }
-        let position_max = self.scout.next().map_or(u64::MAX, |next| next.position);
-        Some(Stride { elapsed_ms: elapsed_ms * self.factor, limit_us, position_max })
+        Some(Stride { elapsed_ms: elapsed_ms * self.factor, limit_us, position_max: self.scout.position_max() })
     }
 
     fn wanted_factor(&self, speed: f64, is_in_outage: bool) -> f64 {

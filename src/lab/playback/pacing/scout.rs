@@ -93,6 +93,11 @@ impl Scout {
         self.player.next_action(&self.script).map(|_| self.unknown_from_us())
     }
 
+    /// The position at which a frame must end: after the next highlight or recorded action, even if more happens at its instant.
+    pub(super) fn position_max(&self) -> u64 {
+        self.next().map_or(self.player.position() + 1, |next| next.position)
+    }
+
     /// Does one frame's share of the search. `speed` is in microseconds per millisecond on screen.
     pub(super) fn look_ahead(&mut self, now_us: u64, speed: f64) {
         let horizon_us = now_us.saturating_add((HORIZON_MS * speed) as u64);

@@ -1,7 +1,6 @@
 //! The words of a decisive event. Its caption says what happened, and its callout what that means.
 
 use super::scout::Highlight;
-use crate::base::Level;
 use crate::drawing::callout::Callout;
 use crate::drawing::geometry::Area;
 use crate::drawing::layout::{Naming, ViewOptions};
@@ -44,15 +43,6 @@ impl Playback {
             row.text = self.attributed(&highlight.event, row.key, sentence);
         }
         Some(row)
-    }
-
-    /// The row of an action that has just been replayed; `None` if it no longer applied.
-    pub(super) fn caption_of_action(&self) -> Option<EventRow> {
-        let row = self.recent(Level::Story, 1).pop()?;
-        if row.at_us != self.session.cursor().moment.at_us {
-            return None;
-        }
-        Some(EventRow { weighty: true, ..row })
     }
 
     /// The text of the event's callout. It describes the correct protocol, so a run with a broken rule or a violation has none.
