@@ -19,9 +19,9 @@ pub(crate) struct Users {
     open: BTreeMap<OpId, Option<u32>>,
     /// Each user's latest acknowledged write to each key, as its number in the ledger.
     written: BTreeMap<(NodeId, u32), u32>,
-    /// The number of reads that missed a write that was acknowledged before they began.
+    /// The number of reads that missed a newer write that was acknowledged before they began.
     pub(crate) stale_reads: u64,
-    /// The number of those reads that missed their own user's write.
+    /// The number of reads that missed their own user's write.
     pub(crate) missed_own_writes: u64,
     /// Each user's latest stale read.
     stale: BTreeMap<NodeId, u32>,
@@ -105,7 +105,7 @@ impl Checks {
 
     fn read(&mut self, op: OpId, key: u32, object: &Object, invoked_us: u64, event: &Event) {
         let is_earlier = |acknowledged: Option<(u64, u64)>| acknowledged.is_some_and(|(_, at_us)| at_us < invoked_us);
-        if self.ledger.missing(key, object).any(|write| is_earlier(write.acknowledged)) {
+        if self.ledger.newer_than(key, object).any(|write| is_earlier(write.acknowledged)) {
             self.users.stale_reads += 1;
             self.users.stale.insert(op.client, op.n);
         }

@@ -186,6 +186,24 @@ impl Ledger {
         self.authors(key).filter_map(first).map(|number| self.get(number)).filter(|write| write.fate != Fate::Stranded)
     }
 
+    /// The writes that make a read of a copy stale, each author's newest first. Stranded writes are left out, and so are those
+    /// that were made before the copy's value: a register that had them would hold nothing newer.
+    pub(crate) fn newer_than<'a>(&'a self, key: u32, object: &'a Object) -> impl Iterator<Item = &'a Write> {
+        let is_register = object.versions.iter().all(Version::is_register);
+        let since_us = if is_register { self.last_written_us(key, object).unwrap_or(0) } else { 0 };
+        let newer = self.authors(key).flat_map(move |(actor, numbers)| {
+            let unseen = (object.seen.get(actor) as usize..numbers.len()).map(move |n| self.get(numbers[n]));
+            unseen.rev().take_while(move |write| write.written_us >= since_us)
+        });
+        newer.filter(|write| write.fate != Fate::Stranded)
+    }
+
+    /// The time of the newest write that a copy holds.
+    pub(crate) fn last_written_us(&self, key: u32, object: &Object) -> Option<u64> {
+        let numbers = object.versions.iter().filter_map(|version| self.find(key, version.dot));
+        numbers.map(|number| self.get(number).written_us).max()
+    }
+
     /// Whether all writes to a key have reached these regions, or never will.
     pub(super) fn is_settled(&self, key: u32, regions: Regions) -> bool {
         let mut latest = self.authors(key).filter_map(|(_, numbers)| numbers.last()).map(|number| self.get(*number));

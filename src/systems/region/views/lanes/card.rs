@@ -9,7 +9,7 @@ use crate::systems::region::checks::ledger::{Fate, Write};
 use crate::systems::region::checks::outages::Recovery;
 use crate::systems::region::core::config::Mode;
 use crate::systems::router::core::config::Regions;
-use crate::systems::store::core::ap::{Content, Object};
+use crate::systems::store::core::ap::Content;
 use crate::words::render;
 
 /// The most distinct values that a card lists. Of more, it gives the number.
@@ -208,7 +208,7 @@ impl<'a> Reader<'a> {
         let object = read.object?;
         let mut card = Figure { title: self.about_user("card.read", read.user), ..Figure::default() };
         if frame.config.has_steady_traffic
-            && let Some(written_us) = self.last_written_us(read.key(), object)
+            && let Some(written_us) = frame.checks.ledger.last_written_us(read.key(), object)
         {
             card.value = frame.lasting("card.old", read.end_us? - written_us);
             card.finding = frame.word("card.none-lost");
@@ -217,13 +217,6 @@ impl<'a> Reader<'a> {
             card.finding = frame.word("card.stale");
         }
         Some(card)
-    }
-
-    /// The time of the newest write that a copy holds.
-    fn last_written_us(&self, key: u32, object: &Object) -> Option<u64> {
-        let ledger = &self.frame.checks.ledger;
-        let numbers = object.versions.iter().filter_map(|version| ledger.find(key, version.dot));
-        numbers.map(|number| ledger.get(number).written_us).max()
     }
 
     /// The latency of the latest acknowledged write, if that is visible and had to wait for another region.
