@@ -121,6 +121,13 @@ impl<Q: Clone, A: Clone> History<Q, A> {
         &self.operations
     }
 
+    /// An operation that was invoked before this time. The search goes back from there.
+    pub(crate) fn find_before(&self, op: OpId, at_us: u64) -> Option<&Operation<Q, A>> {
+        let earlier = (0..self.invoked_before(at_us)).rev().map(|place| &self.operations[place]);
+        let mut own = earlier.filter(|operation| operation.op.client == op.client);
+        own.find(|operation| operation.op.n <= op.n).filter(|operation| operation.op == op)
+    }
+
     /// The operations invoked at exactly this time.
     pub(crate) fn invoked_at(&self, at_us: u64) -> impl Iterator<Item = &Operation<Q, A>> {
         self.operations.iter_from(self.invoked_before(at_us)).take_while(move |operation| operation.invoked.0 == at_us)

@@ -35,6 +35,7 @@ pub(crate) mod topology;
 pub(crate) mod toy;
 mod view_list;
 
+pub(crate) use registry::caption_facts;
 pub use registry::listed_choice;
 #[cfg(feature = "cli")]
 pub(crate) use registry::summary;

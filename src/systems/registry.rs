@@ -9,12 +9,12 @@ use super::replicated::majorities::{LogEnd, Majorities};
 use super::service::Service;
 use super::topology::Topology;
 use super::{Entry, ViewInput};
-use crate::base::{Level, NodeId};
+use crate::base::{Level, NodeId, Note, RunSide};
 use crate::contract::run::Run;
 use crate::drawing::scene::Scene;
 use crate::sim::plan::Plan;
 use crate::sim::trace::Event;
-use crate::words::Lang;
+use crate::words::{CaptionFacts, Lang};
 
 /// A system with all that belongs to it.
 #[derive(Debug)]
@@ -40,6 +40,7 @@ pub(super) struct Hooks {
     pub(super) close_ups: &'static [&'static str],
     pub(super) program_facts: fn(&dyn Run) -> Option<&dyn ProgramFacts>,
     pub(super) explanations: fn(&dyn Run, &Event, Lang) -> Vec<Explanation>,
+    pub(super) caption_facts: fn(&dyn Run, &Event, &Note, Lang) -> Option<CaptionFacts>,
     pub(super) is_always_told: fn(&str) -> bool,
     /// The keys of the notes that report a failure whose reason is in the earlier notes of the same event.
     pub(super) failures: &'static [&'static str],
@@ -79,6 +80,7 @@ impl Hooks {
         close_ups: &[],
         program_facts: |_| None,
         explanations: |_, _, _| Vec::new(),
+        caption_facts: |_, _, _, _| None,
         is_always_told: |_| false,
         failures: &[],
         summary: |_, _| None,
@@ -171,6 +173,13 @@ pub(crate) fn program_facts(run: &dyn Run) -> Option<&dyn ProgramFacts> {
 /// The notes on a step whose words depend on the run. `run` has executed the step.
 pub(crate) fn explanations(run: &dyn Run, step: &Event, lang: Lang) -> Vec<Explanation> {
     (hooks_of(run.info().id).explanations)(run, step, lang)
+}
+
+/// The values that a playground's caption adds to a note; `None` unless `run` has executed the step and still knows them.
+pub(crate) fn caption_facts(run: &dyn Run, step: &Event, note: &Note, lang: Lang) -> Option<CaptionFacts> {
+    // A run does not know that it is in a pair, so its journal always has the ids of a first run.
+    let step = Event { id: step.id.in_run(RunSide::First), ..*step };
+    (hooks_of(run.info().id).caption_facts)(run, &step, note, lang)
 }
 
 /// Whether a note with this key gets a line even if another note gives its step the main sentence.

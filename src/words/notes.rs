@@ -1,10 +1,36 @@
 //! Sentences for the notes of cores and checkers.
 
 use super::render::{self, Arg, capital_unless_name, fill, fill_counts};
-use super::{Lang, Names, format, index, lie_text, property_name, text, word};
+use super::{Lang, Names, format, index, lie_text, own_key, property_name, text, word};
 use crate::base::{ArgType, NodeId, Note};
 use crate::contract::inspect::{Status, Verdict};
 use crate::sim::traitor::notes::{LIES, is_tells, lie_number, told_labels};
+
+/// What a playground's picture shows of a note's subject, beyond the note's own arguments.
+pub(crate) struct CaptionFacts {
+    /// The last part of the template's key, such as `write` in `raft.commits.play.write`.
+    pub(crate) form: &'static str,
+    pub(crate) args: Vec<(&'static str, Arg)>,
+}
+
+/// A note's sentence in a playground, if that differs from the usual one. It names only what the picture shows.
+///
+/// Its key is the usual one with the ending `.play`, followed by the form of the facts if there is such a text.
+pub(crate) fn playground_sentence(
+    lang: Lang,
+    note: &Note,
+    node: Option<NodeId>,
+    names: &Names,
+    facts: Option<CaptionFacts>,
+) -> Option<String> {
+    let key = own_key(names.system, &format!("{}.play", template_key(lang, note, node, names)));
+    if let Some(facts) = facts
+        && let Some(template) = text(lang, &format!("{key}.{}", facts.form))
+    {
+        return Some(fill_note(lang, &fill(template, &facts.args), note, node, names));
+    }
+    Some(fill_note(lang, text(lang, &key)?, note, node, names))
+}
 
 /// The sentence for a note made at `node`, from the variant of its template that fits the arguments.
 pub fn sentence(lang: Lang, note: &Note, node: Option<NodeId>, names: &Names) -> String {
@@ -42,8 +68,12 @@ fn lie_name(lang: Lang, system: &str, number: u64) -> Option<&'static str> {
     lie_text(lang, system, ids.find(|id| lie_number(id) == number)?, "name")
 }
 
-/// A key's template, or that of the first variant that fits and exists, such as `raft.accepts.one`.
 fn template(lang: Lang, note: &Note, me: Option<NodeId>, names: &Names) -> Option<&'static str> {
+    text(lang, &template_key(lang, note, me, names))
+}
+
+/// A note's key, or that of the first variant that fits and exists, such as `raft.accepts.one`.
+fn template_key(lang: Lang, note: &Note, me: Option<NodeId>, names: &Names) -> String {
     let arg = |wanted: &str| note.kind.args.iter().position(|(name, _)| *name == wanted).map(|i| note.args[i]);
     let nodes = || note.kind.args.iter().zip(note.args).filter(|((_, ty), _)| *ty == ArgType::Node).map(|(_, node)| node);
     let variants = [
@@ -60,8 +90,8 @@ fn template(lang: Lang, note: &Note, me: Option<NodeId>, names: &Names) -> Optio
         ("own", me.is_some_and(|me| nodes().any(|node| node == u64::from(me.0)))),
         ("same", nodes().enumerate().any(|(n, node)| nodes().take(n).any(|earlier| earlier == node))),
     ];
-    let mut fitting = variants.into_iter().filter(|(_, fits)| *fits);
-    fitting.find_map(|(variant, _)| text(lang, &format!("{}.{variant}", note.kind.key))).or_else(|| text(lang, note.kind.key))
+    let mut fitting = variants.into_iter().filter(|(_, fits)| *fits).map(|(variant, _)| format!("{}.{variant}", note.kind.key));
+    fitting.find(|key| text(lang, key).is_some()).unwrap_or_else(|| note.kind.key.to_owned())
 }
 
 /// The sentence for a verdict. If the verdict is unknown and its note has no template, reports the number of unchecked events.

@@ -373,7 +373,7 @@ fn a_total_of_one_is_followed_by_the_singular() {
 #[test]
 fn a_count_of_servers_is_given_only_where_all_of_them_form_one_majority() {
     let commits = |voters| sentence(Lang::En, &Note::new(&notes::COMMITS, [9, 0b111, 3, voters, 0]), Some(NodeId(0)), &names());
-    assert_eq!(commits(5), "S1 commits entry 9, which is now on 3 of 5 servers (S1, S2 and S3).");
+    assert_eq!(commits(5), "S1 commits entry 9: 3 of 5 have confirmed it (S1, S2 and S3).");
     assert_eq!(commits(4), "S1 commits entry 9, counting copies on 3 of 4 voters (S1, S2 and S3).");
     assert_eq!(commits(0), "S1 commits entry 9 under joint consensus, counting the copies on S1, S2 and S3.");
     let counted = |kind: &&&NoteKind| kind.args.iter().any(|arg| matches!(arg, ("voters" | "needed", ArgType::Int)));

@@ -1,6 +1,7 @@
 //! The playground: its traffic, its card, its board and its pictures.
 
 mod board;
+mod captions;
 mod clock_cluster;
 mod lock_cluster;
 mod made_lessons;

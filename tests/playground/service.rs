@@ -8,11 +8,11 @@ use netsplit::contract::inspect::{Fill, NodeStatus};
 use netsplit::lab::playback::ServiceState::{Down, Idle, Partial, Up};
 use netsplit::lab::playback::{PauseOn, Playback, ServiceRow, ServiceState};
 use netsplit::scenario::library;
-use netsplit::sim::plan::{Action, Cut, Plan, Setting};
+use netsplit::sim::plan::{Action, ChannelPatch, ChannelRule, ClockAct, Cut, Plan, Selector, Setting};
 
 const SECOND: u64 = 1_000_000;
 
-fn plan(id: &str) -> Plan {
+pub(super) fn plan(id: &str) -> Plan {
     library::compiled(id).expect(id).expect("it compiles").plan
 }
 
@@ -30,7 +30,7 @@ fn card(lab: &Playback) -> ServiceRow {
     lab.service(RunSide::First).expect("the system is built in")
 }
 
-fn says(lab: &Playback) -> String {
+pub(super) fn says(lab: &Playback) -> String {
     let card = card(lab);
     format!("{}. {}", card.headline, card.reason)
 }
@@ -39,11 +39,13 @@ fn crash(lab: &mut Playback, nodes: std::ops::Range<u16>) {
     lab.act_all(nodes.map(|node| Action::Crash(NodeId(node))).collect()).expect("they run");
 }
 
-/// Plays until a node leads or holds the lock.
-fn await_solid(lab: &mut Playback) -> NodeId {
+/// Plays until exactly one node leads or holds the lock. HotStuff has two leaders during a handover.
+pub(super) fn await_solid(lab: &mut Playback) -> NodeId {
     for _ in 0..100 {
         wait(lab, SECOND / 2);
-        if let Some(node) = lab.session().run().nodes().iter().find(|node| node.role.fill == Fill::Solid) {
+        let mut solid = lab.session().run().nodes();
+        solid.retain(|node| node.role.fill == Fill::Solid);
+        if let [node] = &solid[..] {
             return node.id;
         }
     }
@@ -211,4 +213,82 @@ fn multi_paxos_is_down_from_its_leaders_crash_until_another_server_leads() {
     assert_eq!(card(&lab).state, Down);
     wait(&mut lab, 3 * SECOND);
     assert_eq!(card(&lab).state, Up);
+}
+
+#[test]
+fn a_leaders_crash_is_one_outage_that_begins_at_once() {
+    for id in ["raft/play", "paxos/play", "pbft/play", "hotstuff/play"] {
+        for seed in 0..case_count(6, 40) {
+            let mut lab = lab_of(Plan { seed, ..plan(id) });
+            wait(&mut lab, SECOND);
+            let leader = await_solid(&mut lab);
+            lab.act(Action::Crash(leader)).expect("the leader runs");
+            assert_eq!(card(&lab).state, Down, "{id}, seed {seed}: {}", says(&lab));
+            let states: Vec<_> = (0..10).flat_map(|_| sample(&mut lab, SECOND / 5)).map(|(_, card)| card.state).collect();
+            let recovery = states.iter().position(|state| *state == Up).expect("the service recovers");
+            let mut outage = states[..recovery].to_vec();
+            outage.dedup();
+            assert!(matches!(outage[..], [Down] | [Down, Partial]), "{id}, seed {seed}: {outage:?}");
+        }
+    }
+}
+
+fn speed_up_clock(lab: &mut Playback, node: NodeId) {
+    lab.act(Action::Clock { node, act: ClockAct::Rate(4_000_000) }).expect("the node exists");
+}
+
+#[test]
+fn raft_names_a_fast_clock_and_the_remedy_works() {
+    let [without, with_pre_vote] = [0, 1].map(|pre_vote| {
+        let mut lab = lab_of(with(plan("raft/play"), "pre_vote", pre_vote));
+        assert_ne!(await_solid(&mut lab), NodeId(2));
+        speed_up_clock(&mut lab, NodeId(2));
+        wait(&mut lab, 3 * SECOND);
+        says(&lab)
+    });
+    assert_eq!(without, "No client can write. S3 has a fast clock and keeps starting elections. Pre-vote prevents that.");
+    assert!(with_pre_vote.starts_with("Clients can write."), "{with_pre_vote}");
+}
+
+#[test]
+fn paxos_and_locks_name_fast_clocks() {
+    for (system, cause) in [("paxos", "and keep starting elections."), ("lock", "so leases expire there too early.")] {
+        let mut lab = lab_of(plan(&format!("{system}/play")));
+        wait(&mut lab, SECOND);
+        for node in 0..3 {
+            speed_up_clock(&mut lab, NodeId(node));
+        }
+        let cards = sample(&mut lab, period_us(system));
+        assert!(cards.iter().any(|(_, card)| card.reason.ends_with(cause)), "{cards:?}");
+    }
+}
+
+#[test]
+fn every_card_names_message_loss_while_it_lasts() {
+    let loss = |ppm| {
+        let set = ChannelPatch { loss_ppm: Some(ppm), ..ChannelPatch::default() };
+        Action::Channel(ChannelRule { select: Selector::default(), set })
+    };
+    for scenario in library::playgrounds() {
+        let mut lab = lab_of(plan(&scenario.id));
+        wait(&mut lab, 2 * SECOND);
+        lab.act(loss(300_000)).expect("it is a valid rate");
+        wait(&mut lab, SECOND);
+        assert!(says(&lab).ends_with("30 % of messages are lost."), "{}: {}", scenario.id, says(&lab));
+        lab.act(loss(0)).expect("it is a valid rate");
+        assert!(!says(&lab).contains("messages are lost"), "{}: {}", scenario.id, says(&lab));
+    }
+}
+
+#[test]
+fn requests_succeed_without_a_healthy_region_because_dns_fails_open() {
+    let mut lab = lab_of(plan("router/play"));
+    wait(&mut lab, 10 * SECOND);
+    let traffic = netsplit::systems::router::traffic::traffic_of(lab.session().run()).expect("it is a router");
+    let regions: Vec<NodeId> = traffic.regions.iter().map(|region| region.node).collect();
+    lab.act_all(regions.iter().copied().map(Action::Crash).collect()).expect("they run");
+    wait(&mut lab, 130 * SECOND);
+    lab.act_all(regions.iter().map(|&node| Action::Restart { node, empty: false }).collect()).expect("they are down");
+    wait(&mut lab, 20 * SECOND);
+    assert_eq!(says(&lab), "All requests succeed. DNS finds no region healthy, so it answers as if all were.");
 }

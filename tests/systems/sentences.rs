@@ -60,7 +60,7 @@ fn a_verdict_does_not_quote_numbers_that_are_within_the_limit() {
 fn an_event_under_a_broken_rule_does_not_claim_what_the_correct_rule_ensures() {
     assert_told(&[
         ("raft/ack-last-index", "S2 commits entry 2, which it believes is on 2 of 3 servers (S1 and S2)."),
-        ("raft/leader-crash", "S1 commits entry 2, which is now on 3 of 5 servers"),
+        ("raft/leader-crash", "S1 commits entry 2: 3 of 5 have confirmed it"),
         ("raft/ae-always-truncates", "although leader S1's message shows no conflict there."),
         ("raft/fig8", "they conflict with leader S5's log."),
         ("clock/fork-keeps-all", "S1 gives S2 a share of the interval"),

@@ -2,13 +2,14 @@
 
 use super::{Census, LogPartRow, MarkRow, Playback, SLICE};
 use crate::base::ids::PlaceKind;
-use crate::base::{EventId, Level, NodeId, RunSide};
+use crate::base::{EventId, Level, NodeId, Note, RunSide};
 use crate::contract::inspect::{NodeBefore, NodeStatus, SystemInfo, Verdict};
 use crate::contract::mixed::Systems;
 use crate::contract::run::Run;
 use crate::drawing::layout::ViewOptions;
 use crate::sim::plan::{Action, Intervention, Operation};
 use crate::sim::trace::Event;
+use crate::systems::caption_facts;
 use crate::systems::past::Trace;
 use crate::systems::replicated::log_grid::{log_rows, log_window};
 use crate::systems::{Number, entry, program_facts, topology_of, views_of};
@@ -20,6 +21,7 @@ use crate::view::rows::{
 };
 use crate::view::sentences;
 use crate::words;
+use crate::words::playground_sentence;
 use std::ops::Range;
 
 /// Maximum number of rows that one call returns.
@@ -53,6 +55,7 @@ impl Playback {
         let about =
             About { notes: &notes, action: action.as_ref(), before: self.before_action(&event), cause_n: self.session.cause(n) };
         let mut row = context.event(n, &event, about);
+        self.word_for_playground(&event, &notes, &mut row);
         row.notes.extend(context.explanations(self.run_after(&event), &event));
         self.correct_cause(&event, &mut row);
         self.attribute_notes(&event, &mut row);
@@ -61,6 +64,24 @@ impl Playback {
         }
         let text = self.quoting(&event, row.key, row.text);
         Some(EventRow { text: self.attributed(&event, row.key, text), ..row })
+    }
+
+    /// Gives a playground's row the sentences that fit its picture. `row` has a line for each of the `notes`.
+    fn word_for_playground(&self, event: &Event, notes: &[Note], row: &mut EventRow) {
+        if !self.plans[0].is_playground() {
+            return;
+        }
+        let RowContext { lang, names } = self.context_of(event.id.which());
+        // After a seek, the run at the cursor may remember what the furthest one has forgotten.
+        let runs = [self.session.part(event.id.which()), self.run_after(event)];
+        for (note, line) in notes.iter().zip(&mut row.notes) {
+            let facts = runs.iter().find_map(|run| caption_facts(*run, event, note, *lang));
+            let Some(text) = playground_sentence(*lang, note, event.node(), names, facts) else { continue };
+            if row.text == line.text {
+                row.text.clone_from(&text);
+            }
+            line.text = text;
+        }
     }
 
     /// Makes each note with a line of its own say which run of a pair it is about. The main note is the row's own text.

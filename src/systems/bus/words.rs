@@ -205,6 +205,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("bus.refused", "{me} hears that order {order} is unknown or already canceled."),
     ("bus.refused-in-saga", "{me} hears that order {order} is not canceled: a shop with a saga takes no cancellations."),
     ("bus.gives-up", "{me} times out and does not know whether its request about order {order} is saved."),
+    ("bus.gives-up.play", "{me} times out and does not know whether its request is saved."),
     // Services and relays
     ("bus.saves-both", "{me} has saved order {order} and its event in one transaction."),
     ("bus.saves-cancellation", "{me} has saved the cancellation of order {order} and its event in one transaction."),
@@ -220,6 +221,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("bus.still-unsent", "{me} has no confirmation that the event of order {order} is published, and tries again."),
     // The bus
     ("bus.matches", "{me} accepts an event of order {order} and gives it id {id}. It matches {rules} {rules|rule|rules}."),
+    ("bus.matches.play", "{me} accepts an event of order {order}. It matches {rules} {rules|rule|rules}."),
     ("bus.matches-none", "{me} accepts an event of order {order} and gives it id {id}. No rule matches it."),
     ("bus.fails-entry", "{me} fails the entry for order {order}, but reports success for the call as a whole."),
     ("bus.ends-loop", "The lab ends the loop of order {order} here. A real bus would go on routing its events."),
@@ -241,6 +243,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("bus.old-handle", "{me} keeps the message about order {order}, because the delete has an old receipt handle."),
     ("bus.expired-handle", "{me} keeps the message about order {order}, because the delete's receipt handle has expired."),
     ("bus.visible-again", "{me} makes order {order} visible again, because nobody has deleted it after receive {n}."),
+    ("bus.visible-again.play", "{me} makes order {order} visible again, because no consumer has deleted it in time."),
     ("bus.dead-letters", "{me} moves order {order} to its dead-letter queue after {n} {n|receive|receives}."),
     // Consumers
     ("bus.postpones", "{me} is fully busy, so the batch with order {order} waits for its turn."),
@@ -251,6 +254,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("bus.skips", "{me} finds this event of order {order} in its inbox and skips the copy."),
     ("bus.handles", "{me} handles an event of order {order}."),
     ("bus.charges", "{me} charges ${total} for order {order}."),
+    ("bus.charges.play", "{me} charges the customer for order {order}."),
     ("bus.ships", "{me} ships order {order}."),
     ("bus.checks", "{me} has checked order {order}."),
     ("bus.ignores", "{me} has nothing to do for this event of order {order}."),

@@ -55,6 +55,7 @@ pub(super) const HOOKS: Hooks = Hooks {
     },
     playground: Some(&playground::SETUP),
     board: board::spec,
+    caption_facts: views::cluster::captions::facts,
     close_ups: &["clocks", "intervals"],
     topology: views::cluster::topology,
     cluster: views::cluster::view,

@@ -161,9 +161,29 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("clock.begins-empty", "{me} restarts with an empty disk and derives a new process id from its clock."),
     ("clock.begins-damaged", "{me} restarts with a corrupt record on its disk and derives a new process id from its clock."),
     ("clock.begins-again", "{me} restarts and has lost its counters ({starts} previous {starts|start|starts})."),
+    ("clock.begins-again.play", "{me} restarts and has lost its counters."),
     ("clock.acts", "{me} performs a local event, which no other process sees (its event {n})."),
+    ("clock.acts.play", "{me} performs a local event, which no other process sees."),
+    ("clock.acts.play.stamp", "{me} performs a local event, and its clock advances to {stamp}."),
     ("clock.sends", "{me} sends a message to {to} (its event {n})."),
+    ("clock.sends.play", "{me} sends a message to {to}."),
+    ("clock.sends.play.stamp", "{me} sends a message to {to} with timestamp {stamp}."),
     ("clock.receives", "{me} receives a message from {from} (event {theirs} at {from}, event {n} at {me})."),
+    ("clock.receives.play", "{me} receives a message from {from}."),
+    ("clock.receives.play.stamp", "{me} receives timestamp {message} from {from}, and its clock is now {stamp}."),
+    (
+        "clock.receives.play.lamport",
+        "{me} receives timestamp {message} from {from} and sets its clock to max({counter}, {message}) + 1 = {stamp}.",
+    ),
+    (
+        "clock.receives.play.vector",
+        "{me} receives {message} from {from}, takes the maximum of each entry and raises its own: {stamp}.",
+    ),
+    ("clock.receives.play.own-time", "{me} receives {message} from {from}. Its own time is later, so its clock is now {stamp}."),
+    (
+        "clock.receives.play.same-time",
+        "{me} receives {message} from {from}. It knows no later time, so it raises the counter: {stamp}.",
+    ),
     ("clock.defers", "{me} will act as soon as it has saved its process id."),
     ("clock.has-share", "{me} does not ask to join: it already owns a share of the interval."),
     ("clock.not-ready", "{me} has not saved its process id yet, so it ignores a message from {from}."),
@@ -181,6 +201,10 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("clock.ignores-share", "{me} ignores a share from {from} that is a duplicate or addressed to an old process id."),
     // Hybrid
     ("clock.pulled-ahead", "{me} adopts {from}'s timestamp and is now {ahead} ahead of its physical clock (its event {n})."),
+    (
+        "clock.pulled-ahead.play.stamp",
+        "{me} adopts {from}'s later time. Its timestamp {stamp} is now ahead of its physical clock.",
+    ),
     ("clock.refuses-time", "{me} rejects {from}'s message: the timestamp is {ahead} ahead, and the limit is {most}."),
     // Broadcast
     ("clock.broadcasts", "{me} broadcasts its message {n}: {value}."),

@@ -57,6 +57,10 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("commit.gives-up", "{me} times out and does not know whether its transaction on {key} is committed."),
     // The coordinator
     ("commit.starts", "{me} starts transaction T{n} on {key} for {client} and asks all participants to prepare."),
+    (
+        "commit.starts.play",
+        "{me} gets {client}'s request for {key}. It saves the transaction's start, then asks all participants to prepare.",
+    ),
     ("commit.ignores-request", "{me} ignores a request from {client}: it has already seen this one or a later one."),
     ("commit.counts-vote", "{me} has {votes} of {all} yes {all|vote|votes} for T{n}."),
     ("commit.decides-commit", "{me} has a yes from every participant and starts to save its decision to commit T{n}."),

@@ -72,6 +72,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("hotstuff.fetches", "{me} lacks block {view} and asks {from} for it and its ancestors."),
     // The pacemaker
     ("hotstuff.times-out", "{me} has waited {after} in vain and asks for view {view}, which {leader} leads."),
+    ("hotstuff.times-out.play", "{me} has waited in vain and asks for view {view}, which {leader} leads."),
     ("hotstuff.joins", "{me} joins {others} and asks for view {view}."),
     ("hotstuff.repeats-timeout", "{me} asks for view {view} again."),
     (

@@ -96,8 +96,19 @@ impl<'a> Locking<'a> {
         let exclusive = self.holds.iter().filter(|hold| !hold.shared);
         let holders = exclusive.map(|hold| self.holders_of(hold.key)).find(|holders| holders.len() > permits)?;
         let headline = Phrase::new("lock.service.holders").nodes(&holders);
-        let reason = Phrase::new("lock.service.double").nodes(&holders).number("permits", permits as u64);
+        let reason = self
+            .early_expiry()
+            .unwrap_or_else(|| Phrase::new("lock.service.double").nodes(&holders).number("permits", permits as u64));
         Some(Service { label: "lock.service.outage.double", ..Service::new(ServiceState::Down, headline, reason) })
+    }
+
+    /// Names the nodes that measure a lease with a fast clock.
+    fn early_expiry(&self) -> Option<Phrase> {
+        let fast = match &self.leadership {
+            Some(leadership) => self.probe.with_fast_clocks(&[leadership.leader?.id()]),
+            None => self.probe.with_fast_clocks(&self.quorum.members),
+        };
+        (!fast.is_empty()).then(|| Phrase::new("lock.service.fast-clocks").nodes(&fast))
     }
 
     fn held(&self, hold: &Belief) -> Service {

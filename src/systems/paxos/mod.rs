@@ -1,6 +1,7 @@
 //! Paxos: agreement on one value, and Multi-Paxos with Raft's clients and key-value store.
 
 mod board;
+mod captions;
 #[allow(unreachable_pub)]
 mod checks;
 mod controls;
@@ -46,6 +47,7 @@ pub(super) const HOOKS: Hooks = Hooks {
     cluster: views::cluster::of,
     playground: Some(&playground::SETUP),
     board: board::spec,
+    caption_facts: captions::facts,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     ..Hooks::NONE
 };

@@ -1,8 +1,11 @@
 //! Whether clients are served: a value needs a quorum of acceptors.
 
 use super::Paxos;
+use super::core::node::NodeKind;
+use crate::base::{NodeId, sorted};
 use crate::contract::system::CheckedWorld;
 use crate::sim::World;
+use crate::systems::raft::service::{FIRST_ELECTION_TIMEOUTS, search};
 use crate::systems::service::{Expectation, Phrase, Probe, Quorum, Route, Service};
 
 pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<Paxos>) -> Service {
@@ -17,25 +20,40 @@ pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<Paxos>) -> Service {
     expectation.patience_us = expectation.patience_us.min(4 * config.settings.election_timeout_us_max);
     // An established leader skips phase 1.
     let quorum = Quorum { members, needed: config.accept_quorum(), route: Route::Relayed };
+    let world = live.world();
+    let leaders = leaders(probe, world);
+    let leader =
+        leaders.iter().copied().rfind(|node| probe.runs(*node) && probe.reached(*node, &quorum.members).len() >= quorum.needed);
     let mut shortage = quorum.shortage(probe);
-    if shortage.is_none() && has_lost_leader(probe, live.world(), &quorum) {
-        shortage = Some(Phrase::new("paxos.service.no-leader"));
+    if shortage.is_none() && leader.is_none() && !leaders.is_empty() {
+        shortage = Some(Phrase::symptom("paxos.service.no-leader"));
     }
-    expectation.judge(probe, shortage, &|client| quorum.obstacle(probe, client))
+    let obstacle = |client| quorum.obstacle(probe, client).or_else(|| leader_obstacle(probe, world, client, leader));
+    let mut service = expectation.judge(probe, shortage, &obstacle);
+    if service.lacks_cause() {
+        let mut fast = probe.disruptors(&quorum.members, config.settings.election_timeout_us_min);
+        fast.retain(|node| Some(*node) != leader);
+        if !fast.is_empty() {
+            service.reason = vec![Phrase::new("service.disrupts").nodes(&fast)];
+        }
+    }
+    service
 }
 
-/// Whether a server has the leader's role, but no such server runs and reaches a quorum.
-fn has_lost_leader(probe: &Probe<'_>, world: &World<Paxos>, quorum: &Quorum) -> bool {
-    let mut has_leader = false;
-    for node in probe.servers() {
-        let Some(server) = world.core(node).server() else { continue };
-        if server.leader() != Some(node) {
-            continue;
-        }
-        if probe.runs(node) && probe.reached(node, &quorum.members).len() >= quorum.needed {
-            return false;
-        }
-        has_leader = true;
-    }
-    has_leader
+/// The servers that have the leader's role, running or not, in the order of their ballots.
+fn leaders(probe: &Probe<'_>, world: &World<Paxos>) -> Vec<NodeId> {
+    let mut leaders = probe.servers();
+    leaders.retain(|node| world.core(*node).server().is_some_and(|server| server.leader() == Some(*node)));
+    sorted::sort_by_key(&mut leaders, |node| world.core(*node).server().map_or(0, |server| server.ballot));
+    leaders
+}
+
+/// Why a client's request does not get to a leader now.
+fn leader_obstacle(probe: &Probe<'_>, world: &World<Paxos>, client: NodeId, leader: Option<NodeId>) -> Option<Phrase> {
+    let Some(leader) = leader else {
+        let start_us = FIRST_ELECTION_TIMEOUTS * world.deployment().config.settings.election_timeout_us_max;
+        return probe.has_passed(start_us).then(|| Phrase::symptom("paxos.service.election"));
+    };
+    let NodeKind::Client(node) = &world.core(client).kind else { return None };
+    probe.obstacle(client, leader).or_else(|| search(probe, node.as_client()?, leader))
 }

@@ -320,6 +320,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("paxos.cannot-write", "{me} cannot write to its disk and exits."),
     // Leaders
     ("paxos.campaigns", "{me} hears no leader. It starts ballot {ballot} for all slots from {first} onward."),
+    ("paxos.campaigns.play", "{me} hears no leader and starts ballot {ballot}."),
     (
         "paxos.leads",
         "{me} becomes leader of ballot {ballot} with {count} of {acceptors} {acceptors|promise|promises} ({promises}).",
@@ -327,6 +328,10 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     (
         "paxos.proposes-again",
         "{me} proposes the reported {count|value|values} of {count} {count|slot|slots} again in ballot {ballot}, starting at slot {first}.",
+    ),
+    (
+        "paxos.proposes-again.play",
+        "{me} leads ballot {ballot}, and first proposes the {count|value|values} that the promises have reported.",
     ),
     (
         "paxos.fills-holes",
@@ -337,11 +342,14 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
         "No promise reports a vote in slot {first}, and {me} leaves it empty ({count} {count|hole|holes} in all).",
     ),
     ("paxos.steps-down", "{me} hears of ballot {ballot} from {from}, gives up its own ballot {own} and becomes a follower."),
+    ("paxos.steps-down.play", "{me} hears of the higher ballot {ballot} from {from} and becomes a follower."),
     ("paxos.follows", "{me} follows {leader}, the leader of ballot {ballot}."),
     ("paxos.rejects-heartbeat", "{me} tells {from} that ballot {ballot} is outdated: it has seen ballot {higher}."),
     // The log
     ("paxos.proposes-command", "{me} proposes request {seq} of {client} for slot {slot}."),
     ("paxos.slot-chosen", "{me} takes slot {slot} as chosen: it has {count} of {acceptors} {acceptors|vote|votes} ({votes})."),
+    ("paxos.slot-chosen.play", "{me} takes its proposal as chosen: it has the votes of {votes}."),
+    ("paxos.slot-chosen.play.write", "{me} takes {write} as chosen: it has the votes of {votes}."),
     ("paxos.chosen-out-of-order", "{me} takes slot {slot} as chosen, but cannot execute it before slot {waits_for}."),
     ("paxos.resends", "{me} still lacks votes for {count} {count|slot|slots}, starting at slot {first}, and asks again."),
     ("paxos.learns-slots", "{me} hears that the slots up to {slot} are chosen, and executes the values that it voted for."),
@@ -566,6 +574,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("paxos.play.try.minority", "\"Cut off\" the leader and client 1. Which client can still write?"),
     ("paxos.play.try.replace", "Let P2 propose a value. Can it replace one that is already chosen?"),
     ("paxos.service.no-leader", "No running leader reaches a quorum. Another server must win a ballot."),
+    ("paxos.service.election", "There is no leader. A server must win a ballot."),
     ("paxos.play.try.majority", "Set most servers to \"Down\". Can a ballot still succeed?"),
     // The cluster view
     ("paxos.group.learners", "Learners"),

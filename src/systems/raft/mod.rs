@@ -2,6 +2,7 @@
 
 mod actions;
 mod board;
+pub(super) mod captions;
 #[doc(hidden)]
 pub mod checks;
 mod controls;
@@ -59,6 +60,7 @@ pub(super) const HOOKS: Hooks = Hooks {
     log_ends: majorities::log_ends::of,
     playground: Some(&playground::SETUP),
     board: board::spec,
+    caption_facts: captions::facts,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     ..Hooks::NONE
 };

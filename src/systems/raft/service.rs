@@ -5,21 +5,45 @@ use super::{Raft, members};
 use crate::base::NodeId;
 use crate::contract::system::CheckedWorld;
 use crate::systems::replicated::quorum::NodeSet;
+use crate::systems::replicated::text::assignment;
 use crate::systems::service::{Expectation, Phrase, Probe, Quorum, Route, Service};
 
 /// The number of election timeouts for which a new cluster is not yet expected to have a leader.
-const FIRST_ELECTION_TIMEOUTS: u64 = 5;
+pub(in crate::systems) const FIRST_ELECTION_TIMEOUTS: u64 = 5;
 
 pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<Raft>) -> Service {
     let world = live.world();
     let leadership = Leadership::of(probe, members::servers(world).collect());
-    let obstacle =
-        |client| leadership.obstacle(probe, client).or_else(|| leadership.search(probe, world.core(client).as_client()?));
+    let obstacle = |client| {
+        leadership.obstacle(probe, client).or_else(|| search(probe, world.core(client).as_client()?, leadership.leader?.id()))
+    };
     let mut service = Expectation::within(probe, 12, 0).judge(probe, leadership.shortage(probe), &obstacle);
     if !service.state.is_outage() {
         service.reason = vec![leadership.summary(probe)];
+    } else if service.lacks_cause() {
+        let client = service.reason.first().and_then(Phrase::client).and_then(|client| world.core(client).as_client());
+        if let Some(reason) = leadership.disruption(probe).or_else(|| retry(client?, leadership.leader?.id())) {
+            service.reason = vec![reason];
+        }
     }
     service
+}
+
+/// A new leader does not end a client's outage while the client still turns to a server that cannot answer.
+pub(in crate::systems) fn search(probe: &Probe<'_>, client: &Client, leader: NodeId) -> Option<Phrase> {
+    let asked = match client.outstanding() {
+        Some(request) => [Some(request.server), request.silent],
+        None => [probe.pause_us().map(|_| client.leader_guess()), None],
+    };
+    let is_astray = asked.into_iter().flatten().any(|server| !probe.reaches(client.id(), server));
+    is_astray.then(|| Phrase::symptom("raft.service.searches").node("client", client.id()).node("leader", leader))
+}
+
+/// Says that a client repeats its write. Otherwise a deleted value that returns would seem to have survived.
+fn retry(client: &Client, leader: NodeId) -> Option<Phrase> {
+    let open = client.outstanding().filter(|open| open.retries > 0)?;
+    let key = if open.server == leader { "raft.service.has-resent" } else { "raft.service.will-resend" };
+    Some(Phrase::symptom(key).node("client", client.id()).node("leader", leader).literal("write", assignment(&open.request.op)?))
 }
 
 /// The leader of a group of Raft servers, as an onlooker sees it.
@@ -60,15 +84,17 @@ impl<'a> Leadership<'a> {
         }
     }
 
-    /// A new leader does not end a client's outage while the client still turns to a server that cannot answer.
-    fn search(&self, probe: &Probe<'_>, client: &Client) -> Option<Phrase> {
-        let leader = self.leader?.id();
-        let asked = match client.outstanding() {
-            Some(request) => [Some(request.server), request.silent],
-            None => [probe.pause_us().map(|_| client.leader_guess()), None],
-        };
-        let is_astray = asked.into_iter().flatten().any(|server| !probe.reaches(client.id(), server));
-        is_astray.then(|| Phrase::new("raft.service.searches").node("client", client.id()).node("leader", leader))
+    /// Names the servers whose fast clocks depose each leader, and the remedy if the others could lead without them.
+    fn disruption(&self, probe: &Probe<'_>) -> Option<Phrase> {
+        let Quorum { members, needed, .. } = &self.quorum;
+        let config = self.servers.first()?.config();
+        let mut fast = probe.disruptors(members, config.election_timeout_us_min);
+        fast.retain(|node| self.leader.is_none_or(|leader| leader.id() != *node));
+        let others_suffice = probe.running(members).len() - fast.len() >= *needed;
+        if fast.is_empty() || (config.pre_vote && others_suffice) {
+            return None;
+        }
+        Some(Phrase::new(if others_suffice { "raft.service.needs-pre-vote" } else { "service.disrupts" }).nodes(&fast))
     }
 
     fn is_starting(&self, probe: &Probe<'_>) -> bool {
@@ -88,7 +114,7 @@ impl<'a> Leadership<'a> {
                 return Phrase::new("raft.service.slow-votes").time(timeout_us);
             }
         }
-        Phrase::new("raft.service.election").share(*needed, members.len())
+        Phrase::symptom("raft.service.election").share(*needed, members.len())
     }
 
     /// Names the leader, or says why there is none.

@@ -368,6 +368,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("raft.hears.ClientRedirect.none", "{me} learns that {peer} is not the leader and has to try another server."),
     // Raft: elections
     ("raft.times-out-pre", "{me} has heard no heartbeat for {waited} and starts a pre-vote for term {term}."),
+    ("raft.times-out-pre.play", "{me} has heard no heartbeat in time and starts a pre-vote."),
     (
         "raft.asks-again-pre",
         "{me} has only {count} of the {needed} {needed|vote|votes} it needs after {waited} and repeats the pre-vote for term {term}.",
@@ -381,8 +382,16 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
         "{me} refuses to vote for {candidate}, whose log (term {its_last_term}, index {its_last_index}) is behind its own (term {last_term}, index {last_index}).",
     ),
     (
+        "raft.vote-refused-log.play",
+        "{me} refuses to vote for {candidate}, whose log ends at entry {its_last_index} of term {its_last_term}. Its own ends at entry {last_index} of term {last_term}.",
+    ),
+    (
         "raft.pre-vote-refused-log",
         "{me} would not vote for {candidate}, whose log (term {its_last_term}, index {its_last_index}) is behind its own (term {last_term}, index {last_index}).",
+    ),
+    (
+        "raft.pre-vote-refused-log.play",
+        "{me} would not vote for {candidate}, whose log ends at entry {its_last_index} of term {its_last_term}. Its own ends at entry {last_index} of term {last_term}.",
     ),
     ("raft.vote-refused-voted", "{me} refuses to vote for {candidate}: it has already voted for {voted_for} in term {term}."),
     (
@@ -398,6 +407,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("raft.counts-vote", "{me} counts {voter}'s vote and now has {count} of the {needed} it needs ({votes})."),
     ("raft.becomes-leader", "{me} becomes leader of term {term} with {count} of {voters} {voters|vote|votes} ({votes})."),
     ("raft.steps-down-term", "{me} sees a higher term ({term}) from {from}, leaves term {old_term} and becomes a follower."),
+    ("raft.steps-down-term.play", "{me} sees a higher term ({term}) from {from} and becomes a follower."),
     ("raft.adopts-term", "{me} sees a higher term from {from} and moves from term {old_term} to term {term}."),
     (
         "raft.steps-down-quorum",
@@ -426,12 +436,26 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ),
     ("raft.truncates", "{me} deletes entries from {from} onward; they conflict with leader {leader}'s log."),
     (
+        "raft.truncates.play.write",
+        "{me} deletes {write}: its entry {from} is from term {own_term}, but the leader's is from term {leader_term}.",
+    ),
+    (
+        "raft.truncates.play.writes",
+        "{me} deletes {write} and all later entries: its entry {from} is from term {own_term}, but the leader's is from term {leader_term}.",
+    ),
+    (
+        "raft.truncates.play.terms",
+        "{me} deletes the end of its log: its entry {from} is from term {own_term}, but the leader's is from term {leader_term}.",
+    ),
+    (
         "raft.truncates.broken",
         "{me} deletes entries from {from} onward, although leader {leader}'s message shows no conflict there.",
     ),
     ("raft.backtracks", "{me} learns that {follower}'s log does not match at entry {refused} and retries from entry {next}."),
     ("raft.probes-again", "{me} is still waiting for {follower} to respond and will then resend from entry {next}."),
-    ("raft.commits", "{me} commits entry {index}, which is now on {count} of {voters} {voters|server|servers} ({copies})."),
+    ("raft.commits", "{me} commits entry {index}: {count} of {voters} {count|has|have} confirmed it ({copies})."),
+    ("raft.commits.play.write", "{me} commits {write}: {count} of {voters} {count|has|have} confirmed it."),
+    ("raft.commits.play.no-op", "{me} commits its no-op, entry {index}: {count} of {voters} {count|has|have} confirmed it."),
     (
         "raft.commits.broken",
         "{me} commits entry {index}, which it believes is on {count} of {voters} {voters|server|servers} ({copies}).",
@@ -467,8 +491,11 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("raft.client-follows-redirect.you", "{from} is not the leader, so {me} sends your request to {leader} instead."),
     ("raft.client-backs-off", "{me} waits before retrying request {seq} because {server} could not name a leader."),
     ("raft.client-retries", "{me} has no result yet and resends request {seq} to {server} (attempt {attempt})."),
+    ("raft.client-retries.play", "{me} has no result from {previous}, and sends its request again to {server}."),
+    ("raft.client-retries.play.write", "{me} has no result for {write} from {previous}, and sends it again to {server}."),
     ("raft.client-retries.you", "{me} has no result from {previous} and sends your request to {server} next."),
     ("raft.client-gives-up", "{me} gives up on request {seq} after {after}; the request may or may not take effect."),
+    ("raft.client-gives-up.play.write", "{me} gives up on {write}. The write may or may not take effect."),
     ("raft.client-abandons", "{me} gives up on {n} earlier {n|request|requests} to send a new one at once."),
     ("raft.client-abandons.you", "It displaces {n} earlier {n|request|requests}."),
     ("raft.client-ignores-stale", "{me} is no longer waiting for request {seq} and ignores {server}'s response."),
@@ -585,10 +612,12 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("raft.restarts.no_persist_vote", "{me} restarts in term {term} and remembers no vote."),
     ("raft.keeps.term", "{me} has saved term {n} to disk and will remember it after a restart."),
     ("raft.times-out", "{me} has heard no heartbeat for {waited} and starts an election for term {term}."),
+    ("raft.times-out.play", "{me} has heard no heartbeat in time and starts an election for term {term}."),
     (
         "raft.asks-again",
         "{me} has only {count} of the {needed} {needed|vote|votes} it needs ({votes}) after {waited} and tries again in term {term}.",
     ),
+    ("raft.asks-again.play", "{me} has not won a majority in time and tries again in term {term}."),
     ("raft.second-leader", "{me} sees two leaders in term {term}: {known} and now {other}."),
     ("raft.proposes-other", "{me} appends {client}'s request {seq} to its log as entry {index} and sends it to the followers."),
     ("raft.applies-other", "{me} applies entry {index}: {client}'s request {seq}."),
@@ -707,6 +736,10 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     (
         "raft.commits.some-vote",
         "{me} commits entry {index}, counting copies on {count} of {voters} {voters|voter|voters} ({copies}).",
+    ),
+    (
+        "raft.commits.some-vote.play.write",
+        "{me} commits {write}: {count} of {voters} {voters|voter|voters} {count|has|have} confirmed it.",
     ),
     (
         "raft.steps-down-quorum.some-vote",
@@ -1101,4 +1134,10 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("raft.service.leader-unreachable", "{client} cannot reach leader {leader}."),
     ("raft.service.election", "The servers must elect a leader, which needs {n} of {all} {all|vote|votes}."),
     ("raft.service.searches", "{leader} leads now, but {client} has not heard from it yet."),
+    ("raft.service.will-resend", "{client} got no answer for {write}, and will send it again."),
+    ("raft.service.has-resent", "{client} got no answer for {write}, and has sent it again to {leader}."),
+    (
+        "raft.service.needs-pre-vote",
+        "{nodes} {count|has a fast clock and keeps|have fast clocks and keep} starting elections. Pre-vote prevents that.",
+    ),
 ];

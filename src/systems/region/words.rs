@@ -109,6 +109,9 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     // Users
     ("region.requests", "{me} starts a request for {key}."),
     ("region.acknowledged", "{region} acknowledges the write to {key} from {me} after {after}."),
+    ("region.acknowledged.play", "{region} acknowledges the write to {key} from {me}."),
+    ("region.router.takes-out.play", "{me} marks {region} unhealthy, because it fails its health checks."),
+    ("region.router.puts-back.play", "{me} marks {region} healthy again, because it passes its health checks."),
     ("region.condition-fails", "{region} tells {me} after {after} that the write is refused: {key} is taken or has changed."),
     ("region.reads", "{me} reads {key} = {value} from {region}."),
     ("region.reads-nothing", "{me} reads {key} from {region} and finds no value."),
@@ -122,6 +125,10 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
         "region.discards-local",
         "{me} discards the write to {key} from {client}, yet acknowledges it: the stored timestamp is {by} later.",
     ),
+    (
+        "region.discards-local.play",
+        "{me} discards the write to {key} from {client}, yet acknowledges it: the stored timestamp is later.",
+    ),
     ("region.uses-cache", "{me} answers the request for {key} from {client} out of its cache."),
     ("region.forwards", "{me} may not execute the request from {client} and forwards it to {to}."),
     ("region.cannot-serve", "{me} drops the request from {client}: it knows no region that can execute it now."),
@@ -129,7 +136,9 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     // Replication
     ("region.applies", "{me} applies {count} {count|write|writes} from {from}."),
     ("region.replaces", "{me} replaces the write to {key} from {loser} with one from {winner}, whose timestamp is {by} later."),
+    ("region.replaces.play", "{me} replaces the write to {key} from {loser} with one from {winner}, whose timestamp is later."),
     ("region.replaces.same", "{me} replaces a write to {key} from {loser} with another one, whose timestamp is {by} later."),
+    ("region.replaces.same.play", "{me} replaces a write to {key} from {loser} with another one, whose timestamp is later."),
     (
         "region.replaces-not-later",
         "{me} replaces the write to {key} from {loser} with one from {winner}, whose clock time is no later.",

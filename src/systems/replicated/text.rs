@@ -25,6 +25,12 @@ pub(crate) fn spaced(label: &str) -> String {
     if label.len() > 6 || label.contains('+') { label.to_owned() } else { label.replace('=', " = ") }
 }
 
+/// A `put` as sentences name it: `x = 7`. `None` for any other operation.
+pub(crate) fn assignment(op: &Op) -> Option<String> {
+    let Op::Kv(kv::Op::Put(key, value)) = op else { return None };
+    Some(format!("{} = {value}", keys::name(key.0)))
+}
+
 /// An operation in the width of a log cell: `x=7`.
 pub(crate) fn label_of(op: &Op) -> String {
     let name = op.key().map_or_else(String::new, |key| keys::name(key.0));

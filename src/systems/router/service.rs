@@ -81,16 +81,17 @@ fn answers(probe: &Probe<'_>, traffic: &Traffic) -> Phrase {
     let dropped: Vec<NodeId> = traffic.regions.iter().filter(|region| is_dropped(region)).map(|region| region.node).collect();
     match dropped.len() {
         0 => Phrase::new("router.service.all-healthy"),
-        count if count == traffic.regions.len() => Phrase::new("router.service.none-healthy"),
+        count if count == traffic.regions.len() => none_healthy(probe),
         _ => Phrase::new("router.service.dropped").nodes(&dropped),
     }
 }
 
 /// Why requests to this region fail.
 fn cause(probe: &Probe<'_>, traffic: &Traffic, region: &RegionTraffic) -> Phrase {
-    let key = if traffic.regions.iter().all(is_dropped) {
-        "router.service.none-healthy"
-    } else if is_dropped(region) {
+    if traffic.regions.iter().all(is_dropped) {
+        return none_healthy(probe);
+    }
+    let key = if is_dropped(region) {
         "router.service.cached"
     } else if !region.runs {
         "router.service.unnoticed"
@@ -103,9 +104,14 @@ fn cause(probe: &Probe<'_>, traffic: &Traffic, region: &RegionTraffic) -> Phrase
     } else if region.slower_us > 0 {
         "router.service.slow"
     } else {
-        "router.service.failing"
+        return Phrase::symptom("router.service.failing").node("region", region.node);
     };
     Phrase::new(key).node("region", region.node).number("load", region.load_percent())
+}
+
+fn none_healthy(probe: &Probe<'_>) -> Phrase {
+    let fails_closed = probe.plan.mutants.iter().any(|id| id == "fails_closed");
+    Phrase::new(if fails_closed { "router.service.none-healthy" } else { "router.service.fails-open" })
 }
 
 fn is_dropped(region: &RegionTraffic) -> bool {

@@ -703,6 +703,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("router.service.unresolved", "Users without a cached answer get no address from DNS."),
     ("router.service.all-healthy", "DNS finds every region healthy."),
     ("router.service.none-healthy", "DNS has no healthy region left to send users to."),
+    ("router.service.fails-open", "DNS finds no region healthy, so it answers as if all were."),
     ("router.service.dropped", "DNS has dropped {nodes}, and sends users elsewhere."),
     ("router.service.cached", "DNS has dropped {region}, but some users still have it cached."),
     ("router.service.unnoticed", "{region} is not running, but DNS still finds it healthy."),

@@ -43,6 +43,6 @@ fn by_rate(probe: &Probe<'_>, world: &World<Calls>, expectation: &Expectation) -
         return None;
     }
     let failed = results.iter().filter(|(.., outcome)| !matches!(outcome, Outcome::Ok(_))).count();
-    let reason = Phrase::new("rpc.service.sample").share(results.len() - failed, results.len());
+    let reason = Phrase::symptom("rpc.service.sample").share(results.len() - failed, results.len());
     Some(Service::of_rate(failed as u64, results.len() as u64, reason))
 }

@@ -72,7 +72,7 @@ impl Expectation {
             && probe.has_passed(self.due_us(open.invoked_us))
         {
             return ClientStatus::Unserved(
-                Phrase::new("service.waits").node("client", client).time(probe.now_us - open.invoked_us),
+                Phrase::symptom("service.waits").node("client", client).time(probe.now_us - open.invoked_us),
             );
         }
         let Some(last @ OperationView { returned_us: Some(returned_us), .. }) = operations.first() else {
@@ -92,7 +92,7 @@ impl Expectation {
             return ClientStatus::Served;
         }
         let key = if last.outcome == "fail" { "service.failed" } else { "service.unanswered" };
-        ClientStatus::Unserved(Phrase::new(key).node("client", client))
+        ClientStatus::Unserved(Phrase::symptom(key).node("client", client))
     }
 
     /// The time at which a request becomes overdue.
@@ -133,7 +133,7 @@ fn outage(probe: &Probe<'_>, statuses: &[(NodeId, ClientStatus)]) -> Option<Serv
     Some(Service::new(ServiceState::Partial, headline.node("client", client), reason.clone()))
 }
 
-fn is_waiting(probe: &Probe<'_>, client: NodeId) -> bool {
+pub(super) fn is_waiting(probe: &Probe<'_>, client: NodeId) -> bool {
     probe.run.latest_operations(client).iter().any(|operation| operation.returned_us.is_none())
 }
 

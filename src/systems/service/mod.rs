@@ -5,11 +5,13 @@
 //! no request could overcome, such as a missing [`Quorum`], and explains the result.
 
 mod clients;
+mod leader;
 mod phrase;
 mod probe;
 mod quorum;
 
 pub(crate) use clients::Expectation;
+pub(crate) use leader::ViewLeader;
 pub(crate) use phrase::Phrase;
 pub(crate) use probe::Probe;
 pub(crate) use quorum::{Quorum, Route};
@@ -66,6 +68,11 @@ impl Service {
     pub(crate) fn new(state: ServiceState, headline: Phrase, reason: Phrase) -> Service {
         let label = if state == ServiceState::Down { "service.outage.down" } else { "service.outage.partial" };
         Service { state, headline, reason: vec![reason], label, has_users: true, watched: 0..usize::MAX, alarm_us: u64::MAX }
+    }
+
+    /// Whether this is an outage whose reason names no fault.
+    pub(crate) fn lacks_cause(&self) -> bool {
+        self.state.is_outage() && self.reason.first().is_some_and(|reason| reason.is_symptom)
     }
 
     /// The service of a system that models a rate of requests. There must be at least one.

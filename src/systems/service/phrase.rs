@@ -7,6 +7,8 @@ use crate::words::{self, Lang, Names, render};
 #[derive(Clone)]
 pub(crate) struct Phrase {
     pub(crate) key: &'static str,
+    /// Whether it says what clients experience, and leaves the cause open.
+    pub(super) is_symptom: bool,
     args: Vec<(&'static str, Value)>,
 }
 
@@ -15,11 +17,18 @@ enum Value {
     Number(u64),
     Nodes(Vec<NodeId>),
     DurationUs(u64),
+    Ppm(u64),
+    Text(String),
 }
 
 impl Phrase {
     pub(crate) fn new(key: &'static str) -> Phrase {
-        Phrase { key, args: Vec::new() }
+        Phrase { key, is_symptom: false, args: Vec::new() }
+    }
+
+    /// A reason that does not name a fault, such as a long wait.
+    pub(crate) fn symptom(key: &'static str) -> Phrase {
+        Phrase { is_symptom: true, ..Phrase::new(key) }
     }
 
     pub(crate) fn number(self, name: &'static str, number: u64) -> Phrase {
@@ -45,6 +54,24 @@ impl Phrase {
         self.with("time", Value::DurationUs(duration_us))
     }
 
+    /// Fills `{rate}`, in percent.
+    pub(crate) fn rate(self, ppm: u64) -> Phrase {
+        self.with("rate", Value::Ppm(ppm))
+    }
+
+    /// Fills a placeholder with a text that is the same in all languages.
+    pub(crate) fn literal(self, name: &'static str, text: String) -> Phrase {
+        self.with(name, Value::Text(text))
+    }
+
+    /// The node that fills `{client}`.
+    pub(crate) fn client(&self) -> Option<NodeId> {
+        match self.args.iter().find(|(name, _)| *name == "client")? {
+            (_, Value::Nodes(nodes)) => nodes.first().copied(),
+            _ => None,
+        }
+    }
+
     fn with(mut self, name: &'static str, value: Value) -> Phrase {
         self.args.push((name, value));
         self
@@ -57,6 +84,8 @@ impl Phrase {
                 Value::Number(number) => render::Arg::Number(*number),
                 Value::Nodes(nodes) => render::nodes(lang, nodes, names.nodes).into(),
                 Value::DurationUs(us) => words::duration(lang, *us).into(),
+                Value::Ppm(ppm) => render::per_cent(lang, *ppm).into(),
+                Value::Text(text) => text.as_str().into(),
             };
             args.push((*name, arg));
         }

@@ -7,7 +7,7 @@ use crate::contract::run::Run;
 use crate::contract::system::{CheckedWorld, System};
 use crate::node::Class;
 use crate::sim::kernel::Kernel;
-use crate::sim::plan::Plan;
+use crate::sim::plan::{Plan, Selector};
 use std::cell::Cell;
 
 /// The most nodes whose links [`Probe::side_of`] follows. A clean partition needs only one, whatever the size of the cluster.
@@ -38,7 +38,11 @@ impl Probe<'_> {
     ) -> Option<Service> {
         let live = CheckedWorld::<S>::of(run)?;
         let probe = Probe::new(run, live, now_us);
-        let service = judge(&probe, live);
+        let mut service = judge(&probe, live);
+        // A fault that the system has named explains an outage better.
+        if service.lacks_cause() || !service.state.is_outage() {
+            service.reason.extend(probe.loss());
+        }
         Some(Service { alarm_us: probe.alarm_us.get(), ..service })
     }
 
@@ -136,6 +140,27 @@ impl Probe<'_> {
             _ => "service.stopped",
         };
         Some(Phrase::new(key).nodes(&stopped))
+    }
+
+    /// Says how many messages the whole network loses; `None` if it loses none.
+    fn loss(&self) -> Option<Phrase> {
+        let mut general = self.kernel.links.rules().iter().rev().filter(|rule| rule.select == Selector::default());
+        let ppm = general.find_map(|rule| rule.set.loss_ppm).unwrap_or(self.plan.network.default.loss_ppm);
+        (ppm > 0).then(|| Phrase::new("service.loss").rate(ppm.into()))
+    }
+
+    /// The running nodes of a list whose clocks run fast.
+    pub(crate) fn with_fast_clocks(&self, nodes: &[NodeId]) -> Vec<NodeId> {
+        let mut fast = self.running(nodes);
+        fast.retain(|node| self.kernel.node(*node).is_some_and(|state| state.clock.rate_ppm() > 0));
+        fast
+    }
+
+    /// The members that reach another one, and whose fast clocks end an election timeout before a new leader can be heard.
+    pub(crate) fn disruptors(&self, members: &[NodeId], timeout_us: u64) -> Vec<NodeId> {
+        let mut fast = self.with_fast_clocks(members);
+        fast.retain(|node| self.true_us(*node, timeout_us) < 2 * self.hop_us() && self.reached(*node, members).len() > 1);
+        fast
     }
 
     /// The longest time that a message and the write which it causes take with the present delays.

@@ -39,6 +39,7 @@ use crate::sim::trace::{Boot, Event, EventKind};
 use crate::sim::{Deployment, World};
 use crate::systems::raft::core::{Log, Node, Server, notes as core_notes};
 use crate::systems::raft::journal::changes::ChangeRecord;
+use crate::systems::raft::journal::decisions::Decisions;
 use crate::systems::raft::journal::entries::{EntryRecord, EntryRecords};
 use crate::systems::raft::journal::roles::{Periods, Roles};
 use crate::systems::raft::journal::{changes, entries};
@@ -74,6 +75,8 @@ pub struct RaftChecks {
     reported: usize,
     /// The first server whose second face has sent a message, and since when, microseconds.
     two_faced: Option<(NodeId, u64)>,
+    /// Only a playground records them.
+    pub(super) decisions: Option<Box<Decisions>>,
     change: Option<Arc<ChangeRecord>>,
     entries: EntryRecords,
     roles: Roles,
@@ -101,6 +104,7 @@ impl RaftChecks {
             events_seen: EventsSeen::default(),
             reported: 0,
             two_faced: None,
+            decisions: None,
             change: None,
             entries: (cluster.servers <= entries::SERVERS_MAX).then(Arc::default),
             roles: Roles::new(cluster.servers),
@@ -232,6 +236,9 @@ impl<D: Deployment<Node: RunsRaft>> Checker<D> for RaftChecks {
             EventKind::Persisted => self.monotonic_term.persisted(node, WriteId(event.item.n())),
             EventKind::Started => {
                 *known = None;
+                if world.plan().is_playground() {
+                    self.decisions.get_or_insert_default();
+                }
                 self.monotonic_term.started(node, event.boot() == Some(Boot::EmptyDisk));
             }
             _ => {}
@@ -245,6 +252,9 @@ impl<D: Deployment<Node: RunsRaft>> Checker<D> for RaftChecks {
         }
         // A server that halted in this event or failed to start has no new state to check.
         if world.process(node) == Process::Running {
+            if let Some(decisions) = &mut self.decisions {
+                decisions.follow(event, server);
+            }
             let disk = &world.hosts()[node.index()].disk;
             let disk = DiskState { next_write: disk.next_write(), idle: disk.pending().len() == 0 };
             entries::follow(&mut self.entries, server, !world.kernel().links.cuts().is_empty());

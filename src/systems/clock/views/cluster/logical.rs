@@ -98,7 +98,7 @@ impl<'a> RecentEvents<'a> {
     }
 }
 
-fn stamp_of(entry: &LogEntry) -> Option<&Stamp> {
+pub(super) fn stamp_of(entry: &LogEntry) -> Option<&Stamp> {
     match &entry.subject {
         Subject::Event { stamp, .. } => Some(stamp),
         _ => None,
@@ -106,13 +106,13 @@ fn stamp_of(entry: &LogEntry) -> Option<&Stamp> {
 }
 
 /// A process counts under a new id after each restart. Its cell shows the newest id that the vector knows.
-fn newest_actor(vector: &Vector<Actor>, node: NodeId) -> Actor {
+pub(super) fn newest_actor(vector: &Vector<Actor>, node: NodeId) -> Actor {
     let known = vector.iter().map(|(actor, _)| *actor).filter(|actor| actor.node == node);
     known.max().unwrap_or(Actor { node, incarnation: 0 })
 }
 
 /// A count with a prime for each of up to three restarts, like the id that it belongs to.
-fn entry_text(vector: &Vector<Actor>, actor: Actor) -> String {
+pub(super) fn entry_text(vector: &Vector<Actor>, actor: Actor) -> String {
     format!("{}{}", vector.get(&actor), "'".repeat(actor.incarnation.min(3) as usize))
 }
 

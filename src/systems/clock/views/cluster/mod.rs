@@ -3,6 +3,7 @@
 //! `logical` and `other_modes` read a run into a `Reading` per server and message. `layout` gives each server a position, `cells` draws
 //! a reading, and `insight` is the callout. Each server has a hue.
 
+pub(in crate::systems::clock) mod captions;
 mod cells;
 mod insight;
 mod layout;

@@ -74,6 +74,11 @@ impl Replica {
         self.asked_for > self.view()
     }
 
+    /// Whether it has given up on a leader, and has committed nothing under a new one.
+    pub(crate) fn is_changing_leader(&self) -> bool {
+        self.has_timed_out() || self.failed_leaders > 0
+    }
+
     /// The reason to refuse a message, if one of its signatures or certificates proves nothing.
     fn objection(&self, from: NodeId, message: &Message) -> Option<Note> {
         let (config, from) = (&self.config, u64::from(from.0));

@@ -11,6 +11,8 @@ use crate::systems::rpc::core::message::{Balance, Request};
 #[derive(Debug, Default)]
 pub(super) struct Episode {
     pub(super) from_us: u64,
+    /// Whether the run has calls from before that time.
+    pub(super) omits_calls: bool,
     /// Oldest first, like all other lists.
     pub(super) calls: Vec<Call>,
     pub(super) arrows: Vec<Arrow>,

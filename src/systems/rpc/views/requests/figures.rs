@@ -95,6 +95,13 @@ pub(super) fn of_episode(stage: &mut Stage<'_>, layout: &Layout, episode: &Episo
     if let Some(strip) = layout.nodes.get(stage.worker().index()).filter(|_| layout.account.is_some()) {
         counts.insert(1.min(counts.len()), (strip.middle().y, charges_count(stage, episode)));
     }
+    // A count falls when a call leaves the picture, so it must not pass for a total.
+    if episode.omits_calls && layout.focus.is_none() {
+        let window = stage.say("since", &[("time", &stage.duration(episode.from_us))]);
+        for (_, count) in &mut counts {
+            count.remarks.insert(0, window.clone());
+        }
+    }
     if (stage.columns.is_narrow || stage.columns.plot.height < LOW) && layout.focus.is_some() {
         for (hop, n) in layout.hops.iter().zip(&attempts) {
             let label = Label::new(n.to_string(), (hop.height * 0.8).floor().min(17.0), Role::Ink).bold();

@@ -68,7 +68,8 @@ struct Reader {
 pub(super) fn read(source: Source<'_>, from_us: u64) -> Episode {
     let config = source.world.deployment().config();
     let lacks_ids = config.rules.key(CallId { client: NodeId(0), seq: 0 }, 1, true).is_none();
-    let episode = Episode { from_us, calls: calls(source, from_us), lacks_ids, ..Episode::default() };
+    let omits_calls = source.world.history().invoked_before(from_us) > 0;
+    let episode = Episode { from_us, omits_calls, calls: calls(source, from_us), lacks_ids, ..Episode::default() };
     let mut reader = Reader { episode, ..Reader::default() };
     source.past.visit(from_us..=source.now_us, |event, notes| reader.event(event, notes, config.worker()));
     let mut flights = source.past.flights(source.run, from_us..=source.now_us);

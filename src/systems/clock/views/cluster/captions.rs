@@ -1,0 +1,69 @@
+//! The timestamps in the playground's captions. They are those of the clock that the picture shows in its cells.
+
+use super::logical::{entry_text, newest_actor, stamp_of};
+use crate::base::{NodeId, Note};
+use crate::contract::run::Run;
+use crate::contract::system::CheckedWorld;
+use crate::sim::trace::Event;
+use crate::systems::clock::Clocks;
+use crate::systems::clock::core::notes;
+use crate::systems::clock::core::stamp::{Actor, Stamp};
+use crate::systems::clock::journal::event_log::Subject;
+use crate::words::render::Arg;
+use crate::words::{self, CaptionFacts, Lang};
+
+/// The longest vector that fits into a sentence.
+const ENTRIES_MAX: u16 = 6;
+
+pub(in crate::systems::clock) fn facts(run: &dyn Run, event: &Event, note: &Note, lang: Lang) -> Option<CaptionFacts> {
+    let log = CheckedWorld::<Clocks>::of(run)?.checks().event_log();
+    let entry = log.get(log.latest(|entry| entry.event == event.id)?)?;
+    let Subject::Event { actor, stamp, .. } = &entry.subject else { return None };
+    let servers = run.cluster().servers;
+    let mut args = vec![("stamp", stamp_text(stamp, servers, lang)?.into())];
+    if note.kind.key != notes::RECEIVES.key {
+        return Some(CaptionFacts { form: "stamp", args });
+    }
+    let message = stamp_of(log.get(entry.source?)?)?;
+    let before = match entry.previous {
+        Some(index) => stamp_of(log.get(index)?)?.clone(),
+        None => Stamp::default(),
+    };
+    args.push(("message", stamp_text(message, servers, lang)?.into()));
+    args.push(("counter", Arg::Number(before.lamport.unwrap_or_default().0)));
+    Some(CaptionFacts { form: rule_of_receipt(*actor, &before, message, stamp).unwrap_or("stamp"), args })
+}
+
+/// The form that explains a new stamp; `None` if a broken rule has given another result.
+fn rule_of_receipt(actor: Actor, before: &Stamp, message: &Stamp, after: &Stamp) -> Option<&'static str> {
+    if let Some(vector) = after.vector.as_deref() {
+        let mut expected = message.vector.as_deref()?.clone();
+        if let Some(own) = &before.vector {
+            expected.merge(own);
+        }
+        return (expected.ticked(actor) == *vector).then_some("vector");
+    }
+    if let Some(clock) = after.hybrid {
+        return Some(if clock.l > message.hybrid?.l { "own-time" } else { "same-time" });
+    }
+    let expected = before.lamport.unwrap_or_default().received(message.lamport?);
+    (after.lamport == Some(expected)).then_some("lamport")
+}
+
+/// `None` for a stamp that is too long for a sentence, such as an interval tree.
+fn stamp_text(stamp: &Stamp, servers: u16, lang: Lang) -> Option<String> {
+    if let Some(vector) = &stamp.vector {
+        if servers > ENTRIES_MAX {
+            return None;
+        }
+        let entries: Vec<String> = (0..servers).map(|node| entry_text(vector, newest_actor(vector, NodeId(node)))).collect();
+        return Some(format!("({})", entries.join(", ")));
+    }
+    if stamp.itc.is_some() {
+        return None;
+    }
+    match stamp.hybrid {
+        Some(clock) => Some(format!("({}, {})", words::time(lang, clock.l), clock.c)),
+        None => Some(stamp.lamport?.0.to_string()),
+    }
+}

@@ -1,0 +1,60 @@
+//! The values of entries and requests, by which the playground's captions name them.
+
+use super::Raft;
+use super::core::notes;
+use super::journal::decisions::Decision;
+use crate::base::{Note, OpId};
+use crate::contract::run::Run;
+use crate::contract::system::CheckedWorld;
+use crate::sim::trace::Event;
+use crate::systems::replicated::command::Command;
+use crate::systems::replicated::machine::Op;
+use crate::systems::replicated::text::assignment;
+use crate::words::render::Arg;
+use crate::words::{CaptionFacts, Lang};
+
+pub(super) fn facts(run: &dyn Run, event: &Event, note: &Note, _: Lang) -> Option<CaptionFacts> {
+    let live = CheckedWorld::<Raft>::of(run)?;
+    let decisions = live.checks().decisions.as_ref()?;
+    if note.kind.key == notes::COMMITS.key {
+        let [index, ..] = note.args;
+        return of_command(decisions.find(event, index)?.entry.command);
+    }
+    if note.kind.key == notes::TRUNCATES.key {
+        let [_, first, last, ..] = note.args;
+        return Some(of_deletion(decisions.find(event, first)?, last - first));
+    }
+    let operation = live.world().history().find_before(unanswered_request(event, note)?, event.at_us)?;
+    of_write(&operation.request.op)
+}
+
+/// The request that a client sends again or gives up in this note.
+pub(in crate::systems) fn unanswered_request(event: &Event, note: &Note) -> Option<OpId> {
+    if ![notes::CLIENT_RETRIES.key, notes::CLIENT_GIVES_UP.key].contains(&note.kind.key) {
+        return None;
+    }
+    let seq = note.kind.args.iter().position(|(name, _)| *name == "seq")?;
+    Some(OpId { client: event.node()?, n: note.args[seq] as u32 })
+}
+
+pub(in crate::systems) fn of_write(op: &Op) -> Option<CaptionFacts> {
+    Some(CaptionFacts { form: "write", args: vec![("write", assignment(op)?.into())] })
+}
+
+pub(in crate::systems) fn of_command(command: Command) -> Option<CaptionFacts> {
+    if command == Command::Noop {
+        return Some(CaptionFacts { form: "no-op", args: Vec::new() });
+    }
+    let (_, _, op) = command.asked()?;
+    of_write(&op)
+}
+
+/// `later` is the number of entries that are deleted along with the first one.
+fn of_deletion(deletion: &Decision, later: u64) -> CaptionFacts {
+    let mut args = vec![("own_term", Arg::Number(deletion.entry.term)), ("leader_term", Arg::Number(deletion.term_after))];
+    let Some(write) = deletion.entry.command.asked().and_then(|(_, _, op)| assignment(&op)) else {
+        return CaptionFacts { form: "terms", args };
+    };
+    args.push(("write", write.into()));
+    CaptionFacts { form: if later == 0 { "write" } else { "writes" }, args }
+}
