@@ -57,6 +57,7 @@ pub(super) const HOOKS: Hooks = Hooks {
     playground: Some(&playground::SETUP),
     decisive: decisive::EVENTS,
     board: board::spec,
+    caption_facts: views::cluster::captions::facts,
     close_ups: &["clocks", "intervals"],
     topology: views::cluster::topology,
     cluster: views::cluster::view,

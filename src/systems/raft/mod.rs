@@ -2,6 +2,7 @@
 
 mod actions;
 mod board;
+pub(super) mod captions;
 #[doc(hidden)]
 pub mod checks;
 mod controls;
@@ -63,6 +64,7 @@ pub(super) const HOOKS: Hooks = Hooks {
     decisive: decisive::EVENTS,
     board: board::spec,
     remove_added_servers: controls::remove_added_servers,
+    caption_facts: captions::facts,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     ..Hooks::NONE
 };
