@@ -3,7 +3,7 @@
 use super::Raft;
 use super::core::notes;
 use super::journal::decisions::Decision;
-use crate::base::{Note, OpId};
+use crate::base::{NodeId, Note, OpId};
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
 use crate::sim::trace::Event;
@@ -24,7 +24,13 @@ pub(super) fn facts(run: &dyn Run, event: &Event, note: &Note, _: Lang) -> Optio
         let [_, first, last, ..] = note.args;
         return Some(of_deletion(decisions.find(event, first)?, last - first));
     }
-    let operation = live.world().history().find_before(unanswered_request(event, note)?, event.at_us)?;
+    let request = if note.kind.key == notes::PROPOSES.key {
+        let [_, client, seq, ..] = note.args;
+        OpId { client: NodeId(client as u16), n: seq as u32 }
+    } else {
+        unanswered_request(event, note)?
+    };
+    let operation = live.world().history().find_before(request, event.at_us)?;
     of_write(&operation.request.op)
 }
 

@@ -622,6 +622,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ),
     ("raft.asks-again.play", "{me} has not won a majority in time and tries again in term {term}."),
     ("raft.second-leader", "{me} sees two leaders in term {term}: {known} and now {other}."),
+    ("raft.proposes.play.write", "{me} appends {write} from {client} to its log as entry {index}."),
     ("raft.proposes-other", "{me} appends {client}'s request {seq} to its log as entry {index} and sends it to the followers."),
     ("raft.applies-other", "{me} applies entry {index}: {client}'s request {seq}."),
     ("raft.ignores-old-request", "{me} ignores {client}'s request {seq}: the client has already sent a newer one."),

@@ -36,11 +36,10 @@ impl Playback {
     pub(super) fn caption_of(&self, highlight: &Highlight) -> Option<EventRow> {
         let mut row = EventRow { weighty: true, ..self.event(highlight.position - 1)? };
         if row.key != highlight.kind.note {
-            let RowContext { lang, names } = self.context_of(highlight.run());
-            let sentence = words::sentence(*lang, &highlight.note, highlight.event.node(), names);
-            row.key = highlight.kind.note;
-            row.rule = highlight.note.kind.rule;
-            row.text = self.attributed(&highlight.event, row.key, sentence);
+            let note = row.notes.iter().find(|note| note.key == highlight.kind.note)?;
+            row.key = note.key;
+            row.rule = note.rule;
+            row.text = note.text.clone();
         }
         Some(row)
     }

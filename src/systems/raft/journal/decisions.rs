@@ -2,10 +2,7 @@
 
 use crate::base::{Chunked, EventId};
 use crate::sim::trace::Event;
-use crate::systems::raft::core::{Entries, Entry, Index, Server, Term};
-
-/// The most uncommitted entries that are remembered for each server.
-const TAIL_MAX: Index = 32;
+use crate::systems::raft::core::{Entry, Index, Server, Term};
 
 /// The last entry that an event has committed, or the first one that it has deleted.
 #[derive(Clone, Copy, Debug)]
@@ -23,15 +20,14 @@ pub(crate) struct Decisions {
     /// Oldest first.
     all: Chunked<Decision>,
     /// By server.
-    tails: Vec<Tail>,
+    progress: Vec<Progress>,
 }
 
-/// The uncommitted end of a server's log after its previous change.
-#[derive(Clone, Debug, Default)]
-struct Tail {
+/// A server after its previous change.
+#[derive(Clone, Copy, Debug, Default)]
+struct Progress {
     commit_index: Index,
-    first: Index,
-    entries: Entries,
+    truncations: u32,
 }
 
 impl Decisions {
@@ -44,29 +40,24 @@ impl Decisions {
     /// Follows a change of a running server.
     pub(crate) fn follow(&mut self, event: &Event, server: &Server) {
         let place = server.id().index();
-        if self.tails.len() <= place {
-            self.tails.resize(place + 1, Tail::default());
+        if self.progress.len() <= place {
+            self.progress.resize(place + 1, Progress::default());
         }
-        let before = std::mem::replace(&mut self.tails[place], Tail::of(server));
         let log = server.log();
+        let now = Progress { commit_index: server.commit_index(), truncations: log.truncations() };
+        let before = std::mem::replace(&mut self.progress[place], now);
         let decided = if server.is_leader() && server.commit_index() > before.commit_index {
             log.get(server.commit_index()).map(|entry| (server.commit_index(), entry))
+        } else if now.truncations != before.truncations {
+            let (first, deleted) = log.last_deleted();
+            deleted.first().map(|entry| (first, entry))
         } else {
-            (before.first..).zip(before.entries.iter()).find(|(index, entry)| log.get(*index) != Some(entry))
+            None
         };
         if let Some((index, &entry)) = decided
             && let Some(term_after) = log.term(index)
         {
             self.all.push(Decision { at_us: event.at_us, event: event.id, index, entry, term_after });
         }
-    }
-}
-
-impl Tail {
-    fn of(server: &Server) -> Tail {
-        let log = server.log();
-        let skipped = server.commit_index().max(log.last_index().saturating_sub(TAIL_MAX));
-        let first = log.first_index().max(skipped + 1);
-        Tail { commit_index: server.commit_index(), first, entries: log.iter_from(first).copied().collect() }
     }
 }
