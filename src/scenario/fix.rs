@@ -71,7 +71,7 @@ impl Scenario {
     }
 }
 
-fn changed(mut plan: schema::Plan, fix: FixPlan) -> schema::Plan {
+pub(super) fn changed(mut plan: schema::Plan, fix: FixPlan) -> schema::Plan {
     // A number takes precedence over a choice of the same name, so the fix's choice must remove it.
     plan.settings.retain(|name, _| !fix.choices.contains_key(name));
     plan.settings.extend(fix.settings);

@@ -41,6 +41,8 @@ mod refusal;
 pub mod schema;
 mod search;
 pub(crate) mod story;
+#[doc(hidden)] // Public only for the test that tries other seeds.
+pub mod suggestion;
 mod switch;
 pub mod toml;
 mod units;

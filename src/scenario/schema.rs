@@ -311,12 +311,58 @@ pub struct Story {
     pub results: Vec<StoryResult>,
     /// The action that the ending invites the reader to move.
     pub what_if: Option<WhatIf>,
+    /// The things to try in a built-in playground.
+    pub suggestions: Vec<Suggestion>,
 }
 
 impl Story {
     /// The keys of a caption in a file, besides its text, each with the field that lists its values.
     pub(crate) const CAPTION_KEYS: [(&'static str, &'static str); 3] =
         [("about", "subjects"), ("claim", "claims"), ("view", "views")];
+}
+
+/// A failure that a playground can show with one press.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Suggestion {
+    /// Its name in calls and in the keys of translations.
+    pub id: String,
+    /// Its name in the menu.
+    pub title: String,
+    /// What to do, and what to look for.
+    pub question: String,
+    /// The id of the lesson on the same subject.
+    pub lesson: String,
+    /// The changes to the playground's plan.
+    pub plan: FixPlan,
+    /// Whether the steady traffic is off.
+    pub by_hand: bool,
+    /// The actions, and the conditions between them.
+    pub steps: Vec<Step>,
+    /// What the run shows after the last step. It may contain measures.
+    pub result: String,
+    /// The condition under which that is true.
+    pub claim: String,
+    /// The same steps with other settings or rules.
+    pub remedy: Option<Remedy>,
+}
+
+/// The second run of a [`Suggestion`].
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Remedy {
+    /// The text of its button.
+    pub label: String,
+    /// The changes to the suggestion's plan.
+    pub plan: FixPlan,
+    /// What its run shows.
+    pub result: String,
+    /// The condition under which that is true.
+    pub claim: String,
+    /// The measure that it must lower.
+    pub harm: String,
 }
 
 /// An invitation to move a step's action to another time.

@@ -5,7 +5,7 @@ use crate::base::RunSide;
 use crate::sim::plan::{CLOSED_LOOP, Cluster, Plan, Setting};
 use crate::sim::resize::resized;
 
-/// A playground's controls and things to try.
+/// A playground's controls.
 #[derive(Debug)]
 pub(crate) struct Setup {
     /// The views that have a tab, in order. The others are under a menu. If it is empty, all have a tab.
@@ -16,14 +16,9 @@ pub(crate) struct Setup {
     /// Whether its picture has a second part below the nodes, for which a phone's page may scroll.
     pub(crate) is_tall: bool,
     pub(crate) controls: &'static [Control],
-    /// The names of the texts `SYSTEM.play.try.NAME`, each with the conditions under which it makes sense.
-    pub(crate) suggestions: &'static [(&'static str, &'static [Condition])],
     /// Fits the rest of a plan to its controls, after each change.
     pub(crate) adjust: fn(&mut Plan),
 }
-
-/// A control's id, and the value that it must have.
-pub(crate) type Condition = (&'static str, i64);
 
 /// A control, whose label is the text `SYSTEM.play.ID` or else `play.ID`.
 #[derive(Debug)]
@@ -64,16 +59,12 @@ pub(crate) enum Target {
 
 /// By hand or steady.
 pub(crate) const TRAFFIC: Control = Control { id: "traffic", options: Options::Named(&[0, 1]), target: Target::Generator };
-pub(super) const STEADY: Condition = (TRAFFIC.id, 1);
+/// The id of the choice of a logical clock. Clocks only label events, so the reader's actions stay when it changes.
+pub(crate) const CLOCK: &str = "clock";
 /// The value of a control for a plan that has none of its options.
 pub(super) const OTHER: i64 = -1;
 
 impl Setup {
-    /// The value of the control with this id, if there is one.
-    pub(crate) fn value(&self, id: &str, plan: &Plan) -> Option<i64> {
-        self.controls.iter().find(|control| control.id == id).map(|control| control.value(plan))
-    }
-
     /// The plan with a control at this value. `usual` is the plan of `SYSTEM/play`.
     pub(crate) fn changed(&self, mut plan: Plan, control: &Control, value: i64, usual: &Plan) -> Plan {
         match control.target {

@@ -4,6 +4,8 @@ use super::answers::{Fallible, answer, row};
 use super::arguments::{Arguments, is_absent};
 use super::lab::Lab;
 use crate::lab::playback::Playback;
+use crate::scenario::library;
+use crate::scenario::suggestion::{rehearse, suggestions};
 use crate::sim::plan::Plan;
 use crate::systems;
 use crate::view::problem::Problem;
@@ -19,17 +21,44 @@ impl Lab {
     }
 
     /// The playground's plan without your actions. Given a control's id and the index of an option, it has that change. Fails
-    /// if the run is no playground, or if its other settings rule the option out.
+    /// if the run is no playground, or if its other settings rule the option out. With `keep_actions`, it has your actions
+    /// at their times, without those on nodes that are gone.
     #[wasm_bindgen(js_name = playgroundPlan, unchecked_return_type = "Result<Plan>")]
     pub fn playground_plan(
         &self,
         #[wasm_bindgen(unchecked_optional_param_type = "string")] control: JsValue,
         #[wasm_bindgen(unchecked_optional_param_type = "number")] option: JsValue,
+        #[wasm_bindgen(unchecked_optional_param_type = "boolean")] keep_actions: JsValue,
     ) -> JsValue {
         answer(self.with(|opened, read| {
-            let plan = requested_plan(&opened.playback, read, &control, &option)?;
+            let mut plan = requested_plan(&opened.playback, read, &control, &option)?;
+            if read.flag_or_not(&keep_actions, "keep_actions")? {
+                plan = opened.playback.with_actions(plan);
+            }
             systems::open(&plan).map_err(|error| Problem::of_plan(read.lang, error))?;
             Ok(row(&opened.saved(plan)))
+        }))
+    }
+
+    /// The run of one of the playground's `demonstrations`, or with `remedy` that of its remedy. This run stays as it is.
+    #[wasm_bindgen(unchecked_return_type = "Result<Rehearsal>")]
+    pub fn rehearse(
+        &self,
+        #[wasm_bindgen(unchecked_param_type = "string")] id: JsValue,
+        #[wasm_bindgen(unchecked_optional_param_type = "boolean")] remedy: JsValue,
+    ) -> JsValue {
+        answer(self.with(|opened, read| {
+            let no_playground = || read.problem("no-playground", "", &[]);
+            let system = opened.playback.playground_plan().ok_or_else(no_playground)?.system;
+            let file = library::find(&format!("{system}/play")).ok_or_else(no_playground)?;
+            let choices: Vec<_> = suggestions(file).iter().map(|suggestion| (suggestion.id.as_str(), suggestion)).collect();
+            let suggestion = read.choice(&id, "id", &choices)?;
+            let rehearsal = rehearse(file, suggestion, read.flag_or_not(&remedy, "remedy")?, read.lang)
+                .map_err(|wrong| read.problem("no-rehearsal", "id", &[("why", &wrong.message)]))?;
+            let result = row(&rehearsal);
+            // A bare plan would open with the rules of the first release.
+            let _ = js_sys::Reflect::set(&result, &"plan".into(), &row(&opened.saved(rehearsal.plan)));
+            Ok(result)
         }))
     }
 }

@@ -1655,8 +1655,10 @@ export interface Playground {
   title: string;
   /** A description that is true under all settings. */
   about: string;
-  /** The things to try under the present settings. The names of controls stand in quotation marks. */
+  /** The questions of the `demonstrations`. */
   suggestions: Array<string>;
+  /** The things to try, which `rehearse` can perform. */
+  demonstrations: Array<Suggestion>;
   /** Size, traffic and settings. */
   controls: Array<SetupControl>;
   /** The views that have a tab, in order. The others are under a menu. If it is empty, all have a tab. */
@@ -1855,6 +1857,32 @@ export interface QuickAction {
   needs: Array<string>;
   /** Why it cannot be used at the cursor. */
   obstacle: string | null;
+}
+
+/** A suggestion's run, ready to be played. */
+export interface Rehearsal {
+  /** The playground's plan, with the suggestion's settings and actions. */
+  plan: Plan;
+  /** The view that shows the point. */
+  view: ViewName;
+  /** Virtual time at which to start playing. */
+  start_us: Microseconds;
+  /** Virtual time at which the point is made. */
+  end_us: Microseconds;
+  /** The steps, in order. */
+  steps: Array<RehearsedStep>;
+  /** What the run shows at its end. */
+  result: string;
+  /** The amount of harm by then, if the suggestion has a remedy. */
+  harm: number | null;
+}
+
+/** A step of a rehearsal. */
+export interface RehearsedStep {
+  /** Virtual time of its actions. */
+  at_us: Microseconds;
+  /** What they do. */
+  text: string;
 }
 
 /** The request form's contents for one operation. */
@@ -2210,6 +2238,8 @@ export interface SetupControl {
   chosen: number | null;
   /** The run's value in words. */
   value: string;
+  /** Whether a change keeps the reader's actions, because it shows the same run in another way. */
+  keeps_actions: boolean;
 }
 
 /** A category of the catalog. */
@@ -2414,6 +2444,20 @@ export interface Stretch {
   when: string;
   /** True if the name is one of the lesson's outcomes. */
   written: boolean;
+}
+
+/** A failure that a playground can show with one press. */
+export interface Suggestion {
+  /** The argument for `rehearse`. */
+  id: string;
+  /** Its name. */
+  title: string;
+  /** What to do, and what to look for. */
+  question: string;
+  /** The id of the lesson on the same subject. */
+  lesson: string;
+  /** The label of its remedy, if it has one. */
+  remedy: string | null;
 }
 
 /** How a run ends for each time of an action, as far as that was sampled. */

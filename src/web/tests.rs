@@ -106,6 +106,7 @@ fn declarations() -> String {
         lab::playback { ProgramRow, ProvenanceRow, RequestForm, RouteRow, StoryRow, StoryStepRow, TickRow, TimeBarRow }
         lab::playback { WalkthroughRow }
         lab::playback { MadeLesson, OutageRow, PacingRow, ServiceRow }
+        scenario::suggestion { Rehearsal }
         lab::playback::kind { KindRow }
         lab::verification { Verification }
         rows { Acted, Glance, Grafted, HistoryContents, RunWithLesson, ScenarioFile, StepState, TraceDifference, TraceOrigin }

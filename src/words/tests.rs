@@ -200,6 +200,18 @@ fn story_texts(scenario: &crate::scenario::schema::Scenario) -> Vec<(String, &St
     texts
 }
 
+/// The texts of a playground's suggestion, with the last parts of their keys.
+fn suggestion_texts(suggestion: &crate::scenario::schema::Suggestion) -> Vec<(String, &String)> {
+    let key = |part: &str| format!("{}.{part}", suggestion.id);
+    let mut texts =
+        vec![(key("title"), &suggestion.title), (key("question"), &suggestion.question), (key("result"), &suggestion.result)];
+    texts.extend((1..).zip(&suggestion.steps).map(|(n, step)| (key(&format!("steps.{n}")), &step.text)));
+    if let Some(remedy) = &suggestion.remedy {
+        texts.extend([(key("remedy"), &remedy.label), (key("remedy.result"), &remedy.result)]);
+    }
+    texts
+}
+
 /// The texts of the parts of a challenge's goal, with the last parts of their keys.
 fn goal_texts(scenario: &crate::scenario::schema::Scenario) -> Vec<(String, &String)> {
     let mut texts = Vec::new();
@@ -272,6 +284,10 @@ fn every_language_tells_every_scenario_in_all_its_parts_and_nothing_else() {
         for scenario in crate::scenario::library::playgrounds() {
             for part in ["title", "about"] {
                 assert!(scenario_text(lang, &scenario.id, part).is_some(), "{} has no {}.{part}", lang.code(), scenario.id);
+                known.insert(format!("{}.{part}", scenario.id));
+            }
+            for (part, english) in crate::scenario::suggestion::suggestions(scenario).iter().flat_map(suggestion_texts) {
+                assert_eq!(scenario_text(lang, &scenario.id, &part).map(places), Some(places(english)), "{}.{part}", scenario.id);
                 known.insert(format!("{}.{part}", scenario.id));
             }
         }

@@ -10,4 +10,5 @@ mod pictures;
 mod random_play;
 pub(crate) mod ring_and_logs;
 mod service;
+mod suggestions;
 mod traffic;

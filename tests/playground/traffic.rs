@@ -253,7 +253,6 @@ fn every_combination_of_controls_serves_its_clients() {
     for system in systems() {
         for mut lab in combinations(system) {
             let name = format!("{system} {:?}", chosen(&lab));
-            assert!(lab.playground().expect(&name).suggestions.len() >= 2, "{name}");
             let has_generator = lab.session().plan().workload.generator.is_some();
             watch(&mut lab, if has_generator { 60 } else { 5 });
             assert!(lab.session().violated().is_empty(), "{name}");

@@ -4,6 +4,10 @@ import type { MutantRow, Plan, Result, SetupControl } from "../netsplit.js";
 import { variantOf, withVariant } from "../pair/plan.ts";
 import { t } from "../ui/language.ts";
 import type { App } from "./app.ts";
+import { tracked } from "./settled.ts";
+
+/** The time on screen before the first of the actions that are repeated. */
+const LEAD_IN_MS = 1500;
 
 /**
  * Opens a changed plan, or a saved run with that plan.
@@ -125,6 +129,32 @@ export function startPlaygroundOver(app: App) {
 export function changePlayground(app: App, { id, label, options }: SetupControl, option: number) {
   const said = t("A new run starts. {setting}: {value}.", { setting: label, value: options[option] ?? "" });
   playClean(app, app.run.need().playgroundPlan(id, option), said);
+}
+
+/** Starts the open playground over with these actions, and plays from shortly before the first. */
+export async function repeatActions(app: App, interventions: Plan["interventions"]) {
+  const lab = app.run.need();
+  const times = interventions.map(({ at }) => at.at_us);
+  const from_us = Math.max(0, Math.round(Math.min(...times) - LEAD_IN_MS * lab.cursor().speed));
+  if (replace(app, { ...lab.plan(), interventions }, "")) {
+    app.caption.say(t("Your actions are repeated at their times."));
+    await playRecorded(app, from_us, Math.max(...times));
+  }
+}
+
+/**
+ * Plays a run whose actions lie ahead, and keeps the caption until then. The run is first played to `to_us` unseen, so that an action
+ * of the reader forks a branch without the remaining ones.
+ */
+export async function playRecorded(app: App, from_us: number, to_us: number) {
+  const lab = app.run.need();
+  lab.pause();
+  for (const at_us of [to_us, from_us]) {
+    const reached = await tracked(lab.seekTime(at_us));
+    if (!reached.ok || lab !== app.lab) return;
+  }
+  app.run.moved();
+  app.time.play();
 }
 
 function playClean(app: App, plan: Result<Plan>, said: string) {

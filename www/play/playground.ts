@@ -1,5 +1,5 @@
 /**
- * `<netsplit-playground>`: what clients get, the board of faults, the setup of a new run and a thing to try. Where the window has no
+ * `<netsplit-playground>`: what clients get, the things to try, the board of faults and the setup of a new run. Where the window has no
  * room for a column, it shows only the first of them, and a button unfolds the rest.
  */
 
@@ -24,9 +24,9 @@ class Playground extends Part {
   #controls = h(
     "div",
     { class: "play-controls", id: "play-controls" },
+    document.createElement("netsplit-suggestion"),
     document.createElement("netsplit-board"),
     document.createElement("netsplit-setup"),
-    document.createElement("netsplit-suggestion"),
   );
 
   setUp() {

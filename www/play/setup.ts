@@ -1,19 +1,25 @@
-/** `<netsplit-setup>`: the playground's size, traffic and main settings. A change starts a clean run. */
+/** `<netsplit-setup>`: the playground's size, traffic and main settings. A change starts a clean run, and offers to repeat the reader's actions. */
 
-import { html, render } from "lit-html";
+import { html, nothing, render } from "lit-html";
 import { keyed } from "lit-html/directives/keyed.js";
 import { live } from "lit-html/directives/live.js";
-import { changePlayground } from "../app/run-again.ts";
-import type { SetupControl } from "../netsplit.js";
+import { changePlayground, repeatActions, replayWith } from "../app/run-again.ts";
+import { requestFrame } from "../app/settled.ts";
+import type { Plan, SetupControl } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
+
+/** The windows in which the settings fit below the board. */
+const TALL = "(height >= 900px)";
 
 class Setup extends Part {
   /** The slider that is being dragged, and the option under its thumb. */
   #dragged: { id: string; option: number } | null = null;
+  /** The actions that the latest change has dropped, and the serial number of the run that it began. */
+  #dropped: { actions: Plan["interventions"]; run: number } | null = null;
 
   setUp() {
-    this.on(["open", "settings"], () => this.#draw());
+    this.on(["open", "settings", "branches"], () => this.#draw());
     this.#draw();
   }
 
@@ -23,10 +29,38 @@ class Setup extends Part {
     this.hidden = !limits.isFree || controls.length === 0;
     // A checked radio button that is reused under another name would uncheck the right one.
     const rows = controls.map((control) => keyed(control.id, this.#row(control)));
-    const form = html`<div class="setup-rows"><h3>${t("Changes here start a new run")}</h3>${rows}</div>`;
     // With a projector's large text, the board needs the room.
-    const isFolded = this.app.settings.values.present;
-    render(isFolded ? html`<details><summary>${t("Setup")}</summary>${form}</details>` : form, this);
+    const hasRoom = !this.app.settings.values.present && matchMedia(TALL).matches;
+    const names = controls.map(({ label }) => label).join(", ");
+    render(
+      html`
+        <details ?open=${hasRoom}>
+          <summary @click=${() => this.#reveal()}>${t("Setup")} <span class="muted" aria-hidden="true">${names}</span></summary>
+          <div class="setup-rows"><h3>${t("Changes here start a new run")}</h3>${rows}${this.#repeatButton()}</div>
+        </details>`,
+      this,
+    );
+  }
+
+  /** The settings unfold at the lower end of a column that may have to scroll. */
+  #reveal() {
+    requestFrame(() => this.scrollIntoView({ block: "nearest" }));
+  }
+
+  /** The dropped actions, until the reader takes new ones. */
+  get #repeatable() {
+    const isOffered = this.#dropped?.run === this.app.run.n && this.app.actions.doneUntil(Infinity).length === 0;
+    return isOffered ? (this.#dropped?.actions ?? []) : [];
+  }
+
+  #repeatButton() {
+    if (this.#repeatable.length === 0) return nothing;
+    return html`<button type="button" @click=${() => this.#repeat()}>${t("Repeat my actions")}</button>`;
+  }
+
+  #repeat() {
+    this.querySelector("summary")?.focus();
+    void repeatActions(this.app, this.#repeatable);
   }
 
   #row(control: SetupControl) {
@@ -100,8 +134,20 @@ class Setup extends Part {
 
   #choose(control: SetupControl, option: number) {
     this.#dragged = null;
-    if (control.options[option] !== undefined) changePlayground(this.app, control, option);
+    if (control.options[option] !== undefined) this.#change(control, option);
     this.#draw();
+  }
+
+  #change(control: SetupControl, option: number) {
+    const { app } = this;
+    const kept = app.caption.accept(app.run.need().playgroundPlan(control.id, option, true))?.value;
+    if (!kept) return;
+    if (control.keeps_actions) return void replayWith(app, kept, `${control.label}: ${control.options[option]}`);
+    // Another size renumbers the nodes that the actions from before an earlier change name.
+    const earlier = control.id === "size" ? [] : this.#repeatable;
+    changePlayground(app, control, option);
+    this.#dropped = { actions: [...earlier, ...kept.interventions], run: app.run.n };
+    if (this.#dropped.actions.length > 0) this.#reveal();
   }
 }
 customElements.define("netsplit-setup", Setup);

@@ -1,49 +1,105 @@
-/** `<netsplit-suggestion>`: one thing to try in the playground, and a button for the next one. */
+/** `<netsplit-suggestion>`: the things to try in a playground. One press shows a failure, and another one its remedy. */
 
 import { html, nothing, render } from "lit-html";
+import { live } from "lit-html/directives/live.js";
 import { linkTo } from "../app/address.ts";
-import { withBoldNames } from "../story/suggestions.ts";
+import type { Suggestion } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
 import { unbroken } from "../ui/words.ts";
 import { walkthroughOf } from "../walk/link.ts";
+import { Showing } from "./showing.ts";
 
-class Suggestion extends Part {
-  /** The suggestion on screen. It stays through a new run for which it is still true. */
-  #text = "";
+class Suggestions extends Part {
+  #system = "";
+  #chosen = 0;
+  #showing: Showing | null = null;
+  /** What the chosen suggestion has shown: first without its remedy, and then with it. */
+  #results: string[] = [];
 
   setUp() {
-    this.on(["open"], () => this.#draw());
+    this.on(["open"], () => this.#opened());
+    this.on(["moment"], () => this.#follow());
+    this.#opened();
+  }
+
+  tearDown() {
+    this.#showing?.leave();
+  }
+
+  #opened() {
+    const system = this.app.run.playground?.system ?? "";
+    if (system !== this.#system) this.#choose(0);
+    this.#system = system;
     this.#draw();
   }
 
-  get #all() {
-    return this.app.run.playground?.suggestions ?? [];
+  #choose(index: number) {
+    this.#showing?.leave();
+    this.#showing = null;
+    this.#chosen = index;
+    this.#results = [];
+    this.#draw();
+  }
+
+  #follow() {
+    const showing = this.#showing;
+    if (!showing || !this.app.lab) return;
+    showing.follow();
+    if (showing.state === "done") this.#results.push(showing.rehearsal.result);
+    if (showing.state === "done" || showing.state === "left") this.#showing = null;
+    this.#draw();
+  }
+
+  /** The label of the remedy, once the failure has been shown. */
+  #dueRemedy({ remedy }: Suggestion) {
+    return this.#results.length === 1 ? remedy : null;
+  }
+
+  #show(suggestion: Suggestion) {
+    const remedy = this.#dueRemedy(suggestion);
+    const rehearsal = this.app.caption.accept(this.app.run.need().rehearse(suggestion.id, remedy !== null));
+    if (!rehearsal) return;
+    if (!remedy) this.#results = [];
+    this.#showing?.leave();
+    this.#showing = new Showing(this.app, rehearsal.value);
+    void this.#showing.start(remedy ?? suggestion.title);
   }
 
   #draw() {
-    if (!this.#all.includes(this.#text)) this.#text = this.#all[0] ?? "";
-    this.hidden = this.#text === "" || !this.app.run.limits.isFree;
+    const all = this.app.run.playground?.demonstrations ?? [];
+    const suggestion = all[this.#chosen];
+    this.hidden = !suggestion || !this.app.run.limits.isFree;
+    if (!suggestion) return;
+    const label = this.#dueRemedy(suggestion) ?? t("Show me");
     render(
       html`
         <h3>${t("Try this")}</h3>
-        ${this.#walkthroughLink()}
-        <button type="button" class="quiet" ?hidden=${this.#all.length < 2} @click=${() => this.#next()}>${t("Another")}</button>
-        <p aria-live="polite">${withBoldNames(unbroken(this.#text))}</p>`,
+        ${this.#link(walkthroughOf(this.app.run.system?.id ?? ""), t("How it works"))}
+        ${all.length > 1 ? this.#menu(all) : nothing}
+        <div class="suggestion-text">${this.#sentences(suggestion).map((text) => html`<p>${unbroken(text)}</p>`)}</div>
+        <button type="button" class="primary" @click=${() => this.#show(suggestion)}>${label}</button>
+        ${this.#link(suggestion.lesson, t("The lesson"))}`,
       this,
     );
   }
 
-  #walkthroughLink() {
-    const { run, wasm } = this.app;
-    const card = wasm.catalogue.find(({ id }) => id === walkthroughOf(run.system?.id ?? ""));
-    if (!card || !run.offersLinks) return nothing;
-    return html`<a href=${linkTo(card.id)} title=${card.title}>${t("How it works")}</a>`;
+  #menu(all: Suggestion[]) {
+    const choose = ({ target }: Event) => this.#choose((target as HTMLSelectElement).selectedIndex);
+    const options = all.map(({ title }, n) => html`<option .selected=${live(n === this.#chosen)}>${title}</option>`);
+    return html`<select aria-label=${t("Try this")} @change=${choose}>${options}</select>`;
   }
 
-  #next() {
-    this.#text = this.#all[this.#all.indexOf(this.#text) + 1] ?? "";
-    this.#draw();
+  #sentences({ question }: Suggestion) {
+    const step = this.#showing?.state === "playing" && this.#showing.step;
+    if (step) return [step];
+    return this.#showing || this.#results.length === 0 ? [question] : this.#results;
+  }
+
+  #link(id: string, label: string) {
+    const { run, wasm } = this.app;
+    const card = wasm.catalogue.find((each) => each.id === id);
+    return card && run.offersLinks ? html`<a href=${linkTo(id)} title=${card.title}>${label}</a>` : nothing;
   }
 }
-customElements.define("netsplit-suggestion", Suggestion);
+customElements.define("netsplit-suggestion", Suggestions);

@@ -21,4 +21,4 @@ export function suggestionList(suggestions: string[]) {
 }
 
 /** The names of controls stand in quotation marks. */
-export const withBoldNames = (text: string) => text.split(/["„“]/).map((part, n) => (n % 2 ? h("b", null, part) : part));
+const withBoldNames = (text: string) => text.split(/["„“]/).map((part, n) => (n % 2 ? h("b", null, part) : part));

@@ -54,7 +54,7 @@ pub use {
     moves::{MovedRow, PendingMove},
     pacing::PacingRow,
     pair::{DifferenceRow, FigureRow, PairRow, RunRow},
-    playground::{PlaygroundRow, SetupControlRow},
+    playground::{PlaygroundRow, SetupControlRow, SuggestionRow},
     program_output::{
         FailedLine, ProgramError, ProgramFailure, ProgramField, ProgramLog, ProgramLogLine, ProgramMessage, ProgramNode,
         ProgramSend, ProgramStep,

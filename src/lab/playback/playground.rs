@@ -2,11 +2,13 @@
 
 use super::Playback;
 use super::kind::{PlaygroundRun, RunKind};
-use crate::scenario::free_play;
+use crate::scenario::schema::{Scenario, Suggestion};
+use crate::scenario::suggestion::{suggestions, translated};
+use crate::scenario::{free_play, library};
 use crate::sim::plan::{Cluster, KEPT_BEHAVIOUR, Plan};
 use crate::sim::resize::resized;
 use crate::systems;
-use crate::systems::playground::{Control, Options, Setup, TRAFFIC, setting_value};
+use crate::systems::playground::{CLOCK, Control, Options, TRAFFIC, setting_value};
 use crate::words::{self, Lang};
 use serde::Serialize;
 
@@ -21,13 +23,32 @@ pub struct PlaygroundRow {
     pub title: String,
     /// A description that is true under all settings.
     pub about: String,
-    /// The things to try under the present settings. The names of controls stand in quotation marks.
+    /// The questions of the `demonstrations`.
     pub suggestions: Vec<&'static str>,
+    /// The things to try, which `rehearse` can perform.
+    pub demonstrations: Vec<SuggestionRow>,
     /// Size, traffic and settings.
     pub controls: Vec<SetupControlRow>,
     /// The views that have a tab, in order. The others are under a menu. If it is empty, all have a tab.
     #[cfg_attr(test, ts(type = "ViewName[]"))]
     pub tabs: &'static [&'static str],
+}
+
+/// A failure that a playground can show with one press.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Suggestion"))]
+#[non_exhaustive]
+pub struct SuggestionRow {
+    /// The argument for `rehearse`.
+    pub id: &'static str,
+    /// Its name.
+    pub title: &'static str,
+    /// What to do, and what to look for.
+    pub question: &'static str,
+    /// The id of the lesson on the same subject.
+    pub lesson: &'static str,
+    /// The label of its remedy, if it has one.
+    pub remedy: Option<&'static str>,
 }
 
 /// A control that starts a new run.
@@ -48,6 +69,8 @@ pub struct SetupControlRow {
     pub chosen: Option<usize>,
     /// The run's value in words.
     pub value: String,
+    /// Whether a change keeps the reader's actions, because it shows the same run in another way.
+    pub keeps_actions: bool,
 }
 
 impl Playback {
@@ -68,10 +91,13 @@ impl Playback {
         let lang = self.row_context().lang;
         let built_in = free_play::playground(&plan.system)?.lesson;
         let lesson = playground.texts.as_ref().unwrap_or(&built_in);
+        let file = library::find(&built_in.id)?;
+        let demonstrations: Vec<_> = suggestions(file).iter().map(|suggestion| suggestion_row(lang, file, suggestion)).collect();
         Some(PlaygroundRow {
             title: words::scenario_text(lang, &lesson.id, "title").unwrap_or(&lesson.title).to_owned(),
             about: words::scenario_text(lang, &lesson.id, "about").unwrap_or(&lesson.about).to_owned(),
-            suggestions: suggestions(lang, setup, &plan),
+            suggestions: demonstrations.iter().map(|row| row.question).collect(),
+            demonstrations,
             controls: setup.controls.iter().map(|control| control_row(lang, control, &plan)).collect(),
             tabs: setup.tabs,
             system: plan.system,
@@ -121,6 +147,12 @@ impl Playback {
         }
         Some(setup.changed(with_steady_traffic(playground, &plan, &usual), control, value, &usual))
     }
+
+    /// Gives another plan of this playground the reader's actions, without those on nodes that it lacks.
+    #[allow(dead_code, reason = "only the page asks")]
+    pub(crate) fn with_actions(&self, plan: Plan) -> Plan {
+        Plan { interventions: resized(&self.session.plan(), plan.cluster).interventions, ..plan }
+    }
 }
 
 /// The playground's `usual` plan, with the controls of a scripted one and the seed, settings and rules that the user changed there.
@@ -148,18 +180,15 @@ fn with_steady_traffic(playground: &PlaygroundRun, scripted: &Plan, usual: &Plan
     systems::sized(plan)
 }
 
-fn suggestions(lang: Lang, setup: &Setup, plan: &Plan) -> Vec<&'static str> {
-    let is_met = |(id, value): &(&str, i64)| setup.value(id, plan) == Some(*value);
-    let mut texts = Vec::new();
-    for (name, conditions) in setup.suggestions {
-        if conditions.iter().all(is_met) {
-            texts.extend(words::text(lang, &format!("{}.play.try.{name}", plan.system)));
-        }
+fn suggestion_row(lang: Lang, playground: &Scenario, suggestion: &'static Suggestion) -> SuggestionRow {
+    let text = |part: &str, english: &'static str| translated(lang, playground, suggestion, part, english);
+    SuggestionRow {
+        id: &suggestion.id,
+        title: text("title", &suggestion.title),
+        question: text("question", &suggestion.question),
+        lesson: &suggestion.lesson,
+        remedy: suggestion.remedy.as_ref().map(|remedy| text("remedy", &remedy.label)),
     }
-    if setup.value(TRAFFIC.id, plan).is_some_and(|traffic| traffic != 1) {
-        texts.extend(words::text(lang, "play.try.traffic"));
-    }
-    texts
 }
 
 fn control_row(lang: Lang, control: &Control, plan: &Plan) -> SetupControlRow {
@@ -177,6 +206,7 @@ fn control_row(lang: Lang, control: &Control, plan: &Plan) -> SetupControlRow {
         options: values.iter().map(|value| option_label(lang, &key, control.options, *value)).collect(),
         chosen: values.iter().position(|known| *known == value),
         value: option_label(lang, &key, control.options, value),
+        keeps_actions: control.id == CLOCK,
     }
 }
 

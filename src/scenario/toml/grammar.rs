@@ -217,6 +217,31 @@ const STORY: Shape = Table(&[
     key("captions", &List(&CAPTION), "The captions at the start and after each step. Default: the latest event."),
     key("walkthrough", &Switch, "Whether the captions are stops, with Next and Back between them. Default: false."),
     key("any_time", &Switch, "Whether the reader may take the steps at any time, without a pause. Default: false."),
+    key("suggestions", &List(&SUGGESTION), "For a built-in playground: the things to try. Other files do not offer them."),
+]);
+
+const SHOWN: Key = required("result", &PROSE, "What the run shows after the last step. It may contain measures.");
+const SHOWN_IF: Key = required("claim", &CONDITION, "The condition under which that is true.");
+
+const SUGGESTION: Shape = Table(&[
+    required("id", &Text("minority"), "Its name in calls and translations."),
+    required("title", &PROSE, "Its name in the menu."),
+    required("question", &PROSE, "What to do, and what to look for."),
+    required("lesson", &Text("raft/leader-crash"), "The lesson on the same subject."),
+    key("plan", &FIX_PLAN, "The keys of the plan that differ."),
+    key("by_hand", &Switch, "Whether the steady traffic is off. Default: false."),
+    required("steps", &List(&STEP), "The steps that the page performs."),
+    SHOWN,
+    SHOWN_IF,
+    key("remedy", &REMEDY, "The same steps with other settings or rules."),
+]);
+
+const REMEDY: Shape = Table(&[
+    required("label", &Text("Again with pre-vote"), "The text of its button."),
+    required("plan", &FIX_PLAN, "The keys that differ from the suggestion's plan."),
+    SHOWN,
+    SHOWN_IF,
+    required("harm", &MEASURE, "The measure that it must lower."),
 ]);
 
 const CAPTION: Shape = TextOrTable(&[

@@ -52,7 +52,7 @@ pub fn run(plan: &Plan, story: Option<&Scenario>, until_us: u64) -> Result<Strin
     }
     let actions = writer.actions();
     let saved = if let Some(story) = story
-        && let Some(lesson) = lesson_for_run(story, info, plan, &bare.plan, end_us)
+        && let Some(lesson) = lesson_for_run(&story.without_suggestions(), info, plan, &bare.plan, end_us)
         && let Ok(saved) = round_trip(&lesson, &actions)
     {
         saved

@@ -1,6 +1,6 @@
-//! The playground's controls and things to try.
+//! The playground's controls.
 
-use crate::systems::playground::{Control, Options, STEADY, Setup, TRAFFIC, Target};
+use crate::systems::playground::{Control, Options, Setup, TRAFFIC, Target};
 
 pub(super) static SETUP: Setup = Setup {
     tabs: &[],
@@ -12,6 +12,5 @@ pub(super) static SETUP: Setup = Setup {
         Control::setting("queue_type", Options::Named(&[0, 1])),
         Control::setting("inbox", Options::OffOn),
     ],
-    suggestions: &[("billing", &[]), ("loss", &[STEADY]), ("poison", &[])],
     adjust: |_| {},
 };

@@ -822,9 +822,6 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("bus.meaning.outbox", "The outbox keeps the event. It is published at least once, and maybe twice."),
     ("bus.meaning.retry", "The bus has no confirmation. If only that was lost, the queue gets a duplicate."),
     ("bus.meaning.unknown", "Silence tells {me} nothing. The request or only its reply may be lost."),
-    ("bus.play.try.billing", "Keep Billing \"Down\" for a few orders. Are they charged afterward?"),
-    ("bus.play.try.loss", "Raise \"Loss\". Is an order ever charged twice, or not at all?"),
-    ("bus.play.try.poison", "\"Send a poison message\". Where does it end up?"),
     // What clients get
     ("bus.service.up", "Orders are accepted"),
     ("bus.service.down", "No order is confirmed"),

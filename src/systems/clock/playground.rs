@@ -1,7 +1,7 @@
-//! The playground's controls and things to try.
+//! The playground's controls.
 
 use crate::sim::plan::Plan;
-use crate::systems::playground::{Control, OTHER, Options, STEADY, Setup, TRAFFIC, Target, set, setting_value};
+use crate::systems::playground::{Control, OTHER, Options, Setup, TRAFFIC, Target, set, setting_value};
 
 pub(super) static SETUP: Setup = Setup {
     tabs: &[],
@@ -11,13 +11,6 @@ pub(super) static SETUP: Setup = Setup {
         Control::size(&[2, 3, 4, 5, 6], Target::Servers { others: 0 }),
         Control { target: Target::Custom { read: traffic, write: set_traffic }, ..TRAFFIC },
         Control { id: "clock", options: Options::Named(&[0, 1, 2]), target: Target::Custom { read: clock, write: set_clock } },
-    ],
-    suggestions: &[
-        ("cut", &[STEADY]),
-        ("order", &[]),
-        ("send", &[("clock", 1)]),
-        ("pause", &[STEADY]),
-        ("skew", &[STEADY, ("clock", 2)]),
     ],
     adjust: |_| {},
 };

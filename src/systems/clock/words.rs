@@ -734,11 +734,6 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("clock.meaning.refused", "The clocks are too far apart. One wrong clock must not drag all others along."),
     ("clock.meaning.vector", "{me} now knows what {from} knew. It keeps the larger count of each process."),
     ("clock.meaning.receipt", "A receipt comes after its send. So {me} gives it a later timestamp than the message has."),
-    ("clock.play.try.cut", "\"Cut off\" S2, wait, then \"Repair everything\". When has S2 caught up?"),
-    ("clock.play.try.order", "Select two events under \"Clocks\". Did one happen before the other?"),
-    ("clock.play.try.send", "Choose S1, then S2, to send a message. Which of S2's entries grow?"),
-    ("clock.play.try.pause", "Keep S1 \"Paused\" for a while. How far does its timestamp jump?"),
-    ("clock.play.try.skew", "Set S1 to \"Skewed\". Do the other timestamps follow its clock?"),
     // What clients get
     ("clock.service.missed-of", "{nodes} {count|has|have} missed {n} {n|event|events} from {source}."),
     ("clock.service.rejected", "{source}'s timestamps are rejected as too far ahead."),

@@ -1,6 +1,6 @@
-//! The playground's controls and things to try.
+//! The playground's controls.
 
-use crate::systems::playground::{Control, Options, STEADY, Setup, TRAFFIC, Target};
+use crate::systems::playground::{Control, Options, Setup, TRAFFIC, Target};
 
 pub(super) static SETUP: Setup = Setup {
     tabs: &[],
@@ -12,6 +12,5 @@ pub(super) static SETUP: Setup = Setup {
         Control::setting("ask_peers", Options::OffOn),
         Control::setting("vote_timeout_us", Options::Durations(&[500_000, 1_000_000, 1_500_000, 2_000_000])),
     ],
-    suggestions: &[("participant", &[]), ("coordinator", &[]), ("loss", &[STEADY])],
     adjust: |_| {},
 };

@@ -222,9 +222,6 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("commit.meaning.missing-vote", "A missing vote counts as no. A commit needs every participant."),
     ("commit.meaning.presumed", "No record means abort. A commit would have been saved first."),
     ("commit.meaning.locked", "An open transaction stops others. Its lock stays until the decision arrives."),
-    ("commit.play.try.participant", "Set P2 to \"Down\". Can a transaction commit without its vote?"),
-    ("commit.play.try.coordinator", "Set the coordinator to \"Down\" during the votes. Who frees the locks?"),
-    ("commit.play.try.loss", "Raise \"Loss\". Do the participants ever decide differently?"),
     // What clients get
     ("commit.service.down", "No transaction commits"),
     // The cluster view

@@ -247,9 +247,6 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("hotstuff.meaning.timeout", "{who} {many|gives|give} up on the leader. Leaders take turns, so nobody is elected."),
     ("hotstuff.meaning.resumes", "{me} continues the chain. It builds on the newest certified block that it knows."),
     ("hotstuff.meaning.catches-up", "{me} has a gap in its chain. It cannot vote for what it cannot check."),
-    ("hotstuff.play.try.leader", "Set the leader to \"Down\". Which replica adds the next request?"),
-    ("hotstuff.play.try.half", "\"Cut off\" half of the replicas. Can either side execute a request?"),
-    ("hotstuff.play.try.traitor", "\"Choose a traitor\". Can you make it fork the chain?"),
     // What clients get
     ("hotstuff.service.none-running", "No replica is running."),
     ("hotstuff.service.few-running", "Only {n} of {all} {all|replica|replicas} {n|is|are} running. A quorum needs {needed}."),

@@ -1,8 +1,8 @@
-//! The playground's controls and things to try.
+//! The playground's controls.
 
 use crate::base::time::MS;
 use crate::sim::plan::Plan;
-use crate::systems::playground::{Control, Options, STEADY, Setup, TRAFFIC, Target};
+use crate::systems::playground::{Control, Options, Setup, TRAFFIC, Target};
 use crate::systems::raft::core as raft;
 
 pub(super) static SETUP: Setup = Setup {
@@ -14,13 +14,6 @@ pub(super) static SETUP: Setup = Setup {
         TRAFFIC,
         Control::setting("raft", Options::Named(&[0, 1])),
         Control::setting("fencing", Options::OffOn),
-    ],
-    suggestions: &[
-        ("pause", &[STEADY]),
-        ("holder", &[]),
-        ("majority", &[]),
-        ("delay", &[STEADY, ("raft", 0)]),
-        ("leader", &[STEADY, ("raft", 1)]),
     ],
     adjust: |_| {},
 };

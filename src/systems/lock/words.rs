@@ -753,11 +753,6 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("lock.meaning.noticed", "{me} notices in time. Another client may hold the lock by now."),
     ("lock.meaning.too-late", "These keys are worthless. They may have expired while {me} waited."),
     ("lock.meaning.abstains", "{who} must not vote yet. A forgotten key could be granted twice."),
-    ("lock.play.try.pause", "Keep the holder \"Paused\" until its lock expires. Who writes last?"),
-    ("lock.play.try.holder", "Set a lock's holder to \"Down\". How long does the lock stay taken?"),
-    ("lock.play.try.majority", "Set most lock nodes to \"Down\". Can a client still get the lock?"),
-    ("lock.play.try.delay", "Raise \"Delay\" step by step. When does no client get the lock?"),
-    ("lock.play.try.leader", "Set the leader to \"Down\". Does the holder keep its lock?"),
     // What clients get
     ("lock.service.one", "{client} is locked out"),
     ("lock.service.holder-cut-off", "The holder is cut off"),

@@ -1,7 +1,7 @@
-//! The playground's controls and things to try.
+//! The playground's controls.
 
 use crate::sim::plan::Plan;
-use crate::systems::playground::{Control, Options, STEADY, Setup, TRAFFIC, Target, set, setting_value};
+use crate::systems::playground::{Control, Options, Setup, TRAFFIC, Target, set, setting_value};
 
 pub(super) static SETUP: Setup = Setup {
     tabs: &[],
@@ -12,12 +12,6 @@ pub(super) static SETUP: Setup = Setup {
         TRAFFIC,
         Control::setting("mode", Options::Named(&[0, 1])),
         Control { id: "votes", options: Options::Named(&[0, 2]), target: Target::Custom { read: votes, write: set_votes } },
-    ],
-    suggestions: &[
-        ("leader", &[("mode", 1)]),
-        ("minority", &[STEADY, ("mode", 1)]),
-        ("replace", &[("mode", 0)]),
-        ("majority", &[]),
     ],
     adjust: fit_plan,
 };

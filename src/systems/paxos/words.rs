@@ -577,12 +577,8 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ),
     ("paxos.meaning.outbid", "{me} is outbid. A higher ballot always wins."),
     ("paxos.meaning.adopts", "{me} must give up its own value. The reported one may be chosen already."),
-    ("paxos.play.try.leader", "Set the leader to \"Down\". Which server starts the next ballot?"),
-    ("paxos.play.try.minority", "\"Cut off\" the leader and client 1. Which client can still write?"),
-    ("paxos.play.try.replace", "Let P2 propose a value. Can it replace one that is already chosen?"),
     ("paxos.service.no-leader", "No running leader reaches a quorum. Another server must win a ballot."),
     ("paxos.service.election", "There is no leader. A server must win a ballot."),
-    ("paxos.play.try.majority", "Set most servers to \"Down\". Can a ballot still succeed?"),
     // The cluster view
     ("paxos.group.learners", "Learners"),
     ("paxos.group.proposers", "Proposers"),

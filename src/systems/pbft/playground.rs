@@ -1,4 +1,4 @@
-//! The playground's controls and things to try.
+//! The playground's controls.
 
 use crate::systems::playground::{Control, Options, Setup, TRAFFIC, Target};
 
@@ -12,6 +12,5 @@ pub(super) static SETUP: Setup = Setup {
         Control::setting("view_timeout_us", Options::Durations(&[200_000, 300_000, 400_000, 600_000, 800_000])),
         Control::setting("checkpoint_period", Options::Counts(&[2, 4, 8, 16])),
     ],
-    suggestions: &[("primary", &[]), ("half", &[]), ("traitor", &[])],
     adjust: |_| {},
 };

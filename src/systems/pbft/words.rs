@@ -470,9 +470,6 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("pbft.meaning.timeout", "{who} {many|suspects|suspect} the primary. Only a quorum can replace it."),
     ("pbft.meaning.retry", "{me} alerts the backups. They will check that the primary does its job."),
     ("pbft.meaning.catches-up", "{me} skips what it has missed. A quorum has signed this state."),
-    ("pbft.play.try.primary", "Set the primary to \"Down\". Which replica orders the next request?"),
-    ("pbft.play.try.half", "\"Cut off\" half of the replicas. Can either side execute a request?"),
-    ("pbft.play.try.traitor", "\"Choose a traitor\". Can you make the other replicas disagree?"),
     // What clients get
     ("pbft.service.none-running", "No replica is running."),
     ("pbft.service.few-running", "Only {n} of {all} {all|replica|replicas} {n|is|are} running. A quorum needs {needed}."),

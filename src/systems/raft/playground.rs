@@ -1,6 +1,6 @@
-//! The playground's controls and things to try.
+//! The playground's controls.
 
-use crate::systems::playground::{Control, Options, STEADY, Setup, TRAFFIC, Target};
+use crate::systems::playground::{Control, Options, Setup, TRAFFIC, Target};
 
 pub(super) static SETUP: Setup = Setup {
     tabs: &["cluster", "log", "space-time"],
@@ -13,6 +13,5 @@ pub(super) static SETUP: Setup = Setup {
         Control::setting("pre_vote", Options::OffOn),
         Control::setting("check_quorum", Options::OffOn),
     ],
-    suggestions: &[("leader", &[]), ("minority", &[STEADY]), ("majority", &[STEADY]), ("rejoin", &[]), ("loss", &[])],
     adjust: |_| {},
 };

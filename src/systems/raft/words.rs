@@ -1132,11 +1132,6 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("raft.meaning.retry", "{me} tries again. It must find the leader by itself."),
     ("raft.meaning.overtaken", "This is a retry by {client}. It is a new entry, so it comes after the newer writes."),
     ("raft.meaning.snapshot", "{follower} is too far behind for the log. It gets the whole state instead."),
-    ("raft.play.try.leader", "Set the leader to \"Down\". Which server takes over?"),
-    ("raft.play.try.minority", "\"Cut off\" the leader and client 1. Which client can still write?"),
-    ("raft.play.try.majority", "Set one server after another to \"Down\". When do the writes stop?"),
-    ("raft.play.try.rejoin", "\"Cut off\" a follower, wait, then \"Repair everything\". Who leads now?"),
-    ("raft.play.try.loss", "Raise \"Loss\" step by step. When does the leader change?"),
     // What clients get
     ("raft.service.one", "{client} cannot write"),
     ("raft.service.outage.down", "no writes"),

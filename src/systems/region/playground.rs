@@ -1,6 +1,6 @@
-//! The playground's controls and things to try.
+//! The playground's controls.
 
-use crate::systems::playground::{Control, Options, STEADY, Setup, TRAFFIC, Target};
+use crate::systems::playground::{Control, Options, Setup, TRAFFIC, Target};
 
 pub(super) static SETUP: Setup = Setup {
     tabs: &[],
@@ -12,6 +12,5 @@ pub(super) static SETUP: Setup = Setup {
         Control::setting("mode", Options::Named(&[0, 1, 2])),
         Control::setting("sessions", Options::OffOn),
     ],
-    suggestions: &[("cut", &[]), ("down", &[]), ("heal", &[STEADY, ("mode", 0)])],
     adjust: |_| {},
 };

@@ -547,9 +547,6 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("region.meaning.moved", "{me} now uses another copy of the data. It may lack the latest writes."),
     ("region.meaning.lagging", "Writes wait in {me}. Until they arrive, {peer} has older data."),
     ("region.meaning.caught-up", "The backlog has arrived. {me} kept it until it could be delivered."),
-    ("region.play.try.cut", "Set Ireland to \"Cut off\". Can Bob still write?"),
-    ("region.play.try.down", "Set Virginia to \"Down\". Where do Ann's requests go, and when?"),
-    ("region.play.try.heal", "\"Cut off\" a region, wait, then \"Repair everything\". Which write wins?"),
     // What clients get
     ("region.service.none-running", "No region is running."),
     ("region.service.few-running", "Only {n} of {all} {all|region|regions} {n|is|are} running. A request needs {needed}."),

@@ -1,4 +1,4 @@
-//! The playground's controls and things to try.
+//! The playground's controls.
 
 use crate::sim::plan::{Cluster, Plan};
 use crate::sim::resize::resized;
@@ -18,7 +18,6 @@ pub(super) static SETUP: Setup = Setup {
         Control::setting("check_interval_us", Options::Named(&[10_000_000, 30_000_000])),
         Control::setting("policy", Options::Named(&[0, 2, 3])),
     ],
-    suggestions: &[("down", &[]), ("ttl", &[]), ("overload", &[]), ("back", &[]), ("checkers", &[])],
     adjust: |_| {},
 };
 

@@ -700,11 +700,6 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("router.meaning.put-back", "DNS may answer with {region} again. Users return as their cached answers expire."),
     ("router.meaning.moving", "Cached answers expire one by one. These users then ask DNS again and get {region}."),
     ("router.meaning.overloaded", "Too many users come to {me}. DNS knows nothing about load."),
-    ("router.play.try.down", "Set Virginia to \"Down\". How long do requests fail?"),
-    ("router.play.try.ttl", "Change \"DNS TTL\", then fail a region. How long is the outage now?"),
-    ("router.play.try.overload", "Set all regions but one to \"Down\". Can the last one serve all users?"),
-    ("router.play.try.checkers", "Set Ireland to \"Checkers cut off\". Do its users notice?"),
-    ("router.play.try.back", "After a failover, \"Repair everything\". When do the users come back?"),
     // What clients get
     ("router.service.no-region", "No region is running."),
     ("router.service.no-dns", "DNS is not running. Users rely on their cached answers."),

@@ -1,6 +1,6 @@
-//! The playground's controls and things to try.
+//! The playground's controls.
 
-use crate::systems::playground::{Control, Options, STEADY, Setup, TRAFFIC, Target};
+use crate::systems::playground::{Control, Options, Setup, TRAFFIC, Target};
 
 pub(super) static SETUP: Setup = Setup {
     tabs: &[],
@@ -12,6 +12,5 @@ pub(super) static SETUP: Setup = Setup {
         Control::setting("attempts", Options::Counts(&[1, 2, 3, 4, 5])),
         Control::setting("timeout_us", Options::Durations(&[400_000, 600_000, 1_000_000, 2_000_000, 3_000_000])),
     ],
-    suggestions: &[("loss", &[STEADY]), ("down", &[]), ("pause", &[])],
     adjust: |_| {},
 };

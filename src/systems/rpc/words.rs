@@ -854,9 +854,6 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("rpc.meaning.gives-up", "No more retries. The server may still have done the work."),
     ("rpc.meaning.timeout", "Silence tells {me} nothing. The request or only its reply may be lost."),
     ("rpc.meaning.duplicate", "The retry charges nothing. It has the same request id as the first attempt."),
-    ("rpc.play.try.loss", "Raise \"Loss\". Does a lost reply ever cause a second charge?"),
-    ("rpc.play.try.down", "Set S1 to \"Down\" during a call. When does the client give up?"),
-    ("rpc.play.try.pause", "Keep S1 \"Paused\" until a call times out. Is the account still charged?"),
     // What clients get
     ("rpc.service.sample", "{n} of the last {all} {all|call|calls} succeeded."),
     // The cluster view

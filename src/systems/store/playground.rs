@@ -1,8 +1,8 @@
-//! The playground's controls and things to try.
+//! The playground's controls.
 
 use crate::base::RunSide;
 use crate::sim::plan::Plan;
-use crate::systems::playground::{Control, Options, STEADY, Setup, TRAFFIC, Target, set_in, setting_value};
+use crate::systems::playground::{Control, Options, Setup, TRAFFIC, Target, set_in, setting_value};
 
 pub(super) static SETUP: Setup = Setup {
     tabs: &[],
@@ -25,7 +25,6 @@ pub(super) static SETUP: Setup = Setup {
             target: Target::Custom { read: |plan| of_ap(plan, "w"), write: |plan, copies| set_for_ap(plan, "w", copies) },
         },
     ],
-    suggestions: &[("cut", &[]), ("heal", &[STEADY]), ("down", &[]), ("skew", &[STEADY, ("conflicts", 1)])],
     adjust: |_| {},
 };
 

@@ -538,10 +538,6 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("store.meaning.unknown", "A timeout undoes nothing. Some replicas may have the value."),
     ("store.meaning.retry", "Any replica takes requests. There is no leader to wait for."),
     ("store.meaning.conflict", "Two writes conflict, and only one survives. Nobody tells {loser}."),
-    ("store.play.try.cut", "\"Cut off\" R1 and client 1. Does either store accept its writes?"),
-    ("store.play.try.heal", "After a partition, \"Repair everything\". Which value remains?"),
-    ("store.play.try.down", "Set all replicas but R1 to \"Down\". Can either store still answer?"),
-    ("store.play.try.skew", "Set R1 to \"Skewed\". Does the newest write still win in AP?"),
     // What clients get
     ("store.service.none-running", "No replica is running."),
     ("store.service.few-running", "Only {n} of {all} {all|replica|replicas} {n|is|are} running. A quorum needs {needed}."),

@@ -71,3 +71,41 @@ test("an embed has only the switches, buttons and keys of its actions", async (t
   await page.locator("netsplit-actions").getByRole("button", { name: "Repair everything" }).click();
   assert.equal(await actionCount(page), 2);
 });
+
+test("Show me plays a failure and then its remedy by keyboard, and the reader can take over", async (t) => {
+  const { page } = await lab.visit(t, { path: "#lock/play", size: sizes.laptop, calm: true });
+  const results = page.locator(".suggestion-text");
+  await page.getByLabel("Speed").selectOption("10000");
+  await button(page, "Show me").press("Enter");
+  await button(page, "Again with fencing").waitFor();
+  assert.match(await results.innerText(), /overwrote the newer value/);
+  await page.keyboard.press("Enter");
+  await button(page, "Show me").waitFor();
+  assert.match(await results.innerText(), /overwrote the newer value.*rejected the old token/s);
+
+  await page.getByLabel("Speed").selectOption("1000");
+  await page.getByLabel("Try this").selectOption("A node forgets its keys");
+  await button(page, "Show me").click();
+  await page.locator("[aria-label='S4: Cut off'][aria-pressed=true]").waitFor();
+  await page.keyboard.press("Space");
+  await button(page, "S1: Down").click();
+  assert.equal(await actionCount(page), 3, "the later steps are dropped");
+  await results.getByText("How many clients hold the lock?").waitFor();
+});
+
+test("changed settings offer to repeat the reader's faults, and another clock keeps them", async (t) => {
+  const { page } = await lab.visit(t, { path: "#raft/play", size: sizes.laptop, calm: true });
+  await button(page, "S3: Down").click();
+  await page.locator("netsplit-setup summary").click();
+  for (const name of ["Pre-vote", "Check quorum"]) await page.getByRole("radiogroup", { name }).getByLabel("on").check();
+  assert.equal(await actionCount(page), 0);
+  await button(page, "Repeat my actions").click();
+  await page.locator("[aria-label='S3: Down'][aria-pressed=true]").waitFor();
+
+  await go(page, "clock/play");
+  await opens(page, "clock/play");
+  await button(page, "S2: Cut off").click();
+  await page.getByRole("radio", { name: "Lamport" }).check();
+  await settled(page);
+  assert.deepEqual(await switchedOn(page), ["S2: Cut off"]);
+});

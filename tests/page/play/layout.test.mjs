@@ -21,6 +21,7 @@ const box = (page, selector) => boxOf(page.locator(selector));
 test("another size starts a clean run and saves the earlier one, from the playground and from Details", async (t) => {
   const { page } = await lab.visit(t, { path: "?tab=settings#raft/play", calm: true });
   await button(page, "S1: Down").click();
+  await page.locator("netsplit-setup details").evaluate((details) => details.setAttribute("open", ""));
   await button(page, "Increase").press("Enter");
   await settled(page);
   assert.equal((await planOf(page)).cluster.servers, 6);
@@ -43,14 +44,14 @@ test("another size starts a clean run and saves the earlier one, from the playgr
   assert.ok("request" in (await planOf(page)).interventions[0].action);
 });
 
-test("a laptop shows all controls of the four cores without scrolling", async (t) => {
+test("a laptop shows the suggestion, the board and the folded setup of the four cores without scrolling", async (t) => {
   const visit = await lab.visit(t, { path: "#raft/play", size: sizes.laptop, calm: true });
   const { page } = visit;
   for (const id of ["raft/play", "lock/play", "clock/play", "router/play"]) {
     await go(page, id);
     await opens(page, id);
     await settled(page);
-    assert.ok((await box(page, "netsplit-suggestion")).bottom <= (await box(page, "netsplit-time")).top, id);
+    assert.ok((await box(page, "netsplit-setup")).bottom <= (await box(page, "netsplit-time")).top, id);
     assert.deepEqual(await misplaced(page), [], id);
   }
   await visit.assertAccessible();

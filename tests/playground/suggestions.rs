@@ -1,0 +1,92 @@
+//! Each suggestion shows what it says, within a minute, and its remedy lessens the harm.
+
+use netsplit::lab::playback::{Goals, Playback};
+use netsplit::scenario::schema::{Scenario, Suggestion};
+use netsplit::scenario::suggestion::{rehearse, suggestions};
+use netsplit::scenario::{file, library};
+use netsplit::timeline::{Config, Session};
+use netsplit::words::Lang;
+
+const SEEDS: u64 = 20;
+const FRAME_MS: u32 = 50;
+
+fn playground(system: &str) -> Scenario {
+    let path = format!("{}/src/systems/{system}/play.toml", env!("CARGO_MANIFEST_DIR"));
+    file::read(&path, &std::fs::read_to_string(&path).expect(system)).expect(system).0
+}
+
+/// A rehearsal fails unless its claim is true.
+fn check_claims_and_remedy(playground: &Scenario, suggestion: &Suggestion) -> Result<(), String> {
+    let before = rehearse(playground, suggestion, false, Lang::En).map_err(|wrong| wrong.to_string())?;
+    if suggestion.remedy.is_none() {
+        return Ok(());
+    }
+    let after = rehearse(playground, suggestion, true, Lang::En).map_err(|wrong| format!("with the remedy, {wrong}"))?;
+    match (before.harm, after.harm) {
+        (Some(before), Some(after)) if before > 0 && (0..=before * 4 / 5).contains(&after) => Ok(()),
+        harms => Err(format!("{}: the remedy does not remove a fifth of the harm: {harms:?}", suggestion.id)),
+    }
+}
+
+/// Plays a suggestion as the page does, and returns the time on screen.
+fn watch(playground: &Scenario, suggestion: &Suggestion, with_remedy: bool) -> u32 {
+    let rehearsal = rehearse(playground, suggestion, with_remedy, Lang::En).expect(&suggestion.id);
+    let pace = library::compiled(&playground.id).expect("it exists").expect("it compiles").lesson.pace_us_per_ms;
+    let session = Session::open(rehearsal.plan, Config::default(), netsplit::systems::open).expect("the plan opens");
+    let mut lab = Playback::new(session, Lang::En, Goals::default(), pace as f64);
+    assert!(lab.playground().is_some());
+    lab.seek_time(rehearsal.start_us);
+    lab.work(&mut |_| false);
+    lab.set_pacing(true);
+    let mut shown_ms = 0;
+    while lab.cursor().at_us < rehearsal.end_us && shown_ms < 120_000 {
+        lab.set_playing(true);
+        lab.tick(FRAME_MS.into(), &mut |_| false);
+        shown_ms += FRAME_MS;
+    }
+    assert!(lab.branches()[0].interventions.iter().all(|action| !action.missed), "{}", suggestion.id);
+    shown_ms
+}
+
+fn check(system: &str) {
+    let usual = playground(system);
+    assert!(!suggestions(&usual).is_empty());
+    let mut failures = Vec::new();
+    for suggestion in suggestions(&usual) {
+        assert!(library::cards().iter().any(|card| card.id == suggestion.lesson), "{}", suggestion.lesson);
+        for n in 0..SEEDS {
+            let mut seeded = usual.clone();
+            seeded.plan.seed += n;
+            if let Err(failure) = check_claims_and_remedy(&seeded, suggestion) {
+                failures.push(format!("seed {}: {failure}", seeded.plan.seed));
+            }
+        }
+    }
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
+    for suggestion in suggestions(&usual) {
+        assert!(watch(&usual, suggestion, false) <= 60_000, "{}", suggestion.id);
+        assert!(suggestion.remedy.is_none() || watch(&usual, suggestion, true) <= 60_000, "{}", suggestion.id);
+    }
+}
+
+macro_rules! each_system {
+    ($($system:ident)+) => {
+        $(#[test] fn $system() { check(stringify!($system)); })+
+
+        #[test]
+        fn no_playground_is_left_out() {
+            assert!(library::playgrounds().all(|playground| [$(stringify!($system)),+].contains(&playground.system.as_str())));
+        }
+    };
+}
+
+each_system!(raft lock clock router store commit rpc paxos pbft hotstuff region bus);
+
+#[test]
+fn a_result_that_the_run_does_not_show_is_refused() {
+    let playground = playground("lock");
+    let mut suggestion = suggestions(&playground)[0].clone();
+    suggestion.plan = suggestion.remedy.clone().expect("fencing").plan;
+    let refusal = rehearse(&playground, &suggestion, false, Lang::En).expect_err("fencing prevents the overwrite");
+    assert!(refusal.message.contains("is false"), "{refusal}");
+}
