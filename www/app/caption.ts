@@ -123,17 +123,23 @@ export class Captions {
   }
 
   /**
-   * Follows one frame of playback. A key event is told at once, unless an equal one is being read. Otherwise the caption moves on to
+   * Follows one frame of playback. A key event is usually told at once. Otherwise the caption moves on to
    * the newest event when it has had its time. No sentence waits for its turn, because the picture would have moved on.
    * @param newest the frame's story event
    */
   follow(newest: EventRow | null) {
     const event = newest && this.#weightiestUpTo(newest);
-    const isEqual = this.isUnreadEvent && event?.key === this.current.event?.key;
-    if (event && (this.#stood || (event.weighty && !isEqual))) this.tell(event);
+    if (event && (this.#stood || this.#interrupts(event))) this.tell(event);
     else if (event && event.n !== this.current.event?.n) this.#isBehind = true;
     else if (this.#stood) this.catchUp();
     this.#played = newest?.n ?? this.#played;
+  }
+
+  /** A lesson's violation is read first. Equal events share a sentence, but a second leader or a second action is news. */
+  #interrupts(event: EventRow) {
+    if (!event.weighty || (this.current.verdict && !this.run.traits.isLive)) return false;
+    const isEqual = this.isUnreadEvent && event.key === this.current.event?.key;
+    return !isEqual || event.elects || event.key.startsWith("world.");
   }
 
   /** Shows the newest event, unless that would hide a key event such as the refusal of a forgery. Users know their own action. */

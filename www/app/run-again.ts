@@ -1,13 +1,17 @@
 /** Restarts the scenario with other settings or rules, and saves the previous run. */
 
-import type { MutantRow, Plan, Result, SetupControl } from "../netsplit.js";
+import type { Lab, MutantRow, Plan, Result, SetupControl } from "../netsplit.js";
 import { variantOf, withVariant } from "../pair/plan.ts";
 import { t } from "../ui/language.ts";
+import { list } from "../ui/words.ts";
 import type { App } from "./app.ts";
 import { tracked } from "./settled.ts";
 
 /** The time on screen before the first of the actions that are repeated. */
 const LEAD_IN_MS = 1500;
+
+/** For a suggestion's run, and for those restarted from it: the reader's own plan from before. */
+const ownPlans = new WeakMap<Lab, Result<Plan>>();
 
 /**
  * Opens a changed plan, or a saved run with that plan.
@@ -23,7 +27,9 @@ export function runAgain(app: App, plan: Plan, said: string) {
 /** Opens a changed plan at its start, and saves the previous run. */
 export function restart(app: App, plan: Plan, said: string): boolean {
   const { scenario } = app.run;
+  const ownPlan = ownPlans.get(app.run.need());
   const opened = app.runs.openBeside(scenario?.id ? { scenario: scenario.id, plan } : { plan });
+  if (ownPlan) ownPlans.set(app.run.need(), ownPlan);
   if (opened) app.caption.say(`${said} ${t("Your previous run is saved.")}`);
   return opened;
 }
@@ -120,9 +126,20 @@ export function startLessonOver(app: App) {
   restart(app, { ...app.run.need().plan(), interventions: [] }, t("The scenario starts over."));
 }
 
-/** Restarts a playground with its present settings, and without the reader's actions. */
+/** Like `restart`. A suggestion has settings that the setup does not show, so *Start over* takes them back. */
+export function startSuggestion(app: App, plan: Plan, said: string) {
+  const ownPlan = ownPlans.get(app.run.need()) ?? app.run.need().playgroundPlan();
+  const opened = restart(app, plan, said);
+  if (opened) ownPlans.set(app.run.need(), ownPlan);
+  return opened;
+}
+
+/** Restarts a playground with the reader's settings, and without the reader's actions. */
 export function startPlaygroundOver(app: App) {
-  playClean(app, app.run.need().playgroundPlan(), t("The playground starts over."));
+  const ownPlan = ownPlans.get(app.run.need());
+  if (ownPlan) playClean(app, ownPlan, t("The playground starts over with your earlier settings."));
+  else playClean(app, app.run.need().playgroundPlan(), t("The playground starts over."));
+  ownPlans.delete(app.run.need());
 }
 
 /** Starts a clean run of a playground, with another option of one setup control. */
@@ -139,6 +156,9 @@ export async function repeatActions(app: App, interventions: Plan["interventions
   if (replace(app, { ...lab.plan(), interventions }, "")) {
     app.caption.say(t("Your actions are repeated at their times."));
     await playRecorded(app, from_us, Math.max(...times));
+    const skipped = app.actions.doneUntil(Infinity).filter(({ missed }) => missed);
+    if (skipped.length > 0)
+      app.caption.say(t("These actions no longer apply: {actions}.", { actions: list(skipped.map(({ text }) => text)) }));
   }
 }
 

@@ -151,6 +151,7 @@ export class Time {
    * @param nextDue the time of the chain's next event, or Infinity if there is none
    */
   playThrough(nextDue: () => number) {
+    if (this.isPausedByReader && this.run.traits.isLive) return;
     this.#watch(null);
     this.#nextDue = nextDue;
     this.play();

@@ -3,6 +3,7 @@
  * room for a column, it shows only the first of them, and a button unfolds the rest.
  */
 
+import { requestFrame } from "../app/settled.ts";
 import { h, setText } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
@@ -21,11 +22,13 @@ class Playground extends Part {
     { type: "button", class: "play-toggle", "aria-controls": "play-controls", onclick: () => this.#unfold(!this.#isUnfolded) },
     t("Faults"),
   );
+  #suggestion = document.createElement("netsplit-suggestion");
+  #board = document.createElement("netsplit-board");
   #controls = h(
     "div",
     { class: "play-controls", id: "play-controls" },
-    document.createElement("netsplit-suggestion"),
-    document.createElement("netsplit-board"),
+    this.#suggestion,
+    this.#board,
     document.createElement("netsplit-setup"),
   );
 
@@ -35,6 +38,8 @@ class Playground extends Part {
     this.append(this.#heading, head, this.#controls);
     this.#unfold(false);
     this.addEventListener("keydown", (event) => this.#foldOnEscape(event));
+    this.#suggestion.addEventListener("needs-picture", () => this.#foldForPicture());
+    this.#suggestion.addEventListener("needs-panel", () => this.#revealSuggestion());
     this.on(["open"], () => this.#opened());
     this.on(["panel", "mode"], () => this.#makeRoom());
     this.on(["settings"], () => this.#chooseLayout());
@@ -48,6 +53,25 @@ class Playground extends Part {
     const isStrip = isEmbedded || this.app.settings.values.present || matchMedia(NARROW).matches;
     this.toggleAttribute("data-strip", isStrip);
     if (!isStrip) this.#unfold(false);
+    // A strip has room for only one of the two, and its button promises the faults.
+    if (isStrip === (this.#controls.firstChild === this.#board)) return;
+    if (isStrip) this.#suggestion.before(this.#board);
+    else this.#suggestion.after(this.#board);
+  }
+
+  /** A picture of two parts, such as a ring and its logs, loses one of them to the unfolded controls. */
+  #foldForPicture() {
+    if (!this.#isUnfolded || !this.hasAttribute("data-tall")) return;
+    this.#unfold(false);
+    this.#toggle.focus();
+  }
+
+  #revealSuggestion() {
+    if (this.hasAttribute("data-strip") && !this.#isUnfolded) {
+      this.#unfold(true);
+      this.#suggestion.querySelector("button")?.focus();
+    }
+    requestFrame(() => this.#suggestion.querySelector("button")?.scrollIntoView({ block: "nearest" }));
   }
 
   #opened() {

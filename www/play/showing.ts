@@ -1,7 +1,7 @@
 /** Plays a suggestion's run. Its actions are ordinary ones, so the reader can rewind, share it, or take over. */
 
 import type { App } from "../app/app.ts";
-import { playRecorded, restart } from "../app/run-again.ts";
+import { playRecorded, startSuggestion } from "../app/run-again.ts";
 import type { EventRow, Rehearsal } from "../netsplit.js";
 
 export class Showing {
@@ -17,9 +17,11 @@ export class Showing {
 
   async start(title: string) {
     const { app, rehearsal } = this;
-    if (!restart(app, rehearsal.plan, `${title}.`)) return this.leave();
+    if (!startSuggestion(app, rehearsal.plan, `${title}.`)) return this.leave();
     this.#branch = app.run.branchKey;
     app.look.setView(rehearsal.view);
+    const { speed, by_event } = app.run.need().cursor();
+    if (by_event || !app.time.allowsPacingAt(speed)) app.time.setSpeed(app.run.scenario?.pace ?? speed);
     const { retell } = app.caption;
     app.caption.retell = (event) => this.#asStep(event) ?? retell(event);
     // A violation may come before the harm that it leads to.
@@ -40,13 +42,20 @@ export class Showing {
 
   /** Call this whenever the cursor has moved. */
   follow() {
-    const { run, time, caption } = this.app;
+    const { run } = this.app;
     if (this.state !== "playing") return;
     if (run.branchKey !== this.#branch) return this.leave();
     if (run.need().cursor().at_us < this.rehearsal.end_us) return;
     this.leave();
     this.state = "done";
-    time.pause();
+    void this.#conclude();
+  }
+
+  /** The last frame has played beyond the moment that the result describes. */
+  async #conclude() {
+    const { run, time, caption } = this.app;
+    await time.seekTime(this.rehearsal.end_us);
+    if (run.branchKey !== this.#branch) return;
     if (caption.violatedCount > 0) caption.tellViolation(undefined, this.rehearsal.result);
     else caption.say(this.rehearsal.result);
   }

@@ -46,7 +46,10 @@ class Suggestions extends Part {
     const showing = this.#showing;
     if (!showing || !this.app.lab) return;
     showing.follow();
-    if (showing.state === "done") this.#results.push(showing.rehearsal.result);
+    if (showing.state === "done") {
+      this.#results.push(showing.rehearsal.result);
+      if (this.app.run.playground?.demonstrations[this.#chosen]?.remedy) this.dispatchEvent(new Event("needs-panel"));
+    }
     if (showing.state === "done" || showing.state === "left") this.#showing = null;
     this.#draw();
   }
@@ -64,6 +67,7 @@ class Suggestions extends Part {
     this.#showing?.leave();
     this.#showing = new Showing(this.app, rehearsal.value);
     void this.#showing.start(remedy ?? suggestion.title);
+    this.dispatchEvent(new Event("needs-picture"));
   }
 
   #draw() {

@@ -13,10 +13,11 @@ const PACED = "paced ";
 const SLOWED_BELOW = 0.8;
 const HURRIED_ABOVE = 1.25;
 
-export function chooseSpeed({ time, run }: App, { value }: HTMLSelectElement) {
+export function chooseSpeed({ time }: App, { value }: HTMLSelectElement) {
   if (value === BY_EVENT) return time.playByEvent();
-  if (run.traits.isLive) time.wantsPacing = value.startsWith(PACED);
-  time.setSpeed(Number(value.replace(PACED, "")));
+  const usPerMs = Number(value.replace(PACED, ""));
+  if (time.allowsPacingAt(usPerMs)) time.wantsPacing = value.startsWith(PACED);
+  time.setSpeed(usPerMs);
 }
 
 export function drawSpeeds(app: App, menu: HTMLSelectElement) {
@@ -44,6 +45,6 @@ function options({ time }: App, all: number[], chosen: string) {
 
 function pacedLabel(usPerMs: number, factor: number) {
   if (factor < SLOWED_BELOW) return t("{speed}, slowed", { speed: briefSpeed(usPerMs) });
-  if (factor > HURRIED_ABOVE) return t("{speed}, hurried", { speed: briefSpeed(usPerMs) });
+  if (factor > HURRIED_ABOVE) return t("{speed}, sped up", { speed: briefSpeed(usPerMs) });
   return speed(usPerMs);
 }

@@ -10,6 +10,8 @@ use crate::drawing::sheet::{Sheet, rounded};
 
 /// The font sizes and the widths of the text beside a subject, best first.
 const FORMS: [(f64, f64); 5] = [(16.0, 300.0), (16.0, 230.0), (15.0, 420.0), (14.0, 250.0), (14.0, 180.0)];
+/// The same for a callout that lies over a small picture.
+const SMALL_FORMS: [(f64, f64); 4] = [(14.0, 310.0), (13.0, 250.0), (13.0, 190.0), (13.0, 140.0)];
 /// The width and the height below which a stage rarely has room beside a subject, pixels.
 const SMALL: (f64, f64) = (900.0, 400.0);
 /// The space between the text and the bubble's outline, pixels.
@@ -43,7 +45,7 @@ pub(super) fn add_beside(scene: &mut Scene, callout: &Callout, subject: &str) ->
     let Some(subject) = subject_area(scene, subject) else { return false };
     let sheet = sheet_over(scene, subject);
     let hiding_cost = |area: Area| if sheet.is_free(area) { 0.0 } else { f64::INFINITY };
-    let Some((area, label)) = best_place(scene, &sheet, callout, subject, &hiding_cost) else { return false };
+    let Some((area, label)) = best_place(scene, &sheet, callout, &FORMS, subject, &hiding_cost) else { return false };
     scene.shapes.extend(paint(sheet, callout, &label, area, Some(subject)));
     true
 }
@@ -51,10 +53,16 @@ pub(super) fn add_beside(scene: &mut Scene, callout: &Callout, subject: &str) ->
 /// The shapes of a callout that stays only for a moment, so that the picture does not make room for it. It hides as little as it can.
 pub(super) fn over(scene: &Scene, callout: &Callout, subject: Option<Area>) -> Vec<Shape> {
     let near = subject.unwrap_or(Area::around(Point::new(scene.width / 2.0, 0.0), 0.0, 0.0));
-    let sheet = sheet_over(scene, near);
+    let mut sheet = sheet_over(scene, near);
+    // Idle links may be covered, or else the inside of a ring would never be used.
+    sheet.room.avoided.clear();
+    for shape in scene.shapes.iter().filter(|shape| shape.stroke.as_ref().is_none_or(|stroke| stroke.role != Role::Line)) {
+        avoid_lines(shape, &mut sheet.room.avoided);
+    }
     let Obstacles { major, minor } = obstacles(scene, near);
     let hiding_cost = |area: Area| MAJOR_COST * hidden_by(area, &major) + MINOR_COST * hidden_by(area, &minor);
-    match best_place(scene, &sheet, callout, near, &hiding_cost) {
+    let forms = if scene.width < SMALL.0 { &SMALL_FORMS[..] } else { &FORMS };
+    match best_place(scene, &sheet, callout, forms, near, &hiding_cost) {
         Some((area, label)) => paint(sheet, callout, &label, area, subject),
         None => Vec::new(),
     }
@@ -76,12 +84,13 @@ fn best_place(
     scene: &Scene,
     sheet: &Sheet,
     callout: &Callout,
+    forms: &[(f64, f64)],
     subject: Area,
     hiding_cost: &dyn Fn(Area) -> f64,
 ) -> Option<(Area, Label)> {
     let mut best = None;
     let mut least_cost = f64::INFINITY;
-    for (rank, (size, width)) in FORMS.into_iter().enumerate() {
+    for (rank, &(size, width)) in forms.iter().enumerate() {
         let label = callout.label(size, width);
         let bubble = bubble_of(&label);
         for top in grid(scene.height - bubble.height) {

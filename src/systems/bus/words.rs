@@ -818,9 +818,9 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("bus.play.queue_type.1", "FIFO"),
     ("bus.play.inbox", "Skip duplicates"),
     ("bus.meaning.dead-letter", "The queue stops trying. The message is kept for a person to inspect."),
-    ("bus.meaning.redelivered", "The message is not lost. But its work may now be done twice."),
+    ("bus.meaning.redelivered", "The message is not lost. But it may now be delivered twice."),
     ("bus.meaning.outbox", "The outbox keeps the event. It is published at least once, and maybe twice."),
-    ("bus.meaning.retry", "The bus has no confirmation. If only that was lost, the queue gets a duplicate."),
+    ("bus.meaning.retry", "The bus has no confirmation. If only that was lost, the event is sent twice."),
     ("bus.meaning.unknown", "Silence tells {me} nothing. The request or only its reply may be lost."),
     // What clients get
     ("bus.service.up", "Orders are accepted"),

@@ -570,7 +570,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("paxos.play.mode", "Agree on"),
     ("paxos.play.mode.0", "one value"),
     ("paxos.play.mode.1", "a log"),
-    ("paxos.meaning.leader", "A quorum has promised {me}. Its members now refuse every lower ballot."),
+    ("paxos.meaning.leader", "{me} has promises from a quorum. Its members now refuse every lower ballot."),
     (
         "paxos.meaning.timeout",
         "{who} {many|asks|ask} for promises. Without heartbeats, {many|it assumes|they assume} that nobody leads.",

@@ -694,7 +694,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("router.play.policy.0", "latency"),
     ("router.play.policy.2", "place"),
     ("router.play.policy.3", "weight"),
-    ("router.meaning.suspected", "One failed check moves no users. Most checkers must first agree about {region}."),
+    ("router.meaning.suspected", "One failed check moves no users. Enough checkers must first find {region} unhealthy."),
     ("router.meaning.none-healthy", "There is nowhere to fail over to. DNS has no better answer to give."),
     ("router.meaning.taken-out", "New DNS answers leave out {region}. Users keep the old one until its TTL expires."),
     ("router.meaning.put-back", "DNS may answer with {region} again. Users return as their cached answers expire."),

@@ -75,11 +75,13 @@ test("an embed has only the switches, buttons and keys of its actions", async (t
 test("Show me plays a failure and then its remedy by keyboard, and the reader can take over", async (t) => {
   const { page } = await lab.visit(t, { path: "#lock/play", size: sizes.laptop, calm: true });
   const results = page.locator(".suggestion-text");
-  await page.getByLabel("Speed").selectOption("10000");
+  const hurry = () => page.evaluate(() => document.querySelector("netsplit-lab").app.time.setSpeed(20_000));
   await button(page, "Show me").press("Enter");
+  await hurry();
   await button(page, "Again with fencing").waitFor();
   assert.match(await results.innerText(), /overwrote the newer value/);
   await page.keyboard.press("Enter");
+  await hurry();
   await button(page, "Show me").waitFor();
   assert.match(await results.innerText(), /overwrote the newer value.*rejected the old token/s);
 
@@ -91,6 +93,8 @@ test("Show me plays a failure and then its remedy by keyboard, and the reader ca
   await button(page, "S1: Down").click();
   assert.equal(await actionCount(page), 3, "the later steps are dropped");
   await results.getByText("How many clients hold the lock?").waitFor();
+  await type(page, "s");
+  assert.deepEqual(await page.evaluate(() => document.querySelector("netsplit-lab").app.lab.plan().mutants), []);
 });
 
 test("changed settings offer to repeat the reader's faults, and another clock keeps them", async (t) => {

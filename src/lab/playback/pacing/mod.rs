@@ -102,7 +102,9 @@ impl Playback {
         } else if self.session.player().next_intervention() != actions_before {
             // A replayed action gets as much time as when it was taken.
             pacer = Pacer::new(&self.session);
-            row.story = self.latest().map(|action| EventRow { weighty: true, ..action });
+            if !self.session.is_missed_on(pacer.place.branch, self.session.script_on(pacer.place.branch)[actions_before].n) {
+                row.story = self.latest().map(|action| EventRow { weighty: true, ..action });
+            }
         }
         if let RunKind::Playground(playground) = &mut self.kind {
             playground.pacer = Some(pacer);
