@@ -19,6 +19,8 @@ pub(crate) struct BoardSpec<'a> {
     /// Pairs of a node and another one that is cut off together with it.
     pub(crate) companions: Vec<(NodeId, NodeId)>,
     pub(crate) offers_pause: bool,
+    /// The receiver of the write that the main fault holds back while its sender is paused. It leaves when the sender resumes.
+    pub(crate) storage: Option<NodeId>,
     pub(crate) offers_sliders: bool,
     /// How far *Skewed* sets a wall clock ahead where the settings make a node read it, microseconds.
     pub(crate) clock_jump_us: Option<i64>,
@@ -64,10 +66,19 @@ pub(crate) struct LinkSwitch {
 pub(crate) struct MainFault {
     /// The key of its button. The reason why there is no target adds `.none`.
     pub(crate) label: &'static str,
-    /// The roles of its target, best first. Any server will do if the list is empty.
-    pub(crate) roles: &'static [&'static str],
-    /// Whether it pauses its target instead of crashing it.
-    pub(crate) pauses: bool,
+    /// The names of its actions in scenario files.
+    pub(crate) needs: &'static [&'static str],
+    pub(crate) effect: FaultEffect,
+}
+
+/// What a main fault does at the cursor.
+pub(crate) enum FaultEffect {
+    /// It crashes a node with one of these roles, best first. Any server will do if the list is empty.
+    Crash(&'static [&'static str]),
+    /// Its moment has come, and it takes these actions on a node. The key of their caption adds `.done`.
+    Due { node: NodeId, actions: Vec<Action> },
+    /// Its moment is yet to come. The key of that reason adds `.early`, and that of a press that waits for it adds `.waits`.
+    Early,
 }
 
 /// The request that one press sends. The key of its button is `quick.request.VERB`.
@@ -95,7 +106,7 @@ impl MainFault {
     pub(super) const LEADER: MainFault = MainFault::crash("quick.crash-leader", &["leader"]);
 
     pub(super) const fn crash(label: &'static str, roles: &'static [&'static str]) -> MainFault {
-        MainFault { label, roles, pauses: false }
+        MainFault { label, needs: &["crash"], effect: FaultEffect::Crash(roles) }
     }
 }
 
@@ -116,6 +127,7 @@ impl<'a> BoardSpec<'a> {
             nodes: (0..run.cluster().nodes() as u16).map(NodeId).collect(),
             companions: Vec::new(),
             offers_pause: true,
+            storage: None,
             offers_sliders: true,
             clock_jump_us: None,
             offers_drift: false,

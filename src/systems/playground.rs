@@ -92,6 +92,11 @@ impl Control {
         Control { id: name, options, target: Target::Setting }
     }
 
+    /// A switch for more than a single setting.
+    pub(super) const fn switch(id: &'static str, read: fn(&Plan) -> i64, write: fn(&mut Plan, i64)) -> Control {
+        Control { id, options: Options::OffOn, target: Target::Custom { read, write } }
+    }
+
     /// A plan's value, which need not be among the options.
     pub(crate) fn value(&self, plan: &Plan) -> i64 {
         match self.target {
@@ -140,5 +145,19 @@ pub(crate) fn set_in(settings: &mut Vec<Setting>, name: &str, value: i64) {
     match settings.iter_mut().rfind(|setting| setting.name == name) {
         Some(setting) => setting.value = value,
         None => settings.push(Setting { name: name.to_owned(), value }),
+    }
+}
+
+/// Whether a plan's first run has this broken rule.
+pub(super) fn is_broken(plan: &Plan, rule: &str) -> bool {
+    plan.mutants.iter().any(|id| id == rule)
+}
+
+/// Breaks or restores a rule in the first run.
+pub(super) fn set_broken(plan: &mut Plan, rule: &str, breaks: bool) {
+    if !breaks {
+        plan.mutants.retain(|id| id != rule);
+    } else if !is_broken(plan, rule) {
+        plan.mutants.push(rule.to_owned());
     }
 }

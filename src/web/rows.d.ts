@@ -1857,6 +1857,8 @@ export interface QuickAction {
   needs: Array<string>;
   /** Why it cannot be used at the cursor. */
   obstacle: string | null;
+  /** If playback can end the obstacle, the caption of a press that waits for that. */
+  waiting: string | null;
 }
 
 /** A suggestion's run, ready to be played. */

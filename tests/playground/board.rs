@@ -216,7 +216,7 @@ fn every_playground_takes_its_request_and_its_main_fault() {
         let mut lab = open(plan_of(&scenario.id));
         press_quick(&mut lab, "request");
         play(&mut lab, 3 * SECOND);
-        press_quick(&mut lab, "fault");
+        super::consequences::press_main_fault(&mut lab);
         assert_eq!(lines(&lab).len(), 1, "{}", scenario.id);
     }
 }

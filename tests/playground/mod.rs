@@ -3,6 +3,7 @@
 mod board;
 mod captions;
 mod clock_cluster;
+mod consequences;
 mod lock_cluster;
 mod made_lessons;
 mod pacing;

@@ -99,7 +99,7 @@ impl Viewer {
     fn disturb(&mut self) {
         match self.lab.session().plan().system.as_str() {
             "clock" => self.press("request"),
-            // A consumer's crash only lets its queue grow, and one of the coordinator may find no open transaction.
+            // A consumer's crash only lets its queue grow, and that of the coordinator has to wait for the votes.
             "bus" => self.act(Action::Crash(NodeId(0))),
             "commit" => self.act(Action::Crash(NodeId(1))),
             _ => self.press("fault"),

@@ -15,7 +15,7 @@ use netsplit::words::Lang;
 /// Client 1 of Raft's playground.
 const CLIENT: NodeId = NodeId(5);
 
-fn systems() -> impl Iterator<Item = &'static str> {
+pub(super) fn systems() -> impl Iterator<Item = &'static str> {
     SYSTEMS.iter().filter(|entry| !entry.runs_programs()).map(|entry| entry.id)
 }
 
@@ -27,7 +27,7 @@ fn session(plan: Plan) -> Session {
     Session::open(plan, Config::default(), open).expect("the plan opens")
 }
 
-fn playground(system: &str) -> Playback {
+pub(super) fn playground(system: &str) -> Playback {
     let scenario = scenario(system);
     Playback::of_lesson(session(scenario.plan.clone()), Lang::En, scenario)
 }
@@ -43,12 +43,20 @@ fn free_play(system: &str) -> Plan {
     file::read(system, &text.expect(system)).expect(system).1.plan
 }
 
-fn changed(lab: &Playback, control: &str, option: usize) -> Playback {
+pub(super) fn changed(lab: &Playback, control: &str, option: usize) -> Playback {
     opened(lab.playground_plan_with(control, option).expect(control))
 }
 
 fn chosen(lab: &Playback) -> Vec<Option<usize>> {
     lab.playground().expect("a playground").controls.iter().map(|control| control.chosen).collect()
+}
+
+/// Asserts that a control has this option, and that no other has moved. Only one that imitates a real system sets others too.
+fn assert_only_change(before: &Playback, after: &Playback, index: usize, option: usize) {
+    let row = before.playground().expect("a playground");
+    let mut expected = chosen(if row.controls[index].id.starts_with("like_") { after } else { before });
+    expected[index] = Some(option);
+    assert_eq!(chosen(after), expected, "{}", row.system);
 }
 
 fn wait(lab: &mut Playback, for_us: u64) {
@@ -57,7 +65,7 @@ fn wait(lab: &mut Playback, for_us: u64) {
 }
 
 /// Moves on by some seconds on screen.
-fn watch(lab: &mut Playback, seconds: u64) {
+pub(super) fn watch(lab: &mut Playback, seconds: u64) {
     wait(lab, seconds * 1_000 * lab.cursor().speed as u64);
 }
 
@@ -89,7 +97,7 @@ fn every_system_has_a_playground_outside_the_course() {
         assert!(library::cards().iter().all(|card| card.id != scenario.lesson.id), "{system}");
         let mut lab = playground(system);
         assert_eq!((lab.story(), lab.changes()), (None, Vec::new()), "{system}");
-        assert!(chosen(&lab).len() <= 4 && !chosen(&lab).contains(&None), "{system}");
+        assert!(chosen(&lab).len() <= 5 && !chosen(&lab).contains(&None), "{system}");
     }
 }
 
@@ -238,9 +246,7 @@ fn combinations(system: &str) -> Vec<Playback> {
         for lab in std::mem::take(&mut labs) {
             for &option in &options {
                 let next = changed(&lab, control.id, option);
-                let mut expected = chosen(&lab);
-                expected[index] = Some(option);
-                assert_eq!(chosen(&next), expected, "{system}");
+                assert_only_change(&lab, &next, index, option);
                 labs.push(next);
             }
         }
@@ -270,9 +276,7 @@ fn free_play_keeps_its_plan_and_takes_every_option() {
         assert_eq!(lab.playground_plan(), Some(free_play(system)));
         for (index, control) in lab.playground().expect(system).controls.iter().enumerate() {
             for option in 0..control.options.len() {
-                let mut expected = chosen(&lab);
-                expected[index] = Some(option);
-                assert_eq!(chosen(&changed(&lab, control.id, option)), expected, "{system}");
+                assert_only_change(&lab, &changed(&lab, control.id, option), index, option);
             }
         }
     }

@@ -43,7 +43,7 @@ export function nodeActions(app: App, node: NodeRow, isBrief = false): Item[] {
           item(t("Restart with an empty disk"), { restart: { node: id, empty: true } }),
         ]),
     ...(status === "running" ? [item(t("Pause {node}", { node: node.name }), { pause: id })] : []),
-    ...(status === "paused" ? [item(t("Resume"), { resume: id })] : []),
+    ...(status === "paused" ? [{ ...item(t("Resume"), { resume: id }), run: () => resume(app, id) }] : []),
     item(t("Isolate"), { cut: { isolate: id } }),
     { label: `${t("Make a clock jump")}…`, offered: featuresJump(app), run: () => openJump(app, id) },
     ...(areFirst ? [] : later),
@@ -81,6 +81,14 @@ function placeActions(app: App, nodes: number[]): Item[] {
     ...(here ? [{ label: t("Reset position"), run: putBack(nodes) }] : []),
     ...(moved.size > here ? [{ label: t("Reset all positions"), run: putBack() }] : []),
   ];
+}
+
+/** In a playground, a node resumes as by its switch, which also lets a write go that the pause has held back. */
+function resume(app: App, node: number) {
+  const rows = app.run.traits.hasQuickButtons ? app.lab?.faultBoard(node)?.rows : [];
+  const paused = rows?.flatMap(({ switches }) => switches).find((own) => own.node === node && own.kind === "paused" && own.on);
+  if (paused) app.actions.press(paused.press);
+  else app.actions.act({ resume: node });
 }
 
 /** Actions for several nodes. Each applies to the nodes that support it. */

@@ -1,6 +1,7 @@
 /** The playground's buttons and their keys. Each acts at once, on a target that the lab chooses. */
 
 import type { App } from "../app/app.ts";
+import { nameOf } from "../app/limits.ts";
 import { startPlaygroundOver } from "../app/run-again.ts";
 import type { Press, QuickAction } from "../netsplit.js";
 import { t } from "../ui/language.ts";
@@ -32,24 +33,30 @@ export function quickButtons(app: App): QuickButton[] {
   return buttons;
 }
 
-function buttonFor(app: App, { id, label, needs, obstacle }: QuickAction): QuickButton {
-  // The role to pause comes and goes within seconds, so a press during playback waits for it instead of missing it.
-  const waits = needs.includes("pause");
-  const run = () => (waits ? pressWhenPossible(app, id) : pressQuick(app, id));
-  return { id, label, shortcut: SHORTCUTS[id], obstacle: waits && app.run.playing ? null : obstacle, run };
+function buttonFor(app: App, { id, label, obstacle, waiting }: QuickAction): QuickButton {
+  const run = () => (id === "fault" ? pressWhenDue(app, id) : pressQuick(app, id));
+  return { id, label, shortcut: SHORTCUTS[id], obstacle: waiting && app.run.playing ? null : obstacle, run };
 }
 
 let stopWaiting = () => {};
 
-/** Any other action, another run or the end of playback cancels the wait. */
-function pressWhenPossible(app: App, id: QuickAction["id"]) {
+/**
+ * A fault's moment may come and go within a second, so a press during playback waits for it. Another run, the end of playback or
+ * any action but a request cancels the wait.
+ */
+function pressWhenDue(app: App, id: QuickAction["id"]) {
   stopWaiting();
-  const obstacle = () => app.lab?.quickActions().find((action) => action.id === id)?.obstacle;
-  if (!app.run.playing || !obstacle()) return pressQuick(app, id);
-  app.caption.say(`${obstacle()} ${t("The next one will be paused.")}`);
-  const stopCanceling = app.on(["open", "branches"], () => stopWaiting());
+  const waiting = () => app.lab?.quickActions().find((action) => action.id === id)?.waiting;
+  const caption = waiting();
+  if (!app.run.playing || !caption) return pressQuick(app, id);
+  app.caption.say(caption);
+  const { lab } = app;
+  const stopCanceling = app.on(["open", "branches"], () => {
+    const latest = app.actions.doneUntil(Infinity).at(-1);
+    if (app.lab !== lab || !latest || nameOf(latest.action) !== "request") stopWaiting();
+  });
   const stopWatching = app.on(["moment"], () => {
-    if (app.run.playing && obstacle()) return;
+    if (app.run.playing && waiting()) return;
     stopWaiting();
     if (app.run.playing) pressQuick(app, id);
   });

@@ -10,7 +10,6 @@ pub(super) fn spec(run: &dyn Run, _: Lang) -> Option<BoardSpec<'_>> {
     let mut spec = BoardSpec::usual::<Clocks>(run)?;
     // A hybrid clock still accepts this offset by default.
     spec.clock_jump_us = Some(400_000);
-    spec.offers_drift = true;
     spec.main_fault = Some(MainFault::crash("quick.crash-process", &[]));
     spec.request = match CheckedWorld::<Clocks>::of(run)?.world().deployment().config.mode {
         Mode::Processes(_) => QuickRequest::BetweenServers("send"),

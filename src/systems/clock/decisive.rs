@@ -8,6 +8,9 @@ use crate::systems::decisive::{Decisive, Occurrence, has_reader_acted};
 pub(super) static EVENTS: &[Decisive] = &[
     Decisive::new("clock.pulled-ahead", "clock.meaning.pulled").when(has_reader_acted),
     Decisive::new("clock.refuses-time", "clock.meaning.refused"),
+    Decisive::new("clock.receives", "clock.meaning.reversed").when(is_reversed),
+    Decisive::new("clock.receives", "clock.meaning.wall")
+        .when(|occurrence| is_watched(occurrence) && uses_wall_clocks(occurrence)),
     Decisive::new("clock.receives", "clock.meaning.vector").when(|occurrence| is_watched(occurrence) && has_vectors(occurrence)),
     Decisive::new("clock.receives", "clock.meaning.receipt").when(is_watched),
 ];
@@ -20,4 +23,14 @@ fn is_watched(occurrence: &Occurrence<'_>) -> bool {
 fn has_vectors(occurrence: &Occurrence<'_>) -> bool {
     let Some(live) = CheckedWorld::<Clocks>::of(occurrence.run) else { return false };
     matches!(live.world().deployment().config.mode, Mode::Processes(carried) if carried.vector)
+}
+
+fn uses_wall_clocks(occurrence: &Occurrence<'_>) -> bool {
+    CheckedWorld::<Clocks>::of(occurrence.run).is_some_and(|live| live.world().deployment().uses_wall_clocks())
+}
+
+fn is_reversed(occurrence: &Occurrence<'_>) -> bool {
+    let Some(live) = CheckedWorld::<Clocks>::of(occurrence.run) else { return false };
+    let log = live.checks().event_log();
+    log.entry_of(occurrence.event.id).is_some_and(|receipt| log.later_send(receipt).is_some())
 }

@@ -2,7 +2,7 @@
 //!
 //! Switches: `lamport`, `vector`, `hybrid`, `itc` let processes carry these clocks, any of them together; `broadcast`,
 //! `versions`, `truetime`, `sync` let the nodes do something else, one at a time. With none, processes carry Lamport's clock and
-//! a vector.
+//! a vector. `wall` takes the logical part out of `hybrid`: the journal then has the only timestamps, the wall clocks' readings.
 
 mod board;
 #[doc(hidden)]
@@ -21,7 +21,7 @@ mod views;
 use crate::base::NodeId;
 use crate::base::random::Sequence;
 use crate::contract::corrections::Correction;
-use crate::contract::inspect::{Mutant, SystemInfo};
+use crate::contract::inspect::{Field, Mutant, SystemInfo};
 use crate::contract::keys;
 use crate::contract::requirements::Requirement;
 use crate::contract::settings::{self, HOUR_US, SettingOf, setting, special_setting};
@@ -107,6 +107,11 @@ impl Clocks {
     /// The algorithm that the nodes run.
     pub fn mode(&self) -> Mode {
         self.config.mode
+    }
+
+    /// Whether the processes carry no logical clock, so that an event's timestamp is the reading of its wall clock.
+    fn uses_wall_clocks(&self) -> bool {
+        self.mode() == Mode::Processes(Carried::NONE)
     }
 }
 
@@ -247,6 +252,10 @@ impl System for Clocks {
         describe_node(world, node)
     }
 
+    fn checked_fields(world: &World<Clocks>, checks: &ClockChecks, node: NodeId) -> Vec<Field> {
+        Vec::from_iter(show::reversed_receipts(world, checks.event_log(), node))
+    }
+
     fn describe(message: &Message) -> Description {
         describe(message)
     }
@@ -304,6 +313,7 @@ const SETTINGS: &[SettingOf<Config>] = &[
     setting("gossip_us", 1_000..=HOUR_US, |config| &mut config.gossip_us),
     setting("deadline_us", 1..=HOUR_US, |config| &mut config.deadline_us),
     setting("names_from_disk", 0..=1, |config| &mut config.names_from_disk),
+    special_setting("wall", 0, 0..=1),
 ];
 
 /// The largest number of servers: matrices have the square of it, and sets of nodes 64 bits.
@@ -324,7 +334,7 @@ fn mode(plan: &Plan) -> Result<Mode, OpenError> {
             None => Ok(*mode),
         },
         None if carried == Carried::NONE => Ok(Mode::Processes(Carried::DEFAULT)),
-        None => Ok(Mode::Processes(carried)),
+        None => Ok(Mode::Processes(Carried { hybrid: carried.hybrid && !on("wall"), ..carried })),
     }
 }
 

@@ -5,23 +5,23 @@ use crate::systems::playground::{Control, OTHER, Options, Setup, TRAFFIC, Target
 
 pub(super) static SETUP: Setup = Setup {
     tabs: &[],
-    omitted: |plan| if reads_physical_clocks(plan) { &[] } else { &["intervals"] },
+    omitted: |plan| if has_intervals(plan) { &[] } else { &["intervals"] },
     is_tall: false,
     controls: &[
         Control::size(&[2, 3, 4, 5, 6], Target::Servers { others: 0 }),
         Control { target: Target::Custom { read: traffic, write: set_traffic }, ..TRAFFIC },
-        Control { id: "clock", options: Options::Named(&[0, 1, 2]), target: Target::Custom { read: clock, write: set_clock } },
+        Control { id: "clock", options: Options::Named(&[0, 1, 2, 3]), target: Target::Custom { read: clock, write: set_clock } },
     ],
     adjust: |_| {},
 };
 
 /// The settings of the control's options.
-const CLOCKS: [&str; 3] = ["lamport", "vector", "hybrid"];
+const CLOCKS: [&str; 4] = ["lamport", "vector", "hybrid", "wall"];
 /// The settings that replace those clocks.
 const OTHER_MODES: [&str; 5] = ["itc", "broadcast", "versions", "truetime", "sync"];
 
-fn reads_physical_clocks(plan: &Plan) -> bool {
-    ["hybrid", "truetime", "sync"].iter().any(|name| setting_value(plan, name) != 0)
+fn has_intervals(plan: &Plan) -> bool {
+    setting_value(plan, "wall") == 0 && ["hybrid", "truetime", "sync"].iter().any(|name| setting_value(plan, name) != 0)
 }
 
 /// There are no clients, so steady traffic means that the processes act by themselves.
@@ -42,6 +42,10 @@ fn clock(plan: &Plan) -> i64 {
 fn set_clock(plan: &mut Plan, chosen: i64) {
     for (index, name) in (0..).zip(CLOCKS) {
         set(plan, name, i64::from(index == chosen));
+    }
+    // A wall clock is a hybrid clock without its logical part.
+    if setting_value(plan, "wall") == 1 {
+        set(plan, "hybrid", 1);
     }
     for name in OTHER_MODES {
         set(plan, name, 0);

@@ -1,7 +1,7 @@
 //! How clock nodes are displayed. The `stamp` field is also drawn on the stage, below its node or beside its message.
 
 use crate::base::{LocalTime, NodeId};
-use crate::contract::inspect::{FieldKind, FieldValue, Fill, RoleView, field, int};
+use crate::contract::inspect::{Field, FieldKind, FieldValue, Fill, RoleView, field, int};
 use crate::contract::keys;
 use crate::contract::stored::{Item, Stored};
 use crate::contract::system::{Description, NodeDisplay};
@@ -18,6 +18,7 @@ use crate::systems::clock::core::stamp::{Actor, Stamp};
 use crate::systems::clock::core::time_node::{TIME_SERVER, TimeNode};
 use crate::systems::clock::core::truetime_server::TrueTimeServer;
 use crate::systems::clock::core::{Order, Vector};
+use crate::systems::clock::journal::event_log::EventLog;
 use crate::words::{self, Lang};
 
 const PROCESS: RoleView = RoleView { key: "clock.role.process", letter: ' ', fill: Fill::Outline };
@@ -72,6 +73,7 @@ pub(super) const FIELDS: &[(&str, FieldKind)] = &[
     ("clock.field.asked", FieldKind::Node),
     ("clock.field.answer", FieldKind::Data),
     ("clock.field.has-read", FieldKind::Data),
+    ("clock.field.reversed", FieldKind::Int),
 ];
 
 /// How a node is shown.
@@ -120,6 +122,13 @@ fn describe_process(world: &World<Clocks>, process: &Process, now: LocalTime) ->
     let newcomer = process.carried().itc && stamp.itc.is_none();
     let spontaneous = process.config().every_us_max > 0;
     NodeDisplay::plain(if newcomer { NEWCOMER } else { PROCESS }, fields, spontaneous.then_some(Timer::Act))
+}
+
+/// The number of a process's receipts with a timestamp before that of their send, if its timestamps are times.
+pub(super) fn reversed_receipts(world: &World<Clocks>, log: &EventLog, node: NodeId) -> Option<Field> {
+    let Node::Process(process) = world.core(node) else { return None };
+    let has_times = process.carried().hybrid || world.deployment().uses_wall_clocks();
+    has_times.then(|| field("clock.field.reversed", int(log.reversed_receipts(node))))
 }
 
 /// Compares a process's last timestamp with those of the other processes.

@@ -1,12 +1,34 @@
 //! This system's part of the board of faults and of the playground's buttons.
 
 use super::TwoPhaseCommit;
+use super::core::config::COORDINATOR;
+use super::core::message::Message;
 use crate::contract::run::Run;
-use crate::systems::board::{BoardSpec, MainFault};
+use crate::contract::system::CheckedWorld;
+use crate::sim::World;
+use crate::sim::kernel::Process;
+use crate::sim::plan::Action;
+use crate::systems::board::{BoardSpec, FaultEffect, MainFault};
 use crate::words::Lang;
 
 pub(super) fn spec(run: &dyn Run, _: Lang) -> Option<BoardSpec<'_>> {
     let mut spec = BoardSpec::usual::<TwoPhaseCommit>(run)?;
-    spec.main_fault = Some(MainFault::crash("quick.crash-coordinator", &["coordinator"]));
+    let world = CheckedWorld::<TwoPhaseCommit>::of(run)?.world();
+    let mut fault = MainFault::crash("quick.crash-coordinator", &["coordinator"]);
+    // A stopped coordinator asks for no votes, so there is nothing to wait for.
+    if world.process(COORDINATOR) == Process::Running {
+        fault.effect = if is_vote_in_flight(world) {
+            FaultEffect::Due { node: COORDINATOR, actions: vec![Action::Crash(COORDINATOR)] }
+        } else {
+            FaultEffect::Early
+        };
+    }
+    spec.main_fault = Some(fault);
     Some(spec)
+}
+
+/// Whether a yes vote is on its way. Its sender is in doubt, and the coordinator cannot have committed yet.
+fn is_vote_in_flight(world: &World<TwoPhaseCommit>) -> bool {
+    let mut in_flight = world.kernel().flights().filter_map(|(slot, _)| world.payload(slot));
+    in_flight.any(|message| matches!(message, Message::Yes(_)))
 }

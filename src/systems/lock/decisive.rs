@@ -2,6 +2,7 @@
 
 use super::Locks;
 use super::checks::clock;
+use super::core::message::Message;
 use super::core::role::Role;
 use crate::base::NodeId;
 use crate::contract::system::CheckedWorld;
@@ -13,11 +14,25 @@ pub(super) static EVENTS: &[Decisive] = &[
     Decisive::new("lock.expires", "lock.meaning.lease-expired").about("client"),
     Decisive::new("lock.holds", "lock.meaning.next-holder").after(&["lock.meaning.expired", "lock.meaning.lease-expired"]),
     Decisive::new("lock.rejects", "lock.meaning.rejected"),
-    Decisive::new("lock.writes-not", "lock.meaning.noticed"),
+    Decisive::new("lock.accepts", "lock.meaning.accepted-late").when(is_from_former_holder),
+    Decisive::new("lock.accepts", "lock.meaning.overtaken").after(&["lock.meaning.next-holder"]).when(is_write_in_flight),
+    Decisive::new("lock.writes-not", "lock.meaning.noticed").when(|occurrence| !is_write_in_flight(occurrence)),
     Decisive::new("lock.too-late", "lock.meaning.too-late"),
     Decisive::new("lock.stays-silent", "lock.meaning.abstains").shared(),
     Decisive::new("raft.becomes-leader", "raft.meaning.leader"),
 ];
+
+fn is_from_former_holder(occurrence: &Occurrence<'_>) -> bool {
+    let Some(live) = CheckedWorld::<Locks>::of(occurrence.run) else { return false };
+    let mut holds = live.checks().leases().beliefs().filter(|hold| hold.until_us > occurrence.event.at_us);
+    !holds.any(|hold| Some(hold.client) == occurrence.named("client"))
+}
+
+fn is_write_in_flight(occurrence: &Occurrence<'_>) -> bool {
+    let Some(live) = CheckedWorld::<Locks>::of(occurrence.run) else { return false };
+    let world = live.world();
+    world.kernel().flights().any(|(slot, _)| matches!(world.payload(slot), Some(Message::Write { .. })))
+}
 
 /// Whether the latest holder's keys have run out on a majority of the nodes. No event marks that in Redlock, because a node
 /// keeps an expired key until another one replaces it.

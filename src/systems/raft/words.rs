@@ -1116,6 +1116,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     // Free play
     ("raft.free-play.about", "Five servers elect a leader and copy one write to their logs."),
     ("raft.play.pre_vote", "Pre-vote"),
+    ("raft.play.like_etcd", "Like etcd (timers halved)"),
     ("raft.play.check_quorum", "Check quorum"),
     ("raft.meaning.deleted", "{who} {many|loses|lose} what was never committed. No majority had confirmed it to the old leader."),
     ("raft.meaning.leader", "A majority has chosen {me}. Nobody else can win this term."),

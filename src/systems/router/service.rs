@@ -1,7 +1,7 @@
 //! The share of the users' requests that fail, and what DNS and the caches have to do with it.
 
 use super::Router;
-use super::traffic::{RegionTraffic, Traffic, traffic_of};
+use super::traffic::{RegionTraffic, Traffic, slowest, traffic_of};
 use crate::base::NodeId;
 use crate::base::time::SECOND;
 use crate::contract::system::CheckedWorld;
@@ -60,6 +60,13 @@ fn of_traffic(probe: &Probe<'_>, traffic: &Traffic) -> Service {
     let requests = Requests::of(traffic);
     if requests.all == 0 {
         return idle(answers(probe, traffic));
+    }
+    if requests.failed == 0
+        && let Some((region, latency_us)) = slowest(probe.run, traffic)
+    {
+        let headline = Phrase::new("router.service.latency").time(latency_us);
+        let key = if is_dropped(region) { "router.service.cached" } else { "router.service.latency.why" };
+        return Service::new(ServiceState::Up, headline, Phrase::new(key).node("region", region.node));
     }
     let reason = match traffic.regions.iter().max_by_key(|region| region.rate.errors) {
         Some(region) if u64::from(region.rate.errors) > requests.unresolved => cause(probe, traffic, region),

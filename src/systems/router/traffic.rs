@@ -221,6 +221,22 @@ pub fn traffic_of(run: &dyn Run) -> Option<Traffic> {
     })
 }
 
+/// The slowed region with the longest measured latency, and that latency in microseconds; `None` if no slow reply has arrived.
+pub(super) fn slowest<'a>(run: &dyn Run, traffic: &'a Traffic) -> Option<(&'a RegionTraffic, u64)> {
+    let seconds = CheckedWorld::<Router>::of(run)?.checks().seconds();
+    let mut slowed = Vec::new();
+    for (index, users) in traffic.users.iter().enumerate() {
+        for &(to, _) in &users.flows {
+            let region = &traffic.regions[usize::from(to)];
+            let latency_us = seconds.latency_us(index, to).unwrap_or(0);
+            if region.slower_us > 0 && latency_us >= region.slower_us {
+                slowed.push((region, latency_us));
+            }
+        }
+    }
+    slowed.into_iter().max_by_key(|(_, latency_us)| *latency_us)
+}
+
 /// A region's share of weighted answers under the correct rules, parts per million.
 fn expected_ppm(dns: &Dns, region: u8) -> u64 {
     let eligible = Rules::RIGHT.eligible(dns.listed().and(dns.healthy()), dns.listed());

@@ -1,6 +1,6 @@
 //! The playground's controls.
 
-use crate::systems::playground::{Control, Options, Setup, TRAFFIC, Target};
+use crate::systems::playground::{Control, Options, Setup, TRAFFIC, Target, is_broken, set_broken};
 
 pub(super) static SETUP: Setup = Setup {
     tabs: &[],
@@ -11,6 +11,11 @@ pub(super) static SETUP: Setup = Setup {
         TRAFFIC,
         Control::setting("attempts", Options::Counts(&[1, 2, 3, 4, 5])),
         Control::setting("timeout_us", Options::Durations(&[400_000, 600_000, 1_000_000, 2_000_000, 3_000_000])),
+        Control::switch(
+            "deduplication",
+            |plan| (!is_broken(plan, "no_key")).into(),
+            |plan, on| set_broken(plan, "no_key", on == 0),
+        ),
     ],
     adjust: |_| {},
 };

@@ -850,6 +850,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("rpc.free-play.about", "A client charges an account twice. It retries a call that gets no reply."),
     ("rpc.play.size", "Clients"),
     ("rpc.play.attempts", "Attempts"),
+    ("rpc.play.deduplication", "Detect duplicates"),
     ("rpc.play.timeout_us", "Timeout"),
     ("rpc.meaning.gives-up", "No more retries. The server may still have done the work."),
     ("rpc.meaning.timeout", "Silence tells {me} nothing. The request or only its reply may be lost."),

@@ -32,7 +32,7 @@ test("the board and the toolbar break and repair a cluster by keyboard, and keep
   for (const _ of [1, 2, 3]) await page.keyboard.down("ArrowRight");
   await page.keyboard.up("ArrowRight");
   assert.equal(await actionCount(page), 3, "a slider acts once");
-  const loss = page.getByRole("slider", { name: "Loss" });
+  const loss = page.getByRole("slider", { name: "Message loss" });
   assert.equal(await loss.getAttribute("aria-valuetext"), "20 %");
 
   await type(page, "r");

@@ -1,8 +1,9 @@
 //! The faults of single nodes: their processes, clocks and disks, traitors, and those that only their system knows.
 
-use super::{ActiveFault, Board};
+use super::{ActiveFault, Board, Press};
 use crate::base::NodeId;
 use crate::contract::inspect::NodeStatus;
+use crate::sim::links::Link;
 use crate::sim::plan::{Action, ClockAct, DiskAct};
 use crate::sim::trace::NoTrace;
 use crate::sim::traitor::{Behavior, TRUTH, TraitorAct};
@@ -30,6 +31,8 @@ impl Board<'_> {
         for fault in self.common_faults() {
             actions.extend(fault.repair.actions);
         }
+        // The repair of the links has ended all holds by then.
+        actions.retain(|action| !matches!(action, Action::Release(_)));
         for own in self.spec.own_faults.iter().filter(|own| own.active.is_some()) {
             actions.extend(own.flip.clone());
         }
@@ -134,12 +137,27 @@ impl Board<'_> {
 
     fn outage(&self, node: NodeId) -> Option<ActiveFault> {
         let (key, repair, is_offered) = match self.spec.run.status(node)? {
-            NodeStatus::Crashed | NodeStatus::Halted => ("board.is-down", self.restart(node), true),
-            NodeStatus::Paused => ("board.is-paused", Action::Resume(node), self.spec.offers_pause),
+            NodeStatus::Crashed | NodeStatus::Halted => ("board.is-down", Press::of(self.restart(node)), true),
+            NodeStatus::Paused => ("board.is-paused", self.resume(node), self.spec.offers_pause),
             NodeStatus::Running | NodeStatus::NotStarted => return None,
         };
         let has_control = is_offered && self.spec.nodes.contains(&node);
-        Some(ActiveFault { has_control, ..self.fault(format!("{key}:{}", node.0), self.sentence(key, node, ""), vec![repair]) })
+        Some(ActiveFault { id: format!("{key}:{}", node.0), text: self.sentence(key, node, ""), has_control, repair })
+    }
+
+    pub(super) fn resume(&self, node: NodeId) -> Press {
+        let Some(link) = self.link_held_by_pause(node) else { return Press::of(Action::Resume(node)) };
+        Press {
+            actions: vec![Action::Release(vec![link]), Action::Resume(node)],
+            caption: self.sentence("board.resumed", node, ""),
+        }
+    }
+
+    /// The link on which a paused node's write waits. The hold is a part of the pause, and no fault of its own.
+    pub(super) fn link_held_by_pause(&self, node: NodeId) -> Option<Link> {
+        let link = (node, self.spec.storage?);
+        let is_paused = self.spec.run.status(node) == Some(NodeStatus::Paused);
+        (is_paused && self.spec.kernel.links.is_held(link) && self.lab.by_hand() != Some(true)).then_some(link)
     }
 
     /// A node keeps its disk, unless it would refuse to start from the damaged records there.

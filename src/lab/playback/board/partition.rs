@@ -117,7 +117,7 @@ impl<'a> Partition<'a> {
                 repair,
             ));
         }
-        if self.holds_are_faults() {
+        if self.holds_are_faults() && self.held.iter().any(|link| board.link_held_by_pause(link.0) != Some(*link)) {
             let text = words::format(board.lang, "board.held", &[("n", &self.held.len().to_string())]);
             faults.push(board.fault("held".to_owned(), text, vec![Action::Release(Vec::new())]));
         }

@@ -5,7 +5,8 @@ use crate::base::NodeId;
 use crate::contract::inspect::{NodeStatus, NodeView};
 use crate::sim::plan::{Action, Operation};
 use crate::systems::DefaultValue;
-use crate::systems::board::{MainFault, QuickRequest};
+use crate::systems::board::{FaultEffect, MainFault, QuickRequest};
+use crate::words;
 
 /// The reader's values start after a multiple of this, so that they stand out from the workload's.
 const ROUND_VALUE: u64 = 1_000;
@@ -27,10 +28,11 @@ impl Playback {
                 label: board.word(shown.label),
                 needs: shown.needs.to_vec(),
                 obstacle,
+                waiting: None,
             });
         }
         let obstacle = obstacle(self.repair_everything());
-        buttons.push(QuickAction { id: "repair", label: board.word("quick.repair"), needs: Vec::new(), obstacle });
+        buttons.push(QuickAction { id: "repair", label: board.word("quick.repair"), needs: Vec::new(), obstacle, waiting: None });
         buttons
     }
 
@@ -59,8 +61,14 @@ fn obstacle(press: Press) -> Option<String> {
 impl Board<'_> {
     /// The button for the system's main fault, which is disabled while no node can be its target.
     fn fault_button(&self, fault: &MainFault) -> QuickAction {
-        let needs = vec![if fault.pauses { "pause" } else { "crash" }];
-        QuickAction { id: "fault", label: self.word(fault.label), needs, obstacle: obstacle(self.main_fault(fault)) }
+        let waiting = matches!(fault.effect, FaultEffect::Early).then(|| self.waiting_caption(fault));
+        QuickAction {
+            id: "fault",
+            label: self.word(fault.label),
+            needs: fault.needs.to_vec(),
+            obstacle: obstacle(self.main_fault(fault)),
+            waiting,
+        }
     }
 
     /// The button for the system's usual request, which is disabled while no node can send one.
@@ -71,18 +79,35 @@ impl Board<'_> {
         };
         let label = self.word(&format!("quick.request.{verb}"));
         let obstacle = if self.senders().is_empty() { Some(self.word("quick.request.none")) } else { None };
-        QuickAction { id: "request", label, needs: vec![needed_action], obstacle }
+        QuickAction { id: "request", label, needs: vec![needed_action], obstacle, waiting: None }
     }
 
-    /// Pauses or crashes the node with the fault's preferred role. A paused node can still crash.
     fn main_fault(&self, fault: &MainFault) -> Press {
-        let mut nodes = self.spec.run.node_sketches();
-        nodes.retain(|node| node.status == NodeStatus::Running || (node.status == NodeStatus::Paused && !fault.pauses));
-        match target(&nodes, fault.roles) {
-            Some(node) if fault.pauses => Press::of(Action::Pause(node)),
-            Some(node) => Press::of(Action::Crash(node)),
-            None => Press::refused(self.word(&format!("{}.none", fault.label))),
+        let label = fault.label;
+        match &fault.effect {
+            FaultEffect::Crash(roles) => {
+                let mut nodes = self.spec.run.node_sketches();
+                nodes.retain(|node| matches!(node.status, NodeStatus::Running | NodeStatus::Paused));
+                match target(&nodes, roles) {
+                    Some(node) => Press::of(Action::Crash(node)),
+                    None => Press::refused(self.word(&format!("{label}.none"))),
+                }
+            }
+            FaultEffect::Due { node, actions } => {
+                Press { actions: actions.clone(), caption: self.sentence(&format!("{label}.done"), *node, "") }
+            }
+            FaultEffect::Early => Press::refused(self.word(&format!("{label}.early"))),
         }
+    }
+
+    /// The caption of a press that waits for the fault's moment. Without steady traffic, only a request brings that about.
+    fn waiting_caption(&self, fault: &MainFault) -> String {
+        let caption = self.word(&format!("{}.waits", fault.label));
+        if self.spec.plan.workload.generator.is_some() || self.all_nodes().any(|node| self.is_waiting(node)) {
+            return caption;
+        }
+        let hint = words::format(self.lang, "quick.needs-request", &[("button", &self.request_button().label)]);
+        format!("{caption} {hint}")
     }
 
     fn demonstration(&self) -> Option<Press> {

@@ -129,4 +129,6 @@ pub struct QuickAction {
     pub needs: Vec<&'static str>,
     /// Why it cannot be used at the cursor.
     pub obstacle: Option<String>,
+    /// If playback can end the obstacle, the caption of a press that waits for that.
+    pub waiting: Option<String>,
 }

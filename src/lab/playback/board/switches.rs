@@ -92,7 +92,7 @@ impl Board<'_> {
     fn pause_switch(&self, node: NodeId, status: NodeStatus) -> FaultSwitch {
         let press = match status {
             NodeStatus::Running | NodeStatus::NotStarted => Press::of(Action::Pause(node)),
-            NodeStatus::Paused => Press::of(Action::Resume(node)),
+            NodeStatus::Paused => self.resume(node),
             NodeStatus::Crashed | NodeStatus::Halted => Press::refused(self.sentence("board.is-down", node, "")),
         };
         self.switch(node, "board.paused", "pause", status == NodeStatus::Paused, press)

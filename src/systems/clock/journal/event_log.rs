@@ -9,11 +9,12 @@ use crate::sim::{Deployment, World};
 use crate::systems::clock::core::broadcaster::Broadcaster;
 use crate::systems::clock::core::causal::Broadcast;
 use crate::systems::clock::core::dvv::Dotted;
+use crate::systems::clock::core::hlc::Hlc;
 use crate::systems::clock::core::message::{Ask, Kind, Object};
 use crate::systems::clock::core::node::Node;
 use crate::systems::clock::core::process::Process;
 use crate::systems::clock::core::replica::Replica;
-use crate::systems::clock::core::stamp::{Actor, Stamp};
+use crate::systems::clock::core::stamp::{Actor, Carried, Stamp};
 use std::ops::Range;
 use std::sync::Arc;
 
@@ -34,6 +35,14 @@ pub(crate) struct LogEntry {
     pub(crate) source: Option<usize>,
     /// By process, the events in this one's causal past. Only the events of processes have it.
     heard: Arc<[Heard]>,
+}
+
+impl LogEntry {
+    /// The time in the timestamp of a hybrid clock or a wall clock.
+    pub(crate) fn stamped_us(&self) -> Option<u64> {
+        let Subject::Event { stamp, .. } = &self.subject else { return None };
+        Some(stamp.hybrid?.l)
+    }
 }
 
 /// The events of one process that lie in a causal past.
@@ -65,7 +74,8 @@ pub(crate) enum Activity {
 /// The thing that carries a timestamp.
 #[derive(Clone, Debug)]
 pub(crate) enum Subject {
-    /// The event itself, which is number `n` of its process.
+    /// The event itself, which is number `n` of its process. Without a logical clock, the stamp has the wall clock's reading as a
+    /// hybrid time whose counter is 0.
     Event { actor: Actor, n: u64, stamp: Stamp },
     /// A broadcast. `counts` are the node's deliveries by sender or, where it drops a copy, the rows of its matrix clock.
     Message { message: Arc<Broadcast<u64>>, counts: Vec<u64> },
@@ -82,6 +92,8 @@ struct Server {
     heard: Arc<[Heard]>,
     /// A process's own events, which a restart does not undo.
     own: Heard,
+    /// Its receipts with a timestamp before that of their send, across restarts.
+    reversed: u64,
     /// The number of its events, deliveries or changes of objects.
     count: u64,
     waiting: usize,
@@ -123,6 +135,21 @@ impl EventLog {
         if node == source { server.own } else { server.heard.get(source.index()).copied().unwrap_or_default() }
     }
 
+    /// The entry of a process's event.
+    pub(crate) fn entry_of(&self, event: EventId) -> Option<&LogEntry> {
+        self.get(self.latest(|entry| entry.event == event)?)
+    }
+
+    /// The send of a receipt, if the timestamps say that the receipt came first.
+    pub(crate) fn later_send(&self, receipt: &LogEntry) -> Option<&LogEntry> {
+        let send = self.get(receipt.source?)?;
+        (receipt.stamped_us()? < send.stamped_us()?).then_some(send)
+    }
+
+    pub(crate) fn reversed_receipts(&self, node: NodeId) -> u64 {
+        self.servers[node.index()].reversed
+    }
+
     /// The index of the latest entry that meets a condition.
     pub(crate) fn latest(&self, fits: impl Fn(&LogEntry) -> bool) -> Option<usize> {
         self.since(0).rfind(|(_, entry)| fits(entry)).map(|(index, _)| index)
@@ -152,7 +179,7 @@ impl EventLog {
     /// Records a step of a running node.
     pub(crate) fn step(&mut self, event: &Event, node: NodeId, world: &World<impl Deployment<Node = Node>>) {
         match world.core(node) {
-            Node::Process(process) => self.process(event, node, process),
+            Node::Process(process) => self.process(event, node, process, world.local_time(node).wall_us),
             Node::Broadcaster(process) => self.broadcaster(event, node, process),
             Node::Replica(replica) => self.replica(event, node, replica, key_read(event, world)),
             Node::TrueTime(_) | Node::Time(_) | Node::Client(_) => {}
@@ -174,10 +201,10 @@ impl EventLog {
         event.kind == EventKind::Delivered && event.peer.index() < self.servers.len()
     }
 
-    fn process(&mut self, event: &Event, node: NodeId, process: &Process) {
+    fn process(&mut self, event: &Event, node: NodeId, process: &Process, wall_us: i64) {
         let server = &mut self.servers[node.index()];
         if event.kind == EventKind::Started {
-            *server = Server { started: Some(event.id), own: server.own, ..Server::default() };
+            *server = Server { started: Some(event.id), own: server.own, reversed: server.reversed, ..Server::default() };
         }
         if std::mem::replace(&mut server.count, process.events()) == process.events() {
             return;
@@ -186,9 +213,15 @@ impl EventLog {
             true => (Activity::Receive, self.send_of(event)),
             false => (if process.is_last_event_local() { Activity::Local } else { Activity::Send }, None),
         };
-        let subject = Subject::Event { actor: process.actor(), n: process.events(), stamp: process.last_stamp() };
+        let mut stamp = process.last_stamp();
+        if process.carried() == Carried::NONE {
+            stamp.hybrid = Some(Hlc { l: u64::try_from(wall_us).unwrap_or(0), c: 0 });
+        }
+        let subject = Subject::Event { actor: process.actor(), n: process.events(), stamp };
         self.learn(event, node, source);
         self.push(event, node, activity, subject, source);
+        let is_reversed = self.entry_of(event.id).is_some_and(|entry| self.later_send(entry).is_some());
+        self.servers[node.index()].reversed += u64::from(is_reversed);
     }
 
     /// Adds an event to its process's causal past, with the past of the entry whose message it receives.

@@ -4,12 +4,13 @@ use super::{command, config_of, nodes_at, place_name};
 use crate::base::NodeId;
 use crate::contract::inspect::NodeStatus;
 use crate::contract::run::Run;
+use crate::contract::system::CheckedWorld;
 use crate::sim::history::PENDING;
 use crate::sim::plan::{Action, Cut, Operation, Plan};
 use crate::systems::controls::{Change, Switch, SwitchGroup};
-use crate::systems::router::conditions;
 use crate::systems::router::core::config::{Config, REGIONS_MAX};
 use crate::systems::router::traffic::{CheckerTraffic, PLACES, RegionTraffic, Traffic, traffic_of};
+use crate::systems::router::{Router, conditions};
 use crate::words::render::count;
 use crate::words::{self, Lang};
 
@@ -56,13 +57,19 @@ pub(super) fn orders(run: &dyn Run, traffic: &Traffic, region: &RegionTraffic) -
         |verb: &str, args: &[u64]| Operation { verb: verb.into(), key: place.code.into(), args: args.into(), target: None };
     [
         ("drained", traffic.dns, region.is_drained, order("drain", &[]), order("undrain", &[])),
-        ("failing", region.node, region.fails_percent > 0, order("fail", &[100]), order("fail", &[0])),
+        ("failing", region.node, region.fails_percent > 0, order("fail", &[failing_percent(run)]), order("fail", &[0])),
         ("slow", region.node, region.slower_us > 0, order("slow", &[500]), order("slow", &[0])),
     ]
     .map(|(kind, receiver, is_on, on, off)| {
         let is_on = ordered(run, &on, &off).unwrap_or(is_on);
         Order { kind, receiver, is_on, flip: if is_on { off } else { on } }
     })
+}
+
+/// A playground's region has a gray failure, which the health checks miss. Lessons need one that fails every request.
+fn failing_percent(run: &dyn Run) -> u64 {
+    let is_playground = CheckedWorld::<Router>::of(run).is_some_and(|live| live.world().plan().is_playground());
+    if is_playground { 30 } else { 100 }
 }
 
 /// The state that an order in flight asks for. Without it, a switch would not move while the run is paused.

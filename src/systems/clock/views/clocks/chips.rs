@@ -90,6 +90,7 @@ fn stamp_cells(frame: &Frame<'_>, own: Actor, stamp: &Stamp) -> Vec<Cell> {
             parts(&[&tree.event], &tree.id).into_iter().map(cell).collect()
         }
         (ClockKind::Lamport, Stamp { lamport: Some(clock), .. }) => vec![Cell { span: 1.4, ..Cell::new(clock.0, true) }],
+        (ClockKind::Wall, Stamp { hybrid: Some(clock), .. }) => vec![Cell::new(words::exact_time(frame.lang(), clock.l), true)],
         _ => {
             let time = |l| Cell::new(words::exact_time(frame.lang(), l), true);
             stamp.hybrid.into_iter().flat_map(|clock| [time(clock.l), Cell::new(clock.c, false)]).collect()

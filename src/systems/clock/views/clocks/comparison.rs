@@ -254,6 +254,11 @@ fn stamp_columns(frame: &Frame<'_>, kind: ClockKind, stamps: &[&Stamp]) -> Vec<C
         ClockKind::Lamport => {
             vec![column(counter("clock.setting.lamport"), stamps.iter().filter_map(|stamp| Some(stamp.lamport?.0)).collect())]
         }
+        ClockKind::Wall => {
+            let times_us: Vec<u64> = stamps.iter().filter_map(|stamp| Some(stamp.hybrid?.l)).collect();
+            let values = times_us.iter().map(|us| words::exact_time(frame.lang(), *us)).collect();
+            vec![Column { values, ..column(counter("clock.setting.wall"), times_us) }]
+        }
         ClockKind::Hybrid => {
             let clocks: Vec<_> = stamps.iter().filter_map(|stamp| stamp.hybrid).collect();
             let values = clocks.iter().map(|clock| format!("{}, {}", words::exact_time(frame.lang(), clock.l), clock.c));

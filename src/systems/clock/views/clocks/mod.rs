@@ -46,6 +46,7 @@ enum ClockKind {
     Tree,
     Lamport,
     Hybrid,
+    Wall,
 }
 
 /// The inputs that all parts of the picture share.
@@ -151,6 +152,7 @@ impl<'a> Frame<'a> {
             Stamp { vector: Some(_), .. } if !self.prefers_counters => ClockKind::Vector,
             Stamp { itc: Some(_), .. } if !self.prefers_counters => ClockKind::Tree,
             Stamp { lamport: Some(_), .. } => ClockKind::Lamport,
+            _ if self.run.world().deployment().uses_wall_clocks() => ClockKind::Wall,
             _ => ClockKind::Hybrid,
         }
     }

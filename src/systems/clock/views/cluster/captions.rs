@@ -8,7 +8,7 @@ use crate::sim::trace::Event;
 use crate::systems::clock::Clocks;
 use crate::systems::clock::core::notes;
 use crate::systems::clock::core::stamp::{Actor, Stamp};
-use crate::systems::clock::journal::event_log::Subject;
+use crate::systems::clock::journal::event_log::{Activity, EventLog, LogEntry, Subject};
 use crate::words::render::Arg;
 use crate::words::{self, CaptionFacts, Lang};
 
@@ -16,8 +16,12 @@ use crate::words::{self, CaptionFacts, Lang};
 const ENTRIES_MAX: u16 = 6;
 
 pub(in crate::systems::clock) fn facts(run: &dyn Run, event: &Event, note: &Note, lang: Lang) -> Option<CaptionFacts> {
-    let log = CheckedWorld::<Clocks>::of(run)?.checks().event_log();
-    let entry = log.get(log.latest(|entry| entry.event == event.id)?)?;
+    let live = CheckedWorld::<Clocks>::of(run)?;
+    let log = live.checks().event_log();
+    let entry = log.entry_of(event.id)?;
+    if live.world().deployment().uses_wall_clocks() {
+        return wall_clock_facts(log, entry, lang);
+    }
     let Subject::Event { actor, stamp, .. } = &entry.subject else { return None };
     let servers = run.cluster().servers;
     let mut args = vec![("stamp", stamp_text(stamp, servers, lang)?.into())];
@@ -32,6 +36,14 @@ pub(in crate::systems::clock) fn facts(run: &dyn Run, event: &Event, note: &Note
     args.push(("message", stamp_text(message, servers, lang)?.into()));
     args.push(("counter", Arg::Number(before.lamport.unwrap_or_default().0)));
     Some(CaptionFacts { form: rule_of_receipt(*actor, &before, message, stamp).unwrap_or("stamp"), args })
+}
+
+fn wall_clock_facts(log: &EventLog, entry: &LogEntry, lang: Lang) -> Option<CaptionFacts> {
+    let mut args = vec![("stamp", words::time(lang, entry.stamped_us()?).into())];
+    if entry.activity == Activity::Receive {
+        args.push(("message", words::time(lang, log.get(entry.source?)?.stamped_us()?).into()));
+    }
+    Some(CaptionFacts { form: if log.later_send(entry).is_some() { "reversed" } else { "stamp" }, args })
 }
 
 /// The form that explains a new stamp; `None` if a broken rule has given another result.

@@ -1,6 +1,7 @@
 //! The callout: which processes are concurrent, or how a message has changed a clock.
 
 use super::reading::Reader;
+use super::wall;
 use crate::base::NodeId;
 use crate::drawing::callout::Callout;
 use crate::drawing::frame::ViewFrame;
@@ -61,8 +62,12 @@ fn concurrency(reader: &Reader<'_>, carried: Carried, group: &[NodeId]) -> Optio
     Some(Insight { subject, callout: Callout::new(title, reader.word(reason)) })
 }
 
-/// Explains the rule of a receive. With steady traffic, the callout would move too often to be read.
+/// Explains the rule of a receive. With steady traffic, the callout would move too often to be read. Wall clocks have no
+/// such rule, so their callout is about a receipt that seems to come before its send.
 fn about_arrival(reader: &Reader<'_>, carried: Carried) -> Option<Insight> {
+    if reader.uses_wall_clocks() {
+        return reader.servers().filter(|node| has_event(reader, *node)).find_map(|node| wall::reversal(reader, node));
+    }
     if reader.config.every_us_max > 0 || reader.config.rules != Rules::RIGHT {
         return None;
     }

@@ -99,7 +99,7 @@ fn cell_count(input: &DiagramInput<'_>, mode: Mode) -> f64 {
     let servers = f64::from(input.look.run.cluster().servers);
     match mode {
         Mode::Processes(carried) if carried.vector || carried.itc => servers,
-        Mode::Processes(carried) if !carried.hybrid => 2.0,
+        Mode::Processes(carried) if carried.lamport && !carried.hybrid => 2.0,
         Mode::Broadcast => servers,
         _ => 4.0,
     }

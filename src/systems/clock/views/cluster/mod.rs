@@ -1,7 +1,7 @@
 //! The Cluster view of clocks: each server with its clock as a row of large cells, and each message with its stamp.
 //!
-//! `logical` and `other_modes` read a run into a `Reading` per server and message. `layout` gives each server a position, `cells` draws
-//! a reading, and `insight` is the callout. Each server has a hue.
+//! `logical`, `wall` and `other_modes` read a run into a `Reading` per server and message. `layout` gives each server a position,
+//! `cells` draws a reading, and `insight` is the callout. Each server has a hue.
 
 pub(in crate::systems::clock) mod captions;
 mod cells;
@@ -10,6 +10,7 @@ mod layout;
 mod logical;
 mod other_modes;
 mod reading;
+mod wall;
 
 use self::insight::Insight;
 use self::layout::Position;

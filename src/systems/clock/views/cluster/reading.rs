@@ -1,6 +1,6 @@
 //! A clock as a row of cells, and the run that it is read from.
 
-use super::{logical, other_modes};
+use super::{logical, other_modes, wall};
 use crate::base::{EventId, LocalTime, NodeId};
 use crate::contract::inspect::NodeStatus;
 use crate::contract::system::CheckedWorld;
@@ -107,6 +107,10 @@ impl<'a> Reader<'a> {
         (0..self.config.servers).map(NodeId)
     }
 
+    pub(super) fn uses_wall_clocks(&self) -> bool {
+        self.world.deployment().uses_wall_clocks()
+    }
+
     pub(super) fn is_up(&self, node: NodeId) -> bool {
         !matches!(self.look.run.status(node), Some(NodeStatus::Crashed | NodeStatus::NotStarted))
     }
@@ -118,6 +122,7 @@ impl<'a> Reader<'a> {
     pub(super) fn server(&self, id: NodeId) -> Reading {
         match self.world.core(id) {
             _ if !self.is_up(id) => Reading::default(),
+            Node::Process(_) if self.uses_wall_clocks() => wall::process(self, id),
             Node::Process(process) => logical::process(self, id, process),
             Node::Broadcaster(process) => other_modes::broadcaster(self, id, process),
             Node::Replica(replica) => other_modes::replica(self, id, replica),
@@ -133,6 +138,7 @@ impl<'a> Reader<'a> {
         for (slot, flight) in moving.take(STAMPS_MAX) {
             let sender = flight.id.place().node();
             let cells = match self.world.payload(slot) {
+                Some(Message::Event { .. }) if self.uses_wall_clocks() => Vec::from_iter(wall::stamp(self, flight.cause)),
                 Some(Message::Event { stamp, .. } | Message::Share { stamp, .. } | Message::Leave { stamp, .. }) => {
                     logical::cells(self, sender, stamp)
                 }

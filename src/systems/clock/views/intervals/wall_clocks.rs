@@ -26,7 +26,8 @@ pub(super) fn draw(moment: &Moment<'_>) -> Scene {
     }
     servers.truncate(((picture.body.height / LANE_MIN) as usize).max(1));
     let lanes = picture.stack(servers);
-    let figure = Figure { finding: moment.word("unused"), ..figure(moment) };
+    let finding = if moment.world.deployment().uses_wall_clocks() { String::new() } else { moment.word("unused") };
+    let figure = Figure { finding, ..figure(moment) };
     picture.cards("readings", &[], None, &figure);
     for (node, lane) in &lanes {
         picture.lane(*node, *lane);

@@ -2,6 +2,7 @@
 
 use super::Picture;
 use super::facts::Incident;
+use crate::base::NodeId;
 use crate::contract::keys;
 use crate::drawing::callout::Callout;
 use crate::drawing::frame::ViewFrame;
@@ -44,10 +45,13 @@ pub(super) fn callout(picture: &Picture<'_>) -> Option<Callout> {
         Incident::Rejected(write) => {
             Callout::new(picture.say("rejected", &[("value", &write.value.to_string())]), why_rejected(picture, write))
         }
-        Incident::ExpiredInPause { client, .. } => {
-            Callout::new(picture.word("unaware"), picture.say("unaware.why", &[("client", &picture.title(*client))]))
-        }
+        Incident::ExpiredInPause { client, .. } => Callout::new(picture.word("unaware"), why_unaware(picture, *client)),
     })
+}
+
+fn why_unaware(picture: &Picture<'_>, client: NodeId) -> String {
+    let is_writing = picture.facts.writes_in_flight.iter().any(|(_, write)| write.token.client == client);
+    picture.say(if is_writing { "unaware.writes" } else { "unaware.why" }, &[("client", &picture.title(client))])
 }
 
 /// Empty unless the fencing token explains the rejection.

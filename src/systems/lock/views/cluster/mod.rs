@@ -13,7 +13,7 @@ mod storage;
 
 use self::facts::Facts;
 use self::layout::Sizes;
-use crate::base::NodeId;
+use crate::base::{EventId, NodeId};
 use crate::contract::inspect::{LinkView, MessageView};
 use crate::contract::keys;
 use crate::contract::run::Run;
@@ -23,7 +23,7 @@ use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Area;
 use crate::drawing::layout::{LayoutKind, NARROW};
 use crate::drawing::links::Route;
-use crate::drawing::scene::{Role, Scene, Text};
+use crate::drawing::scene::{Anchor, Role, Scene, Text};
 use crate::drawing::sheet::Sheet;
 use crate::drawing::value::{Value, ValueState};
 use crate::node::Class;
@@ -123,9 +123,30 @@ impl Picture<'_> {
         used != server && !is_faulty && !is_busy
     }
 
+    /// A held message is only a glyph in the middle of its link, so a write's value stands beside it.
+    fn draw_held_write(&self, sheet: &mut Sheet, diagram: &Diagram<'_>, link: &LinkView) {
+        let (Some(client), Some(storage)) = (diagram.body(link.from), diagram.body(link.to)) else { return };
+        let Some((id, _)) = self.facts.writes_in_flight.iter().find(|(_, write)| write.token.client == link.from) else { return };
+        let text = self.write_text(*id).unwrap_or_default();
+        let (width, height) = self.write_size(&text);
+        let middle = diagram.route_between(client, storage).at(0.5);
+        let outward = if middle.y < storage.area.middle().y { -1.0 } else { 1.0 };
+        let area = Anchor::Middle.area(middle.by(0.0, outward * (height / 2.0 + 16.0)), width, height);
+        if sheet.is_free(area) {
+            Value::new(&text, self.hue(link.from), ValueState::Followed).draw(sheet, area);
+            sheet.reserve(area);
+        }
+    }
+
+    /// The width and the height of a write's value.
+    fn write_size(&self, text: &str) -> (f64, f64) {
+        let height = if self.is_narrow() { 18.0 } else { 26.0 };
+        (Text::width_of(text, height * 0.7) + 8.0, height)
+    }
+
     /// The text on a message that writes to the storage.
-    fn write_text(&self, message: &MessageView) -> Option<String> {
-        let (_, write) = self.facts.writes_in_flight.iter().find(|(id, _)| *id == message.id)?;
+    fn write_text(&self, message: EventId) -> Option<String> {
+        let (_, write) = self.facts.writes_in_flight.iter().find(|(id, _)| *id == message)?;
         let whole = format!("{} = {}", keys::name(write.key), write.value);
         Some(if self.is_narrow() || whole.len() > WRITE_LETTERS_MAX { write.value.to_string() } else { whole })
     }
@@ -167,6 +188,9 @@ impl Content for Picture<'_> {
     }
 
     fn draw_above(&self, sheet: &mut Sheet, diagram: &Diagram<'_>) {
+        for link in self.faulty_links.iter().filter(|link| link.held && link.to == self.facts.storage) {
+            self.draw_held_write(sheet, diagram, link);
+        }
         incident::draw(sheet, self, diagram);
     }
 
@@ -176,9 +200,9 @@ impl Content for Picture<'_> {
         }
         let Some(client) = self.facts.client(message.from.max(message.to)) else { return MessageLook::Quiet(Role::Muted) };
         let hue = self.hue(client.id);
-        if let Some(text) = self.write_text(message) {
-            let height = if self.is_narrow() { 18.0 } else { 26.0 };
-            return MessageLook::Payload { hue, width: Text::width_of(&text, height * 0.7) + 8.0, height };
+        if let Some(text) = self.write_text(message.id) {
+            let (width, height) = self.write_size(&text);
+            return MessageLook::Payload { hue, width, height };
         }
         // A reply's sign says enough.
         let is_reply = self.look.names.messages[usize::from(message.kind)].class == Class::Reply;
@@ -186,7 +210,7 @@ impl Content for Picture<'_> {
     }
 
     fn draw_payload(&self, sheet: &mut Sheet, message: &MessageView, area: Area) {
-        let text = self.write_text(message).unwrap_or_default();
+        let text = self.write_text(message.id).unwrap_or_default();
         Value::new(&text, self.hue(message.from), ValueState::Followed).draw(sheet, area);
     }
 

@@ -21,7 +21,7 @@ use crate::systems::router::core::places::{distance_km, round_trip_us};
 use crate::systems::router::core::policy::Policy;
 use crate::systems::router::core::role::Role as Core;
 use crate::systems::router::failover::{CACHES_HUE, CHECKS_HUE};
-use crate::systems::router::traffic::{Rate, RegionTraffic, UsersTraffic, place_name};
+use crate::systems::router::traffic::{Rate, RegionTraffic, UsersTraffic, place_name, slowest};
 use crate::words::render;
 
 /// The least time that a failover's whole bar stands for, seconds. So a faster failover has a shorter bar.
@@ -62,6 +62,7 @@ impl Headline {
             .or_else(|| writer.failover())
             .or_else(|| writer.failures())
             .or_else(|| writer.votes())
+            .or_else(|| writer.slowness(run?))
             .or_else(|| writer.share())
             .or_else(|| writer.latency(run?))
             .unwrap_or_else(|| writer.traffic())
@@ -221,6 +222,13 @@ impl Writer<'_> {
             parts: vec![healthy, self.part("unhealthy", voters - votes, Role::Ink)],
             ..Headline::about(region.node)
         })
+    }
+
+    fn slowness(&self, run: &dyn Run) -> Option<Headline> {
+        let (region, latency_us) = slowest(run, self.input.traffic)?;
+        let usual = self.say("usually", &[("time", &self.duration(latency_us - region.slower_us))]);
+        let figure = self.figure("latency", self.duration(latency_us), self.about("slow", region), usual);
+        Some(Headline { figure, ..Headline::about(region.node) })
     }
 
     /// Under weighted routing, the share of the region with the least weight.
