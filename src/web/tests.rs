@@ -6,7 +6,7 @@
 #[allow(dead_code)]
 mod rows;
 
-use crate::{lab, view};
+use crate::{lab, scenario, view};
 use regex_lite::{Captures, Regex};
 use std::collections::BTreeMap;
 use std::{env, fs};

@@ -36,8 +36,8 @@ fn with_clock(clock: &str) -> Plan {
 #[test]
 fn a_commit_names_its_value_and_counts_confirmations() {
     let commits = captions(&lab_at(plan("raft/play"), 2 * SECOND), "raft.commits");
-    assert_eq!(commits[0], "S1 commits its no-op, entry 1: 3 of 5 have confirmed it.");
-    assert!(commits.contains(&"S1 commits x = 5: 3 of 5 have confirmed it.".to_owned()), "{commits:?}");
+    assert_eq!(commits[0], "S1 commits its no-op, entry 1, as soon as 3 of 5 have confirmed it.");
+    assert!(commits.contains(&"S1 commits x = 5 as soon as 3 of 5 have confirmed it.".to_owned()), "{commits:?}");
     let chosen = captions(&lab_at(plan("paxos/play"), 2 * SECOND), "paxos.slot-chosen");
     assert!(chosen.iter().any(|text| text.starts_with("S4 takes x = 5 as chosen")), "{chosen:?}");
 }
@@ -51,7 +51,7 @@ fn the_minoritys_write_is_deleted_and_sent_again_under_its_name() {
     lab.act(Action::Heal(Vec::new())).expect("there is a partition");
     let card = says(&lab);
     wait(&mut lab, SECOND);
-    assert_eq!(card, "Only client 2 can write. Client 1 got no answer for x = 5, and will send it again.");
+    assert_eq!(card, "Only client 2 can write. Client 1 got no answer for x = 5, and keeps trying.");
     let deletions = captions(&lab, "raft.truncates");
     let deletion = "S1 deletes x = 5: its entry 6 is from term 1, but the leader's is from term 2.";
     assert!(deletions.contains(&deletion.to_owned()), "{deletions:?}");

@@ -112,6 +112,11 @@ export class Captions {
     this.#kept = this.current;
   }
 
+  /** Whether a playground's picture has moved on from a routine sentence, which stays until it has been read. */
+  get isOvertaken() {
+    return this.#isBehind && this.run.traits.isLive && this.current.event !== null && !this.#weighs(this.current.event);
+  }
+
   get isKept() {
     return this.#kept === this.current;
   }

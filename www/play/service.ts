@@ -4,6 +4,7 @@ import type { Service } from "../netsplit.js";
 import { h, redraw, setText } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
+import { unbroken } from "../ui/words.ts";
 
 /** A state is announced once it has lasted this long, so that fast playback does not flood a screen reader. */
 const ANNOUNCE_MS = 800;
@@ -50,8 +51,8 @@ class ServiceCard extends Part {
     const before = this.#outages;
     const runs = this.app.run.isPair ? (["first", "second"] as const) : (["first"] as const);
     const services = runs.flatMap((run) => lab.service(run) ?? []);
-    // During playback a new state waits for one more drawing, so that an answer that is barely late causes no flash.
-    this.#hesitates = isPlaying && !this.#hesitates && outagesOf(services) !== before;
+    // During playback a new outage waits for one more drawing, so that an answer that is barely late causes no flash.
+    this.#hesitates = isPlaying && !this.#hesitates && !/partial|down/.test(before) && outagesOf(services) !== before;
     if (this.#hesitates) return;
     this.#services = services;
     redraw(this.#cards, this.#services.length, () => this.#services.map(emptyCard));
@@ -80,7 +81,7 @@ function fill(card: HTMLElement, { state, harm, headline, reason }: Service) {
   card.dataset.state = state;
   card.toggleAttribute("data-harm", harm);
   setText(card.firstElementChild as Element, headline);
-  setText(card.lastElementChild as Element, reason);
+  setText(card.lastElementChild as Element, unbroken(reason));
 }
 
 customElements.define("netsplit-service", ServiceCard);

@@ -22,15 +22,20 @@ const SHORTCUTS = { fault: "x", request: "c", demonstration: "v", repair: "r" };
 export function quickButtons(app: App): QuickButton[] {
   const { lab, run } = app;
   if (!lab || !run.traits.hasQuickButtons) return [];
-  const isOffered = ({ id, needs }: QuickAction) =>
-    id === "repair" ? run.offersRepairs : !run.omits(id) && needs.every((name) => run.limits.offers(name));
   const buttons: QuickButton[] = lab
     .quickActions()
-    .filter(isOffered)
+    .filter((action) => isOffered(app, action))
     .map((action) => buttonFor(app, action));
   if (run.limits.actions?.length !== 0)
     buttons.push({ id: "over", label: t("Start over"), obstacle: null, shortcut: "s", run: () => startPlaygroundOver(app) });
   return buttons;
+}
+
+/** The last action of a fault is the fault itself, which an embed may allow without the preparations. */
+function isOffered({ run }: App, { id, needs }: QuickAction) {
+  if (id === "repair") return run.offersRepairs;
+  const required = id === "fault" ? needs.slice(-1) : needs;
+  return !run.omits(id) && required.every((name) => run.limits.offers(name));
 }
 
 function buttonFor(app: App, { id, label, obstacle, waiting }: QuickAction): QuickButton {
@@ -70,7 +75,8 @@ export function pressQuick(app: App, id: QuickAction["id"]) {
   const press = app.run.need().quickPress(id, app.look.selectedNode);
   if (!press) return;
   if (id === "repair") return repairEverything(app, press);
-  app.actions.press(press);
+  const isBare = id === "fault" && !app.run.limits.allowsAll(press.actions);
+  app.actions.press(isBare ? { actions: press.actions.slice(-1), caption: "" } : press);
   const [action] = press.actions;
   if (typeof action === "object" && "request" in action) skipValues(action.request.operation.args);
 }

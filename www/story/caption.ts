@@ -38,6 +38,7 @@ class CaptionBar extends Part {
     }, LOADING_MS);
     this.on(["panel"], () => this.app.run.awaitsRun && this.#draw());
     this.on(["open", "caption"], () => this.#draw());
+    this.on(["moment", "caption"], () => this.#text.classList.toggle("muted", this.app.caption.isOvertaken));
     this.onResize(() => requestFrame(() => this.#fit()));
     this.on(["moment"], () => this.app.lab && this.#drawText(), { slow: true });
     // No newer sentence will come while the run is paused.

@@ -1,7 +1,7 @@
 //! The playground's controls.
 
 use crate::sim::plan::Plan;
-use crate::systems::playground::{Control, OTHER, Options, Setup, TRAFFIC, Target, set, setting_value};
+use crate::systems::playground::{CLOCK, Control, OTHER, Options, Setup, TRAFFIC, Target, set, setting_value};
 
 pub(super) static SETUP: Setup = Setup {
     tabs: &[],
@@ -10,7 +10,7 @@ pub(super) static SETUP: Setup = Setup {
     controls: &[
         Control::size(&[2, 3, 4, 5, 6], Target::Servers { others: 0 }),
         Control { target: Target::Custom { read: traffic, write: set_traffic }, ..TRAFFIC },
-        Control { id: "clock", options: Options::Named(&[0, 1, 2, 3]), target: Target::Custom { read: clock, write: set_clock } },
+        Control { id: CLOCK, options: Options::Named(&[0, 1, 2, 3]), target: Target::Custom { read: clock, write: set_clock } },
     ],
     adjust: |_| {},
 };

@@ -20,7 +20,14 @@ pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<Locks>) -> Service {
         return service;
     }
     let config = live.world().deployment().config();
-    let held_until_us = live.checks().leases().beliefs().map(|belief| belief.until_us).max();
+    let leases = live.checks().leases();
+    let mut held_until_us = leases.beliefs().map(|belief| belief.until_us).max();
+    // A crashed holder's keys outlast its belief. Once they expire, the next client still needs time to get its own.
+    if let Some(last) = leases.beliefs().last()
+        && probe.is_down(last.client)
+    {
+        held_until_us = held_until_us.max(Some(last.from_us.saturating_add(config.ttl_us)));
+    }
     let expectation = Expectation {
         excused_until_us: held_until_us.unwrap_or(0),
         ..Expectation::within(probe, 16, 3 * config.retry_us_max + config.consensus.lock_delay_us)

@@ -75,6 +75,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("lock.field.asks-about", "verifying"),
     ("lock.field.ttl", "time to live"),
     // Lock nodes
+    ("lock.stores.play", "{me} is free, and stores a key for {client}."),
     ("lock.stores", "{me} grants lock {key} to {client} for {ttl}."),
     ("lock.refuses", "{me} refuses {client}'s request: {holder} holds {key} for another {left}."),
     ("lock.removes", "{me} deletes {holder}'s key {key} at the request of {client}."),
@@ -115,7 +116,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
         "lock.fails",
         "{me} fails to get {key}: {refusals} of {nodes} {nodes|node|nodes} {refusals|has|have} already refused. It deletes its keys.",
     ),
-    ("lock.fails.play", "{me} fails to get {key}: too many nodes have refused. It deletes its keys."),
+    ("lock.fails.play", "{me} fails to get {key}: too many nodes have refused."),
     (
         "lock.fails.timeout",
         "{me} fails to get {key}: {silent} of {nodes} {nodes|node|nodes} did not reply before the timeout, and {refusals} refused.",

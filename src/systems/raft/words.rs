@@ -457,8 +457,11 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("raft.backtracks", "{me} learns that {follower}'s log does not match at entry {refused} and retries from entry {next}."),
     ("raft.probes-again", "{me} is still waiting for {follower} to respond and will then resend from entry {next}."),
     ("raft.commits", "{me} commits entry {index}: {count} of {voters} {count|has|have} confirmed it ({copies})."),
-    ("raft.commits.play.write", "{me} commits {write}: {count} of {voters} {count|has|have} confirmed it."),
-    ("raft.commits.play.no-op", "{me} commits its no-op, entry {index}: {count} of {voters} {count|has|have} confirmed it."),
+    ("raft.commits.play.write", "{me} commits {write} as soon as {count} of {voters} {count|has|have} confirmed it."),
+    (
+        "raft.commits.play.no-op",
+        "{me} commits its no-op, entry {index}, as soon as {count} of {voters} {count|has|have} confirmed it.",
+    ),
     (
         "raft.commits.broken",
         "{me} commits entry {index}, which it believes is on {count} of {voters} {voters|server|servers} ({copies}).",
@@ -743,7 +746,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ),
     (
         "raft.commits.some-vote.play.write",
-        "{me} commits {write}: {count} of {voters} {voters|voter|voters} {count|has|have} confirmed it.",
+        "{me} commits {write} as soon as {count} of {voters} {voters|voter|voters} {count|has|have} confirmed it.",
     ),
     (
         "raft.steps-down-quorum.some-vote",
@@ -1128,7 +1131,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("raft.meaning.no-majority", "{who} won no majority. In a new term, all may vote again."),
     ("raft.meaning.stale", "{candidate} gets no vote from {who}. An older log could lack committed writes."),
     ("raft.meaning.loyal", "{candidate} gets no support from {who}. A working leader is not replaced."),
-    ("raft.meaning.deposed", "{me} no longer leads. A higher term always wins."),
+    ("raft.meaning.deposed", "{me} no longer leads. A leader must yield to a higher term."),
     ("raft.meaning.no-quorum", "{me} no longer leads. Without a majority it could commit nothing."),
     ("raft.meaning.retry", "{me} tries again. It must find the leader by itself."),
     ("raft.meaning.overtaken", "This is a retry by {client}. It is a new entry, so it comes after the newer writes."),
@@ -1149,7 +1152,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("raft.service.leader-unreachable", "{client} cannot reach leader {leader}."),
     ("raft.service.election", "The servers must elect a leader, which needs {n} of {all} {all|vote|votes}."),
     ("raft.service.searches", "{leader} leads now, but {client} has not heard from it yet."),
-    ("raft.service.will-resend", "{client} got no answer for {write}, and will send it again."),
+    ("raft.service.will-resend", "{client} got no answer for {write}, and keeps trying."),
     ("raft.service.has-resent", "{client} got no answer for {write}, and has sent it again to {leader}."),
     (
         "raft.service.needs-pre-vote",

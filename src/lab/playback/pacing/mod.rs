@@ -155,7 +155,7 @@ impl Pacer {
         self.awaits_effect = false;
     }
 
-    /// How far the next frame plays; `None` if time stands still.
+    /// How far the next frame plays; `None` if no time passes in it.
     fn stride(&mut self, elapsed_ms: f64, speed: f64, is_in_outage: bool) -> Option<Stride> {
         let now_us = self.place.at_us;
         self.scout.look_ahead(now_us, speed);
