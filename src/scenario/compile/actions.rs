@@ -30,6 +30,7 @@ impl Compiler<'_> {
             Text::Clog { links, lasts } => Action::Clog { links: self.links(&at("clog.links"), links)?, for_us: lasts.us },
             Text::SwizzleClog { nodes, step, free } => self.swizzle(&at("swizzle-clog"), nodes, *step, free)?,
             Text::Hold(links) => Action::Hold(self.links(&at("hold"), links)?),
+            Text::Release(links) if links.is_empty() => Action::Release(Vec::new()),
             Text::Release(links) => Action::Release(self.links(&at("release"), links)?),
             Text::Deliver(message) => {
                 Action::Message { message: self.message(&at("deliver"), message)?, act: MessageAct::Deliver }

@@ -643,7 +643,7 @@ pub(crate) const ACTION: Shape = OneOf(
         ),
         key("swizzle-clog", &SWIZZLE, "Stalls nodes one by one, then frees them in another order."),
         key("hold", &LINKS, "Holds back the messages on links."),
-        key("release", &LINKS, "Releases held messages."),
+        key("release", &LINKS, "Releases held messages. An empty list means all links."),
         key("deliver", &MESSAGE, "The message arrives now. Messages count from 1 on each link."),
         key("drop", &MESSAGE, "The message is lost. `all from S1 to S2` names all that are on that link at the moment."),
         key("duplicate", &MESSAGE, "The message arrives twice."),

@@ -217,7 +217,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("commit.play.size", "Participants"),
     ("commit.play.ask_peers", "Ask peers if in doubt"),
     ("commit.play.vote_timeout_us", "Timeout"),
-    ("commit.meaning.in-doubt", "{who} must not decide alone. A yes vote is a promise to commit if asked."),
+    ("commit.meaning.in-doubt", "{who} must not decide by {many|itself|themselves}. A yes vote is a promise to commit if asked."),
     ("commit.meaning.blocked", "{me} still cannot decide. For all it knows, either outcome is possible."),
     ("commit.meaning.missing-vote", "A missing vote counts as no. A commit needs every participant."),
     ("commit.meaning.presumed", "No record means abort. A commit would have been saved first."),

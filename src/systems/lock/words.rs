@@ -758,7 +758,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("lock.meaning.overtaken", "The new holder has written. The older write has yet to arrive."),
     ("lock.meaning.noticed", "{me} notices in time. Another client may hold the lock by now."),
     ("lock.meaning.too-late", "These keys are worthless. They may have expired while {me} waited."),
-    ("lock.meaning.abstains", "{who} must not vote yet. A forgotten key could be granted twice."),
+    ("lock.meaning.abstains", "{who} {many|does|do} not vote yet. A forgotten key could be granted twice."),
     // What clients get
     ("lock.service.one", "{client} is locked out"),
     ("lock.service.holder-cut-off", "The holder is cut off"),

@@ -1128,7 +1128,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
         "{who} {many|asks|ask} for votes. Without heartbeats, {many|it assumes|they assume} that nobody leads.",
     ),
     ("raft.meaning.pre-vote", "{who} {many|checks|check} for support first. A pre-vote raises no term."),
-    ("raft.meaning.no-majority", "{who} won no majority. In a new term, all may vote again."),
+    ("raft.meaning.no-majority", "{who} {many|has|have} no majority. In a new term, all may vote again."),
     ("raft.meaning.stale", "{candidate} gets no vote from {who}. An older log could lack committed writes."),
     ("raft.meaning.loyal", "{candidate} gets no support from {who}. A working leader is not replaced."),
     ("raft.meaning.deposed", "{me} no longer leads. A leader must yield to a higher term."),

@@ -2,9 +2,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory } from "../support/harness.mjs";
-import { caption, cursor } from "../support/reading.mjs";
+import { caption } from "../support/reading.mjs";
 
 const lab = laboratory();
+
+/** @param {import("playwright-core").Page} page */
+const cursor = (page) => page.evaluate(() => document.querySelector("netsplit-lab").app.lab.cursor());
 
 /**
  * @param {import("playwright-core").Page} page
