@@ -118,7 +118,9 @@ fn the_nemesis_finds_broken_rules_of_every_system() {
             let mutant = info.mutants[seed as usize % info.mutants.len()];
             let mut drawn = usual(info, seed, EVENTS_MAX);
             drawn.plan.mutants = vec![mutant.id.to_owned()];
-            if play(info, &drawn, EVENTS_MAX).complaints.iter().any(|complaint| complaint.is_violation) {
+            // A broken rule can make the state explode after its violation, as siblings do. So a short run comes first.
+            let violates = |events_max| play(info, &drawn, events_max).complaints.iter().any(|complaint| complaint.is_violation);
+            if violates(EVENTS_MAX / 8) || violates(EVENTS_MAX) {
                 found.lock().expect("nobody panics with it").insert(mutant.id);
             }
         });
