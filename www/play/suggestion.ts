@@ -97,7 +97,9 @@ class Suggestions extends Part {
   #sentences({ question }: Suggestion) {
     const step = this.#showing?.state === "playing" && this.#showing.step;
     if (step) return [step];
-    return this.#showing || this.#results.length === 0 ? [question] : this.#results;
+    const [first, second] = this.#results;
+    if (this.#showing || !first) return [question];
+    return second ? [t("Before: {result}", { result: first }), t("Now: {result}", { result: second })] : [first];
   }
 
   #link(id: string, label: string) {
