@@ -81,7 +81,7 @@ fn entries(table: &Value) -> impl Iterator<Item = (&String, &Value)> {
         Value::String(text) if *key == "text" && table.get("verb").is_some() => !text.is_empty(),
         // A test's empty list replaces the plan's requests.
         _ if *key == "operations" && table.get("name").is_some() => true,
-        _ if ["challenge", "do", "heal", "second", "twin"].contains(&key.as_str()) => true,
+        _ if ["challenge", "do", "heal", "release", "second", "twin"].contains(&key.as_str()) => true,
         _ => !is_empty(value),
     })
 }
