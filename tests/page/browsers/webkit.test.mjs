@@ -83,8 +83,9 @@ describe("in WebKit", { skip }, () => {
   test("a line across the stage partitions the network", async () => {
     await openLab("#raft");
     const { x, top, bottom } = await page.until(() => {
-      const { left, width, top, bottom } = document.querySelector("netsplit-stage canvas").getBoundingClientRect();
-      return document.querySelector("netsplit-stage [role=option]") && { x: left + width * 0.435, top, bottom };
+      const { top, bottom } = document.querySelector("netsplit-stage canvas").getBoundingClientRect();
+      const topOfRing = document.querySelector("#stage-node_0");
+      return topOfRing && { x: topOfRing.getBoundingClientRect().left - 20, top, bottom };
     });
     await page.drag({ x, y: top + 5 }, { x, y: (top + bottom) / 2 }, { x, y: bottom - 5 });
     await page.shown("netsplit-cut-bar p", "Side B");
