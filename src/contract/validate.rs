@@ -6,7 +6,7 @@ use super::run::Run;
 use crate::base::{NodeId, RunSide};
 use crate::sim::action::{check_verb, known_verbs};
 use crate::sim::naming::NodeNames;
-use crate::sim::plan::{Action, COMMON_SWITCHES, KEPT_BEHAVIOUR, Operation, Plan, Setting};
+use crate::sim::plan::{Action, COMMON_SWITCHES, FROM_STOP, KEPT_BEHAVIOUR, Operation, Plan, Setting};
 use std::fmt;
 
 /// The reason why a plan cannot run, with the field at fault.
@@ -158,6 +158,12 @@ fn check_settings(settings: &[Setting], path: &str, of: Scope, info: &SystemInfo
         if of == Scope::All && COMMON_SWITCHES.contains(&setting.name.as_str()) {
             if !matches!(setting.value, 0 | 1) {
                 return Err(OpenError::new(place, "bad-value", "out of range", "from 0 to 1"));
+            }
+            continue;
+        }
+        if of == Scope::All && setting.name == FROM_STOP {
+            if !(1..=10_000).contains(&setting.value) {
+                return Err(OpenError::new(place, "bad-value", "out of range", "from 1 to 10000"));
             }
             continue;
         }

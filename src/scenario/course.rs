@@ -4,6 +4,9 @@ use super::library;
 use super::schema::Scenario;
 use crate::systems::{TEACHING_ORDER, entries, entry};
 
+/// Variants that repeat a lesson.
+const DUPLICATES: [&str; 2] = ["raft/leader-crash", "raft/first-election"];
+
 /// The ids of all tracks, in teaching order.
 pub(crate) fn tracks() -> Vec<&'static str> {
     let mut tracks = TEACHING_ORDER.to_vec();
@@ -20,7 +23,7 @@ pub(super) fn track_of(scenario: &Scenario) -> &'static str {
     entry(&scenario.system).map_or("", |entry| entry.shelf_of(&scenario.id).id)
 }
 
-/// The ids of the lessons that a newcomer sees first.
+/// The ids of a few lessons across the tracks.
 pub(crate) fn tour() -> Vec<&'static str> {
     numbered(|scenario| scenario.start)
 }
@@ -28,6 +31,28 @@ pub(crate) fn tour() -> Vec<&'static str> {
 /// The ids of a track's lessons.
 pub(crate) fn lessons(track: &str) -> Vec<&'static str> {
     numbered(|scenario| scenario.lesson.filter(|_| track_of(scenario) == track))
+}
+
+/// The id of the walkthrough with which a system's lessons begin.
+pub(crate) fn walkthrough(system: &str) -> Option<&'static str> {
+    let current = walkthroughs().find(|scenario| scenario.system == system && scenario.lesson.is_some())?;
+    Some(&current.id)
+}
+
+/// The ids of released walkthroughs whose successor, their `parent`, has another plan.
+pub(crate) fn replaced() -> Vec<&'static str> {
+    walkthroughs().filter(|scenario| scenario.parent.is_some()).map(|scenario| scenario.id.as_str()).collect()
+}
+
+/// The ids of the scenarios that only their addresses lead to.
+pub(crate) fn unlisted() -> Vec<&'static str> {
+    let mut ids = replaced();
+    ids.extend(DUPLICATES);
+    ids
+}
+
+fn walkthroughs() -> impl Iterator<Item = &'static Scenario> {
+    library::all().iter().filter(|scenario| scenario.story.as_ref().is_some_and(|story| story.walkthrough))
 }
 
 /// The id of the challenge that ends a track.

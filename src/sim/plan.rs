@@ -18,6 +18,8 @@ pub(crate) const KEPT_BEHAVIOUR: &str = "behaviour";
 pub(crate) const CLOSED_LOOP: &str = "closed_loop";
 /// The setting that marks a playground, so that saved runs and links need no scenario to be one.
 pub(crate) const PLAYGROUND: &str = "playground";
+/// The setting that makes a walkthrough's run a playground. It is the stop at which the reader took over, from 1, and changes no event.
+pub(crate) const FROM_STOP: &str = "from_stop";
 /// The switches that every system takes and none lists. A second run inherits them.
 pub(crate) const COMMON_SWITCHES: [&str; 2] = [CLOSED_LOOP, PLAYGROUND];
 
@@ -158,6 +160,11 @@ impl Plan {
     /// Whether the plan has the setting [`PLAYGROUND`]. The plans of free play are older than it.
     pub(crate) fn is_playground(&self) -> bool {
         self.setting(PLAYGROUND) == Some(1)
+    }
+
+    /// The index of the stop that [`FROM_STOP`] names.
+    pub(crate) fn taken_over_at(&self) -> Option<usize> {
+        usize::from(u16::try_from(self.setting(FROM_STOP)?).ok()?).checked_sub(1)
     }
 
     /// Whether the plan keeps a version of its system's behavior that is older than `version`.

@@ -87,7 +87,7 @@ registry::register! {
 
 /// The catalog's sections in the order of the course. A section that is not listed comes after them.
 pub(crate) const TEACHING_ORDER: [&str; 10] =
-    ["stores", "agree", "paxos", "byzantine", "order", "lock", "rpc", "router", "region", "bus"];
+    ["agree", "lock", "order", "router", "stores", "rpc", "region", "bus", "paxos", "byzantine"];
 
 /// The systems whose playgrounds are offered first, in that order.
 pub(crate) const FEATURED: [&str; 4] = ["raft", "lock", "clock", "router"];

@@ -56,6 +56,8 @@ struct PaintOptions {
     reduced_motion: bool,
     #[serde(default)]
     verdicts_elsewhere: bool,
+    #[serde(default)]
+    callout_elsewhere: bool,
 }
 
 /// A picture and how to paint it.
@@ -224,7 +226,7 @@ pub(super) fn view_options(read: Arguments, options: &JsValue, naming: Naming) -
         naming,
         reduced_motion: options.reduced_motion,
         verdicts_elsewhere: options.verdicts_elsewhere,
-        callout_elsewhere: false,
+        callout_elsewhere: options.callout_elsewhere,
         lang: read.lang,
     };
     Ok((options, theme, dpr))

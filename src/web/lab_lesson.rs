@@ -61,6 +61,13 @@ impl Lab {
         }))
     }
 
+    /// A walkthrough's plan with the actions before the cursor. With the same scenario, it opens as a playground. Null in any other
+    /// run, and if the system has no playground.
+    #[wasm_bindgen(js_name = planFromStop, unchecked_return_type = "Plan | null")]
+    pub fn plan_from_stop(&self) -> JsValue {
+        self.get(JsValue::NULL, |opened| Some(opened.saved(opened.playback.plan_from_stop()?)))
+    }
+
     /// The reader's actions that no step of the lesson asks for, with their result and repair; null if there are none.
     #[wasm_bindgen(unchecked_return_type = "Experiment | null")]
     pub fn experiment(&self) -> JsValue {

@@ -321,6 +321,8 @@ export interface Change {
   rule: boolean;
   /** True for a setting that the page offers beside the run's name. */
   featured: boolean;
+  /** The id of its system's walkthrough. */
+  walkthrough: string | null;
   /** Its name and its value in this run. */
   text: string;
 }
@@ -427,12 +429,16 @@ export interface Counterexample {
 
 /** The built-in lessons in teaching order. */
 export interface Course {
-  /** The ids of the lessons that a newcomer sees first. */
+  /** The ids of a few lessons across the tracks, for a short introduction. The page does not list them. */
   tour: Array<string>;
   /** The tracks, in teaching order. */
   tracks: Array<Track>;
   /** The systems' playgrounds, the featured ones first. */
   playgrounds: Array<PlaygroundEntry>;
+  /** The ids of the scenarios that lists leave out. They still open. */
+  unlisted: Array<string>;
+  /** The ids of former walkthroughs. Finishing one counts for its card's `parent`. */
+  replaced: Array<string>;
 }
 
 /** The cursor's position. */
@@ -1663,6 +1669,8 @@ export interface Playground {
   controls: Array<SetupControl>;
   /** The views that have a tab, in order. The others are under a menu. If it is empty, all have a tab. */
   tabs: ViewName[];
+  /** The index of the stop at which the reader took over a walkthrough. Such a run has no suggestions or controls. */
+  from_stop: number | null;
 }
 
 /** A playground in a list. */

@@ -196,6 +196,8 @@ export interface PaintOptions {
   reduced_motion?: boolean;
   /** Hides the chips for violated properties because the page shows them elsewhere. Broken rules are always shown. */
   verdicts_elsewhere?: boolean;
+  /** The host shows the text of a walkthrough's stop, so the picture only marks its subjects. */
+  callout_elsewhere?: boolean;
   /** Draws the compared branch. */
   there?: boolean;
   /** The run of a pair to draw; by default the one with the focus. */

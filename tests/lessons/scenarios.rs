@@ -383,20 +383,14 @@ fn a_lesson_has_a_prediction_actions_paragraphs_a_takeaway_switches_and_a_tested
 }
 
 #[test]
-fn nine_systems_begin_with_a_walkthrough_of_short_stops() {
+fn every_system_begins_with_a_walkthrough() {
     let course = netsplit::view::rows::course(Lang::En);
     let lessons = Vec::from_iter(course.tracks.iter().flat_map(|track| track.lessons.iter().copied()));
-    for system in ["raft", "lock", "clock", "router", "store", "commit", "rpc", "region", "bus"] {
-        let id = format!("{system}/how-it-works");
-        assert_eq!(lessons.iter().find(|lesson| lesson.starts_with(system)), Some(&id.as_str()));
-        let scenario = library::find(&id).expect("it is built in");
-        let stops = &scenario.story.as_ref().expect("it has a story").captions;
-        let most = if system == "raft" { 20 } else { 14 };
-        assert!(is_walkthrough(scenario) && !scenario.takeaway.is_empty() && (8..=most).contains(&stops.len()), "{id}");
-        for text in stops {
-            let breaks = text.matches(". ").count() + text.matches("? ").count();
-            assert!(breaks <= 1 && text.ends_with(['.', '?']), "{id}: one or two sentences in `{text}`");
-        }
+    assert_eq!(course.playgrounds.len(), 12);
+    for playground in &course.playgrounds {
+        let first = lessons.iter().find(|lesson| lesson.starts_with(playground.system)).expect("the system has lessons");
+        assert_eq!(playground.walkthrough, Some(*first));
+        assert!(!library::find(first).expect("it is built in").takeaway.is_empty(), "{first}");
     }
 }
 

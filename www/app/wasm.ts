@@ -69,7 +69,7 @@ export class Wasm {
 
   /** The tour, the tracks and the playgrounds. Empty while the wasm loads. */
   get course(): Course {
-    return this.#readCatalogue()?.course ?? { tour: [], tracks: [], playgrounds: [] };
+    return this.#readCatalogue()?.course ?? { tour: [], tracks: [], playgrounds: [], unlisted: [], replaced: [] };
   }
 
   #readCatalogue() {

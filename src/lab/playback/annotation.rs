@@ -139,7 +139,11 @@ fn is_small(area: Area) -> bool {
 /// The area that a callout points at: that of the shape with the id `subject`, or a spot in the middle of a line. A subject such
 /// as `node:` means the first shape of that kind. `None` if the shape is missing or outside the picture.
 pub(super) fn find(scene: &Scene, subject: &str) -> Option<Area> {
-    let shape = scene.shapes.iter().find(|shape| has_id_or_kind(shape, subject))?;
+    area_of(scene, scene.shapes.iter().find(|shape| has_id_or_kind(shape, subject))?)
+}
+
+/// Like [`find`], for a shape of the picture.
+pub(super) fn area_of(scene: &Scene, shape: &Shape) -> Option<Area> {
     let area = match &shape.form {
         Form::Line { points } => Area::around(middle_of(points)?, LINE_SPOT, LINE_SPOT),
         _ => shape.area(),
@@ -149,7 +153,7 @@ pub(super) fn find(scene: &Scene, subject: &str) -> Option<Area> {
 }
 
 /// Whether `subject` is the shape's id, such as `node:0`, or its kind, such as `node:`.
-fn has_id_or_kind(shape: &Shape, subject: &str) -> bool {
+pub(super) fn has_id_or_kind(shape: &Shape, subject: &str) -> bool {
     let Some(id) = shape.id.as_deref() else { return false };
     let kind = id.split(':').next();
     id == subject || subject.strip_suffix(':') == kind

@@ -33,7 +33,8 @@ pub(super) enum RunKind {
 
 pub(super) struct PlaygroundRun {
     pub(super) setup: &'static Setup,
-    /// `SYSTEM/play`, or the released plan with a few scripted requests that a bare system's address opens.
+    /// `SYSTEM/play`, the released plan with a few scripted requests that a bare system's address opens, or the walkthrough that
+    /// the reader has taken over.
     pub(super) origin: Compiled,
     /// The texts of the scenario that was opened, which may be a user's file.
     pub(super) texts: Option<Lesson>,
@@ -83,8 +84,23 @@ impl RunKind {
         match scenario {
             None => RunKind::of_plan(plan, run, None),
             Some(scenario) if is_only_playground(&scenario) => RunKind::of_plan(plan, run, Some(scenario.lesson)),
-            Some(scenario) => RunKind::of_scenario(scenario, run),
+            Some(scenario) => match playground_setup(&plan.system) {
+                Some(setup) if scenario.lesson.is_walkthrough() && plan.taken_over_at().is_some() => {
+                    let texts = Some(scenario.lesson.clone());
+                    RunKind::playground(setup, scenario, texts)
+                }
+                _ => RunKind::of_scenario(scenario, run),
+            },
         }
+    }
+
+    fn playground(setup: &'static Setup, origin: Compiled, texts: Option<Lesson>) -> RunKind {
+        RunKind::Playground(Box::new(PlaygroundRun { setup, origin, texts, is_paced: false, pacer: None }))
+    }
+
+    /// Whether this is a playground that began as a walkthrough.
+    pub(super) fn is_taken_over(&self) -> bool {
+        matches!(self, Self::Playground(playground) if playground.origin.lesson.is_walkthrough())
     }
 
     fn of_plan(plan: &Plan, run: &dyn Run, texts: Option<Lesson>) -> RunKind {
@@ -95,9 +111,7 @@ impl RunKind {
         // An origin without a script matches every plan without requests, even one with a schedule of faults.
         let has_own_schedule = !plan.is_playground() && origin.plan.faults != plan.faults;
         match playground_setup(&plan.system) {
-            Some(setup) if !has_own_schedule => {
-                RunKind::Playground(Box::new(PlaygroundRun { setup, origin, texts, is_paced: false, pacer: None }))
-            }
+            Some(setup) if !has_own_schedule => RunKind::playground(setup, origin, texts),
             _ => RunKind::Custom(Some(Box::new(origin))),
         }
     }
@@ -192,7 +206,7 @@ impl Playback {
         let prefix = format!("{}.free-play", plan.system);
         let playground = self.playground();
         let about = match &playground {
-            Some(playground) if plan.is_playground() => playground.about.clone(),
+            Some(playground) if plan.is_playground() || self.kind.is_taken_over() => playground.about.clone(),
             _ => words::format(lang, &format!("{prefix}.about"), &[]),
         };
         let suggestions = match playground {

@@ -6,7 +6,7 @@ use crate::base::sorted::sort_few;
 use crate::base::{NodeId, RunSide};
 use crate::contract::inspect::{Status, Verdict};
 use crate::scenario::changes::{Change, Owner, changes};
-use crate::scenario::{Compiled, Lesson, When, library};
+use crate::scenario::{Compiled, Lesson, When, free_play, library};
 use crate::sim::plan::{Action, Plan};
 use crate::timeline::steps::{End, Point};
 use crate::timeline::{Predicate, Session};
@@ -63,6 +63,11 @@ impl Playback {
         if playback.kind.scenario().is_some() {
             playback.session.set_steps(scenario.steps_of(&plan));
             playback.group_by_steps(&scenario.lesson);
+        }
+        if playback.kind.is_taken_over()
+            && let Some(playground) = free_play::playground(&plan.system)
+        {
+            playback.set_speed(playground.lesson.pace_us_per_ms as f64);
         }
         playback
     }

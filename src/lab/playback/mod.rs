@@ -32,6 +32,7 @@ mod scale;
 mod second_run;
 mod service;
 mod stop_callout;
+mod stop_marks;
 mod story;
 mod sweep;
 mod tally;

@@ -32,6 +32,8 @@ pub struct PlaygroundRow {
     /// The views that have a tab, in order. The others are under a menu. If it is empty, all have a tab.
     #[cfg_attr(test, ts(type = "ViewName[]"))]
     pub tabs: &'static [&'static str],
+    /// The index of the stop at which the reader took over a walkthrough. Such a run has no suggestions or controls.
+    pub from_stop: Option<usize>,
 }
 
 /// A failure that a playground can show with one press.
@@ -80,7 +82,7 @@ impl Playback {
 
     /// Whether time goes on while no event is pending. A plan with scripted requests pauses then, and programs may wait for that.
     pub(super) fn is_endless(&self) -> bool {
-        self.is_playground() && self.plans[0].is_playground()
+        self.kind.is_taken_over() || (self.is_playground() && self.plans[0].is_playground())
     }
 
     /// The playground's texts and controls; `None` if the run is no playground.
@@ -92,14 +94,18 @@ impl Playback {
         let built_in = free_play::playground(&plan.system)?.lesson;
         let lesson = playground.texts.as_ref().unwrap_or(&built_in);
         let file = library::find(&built_in.id)?;
-        let demonstrations: Vec<_> = suggestions(file).iter().map(|suggestion| suggestion_row(lang, file, suggestion)).collect();
+        let from_stop = if self.kind.is_taken_over() { plan.taken_over_at() } else { None };
+        let offered = if from_stop.is_some() { &[] } else { suggestions(file) };
+        let controls = if from_stop.is_some() { &[] } else { setup.controls };
+        let demonstrations: Vec<_> = offered.iter().map(|suggestion| suggestion_row(lang, file, suggestion)).collect();
         Some(PlaygroundRow {
             title: words::scenario_text(lang, &lesson.id, "title").unwrap_or(&lesson.title).to_owned(),
             about: words::scenario_text(lang, &lesson.id, "about").unwrap_or(&lesson.about).to_owned(),
             suggestions: demonstrations.iter().map(|row| row.question).collect(),
             demonstrations,
-            controls: setup.controls.iter().map(|control| control_row(lang, control, &plan)).collect(),
+            controls: controls.iter().map(|control| control_row(lang, control, &plan)).collect(),
             tabs: setup.tabs,
+            from_stop,
             system: plan.system,
         })
     }

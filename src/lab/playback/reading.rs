@@ -68,7 +68,7 @@ impl Playback {
 
     /// Gives a playground's row the sentences that fit its picture. `row` has a line for each of the `notes`.
     fn word_for_playground(&self, event: &Event, notes: &[Note], row: &mut EventRow) {
-        if !self.plans[0].is_playground() {
+        if !self.plans[0].is_playground() && !self.kind.is_taken_over() {
             return;
         }
         let RowContext { lang, names } = self.context_of(event.id.which());

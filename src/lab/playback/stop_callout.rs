@@ -12,8 +12,8 @@ use crate::drawing::sheet::{Sheet, rounded};
 const FORMS: [(f64, f64); 5] = [(16.0, 300.0), (16.0, 230.0), (15.0, 420.0), (14.0, 250.0), (14.0, 180.0)];
 /// The same for a callout that lies over a small picture.
 const SMALL_FORMS: [(f64, f64); 4] = [(14.0, 310.0), (13.0, 250.0), (13.0, 190.0), (13.0, 140.0)];
-/// The width and the height below which a stage rarely has room beside a subject, pixels.
-const SMALL: (f64, f64) = (900.0, 400.0);
+/// The width below which a stage is small, pixels.
+const SMALL_WIDTH: f64 = 900.0;
 /// The space between the text and the bubble's outline, pixels.
 const PADDING: f64 = 10.0;
 /// The factor by which a line in a wide font may exceed its estimated width.
@@ -36,20 +36,6 @@ const BLOCKED_COST: f64 = 90.0;
 const MAJOR_COST: f64 = 0.5;
 const MINOR_COST: f64 = 0.2;
 
-pub(super) fn is_small(options: &ViewOptions) -> bool {
-    options.width < SMALL.0 || options.height < SMALL.1
-}
-
-/// Adds the callout at the free place that is nearest to its subject. Returns false if there is no such place or subject.
-pub(super) fn add_beside(scene: &mut Scene, callout: &Callout, subject: &str) -> bool {
-    let Some(subject) = subject_area(scene, subject) else { return false };
-    let sheet = sheet_over(scene, subject);
-    let hiding_cost = |area: Area| if sheet.is_free(area) { 0.0 } else { f64::INFINITY };
-    let Some((area, label)) = best_place(scene, &sheet, callout, &FORMS, subject, &hiding_cost) else { return false };
-    scene.shapes.extend(paint(sheet, callout, &label, area, Some(subject)));
-    true
-}
-
 /// The shapes of a callout that stays only for a moment, so that the picture does not make room for it. It hides as little as it can.
 pub(super) fn over(scene: &Scene, callout: &Callout, subject: Option<Area>) -> Vec<Shape> {
     let near = subject.unwrap_or(Area::around(Point::new(scene.width / 2.0, 0.0), 0.0, 0.0));
@@ -61,7 +47,7 @@ pub(super) fn over(scene: &Scene, callout: &Callout, subject: Option<Area>) -> V
     }
     let Obstacles { major, minor } = obstacles(scene, near);
     let hiding_cost = |area: Area| MAJOR_COST * hidden_by(area, &major) + MINOR_COST * hidden_by(area, &minor);
-    let forms = if scene.width < SMALL.0 { &SMALL_FORMS[..] } else { &FORMS };
+    let forms = if scene.width < SMALL_WIDTH { &SMALL_FORMS[..] } else { &FORMS };
     match best_place(scene, &sheet, callout, forms, near, &hiding_cost) {
         Some((area, label)) => paint(sheet, callout, &label, area, subject),
         None => Vec::new(),
@@ -124,24 +110,26 @@ pub(super) fn band_height(callout: &Callout, width: f64) -> f64 {
 }
 
 /// Adds the callout in the lowest `band` pixels of the picture, which are empty.
-pub(super) fn add_in_band(scene: &mut Scene, callout: &Callout, subject: &str, band: f64) {
+pub(super) fn add_in_band(scene: &mut Scene, callout: &Callout, band: f64) {
     let label = band_label(callout, scene.width);
     let top = scene.height - band + MARGIN;
     let area = Area { left: MARGIN, top, width: scene.width - 2.0 * MARGIN, ..bubble_of(&label) };
-    let subject = subject_area(scene, subject);
-    let sheet = sheet_over(scene, subject.unwrap_or(area));
-    scene.shapes.extend(paint(sheet, callout, &label, area, subject));
+    let sheet = Sheet::new(&ViewOptions::sized(scene.width, scene.height));
+    scene.shapes.extend(paint(sheet, callout, &label, area, None));
 }
 
 /// The subject with the texts on its edge, such as a node's badge, which the pointer must not cross.
 pub(super) fn subject_area(scene: &Scene, subject: &str) -> Option<Area> {
-    let body = find(scene, subject)?;
+    Some(with_badges(scene, find(scene, subject)?))
+}
+
+pub(super) fn with_badges(scene: &Scene, body: Area) -> Area {
     let texts = scene.shapes.iter().filter(|shape| matches!(shape.form, Form::Text(_))).map(Shape::area);
-    Some(texts.filter(|text| text.overlaps(body) && text.width < 2.0 * body.width).fold(body, Area::union))
+    texts.filter(|text| text.overlaps(body) && text.width < 2.0 * body.width).fold(body, Area::union)
 }
 
 fn band_label(callout: &Callout, width: f64) -> Label {
-    let size = if width < SMALL.0 { 14.0 } else { 16.0 };
+    let size = if width < SMALL_WIDTH { 14.0 } else { 16.0 };
     callout.label(size, (width - 2.0 * (MARGIN + PADDING)).max(size) / SLACK)
 }
 

@@ -1,15 +1,16 @@
-//! A walkthrough at the cursor: its current stop, the way to any other, and the picture with the stop's callout.
+//! A walkthrough at the cursor: its current stop, the way to any other, and the picture with the stop's subjects.
 
 use super::kind::RunKind;
 use super::story::caption_key;
-use super::{Playback, stop_callout};
+use super::{Playback, stop_callout, stop_marks};
 use crate::drawing::callout::Callout;
 use crate::drawing::layout::{Naming, ViewOptions};
 use crate::drawing::scene::Scene;
 use crate::scenario::Compiled;
 use crate::scenario::measure::Reading;
 use crate::scenario::walkthrough::Route;
-use crate::sim::plan::Moment;
+use crate::sim::plan::{FROM_STOP, Moment, Plan};
+use crate::systems::{playground, playground_setup};
 use crate::timeline::Error;
 use crate::view::rows::{filled_text, lesson_text};
 use serde::Serialize;
@@ -76,6 +77,17 @@ impl Playback {
         Ok(true)
     }
 
+    /// The plan with the actions before the cursor, marked so that it opens with this walkthrough as a playground. `None` if the run
+    /// is no walkthrough, or its system has no playground.
+    pub fn plan_from_stop(&self) -> Option<Plan> {
+        let stop = self.walkthrough()?.stop;
+        let mut plan = self.session.plan();
+        playground_setup(&plan.system)?;
+        plan.interventions.truncate(self.session.player().next_intervention());
+        playground::set_in(&mut plan.settings, FROM_STOP, stop as i64 + 1);
+        Some(plan)
+    }
+
     fn scripted_route(&self) -> Option<(&Compiled, &Route)> {
         let RunKind::Walkthrough(script, route) = &self.kind else { return None };
         Some((&script.scenario, route.get_or_init(|| script.scenario.route())))
@@ -116,32 +128,29 @@ impl Playback {
         filled_text(&reading, &scenario.lesson, &caption_key(stop), story.captions.get(stop)?)
     }
 
-    /// The picture of a run on its route. The callout stands beside its subject or, without room there, in a band below the view.
+    /// The picture of a run on its route. A stop's text stands in a band below the view, unless the caller shows it elsewhere.
     pub(super) fn route_scene(&self, place: &WalkthroughRow, view: &str, options: &ViewOptions) -> Option<Scene> {
         let scenario = self.kind.scenario()?;
+        let has_band = !options.callout_elsewhere;
         let mut options = ViewOptions { callout_elsewhere: true, ..options.clone() };
-        // A small stage keeps its band between the stops, so that the picture does not jump.
-        let lasting_band = if stop_callout::is_small(&options) { self.tallest_band(scenario, options.width) } else { 0.0 };
-        let text = match &place.text {
-            Some(text) if !self.playing && options.draft.is_none() => text,
+        // The band stays between the stops, so that the picture does not jump.
+        let lasting_band = if has_band { self.tallest_band(scenario, options.width) } else { 0.0 };
+        let callout = match &place.text {
+            Some(text) if !self.playing && options.draft.is_none() => Callout::of_sentences(text),
             _ => return self.scene_above(lasting_band, view, &options),
         };
         if options.naming == Naming::None {
             options.naming = Naming::Ids;
         }
-        let callout = Callout::of_sentences(text);
-        let subject = self.subject_id(scenario.lesson.story.written.subjects.get(place.stop).map_or("", |about| about.trim()));
-        if !stop_callout::is_small(&options) {
-            let mut scene = self.bare_scene(view, &options)?;
-            let subject = shown_subject(&scene, &subject);
-            if stop_callout::add_beside(&mut scene, &callout, &subject) {
-                return Some(scene);
-            }
-        }
-        let band = stop_callout::band_height(&callout, options.width).max(lasting_band);
+        let band = if has_band { stop_callout::band_height(&callout, options.width).max(lasting_band) } else { 0.0 };
         let mut scene = self.scene_above(band, view, &options)?;
-        let subject = shown_subject(&scene, &subject);
-        stop_callout::add_in_band(&mut scene, &callout, &subject, band);
+        if let Some(about) = scenario.lesson.story.written.subjects.get(place.stop) {
+            let subjects = Vec::from_iter(about.split(',').map(|subject| self.subject_id(subject.trim())));
+            stop_marks::mark(&mut scene, &subjects);
+        }
+        if has_band {
+            stop_callout::add_in_band(&mut scene, &callout, band);
+        }
         Some(scene)
     }
 
@@ -163,16 +172,5 @@ impl Playback {
         let mut scene = self.bare_scene(view, &upper)?;
         scene.height = options.height;
         Some(scene)
-    }
-}
-
-/// The id that a callout points at. In a picture without room for the grid of logs, a server stands in for a part of its row.
-fn shown_subject(scene: &Scene, subject: &str) -> String {
-    let mut parts = subject.split(':');
-    match (parts.next(), parts.next()) {
-        (Some("entry" | "applied"), Some(server)) if !server.is_empty() && scene.find(subject).is_none() => {
-            format!("node:{server}")
-        }
-        _ => subject.to_owned(),
     }
 }

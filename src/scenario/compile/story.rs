@@ -27,7 +27,11 @@ impl Compiler<'_> {
             self.check_template(&format!("story.captions[{i}]"), caption);
         }
         for (i, subject) in story.subjects.iter().enumerate().filter(|(_, subject)| !subject.is_empty()) {
-            self.check_subject(&format!("story.captions[{i}].about"), subject);
+            // A stop may mark several things, but a lesson's callout has only one tail.
+            let most = if story.walkthrough { usize::MAX } else { 1 };
+            for part in subject.splitn(most, ',') {
+                self.check_subject(&format!("story.captions[{i}].about"), part);
+            }
         }
         for (i, claim) in story.claims.iter().enumerate() {
             self.check_condition(&format!("story.captions[{i}].claim"), claim);

@@ -1,4 +1,4 @@
-//! Rows for the course: its tour, its tracks and the playgrounds.
+//! Rows for the course: its tracks and the playgrounds.
 
 use super::system::system_name;
 use crate::scenario::{course, library};
@@ -11,12 +11,16 @@ use serde::Serialize;
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Course"))]
 #[non_exhaustive]
 pub struct CourseRow {
-    /// The ids of the lessons that a newcomer sees first.
+    /// The ids of a few lessons across the tracks, for a short introduction. The page does not list them.
     pub tour: Vec<&'static str>,
     /// The tracks, in teaching order.
     pub tracks: Vec<TrackRow>,
     /// The systems' playgrounds, the featured ones first.
     pub playgrounds: Vec<PlaygroundEntry>,
+    /// The ids of the scenarios that lists leave out. They still open.
+    pub unlisted: Vec<&'static str>,
+    /// The ids of former walkthroughs. Finishing one counts for its card's `parent`.
+    pub replaced: Vec<&'static str>,
 }
 
 /// A playground in a list.
@@ -32,6 +36,8 @@ pub struct PlaygroundEntry {
     pub name: &'static str,
     /// Whether a short list shows it.
     pub featured: bool,
+    /// The id of its system's walkthrough.
+    pub walkthrough: Option<&'static str>,
 }
 
 /// A few lessons on one subject, and a challenge.
@@ -60,7 +66,13 @@ pub fn course(lang: Lang) -> CourseRow {
         lessons: course::lessons(id),
         challenge: course::challenge(id),
     };
-    CourseRow { tour: course::tour(), tracks: course::tracks().into_iter().map(track).collect(), playgrounds: playgrounds(lang) }
+    CourseRow {
+        tour: course::tour(),
+        tracks: course::tracks().into_iter().map(track).collect(),
+        playgrounds: playgrounds(lang),
+        unlisted: course::unlisted(),
+        replaced: course::replaced(),
+    }
 }
 
 fn playgrounds(lang: Lang) -> Vec<PlaygroundEntry> {
@@ -80,5 +92,6 @@ fn playground_of(lang: Lang, system: &'static str) -> Option<PlaygroundEntry> {
         system,
         name: words::name(lang, &format!("system.{system}.playground"), system_name(lang, system)),
         featured: FEATURED.contains(&system),
+        walkthrough: course::walkthrough(system),
     })
 }
