@@ -2,7 +2,7 @@
 
 use crate::support::lab::{seek, session_of};
 use crate::support::scenarios::{built_in, from_toml, is_walkthrough};
-use netsplit::base::NodeId;
+use netsplit::base::{NodeId, RunSide};
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::lab::playback::{PauseOn, Playback, SPEED_MAX, WalkthroughRow};
 use netsplit::scenario::{Compiled, file, library, verify};
@@ -109,6 +109,68 @@ fn a_broken_run_shows_no_stop_and_is_kept_when_the_reader_returns() {
         assert_eq!(lab.branches().len(), 2);
         assert!(lab.go_to_stop(3).unwrap() && lab.goal_reached());
     }
+}
+
+/// The playground that *Break it here* opens.
+fn taken_over(scenario: &Compiled, lab: &Playback) -> Playback {
+    let mut playground = opened(scenario, lab.plan_from_stop().expect("the system has a playground"));
+    playground.seek_moment(lab.session().cursor().moment);
+    playground.work(&mut |_| false);
+    playground
+}
+
+#[test]
+fn every_stop_becomes_a_playground_in_the_same_state() {
+    let written = library::all().iter().filter(|scenario| is_walkthrough(scenario));
+    for scenario in written.map(|scenario| built_in(&scenario.id)).chain([from_toml(FILE)]) {
+        let mut lab = opened(&scenario, scenario.plan.clone());
+        // Going backward leaves the actions of later stops ahead of the cursor.
+        for stop in (0..=scenario.lesson.steps.len()).rev() {
+            let name = format!("{}, stop {}", scenario.lesson.id, stop + 1);
+            assert!(lab.go_to_stop(stop).unwrap());
+            let mut playground = taken_over(&scenario, &lab);
+            assert_eq!(playground.session().fingerprint(), lab.session().fingerprint(), "{name}");
+            assert_eq!(playground.playground().and_then(|row| row.from_stop), Some(stop), "{name}");
+            assert!(playground.service(RunSide::First).is_some() && playground.fault_board(None).is_some(), "{name}");
+            let now = lab.session().cursor().moment;
+            assert!(playground.session().plan().interventions.iter().all(|done| done.at < now), "{name}");
+            playground.set_playing(true);
+            assert_eq!(playground.tick(100.0, &mut |_| false).paused_by, None, "{name}");
+            assert!(!playground.goal_reached(), "{name}");
+        }
+    }
+}
+
+#[test]
+fn the_lease_of_a_crashed_holder_expires() {
+    let scenario = built_in("lock/how-it-works");
+    let mut lab = opened(&scenario, scenario.plan.clone());
+    let shows =
+        |lab: &Playback, text: &str| format!("{:?}", lab.scene("cluster", &ViewOptions::sized(1000.0, 470.0))).contains(text);
+    while !lab.session().run().nodes().iter().any(|node| node.role.name().eq_ignore_ascii_case("holder")) {
+        assert!(lab.go_to_stop(place(&lab).stop + 1).unwrap());
+    }
+    let mut playground = taken_over(&scenario, &lab);
+    playground.act(Action::Crash(NodeId(6))).unwrap();
+    assert!(shows(&playground, "s left"));
+    playground.set_pacing(true);
+    playground.set_playing(true);
+    for _ in 0..300 {
+        assert_eq!(playground.tick(100.0, &mut |_| false).paused_by, None);
+    }
+    assert!(!shows(&playground, "s left"));
+}
+
+#[test]
+fn a_stop_frames_its_subjects_and_leaves_its_text_to_a_caller_who_shows_it() {
+    let options = ViewOptions { callout_elsewhere: true, ..ViewOptions::sized(1000.0, 470.0) };
+    let counts = ["none:", "S1", "S1, S2", "node:*"].map(|about| {
+        let scene = at_stop(&FILE.replace("S1", about), 0).scene("cluster", &options).unwrap();
+        assert!(scene.find("callout").is_none());
+        scene.shapes.len()
+    });
+    // A frame is a shade and an outline.
+    assert_eq!(counts.map(|count| (count - counts[0]) / 2), [0, 1, 2, 4]);
 }
 
 #[test]

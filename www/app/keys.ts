@@ -97,6 +97,7 @@ function shortcut(app: App, event: KeyboardEvent, target: HTMLElement) {
     return true;
   }
   const inTabs = target.closest("[role=tablist], [role=toolbar], [role=radiogroup]") !== null;
+  if (!inTabs && changesStop(app, event)) return true;
   switch (event.key) {
     case "ArrowLeft":
     case "ArrowRight":
@@ -150,6 +151,18 @@ function shortcut(app: App, event: KeyboardEvent, target: HTMLElement) {
       return true;
   }
   return false;
+}
+
+/** In a walkthrough, the keys of the time bar move between the stops. */
+function changesStop({ walk }: App, { key }: KeyboardEvent) {
+  const { place } = walk;
+  if (!place || place.off_route) return false;
+  if (key === "ArrowRight") walk.forward();
+  else if (key === "ArrowLeft") walk.goTo(walk.previous);
+  else if (key === "Home") walk.goTo(0);
+  else if (key === "End") walk.goTo(place.stops_us.length - 1);
+  else return false;
+  return true;
 }
 
 /** A key that is held down acts only once. Shift + C is left to the request form. */

@@ -73,7 +73,7 @@ export async function moveSwitch(app: App, index: number, option: number, change
 }
 
 /** Like `restart`. Changing the setting back restores the previous run, so that is saved only for its other branches. */
-function replace(app: App, plan: Plan, said: string) {
+export function replace(app: App, plan: Plan, said: string) {
   const hasBranches = app.run.need().branches().length > 1;
   const opened = restart(app, plan, said);
   if (opened && !hasBranches) app.runs.saved.pop()?.lab?.free();

@@ -353,7 +353,13 @@ export function toldOf(lab: Lab): ScenarioText {
   const kind = lab.kind();
   switch (kind.name) {
     case "playground":
-      return { ...(lab.scenario() ?? untold(lab, kind)), title: kind.playground.title, sentences: kind.playground.about };
+      return {
+        ...(lab.scenario() ?? untold(lab, kind)),
+        // The steps and the pace of a walkthrough no longer apply.
+        ...(kind.playground.from_stop !== null && { steps: [], pace: lab.cursor().speed }),
+        title: kind.playground.title,
+        sentences: kind.playground.about,
+      };
     case "recording":
       return { ...untold(lab, kind), ...recordingTexts(kind.program) };
     default:

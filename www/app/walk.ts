@@ -1,4 +1,4 @@
-/** Moves between the stops of a walkthrough, for its buttons, Play and a clicker. */
+/** Moves between the stops of a walkthrough, for its buttons, the keys and a clicker. */
 
 import type { Actions } from "./actions.ts";
 import type { Captions } from "./caption.ts";
@@ -15,6 +15,8 @@ const HASTE_MAX = 50;
 export class Walk {
   /** Opens the walkthrough again after a change of its plan. Its controls provide this when they load. */
   reopen = () => {};
+  /** False in an embed without actions. */
+  mayBreak = true;
   #haste = 1;
 
   constructor(

@@ -58,6 +58,7 @@ export async function openLab(
   app.runs.opensPlaying = false;
   app.navigation.addsScriptedRequests = false;
   app.presenter.mayPerform = options.performs;
+  app.walk.mayBreak = options.actions !== false;
   app.run.embedLimits = new Limits(options.from_us ?? 0, options.to_us, options.allowed);
   app.run.allowsLinks = options.links;
   app.address.readElsewhere = [...NAMES, "embed"];

@@ -7,6 +7,7 @@ import { requestFrame } from "../app/settled.ts";
 import { h, setText } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
+import { reopen } from "../walk/take-over.ts";
 import "./board.ts";
 import "./service.ts";
 import "./setup.ts";
@@ -22,6 +23,7 @@ class Playground extends Part {
     { type: "button", class: "play-toggle", "aria-controls": "play-controls", onclick: () => this.#unfold(!this.#isUnfolded) },
     t("Faults"),
   );
+  #return = h("button", { type: "button", class: "play-return", onclick: () => this.#returnToStop() });
   #suggestion = document.createElement("netsplit-suggestion");
   #board = document.createElement("netsplit-board");
   #controls = h(
@@ -34,7 +36,7 @@ class Playground extends Part {
 
   setUp() {
     this.setAttribute("aria-labelledby", this.#heading.id);
-    const head = h("div", { class: "play-head" }, document.createElement("netsplit-service"), this.#toggle);
+    const head = h("div", { class: "play-head" }, this.#return, document.createElement("netsplit-service"), this.#toggle);
     this.append(this.#heading, head, this.#controls);
     this.#unfold(false);
     this.addEventListener("keydown", (event) => this.#foldOnEscape(event));
@@ -78,10 +80,21 @@ class Playground extends Part {
     const { kind } = this.app.run;
     this.toggleAttribute("data-tall", kind.name === "playground" && kind.is_tall);
     setText(this.#heading, t("Playground: {system}", { system: this.app.run.system?.name ?? "" }));
+    const stop = this.app.run.playground?.from_stop ?? null;
+    this.#return.hidden = stop === null;
+    this.#return.title = t("Return to stop {n}", { n: (stop ?? 0) + 1 });
+    setText(this.#return, this.#return.title);
     // An embed without actions has no toolbar, and so no board either.
     const hasActions = document.querySelector("netsplit-actions") !== null;
     this.#toggle.hidden = !hasActions;
     this.#controls.hidden = !hasActions;
+  }
+
+  #returnToStop() {
+    const { app } = this;
+    const stop = app.run.playground?.from_stop ?? 0;
+    reopen(app);
+    app.walk.goTo(stop);
   }
 
   get #isUnfolded() {

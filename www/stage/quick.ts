@@ -26,7 +26,8 @@ export function quickButtons(app: App): QuickButton[] {
     .quickActions()
     .filter((action) => isOffered(app, action))
     .map((action) => buttonFor(app, action));
-  if (run.limits.actions?.length !== 0)
+  // A run that began as a walkthrough has the way back to its stop instead.
+  if (run.limits.actions?.length !== 0 && run.playground?.from_stop === null)
     buttons.push({ id: "over", label: t("Start over"), obstacle: null, shortcut: "s", run: () => startPlaygroundOver(app) });
   return buttons;
 }

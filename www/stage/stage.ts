@@ -140,7 +140,8 @@ export class Stage extends Part {
   /** Options for the painter. */
   options() {
     const { look, run } = this.app;
-    const options = { ...look.paintOptions(this.#size), run: this.run, there: this.#there };
+    const callout_elsewhere = run.traits.panel === "walkthrough";
+    const options = { ...look.paintOptions(this.#size), run: this.run, there: this.#there, callout_elsewhere };
     return look.selectedMessage && this.run !== run.focus ? { ...options, selected: null } : options;
   }
 

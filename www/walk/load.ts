@@ -1,4 +1,4 @@
-/** Puts a walkthrough's controls in the story's place while one is open. Their code and styles load on demand. */
+/** Puts a walkthrough's controls below the picture while one is open. Their code and styles load on demand. */
 
 import { loadWalkthrough, notLoaded } from "../app/on-demand.ts";
 import type { LabRoot } from "../app/root.ts";
@@ -12,7 +12,7 @@ export function followWalkthrough(root: LabRoot) {
     if (!isShown && present) remove(present, root);
     if (!isShown || present) return;
     const element = Object.assign(document.createElement("netsplit-walkthrough"), { role: "region" });
-    root.querySelector("main")?.before(element);
+    root.querySelector("main")?.after(element);
     if (!(await loadWalkthrough())) element.replaceChildren(notLoaded());
   });
 }
@@ -24,6 +24,6 @@ function remove(walkthrough: Element, root: LabRoot) {
 }
 
 function focusStory(root: LabRoot) {
-  root.querySelector<HTMLElement>("netsplit-story h2")?.focus();
+  root.querySelector<HTMLElement>(root.app.run.playground ? "#play-heading" : "netsplit-story h2")?.focus();
   if (document.activeElement === document.body) focusNear(root.querySelector("netsplit-stage") ?? root);
 }

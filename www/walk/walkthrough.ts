@@ -1,74 +1,114 @@
 /**
- * `<netsplit-walkthrough>`: Back, Next, the current stop and the list of all stops. The lab draws the stop's callout, and the caption
- * reads it out. Where the window has no room for a column, a strip has the buttons, and unfolds the rest.
+ * `<netsplit-walkthrough>`: the text of the current stop, Back, Next and *Break it here*, below the picture. The lab marks the stop's
+ * subjects. While the run is on its route, `walkthrough.css` hides the lab's other controls.
  */
 
+import { html, nothing, render } from "lit-html";
 import { whereNext } from "../course/next.ts";
 import { onProgress } from "../course/progress.ts";
 import type { ScenarioText, Walkthrough } from "../netsplit.js";
 import { leftOut } from "../story/incident.ts";
-import { nextLink, playgroundLink, related } from "../story/onward.ts";
-import { h, redraw, setText } from "../ui/dom.ts";
+import { nextLink, related } from "../story/onward.ts";
+import { openDialog } from "../ui/dialog.ts";
+import { h, redraw } from "../ui/dom.ts";
+import { tighten } from "../ui/fit.ts";
 import { t } from "../ui/language.ts";
+import { openMenu } from "../ui/menu.ts";
 import { Part } from "../ui/part.ts";
+import { button } from "../ui/templates.ts";
 import { unbroken } from "../ui/words.ts";
+import { mayTakeOver, reopen, takeOver } from "./take-over.ts";
 
-/** The windows in which the story, too, is a strip above the stage. */
-const NARROW = "(width < 560px), (width < 960px) and (height >= 500px)";
+/** More stops than this are shown only as a count. */
+const DOTS_MAX = 30;
 
 const headingsOf = ({ steps }: ScenarioText) => [t("The problem"), ...steps];
 
+/** The first sentence, and the rest. An abbreviation such as "e.g." or "z. B." does not end a sentence. */
+function sentencesOf(text: string) {
+  const end = text.search(/(?<!(e\.g|i\.e|\b[zd]|z\. B|d\. h)\.)(?<=[.?]) /);
+  return end < 0 ? [text] : [text.slice(0, end), text.slice(end + 1)];
+}
+
 class WalkthroughPart extends Part {
-  #title = h("h2", { id: "walk-title", tabindex: -1 });
-  #bar = h("div", { class: "walk-bar" });
-  #now = h("div", { class: "walk-now" });
-  #end = h("div", { class: "walk-end" });
-  #stops = h("ol", { class: "walk-stops", "aria-label": t("All stops") });
-  #related = h("div");
-  #rest = h("div", { class: "walk-rest", id: "walk-rest" }, this.#now, this.#end, this.#stops, this.#related);
-  #said = h("p", { role: "status", class: "hidden" });
-  /** The view that the walkthrough last asked for. The reader's own choice stays until that changes. */
+  /** The glossary adds its links to this element, so no template may own its content. */
+  #text = h("div", { class: "walk-text" });
+  #steering = h("div", { class: "walk-steering" });
+  /** The view that the walkthrough last asked for. A view from the address stays until that changes. */
   #view = "";
+  /** The number of actions that the run had when it opened or was last on its route. */
+  #knownActions = 0;
 
   setUp() {
-    this.app.walk.reopen = () => this.#reopen();
-    this.setAttribute("aria-labelledby", this.#title.id);
-    this.append(this.#title, this.#bar, this.#rest, this.#said);
-    this.addEventListener("keydown", (event) => this.#foldOnEscape(event));
+    this.app.walk.reopen = () => reopen(this.app);
+    this.setAttribute("aria-labelledby", "walk-title");
     this.on(["open"], () => this.#opened());
     this.on(["moment"], () => this.#draw(), { slow: true });
-    // A stop's text must go at once when the reader acts.
     this.on(["branches", "caption", "settings"], () => this.#draw());
-    this.onWindow("resize", () => this.#draw());
+    this.on(["branches"], () => this.#followAction());
+    this.onWindow("resize", () => this.#fit());
     this.whileConnected(() => onProgress(() => this.#draw()));
     this.#opened();
-    // The link that led here has left the page with its story.
+    // The control that led here has left the page.
     const isFocusLost = document.activeElement?.matches("body, [hidden] *") && navigator.userActivation?.isActive;
-    if (isFocusLost && !this.closest("[data-embed]")) this.#title.focus();
+    if (isFocusLost && document.hasFocus()) this.querySelector("h2")?.focus();
   }
 
   #opened() {
-    this.#view = this.app.run.scenario?.view ?? "";
+    const { run, look, actions } = this.app;
+    this.#view = run.hasNoAddress ? look.view : (run.scenario?.view ?? "");
+    this.#knownActions = actions.doneUntil(Infinity).length;
     this.#draw();
   }
 
+  /** An action in the picture counts as *Break it here*. In an embed it may come from the host page, which expects its run to stay. */
+  #followAction() {
+    const { walk, run, actions } = this.app;
+    if (!walk.place || run.busy) return;
+    const count = actions.doneUntil(Infinity).length;
+    const isNew = count !== this.#knownActions || (run.playing && !run.provenance);
+    this.#knownActions = count;
+    if (isNew && walk.place.off_route && !this.closest("[data-embed]") && mayTakeOver(this.app)) void takeOver(this.app);
+  }
+
   #draw() {
-    const { walk, run, caption, settings } = this.app;
+    const { walk, run, caption, time, presenter } = this.app;
     const { place } = walk;
     if (!place || !run.scenario) return;
-    const isStrip = this.closest("[data-embed]") !== null || settings.values.present || matchMedia(NARROW).matches;
-    const isUnderWay = run.playing && this.app.time.watched !== null && !place.off_route;
+    const isUnderWay = run.playing && time.watched !== null && !place.off_route;
     const shown = Math.min(place.stop + Number(isUnderWay), place.stops_us.length - 1);
     // Such as the refusal of an action.
     const hasMessage = !caption.current.event && !["", place.text].includes(caption.current.text);
-    this.toggleAttribute("data-strip", isStrip);
+    this.toggleAttribute("data-guided", !place.off_route && presenter.mayPerform);
     this.toggleAttribute("data-telling", isUnderWay || (place.text !== null && !hasMessage));
-    setText(this.#title, run.scenario.title);
     this.#followView(place, shown);
-    this.#drawBar(run.scenario, place, shown, isStrip);
-    this.#drawNow(place, isUnderWay);
-    this.#drawEnd(run.scenario, place);
-    this.#drawStops(run.scenario, place, shown);
+    this.#drawSteering(run.scenario, place);
+    render(this.#template(run.scenario, place, shown, isUnderWay), this);
+    if (isUnderWay) this.#drawText(headingsOf(run.scenario)[shown] ?? "", "passing");
+    else if (place.off_route) this.#drawText(t("This run has left the walkthrough, so its texts no longer apply."), "aside");
+    else if (place.text === null) this.#drawText(t("The run is not at a stop. Back and Next lead to one."), "aside");
+    else this.#drawText(place.text, "stop");
+  }
+
+  #template(scenario: ScenarioText, place: Walkthrough, shown: number, isUnderWay: boolean) {
+    const progress = t("{n} of {all}", { n: shown + 1, all: place.stops_us.length });
+    const dots = place.stops_us.map((_, stop) => html`<i ?data-current=${stop === shown}></i>`);
+    const isOver = place.stop === scenario.steps.length && !place.off_route;
+    return html`
+      <h2 id="walk-title" class="hidden" tabindex="-1">${scenario.title}</h2>
+      ${this.#text}
+      <div class="walk-bar">
+        <button type="button" class="walk-place" aria-haspopup="menu" aria-label="${progress}: ${t("All stops")}"
+          @click=${(event: Event) => this.#offerStops(scenario, shown, event)}>
+          <span class="walk-dots">${dots.length <= DOTS_MAX ? dots : nothing}</span>${progress}
+        </button>
+        ${this.#steering}
+        <div class="walk-other">
+          ${isOver ? button(t("Summary"), () => this.#summarize(scenario), { class: "quiet" }) : nothing}
+          ${mayTakeOver(this.app) ? button(t("Break it here"), () => takeOver(this.app), { key: "break" }) : nothing}
+        </div>
+      </div>
+      <p role="status" class="hidden">${place.text && !isUnderWay ? `${progress}: ${place.text}` : ""}</p>`;
   }
 
   #followView({ views, off_route }: Walkthrough, shown: number) {
@@ -78,111 +118,57 @@ class WalkthroughPart extends Part {
     this.app.look.setView(view);
   }
 
-  #drawBar(scenario: ScenarioText, place: Walkthrough, shown: number, isStrip: boolean) {
-    const { walk, run } = this.app;
-    const progress = t("{n} of {all}", { n: shown + 1, all: place.stops_us.length });
-    const heading = place.off_route ? t("Your own run") : (headingsOf(scenario)[shown] ?? "");
-    const hasPrevious = walk.has(walk.previous);
-    const hasNext = walk.has(place.stop + 1);
-    const isOpen = this.hasAttribute("data-open");
-    const onward = !hasNext && whereNext(this.app);
-    setText(this.#said, `${progress}: ${heading}`);
-    this.style.setProperty("--walked", `${(100 * (shown + 1)) / place.stops_us.length}%`);
-    redraw(this.#bar, [progress, heading, hasPrevious, onward, isStrip, isOpen, run.n], () => {
-      const words = [h("small", null, progress), " ", h("b", null, unbroken(heading))];
-      const unfolds = { "aria-expanded": String(isOpen), "aria-controls": this.#rest.id, onclick: () => this.#unfold(!isOpen) };
-      const goesBack = {
-        "aria-disabled": String(!hasPrevious),
-        "aria-keyshortcuts": "PageUp",
-        onclick: () => this.#goTo(walk.previous),
-      };
-      return [
-        isStrip
-          ? h("button", { type: "button", class: "walk-place", key: "place", ...unfolds }, words)
-          : h("p", { class: "walk-place" }, words),
-        !place.off_route && h("button", { type: "button", key: "back", ...goesBack }, t("Back")),
-        this.#mainControl(scenario, place, hasNext),
-      ];
-    });
+  #drawText(text: string, kind: "stop" | "passing" | "aside") {
+    this.#text.dataset.kind = kind;
+    const paragraph = (sentence: string) => h("p", { "data-terms": kind === "stop" }, unbroken(sentence));
+    if (redraw(this.#text, text, () => sentencesOf(text).map(paragraph))) this.#fit();
   }
 
-  /** Next, the way back from the reader's own run, or the link to what follows the last stop. */
+  /** A long text gets smaller type before it takes room from the picture. */
+  #fit() {
+    tighten(this.#text, () => this.#text.offsetHeight > Number.parseFloat(getComputedStyle(this.#text).minHeight) + 1);
+  }
+
+  /** `redraw` keeps the focus when Next turns from a button into a link. */
+  #drawSteering(scenario: ScenarioText, place: Walkthrough) {
+    const { walk, run } = this.app;
+    const hasPrevious = walk.has(walk.previous);
+    const hasNext = walk.has(place.stop + 1);
+    const back = { type: "button", key: "back", "aria-disabled": String(!hasPrevious), "aria-keyshortcuts": "ArrowLeft" };
+    redraw(this.#steering, [hasPrevious, hasNext || whereNext(this.app), place.off_route && place.stop, run.n], () => [
+      !place.off_route && h("button", { ...back, onclick: () => walk.goTo(walk.previous) }, t("Back")),
+      this.#mainControl(scenario, place, hasNext),
+    ]);
+  }
+
+  /** Next, the way back to the route, or the link to what follows the last stop. */
   #mainControl(scenario: ScenarioText, { off_route, stop }: Walkthrough, hasNext: boolean) {
-    const main = { type: "button", class: "primary", key: "next", "aria-keyshortcuts": "PageDown" };
-    if (off_route) return h("button", { ...main, onclick: () => this.#goTo(stop) }, t("Return to stop {n}", { n: stop + 1 }));
+    const main = { type: "button", class: "primary", key: "next", onclick: () => this.app.walk.forward() };
+    if (off_route) return h("button", main, t("Return to stop {n}", { n: stop + 1 }));
     const link = stop === scenario.steps.length && nextLink(this.app, scenario);
-    if (!link) return h("button", { ...main, "aria-disabled": String(!hasNext), onclick: () => this.#next() }, t("Next"));
+    if (!link) return h("button", { ...main, "aria-disabled": String(!hasNext), "aria-keyshortcuts": "ArrowRight" }, t("Next"));
     link.title = link.textContent ?? "";
     link.textContent = t("Next lesson");
     link.classList.add("primary");
     return link;
   }
 
-  /** The stop's text is here too, where it can be enlarged and its terms can be opened. */
-  #drawNow({ text, off_route }: Walkthrough, isUnderWay: boolean) {
-    const sentences = off_route
-      ? t("This run has left the walkthrough, so its texts no longer apply. Watch what happens, and return when you like.")
-      : (text ?? (isUnderWay ? "" : t("The run is not at a stop. Back and Next lead to one.")));
-    redraw(this.#now, sentences, () => [h("p", { "data-terms": text !== null }, unbroken(sentences))]);
+  #offerStops(scenario: ScenarioText, shown: number, { currentTarget }: Event) {
+    const { walk } = this.app;
+    const items = headingsOf(scenario).map((heading, stop) => ({
+      label: `${stop + 1}. ${heading}`,
+      ...(stop === shown && { note: t("Current#scenario") }),
+      disabled: !walk.has(stop),
+      run: () => void walk.goTo(stop),
+    }));
+    openMenu(t("All stops"), items, currentTarget as Element);
   }
 
-  #drawEnd(scenario: ScenarioText, { stop, off_route }: Walkthrough) {
-    const { app } = this;
-    const isOver = stop === scenario.steps.length && !off_route;
-    const parts = isOver ? app.lab?.lessonParts() : null;
-    const mayAct = document.querySelector("netsplit-actions") !== null;
-    const state = [isOver && whereNext(app), app.run.n];
-    redraw(this.#end, state, () =>
-      parts
-        ? [h("b", null, unbroken(parts.takeaway)), playgroundLink(app, scenario), leftOut(parts)]
-        : [mayAct && h("p", { class: "muted" }, t("This is a real run. You can break it at any stop, and then return."))],
-    );
-    redraw(this.#related, state, () => [isOver && related(app, scenario)]);
-  }
-
-  #drawStops(scenario: ScenarioText, { stops_us }: Walkthrough, shown: number) {
-    const headings = headingsOf(scenario).slice(0, stops_us.length);
-    redraw(this.#stops, [headings, shown], () => headings.map((heading, stop) => this.#stopItem(heading, stop, stop === shown)));
-  }
-
-  #stopItem(heading: string, stop: number, isCurrent: boolean) {
-    const state = { "aria-current": isCurrent && "step", disabled: !this.app.walk.has(stop) };
-    return h(
-      "li",
-      null,
-      h("button", { type: "button", key: `stop-${stop}`, ...state, onclick: () => this.#goTo(stop) }, unbroken(heading)),
-    );
-  }
-
-  #next() {
-    this.#unfold(false);
-    this.app.walk.forward();
-  }
-
-  #goTo(stop: number) {
-    this.#unfold(false);
-    this.app.walk.goTo(stop);
-  }
-
-  /** Opens the walkthrough with its own settings and rules. A file's text travels in the plan. */
-  #reopen() {
-    const { run, runs, wasm } = this.app;
-    const { lesson } = run.need().plan();
-    const file = lesson === undefined ? null : wasm.tools?.readScenario("lesson", lesson);
-    runs.openBeside(file?.ok && file.value.plan ? { plan: file.value.plan } : { scenario: run.scenario?.id ?? "" });
-  }
-
-  #unfold(isOpen: boolean) {
-    if (isOpen === this.hasAttribute("data-open")) return;
-    if (this.#rest.contains(document.activeElement)) this.#bar.querySelector<HTMLElement>("[data-key=place]")?.focus();
-    this.toggleAttribute("data-open", isOpen);
-    this.#draw();
-  }
-
-  #foldOnEscape(event: KeyboardEvent) {
-    if (event.key !== "Escape" || !this.hasAttribute("data-open")) return;
-    event.preventDefault();
-    this.#unfold(false);
+  #summarize(scenario: ScenarioText) {
+    const parts = this.app.lab?.lessonParts();
+    if (!parts) return;
+    const content = html`<p><b>${unbroken(parts.takeaway)}</b></p>${leftOut(parts) || nothing}${related(this.app, scenario)}`;
+    openDialog(scenario.title, () => content);
   }
 }
 customElements.define("netsplit-walkthrough", WalkthroughPart);
