@@ -26,7 +26,7 @@ use crate::base::NodeId;
 use crate::contract::inspect::{LinkView, MessageView, ViolationEvidence};
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::labels::{Labels, remove_halos};
-use crate::drawing::layout::Naming;
+use crate::drawing::layout::{Naming, ViewOptions};
 use crate::drawing::links::Route;
 use crate::drawing::scene::{Role, Scene};
 use crate::drawing::sheet::Sheet;
@@ -161,6 +161,14 @@ pub(crate) fn draw(input: &DiagramInput<'_>, layout: Layout, content: &dyn Conte
         scene.label = summary(diagram, content);
     }
     scene
+}
+
+/// Gives a detail the id `kind:n`, by which a text beside the picture can mark it. Without such a text it gets none, because
+/// clicks and keys should reach the node that it belongs to.
+pub(crate) fn name_detail(sheet: &mut Sheet, options: &ViewOptions, area: Area, kind: &str, n: usize, text: &str) {
+    if options.callout_elsewhere {
+        sheet.describe(area, || format!("{kind}:{n}"), || text.to_owned());
+    }
 }
 
 fn summary(diagram: &Diagram<'_>, content: &dyn Content) -> String {

@@ -216,7 +216,7 @@ impl crate::node::Message for Message {
 
 kind_enum! {
     /// The message kinds that checks and views tell apart.
-    enum Kind of Message { Write }
+    enum Kind of Message { SetReply, Write }
 }
 
 /// A key as a node keeps it.

@@ -10,7 +10,7 @@ use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Dash, Role};
 use crate::drawing::sheet::Sheet;
 use crate::drawing::text::joined;
-use crate::systems::diagram::Body;
+use crate::systems::diagram::{Body, name_detail};
 
 /// The heights from which a box has two lines of text, and three.
 const TWO_LINES: f64 = 32.0;
@@ -39,7 +39,7 @@ pub(super) fn draw(sheet: &mut Sheet, picture: &Picture<'_>, client: &Client, bo
         at.y += line.height();
     }
     if let Some(claim) = claim.filter(|_| picture.sizes.has_tall_clients) {
-        draw_backing(sheet, picture, claim, body.area, hue);
+        draw_backing(sheet, picture, claim, body, hue);
     }
 }
 
@@ -81,11 +81,18 @@ fn lines(picture: &Picture<'_>, client: &Client, area: Area, ink: Role) -> Vec<L
 }
 
 /// Writes the majority above a client, and its token on its lower edge.
-fn draw_backing(sheet: &mut Sheet, picture: &Picture<'_>, claim: &Claim, area: Area, hue: Role) {
+fn draw_backing(sheet: &mut Sheet, picture: &Picture<'_>, claim: &Claim, body: &Body, hue: Role) {
+    let area = body.area;
     let size = (area.height * 0.22).floor();
-    let wordings = support(picture, claim).map(|text| Label::new(text, size, hue).bold());
+    let texts = support(picture, claim);
+    let wordings = texts.iter().map(|text| Label::new(text, size, hue).bold());
     let x = area.middle().x;
-    sheet.write(&Label::first_within(wordings, area.width + 8.0), Point::new(x, area.top - 15.0), Anchor::Middle);
+    let label = Label::first_within(wordings, area.width + 8.0);
+    let above = Point::new(x, area.top - 15.0);
+    sheet.write(&label, above, Anchor::Middle);
+    if !texts[0].is_empty() {
+        name_detail(sheet, picture.look.options, label.area(above, Anchor::Middle), "support", body.node().index(), &texts[0]);
+    }
     if claim.token.is_some() {
         Chip::new(token(picture, claim), Fill::Hollow(hue), 20.0).draw(sheet, Point::new(x, area.bottom() + 3.0), Anchor::Middle);
     }
@@ -127,6 +134,7 @@ fn stage_key(picture: &Picture<'_>, claim: &Claim) -> &'static str {
 /// The long and the short wording of a claim's keys or place. Both are empty once its turn in the queue has come.
 fn support(picture: &Picture<'_>, claim: &Claim) -> [String; 2] {
     let (wordings, n) = match claim.support {
+        Support::Grants(n) => (["grants", "grants.short"], n),
         Support::Keys(n) => (["keys", "keys.short"], n),
         Support::Place(_) if claim.is_held() || claim.stage == Stage::Releases => return Default::default(),
         Support::Place(n) => (["place", "place.short"], n),

@@ -101,6 +101,8 @@ pub(super) enum Stage {
 /// What the lock nodes have for a claim.
 #[derive(Clone, Copy)]
 pub(super) enum Support {
+    /// The number of grants that a Redlock client has counted while it asks.
+    Grants(usize),
     /// The number of Redlock nodes with its key.
     Keys(usize),
     /// Its place in the newest queue, from 1.

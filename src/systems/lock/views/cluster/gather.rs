@@ -168,11 +168,20 @@ impl Moment<'_> {
             Phase::Releasing(_) | Phase::Leaving => Stage::Releases,
         };
         let support = match self.config.variant {
-            Variant::Redlock => Support::Keys(self.node_ids().filter(|node| self.has_key(*node, session)).count()),
+            Variant::Redlock => self.redlock_support(session),
             Variant::Raft => self.place_of(session).map_or(Support::NotQueued, |place| Support::Place(place + 1)),
         };
         let has_token = session.phase == Phase::Held && session.fence > 0;
         Claim { key: session.key, stage, token: has_token.then_some(session.fence), support }
+    }
+
+    fn redlock_support(&self, session: &Session) -> Support {
+        match &session.phase {
+            Phase::Asking(round) => Support::Grants(round.yes.len()),
+            // The client stopped counting at a majority.
+            Phase::Raising(_) => Support::Grants(self.config.rules.quorum(self.config.nodes()) as usize),
+            _ => Support::Keys(self.node_ids().filter(|node| self.has_key(*node, session)).count()),
+        }
     }
 
     fn has_key(&self, node: NodeId, session: &Session) -> bool {

@@ -7,15 +7,25 @@ use crate::contract::keys;
 use crate::drawing::callout::Callout;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Area;
+use crate::drawing::label::Label;
+use crate::drawing::scene::{Anchor, Role};
 use crate::drawing::sheet::Sheet;
-use crate::systems::diagram::Diagram;
+use crate::drawing::value::{Value, ValueState};
+use crate::systems::diagram::{Diagram, name_detail};
 use crate::systems::lock::core::message::Accepted;
 
 /// The room for the sign of a violation, left of a holder.
 const SIGN: f64 = 15.0;
+/// From this height of the stage, a rejected value is large.
+const HIGH: f64 = 380.0;
 
 pub(super) fn draw(sheet: &mut Sheet, picture: &Picture<'_>, diagram: &Diagram<'_>) {
     let Some(callout) = callout(picture) else { return };
+    if let Some(Incident::Rejected(write)) = &picture.facts.incident
+        && picture.look.options.callout_elsewhere
+    {
+        draw_rejected(sheet, picture, diagram, write);
+    }
     let subjects = match &picture.facts.incident {
         Some(Incident::TooManyHolders { holders, .. }) => holders.clone(),
         Some(Incident::ExpiredInPause { client, .. }) => vec![*client],
@@ -28,6 +38,24 @@ pub(super) fn draw(sheet: &mut Sheet, picture: &Picture<'_>, diagram: &Diagram<'
     }
     diagram.avoid_lines(sheet);
     callout.draw(sheet, &areas);
+}
+
+/// Without its callout, a rejected write stands below the storage, struck through.
+fn draw_rejected(sheet: &mut Sheet, picture: &Picture<'_>, diagram: &Diagram<'_>, write: &Accepted) {
+    let Some(storage) = diagram.body(picture.facts.storage) else { return };
+    let has_room = !picture.is_narrow() && picture.look.options.height >= HIGH;
+    let size = if has_room { 17.0 } else { 12.0 };
+    let area = Area { top: storage.area.bottom() + size / 2.0, height: size * 4.6, ..storage.area };
+    if !sheet.is_free(area) {
+        return;
+    }
+    let (place, foot) = area.split_top(size * 2.0);
+    let text = format!("{} = {}", keys::name(write.key), write.value);
+    Value::new(&text, picture.hue(write.token.client), ValueState::Replaced).draw(sheet, place);
+    let verdict = picture.word("rejected.short");
+    let token = if write.fence > 0 { picture.numbered("token", write.fence) } else { String::new() };
+    sheet.write(&Label::new(token, size, Role::Ink).line(&verdict, size, Role::Ink), foot.middle(), Anchor::Middle);
+    name_detail(sheet, picture.look.options, area, "rejected", 0, &verdict);
 }
 
 pub(super) fn callout(picture: &Picture<'_>) -> Option<Callout> {

@@ -31,6 +31,7 @@ use crate::systems::ViewInput;
 use crate::systems::diagram::{self, Body, Content, Diagram, DiagramInput, LineLook, MessageLook};
 use crate::systems::lock::Locks;
 use crate::systems::lock::core::config::Variant;
+use crate::systems::lock::core::message::Kind;
 use crate::systems::registry::DrawCluster;
 use crate::systems::topology::{self, Topology};
 use crate::words;
@@ -144,6 +145,14 @@ impl Picture<'_> {
         (Text::width_of(text, height * 0.7) + 8.0, height)
     }
 
+    /// The word on a Redlock node's reply to a request for the lock. In a narrow picture, its sign has to do.
+    fn vote_text(&self, message: &MessageView) -> Option<String> {
+        if self.is_narrow() || !matches!(Kind::of(message.kind), Some(Kind::SetReply)) {
+            return None;
+        }
+        Some(words::word(self.lang(), if message.answer? { "yes" } else { "no" }).to_owned())
+    }
+
     /// The text on a message that writes to the storage.
     fn write_text(&self, message: EventId) -> Option<String> {
         let (_, write) = self.facts.writes_in_flight.iter().find(|(id, _)| *id == message)?;
@@ -200,16 +209,23 @@ impl Content for Picture<'_> {
         }
         let Some(client) = self.facts.client(message.from.max(message.to)) else { return MessageLook::Quiet(Role::Muted) };
         let hue = self.hue(client.id);
-        if let Some(text) = self.write_text(message.id) {
+        if let Some(text) = self.write_text(message.id).or_else(|| self.vote_text(message)) {
             let (width, height) = self.write_size(&text);
             return MessageLook::Payload { hue, width, height };
         }
-        // A reply's sign says enough.
+        // A reply's sign says enough, and so does a text beside the picture.
         let is_reply = self.look.names.messages[usize::from(message.kind)].class == Class::Reply;
-        if is_reply || self.is_narrow() { MessageLook::Quiet(hue) } else { MessageLook::Glyph(hue) }
+        if is_reply || self.is_narrow() || self.look.options.callout_elsewhere {
+            MessageLook::Quiet(hue)
+        } else {
+            MessageLook::Glyph(hue)
+        }
     }
 
     fn draw_payload(&self, sheet: &mut Sheet, message: &MessageView, area: Area) {
+        if let Some(vote) = self.vote_text(message) {
+            return Value::new(&vote, self.hue(message.to), ValueState::Context).draw(sheet, area);
+        }
         let text = self.write_text(message.id).unwrap_or_default();
         Value::new(&text, self.hue(message.from), ValueState::Followed).draw(sheet, area);
     }

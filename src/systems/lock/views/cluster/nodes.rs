@@ -11,7 +11,7 @@ use crate::drawing::layout::Placement;
 use crate::drawing::scene::{Anchor, Role, Shape, Text};
 use crate::drawing::sheet::Sheet;
 use crate::drawing::value::{Value, ValueState};
-use crate::systems::diagram::Body;
+use crate::systems::diagram::{Body, name_detail};
 use crate::words;
 
 /// The distance between two boxes.
@@ -31,7 +31,7 @@ pub(super) fn draw(sheet: &mut Sheet, picture: &Picture<'_>, node: &Node, body: 
     let mut rest = Anchor::Start.area(start, sizes.entries_width, sizes.entry_height);
     match node.duty {
         Duty::Down => {}
-        Duty::Abstaining => write(sheet, &[picture.word("abstains"), picture.word("abstains.short")], rest),
+        Duty::Abstaining => _ = write(sheet, &[picture.word("abstains"), picture.word("abstains.short")], rest),
         _ if sizes.keys.is_empty() => draw_vacancy(sheet, picture, node, None, rest),
         _ => {
             let width = (rest.width + GAP) / sizes.keys.len() as f64;
@@ -100,7 +100,12 @@ fn draw_lock(sheet: &mut Sheet, picture: &Picture<'_>, node: &Node, key: u32, ar
     let texts = picture.titles(first.client).map(|name| prefix(picture, Some(key)) + &name);
     draw_box(sheet, &texts, picture.hue(first.client), look(picture, node, first), first_box(picture, Some(key), area));
     let rest = draw_queue(sheet, picture, node, &entries[1..], rest);
-    write(sheet, &time_left(picture, first), rest);
+    let times = time_left(picture, first);
+    let options = picture.look.options;
+    name_detail(sheet, options, first_box(picture, Some(key), area), "grant", node.id.index(), &texts[0]);
+    if let Some(place) = write(sheet, &times, rest) {
+        name_detail(sheet, options, place, "time-left", node.id.index(), &times[0]);
+    }
 }
 
 /// The place of a lock's holder. It leaves room for the time or the queue if it can.
@@ -126,6 +131,7 @@ fn draw_vacancy(sheet: &mut Sheet, picture: &Picture<'_>, node: &Node, key: Opti
         return;
     }
     Value::new(&(prefix + &picture.word("free")), Role::Line, ValueState::Missing).draw(sheet, place);
+    name_detail(sheet, picture.look.options, place, "free", node.id.index(), &picture.word("free"));
 }
 
 /// Draws as many entries as have room, and counts the others. Returns the room that is left.
@@ -181,11 +187,12 @@ fn countdown(picture: &Picture<'_>, us: u64) -> String {
     }
 }
 
-fn write(sheet: &mut Sheet, wordings: &[String], area: Area) {
+fn write(sheet: &mut Sheet, wordings: &[String], area: Area) -> Option<Area> {
     // In little room, a long wording would come and go with the number of digits.
     let (size, indent, skipped) = if area.width >= 96.0 { (14.0, 6.0, 0) } else { (12.0, 0.0, 1) };
     let labels = wordings.iter().skip(skipped).map(|text| Label::new(text, size, Role::Muted));
-    if let Some(label) = fitting(labels, area.width - indent, f64::MAX) {
-        sheet.write(&label, Point::new(area.left + indent, area.middle().y), Anchor::Start);
-    }
+    let label = fitting(labels, area.width - indent, f64::MAX)?;
+    let start = Point::new(area.left + indent, area.middle().y);
+    sheet.write(&label, start, Anchor::Start);
+    Some(label.area(start, Anchor::Start))
 }
