@@ -58,7 +58,7 @@ pub(super) const HOOKS: Hooks = Hooks {
     decisive: decisive::EVENTS,
     board: board::spec,
     caption_facts: views::cluster::captions::facts,
-    close_ups: &["clocks", "intervals"],
+    close_ups: &["clocks", "intervals", "wall", "lamport", "vector"],
     topology: views::cluster::topology,
     cluster: views::cluster::view,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
@@ -73,14 +73,20 @@ pub static ENTRY: Entry = Entry {
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
     words: crate::words::index::clock::TEXTS,
-    controls: Controls { request_words: show::command_words, ..Controls::NONE },
+    controls: Controls { request_words: show::command_words, mode: views::mode, ..Controls::NONE },
     shelf: Category { id: "order", broken_rules: false },
     template: "clock/vectors-tell",
     usual_verb: "put",
     numbers: &[("put", &[VALUE]), ("broadcast", &[VALUE])],
     ..Entry::new("clock", info, live::<Clocks>)
 }
-.with_views(super::view_list![views::clocks::VIEW, views::intervals::VIEW]);
+.with_views(super::view_list![
+    views::clocks::VIEW,
+    views::intervals::VIEW,
+    views::clocks::WALL,
+    views::clocks::LAMPORT,
+    views::clocks::VECTOR
+]);
 
 /// Version of the behaviour: bumped whenever a pinned fingerprint changes.
 pub const BEHAVIOUR: u32 = 5;
@@ -283,7 +289,7 @@ pub fn info() -> &'static SystemInfo {
         scopes: &[],
         choices: &[],
         verbs: VERBS,
-        views: &["cluster", "clocks", "intervals", "space-time"],
+        views: &["cluster", "clocks", "intervals", "space-time", "wall", "lamport", "vector"],
         promises: tolerance::PROMISES,
         notes: notes::ALL,
         roles: ROLES,

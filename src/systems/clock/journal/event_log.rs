@@ -26,6 +26,8 @@ const GENERATION: usize = 512;
 pub(crate) struct LogEntry {
     pub(crate) event: EventId,
     pub(crate) at_us: u64,
+    /// The reading of its wall clock. Only the events of processes have it.
+    pub(crate) wall_us: i64,
     pub(crate) node: NodeId,
     pub(crate) activity: Activity,
     pub(crate) subject: Subject,
@@ -38,6 +40,11 @@ pub(crate) struct LogEntry {
 }
 
 impl LogEntry {
+    /// The reading of its wall clock, as a timestamp. One before the start of the run is 0.
+    pub(crate) fn wall_stamp_us(&self) -> u64 {
+        u64::try_from(self.wall_us).unwrap_or(0)
+    }
+
     /// The time in the timestamp of a hybrid clock or a wall clock.
     pub(crate) fn stamped_us(&self) -> Option<u64> {
         let Subject::Event { stamp, .. } = &self.subject else { return None };
@@ -88,6 +95,8 @@ pub(crate) enum Subject {
 struct Server {
     started: Option<EventId>,
     last: Option<usize>,
+    /// The wall clock at a process's latest event.
+    wall_us: i64,
     /// The causal past of a process's latest event.
     heard: Arc<[Heard]>,
     /// A process's own events, which a restart does not undo.
@@ -194,7 +203,18 @@ impl EventLog {
         let index = self.indexes().end;
         let previous = self.servers[node.index()].last.replace(index);
         let heard = self.servers[node.index()].heard.clone();
-        self.newer.push(LogEntry { event: event.id, at_us: event.at_us, node, activity, subject, previous, source, heard });
+        let wall_us = self.servers[node.index()].wall_us;
+        self.newer.push(LogEntry {
+            event: event.id,
+            at_us: event.at_us,
+            wall_us,
+            node,
+            activity,
+            subject,
+            previous,
+            source,
+            heard,
+        });
     }
 
     fn is_from_server(&self, event: &Event) -> bool {
@@ -209,6 +229,7 @@ impl EventLog {
         if std::mem::replace(&mut server.count, process.events()) == process.events() {
             return;
         }
+        server.wall_us = wall_us;
         let (activity, source) = match self.is_from_server(event) {
             true => (Activity::Receive, self.send_of(event)),
             false => (if process.is_last_event_local() { Activity::Local } else { Activity::Send }, None),

@@ -3,3 +3,20 @@
 pub(super) mod clocks;
 pub(super) mod cluster;
 pub(super) mod intervals;
+
+use super::Clocks;
+use super::core::config;
+use super::core::stamp::Carried;
+use crate::contract::run::Run;
+use crate::contract::system::CheckedWorld;
+use crate::systems::controls::Mode;
+
+static USUAL: Mode = Mode { id: "clock", views: &["cluster", "clocks", "intervals", "space-time"], client_keys: &[] };
+
+/// Only a run with wall clocks, Lamport clocks and vectors also has a view for each of the three.
+pub(super) fn mode(run: &dyn Run) -> Option<&'static Mode> {
+    let world = CheckedWorld::<Clocks>::of(run)?.world();
+    let has_both = world.deployment().mode() == config::Mode::Processes(Carried::DEFAULT);
+    let has_wall = world.plan().setting("wall") == Some(1);
+    if has_both && has_wall { None } else { Some(&USUAL) }
+}

@@ -9,6 +9,7 @@ use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role, Shape, Text};
 use crate::drawing::sheet::Sheet;
+use crate::systems::diagram::name_detail;
 use std::cmp::Ordering;
 
 /// The card's height at which its type has the full size, pixels.
@@ -33,6 +34,8 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, comparison: &Comparison
     if !comparison.rows.is_empty() {
         let gap = if frame.is_narrow() { 7.0 } else { 30.0 * scale };
         let right = draw_table(sheet, frame, comparison, inner, scale) + gap;
+        let table = inner.split_left(right - gap - inner.left).0;
+        name_detail(sheet, frame.input.options, table, "table", 0, &comparison.reason);
         let divider = Shape::line(Point::new(right, inner.top + 6.0), Point::new(right, inner.bottom() - 6.0));
         sheet.push(divider.outlined(Role::Line, 1.0).faded(0.5));
         rest = inner.split_left(right + gap - inner.left).1;
@@ -143,12 +146,17 @@ fn draw_verdict(sheet: &mut Sheet, frame: &Frame<'_>, comparison: &Comparison, a
     let with_reason = label.clone().wrapped(reason, size, role, area.width, usize::MAX);
     let mut label = if with_reason.height() <= area.height + 6.0 { with_reason } else { label };
     let hint = Label::new(frame.word("hint.two"), Text::LEAST, Role::Muted);
-    if comparison.rows.len() == 2 && !frame.is_narrow() && label.height() + 24.0 < area.height && hint.width() < area.width {
+    let wants_hint = comparison.rows.len() == 2 && frame.only.is_none();
+    if wants_hint && !frame.is_narrow() && label.height() + 24.0 < area.height && hint.width() < area.width {
         sheet.write(&hint, Point::new(area.right() - 4.0, area.bottom() - 6.0), Anchor::End);
         label = label.line(" ", Text::LEAST, Role::Muted);
     }
-    match comparison.rows.is_empty() {
-        true => sheet.write(&label, area.middle(), Anchor::Middle),
-        false => sheet.write(&label, Point::new(area.left, area.middle().y), Anchor::Start),
+    let (at, anchor) = match comparison.rows.is_empty() {
+        true => (area.middle(), Anchor::Middle),
+        false => (Point::new(area.left, area.middle().y), Anchor::Start),
+    };
+    sheet.write(&label, at, anchor);
+    if !headline.is_empty() {
+        name_detail(sheet, frame.input.options, label.area(at, anchor), "result", 0, headline);
     }
 }

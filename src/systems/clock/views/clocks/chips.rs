@@ -80,7 +80,7 @@ fn split(trees: &[(u64, &itc::Event)], share: &itc::Id, (index, depth): (u64, u3
     }
 }
 
-fn stamp_cells(frame: &Frame<'_>, own: Actor, stamp: &Stamp) -> Vec<Cell> {
+fn stamp_cells(frame: &Frame<'_>, entry: &LogEntry, own: Actor, stamp: &Stamp) -> Vec<Cell> {
     match (frame.clock_of(stamp), stamp) {
         (ClockKind::Vector, Stamp { vector: Some(vector), .. }) => {
             frame.actors.iter().map(|actor| Cell::new(vector.get(actor), *actor == own)).collect()
@@ -90,7 +90,7 @@ fn stamp_cells(frame: &Frame<'_>, own: Actor, stamp: &Stamp) -> Vec<Cell> {
             parts(&[&tree.event], &tree.id).into_iter().map(cell).collect()
         }
         (ClockKind::Lamport, Stamp { lamport: Some(clock), .. }) => vec![Cell { span: 1.4, ..Cell::new(clock.0, true) }],
-        (ClockKind::Wall, Stamp { hybrid: Some(clock), .. }) => vec![Cell::new(words::exact_time(frame.lang(), clock.l), true)],
+        (ClockKind::Wall, _) => vec![Cell::new(words::exact_time(frame.lang(), entry.wall_stamp_us()), true)],
         _ => {
             let time = |l| Cell::new(words::exact_time(frame.lang(), l), true);
             stamp.hybrid.into_iter().flat_map(|clock| [time(clock.l), Cell::new(clock.c, false)]).collect()
@@ -105,7 +105,7 @@ impl Cells {
         let row = |cells: Vec<Cell>| Cells { columns: cells.len().max(1), cells, size, is_interval: false };
         match &entry.subject {
             Subject::Event { actor, stamp, .. } => {
-                Cells { is_interval: frame.clock_of(stamp) == ClockKind::Tree, ..row(stamp_cells(frame, *actor, stamp)) }
+                Cells { is_interval: frame.clock_of(stamp) == ClockKind::Tree, ..row(stamp_cells(frame, entry, *actor, stamp)) }
             }
             Subject::Message { counts, .. } if counts.len() > servers && servers <= ROWS_MAX => {
                 let cells = counts.iter().enumerate().map(|(at, count)| Cell::new(count, at / servers == own)).collect();

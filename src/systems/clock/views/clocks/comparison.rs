@@ -2,7 +2,7 @@
 
 use super::chips::parts;
 use super::selection::has_same_subject;
-use super::{ClockKind, Frame, LETTERS};
+use super::{ClockKind, Frame, LETTERS, rule};
 use crate::base::NodeId;
 use crate::drawing::frame::ViewFrame;
 use crate::systems::clock::core::Order;
@@ -46,6 +46,11 @@ fn column(headings: [String; 2], counts: Vec<u64>) -> Column {
 
 impl Comparison {
     pub(super) fn new(frame: &Frame<'_>) -> Comparison {
+        if let Some(kind) = frame.only
+            && frame.compared.is_empty()
+        {
+            return rule::card(frame, kind);
+        }
         let mut comparison = Comparison::default();
         let (mut stamps, mut messages, mut versions) = (Vec::new(), Vec::new(), Vec::new());
         for (_, entry) in &frame.compared {
@@ -255,7 +260,7 @@ fn stamp_columns(frame: &Frame<'_>, kind: ClockKind, stamps: &[&Stamp]) -> Vec<C
             vec![column(counter("clock.setting.lamport"), stamps.iter().filter_map(|stamp| Some(stamp.lamport?.0)).collect())]
         }
         ClockKind::Wall => {
-            let times_us: Vec<u64> = stamps.iter().filter_map(|stamp| Some(stamp.hybrid?.l)).collect();
+            let times_us: Vec<u64> = frame.compared.iter().map(|(_, entry)| entry.wall_stamp_us()).collect();
             let values = times_us.iter().map(|us| words::exact_time(frame.lang(), *us)).collect();
             vec![Column { values, ..column(counter("clock.setting.wall"), times_us) }]
         }

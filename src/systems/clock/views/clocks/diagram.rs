@@ -17,6 +17,7 @@ use crate::drawing::scene::{Anchor, Role, Shape};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::Sheet;
 use crate::systems::clock::journal::event_log::{Activity, LogEntry, Subject};
+use crate::systems::diagram::name_detail;
 use crate::systems::partitions;
 use crate::systems::past::Past;
 use crate::words::{self, render};
@@ -61,9 +62,9 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, past: Past<'_>, compari
     let partitions = diagram.draw_partitions(sheet, frame, past);
     arrows::draw(sheet, frame, &diagram);
     diagram.marks.iter().for_each(|mark| draw_mark(sheet, frame, comparison, mark));
-    diagram.marks.iter().filter(|mark| mark.is_origin).for_each(|mark| diagram.draw_chip(sheet, mark));
+    diagram.marks.iter().filter(|mark| mark.is_origin).for_each(|mark| diagram.draw_chip(sheet, frame, mark));
     outages.iter().chain(&partitions).rev().for_each(|(text, span)| diagram.label_fault(sheet, text, *span));
-    diagram.marks.iter().rev().filter(|mark| !mark.is_origin).for_each(|mark| diagram.draw_chip(sheet, mark));
+    diagram.marks.iter().rev().filter(|mark| !mark.is_origin).for_each(|mark| diagram.draw_chip(sheet, frame, mark));
     arrows::label_losses(sheet, frame, &diagram);
     let (urgent, usual): (Vec<_>, Vec<_>) = diagram.marks.iter().rev().partition(|mark| is_urgent(frame, mark.entry));
     urgent.into_iter().chain(usual).for_each(|mark| diagram.draw_note(sheet, frame, mark));
@@ -79,7 +80,8 @@ impl<'a> Diagram<'a> {
         let mark = |(index, entry): (usize, &'a LogEntry)| {
             let letter = frame.letter_of(entry);
             let is_origin = frame.compared.iter().any(|(origin, _)| *origin == index);
-            let is_large = is_origin && !matches!(entry.subject, Subject::Version { .. });
+            let are_all_large = frame.only.is_some() && !frame.is_low();
+            let is_large = are_all_large || (is_origin && !matches!(entry.subject, Subject::Version { .. }));
             let size = if is_large { sized(13.0, 24.0) } else { sized(12.0, 15.0) }.round();
             let chip = (is_origin || pitch >= CLOCKS_FROM).then(|| Cells::new(frame, entry, size).within(area.width * 0.27));
             let radius = match letter.filter(|_| entry.activity != Activity::DropCopy) {
@@ -231,12 +233,13 @@ impl<'a> Diagram<'a> {
         sheet.label_clear(&label, &places);
     }
 
-    fn draw_chip(&self, sheet: &mut Sheet, mark: &Mark<'_>) {
+    fn draw_chip(&self, sheet: &mut Sheet, frame: &Frame<'_>, mark: &Mark<'_>) {
         let Some(chip) = &mark.chip else { return };
         let size = (chip.width(), chip.height());
         if let Some(area) = sheet.room.clearest(size, &self.around(mark, size)) {
             let is_filled = mark.is_origin && !matches!(mark.entry.subject, Subject::Version { .. });
             chip.draw(sheet, area, mark.letter.filter(|_| is_filled).map(hue));
+            name_detail(sheet, frame.input.options, area, "stamp", mark.index, &chip.spoken());
         }
     }
 

@@ -2,6 +2,8 @@
 //!
 //! The compared things are called A and B. In causal broadcast they are messages, and with version vectors they are versions,
 //! so each can appear at several events.
+//!
+//! Three more views show the same events with one kind of clock each. Their card explains the latest timestamp, unless it compares.
 
 mod arrows;
 mod card;
@@ -9,6 +11,7 @@ pub(super) mod chips;
 mod comparison;
 mod diagram;
 mod order_axis;
+mod rule;
 mod selection;
 
 use crate::base::{EventId, NodeId};
@@ -30,7 +33,13 @@ use crate::systems::{Axis, PastView, ViewInput};
 use crate::words;
 use comparison::Comparison;
 
-pub(crate) const VIEW: PastView = PastView { id: "clocks", axis: Axis::None, draw };
+pub(crate) const VIEW: PastView = PastView { id: "clocks", axis: Axis::None, draw: |input, past| draw(input, past, None) };
+pub(crate) const WALL: PastView =
+    PastView { id: "wall", axis: Axis::None, draw: |input, past| draw(input, past, Some(ClockKind::Wall)) };
+pub(crate) const LAMPORT: PastView =
+    PastView { id: "lamport", axis: Axis::None, draw: |input, past| draw(input, past, Some(ClockKind::Lamport)) };
+pub(crate) const VECTOR: PastView =
+    PastView { id: "vector", axis: Axis::None, draw: |input, past| draw(input, past, Some(ClockKind::Vector)) };
 
 /// The names of the two compared things.
 const LETTERS: [&str; 2] = ["A", "B"];
@@ -54,6 +63,8 @@ struct Frame<'a> {
     input: &'a ViewInput<'a>,
     run: &'a CheckedWorld<Clocks>,
     log: &'a EventLog,
+    /// The clock of a view that shows only one kind.
+    only: Option<ClockKind>,
     /// A and B with their indexes in the log. There may be fewer.
     compared: Vec<(usize, &'a LogEntry)>,
     /// The events at which a property was violated.
@@ -65,10 +76,10 @@ struct Frame<'a> {
 }
 
 /// Draws the view.
-fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
+fn draw(input: &ViewInput<'_>, past: Past<'_>, only: Option<ClockKind>) -> Scene {
     let mut sheet = Sheet::new(input.options);
     let stage = Area { left: 0.0, top: 0.0, width: input.options.width, height: input.options.height };
-    let Some(frame) = Frame::new(input, past) else {
+    let Some(frame) = Frame::new(input, past, only) else {
         let text = words::word(input.options.lang, "clocks.none");
         let label = Label::new("", 12.0, Role::Muted).wrapped(text, 16.0, Role::Muted, stage.width - 24.0, 3);
         sheet.label(&label, &[(stage.middle(), Anchor::Middle)]);
@@ -104,7 +115,7 @@ impl ViewFrame for Frame<'_> {
 
 impl<'a> Frame<'a> {
     /// The frame of a run with logical clocks; `None` for any other run.
-    fn new(input: &'a ViewInput<'a>, past: Past<'_>) -> Option<Frame<'a>> {
+    fn new(input: &'a ViewInput<'a>, past: Past<'_>, only: Option<ClockKind>) -> Option<Frame<'a>> {
         let run = CheckedWorld::<Clocks>::of(input.run)?;
         if matches!(run.world().deployment().mode(), Mode::TrueTime | Mode::Sync) {
             return None;
@@ -113,7 +124,11 @@ impl<'a> Frame<'a> {
         let verdicts = if input.run.fallen() > 0 { input.run.verdicts() } else { Vec::new() };
         let evidence: Vec<_> = verdicts.iter().filter_map(|verdict| verdict.witness.as_ref()).collect();
         let action_us = past.attention().latest_us().filter(|_| run.world().plan().is_playground() && evidence.is_empty());
-        let compared = selection::compared(log, input.options.selected.as_deref(), action_us, &evidence);
+        let selected = input.options.selected.as_deref();
+        let mut compared = selection::compared(log, selected, action_us, &evidence);
+        if only.is_some() && selected.is_none() && !selection::is_new_local_pair(log, &compared) {
+            compared.clear();
+        }
         let mut entries = Vector::new();
         (0..input.run.cluster().servers).for_each(|node| entries.set(Actor { node: NodeId(node), incarnation: 0 }, 1));
         for (_, entry) in log.since(log.indexes().end.saturating_sub(EVENTS_MAX)).chain(compared.iter().copied()) {
@@ -126,6 +141,7 @@ impl<'a> Frame<'a> {
             input,
             run,
             log,
+            only,
             compared,
             violations: evidence.iter().filter_map(|evidence| evidence.event).collect(),
             prefers_counters: verdicts.iter().any(|verdict| verdict.property == "clock-condition" && verdict.witness.is_some()),
@@ -148,6 +164,9 @@ impl<'a> Frame<'a> {
 
     /// The most telling clock of a stamp.
     fn clock_of(&self, stamp: &Stamp) -> ClockKind {
+        if let Some(kind) = self.only {
+            return kind;
+        }
         match stamp {
             Stamp { vector: Some(_), .. } if !self.prefers_counters => ClockKind::Vector,
             Stamp { itc: Some(_), .. } if !self.prefers_counters => ClockKind::Tree,

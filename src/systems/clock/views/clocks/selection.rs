@@ -76,6 +76,12 @@ pub(super) fn compared<'a>(
     pair
 }
 
+/// Whether there are two entries, of which B is a local event and the latest of all.
+pub(super) fn is_new_local_pair(log: &EventLog, compared: &[Indexed<'_>]) -> bool {
+    let [_, (index, entry)] = compared else { return false };
+    entry.activity == Activity::Local && index + 1 == log.indexes().end
+}
+
 /// The event that the reader has caused, while it is near. It is compared with its receipt, or else with an earlier event.
 fn of_action(log: &EventLog, at_us: u64) -> Option<Vec<Indexed<'_>>> {
     let near = log.indexes().end.saturating_sub(NEAR);

@@ -27,7 +27,10 @@ pub(super) fn process(reader: &Reader<'_>, id: NodeId, process: &Process) -> Rea
             reader.mark_raised(first, &before);
         }
         reading.remarks.extend(lead(reader, id, stamp));
-        reading.remarks.extend(missed_events(reader, id));
+        // The playground's card explains this count.
+        if reader.world.plan().is_playground() {
+            reading.remarks.extend(missed_events(reader, id));
+        }
     }
     if process.carried().itc && stamp.itc.is_none() {
         reading.remarks.insert(0, reader.word("no-share"));
