@@ -21,10 +21,12 @@ const GAUGED_WIDTH: f64 = 92.0;
 /// On a narrower card of users, some names have no room in bold, so none is bold.
 const BOLD_WIDTH: f64 = 110.0;
 
-/// Outlines the regions as a group, and joins those that share a row.
+/// Outlines the regions as the group that uses the payment service, and joins those that share a row.
 pub(super) fn draw_trays(sheet: &mut Sheet, picture: &Picture<'_>, diagram: &Diagram<'_>) {
     let grid = &picture.grid;
-    sheet.push(rounded(grid.regions_frame(diagram), grid.gutter * 0.7).outlined(Role::Line, 1.0).faded(0.4));
+    if diagram.body(picture.facts.traffic.payments).is_some() {
+        sheet.push(rounded(grid.regions_frame(diagram), grid.gutter * 0.7).outlined(Role::Line, 1.0).faded(0.4));
+    }
     if grid.has_shared_rows() {
         for row in &grid.rows {
             let area = grid.row_of(diagram, row[0]);

@@ -21,6 +21,7 @@ pub(super) struct Facts<'a> {
     pub(super) offered: Regions,
     /// By region and checker.
     pub(super) votes: Vec<Vec<Vote>>,
+    world: &'a World<Router>,
     hears_checkers: bool,
     /// See [`Demand::old_answer_s`], for each node of users.
     old_answers_s: Vec<Option<u64>>,
@@ -63,6 +64,14 @@ pub(super) struct Demand {
     pub(super) old_answer_s: Option<u64>,
 }
 
+/// The answer that the first resolver of some users keeps.
+pub(super) struct Cache {
+    pub(super) regions: Regions,
+    pub(super) left_s: u64,
+    /// The number of all their resolvers.
+    pub(super) resolvers: usize,
+}
+
 /// The links between two groups.
 #[derive(Clone, Copy)]
 pub(super) struct Links {
@@ -93,6 +102,7 @@ impl<'a> Facts<'a> {
             votes: (0..traffic.regions.len()).map(|region| votes_on(world, &traffic, region)).collect(),
             hears_checkers: (0..traffic.checkers.len()).any(|checker| dns.counted_report(checker).is_some()),
             old_answers_s,
+            world,
             cut_links: run.cut_links(),
             probe,
             traffic,
@@ -101,6 +111,26 @@ impl<'a> Facts<'a> {
 
     pub(super) fn users(&self, node: NodeId) -> &UsersTraffic {
         &self.traffic.users[self.config.users_at(node).unwrap_or(0)]
+    }
+
+    /// `None` while the users do not run.
+    pub(super) fn cache(&self, node: NodeId) -> Option<Cache> {
+        let Role::Users(users) = self.world.core(node) else { return None };
+        if !self.probe.runs(node) {
+            return None;
+        }
+        let first = users.resolvers().first()?;
+        let now_us = self.world.local_time(node).monotonic_us;
+        let left_us = first.known_until_us().unwrap_or(0).saturating_sub(now_us);
+        Some(Cache { regions: first.cached(), left_s: left_us.div_ceil(SECOND), resolvers: users.resolvers().len() })
+    }
+
+    /// Whether the payment service has a fault or work, or belongs to a playground.
+    pub(super) fn needs_payments(&self, run: &dyn Run) -> bool {
+        let Role::Payments(payments) = self.world.core(Config::PAYMENTS) else { return false };
+        let has_fault = !self.probe.runs(Config::PAYMENTS) || !self.cut_links.is_empty();
+        let has_work = payments.charges() > 0 || run.message_sketches().iter().any(|message| message.to == Config::PAYMENTS);
+        self.world.plan().is_playground() || has_fault || has_work
     }
 
     pub(super) fn demand(&self, nodes: &[NodeId]) -> Demand {

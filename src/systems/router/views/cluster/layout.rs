@@ -19,6 +19,11 @@ const SINGLE_USERS_MAX: usize = 6;
 const WIDE: f64 = 560.0;
 /// On a lower stage, DNS gets only the height that its three lines need.
 const HIGH: f64 = 340.0;
+/// Up to this many cards of users, and as many regions, can have details.
+const DETAILED_MAX: usize = 2;
+/// The height of a detail with the gap below it, and of a row that has one, in font sizes.
+const DETAIL: f64 = 3.6;
+const DETAILED_ROW: f64 = 7.6;
 
 pub(super) struct Grid {
     /// The size of a card's name.
@@ -29,6 +34,8 @@ pub(super) struct Grid {
     pub(super) users: Vec<Vec<NodeId>>,
     pub(super) rows: Vec<Vec<NodeId>>,
     pub(super) checkers: Vec<NodeId>,
+    /// Whether caches, checks and latencies have room.
+    pub(super) has_details: bool,
     /// The strip of DNS, the checkers and the payment service.
     head: Area,
     users_column: Area,
@@ -39,7 +46,10 @@ pub(super) struct Grid {
 impl Grid {
     pub(super) fn new(traffic: &Traffic, options: &ViewOptions) -> Grid {
         let &ViewOptions { width, height, .. } = options;
-        let font = (width / 56.0).min(height / 26.0).floor().clamp(12.0, 22.0);
+        let longest_column = traffic.users.len().max(traffic.regions.len());
+        let is_small = longest_column <= DETAILED_MAX;
+        let lines = if is_small && height >= HIGH { 23.0 } else { 26.0 };
+        let font = (width / 56.0).min(height / lines).floor().clamp(12.0, 22.0);
         let gutter = if width < WIDE { 12.0 } else { font * 1.4 };
         let margin = if width < WIDE { 4.0 } else { font * 0.8 };
         let stage = Area { left: margin + gutter, top: 9.0, width: width - 2.0 * margin - gutter, height: height - 15.0 };
@@ -62,6 +72,7 @@ impl Grid {
             users: user_groups(traffic, rest.height),
             rows,
             checkers: traffic.checkers.iter().map(|checker| checker.node).collect(),
+            has_details: is_small && rest.height >= longest_column as f64 * DETAILED_ROW * font,
             head,
             users_column: Area { width: users_width, ..rest },
             regions_column: Area { left: stage.right() - beyond - regions_width, width: regions_width, ..rest },
@@ -109,7 +120,16 @@ impl Grid {
         let pitch = column.height / count as f64;
         let gap = if pitch < TWO_LINES + 4.0 { 3.0 } else { pitch * 0.18 };
         let height = (pitch - gap).clamp(1.0, self.font * 3.7);
-        Area { top: column.top + pitch * (n as f64 + 0.5) - height / 2.0, height, ..column }
+        let above = if self.has_details { DETAIL * self.font } else { 0.0 };
+        Area { top: column.top + pitch * (n as f64 + 0.5) + (above - height) / 2.0, height, ..column }
+    }
+
+    /// The place of the detail that belongs to a card, or the card itself if there are no details.
+    pub(super) fn detail_of(&self, card: Area) -> Area {
+        if !self.has_details {
+            return card;
+        }
+        Area { top: card.top - DETAIL * self.font, height: DETAIL * self.font - 6.0, ..card }
     }
 
     pub(super) fn votes_beside(&self, card: Area) -> Area {
@@ -132,6 +152,7 @@ impl Grid {
     /// The outline around all regions.
     pub(super) fn regions_frame(&self, diagram: &Diagram<'_>) -> Area {
         let rows = self.rows.iter().map(|row| self.row_of(diagram, row[0]));
+        let rows = rows.map(|row| row.union(self.detail_of(row)));
         rows.reduce(Area::union).unwrap_or(self.regions_column).inset(-self.gutter * 0.3)
     }
 

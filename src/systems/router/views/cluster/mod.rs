@@ -8,6 +8,7 @@
 
 mod bands;
 mod cards;
+mod details;
 mod facts;
 mod layout;
 mod texts;
@@ -73,7 +74,11 @@ fn draw(input: &DiagramInput<'_>) -> Scene {
         map: MapInput { traffic: &facts.traffic, statuses: &[], links: input.links, names, now_us, options },
         is_fast: input.past.attention().speed >= REAL_TIME,
     };
-    diagram::draw(input, picture.grid.layout(&facts.traffic), &picture)
+    let mut layout = picture.grid.layout(&facts.traffic);
+    if picture.grid.has_details && options.draft.is_none() && input.links.is_empty() && !facts.needs_payments(run) {
+        layout.bodies.retain(|body| body.node() != Config::PAYMENTS);
+    }
+    diagram::draw(input, layout, &picture)
 }
 
 impl Picture<'_> {
@@ -112,6 +117,7 @@ impl Content for Picture<'_> {
     }
 
     fn draw_beneath(&self, sheet: &mut Sheet, diagram: &Diagram<'_>) {
+        details::draw_unused_routes(sheet, self, diagram);
         bands::draw(sheet, self, diagram);
         cards::draw_trays(sheet, self, diagram);
         wires::draw(sheet, self, diagram);
@@ -119,12 +125,16 @@ impl Content for Picture<'_> {
 
     fn draw_body(&self, sheet: &mut Sheet, _: &Diagram<'_>, body: &Body) {
         match self.card(body.node()) {
-            Card::Users => cards::draw_users(sheet, self, body),
+            Card::Users => {
+                cards::draw_users(sheet, self, body);
+                details::draw_cache(sheet, self, body);
+            }
             Card::Dns => cards::draw_dns(sheet, self, body),
             Card::Payments => cards::draw_payments(sheet, self, body),
             Card::Checkers => cards::draw_checkers(sheet, self, body),
             Card::Region(region) => {
                 cards::draw_region(sheet, self, body, region);
+                details::draw_checks(sheet, self, body, region);
                 votes::draw(sheet, self, self.grid.votes_beside(body.area), region);
             }
         }
@@ -132,6 +142,7 @@ impl Content for Picture<'_> {
 
     fn draw_above(&self, sheet: &mut Sheet, diagram: &Diagram<'_>) {
         wires::draw_labels(sheet, self, diagram);
+        details::draw_latencies(sheet, self, diagram);
     }
 
     /// How a message in flight is drawn. Payments and an operator's changes always stand out. Routine messages are subdued, and

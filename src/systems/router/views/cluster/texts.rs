@@ -1,6 +1,6 @@
 //! The wordings on the cards, and the same facts for screen readers.
 
-use super::facts::{DnsNews, Links};
+use super::facts::{Cache, DnsNews, Links};
 use super::{CACHES, CHECKS, Card, Picture};
 use crate::base::NodeId;
 use crate::contract::inspect::NodeStatus;
@@ -40,14 +40,14 @@ impl Line {
         Label::first_within(labels, width)
     }
 
-    fn longest(&self) -> &str {
+    pub(super) fn longest(&self) -> &str {
         self.wordings.first().map_or("", String::as_str)
     }
 }
 
 impl Picture<'_> {
     /// The line with this key and its shorter forms.
-    fn worded(&self, role: Role, key: &str, args: &[(&str, &str)]) -> Line {
+    pub(super) fn worded(&self, role: Role, key: &str, args: &[(&str, &str)]) -> Line {
         let mut wordings = Vec::new();
         for form in ["", ".short", ".shortest"] {
             let key = [Self::WORDS, key, form].concat();
@@ -58,7 +58,7 @@ impl Picture<'_> {
         Line { wordings, role }
     }
 
-    fn counted(&self, role: Role, key: &str, n: u64) -> Line {
+    pub(super) fn counted(&self, role: Role, key: &str, n: u64) -> Line {
         self.worded(role, key, &[("n", &render::count(self.lang(), n))])
     }
 
@@ -113,10 +113,24 @@ impl Picture<'_> {
         if demand.unresolved > 0 {
             return self.counted(Role::Violated, "unresolved", demand.unresolved.into());
         }
+        // The cache above the card has the countdown.
+        if self.grid.has_details && self.facts.cache(nodes[0]).is_some_and(|cache| cache.resolvers == 1) {
+            return self.rate(demand.rate, Role::Muted);
+        }
         match demand.old_answer_s {
             Some(left_s) => self.counted(if demand.rate.errors > 0 { Role::Violated } else { CACHES }, "old-answer", left_s),
             None => self.rate(demand.rate, Role::Muted),
         }
+    }
+
+    /// The title and the cached answer.
+    pub(super) fn cache_lines(&self, cache: &Cache) -> [Line; 2] {
+        let title = self.counted(Role::Muted, if cache.resolvers == 1 { "cache" } else { "cache-of" }, cache.resolvers as u64);
+        if cache.left_s == 0 || cache.regions.is_empty() {
+            return [title, self.worded(Role::Muted, "cache-empty", &[])];
+        }
+        let names = joined(cache.regions.iter().map(|region| self.name(self.facts.config.region(region))), ", ");
+        [title, self.worded(Role::Ink, "cached", &[("regions", &names), ("n", &cache.left_s.to_string())])]
     }
 
     /// A region's faults, or else its weight if that counts.
@@ -229,6 +243,12 @@ impl Picture<'_> {
         }
         for nodes in &self.grid.users {
             sentences.push(format!("{}: {}.", self.users_name(nodes).longest(), self.users_state(nodes).longest()));
+            if self.grid.has_details
+                && let Some(cache) = self.facts.cache(nodes[0])
+            {
+                let [title, answer] = self.cache_lines(&cache);
+                sentences.push(format!("{}: {}.", title.longest(), answer.longest()));
+            }
         }
         sentences
     }

@@ -8,6 +8,7 @@ use super::{CHECKS, Picture};
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::scene::{Role, Shape};
 use crate::drawing::sheet::{Sheet, rounded};
+use crate::systems::diagram::name_detail;
 
 /// The least distance between the centers of two dots.
 const PITCH_MIN: f64 = 5.0;
@@ -30,6 +31,7 @@ pub(super) fn draw(sheet: &mut Sheet, picture: &Picture<'_>, area: Area, at: usi
     sheet.reserve(marks);
     let (first, second) = text.split_top(size * 1.25);
     let count = picture.vote_count(region);
+    name_detail(sheet, picture.map.options, marks.union(text), "votes", region.node.index(), count.longest());
     let count = if region.votes() < region.voters { count.bold(size, text.width) } else { count.plain(size, text.width) };
     write_lines(sheet, first, &[count]);
     write_lines(sheet, second, &[picture.vote_trend(at).bold(size, text.width)]);

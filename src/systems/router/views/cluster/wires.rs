@@ -47,7 +47,7 @@ pub(super) fn right_of(area: Area) -> Point {
 /// The way of messages from one card to another, for one of the two directions. It is the longest straight part of their line.
 pub(super) fn route(picture: &Picture<'_>, diagram: &Diagram<'_>, from: &Body, to: &Body) -> Option<Route> {
     let grid = &picture.grid;
-    let down = |x: f64, top: f64| Route::straight(Point::new(x, top), Point::new(x, to.area.middle().y));
+    let down = |x: f64, top: f64| Route::straight(Point::new(x, top), Point::new(x, grid.detail_of(to.area).middle().y));
     Some(match (picture.card(from.node()), picture.card(to.node())) {
         (Card::Users, Card::Region(_)) => Route::straight(right_of(from.area), left_of(grid.row_of(diagram, to.node()))),
         (Card::Dns, Card::Users) => down(grid.queries_x().max(ROUTE_X_MIN), from.area.middle().y),
@@ -59,7 +59,10 @@ pub(super) fn route(picture: &Picture<'_>, diagram: &Diagram<'_>, from: &Body, t
 }
 
 fn all(picture: &Picture<'_>, diagram: &Diagram<'_>) -> Vec<Wire> {
-    let mut wires = vec![reports(picture, diagram), charges(picture, diagram)];
+    let mut wires = vec![reports(picture, diagram)];
+    if diagram.body(Config::PAYMENTS).is_some() {
+        wires.push(charges(picture, diagram));
+    }
     wires.extend(picture.grid.users.iter().map(|users| queries(picture, diagram, users)));
     wires.extend((0..picture.facts.traffic.regions.len()).map(|region| checks(picture, diagram, region)));
     wires
@@ -89,7 +92,7 @@ fn charges(picture: &Picture<'_>, diagram: &Diagram<'_>) -> Wire {
 
 fn queries(picture: &Picture<'_>, diagram: &Diagram<'_>, users: &[NodeId]) -> Wire {
     let from = left_of(area_of(diagram, Config::DNS));
-    let to = left_of(area_of(diagram, users[0]));
+    let to = left_of(picture.grid.detail_of(area_of(diagram, users[0])));
     let fork = Point::new(picture.grid.queries_x(), to.y);
     Wire {
         ends: [users.to_vec(), vec![Config::DNS]],
@@ -103,7 +106,7 @@ fn queries(picture: &Picture<'_>, diagram: &Diagram<'_>, users: &[NodeId]) -> Wi
 fn checks(picture: &Picture<'_>, diagram: &Diagram<'_>, region: usize) -> Wire {
     let grid = &picture.grid;
     let node = picture.facts.traffic.regions[region].node;
-    let to = right_of(grid.row_of(diagram, node));
+    let to = right_of(grid.detail_of(grid.row_of(diagram, node)));
     let fork = Point::new(grid.checks_x(), to.y);
     let from = area_of(diagram, grid.checkers[0]).nearest(fork);
     Wire {
@@ -151,7 +154,7 @@ pub(super) fn draw_labels(sheet: &mut Sheet, picture: &Picture<'_>, diagram: &Di
     let links = reports.links(picture);
     let (text, above) = if links.cut > 0 { (picture.cut_count(links), 18.0) } else { (picture.word("report"), 11.0) };
     sheet.label(&Label::new(text, size, Role::Muted), &[(reports.branch.at(0.5).by(0.0, -above), Anchor::Middle)]);
-    if picture.grid.users.is_empty() {
+    if picture.grid.users.is_empty() || picture.grid.has_details {
         return;
     }
     let dns = left_of(area_of(diagram, Config::DNS));
