@@ -88,6 +88,8 @@ fn the_grid_counts_the_repairs_of_the_papers_figure_7() {
     for (server, (deleted, copied)) in (1..).zip([(0, 2), (0, 7), (1, 1), (2, 1), (2, 6), (8, 8)]) {
         let label = scene.find(&format!("repair:{server}")).and_then(|shape| shape.label.clone());
         assert_eq!(label, Some(format!("{deleted} deleted, {copied} copied")));
+        let ids = scene.shapes.iter().filter_map(|shape| shape.id.as_deref());
+        assert_eq!(ids.filter(|id| id.starts_with(&format!("deleted:{server}:"))).count(), deleted, "they stay visible");
     }
 }
 

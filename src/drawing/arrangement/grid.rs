@@ -1,6 +1,6 @@
 //! Shares the stage between a ring and a grid of logs, and places the nodes in the ring's part.
 
-use super::{Notes, Panel, servers};
+use super::{Notes, Panel, Subject, servers};
 use crate::drawing::geometry::{Area, Point, segment_distance};
 use crate::drawing::layout::{LayoutKind, Placement, ViewOptions};
 use crate::sim::plan::Cluster;
@@ -9,6 +9,7 @@ use crate::sim::plan::Cluster;
 pub(super) const SIDE_GAP: f64 = 12.0;
 /// The width from which the grid stands beside the ring instead of below it.
 const BESIDE_FROM: f64 = 700.0;
+const TABLE_BESIDE_FROM: f64 = 600.0;
 const WIDTH_MIN: f64 = 340.0;
 const SERVERS_MAX: u16 = 9;
 const CLIENTS_MAX: u16 = 3;
@@ -24,8 +25,9 @@ pub(crate) struct SharedStage {
 
 impl SharedStage {
     /// Divides the stage below `head`. `None` if it is too small for both parts, which neither a chip nor a partition changes.
-    pub(crate) fn of(cluster: Cluster, options: &ViewOptions, head: f64) -> Option<SharedStage> {
+    pub(crate) fn of(subject: Subject, cluster: Cluster, options: &ViewOptions, head: f64) -> Option<SharedStage> {
         const RING_SHARE: f64 = 0.46;
+        const TABLE_WIDTH_MIN: f64 = 360.0;
         const ROW_MIN: f64 = 22.0;
         const ROW_MAX: f64 = 44.0;
         const INDEX_LINE: f64 = 20.0;
@@ -33,10 +35,14 @@ impl SharedStage {
             return None;
         }
         let rows = f64::from(cluster.servers);
-        let ring_height_min = 240.0 + 18.0 * (rows - 5.0).max(0.0);
+        let is_table = subject == Subject::Table;
+        let beside_from = if is_table { TABLE_BESIDE_FROM } else { BESIDE_FROM };
+        let ring_height_min = if is_table { 210.0 } else { 240.0 } + 18.0 * (rows - 5.0).max(0.0);
         let stage = Area { left: 0.0, top: head, width: options.width, height: options.height - head }.inset(3.0);
-        if options.width >= BESIDE_FROM && options.height >= ring_height_min {
-            let (ring, rest) = stage.split_left((stage.width * RING_SHARE).round());
+        if options.width >= beside_from && options.height >= ring_height_min {
+            let ring_width =
+                if is_table { (stage.width / 2.0).min(stage.width - TABLE_WIDTH_MIN) } else { stage.width * RING_SHARE };
+            let (ring, rest) = stage.split_left(ring_width.round());
             return Some(SharedStage { ring, grid: rest.split_left(SIDE_GAP).1 });
         }
         let spare = options.height - ring_height_min - INDEX_LINE - ROW_MIN * rows;
@@ -82,6 +88,21 @@ pub(super) fn place_clients(panel: &Panel, area: Area) -> (Vec<(Placement, Notes
         });
     }
     (places, rest)
+}
+
+/// Places a single client where its link to the first server passes no other: left of a wide ring, or else below its middle.
+/// Returns the rest of the area too.
+pub(super) fn place_only_client(area: Area) -> (Vec<(Placement, Notes)>, Area) {
+    const WIDE_FROM: f64 = 560.0;
+    const COLUMN: f64 = 130.0;
+    const FOOT: f64 = 36.0;
+    if area.width >= WIDE_FROM {
+        let client = Placement { center: area.corner().by(COLUMN * 0.7, 44.0), radius: 20.0 };
+        return (vec![(client, Notes::Below(0))], area.split_left(COLUMN).1);
+    }
+    let (rest, foot) = area.split_top(area.height - FOOT);
+    let client = Placement { center: foot.middle().by(-8.0, 0.0), radius: Placement::WIDE_CLIENT };
+    (vec![(client, Notes::Right)], rest)
 }
 
 /// The largest rings of equal servers that fit into the rooms, which are given as a number of servers and their area.

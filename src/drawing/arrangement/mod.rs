@@ -33,6 +33,8 @@ pub(crate) enum Subject {
     Logs,
     /// The servers keep their ring, and their logs are a grid in an area of its own.
     Grid,
+    /// The same with the simpler table of a walkthrough, which also fits a small stage.
+    Table,
     /// The servers are small, and have wide cards outside their ring.
     Programs,
     /// The servers have no data, and keep their ring so that no link runs through one.
@@ -63,9 +65,14 @@ pub(crate) struct Arrangement {
 }
 
 impl Subject {
+    /// Whether all logs stand together, apart from the ring.
+    pub(crate) fn has_grid(self) -> bool {
+        matches!(self, Subject::Grid | Subject::Table)
+    }
+
     /// The distance between two of its panels on a stage of this width.
     pub(crate) fn gap(self, width: f64) -> f64 {
-        if self == Subject::Grid { grid::SIDE_GAP } else { gap(width) }
+        if self.has_grid() { grid::SIDE_GAP } else { gap(width) }
     }
 }
 
@@ -106,11 +113,11 @@ impl Arrangement {
         // Small nodes do not show their epoch, so they need the legend at the foot.
         let foot = if cluster.servers > 12 && subject != Subject::Programs && !options.is_short() { STRIP } else { 0.0 };
         let stage = Area { left: 0.0, top: head, width: options.width, height: options.height - head - foot };
-        let margin = if subject == Subject::Grid || options.width < NARROW || stage.height < 360.0 { 3.0 } else { 12.0 };
+        let margin = if subject.has_grid() || options.width < NARROW || stage.height < 360.0 { 3.0 } else { 12.0 };
         let inner = stage.inset(margin);
-        let (inner, side) = match (subject, SharedStage::of(cluster, options, head)) {
+        let (inner, side) = match (subject, SharedStage::of(subject, cluster, options, head)) {
             (Subject::Logs, _) => logs::with_tally(inner, cluster.servers, options),
-            (Subject::Grid, Some(shared)) => (shared.ring, Some(shared.grid)),
+            (Subject::Grid | Subject::Table, Some(shared)) => (shared.ring, Some(shared.grid)),
             _ => (inner, None),
         };
         let panels = panels(subject, cluster, options, inner, sides, hidden);
@@ -136,7 +143,9 @@ impl Arrangement {
             let is_foot = subject == Subject::Programs && panel.side.is_none() && panel.servers.is_empty();
             let (places, rest) = if is_foot {
                 (clients::foot(panel), inner)
-            } else if subject == Subject::Grid {
+            } else if subject == Subject::Table && panels.len() == 1 && panel.clients.len() == 1 {
+                grid::place_only_client(inner)
+            } else if subject.has_grid() {
                 grid::place_clients(panel, inner)
             } else {
                 clients::place(panel, inner, options)
@@ -145,7 +154,7 @@ impl Arrangement {
             rooms.push((panel.servers.len(), rest));
         }
         let places = match subject {
-            Subject::Grid => grid::place_servers(&rooms),
+            Subject::Grid | Subject::Table => grid::place_servers(&rooms),
             _ if has_logs => logs::place(&rooms),
             _ => None,
         };
@@ -167,11 +176,8 @@ impl Arrangement {
         let whole = Area { left: 0.0, top: 0.0, width: options.width, height: options.height };
         for &(node, x, y) in &options.moved {
             let Some(placement) = self.placements.get_mut(node.index()) else { continue };
-            let area = if self.panels.len() > 1 || subject == Subject::Grid {
-                self.panels[self.panel_of[node.index()]].area
-            } else {
-                whole
-            };
+            let area =
+                if self.panels.len() > 1 || subject.has_grid() { self.panels[self.panel_of[node.index()]].area } else { whole };
             placement.center = area.inset(placement.radius).nearest(Point::new(x * options.width, y * options.height));
         }
         for panel in self.panels.iter().filter(|panel| panel.grouped) {

@@ -1,7 +1,7 @@
 //! The cluster as an onlooker sees it: its leader and its newest configuration. Single servers may believe otherwise.
 
 use super::Raft;
-use super::core::{MAX_CHANGING_SERVERS, Membership, Server};
+use super::core::{MAX_CHANGING_SERVERS, Membership, Role, Server};
 use super::features::has_own_members;
 use crate::base::NodeId;
 use crate::contract::members::Members;
@@ -45,4 +45,11 @@ pub(super) fn among(world: &World<Raft>, nodes: &[NodeId]) -> Option<Members> {
     let [voters, old_voters, learners] =
         [membership.voters(), membership.outgoing(), membership.learners()].map(|set| set.iter().collect());
     Some(Members { voters, old_voters, learners })
+}
+
+/// The running leader or candidate of the highest term.
+pub(super) fn contender(world: &World<Raft>) -> Option<&Server> {
+    let running = servers(world).filter(|server| is_up(world, server));
+    let contenders = running.filter(|server| matches!(server.role(), Role::Candidate { .. } | Role::Leader(_)));
+    contenders.max_by_key(|server| (server.term(), server.is_leader()))
 }

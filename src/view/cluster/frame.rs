@@ -18,6 +18,7 @@ use crate::systems::attention::Attention;
 use crate::systems::program_facts;
 use crate::systems::programs::{ProgramFacts, ShownField};
 use crate::systems::replicated::log_grid::live::LiveLogs;
+use crate::systems::replicated::log_grid::table::Table;
 use crate::systems::replicated::majorities::{Majorities, Stage, Write};
 use std::ops::Deref;
 
@@ -134,7 +135,17 @@ impl<'a> Frame<'a> {
 
     /// Whether a grid takes the place of the tally and of the logs beside the servers.
     pub(super) fn has_grid(&self) -> bool {
-        self.subject == Subject::Grid
+        self.subject.has_grid()
+    }
+
+    /// The facts of a walkthrough's picture, which spells out roles and messages.
+    pub(super) fn table(&self) -> Option<&Table> {
+        self.live_logs.as_ref()?.table.as_ref()
+    }
+
+    /// A text of that picture, from the system's own words.
+    pub(super) fn table_text(&self, key: &str, args: &[(&str, &str)]) -> String {
+        self.say(&format!("{}.table.{key}", self.names.system), args)
     }
 
     /// Whether a line passes through a node of the narrow ring beside a grid. False in every other picture.
@@ -189,7 +200,7 @@ impl<'a> Frame<'a> {
     /// Whether playback rests at a new leader's election, so that timers and routine messages would distract from the votes.
     pub(super) fn is_calm(&self) -> bool {
         let is_failover = |facts: &Majorities| facts.write.is_some() && facts.stage() == Some(Stage::JustElected);
-        !self.is_playing && self.majorities.as_ref().is_some_and(is_failover)
+        !self.is_playing && self.table().is_none() && self.majorities.as_ref().is_some_and(is_failover)
     }
 
     /// Whether timer rings and routine messages are left out, so that a result stands alone.

@@ -196,15 +196,19 @@ impl Inscription<'_> {
         // "A 2" beneath "A1" would read as another name.
         let letter = if name.starts_with(&letter) { "" } else { &letter };
         match self.shown_epoch() {
+            // "C 1" would read as the client c1. The half fill marks a candidate.
+            Some(epoch) if radius >= Placement::READ && letter == "C" && self.frame.majorities.is_some() => {
+                [name, format!("T{epoch}")]
+            }
             Some(epoch) if radius >= Placement::READ => [name, format!("{letter} {epoch}")],
             _ => [name, String::new()],
         }
     }
 }
 
-/// Whether a node is a follower beside its log, and so needs no title.
+/// Whether a node is a follower beside its log, and so needs no title. A walkthrough teaches the roles, so it names all.
 pub(super) fn is_plain(frame: &Frame<'_>, node: &NodeView) -> bool {
-    frame.majorities.is_some() && !node.client && node.role.letter == 'F' && !is_down(node)
+    frame.majorities.is_some() && frame.table().is_none() && !node.client && node.role.letter == 'F' && !is_down(node)
 }
 
 /// Whether a small leader beside its log has its role in a capsule.
@@ -222,19 +226,26 @@ pub(super) fn capsules(frame: &Frame<'_>, node: &NodeView, placement: Placement)
     const OVERLAP: f64 = 5.0;
     let Placement { center, radius } = placement;
     let mut shapes = Vec::new();
-    if let Some(epoch) = words::node_epoch(frame.lang(), frame.names.system, node) {
-        let is_rising = node.role.fill == Fill::Half && !is_down(node);
+    // A walkthrough introduces epochs with the first election.
+    let is_premature = frame.table().is_some() && node.epoch == Some(0);
+    if !is_premature && let Some(epoch) = words::node_epoch(frame.lang(), frame.names.system, node) {
+        let is_rising = node.role.fill == Fill::Half && !is_down(node) && frame.table().is_none();
         let size = if is_rising { placement.rising_epoch_size() } else { (radius * 0.33).floor().max(Text::LEAST) };
         let size =
             size.min((placement.with_capsules().width - 8.0) / Text::width_of(&epoch, Text::BOLD)).floor().max(Text::LEAST);
         let hue = if is_down(node) { Role::Line } else { hue(node) };
         shapes.extend(capsule(center.by(0.0, radius - OVERLAP + size / 2.0), epoch, size, hue));
     }
-    if !is_plain(frame, node) && !is_down(node) && !has_title(frame, node, placement) {
+    if has_role_on_top(frame, node, placement) {
         let role = words::name(frame.lang(), &format!("{}.short", node.role.key), title(frame, node));
         shapes.extend(capsule(center.by(0.0, -radius), capital(role.to_owned()), Text::LEAST, hue(node)));
     }
     shapes
+}
+
+/// Whether a server beside a grid has its role in a capsule on its upper edge.
+pub(super) fn has_role_on_top(frame: &Frame<'_>, node: &NodeView, placement: Placement) -> bool {
+    frame.has_grid() && !node.client && !is_plain(frame, node) && !is_down(node) && !has_title(frame, node, placement)
 }
 
 /// Keeps labels off the capsules of small leaders, which are wider than their nodes.

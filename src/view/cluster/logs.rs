@@ -5,7 +5,7 @@ use super::{DIMMED, faded, item, link};
 use crate::base::NodeId;
 use crate::contract::inspect::{Fill, NodeView};
 use crate::contract::stored::AcknowledgedWrite;
-use crate::drawing::arrangement::{self, Notes};
+use crate::drawing::arrangement::{self, Notes, Subject};
 use crate::drawing::callout::Callout;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
@@ -48,6 +48,11 @@ fn callout(frame: &Frame<'_>) -> Option<(NodeId, Callout)> {
 /// The grid of all logs, if the picture has one.
 pub(super) fn grid(frame: &Frame<'_>, sides: &[Vec<NodeId>]) -> Vec<Shape> {
     let (Some(facts), Some(area)) = (&frame.live_logs, frame.side) else { return Vec::new() };
+    if let Some(table) = &facts.table {
+        let newest = frame.nodes.iter().filter_map(|node| node.log).map(|log| log.last).max().unwrap_or(0);
+        let layout = live::Layout::of_table(area, frame.cluster().servers, newest);
+        return LiveGrid { actors: frame.actors(), nodes: frame.nodes, sides, facts, layout }.table_shapes(table, newest);
+    }
     let layout = live::Layout::new(area, frame.cluster().servers, frame.options.height);
     LiveGrid { actors: frame.actors(), nodes: frame.nodes, sides, facts, layout }.shapes()
 }
@@ -195,7 +200,7 @@ pub(super) fn draw_at_client(
 ) -> Option<Area> {
     const SMALL_PRINT: f64 = 0.62;
     let own = frame.area(node);
-    let size_in_radii = if frame.has_grid() { 0.46 } else { 0.6 };
+    let size_in_radii = if frame.subject == Subject::Grid { 0.46 } else { 0.6 };
     let largest = (frame.placements[0].radius * size_in_radii).floor().max(14.0);
     let panel = frame.panel(node.id).area;
     for size in [largest, 14.0, 12.0] {

@@ -29,7 +29,7 @@ const FAINT: f64 = 0.4;
 /// Opacity of a message while it passes a text.
 const BEHIND_TEXT: f64 = 0.15;
 
-fn hue(message: &MessageView) -> Role {
+pub(super) fn hue(message: &MessageView) -> Role {
     message.epoch.filter(|&epoch| epoch > 0).map_or(Role::Muted, Role::epoch)
 }
 

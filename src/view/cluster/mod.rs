@@ -26,6 +26,7 @@ mod remarks;
 mod requests;
 mod results;
 mod sides;
+mod tokens;
 mod traitor;
 mod travel;
 mod votes;
@@ -128,7 +129,7 @@ pub(crate) fn run_scene(
 ) -> Scene {
     let majorities = run.and_then(|run| followed_majorities(run, past));
     let live_logs = run.and_then(|run| live_logs(input, run, past, &context));
-    let subject = if live_logs.is_some() { Subject::Grid } else { subject(run, majorities.as_ref(), &context) };
+    let subject = if live_logs.is_some() { grid_subject(past) } else { subject(run, majorities.as_ref(), &context) };
     let elections = votes::elections(input, past, majorities.as_ref(), subject);
     let evidence = shown_evidence(input, run, &elections);
     let banner = run.and_then(|run| Banner::of(input, run, past.backdated()));
@@ -144,6 +145,10 @@ pub(crate) fn run_scene(
     frame.is_ending = context.is_ending;
     frame.shows_all = context.shows_all;
     frame.attention = past.attention();
+    // The arrows of votes go when the table turns to confirmations.
+    if frame.table().is_some_and(|table| table.count.as_ref().is_none_or(|count| !count.is_election)) {
+        frame.elections.clear();
+    }
 
     let faces = Faces::of(&frame);
     let rival_costs = context.rival_costs;
@@ -166,9 +171,17 @@ fn live_logs(input: &ClusterInput<'_>, run: &dyn Run, past: Past<'_>, context: &
         return None;
     }
     let ClusterInput { names, now_us, options, nodes, .. } = *input;
-    let stage = SharedStage::of(input.cluster(), options, chips_height(input))?;
-    let layout = live::Layout::new(stage.grid, input.cluster().servers, options.height);
-    crate::systems::live_logs(&ViewInput { run, names, now_us, options }, past, nodes, layout.columns)
+    let stage = SharedStage::of(grid_subject(past), input.cluster(), options, chips_height(input))?;
+    let columns = match grid_subject(past) {
+        Subject::Table => log_grid::table::COLUMNS,
+        _ => live::Layout::new(stage.grid, input.cluster().servers, options.height).columns,
+    };
+    crate::systems::live_logs(&ViewInput { run, names, now_us, options }, past, nodes, columns)
+}
+
+/// A playground has the full grid, and a walkthrough its simpler table.
+fn grid_subject(past: Past<'_>) -> Subject {
+    if past.attention().is_playground { Subject::Grid } else { Subject::Table }
 }
 
 /// The evidence of a violation, extended by the voters and traitors that explain it. The picture dims all other nodes. `None` if

@@ -83,7 +83,7 @@ fn node_shapes(frame: &Frame<'_>, node: &NodeView, placement: Placement) -> Vec<
         inscription::draw(&mut shapes, frame, node, placement);
     }
     if named {
-        draw_badges(&mut shapes, node, placement);
+        draw_badges(&mut shapes, frame, node, placement);
     }
     if placement.radius >= Placement::LETTERED {
         traitor::draw_pill(&mut shapes, frame, node, placement);
@@ -235,7 +235,8 @@ const PULSE: f64 = 9.0;
 fn draw_timer(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, placement: Placement) {
     const NEARLY_EMPTY: f64 = 0.004;
     const NEARLY_FULL: f64 = 0.996;
-    if node.client {
+    // In a walkthrough, a ring always means the election timeout, which a leader does not have.
+    if node.client || (frame.table().is_some() && is_filled(node)) {
         return;
     }
     let Some(timer) = node.timers.iter().find(|timer| timer.main) else { return };
@@ -256,15 +257,18 @@ fn draw_timer(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, place
     } else {
         Shape::arc(placement.center, radius, 1.0 - left, 1.0)
     };
-    shapes.push(ring.outlined(Role::Line, 2.5));
+    shapes.push(ring.outlined(Role::Line, if frame.table().is_some() { 4.0 } else { 2.5 }));
 }
 
-/// Paused: two bars at eleven o'clock. Slow: a queue at the left. Skewed: a dial at one.
-fn draw_badges(shapes: &mut Vec<Shape>, node: &NodeView, placement: Placement) {
+/// Paused: two bars at eleven o'clock. Slow: a queue at the left. Skewed: a dial at one. Bars and dial make way for a role.
+fn draw_badges(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, placement: Placement) {
+    const BELOW_ROLE: f64 = 0.15;
+    let lowered = if inscription::has_role_on_top(frame, node, placement) { BELOW_ROLE } else { 0.0 };
     let center = placement.center;
     let half_width = if node.client { placement.client_half_width() } else { placement.radius };
     if node.status == NodeStatus::Paused {
-        let at = center.by(placement.radius - half_width, 0.0).along(direction_at(ELEVEN_O_CLOCK), placement.radius + 2.0);
+        let at =
+            center.by(placement.radius - half_width, 0.0).along(direction_at(ELEVEN_O_CLOCK - lowered), placement.radius + 2.0);
         shapes.extend(pause_badge(at, 9.5));
     }
     if let Some((waiting, most)) = node.queue {
@@ -276,7 +280,7 @@ fn draw_badges(shapes: &mut Vec<Shape>, node: &NodeView, placement: Placement) {
         shapes.push(Shape::rect(at.by(0.0, height - full), width, full, 0.0).filled(Role::Ink));
     }
     if node.wall_skew_us.unsigned_abs() >= 1_000 && node.status != NodeStatus::Crashed {
-        let at = center.by(half_width - placement.radius, 0.0).along(direction_at(ONE_O_CLOCK), placement.radius + 2.0);
+        let at = center.by(half_width - placement.radius, 0.0).along(direction_at(ONE_O_CLOCK + lowered), placement.radius + 2.0);
         shapes.extend(skew_badge(at, 8.5, node.wall_skew_us));
     }
 }

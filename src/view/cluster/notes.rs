@@ -207,6 +207,7 @@ impl<'a> Column<'a> {
     /// Draws a server's log, or a client's request or last acknowledged write.
     fn draw_log(&mut self, labels: &mut Labels) {
         let area = match (requests::of(self.frame, self.node.id), &self.stored.acknowledged) {
+            _ if requests::awaited(self.frame, self.node.id).is_some() => requests::draw_awaited(labels, self.frame, self.node),
             (Some(request), _) => requests::draw(labels, self.frame, self.node, request),
             (None, Some(write)) if self.node.client => logs::draw_acknowledged(labels, self.frame, self.node, write),
             _ if self.frame.has_grid() => None,

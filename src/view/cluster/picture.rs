@@ -6,7 +6,7 @@ use super::headline::{self, Headline};
 use super::program::banner::Banner;
 use super::{
     DETAILED, chips_height, cost, draw_chips, group, inscription, link, log_ends, logs, message, node, notes, program, requests,
-    sides, traitor, travel, votes,
+    sides, tokens, traitor, travel, votes,
 };
 use crate::base::{NodeId, sorted};
 use crate::contract::cost::Cost;
@@ -144,10 +144,13 @@ impl Picture<'_> {
         // The line between the sides marks the losses that it finds in the past. It gets an empty past if they are drawn already.
         let unmarked = if has_losses { Past::default() } else { past };
         let has_lost_mark = sides::draw_cut(sheet, labels, frame, unmarked);
-        let messages = travel::place(frame);
+        let mut messages = travel::place(frame);
+        let tokens = tokens::take(frame, &mut messages);
+        tokens::draw_arrows(sheet, &tokens);
         message::draw_beneath(sheet.scene(), frame, &messages);
         draw_nodes(sheet.scene(), labels, frame, nodes);
         message::draw(sheet, labels, frame, &messages, has_lost_mark);
+        tokens::draw(labels, frame, &tokens);
     }
 }
 

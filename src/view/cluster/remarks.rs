@@ -2,7 +2,7 @@
 
 use super::frame::Frame;
 use super::{inscription, results};
-use crate::contract::inspect::{FieldValue, NodeStatus, NodeView};
+use crate::contract::inspect::{FieldValue, Fill, NodeStatus, NodeView};
 use crate::contract::stored::Stored;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::scene::Role;
@@ -54,7 +54,9 @@ fn add_votes_and_state(remarks: &mut Vec<Remark>, frame: &Frame<'_>, node: &Node
         && !has_row_in_tally(frame, node)
     {
         let mut wordings = vec![election.tally(frame)];
-        if frame.has_grid() {
+        if frame.table().is_some() && node.role.fill == Fill::Half {
+            wordings = vec![election.so_far(frame)];
+        } else if frame.has_grid() {
             wordings.push(election.share(frame));
         }
         remarks.push(Remark { role: Role::Ink, bold: true, wordings });

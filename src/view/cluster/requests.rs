@@ -24,6 +24,18 @@ pub(super) fn draw(labels: &mut Labels, frame: &Frame<'_>, client: &NodeView, re
     states(frame, request).iter().find_map(|state| logs::draw_at_client(labels, frame, client, (&text, hue), (state, role)))
 }
 
+/// The request for which a walkthrough's client waits.
+pub(super) fn awaited<'a>(frame: &'a Frame<'_>, client: NodeId) -> Option<&'a str> {
+    let (_, text) = frame.table()?.waiting.iter().find(|(id, _)| *id == client)?;
+    Some(text)
+}
+
+/// Draws that request, and returns its area. `None` if it has no room.
+pub(super) fn draw_awaited(labels: &mut Labels, frame: &Frame<'_>, client: &NodeView) -> Option<Area> {
+    let state = frame.table_text("waiting", &[]);
+    logs::draw_at_client(labels, frame, client, (awaited(frame, client.id)?, Role::Ink), (&state, Role::Muted))
+}
+
 /// The requests in sentences for screen readers, each after a space.
 pub(super) fn sentences(frame: &Frame<'_>) -> String {
     let mut text = String::new();

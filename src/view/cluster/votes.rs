@@ -37,6 +37,11 @@ impl Election {
         self.voters.iter().copied().filter(|voter| *voter != self.node && voter.index() < frame.placements.len())
     }
 
+    /// `2 votes so far`, which stays true while more votes are on their way.
+    pub(super) fn so_far(&self, frame: &Frame<'_>) -> String {
+        frame.table_text("so-far", &[("n", &self.voters.len().to_string())])
+    }
+
     /// `2 of 4`.
     pub(super) fn share(&self, frame: &Frame<'_>) -> String {
         let servers = words::voter_count(&frame.nodes[self.node.index()], &frame.names);
@@ -60,7 +65,7 @@ pub(super) fn elections(
     majorities: Option<&Majorities>,
     subject: Subject,
 ) -> Vec<Election> {
-    if usize::from(input.cluster().servers) > DRAWN_UP_TO && subject != Subject::Grid {
+    if usize::from(input.cluster().servers) > DRAWN_UP_TO && !subject.has_grid() {
         return Vec::new();
     }
     let mut winning_voters = voters_in_evidence(input, past);

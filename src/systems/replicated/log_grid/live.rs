@@ -4,6 +4,7 @@
 //! first columns, so the entry that a healed partition deletes is in view however long the partition lasted.
 
 use super::extras::Row;
+use super::table::Table;
 use super::{Extras, LogGridInput, Metrics, Window, entry_box, triangle};
 use crate::base::{EventId, NodeId, sorted};
 use crate::contract::inspect::{EntryState, EntryView, Fill, NodeStatus, NodeView};
@@ -21,7 +22,7 @@ const LINE: f64 = 20.0;
 const TWO_LINES: f64 = 39.0;
 /// The height that stays free for a callout above the rows, unless that would cost their second line.
 const CALLOUT_BAND: f64 = 96.0;
-const DOWN_STRENGTH: f64 = 0.75;
+pub(super) const DOWN_STRENGTH: f64 = 0.75;
 
 /// What a ring and the grid beside it show of a replicated log.
 pub(crate) struct LiveLogs {
@@ -34,6 +35,8 @@ pub(crate) struct LiveLogs {
     pub(crate) payloads: Vec<(EventId, String)>,
     /// The keys of the remarks on a server that its row makes needless.
     pub(crate) covered_remarks: &'static [&'static str],
+    /// The facts that a walkthrough adds. `None` in a playground.
+    pub(crate) table: Option<Table>,
 }
 
 /// One server's row.
@@ -77,12 +80,12 @@ pub(crate) fn windows(columns: u64, newest: u64, kept: &[u64]) -> Vec<Window> {
 /// The places of rows and columns. They depend only on the stage and the number of servers.
 pub(crate) struct Layout {
     /// All rows, with the names and the applied values.
-    body: Area,
-    row: f64,
-    name_width: f64,
-    column: f64,
+    pub(super) body: Area,
+    pub(super) row: f64,
+    pub(super) name_width: f64,
+    pub(super) column: f64,
     pub(crate) columns: u64,
-    has_legend: bool,
+    pub(super) has_legend: bool,
 }
 
 impl Layout {
@@ -108,11 +111,11 @@ impl Layout {
         }
     }
 
-    fn row(&self, server: NodeId) -> Area {
+    pub(super) fn row(&self, server: NodeId) -> Area {
         Area { top: self.body.top + self.row * f64::from(server.0), height: self.row, ..self.body }
     }
 
-    fn column_left(&self, column: u64) -> f64 {
+    pub(super) fn column_left(&self, column: u64) -> f64 {
         self.body.left + self.name_width + self.column * column as f64
     }
 
@@ -120,7 +123,7 @@ impl Layout {
         (self.row * 0.79).floor()
     }
 
-    fn font_size(&self) -> f64 {
+    pub(super) fn font_size(&self) -> f64 {
         (self.row * 0.28).floor().max(Text::LEAST)
     }
 
@@ -137,7 +140,7 @@ impl Layout {
         }
     }
 
-    fn cell(&self, server: NodeId, column: u64) -> Area {
+    pub(super) fn cell(&self, server: NodeId, column: u64) -> Area {
         let (corner, width, height) = self.metrics(column).cell(Point::new(self.column_left(column), self.row(server).top));
         Area { left: corner.x, top: corner.y, width, height }
     }
@@ -169,7 +172,7 @@ impl LiveGrid<'_> {
             self.draw_name(&mut sheet, node);
             let strength = if self.actors.is_down(node) { DOWN_STRENGTH } else { 1.0 };
             sheet.faded(strength, &mut |sheet| self.draw_log(sheet, node, log));
-            self.draw_applied(&mut sheet, node.id, log);
+            self.draw_applied(&mut sheet, node.id, log, self.layout.cell(node.id, self.layout.columns));
         }
         for (node, log) in self.nodes.iter().zip(&self.facts.logs) {
             self.draw_confirmed(&mut sheet, node.id, log);
@@ -182,7 +185,7 @@ impl LiveGrid<'_> {
         sheet.finish(String::new()).shapes
     }
 
-    fn indexes(&self) -> impl Iterator<Item = u64> {
+    pub(super) fn indexes(&self) -> impl Iterator<Item = u64> {
         self.facts.windows.iter().flat_map(|window| window.first..=window.last)
     }
 
@@ -196,12 +199,14 @@ impl LiveGrid<'_> {
     }
 
     /// Writes a server's name with its side, and shades the row of a leader.
-    fn draw_name(&self, sheet: &mut Sheet, node: &NodeView) {
+    pub(super) fn draw_name(&self, sheet: &mut Sheet, node: &NodeView) {
         let row = self.layout.row(node.id);
         if node.role.fill == Fill::Solid && node.status == NodeStatus::Running {
             sheet.push(rounded(row, 8.0).filled(Role::Raised));
         }
-        sheet.describe(row, || format!("log:{}", node.id.0), || self.row_sentence(node));
+        // A stop's frame around the row must stay off the next rows.
+        let marked = if self.facts.table.is_some() { row.inset(4.0) } else { row };
+        sheet.describe(marked, || format!("log:{}", node.id.0), || self.row_sentence(node));
         let ink = if self.actors.is_down(node) { Role::Muted } else { Role::Ink };
         let room = self.layout.name_width - 5.0;
         let name = Label::new(self.name(node.id), self.layout.font_size(), ink).bold().within(room);
@@ -217,7 +222,7 @@ impl LiveGrid<'_> {
         self.say("row.label", &[("node", &self.name(node.id)), ("last", &last), ("committed", &committed)])
     }
 
-    fn draw_log(&self, sheet: &mut Sheet, node: &NodeView, log: &LiveLog) {
+    pub(super) fn draw_log(&self, sheet: &mut Sheet, node: &NodeView, log: &LiveLog) {
         self.draw_snapshots(sheet, node, &log.extras);
         for entry in &log.entries {
             let cell = self.layout.cell(node.id, self.column(entry.index));
@@ -272,7 +277,7 @@ impl LiveGrid<'_> {
         let stacked =
             [&epoch, &short_epoch].map(|epoch| command.clone().line(epoch, (self.layout.font_size() * 0.7).floor(), ink));
         let mut wordings = Vec::from(stacked);
-        if self.layout.row < TWO_LINES {
+        if self.layout.row < TWO_LINES && self.facts.table.is_none() {
             wordings.push(Label::new(format!("{} {short_epoch}", entry.label.replace(' ', "")), Text::LEAST, ink));
         }
         sheet.write(&fitting(wordings, room + 2.0, area.height).unwrap_or(command), area.middle(), Anchor::Middle);
@@ -316,8 +321,7 @@ impl LiveGrid<'_> {
         sheet.write(&label, Point::new(cell.left + 4.0, cell.middle().y), Anchor::Start);
     }
 
-    fn draw_applied(&self, sheet: &mut Sheet, server: NodeId, log: &LiveLog) {
-        let area = self.layout.cell(server, self.layout.columns);
+    pub(super) fn draw_applied(&self, sheet: &mut Sheet, server: NodeId, log: &LiveLog, area: Area) {
         let Some((text, hue)) = &log.applied else {
             return sheet.write(&Label::new("–", Text::LEAST, Role::Muted), area.middle(), Anchor::Middle);
         };
@@ -351,7 +355,7 @@ impl LiveGrid<'_> {
     }
 
     /// Draws a line and an ellipsis where indexes are left out.
-    fn draw_gaps(&self, sheet: &mut Sheet) {
+    pub(super) fn draw_gaps(&self, sheet: &mut Sheet) {
         let body = self.layout.body;
         for window in self.facts.windows.iter().skip(1) {
             let foot = Point::new(self.layout.column_left(self.column(window.first)), body.bottom());

@@ -6,6 +6,7 @@
 mod extras;
 pub(crate) mod live;
 mod slots;
+pub(crate) mod table;
 
 pub(crate) use extras::{Configuration, Extras, Installation, Repair};
 
@@ -406,7 +407,7 @@ fn draw_peer(scene: &mut Scene, input: &LogGridInput<'_>, peer: &PeerView, metri
     }
 }
 
-fn triangle(base: Point, fill: Role) -> Shape {
+pub(crate) fn triangle(base: Point, fill: Role) -> Shape {
     Shape::polygon(vec![base.by(0.0, -7.0), base.by(4.5, 0.0), base.by(-4.5, 0.0)]).filled(fill).outlined(Role::Ink, 1.0)
 }
 

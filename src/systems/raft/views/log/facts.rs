@@ -156,7 +156,7 @@ impl<'a> Facts<'a> {
 }
 
 /// Whether the log view must use its grid, because its simpler rows cannot show a feature or a broken rule of this run.
-fn needs_grid(world: &World<Raft>) -> bool {
+pub(super) fn needs_grid(world: &World<Raft>) -> bool {
     let config = &world.deployment().config;
     config.batch_commands
         || config.follower_reads

@@ -1,6 +1,6 @@
 //! The facts for the ring and the grid beside it. Only the entries in view and the latest events are read.
 
-use super::grid;
+use super::{grid, table};
 use crate::base::{EventId, NodeId, Note};
 use crate::contract::inspect::{EntryState, EntryView, NodeStatus, NodeView};
 use crate::contract::keys;
@@ -31,7 +31,9 @@ pub(in crate::systems::raft) fn of(look: &ViewInput<'_>, past: Past<'_>, nodes: 
     let mut refusals = recent.refusals;
     refusals.retain(|refusal| is_campaigning(world, refusal.candidate));
     let payloads = payloads(world, look.options.lang);
-    Some(LiveLogs { windows, logs, refusals, payloads, covered_remarks: &["raft.remark.snapshot", "raft.remark.installing"] })
+    let table = if past.attention().is_playground { None } else { Some(table::of(look, world, past, &refusals)) };
+    let covered_remarks = &["raft.remark.snapshot", "raft.remark.installing"];
+    Some(LiveLogs { windows, logs, refusals, payloads, covered_remarks, table })
 }
 
 /// The indexes that stay in view, most important first: where deleted or conflicting entries begin, and then where they end,
@@ -149,7 +151,7 @@ fn payloads(world: &World<Raft>, lang: Lang) -> Vec<(EventId, String)> {
     world.kernel().flights().filter_map(|(slot, flight)| Some((flight.id, payload_text(world.payload(slot)?, lang)?))).collect()
 }
 
-fn payload_text(message: &Message, lang: Lang) -> Option<String> {
+pub(super) fn payload_text(message: &Message, lang: Lang) -> Option<String> {
     match message {
         Message::ClientRequest { op, .. } => Some(spaced(&label_of(op))),
         Message::AppendEntries { prev_index, entries, .. } if entries.len() > 1 => {

@@ -1,4 +1,5 @@
-//! Raft's Log view. The short logs of a small cluster are rows of large entries; all others use the shared grid.
+//! Raft's Log view. The short logs of a small cluster are rows of large entries, or of term numbers if they span many
+//! terms. All others use the shared grid.
 
 mod cells;
 mod facts;
@@ -7,7 +8,9 @@ mod layout;
 pub(in crate::systems::raft) mod live;
 mod nodes;
 mod remarks;
+mod table;
 mod takeover;
+mod terms;
 
 use self::facts::Facts;
 use self::layout::Layout;
@@ -43,7 +46,9 @@ impl ViewFrame for Frame<'_> {
 }
 
 fn draw(look: &ViewInput<'_>, past: Past<'_>) -> Scene {
-    let Some(frame) = Frame::of(look, past) else { return grid::draw(look, past) };
+    let Some(frame) = Frame::of(look, past) else {
+        return terms::draw(look, past).unwrap_or_else(|| grid::draw(look, past));
+    };
     let mut sheet = Sheet::new(look.options);
     frame.draw_sides(&mut sheet);
     frame.draw_columns(&mut sheet);

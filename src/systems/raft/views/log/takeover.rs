@@ -64,6 +64,20 @@ impl<'a> Takeover<'a> {
         0
     }
 
+    /// The term of the entry that a server has deleted at an index for this leader.
+    pub(super) fn deleted_term(&self, server: &Server, index: Index) -> Option<u64> {
+        if self.changes[server.id().index()].deleted == 0 {
+            return None;
+        }
+        let (first, entries) = server.log().last_deleted();
+        Some(entries.get(index.checked_sub(first)? as usize)?.term)
+    }
+
+    /// Whether a server has its entry at an index from this leader.
+    pub(super) fn is_copied(&self, server: &Server, index: Index) -> bool {
+        self.changes[server.id().index()].first_copied.is_some_and(|first| first <= index)
+    }
+
     /// `None` for a log that lacked only the leader's own entry.
     pub(super) fn repair(&self, server: &Server, lang: Lang) -> Option<Repair> {
         let Changes { deleted, first_copied } = self.changes[server.id().index()];

@@ -1,0 +1,266 @@
+//! Logs that span more terms than there are hues, drawn as in figure 7 of the paper: an entry is the number of its term.
+//!
+//! Color compares each log with that of the leader or candidate. A deleted entry stays beside the one that replaced it.
+
+use super::facts::needs_grid;
+use super::takeover::Takeover;
+use crate::contract::inspect::{NodeStatus, NodeView};
+use crate::contract::system::CheckedWorld;
+use crate::drawing::actors::Actors;
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::label::{Label, fitting};
+use crate::drawing::layout::NARROW;
+use crate::drawing::scene::{Anchor, Role, Scene, Shape};
+use crate::drawing::sheet::{Sheet, rounded};
+use crate::drawing::value::{Value, ValueState};
+use crate::sim::World;
+use crate::systems::ViewInput;
+use crate::systems::past::Past;
+use crate::systems::raft::core::{Index, Message, Server};
+use crate::systems::raft::{Raft, members};
+use crate::systems::replicated::log_grid::triangle;
+use crate::words;
+
+/// The number of hues for terms.
+const HUES: u64 = 4;
+const COLUMNS: Index = 12;
+/// The heights of the indexes, of a line of the legend and of the lowest row, pixels.
+const HEAD: f64 = 22.0;
+const LINE: f64 = 19.0;
+const ROW_MIN: f64 = 22.0;
+/// The least height of a cell with two numbers above each other.
+const STACKED_MIN: f64 = 30.0;
+
+/// How an entry relates to the leader's log.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Relation {
+    Same,
+    Conflicting,
+    Deleted,
+    Copied,
+}
+
+struct Frame<'a> {
+    look: &'a ViewInput<'a>,
+    world: &'a World<Raft>,
+    /// The server with whose log the others are compared.
+    reference: &'a Server,
+    takeover: Option<Takeover<'a>>,
+    /// The first server's first entry, with the gap around it.
+    first: Area,
+}
+
+impl ViewFrame for Frame<'_> {
+    const WORDS: &'static str = "raft.terms.";
+
+    fn actors(&self) -> Actors<'_> {
+        self.look.actors()
+    }
+}
+
+/// `None` if hues can tell the terms apart, or the logs do not fit. Ids: `node:0`, `entry:0:5`, `deleted:0:5:2` and `repair:0`.
+pub(super) fn draw(look: &ViewInput<'_>, past: Past<'_>) -> Option<Scene> {
+    let frame = Frame::of(look, past)?;
+    let mut sheet = Sheet::new(look.options);
+    for index in 1..=COLUMNS {
+        let x = frame.cell(frame.reference, index).middle().x;
+        sheet.write(&Label::new(index.to_string(), 12.0, Role::Muted), Point::new(x, HEAD / 2.0), Anchor::Middle);
+    }
+    let heading = Label::new(words::word(frame.lang(), "log.live.entry"), 12.0, Role::Muted);
+    sheet.write(&heading, Point::new(6.0, HEAD / 2.0), Anchor::Start);
+    for (server, node) in members::servers(frame.world).zip(&look.run.node_sketches()) {
+        frame.draw_name(&mut sheet, server, node);
+        frame.draw_entries(&mut sheet, server);
+        frame.draw_repair(&mut sheet, server);
+    }
+    frame.draw_legend(&mut sheet);
+    Some(sheet.finish(words::log_label(frame.lang(), look.run.cluster().servers.into(), 1, COLUMNS)))
+}
+
+impl<'a> Frame<'a> {
+    fn of(look: &'a ViewInput<'a>, past: Past<'_>) -> Option<Frame<'a>> {
+        let checked = CheckedWorld::<Raft>::of(look.run)?;
+        let world = checked.world();
+        let is_short = checked.checks().entries(look.run.executed()).is_some();
+        if is_short || past.attention().is_playground || needs_grid(world) || !members::servers(world).all(fits) {
+            return None;
+        }
+        let freshest = members::servers(world).max_by_key(|server| (server.log().last_term(), server.log().last_index()))?;
+        let is_narrow = look.options.width < NARROW;
+        let legend = if is_narrow { 3.0 * LINE } else { LINE + 6.0 };
+        let height = ((look.options.height - HEAD - legend) / f64::from(look.run.cluster().servers)).min(72.0).floor();
+        if freshest.log().last_term() <= HUES || height < ROW_MIN {
+            return None;
+        }
+        let left = if is_narrow { 70.0 } else { 104.0 };
+        let remarks = if is_narrow { 2.0 } else { look.options.width * 0.18 };
+        let width = ((look.options.width - left - remarks) / COLUMNS as f64).floor();
+        let reference = members::contender(world).unwrap_or(freshest);
+        Some(Frame {
+            look,
+            world,
+            reference,
+            takeover: Takeover::of(world, past),
+            first: Area { left, top: HEAD, width, height },
+        })
+    }
+
+    fn cell(&self, server: &Server, index: Index) -> Area {
+        let left = self.first.left + self.first.width * (index - 1) as f64;
+        let top = self.first.top + self.first.height * f64::from(server.id().0);
+        Area { left, top, ..self.first }.inset((self.first.width.min(self.first.height) / 14.0).floor())
+    }
+
+    fn draw_name(&self, sheet: &mut Sheet, server: &Server, node: &NodeView) {
+        let lang = self.lang();
+        let area = Area { left: 4.0, width: self.first.left - 6.0, ..self.cell(server, 1) };
+        let role =
+            if node.status == NodeStatus::Running { words::word(lang, node.role.key) } else { words::status(lang, node.status) };
+        let name = Label::new(self.name(node.id), 14.0, Role::Ink).bold();
+        let titled = name.clone().line(role, 12.0, Role::Muted);
+        let mut wordings = Vec::new();
+        if node.id == self.reference.id() {
+            let both = Label::new(format!("{} {role}", self.name(node.id)), 12.0, Role::Ink).bold();
+            wordings.push(both.clone().line(words::epoch(lang, "raft", server.term()), 12.0, Role::Ink));
+            wordings.push(both);
+        }
+        wordings.push(titled);
+        let label = fitting(wordings, area.width, self.first.height).unwrap_or(name);
+        sheet.write(&label, Point::new(6.0, area.middle().y), Anchor::Start);
+        self.actors().select_box(
+            sheet,
+            area,
+            || format!("node:{}", node.id.0),
+            || words::node_label(lang, node, &self.look.names),
+        );
+    }
+
+    fn draw_entries(&self, sheet: &mut Sheet, server: &Server) {
+        let node = server.id();
+        let entries = self.look.run.log(node, 1, COLUMNS);
+        for index in 1..=COLUMNS {
+            let mut cell = self.cell(server, index);
+            if let Some(term) = self.takeover.as_ref().and_then(|takeover| takeover.deleted_term(server, index)) {
+                let (old, new) = if cell.height < cell.width.max(STACKED_MIN) {
+                    cell.split_left(cell.width / 2.0)
+                } else {
+                    cell.split_top(cell.height / 2.0)
+                };
+                draw_entry(sheet, old, &term.to_string(), Relation::Deleted);
+                let sentence = || {
+                    let [name, n, term] = [self.name(node), index.to_string(), words::epoch(self.lang(), "raft", term)];
+                    words::format(self.lang(), "log.live.deleted.label", &[("node", &name), ("n", &n), ("command", &term)])
+                };
+                sheet.describe(old, || format!("deleted:{}:{index}:{term}", node.0), sentence);
+                cell = new;
+            }
+            let Some(entry) = entries.iter().find(|entry| entry.index == index) else { continue };
+            draw_entry(sheet, cell, &entry.epoch.to_string(), self.relation(server, index));
+            let sentence = || words::entry_label(self.lang(), node, entry, &self.look.names);
+            self.actors().select_box(sheet, cell, || format!("entry:{}:{index}", node.0), sentence);
+        }
+    }
+
+    fn relation(&self, server: &Server, index: Index) -> Relation {
+        if server.log().get(index) != self.reference.log().get(index) {
+            Relation::Conflicting
+        } else if self.takeover.as_ref().is_some_and(|takeover| takeover.is_copied(server, index)) {
+            Relation::Copied
+        } else {
+            Relation::Same
+        }
+    }
+
+    /// Shows how far a log's repair is: the leader's next index, the two entries whose comparison failed, or the result.
+    fn draw_repair(&self, sheet: &mut Sheet, server: &Server) {
+        if let Some(next) = self.next_index(server) {
+            let cell = self.cell(server, next);
+            sheet.push(triangle(Point::new(cell.left, cell.bottom() + 2.0), Role::Paper));
+        }
+        let texts = if let Some(index) = self.rejected_index(server) {
+            for owner in [server, self.reference] {
+                sheet.push(rounded(self.cell(owner, index), 6.0).outlined(Role::Ink, 3.0));
+            }
+            [self.numbered("rejects", index + 1), self.word("rejects.short")]
+        } else if let Some(repair) = self.takeover.as_ref().and_then(|takeover| takeover.repair(server, self.lang())) {
+            repair.texts
+        } else {
+            return;
+        };
+        let cell = self.cell(server, COLUMNS + 1);
+        let labels = texts.iter().map(|text| Label::new(text, 14.0, Role::Ink).bold());
+        let label = Label::first_within(labels, self.look.options.width - cell.left - 2.0);
+        for shape in label.shapes(Point::new(cell.left, cell.middle().y), Anchor::Start) {
+            sheet.push(shape.named(format!("repair:{}", server.id().0), texts[0].clone()));
+        }
+    }
+
+    /// The index from which the leader sends to a follower that it knows to be in need of repair.
+    fn next_index(&self, server: &Server) -> Option<Index> {
+        let next = self.reference.progress(server.id())?.next_index;
+        if (1..self.reference.log().last_index()).contains(&next) { Some(next) } else { None }
+    }
+
+    /// The index at which a server found no match, while its rejection is in flight.
+    fn rejected_index(&self, server: &Server) -> Option<Index> {
+        let mut sent = self.world.kernel().flights().filter(|(_, flight)| flight.envelope.from == server.id());
+        sent.find_map(|(slot, _)| match self.world.payload(slot)? {
+            Message::AppendEntriesRejected { prev_index: index @ 1..=COLUMNS, .. } => Some(*index),
+            _ => None,
+        })
+    }
+
+    /// Explains the marks that the picture has, so that it does not give away what will happen.
+    fn draw_legend(&self, sheet: &mut Sheet) {
+        const MARK: f64 = 19.0;
+        let name = self.name(self.reference.id());
+        let mut items = vec![(Some(Relation::Same), "same"), (Some(Relation::Conflicting), "conflicting")];
+        if let Some(takeover) = &self.takeover
+            && members::servers(self.world).any(|server| takeover.is_copied(server, COLUMNS))
+        {
+            items.extend([(Some(Relation::Deleted), "deleted"), (Some(Relation::Copied), "copied")]);
+        }
+        if members::servers(self.world).any(|server| self.next_index(server).is_some()) {
+            items.push((None, "next"));
+        }
+        let mut at = Point::new(6.0, HEAD + self.first.height * f64::from(self.look.run.cluster().servers) + 13.0);
+        for (relation, key) in items {
+            let label = Label::new(self.say(key, &[("node", &name)]), 12.0, Role::Ink);
+            if at.x + MARK + label.width() > self.look.options.width {
+                at = Point::new(6.0, at.y + LINE);
+            }
+            if sheet.label(&label, &[(at.by(MARK, 0.0), Anchor::Start)]).is_none() {
+                return;
+            }
+            match relation {
+                Some(relation) => draw_entry(sheet, Area::around(at.by(7.0, 0.0), 7.0, 7.0), "", relation),
+                None => sheet.push(triangle(at.by(7.0, 3.0), Role::Paper)),
+            }
+            at.x += label.width() + 2.0 * MARK;
+        }
+    }
+}
+
+/// Whether a log has only ordinary entries, and few enough for the columns.
+fn fits(server: &Server) -> bool {
+    server.log().last_index() <= COLUMNS && server.log().snapshot().is_none() && server.membership_index() == 0
+}
+
+fn draw_entry(sheet: &mut Sheet, area: Area, term: &str, relation: Relation) {
+    const BLUE: Role = Role::Epoch(0);
+    const AMBER: Role = Role::Epoch(1);
+    let (hue, look) = match relation {
+        Relation::Same => (BLUE, ValueState::Context),
+        Relation::Copied => (BLUE, ValueState::Followed),
+        Relation::Conflicting => (AMBER, ValueState::Followed),
+        Relation::Deleted => (AMBER, ValueState::Context),
+    };
+    Value::new(term, hue, look).draw(sheet, area);
+    if relation == Relation::Deleted {
+        let inner = area.inset(2.0);
+        sheet.push(
+            Shape::line(inner.corner().by(0.0, inner.height), inner.corner().by(inner.width, 0.0)).outlined(Role::Ink, 1.2),
+        );
+    }
+}
