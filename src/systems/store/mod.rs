@@ -78,7 +78,7 @@ pub static ENTRY: Entry = Entry {
     ],
     ..Entry::new("store", info, live::<Store>)
 }
-.with_views(super::view_list![views::lanes::VIEW, views::replicas::VIEW]);
+.with_views(super::view_list![views::lanes::VIEW, views::replicas::VIEW, views::quorums::VIEW, views::order::VIEW]);
 
 pub(super) const HOOKS: Hooks = Hooks {
     topology: views::cluster::topology,
@@ -275,7 +275,7 @@ pub fn info() -> &'static SystemInfo {
         scopes: &[],
         choices: setup::CHOICES,
         verbs: Op::VERBS,
-        views: &["cluster", "lanes", "replicas", "space-time", "history"],
+        views: &["cluster", "lanes", "replicas", "quorums", "order", "space-time", "history"],
         promises: tolerance::PROMISES,
         notes: NOTES,
         roles: show::ROLES,

@@ -1,4 +1,4 @@
-//! The recent past of the replicas' copies and of the messages that carry them, for the lane view.
+//! The recent past of the replicas' copies and of the messages that carry them, for the views.
 
 use crate::base::{Chunked, EventId, NodeId, OpId};
 use crate::sim::World;
@@ -88,6 +88,15 @@ pub(crate) fn held(node: &Node, key: u32) -> Held {
 impl Journal {
     pub(crate) fn entries(&self) -> impl Iterator<Item = &Entry> {
         self.base.values().chain(self.entries.iter())
+    }
+
+    /// A message among the latest entries.
+    pub(crate) fn sent(&self, id: EventId) -> Option<&Sent> {
+        const SEARCHED: usize = 256;
+        (0..self.entries.len()).rev().take(SEARCHED).find_map(|n| match &self.entries[n].fact {
+            Fact::Sent(sent) if sent.id == id => Some(sent),
+            _ => None,
+        })
     }
 
     /// Adds an event to the journal: a message's delivery or loss, and the stored copies that the handling node changed and the

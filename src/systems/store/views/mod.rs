@@ -1,6 +1,25 @@
 //! The stores' own views.
 
 pub(crate) mod cluster;
+mod copies;
+mod frame;
 pub(super) mod lanes;
+pub(super) mod order;
+pub(super) mod quorums;
 pub(crate) mod replicas;
 pub(crate) mod table;
+mod wording;
+
+use crate::drawing::geometry::Point;
+use crate::drawing::label::Label;
+use crate::drawing::scene::{Anchor, Role, Scene};
+use crate::drawing::sheet::Sheet;
+use crate::systems::ViewInput;
+
+/// A picture that only says why a view cannot show the run.
+fn notice(look: &ViewInput<'_>, text: String) -> Scene {
+    let mut sheet = Sheet::new(look.options);
+    let label = Label::new(&text, 14.0, Role::Muted).flowed(look.options.width * 0.9);
+    sheet.write(&label, Point::new(look.options.width / 2.0, look.options.height / 2.0), Anchor::Middle);
+    sheet.finish(text)
+}

@@ -26,6 +26,10 @@ const CELL_MIN: f64 = 62.0;
 const CLIENT: f64 = 1.4;
 /// The least width of a client with its outcome beside it, pixels.
 const BESIDE: f64 = 215.0;
+/// The greatest distance between up to three replicas, pixels.
+const SPREAD: f64 = 320.0;
+/// The least distance between replicas and clients at which messages show their contents, pixels.
+const PAYLOAD_ROOM: f64 = 50.0;
 
 /// The nodes of a side of the partition, of a place, or of neither.
 pub(super) struct Group {
@@ -53,6 +57,8 @@ pub(super) struct Layout {
     pub(super) scale: f64,
     /// Whether there are so many replicas that quorums are drawn as sets.
     pub(super) has_quorums: bool,
+    /// Whether messages have room to show their contents.
+    pub(super) has_payloads: bool,
 }
 
 impl Group {
@@ -126,8 +132,9 @@ impl Layout {
         let is_beside = has_quorums && groups.iter().all(|group| group.area.width >= BESIDE * group.clients.len() as f64);
         // The height of each row on the lowest stage and on a high one: the head, the values, the arrows, the clients, their outcomes.
         let head = if homes < cluster.servers { [58.0, 104.0] } else { [42.0, 64.0] };
-        let arrows = if has_quorums { [42.0, 112.0] } else { [26.0, 68.0] };
-        let rows = [head, [42.0, 92.0], arrows, [22.0, 36.0], if is_beside { [14.0, 30.0] } else { [48.0, 100.0] }];
+        let arrows = if has_quorums { [42.0, 112.0] } else { [26.0, 128.0] };
+        let below = if has_quorums { [48.0, 100.0] } else { [48.0, 84.0] };
+        let rows = [head, [42.0, 92.0], arrows, [22.0, 36.0], if is_beside { [14.0, 30.0] } else { below }];
         let [least, most] = [0, 1].map(|end| rows.iter().map(|row| row[end]).sum::<f64>());
         // The foot is for the tally or, where stand-ins keep the quorums apart, for a callout.
         let foot = match (has_quorums, homes < cluster.servers) {
@@ -139,7 +146,7 @@ impl Layout {
         let scale = ((stage.height - foot - least) / (most - least)).clamp(0.0, 1.25);
         let [head, value, arrows, client, outcome] = rows.map(|[least, most]| (least + (most - least) * scale).floor());
         let top = stage.top + ((stage.height - foot - head - value - arrows - client - outcome) * 0.4).max(0.0) + head;
-        let pitch = unit.min(value * 1.3 + 36.0);
+        let pitch = unit.min(if has_quorums { value * 1.3 + 36.0 } else { SPREAD });
         let width = (pitch * 0.84).min(pitch - 10.0).min(value * 1.35 + 10.0).floor();
         let (mut boxes, mut outcomes) = (vec![stage; cluster.nodes()], vec![stage; cluster.nodes()]);
         for group in &groups {
@@ -149,7 +156,8 @@ impl Layout {
                 boxes[node.index()] = Area { left, top, width, height: value.min(width.max(56.0)) };
                 boxes[node.index()].top += value - boxes[node.index()].height;
             }
-            let cell = (group.area.width / group.clients.len().max(1) as f64).min(if is_beside { 440.0 } else { 240.0 });
+            let cell =
+                (group.area.width / group.clients.len().max(1) as f64).min(if is_beside { 440.0 } else { pitch.max(240.0) });
             for (n, node) in group.clients.iter().enumerate() {
                 let middle = Point::new(along(n, group.clients.len(), cell), top + value + arrows + client / 2.0);
                 let half = (cell / 2.0 - 3.0).min(30.0 + 8.0 * scale.min(1.0));
@@ -162,7 +170,9 @@ impl Layout {
             }
         }
         let (radius, margin) = ((12.0 + 6.0 * scale.min(1.0)).min(width / 2.6).floor(), ((pitch - width) / 2.0 - 1.0).min(16.0));
-        Layout { groups, boxes, outcomes, radius, margin, scale: scale.min(1.0), has_quorums }
+        let is_cp = config.is_some_and(|config| config.mode == Mode::Cp);
+        let has_payloads = is_cp && !has_quorums && arrows >= PAYLOAD_ROOM;
+        Layout { groups, boxes, outcomes, radius, margin, scale: scale.min(1.0), has_quorums, has_payloads }
     }
 
     /// The bodies, sides and places for the diagram, with the nodes where the user has moved them.
@@ -232,7 +242,7 @@ impl Layout {
     }
 
     /// A replica with its value.
-    fn column(&self, replica: NodeId) -> Area {
+    pub(super) fn column(&self, replica: NodeId) -> Area {
         self.area(replica).union(Area::around(self.disc(replica).center, self.radius, self.radius))
     }
 

@@ -2,28 +2,30 @@
 //!
 //! A hue stands for a write. The shared cluster view draws the clusters that have no room here.
 
-mod frame;
 mod layout;
 mod nodes;
+mod payload;
 mod quorums;
 mod requests;
 
+use super::frame::Frame;
+use super::wording;
 use crate::base::{NodeId, sorted};
+use crate::contract::inspect::MessageView;
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Area;
 use crate::drawing::layout::LayoutKind;
 use crate::drawing::links::Route;
-use crate::drawing::scene::{Role, Scene};
+use crate::drawing::scene::{Anchor, Role, Scene};
 use crate::drawing::sheet::{Sheet, rounded};
 use crate::systems::ViewInput;
-use crate::systems::diagram::{self, Body, Content, Diagram, DiagramInput, LineLook};
+use crate::systems::diagram::{self, Body, Content, Diagram, DiagramInput, LineLook, MessageLook};
 use crate::systems::registry::DrawCluster;
 use crate::systems::store::Store;
 use crate::systems::store::core::config::Mode;
 use crate::systems::topology::{Topology, clients, servers};
-use frame::Frame;
 use layout::Layout;
 use quorums::Quorums;
 
@@ -86,6 +88,13 @@ impl Content for Picture<'_> {
     }
 
     fn draw_beneath(&self, sheet: &mut Sheet, diagram: &Diagram<'_>) {
+        for replica in (0..self.frame.config().replicas).map(NodeId) {
+            let area = self.layout.column(replica);
+            diagram::name_detail(sheet, self.frame.look.options, area, "copy", replica.index(), &self.frame.name(replica));
+        }
+        if self.layout.has_payloads {
+            payload::draw_ways(sheet, diagram, self.frame.look.run);
+        }
         self.quorums.label_outlines(sheet, self.frame, self.layout);
         for node in diagram.nodes.iter().filter(|node| self.in_evidence.contains(&node.id)) {
             sheet.push(rounded(self.layout.area(node.id).inset(-3.0), 9.0).outlined(Role::Violated, 2.0));
@@ -110,6 +119,22 @@ impl Content for Picture<'_> {
         self.quorums.reserve_outlines(sheet);
     }
 
+    fn message(&self, message: &MessageView) -> MessageLook {
+        if self.layout.has_payloads
+            && let Some(card) = payload::card(self.frame, message)
+        {
+            let (width, height) = card.size();
+            return MessageLook::Payload { hue: card.fill.ink(), width: width - 4.0, height };
+        }
+        MessageLook::Glyph(Role::Muted)
+    }
+
+    fn draw_payload(&self, sheet: &mut Sheet, message: &MessageView, area: Area) {
+        if let Some(card) = payload::card(self.frame, message) {
+            card.draw(sheet, area, Anchor::Middle);
+        }
+    }
+
     fn describe(&self, node: NodeId) -> String {
         nodes::describe(self.frame, node)
     }
@@ -122,7 +147,7 @@ impl Content for Picture<'_> {
             let names = Vec::from_iter(group.replicas.iter().chain(&group.clients).map(|node| frame.name(*node)));
             sentences.push(format!("{place}: {}.", names.join(", ")));
         }
-        sentences.extend(frame.requests.iter().map(|request| requests::sentence(frame, request)));
+        sentences.extend(frame.requests.iter().map(|request| wording::sentence(frame, request)));
         sentences.extend(self.quorums.callout(frame, self.layout, None).map(|(callout, _)| callout.text()));
         sentences
     }

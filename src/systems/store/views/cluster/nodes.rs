@@ -1,6 +1,5 @@
 //! Replicas with their values, and clients.
 
-use super::frame::{Frame, Shown};
 use super::layout::Layout;
 use crate::base::NodeId;
 use crate::contract::inspect::{FieldValue, NodeView};
@@ -13,12 +12,15 @@ use crate::drawing::scene::{Anchor, Dash, Role, Shape, Text};
 use crate::drawing::sheet::{Sheet, rounded};
 use crate::drawing::value::{Value, ValueState};
 use crate::systems::diagram::Body;
+use crate::systems::store::views::frame::{Frame, Shown};
 use crate::words;
 
 /// The least width of each of several values side by side, pixels.
 const SIBLING: f64 = 24.0;
 /// The room around a client that its remarks leave for a badge, pixels.
 const BADGE: f64 = 5.0;
+/// The width of a value that has room for a remark beside its replica's circle, pixels.
+const REMARK_BESIDE_FROM: f64 = 120.0;
 
 /// Draws a replica's circle or a client's box, with its name.
 pub(super) fn draw_body(sheet: &mut Sheet, frame: &Frame<'_>, body: &Body, is_down: bool) {
@@ -47,7 +49,7 @@ pub(super) fn draw_copy(sheet: &mut Sheet, frame: &Frame<'_>, node: &NodeView, a
     homes.dedup();
     let notes = match &homes[..] {
         _ if frame.look.run.abstains(node.id) => vec![frame.word("stays-out")],
-        [] => other_keys(frame, node.id),
+        [] => other_keys(frame, node.id).into_iter().chain(frame.version_at(node.id)).collect(),
         _ => Vec::from(["hint", "hint.short"].map(|key| frame.say(key, &[("node", &homes.join(", "))]))),
     };
     // Hints for several homes are often the same value.
@@ -119,8 +121,12 @@ pub(super) fn draw_remarks(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout
             Area::around(center.by(0.0, -3.0), radius + 2.0, radius)
         };
         let (y, top) = (at.middle().y, at.top - 9.0);
-        let places =
+        let mut places =
             [(at.right() + 3.0, y, Anchor::Start), (at.middle().x, top, Anchor::Middle), (at.left - 3.0, y, Anchor::End)];
+        // Beside a narrow value, a remark would reach over the next replica.
+        if !node.client && layout.has_payloads && layout.area(node.id).width < REMARK_BESIDE_FROM {
+            places[0] = (at.middle().x, top - 4.0, Anchor::Middle);
+        }
         for remark in words::node_remarks(frame.lang(), node, &frame.look.names) {
             sheet.label(&Label::new(remark, 12.0, Role::Ink), &places.map(|(x, y, anchor)| (Point::new(x, y), anchor)));
         }

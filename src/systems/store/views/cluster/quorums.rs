@@ -1,6 +1,5 @@
 //! The quorums of the latest write and read, as outlines or else as a tally, and the picture's one callout.
 
-use super::frame::{Frame, Request};
 use super::layout::Layout;
 use super::requests;
 use crate::base::NodeId;
@@ -13,6 +12,7 @@ use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role, Shape};
 use crate::drawing::sheet::{Sheet, rounded};
 use crate::drawing::tally::{Count, Mark, Quorum, STRIP, Tally};
+use crate::systems::store::views::frame::{Frame, Request};
 use crate::words;
 
 /// A length in pixels that grows with the layout's scale.

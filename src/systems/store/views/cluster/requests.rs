@@ -1,10 +1,7 @@
 //! A client's last request: its outcome in large type, an arrow for each reply that counted, and a cross for a stopped message.
 
-use super::frame::{Frame, Request};
 use super::layout::Layout;
 use super::nodes;
-use crate::contract::keys;
-use crate::contract::system::System;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
@@ -12,60 +9,22 @@ use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Role, Shape, Text};
 use crate::drawing::sheet::Sheet;
 use crate::node::Outcome;
-use crate::systems::store::Store;
-use crate::systems::store::core::request::{Op, Response};
-use crate::words::{self, render};
+use crate::systems::diagram::name_detail;
+use crate::systems::store::core::request::Response;
+use crate::systems::store::views::frame::{Frame, Request};
+use crate::systems::store::views::wording;
 
-/// The request in words, longest first: `write x = 2`.
-fn wordings(frame: &Frame<'_>, request: &Request<'_>) -> Vec<String> {
-    let asked = request.operation.request;
-    let typed = Store::request_text(&asked);
-    let long = match asked.op {
-        Op::Get if asked.quorum.is_none() => frame.say("get", &[("key", &keys::name(asked.key))]),
-        Op::Put(value) if asked.quorum.is_none() => {
-            frame.say("put", &[("key", &keys::name(asked.key)), ("value", &value.to_string())])
-        }
-        _ => words::operations::request(frame.lang(), frame.look.names.system, &typed),
-    };
-    if let Some(at_us) = request.outdated_us {
-        let ago = words::stage::ago(frame.lang(), at_us, frame.look.now_us as u64);
-        return vec![format!("{long}, {ago}"), ago, typed];
-    }
-    // Between continents, the wait is the point.
-    let waited_us = request.operation.returned.as_ref().map(|(at_us, ..)| at_us - request.operation.invoked.0);
-    let timed = waited_us.filter(|_| frame.run.world().deployment().continents).map(|us| frame.duration(us));
-    let timed = timed.into_iter().flat_map(|time| [format!("{long}: {time}"), format!("{}: {time}", asked.op.verb())]);
-    timed.chain([long.clone(), typed, asked.op.verb().to_owned()]).collect()
-}
-
-/// The outcome in a word or two, for a request that returned no value.
-fn outcome(frame: &Frame<'_>, request: &Request<'_>) -> String {
-    let key = match &request.operation.returned {
-        None => "result.pending",
-        Some((.., Outcome::Ok(Response::Done))) => "result.ok",
-        Some((.., Outcome::Ok(Response::OtherType))) => "result.other-type",
-        Some((.., Outcome::Ok(_))) => "result.nothing",
-        Some((.., Outcome::Unknown)) => "store.cluster.unknown",
-        // Only a request that the CP store does not support fails at once.
-        Some((at_us, ..)) if *at_us == request.operation.invoked.0 => "result.unsupported",
-        Some(_) => "store.result.fail",
-    };
-    render::capital(words::word(frame.lang(), key).to_owned())
-}
-
-/// The word for a stale read or a lost write.
-fn harm(frame: &Frame<'_>, request: &Request<'_>) -> Option<String> {
-    let (checks, op) = (frame.run.checks(), request.operation.op);
-    let is_lost = request.response().is_some() && Store::is_lost(checks, op);
-    (is_lost || Store::is_stale(checks, op)).then(|| frame.word(if is_lost { "lost" } else { "stale" }))
-}
+/// The age from which a served request no longer needs its arrows.
+const SETTLED_AFTER_US: u64 = 4_000_000;
 
 pub(super) fn draw_outcome(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout, request: &Request<'_>) {
     let room = layout.outcome(request.client);
     let (head, rest) = room.split_top(18.0 + ((room.height - 48.0) * 0.32).max(0.0));
     let size = (12.0 + 3.0 * layout.scale).floor();
-    let asked =
-        Label::first_within(wordings(frame, request).into_iter().map(|text| Label::new(text, size, Role::Muted)), room.width);
+    let asked = Label::first_within(
+        wording::request(frame, request).into_iter().map(|text| Label::new(text, size, Role::Muted)),
+        room.width,
+    );
     sheet.write(&asked, head.middle().by(0.0, 1.0), Anchor::Middle);
     let mut values = frame.result(request);
     let mut height = (rest.height - 4.0).min(58.0);
@@ -73,14 +32,15 @@ pub(super) fn draw_outcome(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout
         height = height.min(22.0);
         values.iter_mut().for_each(|value| value.hue = Role::Muted);
     }
-    let harm = harm(frame, request).map(|text| Label::new(text, size + 1.0, Role::Violated).bold());
+    let harm = wording::harm(frame, request).map(|text| Label::new(text, size + 1.0, Role::Violated).bold());
     let role = match &request.operation.returned {
         None => Role::Muted,
         Some(_) if request.outdated_us.is_some() => Role::Muted,
         Some((.., Outcome::Ok(Response::Done))) => frame.hue(request),
         Some(_) => Role::Ink,
     };
-    let word = |width: f64| Label::new(outcome(frame, request), (height * 0.8).min(28.0).floor(), role).bold().flowed(width);
+    let word =
+        |width: f64| Label::new(wording::outcome(frame, request), (height * 0.8).min(28.0).floor(), role).bold().flowed(width);
     let letters = values.iter().map(|value| Text::width_of(&value.text, (height * 0.5).min(20.0) * Text::BOLD) + 16.0);
     let wanted = if values.is_empty() { word(f64::MAX).width() } else { letters.map(|it| it.max(height)).sum() };
     // The outcome shrinks a little for the mark beside it. Beyond that, the mark loses its word.
@@ -94,6 +54,8 @@ pub(super) fn draw_outcome(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout
     } else {
         nodes::draw_values(sheet, area, "", &values, "");
     }
+    let whole = area.union(asked.area(head.middle(), Anchor::Middle)).union(layout.area(request.client));
+    name_detail(sheet, frame.look.options, whole, "outcome", request.client.index(), &wording::result(frame, request));
     if let Some(label) = harm {
         let sign = Point::new(area.right() + 18.0, area.middle().y);
         sheet.violation_sign(sign);
@@ -106,6 +68,7 @@ pub(super) fn draw_arrows(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout,
     let waited_us = (frame.look.now_us as u64).saturating_sub(request.operation.invoked.0);
     let is_young = request.operation.returned.is_none() && waited_us < frame.config().timeout_us / 3;
     if is_young
+        || makes_way(frame, layout, request, waited_us)
         || request.outdated_us.is_some()
         || request.replied.iter().any(|replica| layout.cut_between(request.client, *replica).is_some())
     {
@@ -139,6 +102,16 @@ pub(super) fn draw_arrows(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout,
     }
 }
 
+/// Whether a served request leaves the room to messages with their contents: it is old, or a later request on its side is open.
+fn makes_way(frame: &Frame<'_>, layout: &Layout, request: &Request<'_>, age_us: u64) -> bool {
+    if !layout.has_payloads || !request.has_quorum() {
+        return false;
+    }
+    let later = frame.requests.iter().filter(|other| other.operation.invoked.0 > request.operation.invoked.0);
+    let mut open = later.filter(|other| other.operation.returned.is_none());
+    age_us > SETTLED_AFTER_US || open.any(|other| layout.cut_between(request.client, other.client).is_none())
+}
+
 /// Draws an arrow between a replica above and a client below: upward for an acknowledged write, and thin without a quorum.
 pub(super) fn draw_arrow(sheet: &mut Sheet, frame: &Frame<'_>, request: &Request<'_>, upper: Point, lower: Point) {
     let (role, width) = if request.has_quorum() { (frame.hue(request), 2.5) } else { (Role::Line, 1.5) };
@@ -163,15 +136,4 @@ fn draw_stop(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout, request: &Re
     }
     sheet.push(Shape::circle(at, arm + 3.0).filled(Role::Paper));
     sheet.cross(at, arm);
-}
-
-/// The request in a sentence for screen readers.
-pub(super) fn sentence(frame: &Frame<'_>, request: &Request<'_>) -> String {
-    let values = Vec::from_iter(frame.result(request).into_iter().map(|value| value.text));
-    let result = if values.is_empty() { outcome(frame, request) } else { values.join(", ") };
-    let result = Vec::from_iter([result].into_iter().chain(harm(frame, request))).join(", ");
-    let replied = Vec::from_iter(request.replied.iter().map(|replica| frame.name(*replica))).join(", ");
-    let args = [("client", frame.name(request.client)), ("request", wordings(frame, request).swap_remove(0)), ("result", result)];
-    let args = [&args.each_ref().map(|(name, text)| (*name, text.as_str()))[..], &[("replicas", &replied)]].concat();
-    render::capital(frame.say(if replied.is_empty() { "says" } else { "says.counted" }, &args))
 }

@@ -1,4 +1,4 @@
-//! The run at the cursor as the picture reads it: the followed key, its copies, and each client's last request.
+//! The run at the cursor as the pictures read it: the followed key, its copies, and each client's last request.
 
 use crate::base::{NodeId, OpId};
 use crate::contract::keys;
@@ -14,6 +14,7 @@ use crate::systems::attention::Attention;
 use crate::systems::store::Store;
 use crate::systems::store::core::ap::{self, Content, Object, Ring};
 use crate::systems::store::core::config::{Config, Mode};
+use crate::systems::store::core::cp::Tagged;
 use crate::systems::store::core::request::{self, Op, Response};
 use crate::words;
 
@@ -128,6 +129,33 @@ impl<'a> Frame<'a> {
             Vec::from_iter(contents.map(|content| Shown { hint_for, ..self.shown(key, &content, Some(object)) }))
         };
         ap.object(key).map(|object| (None, object)).into_iter().chain(hints).flat_map(values).collect()
+    }
+
+    /// Whether a link is cut in either direction.
+    pub(super) fn is_cut(&self, a: NodeId, b: NodeId) -> bool {
+        let links = &self.run.world().kernel().links;
+        links.is_cut((a, b)) || links.is_cut((b, a))
+    }
+
+    /// `version 2`. The writer, which only breaks ties, is left out.
+    pub(super) fn version(&self, copy: Tagged) -> String {
+        words::format(self.lang(), "store.lanes.tag", &[("n", &copy.tag.counter.to_string())])
+    }
+
+    /// The version of a CP replica's copy of the followed key.
+    pub(super) fn version_at(&self, replica: NodeId) -> Option<String> {
+        let copy = self.run.world().core(replica).cp_replica()?.newest(self.key);
+        (copy != Tagged::default()).then(|| self.version(copy))
+    }
+
+    /// The copy in a message of the CP store, with its key: `x = 4`.
+    pub(super) fn carried(&self, key: u32, copy: Tagged) -> Shown {
+        let name = keys::name(key);
+        let text = match copy.value {
+            Some(value) => format!("{name} = {value}"),
+            None => self.say("missing", &[("key", &name)]),
+        };
+        Shown { text, ..self.shown(key, &copy.value.map_or(Content::Deleted, Content::Value), None) }
     }
 
     /// The values that a read returned. A counter, set or map has the hue of an equal copy.
