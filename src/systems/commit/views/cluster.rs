@@ -2,6 +2,7 @@
 
 use crate::base::NodeId;
 use crate::contract::inspect::{NodeStatus, NodeView};
+use crate::contract::keys;
 use crate::contract::run::Run;
 use crate::contract::stored::Item;
 use crate::contract::system::CheckedWorld;
@@ -9,7 +10,10 @@ use crate::drawing::scene::{Role, Scene};
 use crate::drawing::value::ValueState;
 use crate::systems::commit::TwoPhaseCommit;
 use crate::systems::commit::core::config::COORDINATOR;
+use crate::systems::commit::core::coordinator::Coordinator;
+use crate::systems::commit::core::message::{Decision, Record};
 use crate::systems::commit::core::node::Role as Core;
+use crate::systems::commit::core::participant::Participant;
 use crate::systems::commit::show::decision_word;
 use crate::systems::diagram::DiagramInput;
 use crate::systems::diagram::cards::{self, CardValue, NodeCard, Tier};
@@ -45,39 +49,81 @@ fn draw(input: &DiagramInput<'_>) -> Scene {
 
 fn complete(look: &ViewInput<'_>, node: &NodeView, card: &mut NodeCard) {
     let Some(run) = CheckedWorld::<TwoPhaseCommit>::of(look.run) else { return };
-    let lang = look.options.lang;
-    let latest = run.checks().ledger.entries.last();
-    let number = latest.map_or(0, |entry| entry.transaction.number);
-    let saved = latest.and_then(|entry| entry.parts.get(node.id.index())?.decision);
-    let label =
-        |key: &str| words::format(lang, "commit.cluster.state", &[("n", &number.to_string()), ("state", words::word(lang, key))]);
-    let decision = saved.map(|saved| label(decision_word(saved.value)));
+    card.spells_messages = true;
     match &run.world().core(node.id).0 {
-        Core::Coordinator(coordinator) => {
-            let hue = Role::epoch(number.into());
-            if let Some(text) = decision {
-                card.values.push(CardValue::new(text, hue, ValueState::Followed));
-            } else if latest.is_some() && (coordinator.is_open(number) || node.status == NodeStatus::Crashed) {
-                card.values.push(CardValue::new(label("commit.cluster.undecided"), hue, ValueState::Uncommitted));
-            }
-            card.say(Role::Muted, words::format(lang, "commit.cluster.open", &[("n", &coordinator.open_count().to_string())]));
-        }
-        Core::Participant(participant) => {
-            let (prepared, committed): (Vec<Item>, Vec<Item>) =
-                look.run.stored(node.id).items.into_iter().partition(|item| item.pending);
-            for (transaction, item) in participant.in_doubt().zip(prepared) {
-                let hue = Role::epoch(transaction.number.into());
-                card.show_items(look, &[item], hue);
-                card.say(hue, words::format(lang, "commit.phase.doubt", &[("n", &transaction.number.to_string())]));
-                card.accent = card.accent.or(Some(hue));
-            }
-            card.show_items(look, &committed, Role::Muted);
-            card.show_gap(look);
-            if let Some(text) = decision {
-                card.say(Role::Muted, text);
-            }
-        }
-        Core::LogLost => card.say(Role::Ink, words::word(lang, "commit.cluster.log-lost").to_owned()),
+        Core::Coordinator(coordinator) => add_coordinator(look, run, node, coordinator, card),
+        Core::Participant(participant) => add_participant(look, run, node.id, participant, card),
+        Core::LogLost => card.say(Role::Ink, words::word(look.options.lang, "commit.cluster.log-lost").to_owned()),
         Core::Client(_) => {}
     }
+}
+
+/// The decision on the latest transaction. Only a commit is ever saved, so a forgotten transaction is aborted.
+fn add_coordinator(
+    look: &ViewInput<'_>,
+    run: &CheckedWorld<TwoPhaseCommit>,
+    node: &NodeView,
+    coordinator: &Coordinator,
+    card: &mut NodeCard,
+) {
+    let Some(latest) = run.checks().ledger.entries.last() else { return };
+    let lang = look.options.lang;
+    let number = latest.transaction.number;
+    let mut unsaved = run.world().hosts()[node.id.index()].disk.pending();
+    let (state, value_state, remark) = if let Some(saved) = latest.parts[node.id.index()].decision {
+        (decision_word(saved.value), ValueState::Followed, Some("commit.votes.on-disk"))
+    } else if unsaved.any(|pending| matches!(&pending.record, Record::Committed(it) if it.number == number)) {
+        (decision_word(Decision::Commit), ValueState::Uncommitted, Some("commit.votes.saving"))
+    } else if coordinator.is_open(number) || node.status == NodeStatus::Crashed {
+        ("commit.cluster.undecided", ValueState::Uncommitted, None)
+    } else {
+        (decision_word(Decision::Abort), ValueState::Context, None)
+    };
+    card.values.push(CardValue::new(state_text(look, number, state), Role::epoch(number.into()), value_state));
+    if coordinator.open_count() > usize::from(coordinator.is_open(number)) {
+        card.say(Role::Muted, words::format(lang, "commit.cluster.open", &[("n", &coordinator.open_count().to_string())]));
+    }
+    if let Some(key) = remark {
+        card.say(Role::Ink, words::word(lang, key).to_owned());
+    }
+}
+
+/// The prepared writes with their locks, and then the committed values.
+fn add_participant(
+    look: &ViewInput<'_>,
+    run: &CheckedWorld<TwoPhaseCommit>,
+    node: NodeId,
+    participant: &Participant,
+    card: &mut NodeCard,
+) {
+    let lang = look.options.lang;
+    let ledger = &run.checks().ledger;
+    let (prepared, committed): (Vec<Item>, Vec<Item>) = look.run.stored(node).items.into_iter().partition(|item| item.pending);
+    for (transaction, item) in participant.in_doubt().zip(prepared) {
+        let hue = Role::epoch(transaction.number.into());
+        // A vetoed transaction has no value.
+        if !item.values.is_empty() {
+            card.show_items(look, &[item], hue);
+        }
+        if ledger.doubts.contains(&(transaction.number, node)) {
+            card.say(hue, words::format(lang, "commit.phase.doubt", &[("n", &transaction.number.to_string())]));
+        } else {
+            card.say(Role::Ink, words::format(lang, "commit.votes.locked", &[("key", &keys::name(transaction.request.key))]));
+        }
+        card.accent = card.accent.or(Some(hue));
+        card.is_locked = true;
+    }
+    card.show_items(look, &committed, Role::Muted);
+    card.show_gap(look);
+    if let Some(latest) = ledger.entries.last()
+        && let Some(saved) = latest.parts[node.index()].decision
+    {
+        card.say(Role::Muted, state_text(look, latest.transaction.number, decision_word(saved.value)));
+    }
+}
+
+/// `T1: commit`.
+fn state_text(look: &ViewInput<'_>, number: u32, state_key: &str) -> String {
+    let lang = look.options.lang;
+    words::format(lang, "commit.cluster.state", &[("n", &number.to_string()), ("state", words::word(lang, state_key))])
 }

@@ -25,6 +25,10 @@ pub(crate) struct NodeCard {
     pub(super) lines: Vec<Line>,
     /// The color of a heavy outline, for a node that leads or is busy.
     pub(crate) accent: Option<Role>,
+    /// Whether it has a padlock.
+    pub(crate) is_locked: bool,
+    /// Whether its messages are boxes with their kind, instead of glyphs.
+    pub(crate) spells_messages: bool,
     /// The node that it sends its requests to. Their line is heavy.
     pub(crate) uses: Option<NodeId>,
 }

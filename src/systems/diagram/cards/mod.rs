@@ -10,9 +10,10 @@ use super::columns::Grid;
 use super::{Body, Content, Diagram, DiagramInput, LineLook, MessageLook, routes};
 use crate::base::NodeId;
 use crate::contract::inspect::{MessageView, NodeView};
-use crate::drawing::geometry::Point;
+use crate::drawing::chip::{Chip, Fill};
+use crate::drawing::geometry::{Area, Point};
 use crate::drawing::layout::LayoutKind;
-use crate::drawing::scene::{Role, Scene};
+use crate::drawing::scene::{Anchor, Role, Scene};
 use crate::drawing::sheet::Sheet;
 use crate::drawing::side_panel;
 use crate::systems::ViewInput;
@@ -83,6 +84,14 @@ impl Cards<'_> {
         self.cards.iter().find(|(first, _)| *first == body.node()).map(|(_, card)| card)
     }
 
+    /// A message's kind in a box, which is solid for a no.
+    fn chip(&self, message: &MessageView) -> Chip {
+        let ViewInput { names, options, .. } = self.input.look;
+        let kind = words::message_short(options.lang, &MessageView { epoch: None, ..message.clone() }, &names);
+        let fill = if message.answer == Some(false) { Fill::Solid(hue_of(message)) } else { Fill::Hollow(hue_of(message)) };
+        Chip::new(kind, fill, (options.width / 45.0).clamp(18.0, 28.0))
+    }
+
     fn uses(&self, body: &Body, other: &Body) -> bool {
         self.card(body).and_then(|card| card.uses).is_some_and(|node| other.nodes.contains(&node))
     }
@@ -104,7 +113,16 @@ impl Content for Cards<'_> {
     }
 
     fn message(&self, message: &MessageView) -> MessageLook {
-        MessageLook::Glyph(message.epoch.filter(|epoch| *epoch > 0).map_or(Role::Muted, Role::epoch))
+        let hue = hue_of(message);
+        if !self.cards.iter().any(|(node, card)| *node == message.from && card.spells_messages) {
+            return MessageLook::Glyph(hue);
+        }
+        let chip = self.chip(message);
+        MessageLook::Payload { hue, width: chip.width(), height: chip.height }
+    }
+
+    fn draw_payload(&self, sheet: &mut Sheet, message: &MessageView, area: Area) {
+        self.chip(message).draw(sheet, area.middle(), Anchor::Middle);
     }
 
     fn side_notes(&self, side: &[NodeId]) -> Vec<String> {
@@ -121,4 +139,8 @@ impl Content for Cards<'_> {
     fn describe(&self, node: NodeId) -> String {
         NodeCard::of_node(&self.input.look, &self.nodes[node.index()], self.complete).spoken()
     }
+}
+
+fn hue_of(message: &MessageView) -> Role {
+    message.epoch.filter(|epoch| *epoch > 0).map_or(Role::Muted, Role::epoch)
 }

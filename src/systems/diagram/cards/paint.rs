@@ -4,7 +4,7 @@ use super::facts::{CardValue, Line, NodeCard};
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::{Label, fitting};
 use crate::drawing::scene::{Anchor, Role, Text};
-use crate::drawing::sheet::Sheet;
+use crate::drawing::sheet::{Sheet, rounded};
 use crate::drawing::text::abridged_within;
 use crate::drawing::value::{Value, ValueState};
 use crate::systems::diagram::Body;
@@ -27,12 +27,27 @@ pub(super) fn card(sheet: &mut Sheet, body: &Body, card: &NodeCard, is_down: boo
     let area = Area::around(body.area.middle(), body.area.width / 2.0 - margin, body.area.height / 2.0 - 1.0);
     let name = name(&card.name, area, if is_down { Role::Muted } else { Role::Ink });
     let is_low = area.height < STACKED_FROM && area.width > 1.8 * area.height;
+    let area = if card.is_locked { draw_padlock(sheet, area, is_low) } else { area };
     let beside = area.split_left(name.width() + 2.0 * GAP).1;
     if is_low && fitting_values(&card.values, beside.width) > 0 {
         draw_beside(sheet, area, name, card, is_down);
     } else {
         draw_below(sheet, area, name, card, is_down);
     }
+}
+
+/// Draws a padlock in the upper right corner, if the card is wide enough. Returns the room that is left for the texts.
+fn draw_padlock(sheet: &mut Sheet, area: Area, is_low: bool) -> Area {
+    const WIDTH: f64 = 16.0;
+    if area.width < 4.0 * WIDTH {
+        return area;
+    }
+    let whole = Area { left: area.right() - WIDTH - 2.0, top: area.top + 3.0, width: WIDTH, height: 19.0 };
+    let case = whole.split_top(8.0).1;
+    sheet.push(rounded(Area::around(whole.middle(), 4.5, 8.5), 4.5).outlined(Role::Ink, 2.0));
+    sheet.push(rounded(case, 2.0).filled(Role::Ink));
+    sheet.push(rounded(Area::around(case.middle(), 1.2, 2.5), 1.2).filled(Role::Paper));
+    if is_low { area.split_left(area.width - WIDTH - 2.0 * GAP).0 } else { area }
 }
 
 fn name(text: &str, area: Area, role: Role) -> Label {
