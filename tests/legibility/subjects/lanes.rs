@@ -149,7 +149,7 @@ fn store_values(sample: &Sample<'_>) -> [Vec<String>; 2] {
     let last = sample.later.operations(1).pop().map(|operation| operation.request);
     let key = last.as_deref().and_then(|request| request.split(' ').nth(1)).unwrap_or("x");
     let is_remark =
-        |part: &&str| ["timestamp", "tag", "hint", "not on disk", "pending", "lost"].iter().any(|it| part.starts_with(it));
+        |part: &&str| ["timestamp", "version", "hint", "not on disk", "pending", "lost"].iter().any(|it| part.starts_with(it));
     let value = |band: &&str| Vec::from_iter(band.split(", ").take_while(|part| !is_remark(part))).join(", ");
     let values = sample.bands.iter().map(value).map(|value| value.trim_start_matches(&format!("{key} = ")).to_owned());
     let mut shown = Vec::from_iter(values.flat_map(|value| Vec::from_iter(value.split(" | ").map(str::to_owned))));
