@@ -2,6 +2,7 @@
 
 use super::calls::{Arrow, Content, Episode};
 use super::diagram::Layout;
+use super::request_ids;
 use super::stage::Stage;
 use crate::base::NodeId;
 use crate::drawing::chip::Fill;
@@ -43,7 +44,7 @@ impl Drawn {
 
 /// Draws all messages, and returns those that labels must avoid.
 pub(super) fn draw(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode) -> Vec<Drawn> {
-    let mut drawn = Vec::new();
+    let mut drawn: Vec<Drawn> = Vec::new();
     for tier in (0..stage.tiers()).map(NodeId) {
         let crosses = |arrow: &&Arrow| tier == if arrow.content.is_reply() { arrow.flight.from } else { arrow.flight.to };
         let room = stage.columns.plot.width / episode.arrows.iter().filter(crosses).count().max(1) as f64;
@@ -56,12 +57,15 @@ pub(super) fn draw(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode) ->
             drawn.extend((room >= CROWDED).then_some(one));
         }
     }
+    for one in drawn.iter().filter(|one| one.is_roomy) {
+        request_ids::draw_chip(stage, layout, &one.arrow, one.from, one.to);
+    }
     drawn
 }
 
 /// Continues the arrows of upper calls as thin lines behind the lower calls. Returns the lines' areas.
 pub(super) fn draw_stems(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode) -> Vec<Area> {
-    let stem = |&Arrow { flight, origin, content }: &Arrow| {
+    let stem = |&Arrow { flight, origin, content, .. }: &Arrow| {
         let (node, at_us) = if content.is_reply() { (flight.to, flight.end_us) } else { (flight.from, flight.sent_us) };
         let top = Point::new(layout.axis.x(at_us as f64), layout.calls[origin.call].strip.bottom());
         let height = layout.hops[0].top - top.y;

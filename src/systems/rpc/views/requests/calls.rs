@@ -5,7 +5,7 @@ use crate::base::ids::PlaceKind;
 use crate::drawing::scene::Role;
 use crate::node::Outcome;
 use crate::systems::past::Flight;
-use crate::systems::rpc::core::message::{Balance, Request};
+use crate::systems::rpc::core::message::{Balance, Key, Request};
 
 /// Everything that happened since the first call shown.
 #[derive(Debug, Default)]
@@ -28,6 +28,8 @@ pub(super) struct Episode {
     pub(super) account: Option<(u32, u64)>,
     /// True if a broken rule omits request ids.
     pub(super) lacks_ids: bool,
+    /// The time and the request id of the latest charge, if the server has that id at the cursor.
+    pub(super) remembered: Option<(u64, Key)>,
 }
 
 /// A client's call.
@@ -84,6 +86,8 @@ pub(super) struct Arrow {
     pub(super) flight: Flight,
     pub(super) origin: Origin,
     pub(super) content: Content,
+    /// The id that an attempt carries. It is read only in a run without middle tiers.
+    pub(super) request_id: Option<Key>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

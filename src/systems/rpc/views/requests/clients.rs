@@ -31,12 +31,26 @@ pub(super) fn draw_phases(stage: &mut Stage<'_>, layout: &Layout, episode: &Epis
             PhaseKind::Joined(_) => Fill::Dashed(Role::Ink),
         };
         let texts = if layout.is_counted(index) { phase_texts(stage, phase.kind) } else { vec![stage.request(&call.request)] };
-        stage.sheet.span(bar, style, &texts.iter().map(String::as_str).collect::<Vec<_>>());
+        let is_written = stage.sheet.span(bar, style, &texts.iter().map(String::as_str).collect::<Vec<_>>());
+        if matches!(phase.kind, PhaseKind::Backoff(_)) && to_us >= stage.circumstances.now_us as f64 {
+            name_current_backoff(stage, call, bar, is_written);
+        }
     }
     if let Some((_, outcome)) = &call.end {
         let radius = (strip.height / 2.0).clamp(7.0, 11.0);
         draw_outcome(stage, outcome, Point::new(layout.axis.x(end_us) + radius + 4.0, strip.middle().y), radius);
     }
+}
+
+/// Describes the backoff in which a call waits at the cursor, and names it beside its bar if that is too short.
+fn name_current_backoff(stage: &mut Stage<'_>, call: &Call, bar: Area, is_written: bool) {
+    const GAP: f64 = 5.0;
+    let text = stage.word("backoff");
+    let label = Label::new(&text, stage.size(14.0), Role::Ink).bold();
+    let place = (Point::new(bar.right() + GAP, bar.middle().y), Anchor::Start);
+    let needs_name = !is_written && call.end.is_none() && bar.width >= GAP;
+    let beside = if needs_name { stage.label_in_plot(&label, &[place]) } else { None };
+    stage.sheet.describe(bar.union(beside.unwrap_or(bar)), || format!("backoff:{}:{}", call.client.0, call.n), || text);
 }
 
 /// Draws a ring with a tick, a cross or a question mark.
@@ -81,8 +95,13 @@ pub(super) fn draw_title(stage: &mut Stage<'_>, layout: &Layout, episode: &Episo
     let whole = outcome_text(stage, call).map_or(title.clone(), |outcome| format!("{title}, {outcome}"));
     let room = strip.top - row.top;
     let (size, y) = (stage.size((room * 0.5).floor().min(17.0)), strip.top - (room / 2.0).clamp(8.0, 22.0));
-    let places =
-        [(bar.middle().x, Anchor::Middle), (bar.left, Anchor::Start), (bar.right(), Anchor::End), (row.right(), Anchor::End)];
+    let places = [
+        (bar.middle().x, Anchor::Middle),
+        (bar.left, Anchor::Start),
+        (bar.right(), Anchor::End),
+        (bar.right() + 8.0, Anchor::Start),
+        (row.right(), Anchor::End),
+    ];
     let places = places.map(|(x, anchor)| (Point::new(x, y), anchor));
     let mut written = None;
     if layout.has_titles && layout.is_counted(index) {

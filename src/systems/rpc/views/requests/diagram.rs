@@ -2,7 +2,7 @@
 
 use super::calls::{Episode, Job, JobResult, Origin, Remark};
 use super::stage::Stage;
-use super::{account, arrows, clients, figures};
+use super::{account, arrows, clients, figures, request_ids};
 use crate::base::{NodeId, sorted};
 use crate::drawing::chip::Fill;
 use crate::drawing::frame::ViewFrame;
@@ -271,6 +271,7 @@ pub(super) fn draw(mut stage: Stage<'_>, episode: &Episode) -> Scene {
     for stem in stems {
         stage.sheet.reserve(stem);
     }
+    request_ids::draw_remembered(&mut stage, &layout, episode);
     account::draw(&mut stage, &layout, episode);
     draw_remarks(&mut stage, &layout, episode);
     arrows::label(&mut stage, &layout, episode, &arrows);
@@ -363,7 +364,12 @@ fn draw_work(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode) {
         let is_written = stage.sheet.span(bar, style, inside);
         if !is_written && matches!(job.result, JobResult::Charged(_)) {
             let [right, left, ..] = beside(bar.middle(), bar.width / 2.0 + TEXT_MARGIN, 0.0);
-            stage.sheet.label(&Label::new(text, stage.size(AMOUNT_FONT), hue).bold(), &[right, left]);
+            let amount = stage.sheet.label(&Label::new(text, stage.size(AMOUNT_FONT), hue).bold(), &[right, left]);
+            bar = bar.union(amount.unwrap_or(bar));
+        }
+        if let JobResult::Charged(amount) = job.result {
+            let text = stage.counted("charge.of", amount);
+            stage.sheet.describe(bar, || format!("charge:{}:{}", job.origin.call + 1, job.from_us), || text);
         }
     }
 }
@@ -388,20 +394,21 @@ fn draw_remarks(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode) {
         if written.contains(&(remark.node, remark.key)) {
             continue;
         }
-        if write_remark(stage, layout, remark) {
+        let text = stage.word(remark.key);
+        if write_remark(stage, layout, remark.node, remark.at_us, &text).is_some() {
             written.push((remark.node, remark.key));
         }
     }
 }
 
-/// Writes a remark left or right of its time, in one of two lines below its node's strip. Returns whether it found room.
-fn write_remark(stage: &mut Stage<'_>, layout: &Layout, remark: &Remark) -> bool {
+/// Writes a remark left or right of its time, in one of two lines below its node's strip. Returns its area, if it found room.
+pub(super) fn write_remark(stage: &mut Stage<'_>, layout: &Layout, node: NodeId, at_us: u64, text: &str) -> Option<Area> {
     const FONT_SIZE: f64 = 14.0;
     const LINE_HEIGHT: f64 = 18.0;
     const GAP: f64 = 8.0;
-    let Some(strip) = layout.nodes.get(remark.node.index()) else { return false };
-    let at = Point::new(layout.axis.x(remark.at_us as f64), strip.bottom() + BELOW_STRIP);
+    let strip = layout.nodes.get(node.index())?;
+    let at = Point::new(layout.axis.x(at_us as f64), strip.bottom() + BELOW_STRIP);
     let places = [0.0, LINE_HEIGHT].map(|down| [(at.by(-GAP, down), Anchor::End), (at.by(GAP, down), Anchor::Start)]);
-    let label = Label::new(stage.word(remark.key), stage.size(FONT_SIZE), Role::Muted);
-    stage.label_in_lanes(&label, places.as_flattened())
+    let label = Label::new(text, stage.size(FONT_SIZE), Role::Muted);
+    stage.sheet.label_inside(stage.columns.plot.inset(-2.0), &label, places.as_flattened())
 }

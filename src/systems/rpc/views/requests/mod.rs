@@ -1,7 +1,7 @@
 //! The requests view: a lane for the clients and for each tier, on a time axis.
 //!
 //! - A few calls are shown one by one. `reader` takes the `calls` from the trace, and `diagram` draws them with `clients`,
-//!   `arrows` and `account`.
+//!   `arrows`, `request_ids` and `account`.
 //! - Many calls fold into bars per time slice. `tally` counts them, and `summary` draws them as `bars`.
 //! - Both draw on a `stage` and end with their `figures`.
 
@@ -13,6 +13,7 @@ mod clients;
 mod diagram;
 mod figures;
 mod reader;
+mod request_ids;
 mod stage;
 mod summary;
 mod tally;

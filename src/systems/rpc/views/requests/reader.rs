@@ -1,7 +1,7 @@
 //! Reads an [`Episode`] from the trace. Events do not carry their messages, so the notes of the sender say what each one holds.
 
-use super::Source;
 use super::calls::{Arrow, AttemptEnd, Call, Charge, Content, Episode, Job, JobResult, Origin, Phase, PhaseKind, Remark};
+use super::{Source, request_ids};
 use crate::base::{NodeId, Note, sorted};
 use crate::node::{Class, Message as _};
 use crate::sim::kernel::Process;
@@ -83,6 +83,7 @@ pub(super) fn read(source: Source<'_>, from_us: u64) -> Episode {
     sorted::sort_by_key(&mut flights, |flight| (flight.sent_us, flight.id.n()));
     reader.episode.arrows = flights.into_iter().filter_map(|flight| reader.arrow(flight)).collect();
     reader.follow_account(source, config.worker());
+    request_ids::read(source, &mut reader.episode);
     reader.episode
 }
 
@@ -317,6 +318,6 @@ impl Reader {
         };
         let sending = self.sendings.iter_mut().rev().filter(fits).max_by_key(|sending| (!sending.has_flight, sending.at_us))?;
         sending.has_flight = true;
-        Some(Arrow { flight, origin: sending.origin, content: sending.content })
+        Some(Arrow { flight, origin: sending.origin, content: sending.content, request_id: None })
     }
 }
