@@ -74,6 +74,8 @@ pub(crate) struct Band {
     pub(crate) short: String,
     /// Small words after the value: `timestamp 60.14 s`.
     pub(crate) remark: String,
+    /// The remark for a narrow band: `60.14 s`. A band that has one may also put its remark below the value.
+    pub(crate) short_remark: String,
     /// The words beside a cross at the band's end: `lost`. Without them there is no cross.
     pub(crate) loss: String,
     /// The event that began it, which a click selects; [`EventId::NONE`] for a starting value or an absence.
@@ -83,9 +85,9 @@ pub(crate) struct Band {
 impl Band {
     /// A stored value in row 0 that lasts at the cursor.
     pub(crate) fn new(from_us: u64, hue: Role, text: impl Into<String>) -> Band {
-        let (short, remark, loss) = Default::default();
+        let (short, remark, short_remark, loss) = Default::default();
         let (state, event) = (BandState::Stored, EventId::NONE);
-        Band { from_us, to_us: None, row: 0, hue, state, text: text.into(), short, remark, loss, event }
+        Band { from_us, to_us: None, row: 0, hue, state, text: text.into(), short, remark, short_remark, loss, event }
     }
 
     /// The absence of a value, in gray.

@@ -140,11 +140,9 @@ impl Painter<'_> {
     fn write_band(&self, sheet: &mut Sheet, area: Area, band: &Band) {
         const END_TOLERANCE: f64 = 3.0;
         const CROSS_AND_GAPS: f64 = 26.0;
-        const REMARK_GAP: f64 = 9.0;
         let BandTexts { value, loss } = self.band_texts(area, band);
         let left = Point::new(area.left + padding(area), area.middle().y);
         let mut right = area.right() - padding(area);
-        sheet.write(&value, left, Anchor::Start);
 
         // An outage may split the band, and the loss belongs only in the piece in which the band ends.
         let reaches_end = band.to_us.is_none_or(|to_us| self.x(to_us) - area.right() < END_TOLERANCE);
@@ -153,12 +151,33 @@ impl Painter<'_> {
             right -= loss.width() + CROSS_AND_GAPS;
         }
         if value.width() > 0.0 {
-            let remark_height = self.layout.font * 1.25;
-            let baseline_shift = (value.height() - remark_height).max(0.0) * 0.2;
-            let start = left.by(value.width() + REMARK_GAP, baseline_shift);
-            let remark = self.words(&band.remark, if is_solid(band) { ink(band) } else { Role::Ink });
-            sheet.write(&Label::first_within([remark], right - start.x), start, Anchor::Start);
+            self.write_value(sheet, Area { left: left.x, width: right - left.x, ..area }, band, value);
         }
+    }
+
+    /// Writes a band's value with its remark: beside it, or else below it, or else in short beside it.
+    fn write_value(&self, sheet: &mut Sheet, room: Area, band: &Band, value: Label) {
+        const REMARK_GAP: f64 = 9.0;
+        let left = Point::new(room.left, room.middle().y);
+        let role = if is_solid(band) { ink(band) } else { Role::Ink };
+        let remarks = [&band.remark, &band.short_remark].map(|text| self.words(text, role));
+        let remark_height = self.layout.font * 1.25;
+        let width_beside = room.width - value.width() - REMARK_GAP;
+        let may_stack = !band.short_remark.is_empty() && value.height() + remark_height <= room.height;
+        if may_stack && remarks[0].width() > width_beside {
+            // On a narrow stage, arrows would cross the long remark.
+            let remark = Label::first_within(remarks.into_iter().skip(usize::from(self.layout.is_narrow)), room.width);
+            sheet.write(&value, left.by(0.0, -remark.height() / 2.0), Anchor::Start);
+            sheet.write(&remark, left.by(0.0, value.height() / 2.0), Anchor::Start);
+            return;
+        }
+        let baseline_shift = (value.height() - remark_height).max(0.0) * 0.2;
+        sheet.write(&value, left, Anchor::Start);
+        sheet.write(
+            &Label::first_within(remarks, width_beside),
+            left.by(value.width() + REMARK_GAP, baseline_shift),
+            Anchor::Start,
+        );
     }
 
     /// Marks the losses that have no room in their bands, below the bands' ends.

@@ -159,6 +159,8 @@ impl Painter<'_> {
         let label = Label::first_within(labels, plot.right() - LEFT_MARGIN);
         let half_width = label.width() / 2.0;
         let x = middle.x.max(plot.left + half_width).min(plot.right() - half_width);
-        sheet.write(&label, Point::new(x, middle.y - self.layout.font + 1.0), Anchor::Middle);
+        let at = Point::new(x, middle.y - self.layout.font + 1.0);
+        sheet.write(&label, at, Anchor::Middle);
+        sheet.describe(label.area(at, Anchor::Middle), || "bracket".to_owned(), || wordings.first().cloned().unwrap_or_default());
     }
 }

@@ -202,7 +202,9 @@ impl<'a> Reader<'a> {
     fn stale_read_card(&self) -> Option<Figure> {
         let frame = self.frame;
         let read = self.requests.last()?;
-        if !read.is_stale {
+        // Once the reader's region has the booking, a large "free" would contradict the lanes.
+        let has_caught_up = self.changes(read.region, read.key()).any(|change| Some(change.at_us) > read.end_us);
+        if !read.is_stale || (keys::is_seat(read.key()) && has_caught_up) {
             return None;
         }
         let object = read.object?;

@@ -103,6 +103,7 @@ impl Reader<'_> {
         let key = request.key();
         let (template, value) = match request.op {
             Op::CompareAndSwap { expected: ABSENT, .. } if keys::is_seat(key) => ("pin.book", String::new()),
+            Op::Put(..) if keys::is_seat(key) => ("pin.take", String::new()),
             Op::Put(_, value) | Op::CompareAndSwap { new: value, .. } => ("pin.put", value.to_string()),
             Op::Add(_, amount) => ("pin.add", amount.to_string()),
             Op::Delete(_) => ("pin.delete", String::new()),

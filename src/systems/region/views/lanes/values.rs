@@ -30,7 +30,7 @@ impl<'a> Reader<'a> {
         let trip = self.add_trips(chart, &flights);
         let copy = self.add_copies(chart, &flights);
         chart.compresses = self.requests.iter().any(|it| it.end_us.unwrap_or(frame.now_us) - it.at_us > RESEND_US);
-        chart.bracket = self.future_timestamp().or(trip).or(copy);
+        chart.bracket = self.future_timestamp().or(trip).or(copy).or_else(|| self.latest_wait());
     }
 
     /// The key of a region's lane. It differs from the view's key if the region's latest write to another key is stuck.
@@ -75,6 +75,7 @@ impl<'a> Reader<'a> {
         let Some(newest) = object.versions.iter().max_by_key(|version| version.stamp) else {
             return self.empty(region, key, (from_us, event), to_us);
         };
+        let shows_timestamps = self.has_skewed_write() || (self.is_decided_by_clock() && self.has_several_writers());
         let band = |row: usize, version: &Version, value: String| {
             let is_gone = end.is_some_and(|change| !change.after.has(version.dot));
             let is_lost =
@@ -83,7 +84,8 @@ impl<'a> Reader<'a> {
                 to_us,
                 row,
                 event,
-                remark: if self.has_skewed_write() { self.timestamp(version) } else { String::new() },
+                remark: if shows_timestamps { self.timestamp(version) } else { String::new() },
+                short_remark: if shows_timestamps { self.stamp_time(version) } else { String::new() },
                 loss: if is_lost { frame.word("lost") } else { String::new() },
                 short: value.clone(),
                 ..Band::new(from_us, self.hue(version.op), self.with_key(key, value))
@@ -130,9 +132,20 @@ impl<'a> Reader<'a> {
         self.frame.latest_writes().filter(move |write| Some(write.key) == key)
     }
 
+    fn is_decided_by_clock(&self) -> bool {
+        self.frame.mode() == Mode::MultiActive && self.frame.config.settings.conflicts.by_clock()
+    }
+
+    /// Whether more than one region has taken a write to the view's key.
+    fn has_several_writers(&self) -> bool {
+        let mut regions = self.writes().map(|write| write.region);
+        let Some(latest) = regions.next() else { return false };
+        regions.any(|region| region != latest)
+    }
+
     /// The distance of a write's timestamp from the true time, if that can decide a conflict and exceeds the rounding.
     fn skew_us(&self, write: &Write) -> Option<i64> {
-        let counts = self.frame.mode() == Mode::MultiActive && self.frame.config.settings.conflicts.by_clock();
+        let counts = self.is_decided_by_clock();
         Some(write.version.stamp.wall_us.saturating_sub(write.written_us.cast_signed()))
             .filter(|us| counts && us.unsigned_abs() > MS)
     }
@@ -141,9 +154,22 @@ impl<'a> Reader<'a> {
         self.writes().any(|write| self.skew_us(write).is_some())
     }
 
-    pub(super) fn timestamp(&self, Version { stamp, .. }: &Version) -> String {
-        let time = words::stage::timestamp(self.frame.lang(), (stamp.wall_us, stamp.count), words::time);
-        self.frame.say("timestamp", &[("time", &time)])
+    pub(super) fn timestamp(&self, version: &Version) -> String {
+        self.frame.say("timestamp", &[("time", &self.stamp_time(version))])
+    }
+
+    fn stamp_time(&self, Version { stamp, .. }: &Version) -> String {
+        words::stage::timestamp(self.frame.lang(), (stamp.wall_us, stamp.count), words::time)
+    }
+
+    /// The bracket over the user's wait, if the latest request is an acknowledged write.
+    fn latest_wait(&self) -> Option<Bracket> {
+        let request = self.requests.last()?;
+        if !request.is_acknowledged() {
+            return None;
+        }
+        let lane = self.lane_of(request.region)?;
+        Some(self.bracket("bracket.wait", request.user, (lane, request.at_us), (lane, request.end_us?)))
     }
 
     /// The bracket from the latest write that a fast clock stamped to its timestamp. A hybrid clock's own lead does not count.
