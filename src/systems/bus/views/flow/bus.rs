@@ -25,7 +25,7 @@ const HEAD_INDENT: f64 = 7.0;
 const FULL_RULE_WIDTH: f64 = 130.0;
 /// The width or height of a rule's box that its text leaves free.
 const RULE_MARGINS: f64 = 4.0;
-const NAME_SIZE_MAX: f64 = 15.0;
+const NAME_SIZE_MAX: f64 = 17.0;
 /// An answer's font is this much smaller than the name's.
 const ANSWER_SIZE_STEP: f64 = 2.0;
 const ANSWER_GAP: f64 = 8.0;
@@ -56,6 +56,8 @@ struct Retries {
     count: Phrase,
     /// Their number, with the attempts at the followed or the oldest one.
     summary: Phrase,
+    /// Those attempts, and their limit.
+    attempts: Phrase,
 }
 
 /// Draws the bus's box with its state and the rules that have room. Screen readers get all rules.
@@ -125,8 +127,15 @@ impl Retries {
         let Some(shown) = followed.or(stuck.first()) else { return Retries::default() };
         let count = pending_count(frame, stuck.len());
         let summary = joined([count.clone(), frame.counted("attempt", shown.attempts)], ", ");
+        let limit = u64::from(frame.target(shown).retries) + 1;
+        let attempts = frame.say("attempt-of", &[("n", &shown.attempts.to_string()), ("all", &limit.to_string())]);
         let tickets = stuck.iter().map(|pending| Ticket::of_order(frame, pending.delivery.envelope.event.order).open(true));
-        Retries { tickets: tickets.collect(), count: Tone::Strong.of(count), summary: Tone::Strong.of(summary) }
+        Retries {
+            tickets: tickets.collect(),
+            count: Tone::Strong.of(count),
+            summary: Tone::Strong.of(summary),
+            attempts: Tone::Strong.of(attempts),
+        }
     }
 }
 
@@ -198,7 +207,8 @@ fn write_full_rule(canvas: &mut Canvas<'_>, area: Area, rule: usize, name: &Phra
     write_title(canvas, rows[0], name, name_size, answer);
     canvas.write_code(rows[1], &pattern);
     if has_retries {
-        let rest = canvas.write_whole(rows[2], Anchor::Start, &[&retries.summary, &retries.count]);
+        let whole = Tone::Strong.of(joined([&retries.count.text, &retries.attempts.text], ", "));
+        let rest = canvas.write_whole(rows[2], Anchor::Start, &[&whole, &retries.summary, &retries.count]);
         canvas.chips(rest, Anchor::End, &retries.tickets);
     }
 }
@@ -244,7 +254,8 @@ fn write_narrow_rule(canvas: &mut Canvas<'_>, area: Area, name: &str, answer: Ru
     if has_retries || answer == RuleMatch::Matches {
         with_remark = with_remark.bold();
     }
-    let label = fitting([with_remark, name_only], width, area.height).unwrap_or_else(|| name.within(width));
+    let with_attempts = with_remark.clone().paragraph(&retries.attempts.text, Text::LEAST, Role::Ink, false, width);
+    let label = fitting([with_attempts, with_remark, name_only], width, area.height).unwrap_or_else(|| name.within(width));
     canvas.label(area, Anchor::Middle, &label);
 }
 

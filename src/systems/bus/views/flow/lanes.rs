@@ -1,10 +1,11 @@
 //! The queues and their consumers.
 
 use super::layout::Layout;
-use super::panel::{Panel, sizes};
+use super::panel::{Panel, fact_size, sizes};
+use crate::base::NodeId;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Area;
-use crate::drawing::scene::{Anchor, Role};
+use crate::drawing::scene::{Anchor, Role, Text};
 use crate::drawing::text::joined;
 use crate::systems::bus::core::config::QueueType;
 use crate::systems::bus::core::event::Queued;
@@ -15,6 +16,8 @@ use crate::systems::bus::views::outcome::Outcome;
 
 /// The most chips of other orders that are considered for a row.
 const CHIPS_MAX: usize = 10;
+/// The least height of a queue whose texts grow with it, pixels.
+const LARGE_TEXT_FROM: f64 = 90.0;
 
 pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout) {
     let frame = canvas.frame;
@@ -33,7 +36,10 @@ fn draw_consumer(canvas: &mut Canvas<'_>, area: Area, consumer: usize) {
     let frame = canvas.frame;
     let (node, outcome) = (frame.design.consumer_node(consumer), Outcome::new(frame, &frame.traces, consumer));
     let is_long = outcome.tone.of(&outcome.verdict).width() > padded(area).width;
-    let result = outcome.tone.of(if is_long { outcome.effect } else { outcome.verdict });
+    let result = match order_in_progress(frame, node) {
+        Some(order) if outcome.verdict.is_empty() => Tone::Plain.of(frame.counted("working", order)),
+        _ => outcome.tone.of(if is_long { outcome.effect } else { outcome.verdict }),
+    };
     let panel = Panel { title: frame.short_name(node), facts: [Tone::Strong.of(frame.state(node).unwrap_or_default()), result] };
     let tone = if outcome.is_violated {
         Tone::Violated
@@ -44,6 +50,15 @@ fn draw_consumer(canvas: &mut Canvas<'_>, area: Area, consumer: usize) {
     };
     canvas.node(area, node, Role::Paper, tone, || panel.text());
     panel.draw(canvas, area);
+}
+
+/// The followed order, if a consumer is working on it.
+fn order_in_progress(frame: &Frame<'_>, node: NodeId) -> Option<u32> {
+    if frame.is_down(node) {
+        return None;
+    }
+    let messages = frame.consumer(node)?.working.iter().flat_map(|(_, batch)| batch);
+    messages.take(READ_MAX).map(|message| message.envelope.event.order).find(|order| frame.follows(*order))
 }
 
 /// The first messages of a list, and those of the followed order among its first and last ones.
@@ -64,32 +79,41 @@ fn draw_queue(canvas: &mut Canvas<'_>, area: Area, index: usize, queue: &Queue) 
     let chip = |message: &Queued| Ticket::of_order(frame, message.envelope.event.order);
     let handed_out = sample(frame, queue.in_flight.iter().map(|(_, own)| own)).into_iter().map(|own| chip(own).open(hidden > 0));
     let chips = Vec::from_iter(handed_out.chain(sample(frame, queue.waiting.values()).into_iter().map(chip)));
+    let size = if area.height >= LARGE_TEXT_FROM { fact_size(area) } else { Text::LEAST };
     let counts = [("waiting", all - hidden), ("in-flight", hidden)]
-        .map(|(name, n)| Tone::Plain.of(if n > 0 { frame.counted(name, n) } else { String::new() }));
+        .map(|(name, n)| Tone::Plain.of(if n > 0 { frame.counted(name, n) } else { String::new() }).sized(size));
     let is_fifo = queue.config.queue_type != QueueType::Standard && !frame.design.is_named_fifo(index);
-    let tag = Tone::Strong.of(frame.state(node).unwrap_or_else(|| if is_fifo { "FIFO" } else { "" }.to_owned()));
+    let tag = Tone::Strong.of(frame.state(node).unwrap_or_else(|| if is_fifo { "FIFO" } else { "" }.to_owned())).sized(size);
     let has_passed = frame.design.readers_of(index).any(|reader| frame.traces.iter().any(|own| own.at(reader).delivered > 0));
     let tone = if has_passed || chips.iter().any(|chip| chip.is_followed) { Tone::Followed } else { Tone::Quiet };
     canvas.node(area, node, Role::Paper, tone, || joined([&tag.text, &counts[0].text, &counts[1].text], ", "));
 
     let chip_height = sizes(area).1;
-    let has_third_row = area.height >= 2.0 * LINE + chip_height + 9.0;
-    let rows = spread(padded(area), &[LINE - 0.4, chip_height, LINE][..2 + usize::from(has_third_row)]);
-    let (rest, name) = (canvas.write(rows[0], Anchor::End, &tag), Tone::Plain.of(frame.short_name(node)));
+    let line = LINE * size / Text::LEAST;
+    let has_third_row = area.height >= 2.0 * line + chip_height + 9.0;
+    let rows = spread(padded(area), &[line - 0.4, chip_height, line][..2 + usize::from(has_third_row)]);
+    let (rest, name) = (canvas.write(rows[0], Anchor::End, &tag), Tone::Plain.of(frame.short_name(node)).sized(size));
     if name.is_identifier() {
         canvas.write(rest, Anchor::Start, &name);
     } else {
         canvas.write_whole(rest, Anchor::Start, &[&name, &Tone::Quiet.of(frame.word("queue"))]);
     }
+    if all == 0 {
+        canvas.write_whole(rows[1], Anchor::End, &[&Tone::Quiet.of(frame.word("empty")).sized(size)]);
+    }
     draw_messages(canvas, rows[1], &chips, all);
     if let Some(row) = rows.get(2) {
         let rest = canvas.write_whole(*row, Anchor::Start, &[&counts[0]]);
         canvas.write_whole(rest, Anchor::End, &[&counts[1]]);
+    } else if all == 1 {
+        // A single chip leaves room for its state.
+        let state = if hidden == 0 { &counts[0] } else { &counts[1] };
+        canvas.write_whole(rows[1], Anchor::Start, &[state]);
     }
 }
 
 /// Draws the chips that fit, and counts the rest of all messages.
-fn draw_messages(canvas: &mut Canvas<'_>, area: Area, chips: &[Ticket], all: usize) {
+pub(super) fn draw_messages(canvas: &mut Canvas<'_>, area: Area, chips: &[Ticket], all: usize) {
     let (more, fit) = (|n: usize| Tone::Quiet.of(format!("+{n}")), |row| fitting(chips, row).len());
     let narrower = area.split_left(more(all).width() + 4.0).1;
     let row = if fit(area) == all || fit(narrower) == 0 { area } else { narrower };

@@ -63,10 +63,10 @@ impl Layout {
         let has_return = (0..frame.design.consumers.len()).any(|consumer| publishes(frame, consumer));
         let return_width = if is_wide { 24.0 } else { 9.0 };
         let main = Area { width: main.width - if has_return { return_width } else { 0.0 }, ..main };
-        let (top, body) = main.split_top(if is_wide { 28.0 } else { (main.height * 0.2).clamp(40.0, 64.0) + 20.0 });
+        let (top, body) = main.split_top(if is_wide { 28.0 } else { service_height(main) + 20.0 });
         let (database, relay, [bus, queues, consumers]) = if is_wide {
             let share = (134.0 / body.width).max(0.165);
-            let (service, height) = (columns(body, 0.0, share), (body.height * 0.4).min(112.0));
+            let (service, height) = (columns(body, 0.0, share), (body.height * 0.41).min(132.0));
             let [database, relay] = [-height - 18.0, 18.0].map(|by| Area { top: body.middle().y + by, height, ..service });
             let parts = [((share + 0.04).max(0.22), 0.48), (0.525, 0.725), (0.77, 1.0)].map(|(from, to)| columns(body, from, to));
             (database, relay, parts)
@@ -107,6 +107,11 @@ impl Layout {
     pub(super) fn lane(&self, queue: usize) -> Option<&Lane> {
         self.lanes.iter().find(|lane| lane.queue == queue)
     }
+}
+
+/// The height of the order service on a narrow stage. A tall stage has room for the outbox.
+fn service_height(main: Area) -> f64 {
+    if main.height >= 300.0 { 80.0 } else { (main.height * 0.2).max(40.0) }
 }
 
 /// The rest of the stage, and the row below it.

@@ -14,10 +14,17 @@ pub(super) struct Panel {
 /// The size of a title in a box, and the height of its chips.
 pub(super) fn sizes(area: Area) -> (f64, f64) {
     match area.height {
+        height if height >= 78.0 && area.width >= 210.0 => (19.0, 32.0),
         height if height >= 84.0 && area.width >= 170.0 => (16.0, 27.0),
         height if height >= 50.0 && area.width >= 140.0 => (14.0, 21.0),
         height => (Text::LEAST, (height - LINE - 5.0).clamp(15.1, 20.0)),
     }
+}
+
+/// The size of the other texts in a box.
+pub(super) fn fact_size(area: Area) -> f64 {
+    let (title, _) = sizes(area);
+    if title > 14.0 { title - 2.0 } else { title }
 }
 
 impl Panel {
@@ -35,7 +42,7 @@ impl Panel {
             canvas.write_whole(rest, Anchor::End, &facts);
         }
         for (fact, row) in facts.iter().zip(&rows[1..]) {
-            canvas.write_whole(*row, Anchor::Start, &[&fact.sized(size.min(14.0))]);
+            canvas.write_whole(*row, Anchor::Start, &[&fact.sized(fact_size(area))]);
         }
     }
 }

@@ -20,6 +20,8 @@ use crate::words;
 
 /// The most messages that are drawn.
 const MESSAGES_MAX: usize = 60;
+/// The least width of a stage with large chips on its wires, pixels.
+const LARGE_CHIPS_FROM: f64 = 1200.0;
 
 /// The corners of an arrow, in the direction in which events travel.
 type Path = Vec<Point>;
@@ -274,7 +276,8 @@ fn chip_of(frame: &Frame<'_>, message: &Message) -> Option<Ticket> {
 fn draw_chip(canvas: &mut Canvas<'_>, view: &MessageView, at: Point, chip: &Ticket) -> bool {
     let (actors, id) = (canvas.frame.actors(), || Selectable::Message(view.id).id());
     let place = (!view.waiting && !actors.is_vanishing(view)).then_some((at, Anchor::Middle));
-    let Some(area) = chip.chip(20.0).place(&mut canvas.sheet, place.as_slice()) else { return false };
+    let height = if actors.options.width >= LARGE_CHIPS_FROM { 28.0 } else { 20.0 };
+    let Some(area) = chip.chip(height).place(&mut canvas.sheet, place.as_slice()) else { return false };
     let text = || format!("{} ({})", words::message_label(actors.options.lang, view, &actors.names), chip.text);
     actors.select_box(&mut canvas.sheet, area, id, text);
     true
