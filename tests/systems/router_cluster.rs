@@ -18,6 +18,7 @@ use netsplit::systems::router::traffic::{PLACES, Traffic, traffic_of};
 use netsplit::words::Lang;
 
 const DNS: NodeId = NodeId(0);
+const PAYMENTS: NodeId = NodeId(1);
 const VIRGINIA: NodeId = NodeId(2);
 const IRELAND: NodeId = NodeId(3);
 /// A laptop, a projector, an embed, half of a pair, and two phones.
@@ -180,6 +181,17 @@ fn routine_messages_can_be_selected_unless_playback_is_fast() {
     assert_eq!(count(&lab), 0);
 }
 
+#[test]
+fn a_small_deployment_shows_its_payment_service_only_once_it_plays_a_part() {
+    let mut lab = lab_at(plan_of("router/step-by-step"), 60 * SECOND);
+    assert!(picture(&lab).find("node:1").is_none());
+    lab.act(Action::Crash(PAYMENTS)).expect("it runs");
+    assert_eq!(card(&picture(&lab), PAYMENTS), ["payments"]);
+
+    let paid = lab_at(plan_with_steps("router/no-key"), 12 * SECOND);
+    assert_eq!(card(&picture(&paid), PAYMENTS), ["payments"]);
+}
+
 /// The faults of the picture's texts at all sizes and in all languages. A card without a text is one too.
 fn illegible(lab: &mut Playback, what: &str) -> Vec<String> {
     let mut all = Vec::new();
@@ -189,6 +201,8 @@ fn illegible(lab: &mut Playback, what: &str) -> Vec<String> {
             let scene = lab.scene("cluster", &ViewOptions { lang, ..ViewOptions::sized(width, height) }).expect("a view");
             let mut faults = text_faults(&scene);
             let nodes = (0..lab.session().run().cluster().nodes() as u16).map(NodeId);
+            let hides_payments = traffic(lab).users.len() <= 2 && scene.find("node:1").is_none();
+            let nodes = nodes.filter(|node| !(hides_payments && *node == PAYMENTS));
             faults.extend(nodes.filter(|node| card(&scene, *node).is_empty()).map(|node| format!("{node:?} has no name")));
             all.extend(faults.iter().map(|fault| format!("{what}, {width} x {height}: {fault}")));
         }
