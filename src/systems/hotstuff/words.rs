@@ -133,6 +133,11 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("hotstuff.blocks.job.commits.detail", "with the third certificate"),
     ("hotstuff.blocks.job.announces", "Tells the others"),
     ("hotstuff.blocks.job.announces.detail", "by carrying the third certificate"),
+    ("hotstuff.blocks.signed", "{n} signed {n|vote|votes}"),
+    ("hotstuff.blocks.signed.short", "{n} {n|vote|votes}"),
+    ("hotstuff.blocks.progress.certified", "has certificate {block}"),
+    ("hotstuff.blocks.progress.locked", "locked on {request}"),
+    ("hotstuff.blocks.progress.executed", "executed {request}"),
     ("hotstuff.blocks.waiting", "A commit of block {block} needs {n} more {n|certificate|certificates} in these views"),
     ("hotstuff.blocks.waiting.short", "Block {block} needs {n} more {n|certificate|certificates}"),
     (

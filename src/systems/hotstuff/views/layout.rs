@@ -89,7 +89,7 @@ impl Layout {
             rows.is_none() && matches!(frame.blocks.views_before(u64::MAX).next(), Some(2..=4)) && frame.newest_view() <= 5;
         let columns = match whole_chain(frame).filter(|all| room.share(all) < wide[1] && SLIM * all.len() as f64 <= room.width) {
             _ if is_first_request => {
-                room.narrow = if is_narrow { SLIM } else { narrow };
+                room.narrow = if is_narrow { SLIM } else { narrow.max(room.width * 0.06) };
                 with_folds(frame, &(1..=4).collect())
             }
             Some(all) => {

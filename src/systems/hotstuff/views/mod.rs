@@ -28,7 +28,8 @@ fn draw(input: &ViewInput<'_>) -> Scene {
     let has_pins = rows::need_pins(&frame);
     let jobs = if has_pins { Vec::new() } else { jobs::find(&frame) };
     // A lone first block does not say yet how many will follow.
-    let reasons = if jobs.len() == 1 { Vec::new() } else { reasons::find(&frame) };
+    let is_lone = jobs.len() == 1 && frame.tip().is_some_and(|tip| tip.id == jobs[0].block);
+    let reasons = if is_lone { Vec::new() } else { reasons::find(&frame) };
     let mut rows = rows::find(&frame);
     if rows.len() > layout::rows_that_fit(input.options) {
         rows = rows::grouped(rows);
@@ -40,7 +41,7 @@ fn draw(input: &ViewInput<'_>) -> Scene {
     if has_pins {
         rows::draw(&mut sheet, &frame, &rows, &layout);
     } else {
-        rows::draw_names(&mut sheet, &frame, &rows, layout.rows);
+        rows::draw_names(&mut sheet, &frame, &rows, layout.rows, jobs.first().map(|job| job.block));
     }
 
     let summary = || {

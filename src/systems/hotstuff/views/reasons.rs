@@ -171,7 +171,7 @@ fn waiting(frame: &Frame<'_>) -> Option<Reason> {
 
 /// Draws each reason in its row, as a bracket under the columns of its views with the text below.
 pub(super) fn draw(sheet: &mut Sheet, reasons: &[Reason], layout: &Layout) {
-    for (reason, row) in reasons.iter().zip(&layout.reasons) {
+    for (index, (reason, row)) in reasons.iter().zip(&layout.reasons).enumerate() {
         let Some(columns) = reason.views.iter().map(|view| layout.column_of(*view)).reduce(Area::union) else { continue };
         let top_left = Point::new(columns.left + BRACKET_INSET, row.top + 1.0);
         let bottom_right = Point::new(columns.right() - BRACKET_INSET, row.top + row.height * BRACKET_SHARE);
@@ -182,7 +182,9 @@ pub(super) fn draw(sheet: &mut Sheet, reasons: &[Reason], layout: &Layout) {
         // The text is centered under the bracket, as far as the row's edges allow.
         let half_width = (label.width() * SLACK).min(row.width) / 2.0;
         let x = top_left.x.midpoint(bottom_right.x).min(row.right() - half_width).max(row.left + half_width);
-        sheet.write(&label, Point::new(x, bottom_right.y.midpoint(row.bottom())), Anchor::Middle);
+        let at = Point::new(x, bottom_right.y.midpoint(row.bottom()));
+        sheet.write(&label, at, Anchor::Middle);
+        sheet.describe(label.area(at, Anchor::Middle), || format!("reason:{index}"), || reason.texts[0].clone());
     }
 }
 

@@ -18,6 +18,9 @@ use crate::systems::hotstuff::core::replica::Replica;
 use crate::systems::hotstuff::{FOLLOWER, role};
 use crate::words;
 
+/// The room above a replica's name for its progress, pixels.
+const PROGRESS_HEIGHT: f64 = 38.0;
+
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Pin {
     Commit,
@@ -121,19 +124,43 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, rows: &[Row], layout: &
     }
 }
 
-/// Draws only the names and roles, side by side.
-pub(super) fn draw_names(sheet: &mut Sheet, frame: &Frame<'_>, rows: &[Row], area: Area) {
+/// Draws the names and roles side by side, and above them how far each replica has come with the block of a lone request.
+pub(super) fn draw_names(sheet: &mut Sheet, frame: &Frame<'_>, rows: &[Row], area: Area, lone: Option<BlockId>) {
     sheet.push(Shape::line(area.corner(), Point::new(area.right(), area.top)).outlined(Role::Line, 1.0).faded(0.3));
     let width = (area.width / rows.len() as f64).min(160.0);
     for (index, row) in rows.iter().enumerate() {
         let cell = Area { left: area.left + width * index as f64, width, ..area };
         row.draw_name(sheet, frame, cell, cell.right());
+        if let Some(block) = lone {
+            let above = Area { top: cell.top - PROGRESS_HEIGHT, height: PROGRESS_HEIGHT, ..cell };
+            row.draw_progress(sheet, frame, block, above.inset(3.0));
+        }
     }
 }
 
 impl Row {
     fn is_down(&self) -> bool {
         !matches!(self.state.status, NodeStatus::Running | NodeStatus::Paused)
+    }
+
+    /// Says that the replica has executed a block's request, is locked on the block, or has its certificate.
+    fn draw_progress(&self, sheet: &mut Sheet, frame: &Frame<'_>, block: BlockId, area: Area) {
+        let (key, fill) = if self.state.pins.contains(&(Pin::Commit, block)) {
+            ("progress.executed", Fill::Solid(hue(block)))
+        } else if self.state.pins.contains(&(Pin::Lock, block)) {
+            ("progress.locked", Fill::Tinted(hue(block)))
+        } else if self.state.pins.contains(&(Pin::Certificate, block)) {
+            ("progress.certified", Fill::Hollow(hue(block)))
+        } else {
+            return;
+        };
+        let text = frame.say(key, &[("request", &frame.content(block)), ("block", &frame.block_name(block))]);
+        let labels = [Label::new(&text, 16.0, fill.ink()).bold(), Label::new(&text, 12.0, fill.ink()).flowed(area.width - 4.0)];
+        let Some(label) = fitting(labels, area.width - 4.0, area.height) else { return };
+        sheet.panel(area, fill);
+        sheet.write(&label, area.middle(), Anchor::Middle);
+        let node = self.nodes[0];
+        sheet.describe(area, || format!("progress:{}", node.0), || format!("{}: {text}", frame.name(node)));
     }
 
     /// Draws the name, in an ink capsule for a traitor, and gives each of the row's nodes a part of the area.

@@ -13,6 +13,9 @@ use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::drawing::sheet::{Sheet, rounded};
 use crate::words;
 
+/// The least height of a block that shows its certificate below its job, pixels.
+const CERTIFIED_HEIGHT: f64 = 60.0;
+
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout, jobs: &[Job]) {
     draw_columns_and_arrows(sheet, frame, layout);
     for placed in &layout.placed {
@@ -100,6 +103,13 @@ fn draw_block(sheet: &mut Sheet, frame: &Frame<'_>, placed: &Placed, area: Area,
         sheet.push(rounded(area.inset(-(area.height.min(area.width) * 0.06).min(3.5)), 9.0).outlined(Role::Violated, 2.5));
     }
 
+    let mut room = area;
+    if job.is_some() && placed.block.is_certified && area.height >= CERTIFIED_HEIGHT {
+        let (above, below) = area.split_top(area.height * 0.62);
+        draw_certificate(sheet, frame, placed, below);
+        room = above;
+    }
+
     let (ink, muted) = (fill.ink(), if is_committed || placed.is_dead { fill.ink() } else { Role::Ink });
     let (content, has_request) = (frame.content(id), id.digest.request.is_some());
     let title = |text: &str, size| if has_request { Label::new(text, size, ink).bold() } else { Label::new(text, size, ink) };
@@ -113,14 +123,31 @@ fn draw_block(sheet: &mut Sheet, frame: &Frame<'_>, placed: &Placed, area: Area,
     let states = state(frame, placed);
     let full = titles.iter().flat_map(|title| states.iter().map(|state| title.clone().line(state, 12.0, muted)));
     let with_job = job.map(|job| job_labels(job, fill, area)).unwrap_or_default();
-    if let Some(label) = fitting(with_job.into_iter().chain(full).chain(titles.clone()), area.width - 2.0, area.height + 1.0) {
-        sheet.write(&label, area.middle(), Anchor::Middle);
+    if let Some(label) = fitting(with_job.into_iter().chain(full).chain(titles.clone()), room.width - 2.0, room.height + 1.0) {
+        sheet.write(&label, room.middle(), Anchor::Middle);
     }
     let shape_id = || format!("block:{}", frame.block_name(id));
     sheet.describe(area, shape_id, || match job {
         Some(job) => format!("{}. {}, {}", sentence(frame, placed, &states[0]), job.title, job.detail),
         None => sentence(frame, placed, &states[0]),
     });
+}
+
+/// Draws a block's certificate as a tag, which may overhang a narrow block.
+fn draw_certificate(sheet: &mut Sheet, frame: &Frame<'_>, placed: &Placed, area: Area) {
+    let title = frame.word("pin.certificate");
+    let [votes, short] = ["signed", "signed.short"].map(|key| frame.numbered(key, frame.config.quorum() as u64));
+    let labels = [
+        Label::new(&title, 15.0, Role::Ink).bold().line(&votes, 13.0, Role::Ink),
+        Label::new(&title, 12.0, Role::Ink).line(&short, 12.0, Role::Ink),
+        Label::new(&title, 12.0, Role::Ink),
+    ];
+    let widest = area.width * 1.16;
+    let Some(label) = fitting(labels, widest - 2.0, area.height - 4.0) else { return };
+    let tag = Area::around(area.middle(), (label.width() + 24.0).min(widest) / 2.0, label.height() / 2.0 + 2.0);
+    sheet.panel(tag, Fill::Hollow(Role::Ink));
+    sheet.write(&label, tag.middle(), Anchor::Middle);
+    sheet.describe(tag, || format!("certificate:{}", frame.block_name(placed.block.id)), || format!("{title}: {votes}"));
 }
 
 /// The labels for a block with a job, largest first.

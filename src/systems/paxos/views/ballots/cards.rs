@@ -36,6 +36,9 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
         let (x, anchor) = if is_left { (area.right() - PADDING, Anchor::End) } else { (area.left + PADDING, Anchor::Start) };
         let pitch = if area.height < 60.0 { PLAIN } else { ((area.height - 18.0) / 2.0).min(42.0) };
         let lines = lines(frame, node, proposer);
+        if !lines.is_empty() {
+            sheet.describe(area, || format!("wish:{}", node.0), || sentence(frame, node, &lines));
+        }
         let mut top = area.top + if pitch > PLAIN { pitch * (2 - lines.len()) as f64 / 2.0 } else { 0.0 };
         for line in lines {
             line.draw(sheet, frame, Area { top, height: if pitch > PLAIN { pitch - 4.0 } else { PLAIN }, ..area }, is_left);
@@ -47,6 +50,12 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
             .filter(|label| label.width() <= area.width + 2.0 - PADDING && top + label.height() <= area.bottom() + 1.0)
             .find_map(|label| sheet.label(&label, &[(Point::new(x, top + label.height() / 2.0 + 0.25), anchor)]));
     }
+}
+
+/// A card for screen readers.
+fn sentence(frame: &Frame<'_>, node: NodeId, lines: &[Line]) -> String {
+    let texts = Vec::from_iter(lines.iter().map(|line| line.text(frame)));
+    format!("{}: {}", frame.name(node), texts.join(", "))
 }
 
 fn lines(frame: &Frame<'_>, node: NodeId, proposer: &Proposer) -> Vec<Line> {
@@ -91,6 +100,10 @@ fn remarks(frame: &Frame<'_>, node: NodeId, proposer: &Proposer) -> Vec<String> 
 }
 
 impl Line {
+    fn text(&self, frame: &Frame<'_>) -> String {
+        format!("{} {}", frame.word(self.key), show::label(self.value))
+    }
+
     fn draw(&self, sheet: &mut Sheet, frame: &Frame<'_>, area: Area, is_left: bool) {
         let role = match self.accent {
             Some(Role::Violated) => Role::Violated,
@@ -104,8 +117,14 @@ impl Line {
         let keyed = Card { value: value.clone(), ..Card::new(fill, Label::new(frame.word(self.key), 12.0, Role::Muted)) };
         let value = Label::first_within([value], area.width - 2.0 * PADDING);
         let struck = if self.is_overruled { value.width() } else { 0.0 };
-        let (card, align) =
-            if keyed.size().0 <= area.width { (keyed, Anchor::Start) } else { (Card::new(fill, value), Anchor::End) };
+        let (card, align) = if keyed.size().0 <= area.width {
+            (keyed, Anchor::Start)
+        } else if is_boxed {
+            (Card::new(fill, value), Anchor::End)
+        } else {
+            let compact = Label::new(self.text(frame), 12.0, role);
+            (Card::new(fill, Label::first_within([compact, value], area.width - 2.0 * PADDING)), Anchor::End)
+        };
         // Without a box, the words stay together beside the proposer.
         let width = if is_boxed { area.width } else { card.size().0.min(area.width) };
         let area = Area { left: if is_left { area.right() - width } else { area.left }, width, ..area };

@@ -95,8 +95,10 @@ impl Layout {
         let left = if count > 2 || frame.options.width < 900.0 { edge } else { self.table.left.min(220.0) };
         let slot = ((frame.options.width - edge - left) / f64::from(count.max(1))).max(0.01);
         let radius = (self.radius() * 1.06).min((slot * 0.17).max(12.0)).min(slot * 0.42);
+        let is_crowded = self.is_narrow && count > 1;
+        let radius = if is_crowded { radius.min(Placement::NAMED) } else { radius };
         let (gap, above) = if radius < Placement::NAMED { (5.0, 5.0) } else { (14.0, 11.0) };
-        let widest = if self.is_narrow && count > 1 { 130.0 } else { (radius * 3.6).max(160.0) };
+        let widest = if is_crowded { 130.0 } else { (radius * 3.6).max(160.0) };
         let width = (slot - 2.0 * radius - 1.6 * gap).clamp(0.0, widest);
         let half_height = (self.radius() * 1.06).max(if self.table.top < 110.0 { 15.0 } else { 22.5 });
         for n in 0..count {

@@ -24,8 +24,10 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
         if has_room && !frame.is_down(node) {
             let width = if node.0 < frame.config.servers() {
                 layout.column - 2.0
+            } else if place.radius < Placement::NAMED {
+                place.radius * 2.5
             } else {
-                place.radius * if place.radius < Placement::NAMED { 2.5 } else { 3.3 }
+                place.radius * if layout.is_narrow { 2.8 } else { 3.3 }
             };
             draw_capsule(sheet, frame, node, place, width);
         }

@@ -28,6 +28,7 @@ pub(super) fn draw_overlap(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'
     for run in runs(overlap.iter()) {
         let area = Area { top, height: bottom - top, ..layout.cells(0, run).inset(-layout.gutter()) };
         sheet.push(rounded(area, 10.0).filled(Role::Line).faded(0.14));
+        sheet.describe(area.inset(4.0), || format!("overlap:{}", run.0.index()), || frame.word("overlap"));
         widest = widest.filter(|widest| widest.width >= area.width).or(Some(area));
     }
     let Some(y) = layout.overlap_y else { return };

@@ -3,6 +3,7 @@
 
 mod dilemma;
 mod progress;
+mod quorums;
 
 use self::progress::{Outcome, Phase, Step};
 use super::story::Story;
@@ -110,6 +111,7 @@ fn draw_past(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
 
     draw_top(&mut sheet, &frame, &story, grid.top);
     draw_lanes(&mut sheet, &frame, &story, &grid);
+    quorums::draw_sizes(&mut sheet, &frame, grid.lanes.split_left(grid.names).1);
     phases.iter().enumerate().for_each(|(n, phase)| draw_phase(&mut sheet, &frame, &story, &grid, n, phase));
     draw_flights(&mut sheet, &frame, &story, &grid, &phases, change.map(|change| change.view));
     draw_foot(&mut sheet, &frame, &story, grid.foot, grid.font, tally.as_ref());
@@ -263,7 +265,12 @@ fn draw_foot(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, area: Area
         _ => {
             let (quorum, all) = (frame.config.quorum().to_string(), frame.config.group.replicas.to_string());
             let size = frame.say("phase.quorum", &[("n", &quorum), ("all", &all)]);
-            (if let Some(tally) = tally { format!("{size}. {}", tally.remark) } else { size }, Role::Ink)
+            let remark = match tally {
+                Some(tally) => Some(tally.remark.clone()),
+                None if frame.config.group.replicas <= FEW => quorums::overlap(frame, story),
+                None => None,
+            };
+            (if let Some(remark) = remark { format!("{size}. {remark}") } else { size }, Role::Ink)
         }
     };
     let label = Label::new(text + ".", font, role).bold().flowed(area.width - 8.0);
