@@ -511,10 +511,10 @@ fn the_page_holds_the_beginning_of_its_story() {
     assert!(!format!("{question}{about}{steps:?}{prediction:?}").contains(['<', '>', '&']), "it needs no escape");
     let (first, others) = steps.split_first().expect("there is something to do");
     let others: String = others.iter().map(|step| format!("<li><span>{step}</span></li>")).collect();
-    let link = r##"<a class="to-walkthrough" href="#raft/how-it-works">New to Raft?</a>"##;
+    let welcome = r#"<small class="welcome">Netsplit is a lab for breaking distributed systems.</small>"#;
     let html = format!(
         r#"<div class="opening-story">
-<div class="story-head"><h2><span class="unfold">{question}</span><span class="question">{question}</span></h2><p>{about}</p>{link}</div>
+<div class="story-head">{welcome}<h2><span class="unfold">{question}</span><span class="question">{question}</span></h2><p>{about}</p></div>
 <div class="story-guess"><fieldset class="choice" inert><legend><span>Make a prediction</span> {asked}</legend>{options}</fieldset></div>
 <ol class="steps"><li aria-current="step"><div><button type="button" class="primary" data-key="step">{first}</button></div></li>{others}</ol>
 </div>

@@ -14,6 +14,7 @@ const QUICK = [
   "time/time",
   // These need no browser.
   "app/words",
+  "course/order",
   "layout/styles",
   "released/calls",
   "scripts/gates",

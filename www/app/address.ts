@@ -75,6 +75,12 @@ export const CATALOGUE = "#scenarios";
 
 export const isCatalogue = (hash: string) => hash === CATALOGUE || hash.startsWith(`${CATALOGUE}?`);
 
+/** The system whose list of lessons a hash names, as `#raft/lessons` does. */
+export const systemOfLessons = (hash: string) => /^#([\w-]+)\/lessons$/.exec(hash)?.[1];
+
+/** Whether the hash names a screen that keeps the open run. */
+export const isOverlay = (hash: string) => isCatalogue(hash) || systemOfLessons(hash) !== undefined;
+
 export function parseAddress(hash: string): Address {
   const text = hash.replace(/^#/, "");
   const [, path = "", query = ""] = /^([^?]*)\??(.*)/s.exec(text) ?? [];
@@ -137,6 +143,8 @@ export function formatAddress(scenario: string, seed: string | null) {
 export function linkTo(scenario: string) {
   return `${location.pathname}${location.search}${formatAddress(scenario, null)}`;
 }
+
+export const linkToLessons = (system: string) => linkTo(`${system}/lessons`);
 
 /** The link to a section of the catalog. */
 export const linkToSection = (section: string) => `${location.pathname}${location.search}${CATALOGUE}?section=${section}`;

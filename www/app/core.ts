@@ -106,7 +106,7 @@ export class Core {
     return this.#guard(() => this.#glue.scenarios(language()));
   }
 
-  /** The tour and the tracks. */
+  /** The tracks and the playgrounds. */
   course() {
     return this.#guard(() => this.#glue.course(language()));
   }

@@ -5,7 +5,7 @@ import type { App } from "./app.ts";
 
 /** Regions in which every button needs the lab. Other buttons are marked individually. */
 const NEEDS_LAB = ["netsplit-story", "netsplit-actions", "netsplit-time"].map((part) => `${part} button`).join();
-const MARKED = "button[data-key=share], button[data-key=playgrounds]";
+const MARKED = "button[data-key=share], button[data-key=systems]";
 
 /** Only the last press counts. After a failed download, a press also tries again. */
 export function pressEarly(app: App) {
@@ -26,10 +26,10 @@ export function pressEarly(app: App) {
     stop();
     removeEventListener("click", keep, { capture: true });
     if (!pressed) return;
-    // The button may have been rebuilt. Skip it if its label changed, as Play does on autoplay.
+    // The button may have been rebuilt. Skip it if its label changed, as Play does on autoplay. The menu of systems only gets its name.
     const { key } = pressed.dataset;
     const now = pressed.isConnected ? pressed : (document.querySelector(`button[data-key="${key}"]`) as HTMLElement | null);
-    if (now && nameOf(now) === label) now.click();
+    if (now && (key === "systems" || nameOf(now) === label)) now.click();
   });
 }
 

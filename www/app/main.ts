@@ -14,6 +14,7 @@
 // First, because every other element asks the root for the App.
 import "./root.ts";
 import { followProgram } from "../code/load.ts";
+import { followLessons } from "../doors/load.ts";
 import { followPlayground } from "../play/load.ts";
 import { listenToDrops } from "../share/drops.ts";
 import { offerSecondView } from "../stage/second-view.ts";
@@ -32,6 +33,7 @@ import { followRun } from "./run-address.ts";
 import { offerNewVersion } from "./version.ts";
 import "../story/presented.ts";
 import "../ui/header.ts";
+import "../doors/doors.ts";
 import "../story/story.ts";
 import "../story/switches.ts";
 import "../stage/views.ts";
@@ -58,6 +60,7 @@ if (root instanceof LabRoot) {
   listenToDrops(root.app);
   pressEarly(root.app);
   followRun(root.app);
+  followLessons(root);
   followProgram(root);
   followPlayground(root);
   followWalkthrough(root);

@@ -28,8 +28,8 @@ export function moduleOf(hash: string): Module {
 function moduleNamedBy(hash: string): string {
   // A link may need any system or tool, unless its history entry says which module made its run.
   if (/^#v\d+\./.test(hash)) return (hash === location.hash && history.state?.module) || "";
-  // The catalog lies over the opening.
-  const isHome = /^#?(scenarios)?(\?|$)/.test(hash);
+  // The catalog and a list of lessons lie over the opening.
+  const isHome = /^#?(scenarios)?(\?|$)/.test(hash) || hash.endsWith("/lessons");
   const [system = ""] = (isHome ? (document.documentElement.dataset.home ?? "") : hash.slice(1)).split(/[/?]/, 1);
   return system;
 }

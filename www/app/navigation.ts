@@ -13,6 +13,7 @@ import {
   HOME,
   isCatalogue,
   isLink,
+  isOverlay,
   isTrackLink,
   type LookQuery,
   OWN_LESSON,
@@ -95,7 +96,7 @@ export class Navigation {
     const { look } = this.address.readLook();
     const { hash } = location;
     const address = this.address.opened;
-    if (isCatalogue(hash) || hash === address) return;
+    if (isOverlay(hash) || hash === address) return;
     this.wasm.stopWaiting();
     // If the entry belongs to the open run or a saved one, reuse that run to keep later actions.
     const n = this.run.lab && state?.since === performance.timeOrigin ? state.run : null;
@@ -131,8 +132,8 @@ export class Navigation {
   }
 
   #go(hash: string) {
-    if (hash === location.hash) void tracked(this.openAddress());
-    else location.hash = hash;
+    if (hash !== location.hash) location.hash = hash;
+    else if (!isOverlay(hash)) void tracked(this.openAddress());
   }
 
   /** Opens a scenario and updates the URL. */
@@ -142,7 +143,7 @@ export class Navigation {
 
   /** An overlay has its own URL, which does not replace the run's. */
   readAddress() {
-    if (!isCatalogue(location.hash)) this.address.opened = location.hash;
+    if (!isOverlay(location.hash)) this.address.opened = location.hash;
   }
 
   async openAddress(): Promise<void> {

@@ -6,6 +6,7 @@ import "../details/messages.ts";
 import "../details/properties.ts";
 import "../details/faults.ts";
 import "../details/rules.ts";
+import "../doors/lessons.ts";
 import "../traces/trace.ts";
 import "../settings/settings.ts";
 import "../stage/diagrams.ts";

@@ -67,7 +67,13 @@ export class Wasm {
     return this.#readCatalogue()?.cards ?? [];
   }
 
-  /** The tour, the tracks and the playgrounds. Empty while the wasm loads. */
+  /** The scenarios that lists and counts show. The others open only by their address. */
+  get listed() {
+    const { unlisted } = this.course;
+    return this.catalogue.filter(({ id }) => !unlisted.includes(id));
+  }
+
+  /** The tracks and the playgrounds. Empty while the wasm loads. */
   get course(): Course {
     return this.#readCatalogue()?.course ?? { tour: [], tracks: [], playgrounds: [], unlisted: [], replaced: [] };
   }

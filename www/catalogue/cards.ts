@@ -26,6 +26,9 @@ export type Host = {
   clearSearch(): void;
 };
 
+/** What a single card needs of the list that it is in. */
+export type CardHost = Pick<Host, "app" | "choose">;
+
 export const levels = (): Record<string, string> => ({ first: t("beginner"), second: t("intermediate"), deep: t("advanced") });
 
 export const kinds = (): Record<string, string> => ({
@@ -42,7 +45,7 @@ export const trackName = ({ wasm }: App, id: string) => wasm.course.tracks.find(
 export const cardsOf = ({ wasm }: App, ids: (string | null)[]) =>
   ids.flatMap((id) => wasm.catalogue.find((card) => card.id === id) ?? []);
 
-export const variantsOf = ({ wasm }: App, { id }: Card) => wasm.catalogue.filter(({ parent }) => parent === id);
+export const variantsOf = ({ wasm }: App, { id }: Card) => wasm.listed.filter(({ parent }) => parent === id);
 
 export const finishedWord = ({ kind }: Card) => (kind === "challenge" || kind === "exercise" ? t("Solved") : t("Finished"));
 
@@ -57,14 +60,37 @@ export const star = (filled: boolean) =>
 
 export const isOpen = ({ run }: App, { id }: Card) => id === run.scenario?.id;
 
-export const scenarioLink = (host: Host, card: Card, content: unknown) =>
+export const scenarioLink = (host: CardHost, card: Card, content: unknown) =>
   html`<a href=${linkTo(card.id)} aria-current=${isOpen(host.app, card) ? "page" : nothing}
     @click=${(event: MouseEvent) => host.choose(event, card.id)}>${content}</a>`;
 
 /** A challenge shows a star, because a picture could give away the solution. */
-export function picture(host: Host, card: Card) {
+export function picture(host: CardHost, card: Card) {
   if (card.kind === "challenge") return html`<span class="card-picture">${star(isFinished(card.id))}</span>`;
   return drawnPicture(host.app.wasm, card.id, "teaser", host.app.look.theme === "dark" ? "dark" : "light");
+}
+
+/**
+ * The link that fills a card among its track's or system's.
+ * @param number its place among the lessons; a card without one names its kind
+ * @param action the label of the button on the card that is due next
+ */
+export function courseCardLink(host: CardHost, card: Card, number: number | null, action: string | null) {
+  const finished = isFinished(card.id);
+  const mark = finished ? tick() : html`<span class="dot ${action ? "next" : ""}" aria-hidden="true">${number}</span>`;
+  const content = html`${picture(host, card)}
+    <strong>${number === null ? html`<small>${kinds()[card.kind]}</small> ` : mark}${unbroken(card.title)}</strong>
+    <span class="card-text">${unbroken((finished && card.takeaway) || card.question)}</span>
+    ${finished ? html`<span class="hidden">${finishedWord(card)}</span>` : null}
+    ${action ? html`<span class="card-action">${action}</span>` : null}`;
+  return scenarioLink(host, card, content);
+}
+
+/** The line below that link. */
+export function cardNote(app: App, card: Card) {
+  if (isFinished(card.id)) return html`<small aria-hidden="true">${finishedWord(card)}</small>`;
+  if (isOpen(app, card)) return html`<small>${t("Current#scenario")}</small>`;
+  return html`<small>${card.kind === "challenge" ? t("The lab checks your run") : minutesOf(card)}</small>`;
 }
 
 /** A card that stands outside its track, so it names its kind and track. */

@@ -8,9 +8,9 @@
 import { html, render } from "lit-html";
 import { CATALOGUE, formatAddress, isCatalogue } from "../app/address.ts";
 import type { App } from "../app/app.ts";
-import { loadPlayground, withParts } from "../app/on-demand.ts";
+import { loadPlayground, loadWalkthrough, withParts } from "../app/on-demand.ts";
 import { pushEntry, replaceEntry, updateEntry } from "../app/session-history.ts";
-import { tracked } from "../app/settled.ts";
+import { requestFrame, tracked } from "../app/settled.ts";
 import { onProgress } from "../course/progress.ts";
 import { openDialog } from "../ui/dialog.ts";
 import { h, setText } from "../ui/dom.ts";
@@ -39,7 +39,7 @@ export function openCatalogue(app: App) {
 const addressOf = (query: URLSearchParams) => (String(query) ? `${CATALOGUE}?${query}` : CATALOGUE);
 
 /** Whether the browser should handle a click on a link, for example to open a new tab. */
-const isForBrowser = (event: MouseEvent) =>
+export const isForBrowser = (event: MouseEvent) =>
   event.ctrlKey || event.metaKey || event.shiftKey || event.altKey || event.button !== 0;
 
 /** Whether the current history entry is a section that was entered from the course, which is the entry before it. */
@@ -63,11 +63,11 @@ class Catalogue implements Host {
   #content: Content | null = null;
 
   constructor(readonly app: App) {
-    const form = html`<form role="search" aria-label=${t("Scenarios")} @submit=${(event: Event) => event.preventDefault()}>
+    const form = html`<form role="search" aria-label=${t("Course")} @submit=${(event: Event) => event.preventDefault()}>
       ${lineIcon(SEARCH_ICON)}${this.#search}
     </form>`;
     const download = document.createElement("netsplit-download");
-    this.#dialog = openDialog(t("Scenarios"), () => [this.#status, form, this.#wrong, download, this.#place], { layer: true });
+    this.#dialog = openDialog(t("Course"), () => [this.#status, form, this.#wrong, download, this.#place], { layer: true });
     const follow = () => (isCatalogue(location.hash) ? this.#read() : this.close());
     addEventListener("popstate", follow);
     const stops = [app.on(["open"], () => this.draw()), onProgress(() => this.draw())];
@@ -165,10 +165,7 @@ class Catalogue implements Host {
 
   /** Replaces the catalog's history entry, so that Back returns to the previous run. The focus moves to the question. */
   #open(id: string) {
-    const stop = this.app.on(["open"], () => {
-      stop();
-      void focusOpenRun(this.app);
-    });
+    focusNextRun(this.app);
     const address = formatAddress(id, null);
     if (address !== this.app.address.opened) return location.replace(address);
     replaceEntry(null, address);
@@ -186,19 +183,32 @@ class Catalogue implements Host {
   }
 }
 
+/** Moves the focus into the run that opens next. */
+export function focusNextRun(app: App) {
+  const stop = app.on(["open"], () => {
+    stop();
+    void focusOpenRun(app);
+  });
+}
+
 async function focusOpenRun({ run }: App) {
   const focus = (selector: string) => document.querySelector<HTMLElement>(selector)?.focus();
+  if (run.traits.panel === "walkthrough") {
+    await loadWalkthrough();
+    return requestFrame(() => focus("netsplit-walkthrough [data-key=next]"));
+  }
   if (!run.playground) return focus(run.program ? "#workbench [aria-selected=true]" : "netsplit-story h2");
   await loadPlayground();
   focus("#play-heading");
 }
 
-/** Replaces the `shelf` parameter of older URLs with the filter that lists the same scenarios. */
+/** Replaces the `shelf` parameter of older URLs with the filter that lists the same scenarios. Those of the former tour open the course. */
 function withoutShelf(query: URLSearchParams) {
+  if (query.get("track") === "tour") query.delete("track");
   const shelf = query.get("shelf");
   if (shelf === null) return query;
   query.delete("shelf");
   if (shelf === "break") query.set("outcome", "falls");
-  else query.set("track", shelf === "start" ? "tour" : shelf);
+  else if (shelf !== "start") query.set("track", shelf);
   return query;
 }

@@ -1,4 +1,4 @@
-/** The course: one row for the tour and for each track. One row at a time is unfolded and shows its lessons. */
+/** The course: one row for each track. One row at a time is unfolded and shows its lessons. */
 
 import { html } from "lit-html";
 import { repeat } from "lit-html/directives/repeat.js";
@@ -8,33 +8,16 @@ import { followTrack } from "../course/path.ts";
 import { isFinished } from "../course/progress.ts";
 import type { ScenarioCard as Card } from "../netsplit.js";
 import { t } from "../ui/language.ts";
-import { unbroken } from "../ui/words.ts";
-import {
-  cardsOf,
-  finishedWord,
-  type Host,
-  isOpen,
-  minutesOf,
-  picture,
-  scenarioLink,
-  star,
-  tick,
-  variantList,
-  variantsOf,
-} from "./cards.ts";
-import { lineIcon } from "./line-icon.ts";
+import { cardNote, cardsOf, courseCardLink, type Host, scenarioLink, star, tick, variantList, variantsOf } from "./cards.ts";
 
 type Row = {
   id: string;
-  /** Null for the tour. */
-  number: number | null;
+  number: number;
   name: string;
   question: string;
   /** The lessons, then the challenge. */
   cards: Card[];
 };
-
-const TOUR_ICON = "M22 12a10 10 0 1 1-20 0 10 10 0 0 1 20 0M16.5 7.5 14 14l-6.5 2.5L10 10Z";
 
 const lessonsOf = ({ cards }: Row) => cards.filter(({ kind }) => kind !== "challenge");
 const countFinished = (cards: Card[]) => cards.filter(({ id }) => isFinished(id)).length;
@@ -76,19 +59,18 @@ export class Course {
   summary() {
     const tracks = this.#tracks();
     const lessons = tracks.flatMap(lessonsOf).filter(({ kind }) => kind !== "exercise");
-    const counts = { tracks: tracks.length, n: countFinished(lessons), all: lessons.length };
+    const counts = { n: countFinished(lessons), all: lessons.length };
     const exercises = tracks.flatMap(lessonsOf).length - lessons.length;
     if (counts.n === 0) return t("{all} lessons and {exercises} coding exercises.", { ...counts, exercises });
-    return t("A course in {tracks} tracks. You have finished {n} of {all} lessons.", counts);
+    return t("You have finished {n} of {all} lessons.", counts);
   }
 
   template() {
     const tracks = this.#tracks();
-    const tour = this.#tour();
     const unfolded = this.#unfolded === undefined ? this.#firstUnfolded(tracks) : this.#unfolded;
     if (this.host.app.run.scenario) this.#unfolded = unfolded;
     return repeat(
-      nextOf(tour) ? [tour, ...tracks] : tracks,
+      tracks,
       ({ id }) => id,
       (row) => this.#row(row, row.id === unfolded),
     );
@@ -103,18 +85,6 @@ export class Course {
       question,
       cards: cardsOf(app, [...lessons, challenge]),
     }));
-  }
-
-  #tour(): Row {
-    const { app } = this.host;
-    const cards = cardsOf(app, app.wasm.course.tour);
-    return {
-      id: "tour",
-      number: null,
-      name: t("Tour of the main ideas"),
-      question: t("New to distributed systems? Start here."),
-      cards,
-    };
   }
 
   /** The open scenario's track, or else the first unfinished one. None while a lecturer's track is unfinished. */
@@ -142,7 +112,7 @@ export class Course {
         <div class="track-row">
           <h3>
             <button type="button" aria-expanded=${unfolded} @click=${toggle}>
-              <span class="track-number">${row.number ?? lineIcon(TOUR_ICON)}</span> <span>${row.name}</span>
+              <span class="track-number">${row.number}</span> <span>${row.name}</span>
             </button>
           </h3>
           <p class="track-question">${row.question}</p>
@@ -174,25 +144,12 @@ export class Course {
   #card(row: Row, card: Card, number: number) {
     const finished = isFinished(card.id);
     const next = card === nextOf(row);
-    const isChallenge = card.kind === "challenge";
-    const mark = finished ? tick() : html`<span class="dot ${next ? "next" : ""}" aria-hidden="true">${number}</span>`;
-    const content = html`${picture(this.host, card)}
-      <strong>${isChallenge ? html`<small>${t("Challenge")}</small> ` : mark}${unbroken(card.title)}</strong>
-      <span class="card-text">${unbroken((finished && card.takeaway) || card.question)}</span>
-      ${finished ? html`<span class="hidden">${finishedWord(card)}</span>` : null}
-      ${next ? html`<span class="card-action">${actionOf(row)}</span>` : null}`;
     return html`
       <li class="card ${card.kind}-card ${finished ? "finished" : ""} ${next ? "next" : ""}">
-        ${scenarioLink(this.host, card, content)}
-        <div class="card-foot"><small aria-hidden=${finished}>${finished ? finishedWord(card) : this.#note(card)}</small>${this.#variantsButton(card)}</div>
+        ${courseCardLink(this.host, card, card.kind === "challenge" ? null : number, next ? actionOf(row) : null)}
+        <div class="card-foot">${cardNote(this.host.app, card)}${this.#variantsButton(card)}</div>
       </li>
       ${card.id === this.#listed ? html`<li class="track-variants"><h4>${t('Variants of "{title}"', { title: card.title })}</h4>${variantList(this.host, card)}</li>` : null}`;
-  }
-
-  /** The line at the foot of an unfinished card. */
-  #note(card: Card) {
-    if (isOpen(this.host.app, card)) return t("Current#scenario");
-    return card.kind === "challenge" ? t("The lab checks your run") : minutesOf(card);
   }
 
   #variantsButton(card: Card) {

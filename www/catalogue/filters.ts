@@ -18,16 +18,11 @@ const faults = (): Record<string, string> => ({
 });
 
 function filtersOf(app: App): Filter[] {
-  const { catalogue, course } = app.wasm;
+  const { listed } = app.wasm;
   const wordIn = (words: Record<string, string>) => (value: string) => words[value] ?? value;
-  const properties = catalogue.flatMap(({ falls, falls_names }) => falls.map((id, n) => [id, falls_names[n] ?? id]));
+  const properties = listed.flatMap(({ falls, falls_names }) => falls.map((id, n) => [id, falls_names[n] ?? id]));
   return [
-    {
-      name: "track",
-      label: t("Track"),
-      of: (card) => (course.tour.includes(card.id) ? ["tour", card.track] : [card.track]),
-      word: (id) => (id === "tour" ? t("Tour of the main ideas") : trackName(app, id)),
-    },
+    { name: "track", label: t("Track"), of: (card) => [card.track], word: (id) => trackName(app, id) },
     { name: "kind", label: t("Kind#scenario"), of: (card) => [card.kind], word: wordIn(kinds()) },
     { name: "system", label: t("System"), of: (card) => [card.system], word: wordIn(Object.fromEntries(systemsOf(app))) },
     { name: "fault", label: t("Fault"), of: (card) => card.faults, word: wordIn(faults()) },
@@ -49,14 +44,14 @@ function filtersOf(app: App): Filter[] {
 }
 
 /** All cards by track: each lesson followed by its variants, then the challenge, the incidents and further exercises. */
-export function inTeachingOrder({ wasm: { catalogue, course } }: App): Card[] {
+export function inTeachingOrder({ wasm: { listed, course } }: App): Card[] {
   const heads = course.tracks.flatMap((track) => [
     ...track.lessons,
     track.challenge,
-    ...catalogue.filter((card) => ["incident", "exercise"].includes(card.kind) && card.track === track.id).map(({ id }) => id),
+    ...listed.filter((card) => ["incident", "exercise"].includes(card.kind) && card.track === track.id).map(({ id }) => id),
   ]);
   const place = (card: Card) => 2 * heads.indexOf(card.parent ?? card.id) + Number(card.parent !== null);
-  return [...catalogue].sort((a, b) => place(a) - place(b));
+  return [...listed].sort((a, b) => place(a) - place(b));
 }
 
 /** The id and name of each system, in teaching order. */
@@ -121,7 +116,7 @@ export class Filters {
   /** A filter's values grouped by system and sorted by name. Values that several systems share come first. */
   #bySystem({ of, word }: Filter) {
     const owners = new Map<string, string>();
-    for (const card of this.host.app.wasm.catalogue)
+    for (const card of this.host.app.wasm.listed)
       for (const value of of(card)) owners.set(value, (owners.get(value) ?? card.system) === card.system ? card.system : "");
     const sorted = [...owners.keys()].sort((a, b) => word(a).localeCompare(word(b), language()));
     const systems: [string, string][] = [["", t("Several systems")], ...systemsOf(this.host.app)];

@@ -1,8 +1,9 @@
 /** Where Next leads from the open scenario. It never leads to a finished scenario, or to the open one. */
 
+import { HOME } from "../app/address.ts";
 import type { App } from "../app/app.ts";
 import { idOfRun, isChallenge, OWN_TRACK } from "./own-track.ts";
-import { currentTrack, isExercise, lessonTracks, type Track, tourOf } from "./path.ts";
+import { currentTrack, isExercise, lessonTracks, type Track } from "./path.ts";
 import { isFinished } from "./progress.ts";
 
 export type WayOn = {
@@ -22,7 +23,8 @@ export function whereNext(app: App): WayOn {
   const here = idOfRun(app);
   const card = catalogue.find(({ id }) => id === here);
   const from = currentTrack(app);
-  const isOpen = (id: string) => id !== here && !isFinished(id);
+  const successor = course.replaced.includes(here) ? card?.parent : null;
+  const isOpen = (id: string) => id !== here && id !== successor && !isFinished(id);
   const challenges = course.tracks.flatMap((each) => each.challenge ?? []);
   const ofKind = (kind: string) =>
     rotated(
@@ -59,13 +61,15 @@ function restOf(app: App, { id, lessons }: Track, here: string, parent: string |
       ...lessons.slice(0, at).filter((each) => !isChallenge(app.wasm, each) && !isExercise(app, each)),
     ];
   }
+  // The opening comes ahead of its turn, so the walkthrough before it is still due.
+  if (here === HOME) return lessons;
   return lessons.slice(Math.max(0, lessons.indexOf(parent ?? here)));
 }
 
 /** The course's tracks in the order in which they follow `from`. The last one is followed by the first. */
 function tracksAfter(app: App, from: Track | undefined): Track[] {
   const tracks = lessonTracks(app);
-  if (!from || from.id === OWN_TRACK) return [tourOf(app), ...tracks];
+  if (!from || from.id === OWN_TRACK) return tracks;
   const next = tracks.findIndex(({ id }) => id === from.id) + 1;
   return [...tracks.slice(next), ...tracks.slice(0, next)];
 }

@@ -184,7 +184,7 @@ class Editor {
 
 /** All built-in scenarios: each track's lessons and challenge, then the incidents, then each track's variants. */
 function picker(app: App) {
-  const { catalogue, course } = app.wasm;
+  const { listed, course } = app.wasm;
   const group = (label: string, cards: ScenarioCard[]) =>
     cards.length > 0 &&
     h(
@@ -193,14 +193,14 @@ function picker(app: App) {
       cards.map(({ id, title }) => h("option", { value: id }, title)),
     );
   const variantsOf = (ids: string[]) =>
-    ids.flatMap((id) => catalogue.filter((card) => card.kind === "variant" && card.parent === id));
+    ids.flatMap((id) => listed.filter((card) => card.kind === "variant" && card.parent === id));
   return h(
     "select",
     null,
     course.tracks.map(({ name, lessons, challenge }) => group(name, cardsOf(app, [...lessons, challenge]))),
     group(
       t("Real incidents"),
-      catalogue.filter(({ kind }) => kind === "incident"),
+      listed.filter(({ kind }) => kind === "incident"),
     ),
     course.tracks.map(({ name, lessons }) => group(t("{track}: variants", { track: name }), variantsOf(lessons))),
   );

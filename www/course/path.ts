@@ -1,6 +1,6 @@
-/** The track in which the reader is: the tour, one of the course's tracks, or a lecturer's own. */
+/** The track in which the reader is: one of the course's tracks, or a lecturer's own. */
 
-import { HOME, OWN_LESSON, parseAddress } from "../app/address.ts";
+import { OWN_LESSON } from "../app/address.ts";
 import type { App } from "../app/app.ts";
 import { t } from "../ui/language.ts";
 import { idOfRun, nameOf, OWN_TRACK, openableIds, openedTrack } from "./own-track.ts";
@@ -9,24 +9,20 @@ import { Store } from "./storage.ts";
 /** `lessons` are ids in teaching order. A lecturer's track may have scenarios of any kind there. */
 export type Track = { id: string; name: string; lessons: string[]; challenge: string | null };
 
-export const TOUR = "tour";
-
 /** The track through which the reader last came to a scenario, by scenario. It lets Back and Reload stay in that track. */
 const entered = new Store("sessionStorage", "netsplit.path.");
 let requested: string | null = null;
 
-/** Keeps Next in a track, from the scenario that opens next. The tour's id is "tour". */
+/** Keeps Next in a track, from the scenario that opens next. */
 export function followTrack(trackId: string) {
   requested = trackId;
 }
 
-/** Notes the track of each scenario that opens. The opening page starts the tour. */
+/** Notes the track of each scenario that opens. */
 export function followCourse(app: App) {
   app.on(["open"], () => {
     const id = idOfRun(app);
-    const isOpeningPage = id === HOME && parseAddress(app.address.opened).scenario === null;
-    const track = requested ?? (isOpeningPage ? TOUR : null);
-    if (id && track) entered.set(id, track);
+    if (id && requested) entered.set(id, requested);
     requested = null;
   });
 }
@@ -40,7 +36,7 @@ export function currentTrack(app: App): Track | undefined {
 
 function enteredTrack(app: App, id: string) {
   const trackId = id.startsWith(OWN_LESSON) ? OWN_TRACK : entered.get(id);
-  const track = trackId === TOUR ? tourOf(app) : trackId === OWN_TRACK ? ownTrackOf(app) : undefined;
+  const track = trackId === OWN_TRACK ? ownTrackOf(app) : undefined;
   return track?.lessons.includes(id) ? track : undefined;
 }
 
@@ -53,14 +49,12 @@ export const isExercise = ({ wasm }: App, id: string) =>
 /** The tracks that Next leads into. Exercises need programming, so the reader enters their track only by choice. */
 export const lessonTracks = (app: App) => app.wasm.course.tracks.filter(({ lessons }) => !isExercise(app, lessons[0] ?? ""));
 
-export const tourOf = (app: App): Track => ({ id: TOUR, name: t("Tour"), lessons: app.wasm.course.tour, challenge: null });
-
 function ownTrackOf({ wasm }: App): Track | undefined {
   const own = openedTrack();
   return own ? { id: OWN_TRACK, name: nameOf(own), lessons: openableIds(wasm, own), challenge: null } : undefined;
 }
 
-/** The open scenario's position, as in "Tour, 2 of 6". Null unless a track lists the scenario. */
+/** The open scenario's position, as in "Locks and leases, lesson 2 of 6". Null unless a track lists the scenario. */
 export function placeInWords(app: App): string | null {
   const track = currentTrack(app);
   if (!track) return null;
@@ -68,7 +62,7 @@ export function placeInWords(app: App): string | null {
   const place = { track: track.name, n: track.lessons.indexOf(id) + 1, all: track.lessons.length };
   if (id === track.challenge) return t("{track}, challenge", place);
   if (place.n === 0) return null;
-  return track.id === TOUR || track.id === OWN_TRACK || isExercise(app, id)
+  return track.id === OWN_TRACK || isExercise(app, id)
     ? t("{track}, {n} of {all}", place)
     : t("{track}, lesson {n} of {all}", place);
 }

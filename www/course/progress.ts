@@ -1,5 +1,6 @@
 /** The scenarios that the reader has finished. Each has its own key in the storage, so tabs never overwrite each other. */
 
+import type { Wasm } from "../app/wasm.ts";
 import { isEmbed, Store } from "./storage.ts";
 
 const store = new Store("localStorage", "netsplit.finished.");
@@ -8,8 +9,18 @@ const listeners = new Set<() => void>();
 const { home, formerHome } = document.documentElement.dataset;
 const isStored = (id: string) => store.get(id) === "1";
 
-/** The lesson that opened the page in earlier releases counts for today's. */
-export const isFinished = (id: string) => isStored(id) || (id === home && formerHome !== undefined && isStored(formerHome));
+/** For each scenario of an earlier release, the one that it counts for today. */
+const successors = new Map<string, string>(home && formerHome ? [[formerHome, home]] : []);
+
+/** Lets each replaced walkthrough count for its successor. */
+export function carryProgressOver({ catalogue, course }: Wasm) {
+  for (const { id, parent } of catalogue) {
+    if (parent && course.replaced.includes(id)) successors.set(id, parent);
+  }
+}
+
+export const isFinished = (id: string) =>
+  isStored(id) || [...successors].some(([former, successor]) => successor === id && isStored(former));
 
 export const finishedIds = () => store.keys().filter(isStored);
 

@@ -4,7 +4,7 @@ import { isLink } from "../app/address.ts";
 import type { App } from "../app/app.ts";
 import type { Lab } from "../netsplit.js";
 import { idOfRun } from "./own-track.ts";
-import { finish } from "./progress.ts";
+import { carryProgressOver, finish } from "./progress.ts";
 
 export function recordProgress(app: App) {
   /** The serial numbers of the run that was seen last, and of the run that was recorded last. */
@@ -25,6 +25,7 @@ export function recordProgress(app: App) {
     recorded = run.n;
     finish(id);
   };
+  app.on(["open"], () => carryProgressOver(app.wasm));
   app.on(["open", "moment"], look, { slow: true });
 }
 

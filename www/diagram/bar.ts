@@ -52,7 +52,7 @@ export class Bar {
       button("+", () => handlers.zoom(0.5), { key: "in", "aria-label": t("Zoom in"), title: t("Zoom in") }),
       button(t("All"), () => handlers.all(), { key: "all", title: t("Show the whole run") }),
       button(t("Find…"), () => handlers.find(), { key: "find", "aria-expanded": String(finding) }),
-      button(t("More…"), (event) => this.#more(event.currentTarget as Element), { key: "more" }),
+      button(t("Tools…"), (event) => this.#more(event.currentTarget as Element), { key: "more" }),
       chosen && button(t("Before or after…"), () => handlers.chainTo(), { key: "chain", "aria-pressed": String(chaining) }),
     ]);
   }

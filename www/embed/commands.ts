@@ -1,6 +1,6 @@
 /** Validates untrusted commands from the host page. Each is `{ netsplit: 1, type, id?, ... }`, and the reply echoes `id`. */
 
-import { isCatalogue, isLink, parseAddress } from "../app/address.ts";
+import { isLink, isOverlay, parseAddress } from "../app/address.ts";
 import type { Action } from "../netsplit.js";
 import type { Theme } from "./options.ts";
 
@@ -149,7 +149,7 @@ function whyNotPlain(value: unknown): Wrong | null {
 }
 
 /** False for the catalog and for an empty hash. */
-const namesRun = (hash: string) => isLink(hash) || (!isCatalogue(hash) && parseAddress(hash).scenario !== null);
+const namesRun = (hash: string) => isLink(hash) || (!isOverlay(hash) && parseAddress(hash).scenario !== null);
 
 const refuse = (id: MessageId, code: Wrong, place: string): Read => ({ ok: false, id, code, place });
 

@@ -7,7 +7,6 @@ import type { Suggestion } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
 import { unbroken } from "../ui/words.ts";
-import { walkthroughOf } from "../walk/link.ts";
 import { Showing } from "./showing.ts";
 
 class Suggestions extends Part {
@@ -79,11 +78,10 @@ class Suggestions extends Part {
     render(
       html`
         <h3>${t("Try this")}</h3>
-        ${this.#link(walkthroughOf(this.app.run.system?.id ?? ""), t("How it works"))}
         ${all.length > 1 ? this.#menu(all) : nothing}
         <div class="suggestion-text">${this.#sentences(suggestion).map((text) => html`<p>${unbroken(text)}</p>`)}</div>
         <button type="button" class="primary" @click=${() => this.#show(suggestion)}>${label}</button>
-        ${this.#link(suggestion.lesson, t("The lesson"))}`,
+        ${this.#lessonLink(suggestion.lesson)}`,
       this,
     );
   }
@@ -102,10 +100,10 @@ class Suggestions extends Part {
     return second ? [t("Before: {result}", { result: first }), t("Now: {result}", { result: second })] : [first];
   }
 
-  #link(id: string, label: string) {
+  #lessonLink(id: string) {
     const { run, wasm } = this.app;
     const card = wasm.catalogue.find((each) => each.id === id);
-    return card && run.offersLinks ? html`<a href=${linkTo(id)} title=${card.title}>${label}</a>` : nothing;
+    return card && run.offersLinks ? html`<a href=${linkTo(id)} title=${card.title}>${t("The lesson")}</a>` : nothing;
   }
 }
 customElements.define("netsplit-suggestion", Suggestions);

@@ -41,6 +41,11 @@ export class ChallengeStory {
     });
   }
 
+  /** Whether the reader ran the challenge without trying anything. The main button then leads on, or it would only repeat that run. */
+  isPassedOver(scenario: ScenarioText, { status, actions, changes }: Challenge) {
+    return status === "missed" && actions + changes === 0 && this.#skip(scenario) !== null;
+  }
+
   #rules({ may, actions, actions_max, changes, changes_max, end_us }: Challenge) {
     const hasSwitches = Boolean(this.app.lab?.lessonParts()?.switches.length);
     const limit = (label: string, value: string) => h("div", null, h("dt", null, label), h("dd", null, unbroken(value)));
@@ -90,7 +95,9 @@ export class ChallengeStory {
       this.#told(parts.length > 0 ? t("Result and hints") : t("Rules and hints")),
       ...outcome(parts),
       h("div", { class: "folds" }, hintList(hints), this.#setup(scenario, challenge)),
-      foot(this.#startOver("primary", t("Try again")), this.#skip(scenario)),
+      this.isPassedOver(scenario, challenge)
+        ? foot(this.#skip(scenario), this.#startOver("", t("Try again")))
+        : foot(this.#startOver("primary", t("Try again")), this.#skip(scenario)),
     ];
   }
 

@@ -14,7 +14,7 @@ import { type Offer, offerButton } from "./experiment.ts";
 import { type Finished, firstEnding, firstRunButton, movedSwitches, noteRun } from "./first-run.ts";
 import { fold, foot } from "./folds.ts";
 import { incidentReport, leftOut } from "./incident.ts";
-import { nextLink, playgroundLink, recap, related } from "./onward.ts";
+import { nextLink, playgroundLink, related } from "./onward.ts";
 import { explanation, paragraph, runAgainButton, takeawayLine, unexplained } from "./outcome.ts";
 
 /** The parts of an ending that the story draws or chooses. */
@@ -47,7 +47,6 @@ export function endingOf(app: App, now: Finished, { above, steps, choices, wayBa
     document.createElement("netsplit-invitation"),
     choices,
     leftOut(parts),
-    recap(app),
     h(
       "div",
       { class: "folds" },

@@ -1,10 +1,10 @@
-/** The ways on from the end of a story: Next, the playground, related scenarios with the sources, and the recap of the tour. */
+/** The ways on from the end of a story: Next, the playground, and related scenarios with the sources. */
 
 import { linkTo, linkToSection } from "../app/address.ts";
 import type { App } from "../app/app.ts";
 import { type WayOn, whereNext } from "../course/next.ts";
 import { idOfRun, isChallenge, itemOf, titleOf } from "../course/own-track.ts";
-import { currentTrack, followTrack, placeInWords, TOUR } from "../course/path.ts";
+import { currentTrack, followTrack, placeInWords } from "../course/path.ts";
 import { isFinished } from "../course/progress.ts";
 import type { ScenarioText } from "../netsplit.js";
 import { type Child, h } from "../ui/dom.ts";
@@ -48,26 +48,6 @@ function linkedSource(citation: string) {
   return source;
 }
 
-/** At the end of the tour, the takeaway of each lesson. A skipped lesson shows its question, to keep its prediction open. */
-export function recap(app: App): HTMLElement | null {
-  const tour = currentTrack(app);
-  if (!app.run.offersLinks || tour?.id !== TOUR || !tour.lessons.includes(idOfRun(app))) return null;
-  const { track, finished } = whereNext(app);
-  if (track?.id === TOUR) return null;
-  const items = tour.lessons
-    .flatMap((id) => app.wasm.catalogue.find((card) => card.id === id) ?? [])
-    .map(({ id, takeaway, question }) =>
-      h("li", null, link(app, id), h("p", null, unbroken(finished.includes(id) ? takeaway : question))),
-    );
-  return h(
-    "section",
-    { class: "recap" },
-    h("h3", null, t("Recap of the tour")),
-    h("ol", null, items),
-    track && h("p", null, t("Next track: {track}.", { track: track.name })),
-  );
-}
-
 /** A lesson file outside a track has no way through the course, and names its own successor. */
 function successors(app: App, scenario: ScenarioText) {
   const way = idOfRun(app) === "" ? null : whereNext(app);
@@ -76,11 +56,11 @@ function successors(app: App, scenario: ScenarioText) {
 }
 
 function otherWays(app: App, scenario: ScenarioText) {
-  const { catalogue } = app.wasm;
+  const { listed, course } = app.wasm;
   const { way, named, next } = successors(app, scenario);
-  const parent = catalogue.find(({ id }) => id === scenario.id)?.parent;
-  const variants = catalogue.filter((card) => card.parent === scenario.id).map(({ id }) => id);
-  const others = named.filter((id) => ![next, parent, ...variants].includes(id) && !(way && isFinished(id)));
+  const parent = listed.find(({ id }) => id === scenario.id)?.parent;
+  const variants = listed.filter((card) => card.parent === scenario.id).map(({ id }) => id);
+  const others = named.filter((id) => ![next, parent, ...variants, ...course.unlisted].includes(id) && !(way && isFinished(id)));
   const links = (ids: string[]) => ids.map((id) => link(app, id));
   const section = (name: string, text: string) => way?.isPastLessons && h("a", { href: linkToSection(name) }, text);
   const place = way && whereYouAre(app, way);

@@ -16,7 +16,6 @@ import { tighten } from "../ui/fit.ts";
 import { language, t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
 import { unbroken } from "../ui/words.ts";
-import { walkthroughLink } from "../walk/link.ts";
 import { ChallengeStory } from "./challenge.ts";
 import { earlyExplanation, endingOf } from "./ending.ts";
 import { currentExperiment, drawAboveEnding, type Offered } from "./experiment.ts";
@@ -86,6 +85,7 @@ class Story extends Part {
     if (this.#head.dataset.question !== question) this.#head.dataset.question = question;
     const isOpening = scenario.id === HOME && !found && !this.closest("[data-embed]");
     redraw(this.#head, [question, sentences, isOpening, incident], () => [
+      isOpening && h("small", { class: "welcome" }, t("Netsplit is a lab for breaking distributed systems.")),
       h(
         "h2",
         { tabindex: -1 },
@@ -99,7 +99,6 @@ class Story extends Part {
       ),
       incident && incidentReport(incident),
       h("p", { "data-terms": true }, unbroken(sentences)),
-      isOpening && walkthroughLink(scenario.system, t("New to {system}?", { system: scenario.system_name })),
     ]);
   }
 
@@ -216,7 +215,8 @@ class Story extends Part {
     this.dataset.challenge = challenge.may.length > 0 || isSolved ? "actions" : "switches";
     this.removeAttribute("data-asking");
     this.#head.querySelector("p")?.toggleAttribute("hidden", isOver);
-    for (const on of this.#end.querySelectorAll(".told, .next")) on.classList.toggle("primary", isSolved);
+    const leadsOn = isSolved || this.#challenge.isPassedOver(scenario, challenge);
+    for (const on of this.#end.querySelectorAll(".told, .next")) on.classList.toggle("primary", leadsOn);
     setText(this.#said, isOver ? challenge.sentence : "");
     if (isOver && wasPressed) this.#toEnd();
     // The button that starts over disappears, and the focus would land on the one that gives a hint away.

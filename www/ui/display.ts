@@ -47,7 +47,8 @@ export function openDisplay(app: App) {
   // The opening button may have been rebuilt.
   dialog.addEventListener("close", () => {
     if (document.activeElement === document.body)
-      (document.querySelector("netsplit-header [data-key=display]") as HTMLElement | null)?.focus();
+      // Only the one that is visible takes the focus.
+      for (const key of ["display", "menu"]) document.querySelector<HTMLElement>(`netsplit-header [data-key=${key}]`)?.focus();
   });
   return dialog;
 }

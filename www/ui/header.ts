@@ -1,14 +1,17 @@
-/** `<netsplit-header>`: the playgrounds, the title of the open run, and the Scenarios, Share, Display and Help buttons. */
+/** `<netsplit-header>`: the systems, the title of the open run, and the Course, Share, Display and Help buttons. */
 
 import { html, nothing, render } from "lit-html";
-import { isCatalogue } from "../app/address.ts";
+import { HOME, isCatalogue } from "../app/address.ts";
 import { withParts } from "../app/on-demand.ts";
 import { singleKey } from "../app/preferences.ts";
 import { followCatalogue, openCatalogue } from "../catalogue/catalogue.ts";
 import { placeInWords } from "../course/path.ts";
+import { doorOfRun, listedSystem, shownSystem } from "../doors/place.ts";
+import { icon } from "./icons.ts";
 import { t } from "./language.ts";
+import { openMenu } from "./menu.ts";
 import { Part } from "./part.ts";
-import { playgroundButton, playgroundRow, shownPlayground } from "./play-with.ts";
+import { systemButton, systemRow } from "./systems.ts";
 import { button } from "./templates.ts";
 
 const crumbOf = (place: string, title: string) => html`<span>${place} /</span> <span>${title}</span>`;
@@ -21,23 +24,33 @@ class Header extends Part {
     // A trace may open while the navigation back from the catalog is pending.
     this.on(["open"], () => this.app.runs.trace || follow());
     this.on(["open"], () => this.#draw(this.#crumb()));
+    this.onWindow("popstate", () => this.#draw(this.#crumb()));
   }
 
   #draw(crumb: unknown) {
     const open = (dialog: "openShare" | "openDisplay" | "openHelp") => () => withParts((parts) => parts[dialog](this.app));
+    const showsRun = !listedSystem(this.app);
+    const items = [
+      { label: t("Course"), run: () => openCatalogue(this.app) },
+      { label: t("Share"), run: open("openShare"), offered: showsRun && this.app.lab !== null },
+      { label: t("Display"), run: open("openDisplay") },
+      { label: t("Help"), run: open("openHelp") },
+    ];
     render(
       html`
         <h1>Netsplit</h1>
-        ${playgroundRow(this.app)}
-        <p class="crumb" ?data-featured=${shownPlayground(this.app)?.featured}>${crumb}</p>
+        ${systemRow(this.app)}
+        <p class="crumb" ?data-featured=${shownSystem(this.app)?.featured && doorOfRun(this.app) === "play"}>${crumb}</p>
         <netsplit-question></netsplit-question>
         <nav aria-label=${t("Lab")}>
-          ${playgroundButton(this.app)}
-          ${button(t("Scenarios"), () => openCatalogue(this.app), { class: "quiet" })}
-          ${button(t("Share"), open("openShare"), { class: "quiet", key: "share" })}
+          ${systemButton(this.app)}
+          ${button(t("Course"), () => openCatalogue(this.app), { class: "quiet" })}
+          ${button(t("Share"), open("openShare"), { class: "quiet", key: "share", hidden: !showsRun })}
           ${button(t("Display"), open("openDisplay"), { class: "quiet", key: "display" })}
           <button type="button" class="quiet" aria-keyshortcuts=${singleKey("?") || nothing}
             @click=${open("openHelp")}>${t("Help")}</button>
+          <button type="button" class="quiet" data-key="menu" aria-haspopup="menu" aria-label=${t("Menu")}
+            @click=${(event: Event) => openMenu("Netsplit", items, event.currentTarget as Element)}>${icon("menu")}</button>
         </nav>`,
       this,
     );
@@ -45,11 +58,13 @@ class Header extends Part {
 
   /** Where the open run belongs, and its title. */
   #crumb() {
-    const { scenario, playground } = this.app.run;
+    const { scenario } = this.app.run;
     const { trace } = this.app.runs;
+    if (listedSystem(this.app)) return null;
     if (trace) return crumbOf(t("Your files"), trace.name);
-    if (!scenario) return null;
-    if (playground) return crumbOf(t("Playground"), shownPlayground(this.app)?.name ?? scenario.system_name);
+    // A newcomer on the opening page has not entered a track yet.
+    if (!scenario || (scenario.id === HOME && this.app.address.opened === "")) return null;
+    if (doorOfRun(this.app) === "play") return crumbOf(t("Playground"), shownSystem(this.app)?.name ?? scenario.system_name);
     return crumbOf(placeInWords(this.app) ?? this.#kind ?? scenario.system_name, scenario.title);
   }
 

@@ -1,12 +1,27 @@
 /** The Help dialog: legend, glossary, links to the manual, and keyboard shortcuts. */
 
 import type { App } from "../app/app.ts";
+import { listedSystem, shownSystem } from "../doors/place.ts";
 import { type Entry, Glossary } from "../glossary/glossary.ts";
 import { quickButtons } from "../stage/quick.ts";
 import { manualLink, openDialog } from "./dialog.ts";
 import { h } from "./dom.ts";
 import { language, t } from "./language.ts";
 import { legend } from "./legend.ts";
+
+export const systemPageLink = (id: string, name: string) => manualLink(`systems/${id}`, t("{name} in the manual", { name }));
+
+/** What a learner looks for first: the system on screen, and how to use the lab. */
+function guides(app: App) {
+  const system = shownSystem(app);
+  const general = [manualLink("course", t("Taking the course")), manualLink("playground", t("Using a playground"))];
+  return system ? [systemPageLink(system.system, system.name), ...general] : general;
+}
+
+function linkList(links: HTMLElement[]) {
+  const items = links.map((link) => h("li", null, link));
+  return h("ul", { class: "manual" }, items);
+}
 
 const manual = () => [
   manualLink("index", t("Overview")),
@@ -85,16 +100,13 @@ function definitions(entries: Entry[]) {
 }
 
 export function openHelp(app: App) {
-  const seen = legend(app);
+  const seen = listedSystem(app) ? [] : legend(app);
   openDialog(t("Help"), () => [
+    linkList(guides(app)),
     ...(seen.length > 0 ? [h("h3", null, t("What you see")), ...seen] : []),
     ...glossary(app),
     h("h3", null, t("Manual")),
-    h(
-      "ul",
-      { class: "manual" },
-      manual().map((link) => h("li", null, link)),
-    ),
+    linkList(manual()),
     h("h3", null, t("Keyboard shortcuts")),
     h(
       "dl",

@@ -29,7 +29,7 @@ test("back and forward go between runs also where each is looked at otherwise, a
 test("back and forward open and close the catalogue also where the query differs", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft/leader-crash", calm: true });
   const layer = page.locator("dialog.layer");
-  await page.getByRole("button", { name: "Scenarios" }).click();
+  await page.getByRole("button", { name: "Course" }).click();
   await layer.waitFor();
   await page.goBack();
   await layer.waitFor({ state: "detached" });
@@ -150,7 +150,7 @@ test("the catalogue and Back leave the run with what was done in it", async (t) 
   await linked(page);
   const run = () => page.evaluate(() => document.querySelector("netsplit-lab").app.run.n);
   const before = await run();
-  await page.getByRole("button", { name: "Scenarios" }).click();
+  await page.getByRole("button", { name: "Course" }).click();
   await page.locator("dialog.layer").waitFor();
   await page.clock.runFor(700);
   assert.equal(await page.evaluate(() => location.hash), "#scenarios");

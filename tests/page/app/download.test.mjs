@@ -175,7 +175,7 @@ test("an embed tells its host page of a failed download, and the next command tr
 
 test("the catalog shows the download too, in German", async (t) => {
   const { host, page } = await open(t, { path: "?lang=de" });
-  await button(page, "Szenarien").click();
+  await button(page, "Kurs").click();
   const catalog = page.getByRole("dialog");
   const reply = (await host.next()).begin().sendTo(30);
   await catalog.locator('[role=progressbar][aria-valuenow="30"]').waitFor();

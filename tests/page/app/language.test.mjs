@@ -52,7 +52,7 @@ test("the page becomes German by keyboard, with the run as it is, and English ag
   assert.equal(await page.getByRole("region", { name: "Zeit" }).count(), 1);
   assert.match(page.url(), /[?&]lang=de\b/);
   assert.equal(visit.requests.filter((url) => url.includes("/data/words/")).length, 1, "a language is one file");
-  await page.getByRole("button", { name: "Szenarien" }).click();
+  await page.getByRole("button", { name: "Kurs" }).click();
   await page.getByRole("link", { name: "Alle Szenarien" }).click();
   await page.getByRole("link", { name: /So funktioniert Raft/ }).waitFor();
   await page.keyboard.press("Escape");

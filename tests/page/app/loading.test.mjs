@@ -30,7 +30,7 @@ test("Play that is pressed before the lab is there does not pause a run that pla
 });
 
 for (const when of ["before the lab is there", "while the run plays"]) {
-  test(`what is typed right after the click on Scenarios is searched for, ${when}`, async (t) => {
+  test(`what is typed right after the click on Course is searched for, ${when}`, async (t) => {
     const early = when === "before the lab is there";
     let deliver = () => {};
     const visit = await lab.visit(t, {
@@ -39,12 +39,12 @@ for (const when of ["before the lab is there", "while the run plays"]) {
       prepare: async (page) => void (early && (deliver = await late(page))),
     });
     const { page } = visit;
-    await page.getByRole("button", { name: "Scenarios" }).click();
+    await page.getByRole("button", { name: "Course" }).click();
     await page.keyboard.type("fence crash");
     deliver();
     const search = page.getByRole("searchbox", { name: "Search" });
     await page
-      .getByRole("dialog", { name: "Scenarios" })
+      .getByRole("dialog", { name: "Course" })
       .getByText(/^(\d+ scenarios?|No scenario matches .*)$/)
       .first()
       .waitFor();
@@ -87,7 +87,7 @@ test("a tab that was open before a new version was published says so, goes on, a
   await comeBack();
   await offer.waitFor();
   await page.getByText("A new version of this page is available.").waitFor();
-  for (const name of ["Share", "Help", "Scenarios"]) {
+  for (const name of ["Share", "Help", "Course"]) {
     await page.getByRole("button", { name, exact: true }).click();
     await page.getByRole("dialog", { name }).waitFor();
     await page.keyboard.press("Escape");

@@ -118,10 +118,10 @@ test("a full module of another version is refused", async (t) => {
 
 test("without the full module, the catalog shows the course and opens the system's other lessons", async (t) => {
   const { host, visit, page } = await open(t, "?lang=de");
-  assert.match(await page.locator(".crumb").innerText(), /1 von [3-9]/);
+  await page.getByRole("link", { name: "Sperren", exact: true }).waitFor();
   const first = visit.requests.find((url) => /(words\/de\.json|netsplit_bg\.wasm)$/.test(url));
   assert.doesNotMatch(first ?? "", /de\.json/, "the other systems' texts come only with the full module");
-  await button(page, "Szenarien").click();
+  await button(page, "Kurs").click();
   await page.locator(".track").nth(9).waitFor();
   await page.keyboard.press("Escape");
   await page.waitForFunction(() => location.hash === "");

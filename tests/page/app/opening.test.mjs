@@ -44,7 +44,9 @@ test("the first load is bare: at most 20 Tab stops, one filled button, three reg
     const stops = controls.filter((each) => visible(each) && each.tabIndex >= 0);
     // Radio buttons of one group are one stop.
     const groups = new Set(stops.map((each) => (each instanceof HTMLInputElement && each.type === "radio" ? each.name : each)));
-    const prose = [...document.querySelectorAll("h2, p, legend")].filter((each) => visible(each) && !each.matches(".hidden"));
+    const prose = [...document.querySelectorAll("h2, p, legend, .welcome")].filter(
+      (each) => visible(each) && !each.matches(".hidden"),
+    );
     const text = prose.map((each) => each.innerText).join(" ");
     return {
       stops: groups.size,

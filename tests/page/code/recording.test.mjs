@@ -164,7 +164,7 @@ test("a recording survives a reload and a link, or says why not", async (t) => {
   const { text } = await (recorded ??= record(t));
   const visit = await lab.visit(t, { calm: true });
   const { page } = visit;
-  await button(page, "Scenarios").click();
+  await button(page, "Course").click();
   await page.locator(".open-file input").setInputFiles(join(folder, "out/run.json"));
   await button(page, "Show evidence").focus();
   await page.keyboard.press("ArrowLeft");

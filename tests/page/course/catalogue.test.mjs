@@ -6,7 +6,7 @@ import { cursor } from "../support/reading.mjs";
 const lab = laboratory();
 const calm = { calm: true };
 
-const layer = (page) => page.getByRole("dialog", { name: "Scenarios" });
+const layer = (page) => page.getByRole("dialog", { name: "Course" });
 const cards = (page) => layer(page).locator(".card");
 const status = (page) => layer(page).getByRole("status").first();
 const row = (page, { name }) => layer(page).locator(".track", { has: page.getByRole("heading", { name }) });
@@ -25,11 +25,11 @@ async function catalog(t, { finished = [], ...options } = {}) {
     }, finished);
   const visit = await lab.visit(t, { path: "#scenarios", prepare, ...calm, ...options });
   const { page } = visit;
-  if (!page.url().includes("#scenarios")) await page.getByRole("button", { name: "Scenarios" }).click();
+  if (!page.url().includes("#scenarios")) await page.getByRole("button", { name: "Course" }).click();
   await cards(page).first().waitFor();
   const { course, all } = await page.evaluate(() => {
     const { course, catalogue } = document.querySelector("netsplit-lab").app.wasm;
-    return { course, all: catalogue };
+    return { course, all: catalogue.filter(({ id }) => !course.unlisted.includes(id)) };
   });
   return { visit, page, course, all, card: (id) => all.find((card) => card.id === id) };
 }
@@ -38,7 +38,7 @@ test("the course lists its tracks, and unfolds the open scenario's track, one at
   const { page, course } = await catalog(t, { path: "#rpc/no-jitter" });
   assert.deepEqual(
     (await layer(page).getByRole("heading", { level: 3 }).allInnerTexts()).map((text) => text.replace(/\s+/g, " ").trim()),
-    ["Tour of the main ideas", ...course.tracks.map(({ name }, n) => `${n + 1} ${name}`)],
+    course.tracks.map(({ name }, n) => `${n + 1} ${name}`),
   );
   const lessons = course.tracks.flatMap((track) => (track.id === "code" ? [] : track.lessons));
   assert.equal(await status(page).innerText(), `${lessons.length} lessons and 12 coding exercises.`);
@@ -63,7 +63,7 @@ test("the run keeps its place when Escape or Back closes the catalog, also from 
     await page.keyboard.press("Escape");
   };
   for (const close of [() => page.keyboard.press("Escape"), () => page.goBack(), fromSection]) {
-    await page.getByRole("button", { name: "Scenarios" }).click();
+    await page.getByRole("button", { name: "Course" }).click();
     await cards(page).first().waitFor();
     assert.match(page.url(), /#scenarios$/);
     await close();
@@ -81,7 +81,7 @@ test("progress shows in words and marks, and Continue opens the next unfinished 
   assert.equal(await row(page, raft).locator(".track-count").innerText(), `2 of ${raft.lessons.length}`);
   assert.equal(await row(page, raft).locator(".track-dots .finished").count(), 2);
   const [first, second] = (await cards(page).allInnerTexts()).map((text) => text.replaceAll("\u00a0", " "));
-  const { takeaway, question } = card("raft/how-it-works");
+  const { takeaway, question } = card(raft.lessons[0]);
   assert.ok(first.includes(takeaway) && first.includes("Finished") && !first.includes(question), first);
   assert.ok(second.includes(card(raft.lessons[1]).question) && second.includes("Continue"), second);
   assert.equal(await layer(page).locator(".card-action").count(), 1);
@@ -92,35 +92,25 @@ test("progress shows in words and marks, and Continue opens the next unfinished 
   await page.waitForURL(new RegExp(`#${locks.lessons[1]}$`));
 });
 
-test("a lesson of the tour belongs to the row from which it is opened", async (t) => {
-  const { page, course } = await catalog(t, { path: "#raft/split-vote" });
-  const { name } = course.tracks.find(({ id }) => id === "lock");
-  for (const [heading, place] of [
-    ["Tour of the main ideas", "Tour"],
-    [name, name],
-  ]) {
-    await row(page, { name: heading }).getByRole("heading").getByRole("button").click();
-    await cards(page).getByText("A paused client without fencing tokens").click();
-    await page.locator(".crumb", { hasText: new RegExp(`^${place}.*A paused client`) }).waitFor();
-    await page.locator("dialog").waitFor({ state: "detached" });
-    await page.goBack();
-    await page.locator(".crumb", { hasText: "A split vote" }).waitFor();
-    await page.getByRole("button", { name: "Scenarios" }).click();
+test("the addresses of the former tour open the course without a notice", async (t) => {
+  for (const query of ["shelf=start", "track=tour"]) {
+    const { page, course } = await catalog(t, { path: `#scenarios?${query}` });
+    assert.equal(await layer(page).locator(".track").count(), course.tracks.length);
+    assert.equal(await layer(page).getByRole("status").count(), 1);
   }
 });
 
-test("a finished track offers a review, a finished tour is gone, and clearing the progress can be undone", async (t) => {
+test("a finished track offers a review, and clearing the progress can be undone", async (t) => {
   const { course } = await catalog(t);
   const track = course.tracks.at(-1);
-  const { page } = await catalog(t, { finished: [...course.tour, ...track.lessons, track.challenge ?? ""] });
+  const { page } = await catalog(t, { finished: [...track.lessons, track.challenge ?? ""] });
   const review = layer(page).getByRole("link", { name: `Review: ${track.name}` });
-  const tour = layer(page).getByRole("link", { name: "Start: Tour of the main ideas" });
+  const start = layer(page).getByRole("link", { name: `Start: ${track.name}` });
   assert.deepEqual(await idsOf(review), [track.lessons[0]]);
-  assert.equal(await layer(page).getByText("Tour of the main ideas").count(), 0);
   const before = await status(page).innerText();
 
   await layer(page).getByRole("button", { name: "Clear progress" }).press("Enter");
-  await tour.waitFor();
+  await start.waitFor();
   assert.equal(await layer(page).locator(".finished").count(), 0);
   await focused(layer(page).getByRole("button", { name: "Undo" }));
   await page.keyboard.press("Enter");
@@ -180,11 +170,11 @@ test("All scenarios lists each scenario once, variants after their lesson, and m
     const { parent } = card(id);
     if (parent) assert.ok(ids[n - 1] === parent || card(ids[n - 1]).parent === parent, id);
   }
-  // The earlier opening counts for today's.
-  assert.deepEqual(
-    await idsOf(links.filter({ hasText: /Finished\s*(·|$)/ })).then((ids) => ids.sort()),
-    [...finished, "raft/write-at-risk"].sort(),
-  );
+  // The earlier opening is not listed, and counts for today's.
+  assert.deepEqual(await idsOf(links.filter({ hasText: /Finished\s*(·|$)/ })).then((ids) => ids.sort()), [
+    "raft/split-vote",
+    "raft/write-at-risk",
+  ]);
 
   // No text can break inside a quantity, a numbered name or an equation.
   const texts = (await layer(page).locator(".card-text, .card strong, .variant-list strong").allTextContents()).join("\n");
@@ -207,7 +197,6 @@ test("addresses of shelves and filters list their scenarios without a notice", a
   const { page, course, all } = await catalog(t);
   const where = (test) => all.filter(test).map(({ id }) => id);
   for (const [query, ids] of [
-    ["shelf=start", course.tour],
     ["shelf=break", where(({ mutants }) => mutants.length > 0)],
     ...course.tracks.map(({ id }) => [`shelf=${id}`, where(({ track }) => track === id)]),
     ["level=first&system=lock&shelf=lock", where(({ level, system }) => level === "first" && system === "lock")],
@@ -275,7 +264,7 @@ test("search and filters are kept in the address, and say what they leave", asyn
     .waitFor();
   await layer(page).getByRole("button", { name: "Clear the filter" }).click();
   assert.match(page.url(), /#scenarios$/);
-  await layer(page).getByRole("heading", { name: "Tour of the main ideas" }).waitFor();
+  await layer(page).getByRole("heading", { name: "Consensus with Raft" }).waitFor();
   assert.ok(
     await layer(page)
       .getByRole("searchbox")
@@ -302,7 +291,7 @@ test("typing replaces the course with results that name their kind and track", a
 test("a card opens its scenario, and Back leads to the run that was there before, also from a section", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft/split-vote", ...calm });
   for (const section of [null, "All scenarios"]) {
-    await page.getByRole("button", { name: "Scenarios" }).click();
+    await page.getByRole("button", { name: "Course" }).click();
     if (section) await layer(page).getByRole("link", { name: section }).click();
     await layer(page)
       .getByRole("link", { name: /^Cut off the minority/ })
@@ -347,7 +336,7 @@ test("no track overflows the window or a card, in English or German", async (t) 
 
 test("whoever has chosen a scenario with the keyboard goes on at its question", async (t) => {
   const { page } = await lab.visit(t, calm);
-  await page.getByRole("button", { name: "Scenarios" }).press("Enter");
+  await page.getByRole("button", { name: "Course" }).press("Enter");
   await cards(page).getByText("Cut off the minority").first().waitFor();
   await layer(page).locator(".card a", { hasText: "Cut off the minority" }).first().press("Enter");
   await page.waitForFunction(

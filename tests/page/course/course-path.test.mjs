@@ -37,12 +37,6 @@ async function step(page) {
   await drawn(page);
 }
 
-/** Finishes the first run of the lesson about a lost reply. */
-async function chargeTwice(page) {
-  for (let n = 0; n < 3; n++) await step(page);
-  await page.locator(".story-end .fix.primary").waitFor();
-}
-
 /** The hash of the link that Share offers. */
 async function sharedHash(page) {
   await button(page, "Share").click();
@@ -85,46 +79,24 @@ test("a lesson's address enters its track; Next and See also skip what is finish
   assert.deepEqual(await finished(page), [CHARGE, lessons[2]].sort());
 });
 
-test("the tour holds through Reload and Back, and an address leaves it", async (t) => {
-  const visit = await lab.visit(t, { path: "" });
-  const { page } = visit;
-  const { tour } = await course(page);
-  assert.equal(await crumb(page), "Tour, 1 of 6");
-  await finishBefore(page, tour.slice(1, tour.indexOf(CHARGE)));
+test("the opening leads on to Raft's walkthrough, also in a tab that was on the former tour", async (t) => {
+  const prepare = (page) => page.addInitScript(() => sessionStorage.setItem("netsplit.path.raft/write-at-risk", "tour"));
+  const { page } = await lab.visit(t, { path: "", prepare });
+  await page.getByText("Netsplit is a lab for breaking distributed systems.").waitFor();
   await playToNext(page);
-  await follow(page);
-  await chargeTwice(page);
-  // The address is written asynchronously, and may still hold the link of an earlier step.
-  await page.waitForFunction((hash) => location.hash === hash, await sharedHash(page));
-  await page.reload();
-  await page.locator(".story-end .fix.primary").waitFor();
-  assert.equal(await place(page), "Tour, 4 of 6");
-  assert.equal(await target(page.locator(".story-end .next")), tour[4]);
-
-  await open(page, tour[5]);
-  assert.match(await crumb(page), /, lesson \d+ of \d+$/);
-  await page.goBack();
-  await opens(page, CHARGE);
-  assert.equal(await crumb(page), "Tour, 4 of 6");
+  assert.match(await place(page), /^Consensus with Raft, lesson 2 of/);
+  assert.equal(await target(main(page)), (await course(page)).walkthroughs[0]);
 });
 
-test("the tour ends with a recap, which keeps the takeaway of a skipped lesson to itself", async (t) => {
-  const visit = await lab.visit(t);
-  const { page } = visit;
-  const { tour } = await course(page);
-  await playToNext(page);
-  assert.equal(await page.locator(".recap").count(), 0);
-  await button(page, "Scenarios").click();
-  await button(page, "Tour of the main ideas").click();
-  await follow(page, page.locator(".track.unfolded .card > a").last());
-  await playToNext(page);
-  const cards = await page.evaluate(() => document.querySelector("netsplit-lab").app.wasm.catalogue);
-  const done = [tour[0], tour.at(-1)];
-  assert.deepEqual(
-    (await page.locator(".recap li p").allInnerTexts()).map((text) => text.replaceAll("\u00a0", " ")),
-    tour.map((id) => cards.find((card) => card.id === id)[done.includes(id) ? "takeaway" : "question"]),
-  );
-  await visit.assertAccessible();
+test("on a phone, the main button alone gets past every challenge, without finishing it", async (t) => {
+  const { page } = await lab.visit(t, { size: sizes.phone, touch: true, calm: true });
+  const { tracks } = await course(page);
+  for (const { challenge, lessons } of tracks) {
+    await open(page, challenge);
+    await playToNext(page);
+    assert.equal(await target(main(page)), lessons[0]);
+  }
+  assert.deepEqual(await finished(page), []);
 });
 
 test("on a phone, a track's end leads to its challenge, and that to the next track", async (t) => {
@@ -176,7 +148,7 @@ test("a variant leads to its unfinished lesson, and an incident to the next inci
   assert.equal(await openId(page), first);
   await playToNext(page);
   await follow(page);
-  assert.equal(await crumb(page), "Tour, 1 of 6");
+  assert.match(await crumb(page), /^Consensus with Raft, lesson 1 of/);
 });
 
 test("a missed challenge is not finished, and leads back to its track", async (t) => {
@@ -221,12 +193,12 @@ test("the keyboard alone gets from lesson to lesson without storage", async (t) 
     }
     await page.keyboard.press("Enter");
   };
-  for (const n of [2, 3]) {
+  for (const n of [1, 3]) {
     await playToNext(page, enter);
     await follow(page, main(page), enter);
-    assert.equal(await crumb(page), `Tour, ${n} of 6`);
+    assert.match(await crumb(page), new RegExp(`^Consensus with Raft, lesson ${n} of`));
   }
-  await button(page, "Scenarios").click();
+  await button(page, "Course").click();
   await page.getByText(/You have finished 2 of \d+ lessons/).waitFor();
 });
 
@@ -239,7 +211,7 @@ test("damaged progress counts for nothing, and cleared progress stays cleared", 
   await page.reload();
   await playToNext(page);
   assert.equal(await target(main(page)), lessons[2]);
-  await button(page, "Scenarios").click();
+  await button(page, "Course").click();
   await button(page, "Clear progress").click();
   await page.keyboard.press("Escape");
   await page.getByRole("dialog").waitFor({ state: "detached" });

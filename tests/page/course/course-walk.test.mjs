@@ -2,7 +2,7 @@
 // The page is in German, whose texts are longer, and the window is a laptop's.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { course, finished, follow, main, openId, playToNext, skipChallenges } from "../support/course.mjs";
+import { course, finished, follow, main, openId, playToNext } from "../support/course.mjs";
 import { laboratory, sizes } from "../support/harness.mjs";
 import { layoutFaults } from "../support/lesson-layout.mjs";
 import { go, settled } from "../support/reading.mjs";
@@ -16,19 +16,23 @@ async function read(page, id) {
   assert.deepEqual(await layoutFaults(page, id, 400, (press) => playToNext(page, press)), []);
 }
 
-test("the main button leads from the opening page through the tour and all tracks, without a dead end or a repeat", async (t) => {
+test("the main button leads from the opening page through all tracks, without a dead end or a repeat", async (t) => {
   const { page } = await lab.visit(t, { ...LAPTOP, path: "" });
-  const { tour, tracks } = await course(page);
-  const lessons = [...new Set([...tour, ...tracks.flatMap(({ lessons }) => lessons)])];
+  const { tracks, walkthroughs } = await course(page);
+  const lessons = [...new Set([await openId(page), ...tracks.flatMap(({ lessons }) => lessons)])];
   assert.ok(lessons.length >= 52, `${lessons.length} lessons`);
   const met = [];
   for (const [n, id] of lessons.entries()) {
     if (n > 0) await follow(page);
-    met.push(...(await skipChallenges(page)));
+    if (tracks[met.length].challenge === (await openId(page))) {
+      met.push(await openId(page));
+      await playToNext(page);
+      await follow(page);
+    }
     assert.equal(await openId(page), id);
     await read(page, id);
     assert.deepEqual(await finished(page), lessons.slice(0, n + 1).sort(), `after ${id}`);
-    assert.match(await main(page).innerText(), id.endsWith("/how-it-works") ? /^Nächste Lektion$/ : /^Weiter: /);
+    assert.match(await main(page).innerText(), walkthroughs.includes(id) ? /^(Nächste Lektion$|Weiter: )/ : /^Weiter: /);
   }
   met.push((await main(page).getAttribute("href")).split("#")[1]);
   assert.deepEqual(

@@ -10,7 +10,7 @@ const questions = (page) => page.locator(".interview-question");
 const opened = (page, id) => page.waitForFunction((id) => document.querySelector("netsplit-lab").app.run.scenario?.id === id, id);
 
 async function enter(page) {
-  await page.getByRole("button", { name: "Scenarios", exact: true }).click();
+  await page.getByRole("button", { name: "Course", exact: true }).click();
   await page.getByRole("link", { name: "Interview questions" }).click();
   await questions(page).first().waitFor();
 }

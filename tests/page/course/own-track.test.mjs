@@ -90,8 +90,11 @@ test("a track made in the editor leads a student through its items, also after a
   await page.reload();
   await student.started();
   await playToNext(page);
-  assert.equal(await page.locator(".story-end .place").textContent(), "Finished: <i>Week 3</i>. Next track: Tour.");
-  await button(page, "Scenarios").click();
+  assert.equal(
+    await page.locator(".story-end .place").textContent(),
+    "Finished: <i>Week 3</i>. Next track: Consensus with Raft.",
+  );
+  await button(page, "Course").click();
   await page.getByText("You have finished 2 of 2.").waitFor();
 });
 
@@ -124,7 +127,7 @@ challenge = { may = ["crash"] }`,
   await listed(page);
   await closeCatalog(page);
   assert.deepEqual(await skipChallenges(page), ["A", "B"]);
-  assert.match(await header(page), /^Tour, 1 of 6/);
+  assert.equal(await openId(page), "raft/write-at-risk");
 });
 
 test("skipping two built-in challenges makes no loop, although the course has them in the other order", async (t) => {
@@ -219,6 +222,6 @@ test("a bad link says what is wrong, and leaves the run and the opened track as 
     await page.waitForFunction(() => location.hash === "#rpc/reply-lost");
     assert.equal(await run(), before);
   }
-  await button(page, "Scenarios").click();
+  await button(page, "Course").click();
   assert.equal((await listed(page)).length, 3);
 });

@@ -47,7 +47,7 @@ test("released drafts are exported, and come back by Import and by a drop after 
   const button = (name) => page.getByRole("button", { name, exact: true });
   const code = () => page.evaluate(() => document.querySelector("netsplit-lab").app.code.text);
   await page.evaluate((stored) => void Object.assign(localStorage, stored, { "netsplit.finished.own/echo": "1" }), stored);
-  await button("Scenarios").click();
+  await button("Course").click();
   const [download] = await Promise.all([page.waitForEvent("download"), button("Export").click()]);
   const exported = await readFile(await download.path(), "utf8");
   for (const text of Object.values(stored)) assert.ok(exported.includes(JSON.stringify(text)), text);

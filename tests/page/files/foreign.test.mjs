@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { laboratory, sizes } from "../support/harness.mjs";
-import { centerOf, cursor } from "../support/reading.mjs";
+import { centerOf, cursor, pressInHeader } from "../support/reading.mjs";
 
 const lab = laboratory();
 const calm = { calm: true };
@@ -20,7 +20,7 @@ const FILE = `${PARSER}\n\n${LOG}`;
 
 /** @param content opens it from the catalogue */
 async function open(page, name, content) {
-  await page.getByRole("button", { name: "Scenarios" }).click();
+  await pressInHeader(page, "Course");
   await page.locator(".open-file input[type=file]").setInputFiles({ name, mimeType: "text/plain", buffer: Buffer.from(content) });
 }
 
@@ -57,7 +57,7 @@ test("a trace lies over the run, which keeps its place", async (t) => {
   await stage(page).waitFor({ state: "detached" });
   assert.equal((await cursor(page)).text, before);
 
-  await page.getByRole("button", { name: "Scenarios" }).click();
+  await pressInHeader(page, "Course");
   const section = page.locator("section").filter({ has: page.getByRole("heading", { name: "Your files" }) });
   assert.match(await section.innerText(), /rpc\.log\s+Imported, 4 events/);
   await section.getByRole("button").click();
@@ -120,7 +120,7 @@ test("a file that cannot be read is refused with its place, and can be read with
 
 test("a pasted log with several executions: one is chosen", async (t) => {
   const { page } = await lab.visit(t, { ...calm, size: sizes.phone });
-  await page.getByRole("button", { name: "Scenarios" }).click();
+  await pressInHeader(page, "Course");
   await page.getByRole("button", { name: "Paste a trace…" }).click();
   const paste = page.getByRole("dialog", { name: "Paste a trace" });
   await paste.getByRole("textbox", { name: "Log" }).fill(`=== one ===\n${LOG}=== two ===\n${EVENTS[0]}\n`);
@@ -162,7 +162,7 @@ test("what it is stands on the page once, and in its picture all the same", asyn
   await drop(page, "rpc.log", FILE);
   await stage(page).locator("netsplit-space-time[data-ready]").waitFor();
   const saved = page.waitForEvent("download");
-  await stage(page).getByRole("button", { name: "More…" }).click();
+  await stage(page).getByRole("button", { name: "Tools…" }).click();
   await page.getByRole("menuitem", { name: "Save a picture (SVG)" }).click();
   const chunks = [];
   for await (const chunk of await (await saved).createReadStream()) chunks.push(chunk);

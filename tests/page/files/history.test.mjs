@@ -40,7 +40,7 @@ test("the evidence of a stale read leads to the History view, which Share saves 
 
 test("a file is judged again with another initial value or model", async (t) => {
   const { page } = await lab.visit(t, calm);
-  await page.getByRole("button", { name: "Scenarios" }).click();
+  await page.getByRole("button", { name: "Course" }).click();
   const buffer = Buffer.from(done(1, "write", 1) + done(2, "read", 0));
   await page.locator(".open-file input[type=file]").setInputFiles({ name: "a.json", mimeType: "text/plain", buffer });
   await verdict(page, "Not linearizable.");

@@ -51,7 +51,7 @@ test("a dropped lesson survives a reload, another rule, another language and emb
 
 test("both kinds of saved file keep the lesson and the user's actions", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
-  await page.getByRole("button", { name: "Scenarios" }).click();
+  await page.getByRole("button", { name: "Course" }).click();
   const buffer = Buffer.from(`\ufeff${LESSON.replaceAll("\n", "\r\n")}`, "utf16le");
   await page.locator(".open-file input").setInputFiles({ name: "drill.toml", mimeType: "text/plain", buffer });
   await page.waitForURL(/#v1\./);

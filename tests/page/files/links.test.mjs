@@ -259,7 +259,7 @@ test("a run that no link carries says so, and is handed on and kept as a file", 
   await dialog.waitFor({ state: "hidden" });
 
   // What was saved can be opened again.
-  await page.getByRole("button", { name: "Scenarios" }).click();
+  await page.getByRole("button", { name: "Course" }).click();
   const [chooser] = await Promise.all([
     page.waitForEvent("filechooser"),
     page.getByRole("button", { name: "Open a file…" }).click(),

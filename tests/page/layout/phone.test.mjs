@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../support/harness.mjs";
 import { misplaced } from "../support/layout.mjs";
-import { boxOf, drawn, go, holdAtStep, opens, pressInTimeBar, settled } from "../support/reading.mjs";
+import { boxOf, drawn, go, holdAtStep, opens, pressInHeader, pressInTimeBar, settled } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -163,8 +163,8 @@ test("with text twice as large nothing is out of place, and the stage keeps its 
 test("the catalogue opens without the telephone's keyboard over it; elsewhere one can type at once", async (t) => {
   for (const touch of [true, false]) {
     const { page } = await lab.visit(t, { size: sizes.phone, touch, calm: true });
-    await page.getByRole("button", { name: "Scenarios" }).click();
-    await page.getByRole("dialog", { name: "Scenarios" }).getByRole("link").first().waitFor();
+    await pressInHeader(page, "Course");
+    await page.getByRole("dialog", { name: "Course" }).getByRole("link").first().waitFor();
     assert.equal(await page.evaluate(() => document.activeElement?.matches("input")), !touch);
   }
 });

@@ -11,18 +11,18 @@ const button = (page, name) => page.getByRole("button", { name, exact: true });
 
 test("the header's systems are one Tab stop, keep their place, and open a playground that plays", async (t) => {
   const { page } = await lab.visit(t, { path: "", size: sizes.laptop });
-  const row = page.getByRole("toolbar", { name: "Play with" });
+  const row = page.getByRole("toolbar", { name: "Systems" });
   assert.deepEqual(await row.getByRole("link").allInnerTexts(), ["Raft", "Locks", "Clocks", "Routing"]);
   const place = await row.boundingBox();
   for (const key of ["Tab", "ArrowRight", "Tab"]) await page.keyboard.press(key);
-  assert.equal(await page.locator(":focus").innerText(), "Scenarios");
+  assert.equal(await page.locator(":focus").innerText(), "Course");
   for (const key of ["Shift+Tab", "Enter"]) await page.keyboard.press(key);
   await opens(page, "lock/play");
   await button(page.locator("netsplit-time"), "Pause").waitFor();
   assert.equal(await row.locator("[aria-current]:focus").innerText(), "Locks");
   assert.deepEqual(await row.boundingBox(), place);
 
-  await button(page, "More systems").click();
+  await button(page, "Other systems").click();
   assert.equal(await page.getByRole("menuitem").count(), 8);
   await page.getByRole("menuitem", { name: "Paxos" }).click();
   await page.locator(".crumb", { hasText: "Playground / Paxos" }).waitFor();
@@ -31,7 +31,7 @@ test("the header's systems are one Tab stop, keep their place, and open a playgr
 test("a phone has one menu in a header of one row, and reduced motion opens a playground paused", async (t) => {
   const { page } = await lab.visit(t, { path: "?lang=de", size: { width: 320, height: 640 }, touch: true, calm: true });
   assert.ok((await page.locator("netsplit-header").boundingBox()).height < 50);
-  await button(page, "Spielwiese").tap();
+  await button(page, "Raft").tap();
   assert.equal(await page.getByRole("menuitem").count(), 12);
   await page.getByRole("menuitem", { name: "Uhren" }).tap();
   await opens(page, "clock/play");

@@ -22,6 +22,9 @@ test("Help, Share and the trace dialog link to published pages of the manual", a
   };
   await page.getByRole("button", { name: "Help" }).click();
   await linksTo([
+    "systems/raft",
+    "course",
+    "playground",
     "index",
     "embedding",
     "publishing",
@@ -39,7 +42,7 @@ test("Help, Share and the trace dialog link to published pages of the manual", a
   await page.getByRole("button", { name: "Share" }).click();
   await page.getByRole("dialog").getByText("Embed", { exact: true }).click();
   await linksTo(["embedding"]);
-  await page.getByRole("button", { name: "Scenarios" }).click();
+  await page.getByRole("button", { name: "Course" }).click();
   await page.getByRole("button", { name: "Paste a trace…" }).click();
   await linksTo(["trace-format"]);
 });

@@ -128,7 +128,7 @@ test("after one visit, which downloads each module once, the lab works offline i
   await page.getByRole("heading", { level: 1, name: "Translating" }).waitFor();
   await page.goto(`${site.url}lab/?lang=de`);
   await ready(page);
-  await page.getByRole("button", { name: "Szenarien" }).waitFor();
+  await page.getByRole("button", { name: "Kurs" }).waitFor();
   await page.locator("button.primary").click();
   await page.locator(".steps li.done").first().waitFor();
   assert.equal(

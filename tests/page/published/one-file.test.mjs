@@ -45,7 +45,7 @@ test("from a disk, the file plays a lesson, shows the course's pictures and spea
   const { page } = visit;
   await page.locator("button.primary").click();
   await page.locator(".steps li.done").first().waitFor();
-  await page.getByRole("button", { name: "Szenarien" }).click();
+  await page.getByRole("button", { name: "Kurs" }).click();
   await pictureIn(page, "img.card-picture");
   await page.evaluate(() => document.dispatchEvent(new Event("visibilitychange")));
   await page.evaluate(() => document.querySelector("netsplit-lab").app.speak("en"));
@@ -181,7 +181,7 @@ test("the file's course has pictures for finished and unfinished lessons", async
         return url;
       };
     });
-    await page.getByRole("button", { name: "Scenarios" }).click();
+    await page.getByRole("button", { name: "Course" }).click();
     const selector = 'a[href*="raft/write-at-risk"] img.card-picture';
     await page.locator(selector).first().scrollIntoViewIfNeeded();
     await pictureIn(page, selector);

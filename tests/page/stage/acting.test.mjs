@@ -376,7 +376,7 @@ test("a saved run opens again from its file; a bad file is refused with line and
   await page.locator("button.primary").click();
   await page.locator(".steps li.done").first().waitFor();
   const plan = await page.evaluate(() => JSON.stringify(document.querySelector("netsplit-lab").app.lab.plan(), null, 2));
-  await page.getByRole("button", { name: "Scenarios" }).click();
+  await page.getByRole("button", { name: "Course" }).click();
   const dialog = page.getByRole("dialog");
   const choose = (name, text) =>
     dialog.locator("input[type=file]").setInputFiles({ name, mimeType: "application/json", buffer: Buffer.from(text) });

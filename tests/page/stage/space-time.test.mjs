@@ -160,7 +160,7 @@ test("lanes are hidden, local events collapsed, order is an axis", async (t) => 
   const { page } = await lab.visit(t, there);
   await ready(page);
   const whole = await pixels(page);
-  await diagram(page).getByRole("button", { name: "More…" }).click();
+  await diagram(page).getByRole("button", { name: "Tools…" }).click();
   await page.getByRole("menuitem", { name: "Lanes…" }).click();
   await page.getByRole("checkbox", { name: /^S2/ }).uncheck();
   await page.keyboard.press("Escape");
@@ -183,7 +183,7 @@ test("two branches are compared, and where they part is said", async (t) => {
   await page.getByRole("button", { name: "One event back" }).click();
   await page.getByRole("button", { name: "Crash…", exact: true }).click();
   await page.getByRole("menuitem", { name: /^S2/ }).click();
-  await diagram(page).getByRole("button", { name: "More…" }).click();
+  await diagram(page).getByRole("button", { name: "Tools…" }).click();
   await page.getByRole("menuitem", { name: /^Compare with/ }).click();
   await page
     .locator(".caption-text, [role=status]")

@@ -88,7 +88,7 @@ test("who takes over is said also where the next commit comes within the same fr
 test("whoever has a dialog before them misses nothing: the run stands still, and goes on if it played", async (t) => {
   const { page } = await lab.visit(t);
   const plays = () => page.evaluate(() => document.querySelector("netsplit-lab").app.run.playing);
-  for (const name of ["Send a request…", "Display", "Share", "Help", "Scenarios"]) {
+  for (const name of ["Send a request…", "Display", "Share", "Help", "Course"]) {
     if (name.endsWith("…")) await pressAction(page, name);
     else await page.getByRole("button", { name, exact: true }).click();
     await page.locator("dialog[open]").waitFor();

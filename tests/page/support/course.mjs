@@ -9,8 +9,8 @@ export const main = (page) => page.locator(FILLED).filter({ visible: true });
 
 /** The course without its track of exercises, which Next does not lead into. */
 export async function course(page) {
-  const { tour, tracks } = await page.evaluate(() => document.querySelector("netsplit-lab").app.wasm.course);
-  return { tour, tracks: tracks.filter(({ id }) => id !== "code") };
+  const { tracks, playgrounds } = await page.evaluate(() => document.querySelector("netsplit-lab").app.wasm.course);
+  return { tracks: tracks.filter(({ id }) => id !== "code"), walkthroughs: playgrounds.map((each) => each.walkthrough) };
 }
 
 /** The header's text, once the open run is drawn. */
@@ -68,7 +68,7 @@ export async function playToNext(page, press = (button) => button.click()) {
     const [[tag, label]] = shown;
     if (tag === "a") return labels;
     assert.doesNotMatch(label, /^Start over|^Von vorn|Rewinds to|Springt zum Zeitpunkt/, `a dead end after ${story}`);
-    assert.ok(labels.push(label) <= 30, `no end after ${story}`);
+    assert.ok(labels.push(label) <= 60, `no end after ${story}`);
     await press(main(page));
     await hurry(page);
   }

@@ -8,10 +8,11 @@ import { headless } from "./headless.mjs";
  * @returns {Promise<{ id: string, takeaway: string }[]>}
  */
 export async function oneLessonPerView(...others) {
-  const { Lab, scenarios } = await headless();
+  const { Lab, scenarios, course } = await headless();
   const cards = scenarios();
+  const walkthroughs = course().playgrounds.map(({ walkthrough }) => walkthrough);
   const firstByView = new Map();
-  for (const { id } of cards.filter(({ id, kind }) => kind === "lesson" && !id.endsWith("/how-it-works"))) {
+  for (const { id } of cards.filter(({ id, kind }) => kind === "lesson" && !walkthroughs.includes(id))) {
     const { value: lab } = Lab.open({ scenario: id });
     const view = lab.plan().second ? "pair" : lab.scenario().view;
     lab.free();

@@ -175,3 +175,11 @@ async function pressFolded(page, row, more, name) {
   await page.locator(row).locator(more).click();
   await page.getByRole("menuitem", { name, exact: true }).click();
 }
+
+/** Presses Course, Share, Display or Help, which a small window has in a menu. */
+export async function pressInHeader(page, name) {
+  const menu = page.locator("netsplit-header [data-key=menu]");
+  if (!(await menu.isVisible())) return page.locator("netsplit-header").getByRole("button", { name, exact: true }).click();
+  await menu.click();
+  await page.getByRole("menuitem", { name, exact: true }).click();
+}

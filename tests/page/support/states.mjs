@@ -5,7 +5,7 @@
  */
 
 import { playToEnding } from "./drag.mjs";
-import { holdAtStep, opens, pressAction, pressInTimeBar, settled } from "./reading.mjs";
+import { holdAtStep, opens, pressAction, pressInHeader, pressInTimeBar, settled } from "./reading.mjs";
 
 const pressEscape = (page) => page.keyboard.press("Escape");
 
@@ -23,7 +23,7 @@ const dialog = (button, ready = async () => {}) => ({
   name: `dialog ${button.toLowerCase()}`,
   enter: async (page) => {
     if (button.endsWith("…")) await pressAction(page, button);
-    else await page.getByRole("button", { name: button, exact: true }).click();
+    else await pressInHeader(page, button);
     await page.getByRole("dialog").waitFor();
     await ready(page);
   },
@@ -35,7 +35,7 @@ const dialog = (button, ready = async () => {}) => ({
 
 /** @returns a state of the catalog other than its first screen */
 const catalog = (name, ready) => ({
-  ...dialog("Scenarios", ready),
+  ...dialog("Course", ready),
   name: `catalog ${name}`,
   leave: async (page) => {
     await page.getByRole("dialog").getByRole("button", { name: "Close" }).click();
@@ -121,7 +121,7 @@ export const states = [
   {
     name: "dialog history",
     enter: async (page) => {
-      await page.getByRole("button", { name: "Scenarios", exact: true }).click();
+      await pressInHeader(page, "Course");
       await page.getByRole("button", { name: "Check an example history" }).click();
       await page.locator("netsplit-lanes li").first().waitFor();
     },
@@ -233,7 +233,18 @@ export const states = [
       await page.getByRole("tab", { name: "Cluster", exact: true }).click();
     },
   },
-  dialog("Scenarios", (page) => page.locator(".card img").first().waitFor({ state: "attached" })),
+  {
+    name: "lessons",
+    enter: async (page) => {
+      await page.getByRole("link", { name: "Lessons", exact: true }).click();
+      await page.locator("#lessons .card").first().waitFor();
+    },
+    leave: async (page) => {
+      await page.goBack();
+      await page.locator("#lessons").waitFor({ state: "detached" });
+    },
+  },
+  dialog("Course", (page) => page.locator(".card img").first().waitFor({ state: "attached" })),
   catalog("variants", async (page) => {
     await page.locator(".card-foot button").first().click();
     await page.locator(".variant-list").waitFor();

@@ -42,8 +42,8 @@ async function steps(page, last) {
 test("a newcomer answers 'CP or AP?' from the opening page", async (t) => {
   const visit = await lab.visit(t, { calm: true });
   const { page } = visit;
-  await button(page, "Scenarios").click();
-  await button(page, "Tour of the main ideas").click();
+  await button(page, "Course").click();
+  await page.getByRole("button", { name: "CAP and replication" }).click();
   await page
     .getByRole("link", { name: /CP or AP\?/ })
     .first()
@@ -75,8 +75,8 @@ test("a newcomer answers 'CP or AP?' from the opening page", async (t) => {
   await page.locator("netsplit-views .chip", { hasText: "Each keeps its own promise" }).waitFor();
 
   await page.getByText("Setup, steps, variants and sources").click();
-  assert.equal(await page.locator(".story-end .place").textContent(), "Tour, 5 of 6");
-  await page.getByRole("link", { name: /^What consistency costs/ }).click();
+  assert.match(await page.locator(".story-end .place").textContent(), /^CAP and replication, lesson 2 of/);
+  await page.getByRole("link", { name: /^Next: What consistency costs/ }).click();
   await page.getByRole("heading", { name: /^Nothing fails/ }).waitFor();
   await steps(page, 3);
   await button(page, "All results").click();
