@@ -8,9 +8,10 @@
 import { html, render } from "lit-html";
 import { CATALOGUE, formatAddress, isCatalogue } from "../app/address.ts";
 import type { App } from "../app/app.ts";
-import { loadPlayground, loadWalkthrough, withParts } from "../app/on-demand.ts";
+import { withParts } from "../app/on-demand.ts";
+import { focusNextRun } from "../app/run-focus.ts";
 import { pushEntry, replaceEntry, updateEntry } from "../app/session-history.ts";
-import { requestFrame, tracked } from "../app/settled.ts";
+import { tracked } from "../app/settled.ts";
 import { onProgress } from "../course/progress.ts";
 import { openDialog } from "../ui/dialog.ts";
 import { h, setText } from "../ui/dom.ts";
@@ -181,25 +182,6 @@ class Catalogue implements Host {
     setText(this.#status, status);
     render(content, this.#place);
   }
-}
-
-/** Moves the focus into the run that opens next. */
-export function focusNextRun(app: App) {
-  const stop = app.on(["open"], () => {
-    stop();
-    void focusOpenRun(app);
-  });
-}
-
-async function focusOpenRun({ run }: App) {
-  const focus = (selector: string) => document.querySelector<HTMLElement>(selector)?.focus();
-  if (run.traits.panel === "walkthrough") {
-    await loadWalkthrough();
-    return requestFrame(() => focus("netsplit-walkthrough [data-key=next]"));
-  }
-  if (!run.playground) return focus(run.program ? "#workbench [aria-selected=true]" : "netsplit-story h2");
-  await loadPlayground();
-  focus("#play-heading");
 }
 
 /** Replaces the `shelf` parameter of older URLs with the filter that lists the same scenarios. Those of the former tour open the course. */

@@ -1,8 +1,12 @@
 /** `<netsplit-doors>`: the tabs How it works, Lessons and Play of the system on screen. Each is a link with an address. */
 
 import { html, nothing, render } from "lit-html";
+import { live } from "lit-html/directives/live.js";
 import { linkTo, linkToLessons } from "../app/address.ts";
+import { focusLinkedRun, focusOpenRun } from "../app/run-focus.ts";
+import { isForBrowser } from "../catalogue/catalogue.ts";
 import { t } from "../ui/language.ts";
+import { moveInRow, moveTabStop } from "../ui/one-tab-stop.ts";
 import { Part } from "../ui/part.ts";
 import { type Door, doorOfRun, listedSystem, shownSystem, systemOfRun } from "./place.ts";
 
@@ -21,25 +25,39 @@ class Doors extends Part {
     render(
       html`
         <nav aria-label=${system.name}>
-          ${system.walkthrough && this.#runTab("walkthrough", t("How it works"), system.walkthrough)}
-          <a href=${linkToLessons(system.system)} aria-current=${this.#current("lessons")}>${t("Lessons")}</a>
-          ${this.#runTab("play", t("Play#tab"), system.id)}
+          <div role="toolbar" @keydown=${moveInRow} @focusin=${moveTabStop}>
+            ${system.walkthrough && this.#runTab("walkthrough", t("How it works"), system.walkthrough)}
+            ${this.#tab("lessons", t("Lessons"), linkToLessons(system.system))}
+            ${this.#runTab("play", t("Play#tab"), system.id)}
+          </div>
         </nav>`,
       this,
     );
   }
 
-  #current(door: Door) {
+  #tab(door: Door, label: string, href: string, click?: (event: MouseEvent) => void) {
     const current = listedSystem(this.app) ? "lessons" : doorOfRun(this.app);
-    return door === current ? "true" : nothing;
+    const isTabStop = door === (current ?? "lessons");
+    return html`<a href=${href} tabindex=${live(isTabStop ? 0 : -1)} aria-current=${door === current ? "true" : nothing}
+      @click=${click}>${label}</a>`;
   }
 
   #runTab(door: Door, label: string, id: string) {
     const { app } = this;
+    const holdsRun = shownSystem(app) === systemOfRun(app) && doorOfRun(app) === door;
+    const isListed = listedSystem(app) !== undefined;
     // From the list of lessons, the tab of the open run returns to that run as the reader left it.
-    const resumes = listedSystem(app) === systemOfRun(app) && doorOfRun(app) === door;
-    const target = (resumes && app.address.opened.slice(1)) || id;
-    return html`<a href=${linkTo(target)} aria-current=${this.#current(door)}>${label}</a>`;
+    const target = (holdsRun && isListed && app.address.opened.slice(1)) || id;
+    // The current tab does not start its run over, but it does lead out of a walkthrough that the reader broke.
+    const isBroken = door === "walkthrough" && app.run.playground !== null;
+    const stays = holdsRun && !isListed && !isBroken;
+    return this.#tab(door, label, linkTo(target), (event) => {
+      if (isForBrowser(event)) return;
+      // The arrow keys then step through the run, and not through the tabs.
+      if (!stays) return focusLinkedRun(app, `#${target}`);
+      event.preventDefault();
+      void focusOpenRun(app);
+    });
   }
 }
 customElements.define("netsplit-doors", Doors);

@@ -2,9 +2,10 @@
 
 import { html, render } from "lit-html";
 import { formatAddress } from "../app/address.ts";
+import { focusLinkedRun } from "../app/run-focus.ts";
 import { tracked } from "../app/settled.ts";
 import { type CardHost, cardNote, courseCardLink } from "../catalogue/cards.ts";
-import { focusNextRun, isForBrowser } from "../catalogue/catalogue.ts";
+import { isForBrowser } from "../catalogue/catalogue.ts";
 import { isFinished, onProgress } from "../course/progress.ts";
 import type { ScenarioCard as Card } from "../netsplit.js";
 import { systemPageLink } from "../ui/help.ts";
@@ -29,9 +30,7 @@ class Lessons extends Part implements CardHost {
   choose(event: MouseEvent, id: string) {
     if (isForBrowser(event)) return;
     scrollTo(0, 0);
-    // The open lesson goes on where it was, so no run opens.
-    if (formatAddress(id, null) !== this.app.address.opened) focusNextRun(this.app);
-    else document.querySelector<HTMLElement>("netsplit-doors [aria-current]")?.focus();
+    focusLinkedRun(this.app, formatAddress(id, null));
   }
 
   #draw() {

@@ -173,7 +173,7 @@ test("a challenge of an old version starts over in today's", async (t) => {
   await skip(page, 10_000);
   await result(page, /^Not solved$/);
   assert.equal(await isOld(), true);
-  await filled(page).filter({ hasText: "Try again" }).click();
+  await button(page, "Try again").click();
   await result(page, "Not solved yet.");
   assert.equal(await isOld(), false);
 });

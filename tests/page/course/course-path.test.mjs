@@ -164,6 +164,14 @@ test("a missed challenge is not finished, and leads back to its track", async (t
   assert.deepEqual(await finished(page), [lessons[0]]);
 });
 
+test("after an attempt of the reader's own, a missed challenge's main button tries again", async (t) => {
+  const { page } = await lab.visit(t, { path: "#raft/challenge-lost-entry", calm: true });
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.actions.act({ crash: 0 }));
+  await fullSpeed(page);
+  await button(page, "Run and check").click();
+  await main(page).filter({ hasText: "Try again" }).waitFor();
+});
+
 test("skipping every challenge after the last lesson leads on to the incidents", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
   const all = await course(page);

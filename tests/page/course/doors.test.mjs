@@ -21,7 +21,9 @@ test("the tabs lead through a system and keep their place, and Back retraces the
   await finishBefore(page, lessons.slice(0, 2));
   await isCurrent(page, "Play");
   const place = await tab(page, "How it works").boundingBox();
-  await tab(page, "How it works").click();
+  await tab(page, "Play").press("Home");
+  await page.keyboard.press("Enter");
+  await page.locator("netsplit-walkthrough [data-key=next]:focus").waitFor();
   await opens(page, lessons[0]);
   await isCurrent(page, "How it works");
 
@@ -58,6 +60,8 @@ test("a playground waits behind the list, takes no keys there, and goes on as it
   assert.deepEqual(await runState(page), { ...before, playing: false });
   await tab(page, "Play").click();
   await isCurrent(page, "Play");
+  await tab(page, "Play").click();
+  await drawn(page);
   assert.deepEqual(await runState(page), { ...before, playing: true });
 });
 
@@ -75,7 +79,7 @@ test("a list opens by its address, and an unknown system is reported", async (t)
 
 test("on a phone the tabs share the header's row, in both languages", async (t) => {
   for (const path of ["#region/lessons", "?lang=de#commit/play"]) {
-    const { page } = await lab.visit(t, { path, size: { width: 320, height: 640 }, touch: true, calm: true });
+    const { page } = await lab.visit(t, { path, size: { width: 320, height: 740 }, touch: true, calm: true });
     await drawn(page);
     const systems = await boxOf(page.locator("[data-key=systems]"));
     const menu = await boxOf(page.locator("[data-key=menu]"));
