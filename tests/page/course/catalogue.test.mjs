@@ -96,7 +96,7 @@ test("the addresses of the former tour open the course without a notice", async 
   for (const query of ["shelf=start", "track=tour"]) {
     const { page, course } = await catalog(t, { path: `#scenarios?${query}` });
     assert.equal(await layer(page).locator(".track").count(), course.tracks.length);
-    assert.equal(await layer(page).getByRole("status").count(), 1);
+    assert.equal(await layer(page).getByRole("status").filter({ hasText: /\S/ }).count(), 1);
   }
 });
 

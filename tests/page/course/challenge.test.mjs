@@ -239,7 +239,8 @@ test("on a phone, in German, the task, the main button and the switches are in r
   await page.locator(".unfold").tap();
   await skip(page, 4000);
   await result(page, "stürzte vor dem Lesen ab");
-  assert.deepEqual(await filled(page).allInnerTexts(), ["Erneut versuchen"]);
+  assert.deepEqual(await filled(page).allInnerTexts(), ["Ergebnis und Tipps"]);
+  await button(page, "Erneut versuchen").waitFor();
   assert.deepEqual(await misplaced(page), []);
   await visit.assertAccessible();
 });

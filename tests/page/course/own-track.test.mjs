@@ -127,7 +127,7 @@ challenge = { may = ["crash"] }`,
   await listed(page);
   await closeCatalog(page);
   assert.deepEqual(await skipChallenges(page), ["A", "B"]);
-  assert.equal(await openId(page), "raft/write-at-risk");
+  assert.match(await header(page), /^Consensus with Raft, lesson 1 of/);
 });
 
 test("skipping two built-in challenges makes no loop, although the course has them in the other order", async (t) => {

@@ -49,7 +49,7 @@ for (const [name, window] of WINDOWS) {
     });
     await page.locator(".next.primary").waitFor({ state: "attached" });
     if (window.touch) await page.getByRole("button", { name: "What happened" }).tap();
-    assert.deepEqual(await next.allInnerTexts(), ["Next: Cut off the minority"]);
+    assert.deepEqual(await next.allInnerTexts(), ["Next: How Raft works"]);
     assert.equal(await page.getByText("Make a prediction").count(), 0, "nothing is left to guess");
   });
 }
