@@ -97,3 +97,14 @@ test("presentation mode and the reader's own code have no tabs", async (t) => {
     await page.locator("netsplit-doors").waitFor({ state: "hidden" });
   }
 });
+
+test("a walkthrough that the reader breaks stays under How it works, and Play leads to the real playground", async (t) => {
+  const { page } = await lab.visit(t, { path: "#lock/lessons", calm: true });
+  await follow(page, tab(page, "How it works"));
+  await page.getByRole("button", { name: "Break it here" }).click();
+  await page.locator("netsplit-board").waitFor();
+  await isCurrent(page, "How it works");
+  await tab(page, "Play").click();
+  await opens(page, "lock/play");
+  await isCurrent(page, "Play");
+});
