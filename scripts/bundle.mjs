@@ -9,6 +9,7 @@ import { build } from "esbuild";
 import { ENGINE_DEFINE, ENGINE_PACKAGES, ENGINE_PATH, ENGINE_WASM } from "./engine.mjs";
 import { SHORT } from "./esbuild-options.mjs";
 import { crateLicenses, packageLicenses } from "./licenses.mjs";
+import { writeCourseEntries } from "./manual/course-entries.mjs";
 import { writeManual } from "./manual/index.mjs";
 import { sortFunctions } from "./sorted-wasm.mjs";
 import { textsIn } from "./texts.mjs";
@@ -121,6 +122,7 @@ writeFileSync(join(site, "lab/crate-licenses.txt"), crateLicenses(join(www, ".."
 // A language is one file: the page's texts, and those of every system.
 for (const file of readdirSync(join(www, "data/words")))
   writeFileSync(join(site, "data/words", file), JSON.stringify(textsIn(join(www, ".."), basename(file, ".json"))));
+await writeCourseEntries(join(www, ".."), site);
 
 const hash = createHash("sha256").update(readFileSync(join(site, "netsplit_bg.wasm")));
 for (const name of Object.values(PAGES)) hash.update(bundleOf(name).file);

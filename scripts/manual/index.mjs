@@ -4,6 +4,7 @@ import { dirname, join } from "node:path";
 import { marked } from "marked";
 import { page } from "./layout.mjs";
 import { render } from "./markdown.mjs";
+import { pageEntries } from "./page-entries.mjs";
 import { ANIMATION, anchor, published } from "./paths.mjs";
 import { sectionsOf } from "./sections.mjs";
 
@@ -40,7 +41,7 @@ export function writeManual(root, site) {
     const sections = sectionsOf(html);
     publish(site, path, page(path, sections, contents));
     for (const picture of pictures) publish(site, picture, read(picture));
-    searchable.push(...searchEntries(path, sections));
+    searchable.push(...pageEntries(path, sections, contents));
   }
   for (const moved of MOVED) {
     const { html } = render(moved.from, movedNotice(moved), scenarios);
@@ -84,21 +85,6 @@ function scenarioIds(root) {
     if (/^\w+\/(play|scenarios\/.+)\.toml$/.test(path)) ids.add(path.replaceAll(/scenarios\/|\.toml$/g, ""));
   }
   return ids;
-}
-
-/**
- * @param {string} path @param {import("./sections.mjs").Section[]} sections
- * @returns {import("../../www/manual/finder.ts").Entry[]}
- */
-function searchEntries(path, sections) {
-  const file = published(path);
-  const pageTitle = sections[0].title;
-  const entries = [];
-  for (const { id, title, text, depth, rows } of sections) {
-    entries.push({ kind: depth === 1 ? "page" : "section", file, within: pageTitle, id, title, text });
-    for (const row of rows) entries.push({ kind: "row", file, within: `${pageTitle} › ${title}`, ...row });
-  }
-  return entries;
 }
 
 /** @param {(typeof MOVED)[number]} moved @returns {string} the Markdown for the old address */

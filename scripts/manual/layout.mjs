@@ -40,7 +40,7 @@ ${contents.map((group) => sidebarGroup(path, group)).join("\n")}
 <main>
 ${sections.map(sectionHtml).join("")}</main>
 <dialog aria-label="Search">
-<div><input type="search" aria-label="Search the manual" placeholder="Search the manual" maxlength="200" autocapitalize="off" spellcheck="false" /><button>Close</button></div>
+<div><input type="search" aria-label="Search manual and course" placeholder="Search manual and course" maxlength="200" autocapitalize="off" spellcheck="false" /><button>Close</button></div>
 <p role="status"></p>
 <ol></ol>
 </dialog>

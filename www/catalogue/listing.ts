@@ -1,62 +1,67 @@
 /** *All scenarios*, and the results of a search or a filter. */
 
 import { html } from "lit-html";
-import { linkToSection } from "../app/address.ts";
+import { notLoaded } from "../app/on-demand.ts";
 import type { ScenarioCard as Card } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import { button } from "../ui/templates.ts";
 import { list } from "../ui/words.ts";
-import { cardGrid, cardsOf, fullCard, type Host, variantList } from "./cards.ts";
+import { cardGrid, fullCard, type Host, variantList } from "./cards.ts";
 import { type Filters, inTeachingOrder } from "./filters.ts";
-import { questionList } from "./interview.ts";
-import { playgroundLinks, searchPlaygrounds } from "./playgrounds.ts";
-import { notCovered, search, seeksInterview } from "./search.ts";
+import { playgroundLinks } from "./playgrounds.ts";
+import { notCovered, results } from "./results.ts";
+import { finderFor } from "./search.ts";
+
+/** The scenarios that the filters leave, and the labels of those filters. */
+type Selection = { cards: Card[]; labels: string[] };
 
 /** What the URL's search and filters select, and a status that counts it. */
 export function listing(host: Host, filters: Filters, query: URLSearchParams) {
-  const { app } = host;
   const text = query.get("search")?.trim() ?? "";
   const chosen = filters.chosen(query);
-  const all = query.get("track") === "tour" ? cardsOf(app, app.wasm.course.tour) : inTeachingOrder(app);
-  const among = (cards: Card[]) =>
-    text ? search(app, cards, text, (card) => filters.labelsOf(card)) : { query: text, cards, questions: [] };
-  const result = among(all.filter((card) => chosen.every(({ matches }) => matches(card))));
-  const found = result.cards;
-  // The filters describe only scenarios.
-  const playgrounds = chosen.length > 0 ? [] : searchPlaygrounds(app, text);
-  const questions = chosen.length > 0 ? [] : result.questions;
-  const isCorrected = result.query !== text && found.length + questions.length > 0;
-  const sought = [...(text ? [t('"{text}"', { text })] : []), ...chosen.map(({ word }) => word)];
-
-  const results = () => {
-    if (sought.length === 0) return html`${playgroundLinks(host)}${byTrack(host, found)}`;
-    if (found.length > 0) return cardGrid(host, found);
-    if (playgrounds.length + questions.length > 0 || seeksInterview(text)) return null;
-    const isCovered = chosen.length > 0 && among(app.wasm.catalogue).cards.length > 0;
-    return html`
-      <div class="nothing-found">
-        <p role="status">${t("No scenario matches {sought}.", { sought: list(sought) })} ${isCovered ? null : notCovered(result.query)}</p>
-        ${button(chosen.length > 0 ? t("Clear the filter") : t("Clear the search"), () => host.clearSearch())}
-      </div>`;
-  };
+  const listed = inTeachingOrder(host.app).filter(({ id }) => !host.app.wasm.course.unlisted.includes(id));
+  const cards = listed.filter((card) => chosen.every(({ matches }) => matches(card)));
+  const selection = { cards, labels: chosen.map(({ word }) => word) };
+  const { heading, status, body } = text ? searched(host, filters, selection, text) : filtered(host, selection);
   const content = html`
     <section class="scenario-list" ?data-searched=${text !== ""}>
-      <h3>${isCorrected ? t('Results for "{text}"', { text: result.query }) : text ? t("Search results") : t("All scenarios")}</h3>
+      <h3>${heading}</h3>
       ${filters.template(query)}
-      ${playgroundLinks(host, playgrounds)}
-      ${seeksInterview(text) ? interviewLink(host) : null}
-      ${results()}
-      ${questions.length > 0 ? html`<section class="interview"><h4>${t("Interview questions")}</h4>${questionList(host, questions)}</section>` : null}
+      ${body}
     </section>`;
-  const counts = [t("{n} {n|scenario|scenarios}", { n: found.length })];
-  if (playgrounds.length > 0) counts.push(t("{n} {n|playground|playgrounds}", { n: playgrounds.length }));
-  if (questions.length > 0) counts.push(t("{n} interview {n|question|questions}", { n: questions.length }));
-  return { status: list(counts), content };
+  return { status, content };
 }
 
-function interviewLink(host: Host) {
-  return html`<p><a href=${linkToSection("interview")} @click=${(event: MouseEvent) => host.enter(event, "interview")}
-    >${t("Practice with the interview questions")}</a></p>`;
+function filtered(host: Host, { cards, labels }: Selection) {
+  const heading = t("All scenarios");
+  const status = t("{n} {n|scenario|scenarios}", { n: cards.length });
+  if (labels.length === 0) return { heading, status, body: html`${playgroundLinks(host)}${byTrack(host, cards)}` };
+  return { heading, status, body: cards.length > 0 ? cardGrid(host, cards) : nothingFound(host, labels, t("Clear the filter")) };
+}
+
+function searched(host: Host, filters: Filters, { cards, labels }: Selection, text: string) {
+  const finder = finderFor(host);
+  if (finder === "loading") return { heading: t("Loading the search…"), status: "", body: null };
+  if (finder === "failed") return { heading: t("Search results"), status: "", body: notLoaded() };
+  const query = finder.read(text);
+  const isFiltered = labels.length > 0;
+  const labeled = cards.filter((card) => filters.labelsOf(card).some((label) => label.toLowerCase() === text.toLowerCase()));
+  const { count, content } = results(host, finder, query, { cards, labeled, isFiltered });
+  const heading = count > 0 && query.text !== text ? t('Results for "{text}"', { text: query.text }) : t("Search results");
+  const status = t("{n} {n|result|results}", { n: count });
+  if (content) return { heading, status, body: content };
+  const isCovered = !query.gap && finder.find(text).length > 0;
+  const sought = [t('"{text}"', { text }), ...labels];
+  const action = isFiltered ? t("Clear the filter") : t("Clear the search");
+  return { heading, status, body: nothingFound(host, sought, action, isCovered ? "" : notCovered(query)) };
+}
+
+function nothingFound(host: Host, sought: string[], action: string, reason = "") {
+  return html`
+    <div class="nothing-found">
+      <p role="status">${t("No scenario matches {sought}.", { sought: list(sought) })} ${reason}</p>
+      ${button(action, () => host.clearSearch())}
+    </div>`;
 }
 
 /** Each lesson beside its variants. The track's challenge and incidents follow. */

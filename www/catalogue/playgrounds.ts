@@ -1,14 +1,12 @@
-/** The catalog's row of playgrounds, and the search among them. */
+/** The catalog's row of playgrounds. */
 
 import { html } from "lit-html";
 import { keyed } from "lit-html/directives/keyed.js";
 import { linkTo } from "../app/address.ts";
-import type { App } from "../app/app.ts";
 import type { PlaygroundEntry } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import { moveInRow, moveTabStop } from "../ui/one-tab-stop.ts";
 import type { Host } from "./cards.ts";
-import { matchOf, termsOf, WORD_STARTS, withoutTypos } from "./matching.ts";
 
 export function playgroundLinks(host: Host, playgrounds = host.app.wasm.course.playgrounds) {
   if (playgrounds.length === 0) return null;
@@ -22,19 +20,3 @@ export function playgroundLinks(host: Host, playgrounds = host.app.wasm.course.p
   // A shorter row might lack the link that has the Tab stop.
   return keyed(playgrounds.length, row);
 }
-
-/** The playgrounds that have every word of a query in their system's names, or among the words for a playground. */
-export function searchPlaygrounds({ wasm }: App, typed: string): PlaygroundEntry[] {
-  const synonyms = ["playground", "free play", "sandbox", t("Playground"), "freies Spiel", t("Sandbox")];
-  const textsOf = ({ system, name }: PlaygroundEntry) => {
-    const card = wasm.catalogue.find((each) => each.system === system);
-    return [name, system, card?.system_name ?? "", ...synonyms];
-  };
-  const { playgrounds } = wasm.course;
-  const terms = termsOf(withoutTypos(typed, playgrounds.flatMap(textsOf)));
-  if (terms.length === 0) return [];
-  return playgrounds.filter((playground) => hasAll(textsOf(playground), terms));
-}
-
-const hasAll = (texts: string[], terms: string[]) =>
-  terms.every((term) => texts.some((text) => matchOf([term], text) >= WORD_STARTS));

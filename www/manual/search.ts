@@ -1,18 +1,21 @@
-/** The manual's search dialog. It loads the text of all pages when it first opens. */
+/** The manual's search dialog. It loads the entries of the manual and the course when it first opens. */
 
-import type * as Files from "../app/files.ts";
-import { type Child, h } from "../ui/dom.ts";
-import { Finder, type Hit, termsOf } from "./finder.ts";
+import { h } from "../ui/dom.ts";
+import { courseEntries, type Entry, manualEntries, type Site } from "./entries.ts";
+import { excerpt } from "./excerpt.ts";
+import { Finder, type Query } from "./finder.ts";
 
-/** The way to the site's files, which differs in `netsplit.html`. */
-type Site = Pick<typeof Files, "fetchFile" | "pageUrl">;
+const LABELS: Partial<Record<Entry["kind"], string>> = {
+  lesson: "Lesson",
+  scenario: "Scenario",
+  playground: "Playground",
+  term: "Glossary",
+  question: "Interview question",
+};
 
-const HITS_MAX = 30;
-const EXCERPT_WORDS = 26;
-const WORDS_BEFORE_MATCH = 6;
-
-export function offerSearch(site: Site) {
-  const search = new SearchDialog(site);
+/** @param leadsToLab is false in the manual of an embed without links */
+export function offerSearch(site: Site, leadsToLab = true) {
+  const search = new SearchDialog(site, leadsToLab);
   const button = document.getElementById("manual-search") as HTMLElement;
   button.hidden = false;
   button.addEventListener("click", () => search.open());
@@ -29,9 +32,11 @@ class SearchDialog {
   readonly #status = this.#dialog.querySelector("p") as HTMLElement;
   readonly #list = this.#dialog.querySelector("ol") as HTMLElement;
   readonly #site: Site;
+  readonly #leadsToLab: boolean;
   #finder: Promise<Finder> | null = null;
 
-  constructor(site: Site) {
+  constructor(site: Site, leadsToLab: boolean) {
+    this.#leadsToLab = leadsToLab;
     this.#site = site;
     this.#input.addEventListener("input", () => this.#update());
     this.#dialog.addEventListener("keydown", (event) => this.#onKey(event));
@@ -49,8 +54,8 @@ class SearchDialog {
 
   async #load() {
     this.#status.textContent = "Loading…";
-    const response = await this.#site.fetchFile("docs/search.json");
-    return Finder.of(await response.json());
+    const entries = await Promise.all([courseEntries(this.#site, "en"), manualEntries(this.#site)]);
+    return Finder.of(entries.flat().filter(({ file }) => this.#leadsToLab || file.startsWith("docs/")));
   }
 
   async #update() {
@@ -61,16 +66,21 @@ class SearchDialog {
       this.#status.textContent = "The search could not be loaded. Check your connection, and type to try again.";
       return;
     }
-    const query = this.#input.value.trim();
-    const hits = finder.find(query);
-    this.#status.textContent = summary(query, hits.length);
-    this.#list.replaceChildren(...hits.slice(0, HITS_MAX).map((hit) => this.#item(hit)));
+    const typed = this.#input.value.trim();
+    const query = finder.read(typed);
+    const found = finder.find(typed).map(({ entry }) => entry);
+    // A reader of the manual who types a page's title wants that page.
+    const pages = found.filter(({ id, title }) => id === "top" && title.toLowerCase() === query.text.toLowerCase());
+    const entries = [...new Set([...pages, ...found])];
+    this.#status.textContent = summary(typed, query, entries.length);
+    this.#list.replaceChildren(...entries.map((entry) => this.#item(entry, query, finder)));
   }
 
-  #item({ entry, terms }: Hit) {
-    const href = `${this.#site.pageUrl(entry.file)}#${entry.id}`;
-    const place = entry.kind === "page" ? null : ` in ${entry.within}`;
-    return h("li", null, h("a", { href }, h("strong", null, entry.title), place, h("span", null, excerpt(entry.text, terms))));
+  #item(entry: Entry, query: Query, finder: Finder) {
+    const { file, id } = entry.kind === "term" ? guideTo(entry, finder) : entry;
+    const href = `${this.#site.pageUrl(file)}#${id}`;
+    const text = h("span", null, excerpt(entry, query.words, finder.words));
+    return h("li", null, h("a", { href }, h("strong", null, entry.title), placeOf(entry), text));
   }
 
   #onKey(event: KeyboardEvent) {
@@ -92,24 +102,24 @@ class SearchDialog {
   }
 }
 
-function summary(query: string, count: number) {
-  if (query === "") return "Type a subject, a setting or a scenario's id.";
-  if (count === 0) return `Nothing was found for “${query}”. Try fewer words.`;
-  if (count === 1) return "1 result";
-  return count > HITS_MAX ? `The best ${HITS_MAX} of ${count} results` : `${count} results`;
+/** The section that explains a glossary term best, or else the term itself. A system's own term stays on that system's page. */
+function guideTo(term: Entry, finder: Finder) {
+  const isShared = term.within === "";
+  const [best] = finder.find(term.title, ({ kind, file }) => kind === "guide" && (isShared || file === term.file));
+  return best && finder.words.mentions(best.entry.text, term.title) ? best.entry : term;
 }
 
-/** The words around the first match, with all matches marked. */
-function excerpt(text: string, terms: string[]): Child[] {
-  const words = text.split(" ");
-  const start = Math.max(0, words.findIndex((word) => matches(word, terms)) - WORDS_BEFORE_MATCH);
-  const end = start + EXCERPT_WORDS;
-  const parts: Child[] = start > 0 ? ["… "] : [];
-  for (const word of words.slice(start, end)) parts.push(matches(word, terms) ? h("mark", null, word) : word, " ");
-  if (end < words.length) parts.push("…");
-  return parts;
+function placeOf({ kind, title, within }: Entry) {
+  const label = LABELS[kind];
+  if (label) return within ? ` ${label} · ${within}` : ` ${label}`;
+  return within === title ? null : ` in ${within}`;
 }
 
-function matches(word: string, terms: string[]) {
-  return termsOf(word).some((term) => terms.includes(term));
+function summary(typed: string, { text, unknown, gap }: Query, count: number) {
+  if (typed === "") return "Type a question, a subject, a setting or a scenario's id.";
+  if (gap) return `The lab does not cover ${gap.topic}.`;
+  if (count === 0) return `Nothing was found for “${typed}”.`;
+  if (unknown.length > 0) return `Nothing was found for “${unknown.join("”, “")}”. These results match the other words.`;
+  const results = count === 1 ? "1 result" : `${count} results`;
+  return text === typed ? results : `${results} for “${text}”`;
 }

@@ -78,7 +78,7 @@ async function showManual(path: string, leadsToLab: boolean) {
   show(page);
   document.getElementById(location.hash.slice(1))?.scrollIntoView();
   followOutline();
-  offerSearch({ fetchFile, pageUrl });
+  offerSearch({ fetchFile, pageUrl }, leadsToLab);
 }
 
 /** The URL of a file in the archive. A missing image is empty, so its element reports an error as it does on the site. */

@@ -6,7 +6,7 @@ type Hashes = Record<string, string>;
 /** Stored last, so a cache that has this list is complete. */
 const LIST = "files.json";
 /** Everything that the lab needs besides a wasm module. Other files are cached on first use. */
-const NEEDED = /^(index\.html|embed\.html|netsplit\.js|lab\/.*\.(js|wasm)|styles\/.*|data\/(words|course)\/.*)$/;
+const NEEDED = /^(index\.html|embed\.html|netsplit\.js|lab\/.*\.(js|wasm)|styles\/.*|data\/(words|course|search)\/.*)$/;
 /** Empty entries below this path record the tabs and frames that run this version. */
 const CLIENTS = "clients/";
 

@@ -45,7 +45,7 @@ for (const when of ["before the lab is there", "while the run plays"]) {
     const search = page.getByRole("searchbox", { name: "Search" });
     await page
       .getByRole("dialog", { name: "Scenarios" })
-      .getByText(/^(\d+ scenarios?|No scenario matches .*)$/)
+      .getByText(/^(\d+ results?|No scenario matches .*)$/)
       .first()
       .waitFor();
     assert.equal(await search.inputValue(), "fence crash");

@@ -1,17 +1,27 @@
-// What the catalog's search finds, and in which order. `search.test.mjs` tests its dialog.
+// What the search of the course and the manual finds, and in which order. `search.test.mjs` tests the course's dialog.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { headless } from "../support/headless.mjs";
 import { importFromPage } from "../support/in-node.mjs";
 
-/** The cards in one language, and a search that returns their ids. */
+const { scenarios, course } = await headless();
+const WALKTHROUGHS = course().playgrounds.flatMap(({ walkthrough }) => walkthrough ?? []);
+
+/** An entry as `student-questions.txt` names it. */
+function nameOf({ kind, file, id, title }) {
+  if (kind === "term" || kind === "question") return `~${title.toLowerCase()}`;
+  if (file.startsWith("docs/")) return `${/([\w-]+)\.html/.exec(file)[1]}#${id === "top" ? "" : id}`;
+  return WALKTHROUGHS.includes(id) ? id.replace(/\/.*/, "/walkthrough") : id;
+}
+
+/** The search in one language. `find` returns all entries, and `search` the names of the scenarios among them. */
 async function catalogIn(lang) {
-  const page = await importFromPage(["catalogue/search.ts", "catalogue/filters.ts", "ui/language.ts"], lang);
-  const { addLanguage, scenarios, course } = await headless();
-  if (lang !== "en") assert.ok(addLanguage(lang, page.labTexts()).ok);
-  const app = { wasm: { catalogue: scenarios(lang), course: course(lang) } };
-  const [cards, filters] = [page.inTeachingOrder(app), new page.Filters({ app })];
-  return { cards, search: (query) => page.search(app, cards, query, (card) => filters.labelsOf(card)).cards.map(({ id }) => id) };
+  const page = await importFromPage(["catalogue/search.ts"], lang);
+  const finder = await page.loadFinder(lang);
+  const find = (query) => finder.find(query).map(({ entry }) => entry);
+  const isScenario = ({ kind }) => kind === "lesson" || kind === "scenario";
+  return { find, search: (query) => find(query).filter(isScenario).map(nameOf) };
 }
 
 const [english, german] = [await catalogIn("en"), await catalogIn("de")];
@@ -31,12 +41,12 @@ const KEY_CONCEPTS = [
   ["store/one-partition", "availability", "Verfügbarkeit"],
   ["store/one-partition", "partition tolerance", "Partitionstoleranz"],
   ["raft/write-at-risk", "consensus algorithms", "Konsensalgorithmen"],
-  ["raft/how-it-works", "Raft", "Raft-Algorithmus"],
+  ["raft/walkthrough", "Raft", "Raft-Algorithmus"],
   ["paxos/one-value", "Paxos", "Paxos-Protokoll"],
   ["pbft/you-are-the-traitor", "Byzantine fault tolerance", "byzantinische Fehlertoleranz"],
   ["lock/first-lock", "distributed coordination", "verteilte Koordination"],
-  ["raft/how-it-works", "leader election", "Leader-Wahl"],
-  ["lock/how-it-works", "distributed locks", "verteilte Sperren"],
+  ["raft/walkthrough", "leader election", "Leader-Wahl"],
+  ["lock/walkthrough", "distributed locks", "verteilte Sperren"],
   ["router/region-down", "AWS applications", "AWS-Anwendungen"],
   ["router/region-down", "multi-region deployments", "Multi-Region-Bereitstellungen"],
   ["bus/saved-not-published", "microservices", "Mikroservices"],
@@ -60,20 +70,20 @@ test("the terms that students type find their lesson first", () => {
     ["store/latency", "PACELC"],
     ["store/sloppy-quorum", "quorum", "What is a quorum?", "quorums in distributed systems", "Cassandra"],
     ["store/shopping-cart", "CRDT"],
-    ["raft/how-it-works", "consensus", "How does Raft work?", "heartbeat"],
+    ["raft/walkthrough", "consensus", "How does Raft work?", "heartbeat"],
     ["raft/minority-partition", "split brain"],
     ["raft/far-behind", "log compaction", "raft snapshot"],
     ["raft/replace-a-server", "membership change", "joint consensus", "reconfiguration"],
     ["paxos/one-value", "pax"],
     ["paxos/dueling-proposers", "FLP theorem"],
     ["paxos/fill-a-hole", "difference between Paxos and Raft"],
-    ["commit/how-it-works", "two-phase commit"],
-    ["commit/coordinator-crashes", "2PC", "transactions"],
+    ["commit/walkthrough", "two-phase commit"],
+    ["commit/coordinator-crashes", "2PC", "atomicity"],
     ["pbft/too-many-traitors", "Byzantine generals"],
-    ["clock/how-it-works", "clocks"],
+    ["clock/walkthrough", "clocks"],
     ["clock/lamport-concurrent", "Lamport", "happens-before"],
     ["clock/vectors-tell", "vector clock"],
-    ["lock/how-it-works", "locks"],
+    ["lock/walkthrough", "locks"],
     ["lock/first-lock", "Redlock", "lease"],
     ["lock/pause-unfenced", "fencing"],
     ["lock/raft-leader-crash", "etcd", "ZooKeeper"],
@@ -84,15 +94,15 @@ test("the terms that students type find their lesson first", () => {
     ["region/same-seat", "DynamoDB", "multi-region", "active-active"],
     ["bus/saved-not-published", "outbox", "event-driven", "pub/sub"],
     ["bus/poison-message", "dead letter queue", "Lambda"],
-    ["bus/payment-fails", "saga"],
+    ["bus/payment-fails", "saga", "transactions"],
   ]);
   assertFirst(german, [
-    ["clock/lamport-concurrent", "Uhr"],
+    ["clock/walkthrough", "Uhr"],
     ["raft/far-behind", "Log-Kompaktierung"],
     ["raft/replace-a-server", "Mitgliederwechsel"],
     ["clock/vectors-tell", "Vektoruhren"],
-    ["lock/how-it-works", "Was ist eine Sperre?"],
-    ["commit/how-it-works", "Zwei-Phasen-Commit"],
+    ["lock/walkthrough", "Was ist eine Sperre?"],
+    ["commit/walkthrough", "Zwei-Phasen-Commit"],
     ["commit/coordinator-crashes", "two-phase commit"],
     ["rpc/reply-lost", "Idempotenz"],
     ["bus/poison-message", "Warteschlangen"],
@@ -163,11 +173,65 @@ test("the name of a kind finds all scenarios of that kind first", () => {
     [english, { challenge: "challenges", incident: "incident" }],
     [german, { challenge: "Aufgabe", incident: "incidents" }],
   ]) {
-    const cards = catalog.cards;
+    const cards = scenarios();
     for (const [kind, query] of Object.entries(queries)) {
       const ids = cards.filter((card) => card.kind === kind).map(({ id }) => id);
       assert.ok(ids.length > 0, kind);
       assert.deepEqual(new Set(catalog.search(query).slice(0, ids.length)), new Set(ids), query);
     }
   }
+});
+
+test("at least 26 of a student's 30 questions get a good first hit", (t) => {
+  const lines = readFileSync(new URL("student-questions.txt", import.meta.url), "utf8").match(/^[^#\n].*/gm);
+  const misses = [];
+  for (const line of lines) {
+    const [question, good] = line.split(" | ");
+    const [first = ""] = english.find(question).map(nameOf);
+    const fits = (name) => name === first || (name[0] === "~" && first[0] === "~" && first.includes(name.slice(1)));
+    if (!good.split(", ").some(fits)) misses.push(`${question} ${first}`);
+  }
+  t.diagnostic(`${lines.length - misses.length} of ${lines.length}`);
+  assert.ok(lines.length - misses.length >= 26, misses.join("\n"));
+});
+
+test("a whole question finds its lesson before anything else, in both languages", () => {
+  for (const [lesson, inEnglish, inGerman] of [
+    [/^raft.write-at-risk/, "What happens when the leader crashes?", "Was passiert, wenn der Leader abstürzt?"],
+    [/^pbft.too-many-traitors/, "Why does PBFT need 3f+1 nodes?", "Warum braucht PBFT 3f+1 Knoten?"],
+    [/^router.region-down/, "Why is DNS failover so slow?", "Warum ist DNS-Failover so langsam?"],
+    [/delivered-twice|reply-lost/, "Is exactly-once delivery possible?", "Ist eine Zustellung genau einmal möglich?"],
+    [/^raft.even-majority/, "Why do we need an odd number of nodes?", "Warum braucht man eine ungerade Anzahl von Knoten?"],
+  ]) {
+    assert.match(english.find(inEnglish)[0].id, lesson, inEnglish);
+    assert.match(german.find(inGerman)[0].id, lesson, inGerman);
+  }
+});
+
+test("all walkthroughs are found by that word, and no unlisted scenario by its id", () => {
+  for (const found of [english.find("Walkthrough"), german.find("Rundgang")]) {
+    const first = found.slice(0, WALKTHROUGHS.length).map(({ id }) => id);
+    assert.deepEqual(new Set(first), new Set(WALKTHROUGHS));
+  }
+  for (const id of course().unlisted) assert.ok(!english.find(id).some((entry) => entry.id === id), id);
+});
+
+test("a term's definition, lesson and guide come before the reference", () => {
+  const kinds = [...new Set(english.find("fencing token").map(({ kind }) => kind))];
+  assert.deepEqual(kinds.slice(0, 2), ["term", "lesson"]);
+  assert.ok(kinds.slice(0, 4).includes("guide"), String(kinds));
+});
+
+test("the word itself comes before its stem, and that before longer words", async () => {
+  const { Finder } = await importFromPage(["manual/finder.ts"]);
+  const section = (text) => ({ kind: "section", file: "", id: "", within: "", title: "", text });
+  const finder = await Finder.of(["committee", "committed", "commit", "catching", "case", "cas"].map(section));
+  const find = (query) => finder.find(query).map(({ entry }) => entry.text);
+  assert.deepEqual(find("commit").slice(0, 2), ["commit", "committed"]);
+  assert.deepEqual(find("CAS"), ["cas"]);
+});
+
+test("nonsense and other subjects find nothing", () => {
+  for (const query of ["", "?!", "asdf qwer", "What is the weather today?", "How do I bake a chocolate cake?"])
+    assert.deepEqual(english.find(query), [], query);
 });

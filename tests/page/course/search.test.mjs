@@ -25,7 +25,7 @@ const searchAll = (page, queries) =>
       for (const query of queries) {
         input.value = query;
         input.dispatchEvent(new Event("input", { bubbles: true }));
-        const links = [...input.closest("dialog").querySelectorAll(".cards a")];
+        const links = [...input.closest("dialog").querySelectorAll(".cards > :not(.text-card) a")];
         results.push(links.map((link) => link.getAttribute("href").split("#")[1]));
       }
       return results;
@@ -51,7 +51,7 @@ test("a word with one typo finds what the right word finds, and the heading name
 test("a search finds an interview question by its words, and all of them by their topic", async (t) => {
   const page = await openCatalog(t);
   await search(page, "DynamoDB table");
-  await layer(page).getByText("and 1 interview question").waitFor();
+  await layer(page).getByRole("heading", { name: "Interview questions" }).waitFor();
   await layer(page).getByText("write to one DynamoDB table").click();
   await layer(page).getByRole("heading", { name: "A strong answer" }).waitFor();
 
@@ -115,4 +115,27 @@ test("searching for the label of a filter finds at least what that filter finds"
       label,
     );
   }
+});
+
+test("the results include definitions and the manual, and name a word that nothing has", async (t) => {
+  const visit = await lab.visit(t, { path: "#scenarios?search=fencing+token+xylophone", calm: true });
+  const results = layer(visit.page);
+  await results.getByText('Nothing was found for "xylophone".').waitFor();
+  assert.match(await results.locator(".card").first().innerText(), /^Glossary.*Fencing token/s);
+  await results.locator('a[href$="docs/systems/lock.html#leases-and-fencing-tokens"]').waitFor();
+  await visit.assertAccessible();
+});
+
+test("the search loads on first use, tries again after a failure, and works without the manual", async (t) => {
+  const { page } = await lab.visit(t, { path: "#scenarios", calm: true });
+  const portal = (route) => route.fulfill({ body: "Sign in to the network" });
+  await page.route("**/docs/search.json", portal);
+  await page.route("**/data/search/en.json", portal);
+  await search(page, "split");
+  await layer(page).getByText("could not be loaded").waitFor();
+  await page.unroute("**/data/search/en.json");
+  await search(page, "split vote");
+  await layer(page)
+    .getByRole("link", { name: /^A split vote/ })
+    .waitFor();
 });

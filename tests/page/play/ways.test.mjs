@@ -47,6 +47,7 @@ test("the catalog begins with the playgrounds, and its search finds them in both
   await visit.assertAccessible();
   const found = async (query) => {
     await page.getByRole("searchbox").fill(query);
+    await page.getByText(/^\d+ Ergebnis/).waitFor();
     return links.allInnerTexts();
   };
   for (const query of ["playground", "playgrund", "free play", "sandbox", "Spielwiese", "freies Spiel"]) {

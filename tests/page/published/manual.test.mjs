@@ -42,6 +42,8 @@ test("the search finds subjects, settings and mistyped words, by keyboard", asyn
   await page.keyboard.press("Control+k");
   for (const [query, place] of [
     ["fencing token", "systems/lock.html"],
+    ["Why is DNS failover so slow?", "index.html#router/region-down"],
+    ["hotstuff", "systems/hotstuff.html#top"],
     ["scorm", "embedding.html#scorm-packages"],
     ["translati", "translating.html"],
     ["lecturres", "lecturers.html"],
