@@ -41,6 +41,7 @@ function claim(wanted, usedIds) {
 function textOf(html) {
   return html
     .replaceAll(/(?<=[^\s])<\/td>\s*<td[^>]*>(?!<\/td>)/g, " · ")
+    .replaceAll(/(?<![.?])<\/td>\s*<\/tr>(?!$)/g, ". ")
     .replaceAll(/<thead>.*?<\/thead>|<[^>]*>/gs, "")
     .replaceAll(/&#?\w+;/g, (entity) => ENTITIES[entity] ?? " ")
     .replaceAll(/\s+/g, " ")
