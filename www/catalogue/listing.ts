@@ -19,7 +19,7 @@ type Selection = { cards: Card[]; labels: string[] };
 export function listing(host: Host, filters: Filters, query: URLSearchParams) {
   const text = query.get("search")?.trim() ?? "";
   const chosen = filters.chosen(query);
-  const listed = inTeachingOrder(host.app).filter(({ id }) => !host.app.wasm.course.unlisted.includes(id));
+  const listed = inTeachingOrder(host.app);
   const cards = listed.filter((card) => chosen.every(({ matches }) => matches(card)));
   const selection = { cards, labels: chosen.map(({ word }) => word) };
   const { heading, status, body } = text ? searched(host, filters, selection, text) : filtered(host, selection);

@@ -8,7 +8,7 @@ import { settled } from "../support/reading.mjs";
 
 const lab = laboratory();
 
-const LOCK = "lock/how-it-works";
+const LOCK = "lock/step-by-step";
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const place = (page) => page.evaluate(() => document.querySelector("netsplit-lab").app.walk.place);
