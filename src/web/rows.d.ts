@@ -321,8 +321,6 @@ export interface Change {
   rule: boolean;
   /** True for a setting that the page offers beside the run's name. */
   featured: boolean;
-  /** The id of its system's walkthrough. */
-  walkthrough: string | null;
   /** Its name and its value in this run. */
   text: string;
 }
@@ -1683,6 +1681,8 @@ export interface PlaygroundEntry {
   name: string;
   /** Whether a short list shows it. */
   featured: boolean;
+  /** The id of its system's walkthrough. */
+  walkthrough: string | null;
 }
 
 /** What one press of a control does. */

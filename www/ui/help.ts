@@ -51,7 +51,7 @@ function actionKeys(app: App): Shortcut[] {
 
 const keys = (app: App): Shortcut[] => [
   [[t("Space"), "K"], t("Play or pause")],
-  [[t("Left"), t("Right")], t("One event back or forward")],
+  [[t("Left"), t("Right")], app.walk.place ? t("Previous or next stop") : t("One event back or forward")],
   [[t("Shift + Left"), t("Shift + Right")], t("Previous or next key event")],
   [[t("Page up"), t("Page down")], t("Previous or next step in presentation mode; otherwise key event, on the time bar")],
   [[t("Home"), t("End")], t("Go to the start or to the furthest point played")],
