@@ -296,6 +296,9 @@ pub(crate) fn mode_of(run: &dyn Run) -> Option<&'static controls::Mode> {
     (entry(run.info().id)?.controls.mode)(run)
 }
 
+/// The last views of the store. A lesson offers them only if it opens one of them.
+pub(crate) const SPECIAL_VIEWS: &[&str] = &["quorums", "order"];
+
 /// The ids of the views that apply to a run.
 pub(crate) fn views_of(run: &dyn Run) -> &'static [&'static str] {
     mode_of(run).map_or(run.info().views, |mode| mode.views)

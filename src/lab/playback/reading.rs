@@ -12,7 +12,7 @@ use crate::sim::trace::Event;
 use crate::systems::caption_facts;
 use crate::systems::past::Trace;
 use crate::systems::replicated::log_grid::{log_rows, log_window};
-use crate::systems::{Number, entry, program_facts, topology_of, views_of};
+use crate::systems::{Number, SPECIAL_VIEWS, entry, program_facts, topology_of, views_of};
 use crate::timeline::{Before, Mark, MarkShape};
 use crate::view::help::HelpText;
 use crate::view::rows::{
@@ -402,9 +402,17 @@ impl Playback {
         Systems(self.systems_in_their_modes().each_ref()).views()
     }
 
-    /// The systems of both runs, each with only the views of its mode.
+    /// The systems of both runs, each with only the views of its mode and lesson.
     fn systems_in_their_modes(&self) -> [SystemInfo; 2] {
-        RunSide::BOTH.map(|which| self.session.part(which)).map(|run| SystemInfo { views: views_of(run), ..*run.info() })
+        let offers_all = self.lesson().is_none_or(|lesson| {
+            let mut opened = lesson.story.written.views.iter().chain([&lesson.view]);
+            opened.any(|view| SPECIAL_VIEWS.contains(&view.as_str()))
+        });
+        RunSide::BOTH.map(|which| self.session.part(which)).map(|run| {
+            let all = views_of(run);
+            let views = if offers_all { all } else { all.strip_suffix(SPECIAL_VIEWS).unwrap_or(all) };
+            SystemInfo { views, ..*run.info() }
+        })
     }
 
     /// The legends of the system's views, and its glossary. A pair has those of both systems.

@@ -275,7 +275,7 @@ pub fn info() -> &'static SystemInfo {
         scopes: &[],
         choices: setup::CHOICES,
         verbs: Op::VERBS,
-        views: &["cluster", "lanes", "replicas", "quorums", "order", "space-time", "history"],
+        views: &["cluster", "lanes", "replicas", "space-time", "history", "quorums", "order"],
         promises: tolerance::PROMISES,
         notes: NOTES,
         roles: show::ROLES,

@@ -5,7 +5,7 @@ use crate::sim::plan::Plan;
 use crate::systems::playground::{Control, Options, Setup, TRAFFIC, Target, set_in, setting_value};
 
 pub(super) static SETUP: Setup = Setup {
-    tabs: &[],
+    tabs: &["cluster", "lanes", "space-time", "history"],
     omitted: |_| &[],
     is_tall: false,
     controls: &[

@@ -1,6 +1,7 @@
 //! The stores' cluster view in any run: its values, quorums and sides agree with the run.
 
 use crate::legibility::decisive::shows;
+use crate::legibility::moments::opened;
 use crate::legibility::{WINDOWS, write_sheet};
 use crate::support::lab::lab_at;
 use crate::support::legibility::text_faults;
@@ -152,4 +153,13 @@ fn every_variant_and_odd_run_is_legible() {
     }
     sheet.chunks(18).enumerate().for_each(|(n, scenes)| write_sheet(&format!("stores.{n}"), scenes));
     assert_eq!(found, [""; 0]);
+}
+
+#[test]
+fn a_lesson_offers_quorums_and_order_only_if_it_opens_one_of_them() {
+    let tabs = |id| opened(&built_in(id), built_in(id).plan).system().views.join(" ");
+    assert_eq!(tabs("store/one-partition"), "cluster lanes replicas space-time history");
+    for id in ["store/step-by-step", "store/new-then-old", "store/not-linearizable"] {
+        assert!(tabs(id).ends_with("quorums order"), "{id}");
+    }
 }
