@@ -566,7 +566,6 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("region.cluster.watching", "Monitoring"),
     ("region.cluster.uses", "routed to {name}"),
     ("region.cluster.writer", "writer: {name}"),
-    ("region.cluster.unused", "not used in this mode"),
     ("region.cluster.witness", "witness"),
     ("region.cluster.backlog", "backlog: {n}"),
     ("region.cluster.healthy", "{n} of {all} healthy"),

@@ -53,6 +53,7 @@ fn cards_are_legible_under_faults_in_every_window() {
     for id in RUNS {
         let scenario = built_in(id);
         let cluster = scenario.plan.cluster;
+        let nodes = (0..cluster.nodes() as u16).map(NodeId);
         let mut lab = if id.ends_with("/play") {
             lab_at(scenario.plan, 5 * SECOND)
         } else {
@@ -77,7 +78,10 @@ fn cards_are_legible_under_faults_in_every_window() {
                 faults.extend(
                     text_faults_except(known, scene).into_iter().map(|fault| format!("{id}, {n}, {}: {fault}", scene.width)),
                 );
-                assert!((0..cluster.nodes()).all(|node| scene.find(&format!("node:{node}")).is_some()), "{id}");
+                for node in nodes.clone() {
+                    let plays_a_part = nodes.clone().any(|other| other != node && lab.talk(node, other));
+                    assert_eq!(scene.find(&format!("node:{}", node.0)).is_some(), plays_a_part, "{id}: {node:?}");
+                }
             }
         }
     }

@@ -56,10 +56,13 @@ pub(crate) fn of(look: &ViewInput<'_>) -> Option<DrawCluster> {
 fn draw(input: &DiagramInput<'_>) -> Scene {
     let topology = topology_of(input.look.run);
     let tier = |heading, groups: &[&str]| Tier::joining(input.look.options.lang, heading, &topology, groups);
+    let run = CheckedWorld::<GlobalTable>::of(input.look.run);
+    let uses_controller = run.is_some_and(|run| run.world().deployment().config.settings.mode == Mode::OneWriter);
+    let watching: &[&str] = if uses_controller { &[CHECKERS, CONTROLLER] } else { &[CHECKERS] };
     let tiers = [
         tier(USERS, &[USERS]),
         tier("region.cluster.serving", &[DNS, REGIONS]),
-        Tier { stacked: Some(CHECKERS), ..tier("region.cluster.watching", &[CHECKERS, CONTROLLER]) },
+        Tier { stacked: Some(CHECKERS), ..tier("region.cluster.watching", watching) },
     ];
     cards::draw(input, &tiers, complete)
 }
@@ -81,10 +84,9 @@ fn complete(look: &ViewInput<'_>, node: &NodeView, card: &mut NodeCard) {
             let writer = name(config.node(controller.assignment().writer));
             card.say(Role::Ink, words::format(lang, "region.cluster.writer", &[("name", &writer)]));
         }
-        Node::Controller(_) => card.say(Role::Muted, words::word(lang, "region.cluster.unused").to_owned()),
         Node::Routing(RoutingRole::Checker(checker), _) => add_health(look, config, checker.healthy(), card),
         Node::Routing(RoutingRole::Dns(dns), _) => add_health(look, config, dns.healthy(), card),
-        Node::Routing(..) => {}
+        Node::Controller(_) | Node::Routing(..) => {}
     }
 }
 

@@ -64,6 +64,10 @@ struct Retries {
 pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout) {
     let frame = canvas.frame;
     let descriptions = (0..frame.design.rules.len()).map(|rule| describe_rule(frame, rule));
+    // The bus's box lies on top, so a click on a rule selects the bus.
+    for &(rule, area) in &layout.rules {
+        canvas.sheet.describe(area, || format!("rule:{rule}"), || describe_rule(frame, rule));
+    }
     canvas.node(layout.bus, BUS, Role::Raised, Tone::Plain, || joined(descriptions, ". "));
     draw_head(canvas, layout);
     for &(rule, area) in &layout.rules {
