@@ -85,6 +85,7 @@ impl Layout {
         let (narrow, wide) = if is_narrow { (40.0, [44.0, 52.0]) } else { (44.0, [66.0, 92.0]) };
         let mut room = Widths { width: stage.width - names, narrow, wide };
         // The first request's four blocks fill the picture, so that their jobs can be read.
+        // That starts with the second block, because four columns would give away a prediction of their number.
         let is_first_request =
             rows.is_none() && matches!(frame.blocks.views_before(u64::MAX).next(), Some(2..=4)) && frame.newest_view() <= 5;
         let columns = match whole_chain(frame).filter(|all| room.share(all) < wide[1] && SLIM * all.len() as f64 <= room.width) {

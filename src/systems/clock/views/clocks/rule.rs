@@ -17,7 +17,18 @@ pub(super) fn card(frame: &Frame<'_>, kind: ClockKind) -> Comparison {
         _ => ("clock.setting.vector", latest.and_then(|entry| receipt(frame, kind, entry))),
     };
     let name = words::word(frame.lang(), name).to_owned();
-    Comparison { claim: name, headline: detail.unwrap_or_default(), ..Comparison::default() }
+    let reason = latest.filter(|_| detail.is_some()).map(|entry| remark(frame, kind, entry)).unwrap_or_default();
+    Comparison { claim: name, headline: detail.unwrap_or_default(), reason, ..Comparison::default() }
+}
+
+/// The sentence that connects the headline with the event's timestamp.
+fn remark(frame: &Frame<'_>, kind: ClockKind, entry: &LogEntry) -> String {
+    let key = match kind {
+        ClockKind::Wall => "rule.true-time",
+        ClockKind::Lamport => "rule.receives",
+        _ => "rule.adds",
+    };
+    frame.say(key, &[("node", &frame.name(entry.node)), ("time", &frame.duration(entry.at_us))])
 }
 
 /// How far the wall clock was off at an event; `None` if it was right.
