@@ -20,6 +20,8 @@ export class Actions {
   forks: { here(): string; jump(way: 1 | -1): void } | null = null;
   /** Called after each action, with the cursor at its time. */
   onActed = () => {};
+  /** Whether the latest action came from an embed's host page. */
+  isLatestByHost = false;
   /** The number of previews and keeps begun so far. */
   #moves = 0;
 
@@ -114,8 +116,10 @@ export class Actions {
     const forbidden = this.#whyNotInEmbed([action]);
     if (forbidden) return forbidden;
     const result = lab.act(action);
-    if (result.ok) this.#acted(result.value, parent);
-    return result.ok ? null : refusal(result.error);
+    if (!result.ok) return refusal(result.error);
+    this.#acted(result.value, parent);
+    this.isLatestByHost = true;
+    return null;
   }
 
   /** Why the embed's limits rule out these actions at the cursor, or null. */
@@ -200,6 +204,7 @@ export class Actions {
 
   /** @param parent the branch on which it was done */
   #acted(acted: Acted, parent?: string) {
+    this.isLatestByHost = false;
     this.onActed();
     if (acted.event) this.caption.tellAction(acted.event);
     if (acted.branched && parent !== undefined) this.#add(t('The original timeline is saved as "{branch}".', { branch: parent }));

@@ -154,11 +154,11 @@ function shortcut(app: App, event: KeyboardEvent, target: HTMLElement) {
 }
 
 /** In a walkthrough, the keys of the time bar move between the stops. */
-function changesStop({ walk }: App, { key }: KeyboardEvent) {
+function changesStop({ walk, presenter }: App, { key, shiftKey }: KeyboardEvent) {
   const { place } = walk;
-  if (!place || place.off_route) return false;
+  if (!place || place.off_route || shiftKey || !presenter.mayPerform) return false;
   if (key === "ArrowRight") walk.forward();
-  else if (key === "ArrowLeft") walk.goTo(walk.previous);
+  else if (key === "ArrowLeft") walk.back();
   else if (key === "Home") walk.goTo(0);
   else if (key === "End") walk.goTo(place.stops_us.length - 1);
   else return false;

@@ -65,7 +65,7 @@ export class Presenter {
 
   /** Elsewhere the page keys scroll, or turn the slides around an embed. */
   get takesPageKeys() {
-    if (this.mayPerform && this.walk.place) return true;
+    if (this.mayPerform && this.walk.isOpen) return true;
     return this.settings.values.present || (this.isOn && (this.hasSteps || this.#search !== null));
   }
 
@@ -134,7 +134,7 @@ export class Presenter {
   /** Plays the next step, or hurries the one that is playing. Returns false at the end. */
   forward(): boolean {
     if (this.run.needsRun()) return false;
-    if (this.walk.place) return this.walk.forward();
+    if (this.walk.isOpen) return this.walk.forward();
     if (this.#search) return this.#search.forward();
     if (this.time.isAtLimit) return false;
     if (!this.hasSteps) return this.#toKeyEvent();
@@ -146,7 +146,7 @@ export class Presenter {
 
   /** Goes back to the start of the current or previous step. Returns false at the start of the lesson. */
   back(): boolean {
-    if (this.walk.place) return this.walk.goTo(this.walk.previous);
+    if (this.walk.isOpen) return this.walk.back();
     if (this.#search) return this.#search.back();
     if (!this.hasSteps) {
       this.time.stepBack("story");

@@ -35,6 +35,11 @@ export class Walk {
     return this.run.lab?.walkthrough() ?? null;
   }
 
+  /** Whether a walkthrough is open, or the playground that *Break it here* made of one. */
+  get isOpen() {
+    return this.place !== null || typeof this.run.playground?.from_stop === "number";
+  }
+
   /** Whether this stop exists, and lies within an embed's time range. */
   has(stop: number) {
     const at_us = this.place?.stops_us[stop];
@@ -51,7 +56,7 @@ export class Walk {
   /** Plays to the next stop, or jumps there at a second press. Off the route it returns to it. Returns false at the end. */
   forward(): boolean {
     const { place } = this;
-    if (!place) return false;
+    if (!place) return this.#returnToStop();
     const { stop, stops_us, off_route, text } = place;
     const [from_us = 0, to_us = 0] = stops_us.slice(stop);
     if (off_route || this.run.need().cursor().at_us < from_us) return this.goTo(stop);
@@ -61,6 +66,18 @@ export class Walk {
     this.#haste = Math.min(HASTE_MAX, Math.ceil((to_us - from_us) / (this.run.scenario?.pace ?? 1) / WAY_MS_MAX));
     void this.actions.doStep(stop);
     return true;
+  }
+
+  /** Returns false at the first stop. */
+  back(): boolean {
+    return this.place ? this.goTo(this.previous) : this.#returnToStop();
+  }
+
+  #returnToStop() {
+    const stop = this.run.playground?.from_stop ?? null;
+    if (stop === null) return false;
+    this.reopen();
+    return this.goTo(stop);
   }
 
   /** Returns whether the cursor is at the stop. */

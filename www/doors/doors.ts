@@ -48,9 +48,9 @@ class Doors extends Part {
     const isListed = listedSystem(app) !== undefined;
     // From the list of lessons, the tab of the open run returns to that run as the reader left it.
     const target = (holdsRun && isListed && app.address.opened.slice(1)) || id;
-    // The current tab does not start its run over, but it does lead out of a walkthrough that the reader broke.
-    const isBroken = door === "walkthrough" && app.run.playground !== null;
-    const stays = holdsRun && !isListed && !isBroken;
+    // The current tab does not start its run over, but it does lead out of a broken or former walkthrough.
+    const isOther = door === "walkthrough" && (app.run.playground !== null || app.run.scenario?.id !== id);
+    const stays = holdsRun && !isListed && !isOther;
     return this.#tab(door, label, linkTo(target), (event) => {
       if (isForBrowser(event)) return;
       // The arrow keys then step through the run, and not through the tabs.

@@ -57,7 +57,7 @@ export function followSlides(embed: Embed) {
 
   const press = async (way: Way) => {
     const app = isGuided ? await embed.load().catch(() => null) : null;
-    const presenter = app?.lab && !app.run.failure && (app.presenter.hasSteps || app.walk.place) ? app.presenter : null;
+    const presenter = app?.lab && !app.run.failure && (app.presenter.hasSteps || app.walk.isOpen) ? app.presenter : null;
     if (way === "next" ? presenter?.forward() : presenter?.back()) return;
     ask(way);
     // On the first or last slide the lesson stays, and so must the keyboard. Otherwise `slide:stop` returns it.

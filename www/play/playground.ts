@@ -23,7 +23,7 @@ class Playground extends Part {
     { type: "button", class: "play-toggle", "aria-controls": "play-controls", onclick: () => this.#unfold(!this.#isUnfolded) },
     t("Faults"),
   );
-  #return = h("button", { type: "button", class: "play-return", onclick: () => this.#returnToStop() });
+  #return = h("button", { type: "button", class: "play-return", onclick: () => this.app.walk.back() });
   #suggestion = document.createElement("netsplit-suggestion");
   #board = document.createElement("netsplit-board");
   #controls = h(
@@ -35,6 +35,8 @@ class Playground extends Part {
   );
 
   setUp() {
+    const { app } = this;
+    app.walk.reopen = () => reopen(app);
     this.setAttribute("aria-labelledby", this.#heading.id);
     const head = h("div", { class: "play-head" }, this.#return, document.createElement("netsplit-service"), this.#toggle);
     this.append(this.#heading, head, this.#controls);
@@ -88,13 +90,6 @@ class Playground extends Part {
     const hasActions = document.querySelector("netsplit-actions") !== null;
     this.#toggle.hidden = !hasActions;
     this.#controls.hidden = !hasActions;
-  }
-
-  #returnToStop() {
-    const { app } = this;
-    const stop = app.run.playground?.from_stop ?? 0;
-    reopen(app);
-    app.walk.goTo(stop);
   }
 
   get #isUnfolded() {

@@ -16,6 +16,7 @@ const SVG_MAX = 24_000;
 export async function addressOfStart(app: App): Promise<string> {
   if (app.run.scenario?.id) return formatAddress(app.run.scenario.id, app.run.need().seed());
   const plan: Plan = { ...app.run.need().plan(), interventions: [] };
+  plan.settings = plan.settings.filter(({ name }) => name !== "from_stop");
   const code = app.run.need().exercise()?.code;
   if (plan.design && code !== undefined) plan.design = JSON.stringify({ ...JSON.parse(plan.design), code });
   return linkToStart(app, plan);

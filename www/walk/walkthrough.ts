@@ -23,6 +23,7 @@ import { mayTakeOver, reopen, takeOver } from "./take-over.ts";
 const DOTS_MAX = 30;
 
 const headingsOf = ({ steps }: ScenarioText) => [t("The problem"), ...steps];
+const leftText = () => t("This run has left the walkthrough, so its texts no longer apply.");
 
 /** The first sentence, and the rest. An abbreviation such as "e.g." or "z. B." does not end a sentence. */
 function sentencesOf(text: string) {
@@ -36,11 +37,12 @@ class WalkthroughPart extends Part {
   #steering = h("div", { class: "walk-steering" });
   /** The view that the walkthrough last asked for. A view from the address stays until that changes. */
   #view = "";
-  /** The number of actions that the run had when it opened or was last on its route. */
+  /** The number of actions that the run had at the previous look. */
   #knownActions = 0;
 
   setUp() {
-    this.app.walk.reopen = () => reopen(this.app);
+    const { app } = this;
+    app.walk.reopen = () => reopen(app);
     this.setAttribute("aria-labelledby", "walk-title");
     this.on(["open"], () => this.#opened());
     this.on(["moment"], () => this.#draw(), { slow: true });
@@ -61,14 +63,14 @@ class WalkthroughPart extends Part {
     this.#draw();
   }
 
-  /** An action in the picture counts as *Break it here*. In an embed it may come from the host page, which expects its run to stay. */
+  /** An action in the picture counts as *Break it here*. A host page that acts expects its run to stay. */
   #followAction() {
     const { walk, run, actions } = this.app;
     if (!walk.place || run.busy) return;
     const count = actions.doneUntil(Infinity).length;
     const isNew = count !== this.#knownActions || (run.playing && !run.provenance);
     this.#knownActions = count;
-    if (isNew && walk.place.off_route && !this.closest("[data-embed]") && mayTakeOver(this.app)) void takeOver(this.app);
+    if (isNew && walk.place.off_route && !actions.isLatestByHost && mayTakeOver(this.app)) void takeOver(this.app);
   }
 
   #draw() {
@@ -85,7 +87,7 @@ class WalkthroughPart extends Part {
     this.#drawSteering(run.scenario, place);
     render(this.#template(run.scenario, place, shown, isUnderWay), this);
     if (isUnderWay) this.#drawText(headingsOf(run.scenario)[shown] ?? "", "passing");
-    else if (place.off_route) this.#drawText(t("This run has left the walkthrough, so its texts no longer apply."), "aside");
+    else if (place.off_route) this.#drawText(leftText(), "aside");
     else if (place.text === null) this.#drawText(t("The run is not at a stop. Back and Next lead to one."), "aside");
     else this.#drawText(place.text, "stop");
   }
@@ -93,6 +95,7 @@ class WalkthroughPart extends Part {
   #template(scenario: ScenarioText, place: Walkthrough, shown: number, isUnderWay: boolean) {
     const progress = t("{n} of {all}", { n: shown + 1, all: place.stops_us.length });
     const dots = place.stops_us.map((_, stop) => html`<i ?data-current=${stop === shown}></i>`);
+    const said = place.text && !isUnderWay ? `${progress}: ${place.text}` : "";
     const isOver = place.stop === scenario.steps.length && !place.off_route;
     return html`
       <h2 id="walk-title" class="hidden" tabindex="-1">${scenario.title}</h2>
@@ -108,7 +111,7 @@ class WalkthroughPart extends Part {
           ${mayTakeOver(this.app) ? button(t("Break it here"), () => takeOver(this.app), { key: "break" }) : nothing}
         </div>
       </div>
-      <p role="status" class="hidden">${place.text && !isUnderWay ? `${progress}: ${place.text}` : ""}</p>`;
+      <p role="status" class="hidden">${place.off_route ? leftText() : said}</p>`;
   }
 
   #followView({ views, off_route }: Walkthrough, shown: number) {
@@ -136,7 +139,7 @@ class WalkthroughPart extends Part {
     const hasNext = walk.has(place.stop + 1);
     const back = { type: "button", key: "back", "aria-disabled": String(!hasPrevious), "aria-keyshortcuts": "ArrowLeft" };
     redraw(this.#steering, [hasPrevious, hasNext || whereNext(this.app), place.off_route && place.stop, run.n], () => [
-      !place.off_route && h("button", { ...back, onclick: () => walk.goTo(walk.previous) }, t("Back")),
+      !place.off_route && h("button", { ...back, onclick: () => walk.back() }, t("Back")),
       this.#mainControl(scenario, place, hasNext),
     ]);
   }

@@ -82,7 +82,8 @@ impl Playback {
 
     /// Whether time goes on while no event is pending. A plan with scripted requests pauses then, and programs may wait for that.
     pub(super) fn is_endless(&self) -> bool {
-        self.kind.is_taken_over() || (self.is_playground() && self.plans[0].is_playground())
+        let has_left_walkthrough = self.kind.is_taken_over() || self.walkthrough().is_some_and(|place| place.off_route);
+        has_left_walkthrough || (self.is_playground() && self.plans[0].is_playground())
     }
 
     /// The playground's texts and controls; `None` if the run is no playground.

@@ -10,8 +10,8 @@ use crate::scenario::predicate::names_of;
 use crate::scenario::schema as text;
 use crate::sim::pair::SecondRun;
 use crate::sim::plan::{
-    COMMON_SWITCHES, Channel, ChannelPatch, ChannelRule, ClockPlan, Cluster, DiskSettings, FROM_STOP, Generator, KEPT_BEHAVIOUR,
-    Network, NodePlan, Operation, PairPlan, Plan, PlannedAction, PlannedOperation, Selector, Setting, Workload,
+    COMMON_SWITCHES, Channel, ChannelPatch, ChannelRule, ClockPlan, Cluster, DiskSettings, Generator, KEPT_BEHAVIOUR, Network,
+    NodePlan, Operation, PairPlan, Plan, PlannedAction, PlannedOperation, Selector, Setting, Workload,
 };
 use crate::systems;
 use std::collections::BTreeMap;
@@ -128,7 +128,7 @@ impl Compiler<'_> {
     fn setting(&mut self, path: &str, of: Scope, name: &str, value: i64) -> Setting {
         match self.info.settings.iter().find(|setting| setting.name == name) {
             // Its value is checked when the plan opens.
-            None if of == Scope::All && (name == KEPT_BEHAVIOUR || name == FROM_STOP || COMMON_SWITCHES.contains(&name)) => {}
+            None if of == Scope::All && (name == KEPT_BEHAVIOUR || COMMON_SWITCHES.contains(&name)) => {}
             None => {
                 let hint = did_you_mean(name, self.info.settings.iter().map(|setting| setting.name));
                 self.error(path, format!("{} has no setting `{name}`", self.info.id), hint);

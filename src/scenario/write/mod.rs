@@ -96,7 +96,7 @@ fn lesson_for_run(story: &Scenario, info: &SystemInfo, plan: &Plan, written: &sc
     }
     let applies = match story.exercise {
         Some(_) => has_same_tests(&original.plan, plan),
-        None => changes(&original.plan, plan).is_empty(),
+        None => changes(&original.plan, plan).is_empty() && plan.taken_over_at().is_none(),
     };
     if !applies {
         return None;

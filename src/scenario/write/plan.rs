@@ -9,7 +9,7 @@ use crate::scenario::schema::{self as text, Chance, Shift, Span, Time};
 use crate::sim::naming::NodeNames;
 use crate::sim::pair::SecondRun;
 use crate::sim::plan::{
-    Action, ChannelRule, ClockAct, Cut, DiskAct, DiskSettings, Intervention, MessageAct, Operation, Plan, Setting,
+    Action, ChannelRule, ClockAct, Cut, DiskAct, DiskSettings, FROM_STOP, Intervention, MessageAct, Operation, Plan, Setting,
 };
 use crate::sim::traitor::TraitorAct;
 use crate::systems;
@@ -25,7 +25,8 @@ pub(super) struct Writer<'a> {
 impl Writer<'_> {
     pub(super) fn plan(&self, end: Time) -> text::Plan {
         let plan = self.plan;
-        let (settings, choices) = self.settings(&plan.settings);
+        let (mut settings, choices) = self.settings(&plan.settings);
+        settings.remove(FROM_STOP);
         let nodes = plan.nodes.iter().map(|own| {
             let (settings, choices) = self.settings(&own.settings);
             text::Node { node: self.node(own.node), name: own.name.clone(), settings, choices }

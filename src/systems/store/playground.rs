@@ -6,7 +6,8 @@ use crate::systems::playground::{Control, Options, Setup, TRAFFIC, Target, set_i
 
 pub(super) static SETUP: Setup = Setup {
     tabs: &["cluster", "lanes", "space-time", "history"],
-    omitted: |_| &[],
+    // Steady traffic soon outgrows the history that this view can order.
+    omitted: |_| &["order"],
     is_tall: false,
     controls: &[
         Control::size(&[3, 4, 5], Target::Servers { others: 0 }),

@@ -2,7 +2,7 @@
 
 use super::frame::Frame;
 use super::travel::Placed;
-use super::{link, message, node};
+use super::{link, message};
 use crate::contract::inspect::MessageView;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point};
@@ -19,6 +19,8 @@ use crate::words;
 
 /// A message appears after this time, so that a stop at an event shows it without the messages that it causes. Microseconds.
 const UNSEEN_US: f64 = 100.0;
+/// The distance from the middle of a link on which messages travel both ways, pixels.
+const LANE: f64 = 10.0;
 
 /// A token on its link.
 pub(super) struct PlacedToken<'a> {
@@ -34,15 +36,17 @@ pub(super) struct PlacedToken<'a> {
 pub(super) fn take<'a>(frame: &'a Frame<'_>, messages: &mut Vec<Placed<'a>>) -> Vec<PlacedToken<'a>> {
     let mut tokens = Vec::new();
     let Some(table) = frame.table() else { return tokens };
+    let links = Vec::from_iter(messages.iter().map(|placed| (placed.message.from, placed.message.to)));
     messages.retain(|&Placed { message, dot, .. }| {
         let Some((_, token)) = table.tokens.iter().find(|(id, _)| *id == message.id) else { return true };
         let is_new = frame.now_us < message.sent_us as f64 + UNSEEN_US;
-        if is_new || matches!(token, Token::Hidden) || node::is_down(&frame.nodes[message.to.index()]) {
+        if is_new || matches!(token, Token::Hidden) {
             return false;
         }
         let is_plain = !(dot || message.lost || message.waiting || message.copy);
         if is_plain {
-            tokens.push(place(frame, token, message));
+            let lane = if links.contains(&(message.to, message.from)) { LANE } else { 0.0 };
+            tokens.push(place(frame, token, message, lane));
         }
         !is_plain
     });
@@ -50,9 +54,9 @@ pub(super) fn take<'a>(frame: &'a Frame<'_>, messages: &mut Vec<Placed<'a>>) -> 
 }
 
 /// Tokens keep off the ends of their links, where those of one server would pile up.
-fn place<'a>(frame: &Frame<'_>, token: &'a Token, message: &'a MessageView) -> PlacedToken<'a> {
+fn place<'a>(frame: &Frame<'_>, token: &'a Token, message: &'a MessageView, lane: f64) -> PlacedToken<'a> {
     const MARGIN: f64 = 0.2;
-    let (from, to) = link::ends(frame, message.from, message.to, 0.0);
+    let (from, to) = link::ends(frame, message.from, message.to, lane);
     let at = from.towards(to, MARGIN + (1.0 - 2.0 * MARGIN) * frame.actors().part(message));
     let hue = if matches!(token, Token::No(_)) { Role::Violated } else { message::hue(message) };
     PlacedToken { token, message, from, to, at, hue }

@@ -78,7 +78,8 @@ test("Break it here opens the board at the same moment, survives a reload, and l
 
   // An action in the picture does the same.
   await page.evaluate(() => document.querySelector("netsplit-lab").app.actions.act({ crash: 0 }));
-  await page.locator("netsplit-playground").getByRole("button", { name: "Return to stop 7" }).click();
+  await page.locator("netsplit-playground").getByRole("button", { name: "Return to stop 7" }).waitFor();
+  await page.keyboard.press("PageDown");
   await assertAt(page, 7);
   assert.deepEqual(await finished(page), []);
 });

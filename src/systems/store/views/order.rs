@@ -9,7 +9,7 @@ use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::layout::NARROW;
 use crate::drawing::marks::Head;
-use crate::drawing::scene::{Anchor, Role, Scene};
+use crate::drawing::scene::{Anchor, Role, Scene, Text};
 use crate::drawing::sheet::Sheet;
 use crate::judge::{Budget, History, Judgment, Model, ModelStatus, judge};
 use crate::systems::past::Past;
@@ -154,11 +154,14 @@ fn draw_card(sheet: &mut Sheet, frame: &Frame<'_>, Card { request, .. }: &Card<'
     let asked = wording::request(frame, request).swap_remove(0);
     let result = wording::result(frame, request);
     let size = (area.height * 0.24).floor();
+    let brief = |size: f64| Label::new(if request.is_read() { &result } else { &asked }, size, Role::Ink);
     let mut labels = vec![
         Label::new(format!("{name}: {asked}"), size, Role::Ink).line(&result, (size * 1.4).floor(), hue).bold(),
         Label::new(&asked, size, Role::Ink).line(&result, (size * 1.4).floor(), hue).bold(),
         Label::new(format!("{asked}: {result}"), size, Role::Ink),
-        Label::new(if request.is_read() { &result } else { &asked }, size, Role::Ink),
+        brief(size),
+        brief(Text::LEAST).flowed(area.width - 8.0),
+        brief(Text::LEAST).within(area.width - 8.0),
     ];
     labels.retain(|label| label.height() <= area.height);
     sheet.write(&Label::first_within(labels, area.width - 8.0), area.middle(), Anchor::Middle);
