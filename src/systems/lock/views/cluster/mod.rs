@@ -73,7 +73,9 @@ fn scene(input: &DiagramInput<'_>) -> Scene {
     let (layout, sizes) = layout::of(input, &facts);
     // The keys explain a violation among clients, so its evidence must not dim them.
     let evidence = input.evidence.filter(|evidence| evidence.nodes.iter().any(|node| facts.node(*node).is_some()));
-    diagram::draw(&DiagramInput { evidence, ..*input }, layout, &Picture { look, faulty_links: input.links, facts, sizes })
+    let is_narrated = look.options.callout_elsewhere && !input.past.attention().is_playground;
+    let picture = Picture { look, faulty_links: input.links, facts, sizes, is_narrated };
+    diagram::draw(&DiagramInput { evidence, ..*input }, layout, &picture)
 }
 
 /// What all parts of the picture are drawn from.
@@ -82,6 +84,8 @@ struct Picture<'a> {
     faulty_links: &'a [LinkView],
     facts: Facts,
     sizes: Sizes,
+    /// Whether a walkthrough's text stands beside the picture.
+    is_narrated: bool,
 }
 
 impl ViewFrame for Picture<'_> {
@@ -215,7 +219,7 @@ impl Content for Picture<'_> {
         }
         // A reply's sign says enough, and so does a text beside the picture.
         let is_reply = self.look.names.messages[usize::from(message.kind)].class == Class::Reply;
-        if is_reply || self.is_narrow() || self.look.options.callout_elsewhere {
+        if is_reply || self.is_narrow() || self.is_narrated {
             MessageLook::Quiet(hue)
         } else {
             MessageLook::Glyph(hue)
