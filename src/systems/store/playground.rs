@@ -5,8 +5,9 @@ use crate::sim::plan::Plan;
 use crate::systems::playground::{Control, Options, Setup, TRAFFIC, Target, set_in, setting_value};
 
 pub(super) static SETUP: Setup = Setup {
-    tabs: &[],
-    omitted: |_| &[],
+    tabs: &["cluster", "lanes", "space-time", "history"],
+    // Steady traffic soon outgrows the history that this view can order.
+    omitted: |_| &["order"],
     is_tall: false,
     controls: &[
         Control::size(&[3, 4, 5], Target::Servers { others: 0 }),
