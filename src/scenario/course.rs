@@ -2,10 +2,7 @@
 
 use super::library;
 use super::schema::Scenario;
-use crate::systems::{TEACHING_ORDER, entries, entry};
-
-/// Variants that repeat a lesson.
-const DUPLICATES: [&str; 2] = ["raft/leader-crash", "raft/first-election"];
+use crate::systems::{DUPLICATES, TEACHING_ORDER, entries, entry};
 
 /// The ids of all tracks, in teaching order.
 pub(crate) fn tracks() -> Vec<&'static str> {

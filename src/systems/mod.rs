@@ -89,6 +89,9 @@ registry::register! {
 pub(crate) const TEACHING_ORDER: [&str; 10] =
     ["agree", "lock", "order", "router", "stores", "rpc", "region", "bus", "paxos", "byzantine"];
 
+/// Variants that repeat a lesson, and that lists leave out.
+pub(crate) const DUPLICATES: [&str; 2] = ["raft/leader-crash", "raft/first-election"];
+
 /// The systems whose playgrounds are offered first, in that order.
 pub(crate) const FEATURED: [&str; 4] = ["raft", "lock", "clock", "router"];
 
@@ -297,7 +300,7 @@ pub(crate) fn mode_of(run: &dyn Run) -> Option<&'static controls::Mode> {
 }
 
 /// The last views of the store. A lesson offers them only if it opens one of them.
-pub(crate) const SPECIAL_VIEWS: &[&str] = &["quorums", "order"];
+pub(crate) const SPECIAL_VIEWS: &[&str] = &["quorums", "sequence"];
 
 /// The ids of the views that apply to a run.
 pub(crate) fn views_of(run: &dyn Run) -> &'static [&'static str] {

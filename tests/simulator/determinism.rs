@@ -23,7 +23,8 @@ fn rows() -> String {
         let seeds = [own].into_iter().chain(SEEDS.into_iter().filter(|seed| *seed != own));
         let seeded = seeds.map(|seed| (seed.to_string(), Plan { seed, ..compiled.plan.clone() }));
         // Little happens in a lesson, challenge or incident until the reader acts.
-        let acted = (scenario.lesson.is_some() || scenario.parent.is_none() || scenario.fix.is_some())
+        let is_lesson = scenario.lesson.is_some() || compiled.lesson.is_walkthrough();
+        let acted = (is_lesson || scenario.parent.is_none() || scenario.fix.is_some())
             .then(|| ("steps".to_owned(), with_steps(&compiled).expect("the plan is fine")));
         for (seed, plan) in seeded.chain(acted) {
             let mut session = session_of(plan);

@@ -275,7 +275,7 @@ pub fn info() -> &'static SystemInfo {
         scopes: &[],
         choices: setup::CHOICES,
         verbs: Op::VERBS,
-        views: &["cluster", "lanes", "replicas", "space-time", "history", "quorums", "order"],
+        views: &["cluster", "lanes", "replicas", "space-time", "history", "quorums", "sequence"],
         promises: tolerance::PROMISES,
         notes: NOTES,
         roles: show::ROLES,

@@ -7,7 +7,7 @@ use crate::systems::playground::{Control, Options, Setup, TRAFFIC, Target, set_i
 pub(super) static SETUP: Setup = Setup {
     tabs: &["cluster", "lanes", "space-time", "history"],
     // Steady traffic soon outgrows the history that this view can order.
-    omitted: |_| &["order"],
+    omitted: |_| &["sequence"],
     is_tall: false,
     controls: &[
         Control::size(&[3, 4, 5], Target::Servers { others: 0 }),

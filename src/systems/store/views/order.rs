@@ -15,7 +15,7 @@ use crate::judge::{Budget, History, Judgment, Model, ModelStatus, judge};
 use crate::systems::past::Past;
 use crate::systems::{Axis, PastView, ViewInput};
 
-pub(crate) const VIEW: PastView = PastView { id: "order", axis: Axis::None, draw };
+pub(crate) const VIEW: PastView = PastView { id: "sequence", axis: Axis::None, draw };
 
 /// Each frame searches for the order anew, so the history and the search are bounded.
 const HISTORY_MAX: usize = 200;

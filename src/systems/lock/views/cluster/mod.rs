@@ -219,11 +219,7 @@ impl Content for Picture<'_> {
         }
         // A reply's sign says enough, and so does a text beside the picture.
         let is_reply = self.look.names.messages[usize::from(message.kind)].class == Class::Reply;
-        if is_reply || self.is_narrow() || self.is_narrated {
-            MessageLook::Quiet(hue)
-        } else {
-            MessageLook::Glyph(hue)
-        }
+        if is_reply || self.is_narrow() || self.is_narrated { MessageLook::Quiet(hue) } else { MessageLook::Glyph(hue) }
     }
 
     fn draw_payload(&self, sheet: &mut Sheet, message: &MessageView, area: Area) {
