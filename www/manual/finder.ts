@@ -54,7 +54,7 @@ const QUOTE_BONUS = 0.3;
 const SENTENCE_BONUS = 1;
 /** An entry needs this share of the query, and this share of the best entry's score. */
 const COVERAGE_MIN = 0.35;
-const SCORE_MIN = 0.25;
+const SCORE_MIN = 0.15;
 /** The limit for hits that the query does not name. */
 const SCORED_MAX = 24;
 
