@@ -86,6 +86,8 @@ export class Picture {
     const [first, last] = [this.#times[0], this.#times.at(-1)];
     if (!first || !last || last.x <= first.x) return null;
     const box = track.getBoundingClientRect();
+    // A walkthrough hides the track.
+    if (box.width === 0) return null;
     const offset = (this.#stage?.getBoundingClientRect().left ?? 0) - box.left;
     // Presentation mode enlarges the track.
     const below = this.#times.map(({ us, x }) => ({ us, x: ((x + offset) * width) / box.width }));

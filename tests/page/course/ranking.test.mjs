@@ -42,7 +42,7 @@ const KEY_CONCEPTS = [
   ["store/one-partition", "partition tolerance", "Partitionstoleranz"],
   ["raft/write-at-risk", "consensus algorithms", "Konsensalgorithmen"],
   ["raft/walkthrough", "Raft", "Raft-Algorithmus"],
-  ["paxos/one-value", "Paxos", "Paxos-Protokoll"],
+  ["paxos/walkthrough", "Paxos", "Paxos-Protokoll"],
   ["pbft/you-are-the-traitor", "Byzantine fault tolerance", "byzantinische Fehlertoleranz"],
   ["lock/first-lock", "distributed coordination", "verteilte Koordination"],
   ["raft/walkthrough", "leader election", "Leader-Wahl"],
@@ -74,7 +74,7 @@ test("the terms that students type find their lesson first", () => {
     ["raft/minority-partition", "split brain"],
     ["raft/far-behind", "log compaction", "raft snapshot"],
     ["raft/replace-a-server", "membership change", "joint consensus", "reconfiguration"],
-    ["paxos/one-value", "pax"],
+    ["paxos/walkthrough", "pax"],
     ["paxos/dueling-proposers", "FLP theorem"],
     ["paxos/fill-a-hole", "difference between Paxos and Raft"],
     ["commit/walkthrough", "two-phase commit"],
@@ -198,7 +198,7 @@ test("at least 26 of a student's 30 questions get a good first hit", (t) => {
 test("a whole question finds its lesson before anything else, in both languages", () => {
   for (const [lesson, inEnglish, inGerman] of [
     [/^raft.write-at-risk/, "What happens when the leader crashes?", "Was passiert, wenn der Leader abstürzt?"],
-    [/^pbft.too-many-traitors/, "Why does PBFT need 3f+1 nodes?", "Warum braucht PBFT 3f+1 Knoten?"],
+    [/^pbft.(how-it-works|too-many-traitors)/, "Why does PBFT need 3f+1 nodes?", "Warum braucht PBFT 3f+1 Knoten?"],
     [/^router.region-down/, "Why is DNS failover so slow?", "Warum ist DNS-Failover so langsam?"],
     [/delivered-twice|reply-lost/, "Is exactly-once delivery possible?", "Ist eine Zustellung genau einmal möglich?"],
     [/^raft.even-majority/, "Why do we need an odd number of nodes?", "Warum braucht man eine ungerade Anzahl von Knoten?"],

@@ -90,7 +90,7 @@ test("a run with another plan has the lab's controls, and a way back", async (t)
     const { runs, lab } = document.querySelector("netsplit-lab").app;
     runs.openBeside({ scenario: lab.scenario().id, plan: { ...lab.plan(), seed: 99 } });
   });
-  await page.getByText("This run has left the walkthrough").waitFor();
+  await page.locator(".walk-text").getByText("This run has left the walkthrough").waitFor();
   assert.ok(await page.locator("netsplit-time").isVisible());
   await button(page, "Return to stop 1").click();
   await assertAt(page, 1);

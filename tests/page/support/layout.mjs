@@ -27,6 +27,15 @@ export const misplaced = (page, { touch = false } = {}) =>
     };
     /** Whether `seen` covers `each` within the same layer. */
     const covered = (each, seen) => seen !== null && !each.contains(seen) && !seen.contains(each) && layer(seen) === layer(each);
+    /** A playground in a short window has its scrubber at the end of the page, to leave the picture more room. */
+    const isReachable = (each) => {
+      const before = scrollY;
+      const isAtEnd = each.matches("input") && Number.parseFloat(getComputedStyle(each.closest("netsplit-time")).bottom) < 0;
+      if (isAtEnd) scrollTo(0, document.documentElement.scrollHeight);
+      const seen = seenAt(each);
+      scrollTo(0, before);
+      return each.contains(seen);
+    };
     const found = [];
     if (document.documentElement.scrollWidth > innerWidth) found.push("it scrolls sideways");
     const controls = [
@@ -45,7 +54,7 @@ export const misplaced = (page, { touch = false } = {}) =>
         found.push(`${name(each)} is cut off`);
       const seen = seenAt(each);
       // Playback controls must stay reachable while a sheet is open.
-      if (each.matches("netsplit-time .play, netsplit-time .scrubber input") && !above && !each.contains(seen))
+      if (each.matches("netsplit-time .play, netsplit-time .scrubber input") && !above && !isReachable(each))
         found.push(`${name(each)} cannot be reached`);
       if (!covered(each, seen)) continue;
       // Content under the time bar must be reachable by scrolling.
