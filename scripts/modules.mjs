@@ -32,7 +32,7 @@ export async function smallModules(root, profile, { lab, languages }, site) {
     const systems = words.filter((word) => existsSync(join(root, "src/systems", word)));
     for (const lang of languages.slice(1)) files.set(`modules/${name}.${lang}.json`, json(textsIn(root, lang, systems)));
   }
-  // The catalog loads the full module, which has the words for its search and the variants' questions.
+  // The catalog loads the full module, which has the variants' questions. The search has a file of its own.
   const brief = (/** @type {{ parent: string | null, question: string }} */ card) => ({
     ...card,
     question: card.parent ? "" : card.question,
