@@ -160,6 +160,6 @@ fn a_lesson_offers_quorums_and_order_only_if_it_opens_one_of_them() {
     let tabs = |id| opened(&built_in(id), built_in(id).plan).system().views.join(" ");
     assert_eq!(tabs("store/one-partition"), "cluster lanes replicas space-time history");
     for id in ["store/step-by-step", "store/new-then-old", "store/not-linearizable"] {
-        assert!(tabs(id).ends_with("quorums order"), "{id}");
+        assert!(tabs(id).ends_with("quorums sequence"), "{id}");
     }
 }

@@ -212,7 +212,9 @@ fn write_full_rule(canvas: &mut Canvas<'_>, area: Area, rule: usize, name: &Phra
     canvas.write_code(rows[1], &pattern);
     if has_retries {
         let whole = Tone::Strong.of(joined([&retries.count.text, &retries.attempts.text], ", "));
-        let rest = canvas.write_whole(rows[2], Anchor::Start, &[&whole, &retries.summary, &retries.count]);
+        // Among several events, the followed one's chip matters more than the limit of attempts.
+        let longest = if retries.tickets.len() == 1 { &whole } else { &retries.summary };
+        let rest = canvas.write_whole(rows[2], Anchor::Start, &[longest, &retries.summary, &retries.count]);
         canvas.chips(rest, Anchor::End, &retries.tickets);
     }
 }
