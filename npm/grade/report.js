@@ -26,6 +26,7 @@ export function reportOf(exercise, entries, { firstSeed }) {
     ...having("failed", "not graded").map(details),
     skipped.map(({ file, reason }) => `Skipped ${file}: ${reason}`),
     solutions.length > 0 ? [`${exercise.title}, with seeds from ${firstSeed}`, ...table(exercise.tests, solutions)] : [],
+    having("passed").length > 0 ? ["Passing is no proof, because the tests try only some of the possible runs."] : [],
     [`${counts.join(", ")}.`],
   ];
   return sections.flatMap((lines) => lines.map(printable).join("\n") || []).join("\n\n");

@@ -39,6 +39,7 @@ function exerciseParts(app: App, scenario: ScenarioText, exercise: Exercise, sol
   const toCode = h("button", { type: "button", key: "code", onclick: () => app.code.reveal() }, t("Show the code"));
   return [
     h("div", { class: `exercise-goal ${solved ? "solved" : ""}` }, heading, h("p", null, format(exercise.goal))),
+    solved && h("p", null, t("Passing is no proof, because the tests try only some of the possible runs.")),
     solved && takeawayLine(app.lab?.lessonParts()?.takeaway ?? ""),
     ...rules(exercise, format),
     ...messages(exercise, format),

@@ -65,7 +65,8 @@ function solved(app: App, cost = "") {
     link?.classList.add("primary");
     return link;
   };
-  return html`<p class="test-solved">${iconOf("holds")} <b>${t("Solved")}</b> <small>${cost}</small></p>${guard([scenario?.id], next)}`;
+  return html`<p class="test-solved">${iconOf("holds")} <span><b>${t("Solved")}</b> <span class="test-caveat">${t("Not a proof")}</span></span>
+    <small>${cost}</small></p>${guard([scenario?.id], next)}`;
 }
 
 /** Without a report, the bar shows no share. */
@@ -84,7 +85,7 @@ function statusOf({ report, testing, shortening, refusal, isStale }: Tests) {
   if (testing) return t("The tests are running…");
   if (refusal || !report) return refusal;
   if (isStale) return t("These results are for earlier code.");
-  if (report.passed) return t("All tests pass.");
+  if (report.passed) return t("All tests pass. This is not a proof.");
   if (report.done < report.total) return t("Stopped after run {n} of {all}.", { n: report.done, all: report.total });
   return t("Select a failed test to see its shortest run.");
 }

@@ -10,9 +10,8 @@ use super::verdict::{Status, Verdict, ViolationEvidence};
 use crate::base::{Chunked, Encoder, EventId, NodeId, Note, OpId, sorted};
 use crate::judge::{Call, Evidence, Model, ModelStatus, Monitor, Outcome, Reason, Storage};
 use crate::node::{self, Core};
-use crate::sim::history;
 use crate::sim::trace::{Event, EventKind};
-use crate::sim::world::HistoryOf;
+use crate::sim::{World, history};
 use std::sync::Arc;
 
 /// The model that a property id names, if any.
@@ -124,7 +123,8 @@ impl Consistency {
 
     /// An event was executed. Most events neither call nor answer, and cost three comparisons.
     #[inline]
-    pub(super) fn step<S: System>(&mut self, event: &Event, history: &HistoryOf<S>) {
+    pub(super) fn step<S: System>(&mut self, event: &Event, world: &World<S>, checks: &S::Checks) {
+        let history = world.history();
         if event.kind == EventKind::Started
             && let Some(client) = event.node().and_then(|node| node.0.checked_sub(self.first_client))
         {
@@ -132,13 +132,14 @@ impl Consistency {
         }
         let changed = history.operations().len() != self.indexes.len() || history.returns().len() != self.returns;
         if changed && self.is_complete() {
-            self.unsupported = self.read::<S>(history).err();
+            self.unsupported = self.read(world, checks).err();
             self.record_violations(event);
         }
     }
 
     /// Within one event, the call precedes all answers. The error is the client of an unsupported operation.
-    fn read<S: System>(&mut self, history: &HistoryOf<S>) -> Result<(), NodeId> {
+    fn read<S: System>(&mut self, world: &World<S>, checks: &S::Checks) -> Result<(), NodeId> {
+        let history = world.history();
         for operation in history.operations().iter_from(self.indexes.len()) {
             let (op, (at_us, event)) = (operation.op, operation.invoked);
             self.indexes.push(match S::meaning(&operation.request, None) {
@@ -159,6 +160,7 @@ impl Consistency {
             };
             let (outcome, response) = match outcome {
                 node::Outcome::Ok(response) => (Outcome::Ok, Some(response)),
+                node::Outcome::Fail if S::has_open_copy(world, checks, place as usize) => (Outcome::Unknown, None),
                 node::Outcome::Fail => (Outcome::Fail, None),
                 node::Outcome::Unknown => (Outcome::Unknown, None),
             };

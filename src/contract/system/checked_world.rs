@@ -123,7 +123,7 @@ impl<S: System> CheckedWorld<S> {
             self.checks.step(event, &self.world);
         }
         match &mut self.consistency {
-            Some(consistency) if self.checking => consistency.step::<S>(event, self.world.history()),
+            Some(consistency) if self.checking => consistency.step(event, &self.world, &self.checks),
             Some(consistency) => consistency.skip(),
             None => {}
         }
@@ -249,6 +249,14 @@ impl<S: System> CheckedWorld<S> {
             answer: described.answer,
             fields: described.fields,
         })
+    }
+
+    fn view_in_run(
+        &self,
+        operation: &history::Operation<<S::Node as Core>::Request, <S::Node as Core>::Response>,
+    ) -> OperationView {
+        let request = self.world.deployment().request_text_in_run(&operation.request);
+        OperationView { request, ..Self::operation_view(operation) }
     }
 
     pub(crate) fn operation_view(
@@ -494,11 +502,11 @@ impl<S: System> Run for CheckedWorld<S> {
 
     fn operations(&self, most: usize) -> Vec<OperationView> {
         let all = self.world.history().operations();
-        all.iter_from(all.len().saturating_sub(most)).map(Self::operation_view).collect()
+        all.iter_from(all.len().saturating_sub(most)).map(|operation| self.view_in_run(operation)).collect()
     }
 
     fn latest_operations(&self, client: NodeId) -> Vec<OperationView> {
-        self.world.history().latest(client).map(Self::operation_view).collect()
+        self.world.history().latest(client).map(|operation| self.view_in_run(operation)).collect()
     }
 
     fn is_stale(&self, operation: &OperationView) -> bool {
@@ -565,13 +573,15 @@ impl<S: System> Run for CheckedWorld<S> {
 
     fn returned(&self, n: usize) -> Option<OperationView> {
         let history = self.world.history();
-        history.operations().get(*history.returns().get(n)? as usize).map(Self::operation_view)
+        history.operations().get(*history.returns().get(n)? as usize).map(|operation| self.view_in_run(operation))
     }
 
     fn counterpart(&self, other: &OperationView) -> Option<OperationView> {
         let found =
             self.world.history().invoked_at(other.invoked_us).find(|own| (own.op.client, own.op.n) == (other.client, other.n));
-        found.map(Self::operation_view).filter(|own| own.request == other.request)
+        // Only one of the runs may heed a remark such as `(W=3)`.
+        let own = self.view_in_run(found?);
+        (own.request.split(" (").next() == other.request.split(" (").next()).then_some(own)
     }
 
     fn tally(&self) -> Tally {
@@ -588,7 +598,7 @@ impl<S: System> Run for CheckedWorld<S> {
     }
 
     fn has_design(&self) -> bool {
-        S::HAS_DESIGN
+        self.world.deployment().has_design()
     }
 
     fn program(&self) -> Option<ProgramInfo<'_>> {

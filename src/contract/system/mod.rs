@@ -76,6 +76,12 @@ pub trait System: Deployment + 'static {
 
     // ---- Optional: nodes and messages ----
 
+    /// [`System::request_text`] with the run's own names, and without the arguments that its settings ignore.
+    #[doc(hidden)]
+    fn request_text_in_run(&self, request: &<Self::Node as Core>::Request) -> String {
+        Self::request_text(request)
+    }
+
     /// Describes a message for display.
     fn describe(_: &MessageOf<Self>) -> Description {
         Description::default()
@@ -129,6 +135,12 @@ pub trait System: Deployment + 'static {
     /// Translates a request for the consistency judge. It is called at the invocation, and again at the return with any response.
     fn meaning(_: &<Self::Node as Core>::Request, _: Option<&<Self::Node as Core>::Response>) -> Meaning {
         Meaning::Unsupported
+    }
+
+    /// Whether the refused operation at this place of the history has a copy that may take effect. Its outcome is then unknown.
+    #[doc(hidden)]
+    fn has_open_copy(_: &World<Self>, _: &Self::Checks, _place: usize) -> bool {
+        false
     }
 
     /// Whether a list that a read returns holds concurrent values of a register.
@@ -228,6 +240,12 @@ pub trait System: Deployment + 'static {
 
     /// Whether [`System::deploy`] reads [`Plan::design`]. A plan with a design opens only if one of its systems does.
     const HAS_DESIGN: bool = false;
+
+    /// Whether it has read this plan's design. A system that needs none can leave a foreign one to the other run of a pair.
+    #[doc(hidden)]
+    fn has_design(&self) -> bool {
+        Self::HAS_DESIGN
+    }
 
     /// The user's code, if the servers run any.
     fn program(&self) -> Option<ProgramInfo<'_>> {

@@ -263,6 +263,10 @@ impl System for Own {
         checks::calls::meaning(&request.op, response)
     }
 
+    fn has_open_copy(world: &World<Own>, observer: &Observer, place: usize) -> bool {
+        world.deployment().design.is_raft && observer.checks.raft.has_open_copy(world, &world.history().operations()[place])
+    }
+
     fn checked_fields(world: &World<Own>, observer: &Observer, node: NodeId) -> Vec<Field> {
         observer.checks.fields(world, node)
     }

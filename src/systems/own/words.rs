@@ -508,7 +508,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("raft-rules.name", "Raft's rules"),
     ("raft-rules.about", "No server votes, deletes, commits or restarts as no correct Raft would."),
     ("refusals-hold.name", "Refusals are final"),
-    ("refusals-hold.about", "A write or cas that a server has refused never takes effect."),
+    ("refusals-hold.about", "A write or cas never takes effect if all its copies were refused."),
     ("raft-state.name", "Well-formed state"),
     ("raft-state.about", "Every server shows the fields that Raft's checks read."),
     ("elected-by-majority.name", "Elected by a majority"),

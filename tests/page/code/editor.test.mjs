@@ -81,7 +81,7 @@ test("a student finds the lost message and its line, repairs the code and solves
   assert.deepEqual(await finished(page), []);
 
   await press(page, "Run the tests");
-  assert.match(await page.locator(".code-tests").innerText(), /Solved/);
+  assert.match(await page.locator(".code-tests").innerText(), /Solved\s+Not a proof/);
   assert.deepEqual(await finished(page), ["own/broadcast"]);
   await page.getByRole("link", { name: /^Next: / }).click();
   await opens(page, "own/counter");

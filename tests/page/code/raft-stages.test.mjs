@@ -111,6 +111,34 @@ test("a follower may note its leader as its vote without saving that", async (t)
   assert.deepEqual(await judge(openOwn(t, "persistence", "Voters restart"), code), { text: "passed" });
 });
 
+test("a server may refuse one copy of a request and commit the other, and a follower may pass such a refusal on", async (t) => {
+  const lab = openOwn(t, "store", "Copies arrive before and after an election");
+  assert.deepEqual(await judge(lab, solution("raft/calls")), { text: "passed" });
+  const refusesFirst = [
+    "=> serve(command)",
+    "=> (command.value === 102 && (node.seen = !node.seen) ? error(11) : serve(command))",
+  ];
+  const forwarding = openOwn(t, "store", "Copies arrive through a follower");
+  assert.deepEqual(await judge(forwarding, solution("raft/queue", refusesFirst)), { text: "passed" });
+});
+
+test("a follower with a slow clock may take longer to save its entries", async (t) => {
+  const code = solution(
+    "raft/calls",
+    [
+      "if (body.entries.length > 0) await save();",
+      "if (index > 0 && log[index - 1] !== flushed[index - 1]) return { term, busy: true };",
+    ],
+    ["if (reply.ok)", "if (reply.busy) return; $&"],
+    ["let timer;", "$& let flushed = [];"],
+    [
+      /$/,
+      "setInterval(async () => { const copy = [...log]; if (copy.at(-1) !== flushed.at(-1)) await save(); flushed = copy; }, 150);",
+    ],
+  );
+  assert.deepEqual(await judge(openOwn(t, "store", "Copies arrive two terms later"), code), { text: "passed" });
+});
+
 test("the last stage has all earlier tests, and their failures open in it", async (t) => {
   const names = (lab) => lab.exercise().tests.map(({ name }) => name);
   const lab = open(t, "store");

@@ -99,6 +99,7 @@ test("every file and folder gets a row, every failure its reason and link, and e
   assert.equal(readFileSync(join(project, "grades.csv"), "utf8"), "my notes");
   assert.doesNotMatch(stdout + stderr, /[^\n\P{Cc}]|^forged|^line/mu);
   assert.match(stdout, /^latin\.js +passed +1\/1 +2\/2$/m);
+  assert.match(stdout, /Passing is no proof/);
   assert.match(stdout, /14 passed, 2 failed, 8 not graded, 5 skipped/);
   assert.match(stderr, /\[24\/24\]/);
 

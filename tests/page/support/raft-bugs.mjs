@@ -16,6 +16,14 @@ const failsOpenCas = (code) => [
   `$& if (seen > term) waiting.forEach((it, n) => log[n - 1]?.type === "cas" && it.resolve({ type: "error", code: ${code} }));`,
 ];
 
+/** An edit of the design "ticks": a message does not wait for the disk if the log was once saved with that length. */
+function skipsSavedIndexes(type) {
+  return [
+    "await saving;",
+    `const { length } = state.log; if (type !== "${type}" || !(length <= node.most)) await saving; node.most = Math.max(node.most ?? 0, length);`,
+  ];
+}
+
 /** @type {Record<string, Record<string, Bug>>} */
 export const BUGS = {
   election: {
@@ -449,6 +457,50 @@ export const BUGS = {
       fails: /leader-elected.* rule 3 of stage 1/,
       calls: [[/(resetTimer\(\);)\s+(if \(role === "leader"\) return;)/, "$2 $1"]],
     },
+    "a batch ends at a fixed index": {
+      test: "A long log",
+      fails: /log-progress.* does not get entry.* rules 3 and 6 of stage 2/,
+      calls: [["log.slice(prevIndex)", "log.slice(prevIndex, 100)"]],
+      ticks: [
+        ["prev + BATCH", "64"],
+        ["if (last < state.log.length) sendEntries(src);", ""],
+      ],
+    },
+    "the reply to a batch counts for the whole log": {
+      test: "A long log",
+      fails: /electable-complete.* rules 6 and 7 of stage 2/,
+      calls: [
+        ["log.slice(prevIndex)", "log.slice(prevIndex, prevIndex + 100), last = log.length"],
+        ["prevIndex + entries.length", "last"],
+      ],
+      queue: [["log.slice(prev)", "log.slice(prev, prev + 50)"]],
+    },
+    "a follower commits its own entries beyond a batch": {
+      test: "A long log",
+      fails: /state-machine-safety.* rules 3 and 5 of stage 2/,
+      calls: [
+        ["log.slice(prevIndex)", "log.slice(prevIndex, prevIndex + 64)"],
+        ["length: log.length", "length: 0"],
+        ["body.commit, index", "body.commit, log.length"],
+      ],
+      queue: [
+        ["const { term, log, commit } = state;", "const { term, commit } = state, log = state.log.slice(0, follower.next + 31);"],
+        ["commit, prev + entries.length", "commit, log.length"],
+      ],
+    },
+    "a leader checks the term of its last entry": {
+      test: "An old entry reaches a majority before a new one",
+      fails: /electable-complete.* rule 7 of stage 2/,
+      calls: [["termAt(index) === term", "termAt(log.length) === term"]],
+      ticks: [
+        ["termOf(last) ===", "termOf(state.log.length) ==="],
+        ["propose(null)", "broadcast()"],
+      ],
+      queue: [
+        ["termAt(commit) === term", "termAt(state.log.length) === term"],
+        ["return append([]);", ""],
+      ],
+    },
   },
   persistence: {
     "the vote is not saved": {
@@ -553,6 +605,36 @@ export const BUGS = {
       test: "A leader with a slow disk restarts",
       fails: /electable-complete.* rules 2 and 6 of stage 3/,
       calls: [[/await (save\(\);\s+if \(term === entry)/, "$1"]],
+    },
+    "a reply has the term from after its save": {
+      test: "A save outlasts two elections",
+      fails: /electable-complete.* rules 6 and 7 of stage 2/,
+      calls: [
+        [/(commit };\s+const reply = await node.call\(peer, request)/, "$1, 5000"],
+        ['"leader" || term !== request.term', '"leader" || term !== reply.term'],
+      ],
+      ticks: [["node.send(dest, body)", 'node.send(dest, type === "accepted" ? { ...body, term: state.currentTerm } : body)']],
+    },
+    "a leader's own match survives an election": {
+      test: "A leader with a slow disk is elected again",
+      fails: /electable-complete.* rules 2 and 6 of stage 3/,
+      calls: [
+        ["function lead() {", "$& const own = match?.[node.id] ?? 0;"],
+        ["match[node.id] = log.length", "match[node.id] = own"],
+      ],
+      ticks: [skipsSavedIndexes("append_entries")],
+    },
+    "a follower takes a replaced index as saved": {
+      test: "An old leader follows with a slow disk",
+      fails: /electable-complete.* rules 2 and 5 of stage 3/,
+      calls: [
+        [
+          "node.save({ term, vote, log })",
+          "{ const { length } = log; return $&.then(() => { node.most = Math.max(node.most ?? 0, length); }); }",
+        ],
+        ["> 0) await save();", "> 0) if (index <= node.most) save(); else await save();"],
+      ],
+      ticks: [skipsSavedIndexes("accepted")],
     },
   },
   store: {
@@ -740,6 +822,92 @@ export const BUGS = {
       test: "Requests to followers",
       fails: /refusals-hold.* rule 6 of stage 4/,
       queue: [['"forward", command })', "$&.then((reply) => (reply.code === 0 ? error(11) : reply))"]],
+    },
+    "it forgets a failed cas": {
+      test: "Copies arrive two terms later",
+      fails: /linearizable.* twice.* rule 4 of stage 4/,
+      calls: [["!results.has(entry.id)", "$& || results.get(entry.id).code === 22"]],
+      ticks: [["const result = execute(command);", "$& if (result.code === 20) applied.delete(command.id);"]],
+      queue: [["!results.has(command.id)", "$& || results.get(command.id).code"]],
+    },
+    "it forgets the results in a new term": {
+      test: "Copies arrive two terms later",
+      fails: /linearizable.* twice.* rule 4 of stage 4/,
+      calls: [["function lead() {", "$& results.clear();"]],
+      ticks: [["if (!command ||", "if (!command) applied.clear(); $&"]],
+      queue: [["await change({ term, vote: null });", "$& results.clear();"]],
+    },
+    "it remembers only the latest requests": {
+      test: "Copies arrive two terms later",
+      fails: /linearizable.* twice.* rule 4 of stage 4/,
+      calls: [["waiting.delete(commit);", "$& if (results.size > 32) results.delete([...results.keys()][0]);"]],
+      ticks: [["applied.add(command.id);", "$& if (applied.size > 20) applied.delete([...applied][0]);"]],
+    },
+    "an id includes the term": {
+      test: "Copies arrive before and after an election",
+      fails: /linearizable.* twice.* rule 4 of stage 4/,
+      ticks: [[/id: `.*`/, "$& + state.currentTerm"]],
+      queue: [[/id: `.*`/, "$& + state.term"]],
+    },
+    "a refusal becomes the result of a later copy": {
+      test: "Copies arrive before and after an election",
+      fails: /refusals-hold.* rule 6 of stage 4/,
+      calls: [
+        [
+          'if (role !== "leader") return {',
+          'if (role !== "leader") results.set([src, msg_id].join("-"), { type: "error", code: 11 }); $&',
+        ],
+      ],
+    },
+    "a leader refuses the copy of an open request": {
+      test: "A duplicated cas",
+      fails: /refusals-hold.* rule 6 of stage 4/,
+      calls: [["const index = log.push", 'if (log.some(({ id }) => id === entry.id)) return { type: "error", code: 11 }; $&']],
+      queue: [["batch.push(command);", "if (waiting.some(({ id }) => id === command.id)) return error(11); $&"]],
+    },
+    "a follower gives each copy a new id": {
+      test: "Copies arrive through a follower",
+      fails: /linearizable.* twice.* rule 4 of stage 4/,
+      ticks: [[/id: `.*`/, '$& + (role === "leader" ? "" : Math.random())']],
+      queue: [["({ command }) => serve(command)", "({ command, msg_id }, src) => serve({ ...command, id: src + msg_id })"]],
+    },
+    "only the follower recognizes a forwarded copy": {
+      test: "Copies arrive through a follower",
+      fails: /linearizable.* twice.* rule 4 of stage 4/,
+      queue: [
+        ["=> serve(command)", "=> serve({ ...command, id: command.id + Math.random() })"],
+        ["return leader ? node.call", "return node[command.id] ??= leader ? node.call"],
+      ],
+    },
+    "it refuses a request whose entry is replaced": {
+      test: "A replaced entry is committed after all",
+      fails: /refusals-hold.* rule 6 of stage 4/,
+      calls: [
+        [
+          "if (termAt(++index)",
+          'if (termAt(index + 1) !== entry.term) waiting.get(index + 1)?.resolve({ type: "error", code: 11 }); $&',
+        ],
+      ],
+      ticks: [
+        [
+          "if (known >= 0)",
+          '$& for (const it of state.log.slice(prev + known)) clients.get(it.command?.id)?.({ type: "error", code: 11 }); $&',
+        ],
+      ],
+      queue: [["const known =", "if (!hasAll && prev < state.log.length) waiting.forEach((it) => it.resolve(error(11))); $&"]],
+    },
+    "a read relies on messages from before its arrival": {
+      test: "Reads overlap late replies",
+      fails: /linearizable.* rule 3 of stage 4/,
+      calls: [
+        ["let timer;", "$& const reads = [];"],
+        [
+          "const entry = { term, ...command",
+          'if (command.type === "read" && termAt(commit) === term) return new Promise((done) => reads.push(() => done(apply(command)))); $&',
+        ],
+        ["if (reply.ok)", "for (const read of reads.splice(0)) read(); $&"],
+      ],
+      queue: [[/const isLeader = await (.*);/, "const isLeader = await (node.round ??= $1); node.round = null;"]],
     },
   },
 };

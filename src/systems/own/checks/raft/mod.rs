@@ -5,6 +5,7 @@
 
 mod breaches;
 mod commits;
+mod copies;
 pub(crate) mod failure;
 mod figure3;
 mod observed;
@@ -16,6 +17,7 @@ mod store;
 mod votes;
 
 use self::commits::{Commits, rule_of_commit};
+use self::copies::Copies;
 use self::failure::{Failure, Moment, Phrase};
 use self::figure3::Figure3;
 use self::observed::Observed;
@@ -25,7 +27,7 @@ use self::stalls::Stall;
 use self::store::{Replies, Reply, Store};
 use super::PropertyId::{self, *};
 use super::quiet::Quiet;
-use super::{Own, Step, notes};
+use super::{Operation, Own, Step, notes};
 use crate::base::{Encoder, NodeId, Note};
 use crate::contract::verdict::Verdict;
 use crate::sim::World;
@@ -63,6 +65,7 @@ pub(crate) struct RaftChecks {
     commits: Commits,
     progress: Progress,
     replies: Replies,
+    copies: Copies,
     failure: Option<Rc<Failure>>,
 }
 
@@ -122,6 +125,9 @@ impl RaftChecks {
                     commit_rule = Some(rule_of_commit(&change));
                 }
                 self.servers[node.index()].votes.follow_sends(event, server);
+                if world.kernel().node(node).is_some_and(|state| state.clock.rate_ppm() < 0) {
+                    self.servers[node.index()].receipt.follow_slow_clock(event);
+                }
                 let is_saving = world.hosts()[node.index()].disk.pending().len() > 0;
                 self.servers[node.index()].receipt.follow_step(event, server, is_saving);
                 breaches::check_candidacy(inspection, &mut self.servers, moment);
@@ -130,6 +136,8 @@ impl RaftChecks {
         }
         if design.workload == Workload::LinKv {
             let history = world.history();
+            let refusals = self.copies.refusals;
+            self.copies.step(event, world);
             self.progress.step(inspection, &self.servers, quiet);
             for operation in history.returns().iter_from(returns).map(|place| &history.operations()[*place as usize]) {
                 self.commits.check_reply(inspection, operation);
@@ -140,8 +148,8 @@ impl RaftChecks {
                     self.replies.push(Reply { moment, server, commit });
                 }
             }
-            if committed < self.commits.last_index() || returns < history.returns().len() {
-                check_refusals(inspection, &Store { world, commits: &self.commits, replies: &self.replies });
+            if committed < self.commits.last_index() || returns < history.returns().len() || refusals < self.copies.refusals {
+                check_refusals(inspection, &Store { world, commits: &self.commits, replies: &self.replies, copies: &self.copies });
             }
         }
     }
@@ -168,13 +176,18 @@ impl RaftChecks {
     pub(crate) fn explain_history(&self, world: &World<Own>, verdict: &Verdict) -> Option<Rc<Failure>> {
         let evidence = verdict.witness.as_ref()?;
         let event = evidence.event?;
-        let store = Store { world, commits: &self.commits, replies: &self.replies };
+        let store = Store { world, commits: &self.commits, replies: &self.replies, copies: &self.copies };
         let failure = store
             .contradiction(event)
             .or_else(|| store.false_refusal())
             .or_else(|| store.false_mismatch())
             .or_else(|| store.dirty_read())?;
         Some(Rc::new(failure.at(verdict.property, verdict.note, evidence.at_us, event)))
+    }
+
+    /// Whether a refused request has another copy that may take effect.
+    pub(in crate::systems::own) fn has_open_copy(&self, world: &World<Own>, operation: &Operation) -> bool {
+        self.copies.may_take_effect(world, operation)
     }
 
     /// The failure that the pictures tell.
@@ -194,6 +207,7 @@ impl RaftChecks {
 
     pub(super) fn encode_state(&self, to: &mut Encoder) {
         self.figure3.encode_state(to);
+        self.copies.encode_state(to);
         to.put(&(&self.servers, &self.commits, &self.progress));
     }
 }

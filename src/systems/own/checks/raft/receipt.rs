@@ -16,7 +16,7 @@ const BATCH_US_MAX: u64 = 250 * MS;
 pub(super) struct Receipt {
     /// The leader whose message has last extended the log.
     leader: Option<NodeId>,
-    /// The time of the last change of the log, or of the last step during a save.
+    /// The time of the last change of the log, or of the last step during a save or with a slow clock.
     busy_us: u64,
     /// Whether a save was open after the server's last step.
     pub(super) is_saving: bool,
@@ -35,6 +35,11 @@ impl Receipt {
         self.leader = if has_received { change.moment.sender() } else { None };
         self.busy_us = change.moment.at_us;
         self.is_given = false;
+    }
+
+    /// A slow clock stretches the time for which code collects changes.
+    pub(super) fn follow_slow_clock(&mut self, event: &Event) {
+        self.busy_us = event.at_us;
     }
 
     pub(super) fn follow_step(&mut self, event: &Event, server: &Server, is_saving: bool) {

@@ -3,6 +3,7 @@
 
 use super::super::{Operation, Own, calls};
 use super::commits::{Commit, Commits};
+use super::copies::Copies;
 use super::failure::{Failure, Moment, Phrase};
 use super::{notes, rule};
 use crate::base::{Chunked, EventId, NodeId, Note};
@@ -31,6 +32,7 @@ pub(super) struct Store<'a> {
     pub(super) world: &'a World<Own>,
     pub(super) commits: &'a Commits,
     pub(super) replies: &'a Replies,
+    pub(super) copies: &'a Copies,
 }
 
 /// A value that the committed entries give a key.
@@ -42,7 +44,7 @@ struct Version<'a> {
 }
 
 impl Store<'_> {
-    /// The first update that was refused and has taken effect.
+    /// The first update that has taken effect, although all its copies were refused.
     pub(super) fn false_refusal(&self) -> Option<Failure> {
         self.operations().find_map(|operation| self.refused(operation))
     }
@@ -75,6 +77,9 @@ impl Store<'_> {
         }
         let (key, value) = written(update)?;
         let index = self.effect_of(update)?;
+        if !self.copies.are_refused(self.world, update.op) {
+            return None;
+        }
         let reply = self.reply(update)?;
         let kind = match update.request.op {
             Op::Cas { .. } => &notes::REFUSALS_HOLD_CAS,
@@ -110,10 +115,13 @@ impl Store<'_> {
         if possible.iter().any(|version| version.value == value) {
             return None;
         }
-        if let Some(first) = earlier.iter().find(|version| version.value == value)
-            && let Some(again) = self.indexes_of(first.update).find(|index| (current.index..=reply.commit).contains(index))
+        // A cas that has failed at its first entry has no version.
+        let version = earlier.iter().find(|version| version.value == value);
+        if let Some(update) = version.map(|it| it.update).or_else(|| self.only_update(key as u32, value))
+            && let Some(first) = self.indexes_of(update).next().filter(|first| *first < current.index)
+            && let Some(again) = self.indexes_of(update).find(|index| (current.index..=reply.commit).contains(index))
         {
-            let note = Note::new(&notes::STORE_TWICE, [server, key, value as u64, first.index, again]);
+            let note = Note::new(&notes::STORE_TWICE, [server, key, value as u64, first, again]);
             return Some(story(reply, "answered", again, self.commits.get(again)?).rule(rule::APPLY_ONCE).because(note));
         }
         Some(failure.because(Note::new(&notes::STORE_OTHER_VALUE, [server, key, value as u64, current.value as u64])))
@@ -176,6 +184,12 @@ impl Store<'_> {
     /// The indexes of an update's committed entries.
     fn indexes_of(&self, update: &Operation) -> impl Iterator<Item = u64> {
         (1..=self.commits.last_index()).filter(move |index| self.commits.get(*index).is_some_and(|it| is_entry_of(it, update)))
+    }
+
+    /// The update that would store this value, if there is exactly one.
+    fn only_update(&self, key: u32, value: i64) -> Option<&Operation> {
+        let update = self.operations().find(|it| written(it) == Some((key, value)))?;
+        self.is_unique(update).then_some(update)
     }
 
     fn is_unique(&self, update: &Operation) -> bool {
