@@ -13,11 +13,12 @@ use crate::drawing::svg::to_svg;
 use crate::import::histories::{Limits, Options, Reader, looks_like_history};
 use crate::import::traces::Finding;
 use crate::judge::{Budget, DataType, History, Isolation, Labels, Model};
+use crate::systems::given::Answers;
 use crate::view::history::{HistoryView, Judged};
 use crate::view::problem::Problem;
 use crate::view::trace_report::FindingRow;
 use crate::words::Lang;
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -25,6 +26,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[wasm_bindgen]
 pub struct HistoryFile {
     state: RefCell<State>,
+    answers: Cell<Answers>,
     lang: Lang,
 }
 
@@ -155,6 +157,15 @@ impl HistoryFile {
         }))
     }
 
+    /// Leaves only the operations and a question in pictures and pages, or brings the judgment back.
+    #[wasm_bindgen(js_name = hideAnswers, unchecked_return_type = "Result<null>")]
+    pub fn hide_answers(&self, #[wasm_bindgen(unchecked_param_type = "boolean")] on: JsValue) -> JsValue {
+        answer(self.with(|_, read| {
+            self.answers.set(if read.flag(&on, "on")? { Answers::Hidden } else { Answers::Shown });
+            Ok(JsValue::NULL)
+        }))
+    }
+
     /// Paints the last judgment onto a canvas, and resizes its bitmap to fit.
     #[wasm_bindgen(unchecked_return_type = "Result<null>")]
     pub fn paint(
@@ -214,7 +225,7 @@ impl HistoryFile {
         let keyed = read.flag_or_not(&option("keyed")?, "options.keyed")?;
         let by_time = read.flag_or_not(&option("by_time")?, "options.by_time")?;
         let reader = Reader::new(Options { data_type, keyed, initial, by_time, limits: Limits::PAGE });
-        Ok(HistoryFile { state: RefCell::new(State::Reading(Box::new(reader))), lang })
+        Ok(HistoryFile { state: RefCell::new(State::Reading(Box::new(reader))), answers: Cell::default(), lang })
     }
 
     fn with<T>(&self, work: impl FnOnce(&mut State, Arguments) -> Fallible<T>) -> Fallible<T> {
@@ -231,7 +242,7 @@ impl HistoryFile {
 
     fn view<T>(&self, work: impl FnOnce(HistoryView<'_>, Arguments) -> Fallible<T>) -> Fallible<T> {
         self.with(|state, read| match state {
-            State::Judged(judged, _) => work(judged.view(read.lang), read),
+            State::Judged(judged, _) => work(judged.view(read.lang).with_answers(self.answers.get()), read),
             _ => Err(out_of_turn(read)),
         })
     }

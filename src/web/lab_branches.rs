@@ -132,6 +132,7 @@ impl Lab {
             fresh.playback.set_playing(cursor.playing);
             fresh.playback.set_speed(cursor.speed);
             fresh.playback.set_pause_on(pauses);
+            fresh.playback.hide_answers(opened.playback.hides_answers());
             *opened = fresh;
             Ok(JsValue::NULL)
         }))

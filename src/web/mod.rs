@@ -30,6 +30,8 @@ mod lab_drawing;
 mod lab_exercise;
 mod lab_explore;
 pub mod lab_files;
+mod lab_given;
+mod lab_hiding;
 mod lab_history;
 mod lab_lesson;
 mod lab_moves;

@@ -982,6 +982,8 @@ export interface HistoryPage {
   shown: Array<HistoryOperation>;
   /** Left, top, width and height of each one's bar. */
   boxes: Array<[number, number, number, number]>;
+  /** While the answers are hidden: `Is this history linearizable?` */
+  question: string | null;
 }
 
 /** A verdict with its evidence. */

@@ -1,9 +1,13 @@
 //! The playground: its traffic, its card, its board and its pictures.
 
+#[cfg(self_checks)]
+mod backlog;
 mod board;
 mod captions;
 mod clock_cluster;
 mod consequences;
+mod hidden_answers;
+mod given_logs;
 mod lock_cluster;
 mod made_lessons;
 mod pacing;

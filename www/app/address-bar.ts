@@ -6,6 +6,8 @@ import type { Settings } from "./preferences.ts";
 import type { OpenRun } from "./run.ts";
 import { pushEntry, replaceEntry, updateEntry } from "./session-history.ts";
 
+export const asksToHideAnswers = () => parseLook(location.search).look.answers === "0";
+
 export class AddressBar {
   /** The last address opened. Overlays such as the catalog have their own address. */
   opened: string = "";
@@ -38,7 +40,7 @@ export class AddressBar {
    */
   report(problems: Problem[], look?: LookQuery) {
     this.problems.push(...problems);
-    if (this.problems.length === 0 && !look?.view && !look?.select) return;
+    if (this.problems.length === 0 && !look?.view && !look?.select && !look?.answers && !look?.model) return;
     this.showNotice(look);
   }
 
@@ -61,6 +63,8 @@ export class AddressBar {
       theme: theme === "system" ? null : theme,
       filter: this.look.filter || null,
       select: isLinkable(this.look.selection ?? "") ? this.look.selection : null,
+      answers: this.look.hidesAnswers ? "0" : null,
+      model: this.look.model,
       present: present ? "1" : null,
     });
     // Records which run these view settings belong to.

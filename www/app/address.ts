@@ -28,6 +28,10 @@ export type LookQuery = {
   theme: "light" | "dark" | null;
   /** An item id. Several nodes are written `node:0,3`. */
   select: string | null;
+  /** `0` hides the answers. */
+  answers?: "0" | "1" | null;
+  /** The consistency model of the History view. */
+  model?: string | null;
   /** Presentation mode. */
   present: "1" | null;
   /** Legacy form of two compared links, which are now in the hash. */
@@ -46,6 +50,8 @@ const LOOKS: Record<string, string[]> = {
   filter: [],
   theme: ["light", "dark"],
   select: [],
+  answers: ["0", "1"],
+  model: [],
   present: ["1"],
   // Applied before any text is shown; see ui/language.ts.
   lang: Object.keys(LANGUAGES),
@@ -141,7 +147,7 @@ export function formatAddress(scenario: string, seed: string | null) {
 
 /** Includes the path, so that the link is not mistaken for an in-page anchor. */
 export function linkTo(scenario: string) {
-  return `${location.pathname}${location.search}${formatAddress(scenario, null)}`;
+  return `${location.pathname}${formatLook(location.search, { answers: null, model: null })}${formatAddress(scenario, null)}`;
 }
 
 export const linkToLessons = (system: string) => linkTo(`${system}/lessons`);

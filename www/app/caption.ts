@@ -59,6 +59,7 @@ export class Captions {
 
   /** The caption as it is shown at the cursor. */
   get text() {
+    if (this.run.hidesAnswers && this.current.text === "") return t("The answers are hidden.");
     if (this.run.awaitsRun) return `${this.current.event ? "" : this.current.text} ${waitingText()}`.trim();
     return this.run.waits && !this.showsResult ? `${t("The run waits for you.")} ${this.#sentence}`.trim() : this.#sentence;
   }
@@ -66,7 +67,7 @@ export class Captions {
   /** The text of a callout that has no room on the picture, unless the caption already has it. */
   get aside() {
     const { reason } = this.#aside;
-    return this.text.includes(reason) ? "" : reason;
+    return this.run.hidesAnswers || this.text.includes(reason) ? "" : reason;
   }
 
   /** @param picture names the run, view and moment. A text stays with it, because a longer caption may resize the picture. */
@@ -103,6 +104,7 @@ export class Captions {
 
   tell(event: EventRow) {
     this.#played = event.n;
+    if (this.run.hidesAnswers) return this.say("");
     const told = this.retell(event);
     this.show({ text: told.text, event: told, verdict: null, at_us: told.at_us });
   }
@@ -196,6 +198,7 @@ export class Captions {
    * That replaces a checker's sentence, but keeps the way to the evidence.
    */
   tellPicture() {
+    if (this.run.hidesAnswers) return;
     const lab = this.run.need();
     const { caption, ending } = lab.story() ?? {};
     const challenge = lab.goal() ? lab.challenge() : null;
@@ -212,6 +215,7 @@ export class Captions {
    * @param text replaces the checker's sentence
    */
   tellViolation(property?: string, text?: string) {
+    if (this.run.hidesAnswers) return;
     const violated = this.run
       .verdicts()
       .filter((verdict) => verdict.status === "violated" && verdict.property === (property ?? verdict.property));
@@ -232,6 +236,7 @@ export class Captions {
   }
 
   get violatedCount() {
+    if (this.run.hidesAnswers) return 0;
     return this.run.verdicts().filter((verdict) => verdict.status === "violated").length;
   }
 

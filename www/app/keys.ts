@@ -176,6 +176,7 @@ function pressesQuickButton(app: App, { key, shiftKey, repeat }: KeyboardEvent) 
 
 /** Shows the evidence of a violation, wherever the focus is. */
 function toEvidence(app: App) {
+  if (app.look.hidesAnswers) return app.caption.say(t("The answers are hidden."));
   const verdict = app.caption.current.verdict ?? app.run.verdicts().find((each) => each.status === "violated");
   if (verdict) void app.look.showEvidence(verdict);
   else app.caption.say(t("No property is violated at this moment."));

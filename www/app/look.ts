@@ -11,6 +11,9 @@ import type { Time } from "./time.ts";
 export type CodeTab = "code" | "task" | "api" | "console";
 export type Tab = "messages" | "inspect" | "events" | "properties" | "faults" | "rules" | "settings";
 
+/** Whether a tab of the panel shows states, events or verdicts. */
+export const tellsAnswers = (tab: Tab | null) => tab === "inspect" || tab === "events" || tab === "properties";
+
 /** Whether a URL can select the item with this id. */
 export const isLinkable = (id: string) => /^(node|message|link|entry|cell|event|edge|pick|item):./.test(id);
 
@@ -157,8 +160,38 @@ export class Look {
   }
 
   setView(view: ViewName) {
+    if (this.run.withholds(view)) return;
     this.view = view;
     this.frames.changed("look");
+  }
+
+  /** The consistency model that the open view asks about, unless it is the default. */
+  get model() {
+    const { model = null } = this.sight.history;
+    return this.view === "history" && model !== "linearizable" ? model : null;
+  }
+
+  get hidesAnswers() {
+    return this.run.hidesAnswers;
+  }
+
+  /** Leaves only the question: the views that can hide their answers, without verdicts, endings or sentences about events. */
+  hideAnswers(on: boolean) {
+    if (on === this.hidesAnswers || !this.run.lab) return;
+    this.applyHiding(on);
+    if (on && tellsAnswers(this.tab)) this.openPanel(null);
+    this.caption.tellLatest();
+    if (!this.run.playing) this.caption.tellPicture();
+    this.frames.changed("look", "moment", "branches", "panel");
+  }
+
+  /** Passes the choice to the open run, unless that has no view for it. */
+  applyHiding(on: boolean) {
+    const [first] = this.run.questionViews;
+    this.run.hidesAnswers = on && first !== undefined;
+    this.run.need().hideAnswers(this.hidesAnswers);
+    if (first && this.run.withholds(this.view)) this.view = first;
+    document.documentElement.toggleAttribute("data-hides-answers", this.hidesAnswers);
   }
 
   /** @param focus whether to focus the panel */

@@ -109,6 +109,7 @@ export class Navigation {
 
   /** Applies the view settings that depend on the run. */
   async #lookAt(look: LookQuery, problems: Problem[] = []) {
+    this.look.hideAnswers(look.answers === "0");
     const known = this.run.views.find((each) => each === look.view);
     await Promise.all([this.address.report(problems, look), known && this.look.setView(known)]);
   }

@@ -4,6 +4,7 @@ import type { Comparison } from "../compare/compare.ts";
 import type {
   ActionKind,
   Branch,
+  Given,
   Lab,
   Plan,
   ProgramRow,
@@ -73,6 +74,12 @@ export class OpenRun {
   /** The page that is still loading opens with a lesson. */
   kind: RunKind = { name: "lesson" };
   traits = TRAITS.lesson;
+  /** Set if the run has a typed starting point. */
+  given: Given | null = null;
+  /** The views that can hide their answers. */
+  questionViews: string[] = [];
+  /** See `Look.hideAnswers`. */
+  hidesAnswers = false;
   #actionKinds: ActionKind[] = [];
   #keptAt = 0;
   /** The run's serial number. Distinguishes runs with the same name. */
@@ -126,7 +133,12 @@ export class OpenRun {
     this.traits = TRAITS[this.kind.name];
     // A scenario file may tell a lesson about a recording.
     if (this.recording) this.traits = { ...this.traits, allowsActions: false };
+    // The texts of these runs cannot do without their verdicts.
+    const tellsAnswers = program || this.traits.isTask || this.traits.panel === "walkthrough";
+    this.questionViews = tellsAnswers ? [] : lab.questionViews();
     this.#actionKinds = lab.actionKinds();
+    const given = lab.given();
+    this.given = given?.text ? given : null;
   }
 
   /** The texts and the setup controls of a playground. */
@@ -204,7 +216,12 @@ export class OpenRun {
 
   /** Whether the reader can choose one of the views. A link or a lesson may open it even before that. */
   offersView(view: string) {
-    return !this.#emptyViews.includes(view) && !this.omits(view);
+    return !this.#emptyViews.includes(view) && !this.omits(view) && !this.withholds(view);
+  }
+
+  /** Whether the view would show answers that are hidden. */
+  withholds(view: string) {
+    return this.hidesAnswers && !this.questionViews.includes(view);
   }
 
   /** Whether a playground leaves out the view, the panel of switches or the quick button with this id. */
@@ -311,6 +328,7 @@ export class OpenRun {
   replaceLab(lab: Lab, branches: Kept["branches"]) {
     const old = this.need();
     this.lab = lab;
+    lab.hideAnswers(this.hidesAnswers);
     old.free();
     if (this.kept) this.kept.branches = branches;
     this.moved();

@@ -6,7 +6,7 @@ import { unchangedIntroduction } from "../story/suggestions.ts";
 import { language, t } from "../ui/language.ts";
 import { list, refusal, time } from "../ui/words.ts";
 import { alone } from "./address.ts";
-import type { AddressBar } from "./address-bar.ts";
+import { type AddressBar, asksToHideAnswers } from "./address-bar.ts";
 import { currentBranchOf, type StoredTree } from "./branches.ts";
 import type { Captions } from "./caption.ts";
 import type { Basics, Source } from "./core.ts";
@@ -64,6 +64,8 @@ const LABS_MAX = 2;
 export class Runs {
   /** Whether scenarios autoplay. Links never do. */
   opensPlaying = true;
+  /** Whether an embed hides the answers of each scenario that its host opens. */
+  opensWithoutAnswers = false;
   /** The number of runs opened so far. */
   #runs = 0;
   /** Saved runs with user actions, newest last. */
@@ -114,7 +116,7 @@ export class Runs {
     if (event !== undefined) void this.run.onceRunning(() => this.time.seekEvent(event, at_us));
     if (event === undefined || this.run.awaitsRun) {
       this.#startNodes();
-      this.#plays = play && !this.run.awaitsRun;
+      this.#plays = play && !this.run.awaitsRun && !this.run.given;
     }
     this.title();
     return true;
@@ -171,7 +173,7 @@ export class Runs {
     if (this.run.isPair) opened.value.setFocus(changedRun(this.run.need().plan(), opened.value.plan()) ?? this.run.focus);
     this.#leave(true);
     // The scenario's texts depend on the settings and rules.
-    this.#adopt(opened.value, toldOf(opened.value));
+    this.#adopt(opened.value, toldOf(opened.value), { hidesAnswers: this.look.hidesAnswers });
     this.#startNodes();
     this.run.hasNoAddress = true;
     if (this.run.views.includes(view)) this.look.setView(view);
@@ -185,7 +187,7 @@ export class Runs {
    * Makes `lab` the open run.
    * @param n the run's serial number, when reopening
    */
-  #adopt(lab: Lab, scenario: ScenarioText, n = ++this.#runs) {
+  #adopt(lab: Lab, scenario: ScenarioText, { n = ++this.#runs, hidesAnswers = this.#opensHidden(lab, scenario) } = {}) {
     this.trace = null;
     this.run.lab = lab;
     this.run.module = this.wasm.follow(lab);
@@ -206,6 +208,7 @@ export class Runs {
     this.look.followProgram();
     // A setting may have changed the mode, and with it the views.
     this.look.view = this.run.views.includes(scenario.view) ? scenario.view : (this.run.views[0] ?? "cluster");
+    this.look.applyHiding(hidesAnswers);
     this.time.startAnew();
     this.caption.countViolations();
     this.caption.current = { text: "", event: null, verdict: null };
@@ -215,6 +218,14 @@ export class Runs {
     this.frames.changed("open", "branches", "look", "mode");
     this.#opening = true;
     this.#plays = false;
+  }
+
+  /** The URL decides for the first run and for a link. After that, only the same scenario keeps the answers hidden. */
+  #opensHidden(lab: Lab, { id, title }: ScenarioText) {
+    const before = this.run.scenario;
+    if (!before || lab.provenance()) return asksToHideAnswers();
+    if (id === before.id && title === before.title) return this.look.hidesAnswers;
+    return this.opensWithoutAnswers;
   }
 
   /** Plays time 0, when the nodes start, unless the run opens later or a link names its cursor. */
@@ -298,7 +309,7 @@ export class Runs {
     this.#leave(hash === null);
     lab.setLanguage(language());
     // A rebuilt run has new branch ids, so it gets a new serial number.
-    this.#adopt(lab, toldOf(lab), run.lab ? run.n : undefined);
+    this.#adopt(lab, toldOf(lab), run.lab ? { n: run.n } : {});
     if (run.lab && this.run.kept) this.run.kept.branches = kept.branches;
     else void this.regrow(kept);
     this.address.enterLink(hash ?? run.hash, hash === null && run.hash !== location.hash ? { state: null, push: true } : {});

@@ -1,7 +1,7 @@
 /** `<netsplit-panel>`: details, one tab at a time. */
 
 import { html, render } from "lit-html";
-import type { Tab } from "../app/look.ts";
+import { type Tab, tellsAnswers } from "../app/look.ts";
 import { withParts } from "../app/on-demand.ts";
 import { focusNear, h } from "../ui/dom.ts";
 import { icon } from "../ui/icons.ts";
@@ -103,6 +103,10 @@ class Panel extends Part {
   }
 
   #show(tab: Tab) {
+    if (this.app.look.hidesAnswers && tellsAnswers(tab) && !this.app.runs.trace) {
+      this.#shown = null;
+      return this.#body.replaceChildren(h("p", null, t('To see this tab, turn off "Hide the answers".')));
+    }
     const foreign =
       this.app.runs.trace &&
       (["inspect", "events", "properties"].includes(tab) ? `netsplit-foreign-${tab}` : "netsplit-foreign-none");

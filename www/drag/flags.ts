@@ -99,7 +99,8 @@ export class Flags extends Part {
   }
 
   #read() {
-    this.#movables = this.app.actions.movable;
+    // A movable flag tells how the run ends.
+    this.#movables = this.app.look.hidesAnswers ? [] : this.app.actions.movable;
     if (this.#hand && !this.#hand.follow(this.#movables)) this.#release();
     this.#changed();
   }

@@ -2,6 +2,7 @@
 
 // First, as in `app/main.ts`: both share one bundle.
 import "../app/root.ts";
+import { asksToHideAnswers } from "../app/address-bar.ts";
 import type { App } from "../app/app.ts";
 import { silenceStopped } from "../app/core.ts";
 import type { Download } from "../app/download.ts";
@@ -56,6 +57,7 @@ export async function openLab(
   const root = new LabRoot();
   const { app } = root;
   app.runs.opensPlaying = false;
+  app.runs.opensWithoutAnswers = asksToHideAnswers();
   app.navigation.addsScriptedRequests = false;
   app.presenter.mayPerform = options.performs;
   app.walk.mayBreak = options.actions !== false;

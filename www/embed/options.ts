@@ -60,6 +60,8 @@ export function readOptions(search: string, hash: string): EmbedOptions {
   const theme = query.get("theme");
   // A scenario's picture shows its own opening, which may lie outside the range.
   const picture = read("picture", isId) ?? (from_us === null && to_us === null ? pictured(hash) : null);
+  // Posters are drawn with their answers.
+  const hasPosters = (IS_ONE_FILE || isPublished()) && query.get("answers") !== "0";
   return {
     story: story === null ? null : story === "1",
     actions: actions === null ? null : actions !== "0" && actions !== "none",
@@ -71,7 +73,7 @@ export function readOptions(search: string, hash: string): EmbedOptions {
     slides: flag("slides"),
     performs: read("perform", isFlag) !== "0",
     links: read("links", isFlag) !== "0",
-    picture: IS_ONE_FILE || isPublished() || picture === "none" ? picture : null,
+    picture: hasPosters || picture === "none" ? picture : null,
     theme: theme === "light" || theme === "dark" ? theme : null,
     wrong,
   };
@@ -139,7 +141,7 @@ export function fullLab(hash: string) {
 export function addressOf(hash: string) {
   const url = pageUrl("");
   const query = new URLSearchParams(location.search);
-  for (const name of ["lang", "theme", "view"]) {
+  for (const name of ["lang", "theme", "view", "answers", "model"]) {
     const value = query.get(name);
     if (value !== null) url.searchParams.set(name, value);
   }

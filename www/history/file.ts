@@ -3,12 +3,12 @@
 import type { App } from "../app/app.ts";
 import type { Tools } from "../app/core.ts";
 import { tracked } from "../app/settled.ts";
-import type { DataType, HistoryContents, HistoryFile, HistoryModel, Result } from "../netsplit.js";
+import type { DataType, HistoryContents, HistoryFile, HistoryModel, HistoryReport, Result } from "../netsplit.js";
 import { save } from "../share/run-file.ts";
 import { findings } from "../traces/open.ts";
 import { manualLink, openDialog } from "../ui/dialog.ts";
 import { h } from "../ui/dom.ts";
-import { field, select } from "../ui/fields.ts";
+import { check, field, select } from "../ui/fields.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
 import { refusal } from "../ui/words.ts";
@@ -85,12 +85,15 @@ class FileHistory extends Part {
   );
   #lanes = new Lanes();
   #save = h("button", { type: "button", hidden: true, onclick: () => this.#savePicture() }, t("Save a picture (SVG)"));
+  #hiding = check("hide-answers", t("Hide the answers"));
   #evidence = h("ul", { class: "history-evidence" });
   #causes = h("div");
   #findings = h("div");
   /** The history that is being read or shown. */
   #history: HistoryFile | null = null;
   #usable = false;
+  /** The latest judgment of that history, with the budget of its search. */
+  #judged: { report: HistoryReport; steps: number } | null = null;
 
   constructor(
     private readonly file: Blob,
@@ -102,10 +105,13 @@ class FileHistory extends Part {
   setUp() {
     this.#model.onchange = () => void this.#judge(STEPS.first);
     this.#type.onchange = () => void this.#load();
+    this.#hiding.input.checked = this.app.look.hidesAnswers;
+    this.#hiding.input.onchange = () => this.#drawJudgment();
     const fields = [
       field(t("Consistency model"), this.#model),
       field(t("Data type"), this.#type),
       field(t("Initial value"), this.#initial),
+      this.#hiding.label,
     ];
     this.append(h("div", { class: "history-fields" }, fields), this.#verdict, this.#progress, this.#longer, this.#lanes);
     this.append(
@@ -129,6 +135,7 @@ class FileHistory extends Part {
     // If the lab has crashed, the memory is already gone.
     if (!app.run.failure) this.#history?.free();
     this.#history = null;
+    this.#judged = null;
     this.#usable = false;
   }
 
@@ -182,8 +189,18 @@ class FileHistory extends Part {
     await tracked(painted());
     if (history !== this.#history) return;
     const report = unwrap(history.judge({ model: this.#model.value as HistoryModel, steps }));
-    drawVerdict(this.#verdict, report);
-    this.#longer.hidden = steps === STEPS.longer || (!report.exhausted && report.minimal);
+    this.#judged = { report, steps };
+    this.#drawJudgment();
+  }
+
+  #drawJudgment() {
+    const history = this.#history;
+    if (!history || !this.#judged) return;
+    const { report, steps } = this.#judged;
+    const isHidden = this.#hiding.input.checked;
+    history.hideAnswers(isHidden);
+    this.#evidence.hidden = this.#causes.hidden = isHidden;
+    this.#longer.hidden = isHidden || steps === STEPS.longer || (!report.exhausted && report.minimal);
     const lines = [...report.sources, ...report.evidence].map(({ text }) => text);
     if (report.unlisted > 0) lines.push(t("{n} more {n|is|are} not listed.", { n: report.unlisted }));
     if (!report.minimal) lines.push(t("Fewer operations may be enough to show the contradiction."));
@@ -195,6 +212,7 @@ class FileHistory extends Part {
       page: (options) => history.page(options),
       hasEvidence: () => report.status === "violated",
     });
+    drawVerdict(this.#verdict, isHidden ? (this.#lanes.question ?? "") : report);
     this.#save.hidden = false;
   }
 

@@ -29,7 +29,7 @@ export class Lanes extends Part {
   #canvas = h("canvas", { "aria-hidden": "true" });
   #id = `lanes-${(created += 1)}`;
   #subject: Subject | null = null;
-  #page: HistoryPage = { operations: 0, caption: "", shown: [], boxes: [] };
+  #page: HistoryPage = { operations: 0, caption: "", shown: [], boxes: [], question: null };
   #selected: number | null = null;
   /** Leftover scroll distance, less than a step. */
   #rest = 0;
@@ -73,6 +73,11 @@ export class Lanes extends Part {
     this.paint();
   }
 
+  /** The question that replaces the verdict while the answers are hidden. */
+  get question() {
+    return this.#page.question;
+  }
+
   get #first() {
     return this.#page.shown[0]?.index ?? 0;
   }
@@ -113,7 +118,8 @@ export class Lanes extends Part {
             aria-label=${t("Position in the history")} aria-valuetext=${caption} @input=${this.#slide} @keydown=${this.#slideKey} />
           <button type="button" aria-label=${t("Later operations")} aria-disabled=${atEnd}
             @click=${() => this.#moveTo(later)}>›</button>
-          <button type="button" ?hidden=${!this.#subject?.hasEvidence()} @click=${() => this.#move({})}>${t("Evidence")}</button>
+          <button type="button" ?hidden=${this.question !== null || !this.#subject?.hasEvidence()}
+            @click=${() => this.#move({})}>${t("Evidence")}</button>
         </div>`,
       this,
       { host: this },

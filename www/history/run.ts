@@ -48,9 +48,12 @@ class RunHistory extends Part {
     const chosen = standings.find(({ model }) => model === this.app.look.sight.history.model) ?? standings[0];
     this.#standing = (check?.ok && check.value) || chosen;
     this.#drawChips();
+    const { hidesAnswers } = this.app.look;
     this.#drawModels(standings, chosen?.model);
-    drawVerdict(this.#verdict, this.#standing ?? "");
+    // The lanes get the room that the verdict leaves, and they supply the question.
+    if (!hidesAnswers) drawVerdict(this.#verdict, this.#standing ?? "");
     this.#lanes.draw();
+    if (hidesAnswers) drawVerdict(this.#verdict, this.#lanes.question ?? "");
   }
 
   /** What the other views draw as chips. */
@@ -73,19 +76,21 @@ class RunHistory extends Part {
       this.app.look.sight.history = { model };
       this.app.changed("look");
     };
-    redraw(this.#models, [chosen, standings.map(({ verdict }) => verdict)], () => [
+    const { hidesAnswers } = this.app.look;
+    const textOf = (model: ConsistencyModel, verdict: string) => (hidesAnswers ? modelNames()[model] : capital(verdict));
+    redraw(this.#models, [chosen, hidesAnswers, standings.map(({ verdict }) => verdict)], () => [
       standings.map(({ model, status, promised, verdict }) =>
         h(
           "button",
           {
             type: "button",
             key: model,
-            title: capital(verdict),
+            title: textOf(model, verdict),
             "aria-pressed": String(model === chosen),
             "data-measured": !promised,
             onclick: () => choose(model),
           },
-          verdictIcon(status === "passes" ? "holds" : status),
+          !hidesAnswers && verdictIcon(status === "passes" ? "holds" : status),
           modelNames()[model],
         ),
       ),
@@ -96,7 +101,7 @@ class RunHistory extends Part {
           "aria-label": t("Consistency model"),
           onchange: ({ target }: Event) => choose((target as HTMLSelectElement).value as ConsistencyModel),
         },
-        standings.map(({ model, verdict }) => h("option", { value: model, selected: model === chosen }, capital(verdict))),
+        standings.map(({ model, verdict }) => h("option", { value: model, selected: model === chosen }, textOf(model, verdict))),
       ),
     ]);
   }

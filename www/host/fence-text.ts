@@ -17,6 +17,8 @@ const OPTIONS: Record<string, readonly [RegExp, string]> = {
   view: [/^[a-z][a-z-]*$/, "cluster"],
   views: FLAG,
   perform: FLAG,
+  answers: FLAG,
+  model: [/^[a-z][a-z-]*$/, "causal"],
   from: TIME,
   to: TIME,
   theme: [/^(light|dark)$/, "dark"],

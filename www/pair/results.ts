@@ -34,7 +34,7 @@ class Results extends Part {
   #draw() {
     const { lab, look, run } = this.app;
     const needsHeight = look.view === "space-time" || run.comparing;
-    const rows = ((look.foldsResults || !needsHeight) && lab?.summaries()) || [];
+    const rows = (!look.hidesAnswers && (look.foldsResults || !needsHeight) && lab?.summaries()) || [];
     this.hidden = rows.length === 0;
     this.popover = look.foldsResults && !this.hidden ? "auto" : null;
     // The keyboard must be able to scroll it.

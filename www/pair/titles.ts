@@ -70,7 +70,7 @@ class Titles extends Part {
   /** Turns a single stage, once, to the run of the lesson's figure, or else the second. A fix stays with the run that it changed. */
   #followEnding() {
     const { lab, look, run } = this.app;
-    if (!run.isPair || run.busy || this.#followed === run.n) return;
+    if (!run.isPair || run.busy || look.hidesAnswers || this.#followed === run.n) return;
     const ending = lab?.story()?.ending;
     if (!ending) return;
     this.#followed = run.n;

@@ -1,5 +1,6 @@
 /** Share > Embed: the options, a preview and the HTML snippet. */
 
+import { formatLook } from "../app/address.ts";
 import type { App } from "../app/app.ts";
 import { IS_ONE_FILE, pageUrl } from "../app/files.ts";
 import { isOrigin, readOptions } from "../embed/options.ts";
@@ -25,8 +26,8 @@ export function embedOptions(app: App, link: string): HTMLElement {
   const places: [string, string][] = [["here", t("This run, at event {n}", { n: count(lab?.cursor().event ?? 0) })]];
   if (lab?.scenario()) places.push(["start", t("The start of the scenario")]);
   const { isTask } = app.run.traits;
-  // An author who has tried a lesson or a challenge does not mean to hand out its end.
-  const start = select("start", places, isTask || scenario?.steps.length ? "start" : "here");
+  // An author who has tried a lesson or a challenge does not mean to hand out its end, unless that is the question.
+  const start = select("start", places, !app.look.hidesAnswers && (isTask || scenario?.steps.length) ? "start" : "here");
   const size = select(
     "size",
     [
@@ -46,6 +47,9 @@ export function embedOptions(app: App, link: string): HTMLElement {
     "",
   );
   const [story, views] = [check("story", t("Question and steps")), check("views", t("View tabs"))];
+  const hiding = check("answers", t("Hide the answers"));
+  hiding.input.checked = app.look.hidesAnswers;
+  hiding.label.hidden = !app.run.questionViews.includes(app.look.view);
   story.input.checked = isTask;
   story.label.hidden = app.run.traits.panel === "playground";
   const clicker = h("p", { class: "muted", hidden: isTask || !scenario?.steps.length });
@@ -70,6 +74,8 @@ export function embedOptions(app: App, link: string): HTMLElement {
       story: story.input.checked === isTask ? "" : String(Number(story.input.checked)),
       ...limits.query(),
       views: views.input.checked ? "1" : "",
+      answers: hiding.input.checked ? "0" : "",
+      model: app.look.model,
       theme: theme.value,
       lang: language() === "en" ? "" : language(),
       view: app.look.view === scenario?.view ? "" : app.look.view,
@@ -104,11 +110,15 @@ export function embedOptions(app: App, link: string): HTMLElement {
     const hash = start.value === "here" ? link : await addressOfStart(app);
     const src = address(hash);
     const { from_us, to_us } = readOptions(new URL(src).search, hash);
-    const look = { width, height, theme: theme.value === "dark" ? ("dark" as const) : ("light" as const) };
+    const hidesAnswers = hiding.input.checked;
+    const history = { model: app.look.model };
+    const look = { width, height, history, hidesAnswers, theme: theme.value === "dark" ? ("dark" as const) : ("light" as const) };
     const picture = fallback.input.checked ? await openingPicture(app, hash, { from_us, to_us }, look).catch(() => null) : null;
     if (n !== drawing) return drawn;
     const title = t("Netsplit: {scenario}", { scenario: scenario?.title ?? "" });
-    const toLab = published(source.address(new URL(hash, pageUrl("")).href, "lab"));
+    const inLab = new URL(hash, pageUrl(""));
+    if (hidesAnswers) inLab.search = formatLook(inLab.search, { view: app.look.view, answers: "0", model: app.look.model });
+    const toLab = published(source.address(inLab.href, "lab"));
     snippet.value = snippetOf({
       src: published(source.address(src, "embed")),
       title,
@@ -130,7 +140,7 @@ export function embedOptions(app: App, link: string): HTMLElement {
     { class: "embed-options", onchange: redraw },
     h("div", { class: "fields" }, field(t("Opens with"), start), field(t("Size"), size), field(t("Theme"), theme), source.field),
     source.hint,
-    h("div", { class: "row" }, story.label, views.label),
+    h("div", { class: "row" }, story.label, views.label, hiding.label),
     clicker,
     limits.fields,
     field(t("Origin of the page that controls the embed (optional)"), parent),

@@ -5,9 +5,9 @@ import type { App } from "../app/app.ts";
 import type { Source } from "../app/core.ts";
 import { packedOf, textOf } from "../app/link.ts";
 import { type EmbedOptions, openingOf } from "../embed/options.ts";
-import type { Lab, Plan } from "../netsplit.js";
+import type { HistoryLook, Lab, Plan } from "../netsplit.js";
 
-type Look = { width: number; height: number; theme: "light" | "dark" };
+type Look = { width: number; height: number; theme: "light" | "dark"; history: HistoryLook; hidesAnswers: boolean };
 
 /** The length of a data URL above which a bitmap may be shorter than the SVG. */
 const SVG_MAX = 24_000;
@@ -58,7 +58,8 @@ async function withCopy<T>(app: App, source: Source, use: (lab: Lab) => Promise<
   return opened?.ok ? use(opened.value).finally(() => opened.value.free()) : null;
 }
 
-async function pictureOf(lab: Lab, view: string, look: Look) {
+async function pictureOf(lab: Lab, view: string, { hidesAnswers, ...look }: Look) {
+  lab.hideAnswers(hidesAnswers);
   const svg = lab.svg(view, { ...look, both: true });
   if (!svg.ok) return null;
   // Spaces and most punctuation need no escape in an attribute. Markdown and notebooks would read `$` as mathematics.

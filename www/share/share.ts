@@ -64,6 +64,9 @@ function linked(app: App, text: string, event: number) {
     : t("The link includes all your actions and opens at event {n}.", { n: count(event) });
   return [
     app.run.awaitsRun ? "" : h("p", null, about),
+    app.look.hidesAnswers
+      ? h("p", null, t("The link and the pictures hide the answers. A reader of the link can show them."))
+      : "",
     app.run.program ? h("p", null, aboutCode(app)) : "",
     copyable(t("Link"), lineToCopy(new URL(text, location.href).href)),
     location.protocol === "file:"

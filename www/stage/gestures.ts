@@ -316,6 +316,7 @@ export class Gestures {
 
   /** Opens Inspect without moving the focus. Embeds, comparisons and pairs have no room for it. */
   #inspect() {
+    if (this.#app.look.hidesAnswers) return;
     const { tab, showsBoth } = this.#app.look;
     const { comparing } = this.#app.run;
     if (tab === null && (comparing || showsBoth || document.documentElement.hasAttribute("data-embed"))) return;

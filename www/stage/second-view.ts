@@ -43,7 +43,8 @@ class SecondView extends Part {
     const { view } = this.app.look;
     const { trace } = this.app.runs;
     const views = system?.views.filter((each) => each === asked() || each === view || this.app.run.offersView(each)) ?? [];
-    this.hidden = !WIDE.matches || isPair || comparing !== null || trace !== null || views.length < 2;
+    this.hidden =
+      !WIDE.matches || isPair || comparing !== null || trace !== null || this.app.look.hidesAnswers || views.length < 2;
     // Choosing the right-hand view for the main stage swaps the two.
     if (asked() === view && this.#first && this.#first !== view) this.#enter(this.#first);
     this.#first = view;

@@ -8,6 +8,7 @@
  */
 
 import { HOME, parseAddress } from "../app/address.ts";
+import { asksToHideAnswers } from "../app/address-bar.ts";
 import { isPickable } from "../app/look.ts";
 import { loadDiagrams, notLoaded } from "../app/on-demand.ts";
 import type { Target, ViewName, Which } from "../netsplit.js";
@@ -82,7 +83,7 @@ export class Stage extends Part {
 
   setUp() {
     const { scenario, seed } = parseAddress(location.hash);
-    if (seed !== null || (scenario ?? HOME) !== HOME) this.#dropOpening();
+    if (seed !== null || asksToHideAnswers() || (scenario ?? HOME) !== HOME) this.#dropOpening();
     // Another run may open with a diagram, which then loads beside the wasm.
     if (!this.querySelector(".opening")) void loadDiagrams();
     this.id ||= "stage";

@@ -11,6 +11,7 @@ import { t } from "../ui/language.ts";
 import { openMenu } from "../ui/menu.ts";
 import { Part } from "../ui/part.ts";
 import { verdictIcon } from "../ui/verdict-icon.ts";
+import { HideAnswers } from "./hide-answers.ts";
 
 /** The text of the properties chip. A dead cluster violates no check either, so the words do not say that all is well. */
 function summary(failed: number, passed: number, unknown: number) {
@@ -72,6 +73,7 @@ class Views extends Part {
     icon("down"),
   );
   #chip = h("button", { type: "button", class: "chip", onclick: () => this.#openChecks() });
+  #hiding = new HideAnswers();
   /** Announces the broken rules, which are otherwise only on the canvas. */
   #broken = h("p", { role: "status", class: "hidden" });
   /** Announces the toolbar's button for the proof against a traitor. */
@@ -83,7 +85,9 @@ class Views extends Part {
   );
 
   setUp() {
-    this.append(this.#tabs, this.#more, h("span", { class: "space" }), this.#broken, this.#convicted, this.#chip, this.#details);
+    this.append(this.#tabs, this.#more, h("span", { class: "space" }), this.#broken, this.#convicted);
+    this.#hiding.hidden = true;
+    this.append(this.#chip, this.#hiding, this.#details);
     this.on(["open", "look"], () => this.#drawTabs());
     this.on(["open", "moment", "search"], () => this.#drawChips(), { slow: true });
     this.on(["open", "moment"], () => setText(this.#convicted, proofLabel(this.app)), { slow: true });
@@ -117,7 +121,7 @@ class Views extends Part {
   get #tabbed() {
     const { run, look } = this.app;
     const tabs = run.playground?.tabs ?? [];
-    if (tabs.length === 0 || this.closest("[data-embed]")) return this.#offered;
+    if (tabs.length === 0 || look.hidesAnswers || this.closest("[data-embed]")) return this.#offered;
     return tabs.includes(look.view) ? tabs : [...tabs, look.view];
   }
 
@@ -134,7 +138,8 @@ class Views extends Part {
     if (!system) return;
     const tabs = this.#tabbed.flatMap((tab) => system.view_texts.filter(({ id }) => id === tab));
     this.#more.hidden = tabs.length >= this.#offered.length;
-    const isNew = redraw(this.#tabs, [tabs, view], () =>
+    this.#hiding.hidden = !this.app.run.questionViews.includes(view);
+    const isNew = redraw(this.#tabs, [tabs, view, this.#hiding.hidden], () =>
       tabs.map(({ id, name }) =>
         h(
           "button",
@@ -171,11 +176,11 @@ class Views extends Part {
     const { lab } = this.app;
     const { system } = this.app.run;
     if (!lab || !system) return;
-    const verdicts = this.app.run.verdicts();
+    const verdicts = this.app.look.hidesAnswers ? [] : this.app.run.verdicts();
     const many = (status: string) => verdicts.filter((verdict) => verdict.status === status).length;
     const [violated, unknown, holds] = [many("violated"), many("unknown"), many("holds")];
     const runs = violated === 0 && holds > 0 ? lab.summaries() : [];
-    const own = outcome(lab, runs);
+    const own = this.app.look.hidesAnswers ? null : outcome(lab, runs);
     const checks = (!this.app.run.traits.isLive && promise(runs)) || summary(violated, holds, unknown);
     const worst = violated > 0 ? "violated" : holds > 0 ? "holds" : "unknown";
     const shown = own?.harm ? "violated" : own?.isExplained ? "holds" : worst;
@@ -200,10 +205,9 @@ class Views extends Part {
     if (isNew) this.#fit();
 
     const foreign = this.app.run.provenance?.matches === false ? [t("This run differs from the shared run.")] : [];
-    setText(
-      this.#broken,
-      [...foreign, ...system.broken.map((mutant) => `${ruleNotice(this.app, mutant.name)} ${mutant.about}`)].join(" "),
-    );
+    const { hidesAnswers } = this.app.look;
+    const rules = system.broken.map(({ name, about }) => `${ruleNotice(this.app, name)} ${hidesAnswers ? "" : about}`);
+    setText(this.#broken, [...foreign, ...rules].join(" "));
   }
 }
 customElements.define("netsplit-views", Views);

@@ -13,7 +13,7 @@ export type Offered = Experiment & { offers: Offer[] };
 export function currentExperiment(app: App): Offered | null {
   const { lab, run, actions } = app;
   const experiment = lab?.experiment();
-  if (!lab || !experiment) return null;
+  if (!lab || !experiment || run.hidesAnswers) return null;
   const { repair, repair_text, repair_leads_on } = experiment;
   const offers: Offer[] = [];
   if (actions.mayUndo(experiment))

@@ -8,7 +8,8 @@ import { t } from "../ui/language.ts";
 import { unbroken } from "../ui/words.ts";
 
 /** The ending of the open lesson. A search that finds nothing ends its lesson without a run. */
-export function currentEnding({ lab, searchLesson }: App): Ending | null {
+export function currentEnding({ lab, look, searchLesson }: App): Ending | null {
+  if (look.hidesAnswers) return null;
   const ending = lab?.story()?.ending ?? null;
   if (!lab || !searchLesson.isOn) return ending;
   if (!searchLesson.isComplete) return null;

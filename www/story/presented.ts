@@ -85,7 +85,8 @@ class Step extends Part {
 
   #draw() {
     const { lab, run, runs, presenter } = this.app;
-    const parts = presenter.isOn && !runs.trace && lab && run.traits.hasStepLine ? lab.lessonParts() : null;
+    const hasLine = run.traits.hasStepLine && !run.hidesAnswers;
+    const parts = presenter.isOn && !runs.trace && lab && hasLine ? lab.lessonParts() : null;
     const isOver = parts !== null && presenter.isComplete;
     const isSearch = presenter.mayPerform && this.app.searchLesson.isOn;
     this.hidden = !parts || !(isOver || isSearch || (presenter.hasSteps && !this.app.time.isAtLimit));

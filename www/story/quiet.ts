@@ -22,7 +22,7 @@ export function isQuiet(app: App) {
 }
 
 /** Whether calling a rule broken would answer the lesson's prediction. */
-export const isOutcomeOpen = (app: App) => Boolean(app.run.scenario?.prediction) && isQuiet(app);
+export const isOutcomeOpen = (app: App) => app.look.hidesAnswers || (Boolean(app.run.scenario?.prediction) && isQuiet(app));
 
 export const ruleNotice = (app: App, rule: string) =>
   isOutcomeOpen(app) ? t("Changed rule: {rule}.", { rule }) : t("Broken rule: {rule}.", { rule });

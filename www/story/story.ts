@@ -77,8 +77,13 @@ class Story extends Part {
     this.#setUnfolded(this.#showsReport);
   }
 
+  /** A search's result names its violation. */
+  get #found() {
+    return this.app.look.hidesAnswers ? null : this.app.explorer.found;
+  }
+
   #drawHead(scenario: ScenarioText) {
-    const { found } = this.app.explorer;
+    const found = this.#found;
     const { question, sentences } = found ? foundHead(found) : scenario;
     const incident = !found && !this.#parts?.is_fix && this.#parts?.incident;
     const isUnfolded = String(this.hasAttribute("data-unfolded"));
@@ -123,7 +128,7 @@ class Story extends Part {
     const [{ lab }, scenario] = [this.app, this.#scenario];
     if (!lab || !scenario) return;
     this.#drawHead(scenario);
-    const { found } = this.app.explorer;
+    const found = this.#found;
     // The workbench has the task of a run with a program, and needs the room.
     const isInWorkbench = this.app.run.program !== null && scenario.steps.length === 0 && !lab.challenge();
     const isReplaced = this.app.run.traits.panel !== "story" && !found;

@@ -39,6 +39,9 @@ export function openDisplay(app: App) {
       rebuild();
     }),
     toggle(t("Pause when a property is violated"), settings.values.stopAtViolation, (on) => settings.set("stopAtViolation", on)),
+    app.run.questionViews.length > 0
+      ? toggle(t("Hide the answers"), app.look.hidesAnswers, (on) => app.look.hideAnswers(on))
+      : "",
     // Presentation mode lives in the URL and is not stored, so the next visit starts without it.
     toggle(t("Presentation mode: larger text, steps with Page Down"), settings.values.present, (on) =>
       settings.override("present", on),

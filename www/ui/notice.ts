@@ -20,6 +20,7 @@ const LISTED = 2;
 export function showNotice(app: App, look?: LookQuery) {
   const more = look ? unlike(app, look) : [];
   app.address.problems.push(...more);
+  if (look?.model) chooseModel(app, look.model);
   if (look?.select && !more.some(({ name }) => name === "select")) choose(app, look.select);
   if (app.address.problems.length === 0 || app.run.failure) return;
   const there = document.querySelector("netsplit-notice");
@@ -42,6 +43,14 @@ export function showFileNotice(app: App, first: string[] = []) {
   showNotice(app);
 }
 
+function chooseModel({ lab, look, address, frames }: App, value: string) {
+  const known = lab?.standings().map(({ model }) => model) ?? [];
+  const model = known.find((each) => each === value);
+  if (model) look.sight.history = { model };
+  else address.problems.push(known.length > 0 ? { name: "model", value, known } : { name: "model" });
+  frames.changed("look");
+}
+
 /** @param select in the format of `Look.selection` */
 function choose(app: App, select: string) {
   const [first = "", ...others] = select.startsWith("node:") ? select.split(",") : [select];
@@ -55,10 +64,11 @@ function choose(app: App, select: string) {
 }
 
 /** The parts of the query that the open run does not have. */
-function unlike({ run: { system, views } }: App, { view, select }: LookQuery): Problem[] {
+function unlike({ run: { system, views, hidesAnswers } }: App, { view, select, answers }: LookQuery): Problem[] {
   const problems: Problem[] = [];
   if (!system) return problems;
   if (view && !views.some((each) => each === view)) problems.push({ name: "view", value: view, known: views });
+  if (answers === "0" && !hidesAnswers) problems.push({ name: "", value: t("This run cannot hide its answers.") });
   const [, nodes] = /^node:(.*)/.exec(select ?? "") ?? [];
   const there = nodes?.split(",").every((node) => system.nodes.some(({ id }) => String(id) === node)) ?? isLinkable(select ?? "");
   if (select && !there) problems.push({ name: "select", value: select });

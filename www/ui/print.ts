@@ -25,6 +25,7 @@ export function preparePrint(app: App) {
     const options = { ...app.look.paintOptions(SIZE), theme: "light" as const, verdicts_elsewhere: false, both: true };
     const svg = app.look.diagram?.(SIZE) ?? lab.svg(app.look.view, options);
     const picture = svg.ok && drawn(svg.value);
+    const events = app.look.hidesAnswers ? [] : lab.recentEvents("story", ROWS);
     sheet = h(
       "section",
       { class: "sheet" },
@@ -42,7 +43,7 @@ export function preparePrint(app: App) {
       h(
         "table",
         null,
-        lab.recentEvents("story", ROWS).map((row) => h("tr", null, h("td", null, time(row.at_us)), h("td", null, row.text))),
+        events.map((row) => h("tr", null, h("td", null, time(row.at_us)), h("td", null, row.text))),
       ),
     );
     document.body.append(sheet);

@@ -1,5 +1,6 @@
 //! `netsplit svg`: the picture of a moment.
 
+use super::selection::shape_id;
 use super::{Done, Failure, Language, Source, duration};
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::palette::Theme;
@@ -34,6 +35,12 @@ pub(super) struct Arguments {
     /// View to draw, such as cluster or log (default: the scenario's)
     #[arg(long)]
     view: Option<String>,
+    /// Select this node, or this event of a given diagram
+    #[arg(long, value_name = "NAME")]
+    select: Option<String>,
+    /// Draw only the question: a history, clocks or given logs without their answers
+    #[arg(long)]
+    hide_answers: bool,
     /// Color theme: light or dark
     #[arg(long, default_value = "light", value_parser = theme)]
     theme: Theme,
@@ -78,17 +85,41 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
         Err(moment) => playback.seek_moment(moment),
     };
     playback.work(&mut |_| false);
+    if let Some(given) = playback.given().filter(|given| given.text.is_some()) {
+        own_view.get_or_insert(given.view.to_owned());
+    }
     if let Some(number) = arguments.stop {
         own_view = Some(go_to_stop(&mut playback, number)?);
     }
+    if arguments.hide_answers {
+        own_view = Some(question_view(&playback, arguments.view.as_deref(), own_view.as_deref())?.to_owned());
+        playback.hide_answers(true);
+    }
     let views: Vec<&str> = playback.system().view_texts.iter().map(|view| view.id).collect();
     let view = arguments.view.clone().or(own_view).unwrap_or_else(|| views.first().copied().unwrap_or_default().to_owned());
-    let options = ViewOptions { lang, ..ViewOptions::sized(arguments.width.into(), arguments.height.into()) };
+    let selected = arguments.select.as_ref().map(|name| shape_id(&playback, &view, name)).transpose()?;
+    let options = ViewOptions { lang, selected, ..ViewOptions::sized(arguments.width.into(), arguments.height.into()) };
     let scene = playback
         .whole_scene(&view, &options)
         .ok_or_else(|| Diagnostic::at("--view", format!("unknown view `{view}`"), did_you_mean(&view, views.iter().copied())))?;
     out.write_all(to_svg(&scene, arguments.theme.palette()).as_bytes())?;
     Ok(())
+}
+
+/// The view to draw without answers: the one that was `asked` for, the scenario's `own`, or else the first that can hide them.
+fn question_view(playback: &Playback, asked: Option<&str>, own: Option<&str>) -> Result<&'static str, Diagnostic> {
+    let views = playback.question_views();
+    if let Some(view) = views.iter().copied().find(|view| Some(*view) == asked.or(own)) {
+        return Ok(view);
+    }
+    let (message, hint) = match (views.first().copied(), asked) {
+        (Some(first), None) => return Ok(first),
+        (Some(_), Some(view)) => {
+            (format!("the view `{view}` cannot hide its answers"), format!("use --view {}", views.join(" or ")))
+        }
+        (None, _) => ("no view of this run can hide its answers".to_owned(), "leave the option out".to_owned()),
+    };
+    Err(Diagnostic::at("--hide-answers", message, hint))
 }
 
 /// Moves to the stop with this number, and returns its view.

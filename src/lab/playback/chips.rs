@@ -83,7 +83,7 @@ impl Playback {
             let text = words::format(self.row_context().lang, "chip.not-sent", &[]);
             chips.push(Chip { text, violated: true }, "");
         }
-        if !options.verdicts_elsewhere {
+        if !options.verdicts_elsewhere && !self.hides_answers() {
             self.add_violation_chip(&mut chips);
         }
         self.add_rule_chips(&mut chips, options);
@@ -111,7 +111,8 @@ impl Playback {
     fn add_rule_chips(&self, chips: &mut ChipRow, options: &ViewOptions) {
         let RowContext { lang, names } = *self.row_context();
         // The word "broken" would answer the prediction beside the picture.
-        let state = if options.verdicts_elsewhere && self.is_outcome_open() { "changed" } else { "broken" };
+        let is_open = self.hides_answers() || (options.verdicts_elsewhere && self.is_outcome_open());
+        let state = if is_open { "changed" } else { "broken" };
         let mutants = self.mutants();
         if mutants.len() > NAMED_RULES_MAX {
             let text = words::format(lang, &format!("chip.rules-{state}"), &[("n", &mutants.len().to_string())]);

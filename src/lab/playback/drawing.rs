@@ -20,6 +20,9 @@ const PLACEHOLDER_SIZE: f64 = 14.0;
 impl Playback {
     /// The picture of a view at the cursor; `None` if no run has such a view.
     pub fn scene(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
+        if self.hides_answers() {
+            return self.bare_scene(view, options);
+        }
         if let Some(place) = self.walkthrough() {
             return if place.off_route { self.bare_scene(view, options) } else { self.route_scene(&place, view, options) };
         }
@@ -70,9 +73,10 @@ impl Playback {
         let system = entry(self.row_context().names.system)?;
         let declared = system.views.iter().find(|known| known.id == view)?;
         let with_past = self.controls().draw_past.iter().find(|(id, _)| *id == view);
-        Some(self.beneath_chips(options, |options| match with_past {
-            Some((_, draw)) => draw(&self.view_input(options), Past::of(self)),
-            None => (declared.draw)(&self.view_input(options)),
+        Some(self.beneath_chips(options, |options| match (self.question_scene(view, options), with_past) {
+            (Some(scene), _) => scene,
+            (None, Some((_, draw))) => draw(&self.view_input(options), Past::of(self)),
+            (None, None) => (declared.draw)(&self.view_input(options)),
         }))
     }
 
@@ -108,11 +112,11 @@ impl Playback {
     /// In a pair, the other run's history is placed beside it.
     pub fn history(&self, model: Model) -> HistoryView<'_> {
         let lang = self.row_context().lang;
-        let focused = HistoryView::of_run(self.judged_run(), model, self.playing, lang);
+        let focused = HistoryView::of_run(self.judged_run(), model, self.playing, lang).with_answers(self.answers);
         if !self.is_pair() {
             return focused;
         }
-        let other = HistoryView::of_run(self.other_run(), model, self.playing, lang);
+        let other = HistoryView::of_run(self.other_run(), model, self.playing, lang).with_answers(self.answers);
         focused.beside(other, self.focus() == RunSide::First)
     }
 

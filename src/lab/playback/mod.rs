@@ -4,6 +4,7 @@
 //! whatever its arguments and whatever came before.
 
 mod annotation;
+mod answers;
 mod board;
 mod by_hand;
 mod challenge;
@@ -13,6 +14,7 @@ mod code;
 mod controls;
 mod drawing;
 mod experiment;
+mod given;
 pub(crate) mod kind;
 mod lesson;
 mod links;
@@ -44,10 +46,12 @@ pub use crate::systems::service::ServiceState;
 // The rows are the data of the page's panels. `netsplit.d.ts` documents them.
 #[doc(hidden)]
 pub use {
+    crate::systems::given::Answer as GivenAnswer,
     board::{ActiveFault, FaultBoard, FaultSlider, FaultSwitch, FaultSwitchRow, Press, QuickAction, SliderStop},
     code::ProgramRow,
     controls::{BoardRow, FaultRow},
     experiment::ExperimentRow,
+    given::GivenRow,
     lesson::{ChangeRow, EndRow},
     made_lesson::{LessonForm, MadeLesson, MadeStep},
     movable::MovableRow,
@@ -77,6 +81,7 @@ use crate::contract::run::Run;
 use crate::scenario::Lesson;
 use crate::sim::plan::{Action, Intervention, Moment, Plan};
 use crate::systems::fault_log::FaultLog;
+use crate::systems::given::Answers;
 use crate::timeline::steps::Steps;
 use crate::timeline::{Acted, BranchId, BranchInfo, BranchName, Predicate, Progress, Session, StepKind, Stop};
 use crate::view::rows::{EventRow, RowContext};
@@ -145,6 +150,7 @@ pub struct Playback {
     /// By run.
     row_contexts: [RowContext; 2],
     kind: RunKind,
+    answers: Answers,
     pub(super) fault_log: RefCell<Option<FaultLog>>,
     pub(super) playing: bool,
     speed: f64,
@@ -247,6 +253,7 @@ impl Playback {
             space_time: None,
             row_contexts,
             kind,
+            answers: Answers::Shown,
             fault_log: RefCell::default(),
             playing: false,
             speed: speed.clamp(SPEED_MIN, SPEED_MAX),
@@ -362,7 +369,7 @@ impl Playback {
     /// Sets the conditions that pause playback.
     pub fn set_pause_on(&mut self, on: PauseOn) {
         self.pause_on = on;
-        self.session.pause_on_violation(on.violation);
+        self.session.pause_on_violation(on.violation && !self.hides_answers());
     }
 
     /// Does one frame's work: continues the job if there is one, otherwise plays `elapsed_ms` of real time unless paused.

@@ -134,8 +134,8 @@ impl Playback {
         RunRow {
             name: self.run_name(which),
             about: self.run_about(which),
-            violated: self.session.part(which).fallen(),
-            tally: self.with_focus(which, Playback::tally),
+            violated: if self.hides_answers() { 0 } else { self.session.part(which).fallen() },
+            tally: if self.hides_answers() { Vec::new() } else { self.with_focus(which, Playback::tally) },
         }
     }
 

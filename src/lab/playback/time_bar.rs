@@ -88,6 +88,9 @@ impl Playback {
             let label = words::violated_properties(lang, &[anomaly.verdict.property]);
             insert_by_time(&mut rows, ShortMarkRow { at_us: anomaly.at_us, shape: "violation", label });
         }
+        if self.hides_answers() {
+            rows.retain(|row| row.shape != "violation");
+        }
         if let Some(difference) = self.session.difference() {
             let label = words::word(lang, "pair.first-difference").to_owned();
             insert_by_time(&mut rows, ShortMarkRow { at_us: difference.at_us, shape: "difference", label });

@@ -16,6 +16,20 @@ fn text(x: f64, y: f64, content: impl Into<String>) -> Shape {
     Shape::text(Point::new(x, y), content, SIZE).anchored(Anchor::Start)
 }
 
+fn heading_line(top: f64, content: String) -> Shape {
+    Shape::text(Point::new(MARGIN, top + LINE / 2.0), content, HEADING).anchored(Anchor::Start)
+}
+
+/// Writes the bold lines at the top, and returns the y below them.
+fn add_title(scene: &mut Scene, title: &str, color: Role) -> f64 {
+    let mut top = MARGIN;
+    for line in wrap(title, HEADING, (scene.width - 2.0 * MARGIN) / Text::BOLD, usize::MAX) {
+        scene.push(heading_line(top, line).bold().filled(color));
+        top += LINE;
+    }
+    top
+}
+
 impl HistoryView<'_> {
     /// A picture that stands alone: verdict, reason, lanes, and which operations they show.
     pub fn scene(&self, position: Position, options: &ViewOptions) -> Scene {
@@ -33,19 +47,20 @@ impl HistoryView<'_> {
         scene
     }
 
-    /// A scene with the verdict and its reason, and the top of the space below them.
+    /// A scene with the verdict and its reason, or with the question, and the top of the space below them.
     fn heading(&self, options: &ViewOptions) -> (Scene, f64) {
+        if let Some(question) = self.question() {
+            let mut scene = Scene::new(options.width, options.height, question.clone());
+            let top = add_title(&mut scene, &question, Role::Ink);
+            return (scene, top + PADDING);
+        }
         let status = self.standing();
         let verdict = capital(status.verdict);
         let mut scene = Scene::new(options.width, options.height, format!("{verdict}. {}", status.sentence));
-        let room = options.width - 2.0 * MARGIN;
         let color = if status.status == "violated" { self.highlight().0 } else { Role::Ink };
-        let line = |content: String| Shape::text(Point::new(MARGIN, LINE / 2.0), content, HEADING).anchored(Anchor::Start);
-        let heading =
-            wrap(&verdict, HEADING, room / Text::BOLD, usize::MAX).into_iter().map(|content| line(content).bold().filled(color));
-        let mut top = MARGIN;
-        for shape in heading.chain(wrap(&status.sentence, HEADING, room, usize::MAX).into_iter().map(line)) {
-            scene.push(shape.moved(0.0, top));
+        let mut top = add_title(&mut scene, &verdict, color);
+        for line in wrap(&status.sentence, HEADING, options.width - 2.0 * MARGIN, usize::MAX) {
+            scene.push(heading_line(top, line));
             top += LINE;
         }
         (scene, top + PADDING)

@@ -186,7 +186,7 @@ impl HistoryView<'_> {
     pub(super) fn place(&self, mut indexes: Vec<u32>, stacked: bool, width: f64, height: f64) -> Layout {
         sorted::sort_by(&mut indexes, Ord::cmp);
         let bar = |index: u32| {
-            let (label, rank) = (self.bar_label(index), self.source.rank(index).map(|rank| rank.to_string()));
+            let (label, rank) = (self.bar_label(index), self.rank(index).map(|rank| rank.to_string()));
             Bar { index, label, broken: Vec::new(), rank, left: 0.0, right: 0.0, row: 0 }
         };
         let mut layout = Layout { bars: indexes.into_iter().map(bar).collect(), stacked, ..Layout::default() };

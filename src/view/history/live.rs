@@ -8,6 +8,7 @@ use crate::contract::keys;
 use crate::contract::run::Run;
 use crate::judge::{History, Judgment, Labels, Model, ModelStatus, Operation};
 use crate::sim::naming::NodeNames;
+use crate::systems::given::Answers;
 use crate::words::{self, Lang};
 use std::cell::OnceCell;
 use std::sync::LazyLock;
@@ -23,6 +24,8 @@ struct RunSource<'a> {
     consistency: &'a Consistency,
     system: &'static str,
     names: NodeNames,
+    /// Whether no rule is broken and no check has failed.
+    is_sound: bool,
     /// `None` if operations are not numbered.
     ranks: Option<OnceCell<Ranks>>,
 }
@@ -59,10 +62,12 @@ impl<'a> HistoryView<'a> {
         let promised = consistency.promised().iter().any(implies);
         let variant = || run.label().map(|(name, _)| name);
         let name = || variant().unwrap_or_else(|| words::name(lang, &format!("system.{system}"), system));
+        let is_sound = run.fallen() == 0 && run.naming().broken_rules().is_empty();
         HistoryView {
-            source: Box::new(RunSource { consistency, system, names: run.naming(), ranks }),
+            source: Box::new(RunSource { consistency, system, names: run.naming(), is_sound, ranks }),
             model,
             finding,
+            answers: Answers::Shown,
             unpromised_by: (!promised).then(name),
             home: Position::UpTo(u32::MAX),
             lang,
@@ -96,6 +101,11 @@ impl Source for RunSource<'_> {
 
     fn system(&self) -> &'static str {
         self.system
+    }
+
+    fn lease_remark(&self, lang: Lang) -> Option<&'static str> {
+        let remark = if self.is_sound { "expired" } else { "unreleased" };
+        words::text(lang, &format!("{}.history.{remark}", self.system))
     }
 
     fn time_us(&self, moment: u32) -> Option<u64> {

@@ -9,6 +9,7 @@ mod explain;
 mod file;
 mod layout;
 mod live;
+mod question;
 mod report;
 mod transactions;
 mod window;
@@ -24,6 +25,7 @@ pub(crate) use workload::workload_check;
 
 use crate::import::traces;
 use crate::judge::{Assessment, Convergence, Evidence, Model, Operation, Reason, Value};
+use crate::systems::given::Answers;
 use crate::words::{self, Lang};
 
 /// The operations of a file or a live run, with their names, times and places.
@@ -48,6 +50,11 @@ trait Source {
     /// The id of a run's system; empty for a file.
     fn system(&self) -> &'static str {
         ""
+    }
+
+    /// The sentence that explains a second grant without a release, if the locks are leases.
+    fn lease_remark(&self, _lang: Lang) -> Option<&'static str> {
+        None
     }
 
     /// An operation's text, if its call does not describe it.
@@ -128,6 +135,7 @@ pub struct HistoryView<'a> {
     source: Box<dyn Source + 'a>,
     model: Model,
     finding: Finding<'a>,
+    answers: Answers,
     /// The name of the system, if it does not promise the model.
     unpromised_by: Option<&'static str>,
     /// Where the view opens if there is no evidence.
@@ -155,7 +163,15 @@ impl HistoryView<'_> {
     }
 
     fn evidence(&self) -> Option<&Evidence> {
-        if let Finding::Violated(evidence) = self.finding { Some(evidence) } else { self.source.evidence() }
+        match self.finding {
+            _ if self.answers == Answers::Hidden => None,
+            Finding::Violated(evidence) => Some(evidence),
+            _ => self.source.evidence(),
+        }
+    }
+
+    fn rank(&self, index: u32) -> Option<u32> {
+        if self.answers == Answers::Hidden { None } else { self.source.rank(index) }
     }
 
     fn mark(&self, index: u32) -> Option<Mark> {

@@ -111,6 +111,8 @@ pub struct Page {
     pub shown: Vec<OperationRow>,
     /// Left, top, width and height of each one's bar.
     pub boxes: Vec<[f64; 4]>,
+    /// While the answers are hidden: `Is this history linearizable?`
+    pub question: Option<String>,
 }
 
 impl HistoryView<'_> {
@@ -119,25 +121,40 @@ impl HistoryView<'_> {
         if let Some(CheckRow { property, status, verdict, sentence, .. }) = self.source.check(self.lang) {
             return StandingRow { model: property, status, promised: true, verdict, sentence };
         }
-        let model = self.source.assessment().map_or(self.model.name(), |assessment| assessment.model);
-        let model = if self.source.convergence().is_some() { "eventual" } else { model };
+        let model = self.model_name();
         let status = match self.finding {
             Finding::Passes => "passes",
             Finding::Violated(_) => "violated",
             Finding::PassesUpTo(_) | Finding::Unknown(_) | Finding::Unjudged => "unknown",
         };
-        let name =
-            if model == Model::Linearizable.name() && self.source.has_transactions() { "strict-serializable" } else { model };
+        let name = self.model_key();
         let own = words::text(self.lang, &format!("judge.{name}.{status}"));
-        // Isolation levels have the same names in all languages.
-        let title = || words::text(self.lang, &format!("judge.{name}")).map_or_else(|| name.replace('-', " "), str::to_owned);
-        let mut verdict = own.map_or_else(|| self.say(status, &[("model", &title())]), str::to_owned);
+        let mut verdict = own.map_or_else(|| self.say(status, &[("model", &self.model_title())]), str::to_owned);
         if let (Finding::Violated(_), Some(system)) = (self.finding, self.unpromised_by) {
             verdict = self.say("unpromised", &[("verdict", &verdict), ("system", system)]);
         }
         let mut sentence = capital(self.statement().or_else(|| self.eventual_sentence()).unwrap_or_else(|| self.sentence()));
         sentence.extend(self.source.aside().map(|key| format!(" {}", self.say(key, &[]))));
         StandingRow { model, status, promised: self.unpromised_by.is_none(), verdict, sentence }
+    }
+
+    fn model_name(&self) -> &'static str {
+        if self.source.convergence().is_some() {
+            return "eventual";
+        }
+        self.source.assessment().map_or(self.model.name(), |assessment| assessment.model)
+    }
+
+    /// The model's name in the catalog. Linearizable transactions are called strictly serializable.
+    pub(super) fn model_key(&self) -> &'static str {
+        let model = self.model_name();
+        if model == Model::Linearizable.name() && self.source.has_transactions() { "strict-serializable" } else { model }
+    }
+
+    /// Isolation levels have the same titles in all languages.
+    pub(super) fn model_title(&self) -> String {
+        let name = self.model_key();
+        words::text(self.lang, &format!("judge.{name}")).map_or_else(|| name.replace('-', " "), str::to_owned)
     }
 
     /// The reason that an assessment gives, with the history's names.
@@ -227,6 +244,7 @@ impl HistoryView<'_> {
                 .map(|area| [area.left, area.top, area.width, area.height])
                 .collect(),
             caption: bands.last().map(|last| last.caption.clone()).unwrap_or_default(),
+            question: self.question(),
         }
     }
 

@@ -47,6 +47,19 @@ impl HistoryView<'_> {
         fill(words::word(self.lang, &format!("judge.{key}")), &args)
     }
 
+    /// The microseconds between two moments, if the history has times and the second one is later.
+    pub(super) fn span_us(&self, from: u32, to: u32) -> Option<u64> {
+        self.source.time_us(to)?.checked_sub(self.source.time_us(from)?).filter(|us| *us > 0)
+    }
+
+    /// How long before `second` began `first` had ended. If `second` took long, a plain "earlier" would understate the time up to
+    /// its result.
+    pub(super) fn earlier(&self, first: &Operation, second: &Operation) -> String {
+        let Some(gap_us) = self.span_us(first.returned, second.invoked) else { return self.say("earlier", &[]) };
+        let is_slow = self.span_us(second.invoked, second.returned) > Some(gap_us / 2);
+        self.say(if is_slow { "earlier.than-start" } else { "earlier.by" }, &[("time", &words::duration(self.lang, gap_us))])
+    }
+
     pub(super) fn client(&self, client: u32) -> String {
         abridged(&self.source.client(self.lang, client), CHARACTERS_MAX)
     }
@@ -219,7 +232,7 @@ impl HistoryView<'_> {
             (operation.outcome == Outcome::Unknown).then(|| self.say("no-answer", &[])),
             span("time", "times", moments.map(|moment| self.source.time(self.lang, moment))),
             span("line", "lines", moments.map(|moment| Some(self.source.line(moment)?.to_string()))),
-            self.source.rank(index).map(|rank| self.say("rank", &[("n", &rank.to_string())])),
+            self.rank(index).map(|rank| self.say("rank", &[("n", &rank.to_string())])),
             mark.map(|key| self.say(key, &[])),
         ];
         parts.into_iter().flatten().collect::<Vec<_>>().join(", ")

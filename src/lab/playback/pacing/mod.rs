@@ -76,7 +76,8 @@ impl Playback {
     /// The effect of [`set_pacing`](Playback::set_pacing) at the cursor.
     pub fn pacing(&self) -> PacingRow {
         let Some(pacer) = self.pacer() else { return PacingRow { factor: 1.0, callout: None } };
-        PacingRow { factor: pacer.factor, callout: pacer.dwells_on.as_ref().and_then(|highlight| self.meaning_of(highlight)) }
+        let told = if self.hides_answers() { None } else { pacer.dwells_on.as_ref() };
+        PacingRow { factor: pacer.factor, callout: told.and_then(|highlight| self.meaning_of(highlight)) }
     }
 
     /// The pacer, unless something else has moved the cursor since its latest frame.

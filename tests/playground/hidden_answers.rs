@@ -1,0 +1,87 @@
+//! *Hide the answers* in the History view, around any picture, and on the command line.
+
+use crate::support::command::netsplit_command;
+use crate::support::lab::{lab_at, lab_of};
+use crate::support::legibility::assert_legible;
+use crate::support::scenarios::{plan_of, plan_with_steps};
+use crate::support::scenes::texts;
+use netsplit::drawing::layout::ViewOptions;
+use netsplit::drawing::palette::Theme;
+use netsplit::drawing::svg::to_svg;
+use netsplit::judge::Model;
+use netsplit::lab::playback::Playback;
+use netsplit::view::history::Position;
+
+const STALE_READ: &str = "raft/local-leader-read";
+const END_US: u64 = 4_000_000;
+
+fn picture(lab: &Playback) -> String {
+    to_svg(&lab.whole_scene("history", &ViewOptions::sized(960.0, 600.0)).unwrap(), Theme::Light.palette())
+}
+
+fn gives_away(svg: &str) -> bool {
+    let text = svg.to_lowercase();
+    ["not linearizable", "contradiction", "in the order", "violated", "stale", "although"].iter().any(|word| text.contains(word))
+}
+
+#[test]
+fn a_hidden_history_only_asks_and_its_key_comes_back() {
+    for id in [STALE_READ, "raft/write-at-risk", "store/not-causal", "store/lost-increment", "store/one-partition"] {
+        let mut lab = lab_at(plan_with_steps(id), END_US);
+        let key = picture(&lab);
+        assert!(gives_away(&key), "{id}");
+        lab.hide_answers(true);
+        let problem = picture(&lab);
+        assert!(problem.contains("Is this history linearizable?") && !gives_away(&problem), "{id}: {problem}");
+        lab.hide_answers(false);
+        assert_eq!(picture(&lab), key, "{id}");
+    }
+}
+
+#[test]
+fn hidden_lanes_are_the_same_under_every_model_and_do_not_open_at_the_evidence() {
+    let mut lab = lab_at(plan_with_steps(STALE_READ), END_US);
+    lab.hide_answers(true);
+    let phone = ViewOptions::sized(360.0, 200.0);
+    let newest = lab.history(Model::MonotonicWrites).lanes(Position::UpTo(u32::MAX), &phone);
+    for model in Model::ALL {
+        assert_eq!(lab.history(model).lanes(Position::Evidence, &phone), newest);
+        let scene = lab.history(model).scene(Position::Evidence, &phone);
+        assert!(scene.label.ends_with('?') && scene.label.starts_with(texts(&scene)[0]), "{}", scene.label);
+        assert_legible(&scene, model.name());
+    }
+}
+
+#[test]
+fn a_hidden_violation_neither_pauses_playback_nor_marks_the_time_bar() {
+    for hidden in [false, true] {
+        let mut lab = lab_of(plan_with_steps(STALE_READ));
+        lab.hide_answers(hidden);
+        lab.set_speed(1_000.0);
+        lab.set_playing(true);
+        while lab.cursor().playing && lab.cursor().at_us < END_US {
+            lab.tick(50.0, &mut |_| false);
+        }
+        assert_eq!(lab.cursor().playing, hidden);
+        assert_eq!(lab.time_bar().marks.iter().any(|mark| mark.shape == "violation"), !hidden);
+    }
+}
+
+#[test]
+fn a_run_names_the_views_that_can_hide_their_answers() {
+    assert_eq!(lab_of(plan_of("raft/play")).question_views(), ["history"]);
+    assert_eq!(lab_of(plan_of("clock/play")).question_views(), ["clocks"]);
+    let raft = lab_of(plan_of("raft/play"));
+    let given = raft.given_plan(raft.given().unwrap().example).unwrap();
+    assert_eq!(lab_of(given).question_views()[0], "log");
+}
+
+#[test]
+fn the_command_line_draws_the_question_and_refuses_a_view_that_would_show_answers() {
+    let draw = |more: &[&str]| netsplit_command().args(["svg", "--hide-answers"]).args(more).output().unwrap();
+    let problem = String::from_utf8(draw(&[STALE_READ, "--steps"]).stdout).unwrap();
+    assert!(problem.contains("Is this history linearizable?") && !gives_away(&problem));
+    let refused = draw(&[STALE_READ, "--view", "cluster"]);
+    assert_eq!(refused.status.code(), Some(2));
+    assert!(String::from_utf8_lossy(&refused.stderr).contains("use --view history"));
+}
