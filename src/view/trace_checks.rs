@@ -7,9 +7,12 @@ use crate::import::traces::Trace;
 use crate::import::traces::raft_log::check::{ELECTION_SAFETY, Outcome, Verdict, check};
 use crate::import::traces::raft_log::wording::Reading;
 pub use crate::import::traces::raft_log::wording::{Meaning, Wording};
-use crate::import::traces::raft_log::{has_facts, unread};
+use crate::import::traces::raft_log::{LIBRARY, has_facts, unread};
 use crate::words::Lang;
 use serde::Serialize;
+
+/// The properties that need lines about log entries.
+const ABOUT_ENTRIES: [&str; 4] = ["log-matching", "leader-completeness", "state-machine-safety", "commits-rise"];
 
 /// What the lines of a log show about one property.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -83,7 +86,9 @@ fn unread_line(lang: Lang, trace: &Trace) -> String {
 fn row(lang: Lang, trace: &Trace, property: &'static str, verdict: &Verdict) -> TraceCheckRow {
     let say = |key: &str| counted(lang, &format!("log-check.{key}"), verdict.lines, &[]);
     let own = |part: &str| say(&format!("{property}.{part}"));
+    let is_of_library = trace.fields.iter().any(|name| name == LIBRARY);
     let (status, text) = match verdict.outcome {
+        Outcome::Untold if is_of_library && ABOUT_ENTRIES.contains(&property) => ("unknown", say("no-entries")),
         Outcome::Untold if verdict.evidence.is_empty() => ("unknown", own("needs")),
         Outcome::Untold => ("unknown", format!("{} {}", own("needs"), say("mentions"))),
         Outcome::Unread => ("unknown", unread_line(lang, trace)),

@@ -182,3 +182,18 @@ fn the_format_is_detected_in_any_encoding() {
     let go = crate::foreign::read(Format::Shiviz, b"(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\na {\"a\":1}\nx\n");
     assert_eq!(only(&go).events.len(), 1);
 }
+
+#[test]
+fn only_the_clocks_of_two_hosts_can_be_skewed() {
+    for (host, at_us, code) in [
+        ("a", 5_000_000, "time-coarse"),
+        ("b", 5_084_000, "time-coarse"),
+        ("a", 5_084_101, "time-own-back"),
+        ("b", 4_000_000, "time-back"),
+    ] {
+        let after = if host == "a" { "" } else { r#","after":{"a":1}"# };
+        let cause = r#"{"host":"a","event":"first","at_us":5084102}"#;
+        let effect = format!(r#"{{"host":"{host}","event":"second","at_us":{at_us}{after}}}"#);
+        assert_eq!(found(&jsonl(&format!("{cause}\n{effect}\n")))[0].0, code);
+    }
+}

@@ -223,3 +223,16 @@ fn a_vote_without_a_term_takes_its_candidates() {
         |term| test(&format!("S0 becomes candidate T1 | S1 votes for S0 | S2 becomes candidate T{term} | S1 votes for S2"));
     assert_eq!([conflicts(&with(1)), conflicts(&with(2))], ["one-vote unknown [3, 5]", ""]);
 }
+
+#[test]
+fn a_warning_without_a_time_leaves_the_files_of_etcd_in_order() {
+    let older = "[WARNING] A flag is deprecated
+2025-03-04 09:00:05.084102 I | etcdserver: starting member 8e9e05c52164694d in cluster aa01
+raft2025/03/04 09:00:05 INFO: 8e9e05c52164694d became leader at term 2\n";
+    let newer = older.replace("09:00", "09:30").replace("term 2", "term 3");
+    let trace = open(&[&newer, older]).remove(0);
+    assert!(trace.timed);
+    let rows = checks(Lang::En, &trace);
+    assert!(rows.iter().all(|row| row.evidence.is_empty()), "{rows:?}");
+    assert_eq!(rows.iter().filter(|row| row.text.contains("does not log its entries")).count(), 4);
+}

@@ -118,3 +118,20 @@ fn client_names_that_differ_only_in_spelling_are_pointed_out() {
     assert_eq!(notices("ann", "anna"), []);
     assert_eq!(read(script("ann write 1").replacen("ann", "Ann", 1)).unwrap_err().code, "history-no-call-alike");
 }
+
+#[test]
+fn a_second_grant_may_follow_an_expired_lease() {
+    let judged = |operations| report(&script(operations), Some(Linearizable));
+    let twice = judged("0 acquire nil | 0 extend nil | 1 acquire nil | 1 release nil");
+    assert_eq!((twice.status, twice.causes[0].line), ("violated", 6));
+    assert!(twice.causes[0].message.contains("never expire"));
+    assert!(judged("0 acquire nil | 0 release nil | 0 release nil").causes.is_empty());
+    assert_eq!(judged("0 acquire nil | 0 renew nil | expiry release nil | 1 acquire nil | 0 release nil !").status, "passes");
+}
+
+#[test]
+fn only_the_extensions_of_a_lock_are_skipped() {
+    assert_eq!(read(script("0 acquire nil | 0 keep-alive nil")).unwrap().notices[0].code, "history-extend");
+    assert!(read(script("0 append 1 | 0 extend [2 3]")).is_err());
+    assert!(read(script("0 extend nil")).is_err());
+}

@@ -282,10 +282,10 @@ class SpaceTime extends Part {
 
   /** Sets the initial window to end just after the cursor, once events are loaded that far. */
   #first(upTo: number, all: number) {
-    const event = this.#subject?.begins() ?? 0;
-    if (upTo < Math.min(event, all)) return;
+    const event = this.#subject?.begins() ?? null;
+    if (event !== null && upTo < Math.min(event, all)) return;
     this.#window.begun = true;
-    if (all <= FIRST) return;
+    if (event === null || all <= FIRST) return;
     this.#window.begin(this.#placeOf(Math.max(0, event - FIRST)), this.#placeOf(Math.min(all - 1, event)));
   }
 

@@ -11,8 +11,8 @@ export type Subject = {
   look: () => Partial<Look>;
   /** The lanes that are hidden at first. */
   readonly unused?: number[];
-  /** The last event of the initial window. */
-  begins: () => number;
+  /** The last event of the initial window. Null shows all events. */
+  begins: () => number | null;
   /** The starting event for keyboard navigation. */
   latest: () => number;
   /** Null if the source has no playback. */

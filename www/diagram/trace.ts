@@ -4,16 +4,25 @@
  */
 
 import type { App } from "../app/app.ts";
+import type { OpenTrace } from "../app/runs.ts";
 import type { SpaceTimeLook, TraceDiagram } from "../netsplit.js";
 import { executionName, selectEvent } from "../traces/names.ts";
 import { language } from "../ui/language.ts";
 import type { Subject } from "./subject.ts";
 import { FIRST } from "./window.ts";
 
+/** The event at which a trace opens. A Raft log opens at its violation, or else as a whole (null). */
+function firstShown({ file, execution, wording }: OpenTrace) {
+  const judged = file.verdict(execution, wording ?? {});
+  if (!judged) return 0;
+  const violated = judged.verdict.rows.find(({ status }) => status === "violated");
+  return violated?.evidence.at(-1)?.n ?? null;
+}
+
 export class Trace implements Subject {
   #app;
   #element;
-  #made: { of: unknown[]; diagram: TraceDiagram } | null = null;
+  #made: { of: unknown[]; diagram: TraceDiagram; opensAt: number | null } | null = null;
 
   constructor(app: App, element: Element) {
     this.#element = element;
@@ -41,7 +50,7 @@ export class Trace implements Subject {
         )
       : trace.file.diagram(execution, language());
     if (!made.ok) return null;
-    this.#made = { of, diagram: made.value };
+    this.#made = { of, diagram: made.value, opensAt: beside ? 0 : firstShown(trace) };
     return made.value;
   }
 
@@ -66,7 +75,8 @@ export class Trace implements Subject {
   }
 
   begins() {
-    return Math.max(FIRST, (this.selection() ?? 0) + FIRST / 2);
+    const event = this.selection() ?? (this.#made ? this.#made.opensAt : 0);
+    return event === null ? null : Math.max(FIRST, event + FIRST / 2);
   }
 
   latest() {

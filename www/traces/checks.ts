@@ -29,12 +29,23 @@ export function checks(app: App, trace: OpenTrace) {
   const hasError = judged.fields.some(({ problem }) => problem?.weight === "error");
   return fragment(html`
     <p id="result-${++drawn}"><strong>${text}</strong></p>
-    <ul class="findings foreign-checks">${rows.map(verdict)}</ul>
+    <ul class="findings foreign-checks">${folded(rows).map(verdict)}</ul>
     <details class="foreign-wording" ?open=${open}>
       <summary>${t("Your own wording")}</summary>
       ${wordingForm(app, trace, judged.fields)}
       ${trace.wording && html`<p>${hasError ? t("A pattern above has an error and was not used.") : text}</p>`}
     </details>`);
+}
+
+/** Joins the properties that are unknown for the same reason. */
+function folded(rows: TraceCheckRow[]) {
+  const joined: TraceCheckRow[] = [];
+  for (const row of rows) {
+    const last = joined.at(-1);
+    if (row.status === "unknown" && row.evidence.length === 0 && last?.text === row.text) last.title += `. ${row.title}`;
+    else joined.push({ ...row });
+  }
+  return joined;
 }
 
 /** Makes ids unique, because the stage and the panel both show the verdicts. */

@@ -36,6 +36,7 @@ impl Content {
 
 /// The history, and the indexes of the reads that are marked as final.
 pub(super) fn translate(mut draft: Draft, options: &Options) -> Result<(Loaded, Vec<u32>), Finding> {
+    shape::skip_extensions(&mut draft);
     let has_transactions = transactions::split(&mut draft)?;
     let keyed = shape::find_keys(&mut draft, options)?;
     shape::refuse_maps(&draft, options, keyed)?;

@@ -20,6 +20,8 @@ pub(super) enum Function {
     Contains,
     Acquire,
     Release,
+    /// Renews a lock's lease.
+    Extend,
     /// A list of steps, each with a function of its own.
     Transaction,
     /// This and the following belong to Kafka's histories, in which a poll is a `Dequeue`.
@@ -51,6 +53,7 @@ impl Function {
                 b"contains" | b"member" | b"has" => Function::Contains,
                 b"acquire" | b"lock" | b"trylock" => Function::Acquire,
                 b"release" | b"unlock" => Function::Release,
+                b"extend" | b"renew" | b"refresh" | b"keepalive" => Function::Extend,
                 b"txn" | b"transaction" => Function::Transaction,
                 b"send" => Function::Send,
                 b"assign" => Function::Assign,
@@ -65,6 +68,11 @@ impl Function {
     /// Whether only Kafka's histories have the operation. Other files use the same words for remarks.
     pub(super) fn is_kafka(self) -> bool {
         matches!(self, Function::Send | Function::Assign | Function::Subscribe | Function::Crash | Function::Bookkeeping)
+    }
+
+    /// Whether a record with this name and without a call is a remark of the test.
+    pub(super) fn may_be_remark(self) -> bool {
+        self.is_kafka() || self == Function::Extend
     }
 
     /// Whether the operation's value is in its response rather than its invocation.

@@ -137,7 +137,7 @@ impl Pairing {
                 self.complete(record, index, outcome, moment)
             }
             // A remark of the test, such as a nemesis with another name.
-            (Some(Phase::Complete(Outcome::Unknown)), None) if record.function().ok().is_none_or(Function::is_kafka) => {
+            (Some(Phase::Complete(Outcome::Unknown)), None) if record.function().ok().is_none_or(Function::may_be_remark) => {
                 self.skip(line);
                 Ok(())
             }

@@ -85,7 +85,7 @@ pub(super) fn data_type(Draft { entries, terms, .. }: &Draft) -> DataType {
         Enqueue | Dequeue | Drain => Some(DataType::Queue),
         Contains | Broadcast => Some(DataType::Set),
         Acquire | Release => Some(DataType::Lock),
-        Read | Add | Remove | Send | Assign | Subscribe | Crash | Bookkeeping => None,
+        Read | Add | Remove | Extend | Send | Assign | Subscribe | Crash | Bookkeeping => None,
     };
     let needs_set = |entry: &Entry| match entry.function {
         Add => entry.argument.number().is_none(),
@@ -113,5 +113,14 @@ pub(super) fn read_as_nil(draft: &mut Draft, function: Function, answer: &str) {
     for entry in draft.entries.iter_mut().filter(|entry| entry.function == function && entry.answer == answer) {
         entry.answer = Term::NIL;
         draft.notices.add("history-as-nil", draft.moments.line(entry.returned));
+    }
+}
+
+/// Removes the extensions from a lock's history. The judge's locks never expire, so an extension changes nothing.
+pub(super) fn skip_extensions(Draft { entries, moments, notices, .. }: &mut Draft) {
+    let Some(first) = entries.iter().find(|entry| entry.function == Extend) else { return };
+    if entries.iter().any(|entry| matches!(entry.function, Acquire | Release)) {
+        notices.add("history-extend", moments.line(first.invoked));
+        entries.retain(|entry| entry.function != Extend);
     }
 }

@@ -62,7 +62,16 @@ impl Violation<'_> {
         if is_linearizability && let Some(read) = self.suspects().find(|each| each.call == Call::Read(Value::NIL)) {
             notices.push(self.notice("history-nil-read", read, &[]));
         }
+        notices.extend(self.expired_lease());
         notices
+    }
+
+    /// A notice that a lock which was granted twice may have expired in between, which a history does not record.
+    fn expired_lease(&self) -> Option<Finding> {
+        let grants = self.suspects().filter(|each| each.call == Call::Acquire && each.outcome == Outcome::Ok);
+        let latest = grants.max_by_key(|each| each.returned)?;
+        let is_about_release = self.suspects().any(|each| each.call == Call::Release && each.invoked > latest.returned);
+        if is_about_release { None } else { Some(self.notice("history-lease", latest, &[])) }
     }
 
     /// The causes in a history with transactions: those of the first step of the last answer that reads an unwritten value.

@@ -39,7 +39,7 @@ const APPLIED: &str = "raft_applied";
 const COMMAND: &str = "raft_command";
 const LAST_INDEX: &str = "raft_last_index";
 /// The library that wrote a line. Its wording is known, so its facts are exact.
-const LIBRARY: &str = "raft_library";
+pub(crate) const LIBRARY: &str = "raft_library";
 /// A server that has voted for the one that logs the line.
 const VOTER: &str = "raft_voter";
 /// The leader that a server has heard from.

@@ -194,6 +194,8 @@ impl Reader {
     /// Turns the collected records into each server's sequence of events.
     fn arrange(&mut self) {
         let mut records = std::mem::take(&mut self.collected);
+        date_remarks(records.iter_mut().rev());
+        date_remarks(records.iter_mut());
         let attribute = if self.library == Library::RaftRs { groups::attribute } else { servers::attribute };
         self.unread.extend(attribute(&mut records, &self.streams).into_iter().map(|line| (line, None)));
         let mut clusters: BTreeMap<Option<String>, BTreeMap<String, Vec<Record>>> = BTreeMap::new();
@@ -319,6 +321,19 @@ fn cleaned(line: &str) -> String {
     }
     let line = line.replace("\\u001b[", "\u{1b}[").replace("\\u00a0", " ").replace(['\u{a0}', '\u{202f}'], " ");
     without_colors(&line).into_owned()
+}
+
+/// Gives each line without a time and without facts the time of the record before it in its stream. Otherwise one of etcd's
+/// warnings would keep all lines of its server from being sorted.
+fn date_remarks<'a>(records: impl Iterator<Item = &'a mut Record>) {
+    let mut times = BTreeMap::new();
+    for record in records {
+        if let Some(at_us) = record.at_us {
+            times.insert(record.stream, at_us);
+        } else if !record.statement.has_facts() && record.statement.term.is_none() {
+            record.at_us = times.get(&record.stream).copied();
+        }
+    }
 }
 
 /// Sorts a server's records by time, because its files and excerpts come in any order. If the terms show that its clock was set

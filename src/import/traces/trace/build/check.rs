@@ -1,6 +1,7 @@
 //! The strict check: each event's vector clock must dominate the clocks of its predecessors.
 
 use super::{Build, NOWHERE, SLICE_COST, Stage};
+use crate::base::time::{MS, SECOND};
 use crate::import::finding::Finding;
 use crate::import::traces::trace::draft::Raw;
 use crate::import::traces::trace::range;
@@ -26,10 +27,44 @@ impl Times {
 #[derive(Clone, Copy, Debug)]
 struct Back {
     count: u64,
-    /// The first such event; `known` is its cause with the later time.
+    reason: Reason,
+    /// The first such event with that reason; `known` is its cause with the later time.
     first: u32,
     known: u32,
     last: u32,
+}
+
+/// Why an event's time is earlier than that of its cause. The last one that occurs in this list is reported.
+#[derive(Clone, Copy, Debug, PartialEq, PartialOrd)]
+enum Reason {
+    /// The event's time is that of its cause, cut to whole seconds or milliseconds.
+    Precision,
+    OwnClock,
+    Skew,
+}
+
+impl Reason {
+    /// `None` if the times are in order, or one is missing.
+    fn of(event: Raw, cause: Raw) -> Option<Reason> {
+        let (own_us, cause_us) = event.at_us.zip(cause.at_us)?;
+        if own_us >= cause_us {
+            None
+        } else if [MS, SECOND].into_iter().any(|unit| cause_us - cause_us % unit == own_us) {
+            Some(Reason::Precision)
+        } else if event.host == cause.host {
+            Some(Reason::OwnClock)
+        } else {
+            Some(Reason::Skew)
+        }
+    }
+
+    fn code(self) -> &'static str {
+        match self {
+            Reason::Precision => "time-coarse",
+            Reason::OwnClock => "time-own-back",
+            Reason::Skew => "time-back",
+        }
+    }
 }
 
 /// The relation of a predecessor to the event being checked.
@@ -50,10 +85,13 @@ impl Build {
                 return;
             }
             self.sources_checked += 1;
-            let Raw { host, n, at_us, clock, .. } = self.draft.raws[source as usize];
-            let Raw { host: own, at_us: own_us, direct, .. } = self.draft.raws[raw as usize];
-            if at_us.is_some_and(|at_us| own_us.is_some_and(|own_us| at_us > own_us)) {
-                let back = self.times.back.get_or_insert(Back { count: 1, first: raw, known: source, last: raw });
+            let Raw { host, n, clock, .. } = self.draft.raws[source as usize];
+            let Raw { host: own, direct, .. } = self.draft.raws[raw as usize];
+            if let Some(reason) = Reason::of(self.draft.raws[raw as usize], self.draft.raws[source as usize]) {
+                let back = self.times.back.get_or_insert(Back { count: 1, reason, first: raw, known: source, last: raw });
+                if reason > back.reason {
+                    *back = Back { reason, first: raw, known: source, ..*back };
+                }
                 back.count += u64::from(back.last != raw);
                 back.last = raw;
             }
@@ -136,10 +174,10 @@ impl Build {
             let raw = self.draft.raws[first as usize];
             self.draft.find_at(&self.texts.file, raw.clock_at, Finding::notice("time-missing", &[("n", &n.to_string())]));
         }
-        if let Some(Back { count: n, first, known, .. }) = self.times.back {
+        if let Some(Back { count: n, reason, first, known, .. }) = self.times.back {
             let [raw, known] = [first, known].map(|raw| self.draft.raws[raw as usize]);
             let (n, line, host) = (n.to_string(), self.texts.file.cite(known.line), &self.draft.hosts[known.host as usize]);
-            let finding = Finding::notice("time-back", &[("n", &n), ("host", host), ("line", &line)]);
+            let finding = Finding::notice(reason.code(), &[("n", &n), ("host", host), ("line", &line)]);
             self.draft.find_at(&self.texts.file, raw.clock_at, finding);
         }
     }
