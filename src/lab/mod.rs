@@ -20,6 +20,11 @@ pub mod pair;
 pub mod pictures;
 pub mod playback;
 pub mod recorder;
+#[cfg(feature = "cli")]
+#[doc(hidden)]
+pub mod status;
 pub(crate) mod testing;
 #[doc(hidden)] // Public only for the command line and the tests.
 pub mod verification;
+#[doc(hidden)] // Public only for the command line.
+pub mod verified_runs;

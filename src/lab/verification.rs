@@ -1,10 +1,11 @@
 //! Verifies a scenario file as `netsplit verify` does, and finds the line of each failure.
 
-use super::file_notices::{Origin, harmless_rules, without_effect};
+use super::file_notices::Origin;
+use super::verified_runs::VerifiedRuns;
 use crate::contract::program::is_recording;
 use crate::contract::validate::OpenError;
 use crate::scenario::exercise::early_ends;
-use crate::scenario::{Compiled, Diagnostic, Expectation, Report, file, toml, verify, verify_twin};
+use crate::scenario::{Compiled, Diagnostic, Expectation, Report, file, toml, verify};
 use crate::sim::plan::Plan;
 use crate::systems::runs_programs;
 use serde::{Deserialize, Serialize};
@@ -35,7 +36,7 @@ pub struct Verification {
     pub errors: Vec<Diagnostic>,
     /// The checks that failed.
     pub failures: Vec<Diagnostic>,
-    /// The parts of the file that have no effect.
+    /// The parts of the file that have no effect, and the conditions that check nothing.
     pub notices: Vec<Diagnostic>,
 }
 
@@ -51,7 +52,7 @@ pub fn verify_file(name: &str, text: &str, options: VerifyOptions) -> Result<Ver
         Err(errors) => return Ok(Verification { errors, ..Verification::default() }),
     };
     let origin = Origin::File { name: name.to_owned(), text: text.to_owned(), written: Box::new(written) };
-    let mut notices = without_effect(&scenario);
+    let mut notices = origin.without_effect(&scenario);
     let mut result = Verification::default();
     if needs_engine(&scenario.plan) && (!options.run_code || scenario.lesson.exercise.is_some()) {
         result.skipped = Some("code");
@@ -59,10 +60,9 @@ pub fn verify_file(name: &str, text: &str, options: VerifyOptions) -> Result<Ver
     } else if options.max_events.is_some_and(|events| !is_short(&scenario, events)) {
         result.skipped = Some("length");
     } else {
-        let report = verify(&scenario)?;
-        result.play(&scenario, &report)?;
-        notices.extend(harmless_rules(&scenario, &report));
-        notices.extend(origin.skipped_with_fix(&scenario));
+        let runs = VerifiedRuns::of(&scenario, &origin)?;
+        result.add_runs(&scenario, &runs);
+        notices.extend(runs.notices);
     }
     toml::locate(name, text, &mut result.failures);
     result.notices = origin.located(notices);
@@ -85,15 +85,14 @@ fn is_short(scenario: &Compiled, mut events: u64) -> bool {
 }
 
 impl Verification {
-    fn play(&mut self, scenario: &Compiled, own: &Report) -> Result<(), OpenError> {
-        self.add(own, "", paths(scenario, &scenario.lesson.expect));
-        if let Some((twin, report)) = scenario.lesson.twin.as_ref().zip(verify_twin(scenario)?) {
-            self.add(&report, "twin", paths(scenario, &twin.expect));
+    fn add_runs(&mut self, scenario: &Compiled, runs: &VerifiedRuns) {
+        self.add(&runs.own, "", paths(scenario, &scenario.lesson.expect));
+        if let (Some(twin), Some(report)) = (&scenario.lesson.twin, &runs.twin) {
+            self.add(report, "twin", paths(scenario, &twin.expect));
         }
-        if let Some(fix) = &scenario.lesson.fix {
-            self.add(&verify(&fix.scenario)?, "fix", paths(&fix.scenario, &fix.scenario.lesson.expect));
+        if let (Some(fix), Some(report)) = (&scenario.lesson.fix, &runs.fix) {
+            self.add(report, "fix", paths(&fix.scenario, &fix.scenario.lesson.expect));
         }
-        Ok(())
     }
 
     /// Adds the checks of the run that a table describes. The lesson's own run has no table.

@@ -100,11 +100,24 @@ impl<'a> Reading<'a> {
 
     /// Whether a condition holds. An empty one does, and one that names a node that this run lacks does not.
     pub(crate) fn holds(&self, condition: &str) -> bool {
-        condition.is_empty()
-            || predicate::parse_in(condition, self.run()).map(Watch::new).is_ok_and(|mut watch| {
-                watch.recount(|key, node| self.session.count(key, node, self.player.position()));
-                watch.holds(self.run(), self.player.moment().at_us)
-            })
+        condition.is_empty() || self.watch(condition).is_some_and(|mut watch| watch.holds(self.run(), self.now_us()))
+    }
+
+    /// A condition with its counts of events up to here.
+    pub(super) fn watch(&self, condition: &str) -> Option<Watch> {
+        let mut watch = Watch::new(predicate::parse_in(condition, self.run()).ok()?);
+        watch.recount(|key, node| self.session.count(key, node, self.player.position()));
+        Some(watch)
+    }
+
+    pub(super) fn now_us(&self) -> u64 {
+        self.player.moment().at_us
+    }
+
+    /// The values that a condition tests, as the end of a failure's sentence.
+    pub(super) fn found(&self, condition: &str) -> String {
+        let Some(watch) = self.watch(condition) else { return String::new() };
+        predicate::actual::found("found", &watch, self.run(), self.now_us())
     }
 
     /// A text with the values of its measures; `None` if one of them has none.

@@ -15,6 +15,8 @@ use crate::sim::trace::Event;
 use crate::sim::traitor::{self, TraitorAct};
 use crate::systems::service::ServiceState;
 use crate::timeline::predicate::{Operand, Predicate, SERVICE, Test};
+use crate::timeline::text_values::is_word;
+use crate::words::{self, Lang};
 
 type Known = Result<(), Diagnostic>;
 
@@ -109,7 +111,31 @@ pub(super) fn holds_nodes(field: &str, info: &SystemInfo) -> bool {
 
 /// Whether a field holds a time.
 pub(crate) fn is_time(field: &str, info: &SystemInfo) -> bool {
-    info.fields.iter().any(|(key, kind)| last_part(key) == field && *kind == FieldKind::Duration)
+    has_kind(field, FieldKind::Duration, info)
+}
+
+pub(super) fn has_kind(field: &str, wanted: FieldKind, info: &SystemInfo) -> bool {
+    info.fields.iter().any(|(key, kind)| last_part(key) == field && *kind == wanted)
+}
+
+/// The word of a field for which the lab shows this other text, such as `backing-off` for `backing off`.
+pub(super) fn word_shown_as(text: &str, field: &str, info: &SystemInfo) -> Option<&'static str> {
+    let named = info.fields.iter().filter(|(key, _)| last_part(key) == field);
+    let keys: Vec<&'static str> = match field {
+        "role" => info.roles.iter().map(|role| role.key).collect(),
+        "status" => NodeStatus::ALL.map(NodeStatus::name).into(),
+        _ => named.flat_map(|(_, kind)| words_of(*kind)).copied().collect(),
+    };
+    if keys.iter().any(|key| last_part(key).eq_ignore_ascii_case(text)) {
+        return None;
+    }
+    let hyphenated = text.replace(' ', "-");
+    for key in keys {
+        if last_part(key) == hyphenated || words::text(Lang::En, key).is_some_and(|shown| shown.eq_ignore_ascii_case(text)) {
+            return Some(last_part(key));
+        }
+    }
+    None
 }
 
 /// Checks that a number other than 0 has a unit if, and only if, its field holds a time.
@@ -127,8 +153,14 @@ pub(super) fn unit(Test { field, with, .. }: &Test, has_unit: bool, info: &Syste
 /// Checks that a field can have the value that it is compared with.
 pub(super) fn value(test: &Test, cluster: &NodeNames, info: &SystemInfo) -> Known {
     let field = test.field.as_str();
+    if test.is_of_presence() && !matches!(field, "role" | "status") {
+        return Ok(());
+    }
     if stored::key_in(field).is_some() {
         let Operand::Name(found) = &test.with else { return Ok(()) };
+        if !is_word(found) {
+            return Ok(());
+        }
         return Err(Diagnostic::at(
             "",
             format!("`{field}` is never `{found}`"),
@@ -154,7 +186,11 @@ pub(super) fn value(test: &Test, cluster: &NodeNames, info: &SystemInfo) -> Know
         }
         Operand::Name(name) => {
             let known = words.iter().any(|word| word.eq_ignore_ascii_case(last_part(name)));
-            (known || kinds.contains(&FieldKind::Data), name.clone())
+            let is_set = name.starts_with('[') && kinds.contains(&FieldKind::Nodes);
+            if is_set && test.needs_order() {
+                return Err(Diagnostic::at("", "lists of nodes have no order", "use `=` or `!=`, or a number of nodes"));
+            }
+            (known || is_set || kinds.contains(&FieldKind::Data), name.clone())
         }
     };
     if can_be {

@@ -26,6 +26,7 @@ pub mod replay;
 pub mod session;
 pub mod spans;
 pub(crate) mod steps;
+pub(crate) mod text_values;
 pub mod trace;
 pub mod watch;
 

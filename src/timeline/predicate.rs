@@ -8,6 +8,9 @@ use serde::{Deserialize, Serialize};
 /// The property of a [`Predicate::Verdict`] that asks for the state of the service.
 pub(crate) const SERVICE: &str = "service";
 
+/// What a field without a value is equal to.
+pub(crate) const MISSING: &str = "missing";
+
 /// Something that is true or false at a moment of a run.
 /// In a pair it is about the first run, unless its names start with `second:`; see [`Predicate::in_run`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -122,6 +125,17 @@ pub struct Test {
     pub with: Operand,
 }
 
+impl Test {
+    /// Whether the test asks if the field has a value at all.
+    pub(crate) fn is_of_presence(&self) -> bool {
+        !self.needs_order() && matches!(&self.with, Operand::Name(name) if name == MISSING)
+    }
+
+    pub(crate) fn needs_order(&self) -> bool {
+        !matches!(self.compare, Compare::Equal | Compare::NotEqual)
+    }
+}
+
 /// A comparison operator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Compare {
@@ -144,8 +158,19 @@ pub enum Compare {
 pub enum Operand {
     /// A number.
     Int(i64),
-    /// A name: of a role, a status, a word.
+    /// A name: of a role, a status, a word. Also any other text, such as a vector.
     Name(String),
     /// A node.
     Node(NodeId),
+}
+
+impl Operand {
+    /// Whether the value depends on the numbering of the nodes, as a list of them or a vector does.
+    pub(crate) fn may_name_nodes(&self) -> bool {
+        match self {
+            Operand::Int(_) => false,
+            Operand::Name(text) => !super::text_values::is_word(text),
+            Operand::Node(_) => true,
+        }
+    }
 }

@@ -1,6 +1,7 @@
 //! Evaluation of predicates, event by event.
 
 use super::predicate::{Compare, Count, Operand, Predicate, SERVICE, Test};
+use super::text_values::{self, Part};
 use crate::base::encode::digest;
 use crate::base::time::SECOND;
 use crate::base::{Encoder, NodeId, Note, RunSide};
@@ -13,7 +14,9 @@ use crate::contract::stored;
 use crate::judge::Model;
 use crate::sim::trace::{Event, EventKind};
 use crate::systems;
+use crate::words::{Lang, operations};
 use std::borrow::Cow;
+use std::cmp::Ordering;
 
 /// A predicate being watched along a run. It counts what happened, event by event, and looks at a node only when something
 /// happened there, and once a second: rates such as a region's load change without an event at their node.
@@ -90,6 +93,24 @@ impl Watch {
         let stale = std::mem::replace(&mut self.stale, Scope::At(Vec::new()));
         self.state.evaluate(run, &stale);
         self.state.holds(run, now_us)
+    }
+
+    /// The operands of `and`, `or` or `not`, each with its counts of events.
+    pub(crate) fn operands(&self) -> Vec<Watch> {
+        let watch = |(predicate, state): (&Predicate, &State)| Watch { state: state.clone(), ..Watch::new(predicate.clone()) };
+        match (&self.predicate, &self.state) {
+            (Predicate::And(parts) | Predicate::Or(parts), State::And(states) | State::Or(states)) => {
+                parts.iter().zip(states).map(watch).collect()
+            }
+            (Predicate::Not(part), State::Not(state)) => vec![watch((&**part, &**state))],
+            _ => Vec::new(),
+        }
+    }
+
+    /// The number of events so far, if the whole condition is a count of events.
+    pub(crate) fn events_seen(&self) -> Option<u32> {
+        let state = if let State::Second(part) = &self.state { &**part } else { &self.state };
+        if let State::Event { seen, .. } = state { Some(*seen) } else { None }
     }
 
     /// Discards the cached node states after the run was moved. Event counts stay.
@@ -275,16 +296,23 @@ pub(crate) fn passes(run: &dyn Run, id: NodeId, tests: &[Test]) -> bool {
     let Some(status) = run.status(id) else { return false };
     let is_of_status = |test: &&Test| test.field == "status";
     let mut others = tests.iter().filter(|test| !is_of_status(test)).peekable();
-    tests.iter().filter(is_of_status).all(|test| satisfies(&FieldValue::Word(status.name()), test))
+    tests.iter().filter(is_of_status).all(|test| satisfies(run, &FieldValue::Word(status.name()), test))
         && (others.peek().is_none() || run.node(id).is_some_and(|node| others.all(|test| compares(run, &node, test))))
 }
 
-/// A field that the node does not have passes no test, not even "is not".
+/// A field that the node does not have passes only the test `= missing`, and not even "is not".
 fn compares(run: &dyn Run, node: &NodeView, test: &Test) -> bool {
-    if let Some(key) = stored::key_in(&test.field) {
-        return run.stored(node.id).values_of(key).any(|value| satisfies(&value, test));
+    if test.is_of_presence() {
+        let is_missing = match stored::key_in(&test.field) {
+            Some(key) => run.stored(node.id).values_of(key).next().is_none(),
+            None => field_of(node, &test.field).is_none(),
+        };
+        return is_missing == (test.compare == Compare::Equal);
     }
-    field_of(node, &test.field).is_some_and(|value| satisfies(&value, test))
+    if let Some(key) = stored::key_in(&test.field) {
+        return run.stored(node.id).values_of(key).any(|value| satisfies(run, &value, test));
+    }
+    field_of(node, &test.field).is_some_and(|value| satisfies(run, &value, test))
 }
 
 /// A node's field, by its name in conditions. Honest nodes answer no to a traitor's fields.
@@ -303,15 +331,25 @@ pub(crate) fn field_of<'a>(node: &'a NodeView, name: &str) -> Option<Cow<'a, Fie
     }))
 }
 
-fn satisfies(value: &FieldValue, test: &Test) -> bool {
+fn satisfies(run: &dyn Run, value: &FieldValue, test: &Test) -> bool {
     let order = match (value, &test.with) {
         (FieldValue::Int(have), Operand::Int(want)) => have.cmp(want),
         (FieldValue::DurationUs(have), Operand::Int(want)) => signed(*have).cmp(want),
         (FieldValue::Bool(have), Operand::Int(want)) => (*have as i64).cmp(want),
         (FieldValue::Bool(have), Operand::Name(want)) => word(if *have { "yes" } else { "no" }, want),
         (FieldValue::Word(have), Operand::Name(want)) => word(last_part(have), last_part(want)),
-        (FieldValue::Data(have), Operand::Name(want)) => word(have, want),
-        (FieldValue::Data(have), Operand::Int(want)) => word(have, &want.to_string()),
+        (FieldValue::Data(have), Operand::Name(want)) => return text_satisfies(run, have, test.compare, want),
+        (FieldValue::Data(have), Operand::Int(want)) => match text_values::parts(have)[..] {
+            [Part::Number(_)] => return text_satisfies(run, have, test.compare, &want.to_string()),
+            _ => word(have, &want.to_string()),
+        },
+        // A stored list with one element is a number.
+        (FieldValue::Int(have), Operand::Name(want)) if !text_values::is_word(want) => {
+            return text_satisfies(run, &have.to_string(), test.compare, want);
+        }
+        (FieldValue::Nodes(have), Operand::Name(want)) if want.starts_with('[') => {
+            word(&text_values::set_text(have, &run.naming()), want)
+        }
         (FieldValue::Node(have), Operand::Node(want)) => match have {
             Some(have) => have.cmp(want),
             None => return test.compare == Compare::NotEqual,
@@ -325,7 +363,25 @@ fn satisfies(value: &FieldValue, test: &Test) -> bool {
         (FieldValue::Nodes(have), Operand::Int(want)) => signed(have.len() as u64).cmp(want),
         _ => return false,
     };
-    match test.compare {
+    accepts(test.compare, order)
+}
+
+fn text_satisfies(run: &dyn Run, have: &str, compare: Compare, want: &str) -> bool {
+    if text_values::is_word(want) && !want.contains(':') {
+        return accepts(compare, word(have, want));
+    }
+    let shown = operations::named_sets(Lang::En, run.info().id, have);
+    if text_values::parts(&shown) == text_values::parts(want) {
+        return accepts(compare, Ordering::Equal);
+    }
+    match text_values::order(have, want, &run.naming()) {
+        Some(order) => accepts(compare, order),
+        None => compare == Compare::NotEqual,
+    }
+}
+
+fn accepts(compare: Compare, order: Ordering) -> bool {
+    match compare {
         Compare::Equal => order.is_eq(),
         Compare::NotEqual => order.is_ne(),
         Compare::Less => order.is_lt(),
@@ -339,7 +395,7 @@ fn signed(value: u64) -> i64 {
     i64::try_from(value).unwrap_or(i64::MAX)
 }
 
-fn word(have: &str, want: &str) -> std::cmp::Ordering {
+fn word(have: &str, want: &str) -> Ordering {
     let lowercase = |byte: u8| byte.to_ascii_lowercase();
     have.bytes().map(lowercase).cmp(want.bytes().map(lowercase))
 }

@@ -492,7 +492,13 @@ fn verify_names_a_text_whose_condition_is_false() {
         story.results[0].condition = "Virginia.status = running".to_owned();
     });
     let failures: Vec<_> = verify(&scenario).expect("it opens").checks.into_iter().filter_map(|check| check.failure).collect();
-    assert_eq!(failures, ["not true: Virginia.load > 0", "not true: Virginia.status = running"]);
+    assert_eq!(
+        failures,
+        [
+            "not true: Virginia.load > 0 (found: Virginia has load = 0)",
+            "not true: Virginia.status = running (found: Virginia has status = crashed)"
+        ]
+    );
 }
 
 #[test]

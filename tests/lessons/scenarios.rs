@@ -4,6 +4,8 @@ use crate::support::cases::scenario_sample;
 use crate::support::scenarios::is_walkthrough;
 use netsplit::base::Note;
 use netsplit::contract::inspect::{FieldKind, FieldValue, NodeView, SystemInfo};
+use netsplit::lab::file_notices::Origin;
+use netsplit::lab::verified_runs::VerifiedRuns;
 use netsplit::scenario::{self, Compiled, Diagnostic, library, schema::Scenario, toml};
 use netsplit::sim::plan::{Action, Plan, PlannedAction};
 use netsplit::sim::trace::{Event, EventKind, NoTrace, Sink};
@@ -91,7 +93,11 @@ fn every_scenario_meets_its_expectations_and_leaves_time_to_predict() {
     let mut too_soon = Vec::new();
     for scenario in native() {
         let compiled = compiled(scenario);
-        let report = scenario::verify(&compiled).unwrap();
+        let VerifiedRuns { own: report, twin, fix, notices } = VerifiedRuns::of(&compiled, &Origin::BuiltIn).unwrap();
+        assert!(notices.is_empty(), "{}: {notices:#?}", scenario.id);
+        for other in twin.iter().chain(&fix) {
+            assert!(other.passed(), "the twin or the fix of {}: {other:#?}", scenario.id);
+        }
         let failed: Vec<_> = report.checks.iter().filter(|check| check.failure.is_some()).collect();
         assert!(failed.is_empty(), "{}: {failed:#?}", scenario.id);
         let answered = report.checks.iter().find(|check| check.what == "goal").and_then(|check| check.at_us).expect("a goal");
@@ -105,13 +111,11 @@ fn every_scenario_meets_its_expectations_and_leaves_time_to_predict() {
 }
 
 #[test]
-fn every_scenario_with_a_broken_rule_has_a_twin_in_which_all_properties_hold() {
+fn every_scenario_with_a_broken_rule_has_a_twin() {
     let broken: Vec<&Scenario> = guided().filter(|scenario| !scenario.plan.mutants.is_empty()).collect();
     assert!(broken.len() >= 8);
     for scenario in broken {
-        let report = scenario::verify_twin(&compiled(scenario)).unwrap().expect("a twin");
-        let failed: Vec<_> = report.checks.iter().filter(|check| check.failure.is_some()).collect();
-        assert!(failed.is_empty(), "the twin of {}: {failed:#?}", scenario.id);
+        assert!(compiled(scenario).lesson.twin.is_some(), "{}", scenario.id);
     }
 }
 
@@ -377,8 +381,7 @@ fn a_lesson_has_a_prediction_actions_paragraphs_a_takeaway_switches_and_a_tested
         for text in [&scenario.happened, &fix.happened] {
             assert!((2..=3).contains(&text.trim().split("\n\n").count()), "{id}: paragraphs of {text}");
         }
-        let report = scenario::verify_fix(&compiled(scenario)).unwrap().expect("a fix");
-        assert!(report.passed() && !fix.expect.is_empty(), "the fix of {id}: {report:#?}");
+        assert!(!fix.expect.is_empty(), "the fix of {id} needs expectations");
     }
 }
 
@@ -440,8 +443,7 @@ fn an_incident_has_a_report_with_its_source_the_limits_of_its_model_and_a_tested
         assert!((1..=70).contains(&words(&incident.report)) && (1..=45).contains(&words(&incident.leaves_out)), "{id}");
         assert!(!incident.source.is_empty() && !incident.url.is_empty(), "{id}: source");
         assert!(!id.contains("jepsen") || incident.report.contains("test"), "{id} is a test, not an outage");
-        let report = scenario::verify_fix(&compiled(scenario)).unwrap().expect("a fix");
-        assert!(report.passed() && scenario.fix.iter().all(|fix| !fix.expect.is_empty()), "the fix of {id}: {report:#?}");
+        assert!(scenario.fix.iter().any(|fix| !fix.expect.is_empty()), "the fix of {id} needs expectations");
     }
 }
 

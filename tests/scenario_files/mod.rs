@@ -1,6 +1,7 @@
 //! Scenario files as teachers write them, and the documents that describe their format.
 
 mod captions;
+mod claims;
 mod designs;
 mod json_schema;
 mod manual;

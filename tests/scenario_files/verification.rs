@@ -12,7 +12,7 @@ fn each_failure_has_its_sentence_and_its_line() {
     let result = verify_file("a.toml", &format!("{PLAN}{steps}{expect}"), VerifyOptions::default()).unwrap();
     let failures: Vec<String> = result.failures.iter().map(ToString::to_string).collect();
     assert!(!result.passed);
-    assert_eq!(failures[0], "a.toml:12:9: step: Wait: never became true: 1 operation fail");
+    assert_eq!(failures[0], "a.toml:12:9: step: Wait: never became true: 1 operation fail (found at the end: 0 operations fail)");
     assert_eq!(
         failures.last().unwrap(),
         "a.toml:16:8: expectation 2 at 1.000 s: not true: S2.term = 99 (found: S2 has term = 2)"

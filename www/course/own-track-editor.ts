@@ -6,7 +6,7 @@ import type { App } from "../app/app.ts";
 import { PACKED_MAX } from "../app/link.ts";
 import { cardsOf, kinds } from "../catalogue/cards.ts";
 import type { ScenarioCard } from "../netsplit.js";
-import { readScenarioFile, verifyLesson } from "../share/scenario-file.ts";
+import { conditionNotices, readScenarioFile, verifyLesson } from "../share/scenario-file.ts";
 import { h, setText } from "../ui/dom.ts";
 import { copy, lineToCopy } from "../ui/fields.ts";
 import { icon } from "../ui/icons.ts";
@@ -141,7 +141,8 @@ class Editor {
       const texts = opened.value.scenario();
       opened.value.free();
       this.#add({ title: texts?.title || file.name, lesson: (plan as { lesson: string }).lesson });
-      verifyLesson(this.app, file.name, text);
+      const notices = conditionNotices(verifyLesson(this.app, file.name, text));
+      if (notices.length > 0) this.changed(`${file.name}: ${notices.join(" ")}`);
     }
   }
 

@@ -1,7 +1,7 @@
 /** Opens and verifies a scenario file (TOML), or lists its errors and leaves the open run as it is. */
 
 import type { App } from "../app/app.ts";
-import type { ScenarioFile } from "../netsplit.js";
+import type { ScenarioFile, Verification } from "../netsplit.js";
 import { findings } from "../traces/open.ts";
 import { manualLink, openDialog } from "../ui/dialog.ts";
 import { h } from "../ui/dom.ts";
@@ -16,6 +16,7 @@ const SIZE_MAX = 8 << 20;
 const AROUND = 80;
 /** The longest run that the page verifies. It does not respond meanwhile. */
 const EVENTS_MAX = 300_000;
+const CONDITION_KEY = /\b(that|when|until|goal|claim|if|happened_if)$/;
 
 /** Mail programs and editors rename files, so the content counts too. */
 export const isScenario = (name: string, head: string) =>
@@ -27,7 +28,13 @@ export async function openScenario(app: App, file: File) {
   const wrong = await app.runs.openPlan(read.plan, file.name);
   if (wrong !== null) return void refuse(`${file.name}: ${wrong}`);
   const verified = verifyLesson(app, file.name, read.text);
-  showFileNotice(app, verified?.skipped ? unverified(app, file.name) : []);
+  showFileNotice(app, verified?.skipped ? unverified(app, file.name) : conditionNotices(verified));
+}
+
+/** The notices about conditions that check nothing. The open run has those about its plan. */
+export function conditionNotices(verified: Verification | null) {
+  const notices = verified?.notices.filter(({ place }) => CONDITION_KEY.test(place.path)) ?? [];
+  return notices.map(({ place, message }) => `${t("Line")} ${place.line}: ${message.replace(/^notice: /, "")}`);
 }
 
 /** Says how to verify a lesson that the page has not played. An exercise has its tests instead. */

@@ -10,7 +10,7 @@ import { language, t } from "../ui/language.ts";
 import { button } from "../ui/templates.ts";
 import { addressOfStart } from "./embed-opening.ts";
 import { save } from "./run-file.ts";
-import { unverified, verifyLesson } from "./scenario-file.ts";
+import { conditionNotices, unverified, verifyLesson } from "./scenario-file.ts";
 import type { Assignment } from "./scorm-package.ts";
 
 /** Empty for a run without a goal to grade. */
@@ -37,7 +37,7 @@ async function verifyAndSave(app: App, said: HTMLElement) {
   const verified = lesson ? verifyLesson(app, title, lesson, anyway) : null;
   if (verified?.passed === false) return;
   // A plan does not keep the name of its file.
-  const notice = verified?.skipped ? unverified(app, "FILE.toml") : [];
+  const notice = verified?.skipped ? unverified(app, "FILE.toml") : conditionNotices(verified);
   await pack();
   said.textContent ||= notice.join(" ");
 }

@@ -3,9 +3,9 @@
 use super::notices::print_notices;
 use super::output::counted;
 use super::{Done, Failure, json_line, load_changed, programs};
-use netsplit::lab::file_notices::harmless_rules;
+use netsplit::lab::verified_runs::VerifiedRuns;
 use netsplit::scenario::exercise::early_ends;
-use netsplit::scenario::{Check, Compiled, Report, library, verify, verify_fix, verify_twin};
+use netsplit::scenario::{Check, Compiled, Report, library};
 use serde::Serialize;
 use std::io::{self, Write};
 use std::path::PathBuf;
@@ -56,17 +56,16 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
             continue;
         }
         let id = scenario.lesson.id.as_str();
-        let own = verify(&scenario)?;
+        let VerifiedRuns { own, twin, fix, notices } = VerifiedRuns::of(&scenario, &origin)?;
         passed &= tell(&scenario, id, false, &own, arguments, out)?;
-        if let Some(twin) = verify_twin(&scenario)? {
+        if let Some(twin) = twin {
             passed &= tell(&scenario, id, true, &twin, arguments, out)?;
         }
-        if let (Some(fix), Some(report)) = (&scenario.lesson.fix, verify_fix(&scenario)?) {
+        if let (Some(fix), Some(report)) = (&scenario.lesson.fix, fix) {
             passed &= tell(&fix.scenario, id, false, &report, arguments, out)?;
         }
         out.flush()?;
-        print_notices(&origin, harmless_rules(&scenario, &own));
-        print_notices(&origin, origin.skipped_with_fix(&scenario));
+        print_notices(&origin, notices);
     }
     programs::notice("checked the form and skipped the runs of", &skipped);
     if passed { Ok(()) } else { Err(Failure::Failed) }

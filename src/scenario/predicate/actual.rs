@@ -8,7 +8,7 @@ use crate::scenario::schema::Time;
 use crate::sim::naming::NodeNames;
 use crate::systems;
 use crate::timeline::predicate::{Compare, Predicate, SERVICE, Test};
-use crate::timeline::watch::{field_of, passes};
+use crate::timeline::watch::{Watch, field_of, passes};
 
 /// The most nodes that are listed for one condition.
 const NODES_MAX: usize = 12;
@@ -26,6 +26,25 @@ pub(crate) fn actual_values(condition: &Predicate, whole: &dyn Run, now_us: u64)
         }
     }
     lines
+}
+
+/// The end of a failure's sentence, such as ` (found: S1 has term = 2)`. It is empty for a condition on the time alone.
+pub(crate) fn found(label: &str, watch: &Watch, whole: &dyn Run, now_us: u64) -> String {
+    let mut values = actual_values(watch.predicate(), whole, now_us);
+    add_event_counts(watch, &whole.naming(), &mut values);
+    if values.is_empty() { String::new() } else { format!(" ({label}: {})", values.join("; ")) }
+}
+
+fn add_event_counts(watch: &Watch, names: &NodeNames, lines: &mut Vec<String>) {
+    if let (Predicate::Event { key, node, .. }, Some(count)) = (watch.predicate(), watch.events_seen()) {
+        let (which, key) = RunSide::split(key);
+        let run = if which == RunSide::Second { "second " } else { "" };
+        let place = node.map(|node| format!(" at {}", names.name(node)));
+        lines.push(format!("{run}{count} x event {key}{}", place.unwrap_or_default()));
+    }
+    for operand in watch.operands() {
+        add_event_counts(&operand, names, lines);
+    }
 }
 
 /// Warns of a condition on a role that overlooks a client, or that only a stopped node meets.
@@ -76,7 +95,7 @@ fn has_subject_of(test: &Test, run: &dyn Run, node: NodeId) -> bool {
     if test.field == "role" && test.compare == Compare::Equal {
         return passes(run, node, std::slice::from_ref(test));
     }
-    stored::key_in(&test.field).is_some() || !field_values(run, node, &test.field).is_empty()
+    test.is_of_presence() || stored::key_in(&test.field).is_some() || !field_values(run, node, &test.field).is_empty()
 }
 
 /// The parts of a condition between `and`, `or` and `not`, each with its run and with plain names.
@@ -112,7 +131,7 @@ fn values_of_atom(atom: &Predicate, run: &dyn Run, now_us: u64) -> Vec<String> {
     }
 }
 
-fn verdict_value(property: &str, run: &dyn Run, now_us: u64) -> Option<String> {
+pub(super) fn verdict_value(property: &str, run: &dyn Run, now_us: u64) -> Option<String> {
     if property == SERVICE {
         return Some(format!("service = {}", systems::service_at(run, now_us)?.state.name()));
     }

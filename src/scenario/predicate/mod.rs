@@ -2,6 +2,7 @@
 //!
 //! ```text
 //! S1.role = leader                         one node's field
+//! S3.vector = (1, 2, 1)                    any value as the lab prints it; `missing` for none
 //! 1 server with role = leader              at least one; also: exactly 1, at most 1, no, any
 //! 2 of S1, S2, S3 with term >= 3           out of these
 //! all servers: committed >= 2, term = 1    every one; also: all S1, S2: ...   all clients: ...
@@ -27,10 +28,12 @@ mod printer;
 #[cfg(test)]
 mod tests;
 mod tokens;
+pub(crate) mod vacuous;
 
 pub(crate) use self::parser::parse_for_test;
 pub(super) use self::parser::parse_with;
 pub use self::printer::Shown;
+pub(crate) use self::printer::with_units;
 pub use super::names::{check, check_in};
 pub(crate) use super::names::{is_time, tested_field};
 

@@ -1,5 +1,7 @@
 //! The recursive-descent parser of predicates.
 
+mod values;
+
 use super::tokens::{Kind, Token, tokens};
 use super::{COMPARISONS, OUTCOMES, STATUSES, names_of};
 use crate::base::{NodeId, RunSide};
@@ -16,6 +18,8 @@ use crate::timeline::predicate::{Compare, Count, Operand, Predicate, SERVICE, Te
 
 /// Deeper than any person nests; keeps the stack from running out.
 const DEPTH_MAX: u32 = 64;
+/// The words with which a predicate can begin.
+const KEYWORDS: [&str; 11] = ["all", "any", "no", "at", "exactly", "event", "time", "verdict", "not", "second", SERVICE];
 
 /// Reports every unknown name, up to the first syntax error.
 pub(crate) fn parse_with(text: &str, cluster: NodeNames, systems: Option<Systems<'_>>) -> Result<Predicate, Vec<Diagnostic>> {
@@ -42,7 +46,7 @@ fn parse_as(
     systems: Option<Systems<'_>>,
     dialect: Dialect,
 ) -> Result<Predicate, Vec<Diagnostic>> {
-    let tokens = tokens(text, |name| cluster.node(name).is_some()).map_err(|wrong| vec![wrong])?;
+    let tokens = tokens(text, |name| cluster.node(name).is_some());
     let end = text.chars().count() as u32 + 1;
     let [info, second] = RunSide::BOTH.map(|which| systems.map(|systems| systems.of(which)));
     let mut parser = Parser { tokens: &tokens, at: 0, cluster, info, second, dialect, end, depth: 0, unknown: Vec::new() };
@@ -146,8 +150,7 @@ impl Parser<'_> {
         let column = self.column();
         let Some(count) = self.count()? else {
             let word = self.peek().map_or("", Token::text).to_owned();
-            let known = ["all", "any", "no", "at", "exactly", "event", "time", "verdict", "not", "second", SERVICE];
-            let hint = match nearest(&word, known) {
+            let hint = match nearest(&word, KEYWORDS) {
                 Some(meant) => format!("did you mean `{meant}`?"),
                 None => "begin with a node (`S1.role = ...`), a count, `all`, `event`, `verdict`, `time` or `not`".to_owned(),
             };
@@ -291,9 +294,14 @@ impl Parser<'_> {
         let column = self.column();
         // A node's name may coincide with a field value.
         let nodes = self.info.is_none_or(|info| names::holds_nodes(&field, info));
-        let test = Test { field, compare, with: self.operand(nodes)? };
+        let start = self.at;
+        let with = match self.printed_value(&field)? {
+            Some(value) => value,
+            None => self.operand(nodes)?,
+        };
+        let test = Test { field, compare, with };
         if exists && self.dialect == Dialect::Test {
-            let has_unit = matches!(self.tokens[self.at - 1].kind, Kind::Word(_));
+            let has_unit = self.tokens[start..self.at].iter().any(|token| matches!(token.kind, Kind::Word(_)));
             self.known(column, |info| names::unit(&test, has_unit, info));
         }
         if exists {
@@ -378,7 +386,7 @@ impl Parser<'_> {
 
     fn unit(&mut self) -> Option<String> {
         let unit = self.peek()?.text();
-        let unit = ["us", "ms", "s", "min", "h"].into_iter().find(|known| *known == unit)?;
+        let unit = ["us", "µs", "μs", "ms", "s", "min", "h"].into_iter().find(|known| *known == unit)?;
         self.at += 1;
         Some(unit.to_owned())
     }
@@ -442,6 +450,9 @@ impl Parser<'_> {
     }
 
     fn unexpected(&self, expected: &str, hint: &str) -> Diagnostic {
+        if let Some(Token { kind: Kind::Other(sign), .. }) = self.peek() {
+            return self.wrong(&format!("unexpected character `{sign}`"), "for example `S1.role = leader`");
+        }
         let found = self.peek().map_or("the end".to_owned(), |token| format!("`{}`", token.text()));
         self.wrong(&format!("found {found}, expected {expected}"), hint)
     }

@@ -2,10 +2,13 @@
 
 use super::COMPARISONS;
 use crate::base::NodeId;
+use crate::contract::mixed::Systems;
+use crate::scenario::names::is_time;
 use crate::scenario::schema::Time;
 use crate::sim::naming::NodeNames;
 use crate::sim::plan::Cluster;
 use crate::timeline::predicate::{Count, Operand, Predicate, SERVICE, Test};
+use crate::timeline::text_values::{OPENING, is_word};
 use std::fmt;
 
 /// A predicate with the names of a cluster: parsing its text gives it back.
@@ -22,8 +25,13 @@ where
     &'a N: Into<NodeNames>,
 {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        Text { predicate: self.predicate, cluster: self.cluster.into() }.fmt(f)
+        Text { predicate: self.predicate, cluster: self.cluster.into(), systems: None }.fmt(f)
     }
+}
+
+/// Like [`Shown`], but the value of a field that holds a time has a unit.
+pub(crate) fn with_units<'a>(predicate: &'a Predicate, cluster: NodeNames, systems: Systems<'a>) -> String {
+    Text { predicate, cluster, systems: Some(systems) }.to_string()
 }
 
 /// A predicate with the names of nodes.
@@ -31,20 +39,21 @@ where
 struct Text<'a> {
     predicate: &'a Predicate,
     cluster: NodeNames,
+    systems: Option<Systems<'a>>,
 }
 
 impl fmt::Display for Text<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let cluster = self.cluster;
+        let Text { cluster, systems, .. } = *self;
         if let Some(plain) = self.predicate.of_second() {
-            return write!(f, "second {}", Text { predicate: &plain, cluster });
+            return write!(f, "second {}", Text { predicate: &plain, cluster, systems });
         }
         let joined = |f: &mut fmt::Formatter<'_>, parts: &[Predicate], word: &str| {
             for (i, inner) in parts.iter().enumerate() {
                 f.write_str(if i == 0 { "" } else { word })?;
                 match inner {
-                    Predicate::And(_) | Predicate::Or(_) => write!(f, "({})", Text { predicate: inner, cluster })?,
-                    _ => write!(f, "{}", Text { predicate: inner, cluster })?,
+                    Predicate::And(_) | Predicate::Or(_) => write!(f, "({})", Text { predicate: inner, cluster, systems })?,
+                    _ => write!(f, "{}", Text { predicate: inner, cluster, systems })?,
                 }
             }
             Ok(())
@@ -53,8 +62,8 @@ impl fmt::Display for Text<'_> {
             Predicate::And(parts) => joined(f, parts, " and "),
             Predicate::Or(parts) => joined(f, parts, " or "),
             Predicate::Not(inner) => match **inner {
-                Predicate::And(_) | Predicate::Or(_) => write!(f, "not ({})", Text { predicate: inner, cluster }),
-                _ => write!(f, "not {}", Text { predicate: inner, cluster }),
+                Predicate::And(_) | Predicate::Or(_) => write!(f, "not ({})", Text { predicate: inner, cluster, systems }),
+                _ => write!(f, "not {}", Text { predicate: inner, cluster, systems }),
             },
             Predicate::Nodes { of, count, tests } => self.fmt_nodes(f, of, *count, tests),
             Predicate::Event { key, node, times } => {
@@ -76,6 +85,10 @@ impl fmt::Display for Text<'_> {
 }
 
 impl Text<'_> {
+    fn holds_time(&self, field: &str) -> bool {
+        self.systems.iter().flat_map(|systems| systems.0).any(|info| is_time(field, info))
+    }
+
     fn fmt_nodes(&self, f: &mut fmt::Formatter<'_>, of: &[NodeId], count: Count, tests: &[Test]) -> fmt::Result {
         let names = || of.iter().map(|node| self.cluster.word(*node)).collect::<Vec<_>>().join(", ");
         match (of, count, tests) {
@@ -91,8 +104,10 @@ impl Text<'_> {
             let sign = COMPARISONS.iter().find(|(compare, _)| *compare == test.compare).map_or("=", |(_, sign)| sign);
             write!(f, "{} {sign} ", test.field)?;
             match &test.with {
+                Operand::Int(us @ 1..) if self.holds_time(&test.field) => write!(f, "{}", Time { us: *us as u64 })?,
                 Operand::Int(int) => write!(f, "{int}")?,
-                Operand::Name(name) => f.write_str(name)?,
+                Operand::Name(name) if is_word(name) || name.starts_with(OPENING) => f.write_str(name)?,
+                Operand::Name(text) => write!(f, "\"{text}\"")?,
                 Operand::Node(node) => f.write_str(&self.cluster.word(*node))?,
             }
         }

@@ -1,15 +1,15 @@
 //! Splits the text of a predicate into words, numbers and signs.
 
-use crate::scenario::diagnostic::Diagnostic;
-
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Kind {
     /// Letters, digits, `_`, `-` and `.`, beginning with a letter or a node's name.
     Word(String),
     /// Digits with an optional fraction.
     Number(String),
-    /// Anything else: `=`, `>=`, `(`, `,`, `:`, `-`.
+    /// A sign of the grammar: `=`, `>=`, `(`, `,`, `:`, `-`.
     Sign(&'static str),
+    /// A character that only a value may contain.
+    Other(String),
 }
 
 #[derive(Clone, Debug)]
@@ -21,7 +21,7 @@ pub(super) struct Token {
 impl Token {
     pub(super) fn text(&self) -> &str {
         match &self.kind {
-            Kind::Word(text) | Kind::Number(text) => text,
+            Kind::Word(text) | Kind::Number(text) | Kind::Other(text) => text,
             Kind::Sign(text) => text,
         }
     }
@@ -29,7 +29,7 @@ impl Token {
 
 const SIGNS: [&str; 11] = [">=", "<=", "!=", "=", "<", ">", "(", ")", ",", ":", "-"];
 
-pub(super) fn tokens(text: &str, is_node: impl Fn(&str) -> bool) -> Result<Vec<Token>, Diagnostic> {
+pub(super) fn tokens(text: &str, is_node: impl Fn(&str) -> bool) -> Vec<Token> {
     let chars: Vec<char> = text.chars().collect();
     let mut tokens: Vec<Token> = Vec::new();
     let mut at = 0;
@@ -58,17 +58,14 @@ pub(super) fn tokens(text: &str, is_node: impl Fn(&str) -> bool) -> Result<Vec<T
             let rest: String = chars[at..chars.len().min(at + 2)].iter().collect();
             match SIGNS.iter().find(|sign| rest.starts_with(**sign)) {
                 Some(sign) => Kind::Sign(sign),
-                None => {
-                    let message = format!("unexpected character `{first}`");
-                    return Err(Diagnostic::at("", message, "for example `S1.role = leader`").at_column(column));
-                }
+                None => Kind::Other(first.to_string()),
             }
         };
         let token = Token { kind, column };
         at += token.text().chars().count();
         tokens.push(token);
     }
-    Ok(tokens)
+    tokens
 }
 
 /// `client 2.read`, the only word with a space.

@@ -1,13 +1,13 @@
 //! Checks the claim of each caption at the moment at which the reader sees it.
 
-use super::Check;
+use super::{Check, Doubts};
 use crate::contract::validate::OpenError;
 use crate::scenario::Compiled;
 use crate::scenario::measure::{Reading, measures_in};
 use crate::timeline::Session;
 use crate::words::Lang;
 
-pub(super) fn checks(scenario: &Compiled) -> Result<Vec<Check>, OpenError> {
+pub(super) fn checks(scenario: &Compiled, doubts: &mut Doubts) -> Result<Vec<Check>, OpenError> {
     let story = &scenario.lesson.story.written;
     if story.claims.is_empty() {
         return Ok(Vec::new());
@@ -20,18 +20,22 @@ pub(super) fn checks(scenario: &Compiled) -> Result<Vec<Check>, OpenError> {
             checks.push(Check {
                 what: format!("the claim of {noun} {} is true", index + 1),
                 at_us: session.findings().turn(index).map(|point| point.at_us),
-                failure: why_untrue(&mut session, index, claim, caption),
+                failure: why_untrue(&mut session, index, claim, caption, doubts),
             });
         }
     }
     Ok(checks)
 }
 
-fn why_untrue(session: &mut Session, index: usize, claim: &str, caption: &str) -> Option<String> {
-    let Some(point) = session.findings().turn(index) else { return Some("the run does not get there".to_owned()) };
-    let Some(reading) = Reading::at(session, point, Lang::En).filter(|reading| reading.holds(claim)) else {
-        return Some(format!("not true: {claim}"));
+fn why_untrue(session: &mut Session, index: usize, claim: &str, caption: &str, doubts: &mut Doubts) -> Option<String> {
+    let point = session.findings().turn(index);
+    let Some(reading) = point.and_then(|point| Reading::at(session, point, Lang::En)) else {
+        return Some("the run does not get there".to_owned());
     };
+    if !reading.holds(claim) {
+        return Some(format!("not true: {claim}{}", reading.found(claim)));
+    }
+    doubts.examine_text(&format!("story.captions[{index}].claim"), claim, &reading);
     let lacking = measures_in(caption).find(|measure| reading.value(measure).is_none())?;
     Some(format!("`{lacking}` has no value"))
 }

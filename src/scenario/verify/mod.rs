@@ -14,6 +14,7 @@
 //! So does a lesson that was made from a played run.
 
 mod claims;
+mod doubts;
 mod parts;
 mod skipped;
 mod story;
@@ -22,8 +23,8 @@ mod what_if;
 use super::challenge::AttemptStatus;
 use super::compile::Compiled;
 use super::lesson::{Expectation, When};
-use super::predicate::Shown;
-use super::predicate::actual::actual_values;
+use super::predicate::actual::found;
+use super::predicate::with_units;
 use super::search::{STATES_MAX, Searched};
 use crate::base::{Fingerprint, Note, RunSide};
 use crate::contract::consistency;
@@ -38,6 +39,7 @@ use crate::timeline::steps::{Findings, Judge, Point, Steps};
 use crate::timeline::{Predicate, Watch};
 use crate::words::{self, Lang, Names};
 
+pub(crate) use doubts::Doubts;
 pub(crate) use skipped::skipped_steps;
 
 /// The beginning of a saved finding's id.
@@ -133,18 +135,22 @@ pub(crate) fn ends_within(scenario: &Compiled, events: u64) -> bool {
 
 /// Runs a scenario to its end.
 pub fn verify(scenario: &Compiled) -> Result<Report, OpenError> {
+    verify_with(scenario, &mut Doubts::default())
+}
+
+pub(crate) fn verify_with(scenario: &Compiled, doubts: &mut Doubts) -> Result<Report, OpenError> {
     let lesson = &scenario.lesson;
     if lesson.challenge.is_some() {
-        return verify_challenge(scenario);
+        return verify_challenge(scenario, doubts);
     }
     if let Some(searched) = scenario.searched()? {
-        return verify_search(scenario, searched);
+        return verify_search(scenario, searched, doubts);
     }
     let mut reader = Reader::new(scenario, &scenario.plan, &lesson.expect)?;
-    reader.read();
+    reader.read_with(doubts);
     let mut checks = reader.reached();
     checks.extend(reader.expected());
-    checks.extend(story::checks(scenario)?);
+    checks.extend(story::checks(scenario, doubts)?);
     let is_recorded = lesson.id.starts_with(FINDING_PREFIX) || lesson.id.starts_with(PLAYED_PREFIX) && !lesson.is_fix;
     if is_recorded && !lesson.expect.is_empty() {
         return Ok(reader.report(checks));
@@ -171,33 +177,33 @@ pub(super) fn meets_expectations(scenario: &Compiled) -> bool {
 }
 
 /// Checks that a lesson's search reaches the goal, and then checks the run that it finds. The search of a fix must find nothing.
-fn verify_search(scenario: &Compiled, searched: Searched) -> Result<Report, OpenError> {
+fn verify_search(scenario: &Compiled, searched: Searched, doubts: &mut Doubts) -> Result<Report, OpenError> {
     let is_fix = scenario.lesson.is_fix;
     let failure = match searched {
-        Searched::Found(plan) if !is_fix => return verify(&scenario.with_found(*plan)),
+        Searched::Found(plan) if !is_fix => return verify_with(&scenario.with_found(*plan), doubts),
         Searched::Found(_) => Some("it finds a run that reaches the goal".to_owned()),
         Searched::Nothing => (!is_fix).then(|| "it finds no such run within the bounds".to_owned()),
         Searched::TooLarge => Some(format!("the bounds allow more than {STATES_MAX} states")),
     };
     let what = if is_fix { "the search finds nothing" } else { "the search reaches the goal" };
     let mut reader = Reader::new(scenario, &scenario.plan, if is_fix { &scenario.lesson.expect } else { &[] })?;
-    reader.read();
+    reader.read_with(doubts);
     let mut checks = vec![Check { what: what.to_owned(), at_us: None, failure }];
     checks.extend(reader.expected());
     Ok(reader.report(checks))
 }
 
 /// Checks that doing nothing does not solve a challenge, and that its solution does and meets the expectations.
-fn verify_challenge(scenario: &Compiled) -> Result<Report, OpenError> {
+fn verify_challenge(scenario: &Compiled, doubts: &mut Doubts) -> Result<Report, OpenError> {
     let solution = scenario.solution();
     let played = solution.as_ref().unwrap_or(scenario);
     let mut reader = Reader::new(played, &played.plan, &played.lesson.expect)?;
-    reader.read();
+    reader.read_with(doubts);
     let untouched = Plan { interventions: Vec::new(), ..scenario.plan.clone() };
     let idle = scenario.final_status(untouched.clone())?;
     let failure = (idle != AttemptStatus::Missed).then(|| "the goal is reached without the reader".to_owned());
     let mut checks = vec![Check { what: "doing nothing does not solve it".to_owned(), at_us: None, failure }];
-    checks.extend(parts::check(scenario, &untouched, "doing nothing")?);
+    checks.extend(parts::check(scenario, &untouched, "doing nothing", &mut Doubts::default())?);
     if solution.is_some() {
         let solved = Plan { interventions: reader.interventions.clone(), ..played.plan.clone() };
         let failure = match scenario.final_status(solved.clone())? {
@@ -214,7 +220,7 @@ fn verify_challenge(scenario: &Compiled) -> Result<Report, OpenError> {
         };
         checks.extend(reader.reached());
         checks.push(Check { what: "the solution solves it".to_owned(), at_us: None, failure });
-        checks.extend(parts::check(scenario, &solved, "the solution")?);
+        checks.extend(parts::check(scenario, &solved, "the solution", doubts)?);
     }
     checks.extend(reader.expected());
     Ok(reader.report(checks))
@@ -238,10 +244,14 @@ fn unexplained_violations(run: &dyn Run, Compiled { plan, lesson }: &Compiled) -
 
 /// Runs a scenario without the mutants that its twin switches off: every property must hold. `None` if it has no twin.
 pub fn verify_twin(scenario: &Compiled) -> Result<Option<Report>, OpenError> {
+    verify_twin_with(scenario, &mut Doubts::default())
+}
+
+pub(crate) fn verify_twin_with(scenario: &Compiled, doubts: &mut Doubts) -> Result<Option<Report>, OpenError> {
     let Some(twin) = &scenario.lesson.twin else { return Ok(None) };
     let plan = twin.plan(&scenario.plan);
     let mut reader = Reader::new(scenario, &plan, &twin.expect)?;
-    reader.read();
+    reader.read_with(doubts);
     let mut checks = reader.expected();
     let harmed = systems_of(&*reader.run).union(|info| info.falls_with(&twin.without));
     let expected: Vec<&str> = conditions(&twin.expect).flat_map(|condition| violations(condition, true)).collect();
@@ -357,36 +367,39 @@ struct Reader<'a> {
     /// The moment after the latest event.
     latest: Moment,
     expectations: Vec<Watched<'a>>,
+    doubts: Doubts,
 }
 
 struct Watched<'a> {
+    index: usize,
     expectation: &'a Expectation,
     when: Option<Watch>,
     that: Watch,
     /// When it was checked, and whether it was true.
     found: Option<(u64, bool)>,
     /// The values that made it false.
-    actual: Vec<String>,
+    actual: String,
 }
 
 impl Watched<'_> {
-    fn check(&mut self, run: &dyn Run, now_us: u64) {
+    fn check(&mut self, run: &dyn Run, now_us: u64, doubts: &mut Doubts) {
         let is_true = self.that.holds(run, now_us);
         self.found = Some((now_us, is_true));
         if !is_true {
-            self.actual = actual_values(&self.expectation.that, run, now_us);
+            self.actual = found("found", &self.that, run, now_us);
         }
-    }
-
-    fn actual_text(&self) -> String {
-        if self.actual.is_empty() { String::new() } else { format!(" (found: {})", self.actual.join("; ")) }
+        if let Some(when) = &self.when {
+            doubts.examine(&format!("expect[{}].when", self.index), when, run, now_us);
+        }
+        doubts.examine(&format!("expect[{}].that", self.index), &self.that, run, now_us);
     }
 }
 
 impl<'a> Reader<'a> {
     fn new(scenario: &'a Compiled, plan: &Plan, expect: &'a [Expectation]) -> Result<Reader<'a>, OpenError> {
         let lesson = &scenario.lesson;
-        let watched = |expectation: &'a Expectation| Watched {
+        let watched = |(index, expectation): (usize, &'a Expectation)| Watched {
+            index,
             expectation,
             when: match &expectation.when {
                 When::First(predicate) => Some(Watch::new(predicate.clone())),
@@ -394,7 +407,7 @@ impl<'a> Reader<'a> {
             },
             that: Watch::new(expectation.that.clone()),
             found: None,
-            actual: Vec::new(),
+            actual: String::new(),
         };
         let steps = lesson.judged();
         Ok(Reader {
@@ -410,7 +423,8 @@ impl<'a> Reader<'a> {
             review: None,
             interventions: Vec::new(),
             latest: Moment::default(),
-            expectations: expect.iter().map(watched).collect(),
+            expectations: expect.iter().enumerate().map(watched).collect(),
+            doubts: Doubts::default(),
         })
     }
 
@@ -440,7 +454,7 @@ impl<'a> Reader<'a> {
             }
         }
         for watched in self.expectations.iter_mut().filter(|watched| watched.expectation.when == When::End) {
-            watched.check(&*self.run, end_us);
+            watched.check(&*self.run, end_us, &mut self.doubts);
         }
     }
 
@@ -456,13 +470,14 @@ impl<'a> Reader<'a> {
                 _ => false,
             };
             if due {
-                watched.check(&*self.run, now);
+                watched.check(&*self.run, now, &mut self.doubts);
             }
         }
         while !std::mem::replace(&mut self.judged, true) {
             let point = self.point();
             self.judge.evaluate(&self.steps, &mut self.findings, &*self.run, point);
             self.review_steps();
+            self.examine_steps();
             self.act();
         }
     }
@@ -538,6 +553,7 @@ impl<'a> Reader<'a> {
         self.latest = self.moment(event.at_us);
         self.latest.executed += 1;
         self.judged = false;
+        self.doubts.hear(event, &*self.run);
         let key = event.class().key;
         for watch in self.watches() {
             watch.event(event, key);
@@ -572,7 +588,7 @@ impl<'a> Reader<'a> {
                 None if self.findings.open(&self.steps) == Some(index) && self.findings.wait_ends_us(&self.steps).is_some() => {
                     "its wait lasts beyond `plan.end`".to_owned()
                 }
-                None => format!("never became true: {}", self.text(until.predicate())),
+                None => self.never_true(until),
             }),
         };
         let mut checks: Vec<Check> = texts.zip(&self.judge.watches).enumerate().map(check).collect();
@@ -614,20 +630,23 @@ impl<'a> Reader<'a> {
         let check = |watched: &Watched<'_>| Check {
             what: watched.expectation.why.clone(),
             at_us: watched.found.map(|(at_us, _)| at_us),
-            failure: match (watched.found, &watched.expectation.when) {
+            failure: match (watched.found, &watched.when) {
                 (Some((_, true)), _) => None,
-                (Some((_, false)), _) => {
-                    Some(format!("not true: {}{}", self.text(&watched.expectation.that), watched.actual_text()))
-                }
-                (None, When::First(when)) => Some(format!("its `when` condition never became true: {}", self.text(when))),
+                (Some((_, false)), _) => Some(format!("not true: {}{}", self.text(&watched.expectation.that), watched.actual)),
+                (None, Some(when)) => Some(format!("its `when` condition {}", self.never_true(when))),
                 (None, _) => Some("the run ended before this could be checked".to_owned()),
             },
         };
         self.expectations.iter().map(check).collect()
     }
 
+    fn never_true(&self, watch: &Watch) -> String {
+        let values = found("found at the end", watch, &*self.run, self.run.now_us());
+        format!("never became true: {}{values}", self.text(watch.predicate()))
+    }
+
     fn text(&self, predicate: &Predicate) -> String {
-        Shown { predicate, cluster: &systems::naming(&self.scenario.plan).0 }.to_string()
+        with_units(predicate, systems::naming(&self.scenario.plan).0, systems_of(&*self.run))
     }
 
     fn report(&self, checks: Vec<Check>) -> Report {

@@ -1,6 +1,6 @@
 //! Checks that the parts of a challenge's goal agree with the goal.
 
-use super::Check;
+use super::{Check, Doubts};
 use crate::contract::validate::OpenError;
 use crate::scenario::Compiled;
 use crate::scenario::measure::Reading;
@@ -8,16 +8,21 @@ use crate::sim::plan::Plan;
 use crate::words::Lang;
 
 /// Checks the parts in a run of `plan`, which the report calls `run`. `None` if the goal has no parts.
-pub(super) fn check(scenario: &Compiled, plan: &Plan, run: &str) -> Result<Option<Check>, OpenError> {
+pub(super) fn check(scenario: &Compiled, plan: &Plan, run: &str, doubts: &mut Doubts) -> Result<Option<Check>, OpenError> {
     let Some(challenge) = scenario.lesson.challenge.as_ref().filter(|it| !it.parts.is_empty()) else { return Ok(None) };
     let mut session = scenario.played_to_limit(plan.clone())?;
     let Some(end) = session.step_ends().pop().flatten() else { return Ok(None) };
     Ok(Reading::at(&mut session, end.point, Lang::En).map(|reading| {
+        for (index, part) in challenge.parts.iter().enumerate() {
+            doubts.examine_text(&format!("challenge.parts[{index}].if"), &part.written.condition, &reading);
+        }
         let marks = scenario.part_marks(plan, &reading);
         let parts = || challenge.parts.iter().map(|part| &part.written).zip(&marks);
         let unexplained = parts().find(|(part, mark)| mark.reason.is_none() && !part.reasons.is_empty());
         let failure = match parts().find(|(_, mark)| !mark.met) {
-            Some((part, _)) if end.met => Some(format!("the goal is reached, but `{}` is not met", part.text)),
+            Some((part, _)) if end.met => {
+                Some(format!("the goal is reached, but `{}` is not met{}", part.text, reading.found(&part.condition)))
+            }
             None if !end.met => Some("all parts are met, but the goal is not reached".to_owned()),
             _ => unexplained.map(|(part, _)| format!("no reason of `{}` applies", part.text)),
         };

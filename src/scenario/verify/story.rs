@@ -1,6 +1,6 @@
 //! Checks a lesson's story: its explanation in its own run, and each result in the runs that it is written for.
 
-use super::Check;
+use super::{Check, Doubts};
 use crate::contract::validate::OpenError;
 use crate::scenario::changes::changes;
 use crate::scenario::measure::{Reading, measures_in};
@@ -14,14 +14,14 @@ use crate::words::Lang;
 const POSITIONS_MAX: usize = 256;
 
 /// The checks of a story. A saved run has none, because its reader may have done anything.
-pub(super) fn checks(scenario: &Compiled) -> Result<Vec<Check>, OpenError> {
+pub(super) fn checks(scenario: &Compiled, doubts: &mut Doubts) -> Result<Vec<Check>, OpenError> {
     let (story, switches) = (&scenario.lesson.story, &scenario.lesson.switches);
     if *story == Story::default() || !scenario.plan.interventions.is_empty() {
         return Ok(Vec::new());
     }
-    let mut checks = vec![check("the explanation is true".to_owned(), scenario, &scenario.plan)?];
-    checks.extend(super::claims::checks(scenario)?);
-    checks.extend(super::what_if::checks(scenario)?);
+    let mut checks = vec![check("the explanation is true".to_owned(), scenario, &scenario.plan, doubts)?];
+    checks.extend(super::claims::checks(scenario, doubts)?);
+    checks.extend(super::what_if::checks(scenario, doubts)?);
     let mut positions = if story.positions.is_empty() { Vec::new() } else { vec![Vec::new()] };
     for switch in switches {
         positions = positions.iter().flat_map(|known| (0..switch.options.len()).map(|n| [known, &[n][..]].concat())).collect();
@@ -35,15 +35,28 @@ pub(super) fn checks(scenario: &Compiled) -> Result<Vec<Check>, OpenError> {
         let switched = scenario.clone().for_plan(&plan);
         if switched.lesson.story.position.is_some() {
             let labels: Vec<&str> = switches.iter().zip(options).map(|(switch, n)| &*switch.options[n].label).collect();
-            checks.push(check(format!("the result for {} is true", labels.join(", ")), &switched, &plan)?);
+            checks.push(check(format!("the result for {} is true", labels.join(", ")), &switched, &plan, doubts)?);
         }
     }
     Ok(checks)
 }
 
-fn check(what: String, scenario: &Compiled, plan: &Plan) -> Result<Check, OpenError> {
+fn check(what: String, scenario: &Compiled, plan: &Plan, doubts: &mut Doubts) -> Result<Check, OpenError> {
     let mut session = scenario.performed(plan, usize::MAX)?;
-    let is_true = match scenario.explanation(&mut session) {
+    let explanation = scenario.explanation(&mut session);
+    if let Some(explanation) = explanation
+        && let Some(end) = session.completed_at()
+        && let Some(reading) = Reading::at(&mut session, end, Lang::En)
+    {
+        let story = &scenario.lesson.story.written;
+        match explanation {
+            Explanation::Lesson => doubts.examine_text("story.happened_if", &story.happened_if, &reading),
+            Explanation::Result(n) => {
+                doubts.examine_text(&format!("story.results[{n}].if"), &story.results[n].condition, &reading)
+            }
+        }
+    }
+    let is_true = match explanation {
         Some(Explanation::Result(_)) => !changes(&scenario.plan, plan).is_empty(),
         found => found.is_some(),
     };
@@ -62,5 +75,8 @@ fn why_untrue(scenario: &Compiled, session: &mut Session) -> Option<String> {
     let end = session.completed_at()?;
     let reading = Reading::at(session, end, Lang::En)?;
     let lacking = measures_in(summary).find(|measure| reading.value(measure).is_none());
-    Some(lacking.map_or_else(|| format!("not true: {condition}"), |measure| format!("`{measure}` has no value")))
+    Some(match lacking {
+        Some(measure) => format!("`{measure}` has no value"),
+        None => format!("not true: {condition}{}", reading.found(condition)),
+    })
 }

@@ -1,6 +1,6 @@
 //! Checks the outcomes of the move that a lesson's ending invites, each at its example.
 
-use super::Check;
+use super::{Check, Doubts};
 use crate::contract::validate::OpenError;
 use crate::scenario::measure::Reading;
 use crate::scenario::{Compiled, Lesson};
@@ -11,7 +11,7 @@ use crate::timeline::moving::{Press, range_of};
 use crate::words::Lang;
 
 /// A check for each outcome with an example. The examples are about the lesson's first run.
-pub(super) fn checks(scenario: &Compiled) -> Result<Vec<Check>, OpenError> {
+pub(super) fn checks(scenario: &Compiled, doubts: &mut Doubts) -> Result<Vec<Check>, OpenError> {
     let lesson = &scenario.lesson;
     let Some(what_if) = lesson.story.written.what_if.as_ref().filter(|_| !lesson.is_fix) else { return Ok(Vec::new()) };
     let scripted = scenario.performed(&scenario.plan, usize::MAX)?;
@@ -29,6 +29,8 @@ pub(super) fn checks(scenario: &Compiled) -> Result<Vec<Check>, OpenError> {
             Some(press) => {
                 let mut session = moved_to_ending(scenario, &scripted, press, example.us)?;
                 let failure = why_untrue(lesson, &session, index);
+                let path = format!("story.what_if.outcomes[{index}].if");
+                doubts.examine_text(&path, &outcome.condition, &Reading::here(&session, Lang::En));
                 // Older files were written for the plan's end, and still pass.
                 let is_late = failure.is_some() && {
                     session.seek_time(lesson.end_us);

@@ -26,7 +26,7 @@ use crate::sim::links::Link;
 use crate::sim::plan::{Action, Intervention, MessageAct, Plan};
 use crate::sim::trace::Event;
 use crate::timeline::player::Player;
-use crate::timeline::predicate::{Operand, Predicate};
+use crate::timeline::predicate::Predicate;
 use serde::{Deserialize, Serialize};
 
 pub use gaps::Gap;
@@ -397,7 +397,7 @@ fn any_part(goal: &Goal, test: fn(&Predicate) -> bool) -> bool {
 /// Whether a single condition tells nodes apart.
 fn names_nodes(predicate: &Predicate) -> bool {
     match predicate {
-        Predicate::Nodes { of, tests, .. } => !of.is_empty() || tests.iter().any(|test| matches!(test.with, Operand::Node(_))),
+        Predicate::Nodes { of, tests, .. } => !of.is_empty() || tests.iter().any(|test| test.with.may_name_nodes()),
         Predicate::Event { node, .. } => node.is_some(),
         _ => false,
     }

@@ -1,0 +1,87 @@
+//! Collects a notice for each accepted condition that has checked nothing.
+
+use super::Reader;
+use crate::contract::pair::part;
+use crate::contract::run::Run;
+use crate::scenario::Diagnostic;
+use crate::scenario::measure::Reading;
+use crate::scenario::predicate::vacuous::{self, Situation};
+use crate::sim::trace::Event;
+use crate::timeline::Watch;
+
+/// The default collects nothing.
+#[derive(Default)]
+pub(crate) struct Doubts {
+    /// A pointer, so that the page's small modules leave the function out.
+    find: Option<fn(&Watch, Situation<'_>) -> Vec<Diagnostic>>,
+    client_roles: Vec<&'static str>,
+    /// The number of steps that have been examined.
+    steps_done: usize,
+    is_goal_done: bool,
+    pub(crate) notices: Vec<Diagnostic>,
+}
+
+impl Doubts {
+    /// A collector for one run.
+    pub(crate) fn collecting() -> Doubts {
+        Doubts { find: Some(vacuous::reasons), ..Doubts::default() }
+    }
+
+    pub(super) fn hear(&mut self, event: &Event, whole: &dyn Run) {
+        if self.find.is_none() {
+            return;
+        }
+        let run = part(whole, event.id.which());
+        let client = event.node().filter(|node| run.cluster().is_client(*node));
+        if let Some(client) = client.and_then(|client| run.node(client))
+            && !self.client_roles.contains(&client.role.name())
+        {
+            self.client_roles.push(client.role.name());
+        }
+    }
+
+    /// Examines the condition at this path of the file, if it is true now.
+    pub(super) fn examine(&mut self, path: &str, watch: &Watch, run: &dyn Run, now_us: u64) {
+        let Some(find) = self.find else { return };
+        if watch.clone().holds(run, now_us) {
+            for reason in find(watch, Situation { run, now_us, client_roles: &self.client_roles }) {
+                self.notices.push(Diagnostic::at(path, reason.message, reason.hint));
+            }
+        }
+    }
+
+    pub(super) fn examine_text(&mut self, path: &str, condition: &str, reading: &Reading<'_>) {
+        if let Some(watch) = reading.watch(condition) {
+            self.examine(path, &watch, reading.run(), reading.now_us());
+        }
+    }
+}
+
+impl Reader<'_> {
+    pub(super) fn read_with(&mut self, doubts: &mut Doubts) {
+        self.doubts = std::mem::take(doubts);
+        self.read();
+        *doubts = std::mem::take(&mut self.doubts);
+    }
+
+    /// Examines the steps and the goal whose conditions have just been met.
+    pub(super) fn examine_steps(&mut self) {
+        if self.doubts.find.is_none() {
+            return;
+        }
+        let goal = self.steps.list.len();
+        let now_us = self.run.now_us();
+        let met = match self.findings.open(&self.steps) {
+            Some(open) => open + usize::from(self.findings.wait_ends_us(&self.steps).is_some()),
+            None => goal,
+        };
+        for step in self.doubts.steps_done..met {
+            self.doubts.examine(&format!("steps[{step}].until"), &self.judge.watches[step], &*self.run, now_us);
+        }
+        self.doubts.steps_done = met;
+        if !self.doubts.is_goal_done && self.reached_us(goal).is_some() {
+            self.doubts.is_goal_done = true;
+            self.doubts.examine("goal", &self.judge.watches[goal], &*self.run, now_us);
+        }
+    }
+}
