@@ -19,8 +19,14 @@ pub(crate) trait ViewFrame {
         self.actors().options.lang
     }
 
+    /// The whole key of one of the view's texts, or that of its replacement under a broken rule.
+    fn catalog_key(&self, key: &str) -> String {
+        let key = [Self::WORDS, key].concat();
+        words::key_under_broken_rule(&key, &self.actors().names).unwrap_or(key)
+    }
+
     fn say(&self, key: &str, args: &[(&str, &str)]) -> String {
-        words::format(self.lang(), &[Self::WORDS, key].concat(), args)
+        words::format(self.lang(), &self.catalog_key(key), args)
     }
 
     fn word(&self, key: &str) -> String {
@@ -29,7 +35,7 @@ pub(crate) trait ViewFrame {
 
     /// The short form of a word, whose key ends in `.short`. It is empty if the catalog has none.
     fn short_word(&self, key: &str) -> String {
-        words::text(self.lang(), &[Self::WORDS, key, ".short"].concat()).unwrap_or_default().to_owned()
+        words::text(self.lang(), &self.catalog_key(&[key, ".short"].concat())).unwrap_or_default().to_owned()
     }
 
     fn numbered(&self, key: &str, n: u64) -> String {

@@ -8,7 +8,7 @@ use std::ops::Deref;
 use std::sync::Mutex;
 
 /// The nodes of a cluster and their names.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Eq)]
 pub struct NodeNames {
     cluster: Cluster,
     /// By number; empty where a node has no name of its own.
@@ -17,6 +17,15 @@ pub struct NodeNames {
     chosen_by: &'static [String],
     /// See [`Deployment::ALIASES`](super::Deployment::ALIASES).
     aliases: &'static [(&'static str, &'static str)],
+    /// The ids of the plan's broken rules. They travel with the names because every sentence about a node needs both.
+    broken_rules: &'static [String],
+}
+
+/// Two runs with different broken rules can still name their nodes alike.
+impl PartialEq for NodeNames {
+    fn eq(&self, other: &NodeNames) -> bool {
+        (self.cluster, self.given, self.chosen_by, self.aliases) == (other.cluster, other.given, other.chosen_by, other.aliases)
+    }
 }
 
 /// The most characters that a name has, as for a queue of SQS.
@@ -30,7 +39,12 @@ impl NodeNames {
         let given = if problem(plan.cluster, &given).is_none() { kept(given) } else { &[] };
         let by_plan = names(plan, |_| None);
         let system = |(name, by_plan): (&String, String)| if *name == by_plan { String::new() } else { plan.system.clone() };
-        NodeNames { cluster: plan.cluster, given, chosen_by: kept(given.iter().zip(by_plan).map(system).collect()), aliases: &[] }
+        let chosen_by = kept(given.iter().zip(by_plan).map(system).collect());
+        NodeNames { cluster: plan.cluster, given, chosen_by, aliases: &[], broken_rules: kept(plan.mutants.clone()) }
+    }
+
+    pub(crate) fn broken_rules(&self) -> &'static [String] {
+        self.broken_rules
     }
 
     pub(crate) fn with_aliases(self, aliases: &'static [(&'static str, &'static str)]) -> NodeNames {
@@ -118,7 +132,7 @@ impl Deref for NodeNames {
 
 impl From<Cluster> for NodeNames {
     fn from(cluster: Cluster) -> NodeNames {
-        NodeNames { cluster, given: &[], chosen_by: &[], aliases: &[] }
+        NodeNames { cluster, given: &[], chosen_by: &[], aliases: &[], broken_rules: &[] }
     }
 }
 

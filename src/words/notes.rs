@@ -72,8 +72,24 @@ fn template(lang: Lang, note: &Note, me: Option<NodeId>, names: &Names) -> Optio
     text(lang, &template_key(lang, note, me, names))
 }
 
-/// A note's key, or that of the first variant that fits and exists, such as `raft.accepts.one`.
 fn template_key(lang: Lang, note: &Note, me: Option<NodeId>, names: &Names) -> String {
+    let key = variant_key(lang, note, me, names);
+    key_under_broken_rule(&key, names).unwrap_or(key)
+}
+
+/// The key of the sentence that replaces one which a broken rule of the run makes untrue: `paxos.adopts.under.first_reported`.
+pub(crate) fn key_under_broken_rule(key: &str, names: &Names) -> Option<String> {
+    let mut keys = names.nodes.broken_rules().iter().map(|rule| format!("{key}.under.{rule}"));
+    keys.find(|key| index::text(key).is_some())
+}
+
+/// Whether a broken rule of the run changes a note's sentence.
+pub(crate) fn is_reworded(note: &Note, names: &Names) -> bool {
+    key_under_broken_rule(&variant_key(Lang::En, note, None, names), names).is_some()
+}
+
+/// A note's key, or that of the first variant that fits and exists, such as `raft.accepts.one`.
+fn variant_key(lang: Lang, note: &Note, me: Option<NodeId>, names: &Names) -> String {
     let arg = |wanted: &str| note.kind.args.iter().position(|(name, _)| *name == wanted).map(|i| note.args[i]);
     let nodes = || note.kind.args.iter().zip(note.args).filter(|((_, ty), _)| *ty == ArgType::Node).map(|(_, node)| node);
     let variants = [
@@ -87,6 +103,8 @@ fn template_key(lang: Lang, note: &Note, me: Option<NodeId>, names: &Names) -> S
         ("busy", arg("busy") == Some(1)),
         ("timeout", arg("silent") > Some(0)),
         ("late", arg("refusals") == Some(0)),
+        ("corrects", arg("correction") > Some(0)),
+        ("forwarded", arg("executor").is_some() && arg("executor") != arg("region")),
         ("own", me.is_some_and(|me| nodes().any(|node| node == u64::from(me.0)))),
         ("same", nodes().enumerate().any(|(n, node)| nodes().take(n).any(|earlier| earlier == node))),
     ];

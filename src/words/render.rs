@@ -86,8 +86,13 @@ pub(crate) fn capital_unless_name(sentence: String, names: &Names) -> String {
     if is_name { sentence } else { capital(sentence) }
 }
 
-/// Like [`typed`], but a key that the judge states as a number gets its name, if it has one.
+/// Like [`typed`], but a key that the judge states as a number gets its name, if it has one. A `correction` is a signed
+/// duration with all its digits, because exercises ask for it.
 pub(super) fn argument(lang: Lang, name: &str, ty: ArgType, value: u64, names: &Names) -> Arg {
+    if name == "correction" && ty == ArgType::Signed {
+        let us = value.cast_signed();
+        return format!("{}{}", if us < 0 { '-' } else { '+' }, exact_time(lang, us.unsigned_abs())).into();
+    }
     match u32::try_from(value).ok().filter(|_| name == "key").and_then(key_names::name_of) {
         Some(key) => key.into(),
         None => typed(lang, ty, value, names),

@@ -5,7 +5,8 @@ use std::fs;
 use std::path::PathBuf;
 
 /// Parts of words in lower case, separated by `|`, and what to write instead.
-const AVOID: [(&str, &str); 4] = [
+const AVOID: [(&str, &str); 5] = [
+    ("pre-vote", "PreVote"),
     ("schreibvorg|schreiboperation", "Schreibzugriff"),
     ("lesevorg|leseoperation", "Lesezugriff"),
     ("festgeschrieben|festschreib|festschrieb|festzuschreiben|commitet", "committen, committet"),

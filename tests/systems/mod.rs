@@ -1,12 +1,14 @@
 //! The systems as a whole: what each promises, what its broken rules break, and what its figures are.
 
 mod answers;
+mod broken_rules;
 mod bus;
 mod byzantine;
 mod clocks;
 mod commit;
 mod consistency;
 mod elections;
+mod given_diagram;
 mod jitter;
 mod key_names;
 mod large_clusters;
@@ -16,6 +18,7 @@ mod lost_data;
 mod metastable;
 mod no_effect;
 mod paxos;
+mod plan_parts;
 mod raft;
 mod raft_locks;
 mod raft_operator;

@@ -37,7 +37,7 @@ fn drawn(plan: Plan, at_us: u64) -> Scene {
 #[test]
 fn a_lost_reply_shows_the_loss_the_timeout_the_backoff_and_both_charges() {
     let scene = drawn(plan_with_steps("rpc/reply-lost"), 2 * SECOND);
-    assert_shows(&scene, &["Reply lost", "you dropped it", "No reply: timeout after 1 s", "Backoff 400 ms"]);
+    assert_shows(&scene, &["Reply lost", "dropped on purpose", "No reply: timeout after 1 s", "Backoff 400 ms"]);
     assert_shows(&scene, &["no request id, so it looks new", "First charge", "Second charge", "0", "5", "10"]);
     assert_eq!(label_of(&scene, "figure"), "Balance of x: 10. 2 charges for one call. It should be 5.");
     let call = "Client 1. One call: charge 5 to account x, returns 10. No reply: timeout after 1 s. Backoff 400 ms. Attempt 2.";

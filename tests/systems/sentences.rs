@@ -1,5 +1,6 @@
 //! The sentences of built-in scenarios say what happens in their runs, also where a broken rule makes the usual one untrue.
 
+use crate::support::command::{netsplit_command, output_for};
 use crate::support::lab::{lab_of, seek};
 use crate::support::runs::{at, quiet};
 use crate::support::scenarios::built_in;
@@ -66,7 +67,10 @@ fn an_event_under_a_broken_rule_does_not_claim_what_the_correct_rule_ensures() {
         ("clock/fork-keeps-all", "S1 gives S2 a share of the interval"),
         ("lock/sequential-acquire", "Client 1 asks the nodes for lock x"),
         ("lock/raft-keep-alive-ignored", "S3 has not renewed client 1's lease for 4 s"),
-        ("rpc/another-result", "as a duplicate and replies 11 without running it."),
+        ("rpc/another-result", "as a duplicate, but replies with the current 11 instead of the saved result."),
+        ("paxos/first-reported", "the first vote reported, and passes over"),
+        ("raft/joint-as-union", "but counts the old and the new voters as one group."),
+        ("lock/pause-unfenced", "without checking its fencing token 1."),
     ]);
 }
 
@@ -142,4 +146,79 @@ fn a_side_does_not_count_a_server_that_runs_without_taking_part() {
         let shares: Vec<&str> = texts(&scene).into_iter().filter(|text| text.ends_with("majority")).collect();
         assert_eq!(shares, ["1 of 3 taking part: no majority", &format!("{other_side}: no majority")], "{system}");
     }
+}
+
+/// Asserts that `netsplit run` prints each of these texts for a plan, and returns all that it prints.
+#[track_caller]
+fn assert_story(system: &str, plan: &str, expected: &[&str]) -> String {
+    let output = output_for(netsplit_command().args(["run", "-", "--all"]), &format!("system = '{system}'\n[plan]\n{plan}"));
+    let story = String::from_utf8([output.stdout, output.stderr].concat()).expect("UTF-8");
+    for text in expected {
+        assert!(story.contains(text), "{text}\n{story}");
+    }
+    story
+}
+
+#[test]
+fn a_clock_correction_has_its_size_and_is_made_once() {
+    let plan = "cluster = { servers = 3, clients = 0 }
+        end = '3 s'
+        settings = { sync = 1, samples = 1, drift_ppm = 0, poll_us = '1 s' }
+        network = { delay = '20 ms' }
+        clocks = [{ node = 'S2', ahead = '-12.345 s' }, { node = 'S3', ahead = '250 ms' }]";
+    assert_story("clock", plan, &["S2 corrects its clock by +12.345 s.", "S3 corrects its clock by -250 ms.", "by +0 µs."]);
+}
+
+#[test]
+fn a_read_names_the_replica_that_had_the_value() {
+    let plan = "cluster = { servers = 3, clients = 1 }
+        end = '2 s'
+        settings = { mode = 'ap', r = 3, sync_us = '1 h' }
+        operations = [
+            { at = '100 ms', client = 'c1', ask = 'put x 7', of = 'R2' },
+            { at = '1800 ms', client = 'c1', ask = 'get x', of = 'R3' },
+        ]
+        faults = [{ at = '50 ms', do = { cut = { islands = [['R1', 'R3']] } } }, { at = '1700 ms', do = { heal = [] } }]";
+    assert_story("store", plan, &["answers with a version from R2's copy.", "reads x = 7 through coordinator R3."]);
+}
+
+/// Client 1 crashes with the lock, and client 2 waits for it.
+fn abandoned_lease(faults: &str) -> String {
+    format!(
+        "cluster = {{ servers = 4, clients = 2 }}
+        end = '9 s'
+        settings = {{ raft = 1, ttl_us = '4 s' }}
+        operations = [{{ at = '1 s', client = 'c1', ask = 'acquire x' }}, {{ at = '1500 ms', client = 'c2', ask = 'acquire x' }}]
+        faults = [{{ at = '1200 ms', do = {{ crash = 'c1' }} }}, {faults}]"
+    )
+}
+
+#[test]
+fn a_lease_that_was_waited_out_is_told_with_the_time_between_the_grants() {
+    let story = assert_story("lock", &abandoned_lease(""), &["and 4 s later to client 2. The first lease had expired"]);
+    assert!(!story.contains("restarts 0 leases"), "{story}");
+}
+
+#[test]
+fn the_story_says_that_a_new_leader_restarts_the_leases() {
+    let crash = "{ at = '2 s', do = { crash = 'S3' } }";
+    assert_story("lock", &abandoned_lease(crash), &["takes over as leader and restarts 2 leases at the full 4 s."]);
+    let restart = |server| {
+        format!("{{ at = '2 s', do = {{ crash = '{server}' }} }}, {{ at = '2100 ms', do = {{ restart = '{server}' }} }}")
+    };
+    let restarts = ["S1", "S2", "S3"].map(restart).join(", ");
+    assert_story("lock", &abandoned_lease(&restarts), &["finds 2 leases in its log and restarts them at the full 4 s."]);
+}
+
+#[test]
+fn a_forwarded_read_names_the_region_that_executed_it() {
+    let plan = "cluster = { servers = 6, clients = 2 }
+        end = '4 s'
+        choices = { mode = 'strong' }
+        operations = [
+            { at = '2 s', client = 'c1', ask = 'put x 1' },
+            { at = '3 s', client = 'c1', ask = 'get x' },
+            { at = '3 s', client = 'c2', ask = 'get x' },
+        ]";
+    assert_story("region", plan, &["reads x = 1 from Virginia, through Ireland."]);
 }

@@ -64,7 +64,12 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("commit.ignores-request", "{me} ignores a request from {client}: it has already seen this one or a later one."),
     ("commit.counts-vote", "{me} has {votes} of {all} yes {all|vote|votes} for T{n}."),
     ("commit.decides-commit", "{me} has a yes from every participant and starts to save its decision to commit T{n}."),
+    (
+        "commit.decides-commit.under.commit_before_save",
+        "{me} has a yes from every participant and announces the commit of T{n} before it is on disk.",
+    ),
     ("commit.saves-commit", "{me} has saved the commit of T{n}. This is the point of no return."),
+    ("commit.saves-commit.under.commit_before_save", "{me} has saved the commit of T{n}, which it had already announced."),
     ("commit.aborts-on-no", "{me} aborts T{n}, because {participant} has voted no."),
     ("commit.misses-votes", "{me} times out and aborts T{n}, because {missing} {missing|vote is|votes are} missing."),
     (
@@ -76,6 +81,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("commit.recovers-commit", "{me} finds the commit of T{n} on its disk and announces it."),
     // Participants
     ("commit.votes-yes", "{me} locks {key} and votes yes on T{n}."),
+    ("commit.votes-yes.under.vote_before_save", "{me} locks {key} and votes yes on T{n} before the vote is on disk."),
     ("commit.votes-no", "{me} cannot do its part of T{n} and votes no."),
     ("commit.finds-lock", "{me} votes no on T{n}, because T{holder} still holds the lock on {key}."),
     ("commit.commits", "{me} learns the decision from {from}, commits T{n} and unlocks {key}."),

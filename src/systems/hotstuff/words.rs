@@ -53,6 +53,11 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("hotstuff.proposes", "{me} proposes block {view} with request {request}, on top of block {parent}."),
     ("hotstuff.proposes-empty", "{me} proposes the empty block {view} on top of block {parent}, to finish the earlier ones."),
     ("hotstuff.votes", "{me} votes for block {view}. The vote goes to {leader}, which leads the next view."),
+    ("hotstuff.votes.under.ignores_lock", "{me} votes for block {view} without checking its lock. The vote goes to {leader}."),
+    (
+        "hotstuff.votes.under.votes_twice",
+        "{me} votes for block {view} without checking whether it has voted in that view. The vote goes to {leader}.",
+    ),
     ("hotstuff.has-voted", "{me} does not vote for block {view}: it has voted in that view already."),
     ("hotstuff.has-timed-out", "{me} does not vote for block {view}: it has given up on this leader."),
     ("hotstuff.other-view", "{me} does not vote for block {view}: it is in view {own}."),
@@ -66,8 +71,21 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ),
     ("hotstuff.counts-vote", "{me} counts {from}'s vote for block {view}: {count} of {needed}."),
     ("hotstuff.certifies", "{me} has a certificate for block {view}, from the votes of {voters}."),
+    (
+        "hotstuff.certifies.under.short_quorum",
+        "{me} takes the votes of {voters} for a certificate for block {view}, without waiting for a full quorum.",
+    ),
     ("hotstuff.locks", "{me} locks on block {view}, because its child, block {child}, has a certificate."),
+    ("hotstuff.locks.under.short_quorum", "{me} locks on block {view}. It takes its child, block {child}, as certified."),
     ("hotstuff.executes", "{me} commits block {view} and executes {request}."),
+    (
+        "hotstuff.executes.under.any_three_blocks",
+        "{me} commits block {view} and executes {request} without checking for three consecutive views.",
+    ),
+    (
+        "hotstuff.executes.under.two_blocks",
+        "{me} commits block {view} and executes {request}. It waits for only two certified blocks instead of three.",
+    ),
     ("hotstuff.commits-empty", "{me} commits block {view}, which holds no new request."),
     ("hotstuff.fetches", "{me} lacks block {view} and asks {from} for it and its ancestors."),
     // The pacemaker
@@ -139,6 +157,14 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("hotstuff.blocks.progress.locked", "locked on {request}"),
     ("hotstuff.blocks.progress.executed", "executed {request}"),
     ("hotstuff.blocks.waiting", "A commit of block {block} needs {n} more {n|certificate|certificates} in these views"),
+    (
+        "hotstuff.blocks.waiting.under.any_three_blocks",
+        "The broken rule commits block {block} after {n} more {n|certificate|certificates}",
+    ),
+    (
+        "hotstuff.blocks.waiting.under.two_blocks",
+        "The broken rule commits block {block} after {n} more {n|certificate|certificates}",
+    ),
     ("hotstuff.blocks.waiting.short", "Block {block} needs {n} more {n|certificate|certificates}"),
     (
         "hotstuff.blocks.waiting.gap",

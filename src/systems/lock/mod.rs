@@ -62,6 +62,7 @@ pub(super) const HOOKS: Hooks = Hooks {
     topology: views::cluster::topology,
     cluster: views::cluster::view,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
+    is_always_told: |key| matches!(key, "lock.restarts-leases" | "lock.restarts-logged-leases"),
     failures: &["lock.fails", "lock.gives-up", "lock.not-extended", "lock.cancels-job", "lock.works-on", "lock.write-unknown"],
     ..Hooks::NONE
 };
@@ -109,6 +110,8 @@ impl Locks {
 
 impl Deployment for Locks {
     type Node = Role;
+
+    const LISTS_SENDS: bool = true;
 
     fn boot(&self, node: NodeId) -> Role {
         if self.cluster.is_client(node) { Role::client(node, &self.config) } else { Role::server(node, &self.config) }

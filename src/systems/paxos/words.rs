@@ -159,10 +159,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("paxos.single.page.request.key", "Value"),
     ("paxos.single.page.request.from", "Proposer"),
     ("paxos.single.page.request.send", "Propose"),
-    (
-        "paxos.single.page.request.bad-operation",
-        "A value is one word of up to 8 letters or digits. A letter with an accent counts twice.",
-    ),
+    ("paxos.single.page.request.bad-operation", "A value is one word of up to 12 letters or digits."),
     ("paxos.single.page.request.nothing-to-do", "This proposer is not running. Restart or resume it, or choose another one."),
     ("paxos.single.page.servers", "Acceptors and learners"),
     ("paxos.single.page.clients", "Proposers"),
@@ -289,18 +286,100 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("paxos.too-many", "{me} refuses the request: {waiting} others are waiting."),
     ("paxos.cannot-propose", "{me} refuses to propose: it lost its disk and cannot tell which ballots it has used."),
     ("paxos.counts-promise", "{me} gets {from}'s promise for ballot {ballot}. It has {count} of the {needed} that it needs."),
+    (
+        "paxos.counts-promise.under.disjoint_quorums",
+        "{me} gets {from}'s promise for ballot {ballot}. It has {count} of the {needed} that it waits for.",
+    ),
+    (
+        "paxos.counts-promise.under.even_majority",
+        "{me} gets {from}'s promise for ballot {ballot}. It has {count} of the {needed} that it waits for.",
+    ),
     ("paxos.proposes-own", "{me} has promises from {promises}. None reports a vote, so it may propose {value}."),
+    (
+        "paxos.proposes-own.under.disjoint_quorums",
+        "{me} takes the promises from {promises} for a quorum. None reports a vote, and it proposes {value}.",
+    ),
+    (
+        "paxos.proposes-own.under.even_majority",
+        "{me} takes the promises from {promises} for a quorum. None reports a vote, and it proposes {value}.",
+    ),
+    (
+        "paxos.proposes-own.under.rejoins_empty",
+        "{me} has promises from {promises}. None reports a vote, and it proposes {value} in ballot {ballot}.",
+    ),
+    (
+        "paxos.proposes-own.under.reuses_ballot",
+        "{me} has promises from {promises}. None reports a vote, and it proposes {value} in ballot {ballot}.",
+    ),
+    (
+        "paxos.proposes-own.under.shared_ballots",
+        "{me} has promises from {promises}. None reports a vote, and it proposes {value} in ballot {ballot}.",
+    ),
     ("paxos.adopts", "{me} must propose {value} instead of {wanted}: {from} reports a vote for {value} in ballot {voted_in}."),
+    (
+        "paxos.adopts.under.first_reported",
+        "{me} proposes {value} instead of {wanted}. It takes the first vote reported, {from}'s in ballot {voted_in}.",
+    ),
+    (
+        "paxos.adopts.under.rejoins_empty",
+        "{me} proposes {value} instead of {wanted}: {from} reports a vote for {value} in ballot {voted_in}.",
+    ),
+    (
+        "paxos.adopts.under.reuses_ballot",
+        "{me} proposes {value} instead of {wanted}: {from} reports a vote for {value} in ballot {voted_in}.",
+    ),
+    (
+        "paxos.adopts.under.shared_ballots",
+        "{me} proposes {value} instead of {wanted}: {from} reports a vote for {value} in ballot {voted_in}.",
+    ),
+    (
+        "paxos.adopts.under.disjoint_quorums",
+        "{me} proposes {value} instead of {wanted}: {from} reports a vote for {value} in ballot {voted_in}.",
+    ),
+    (
+        "paxos.adopts.under.even_majority",
+        "{me} proposes {value} instead of {wanted}: {from} reports a vote for {value} in ballot {voted_in}.",
+    ),
     ("paxos.adopts-same", "{me} proposes {value} in ballot {ballot}: {from} reports a vote for it in ballot {voted_in}."),
+    (
+        "paxos.adopts-same.under.first_reported",
+        "{me} proposes {value} in ballot {ballot}. It takes the first vote reported, {from}'s in ballot {voted_in}.",
+    ),
+    (
+        "paxos.adopts-same.under.own_value",
+        "{me} proposes its own {value} in ballot {ballot}. {from} happens to report a vote for the same value.",
+    ),
     ("paxos.ignores-vote", "{me} proposes {value} in ballot {ballot}, although {from} reports a vote for {reported}."),
+    (
+        "paxos.passes-over",
+        "{me} proposes {value}, the first vote reported, and passes over {from}'s higher vote for {reported} in ballot {voted_in}.",
+    ),
     ("paxos.counts-vote", "{me} gets {from}'s vote in ballot {ballot}. It has {count} of the {needed} that it needs."),
+    (
+        "paxos.counts-vote.under.mixed_ballots",
+        "{me} gets {from}'s vote in ballot {ballot}. It counts {count} of the {needed} that it waits for.",
+    ),
+    (
+        "paxos.counts-vote.under.even_majority",
+        "{me} gets {from}'s vote in ballot {ballot}. It counts {count} of the {needed} that it waits for.",
+    ),
     ("paxos.learns", "{me} has votes from {votes} and concludes that {value} is chosen."),
+    (
+        "paxos.learns.under.mixed_ballots",
+        "{me} adds up the votes from {votes}, whatever their ballots, and takes {value} as chosen.",
+    ),
     ("paxos.is-told", "{me} learns from {from} that {value} is chosen."),
+    ("paxos.is-told.under.even_majority", "{me} hears that {from} takes {value} as chosen."),
+    ("paxos.is-told.under.mixed_ballots", "{me} hears that {from} takes {value} as chosen."),
     ("paxos.is-preempted", "{me} gives up ballot {ballot}: {from} has promised ballot {higher}."),
     ("paxos.ballot-times-out", "{me} gives up ballot {ballot}: too few acceptors have replied within {after}."),
     ("paxos.ignores-late", "{me} no longer needs {from}'s reply for ballot {ballot}."),
     // Acceptors
     ("paxos.promises", "{me} promises {to} not to vote below ballot {ballot}. It has no vote to report."),
+    (
+        "paxos.promises.under.promise_not_saved",
+        "{me} promises {to} not to vote below ballot {ballot}, but does not save the promise.",
+    ),
     (
         "paxos.promises-and-reports",
         "{me} promises ballot {ballot} to {to}, and reports its vote for {value} in ballot {voted_in}.",
@@ -311,6 +390,8 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ),
     ("paxos.rejects-prepare", "{me} rejects {from}'s ballot {ballot}: it has promised ballot {promised}."),
     ("paxos.votes", "{me} votes for {value} in ballot {ballot}."),
+    ("paxos.votes.under.breaks_promise", "{me} votes for {value} in ballot {ballot} without checking what it has promised."),
+    ("paxos.votes.under.vote_keeps_promise", "{me} votes for {value} in ballot {ballot} and leaves its promise unchanged."),
     ("paxos.votes-in-slot", "{me} votes for the proposal of ballot {ballot} in slot {slot}."),
     ("paxos.votes-in-slots", "{me} votes for the proposals of ballot {ballot} in {count} slots, starting at slot {first}."),
     ("paxos.rejects-accept", "{me} refuses to vote in {from}'s ballot {ballot}: it has promised ballot {promised}."),
@@ -328,6 +409,10 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     (
         "paxos.proposes-again",
         "{me} proposes the reported {count|value|values} of {count} {count|slot|slots} again in ballot {ballot}, starting at slot {first}.",
+    ),
+    (
+        "paxos.proposes-again.under.first_reported",
+        "{me} proposes the first vote reported, whatever its ballot, for {count} {count|slot|slots} from slot {first} onward.",
     ),
     (
         "paxos.proposes-again.play",
@@ -353,6 +438,10 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("paxos.chosen-out-of-order", "{me} takes slot {slot} as chosen, but cannot execute it before slot {waits_for}."),
     ("paxos.resends", "{me} still lacks votes for {count} {count|slot|slots}, starting at slot {first}, and asks again."),
     ("paxos.learns-slots", "{me} hears that the slots up to {slot} are chosen, and executes the values that it voted for."),
+    (
+        "paxos.learns-slots.under.notice_without_ballot",
+        "{me} hears that the slots up to {slot} are chosen, and executes its own votes without checking their ballots.",
+    ),
     ("paxos.fetches", "{me} knows that slot {first} is chosen, but not its value, and asks {from}."),
     ("paxos.catches-up", "{me} gets the chosen values up to slot {slot} from {from} and executes them."),
     ("paxos.executes", "{me} executes slot {slot}, request {seq} of {client}."),

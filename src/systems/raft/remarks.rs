@@ -1,5 +1,6 @@
 //! The remarks beside a server on the stage: its part in a change of members, its snapshot, its lease and its reads.
 
+use super::core::rules::Mutant;
 use super::core::{Membership, Reads, Server};
 use super::features::{installation, lease_left_us};
 use super::{Raft, members};
@@ -42,7 +43,8 @@ fn leadership(world: &World<Raft>, leader: &Server) -> Vec<Remark> {
         remarks.push(remark("raft.remark.transfer", [("target", FieldValue::Node(Some(target)))]));
     }
     if membership.is_joint() {
-        remarks.push(remark("raft.remark.joint", []));
+        let is_union = config.rules.has(Mutant::JointAsUnion);
+        remarks.push(remark(if is_union { "raft.remark.union" } else { "raft.remark.joint" }, []));
     }
     if config.reads == Reads::Lease {
         remarks.push(match lease_left_us(world, leader) {

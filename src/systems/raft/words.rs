@@ -133,6 +133,8 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("raft.remark.outside.short", "removed"),
     ("raft.remark.joint", "joint: needs two majorities"),
     ("raft.remark.joint.short", "joint"),
+    ("raft.remark.union", "joint: counts one majority"),
+    ("raft.remark.union.short", "joint"),
     ("raft.remark.transfer", "handing over to {target}"),
     ("raft.remark.transfer.short", "→ {target}"),
     ("raft.remark.lease", "lease: {left} left"),
@@ -373,9 +375,16 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("raft.hears.Heartbeat", "{me} receives a heartbeat: {peer} is still leader of term {n}, so no election is needed."),
     ("raft.hears.AppendEntries", "{me} receives entries up to {n} from {peer} again; they are already in its log."),
     ("raft.hears.AppendEntriesResponse", "{me} learns that {peer} has all entries up to {n}."),
+    ("raft.hears.AppendEntriesResponse.under.no_prev_term_check", "{me} believes that {peer} has all entries up to {n}."),
+    ("raft.hears.AppendEntriesResponse.under.stale_ack_other_leadership", "{me} believes that {peer} has all entries up to {n}."),
+    ("raft.hears.AppendEntriesResponse.under.ack_last_index", "{me} believes that {peer} has all entries up to {n}."),
     ("raft.hears.ClientResponse", "{me} receives {peer}'s response, which completes its request."),
     ("raft.due.heartbeat", "{me} sends heartbeats to tell the others that it is still the leader."),
     ("raft.due.check quorum", "{me} has recently heard from a majority, so it remains leader."),
+    (
+        "raft.due.check quorum.under.even_majority",
+        "{me} has recently heard from at least half of the voters, so it remains leader.",
+    ),
     ("raft.keeps.vote", "{me} has saved its vote for {whom} in term {n}."),
     ("raft.keeps.entries", "{me} has saved entries up to {n} to disk, so they will survive a crash."),
     ("raft.hears.RequestVoteResponse.none", "{me} learns that {peer} has refused to vote for it."),
@@ -400,11 +409,20 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ),
     ("raft.wins-pre-vote", "{me} wins the pre-vote ({count} of {voters}: {votes}) and starts the election for term {term}."),
     ("raft.grants-vote", "{me} votes for {candidate} in term {term}."),
-    ("raft.grants-vote.no_persist_vote", "{me} votes for {candidate} in term {term} but does not save the vote."),
+    ("raft.grants-vote.under.no_up_to_date_check", "{me} votes for {candidate} in term {term} without comparing their logs."),
+    (
+        "raft.grants-vote.under.index_before_term",
+        "{me} votes for {candidate} in term {term}, comparing log lengths before terms.",
+    ),
+    ("raft.grants-vote.under.no_persist_vote", "{me} votes for {candidate} in term {term} but does not save the vote."),
     ("raft.grants-pre-vote", "{me} says it would vote for {candidate} in term {term}; a pre-vote is not binding."),
     (
         "raft.vote-refused-log",
         "{me} refuses to vote for {candidate}, whose log (term {its_last_term}, index {its_last_index}) is behind its own (term {last_term}, index {last_index}).",
+    ),
+    (
+        "raft.vote-refused-log.under.index_before_term",
+        "{me} refuses to vote for {candidate}, comparing log lengths ({its_last_index} and {last_index}) before terms ({its_last_term} and {last_term}).",
     ),
     (
         "raft.vote-refused-log.play",
@@ -413,6 +431,10 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     (
         "raft.pre-vote-refused-log",
         "{me} would not vote for {candidate}, whose log (term {its_last_term}, index {its_last_index}) is behind its own (term {last_term}, index {last_index}).",
+    ),
+    (
+        "raft.pre-vote-refused-log.under.index_before_term",
+        "{me} would not vote for {candidate}, comparing log lengths ({its_last_index} and {last_index}) before terms ({its_last_term} and {last_term}).",
     ),
     (
         "raft.pre-vote-refused-log.play",
@@ -424,13 +446,33 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
         "{me} refuses to vote for {candidate} in term {term}: it has recently heard from leader {leader}.",
     ),
     (
+        "raft.vote-refused-leader.under.dead_leader_bars",
+        "{me} refuses to vote for {candidate} in term {term}, however long leader {leader} has been silent.",
+    ),
+    (
         "raft.pre-vote-refused-leader",
         "{me} would not vote for {candidate} in term {term}: it has recently heard from leader {leader}.",
+    ),
+    (
+        "raft.pre-vote-refused-leader.under.dead_leader_bars",
+        "{me} would not vote for {candidate} in term {term}, however long leader {leader} has been silent.",
     ),
     ("raft.vote-refused-term", "{me} is already in term {term} and refuses to vote for {candidate} in term {its_term}."),
     ("raft.pre-vote-refused-term", "{me} is already in term {term} and rejects {candidate}'s pre-vote for term {its_term}."),
     ("raft.counts-vote", "{me} counts {voter}'s vote and now has {count} of the {needed} it needs ({votes})."),
+    (
+        "raft.counts-vote.under.even_majority",
+        "{me} counts {voter}'s vote and now has {count} of the {needed} it waits for ({votes}).",
+    ),
     ("raft.becomes-leader", "{me} becomes leader of term {term} with {count} of {voters} {voters|vote|votes} ({votes})."),
+    (
+        "raft.becomes-leader.under.count_dup_votes",
+        "{me} becomes leader of term {term} with the votes of {votes}, counting messages instead of voters.",
+    ),
+    (
+        "raft.becomes-leader.under.stale_vote_resp",
+        "{me} becomes leader of term {term} with the votes of {votes}, without checking their terms.",
+    ),
     ("raft.steps-down-term", "{me} sees a higher term ({term}) from {from}, leaves term {old_term} and becomes a follower."),
     ("raft.steps-down-term.play", "{me} sees a higher term ({term}) from {from} and becomes a follower."),
     ("raft.adopts-term", "{me} sees a higher term from {from} and moves from term {old_term} to term {term}."),
@@ -488,7 +530,29 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
         "raft.commits.broken",
         "{me} commits entry {index}, which it believes is on {count} of {voters} {voters|server|servers} ({copies}).",
     ),
+    ("raft.commits.broken.under.fig8", "{me} commits entry {index}, counting copies on {copies}, without checking its term."),
+    (
+        "raft.commits.broken.under.brief_commit_index",
+        "{me} commits entry {index} with copies on {count} of {voters} ({copies}), counting its own twice.",
+    ),
     ("raft.learns-commit", "{me} learns that entries up to {index} are committed."),
+    (
+        "raft.learns-commit.under.heartbeat_commit_unclipped",
+        "{me} takes entries up to {index} as committed without checking that they match the leader's.",
+    ),
+    (
+        "raft.learns-commit.under.commit_to_last_index",
+        "{me} takes entries up to {index} as committed without checking that they match the leader's.",
+    ),
+    ("raft.learns-commit.under.removed_leader_counts", "{me} sets its commit index to {index}."),
+    ("raft.learns-commit.under.joint_as_union", "{me} sets its commit index to {index}."),
+    ("raft.learns-commit.under.no_prev_term_check", "{me} sets its commit index to {index}."),
+    ("raft.learns-commit.under.ack_before_fsync", "{me} sets its commit index to {index}."),
+    ("raft.learns-commit.under.stale_ack_other_leadership", "{me} sets its commit index to {index}."),
+    ("raft.learns-commit.under.ack_last_index", "{me} sets its commit index to {index}."),
+    ("raft.learns-commit.under.brief_commit_index", "{me} sets its commit index to {index}."),
+    ("raft.learns-commit.under.fig8", "{me} sets its commit index to {index}."),
+    ("raft.learns-commit.under.commit_regress", "{me} sets its commit index to {index}."),
     (
         "raft.lost-acknowledged",
         "{follower} rejects entry {match_index} after acknowledging it, so {me} assumes that it has lost entries.",
@@ -632,12 +696,14 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("monotonic-commit.about", "A server's commit index never decreases while it runs."),
     ("monotonic-applied.about", "A server applies each entry once, in log order."),
     // Raft: events that need a restart, a broken rule or other settings
+    ("raft.given.open", "Start from given logs…"),
+    ("raft.starts-given", "{me} starts in term {term} with {entries} given {entries|entry|entries}."),
     ("raft.starts", "{me} starts with an empty disk: no vote and no log entries yet."),
     (
         "raft.restarts",
         "{me} restarts in term {term} with entries up to {last_index} and has to relearn how far they are committed.",
     ),
-    ("raft.restarts.no_persist_vote", "{me} restarts in term {term} and remembers no vote."),
+    ("raft.restarts.under.no_persist_vote", "{me} restarts in term {term} and remembers no vote."),
     ("raft.keeps.term", "{me} has saved term {n} to disk and will remember it after a restart."),
     ("raft.times-out", "{me} has heard no heartbeat for {waited} and starts an election for term {term}."),
     ("raft.times-out.play", "{me} has heard no heartbeat in time and starts an election for term {term}."),
@@ -711,6 +777,10 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
         "raft.takes-snapshot",
         "{me} takes a snapshot of its state at entry {index} and discards {count} log {count|entry|entries}.",
     ),
+    (
+        "raft.takes-snapshot.under.snapshot_without_sessions",
+        "{me} takes a snapshot of its state at entry {index}, without the client sessions.",
+    ),
     ("raft.loads-snapshot", "{me} loads its snapshot, so it knows that entries up to {index} are committed and applied."),
     (
         "raft.sends-snapshot",
@@ -728,6 +798,10 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     (
         "raft.installs-snapshot-keeps-log",
         "{me} installs {leader}'s snapshot up to entry {index} and keeps any later entries of its own log.",
+    ),
+    (
+        "raft.installs-snapshot-keeps-log.under.snapshot_keeps_conflict",
+        "{me} installs {leader}'s snapshot up to entry {index} and keeps any later entries without checking their terms.",
     ),
     (
         "raft.ignores-old-snapshot",
@@ -751,15 +825,28 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("raft.promotes", "{me} promotes learner {server} to a voter in entry {index}. The voters are now {voters}."),
     ("raft.removes", "{me} removes {server} from the cluster in entry {index}, which leaves {voters} to vote."),
     ("raft.removes.own", "{me} removes itself in entry {index} and leads until a majority of {voters} has that entry."),
+    ("raft.removes.own.under.removed_leader_counts", "{me} removes itself in entry {index}, but still counts its own copy."),
     ("raft.enters-joint", "{me} starts joint consensus in entry {index}: it needs majorities of {old} and of {voters}."),
+    (
+        "raft.enters-joint.under.joint_as_union",
+        "{me} starts joint consensus in entry {index}, but counts the old and the new voters as one group.",
+    ),
     ("raft.leaves-joint", "{me} ends joint consensus in entry {index}. From now on, a majority of {voters} decides."),
     (
         "raft.counts-joint-vote",
         "{me} counts {voter}'s vote and now has {votes}. It needs majorities of the old and the new voters.",
     ),
     (
+        "raft.counts-joint-vote.under.joint_as_union",
+        "{me} counts {voter}'s vote and now has {votes}. It counts the old and the new voters as one group.",
+    ),
+    (
         "raft.steps-down-removed",
         "{me}'s removal is committed, so it steps down in term {term} and asks {successor} to take over.",
+    ),
+    (
+        "raft.steps-down-removed.under.removed_leader_counts",
+        "{me} takes its removal as committed, so it steps down in term {term} and asks {successor} to take over.",
     ),
     ("raft.ignores-removed", "{me} ignores the higher term ({its_term}) from {from}, which is not a member of its cluster."),
     (
@@ -795,6 +882,10 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("raft.stays-out", "{me} has heard no heartbeat, but it is not a voter and starts no election."),
     // Raft: leadership transfer
     ("raft.begins-transfer", "{me} starts to transfer leadership to {target} and accepts no new entries meanwhile."),
+    (
+        "raft.begins-transfer.under.lease_survives_transfer",
+        "{me} starts to transfer leadership to {target}, but does not give up its lease.",
+    ),
     ("raft.redirects-in-transfer", "{me} rejects {client}'s request: it is transferring leadership to {target}."),
     (
         "raft.sends-timeout-now",
@@ -816,9 +907,14 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
         "{me} notes read index {index} for {client}'s read and checks with heartbeats that it is still the leader.",
     ),
     (
+        "raft.notes-read-index.under.read_before_commit",
+        "{me} notes read index {index} for {client}'s read without checking that it has committed an entry of its own term.",
+    ),
+    (
         "raft.confirms-leadership",
         "A majority confirms that {me} is still the leader, so {reads} waiting {reads|read|reads} can continue.",
     ),
+    ("raft.confirms-leadership.under.even_majority", "At least half of the voters confirm that {me} is still the leader."),
     (
         "raft.reads-by-lease",
         "By {me}'s clock its lease has {left} left, so it allows {client}'s read at index {index} without asking.",

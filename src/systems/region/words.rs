@@ -114,13 +114,28 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("region.router.puts-back.play", "{me} marks {region} healthy again, because it passes its health checks."),
     ("region.condition-fails", "{region} tells {me} after {after} that the write is refused: {key} is taken or has changed."),
     ("region.reads", "{me} reads {key} = {value} from {region}."),
+    ("region.reads.forwarded", "{me} reads {key} = {value} from {executor}, through {region}."),
     ("region.reads-nothing", "{me} reads {key} from {region} and finds no value."),
+    ("region.reads-nothing.forwarded", "{me} reads {key} from {executor}, through {region}, and finds no value."),
     ("region.reads-siblings", "{me} reads {key} from {region} and gets {count} conflicting values."),
+    (
+        "region.reads-siblings.forwarded",
+        "{me} reads {key} from {executor}, through {region}, and gets {count} conflicting values.",
+    ),
     ("region.write-unknown", "The write to {key} from {me} times out. It may still take effect."),
     ("region.request-fails", "The request for {key} from {me} times out and has no effect."),
     ("region.moves", "DNS now sends {me} to {region} instead of {from}."),
     // Requests in a region
     ("region.writes", "{me} writes {key} for {client} and queues the write for the other regions."),
+    (
+        "region.writes.under.skips_local_write",
+        "{me} queues {client}'s write to {key} for the other regions, but leaves it out of its own database.",
+    ),
+    (
+        "region.writes.under.local_write_wins",
+        "{me} writes {key} for {client} without comparing timestamps, and queues the write for the other regions.",
+    ),
+    ("region.writes.under.ack_before_commit", "{me} writes {key} for {client} and acknowledges before the write is on disk."),
     (
         "region.discards-local",
         "{me} discards the write to {key} from {client}, yet acknowledges it: the stored timestamp is {by} later.",
@@ -136,6 +151,10 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     // Replication
     ("region.applies", "{me} applies {count} {count|write|writes} from {from}."),
     ("region.replaces", "{me} replaces the write to {key} from {loser} with one from {winner}, whose timestamp is {by} later."),
+    (
+        "region.replaces.under.no_version_check",
+        "{me} replaces the write to {key} from {loser} with one from {winner}, without comparing timestamps.",
+    ),
     ("region.replaces.play", "{me} replaces the write to {key} from {loser} with one from {winner}, whose timestamp is later."),
     ("region.replaces.same", "{me} replaces a write to {key} from {loser} with another one, whose timestamp is {by} later."),
     ("region.replaces.same.play", "{me} replaces a write to {key} from {loser} with another one, whose timestamp is later."),
@@ -143,22 +162,29 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
         "region.replaces-not-later",
         "{me} replaces the write to {key} from {loser} with one from {winner}, whose clock time is no later.",
     ),
+    (
+        "region.replaces-not-later.under.no_version_check",
+        "{me} replaces the write to {key} from {loser} with one from {winner}, although its clock time is no later.",
+    ),
     ("region.discards", "{me} discards the incoming write to {key} from {loser} and keeps the one from {winner}."),
     ("region.discards.same", "{me} discards an incoming write to {key} from {loser} and keeps another one from the same user."),
     ("region.keeps-siblings", "{me} keeps {count} concurrent writes to {key} side by side."),
     ("region.resends", "{me} has no acknowledgment from {peer} and retries; {count} {count|write is|writes are} waiting."),
     ("region.drops-backlog", "{me} has no acknowledgment from {peer} and gives up sending {count} {count|write|writes}."),
     ("region.caught-up", "{peer} has caught up with the writes from {me}."),
+    ("region.caught-up.under.skips_unhealthy", "{me} has no more writes queued for {peer}."),
     // The writer region
     ("region.prepares", "{me} is being promoted and will accept writes in {for}."),
     ("region.becomes-writer", "{me} accepts writes from now on, as the writer of epoch {epoch}."),
     ("region.stops-writes", "{me} stops accepting writes so that {successor} can catch up."),
+    ("region.stops-writes.under.hasty_switchover", "{me} stops accepting writes, but does not wait for {successor} to catch up."),
     ("region.steps-down", "{me} learns that {writer} is the new writer and steps down."),
     ("region.rebuilds", "{me} replaces its database with a copy from {writer}, the new writer."),
     // The controller
     ("region.fails-over", "The controller fails over from {from} to {to} without waiting for replication."),
     ("region.starts-switchover", "The controller starts a switchover from {from} to {to}."),
     ("region.ends-switchover", "The old writer is ready to hand over, so the controller makes {to} the writer."),
+    ("region.ends-switchover.under.hasty_switchover", "The controller makes {to} the writer, whether or not it has caught up."),
     (
         "region.cancels-switchover",
         "The controller cancels the switchover after {after}: it has not heard that {to} has caught up.",
@@ -356,6 +382,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
         "region.setting.check_threshold.about",
         "How many results in a row a checker needs to mark a region unhealthy, or healthy again.",
     ),
+    ("region.no-effect.spelling", "The spelling of a seat has no effect: 7a and 07A both mean 7A."),
     ("region.setting.place", "Location"),
     ("region.setting.place.about", "Where a region, a checker or a user is."),
     ("region.setting.place.any", "any"),

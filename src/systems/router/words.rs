@@ -123,11 +123,21 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     // Checkers
     ("router.check-fails", "The health check of {region} by {me} fails; {count} of {of} failures in a row."),
     ("router.takes-for-down", "{me} marks {region} unhealthy after {count} {count|failed check|failed checks} in a row."),
+    ("router.takes-for-down.under.one_result", "{me} marks {region} unhealthy after one failed check, whatever the threshold."),
     ("router.takes-for-healthy", "{me} marks {region} healthy after {count} {count|passed check|passed checks} in a row."),
+    ("router.takes-for-healthy.under.one_result", "{me} marks {region} healthy after one passed check, whatever the threshold."),
     // The DNS service
     (
         "router.takes-out",
         "{me} marks {region} unhealthy: {votes} of {checkers} {checkers|checker finds|checkers find} it healthy.",
+    ),
+    (
+        "router.takes-out.under.one_error",
+        "{me} marks {region} unhealthy while {votes} of {checkers} {checkers|checker finds|checkers find} it healthy. It acts on a single failed request.",
+    ),
+    (
+        "router.takes-out.under.one_vote",
+        "{me} marks {region} unhealthy as soon as one checker does, while {votes} of {checkers} {votes|finds|find} it healthy.",
     ),
     (
         "router.puts-back",
@@ -138,7 +148,10 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("router.hears-no-checker", "{me} hears from no checker and keeps the last known health of every region."),
     ("router.dns-disk-corrupt", "{me} refuses to start: a record on its disk is corrupt and may contain a drain or a weight."),
     ("router.has-no-answer", "{me} gives {for} an empty answer."),
+    ("router.no-effect.weigh", "A new weight has no effect here."),
+    ("router.ignores-weight", "{me} saves the new weight, but no user moves: only the weighted policy uses it."),
     ("router.weighs", "{me} sets the weight of {region} to {weight}."),
+    ("router.weighs.under.weight_zero_as_one", "{me} sets the weight of {region} to {weight}. It treats a weight of 0 as 1."),
     ("router.drains", "{me} drains {region}: new answers no longer include it."),
     ("router.ends-drain", "{me} stops draining {region}."),
     // Regions

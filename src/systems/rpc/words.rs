@@ -108,6 +108,10 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("rpc.field.asks-again-after", "retry after"),
     // Clients
     ("rpc.asks", "{me} sends attempt {attempt} of call {n} and waits up to {left} for a reply."),
+    (
+        "rpc.asks.under.no_key",
+        "{me} sends attempt {attempt} of call {n} without a request id and waits up to {left} for a reply.",
+    ),
     ("rpc.times-out", "{me} times out after waiting {after} for a reply to attempt {attempt} of call {n}."),
     ("rpc.times-out.play", "{me} times out after waiting {after} for a reply to attempt {attempt}."),
     ("rpc.is-turned-away", "{me} learns that the overloaded server rejected attempt {attempt} of call {n}."),
@@ -119,8 +123,16 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ),
     ("rpc.backs-off", "{me} backs off for {for} before retrying call {n}."),
     ("rpc.succeeds", "{me} completes call {n} after {after} and {attempts} {attempts|attempt|attempts}. The result is {value}."),
+    (
+        "rpc.succeeds.under.first_come",
+        "{me} takes the result {value} for its oldest open call, {n}, without checking which call the reply names.",
+    ),
     ("rpc.succeeds.play", "{me} completes its call after {attempts} {attempts|attempt|attempts}. The result is {value}."),
     ("rpc.fails", "{me} gives up on call {n} after {attempts} {attempts|attempt|attempts} and reports that it had no effect."),
+    (
+        "rpc.fails.under.silence_is_failure",
+        "{me} gives up on call {n} and reports that it had no effect, whether or not every attempt got a reply.",
+    ),
     ("rpc.gives-up", "{me} gives up on call {n} after {attempts} {attempts|attempt|attempts}. The outcome is unknown."),
     ("rpc.gives-up.play", "{me} gives up on its call after {attempts} {attempts|attempt|attempts}. The outcome is unknown."),
     ("rpc.has-no-budget", "{me} does not retry call {n} because its retry budget is used up."),
@@ -138,8 +150,28 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
         "rpc.replays",
         "{me} recognizes {client}'s call {n} (attempt {attempt}) as a duplicate and replies {value} without running it.",
     ),
+    (
+        "rpc.replays.under.result_anew",
+        "{me} recognizes {client}'s call {n} as a duplicate, but replies with the current {value} instead of the saved result.",
+    ),
+    (
+        "rpc.replays.under.starts_counted",
+        "{me} takes {client}'s call {n} for a duplicate by its id and replies {value} without running it.",
+    ),
+    (
+        "rpc.replays.under.payload_ignored",
+        "{me} takes {client}'s call {n} for a duplicate by its id and replies {value} without running it.",
+    ),
     ("rpc.replays.play", "{me} recognizes {client}'s call as a duplicate and replies {value} without running it."),
     ("rpc.joins", "{me} already has {client}'s call {n} in progress, so attempt {attempt} waits for that result."),
+    (
+        "rpc.joins.under.starts_counted",
+        "{me} takes {client}'s call {n} for one in progress by its id, so attempt {attempt} waits for that result.",
+    ),
+    (
+        "rpc.joins.under.payload_ignored",
+        "{me} takes {client}'s call {n} for one in progress by its id, so attempt {attempt} waits for that result.",
+    ),
     ("rpc.joins.play", "{me} already has {client}'s call in progress, so the duplicate waits for that result."),
     ("rpc.turns-away", "{me} rejects {client}'s call {n} (attempt {attempt}) because the queue is full."),
     ("rpc.sheds", "{me} sheds load: it rejects {client}'s call {n} (attempt {attempt}) after {waited} in the queue."),
@@ -154,6 +186,10 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("rpc.refuses", "{me} rejects {client}'s call {n} (attempt {attempt}) as invalid."),
     ("rpc.stops", "{me} cancels work on {client}'s call {n} because the caller is no longer waiting."),
     ("rpc.forgets", "{me} removes {count} finished {count|request|requests} from its deduplication table."),
+    (
+        "rpc.forgets.under.fixed_window",
+        "{me} forgets {count} finished {count|request|requests} after a fixed time, whether or not a retry can still come.",
+    ),
     ("rpc.remembers", "{me} starts and remembers {count} finished {count|request|requests}."),
     ("rpc.has-forgotten", "{me} starts and has forgotten that it finished {count} {count|request|requests}."),
     ("rpc.cannot-write", "{me} cannot write to its disk and crashes."),
@@ -327,7 +363,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("requests.lost.request", "Request lost"),
     ("requests.lost.reply", "Reply lost"),
     ("requests.lost.cancellation", "Cancellation lost"),
-    ("requests.lost.by-you", "you dropped it"),
+    ("requests.lost.on-purpose", "dropped on purpose"),
     ("requests.lost.cut", "the link is cut"),
     ("requests.slow", "slow"),
     ("requests.job.read", "read"),
@@ -586,10 +622,18 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("rpc.has-no-budget-to-hedge", "{me} does not hedge call {n} because its retry budget is used up."),
     (
         "rpc.breaker-opens",
-        "{me} opens its circuit breaker because {failed} of {of} {of|attempt|attempts} {failed|has|have} failed.",
+        "{me} opens its circuit breaker for {for} because {failed} of {of} {of|attempt|attempts} {failed|has|have} failed.",
+    ),
+    (
+        "rpc.breaker-opens.under.never_half_opens",
+        "{me} opens its circuit breaker forever because {failed} of {of} {of|attempt|attempts} {failed|has|have} failed.",
     ),
     ("rpc.breaker-half-opens", "{me} sets its circuit breaker to half-open to see whether the server has recovered."),
-    ("rpc.breaker-reopens", "{me} reopens its circuit breaker because a trial call failed."),
+    (
+        "rpc.breaker-half-opens.under.half_open_floods",
+        "{me} sets its circuit breaker to half-open and lets every call through instead of a few trials.",
+    ),
+    ("rpc.breaker-reopens", "{me} reopens its circuit breaker for {for} because a trial call failed."),
     ("rpc.breaker-closes", "{me} closes its circuit breaker because the trial calls succeeded."),
     ("rpc.keeps-back", "{me} does not send call {n} because the circuit breaker blocks it."),
     ("rpc.is-held", "{me} delays call {n} until its rate limit allows another attempt."),
@@ -613,6 +657,10 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("rpc.mutant.retries_held_only.name", "Only retries rate-limited"),
     ("rpc.mutant.retries_held_only", "The rate limit applies only to retries, so first attempts still flood the server."),
     ("rpc.joins-call", "{me} sends no request for call {n}, which joins the identical call {other} already in flight."),
+    (
+        "rpc.joins-call.under.joins_stale",
+        "{me} lets call {n} join call {other} in flight, without checking for a write since that call began.",
+    ),
     ("rpc.shares", "{me} ends call {n} with the outcome of call {other}, which it had joined."),
     (
         "rpc.is-in-progress",

@@ -85,6 +85,7 @@ pub(super) const HOOKS: Hooks = Hooks {
     cluster: views::cluster::of,
     playground: Some(&playground::SETUP),
     decisive: decisive::EVENTS,
+    is_always_told: |key| key == "store.ap.answers-from",
     board: board::spec,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     ..Hooks::NONE
@@ -251,6 +252,10 @@ impl System for Store {
 
     fn request_text(request: &Request) -> String {
         show::request_text(request)
+    }
+
+    fn request_text_in_run(&self, request: &Request) -> String {
+        show::request_text(&requests::as_heeded(&self.config, *request))
     }
 
     fn response_text(response: &Response) -> String {

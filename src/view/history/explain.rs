@@ -88,10 +88,7 @@ impl Case<'_> {
     /// A sentence that sets the last operation against another.
     fn against(&self, key: &str, first: &Operation, more: &[(&str, &str)]) -> String {
         let view = self.view;
-        let when = match view.source.time_us(first.returned).zip(view.source.time_us(self.last.invoked)) {
-            Some((from, to)) if from < to => view.say("earlier.by", &[("time", &words::duration(view.lang, to - from))]),
-            _ => view.say("earlier", &[]),
-        };
+        let when = view.earlier(first, self.last);
         let (other, value, call, quoted) = (view.client(first.client), view.object(first), view.call(first), view.quoted(first));
         let args: [(&str, &str); 5] =
             [("other", &other), ("value", &value), ("call", &call), ("first", &quoted), ("when", &when)];
@@ -181,10 +178,25 @@ impl Case<'_> {
     }
 
     fn lock(&self) -> Option<String> {
-        self.all.iter().all(|each| each.call == Call::Acquire && each.key == self.last.key).then(|| match self.others {
-            [first] if self.ordered(first, self.last) => self.against("acquired-twice", first, &[]),
-            _ => self.view.say("acquired", &[("n", &self.all.len().to_string()), ("clients", &self.clients())]),
-        })
+        let (view, last) = (self.view, self.last);
+        if !self.all.iter().all(|each| each.call == Call::Acquire && each.key == last.key) {
+            return None;
+        }
+        if let [first] = self.others {
+            // A client may wait long for a lock, so the time that matters is the one between the two grants.
+            let apart = view.span_us(first.returned, last.returned).map(|us| words::duration(view.lang, us));
+            if let (Some(time), Some(remark)) = (&apart, view.source.lease_remark(view.lang)) {
+                return Some(format!("{} {remark}", self.against("granted-twice", first, &[("time", time)])));
+            }
+            if self.ordered(first, last) {
+                let when = match &apart {
+                    Some(time) => view.say("earlier.by", &[("time", time)]),
+                    None => view.say("earlier", &[]),
+                };
+                return Some(self.about("acquired-twice", last, &[("other", &view.client(first.client)), ("when", &when)]));
+            }
+        }
+        Some(view.say("acquired", &[("n", &self.all.len().to_string()), ("clients", &self.clients())]))
     }
 
     fn queue(&self) -> Option<String> {

@@ -3,7 +3,7 @@
 
 use super::{HistoryView, explain};
 use crate::judge::{Call, Evidence, Operation, Outcome, Value};
-use crate::words::{self, render::capital};
+use crate::words::render::capital;
 use rustc_hash::FxHashMap;
 
 /// Patterns are tried on this many steps of the evidence and its sources.
@@ -151,10 +151,7 @@ impl<'a> Case<'a> {
     /// A sentence about a read and a step of the same or another operation.
     fn say(&self, key: &str, read: Step<'_>, other: Step<'_>, more: &[(&str, &str)]) -> String {
         let view = self.view;
-        let when = match view.source.time_us(other.operation.returned).zip(view.source.time_us(read.operation.invoked)) {
-            Some((from, to)) if from < to => view.say("earlier.by", &[("time", &words::duration(view.lang, to - from))]),
-            _ => view.say("earlier", &[]),
-        };
+        let when = view.earlier(other.operation, read.operation);
         let [client, name] = [read, other].map(|step| view.client(step.operation.client));
         let (what, call, first) = (self.object(read), view.call(&alone(other)), view.quoted(other.operation));
         let args = [("client", &*client), ("what", &what), ("other", &name), ("call", &call), ("first", &first), ("when", &when)];

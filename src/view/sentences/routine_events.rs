@@ -49,7 +49,10 @@ pub(super) fn own_timer(number: usize, names: &Names) -> usize {
 
 /// The system's text for a kind, falling back to the systems whose cores it reuses.
 fn of_kind(lang: Lang, names: &Names, happens: &str, kind: &str, variant: &str) -> Option<&'static str> {
-    let of = |system| text(lang, &format!("{system}.{happens}.{kind}{variant}"));
+    let of = |system| {
+        let key = format!("{system}.{happens}.{kind}{variant}");
+        text(lang, &words::key_under_broken_rule(&key, names).unwrap_or(key))
+    };
     of(names.system).or_else(|| entry(names.system)?.reused().find_map(of))
 }
 

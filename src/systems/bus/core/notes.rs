@@ -73,7 +73,7 @@ note_kinds! {
     /// A FIFO queue drops a duplicate.
     DEDUPLICATES = "bus.deduplicates", Story, Some("is_duplicate_send"), ["order": Int];
     /// A queue hands a message out.
-    HIDES = "bus.hides", Protocol, Some("may_receive"), ["order": Int, "consumer": Node, "n": Int];
+    HIDES = "bus.hides", Protocol, Some("may_receive"), ["order": Int, "consumer": Node, "n": Int, "for": DurationUs];
     /// A queue deletes a message.
     DELETES = "bus.deletes", Protocol, None, ["order": Int];
     /// A delete has an old receipt handle.

@@ -6,7 +6,7 @@ use super::message::{Message, Request, Timer};
 use super::node::{Node, wake_at};
 use super::notes::{self, note};
 use super::record::Record;
-use crate::base::{Chunked, LocalTime, NodeId, WriteId, encode_fields};
+use crate::base::{Chunked, LocalTime, NodeId, Note, WriteId, encode_fields};
 use crate::node::{Effects, Input, Slot};
 use std::collections::{BTreeMap, VecDeque};
 
@@ -205,7 +205,9 @@ impl Queue {
             return false;
         }
         for message in &batch {
-            out.note(note(&notes::HIDES, [message.envelope.event.order, consumer.0.into(), message.receives]));
+            let order = message.envelope.event.order.into();
+            let args = [order, consumer.0.into(), message.receives.into(), self.config.visibility_timeout_us];
+            out.note(Note::new(&notes::HIDES, args));
             self.waiting.remove(&message.id);
             self.in_flight.push_back((now.monotonic_us + self.config.visibility_timeout_us, *message));
         }

@@ -90,9 +90,9 @@ note_kinds! {
     /// Asks for the time.
     ASKS_TIME = "clock.asks-time", Protocol, None, [];
     /// Adopts a better estimate of the time.
-    SETS_OFFSET = "clock.sets-offset", Story, Some("offset_error_us"), ["trip": DurationUs, "error": DurationUs];
+    SETS_OFFSET = "clock.sets-offset", Story, Some("offset_error_us"), ["trip": DurationUs, "error": DurationUs, "correction": Signed];
     /// Keeps to an earlier exchange: this one took longer.
-    KEEPS_OFFSET = "clock.keeps-offset", Protocol, None, ["trip": DurationUs, "best": DurationUs];
+    KEEPS_OFFSET = "clock.keeps-offset", Protocol, None, ["trip": DurationUs, "best": DurationUs, "correction": Signed];
 
     // Clients
     /// A client sends a request.

@@ -90,13 +90,15 @@ impl TimeNode {
     }
 
     fn learn(&mut self, sample: Sample, now: LocalTime, out: &mut Effects<Node>) {
+        let before_us = self.estimate(now).map_or(now.wall_us, |(time_us, _)| time_us);
         self.filter.push(sample, self.config.samples);
         let Some(best) = self.best() else { return };
+        let Some((after_us, error_us)) = self.estimate(now) else { return };
+        let correction = after_us.saturating_sub(before_us).cast_unsigned();
         if best == sample {
-            let error_us = self.estimate(now).map_or(0, |(_, error)| error);
-            out.note(Note::new(&notes::SETS_OFFSET, [best.round_trip_us, error_us]));
+            out.note(Note::new(&notes::SETS_OFFSET, [best.round_trip_us, error_us, correction]));
         } else {
-            out.note(Note::new(&notes::KEEPS_OFFSET, [sample.round_trip_us, best.round_trip_us]));
+            out.note(Note::new(&notes::KEEPS_OFFSET, [sample.round_trip_us, best.round_trip_us, correction]));
         }
     }
 }

@@ -1,6 +1,6 @@
 //! The events that nodes report. Their sentences are in `words.rs`, under these keys.
 
-use crate::base::{Fill, note_kinds};
+use crate::base::{Fill, Level, NoteKind, note_kinds};
 
 const HOLDER: Option<(char, Fill)> = Some(('H', Fill::Solid));
 const CLIENT: Option<(char, Fill)> = Some(('C', Fill::Outline));
@@ -92,7 +92,7 @@ note_kinds! {
     /// Waits for the entry before its own to go.
     WAITS = "lock.waits", Story, None, ["key": Key, "created": Int, "before": Int];
     /// Waits for the delay of a lock to end.
-    WAITS_FOR_DELAY = "lock.waits-for-delay", Story, None, ["key": Key];
+    WAITS_FOR_DELAY = "lock.waits-for-delay", Story, None, ["key": Key, "delay": DurationUs];
     /// Rechecks its position after a notification.
     LOOKS_AGAIN = "lock.looks-again", Story, Some("holds_after_wait"), ["key": Key];
     /// A keep-alive is acknowledged.
@@ -106,7 +106,9 @@ note_kinds! {
 
     // Leaders
     /// Restarts every lease at its full length.
-    RESTARTS_LEASES = "lock.restarts-leases", Story, Some("lease_since"), ["leases": Int];
+    RESTARTS_LEASES = "lock.restarts-leases", Story, Some("lease_since"), ["leases": Int, "ttl": DurationUs];
+    /// A new leader applies grants and keep-alives of earlier terms, as after a restart, and measures their leases from now.
+    RESTARTS_LOGGED_LEASES = "lock.restarts-logged-leases", Story, Some("lease_since"), ["leases": Int, "ttl": DurationUs];
     /// Proposes that a lease has expired.
     EXPIRES = "lock.expires", Story, Some("decides_expiry"), ["client": Node, "ttl": DurationUs];
     /// Proposes that a delay is over.
@@ -125,3 +127,6 @@ note_kinds! {
     /// Continues a job whose lock has expired.
     WORKS_ON = "lock.works-on", Story, Some("may_write"), ["key": Key];
 }
+
+/// A new leader without any lease is no news for the story.
+pub(super) static RESTARTS_NO_LEASE: NoteKind = NoteKind { level: Level::Everything, ..RESTARTS_LEASES };

@@ -26,6 +26,8 @@ note_kinds! {
     ADOPTS_SAME = "paxos.adopts-same", Story, Some("value_to_propose"), ["ballot": Int, "value": Key, "from": Node, "voted_in": Int] { weighty: true };
     /// A proposer proposes its own value although a vote was reported. Only a broken rule does that.
     IGNORES_VOTE = "paxos.ignores-vote", Story, Some("value_to_propose"), ["ballot": Int, "value": Key, "reported": Key, "from": Node] { weighty: true };
+    /// A proposer adopts a vote although a higher one has another value. Only a broken rule does that.
+    PASSES_OVER = "paxos.passes-over", Story, Some("replaces_reported_vote"), ["value": Key, "reported": Key, "from": Node, "voted_in": Int] { weighty: true };
     /// A proposer counts a vote, and needs more.
     COUNTS_VOTE = "paxos.counts-vote", Protocol, Some("counts_toward"), ["from": Node, "ballot": Int, "count": Int, "needed": Int];
     /// A proposer has a quorum of votes.

@@ -49,6 +49,8 @@ pub(crate) struct Proposer {
     pub(crate) promises: NodeSet,
     /// The reported vote that decides the proposal, with its acceptor.
     pub(crate) reported: Option<(NodeId, Vote)>,
+    /// The highest reported vote. It differs from `reported` only under a broken rule, and only a note reads it.
+    highest_reported: Option<(NodeId, Vote)>,
     pub(crate) proposal: Option<Value>,
     /// The latest vote that each acceptor has sent, in any ballot.
     votes: NodeMap<Vote>,
@@ -61,7 +63,7 @@ pub(crate) struct Proposer {
 encode_fields!(Proposer {
     has_disk, phase => *phase as u8, ballot, first_ballot, has_waited, highest_seen, wanted, promises, reported, proposal, votes,
     learned, failures, waiting => list(waiting.iter().map(|op| op.n));
-    skip id, config
+    skip id, config, highest_reported
 });
 
 impl Proposer {
@@ -78,6 +80,7 @@ impl Proposer {
             wanted: None,
             promises: NodeSet::new(),
             reported: None,
+            highest_reported: None,
             proposal: None,
             votes: NodeMap::new(),
             learned: None,
@@ -154,6 +157,7 @@ impl Proposer {
         self.has_waited = self.phase == Phase::BackingOff;
         (self.ballot, self.highest_seen, self.phase) = (ballot, ballot, Phase::Preparing);
         (self.promises, self.reported, self.proposal) = (NodeSet::new(), None, None);
+        self.highest_reported = None;
         out.say(&notes::PREPARES, [ballot, wanted]);
         out.observe(Observation::Began { ballot });
         let write = out.persist(Record::Ballot(ballot));
@@ -175,6 +179,11 @@ impl Proposer {
         {
             self.reported = Some((from, vote));
         }
+        if let Some(vote) = vote
+            && self.highest_reported.is_none_or(|(_, highest)| vote.ballot > highest.ballot)
+        {
+            self.highest_reported = Some((from, vote));
+        }
         match (self.promises.len(), self.config.prepare_quorum()) {
             (count, needed) if count < needed => {
                 out.say(&notes::COUNTS_PROMISE, [from.0.into(), ballot, count as u64, needed as u64]);
@@ -193,6 +202,12 @@ impl Proposer {
             Some((from, voted_in, word)) if word == wanted => out.say(&notes::ADOPTS_SAME, [ballot, word, from, voted_in]),
             Some((from, _, word)) if forced_by.is_none() => out.say(&notes::IGNORES_VOTE, [ballot, wanted, word, from]),
             Some((from, voted_in, word)) => out.say(&notes::ADOPTS, [ballot, word, wanted, from, voted_in]),
+        }
+        if let Some((from, highest)) = self.highest_reported
+            && forced_by.is_some()
+            && highest.value != value
+        {
+            out.say(&notes::PASSES_OVER, [value.word(), highest.value.word(), from.0.into(), highest.ballot]);
         }
         (self.phase, self.proposal) = (Phase::Accepting, Some(value));
         let proposal = Proposal { slot: DECREE, value };

@@ -45,9 +45,11 @@ pub(crate) struct Reply {
     pub(crate) id: OpId,
     pub(crate) result: KvResult,
     pub(crate) object: Arc<Object>,
+    /// The region that executed the call, which another one may have forwarded. Only notes read it.
+    pub(crate) executor: NodeId,
 }
 
-encode_fields!(Reply { id, result, object });
+encode_fields!(Reply { id, result, object; skip executor });
 
 /// An entry of a replication log: a key's copy after a write.
 #[derive(Clone, Debug)]

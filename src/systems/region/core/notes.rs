@@ -11,11 +11,11 @@ note_kinds! {
     /// A conditional write is refused, because the key has another value.
     CONDITION_FAILS = "region.condition-fails", Story, None, ["key": Key, "region": Node, "after": DurationUs];
     /// A read returns one value.
-    READS = "region.reads", Story, None, ["key": Key, "region": Node, "value": Int];
+    READS = "region.reads", Story, None, ["key": Key, "region": Node, "value": Int, "executor": Node];
     /// A read finds no value.
-    READS_NOTHING = "region.reads-nothing", Story, None, ["key": Key, "region": Node];
+    READS_NOTHING = "region.reads-nothing", Story, None, ["key": Key, "region": Node, "executor": Node];
     /// A read returns siblings.
-    READS_SIBLINGS = "region.reads-siblings", Story, None, ["key": Key, "region": Node, "count": Int];
+    READS_SIBLINGS = "region.reads-siblings", Story, None, ["key": Key, "region": Node, "count": Int, "executor": Node];
     /// A write times out, and may still take effect.
     WRITE_UNKNOWN = "region.write-unknown", Story, None, ["key": Key];
     /// A read times out, or a write that was never sent.

@@ -151,7 +151,7 @@ impl User {
         if call.op.is_read() {
             session.read = reply.object.versions.iter().map(|version| version.dot).collect();
         }
-        let note = reply_note(call.op.key().0.into(), region.0.into(), now_us - since_us, &reply.result);
+        let note = reply_note(call.op.key().0.into(), region.0.into(), now_us - since_us, &reply);
         out.note(notes::routine_if(is_routine, note));
         out.reply(call.id, Outcome::Ok(reply.result.clone()));
         self.answered = Some((call, reply));
@@ -166,14 +166,15 @@ fn give_up(open: &Open, is_routine: bool, out: &mut Effects<Node>) {
     out.reply(open.call.id, outcome);
 }
 
-fn reply_note(key: u64, region: u64, after_us: u64, result: &KvResult) -> Note {
-    match result {
+fn reply_note(key: u64, region: u64, after_us: u64, reply: &Reply) -> Note {
+    let executor = reply.executor.0.into();
+    match &reply.result {
         KvResult::Done | KvResult::Swapped(true) => Note::new(&notes::ACKNOWLEDGED, [key, region, after_us]),
         KvResult::Swapped(false) => Note::new(&notes::CONDITION_FAILS, [key, region, after_us]),
-        KvResult::Value(None) => Note::new(&notes::READS_NOTHING, [key, region]),
+        KvResult::Value(None) => Note::new(&notes::READS_NOTHING, [key, region, executor]),
         KvResult::Value(Some(values)) => match values[..] {
-            [value] => Note::new(&notes::READS, [key, region, value]),
-            _ => Note::new(&notes::READS_SIBLINGS, [key, region, values.len() as u64]),
+            [value] => Note::new(&notes::READS, [key, region, value, executor]),
+            _ => Note::new(&notes::READS_SIBLINGS, [key, region, values.len() as u64, executor]),
         },
     }
 }

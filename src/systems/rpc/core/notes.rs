@@ -31,11 +31,11 @@ note_kinds! {
     /// Sends a second copy of an attempt that is in flight.
     HEDGES = "rpc.hedges", Story, Some("copy_costs"), ["n": Int, "after": DurationUs];
     /// The breaker opens.
-    BREAKER_OPENS = "rpc.breaker-opens", Story, Some("lets_through"), ["failed": Int, "of": Int];
+    BREAKER_OPENS = "rpc.breaker-opens", Story, Some("lets_through"), ["failed": Int, "of": Int, "for": DurationUs];
     /// It lets a trial through.
     BREAKER_HALF_OPENS = "rpc.breaker-half-opens", Story, Some("half_opens"), [];
     /// A trial has failed.
-    BREAKER_REOPENS = "rpc.breaker-reopens", Story, Some("lets_through"), [];
+    BREAKER_REOPENS = "rpc.breaker-reopens", Story, Some("lets_through"), ["for": DurationUs];
     /// All trials have succeeded.
     BREAKER_CLOSES = "rpc.breaker-closes", Story, Some("lets_through"), [];
     /// The breaker does not let an attempt through.

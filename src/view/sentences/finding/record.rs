@@ -11,7 +11,7 @@ use crate::systems;
 use crate::systems::program_facts;
 use crate::systems::programs::Sent;
 use crate::timeline::player::{Player, Stepped};
-use crate::words::{self, Lang, Names};
+use crate::words::{self, Names};
 
 /// One event of the run.
 pub(super) struct Entry {
@@ -104,12 +104,7 @@ impl Record {
 
     /// Whether a broken rule decided what a note reports, or changes its meaning.
     pub(super) fn is_by_broken_rule(&self, note: &Note) -> bool {
-        self.broken.iter().any(|mutant| Some(mutant.rule) == note.kind.rule) || self.template_if_broken(Lang::En, note).is_some()
-    }
-
-    /// The wording of a note under one of the broken rules, such as `raft.grants-vote.no_persist_vote`.
-    pub(super) fn template_if_broken(&self, lang: Lang, note: &Note) -> Option<&'static str> {
-        self.broken.iter().find_map(|mutant| words::text(lang, &format!("{}.{}", note.kind.key, mutant.id)))
+        self.broken.iter().any(|mutant| Some(mutant.rule) == note.kind.rule) || words::is_reworded(note, &self.names)
     }
 }
 

@@ -54,30 +54,24 @@ impl Teller<'_> {
     /// How telling a note is.
     fn weight(&self, note: &Note) -> impl Ord {
         let kind = note.kind;
-        (self.template_if_broken(note).is_some(), kind.weighty, Reverse(kind.level), self.record.is_by_broken_rule(note))
+        (kind.weighty, self.is_reworded(note), Reverse(kind.level), self.record.is_by_broken_rule(note))
     }
 
     /// Whether a fault or request says more than the best note about its consequences.
     fn speaks_for_itself(&self, entry: &Entry, note: &Note) -> bool {
         match entry.event.kind {
-            EventKind::Started => {
-                self.template_if_broken(note).is_none() && (entry.action.is_some() || note.kind.level > Level::Protocol)
-            }
+            EventKind::Started => !self.is_reworded(note) && (entry.action.is_some() || note.kind.level > Level::Protocol),
             EventKind::Invoked => true,
             _ => entry.action.is_some(),
         }
     }
 
-    fn template_if_broken(&self, note: &Note) -> Option<&'static str> {
-        self.record.template_if_broken(self.lang, note)
+    fn is_reworded(&self, note: &Note) -> bool {
+        words::is_reworded(note, &self.record.names)
     }
 
     fn note_sentence(&self, entry: &Entry, note: &Note) -> String {
-        let (node, names) = (entry.event.node(), &self.record.names);
-        let sentence = match self.template_if_broken(note) {
-            Some(template) => words::fill_note(self.lang, template, note, node, names),
-            None => words::sentence(self.lang, note, node, names),
-        };
+        let sentence = words::sentence(self.lang, note, entry.event.node(), &self.record.names);
         if entry.notes.iter().take_while(|other| !std::ptr::eq(*other, note)).any(is_second_face) {
             return words::format(self.lang, "traitor.as-second-face", &[("sentence", &sentence)]);
         }

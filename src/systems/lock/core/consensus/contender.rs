@@ -293,7 +293,7 @@ impl Contender {
         place.before = found.before;
         out.note(match found.before {
             Some(before) if before != DELAY => Note::new(&notes::WAITS, [key, found.created, before]),
-            _ => Note::new(&notes::WAITS_FOR_DELAY, [key]),
+            _ => Note::new(&notes::WAITS_FOR_DELAY, [key, self.config.consensus.lock_delay_us]),
         });
         self.proceed(at, Step::Wait, now, out);
     }

@@ -141,7 +141,9 @@ impl Replica {
             match leads {
                 Some(_) => {
                     self.lessor.restart(table, now);
-                    out.note(Note::new(&notes::RESTARTS_LEASES, [table.leases().count() as u64]));
+                    let leases = table.leases().count() as u64;
+                    let kind = if leases == 0 { &notes::RESTARTS_NO_LEASE } else { &notes::RESTARTS_LEASES };
+                    out.note(Note::new(kind, [leases, self.config.ttl_us]));
                 }
                 None if !rules.decides_expiry(false) => self.lessor.clear(),
                 None => {}
@@ -151,11 +153,19 @@ impl Replica {
         if !rules.decides_expiry(leads.is_some()) {
             return;
         }
+        let mut inherited = Vec::new();
         for index in before + 1..=self.raft.last_applied() {
             let command = self.raft.log().get(index).and_then(lock_command);
             if let Some(Command::Grant { lease, .. } | Command::KeepAlive { lease, .. }) = command {
                 self.lessor.renew(lease, table, &self.config, now);
+                let is_inherited = self.raft.log().term(index) < leads && table.life(lease).is_some();
+                if is_inherited && !inherited.contains(&lease) {
+                    inherited.push(lease);
+                }
             }
+        }
+        if !inherited.is_empty() {
+            out.note(Note::new(&notes::RESTARTS_LOGGED_LEASES, [inherited.len() as u64, self.config.ttl_us]));
         }
         self.observation.freed = table.freed().saturating_sub(freed);
         self.lessor.follow(table, now);

@@ -98,7 +98,7 @@ impl Consensus {
             let reply_to = self.waiting.iter().position(|(other, _)| *other == id).map(|at| self.waiting.remove(at).1);
             if let Some((reply_to, held)) = reply_to.zip(condition_held) {
                 let object = table.database.get(op.key().0);
-                reply_to.send(Reply { id, result: result(op, &object, held), object }, None, out);
+                reply_to.send(Reply { id, result: result(op, &object, held), object, executor: self.raft.id() }, None, out);
             }
         }
         if self.raft.is_leader() { self.trim(out) } else { self.waiting.clear() }

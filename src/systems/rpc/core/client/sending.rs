@@ -105,11 +105,12 @@ impl Client {
     }
 
     fn tell(&mut self, change: Option<Change>, out: &mut Effects<Role>) {
+        let rest_us = self.config.breaker.rest_us;
         out.note(match change {
             None => return,
-            Some(Change::Opens { failed, of }) => Note::new(&notes::BREAKER_OPENS, [failed.into(), of.into()]),
+            Some(Change::Opens { failed, of }) => Note::new(&notes::BREAKER_OPENS, [failed.into(), of.into(), rest_us]),
             Some(Change::HalfOpens) => Note::new(&notes::BREAKER_HALF_OPENS, []),
-            Some(Change::Reopens) => Note::new(&notes::BREAKER_REOPENS, []),
+            Some(Change::Reopens) => Note::new(&notes::BREAKER_REOPENS, [rest_us]),
             Some(Change::Closes) => Note::new(&notes::BREAKER_CLOSES, []),
         });
     }

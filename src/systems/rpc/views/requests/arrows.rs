@@ -195,7 +195,7 @@ pub(super) fn label(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode, d
 fn label_loss(stage: &mut Stage<'_>, drawn: &Drawn, text: &str) -> bool {
     let Some(cross) = drawn.cross else { return false };
     let why = match drawn.arrow.flight.fate {
-        Fate::Lost(Loss::Hand) => stage.word("lost.by-you"),
+        Fate::Lost(Loss::Hand) => stage.word("lost.on-purpose"),
         Fate::Lost(Loss::Cut) => stage.word("lost.cut"),
         _ => String::new(),
     };

@@ -11,6 +11,8 @@ note_kinds! {
     FORWARDS = "store.ap.forwards", Story, None, ["key": Key, "client": Node, "home": Node];
     /// Passes the home's answer on.
     RELAYS = "store.ap.relays", Protocol, None, ["home": Node, "client": Node];
+    /// Answers a read with a version that its own copy lacks.
+    ANSWERS_FROM = "store.ap.answers-from", Story, None, ["key": Key, "client": Node, "source": Node];
     /// Merges a copy that has news.
     MERGES = "store.ap.merges", Protocol, Some("merged"), ["key": Key, "from": Node];
     /// Gains a sibling.

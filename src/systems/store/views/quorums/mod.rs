@@ -173,8 +173,10 @@ fn draw_reply(sheet: &mut Sheet, frame: &Frame<'_>, row: &Row<'_>, replica: Node
 
 /// The words for a reply that has not counted. May be empty.
 fn absence(frame: &Frame<'_>, row: &Row<'_>, replica: NodeId) -> String {
+    // The links of now say nothing about a request that ended before they changed.
+    let is_current = row.request.is_none_or(|request| request.outdated_us.is_none());
     match row.request {
-        _ if frame.is_cut(row.client, replica) => frame.word("link-cut"),
+        _ if is_current && frame.is_cut(row.client, replica) => frame.word("link-cut"),
         None => String::new(),
         Some(_) if row.quorum().is_empty() => frame.word("no-reply"),
         Some(_) => frame.word("not-needed"),

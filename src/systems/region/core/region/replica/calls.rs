@@ -35,7 +35,8 @@ impl Replica {
     ) {
         let (key, rules) = (call.op.key().0, self.config.rules);
         let args = [call.id.client.0.into(), key.into()];
-        let reply = |object: Arc<Object>, held| Reply { id: call.id, result: result(call.op, &object, held), object };
+        let executor = self.config.node(self.at);
+        let reply = |object: Arc<Object>, held| Reply { id: call.id, result: result(call.op, &object, held), object, executor };
         let cached = table.cached(key, now.monotonic_us).filter(|_| rules.cache_may_answer(call.op.is_read())).cloned();
         let object = cached.clone().unwrap_or_else(|| table.database.get(key));
         if call.op.is_read() && !rules.may_read(reflects_token(&object, call, table.database.epoch)) {

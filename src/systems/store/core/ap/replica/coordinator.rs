@@ -44,6 +44,22 @@ impl Round {
         }
     }
 
+    /// For each version that a read has found and `own` lacks, the first replica that has it.
+    fn sources(&self, own: Option<&Arc<Object>>) -> Vec<NodeId> {
+        let mut sources = Vec::new();
+        for version in &self.object.versions {
+            if own.is_some_and(|own| own.has(version.dot)) {
+                continue;
+            }
+            if let Some(asked) = self.asked.iter().find(|asked| asked.has(version.dot))
+                && !sources.contains(&asked.replica)
+            {
+                sources.push(asked.replica);
+            }
+        }
+        sources
+    }
+
     /// The answer and its receiver.
     fn answer(&self, op: OpId) -> (NodeId, Body) {
         let (object, dot) = (self.object.clone(), self.dot);
@@ -64,6 +80,12 @@ pub(super) struct Asked {
 }
 
 encode_fields!(Asked { replica, home, copy });
+
+impl Asked {
+    fn has(&self, dot: Dot) -> bool {
+        self.copy.as_ref().is_some_and(|copy| copy.has(dot))
+    }
+}
 
 /// A coordinator remembers this many writes of each client.
 const REMEMBERED: usize = 128;
@@ -207,6 +229,11 @@ impl Replica {
         }
         let is_over = is_enough && replies == round.asked.len();
         if is_enough && !std::mem::replace(&mut round.answered, true) {
+            if round.dot.is_none() {
+                for source in round.sources(self.objects.get(&round.key)) {
+                    out.note(Note::new(&notes::ANSWERS_FROM, [round.key.into(), op.client.0.into(), source.0.into()]));
+                }
+            }
             let (to, answer) = round.answer(op);
             self.send(to, answer, out);
         }
