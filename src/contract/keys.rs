@@ -11,9 +11,12 @@ use crate::sim::plan::Plan;
 /// The most characters of a name.
 const NAME_MAX: usize = 24;
 
+/// The most characters of a word.
+const WORD_MAX: usize = 12;
+
 /// The end of the error for a malformed name.
 pub(crate) const NAME_RULE: &str =
-    "use up to 24 letters and digits, starting with a letter; _ - . : and / may stand between them";
+    "use up to 24 letters and digits, starting with a letter or /; _ - . : and / may stand between them";
 
 const FIRST: [&str; 3] = ["x", "y", "z"];
 
@@ -54,11 +57,14 @@ pub(crate) fn first_of(plan: &Plan) -> u32 {
     plan.workload.operations.first().and_then(|planned| named(&planned.operation.key)).unwrap_or(0)
 }
 
-/// Packs a word of letters and digits into a number, whose [`name`] is the word again.
+/// Packs a word of letters and digits into a number, whose [`name`] is the word again. One of more than 8 bytes is hashed.
 pub(crate) fn word(word: &str) -> Result<u64, String> {
     let mut bytes = [0; 8];
-    if word.is_empty() || word.len() > bytes.len() || !word.chars().all(char::is_alphanumeric) {
-        return Err(format!("\"{word}\" is not a valid value; use up to 8 letters or digits (an umlaut counts twice)"));
+    if word.is_empty() || word.chars().count() > WORD_MAX || !word.chars().all(char::is_alphanumeric) {
+        return Err(format!("\"{word}\" is not a valid value; use up to {WORD_MAX} letters or digits"));
+    }
+    if word.len() > bytes.len() {
+        return hashed(word).map(u64::from);
     }
     bytes[..word.len()].copy_from_slice(word.as_bytes());
     Ok(u64::from_be_bytes(bytes))
@@ -86,13 +92,29 @@ pub(crate) fn number(name: &str, noun: &str) -> Result<u32, String> {
     if let Some(known) = FIRST.iter().position(|key| *key == name) {
         return Ok(known as u32);
     }
-    let number = name.strip_prefix('k').and_then(|digits| digits.parse::<u32>().ok());
-    if let Some(number) = number.filter(|number| *number >= LETTERS) {
+    if let Some(number) = numbered(name)
+        && former_spelling(name).is_none()
+    {
         return Ok(number);
     }
     if !is_well_formed(name) {
         return Err(format!("\"{}\" is not a valid {noun}; {NAME_RULE}", name.replace(char::is_control, "?")));
     }
+    hashed(name)
+}
+
+/// The number in a name such as `k3` or `k03`.
+fn numbered(name: &str) -> Option<u32> {
+    name.strip_prefix('k')?.parse().ok().filter(|number| *number >= LETTERS)
+}
+
+/// The other key that earlier releases took this one for: `k3` for `k03`.
+pub(crate) fn former_spelling(name: &str) -> Option<String> {
+    let number = numbered(name)?;
+    name[1..].starts_with(['0', '+']).then(|| format!("k{number}"))
+}
+
+fn hashed(name: &str) -> Result<u32, String> {
     let key = payee(name).unwrap_or(HASHED.start + digest(name.as_bytes()) % (HASHED.end - HASHED.start));
     key_names::record(key, name).map_err(|other| format!("\"{name}\" has the same hash as \"{other}\"; rename one of them"))?;
     Ok(key)
@@ -101,7 +123,8 @@ pub(crate) fn number(name: &str, noun: &str) -> Result<u32, String> {
 /// No character of a name has a meaning in markup, in a template or in a terminal.
 pub(crate) fn is_well_formed(name: &str) -> bool {
     let is_allowed = |letter: char| letter.is_alphanumeric() || matches!(letter, '_' | '-' | '.' | ':' | '/');
-    let has_plain_ends = name.starts_with(char::is_alphabetic) && name.ends_with(char::is_alphanumeric);
+    let has_plain_ends =
+        name.starts_with(|first: char| first.is_alphabetic() || first == '/') && name.ends_with(char::is_alphanumeric);
     has_plain_ends && name.chars().count() <= NAME_MAX && name.chars().all(is_allowed)
 }
 
@@ -118,10 +141,10 @@ mod tests {
 
     #[test]
     fn words_keep_their_spelling() {
-        for text in ["x", "Paris", "Zürich", "Helsinki", "42"] {
+        for text in ["x", "Paris", "Zürich", "Helsinki", "Stockholm", "42"] {
             assert_eq!(word(text).map(name).as_deref(), Ok(text));
         }
-        assert!(["", "Stockholm", "New York", "a\0"].map(word).iter().all(Result::is_err));
+        assert!(["", "Gelsenkirchen", "New York", "a\0"].map(word).iter().all(Result::is_err));
     }
 
     #[test]

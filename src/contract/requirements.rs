@@ -3,7 +3,7 @@
 use super::inspect::SystemInfo;
 use crate::base::NodeId;
 use crate::node::{Message, kind_number};
-use crate::sim::plan::{Cluster, Plan};
+use crate::sim::plan::{Cluster, Operation, Plan};
 
 /// A subject that has no effect unless one of the conditions holds. Without a condition it never has one. A subject may have
 /// several requirements, and then it needs all of them.
@@ -27,6 +27,10 @@ pub enum Subject {
     WallClocks(fn(&Cluster, NodeId) -> bool),
     /// Faults of these nodes' disks.
     Disks(fn(&Cluster, NodeId) -> bool),
+    /// The requests that have a certain verb or argument, with the key of the sentence that says what is ignored.
+    Requests(&'static str, fn(&Operation) -> bool),
+    /// The same for the system's own actions, by their verb and their node.
+    Actions(&'static str, fn(&Plan, &str, NodeId) -> bool),
 }
 
 /// A fact about the settings, the broken rules or the design of a plan.

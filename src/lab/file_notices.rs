@@ -26,6 +26,18 @@ pub enum Origin {
 }
 
 impl Origin {
+    /// The notices of [`without_effect`], and one for each setting that a file has in both `settings` and `choices`.
+    pub fn without_effect(&self, scenario: &Compiled) -> Vec<NoticeRow> {
+        let mut rows = without_effect(scenario);
+        let Origin::File { text, .. } = self else { return rows };
+        for path in scenario::toml::set_twice(text) {
+            let name = path.rsplit('.').next().unwrap_or_default();
+            let text = format!("`{name}` in `choices` has no effect: its value in `settings` replaces it.");
+            rows.push(NoticeRow { path, name: None, text, hint: "keep one".to_owned() });
+        }
+        rows
+    }
+
     /// The actions and requests that a plan skips.
     pub fn skipped_in_plan(&self, plan: &Plan, end_us: u64) -> Vec<NoticeRow> {
         if matches!(self, Origin::BuiltIn) { Vec::new() } else { skipped::in_plan(plan, whole(end_us), Lang::En) }

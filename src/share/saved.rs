@@ -12,13 +12,15 @@
 //!
 //! A second run of another system has that system's version in `second.behaviour`. Without one, it has the current version.
 //!
+//! Earlier releases read the key `k03` as `k3`. A run that means `k03` has `"exact_keys": true`, which `"latest"` implies.
+//!
 //! A new field of [`Plan`] needs a `#[serde(default)]` that gives the behavior from before the field existed.
 
 use crate::base::json::{DecodeError, decode};
 use crate::sim::plan::Plan;
 use crate::systems::{self, corrections};
-use serde::Serialize;
 use serde::de::Error;
+use serde::{Serialize, Serializer};
 use serde_json::Value;
 
 /// The version with which each system was first released.
@@ -38,14 +40,31 @@ const FIRST_RELEASE: [(&str, u32); 12] = [
 ];
 
 /// A plan with the version of its system's behavior.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct SavedRun {
     /// The version of the system's behavior that made the run.
     pub behaviour: u32,
     /// The plan as that version wrote it.
-    #[serde(flatten)]
+    #[cfg_attr(test, ts(flatten))]
     pub plan: Plan,
+}
+
+/// The JSON of a [`SavedRun`].
+#[derive(Serialize)]
+struct Written<'a> {
+    behaviour: u32,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    exact_keys: bool,
+    #[serde(flatten)]
+    plan: &'a Plan,
+}
+
+impl Serialize for SavedRun {
+    fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
+        let exact_keys = corrections::respell_keys(&mut self.plan.clone());
+        Written { behaviour: self.behaviour, exact_keys, plan: &self.plan }.serialize(to)
+    }
 }
 
 /// The current version of a system's behavior; 0 if there is no such system.
@@ -68,6 +87,18 @@ impl SavedRun {
     }
 
     pub(crate) fn from_value(from: &Value) -> Result<SavedRun, DecodeError> {
+        Ok(SavedRun::as_written(from)?.with_keys_of(from))
+    }
+
+    /// The run with the keys that the release which wrote `from` meant.
+    pub(super) fn with_keys_of(mut self, from: &Value) -> SavedRun {
+        if from["exact_keys"] != true && from["behaviour"] != "latest" {
+            corrections::respell_keys(&mut self.plan);
+        }
+        self
+    }
+
+    pub(super) fn as_written(from: &Value) -> Result<SavedRun, DecodeError> {
         let plan: Plan = decode(from)?;
         let behaviour = match from.get("behaviour") {
             None => FIRST_RELEASE.iter().find(|(system, _)| *system == plan.system).map_or(latest(&plan.system), |first| first.1),

@@ -3,8 +3,9 @@
 use super::entry;
 use crate::base::RunSide;
 use crate::contract::corrections::Correction;
+use crate::contract::keys;
 use crate::contract::validate::OpenError;
-use crate::sim::plan::{KEPT_BEHAVIOUR, Plan, Setting};
+use crate::sim::plan::{Action, KEPT_BEHAVIOUR, Operation, Plan, Setting};
 
 /// A system's corrections, oldest first.
 pub fn corrections(system: &str) -> &'static [Correction] {
@@ -54,4 +55,30 @@ pub fn as_of(mut plan: Plan, behaviour: u32) -> Plan {
         }
     }
     plan
+}
+
+/// Spells the keys of a plan as earlier releases read them, for which `k03` was `k3`. True if that changes a key.
+pub(crate) fn respell_keys(plan: &mut Plan) -> bool {
+    // The items of an order and proposed values are words, which always kept their spelling.
+    let has_items = plan.system == "bus";
+    let mut has_changed = false;
+    let mut respell = |operation: &mut Operation| {
+        if let Some(key) = keys::former_spelling(&operation.key)
+            && !has_items
+            && operation.verb != "propose"
+        {
+            operation.key = key;
+            has_changed = true;
+        }
+    };
+    for planned in &mut plan.workload.operations {
+        respell(&mut planned.operation);
+    }
+    let faults = plan.faults.iter_mut().map(|fault| &mut fault.action);
+    for action in faults.chain(plan.interventions.iter_mut().map(|done| &mut done.action)) {
+        if let Action::Request { operation, .. } = action {
+            respell(operation);
+        }
+    }
+    has_changed
 }

@@ -11,6 +11,7 @@ pub mod corrections;
 pub(crate) mod decisive;
 pub(crate) mod diagram;
 pub(crate) mod fault_log;
+pub(crate) mod given;
 pub mod hotstuff;
 pub(crate) mod lanes;
 pub mod lock;
@@ -29,8 +30,10 @@ pub mod replicated;
 pub mod router;
 pub mod rpc;
 pub(crate) mod service;
+mod setting_hints;
 pub(crate) mod size;
 pub mod store;
+mod timeouts;
 pub(crate) mod topology;
 #[cfg(test)]
 pub(crate) mod toy;
@@ -42,8 +45,8 @@ pub use registry::listed_choice;
 pub(crate) use registry::summary;
 pub(crate) use registry::{
     below_ring, board_spec, decisive_events, design_notices, entries, explanations, is_always_told, is_close_up, is_failure,
-    is_refusal, live_logs, log_ends, majorities, own_cluster, playground_setup, program_facts, remove_added_servers, service_at,
-    topology_of,
+    is_refusal, live_logs, log_ends, majorities, own_cluster, playground_setup, program_facts, question, remove_added_servers,
+    service_at, topology_of,
 };
 pub use size::sized;
 pub(crate) use size::sized_by_name;
@@ -65,6 +68,7 @@ use crate::drawing::layout::ViewOptions;
 use crate::drawing::scene::Scene;
 use crate::sim::naming::NodeNames;
 use crate::sim::plan::Plan;
+use crate::systems::setting_hints::with_values;
 use crate::words::Names;
 use serde::Serialize;
 use std::fmt;
@@ -374,7 +378,7 @@ pub fn alone(plan: &Plan, which: RunSide) -> Plan {
 fn open_single(entry: &Entry, plan: &Plan) -> Result<Box<dyn Run>, OpenError> {
     validate::check(plan, (entry.info)())?;
     corrections::check(plan)?;
-    (entry.open)(plan)
+    (entry.open)(plan).map_err(|error| with_values(error, plan, (entry.info)()))
 }
 
 fn open_pair(entry: &Entry, plan: &Plan) -> Result<Box<dyn Run>, OpenError> {

@@ -1,11 +1,12 @@
-//! Finds the settings, broken rules and faults of a plan that can have no effect, by its system's requirements.
+//! Finds the settings, broken rules, faults and requests of a plan that can have no effect, by its system's requirements.
 
 use super::entry;
 use crate::base::{NodeId, RunSide};
+use crate::contract::inspect::Scope;
 use crate::contract::pair::{part, systems_of};
 use crate::contract::requirements::{Condition, Subject};
 use crate::contract::run::Run;
-use crate::sim::plan::{Action, CLOSED_LOOP, Channel, ChannelRule, ClockAct, DiskAct, DiskSettings, Plan};
+use crate::sim::plan::{Action, CLOSED_LOOP, Channel, ChannelRule, ClockAct, DiskAct, DiskSettings, NodePlan, Operation, Plan};
 
 /// A part of a plan that its system ignores.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -23,6 +24,12 @@ pub(crate) enum Part {
     Setting(&'static str),
     /// A setting at a node whose role does not have it.
     SettingAt(&'static str, NodeId),
+    /// A setting for all nodes, of which each has its own value.
+    Overridden(&'static str),
+    /// A setting that a later entry for the same node sets again.
+    ReplacedSetting(&'static str, NodeId),
+    /// A request, one of its arguments or a system's own action, by the key of its sentence.
+    Request(&'static str),
     BrokenRule(&'static str),
     /// A network rule for this kind of message.
     Message(&'static str),
@@ -51,7 +58,7 @@ pub(crate) fn in_plan(plan: &Plan, run: &dyn Run) -> [Vec<NoEffect>; 2] {
     let plans = RunSide::BOTH.map(|which| systems.plan_alone(plan, which));
     let [mut first, mut second] = RunSide::BOTH.map(|which| in_run(&plans[which.index()], part(run, which)));
     let is_shared = |part: Part| match part {
-        Part::Setting(_) | Part::SettingAt(..) if systems.differ() => false,
+        Part::Setting(_) | Part::SettingAt(..) | Part::Overridden(_) | Part::ReplacedSetting(..) if systems.differ() => false,
         Part::Message(name) => systems.0.iter().all(|info| info.messages.iter().any(|kind| kind.name == name)),
         Part::Setting(name) => plans[0].setting(name) == plans[1].setting(name),
         Part::BrokenRule(_) => false,
@@ -71,6 +78,7 @@ pub(crate) fn in_run(plan: &Plan, run: &dyn Run) -> Vec<NoEffect> {
     rules_and_settings(plan, run)
         .into_iter()
         .chain(faults(plan, run))
+        .chain(requests(plan, run))
         .filter_map(without_effect)
         .chain(overruled(plan, run))
         .collect()
@@ -111,7 +119,7 @@ fn overruled(plan: &Plan, run: &dyn Run) -> Vec<NoEffect> {
 
 /// The conditions of the first requirement that a part does not meet in a single run; `None` if it can have an effect.
 pub(crate) fn missing_for(part: Part, plan: &Plan, run: &dyn Run) -> Option<&'static [Condition]> {
-    if let Part::SettingAt(..) = part {
+    if let Part::SettingAt(..) | Part::Overridden(_) | Part::ReplacedSetting(..) = part {
         return Some(&[]);
     }
     let mut own = run.requirements().iter().filter(|requirement| covers(requirement.subject, part, run));
@@ -125,6 +133,7 @@ fn covers(subject: Subject, part: Part, run: &dyn Run) -> bool {
         (Subject::Settings(names), Part::Setting(name)) | (Subject::Messages(names), Part::Message(name)) => {
             names.contains(&name)
         }
+        (Subject::Requests(key, _) | Subject::Actions(key, _), Part::Request(other)) => key == other,
         (Subject::Rules(rules), Part::BrokenRule(id)) => {
             run.info().mutants.iter().any(|mutant| mutant.id == id && rules.contains(&mutant.rule))
         }
@@ -141,15 +150,77 @@ fn rules_and_settings(plan: &Plan, run: &dyn Run) -> Vec<(String, Part)> {
     let is_used_at = |node, name| entry(info.id).is_none_or(|entry| (entry.controls.uses_setting)(run, node, name));
     let mut parts = Vec::new();
     for name in info.settings.iter().map(|known| known.name) {
-        parts.extend(plan.setting(name).map(|_| (path(name), Part::Setting(name))));
+        if plan.setting(name).is_some() {
+            let nodes = (0..plan.cluster.nodes() as u16).map(NodeId);
+            let mut users = nodes.filter(|node| is_used_at(*node, name)).peekable();
+            let is_overridden = users.peek().is_some() && users.all(|node| sets(&plan.nodes, node, name));
+            let is_per_node = info.scope(name) == Scope::Node;
+            parts.push((path(name), if is_per_node && is_overridden { Part::Overridden(name) } else { Part::Setting(name) }));
+        }
         for (i, own) in plan.nodes.iter().enumerate().filter(|(_, own)| own.settings.iter().any(|set| set.name == name)) {
-            let part = if is_used_at(own.node, name) { Part::Setting(name) } else { Part::SettingAt(name, own.node) };
+            let part = if sets(&plan.nodes[i + 1..], own.node, name) {
+                Part::ReplacedSetting(name, own.node)
+            } else if is_used_at(own.node, name) {
+                Part::Setting(name)
+            } else {
+                Part::SettingAt(name, own.node)
+            };
             parts.push((format!("nodes[{i}].{}", path(name)), part));
         }
     }
     for (i, id) in plan.mutants.iter().enumerate() {
         let known = info.mutants.iter().find(|known| known.id == id);
         parts.extend(known.map(|known| (format!("mutants[{i}]"), Part::BrokenRule(known.id))));
+    }
+    parts
+}
+
+/// Whether one of these entries gives the node its own value of a setting.
+fn sets(entries: &[NodePlan], node: NodeId, name: &str) -> bool {
+    entries.iter().any(|own| own.node == node && own.settings.iter().any(|setting| setting.name == name))
+}
+
+/// The parts of a request that only some settings heed.
+pub(crate) fn request_parts(operation: &Operation, run: &dyn Run) -> Vec<Part> {
+    let mut parts = Vec::new();
+    for requirement in run.requirements() {
+        if let Subject::Requests(key, applies) = requirement.subject
+            && applies(operation)
+        {
+            parts.push(Part::Request(key));
+        }
+    }
+    parts
+}
+
+/// The same for all requests of a plan, each part with the path of its first request.
+fn requests(plan: &Plan, run: &dyn Run) -> Vec<(String, Part)> {
+    let mut parts: Vec<(String, Part)> = Vec::new();
+    let mut add = |path: String, operation: &Operation| {
+        for part in request_parts(operation, run) {
+            if parts.iter().all(|(_, known)| *known != part) {
+                parts.push((path.clone(), part));
+            }
+        }
+    };
+    for (i, planned) in plan.workload.operations.iter().enumerate() {
+        add(format!("operations[{i}]"), &planned.operation);
+    }
+    for (verb, weight) in plan.workload.generator.iter().flat_map(|generator| &generator.mix) {
+        if *weight > 0 {
+            let generated = Operation { verb: verb.clone(), key: String::new(), args: Vec::new(), target: None };
+            add(format!("generator.mix.{verb}"), &generated);
+        }
+    }
+    for (i, fault) in plan.faults.iter().enumerate() {
+        if let Action::Request { operation, .. } = &fault.action {
+            add(format!("faults[{i}]"), operation);
+        }
+    }
+    for (i, done) in plan.interventions.iter().enumerate() {
+        if let Action::Request { operation, .. } = &done.action {
+            add(format!("actions[{i}]"), operation);
+        }
     }
     parts
 }
@@ -161,6 +232,7 @@ fn faults(plan: &Plan, run: &dyn Run) -> Vec<(String, Part)> {
         Action::Clock { node, act: ClockAct::Jump(_) } => Some(Part::WallClock(*node)),
         Action::Disk { node, .. } => Some(Part::Disk(*node)),
         Action::Channel(rule) => message(rule),
+        Action::System { verb, node, .. } => system_action(verb, *node, plan, run),
         _ => None,
     };
     let mut parts = Vec::new();
@@ -173,4 +245,11 @@ fn faults(plan: &Plan, run: &dyn Run) -> Vec<(String, Part)> {
     add("actions", &mut plan.interventions.iter().map(|done| action(&done.action)));
     parts.extend((plan.disk != DiskSettings::default()).then(|| ("disk".to_owned(), Part::Disks)));
     parts
+}
+
+fn system_action(verb: &str, node: NodeId, plan: &Plan, run: &dyn Run) -> Option<Part> {
+    run.requirements().iter().find_map(|requirement| match requirement.subject {
+        Subject::Actions(key, applies) if applies(plan, verb, node) => Some(Part::Request(key)),
+        _ => None,
+    })
 }

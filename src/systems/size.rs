@@ -1,10 +1,10 @@
-//! The size of a cluster whose servers follow from the settings and the design.
+//! The sizes of a cluster that the settings and the design allow.
 
-use super::{entry, naming};
+use super::{entry, naming, open};
 use crate::contract::design;
 use crate::contract::validate::MAX_NODES;
 use crate::sim::naming::NodeNames;
-use crate::sim::plan::{Cluster, Plan};
+use crate::sim::plan::{Cluster, Plan, Workload};
 use crate::sim::resize::{renumbered, resized};
 
 /// The number of servers that a plan calls for; `None` if the user chooses it, or if the design is invalid. In a pair, the first
@@ -31,4 +31,29 @@ pub(crate) fn sized_by_name(plan: Plan, before: NodeNames) -> Plan {
     let cluster = Cluster { servers, ..plan.cluster };
     let (after, _) = naming(&renumbered(&plan, cluster, &|_| None));
     renumbered(&plan, cluster, &|node| after.node(&before.name(node)))
+}
+
+/// The least and the greatest number of servers with which a plan's settings open.
+pub(crate) fn server_range(plan: &Plan) -> [u16; 2] {
+    let bare = Plan { workload: Workload::default(), faults: Vec::new(), interventions: Vec::new(), ..plan.clone() };
+    [farthest_size(&bare, 1), farthest_size(&bare, MAX_NODES as u16 - plan.cluster.clients)]
+}
+
+/// Bisects between the plan's number of servers, which opens, and `limit`.
+fn farthest_size(plan: &Plan, limit: u16) -> u16 {
+    let opens = |servers| open(&resized(plan, Cluster { servers, ..plan.cluster })).is_ok();
+    if opens(limit) {
+        return limit;
+    }
+    let mut accepted = plan.cluster.servers;
+    let mut refused = limit;
+    while accepted.abs_diff(refused) > 1 {
+        let middle = accepted.midpoint(refused);
+        if opens(middle) {
+            accepted = middle;
+        } else {
+            refused = middle;
+        }
+    }
+    accepted
 }

@@ -59,13 +59,16 @@ impl RowContext {
         old_version(plan, self.lang).into_iter().chain(without_effect).collect()
     }
 
-    fn notice(&self, found: &NoEffect, info: &SystemInfo) -> NoticeRow {
+    pub(crate) fn notice(&self, found: &NoEffect, info: &SystemInfo) -> NoticeRow {
         let lang = self.lang;
         let label = |name| words::name(lang, &format!("{}.setting.{name}", info.id), name).to_owned();
         let node = |node| words::node_name(lang, node, self.names.nodes);
         let (key, name, what, at) = match found.part {
             Part::Setting(name) => ("no-effect.setting", Some(name), label(name), String::new()),
             Part::SettingAt(name, at) => ("no-effect.setting-at", Some(name), label(name), node(at)),
+            Part::Overridden(name) => ("no-effect.overridden", Some(name), label(name), String::new()),
+            Part::ReplacedSetting(name, at) => ("no-effect.replaced-setting", Some(name), label(name), node(at)),
+            Part::Request(key) => (key, None, String::new(), String::new()),
             Part::BrokenRule(id) => ("no-effect.rule", Some(id), words::mutant_name(lang, info.id, id).into(), String::new()),
             Part::Message(kind) => ("no-effect.message", None, kind.to_owned(), String::new()),
             Part::WallClock(at) => ("no-effect.clock", None, String::new(), node(at)),
@@ -81,7 +84,8 @@ impl RowContext {
         let mut hint = String::from(match found.part {
             Part::Delay => "move `delay` into a rule: `rules = [{ delay = … }]`",
             Part::ReorderDelay => "set `reorder`",
-            Part::ReplacedClock(_) => "join the two entries",
+            Part::Overridden(_) => "change the values in `nodes`",
+            Part::ReplacedClock(_) | Part::ReplacedSetting(..) => "join the two entries",
             _ => "",
         });
         if !found.needs.is_empty() {

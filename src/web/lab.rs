@@ -18,6 +18,7 @@ use crate::share::link::Attachments;
 use crate::sim::plan::{Cluster, Plan};
 use crate::sim::resize::resized;
 use crate::systems;
+use crate::systems::given::Question;
 use crate::timeline::{self, Session};
 use crate::view::problem::Problem;
 use crate::view::rows::{self, ScenarioText};
@@ -208,7 +209,10 @@ impl OpenLab {
     }
 
     pub(super) fn open(lang: Lang, plan: Plan, scenario: Option<Compiled>, own: Option<Rc<OwnLesson>>) -> Fallible<OpenLab> {
-        let start_us = scenario.as_ref().map_or(0, |scenario| scenario.lesson.start_us);
+        let start_us = match &scenario {
+            Some(scenario) => scenario.lesson.start_us,
+            None => Question::of(&plan).map_or(0, |question| (question.start_us)(&plan)),
+        };
         OpenLab::open_at(lang, plan, scenario, own, start_us)
     }
 
@@ -406,6 +410,12 @@ impl Lab {
             Ok(plan.map_or(JsValue::NULL, |plan| row(&opened.saved(plan))))
         });
         plan.unwrap_or(JsValue::NULL)
+    }
+
+    /// The least and the greatest number of servers that the system allows with the run's settings.
+    #[wasm_bindgen(js_name = serverRange, unchecked_return_type = "number[]")]
+    pub fn server_range(&self) -> JsValue {
+        self.get(empty_list(), |opened| opened.playback.server_range().to_vec())
     }
 
     /// For each node, the names of the settings that it can override.

@@ -106,6 +106,17 @@ fn a_name_may_be_shortened_but_spoils_no_picture() {
 }
 
 #[test]
+fn a_long_proposed_value_spoils_no_picture() {
+    let [short, long] = ["Oslo", "Johannesburg"].map(|word| played(("paxos", 3, "", "propose KEY"), word));
+    for view in ["ballots", "lanes", "cluster"] {
+        for options in [ViewOptions::sized(1_100.0, 600.0), ViewOptions::sized(380.0, 480.0)] {
+            let faults = |lab: &Playback| text_faults_except(&[Fault::Shortened], &lab.scene(view, &options).expect("a view"));
+            assert!(faults(&long).len() <= faults(&short).len(), "{view}: {:?}", faults(&long));
+        }
+    }
+}
+
+#[test]
 fn a_narrow_cell_shortens_the_name_and_keeps_the_value() {
     let scene = played(RAFT, LONGEST).scene("log", &ViewOptions::sized(900.0, 400.0)).expect("a log");
     assert!(texts(&scene).iter().any(|text| text.starts_with("bank") && text.ends_with("…=70")), "{:?}", texts(&scene));

@@ -19,12 +19,14 @@ interface Field {
   value: number;
   min: number;
   max: number;
+  /** The narrower range that the other settings allow. The lab explains why it refuses a value outside it. */
+  offered?: number[];
   unit: Unit;
   set: (value: number) => Plan;
 }
 
 const COUNT: Unit = { name: "", size: 1 };
-const NODES_MAX = 999;
+const NODES_MAX = 1000;
 /** The most servers that can run the reader's code. Services count as further servers. */
 const PROGRAMS_MAX = 9;
 
@@ -137,7 +139,7 @@ class Settings extends TabPart {
 
   #number(field: Field) {
     const { key, label, value, min, max, unit } = field;
-    const [low, high] = [min / unit.size, max / unit.size];
+    const [low = min / unit.size, high = max / unit.size] = field.offered ?? [];
     const isTime = unit.name !== "" && /_us($|_)/.test(key);
     const hint = isTime ? t("{min} to {max}", { min: span(min), max: span(max) }) : t("{min} to {max}", { min: low, max: high });
     const input = h("input", {
@@ -318,6 +320,7 @@ function clusterFields(plan: Plan, lab: Lab): Field[] {
   });
   const servers = sized("servers", lab.term("servers") ?? t("Servers"), 1);
   if (lab.program()) servers.max = PROGRAMS_MAX + (JSON.parse(plan.design ?? "{}").services?.length ?? 0);
+  else if (!hasDerivedServers(lab)) servers.offered = lab.serverRange();
   const clients = sized("clients", lab.term("clients") ?? t("Clients"), 0);
   const fields = hasDerivedServers(lab) ? [clients] : [servers, clients];
   if (!generator) return fields;

@@ -113,6 +113,18 @@ export function openRequest(app: App, client?: number) {
   });
   move.addEventListener("change", drawRoute);
   const refused = h("p", { class: "setting-refused", role: "alert", hidden: true });
+  const ignored = h("p", { class: "setting-refused", role: "status", hidden: true });
+  /** Names a part of the request that the run's settings ignore. */
+  const drawIgnored = () => {
+    const form = app.run.need().formFor(verb.value);
+    const optional = numbers.querySelectorAll("input")[chosen().least];
+    const ofNumber = Number(optional?.value) > 0 && form?.number_notice;
+    const ofTarget = target.value !== "" && form?.target_notice;
+    ignored.textContent = form?.verb_notice || ofNumber || ofTarget || "";
+    ignored.hidden = ignored.textContent === "";
+  };
+  numbers.addEventListener("input", drawIgnored);
+  target.addEventListener("change", drawIgnored);
   const draw = () => {
     const { names_server, numbers: asked, target: hasTarget } = chosen();
     const form = app.run.need().formFor(verb.value);
@@ -149,6 +161,7 @@ export function openRequest(app: App, client?: number) {
         ),
       ),
     );
+    drawIgnored();
   };
   verb.addEventListener("change", draw);
   draw();
@@ -195,6 +208,7 @@ export function openRequest(app: App, client?: number) {
       numbers,
       h("div", { class: "fields" }, !isNamed && fromField, to),
       routeRow,
+      ignored,
       refused,
       h("div", { class: "row" }, h("button", { type: "submit", autofocus: true }, term("request.send") ?? t("Send"))),
     ),

@@ -25,6 +25,7 @@ mod programs;
 mod run;
 mod runs;
 mod scenarios;
+mod selection;
 mod svg;
 mod test;
 mod traces;
@@ -276,7 +277,7 @@ fn load_changed(path: &Path, change: impl FnOnce(&mut schema::Scenario)) -> Resu
     let text = input::text(path, input::Kind::Scenario)?;
     let (written, compiled) = scenario::file::read_changed(name, &text, change).map_err(Failure::Unusable)?;
     let origin = Origin::File { name: name.to_owned(), text, written: Box::new(written) };
-    print_notices(&origin, without_effect(&compiled));
+    print_notices(&origin, origin.without_effect(&compiled));
     Ok((compiled, origin))
 }
 

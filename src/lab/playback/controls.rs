@@ -6,7 +6,7 @@ use crate::contract::inspect::{NodeStatus, Scope};
 use crate::sim::links::Link;
 use crate::sim::plan::{Action, Cut, Plan};
 use crate::systems::controls::{Board, CommandGroup, Controls, SwitchGroup};
-use crate::systems::{entry, mode_of};
+use crate::systems::{entry, mode_of, size};
 use crate::view::notices::{NoticeRow, notices};
 use crate::view::skipped::{self, Extent};
 use crate::words;
@@ -139,6 +139,12 @@ impl Playback {
         let run = self.session.run();
         let prefix = mode_of(run).map_or(run.info().id, |mode| mode.id);
         words::text(self.row_context().lang, &format!("{prefix}.page.{term}"))
+    }
+
+    /// The least and the greatest number of servers that the system allows with the run's settings.
+    #[doc(hidden)]
+    pub fn server_range(&self) -> [u16; 2] {
+        size::server_range(&self.session.plan())
     }
 
     /// For each node, the names of the settings that it can override.

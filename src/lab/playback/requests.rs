@@ -10,6 +10,7 @@ use crate::sim::links::Link;
 use crate::sim::plan::{Action, Cut, Operation, Plan};
 use crate::systems::controls::Prefill;
 use crate::systems::mode_of;
+use crate::systems::no_effect::{self, NoEffect};
 use crate::view::rows::{EventRow, RowContext};
 use crate::view::sentences;
 use crate::words;
@@ -48,6 +49,12 @@ pub struct RequestForm {
     pub fixed_key: bool,
     /// Initial values in place of the usual ones of the numeric arguments; may be empty.
     pub numbers: Vec<u64>,
+    /// Says that the run's settings ignore this verb, if they do.
+    pub verb_notice: Option<String>,
+    /// The same for its optional last number.
+    pub number_notice: Option<String>,
+    /// The same for the choice of a server.
+    pub target_notice: Option<String>,
 }
 
 impl Playback {
@@ -72,7 +79,27 @@ impl Playback {
         };
         let about = self.form_text(verb, "").unwrap_or("");
         let client_keys = mode_of(run).map(|mode| mode.client_keys).unwrap_or_default();
-        Some(RequestForm { about, key, client_keys, targets, fixed_key: fixed_key.is_some(), numbers })
+        let mut sample = Operation { verb: verb.into(), key: key.clone(), args: vec![1; ask.most], target: None };
+        let number_notice = self.request_notice(&sample);
+        sample.args.truncate(ask.least);
+        let verb_notice = self.request_notice(&sample);
+        sample.target = targets.first().copied();
+        let target_notice = self.request_notice(&sample);
+        let fixed_key = fixed_key.is_some();
+        Some(RequestForm { about, key, client_keys, targets, fixed_key, numbers, verb_notice, number_notice, target_notice })
+    }
+
+    /// The notice about the first part of a request that no run heeds.
+    fn request_notice(&self, operation: &Operation) -> Option<String> {
+        let run = self.session.run();
+        let part = *no_effect::request_parts(operation, run).first()?;
+        let plan = self.session.plan();
+        let mut needs: &[_] = &[];
+        for &which in plan.runs() {
+            let alone = self.session.systems().plan_alone(&plan, which);
+            needs = no_effect::missing_for(part, &alone, self.session.part(which))?;
+        }
+        Some(self.row_context().notice(&NoEffect { part, path: String::new(), needs }, run.info()).text)
     }
 
     /// One of the system's texts for the request form of a verb.

@@ -126,14 +126,28 @@ pub fn operation(ask: &str, target: Option<NodeId>, info: &SystemInfo) -> Result
     if !info.verbs.contains(&verb) {
         return error(format!("clients of {} do not support `{verb}`", info.id), did_you_mean(verb, info.verbs.iter().copied()));
     }
-    let args: Result<Vec<u64>, _> = words.map(str::parse).collect();
-    let Ok(args) = args else {
-        return error(
-            format!("`{ask}` has a value that is not a number"),
-            "values are whole numbers, for example `put x 7`".into(),
-        );
-    };
+    let mut args = Vec::new();
+    for word in words {
+        let Ok(number) = word.parse() else {
+            let message = format!("`{ask}` has a value that is {}", why_no_value(word));
+            return error(message, "values are whole numbers from 0 upward, for example `put x 7`".into());
+        };
+        args.push(number);
+    }
     Ok(Operation { verb: verb.to_owned(), key: key.to_owned(), args, target })
+}
+
+fn why_no_value(word: &str) -> &'static str {
+    let unsigned = word.trim_start_matches(['-', '−']);
+    if !unsigned.starts_with(|first: char| first.is_ascii_digit()) {
+        "not a number"
+    } else if unsigned != word {
+        "negative"
+    } else if word.bytes().all(|byte| byte.is_ascii_digit()) {
+        "too large"
+    } else {
+        "not written with digits only"
+    }
 }
 
 struct Compiler<'a> {

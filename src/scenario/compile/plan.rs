@@ -8,6 +8,7 @@ use crate::node::Class;
 use crate::scenario::diagnostic::did_you_mean;
 use crate::scenario::predicate::names_of;
 use crate::scenario::schema as text;
+use crate::sim::naming::NAME_MAX;
 use crate::sim::pair::SecondRun;
 use crate::sim::plan::{
     COMMON_SWITCHES, Channel, ChannelPatch, ChannelRule, ClockPlan, Cluster, DiskSettings, Generator, KEPT_BEHAVIOUR, Network,
@@ -77,6 +78,10 @@ impl Compiler<'_> {
         }
         self.name_nodes(&named, plan);
         self.check_override_names(&plan.nodes, &named.nodes);
+        if plan.design.is_some() {
+            // An entry that had only a log has nothing left.
+            named.nodes.retain(|own| own.name.is_some() || !own.settings.is_empty());
+        }
         for (i, own) in plan.pairs.iter().enumerate() {
             let path = format!("plan.pairs[{i}]");
             let settings = self.settings(&path, Scope::Pair, &own.settings, &own.choices);
@@ -251,13 +256,21 @@ impl Compiler<'_> {
         if target.is_some_and(|target| self.cluster.is_client(target)) {
             self.error(format!("{path}.of"), "a request must go to a server, not a client", names_of(&self.cluster));
         }
-        match operation(ask, target, self.info) {
+        match operation(ask, target, self.info).or_else(|error| self.with_spaced_name(ask, target).ok_or(error)) {
             Ok(operation) => Some(operation),
             Err(error) => {
                 self.error(format!("{path}.ask"), error.message, error.hint);
                 None
             }
         }
+    }
+
+    /// An operation whose key is a node's name of several words: `weigh Cape Town 0`.
+    fn with_spaced_name(&self, ask: &str, target: Option<NodeId>) -> Option<Operation> {
+        let words: Vec<&str> = ask.split_whitespace().collect();
+        let end = (3..=words.len().min(NAME_MAX)).rfind(|end| self.cluster.node(&words[1..*end].join(" ")).is_some())?;
+        let without_name = format!("{} name {}", words[0], words[end..].join(" "));
+        Some(Operation { key: words[1..end].join(" "), ..operation(&without_name, target, self.info).ok()? })
     }
 
     fn generator(&mut self, generator: &text::Generator) -> Generator {

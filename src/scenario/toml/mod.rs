@@ -52,6 +52,20 @@ pub fn locate(file: &str, text: &str, diagnostics: &mut [Diagnostic]) {
     diagnostics.iter_mut().for_each(|diagnostic| source.place(source.offset(diagnostic), diagnostic));
 }
 
+/// The paths of the settings that override a choice of the same name.
+pub(crate) fn set_twice(text: &str) -> Vec<String> {
+    draft("", text).1.set_twice
+}
+
+/// The offset of the line that a path such as `diagram.line[3]` names, if `rest` starts with a string of several lines.
+fn line_in_block(rest: &str, path: &str) -> Option<usize> {
+    let line: usize = path.strip_suffix(']')?.rsplit_once(".line[")?.1.parse().ok()?;
+    let block = rest.strip_prefix("\"\"\"").or_else(|| rest.strip_prefix("'''"))?;
+    // TOML drops a line break directly after the quotes.
+    let breaks = if block.starts_with(['\r', '\n']) { line } else { line.checked_sub(1)? };
+    Some(rest.split_inclusive('\n').take(breaks).map(str::len).sum())
+}
+
 /// As much of a scenario as can be read, with placeholders for the values that cannot.
 pub(super) fn draft(file: &str, text: &str) -> (Option<Scenario>, Source) {
     let (mut scenario, source) = Source::read::<Scenario>(file, text, &grammar::SCENARIO);
@@ -75,6 +89,8 @@ pub(super) struct Source {
     offsets: BTreeMap<String, usize>,
     /// Paths of the values that could not be read.
     damaged: Vec<String>,
+    /// Paths of the settings that the `choices` beside them have too.
+    set_twice: Vec<String>,
     /// `plan.actions`, for which a [`Scenario`] has no field.
     actions: Option<value::Value>,
 }
@@ -124,6 +140,9 @@ impl Source {
         let mut paths = std::iter::successors(Some(wrong.place.path.as_str()), |path| Some(&path[..path.rfind(['.', '['])?]));
         let at = paths.find_map(|path| self.offsets.get(path).copied()).unwrap_or(0);
         let rest = self.text.get(at..).unwrap_or("");
+        if let Some(start) = line_in_block(rest, &wrong.place.path) {
+            return at + start;
+        }
         let quote = ["\"\"\"\n", "'''\n", "\"\"\"", "'''", "\"", "'"].into_iter().find(|quote| rest.starts_with(quote));
         let inside = || rest.char_indices().nth(quote?.len() + (wrong.place.column as usize).checked_sub(1)?);
         at + inside().map_or(0, |(inside, _)| inside)

@@ -119,6 +119,9 @@ impl Reader<'_> {
                 self.wrong(at, &path, format!("`{}` is defined twice", key.name), "keep one".to_owned());
             }
         }
+        if path == "plan" && self.source.offsets.contains_key("plan.design.diagram") {
+            complete_diagram(&mut entries);
+        }
         for key in keys.iter().filter(|key| key.required) {
             if entries.iter().all(|(name, _)| name != key.name) {
                 let owner = if path.is_empty() { "the file".to_owned() } else { format!("`{path}`") };
@@ -131,6 +134,7 @@ impl Reader<'_> {
             split_prediction(&mut entries);
         }
         self.move_named_values(&mut entries, path);
+        self.move_logs(&mut entries, path);
         if path == "plan" {
             self.source.actions = entries.iter().position(|(name, _)| name == "actions").map(|at| entries.remove(at).1);
         }
@@ -143,6 +147,11 @@ impl Reader<'_> {
     /// Moves the named values among a table's `settings` to its `choices`, as the schema has them.
     fn move_named_values(&mut self, entries: &mut Vec<(String, Value)>, path: &str) {
         let Some((_, Value::Table(settings))) = entries.iter_mut().find(|(name, _)| name == "settings") else { return };
+        for (name, _) in settings.iter() {
+            if self.source.offsets.contains_key(&format!("{path}.choices.{name}")) {
+                self.source.set_twice.push(format!("{path}.settings.{name}"));
+            }
+        }
         let named: Vec<(String, Value)> = settings.extract_if(.., |(_, value)| matches!(value, Value::Text(_))).collect();
         if named.is_empty() {
             return;
@@ -154,6 +163,33 @@ impl Reader<'_> {
         match entries.iter_mut().find(|(name, _)| name == "choices") {
             Some((_, Value::Table(choices))) => choices.extend(named),
             _ => entries.push(("choices".to_owned(), Value::Table(named))),
+        }
+    }
+
+    /// Moves each `log` of a plan's `nodes` to its design, as the schema has it.
+    fn move_logs(&mut self, entries: &mut Vec<(String, Value)>, path: &str) {
+        let has_design = entries.iter().any(|(name, _)| name == "design");
+        let Some((_, Value::List(nodes))) = entries.iter_mut().find(|(name, _)| name == "nodes") else { return };
+        let mut logs: Vec<(String, Value)> = Vec::new();
+        for (i, own) in nodes.iter_mut().enumerate() {
+            let Value::Table(own) = own else { continue };
+            let Some(place) = own.iter().position(|(name, _)| name == "log") else { continue };
+            let (_, log) = own.remove(place);
+            let Some((_, Value::Text(node))) = own.iter().find(|(name, _)| name == "node") else { continue };
+            let written = format!("{path}.nodes[{i}].log");
+            let at = self.source.offsets.get(&written).copied().unwrap_or(0);
+            if has_design {
+                self.wrong(at, &written, "a plan cannot have both a `log` and a `design`".to_owned(), "keep one".to_owned());
+            } else if logs.iter().any(|(other, _)| other == node) {
+                self.wrong(at, &written, format!("{node} has two logs"), "keep one".to_owned());
+            } else if !self.source.is_damaged(&written) {
+                self.source.offsets.entry(format!("{path}.design")).or_insert(at);
+                self.source.offsets.insert(format!("{path}.design.logs.{node}"), at);
+                logs.push((node.clone(), log));
+            }
+        }
+        if !logs.is_empty() {
+            entries.push(("design".to_owned(), Value::Table(vec![("logs".to_owned(), Value::Table(logs))])));
         }
     }
 
@@ -186,6 +222,15 @@ impl Reader<'_> {
     fn placeholder(&mut self, shape: &Shape, path: &str) -> Value {
         self.source.damaged.push(path.to_owned());
         any_value(shape)
+    }
+}
+
+/// A plan with a diagram needs no other key. The diagram gives the servers, and the longest one takes 4 s.
+fn complete_diagram(plan: &mut Vec<(String, Value)>) {
+    for (key, value) in [("cluster", Value::Table(Vec::new())), ("end", Value::Text("5 s".to_owned()))] {
+        if plan.iter().all(|(name, _)| name != key) {
+            plan.push((key.to_owned(), value));
+        }
     }
 }
 

@@ -183,7 +183,7 @@ impl Content {
         let link = decode(&from["link"]).map_err(|error| error.below("link"))?;
         let lesson = decode(&from["lesson"]).map_err(|error| error.below("lesson"))?;
         let engine = decode(&from["engine"]).map_err(|error| error.below("engine"))?;
-        Ok(Content { link, run: SavedRun::from_value(from)?, lesson, engine })
+        Ok(Content { link, run: SavedRun::as_written(from)?, lesson, engine })
     }
 }
 
@@ -299,7 +299,7 @@ fn unpack(bytes: &[u8]) -> Result<(Link, Attachments), LinkError> {
     let (Some(prints), Ok(fingerprint)) = (prints, fingerprint.parse()) else {
         return Err(LinkError::ask_again("link-value", "fingerprint", "This link's fingerprints are damaged."));
     };
-    let SavedRun { behaviour, plan } = run;
+    let SavedRun { behaviour, plan } = run.with_keys_of(&sent);
     let plan = as_of(plan, behaviour);
     Ok((
         Link { scenario, plan, branch, cursor, behaviour, fingerprint, marks: Marks { events, prints } },

@@ -12,7 +12,7 @@ use crate::scenario::diagnostic::nearest;
 use crate::share::saved::SavedRun;
 use crate::sim::plan::{ClockPlan, Cluster, DiskSettings, Intervention, Moment, Network, Plan, PlannedAction, Setting, Workload};
 use crate::systems;
-use crate::systems::corrections::as_of;
+use crate::systems::corrections::{as_of, respell_keys};
 use crate::timeline::{Config, Session};
 use serde::Deserialize;
 
@@ -87,7 +87,7 @@ pub(super) fn unpack(version: u8, bytes: &[u8]) -> Result<Link, LinkError> {
     };
     let marks = Marks { events, prints: prints.into_iter().map(u32::from_le_bytes).collect() };
     let fingerprint = Fingerprint(u128::from_le_bytes(fingerprint));
-    let (scenario, plan) = match run {
+    let (scenario, mut plan) = match run {
         Run::Plan { scenario, plan } => (scenario, as_of(Plan::from(*plan), behaviour)),
         Run::Scenario { id, seed, mutants, interventions } => {
             let of_release = |own: Plan| {
@@ -100,6 +100,7 @@ pub(super) fn unpack(version: u8, bytes: &[u8]) -> Result<Link, LinkError> {
             (Some(id), meant.unwrap_or(newest))
         }
     };
+    respell_keys(&mut plan);
     Ok(Link { scenario, plan, branch, cursor, behaviour, fingerprint, marks })
 }
 

@@ -157,6 +157,10 @@ impl System for EventBus {
     const REQUIREMENTS: &[Requirement] = &[
         Subject::Disks(Cluster::is_client).need(&[]),
         Subject::Settings(&["stock", "card_limit", "step_timeout_us"]).need(&[Condition::Own(&setup::HAS_SAGA)]),
+        Subject::Requests("bus.no-effect.publish", |request| request.verb == "publish")
+            .need(&[Condition::Own(&setup::HAS_EVENTS)]),
+        Subject::Actions("bus.no-effect.redrive", |plan, verb, node| verb == "redrive" && setup::lacks_dead_letters(plan, node))
+            .need(&[]),
         Subject::Settings(&["saga"]).need(&[Condition::NoDesign]),
         Subject::Rules(&["saves_inbox_with_effect", "inbox_key", "is_known"]).need(&[Condition::Is("inbox", 1)]),
         Subject::Rules(&["goes_on_after_failure"])

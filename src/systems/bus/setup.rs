@@ -124,6 +124,22 @@ pub(super) const HAS_SAGA: Fact = Fact {
     is_true: |plan| design(plan).is_ok_and(|design| design.has_saga()),
 };
 
+pub(super) const HAS_EVENTS: Fact = Fact {
+    key: "bus.needs.events",
+    hint: "declare `events` in `[plan.design]`",
+    is_true: |plan| design(plan).is_ok_and(|design| !design.declared.is_empty()),
+};
+
+/// Whether a node is the bus or a queue, and has no dead-letter queue.
+pub(super) fn lacks_dead_letters(plan: &Plan, node: NodeId) -> bool {
+    let Ok(design) = design(plan) else { return false };
+    match design.part(node) {
+        Part::Bus => design.targets.iter().all(|target| !target.dead_letters),
+        Part::Queue(_) => plan.setting_at(node, "max_receives") == Some(0),
+        _ => false,
+    }
+}
+
 fn check_nodes(plan: &Plan, design: &Design) -> Result<(), OpenError> {
     let servers = design.servers();
     if plan.cluster.servers != servers {

@@ -20,7 +20,7 @@ use self::core::rules::{MUTANTS, Rules};
 use crate::base::NodeId;
 use crate::base::random::Sequence;
 use crate::base::time::SECOND;
-use crate::contract::inspect::{Field, Mutant, SystemInfo};
+use crate::contract::inspect::{Field, Mutant, Scope, SystemInfo};
 use crate::contract::promises::{Promises, Recovery};
 use crate::contract::requirements::{Condition, Requirement, Subject, all_nodes};
 use crate::contract::settings::{self, HOUR_US, SettingOf, setting};
@@ -52,7 +52,12 @@ pub static ENTRY: Entry = Entry {
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
     words: crate::words::index::commit::TEXTS,
-    controls: Controls { faults: show::faults, overlay: show::overlay, ..Controls::NONE },
+    controls: Controls {
+        faults: show::faults,
+        overlay: show::overlay,
+        uses_setting: |run, node, _| node != COORDINATOR && !run.cluster().is_client(node),
+        ..Controls::NONE
+    },
     shelf: Category { id: "paxos", broken_rules: true },
     template: "commit/no-vote",
     usual_verb: "put",
@@ -78,6 +83,8 @@ const SETTINGS: &[SettingOf<Config>] = &[
 #[derive(Clone, Debug)]
 pub struct TwoPhaseCommit {
     config: Config,
+    /// By server.
+    doubt_timeouts_us: Vec<u64>,
     values: requests::Values,
 }
 
@@ -85,7 +92,8 @@ impl Deployment for TwoPhaseCommit {
     type Node = Node;
 
     fn boot(&self, node: NodeId) -> Node {
-        Node::new(node, self.config)
+        let doubt_timeout_us = self.doubt_timeouts_us.get(node.index()).copied().unwrap_or(self.config.doubt_timeout_us);
+        Node::new(node, Config { doubt_timeout_us, ..self.config })
     }
 
     fn installed(&self, node: NodeId) -> Option<Record> {
@@ -127,7 +135,9 @@ impl System for TwoPhaseCommit {
         }
         let config = Config { participants, rules: Rules::named(&plan.mutants), ..settings::config(SETTINGS, plan) };
         check_operations(plan, requests::VERBS, |operation| requests::parse(&config, operation))?;
-        Ok(TwoPhaseCommit { config, values: requests::Values::of(plan) })
+        let servers = (0..plan.cluster.servers).map(NodeId);
+        let doubt_timeouts_us = servers.map(|node| settings::config_at(SETTINGS, plan, node).doubt_timeout_us).collect();
+        Ok(TwoPhaseCommit { config, doubt_timeouts_us, values: requests::Values::of(plan) })
     }
 
     fn checks(&self, cluster: Cluster) -> Checks {
@@ -153,7 +163,8 @@ impl System for TwoPhaseCommit {
     fn interchangeable(world: &World<TwoPhaseCommit>) -> Vec<NodeId> {
         let (config, workload) = (&world.deployment().config, &world.plan().workload);
         let is_singled_out = |node| world.has_requests_to_come() && requests::may_veto(config, workload, node);
-        config.participants().filter(|node| !is_singled_out(*node)).collect()
+        let has_usual_timeout = |node: &NodeId| world.deployment().doubt_timeouts_us[node.index()] == config.doubt_timeout_us;
+        config.participants().filter(|node| has_usual_timeout(node) && !is_singled_out(*node)).collect()
     }
 
     fn request_text(request: &Request) -> String {
@@ -176,6 +187,7 @@ fn info() -> &'static SystemInfo {
         properties: checks::PROPERTIES,
         mutants: Mutant::catalog(MUTANTS),
         settings: settings::catalog(SETTINGS),
+        scopes: &[("doubt_timeout_us", Scope::Node)],
         verbs: requests::VERBS,
         views: &["votes", "cluster", "space-time"],
         promises: Promises { recovery: Some(Recovery { verb: "put", args: &[1], after_us: 3 * SECOND }), ..Promises::default() },

@@ -40,6 +40,7 @@ use crate::systems::raft::{self, Raft};
 use crate::systems::registry::Hooks;
 use crate::systems::replicated::log_grid;
 use crate::systems::service::Probe;
+use crate::systems::timeouts::{self, Configs};
 use crate::systems::{Category, Entry, live};
 use std::sync::{Arc, OnceLock};
 
@@ -86,15 +87,23 @@ mod labels {
 #[derive(Clone, Debug)]
 pub struct Paxos {
     config: Arc<Config>,
+    /// Each server's configuration, if they differ. `config` then covers them all.
+    own_configs: Vec<Arc<Config>>,
     /// Whether the request of an action goes before generated ones, as in Raft.
     actions_are_urgent: bool,
+}
+
+impl Paxos {
+    fn config_of(&self, node: NodeId) -> &Arc<Config> {
+        self.own_configs.get(node.index()).unwrap_or(&self.config)
+    }
 }
 
 impl Deployment for Paxos {
     type Node = Node;
 
     fn boot(&self, node: NodeId) -> Node {
-        Node::new(node, &self.config)
+        Node::new(node, self.config_of(node))
     }
 
     fn installed(&self, node: NodeId) -> Option<Record> {
@@ -138,7 +147,8 @@ impl System for Paxos {
     }
 
     fn deploy(plan: &Plan) -> Result<Paxos, OpenError> {
-        let paxos = Paxos { config: Arc::new(setup::config(plan)?), actions_are_urgent: plan.workload.generator.is_some() };
+        let Configs { shared, own } = timeouts::configs(plan, info(), setup::config)?;
+        let paxos = Paxos { config: shared, own_configs: own, actions_are_urgent: plan.workload.generator.is_some() };
         check_operations(plan, requests::verbs(&paxos.config), |operation| paxos.parse(operation))?;
         Ok(paxos)
     }
@@ -233,7 +243,7 @@ fn info() -> &'static SystemInfo {
         properties: Vec::leak([checks::PROPERTIES, &[Model::Linearizable.name()]].concat()),
         mutants: Mutant::catalog(MUTANTS),
         settings: setup::catalog(),
-        scopes: &[],
+        scopes: timeouts::ELECTION,
         choices: setup::CHOICES,
         verbs: Vec::leak(requests::all_verbs()),
         views: &["ballots", "lanes", "cluster", "log", "slots", "space-time", "history"],

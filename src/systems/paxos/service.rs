@@ -28,10 +28,14 @@ pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<Paxos>) -> Service {
     if shortage.is_none() && leader.is_none() && !leaders.is_empty() {
         shortage = Some(Phrase::symptom("paxos.service.no-leader"));
     }
+    if shortage.is_none() && leader.is_none() && probe.plan.cluster.clients == 0 {
+        shortage = election(probe, world);
+    }
     let obstacle = |client| quorum.obstacle(probe, client).or_else(|| leader_obstacle(probe, world, client, leader));
     let mut service = expectation.judge(probe, shortage, &obstacle);
     if service.lacks_cause() {
-        let mut fast = probe.disruptors(&quorum.members, config.settings.election_timeout_us_min);
+        let timeout_us = |node| world.deployment().config_of(node).settings.election_timeout_us_min;
+        let mut fast = probe.disruptors(&quorum.members, &timeout_us);
         fast.retain(|node| Some(*node) != leader);
         if !fast.is_empty() {
             service.reason = vec![Phrase::new("service.disrupts").nodes(&fast)];
@@ -48,12 +52,15 @@ fn leaders(probe: &Probe<'_>, world: &World<Paxos>) -> Vec<NodeId> {
     leaders
 }
 
+/// Says that a leader must be elected, unless the cluster is still starting.
+fn election(probe: &Probe<'_>, world: &World<Paxos>) -> Option<Phrase> {
+    let start_us = FIRST_ELECTION_TIMEOUTS * world.deployment().config.settings.election_timeout_us_max;
+    probe.has_passed(start_us).then(|| Phrase::symptom("paxos.service.election"))
+}
+
 /// Why a client's request does not get to a leader now.
 fn leader_obstacle(probe: &Probe<'_>, world: &World<Paxos>, client: NodeId, leader: Option<NodeId>) -> Option<Phrase> {
-    let Some(leader) = leader else {
-        let start_us = FIRST_ELECTION_TIMEOUTS * world.deployment().config.settings.election_timeout_us_max;
-        return probe.has_passed(start_us).then(|| Phrase::symptom("paxos.service.election"));
-    };
+    let Some(leader) = leader else { return election(probe, world) };
     let NodeKind::Client(node) = &world.core(client).kind else { return None };
     probe.obstacle(client, leader).or_else(|| search(probe, node.as_client()?, leader))
 }

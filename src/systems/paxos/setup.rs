@@ -85,6 +85,6 @@ fn timers(settings: &Settings) -> Result<raft::Config, OpenError> {
         client_deadline_us: settings.client_deadline_us,
         ..raft::Config::default()
     };
-    timers.validate().map_err(|error| OpenError::new("settings", "bad-value", error.to_string(), "see the defaults"))?;
+    timers.validate().map_err(|error| OpenError::new("settings", "bad-value", error.to_string(), "change one of them"))?;
     Ok(timers)
 }

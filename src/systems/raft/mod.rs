@@ -9,6 +9,7 @@ mod controls;
 pub mod core;
 mod decisive;
 mod features;
+mod given;
 pub(crate) mod journal;
 mod majorities;
 mod members;
@@ -22,6 +23,7 @@ pub(super) mod stored;
 pub(super) mod tolerance;
 mod views;
 
+use self::given::logs::GivenLogs;
 use self::show::{CLIENT, CLIENT_AND_STORE_FIELDS, SERVER_FIELDS, SERVER_ROLES};
 use crate::base::random::Sequence;
 use crate::base::{NodeId, OpId};
@@ -43,7 +45,7 @@ use crate::sim::{Deployment, World};
 use crate::systems::controls::Controls;
 use crate::systems::raft::checks::{PROPERTIES, RaftChecks};
 use crate::systems::raft::core::{
-    Client, Config, MAX_CHANGING_SERVERS, MUTANTS, Message, Node, Reads, Request, Rules, Server, Timer, notes,
+    Client, Config, MAX_CHANGING_SERVERS, MUTANTS, Message, Node, Reads, Record, Request, Rules, Server, Timer, notes,
 };
 use crate::systems::registry::Hooks;
 use crate::systems::replicated::calls;
@@ -52,6 +54,7 @@ use crate::systems::replicated::quorum::NodeSet;
 use crate::systems::replicated::requests::{self, VERBS};
 use crate::systems::replicated::text::{answer_text, op_text};
 use crate::systems::service::Probe;
+use crate::systems::timeouts::{self, Configs};
 use crate::systems::{Category, Entry, live};
 use std::sync::{Arc, OnceLock};
 
@@ -61,6 +64,7 @@ pub(super) const HOOKS: Hooks = Hooks {
     live_logs: views::log::live::of,
     log_ends: majorities::log_ends::of,
     playground: Some(&playground::SETUP),
+    question: given::question,
     decisive: decisive::EVENTS,
     board: board::spec,
     remove_added_servers: controls::remove_added_servers,
@@ -72,11 +76,12 @@ pub(super) const HOOKS: Hooks = Hooks {
 /// Raft's entry in the list of systems.
 pub static ENTRY: Entry = Entry {
     corrections: CORRECTIONS,
-    records: self::core::Record::KINDS,
+    records: Record::KINDS,
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
     words: crate::words::index::raft::TEXTS,
     controls: Controls {
+        uses_setting: |run, node, _| !run.cluster().is_client(node),
         mode: views::offer::mode,
         commands: controls::commands,
         plan_for_command: controls::plan_for_command,
@@ -108,8 +113,11 @@ fn has_requests_beside_a_generator(plan: &Plan) -> bool {
 pub struct Raft {
     cluster: Cluster,
     config: Arc<Config>,
+    /// Each server's configuration, if they differ. `config` then covers them all.
+    own_configs: Vec<Arc<Config>>,
     /// Whether the request of an action goes at once. Behind generated requests it could wait for seconds.
     actions_are_urgent: bool,
+    given: Option<Arc<GivenLogs>>,
 }
 
 impl Deployment for Raft {
@@ -123,9 +131,24 @@ impl Deployment for Raft {
         let servers = NodeSet::first(self.cluster.servers);
         if self.cluster.is_client(node) {
             Node::Client(Client::new(node, servers, self.config.clone()))
+        } else if let Some(own) = self.own_configs.get(node.index()) {
+            Node::Server(Server::with_own_timers(node, servers, own, self.config.election_timeout_us_min))
         } else {
             Node::Server(Server::new(node, servers, self.config.clone()))
         }
+    }
+
+    fn reboot(&self, node: NodeId, previous: &Node) -> Node {
+        match (self.boot(node), previous) {
+            (Node::Server(server), Node::Server(previous)) if self.given.is_some() && previous.term() == 0 => {
+                Node::Server(server.with_given_disk())
+            }
+            (node, _) => node,
+        }
+    }
+
+    fn installed_records(&self, node: NodeId) -> Vec<Record> {
+        self.given.as_ref().map(|given| given.records(node)).unwrap_or_default()
     }
 
     fn generate(&self, generator: &Generator, client: NodeId, n: u32, draws: &mut Sequence) -> Request {
@@ -167,15 +190,21 @@ impl System for Raft {
         if plan.cluster.servers > MAX_SERVERS {
             return Err(OpenError::new("cluster.servers", "bad-value", "too many servers for Raft", "at most 1,000"));
         }
+        let Configs { shared, own } = timeouts::configs(plan, info(), config)?;
         // Up to version 2, every request waited for its turn.
         let actions_are_urgent = plan.workload.generator.is_some() && !plan.predates(3);
-        let raft = Raft { cluster: plan.cluster, config: Arc::new(config(plan)?), actions_are_urgent };
+        let given = GivenLogs::of(plan)?.map(Arc::new);
+        let raft = Raft { cluster: plan.cluster, config: shared, own_configs: own, actions_are_urgent, given };
         check_operations(plan, VERBS, |operation| raft.parse(operation))?;
         Ok(raft)
     }
 
     fn checks(&self, cluster: Cluster) -> RaftChecks {
         RaftChecks::new(cluster)
+    }
+
+    fn has_design(&self) -> bool {
+        self.given.is_some()
     }
 
     fn limit(&self, property: &str, tolerance: &mut Tolerance) {
@@ -242,7 +271,8 @@ impl System for Raft {
     fn interchangeable(world: &World<Raft>) -> Vec<NodeId> {
         let Raft { cluster, config, .. } = world.deployment();
         let is_busy = world.hosts().iter().any(|host| host.core.as_client().is_some_and(|client| client.outstanding().is_some()));
-        if is_busy || world.has_requests_to_come() || world.has_had_system_actions() {
+        let timeouts_differ = !world.deployment().own_configs.is_empty();
+        if is_busy || timeouts_differ || world.has_requests_to_come() || world.has_had_system_actions() {
             return Vec::new();
         }
         (0..cluster.servers - config.spare_servers).map(NodeId).collect()
@@ -271,7 +301,7 @@ pub fn info() -> &'static SystemInfo {
         properties: Vec::leak([PROPERTIES, &[Model::Linearizable.name()]].concat()),
         mutants: Mutant::catalog(MUTANTS),
         settings: settings::catalog(SETTINGS),
-        scopes: &[],
+        scopes: timeouts::ELECTION,
         choices: &[("reads", &["log", "read_index", "lease"])],
         verbs: VERBS,
         views: views::offer::ALL,
@@ -310,7 +340,7 @@ impl OneOf for Reads {
 
 fn config(plan: &Plan) -> Result<Config, OpenError> {
     let config = Config { rules: Rules::named(&plan.mutants), ..settings::config(SETTINGS, plan) };
-    config.validate().map_err(|error| OpenError::new("settings", "bad-value", error.to_string(), "see the defaults"))?;
+    config.validate().map_err(|error| OpenError::new("settings", "bad-value", error.to_string(), "change one of them"))?;
     let refuse = |why: &str, hint: &str| Err(OpenError::new("settings.spare_servers", "bad-value", why, hint));
     if config.spare_servers > 0 && config.spare_servers >= plan.cluster.servers {
         return refuse("every server is a spare, so none votes", "add servers, or keep fewer spares");

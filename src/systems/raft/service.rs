@@ -64,7 +64,13 @@ impl<'a> Leadership<'a> {
     }
 
     pub(in crate::systems) fn shortage(&self, probe: &Probe<'_>) -> Option<Phrase> {
-        self.quorum.shortage(probe)
+        self.quorum.shortage(probe).or_else(|| self.vacancy(probe))
+    }
+
+    /// A cluster without clients has an outage whenever it lacks a leader.
+    fn vacancy(&self, probe: &Probe<'_>) -> Option<Phrase> {
+        let is_vacant = probe.plan.cluster.clients == 0 && self.leader.is_none() && !self.is_starting(probe);
+        is_vacant.then(|| self.summary(probe))
     }
 
     /// Why a client's command cannot be committed now.
@@ -88,7 +94,7 @@ impl<'a> Leadership<'a> {
     fn disruption(&self, probe: &Probe<'_>) -> Option<Phrase> {
         let Quorum { members, needed, .. } = &self.quorum;
         let config = self.servers.first()?.config();
-        let mut fast = probe.disruptors(members, config.election_timeout_us_min);
+        let mut fast = probe.disruptors(members, &|node| self.shortest_timeout_us(node));
         fast.retain(|node| self.leader.is_none_or(|leader| leader.id() != *node));
         let others_suffice = probe.running(members).len() - fast.len() >= *needed;
         if fast.is_empty() || (config.pre_vote && others_suffice) {
@@ -97,8 +103,14 @@ impl<'a> Leadership<'a> {
         Some(Phrase::new(if others_suffice { "raft.service.needs-pre-vote" } else { "service.disrupts" }).nodes(&fast))
     }
 
+    /// The shortest election timeout of a running server.
+    fn shortest_timeout_us(&self, node: NodeId) -> u64 {
+        let server = self.servers.iter().find(|server| server.id() == node).or(self.servers.first());
+        server.map_or(0, |server| server.own_timeout_us_min)
+    }
+
     fn is_starting(&self, probe: &Probe<'_>) -> bool {
-        let timeout_us = self.servers.first().map_or(0, |server| server.config().election_timeout_us_max);
+        let timeout_us = self.servers.iter().map(|server| server.config().election_timeout_us_max).min().unwrap_or(0);
         self.servers.iter().all(|server| server.log().last_index() == 0)
             && !probe.has_passed(FIRST_ELECTION_TIMEOUTS * timeout_us)
     }

@@ -2,8 +2,9 @@
 
 use super::core::config::Mode;
 use super::core::message::Message;
+use crate::contract::keys;
 use crate::contract::requirements::Condition::Is;
-use crate::contract::requirements::Subject::{self, Disks, Rules, Settings, WallClocks};
+use crate::contract::requirements::Subject::{self, Disks, Requests, Rules, Settings, WallClocks};
 use crate::contract::requirements::{Condition, Requirement, all_nodes};
 use crate::sim::plan::Cluster;
 use crate::systems::store::core::ap::Conflicts;
@@ -20,6 +21,7 @@ pub(super) const ALL: &[Requirement] = &[
     WallClocks(Cluster::is_client).need(&[]),
     WallClocks(all_nodes).need(ASYNCHRONOUS),
     Disks(Cluster::is_client).need(&[]),
+    Requests("region.no-effect.spelling", |request| is_respelled_seat(&request.key)).need(&[]),
     Settings(&["conflicts"]).need(&[MULTI_ACTIVE]),
     Settings(&["witness"]).need(&[STRONG]),
     Settings(&["batch_us", "window", "cache_us", "sessions"]).need(ASYNCHRONOUS),
@@ -47,3 +49,7 @@ pub(super) const ALL: &[Requirement] = &[
     ])
     .need(&[STRONG]),
 ];
+
+fn is_respelled_seat(key: &str) -> bool {
+    keys::seat(key).is_some_and(|seat| keys::name(seat) != key)
+}

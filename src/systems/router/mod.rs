@@ -37,6 +37,7 @@ use crate::contract::tolerance::Tolerance;
 use crate::contract::validate::{OpenError, check_operations};
 use crate::node::{Message as _, TimerName};
 use crate::sim::links::Distances;
+use crate::sim::naming::NodeNames;
 use crate::sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use crate::sim::{Deployment, World};
 use crate::systems::registry::Hooks;
@@ -101,6 +102,8 @@ const CORRECTIONS: &[Correction] = &[Correction {
 #[derive(Clone, Debug)]
 pub struct Router {
     config: Arc<Config>,
+    /// The names that the plan gives.
+    names: NodeNames,
 }
 
 impl Router {
@@ -109,14 +112,26 @@ impl Router {
         &self.config
     }
 
-    /// The region that an operation names: by its place, or by the name of its AWS region.
+    /// The region that an operation names: by its place, by the name of its AWS region, or as a node.
     fn region(&self, name: &str) -> Result<u8, String> {
         let place = places::named(name);
-        let region = place.and_then(|place| self.config.regions.iter().position(|region| region.place == place));
-        region.map(|region| region as u8).ok_or_else(|| {
-            let known: Vec<&str> = self.config.regions.iter().map(|region| PLACES[usize::from(region.place)].code).collect();
-            format!("\"{name}\" is not a region in this plan; known: {}", known.join(", "))
-        })
+        if let Some(region) = self.config.regions.iter().position(|region| Some(region.place) == place) {
+            return Ok(region as u8);
+        }
+        if let Some(region) = self.names.node(name).and_then(|node| self.config.region_at(node)) {
+            return Ok(region);
+        }
+        let known: Vec<String> = (0..self.config.regions.len() as u8).map(|region| self.region_word(region)).collect();
+        Err(format!("\"{name}\" is not a region in this plan; known: {}", known.join(", ")))
+    }
+
+    /// A region as requests write it: its own name, or else that of its AWS region.
+    fn region_word(&self, region: u8) -> String {
+        let node = self.config.region(region);
+        match self.names.given(node) {
+            Some(_) => self.names.word(node),
+            None => PLACES[usize::from(self.config.place(node))].code.to_owned(),
+        }
     }
 }
 
@@ -189,7 +204,8 @@ impl System for Router {
     }
 
     fn deploy(plan: &Plan) -> Result<Router, OpenError> {
-        let router = Router { config: Arc::new(setup::config(plan)?) };
+        let router = Router { config: Arc::new(setup::config(plan)?), names: NodeNames::of(plan, |_| None) };
+        check_operations(plan, VERBS, |operation| router.parse(operation))?;
         // Only payments can be asked at random: whom the others are about is not drawn.
         check_operations(plan, &["pay"], |operation| router.parse(operation))?;
         Ok(router)
@@ -217,6 +233,12 @@ impl System for Router {
 
     fn request_text(request: &Request) -> String {
         request_text(request)
+    }
+
+    fn request_text_in_run(&self, request: &Request) -> String {
+        let text = request_text(request);
+        let Request::Order { region, place, .. } = *request else { return text };
+        text.replace(PLACES[usize::from(place)].code, &self.region_word(region))
     }
 
     fn response_text(response: &Response) -> String {

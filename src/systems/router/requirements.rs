@@ -3,13 +3,14 @@
 use super::core::config::Config;
 use super::core::policy::Policy;
 use crate::contract::requirements::Condition::{Above, Is};
-use crate::contract::requirements::Subject::{Disks, Rules, Settings, WallClocks};
+use crate::contract::requirements::Subject::{Disks, Requests, Rules, Settings, WallClocks};
 use crate::contract::requirements::{Requirement, all_nodes};
 
 pub(super) const ALL: &[Requirement] = &[
     WallClocks(all_nodes).need(&[]),
     Disks(|_, node| node != Config::DNS && node != Config::PAYMENTS).need(&[]),
     Settings(&["weight"]).need(&[Is("policy", Policy::Weighted as i64)]),
+    Requests("router.no-effect.weigh", |request| request.verb == "weigh").need(&[Is("policy", Policy::Weighted as i64)]),
     Rules(&["share"]).need(&[Is("policy", Policy::Weighted as i64)]),
     Settings(&["bias"]).need(&[Is("policy", Policy::Geoproximity as i64)]),
     Settings(&["default_record"]).need(&[Is("policy", Policy::Geolocation as i64)]),

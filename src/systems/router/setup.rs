@@ -12,6 +12,7 @@ use crate::contract::settings::{self, HOUR_US, OneOf, SettingOf, setting};
 use crate::contract::validate::OpenError;
 use crate::sim::links::Distances;
 use crate::sim::plan::Plan;
+use crate::words::{Lang, exact_time};
 
 /// The figures of a plan, as they are at one node.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -170,9 +171,10 @@ pub(crate) fn config(plan: &Plan) -> Result<Config, OpenError> {
         CheckerConfig { place: chosen(place).unwrap_or(CHECKERS_AT[n % CHECKERS_AT.len()]), ..checker }
     };
     let checkers: Vec<CheckerConfig> = (regions + 2..servers).enumerate().map(|(n, node)| checker((n, node))).collect();
-    if checkers.iter().any(|checker| checker.timeout_us > checker.interval_us) {
+    if let Some(checker) = checkers.iter().find(|checker| checker.timeout_us > checker.interval_us) {
+        let hint = format!("no more than the interval of {}", exact_time(Lang::En, checker.interval_us));
         let message = "the health check timeout is longer than the interval";
-        return Err(OpenError::new("settings.check_timeout_us", "checks-overlap", message, "no more than check_interval_us"));
+        return Err(OpenError::new("settings.check_timeout_us", "checks-overlap", message, hint));
     }
     let users = |(n, node)| {
         let Figures { place, users, .. } = at(node);

@@ -120,6 +120,8 @@ impl Calls {
 impl Deployment for Calls {
     type Node = Role;
 
+    const LISTS_SENDS: bool = true;
+
     fn boot(&self, node: NodeId) -> Role {
         match node {
             _ if self.cluster.is_client(node) => Role::client(node, &self.config),
@@ -342,7 +344,9 @@ fn refuse(error: ConfigError) -> OpenError {
         ConfigError::TimeoutEatsDeadline => ("settings.timeout_us", "no more than deadline_us"),
         ConfigError::BaseAboveCap => ("settings.backoff_base_us", "no more than backoff_cap_us"),
         ConfigError::ThrottledAboveCap => ("settings.backoff_throttled_us", "no more than backoff_cap_us"),
-        ConfigError::RetryAboveBudget => ("settings.budget_capacity_mtok", "at least what a retry costs; 0 for no budget"),
+        ConfigError::RetryAboveBudget => {
+            ("settings.budget_capacity_mtok", "at least budget_retry_mtok, and the cost after a timeout; 0 for no budget")
+        }
         ConfigError::FloorAboveBudget => ("settings.budget_floor_mtok", "below budget_capacity_mtok"),
         ConfigError::NoDelivery => ("settings.max_receives", "at least 1"),
         ConfigError::HedgeAfterTimeout => ("settings.hedge_us", "below timeout_us; 0 for no hedging"),

@@ -66,6 +66,14 @@ impl Probe<'_> {
         (self.plan.cluster.servers..self.plan.cluster.nodes() as u16).map(NodeId).collect()
     }
 
+    /// The key of the headline for a run in which no client is running.
+    pub(crate) fn lack_of_clients(&self) -> Option<&'static str> {
+        if self.plan.cluster.clients == 0 {
+            return Some("service.without-clients");
+        }
+        self.running(&self.clients()).is_empty().then_some("service.no-client")
+    }
+
     /// Whether a node runs, or is about to at the start of the run.
     pub(crate) fn runs(&self, node: NodeId) -> bool {
         match self.run.status(node) {
@@ -157,9 +165,9 @@ impl Probe<'_> {
     }
 
     /// The members that reach another one, and whose fast clocks end an election timeout before a new leader can be heard.
-    pub(crate) fn disruptors(&self, members: &[NodeId], timeout_us: u64) -> Vec<NodeId> {
+    pub(crate) fn disruptors(&self, members: &[NodeId], timeout_us: &dyn Fn(NodeId) -> u64) -> Vec<NodeId> {
         let mut fast = self.with_fast_clocks(members);
-        fast.retain(|node| self.true_us(*node, timeout_us) < 2 * self.hop_us() && self.reached(*node, members).len() > 1);
+        fast.retain(|node| self.true_us(*node, timeout_us(*node)) < 2 * self.hop_us() && self.reached(*node, members).len() > 1);
         fast
     }
 

@@ -39,6 +39,17 @@ pub(super) fn parse(config: &Config, operation: &Operation) -> Result<Request, S
     Ok(Request { key: keys::number(key, "key")?, op, quorum, target: *target })
 }
 
+/// Whether a request names its own R or W.
+pub(super) fn has_quorum(operation: &Operation) -> bool {
+    let Some(op) = Op::new(&operation.verb, [0, 0]) else { return false };
+    operation.args.get(op.numbers().count()).is_some_and(|quorum| *quorum > 0)
+}
+
+/// The request without a quorum that this store ignores.
+pub(super) fn as_heeded(config: &Config, request: Request) -> Request {
+    if config.mode == Mode::Cp { Request { quorum: None, ..request } } else { request }
+}
+
 /// Written values are unique, and each data type in the mix has keys of its own.
 pub(super) fn generate(
     config: &Config,
@@ -58,7 +69,7 @@ pub(super) fn generate(
 }
 
 /// Register, counter, set or map, numbered from 0.
-fn data_type(verb: &str) -> u8 {
+pub(super) fn data_type(verb: &str) -> u8 {
     match verb {
         "add" | "subtract" | "sum" => 1,
         "insert" | "remove" | "members" => 2,

@@ -3,8 +3,9 @@
 use super::core::ap::Conflicts;
 use super::core::config::Mode;
 use super::core::node::Message;
+use super::requests::{data_type, has_quorum};
 use crate::contract::requirements::Condition::{Above, BelowServers, Broken, Is};
-use crate::contract::requirements::Subject::{self, Disks, Rules, Settings, WallClocks};
+use crate::contract::requirements::Subject::{self, Disks, Requests, Rules, Settings, WallClocks};
 use crate::contract::requirements::{Condition, Requirement, servers};
 use crate::sim::plan::Cluster;
 
@@ -42,6 +43,9 @@ pub(super) const ALL: &[Requirement] = &[
     Subject::messages::<Message>(&["Query", "QueryOk", "Update", "UpdateOk"]).need(&[CP]),
     Settings(&["conflicts", "client_timestamps", "n", "r", "w", "sloppy", "read_repair", "sessions", "sync_us", "max_age_us"])
         .need(&[AP]),
+    Requests("store.no-effect.quorum", has_quorum).need(&[AP]),
+    Requests("store.no-effect.target", |request| request.target.is_some()).need(&[AP]),
+    Requests("store.no-effect.data-type", |request| data_type(&request.verb) > 0).need(&[AP]),
     Settings(&["client_timestamps"]).need(&[BY_WALL_CLOCK, BY_HYBRID_CLOCK, BY_CRDT, PURGED, PRUNED]),
     Settings(&["sloppy"]).need(&[BelowServers("n")]),
     Settings(&["read_repair"]).need(&[Above("n", 1)]),

@@ -111,7 +111,7 @@ test("the order form speaks of the shop, and a cancellation starts with the newe
     assert(await form.locator("[name=target]").isHidden());
     await form.getByLabel("Item").fill("a lamp");
     await button(form, "Send").click();
-    await form.getByRole("alert").getByText("up to 8 letters or digits").waitFor();
+    await form.getByRole("alert").getByText("up to 12 letters or digits").waitFor();
     await form.getByLabel("Item").fill("lamp");
     await form.getByLabel("Total in dollars").fill("600");
   });

@@ -153,10 +153,10 @@ test("each proposer has its own city, Enter proposes it, and a bad word is refus
 
   await pressAction(page, "Propose a value…");
   assert.equal(await value.inputValue(), "Oslo");
-  for (const word of ["Stockholm", "New York"]) {
+  for (const word of ["Gelsenkirchen", "New York"]) {
     await value.fill(word);
     await value.press("Enter");
-    assert.match(await page.getByRole("dialog").getByRole("alert").innerText(), /one word of up to 8/);
+    assert.match(await page.getByRole("dialog").getByRole("alert").innerText(), /one word of up to 12/);
   }
   await value.fill("Bern");
   await value.press("Enter");

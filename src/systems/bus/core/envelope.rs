@@ -2,8 +2,15 @@
 
 use super::design::Design;
 use super::event::Envelope;
+use crate::base::key_names;
 use crate::pattern::Json;
 use std::borrow::Cow;
+
+/// A short item is packed into its number, and a long one is hashed.
+fn item_name(item: u64) -> String {
+    let long = u32::try_from(item).ok().and_then(key_names::name_of);
+    long.unwrap_or_else(|| String::from_utf8_lossy(&item.to_be_bytes()).trim_end_matches('\0').to_owned())
+}
 
 impl Design {
     /// The whole envelope. The order's sample, or else the first declared event of this type, adds fields or replaces the order's own.
@@ -16,10 +23,7 @@ impl Design {
         let mut detail = vec![
             ("order".into(), Json::Number(event.order.into())),
             ("version".into(), Json::Number(event.version.into())),
-            (
-                "item".into(),
-                Json::String(String::from_utf8_lossy(&basket.item.to_be_bytes()).trim_end_matches('\0').to_owned().into()),
-            ),
+            ("item".into(), Json::String(item_name(basket.item).into())),
             ("total".into(), Json::Number(basket.total.into())),
             ("ship".into(), Json::Bool(basket.ship)),
         ];

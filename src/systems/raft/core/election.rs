@@ -85,7 +85,7 @@ impl Server {
         if self.leader().is_none() && !self.may_campaign() && !self.is_bound_by_lease() {
             return;
         }
-        let (least, greatest) = (self.config.election_timeout_us_min, self.config.election_timeout_us_max);
+        let (least, greatest) = (self.own_timeout_us_min, self.config.election_timeout_us_max);
         let (least, greatest) = self.config.rules.election_timeout(least, greatest);
         out.set_timer(Timer::Election, least, greatest);
     }

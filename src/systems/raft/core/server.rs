@@ -44,6 +44,8 @@ pub struct Server {
     pub(super) first_membership: Membership,
     pub(super) configurations: Configurations,
     pub(super) config: Arc<Config>,
+    /// Its own shortest election timeout. `config` has the cluster's shortest, which bounds leases and the refusal of candidates.
+    pub(crate) own_timeout_us_min: u64,
     pub(super) role: Role,
     pub(super) hard: HardState,
     pub(super) log: Log,
@@ -53,6 +55,8 @@ pub struct Server {
     pub(super) machine: Machine,
     /// False if the server only orders commands, and its host executes them.
     pub(super) uses_machine: bool,
+    /// Whether the next start is the first, although the disk has records. It only selects a note.
+    has_given_disk: bool,
     pub(super) sessions: Sessions,
     /// The chunks of a snapshot that have arrived so far.
     pub(super) partial_snapshot: Option<Arc<Snapshot>>,
@@ -80,7 +84,7 @@ encode_fields!(Server {
         waiting_since_us.saturating_sub(*promised_us).min(config.election_timeout_us_min),
     ),
     sessions => when(!config.rules.snapshot_has_sessions(), (sessions, items(machine.as_store())));
-    skip id, servers, first_membership, config, machine, uses_machine, waiting_since_us, now_us
+    skip id, servers, first_membership, config, own_timeout_us_min, machine, uses_machine, has_given_disk, waiting_since_us, now_us
 });
 
 /// Accessors.
@@ -98,6 +102,7 @@ impl Server {
             servers,
             configurations: Configurations::of(&first_membership, &Log::new()),
             first_membership,
+            own_timeout_us_min: config.election_timeout_us_min,
             config,
             role: Role::Follower { leader: None },
             hard: HardState::default(),
@@ -107,6 +112,7 @@ impl Server {
             last_applied: 0,
             machine: machine.emptied(),
             uses_machine: true,
+            has_given_disk: false,
             sessions: Sessions::default(),
             partial_snapshot: None,
             reads: Vec::new(),
@@ -119,6 +125,17 @@ impl Server {
     /// A server that executes nothing. Its host reads the entries up to [`Server::last_applied`] from the log.
     pub(crate) fn without_machine(id: NodeId, voters: NodeSet, config: Arc<Config>) -> Server {
         Server { uses_machine: false, ..Server::new(id, voters, config) }
+    }
+
+    /// A server with timers of its own, in a cluster whose shortest election timeout is `shortest_us`.
+    pub(crate) fn with_own_timers(id: NodeId, servers: NodeSet, own: &Config, shortest_us: u64) -> Server {
+        let config = Arc::new(Config { election_timeout_us_min: shortest_us, ..own.clone() });
+        Server { own_timeout_us_min: own.election_timeout_us_min, ..Server::new(id, servers, config) }
+    }
+
+    /// This server for a first start from a given log.
+    pub(crate) fn with_given_disk(self) -> Server {
+        Server { has_given_disk: true, ..self }
     }
 
     /// The server's node id.
@@ -295,9 +312,14 @@ impl Server {
     }
 
     fn start(&mut self, disk: &[crate::node::Slot<super::record::Record>], out: &mut Effects<Node>) {
-        let (now_us, uses_machine) = (self.now_us, self.uses_machine);
+        let Server { now_us, uses_machine, own_timeout_us_min, has_given_disk, .. } = *self;
         let (servers, config) = (self.servers.clone(), self.config.clone());
-        *self = Server { now_us, uses_machine, ..Server::with_machine(self.id, servers, config, self.machine.clone()) };
+        *self = Server {
+            now_us,
+            uses_machine,
+            own_timeout_us_min,
+            ..Server::with_machine(self.id, servers, config, self.machine.clone())
+        };
         let state = match replay(disk) {
             Ok(state) => state,
             Err(ReplayError::Corrupt(at)) => return out.exit(Note::new(&notes::DISK_CORRUPT, [at as u64])),
@@ -308,6 +330,7 @@ impl Server {
         }
         match disk.is_empty() {
             true => out.note(Note::new(&notes::STARTS, [])),
+            false if has_given_disk => out.note(Note::new(&notes::STARTS_GIVEN, [state.hard.term, state.log.last_index()])),
             false => {
                 let (last_index, last_term) = (state.log.last_index(), state.log.last_term());
                 out.note(Note::new(&notes::RESTARTS, [state.hard.term, last_index, last_term]));

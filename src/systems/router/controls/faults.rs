@@ -4,7 +4,8 @@ use super::{command, config_of, nodes_at, place_name};
 use crate::base::NodeId;
 use crate::contract::inspect::NodeStatus;
 use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
+use crate::contract::system::{CheckedWorld, System};
+use crate::sim::Deployment;
 use crate::sim::history::PENDING;
 use crate::sim::plan::{Action, Cut, Operation, Plan};
 use crate::systems::controls::{Change, Switch, SwitchGroup};
@@ -77,9 +78,9 @@ fn ordered(run: &dyn Run, on: &Operation, off: &Operation) -> Option<bool> {
     if run.operations_with(PENDING) == 0 {
         return None;
     }
-    let text =
-        |order: &Operation| order.args.iter().fold(format!("{} {}", order.verb, order.key), |text, n| format!("{text} {n}"));
-    let (on, off) = (text(on), text(off));
+    let router = CheckedWorld::<Router>::of(run)?.world().deployment();
+    let on = router.request_text_in_run(&router.parse(on).ok()?);
+    let off = router.request_text_in_run(&router.parse(off).ok()?);
     let last = run.operations(RECENT).into_iter().rfind(|sent| sent.request == on || sent.request == off)?;
     last.returned_us.is_none().then_some(last.request == on)
 }

@@ -16,6 +16,7 @@ pub(super) fn words(operation: &Operation, lang: Lang, suffix: &str) -> Option<S
         _ => return None,
     };
     let (percent, by) = (n.to_string(), words::duration(lang, n.saturating_mul(1_000)));
-    let args = [("region", place_name(lang, named(&operation.key)?)), ("percent", &percent), ("by", &by)];
+    let region = named(&operation.key).map_or(operation.key.as_str(), |place| place_name(lang, place));
+    let args = [("region", region), ("percent", &percent), ("by", &by)];
     Some(words::format_sentence(lang, &format!("router.order.{kind}{suffix}"), &args))
 }

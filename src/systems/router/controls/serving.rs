@@ -4,6 +4,7 @@ use super::{command, config_of, nodes_at, place_name};
 use crate::base::NodeId;
 use crate::base::sorted;
 use crate::contract::run::Run;
+use crate::sim::naming::NodeNames;
 use crate::sim::plan::{Action, Cluster, NodePlan, Operation, Plan, Setting};
 use crate::sim::resize::renumbered;
 use crate::systems::controls::{Change, Switch, SwitchGroup};
@@ -51,10 +52,12 @@ fn with_region(plan: &Plan, config: &Config, place: u8) -> Plan {
 }
 
 fn without_region(plan: &Plan, config: &Config, gone: NodeId) -> Plan {
+    let names = NodeNames::of(plan, |_| None);
     let cluster = Cluster { servers: plan.cluster.servers - 1, ..plan.cluster };
     let mut plan = renumbered(plan, cluster, &|node| (node != gone).then_some(NodeId(node.0 - u16::from(node > gone))));
     set_regions(&mut plan, config.regions.len() as i64 - 1);
-    let names_it = |operation: &Operation| named(&operation.key) == Some(config.place(gone));
+    let names_it =
+        |operation: &Operation| named(&operation.key) == Some(config.place(gone)) || names.node(&operation.key) == Some(gone);
     let stays = |action: &Action| !matches!(action, Action::Request { operation, .. } if names_it(operation));
     plan.workload.operations.retain(|planned| !names_it(&planned.operation));
     plan.faults.retain(|fault| stays(&fault.action));

@@ -5,7 +5,7 @@
 use super::config::{Config, Regions};
 use super::message::{Message, Order, Record, Timer};
 use super::notes;
-use super::policy::{self, Records};
+use super::policy::{self, Policy, Records};
 use super::role::Role;
 use crate::base::encode::{items, list};
 use crate::base::random::{Purpose, mix};
@@ -278,6 +278,9 @@ impl Dns {
             Record::Drain(_, true) => Note::new(&notes::DRAINS, [node]),
             _ => Note::new(&notes::ENDS_DRAIN, [node]),
         });
+        if matches!(record, Record::Weight(..)) && self.config.policy != Policy::Weighted {
+            out.note(Note::new(&notes::IGNORES_WEIGHT, []));
+        }
         let write = out.persist(record);
         self.orders.push((op, write));
         out.send_after(from, Message::Changed { n }, Some(write));

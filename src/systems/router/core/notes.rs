@@ -54,6 +54,8 @@ note_kinds! {
     HAS_NO_ANSWER = "router.has-no-answer", Protocol, Some("unmatched"), ["for": Node];
     /// A record has another weight.
     WEIGHS = "router.weighs", Story, Some("share"), ["region": Node, "weight": Int];
+    /// The policy does not use the new weight.
+    IGNORES_WEIGHT = "router.ignores-weight", Story, None, [];
     /// A region is drained.
     DRAINS = "router.drains", Story, None, ["region": Node];
     /// A region is not drained any more.

@@ -7,11 +7,12 @@ use crate::drawing::frame::ViewFrame;
 use crate::node::Outcome;
 use crate::systems::store::Store;
 use crate::systems::store::core::request::{Op, Response};
+use crate::systems::store::requests::as_heeded;
 use crate::words::{self, render};
 
 /// The request in words, longest first: `write x = 2`.
 pub(super) fn request(frame: &Frame<'_>, request: &Request<'_>) -> Vec<String> {
-    let asked = request.operation.request;
+    let asked = as_heeded(frame.config(), request.operation.request);
     let typed = Store::request_text(&asked);
     let long = match asked.op {
         Op::Get if asked.quorum.is_none() => frame.say("get", &[("key", &keys::name(asked.key))]),
