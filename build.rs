@@ -111,6 +111,12 @@ fn english() -> String {
         let system = folder.file_name().unwrap_or_default().display();
         modules += &format!("#[path = {:?}]\npub(crate) mod {system};\n", Path::new(&root).join(&folder).join(WORDS));
         tables += &format!("{system}::TEXTS, ");
+        // The texts about a starting point are a table of their own, which the small modules leave out.
+        let given = Path::new(&root).join(&folder).join("given").join(WORDS);
+        if given.exists() {
+            modules += &format!("#[path = {given:?}]\nmod {system}_given;\n");
+            tables += &format!("{system}_given::TEXTS, ");
+        }
     }
     format!(
         "{modules}replaceable! {{ fn system_texts() -> &'static [Texts] {{ NETSPLIT_TEXTS = &[{tables}pattern::TEXTS] }} }}\n"

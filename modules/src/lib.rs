@@ -27,5 +27,8 @@ macro_rules! module {
 
         #[unsafe(no_mangle)]
         static NETSPLIT_TOOLS: Option<&netsplit::web::tools::Tools> = None;
+
+        #[unsafe(no_mangle)]
+        static NETSPLIT_GIVEN_LOGS: Option<&netsplit::systems::packages::Question> = None;
     };
 }

@@ -42,6 +42,9 @@ pub(crate) fn check_read(plan: &Plan, run: &dyn Run) -> Result<(), OpenError> {
     if plan.design.is_none() || RunSide::BOTH.into_iter().any(|which| part(run, which).has_design()) {
         return Ok(());
     }
+    if plan.design.as_deref().is_some_and(|design| design.starts_with(r#"{"logs":"#)) {
+        return Err(OpenError::new("design", NO_DESIGN, format!("{} cannot start from given logs", plan.system), "remove the logs"));
+    }
     Err(OpenError::new("design", NO_DESIGN, format!("{} takes no design", plan.system), "remove the design"))
 }
 

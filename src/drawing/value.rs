@@ -8,6 +8,8 @@ use super::text::with_short_key;
 
 /// From this height on, a key is small and its value large.
 const TALL: f64 = 52.0;
+/// From this height on, a box has room for its note.
+pub(crate) const NOTED: f64 = 40.0;
 
 /// The state of a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -65,7 +67,7 @@ impl<'a> Value<'a> {
 
     fn write(&self, sheet: &mut Sheet, area: Area) {
         let (role, width) = (self.ink(), area.width - (area.width / 8.0).clamp(2.0, 16.0));
-        let note = if area.height >= 40.0 { self.note } else { "" };
+        let note = if area.height >= NOTED { self.note } else { "" };
         let note = Label::first_within(
             [Label::new(note, 13.0, if self.look == ValueState::Followed { role } else { Role::Ink })],
             width,
@@ -96,7 +98,7 @@ impl<'a> Value<'a> {
         }
     }
 
-    fn ink(&self) -> Role {
+    pub(crate) fn ink(&self) -> Role {
         match (self.look, self.hue) {
             (ValueState::Followed, Role::Ink | Role::Muted) => Role::Paper,
             (ValueState::Followed, _) => Role::OnEpoch,

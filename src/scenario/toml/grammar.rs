@@ -605,8 +605,13 @@ const DISK: Shape = Table(&[
     key("torn_tail", &CHANCE, "Probability that the first lost write leaves a torn record."),
 ]);
 
-const OWN_NODE: Shape =
-    Table(&[AFFECTED, key("name", &Text("Ireland"), "The name to use instead, in the file and the page."), SETTINGS, CHOICES]);
+const OWN_NODE: Shape = Table(&[
+    AFFECTED,
+    key("name", &Text("Ireland"), "The name to use instead, in the file and the page."),
+    key("log", &List(&Number(1, 999)), "For `raft`: the terms of up to 60 entries that the server starts with. Default: none."),
+    SETTINGS,
+    CHOICES,
+]);
 
 const PAIR: Shape = Table(&[
     required("from", &NODE, "The source."),

@@ -11,6 +11,7 @@ use serde_json::{Map, Value, json};
 pub(super) fn document(scenario: &Scenario, actions: &[Recorded]) -> String {
     let mut root = tree(scenario);
     join_prediction(&mut root);
+    let has_joined_logs = join_logs(&mut root["plan"]);
     if let Some(Value::Object(story)) = root.get_mut("story") {
         join_captions(story);
     }
@@ -39,9 +40,30 @@ pub(super) fn document(scenario: &Scenario, actions: &[Recorded]) -> String {
             text += &line("actions", &tree(actions));
         }
     }
-    text += &design::table("plan", scenario.plan.design.as_ref());
+    if !has_joined_logs {
+        text += &design::table("plan", scenario.plan.design.as_ref());
+    }
     text += &design::table("twin", scenario.twin.as_ref().and_then(|twin| twin.design.as_ref()));
     text + &design::table("fix.plan", scenario.fix.as_ref().and_then(|fix| fix.plan.design.as_ref()))
+}
+
+/// Copies given logs to their nodes, as a file has them. Returns whether the design consists of such logs.
+fn join_logs(plan: &mut Value) -> bool {
+    let Some(design) = plan["design"].as_object().filter(|design| design.len() == 1) else { return false };
+    let Some(logs) = design.get("logs").and_then(Value::as_object).filter(|logs| !logs.is_empty()) else { return false };
+    let mut others = plan["nodes"].as_array().cloned().unwrap_or_default();
+    let mut nodes = Vec::new();
+    for (node, log) in logs {
+        let mut own = match others.iter().position(|own| own["node"] == *node) {
+            Some(place) => others.remove(place),
+            None => json!({ "node": node }),
+        };
+        own["log"] = log.clone();
+        nodes.push(own);
+    }
+    nodes.append(&mut others);
+    plan["nodes"] = Value::Array(nodes);
+    true
 }
 
 /// Moves each subject, claim and view into its caption, as a file has it.
@@ -81,7 +103,7 @@ fn entries(table: &Value) -> impl Iterator<Item = (&String, &Value)> {
         Value::String(text) if *key == "text" && table.get("verb").is_some() => !text.is_empty(),
         // A test's empty list replaces the plan's requests.
         _ if *key == "operations" && table.get("name").is_some() => true,
-        _ if ["challenge", "do", "heal", "release", "second", "twin"].contains(&key.as_str()) => true,
+        _ if ["challenge", "do", "heal", "log", "release", "second", "twin"].contains(&key.as_str()) => true,
         _ => !is_empty(value),
     })
 }

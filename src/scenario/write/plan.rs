@@ -29,7 +29,8 @@ impl Writer<'_> {
         settings.remove(FROM_STOP);
         let nodes = plan.nodes.iter().map(|own| {
             let (settings, choices) = self.settings(&own.settings);
-            text::Node { node: self.node(own.node), name: own.name.clone(), settings, choices }
+            let node = if own.name.is_some() { plan.cluster.name(own.node) } else { self.node(own.node) };
+            text::Node { node, name: own.name.clone(), settings, choices }
         });
         let pairs = plan.pairs.iter().map(|own| {
             let (settings, choices) = self.settings(&own.settings);

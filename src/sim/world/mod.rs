@@ -66,6 +66,12 @@ pub trait Deployment: Clone {
         None
     }
 
+    /// Like [`Self::installed`], for any number of records.
+    #[doc(hidden)]
+    fn installed_records(&self, node: NodeId) -> Vec<RecordOf<Self>> {
+        self.installed(node).into_iter().collect()
+    }
+
     // ---- Optional: node names ----
 
     /// A node's name in place of S1 or client 1, unless the plan gives one.
@@ -101,6 +107,10 @@ pub trait Deployment: Clone {
         None
     }
 
+    /// Whether the world keeps the key of a step's request, or the text of its action, for a journal.
+    #[doc(hidden)]
+    const KEEPS_TEXTS: bool = false;
+
     // ---- Optional: the network ----
 
     /// The delays between node locations, if there are any; otherwise all links have the plan's default delay.
@@ -112,6 +122,12 @@ pub trait Deployment: Clone {
     #[doc(hidden)]
     fn has_exponential_delays(&self) -> bool {
         false
+    }
+
+    /// The least time for which a message travels. Later messages on its link may overtake it.
+    #[doc(hidden)]
+    fn least_delay_us(&self, _message: &MessageOf<Self>) -> Option<u64> {
+        None
     }
 
     /// Whether the network carries a node's messages to itself.
@@ -236,11 +252,13 @@ struct Scratch<C: Core> {
     bytes: Encoder,
     /// The slots of the messages sent since the last due item began, with [`Deployment::LISTS_SENDS`].
     launched: Vec<u32>,
+    /// The latest item with a typed key or text, and that text, with [`Deployment::KEEPS_TEXTS`].
+    typed: Option<(EventId, String)>,
 }
 
 impl<C: Core> Clone for Scratch<C> {
     fn clone(&self) -> Self {
-        Scratch { effects: Effects::default(), bytes: Encoder::new(), launched: Vec::new() }
+        Scratch { effects: Effects::default(), bytes: Encoder::new(), launched: Vec::new(), typed: None }
     }
 }
 
@@ -252,7 +270,7 @@ impl<D: Deployment> World<D> {
         let ids = || (0..nodes).map(NodeId);
         let host = |node| {
             let mut disk = Disk::new(node, plan.disk).compacted_by(<D::Node as Core>::supersedes);
-            if let Some(record) = deployment.installed(node) {
+            for record in deployment.installed_records(node) {
                 disk.append(record);
             }
             Host { core: deployment.boot(node), disk, outbox: Vec::new(), synced: None, traitor: None }
@@ -266,7 +284,7 @@ impl<D: Deployment> World<D> {
             budgets: None,
             has_had_system_actions: false,
             is_closed_loop: plan.is_closed_loop(),
-            scratch: Scratch { effects: Effects::default(), bytes: Encoder::new(), launched: Vec::new() },
+            scratch: Scratch { effects: Effects::default(), bytes: Encoder::new(), launched: Vec::new(), typed: None },
             naming: NodeNames::of(&plan, |node| deployment.node_name(node)).with_aliases(D::ALIASES),
             deployment: Arc::new(deployment),
             plan,
@@ -328,6 +346,14 @@ impl<D: Deployment> World<D> {
     /// The slots of the messages that the last due item and the actions after it have sent, in order. A clone has none.
     pub(crate) fn launched(&self) -> &[u32] {
         &self.scratch.launched
+    }
+
+    /// The messages that the event just executed has sent, with their receivers. It needs [`Deployment::LISTS_SENDS`].
+    pub(crate) fn sent_in(&self, event: EventId) -> impl Iterator<Item = (NodeId, &MessageOf<D>)> {
+        self.launched().iter().filter_map(move |slot| {
+            let flight = self.kernel.flight(*slot)?;
+            (flight.cause == event).then_some((flight.envelope.to, self.payload(*slot)?))
+        })
     }
 
     /// Client requests and their outcomes.

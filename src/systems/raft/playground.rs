@@ -15,7 +15,7 @@ pub(super) static SETUP: Setup = Setup {
         Control::setting("check_quorum", Options::OffOn),
         Control::switch("like_etcd", |plan| is_like_etcd(plan).into(), set_like_etcd),
     ],
-    adjust: |_| {},
+    adjust: super::given::logs::fit_to_cluster,
 };
 
 /// The settings in which etcd differs from the defaults. Its times are halved, so that an election is quick enough to watch. That

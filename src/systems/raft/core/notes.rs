@@ -12,6 +12,8 @@ note_kinds! {
     // Start and disk
     /// Starts for the first time, with an empty disk.
     STARTS = "raft.starts", Everything, None, [];
+    /// Starts for the first time, with a given log.
+    STARTS_GIVEN = "raft.starts-given", Story, None, ["term": Int, "entries": Int];
     /// Restarts with term, vote and log from disk; the commit index must be relearned.
     RESTARTS = "raft.restarts", Story, None, ["term": Int, "last_index": Int, "last_term": Int];
     /// Skips torn records, which it never acknowledged.

@@ -9,7 +9,7 @@ use crate::drawing::label::{Label, fitting};
 use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Role, Shape};
 use crate::drawing::sheet::{Sheet, rounded};
-use crate::drawing::value::{Value, ValueState};
+use crate::drawing::value::{NOTED, Value, ValueState};
 use crate::systems::raft::core::Server;
 use crate::words;
 
@@ -65,8 +65,9 @@ impl Frame<'_> {
             Some(_) => ValueState::Context,
         };
         let (text, term) = (text_of(record).unwrap_or_default(), words::epoch(self.lang(), "raft", record.entry.term));
-        let is_tight = Label::new(&text, 12.0, hue).bold().width() > area.width * 0.875;
-        Value::new(&if is_tight { text.replace(' ', "") } else { text.clone() }, hue, look).draw(sheet, area);
+        let terms_differ = self.facts.records.iter().any(|other| other.entry.term != record.entry.term);
+        let note = if terms_differ && !text.is_empty() { term.as_str() } else { "" };
+        draw_with_term(sheet, Value { text: &text, note, hue, look }, area);
         if text.is_empty() && self.term_caption(n).is_none() {
             let stacked = term.split(' ').fold(Label::default(), |label, word| label.line(word, 12.0, hue));
             let wordings = [Label::new(&term, 13.0, hue), stacked, Label::new(record.entry.term.to_string(), 12.0, hue)];
@@ -117,5 +118,28 @@ impl Frame<'_> {
         }
         let id = || format!("gap:{}", server.id().0);
         self.actors().select_box(sheet, cell, id, || format!("{}: {text}", self.name(server.id())));
+    }
+}
+
+/// The value's note is its term. A wide box has that in a corner, so that the write stays large.
+fn draw_with_term(sheet: &mut Sheet, value: Value<'_>, area: Area) {
+    let term = Label::new(value.note, 12.0, value.ink());
+    let write = Label::new(value.text, area.height * 0.56, value.hue).bold();
+    if area.height < 20.0 || write.width() + 2.0 * (term.width() + 6.0) > area.width {
+        return Value { text: &wording(value.text, value.note, area), ..value }.draw(sheet, area);
+    }
+    Value { note: "", ..value }.draw(sheet, area);
+    sheet.write(&term, Point::new(area.right() - 4.0, area.bottom() - 10.0), Anchor::End);
+}
+
+/// A write's text for its box. Its term follows on the same line if the box is too low for a note.
+fn wording(write: &str, term: &str, area: Area) -> String {
+    let with_term = format!("{write}, {term}");
+    if !term.is_empty() && area.height < NOTED && Value::least_width(&with_term) <= area.width {
+        with_term
+    } else if Label::new(write, 12.0, Role::Ink).bold().width() > area.width * 0.875 {
+        write.replace(' ', "")
+    } else {
+        write.to_owned()
     }
 }

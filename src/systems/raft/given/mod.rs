@@ -1,0 +1,31 @@
+//! A run that starts from given logs, and the usual questions about them: who can win, and which entries are safe?
+//!
+//! `logs` puts them on the disks. The rest is the [`Question`], which the small modules leave out: `typed` reads a form's text,
+//! `forecast` reasons about logs, `facts` applies that to a run, and `answer` and `picture` tell the result.
+
+mod answer;
+mod ballots;
+mod facts;
+mod forecast;
+mod layout;
+pub(super) mod logs;
+mod picture;
+mod rows;
+mod typed;
+
+use crate::base::linked::replaceable;
+use crate::systems::given::Question;
+
+static QUESTION: Question = Question {
+    view: "log",
+    example: "S1: 1 1 2 2 2\nS2: 1 1 3\nS3: 1 1 2\nS4: 1\nS5: 1 1",
+    read: typed::read,
+    text: typed::text,
+    start_us: |_| 0,
+    answer: answer::of,
+    draw: picture::draw,
+};
+
+replaceable! {
+    pub(super) fn question() -> Option<&'static Question> { NETSPLIT_GIVEN_LOGS = Some(&QUESTION) }
+}
