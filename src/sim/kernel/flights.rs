@@ -60,6 +60,9 @@ pub struct Flight {
     pub(in crate::sim) is_certain_loss: bool,
 }
 
+/// Slots beyond these are used last, and removed once all are free. So a backlog costs nothing after it has been delivered.
+const USUAL_SLOTS: usize = 256;
+
 // Fields of the draws about one send. Each send has all of them, used or not.
 const DELAY: u64 = 0;
 const LOSE: u64 = 1;
@@ -155,7 +158,7 @@ impl Kernel {
             face: None,
             is_certain_loss: false,
         };
-        let slot = match self.free.pop() {
+        let slot = match self.free.pop().or_else(|| self.free_extra.pop()) {
             Some(slot) => {
                 self.flights[slot as usize] = Some(flight);
                 slot
@@ -184,9 +187,13 @@ impl Kernel {
         self.flights.get(slot as usize)?.as_ref()
     }
 
-    /// All messages in flight and their slots, in no particular order.
-    pub fn flights(&self) -> impl Iterator<Item = (u32, &Flight)> + '_ {
-        self.flights.iter().enumerate().filter_map(|(slot, flight)| Some((slot as u32, flight.as_ref()?)))
+    /// All messages in flight and their slots, in no particular order. Messages for a paused node pile up without limit, so a
+    /// checker must not read them all after each event.
+    pub fn flights(&self) -> impl DoubleEndedIterator<Item = (u32, &Flight)> + '_ {
+        let slots = self.flights.iter().enumerate();
+        #[cfg(self_checks)]
+        let slots = slots.inspect(|_| crate::base::visits::add(1));
+        slots.filter_map(|(slot, flight)| Some((slot as u32, flight.as_ref()?)))
     }
 
     /// The slot of a message.
@@ -198,12 +205,36 @@ impl Kernel {
     #[inline]
     pub fn land(&mut self, slot: u32, lost: Option<Loss>) -> Flight {
         let flight = self.flights[slot as usize].take().expect("the slot of a message in flight");
-        self.free.push(slot);
+        self.free_slot(slot);
         match lost {
             Some(reason) => self.count_loss(reason, flight.envelope.class),
             None => self.count_arrival(&flight),
         }
         flight
+    }
+
+    #[inline]
+    fn free_slot(&mut self, slot: u32) {
+        if (slot as usize) < USUAL_SLOTS {
+            self.free.push(slot);
+            return;
+        }
+        self.free_extra.push(slot);
+        if USUAL_SLOTS + self.free_extra.len() == self.flights.len() {
+            self.flights.truncate(USUAL_SLOTS);
+            self.free_extra.clear();
+        }
+    }
+
+    /// Whether reading all messages in flight costs more than usual.
+    pub(crate) fn has_backlog(&self) -> bool {
+        self.flights.len() > USUAL_SLOTS
+    }
+
+    /// The number of slots, free or not.
+    #[inline]
+    pub(in crate::sim) fn slot_count(&self) -> usize {
+        self.flights.len()
     }
 
     fn count_loss(&mut self, reason: Loss, class: Class) {
@@ -269,6 +300,17 @@ impl Kernel {
         let Some(flight) = self.flight(slot) else { return };
         let due_us = flight.due_us.max(self.now_us).saturating_add(by_us);
         self.reschedule(slot, due_us, |flight| (flight.base_due_us, flight.delayed) = (due_us, true));
+    }
+
+    /// Makes a message that has just been sent travel for at least this long. Unlike [`Kernel::delay`], this is no fault.
+    pub(in crate::sim) fn prolong(&mut self, slot: u32, delay_us: u64) {
+        let Some(flight) = self.flight(slot).copied() else { return };
+        let travel_us = if flight.lost.is_some() { delay_us / 2 } else { delay_us };
+        let base_due_us = flight.base_due_us.max(self.now_us + travel_us);
+        let due_us = self.links.unclogged((flight.envelope.from, flight.envelope.to), base_due_us);
+        if due_us > flight.due_us {
+            self.reschedule(slot, due_us, |flight| flight.base_due_us = base_due_us);
+        }
     }
 
     /// Two messages change arrival times.

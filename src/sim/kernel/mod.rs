@@ -93,7 +93,10 @@ pub struct Kernel {
     executed: u64,
     heap: BinaryHeap<Reverse<Entry>>,
     flights: Vec<Option<Flight>>,
+    /// The free slots among the usual ones.
     free: Vec<u32>,
+    /// The free slots beyond those.
+    free_extra: Vec<u32>,
     /// All links.
     pub links: Links,
     nodes: Vec<NodeState>,
@@ -136,6 +139,7 @@ impl Kernel {
             heap: BinaryHeap::new(),
             flights: Vec::new(),
             free: Vec::new(),
+            free_extra: Vec::new(),
             links: Links::new(plan.cluster, &plan.network),
             nodes,
             timers: timers as u8,

@@ -115,7 +115,7 @@ impl Kernel {
     }
 
     fn message_readiness(&mut self, entry: Entry) -> Readiness {
-        let Some(flight) = self.flights[entry.slot as usize].as_mut() else { return Readiness::Stale };
+        let Some(Some(flight)) = self.flights.get_mut(entry.slot as usize) else { return Readiness::Stale };
         if flight.id != entry.id || flight.due_us != entry.due_us || flight.held {
             return Readiness::Stale;
         }
@@ -156,7 +156,8 @@ impl Kernel {
 
     /// Rough number of bytes of the queue.
     pub fn memory_bytes(&self) -> usize {
-        self.heap.len() * std::mem::size_of::<Reverse<Entry>>() + std::mem::size_of::<Kernel>()
+        let parked: usize = self.nodes.iter().map(|state| state.parked.len()).sum();
+        (self.heap.len() + parked) * std::mem::size_of::<Reverse<Entry>>() + std::mem::size_of::<Kernel>()
     }
 
     /// Takes the earliest due item. The queue is settled before and after.

@@ -90,7 +90,12 @@ impl<D: Deployment> World<D> {
         let hosts = self.hosts.len() * (size_of::<Host<D::Node>>() + HOST_HEAP_BYTES);
         let payloads = self.payloads.len() * (size_of::<Option<MessageOf<D>>>() + size_of::<Flight>());
         let chunks: usize = self.hosts.iter().map(|host| host.disk.counts().0 as usize / 64 * 16).sum();
-        hosts + payloads + chunks * 2 + self.kernel.memory_bytes()
+        // A stalled disk holds up writes, and the messages that depend on them.
+        let mut stalled = 0;
+        for host in &self.hosts {
+            stalled += host.disk.pending().map(size_of_val).sum::<usize>() + size_of_val(host.outbox.as_slice());
+        }
+        hosts + payloads + stalled + chunks * 2 + self.kernel.memory_bytes()
     }
 
     /// The time from now until `due_us`. The encoding uses such spans, so that a state can equal one at another time.

@@ -206,6 +206,7 @@ impl<D: Deployment> World<D> {
         match parsed {
             Some(Ok(request)) if self.process(client) == Process::Running => {
                 self.cancel_pause(client);
+                self.keep_text(item, &plan.workload.operations[n as usize].operation.key);
                 self.invoke(client, request, item, EventId::NONE, sink)
             }
             Some(Ok(_)) => self.missed_as(MissedItem::Planned, Refusal::NothingToDo("client-down").number(), item, sink),
@@ -213,9 +214,22 @@ impl<D: Deployment> World<D> {
         }
     }
 
+    pub(super) fn keep_text(&mut self, item: EventId, text: &str) {
+        if D::KEEPS_TEXTS && !text.is_empty() {
+            self.scratch.typed = Some((item, text.to_owned()));
+        }
+    }
+
+    /// The key of the request, or the text of the action, that the latest event has carried out.
+    pub(crate) fn typed_text(&self, event: &Event) -> Option<&str> {
+        let (item, text) = self.scratch.typed.as_ref()?;
+        (*item == event.item).then_some(text.as_str())
+    }
+
     /// Loses a message in flight now, as one event.
     pub(in crate::sim) fn lose_now(&mut self, message: EventId, sink: &mut (impl Sink + ?Sized)) -> Result<Event, Refusal> {
         let slot = self.kernel.find(message).ok_or(Refusal::NoSuchMessage(message))?;
+        self.scratch.launched.retain(|launched| *launched != slot);
         let event = self.lose(slot, Loss::Hand, sink);
         self.kernel.settle();
         Ok(event)
@@ -335,6 +349,11 @@ impl<D: Deployment> World<D> {
         let class = <MessageOf<D> as Message>::KINDS.get(kind as usize).map_or(crate::node::Class::OneWay, |kind| kind.class);
         let envelope = Envelope { from, to, kind, class, size_bytes: message.size_bytes(), count: message.count() };
         let (slot, copy) = self.kernel.send(envelope, cause);
+        if let Some(delay_us) = self.deployment.least_delay_us(&message) {
+            for slot in copy.into_iter().chain([slot]) {
+                self.kernel.prolong(slot, delay_us);
+            }
+        }
         if let Some(face) = face {
             copy.into_iter().chain([slot]).for_each(|slot| self.kernel.address_to_face(slot, face));
         }
@@ -349,10 +368,9 @@ impl<D: Deployment> World<D> {
         if D::LISTS_SENDS {
             self.scratch.launched.push(slot);
         }
-        let slot = slot as usize;
-        if slot >= self.payloads.len() {
-            self.payloads.resize(slot + 1, None);
+        if self.payloads.len() != self.kernel.slot_count() {
+            self.payloads.resize(self.kernel.slot_count(), None);
         }
-        self.payloads[slot] = payload;
+        self.payloads[slot as usize] = payload;
     }
 }

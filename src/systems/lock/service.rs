@@ -232,7 +232,8 @@ impl<'a> Locking<'a> {
         if self.sessions(token.client).iter().any(|session| session.token == token && session.phase != Phase::Backoff) {
             return false;
         }
-        let mut in_flight = self.world.kernel().flights().filter_map(|(slot, _)| self.world.payload(slot));
+        // A backlog fills the slots from the front, so a recent message is near the end.
+        let mut in_flight = self.world.kernel().flights().rev().filter_map(|(slot, _)| self.world.payload(slot));
         !in_flight.any(|message| matches!(message, Message::Delete { token: deleted, .. } if *deleted == token))
     }
 }

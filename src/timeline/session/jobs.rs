@@ -26,7 +26,7 @@ impl Session {
             Target::Moment(moment) => self.tree.position_at(self.here.branch, moment.at_us),
         };
         // A moment beyond the played part has no position yet, so a seek keeps no copies on its way there.
-        let near = goal.saturating_sub(RECENT as u64 * RECENT_GAP / 2)..=goal;
+        let near = goal.saturating_sub(RECENT as u64 * RECENT_GAP / 2)..goal;
         let mut events = 0;
         let mut quiet = false;
         while target.wants_step(&worker, &self.tree.branch(self.here.branch).script) {

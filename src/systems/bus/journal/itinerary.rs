@@ -15,6 +15,7 @@ use crate::systems::bus::core::node::Role;
 use crate::systems::bus::core::record::{Fate, Handled, Handling, Record, Routed};
 use crate::systems::bus::core::rules::Publishing;
 use crate::systems::bus::core::table::Table;
+use std::collections::BTreeMap;
 
 /// The number of entries that a log keeps at least.
 const KEPT: usize = 32_768;
@@ -181,7 +182,7 @@ pub(crate) struct Itineraries {
     pub(crate) stays: Log<Stay>,
     pub(crate) hops: Log<Hop>,
     /// The messages in flight, each with the numbers of its first and last hop.
-    in_flight: Vec<(EventId, u32, u32)>,
+    in_flight: BTreeMap<EventId, (u32, u32)>,
     /// The events in the publisher's memory.
     in_memory: Vec<Item>,
     disks: Vec<Disk>,
@@ -200,7 +201,7 @@ struct Disk {
 
 impl Itineraries {
     pub(crate) fn new(servers: usize) -> Itineraries {
-        let (in_flight, in_memory, disks) = (Vec::new(), Vec::new(), vec![Disk::default(); servers]);
+        let (in_flight, in_memory, disks) = (BTreeMap::new(), Vec::new(), vec![Disk::default(); servers]);
         Itineraries { stays: Log::new(servers), hops: Log::new(servers), in_flight, in_memory, disks }
     }
 
@@ -399,7 +400,7 @@ impl Itineraries {
     /// Enters a message that has just been sent. After an action the world lists some messages again.
     fn launch(&mut self, case: &Case<'_>, slot: u32, ledger: &Ledger) {
         let (Some(flight), Some(message)) = (case.world.kernel().flight(slot), case.world.payload(slot)) else { return };
-        if self.in_flight.iter().any(|(id, ..)| *id == flight.id) {
+        if self.in_flight.contains_key(&flight.id) {
             return;
         }
         let mut numbers = None;
@@ -437,12 +438,11 @@ impl Itineraries {
             Message::Delete(all) => all.iter().for_each(|own| add(Leg::Delete, Item::queued(own), own.receives)),
             _ => {}
         }
-        self.in_flight.extend(numbers.map(|(first, last)| (flight.id, first, last)));
+        self.in_flight.extend(numbers.map(|numbers| (flight.id, numbers)));
     }
 
     fn land(&mut self, case: &Case<'_>) {
-        let Some(at) = self.in_flight.iter().position(|(id, ..)| *id == case.event.item) else { return };
-        let (_, first, last) = self.in_flight.swap_remove(at);
+        let Some((first, last)) = self.in_flight.remove(&case.event.item) else { return };
         for number in first..=last {
             let Some(hop) = self.hops.get_mut(number) else { continue };
             (hop.end_us, hop.ended_by, hop.is_lost) = (Some(case.event.at_us), case.event.id, case.event.kind == EventKind::Lost);

@@ -58,7 +58,7 @@ impl Progress {
         };
         // A search picks events in any order, so its time says nothing about rounds.
         let is_search = world.budgets().is_some();
-        if event.at_us > self.round_ends_us && !is_search {
+        if event.at_us > self.round_ends_us && !is_search && !self.is_held_up(world) {
             // The next round cannot end in the past, even if everything that is pending is overdue after a pause.
             self.round_ends_us = pending_us(world).fold(event.at_us, u64::max);
             doubt.rounds += 1;
@@ -70,6 +70,11 @@ impl Progress {
             doubt.rounds = 0;
         }
         self.watched = Some(doubt);
+    }
+
+    /// Whether messages pile up behind a fault. Rounds prove nothing until it ends, and each would read all those messages.
+    fn is_held_up(&self, world: &World<impl Deployment>) -> bool {
+        world.kernel().has_backlog() && self.lasting_fault(world).is_some()
     }
 
     /// Remembers a lost message or log, and returns whether the event begins or ends a fault.

@@ -51,8 +51,7 @@ pub(super) fn requested<'a, D: Deployment<Node = Role>>(
     event: &'a Event,
     world: &'a World<D>,
 ) -> impl Iterator<Item = Token> + 'a {
-    let sent = world.kernel().flights().filter(|(_, flight)| flight.cause == event.id);
-    sent.filter_map(|(slot, _)| match world.payload(slot)? {
+    world.sent_in(event.id).filter_map(|(_, message)| match message {
         Message::Set { token, .. } | Message::Extend { token, .. } => Some(*token),
         Message::Raft(raft::Message::ClientRequest {
             op: Op::Lock(Command::Grant { lease, .. } | Command::KeepAlive { lease, .. }),

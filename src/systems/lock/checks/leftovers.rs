@@ -126,10 +126,9 @@ fn nodes<D: Deployment<Node = Role>>(world: &World<D>) -> impl Iterator<Item = (
 
 /// The nodes that were asked in an event to delete a token. Its messages are still in flight.
 fn asked<D: Deployment<Node = Role>>(world: &World<D>, event: EventId, key: u32, token: Token) -> Vec<NodeId> {
-    let flights = world.kernel().flights().filter(|(_, flight)| flight.cause == event);
-    let deletes = flights.filter(|(slot, _)| world.payload(*slot) == Some(&Message::Delete { key, token }));
-    let mut asked: Vec<NodeId> = deletes.map(|(_, flight)| flight.envelope.to).collect();
-    // Flights come in no particular order, and equal states must have equal bytes.
+    let deletes = world.sent_in(event).filter(|(_, message)| **message == Message::Delete { key, token });
+    let mut asked: Vec<NodeId> = deletes.map(|(to, _)| to).collect();
+    // Equal states must have equal bytes.
     sorted::sort_by(&mut asked, Ord::cmp);
     asked
 }

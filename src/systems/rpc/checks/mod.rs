@@ -205,7 +205,7 @@ impl<D: Deployment<Node = Role>> Checker<D> for RpcChecks {
             }
         }
         if let Role::Client(client) = world.core(node) {
-            self.clean_end.client(event, node, client.observations(), |id| has_cancelled(world, event.id, node, id), violations);
+            self.clean_end.client(event, node, client.observations(), |id| has_cancelled(world, event.id, id), violations);
         }
         match world.core(node) {
             Role::Client(client) if !client.observations().is_empty() => {
@@ -275,10 +275,8 @@ impl<D: Deployment<Node = Role>> Checker<D> for RpcChecks {
 }
 
 /// Whether a client canceled a call in this event, whose messages are still in flight.
-fn has_cancelled<D: Deployment<Node = Role>>(world: &World<D>, event: EventId, from: NodeId, id: CallId) -> bool {
-    let kernel = world.kernel();
-    let mut flights = kernel.flights().filter(|(_, flight)| flight.cause == event && flight.envelope.from == from);
-    flights.any(|(slot, _)| world.payload(slot).is_some_and(|message| *message == Message::Cancel { id }))
+fn has_cancelled<D: Deployment<Node = Role>>(world: &World<D>, event: EventId, id: CallId) -> bool {
+    world.sent_in(event).any(|(_, message)| *message == Message::Cancel { id })
 }
 
 /// Whether an injected fault is active: a node is down, paused or slow, or a link is blocked or worse than the network's default.

@@ -1,6 +1,7 @@
 //! Records what the Plot view shows beside goodput: attempts, the queue, faults of the last tier and circuit breakers. No verdict
 //! and no fingerprint depends on these records.
 
+use super::backlog::Backlog;
 use crate::base::NodeId;
 use crate::base::sorted::NodeMap;
 use crate::base::time::SECOND;
@@ -10,7 +11,7 @@ use crate::sim::{Deployment, World};
 use crate::systems::rpc::core::breaker::State;
 use crate::systems::rpc::core::call::CallEvent;
 use crate::systems::rpc::core::client::Client;
-use crate::systems::rpc::core::message::{Ask, Message};
+use crate::systems::rpc::core::message::Ask;
 use crate::systems::rpc::core::role::Role;
 use crate::systems::rpc::core::server::{Server, ServerEvent};
 use std::collections::VecDeque;
@@ -75,6 +76,8 @@ pub(crate) struct Load {
     second: u64,
     /// Its `waiting` counts only the server's own queue.
     current: Sample,
+    /// Only while the last tier is paused.
+    backlog: Option<Backlog>,
     faults: Vec<Fault>,
     other_faults: Vec<(u64, u64)>,
     /// The breakers that are not closed, each with whether it is half-open.
@@ -97,10 +100,17 @@ impl Load {
         if self.fault().is_none_or(|kind| kind == FaultKind::Down) {
             return self.current.waiting;
         }
-        let kernel = world.kernel();
-        let flights = kernel.flights().filter(|(_, flight)| flight.envelope.to == server && !flight.held);
-        let arrived = flights.filter(|(_, flight)| flight.queued || flight.due_us < kernel.now_us());
-        self.current.waiting + arrived.filter(|(slot, _)| matches!(world.payload(*slot), Some(Message::Call(_)))).count() as u32
+        self.current.waiting + Backlog::of(world, server).arrived
+    }
+
+    /// Like [`Load::waiting`], at a cost that does not grow with the length of a pause.
+    fn count_waiting<D: Deployment<Node = Role>>(&mut self, world: &World<D>, server: NodeId) -> u32 {
+        if self.fault() != Some(FaultKind::Paused) || world.process(server) != Process::Paused {
+            return self.waiting(world, server);
+        }
+        let backlog = self.backlog.get_or_insert_with(|| Backlog::of(world, server));
+        backlog.update(world, server);
+        self.current.waiting + backlog.arrived
     }
 
     /// The latest injected faults of the last tier, oldest first. The slowdown of the settings is not among them.
@@ -130,9 +140,15 @@ impl Load {
         server: NodeId,
         has_trouble: impl Fn() -> bool,
     ) {
+        if event.kind == EventKind::Acted || event.node() == Some(server) {
+            self.backlog = None;
+        } else if let Some(backlog) = &mut self.backlog {
+            backlog.watch(event.id, world);
+        }
         let is_new_second = event.at_us / SECOND > self.second;
         if is_new_second {
-            self.advance(event.at_us / SECOND, self.waiting(world, server));
+            let waiting = self.count_waiting(world, server);
+            self.advance(event.at_us / SECOND, waiting);
         }
         let node = event.node();
         if event.kind == EventKind::Acted || node == Some(server) {
