@@ -20,7 +20,7 @@ pub(crate) struct ServiceChange {
 
 /// The changes on a branch, including inherited ones.
 #[derive(Default)]
-pub(super) struct ServiceLog {
+pub(crate) struct ServiceLog {
     /// Oldest first. A request can become overdue between two events, so they reach up to the next event that is due.
     changes: Vec<ServiceChange>,
     /// See [`Service::watched`].
@@ -31,7 +31,7 @@ pub(super) struct ServiceLog {
 }
 
 impl ServiceLog {
-    pub(super) fn changes(&self) -> &[ServiceChange] {
+    pub(crate) fn changes(&self) -> &[ServiceChange] {
         &self.changes
     }
 
@@ -42,7 +42,7 @@ impl ServiceLog {
     }
 
     /// Records the event that `run` has just executed. `role_changes` grows whenever a node starts or ceases to lead.
-    pub(super) fn record(&mut self, run: &dyn Run, event: &Event, position: u64, role_changes: usize) {
+    pub(crate) fn record(&mut self, run: &dyn Run, event: &Event, position: u64, role_changes: usize) {
         let next_us = run.next_due_us().unwrap_or(u64::MAX - 1).max(event.at_us);
         if next_us < self.alarm_us && role_changes == self.role_changes && !self.is_affected_by(event) {
             return;
@@ -78,4 +78,16 @@ impl ServiceLog {
             self.changes.push(ServiceChange { position, at_us, state, label, has_users });
         }
     }
+}
+
+/// Leaves out the states that last no time. To change a partition, the board heals it and cuts again, and that must not end an outage.
+pub(crate) fn lasting(changes: &[ServiceChange]) -> Vec<ServiceChange> {
+    let mut kept: Vec<ServiceChange> = Vec::new();
+    for change in changes {
+        kept.pop_if(|last| last.at_us == change.at_us);
+        if kept.last().is_none_or(|last| last.state != change.state || last.label != change.label) {
+            kept.push(*change);
+        }
+    }
+    kept
 }

@@ -219,7 +219,7 @@ fn unusable_input_is_reported_with_a_hint_and_status_2() {
     unusable(&["run", "rpc/contended-row", "--clients", "1000"], "too many in total", "at most 1000");
     unusable(&["run", "rpc/contended-row", "--clients", "0"], "no client to send", "plan.cluster.clients");
     unusable(&["run", "rpc/contended-row", "--runs", "0"], "0 is not in", "--help");
-    unusable(&["run", "rpc/contended-row", "--runs", "2", "--json"], "cannot be used with", "--help");
+    unusable(&["run", "rpc/contended-row", "--runs", "2", "--to", "jsonl"], "cannot be used with", "--help");
     unusable(&["run", "rpc/first-call", "--twin"], "has no twin", "remove --twin");
     unusable(&["svg", "raft/leader-crash", "--view", "map"], "unknown view", "cluster");
     unusable(&["mutants", "--system", "rafd"], "unknown system", "did you mean `raft`?");

@@ -4,3 +4,4 @@ mod cli;
 mod explore;
 mod own_questions;
 mod shell;
+mod status;

@@ -4,6 +4,7 @@ use super::run::{Arguments, standings, write_results};
 use super::{json_line, seconds};
 use netsplit::base::RunSide;
 use netsplit::lab::playback::{FigureRow, PairRow, Playback, RunRow};
+use netsplit::lab::status::Status;
 use netsplit::view::history::StandingRow;
 use serde::Serialize;
 use std::io::{self, Write};
@@ -27,10 +28,18 @@ struct Results<'a> {
     consistency: Vec<StandingRow>,
 }
 
-pub(super) fn write_json(playback: &Playback, pair: &PairRow, out: &mut impl Write) -> io::Result<()> {
+pub(super) fn write_json(
+    playback: &Playback,
+    pair: &PairRow,
+    statuses: &[Option<Status>],
+    out: &mut impl Write,
+) -> io::Result<()> {
     for (run, row) in RunSide::BOTH.into_iter().zip(&pair.runs) {
         for row in playback.with_focus(run, Playback::verdicts) {
             json_line(out, "verdict", &Of { run, row })?;
+        }
+        if let Some(row) = &statuses[run.index()] {
+            json_line(out, "service", &Of { run, row })?;
         }
         let part = playback.session().part(run);
         let (fingerprint, consistency) = (part.run_fingerprint().to_string(), standings(part, playback.row_context().lang));
@@ -40,10 +49,17 @@ pub(super) fn write_json(playback: &Playback, pair: &PairRow, out: &mut impl Wri
     Ok(())
 }
 
-pub(super) fn write_text(playback: &Playback, pair: &PairRow, arguments: &Arguments, out: &mut impl Write) -> io::Result<()> {
+pub(super) fn write_text(
+    playback: &Playback,
+    pair: &PairRow,
+    statuses: &[Option<Status>],
+    arguments: &Arguments,
+    out: &mut impl Write,
+) -> io::Result<()> {
     for (which, run) in RunSide::BOTH.into_iter().zip(&pair.runs) {
         writeln!(out, "\n{}", format!("{}: {}", run.name, run.about).trim_end())?;
-        write_results(&playback.with_focus(which, Playback::verdicts), playback.session().part(which), arguments, out)?;
+        let verdicts = playback.with_focus(which, Playback::verdicts);
+        write_results(&verdicts, statuses[which.index()].as_ref(), playback.session().part(which), arguments, out)?;
     }
     write_table(pair, |figure| !figure.is_cost(), out)?;
     write_table(pair, FigureRow::is_cost, out)?;

@@ -3,10 +3,10 @@
 use super::Playback;
 use crate::base::RunSide;
 use crate::systems;
-use crate::systems::service::ServiceState;
-use crate::timeline::outages::ServiceChange;
+use crate::systems::service::{Service, ServiceState};
+use crate::timeline::outages::{ServiceChange, lasting};
 use crate::view::rows::RowContext;
-use crate::words;
+use crate::words::{self, Lang, Names};
 use serde::Serialize;
 
 /// The most outages that one call returns. A time bar has no room for more.
@@ -44,18 +44,25 @@ pub struct OutageRow {
     pub labels: Vec<String>,
 }
 
+impl ServiceRow {
+    pub(in crate::lab) fn of(service: &Service, lang: Lang, names: &Names) -> ServiceRow {
+        let sentences: Vec<String> = service.reason.iter().map(|sentence| sentence.text(lang, names)).collect();
+        ServiceRow {
+            state: service.state,
+            headline: service.headline.text(lang, names),
+            reason: sentences.join(" "),
+            harm: service.has_users && service.state.is_outage(),
+        }
+    }
+}
+
 impl Playback {
     /// What the clients of a run get at the cursor; `None` for a system that is not built in.
     pub fn service(&self, which: RunSide) -> Option<ServiceRow> {
         let RowContext { lang, names } = self.context_of(which);
         let service = systems::service_at(self.session.part(which), self.session.cursor().moment.at_us)?;
-        let sentences: Vec<String> = service.reason.iter().map(|sentence| sentence.text(*lang, names)).collect();
-        Some(ServiceRow {
-            state: service.state,
-            headline: self.with_run_name(which, service.headline.text(*lang, names)),
-            reason: sentences.join(" "),
-            harm: service.has_users && service.state.is_outage(),
-        })
+        let row = ServiceRow::of(&service, *lang, names);
+        Some(ServiceRow { headline: self.with_run_name(which, row.headline), ..row })
     }
 
     /// The latest outages of a run on this branch that overlap these times, oldest first. Only a playground records them.
@@ -90,16 +97,4 @@ impl Playback {
     pub(in crate::lab) fn with_run_name(&self, which: RunSide, text: String) -> String {
         if self.is_pair() { format!("{}: {text}", self.run_name(which)) } else { text }
     }
-}
-
-/// Leaves out the states that last no time. To change a partition, the board heals it and cuts again, and that must not end an outage.
-fn lasting(changes: &[ServiceChange]) -> Vec<ServiceChange> {
-    let mut kept: Vec<ServiceChange> = Vec::new();
-    for change in changes {
-        kept.pop_if(|last| last.at_us == change.at_us);
-        if kept.last().is_none_or(|last| last.state != change.state || last.label != change.label) {
-            kept.push(*change);
-        }
-    }
-    kept
 }

@@ -12,7 +12,7 @@ pub(super) fn judge(probe: &Probe<'_>, _: &CheckedWorld<Router>) -> Service {
     probe.judge_again_at((probe.run.now_us() / SECOND + 1) * SECOND);
     let service = match traffic(probe) {
         Some(traffic) => of_traffic(probe, &traffic),
-        None => idle(Phrase::new("service.all-running")),
+        None => idle(probe, Phrase::new("service.all-running")),
     };
     Service { watched: 0..0, ..service }
 }
@@ -59,7 +59,7 @@ fn of_traffic(probe: &Probe<'_>, traffic: &Traffic) -> Service {
     }
     let requests = Requests::of(traffic);
     if requests.all == 0 {
-        return idle(answers(probe, traffic));
+        return idle(probe, answers(probe, traffic));
     }
     if requests.failed == 0
         && let Some((region, latency_us)) = slowest(probe.run, traffic)
@@ -76,8 +76,8 @@ fn of_traffic(probe: &Probe<'_>, traffic: &Traffic) -> Service {
     Service::of_rate(requests.failed, requests.all, reason)
 }
 
-fn idle(reason: Phrase) -> Service {
-    Service::new(ServiceState::Idle, Phrase::new("service.waiting"), reason)
+fn idle(probe: &Probe<'_>, reason: Phrase) -> Service {
+    Service::new(ServiceState::Idle, Phrase::new(probe.lack_of_clients().unwrap_or("service.waiting")), reason)
 }
 
 /// The regions that DNS offers.

@@ -141,7 +141,7 @@ fn without_outage(probe: &Probe<'_>, statuses: &[(NodeId, ClientStatus)]) -> Ser
     let stoppage = probe.stoppage(&probe.servers()).or_else(|| probe.stoppage(&probe.clients()));
     let is_cut = !probe.run.cuts().is_empty();
     let reason = stoppage.unwrap_or_else(|| Phrase::new(if is_cut { "service.cut" } else { "service.all-running" }));
-    let mut headline = if statuses.is_empty() { "service.no-client" } else { "service.idle" };
+    let mut headline = probe.lack_of_clients().unwrap_or("service.idle");
     for (_, status) in statuses {
         match status {
             ClientStatus::Served => return Service::new(ServiceState::Up, Phrase::new("service.up"), reason),

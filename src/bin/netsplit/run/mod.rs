@@ -1,5 +1,6 @@
-//! `netsplit run`: what happened, the verdicts, the fingerprint.
+//! `netsplit run`: what happened, the verdicts, the status card, the fingerprint.
 
+mod answer;
 mod folding;
 pub(super) mod measured;
 mod narrator;
@@ -20,12 +21,14 @@ use netsplit::judge::Model;
 use netsplit::lab::narration;
 use netsplit::lab::playback::{DifferenceRow, Goals, Playback};
 use netsplit::lab::recorder::Recorder;
+use netsplit::lab::status::{Monitor, Status};
 use netsplit::scenario::schema::Scenario;
 use netsplit::scenario::verify::with_steps;
 use netsplit::scenario::{Compiled, Diagnostic, library, write};
 use netsplit::share::Link;
 use netsplit::sim::plan::Plan;
 use netsplit::timeline::Session;
+use netsplit::timeline::player::{Player, Stepped};
 use netsplit::view::history::{HistoryView, StandingRow};
 use netsplit::view::notices::{notices, old_version};
 use netsplit::view::rows::VerdictRow;
@@ -72,9 +75,12 @@ pub(super) struct Arguments {
     /// Of two runs, play only this one: first or second
     #[arg(long, value_name = "RUN", value_parser = which, conflicts_with = "link")]
     only: Option<RunSide>,
-    /// Run N times with consecutive seeds, print the mean results, and count the runs that violate each property
-    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=10_000), conflicts_with_all = ["link", "json", "to", "level"])]
+    /// Run N times with consecutive seeds, print the mean results and outages, and count the runs that violate each property
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=10_000), conflicts_with_all = ["link", "to", "level"])]
     runs: Option<u32>,
+    /// With given logs or a given diagram, answer for this server or event
+    #[arg(long, value_name = "NAME", conflicts_with_all = ["runs", "to", "challenge"])]
+    select: Option<String>,
     /// Also save the run, with its actions, as a scenario file
     #[arg(long, value_name = "FILE", conflicts_with = "runs")]
     save: Option<PathBuf>,
@@ -106,13 +112,14 @@ impl Arguments {
         self.until.unwrap_or(scenario.lesson.end_us)
     }
 
-    /// Prints a lesson's question, and returns the narrator, unless the output is JSON.
-    fn begin(&self, plan: &Plan, lesson: Option<&Compiled>, out: &mut impl Write) -> std::io::Result<Option<Narrator>> {
+    /// Prints a lesson's question and the answer about a starting point. Returns the narrator, unless the output is JSON.
+    fn begin(&self, plan: &Plan, lesson: Option<&Compiled>, out: &mut impl Write) -> Result<Option<Narrator>, Failure> {
         if let Some((label, question)) =
             lesson.and_then(|lesson| narration::question(self.lang.lang, lesson)).filter(|_| !self.json)
         {
             write_labeled(label, &question, out)?;
         }
+        answer::write(plan, self, out)?;
         Ok((!self.json).then(|| Narrator::new(self.lang.lang, plan, self.folds())))
     }
 
@@ -279,6 +286,7 @@ fn run_many(scenario: &Compiled, count: u32, arguments: &Arguments, out: &mut im
         end_us: arguments.end_us(scenario),
         performs_steps: arguments.performs_steps(),
         only: arguments.only,
+        json: arguments.json,
         lang: arguments.lang.lang,
     };
     runs::run(scenario.clone(), &series, out)
@@ -300,7 +308,8 @@ fn run_once(loaded: &Loaded, arguments: &Arguments, out: &mut impl Write) -> Don
 /// Plays and prints a plan without user actions, which needs no timeline.
 fn play(scenario: &Compiled, lesson: Option<&Compiled>, end_us: u64, arguments: &Arguments, out: &mut impl Write) -> Done {
     let (mut run, lang) = (netsplit::systems::open(&scenario.plan)?, arguments.lang.lang);
-    let (mut teller, mut narrator) = (Teller::new(lang, &*run, &scenario.plan), arguments.begin(&scenario.plan, lesson, out)?);
+    let mut teller = Teller::new(lang, &*run, &scenario.plan, end_us);
+    let mut narrator = arguments.begin(&scenario.plan, lesson, out)?;
     let mut gauge = Gauge::new();
     while run.next_due_us().is_some_and(|due| due <= end_us) {
         if run.executed().is_multiple_of(64) && gauge.is_low() {
@@ -310,15 +319,16 @@ fn play(scenario: &Compiled, lesson: Option<&Compiled>, end_us: u64, arguments: 
         teller.tell(&*run, arguments.level(), narrator.as_mut(), out)?;
     }
     run.advance_to(end_us);
+    let status = teller.monitor.status(&*run, RunSide::First, lang);
     let index = |id: EventId| teller.indexes.get(&id).copied();
     let verdicts = Vec::from_iter(run.verdicts().iter().map(|verdict| teller.row_context.verdict(verdict, &index)));
     let summary = summary(scenario, &*run, end_us, lang);
     let Some(narrator) = narrator else {
-        verdicts.iter().try_for_each(|row| json_line(out, "verdict", row))?;
+        write_json(&verdicts, status.as_ref(), out)?;
         return Ok(json_line(out, "summary", &summary)?);
     };
     let mut ending = Vec::new();
-    write_results(&verdicts, &*run, arguments, &mut ending)?;
+    write_results(&verdicts, status.as_ref(), &*run, arguments, &mut ending)?;
     write_conclusion(lesson, &scenario.plan, &summary, lang, &mut ending)?;
     Ok(narrator.finish(&[&*run], end_us, &ending, out)?)
 }
@@ -395,6 +405,7 @@ fn report(
     }
     write_events(playback, &plan, arguments.level(), narrator.as_mut(), out)?;
     let both = playback.pair();
+    let statuses = statuses(playback, &plan, lang)?;
     let summary = Summary {
         scenario,
         system: &plan.system,
@@ -408,18 +419,29 @@ fn report(
     };
     let Some(narrator) = narrator else {
         match &both {
-            Some(both) => pair::write_json(playback, both, out)?,
-            None => playback.verdicts().iter().try_for_each(|row| json_line(out, "verdict", row))?,
+            Some(both) => pair::write_json(playback, both, &statuses, out)?,
+            None => write_json(&playback.verdicts(), statuses[0].as_ref(), out)?,
         }
         return Ok(json_line(out, "summary", &summary)?);
     };
     let mut ending = Vec::new();
     match &both {
-        Some(both) => pair::write_text(playback, both, arguments, &mut ending)?,
-        None => write_results(&playback.verdicts(), playback.session().run(), arguments, &mut ending)?,
+        Some(both) => pair::write_text(playback, both, &statuses, arguments, &mut ending)?,
+        None => write_results(&playback.verdicts(), statuses[0].as_ref(), playback.session().run(), arguments, &mut ending)?,
     }
     write_conclusion(lesson, &plan, &summary, lang, &mut ending)?;
     Ok(narrator.finish(&parts(playback, &plan), cursor.at_us, &ending, out)?)
+}
+
+/// The status of each run at the cursor. Only a playground's timeline records outages, so this plays the plan again.
+fn statuses(playback: &Playback, plan: &Plan, lang: Lang) -> Result<Vec<Option<Status>>, Failure> {
+    let cursor = playback.cursor();
+    let mut player = Player::new(netsplit::systems::open(plan)?);
+    let mut monitor = Monitor::new(cursor.at_us);
+    while player.position() < cursor.event && player.step(&plan.interventions, &mut monitor) != Stepped::Quiet {
+        monitor.record(player.run());
+    }
+    Ok(plan.runs().iter().map(|which| monitor.status(playback.session().whole(), *which, lang)).collect())
 }
 
 /// Prints the events up to the cursor, as JSON if there is no narrator.
@@ -481,9 +503,15 @@ fn session(plan: Plan) -> Result<Session, Failure> {
     Ok(Session::open(plan, Default::default(), netsplit::systems::open)?)
 }
 
-/// The verdicts of one run, and its outcome.
+fn write_json(verdicts: &[VerdictRow], status: Option<&Status>, out: &mut impl Write) -> std::io::Result<()> {
+    verdicts.iter().try_for_each(|row| json_line(out, "verdict", row))?;
+    status.map_or(Ok(()), |status| json_line(out, "service", status))
+}
+
+/// The verdicts of one run, its outcome, its outages and its status card.
 pub(super) fn write_results(
     verdicts: &[VerdictRow],
+    status: Option<&Status>,
     run: &dyn Run,
     arguments: &Arguments,
     out: &mut impl Write,
@@ -496,7 +524,10 @@ pub(super) fn write_results(
     for row in verdicts.iter().filter(|row| row.status == "violated") {
         write_labeled("result", &words::format(lang, "narration.failed-check", &[("name", &row.name)]), out)?;
     }
-    write_labeled("outcome", &narration::outcome(lang, run), out)
+    write_labeled("outcome", &narration::outcome(lang, run), out)?;
+    let Some(status) = status else { return Ok(()) };
+    status.outage_lines(lang).iter().try_for_each(|line| write_labeled("outage", line, out))?;
+    write_labeled("status", &status.text(), out)
 }
 
 /// The lesson's words, and the two lines that identify the run.

@@ -5,6 +5,7 @@ use crate::cli::json_line;
 use netsplit::base::{EventId, Level, Note};
 use netsplit::contract::inspect::NodeBefore;
 use netsplit::contract::run::Run;
+use netsplit::lab::status::Monitor;
 use netsplit::sim::plan::Plan;
 use netsplit::sim::trace::{Event, Sink};
 use netsplit::view::rows::{About, RowContext, is_action};
@@ -16,6 +17,7 @@ pub(super) struct Teller {
     pub(super) row_context: RowContext,
     /// The index of every event so far, for causes and evidence, which only JSON has.
     pub(super) indexes: HashMap<EventId, u64>,
+    pub(super) monitor: Monitor,
     events_seen: u64,
     event: Option<Event>,
     notes: Vec<Note>,
@@ -25,12 +27,13 @@ pub(super) struct Teller {
 }
 
 impl Teller {
-    pub(super) fn new(lang: Lang, run: &dyn Run, plan: &Plan) -> Teller {
+    pub(super) fn new(lang: Lang, run: &dyn Run, plan: &Plan, end_us: u64) -> Teller {
         let context = RowContext { lang, names: Names::of(run) };
         let planned_us = plan.faults.iter().map(|fault| fault.at_us).collect();
         Teller {
             row_context: context,
             indexes: HashMap::new(),
+            monitor: Monitor::new(end_us),
             events_seen: 0,
             event: None,
             notes: Vec::new(),
@@ -47,6 +50,7 @@ impl Teller {
         let planned = run.next_due_us().is_some_and(|due| self.planned_us.contains(&due));
         let nodes = planned.then(|| run.nodes());
         run.step(self);
+        self.monitor.record(run);
         let node = self.event.as_ref().and_then(Event::node);
         let before = nodes.zip(node).and_then(|(nodes, node)| nodes.into_iter().nth(node.index()));
         // Only crashes use the last write, and a crash leaves the stored core unchanged.
@@ -84,7 +88,7 @@ impl Teller {
         };
         let explanations = self.row_context.explanations(run, &event);
         let mut row = self.row_context.event(n, &event, about);
-        row.notes.extend(explanations.iter().cloned());
+        row.explain(&explanations);
         let Some(narrator) = narrator else { return json_line(out, "event", &row) };
         let sentences = if level == Level::Everything {
             let own = self.row_context.sentences(&event, about).into_iter().map(|(_, text)| text);
@@ -100,9 +104,11 @@ impl Teller {
 impl Sink for Teller {
     fn event(&mut self, event: &Event) {
         self.event = Some(*event);
+        self.monitor.event(event);
     }
 
     fn note(&mut self, note: &Note) {
         self.notes.push(*note);
+        self.monitor.note(note);
     }
 }
