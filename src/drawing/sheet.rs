@@ -82,6 +82,12 @@ impl Sheet {
         self.reserve(label.area(at, anchor));
     }
 
+    /// Writes a label around a center, with a halo, whether or not the place is free.
+    pub(crate) fn write_rimmed(&mut self, label: &Label, center: Point) {
+        self.texts.extend(label.shapes(center, Anchor::Middle).map(Shape::rimmed));
+        self.reserve(label.area(center, Anchor::Middle));
+    }
+
     /// Whether one of the labels lies on an area.
     pub(crate) fn has_text_on(&self, area: Area) -> bool {
         self.texts.iter().any(|text| text.area().overlaps(area))

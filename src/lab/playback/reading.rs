@@ -55,8 +55,11 @@ impl Playback {
         let about =
             About { notes: &notes, action: action.as_ref(), before: self.before_action(&event), cause_n: self.session.cause(n) };
         let mut row = context.event(n, &event, about);
-        self.word_for_playground(&event, &notes, &mut row);
-        row.notes.extend(context.explanations(self.run_after(&event), &event));
+        // These sentences quote values from the picture, such as timestamps.
+        if !self.hides_answers() || crate::systems::question(context.names.system).is_none() {
+            self.word_for_playground(&event, &notes, &mut row);
+            row.explain(&context.explanations(self.run_after(&event), &event));
+        }
         self.correct_cause(&event, &mut row);
         self.attribute_notes(&event, &mut row);
         if let Some(text) = self.difference_text_at(n) {

@@ -110,6 +110,7 @@ impl<D: Deployment> World<D> {
                 self.expect(*client, |p| p == Process::Running, "client-down")?;
                 let request = self.deployment.parse_action(operation).map_err(Refusal::BadOperation)?;
                 self.cancel_pause(*client);
+                self.keep_text(item, &operation.key);
                 return Ok(self.invoke(*client, request, item, item, sink));
             }
             Action::System { verb, node, args, text } => {
@@ -122,6 +123,7 @@ impl<D: Deployment> World<D> {
                     return Err(Refusal::NothingToDo(why));
                 }
                 let event = self.kernel.event(EventKind::Acted, EventPlace::Node(handler), item, item);
+                self.keep_text(item, text);
                 return Ok(self.hand_over(handler, request, Event { detail: action.number(), ..event }, sink));
             }
             Action::Traitor { node, act } => return self.betray(*node, act, item, sink),

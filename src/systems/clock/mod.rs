@@ -9,6 +9,7 @@ mod board;
 pub mod checks;
 pub mod core;
 mod decisive;
+mod given;
 mod journal;
 mod playground;
 mod requirements;
@@ -39,6 +40,7 @@ use crate::systems::clock::core::message::{Act, Ask, ClockResponse, Message, Req
 use crate::systems::clock::core::node::Node;
 use crate::systems::clock::core::notes;
 use crate::systems::clock::core::rules::{MUTANTS, Rules};
+use crate::systems::clock::core::script::{MessageNumber, Script};
 use crate::systems::clock::core::stamp::Carried;
 use crate::systems::clock::show::{FIELDS, ROLES, describe, describe_node, request_text, response_text};
 use crate::systems::controls::Controls;
@@ -55,6 +57,8 @@ pub(super) const HOOKS: Hooks = Hooks {
         )
     },
     playground: Some(&playground::SETUP),
+    question: || Some(&given::QUESTION),
+    explanations: given::story::explanations,
     decisive: decisive::EVENTS,
     board: board::spec,
     caption_facts: views::cluster::captions::facts,
@@ -73,7 +77,7 @@ pub static ENTRY: Entry = Entry {
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
     words: crate::words::index::clock::TEXTS,
-    controls: Controls { request_words: show::command_words, mode: views::mode, ..Controls::NONE },
+    controls: Controls { request_words: show::command_words, mode: views::mode, servers: given::servers, ..Controls::NONE },
     shelf: Category { id: "order", broken_rules: false },
     template: "clock/vectors-tell",
     usual_verb: "put",
@@ -107,6 +111,10 @@ pub(super) const CORRECTIONS: &[Correction] = &[
 pub struct Clocks {
     cluster: NodeNames,
     config: Arc<Config>,
+    /// The events of a given diagram.
+    script: Option<Arc<Script>>,
+    /// Whether the plan gives names to events.
+    plans_names: bool,
 }
 
 impl Clocks {
@@ -126,8 +134,25 @@ impl Deployment for Clocks {
 
     const ACTIONS: &'static [&'static str] = &["event", "send"];
 
+    const KEEPS_TEXTS: bool = true;
+
     fn boot(&self, node: NodeId) -> Node {
-        if self.cluster.is_client(node) { Node::client(node, &self.config) } else { Node::server(node, &self.config) }
+        if self.cluster.is_client(node) {
+            return Node::client(node, &self.config);
+        }
+        match Node::server(node, &self.config) {
+            Node::Process(process) => Node::Process(process.following(self.script.clone())),
+            other => other,
+        }
+    }
+
+    fn node_name(&self, node: NodeId) -> Option<String> {
+        given::node_name(self.script.as_ref()?, node)
+    }
+
+    fn least_delay_us(&self, message: &Message) -> Option<u64> {
+        let Message::Event { n, .. } = message else { return None };
+        self.script.as_ref()?.delay_us(MessageNumber::unpack(*n).receipt?)
     }
 
     fn generate(&self, generator: &Generator, client: NodeId, n: u32, draws: &mut Sequence) -> Request {
@@ -205,6 +230,16 @@ impl Deployment for Clocks {
         Ok((node, Request { ask: Ask::Act(act), target: None }))
     }
 
+    /// The text names the event. That of a send may name the receipt too, as in `b -> d`.
+    fn action_with_text(&self, verb: &str, node: NodeId, args: &[u64], text: &str) -> Result<(NodeId, Request), String> {
+        let (own, receipt) = journal::names::split(text);
+        let are_names = given::is_name(own) && receipt.is_none_or(|name| verb == "send" && given::is_name(name));
+        if !text.is_empty() && !are_names {
+            return Err(format!("the text of \"{verb}\" names the event, with up to {} letters or digits", given::NAME_MAX));
+        }
+        self.action(verb, node, args)
+    }
+
     fn objection(&self, handler: &Node, _: &Request) -> Option<&'static str> {
         matches!(handler, Node::Process(process) if !process.is_ready()).then_some("clock.starting")
     }
@@ -237,9 +272,23 @@ impl System for Clocks {
         if plan.cluster.servers > MAX_SERVERS {
             return Err(OpenError::new("cluster.servers", "bad-value", "too many servers for clocks", "at most 64"));
         }
-        let clocks = Clocks { cluster: NodeNames::of(plan, |_| None), config: Arc::new(config(plan)?) };
+        let script = given::script_of(plan)?;
+        let config = config(plan)?;
+        if let Some(script) = &script {
+            check_script(script, &config)?;
+        }
+        let clocks = Clocks {
+            cluster: NodeNames::of(plan, |node| given::node_name(script.as_ref()?, node)),
+            config: Arc::new(config),
+            plans_names: script.is_some() || journal::names::are_planned(plan),
+            script: script.map(Arc::new),
+        };
         check_operations(plan, verbs_of(clocks.mode()), |operation| clocks.parse(operation))?;
         Ok(clocks)
+    }
+
+    fn has_design(&self) -> bool {
+        self.script.is_some()
     }
 
     fn checks(&self, cluster: Cluster) -> ClockChecks {
@@ -342,6 +391,18 @@ fn mode(plan: &Plan) -> Result<Mode, OpenError> {
         None if carried == Carried::NONE => Ok(Mode::Processes(Carried::DEFAULT)),
         None => Ok(Mode::Processes(Carried { hybrid: carried.hybrid && !on("wall"), ..carried })),
     }
+}
+
+fn check_script(script: &Script, config: &Config) -> Result<(), OpenError> {
+    if let Some((name, _)) = KINDS.iter().find(|(_, mode)| *mode == config.mode) {
+        let hint = "turn this setting off, or remove the diagram";
+        return Err(OpenError::new(format!("settings.{name}"), "bad-value", format!("a diagram cannot run with {name}"), hint));
+    }
+    if script.processes.len() != usize::from(config.servers) {
+        let message = format!("the diagram has {} processes", script.processes.len());
+        return Err(OpenError::new("cluster.servers", "bad-value", message, "add or remove a row of the diagram"));
+    }
+    Ok(())
 }
 
 fn refuse(place: &str, error: ConfigError) -> OpenError {

@@ -1,5 +1,6 @@
 //! The playground's controls.
 
+use super::given;
 use crate::sim::plan::Plan;
 use crate::systems::playground::{CLOCK, Control, OTHER, Options, Setup, TRAFFIC, Target, set, setting_value};
 
@@ -12,13 +13,20 @@ pub(super) static SETUP: Setup = Setup {
         Control { target: Target::Custom { read: traffic, write: set_traffic }, ..TRAFFIC },
         Control { id: CLOCK, options: Options::Named(&[0, 1, 2, 3]), target: Target::Custom { read: clock, write: set_clock } },
     ],
-    adjust: |_| {},
+    adjust: leave_diagram,
 };
 
 /// The settings of the control's options.
 const CLOCKS: [&str; 4] = ["lamport", "vector", "hybrid", "wall"];
 /// The settings that replace those clocks.
 const OTHER_MODES: [&str; 5] = ["itc", "broadcast", "versions", "truetime", "sync"];
+
+/// A diagram fixes the number of processes, so another number starts without it.
+fn leave_diagram(plan: &mut Plan) {
+    if given::servers(plan).is_some_and(|rows| rows != plan.cluster.servers) {
+        plan.design = None;
+    }
+}
 
 fn has_intervals(plan: &Plan) -> bool {
     setting_value(plan, "wall") == 0 && ["hybrid", "truetime", "sync"].iter().any(|name| setting_value(plan, name) != 0)
@@ -42,6 +50,10 @@ fn clock(plan: &Plan) -> i64 {
 fn set_clock(plan: &mut Plan, chosen: i64) {
     for (index, name) in (0..).zip(CLOCKS) {
         set(plan, name, i64::from(index == chosen));
+    }
+    // A diagram opens with both clocks, and this option leads back to them.
+    if plan.design.is_some() && setting_value(plan, "vector") == 1 {
+        set(plan, "lamport", 1);
     }
     // A wall clock is a hybrid clock without its logical part.
     if setting_value(plan, "wall") == 1 {

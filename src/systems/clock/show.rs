@@ -1,5 +1,6 @@
 //! How clock nodes are displayed. The `stamp` field is also drawn on the stage, below its node or beside its message.
 
+use super::core::script::MessageNumber;
 use crate::base::{LocalTime, NodeId};
 use crate::contract::inspect::{Field, FieldKind, FieldValue, Fill, RoleView, field, int};
 use crate::contract::keys;
@@ -314,7 +315,7 @@ pub(super) fn describe(message: &Message) -> Description {
     match message {
         Message::Command(act) => add("clock.field.stamp", data(act_text(act))),
         Message::Event { n, stamp } => {
-            add("clock.field.event", int(*n));
+            add("clock.field.event", int(MessageNumber::unpack(*n).send));
             add_stamp(stamp, &mut add);
         }
         Message::Join { actor, stamp } => {

@@ -185,6 +185,21 @@ pub struct About<'a> {
 }
 
 impl EventRow {
+    /// Adds [`RowContext::explanations`]. One that has the key of a note of the event rewords that note.
+    pub fn explain(&mut self, explanations: &[NoteRow]) {
+        let own = self.notes.len();
+        for explanation in explanations {
+            let Some(note) = self.notes[..own].iter_mut().find(|note| note.key == explanation.key) else {
+                self.notes.push(explanation.clone());
+                continue;
+            };
+            if self.text == note.text {
+                self.text.clone_from(&explanation.text);
+            }
+            note.text.clone_from(&explanation.text);
+        }
+    }
+
     /// The row's text, with the notes up to a level that it must not hide, in the order of the notes.
     #[doc(hidden)]
     pub fn lines(&self, level: Level) -> Vec<&str> {

@@ -43,6 +43,7 @@ pub mod order;
 pub mod process;
 pub mod replica;
 pub mod rules;
+pub(crate) mod script;
 pub mod stamp;
 pub mod sync;
 pub mod time_node;

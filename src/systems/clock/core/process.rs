@@ -10,8 +10,10 @@ use super::lamport::Lamport;
 use super::message::{Act, Ask, Message, Record, Request, Timer};
 use super::node::Node;
 use super::notes;
+use super::script::{MessageNumber, Script, ScriptedEvent};
 use super::stamp::{Actor, Carried, Stamp};
 use super::vector::Vector;
+use crate::base::encode::items;
 use crate::base::{LocalTime, NodeId, Note, NoteKind, WriteId, encode_fields};
 use crate::node::{Effects, Input, Slot};
 use std::sync::Arc;
@@ -42,9 +44,20 @@ pub struct Process {
     left: Arc<itc::Stamp>,
     /// Parts that it was given: by whom, and in which event of theirs. A second copy of a message gives nothing.
     taken: Vec<(Actor, u64)>,
+    script: Option<Arc<Script>>,
+    /// A bit for each scripted event that it has performed, or has missed before its start.
+    done: u64,
+    /// The index of its last event in the script, for display.
+    last_scripted: Option<usize>,
+    /// A bit for each process to which its last event sent a message, for display.
+    last_receivers: u64,
 }
 
-encode_fields!(Process { actor, ready, deferred, events, stamp, turn, names, left, taken; skip id, carried, config, starting, last_local });
+encode_fields!(Process {
+    actor, ready, deferred, events, stamp, turn, names, left, taken,
+    done => items((*done != 0).then_some(*done));
+    skip id, carried, config, starting, last_local, script, last_scripted, last_receivers
+});
 
 /// Accessors.
 impl Process {
@@ -67,7 +80,25 @@ impl Process {
             names,
             left: Arc::new(itc::Stamp::seed().peek()),
             taken: Vec::new(),
+            script: None,
+            done: 0,
+            last_scripted: None,
+            last_receivers: 0,
         }
+    }
+
+    /// The same process, which also performs its events of a script.
+    pub(crate) fn following(self, script: Option<Arc<Script>>) -> Process {
+        Process { script, ..self }
+    }
+
+    /// The name that the script gives to its last event.
+    pub(crate) fn last_name(&self) -> Option<&str> {
+        Some(&self.script.as_ref()?.events[self.last_scripted?].name)
+    }
+
+    pub(crate) fn last_receivers(&self) -> u64 {
+        self.last_receivers
     }
 
     /// Number of events since it started, counted independently of its clocks.
@@ -135,12 +166,13 @@ impl Process {
     pub(super) fn handle(&mut self, now: LocalTime, input: Input<Node>, out: &mut Effects<Node>) {
         match input {
             Input::Started { disk } => self.start(&disk, now, out),
-            Input::Persisted(write) if self.starting == Some(write) => self.begin(out),
+            Input::Persisted(write) if self.starting == Some(write) => self.begin(now, out),
             Input::Message { from, .. } if !self.ready => out.note(Note::new(&notes::NOT_READY, [u64::from(from.0)])),
             Input::Message { message: Message::Command(act), .. } => self.act(act, now, out),
             Input::Message { from, message } => self.receive(from, message, now, out),
             Input::Request { request: Request { ask: Ask::Act(act), .. }, .. } => self.act_or_defer(act, now, out),
             Input::Timer(Timer::Act) if !self.deferred.is_empty() => self.act_deferred(now, out),
+            Input::Timer(Timer::Act) if self.next_scripted().is_some() => self.act_scripted(now, out),
             Input::Timer(Timer::Act) => self.by_itself(now, out),
             Input::WriteFailed(_) => out.exit(Note::new(&notes::CANNOT_WRITE, [])),
             Input::Timer(_) | Input::Request { .. } | Input::Persisted(_) => {}
@@ -154,7 +186,7 @@ impl Process {
         // The same goes for a damaged name, after which version 3 counted on.
         let damaged = has_lost_its_name(disk) && !self.config.names_from_disk && !self.config.is_version_3;
         let starts = if emptied || damaged { on_disk.max((now.monotonic_us / 1_000) as u32 + 1) } else { on_disk };
-        *self = Process::new(self.id, self.carried, self.config.clone());
+        *self = Process::new(self.id, self.carried, self.config.clone()).following(self.script.clone());
         self.actor = self.config.rules.actor(self.id, starts);
         let (lamport, vector, hybrid) = (Lamport::default(), Arc::new(Vector::new()), Hlc::default());
         self.stamp = Stamp {
@@ -185,16 +217,24 @@ impl Process {
         parts.into_iter().nth(self.id.index()).map(Arc::new)
     }
 
-    fn begin(&mut self, out: &mut Effects<Node>) {
+    fn begin(&mut self, now: LocalTime, out: &mut Effects<Node>) {
         self.ready = true;
-        self.arm(out);
+        while let Some((missed, _)) = self.next_scripted().filter(|(_, at_us)| *at_us < now.monotonic_us) {
+            self.done |= 1 << missed;
+        }
+        self.arm(now, out);
     }
 
-    fn arm(&self, out: &mut Effects<Node>) {
+    fn arm(&self, now: LocalTime, out: &mut Effects<Node>) {
         if !self.deferred.is_empty() {
             out.set_timer(Timer::Act, 0, 0);
+        } else if let Some((_, at_us)) = self.next_scripted() {
+            let wait_us = at_us.saturating_sub(now.monotonic_us);
+            out.set_timer(Timer::Act, wait_us, wait_us);
         } else if self.config.every_us_max > 0 {
-            out.set_timer(Timer::Act, self.config.every_us_min, self.config.every_us_max);
+            // Steady traffic begins after the script.
+            let wait_us = self.script.as_ref().map_or(0, |script| script.end_us().saturating_sub(now.monotonic_us));
+            out.set_timer(Timer::Act, wait_us + self.config.every_us_min, wait_us + self.config.every_us_max);
         }
     }
 
@@ -208,13 +248,13 @@ impl Process {
 
     fn act_deferred(&mut self, now: LocalTime, out: &mut Effects<Node>) {
         let act = self.deferred.remove(0);
-        self.arm(out);
+        self.arm(now, out);
         self.act(act, now, out);
     }
 
     /// A local event, then a message to each of the others in turn.
     fn by_itself(&mut self, now: LocalTime, out: &mut Effects<Node>) {
-        self.arm(out);
+        self.arm(now, out);
         let others = u32::from(self.config.servers).saturating_sub(1);
         let turn = self.turn % (others + 1);
         self.turn = self.turn.wrapping_add(1);
@@ -257,9 +297,15 @@ impl Process {
     fn send(&mut self, to: NodeId, now: LocalTime, out: &mut Effects<Node>) {
         if self.can(out) {
             self.stamp_send(now);
-            out.send(to, Message::Event { n: self.events, stamp: self.stamp.peek() });
+            self.post(to, None, out);
             out.note(Note::new(&notes::SENDS, [self.events, u64::from(to.0)]));
         }
+    }
+
+    /// Sends the stamp of its last event. `receipt` is the scripted event that is to receive it.
+    fn post(&mut self, to: NodeId, receipt: Option<usize>, out: &mut Effects<Node>) {
+        self.last_receivers |= 1u64.checked_shl(to.0.into()).unwrap_or(0);
+        out.send(to, Message::Event { n: MessageNumber { send: self.events, receipt }.pack(), stamp: self.stamp.peek() });
     }
 
     fn stamp_send(&mut self, now: LocalTime) {
@@ -268,10 +314,16 @@ impl Process {
         self.tick(vector, now);
     }
 
+    fn count_event(&mut self) {
+        self.events += 1;
+        self.last_scripted = None;
+        self.last_receivers = 0;
+    }
+
     /// Records an event that involves no other process, given its vector.
     fn tick(&mut self, vector: Option<Arc<Vector<Actor>>>, now: LocalTime) {
         let physical = physical_us(now);
-        self.events += 1;
+        self.count_event();
         self.stamp.vector = vector;
         self.stamp.lamport = self.stamp.lamport.map(Lamport::ticked);
         self.stamp.hybrid = self.stamp.hybrid.map(|clock| clock.ticked(self.config.rules.hybrid_time(clock.l, physical)));
@@ -282,7 +334,11 @@ impl Process {
         match message {
             Message::Event { n, stamp } => {
                 if self.can(out) && self.believes(from, &stamp, now, out) {
-                    self.merge(from, &stamp, now, out, &notes::RECEIVES, n);
+                    let MessageNumber { send, receipt } = MessageNumber::unpack(n);
+                    self.merge(from, &stamp, now, out, &notes::RECEIVES, send);
+                    if let Some(index) = receipt.filter(|index| self.awaits(*index)) {
+                        self.complete_scripted(index, out);
+                    }
                 }
             }
             Message::Join { actor, stamp } => self.share(from, actor, &stamp, now, out),
@@ -308,7 +364,7 @@ impl Process {
     fn merge(&mut self, from: NodeId, theirs: &Stamp, now: LocalTime, out: &mut Effects<Node>, note: &'static NoteKind, n: u64) {
         let (rules, physical) = (self.config.rules, physical_us(now));
         let ahead_before = self.stamp.hybrid.map_or(0, |clock| clock.l.saturating_sub(physical));
-        self.events += 1;
+        self.count_event();
         let own = &mut self.stamp;
         own.lamport = own.lamport.zip(theirs.lamport).map(|(own, message)| rules.lamport_of_receive(own, message));
         if let (Some(vector), Some(message)) = (&own.vector, &theirs.vector) {
@@ -332,6 +388,51 @@ impl Process {
         let ahead = self.stamp.hybrid.map_or(0, |clock| clock.l.saturating_sub(physical));
         if ahead > ahead_before {
             out.note(Note::new(&notes::PULLED_AHEAD, [self.events, u64::from(from.0), ahead]));
+        }
+    }
+}
+
+/// The events of a script.
+impl Process {
+    fn scripted(&self) -> &[ScriptedEvent] {
+        self.script.as_ref().map_or(&[], |script| &script.events)
+    }
+
+    fn awaits(&self, index: usize) -> bool {
+        self.scripted().get(index).is_some_and(|event| event.node == self.id) && self.done & (1 << index) == 0
+    }
+
+    /// The index and the time of its next local event or send.
+    fn next_scripted(&self) -> Option<(usize, u64)> {
+        let mut events = self.scripted().iter().enumerate();
+        let (index, event) = events.find(|(index, event)| event.source.is_none() && self.awaits(*index))?;
+        Some((index, event.at_us))
+    }
+
+    fn act_scripted(&mut self, now: LocalTime, out: &mut Effects<Node>) {
+        let Some((index, _)) = self.next_scripted() else { return };
+        self.done |= 1 << index;
+        self.arm(now, out);
+        if !self.can(out) {
+            return;
+        }
+        match self.scripted().iter().find(|event| event.source == Some(index)).map(|event| event.node) {
+            None => self.local(now, out),
+            Some(first) => {
+                self.stamp_send(now);
+                out.note(Note::new(&notes::SENDS, [self.events, u64::from(first.0)]));
+            }
+        }
+        self.complete_scripted(index, out);
+    }
+
+    /// Makes its last event the scripted one, and sends that one's messages.
+    fn complete_scripted(&mut self, index: usize, out: &mut Effects<Node>) {
+        let Some(script) = self.script.clone() else { return };
+        self.done |= 1 << index;
+        self.last_scripted = Some(index);
+        for (receipt, event) in script.receipts_of(index) {
+            self.post(event.node, Some(receipt), out);
         }
     }
 }

@@ -3,6 +3,7 @@
 //! The trace has no timestamps, so this log copies them from the nodes. No verdict and no fingerprint depends on it. Its edges
 //! come from the simulator and not from any clock, so they give true happens-before.
 
+use super::names::EventNames;
 use crate::base::{Chunked, EventId, NodeId};
 use crate::sim::trace::{Event, EventKind};
 use crate::sim::{Deployment, World};
@@ -31,6 +32,10 @@ pub(crate) struct LogEntry {
     pub(crate) node: NodeId,
     pub(crate) activity: Activity,
     pub(crate) subject: Subject,
+    /// The name that a diagram, a request or an action has given to the event of a process.
+    pub(crate) name: Option<Arc<str>>,
+    /// A bit for each process to which the event of a process has sent a message.
+    pub(crate) receivers: u64,
     /// The index of the node's previous entry, unless a restart erased its memory since.
     pub(crate) previous: Option<usize>,
     /// The index of the entry that sent the message which this entry is about.
@@ -40,6 +45,12 @@ pub(crate) struct LogEntry {
 }
 
 impl LogEntry {
+    /// The timestamps of a process's event.
+    pub(crate) fn stamp(&self) -> Option<&Stamp> {
+        let Subject::Event { stamp, .. } = &self.subject else { return None };
+        Some(stamp)
+    }
+
     /// The reading of its wall clock, as a timestamp. One before the start of the run is 0.
     pub(crate) fn wall_stamp_us(&self) -> u64 {
         u64::try_from(self.wall_us).unwrap_or(0)
@@ -47,8 +58,7 @@ impl LogEntry {
 
     /// The time in the timestamp of a hybrid clock or a wall clock.
     pub(crate) fn stamped_us(&self) -> Option<u64> {
-        let Subject::Event { stamp, .. } = &self.subject else { return None };
-        Some(stamp.hybrid?.l)
+        Some(self.stamp()?.hybrid?.l)
     }
 }
 
@@ -97,6 +107,9 @@ struct Server {
     last: Option<usize>,
     /// The wall clock at a process's latest event.
     wall_us: i64,
+    /// The name and the receivers of a process's latest event.
+    name: Option<Arc<str>>,
+    receivers: u64,
     /// The causal past of a process's latest event.
     heard: Arc<[Heard]>,
     /// A process's own events, which a restart does not undo.
@@ -119,6 +132,9 @@ pub(crate) struct EventLog {
     older: Chunked<LogEntry, 32>,
     newer: Chunked<LogEntry, 32>,
     servers: Vec<Server>,
+    names: EventNames,
+    /// Whether any event has had a name.
+    pub(crate) has_names: bool,
 }
 
 /// Reading.
@@ -182,13 +198,21 @@ impl EventLog {
 /// Recording.
 impl EventLog {
     pub(crate) fn new(servers: u16) -> EventLog {
-        EventLog { first: 0, older: Chunked::new(), newer: Chunked::new(), servers: vec![Server::default(); servers.into()] }
+        EventLog {
+            first: 0,
+            older: Chunked::new(),
+            newer: Chunked::new(),
+            servers: vec![Server::default(); servers.into()],
+            names: EventNames::default(),
+            has_names: false,
+        }
     }
 
     /// Records a step of a running node.
     pub(crate) fn step(&mut self, event: &Event, node: NodeId, world: &World<impl Deployment<Node = Node>>) {
+        let name = self.names.step(event, world);
         match world.core(node) {
-            Node::Process(process) => self.process(event, node, process, world.local_time(node).wall_us),
+            Node::Process(process) => self.process(event, node, process, world.local_time(node).wall_us, name),
             Node::Broadcaster(process) => self.broadcaster(event, node, process),
             Node::Replica(replica) => self.replica(event, node, replica, key_read(event, world)),
             Node::TrueTime(_) | Node::Time(_) | Node::Client(_) => {}
@@ -211,6 +235,8 @@ impl EventLog {
             node,
             activity,
             subject,
+            name: self.servers[node.index()].name.take(),
+            receivers: self.servers[node.index()].receivers,
             previous,
             source,
             heard,
@@ -221,7 +247,7 @@ impl EventLog {
         event.kind == EventKind::Delivered && event.peer.index() < self.servers.len()
     }
 
-    fn process(&mut self, event: &Event, node: NodeId, process: &Process, wall_us: i64) {
+    fn process(&mut self, event: &Event, node: NodeId, process: &Process, wall_us: i64, name: Option<Arc<str>>) {
         let server = &mut self.servers[node.index()];
         if event.kind == EventKind::Started {
             *server = Server { started: Some(event.id), own: server.own, reversed: server.reversed, ..Server::default() };
@@ -230,6 +256,9 @@ impl EventLog {
             return;
         }
         server.wall_us = wall_us;
+        server.name = process.last_name().map(Arc::from).or(name);
+        server.receivers = process.last_receivers();
+        self.has_names |= server.name.is_some();
         let (activity, source) = match self.is_from_server(event) {
             true => (Activity::Receive, self.send_of(event)),
             false => (if process.is_last_event_local() { Activity::Local } else { Activity::Send }, None),

@@ -4,4 +4,5 @@
 
 pub(crate) mod commands;
 pub(crate) mod event_log;
+pub(crate) mod names;
 pub(crate) mod readings;

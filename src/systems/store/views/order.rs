@@ -60,7 +60,10 @@ fn draw(look: &ViewInput<'_>, past: Past<'_>) -> Scene {
     }
     let cards = latest_cards(frame, consistency, if look.options.width < NARROW { 3 } else { 4 });
     let places = real_places(&cards, real);
-    let mut sentences = vec![draw_heading(&mut sheet, frame.word("real-order"), real, real.top - HEADING / 2.0)];
+    let all = consistency.monitor().operations().len();
+    let key = if cards.len() < all { "real-order.latest" } else { "real-order" };
+    let heading = frame.say(key, &[("n", &cards.len().to_string()), ("all", &all.to_string())]);
+    let mut sentences = vec![draw_heading(&mut sheet, heading, real, real.top - HEADING / 2.0)];
     for (card, area) in cards.iter().zip(&places) {
         sentences.push(draw_card(&mut sheet, frame, card, *area));
     }

@@ -1,7 +1,7 @@
 //! The messages between servers, and the bands along them that show what A and B have seen.
 
 use super::diagram::{Diagram, Mark};
-use super::{Frame, LETTERS, hue};
+use super::{Frame, hue};
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::{Area, Point, direction_at};
 use crate::drawing::label::Label;
@@ -72,6 +72,14 @@ pub(super) fn arrows(frame: &Frame<'_>, past: Past<'_>, diagram: &Diagram<'_>) -
     let between_servers = flights.filter(|flight| flight.from.index().max(flight.to.index()) < frame.servers());
     let visible = between_servers.filter(|flight| flight.end_us > start_us && !diagram.axis.ends_before(flight.sent_us));
     visible.filter_map(arrow).take(ARROWS_MAX).collect()
+}
+
+/// The messages that do not lead from one event in the picture to another.
+pub(super) fn loose_ends(frame: &Frame<'_>, past: Past<'_>, diagram: &Diagram<'_>) -> Vec<Arrow> {
+    let first = diagram.marks.first().map(|mark| mark.index);
+    let mut all = arrows(frame, past, diagram);
+    all.retain(|arrow| arrow.target.is_none_or(|target| diagram.marks[target].entry.source < first));
+    all
 }
 
 /// The trace events whose messages start at a mark: its own event, and the disk write that its messages wait for.
@@ -187,7 +195,7 @@ pub(super) fn draw_bands(sheet: &mut Sheet, frame: &Frame<'_>, diagram: &Diagram
 
 /// Labels each band beside one of its stretches.
 pub(super) fn label_bands(sheet: &mut Sheet, frame: &Frame<'_>, diagram: &Diagram<'_>) {
-    for (letter, name) in LETTERS.into_iter().enumerate().take(frame.compared.len()) {
+    for (letter, name) in frame.letters.into_iter().enumerate().take(frame.compared.len()) {
         let label = Label::new(frame.say("seen", &[("letter", name)]), diagram.sized(12.0, 14.0), hue(letter)).bold();
         let [stretches, _] = seen(frame, diagram, letter);
         let aside = diagram.sized(18.0, 28.0);

@@ -1,7 +1,7 @@
 //! The card below the lanes: a table of A's and B's entries, and the verdict beside it.
 
 use super::comparison::{Column, Comparison};
-use super::{Frame, LETTERS, hue};
+use super::{Frame, hue};
 use crate::base::sorted;
 use crate::drawing::chip::Fill;
 use crate::drawing::frame::ViewFrame;
@@ -18,11 +18,11 @@ const FULL_HEIGHT: f64 = 190.0;
 const MORE_WIDTH: f64 = 28.0;
 
 /// Draws the disc with the letter of A (0) or B (1).
-pub(super) fn draw_letter(sheet: &mut Sheet, at: Point, radius: f64, letter: usize, is_solid: bool) {
+pub(super) fn draw_letter(sheet: &mut Sheet, frame: &Frame<'_>, at: Point, radius: f64, letter: usize, is_solid: bool) {
     let (fill, rim, text) =
         if is_solid { (hue(letter), Role::Ink, Role::OnEpoch) } else { (Role::Paper, hue(letter), hue(letter)) };
     sheet.push(Shape::circle(at, radius).filled(fill).outlined(rim, (radius / 7.0).max(1.5)));
-    sheet.write(&Label::new(LETTERS[letter], radius.round(), text).bold(), at, Anchor::Middle);
+    sheet.write(&Label::new(frame.letters[letter], radius.round(), text).bold(), at, Anchor::Middle);
 }
 
 /// Draws the card.
@@ -54,7 +54,7 @@ fn draw_table(sheet: &mut Sheet, frame: &Frame<'_>, comparison: &Comparison, are
     let mut left = area.left + if frame.is_narrow() { 0.0 } else { 8.0 };
     let mut names_width: f64 = 0.0;
     for (row, [what, when]) in comparison.rows.iter().enumerate() {
-        draw_letter(sheet, Point::new(left + radius, row_y(row)), radius, row, true);
+        draw_letter(sheet, frame, Point::new(left + radius, row_y(row)), radius, row, true);
         if !frame.is_narrow() && !frame.is_low() {
             let label = Label::new(what, 15.0 * scale, Role::Ink).bold().within(170.0).line(when, 13.0 * scale, Role::Muted);
             sheet.write(&label, Point::new(left + 2.0 * radius + 10.0, row_y(row)), Anchor::Start);
@@ -81,7 +81,7 @@ fn draw_table(sheet: &mut Sheet, frame: &Frame<'_>, comparison: &Comparison, are
         }
         let ahead = [Ordering::Greater, Ordering::Less].into_iter().position(|order| order == column.order);
         if let Some(letter) = ahead.filter(|_| has_footer) {
-            let label = Label::new(frame.say("ahead", &[("letter", LETTERS[letter])]), 14.0 * scale, hue(letter)).bold();
+            let label = Label::new(frame.say("ahead", &[("letter", frame.letters[letter])]), 14.0 * scale, hue(letter)).bold();
             if label.width() < width {
                 sheet.write(&label, Point::new(x, area.bottom() - line / 2.0 + 2.0), Anchor::Middle);
             }

@@ -2,7 +2,7 @@
 
 use super::chips::parts;
 use super::selection::has_same_subject;
-use super::{ClockKind, Frame, LETTERS, rule};
+use super::{ClockKind, Frame, rule};
 use crate::base::NodeId;
 use crate::drawing::frame::ViewFrame;
 use crate::systems::clock::core::Order;
@@ -46,6 +46,9 @@ fn column(headings: [String; 2], counts: Vec<u64>) -> Column {
 
 impl Comparison {
     pub(super) fn new(frame: &Frame<'_>) -> Comparison {
+        if frame.hides_answers() {
+            return Comparison { reason: frame.word("task"), ..Comparison::default() };
+        }
         if let Some(kind) = frame.only
             && frame.compared.is_empty()
         {
@@ -72,13 +75,14 @@ impl Comparison {
                 }
             });
         }
-        comparison.reason = frame.word(if comparison.rows.is_empty() { "hint.two" } else { "hint.second" });
+        comparison.reason =
+            explain(frame, if comparison.rows.is_empty() { "hint.two" } else { "hint.second" }, Order::Before, None);
         match (&*stamps, &*messages, &*versions) {
             ([first, ..], ..) => comparison.compare_stamps(frame, frame.clock_of(first), &stamps),
             (_, [_, ..], _) => comparison.compare_messages(frame, &messages),
             (.., [a, b]) => comparison.compare_versions(frame, *a, *b),
             (.., [(_, version, _)]) => {
-                let heading = frame.say("column.dot.short", &[("own", LETTERS[0])]);
+                let heading = frame.say("column.dot.short", &[("own", frame.letters[0])]);
                 comparison.columns.push(column([heading.clone(), heading], vec![version.dot.n]));
             }
             _ => {}
@@ -88,7 +92,7 @@ impl Comparison {
 
     /// The whole card as text.
     pub(super) fn spoken(&self, frame: &Frame<'_>) -> String {
-        let rows = self.rows.iter().zip(LETTERS).map(|([what, when], letter)| format!("{letter}: {what}, {when}"));
+        let rows = self.rows.iter().zip(frame.letters).map(|([what, when], letter)| format!("{letter}: {what}, {when}"));
         let versus = words::word(frame.lang(), "list.versus");
         let columns = self.columns.iter().map(|column| format!("{}: {}", column.headings[0], column.values.join(versus)));
         let verdict = [&self.claim, &self.headline, &self.reason].into_iter().filter(|text| !text.is_empty()).cloned();
@@ -192,18 +196,19 @@ impl Comparison {
             _ => ("why.missing", &lacking),
         };
         self.is_violation = !frame.violations.is_empty() && (copies == 0 || !holding.is_empty());
-        self.reason = frame.say(key, &[("nodes", &render::nodes(frame.lang(), nodes, frame.input.names.nodes))]);
+        self.reason = frame
+            .say(key, &[("first", frame.letters[0]), ("nodes", &render::nodes(frame.lang(), nodes, frame.input.names.nodes))]);
     }
 
     /// Compares each version's dot with the other's context.
     fn compare_versions(&mut self, frame: &Frame<'_>, a: (u32, &Dotted<NodeId>, u64), b: (u32, &Dotted<NodeId>, u64)) {
         if a.0 != b.0 {
-            self.reason = frame.word("hint.keys");
+            self.reason = explain(frame, "hint.keys", Order::Before, None);
             return;
         }
         let headings = |letter: usize, version: &Dotted<NodeId>| {
             let node = frame.name(version.dot.server);
-            let args = [("own", LETTERS[letter]), ("other", LETTERS[1 - letter]), ("node", &node)];
+            let args = [("own", frame.letters[letter]), ("other", frame.letters[1 - letter]), ("node", &node)];
             ["column.dot", "column.dot.short"].map(|key| frame.say(key, &args))
         };
         let read = |reader: &Dotted<NodeId>, written: &Dotted<NodeId>| reader.context.0.get(&written.dot.server);
@@ -228,7 +233,7 @@ impl Comparison {
 /// Fills a text in which `{first}` and `{second}` are the letters in this order.
 fn explain(frame: &Frame<'_>, key: &str, order: Order, node: Option<NodeId>) -> String {
     let (first, node) = (usize::from(order == Order::After), node.map(|node| frame.name(node)).unwrap_or_default());
-    frame.say(key, &[("first", LETTERS[first]), ("second", LETTERS[1 - first]), ("node", &node)])
+    frame.say(key, &[("first", frame.letters[first]), ("second", frame.letters[1 - first]), ("node", &node)])
 }
 
 /// The order of A and B by the simulator's messages, whatever the clocks say.
@@ -242,7 +247,7 @@ fn stamp_columns(frame: &Frame<'_>, kind: ClockKind, stamps: &[&Stamp]) -> Vec<C
     match kind {
         ClockKind::Vector => {
             let entry = |actor: &Actor| {
-                let node = frame.name(actor.node) + &"'".repeat(actor.incarnation.min(3) as usize);
+                let node = frame.actor_name(*actor);
                 let counts = stamps.iter().filter_map(|stamp| Some(stamp.vector.as_ref()?.get(actor))).collect();
                 column([frame.say("column.events", &[("node", &node)]), node], counts)
             };

@@ -5,7 +5,7 @@ use super::card::draw_letter;
 use super::chips::Cells;
 use super::comparison::Comparison;
 use super::order_axis::{OrderAxis, Stop};
-use super::{EVENTS_MAX, Frame, hue, selection};
+use super::{ClockKind, EVENTS_MAX, Frame, hue, selection};
 use crate::base::NodeId;
 use crate::contract::inspect::NodeStatus;
 use crate::drawing::chip::Fill;
@@ -16,6 +16,7 @@ use crate::drawing::layout::Placement;
 use crate::drawing::scene::{Anchor, Role, Shape};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::Sheet;
+use crate::systems::clock::given::events::name_of;
 use crate::systems::clock::journal::event_log::{Activity, LogEntry, Subject};
 use crate::systems::diagram::name_detail;
 use crate::systems::partitions;
@@ -38,6 +39,13 @@ pub(super) struct Mark<'a> {
     chip: Option<Cells>,
 }
 
+impl<'a> Mark<'a> {
+    /// A mark without a letter or a clock.
+    pub(super) fn plain(index: usize, entry: &'a LogEntry, at: Point, radius: f64) -> Mark<'a> {
+        Mark { index, entry, at, radius, letter: None, is_origin: false, chip: None }
+    }
+}
+
 /// The positions of lanes, events and messages.
 pub(super) struct Diagram<'a> {
     /// The lanes from their names to the cursor.
@@ -45,7 +53,7 @@ pub(super) struct Diagram<'a> {
     /// The height of a lane, pixels.
     pub(super) pitch: f64,
     /// The room for each event, from 0 (phone) to 1 (desktop).
-    room: f64,
+    pub(super) room: f64,
     pub(super) axis: OrderAxis,
     pub(super) marks: Vec<Mark<'a>>,
     pub(super) arrows: Vec<Arrow>,
@@ -62,19 +70,40 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, past: Past<'_>, compari
     let partitions = diagram.draw_partitions(sheet, frame, past);
     arrows::draw(sheet, frame, &diagram);
     diagram.marks.iter().for_each(|mark| draw_mark(sheet, frame, comparison, mark));
-    diagram.marks.iter().filter(|mark| mark.is_origin).for_each(|mark| diagram.draw_chip(sheet, frame, mark));
+    diagram.count_omitted(sheet, frame, area);
+    let mut chips = Vec::new();
+    for mark in diagram.marks.iter().filter(|mark| mark.is_origin) {
+        chips.push((mark, diagram.draw_chip(sheet, frame, mark)));
+    }
     outages.iter().chain(&partitions).rev().for_each(|(text, span)| diagram.label_fault(sheet, text, *span));
-    diagram.marks.iter().rev().filter(|mark| !mark.is_origin).for_each(|mark| diagram.draw_chip(sheet, frame, mark));
+    for mark in diagram.marks.iter().rev().filter(|mark| !mark.is_origin) {
+        chips.push((mark, diagram.draw_chip(sheet, frame, mark)));
+    }
     arrows::label_losses(sheet, frame, &diagram);
     let (urgent, usual): (Vec<_>, Vec<_>) = diagram.marks.iter().rev().partition(|mark| is_urgent(frame, mark.entry));
     urgent.into_iter().chain(usual).for_each(|mark| diagram.draw_note(sheet, frame, mark));
+    for (mark, chip) in chips {
+        diagram.draw_tag(sheet, frame, mark, chip);
+    }
     arrows::label_bands(sheet, frame, &diagram);
 }
 
 impl<'a> Diagram<'a> {
+    /// The events shrink if all of them fit then.
     fn new(frame: &Frame<'a>, past: Past<'_>, area: Area) -> Diagram<'a> {
         let pitch = area.height / frame.servers() as f64;
         let room = ((pitch - 60.0) / 66.0).min((area.width - 400.0) / 500.0).clamp(0.0, 1.0);
+        let count = frame.log.indexes().end;
+        let usual = Diagram::with_room(frame, past.lesson_span(), area, room);
+        if usual.marks.len() == count || count > EVENTS_MAX {
+            return usual;
+        }
+        let mut smaller = [room / 2.0, 0.0].into_iter().map(|room| Diagram::with_room(frame, None, area, room));
+        smaller.find(|diagram| diagram.marks.len() == count).unwrap_or(usual)
+    }
+
+    fn with_room(frame: &Frame<'a>, lesson_span: Option<(u64, u64)>, area: Area, room: f64) -> Diagram<'a> {
+        let pitch = area.height / frame.servers() as f64;
         let sized = |small: f64, large: f64| small + (large - small) * room;
         let first = frame.log.indexes().end.saturating_sub(EVENTS_MAX);
         let mark = |(index, entry): (usize, &'a LogEntry)| {
@@ -97,14 +126,15 @@ impl<'a> Diagram<'a> {
         let mut marks: Vec<Mark<'a>> =
             entries.filter(|(_, entry)| (from_us..=to_us).contains(&(entry.at_us as f64))).map(mark).collect();
         let stop = |mark: &Mark<'_>| {
-            let width = mark.chip.as_ref().map_or(0.0, Cells::width).max(2.0 * mark.radius) + sized(4.0, 14.0);
+            let tag_width = if second_clock(frame, mark.entry).is_some() { tag(frame, mark).width() + 3.0 } else { 0.0 };
+            let width = mark.chip.as_ref().map_or(0.0, Cells::width).max(tag_width).max(2.0 * mark.radius) + sized(4.0, 14.0);
             Stop { at_us: mark.entry.at_us, lane: mark.entry.node.index(), width }
         };
         let (left, right) = (sized(30.0, 84.0), sized(26.0, 62.0));
         let plot = Area { left: area.left + left, width: (area.width - left - right).max(1.0), ..area };
         let start_us = first.checked_sub(1).and_then(|index| frame.log.get(index)).map_or(0, |entry| entry.at_us);
         let (stops, now_us, step) = (Vec::from_iter(marks.iter().map(stop)), frame.input.now_us, sized(10.0, 24.0));
-        let fixed = past.lesson_span().filter(|_| first == 0).and_then(|span| OrderAxis::fixed(plot, &stops, span, now_us, step));
+        let fixed = lesson_span.filter(|_| first == 0).and_then(|span| OrderAxis::fixed(plot, &stops, span, now_us, step));
         let axis = match asked {
             Some(span) => OrderAxis::linear(plot, &stops, span, now_us),
             None => fixed.unwrap_or_else(|| OrderAxis::new(plot, &stops, (start_us, now_us), step)),
@@ -167,7 +197,7 @@ impl<'a> Diagram<'a> {
     }
 
     /// Draws the periods in which a message is held back or a server does not run. Returns the latter with their names.
-    fn draw_spans(&self, sheet: &mut Sheet, frame: &Frame<'_>, past: Past<'_>) -> Vec<(String, Area)> {
+    pub(super) fn draw_spans(&self, sheet: &mut Sheet, frame: &Frame<'_>, past: Past<'_>) -> Vec<(String, Area)> {
         let height = self.sized(10.0, 18.0).min(self.pitch);
         let span = |left: f64, right: f64, y: f64| Area { left, top: y - height / 2.0, width: (right - left).max(2.0), height };
         let outages = past.outages();
@@ -204,7 +234,7 @@ impl<'a> Diagram<'a> {
     }
 
     /// Draws each partition as walls between the lanes of its sides. Returns the first wall of each, with the partition's name.
-    fn draw_partitions(&self, sheet: &mut Sheet, frame: &Frame<'_>, past: Past<'_>) -> Vec<(String, Area)> {
+    pub(super) fn draw_partitions(&self, sheet: &mut Sheet, frame: &Frame<'_>, past: Past<'_>) -> Vec<(String, Area)> {
         let height = self.sized(8.0, 14.0).min(self.pitch / 3.0);
         let all = partitions::since(self.axis.start_us(), past, frame.servers(), frame.lang(), frame.input.names);
         let mut labels = Vec::new();
@@ -224,7 +254,7 @@ impl<'a> Diagram<'a> {
     }
 
     /// Names a fault above or below its strip, or else before it.
-    fn label_fault(&self, sheet: &mut Sheet, text: &str, span: Area) {
+    pub(super) fn label_fault(&self, sheet: &mut Sheet, text: &str, span: Area) {
         let label = Label::new(text, self.sized(12.0, 14.0), Role::Ink).bold();
         let (half, dy) = (label.width() / 2.0, (span.height + label.height()) / 2.0 + 1.0);
         let xs = [span.middle().x, span.right() - half, span.left + half];
@@ -233,14 +263,40 @@ impl<'a> Diagram<'a> {
         sheet.label_clear(&label, &places);
     }
 
-    fn draw_chip(&self, sheet: &mut Sheet, frame: &Frame<'_>, mark: &Mark<'_>) {
-        let Some(chip) = &mark.chip else { return };
-        let size = (chip.width(), chip.height());
-        if let Some(area) = sheet.room.clearest(size, &self.around(mark, size)) {
-            let is_filled = mark.is_origin && !matches!(mark.entry.subject, Subject::Version { .. });
-            chip.draw(sheet, area, mark.letter.filter(|_| is_filled).map(hue));
-            name_detail(sheet, frame.input.options, area, "stamp", mark.index, &chip.spoken());
+    /// Says how many events lie before the picture, in the first free corner or gap between lanes.
+    fn count_omitted(&self, sheet: &mut Sheet, frame: &Frame<'_>, area: Area) {
+        let Some(first) = self.marks.first().filter(|first| first.index > 0) else { return };
+        let label = Label::new(frame.numbered("earlier", first.index as u64), 12.0, Role::Muted);
+        let mut ys = vec![area.top + 4.0, area.bottom() - 8.0];
+        ys.extend((1..frame.servers()).map(|lane| area.top + self.pitch * lane as f64));
+        let mut places = Vec::new();
+        for x in [area.left, self.plot.left + 4.0, self.plot.middle().x] {
+            places.extend(ys.iter().map(|y| (Point::new(x, *y), Anchor::Start)));
         }
+        sheet.label(&label, &places);
+    }
+
+    /// Names an event as the picture without answers does, beyond its chip or else across the lane.
+    fn draw_tag(&self, sheet: &mut Sheet, frame: &Frame<'_>, mark: &Mark<'_>, chip: Option<Area>) {
+        let Some(chip) = chip.filter(|_| frame.only.is_none() && mark.entry.stamp().is_some()) else { return };
+        let label = tag(frame, mark);
+        let away = (chip.middle().y - mark.at.y).signum();
+        let beyond = chip.middle().by(0.0, away * ((chip.height + label.height()) / 2.0 + 0.5));
+        let across = mark.at.by(0.0, -away * (mark.radius + label.height() / 2.0 + 2.0));
+        let is_in_lane = (beyond.y - mark.at.y).abs() + 4.0 < self.pitch / 2.0;
+        let places = if is_in_lane { [beyond, across] } else { [across, beyond] };
+        sheet.label_clear(&label, &places);
+    }
+
+    /// Returns the chip's area, if it has found room.
+    fn draw_chip(&self, sheet: &mut Sheet, frame: &Frame<'_>, mark: &Mark<'_>) -> Option<Area> {
+        let chip = mark.chip.as_ref().filter(|_| !frame.hides_answers())?;
+        let size = (chip.width(), chip.height());
+        let area = sheet.room.clearest(size, &self.around(mark, size))?;
+        let is_filled = mark.is_origin && !matches!(mark.entry.subject, Subject::Version { .. });
+        chip.draw(sheet, area, mark.letter.filter(|_| is_filled).map(hue));
+        name_detail(sheet, frame.input.options, area, "stamp", mark.index, &chip.spoken());
+        Some(area)
     }
 
     /// Writes what the server did, unless the arrows say it. The note is red where that violated a property.
@@ -261,12 +317,33 @@ impl<'a> Diagram<'a> {
     }
 }
 
+/// The Lamport time of an event whose chip shows another clock.
+fn second_clock(frame: &Frame<'_>, entry: &LogEntry) -> Option<u64> {
+    let stamp = entry.stamp()?;
+    if frame.only.is_some() || frame.clock_of(stamp) == ClockKind::Lamport { None } else { Some(stamp.lamport?.0) }
+}
+
+/// An event's name, with its second clock.
+fn tag(frame: &Frame<'_>, mark: &Mark<'_>) -> Label {
+    let name = name_of(frame.run, mark.index, mark.entry);
+    match second_clock(frame, mark.entry) {
+        Some(time) => Label::new(format!("{name} L={time}"), 12.0, Role::Ink),
+        None => Label::new(name, 12.0, Role::Muted),
+    }
+}
+
 /// Whether an entry's note matters more than the others.
 fn is_urgent(frame: &Frame<'_>, entry: &LogEntry) -> bool {
     entry.activity == Activity::HoldBack || frame.violations.contains(&entry.event)
 }
 
-fn activity(frame: &Frame<'_>, entry: &LogEntry) -> String {
+pub(super) fn activity(frame: &Frame<'_>, entry: &LogEntry) -> String {
+    // Without the chips, only this note tells the written value.
+    if frame.hides_answers()
+        && let (Activity::Write(client), Subject::Version { key, value, .. }) = (entry.activity, &entry.subject)
+    {
+        return format!("{}: {} = {value}", frame.name(client), words::key_name(u64::from(*key)));
+    }
     let (key, client) = match entry.activity {
         Activity::Local => ("does.local", None),
         Activity::Send => ("does.send", None),
@@ -287,7 +364,7 @@ fn draw_mark(sheet: &mut Sheet, frame: &Frame<'_>, comparison: &Comparison, mark
     let Mark { entry, at, radius, .. } = *mark;
     let id = || selection::id(frame.log, (mark.index, entry));
     match mark.letter.filter(|_| entry.activity != Activity::DropCopy) {
-        Some(letter) => draw_letter(sheet, at, radius, letter, entry.activity != Activity::HoldBack),
+        Some(letter) => draw_letter(sheet, frame, at, radius, letter, entry.activity != Activity::HoldBack),
         None => {
             let is_hollow = matches!(entry.activity, Activity::HoldBack | Activity::DropCopy);
             let (fill, rim) = if is_hollow { (Role::Paper, Role::Ink) } else { (Role::Ink, Role::Paper) };
@@ -304,10 +381,14 @@ fn draw_mark(sheet: &mut Sheet, frame: &Frame<'_>, comparison: &Comparison, mark
     sheet.reserve(area);
     sheet.describe(area, id, || {
         let (node, time, clock) = (frame.name(entry.node), frame.time(entry.at_us), Cells::new(frame, entry, 12.0).spoken());
+        let clock = if frame.hides_answers() { "?".to_owned() } else { clock };
         let args = [("node", &*node), ("time", &*time), ("does", &*activity(frame, entry)), ("clock", &*clock)];
-        let event = render::capital(frame.say("spoken.event", &args));
+        let mut event = render::capital(frame.say("spoken.event", &args));
+        if let Some(time) = second_clock(frame, entry) {
+            event += &format!(" {} {time}.", frame.word("lamport"));
+        }
         match mark.letter {
-            Some(letter) => format!("{}: {event} {}", super::LETTERS[letter], comparison.spoken(frame)),
+            Some(letter) => format!("{}: {event} {}", frame.letters[letter], comparison.spoken(frame)),
             None => event,
         }
     });

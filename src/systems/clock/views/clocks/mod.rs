@@ -3,6 +3,8 @@
 //! The compared things are called A and B. In causal broadcast they are messages, and with version vectors they are versions,
 //! so each can appear at several events.
 //!
+//! A run with named events, and any run of processes without its answers, is drawn by `exercise`.
+//!
 //! Three more views show the same events with one kind of clock each. Their card explains the latest timestamp, unless it compares.
 
 mod arrows;
@@ -10,6 +12,7 @@ mod card;
 pub(super) mod chips;
 mod comparison;
 mod diagram;
+mod exercise;
 mod order_axis;
 mod rule;
 mod selection;
@@ -27,7 +30,9 @@ use crate::systems::clock::Clocks;
 use crate::systems::clock::core::Vector;
 use crate::systems::clock::core::config::Mode;
 use crate::systems::clock::core::stamp::{Actor, Stamp};
+use crate::systems::clock::given::events::are_named;
 use crate::systems::clock::journal::event_log::{EventLog, LogEntry, Subject};
+use crate::systems::given::Answers;
 use crate::systems::past::Past;
 use crate::systems::{Axis, PastView, ViewInput};
 use crate::words;
@@ -41,8 +46,8 @@ pub(crate) const LAMPORT: PastView =
 pub(crate) const VECTOR: PastView =
     PastView { id: "vector", axis: Axis::None, draw: |input, past| draw(input, past, Some(ClockKind::Vector)) };
 
-/// The names of the two compared things.
-const LETTERS: [&str; 2] = ["A", "B"];
+/// The names of the two compared things. The first pair that names no node is used.
+const LETTERS: [[&str; 2]; 3] = [["A", "B"], ["X", "Y"], ["α", "β"]];
 /// The greatest number of events in the picture.
 const EVENTS_MAX: usize = 80;
 /// The height of a stage below which the card is a strip, pixels.
@@ -65,6 +70,9 @@ struct Frame<'a> {
     log: &'a EventLog,
     /// The clock of a view that shows only one kind.
     only: Option<ClockKind>,
+    answers: Answers,
+    /// The names of A and B.
+    letters: [&'static str; 2],
     /// A and B with their indexes in the log. There may be fewer.
     compared: Vec<(usize, &'a LogEntry)>,
     /// The events at which a property was violated.
@@ -75,16 +83,31 @@ struct Frame<'a> {
     actors: Vec<Actor>,
 }
 
+pub(crate) fn draw_question(input: &ViewInput<'_>, past: Past<'_>, answers: Answers) -> Option<Scene> {
+    Some(draw_frame(&Frame::new(input, past, None, answers)?, past))
+}
+
 /// Draws the view.
 fn draw(input: &ViewInput<'_>, past: Past<'_>, only: Option<ClockKind>) -> Scene {
     let mut sheet = Sheet::new(input.options);
     let stage = Area { left: 0.0, top: 0.0, width: input.options.width, height: input.options.height };
-    let Some(frame) = Frame::new(input, past, only) else {
+    let Some(frame) = Frame::new(input, past, only, Answers::Shown) else {
         let text = words::word(input.options.lang, "clocks.none");
         let label = Label::new("", 12.0, Role::Muted).wrapped(text, 16.0, Role::Muted, stage.width - 24.0, 3);
         sheet.label(&label, &[(stage.middle(), Anchor::Middle)]);
         return sheet.finish(text.to_owned());
     };
+    draw_frame(&frame, past)
+}
+
+fn draw_frame(frame: &Frame<'_>, past: Past<'_>) -> Scene {
+    let has_processes = matches!(frame.run.world().deployment().mode(), Mode::Processes(_));
+    if frame.only.is_none() && has_processes && (frame.hides_answers() || are_named(frame.run)) {
+        return exercise::draw(frame, past);
+    }
+    let options = frame.input.options;
+    let mut sheet = Sheet::new(options);
+    let stage = Area { left: 0.0, top: 0.0, width: options.width, height: options.height };
     let (margin, gap) = if frame.is_narrow() || frame.is_low() { (4.0, 0.0) } else { (10.0, 6.0) };
     let card_height = match (frame.is_low(), frame.is_narrow()) {
         (true, _) => 50.0,
@@ -94,10 +117,14 @@ fn draw(input: &ViewInput<'_>, past: Past<'_>, only: Option<ClockKind>) -> Scene
     let inner = stage.inset(margin);
     let (above, card) = inner.split_top(inner.height - f64::min(card_height, inner.height / 2.0));
     let (lanes, _) = above.split_top(above.height - gap);
-    let comparison = Comparison::new(&frame);
-    card::draw(&mut sheet, &frame, &comparison, card);
-    diagram::draw(&mut sheet, &frame, past, &comparison, lanes);
-    sheet.finish(format!("{} {}", frame.word("summary"), comparison.spoken(&frame)))
+    let comparison = Comparison::new(frame);
+    card::draw(&mut sheet, frame, &comparison, card);
+    diagram::draw(&mut sheet, frame, past, &comparison, lanes);
+    sheet.finish(format!("{} {}", frame.word("summary"), comparison.spoken(frame)))
+}
+
+fn names_node(input: &ViewInput<'_>, letters: [&str; 2]) -> bool {
+    letters.iter().any(|letter| input.names.nodes.node(letter).is_some())
 }
 
 /// The hue of A (0) or B (1).
@@ -115,18 +142,19 @@ impl ViewFrame for Frame<'_> {
 
 impl<'a> Frame<'a> {
     /// The frame of a run with logical clocks; `None` for any other run.
-    fn new(input: &'a ViewInput<'a>, past: Past<'_>, only: Option<ClockKind>) -> Option<Frame<'a>> {
+    fn new(input: &'a ViewInput<'a>, past: Past<'_>, only: Option<ClockKind>, answers: Answers) -> Option<Frame<'a>> {
         let run = CheckedWorld::<Clocks>::of(input.run)?;
         if matches!(run.world().deployment().mode(), Mode::TrueTime | Mode::Sync) {
             return None;
         }
         let log = run.checks().event_log();
-        let verdicts = if input.run.fallen() > 0 { input.run.verdicts() } else { Vec::new() };
+        let verdicts = if input.run.fallen() > 0 && answers == Answers::Shown { input.run.verdicts() } else { Vec::new() };
         let evidence: Vec<_> = verdicts.iter().filter_map(|verdict| verdict.witness.as_ref()).collect();
         let action_us = past.attention().latest_us().filter(|_| run.world().plan().is_playground() && evidence.is_empty());
         let selected = input.options.selected.as_deref();
         let mut compared = selection::compared(log, selected, action_us, &evidence);
-        if only.is_some() && selected.is_none() && !selection::is_new_local_pair(log, &compared) {
+        let explains_rule = only.is_some() && selected.is_none() && !selection::is_new_local_pair(log, &compared);
+        if explains_rule || answers == Answers::Hidden {
             compared.clear();
         }
         let mut entries = Vector::new();
@@ -142,11 +170,22 @@ impl<'a> Frame<'a> {
             run,
             log,
             only,
+            answers,
+            letters: LETTERS.into_iter().find(|pair| !names_node(input, *pair)).unwrap_or(LETTERS[0]),
             compared,
             violations: evidence.iter().filter_map(|evidence| evidence.event).collect(),
             prefers_counters: verdicts.iter().any(|verdict| verdict.property == "clock-condition" && verdict.witness.is_some()),
             actors: entries.iter().map(|(actor, _)| *actor).collect(),
         })
+    }
+
+    fn hides_answers(&self) -> bool {
+        self.answers == Answers::Hidden
+    }
+
+    /// A process's name, with a prime for each restart.
+    fn actor_name(&self, actor: Actor) -> String {
+        self.name(actor.node) + &"'".repeat(actor.incarnation.min(3) as usize)
     }
 
     fn is_narrow(&self) -> bool {

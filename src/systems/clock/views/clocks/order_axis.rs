@@ -75,6 +75,15 @@ impl OrderAxis {
         (axis.cursor() <= plot.right()).then_some(axis)
     }
 
+    /// An axis through these times with their x, of which there are at least two. It ends at the cursor.
+    pub(super) fn through(knots: Vec<(f64, f64)>, now_us: f64) -> OrderAxis {
+        let mut axis = OrderAxis { end: knots[knots.len() - 1], knots };
+        let cursor = (now_us, axis.x(now_us));
+        axis.knots.truncate(axis.knots.partition_point(|(at_us, _)| *at_us <= now_us).max(1));
+        axis.knots.push(cursor);
+        axis
+    }
+
     /// Tells the page where the times are.
     pub(super) fn mark(&self, sheet: &mut Sheet, plot: Area) {
         for (at_us, x) in self.knots.iter().chain([&self.end]) {

@@ -63,7 +63,7 @@ fn rule_of_receipt(actor: Actor, before: &Stamp, message: &Stamp, after: &Stamp)
 }
 
 /// `None` for a stamp that is too long for a sentence, such as an interval tree.
-fn stamp_text(stamp: &Stamp, servers: u16, lang: Lang) -> Option<String> {
+pub(in crate::systems::clock) fn stamp_text(stamp: &Stamp, servers: u16, lang: Lang) -> Option<String> {
     if let Some(vector) = &stamp.vector {
         if servers > ENTRIES_MAX {
             return None;

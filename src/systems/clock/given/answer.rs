@@ -1,0 +1,94 @@
+//! The answer to the question which events are concurrent.
+
+use super::events::{Events, NamedEvent};
+use super::story;
+use crate::base::sorted;
+use crate::contract::system::CheckedWorld;
+use crate::drawing::text::joined;
+use crate::systems::ViewInput;
+use crate::systems::clock::Clocks;
+use crate::systems::clock::core::Order;
+use crate::systems::given::{GivenAnswer, Answers};
+use crate::words::{self, Lang, render};
+
+/// A run with more events has left its diagram behind.
+const EVENTS_MAX: usize = 80;
+
+pub(super) fn of(input: &ViewInput<'_>, answers: Answers) -> Option<GivenAnswer> {
+    let live = CheckedWorld::<Clocks>::of(input.run)?;
+    if live.world().deployment().script.is_none() || live.checks().event_log().indexes().end > EVENTS_MAX {
+        return None;
+    }
+    let lang = input.options.lang;
+    let events = Events::of(live);
+    let selected = events.selected(input.options.selected.as_deref());
+    let mut caption = String::new();
+    let reason = match (answers, selected) {
+        (Answers::Hidden, _) => say(lang, "task", &[]),
+        (Answers::Shown, None) => say(lang, "select", &[]),
+        (Answers::Shown, Some(event)) => {
+            caption = story::sentence(live, event.index, lang).unwrap_or_default();
+            causes_and_effects(&events, event, lang)
+        }
+    };
+    let reason = joined(deviation(&events, input).into_iter().chain([reason]), " ");
+    Some(GivenAnswer { headline: headline(&events, selected, answers, lang), reason, caption, trial: None })
+}
+
+pub(crate) fn headline(events: &Events<'_>, selected: Option<&NamedEvent<'_>>, answers: Answers, lang: Lang) -> String {
+    match (answers, selected) {
+        (Answers::Hidden, None) => say(lang, "ask", &[]),
+        (Answers::Hidden, Some(event)) => say(lang, "ask-about", &[("name", &event.name)]),
+        (Answers::Shown, None) => concurrent_pairs(events, lang),
+        (Answers::Shown, Some(event)) => {
+            let others = names(events, event, Order::Concurrent);
+            let key = if others.is_empty() { "ordered" } else { "concurrent" };
+            say(lang, key, &[("name", &event.name), ("others", &others.join(", "))])
+        }
+    }
+}
+
+/// The sentence on how faults have made the run differ from its diagram.
+pub(crate) fn deviation(events: &Events<'_>, input: &ViewInput<'_>) -> Option<String> {
+    let lang = input.options.lang;
+    let mut missing = Vec::new();
+    for scripted in events.outstanding() {
+        if (scripted.at_us as f64) < input.now_us {
+            missing.push(scripted.name.clone());
+        }
+    }
+    if !missing.is_empty() {
+        return Some(say(lang, "missing", &[("n", &missing.len().to_string()), ("names", &render::listed(lang, &missing))]));
+    }
+    events.are_reordered().then(|| say(lang, "reordered", &[]))
+}
+
+fn concurrent_pairs(events: &Events<'_>, lang: Lang) -> String {
+    let orders = events.all.iter().flat_map(|event| events.orders(event));
+    let pairs = orders.filter(|order| *order == Order::Concurrent).count() / 2;
+    say(lang, if pairs == 0 { "no-pairs" } else { "pairs" }, &[("n", &pairs.to_string())])
+}
+
+fn causes_and_effects(events: &Events<'_>, event: &NamedEvent<'_>, lang: Lang) -> String {
+    let list = |order| match &names(events, event, order)[..] {
+        [] => say(lang, "no-event", &[]),
+        names => render::listed(lang, names),
+    };
+    say(lang, "between", &[("before", &list(Order::Before)), ("after", &list(Order::After))])
+}
+
+/// The names of the events that have this order relative to one. They are sorted so that e2 precedes e10.
+fn names(events: &Events<'_>, to: &NamedEvent<'_>, wanted: Order) -> Vec<String> {
+    let mut names = Vec::new();
+    for (event, order) in events.all.iter().zip(events.orders(to)) {
+        if order == wanted {
+            names.push(event.name.clone());
+        }
+    }
+    sorted::sort_by_key(&mut names, |name| (name.trim_end_matches(char::is_numeric).to_owned(), name.len(), name.clone()));
+    names
+}
+
+fn say(lang: Lang, key: &str, args: &[(&str, &str)]) -> String {
+    words::format(lang, &format!("clock.given.{key}"), args)
+}

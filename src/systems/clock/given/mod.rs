@@ -1,0 +1,106 @@
+//! A run that starts from a typed diagram of events. The plan's design keeps the text under the key `diagram`.
+//!
+//! `syntax` finds the rows and arrows in the text, and `schedule` makes a script of them. `events` reads what the run has made of
+//! the script, which `answer` and `story` put into words.
+
+pub(super) mod answer;
+pub(super) mod events;
+mod schedule;
+pub(super) mod story;
+mod syntax;
+
+pub(super) use syntax::{NAME_MAX, is_name};
+
+use super::core::script::Script;
+use super::views;
+use crate::base::NodeId;
+use crate::contract::validate::OpenError;
+use crate::sim::plan::{PLAYGROUND, Plan};
+use crate::systems::given::{Mistake, Question};
+use crate::systems::playground::set_in;
+use crate::words::{self, Lang};
+use serde_json::{Value, json};
+
+pub(super) static QUESTION: Question = Question {
+    view: "clocks",
+    example: "P: a b f\nQ: c d e\nR: g h\nb -> d\ne -> h\n",
+    read,
+    text,
+    start_us: |plan| script_of(plan).ok().flatten().map_or(0, |script| script.end_us()),
+    answer: answer::of,
+    draw: views::clocks::draw_question,
+};
+
+const KEY: &str = "diagram";
+/// The delay of the messages that the reader adds, as in the playground.
+const DELAY_US: u64 = 60_000;
+
+/// A line of the text, for error messages.
+#[derive(Clone, Copy)]
+struct Line {
+    number: usize,
+    lang: Lang,
+}
+
+impl Line {
+    fn mistake(self, key: &str, args: &[(&str, &str)]) -> Mistake {
+        Mistake { line: Some(self.number), message: words::format(self.lang, &format!("clock.given.error.{key}"), args) }
+    }
+}
+
+fn read(text: &str, lang: Lang) -> Result<Plan, Mistake> {
+    let script = schedule::script(text, lang)?;
+    let mut plan = Plan::new("clock", script.processes.len() as u16, 1);
+    for name in [PLAYGROUND, "lamport", "vector"] {
+        set_in(&mut plan.settings, name, 1);
+    }
+    plan.network.default.delay_us_min = DELAY_US;
+    plan.network.default.delay_us_max = DELAY_US;
+    plan.design = Some(json!({ KEY: text }).to_string());
+    Ok(plan)
+}
+
+fn design(plan: &Plan) -> Option<Value> {
+    serde_json::from_str(plan.design.as_ref()?).ok()
+}
+
+fn text(plan: &Plan) -> Option<String> {
+    Some(design(plan)?.get(KEY)?.as_str()?.to_owned())
+}
+
+/// The script of a plan's diagram, if it has one.
+pub(super) fn script_of(plan: &Plan) -> Result<Option<Script>, OpenError> {
+    let Some(Value::Object(design)) = design(plan) else { return Ok(None) };
+    // Any other design is for the other run of a pair. A misspelled key gets the error below.
+    if !design.keys().any(|key| key.to_ascii_lowercase().starts_with("dia")) {
+        return Ok(None);
+    }
+    if let Some(other) = design.keys().find(|key| *key != KEY) {
+        let message = format!("the design of a clock run has no key `{other}`");
+        return Err(OpenError::new(format!("design.{other}"), "bad-design", message, "its only key is `diagram`"));
+    }
+    let refusal = |message: String| {
+        let hint = "write a row per process, such as `P: a b c`, and then the messages, such as `b -> d`";
+        OpenError::new("design.diagram", "bad-design", message, hint)
+    };
+    let Some(Value::String(text)) = design.get(KEY) else { return Err(refusal("the diagram must be a text".to_owned())) };
+    match schedule::script(text, Lang::En) {
+        Ok(script) => Ok(Some(script)),
+        Err(Mistake { line: Some(line), message }) => {
+            let place = format!("design.diagram.line[{line}]");
+            Err(OpenError { place, ..refusal(format!("line {line} of the diagram: {message}")) })
+        }
+        Err(Mistake { line: None, message }) => Err(refusal(message)),
+    }
+}
+
+/// The number of processes in a plan's diagram.
+pub(super) fn servers(plan: &Plan) -> Option<u16> {
+    Some(script_of(plan).ok()??.processes.len() as u16)
+}
+
+/// A process's name, unless it is the usual one.
+pub(super) fn node_name(script: &Script, node: NodeId) -> Option<String> {
+    let name = script.processes.get(node.index())?;
+    if name.eq_ignore_ascii_case(&format!("S{}", node.0 + 1)) { None } else { Some(name.clone()) }
+}
