@@ -92,5 +92,5 @@ fn a_run_from_given_logs_begins_with_the_answer_even_if_an_election_starts_at_on
 fn an_event_of_a_given_diagram_is_selected_by_its_name() {
     let diagram = "system = 'clock'\n[plan.design]\ndiagram = '''\nA: a b\nB: c d\na -> d\n'''";
     assert_eq!(rows(&netsplit("run - --json --select b", diagram), "answer")[0]["headline"], "b is concurrent with c, d");
-    assert!(netsplit("svg - --select b", diagram).contains("b is concurrent with c, d"));
+    assert!(netsplit("svg - --select b", diagram).contains("Hollow: concurrent with b."));
 }
