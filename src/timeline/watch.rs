@@ -1,6 +1,6 @@
 //! Evaluation of predicates, event by event.
 
-use super::predicate::{Compare, Count, Operand, Predicate, SERVICE, Test};
+use super::predicate::{Compare, Count, MISSING, Operand, Predicate, SERVICE, Test};
 use super::text_values::{self, Part};
 use crate::base::encode::digest;
 use crate::base::time::SECOND;
@@ -305,7 +305,11 @@ fn compares(run: &dyn Run, node: &NodeView, test: &Test) -> bool {
     if test.is_of_presence() {
         let is_missing = match stored::key_in(&test.field) {
             Some(key) => run.stored(node.id).values_of(key).next().is_none(),
-            None => field_of(node, &test.field).is_none(),
+            None => match field_of(node, &test.field).as_deref() {
+                // A user's own value may be this very word.
+                Some(FieldValue::Data(text)) => word(text, MISSING).is_eq(),
+                value => value.is_none(),
+            },
         };
         return is_missing == (test.compare == Compare::Equal);
     }

@@ -1061,6 +1061,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("service.none-running", "No server is running."),
     ("service.few-running", "Only {n} of {all} {all|server|servers} {n|is|are} running. A request needs {needed}."),
     ("service.few-reached", "{client} reaches {n} of {all} {all|server|servers}. A request needs {needed}."),
+    ("service.broken-quorum", "The quorum rule is broken in this run."),
     ("service.few-voting", "Only {n} of {all} {all|node|nodes} may vote after the restarts. A quorum needs {needed}."),
     ("service.few-connected", "{client} finds no side with more than {n} of {all} {all|node|nodes}. A quorum needs {needed}."),
     ("service.up", "Clients get answers"),

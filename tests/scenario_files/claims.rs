@@ -43,6 +43,7 @@ fn a_claim_that_checks_nothing_passes_with_a_notice() {
         (PLAN, "at most 3 servers with role = leader", "cannot exceed 3"),
         (PLAN, "S2.term < 5 s", "not a time"),
         (PLAN, "S2.role > candidate", "does not suit"),
+        (PLAN, "S2.store != S3.store", "`S3.store` is compared as text"),
         (CLOCK, "S2.vector != (1, 1)", "is `(1, 1, 0)`"),
         (CLOCK, "not S2.vector = empty", "does not suit"),
         (CLOCK, "S2.vector < 5", "does not suit"),
@@ -111,6 +112,12 @@ fn a_failed_claim_is_quoted_with_what_was_found() {
         let failure = verified(&expecting(PLAN, claim)).failures.remove(0);
         assert_eq!(failure.message, format!("expectation 1 at 1.000 s: not true: {claim} (found: {found})"));
     }
+}
+
+#[test]
+fn a_failed_comparison_of_two_fields_says_why() {
+    let failure = verified(&expecting(CLOCK, "S2.vector > S1.vector")).failures.remove(0);
+    assert!(failure.message.contains("`S1.vector` is compared as text"), "{}", failure.message);
 }
 
 #[test]

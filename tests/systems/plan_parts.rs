@@ -2,6 +2,7 @@
 
 use crate::support::lab::lab_at;
 use crate::support::scenarios::{from_toml, plan_of};
+use netsplit::base::RunSide;
 use netsplit::base::time::SECOND;
 use netsplit::lab::file_notices::Origin;
 use netsplit::lab::playback::Playback;
@@ -165,4 +166,23 @@ fn the_range_of_servers_is_that_of_the_system() {
     for (system, servers, range) in [("clock", 3, [1, 64]), ("commit", 3, [2, 13]), ("lock", 4, [2, 64]), ("raft", 3, [1, 999])] {
         assert_eq!(lab_at(from_toml(&plan(system, servers, "")).plan, 0).server_range(), range, "{system}");
     }
+}
+
+#[test]
+fn a_status_card_says_that_its_quorum_rule_is_broken() {
+    let crashes = ["S1", "S2", "S3"].map(|node| format!("{{ at = '1 s', do = {{ crash = '{node}' }} }}")).join(", ");
+    let reason = |text: &str| played(text).service(RunSide::First).expect("a card").reason;
+    let rules = [("pbft", "small_quorum"), ("hotstuff", "short_quorum"), ("paxos", "even_majority"), ("store", "half_quorum")];
+    for (system, rule) in rules {
+        let text = plan(system, 4, &format!("faults = [{crashes}]"));
+        assert!(!reason(&text).contains("broken"), "{system}");
+        let broken = reason(&format!("{text}mutants = ['{rule}']"));
+        assert!(broken.ends_with("needs 2. The quorum rule is broken in this run."), "{system}: {broken}");
+    }
+}
+
+#[test]
+fn a_proposed_value_may_be_the_word_for_no_value() {
+    assert!(ends_with(&asks("paxos", 3, "propose missing"), "c1.learned = missing"));
+    assert!(ends_with(&asks("paxos", 3, "propose found"), "c1.learned != missing"));
 }

@@ -4,10 +4,11 @@ use crate::base::{NodeId, RunSide};
 use crate::contract::inspect::{FieldValue, NodeStatus};
 use crate::contract::run::Run;
 use crate::contract::{consistency, pair, stored};
+use crate::scenario::names;
 use crate::scenario::schema::Time;
 use crate::sim::naming::NodeNames;
 use crate::systems;
-use crate::timeline::predicate::{Compare, Predicate, SERVICE, Test};
+use crate::timeline::predicate::{Compare, Operand, Predicate, SERVICE, Test};
 use crate::timeline::watch::{Watch, field_of, passes};
 
 /// The most nodes that are listed for one condition.
@@ -152,7 +153,16 @@ fn values_of_nodes(of: &[NodeId], tests: &[Test], run: &dyn Run) -> Vec<String> 
     if nodes.len() > NODES_MAX {
         lines.push(format!("and {} more", nodes.len() - NODES_MAX));
     }
+    lines.extend(tests.iter().filter_map(|test| field_as_text(test, run)));
     lines
+}
+
+/// Explains a test such as `S1.store = S2.store`, whose value only looks like a node's field.
+pub(super) fn field_as_text(test: &Test, run: &dyn Run) -> Option<String> {
+    let Operand::Name(text) = &test.with else { return None };
+    let (node, field) = text.rsplit_once('.')?;
+    let is_field = run.naming().node(node).is_some() && names::field(field, run.info()).is_ok();
+    is_field.then(|| format!("`{text}` is compared as text, not as a field"))
 }
 
 fn field_text(run: &dyn Run, node: NodeId, field: &str) -> String {

@@ -1,6 +1,6 @@
 //! Finds out whether a true condition has checked nothing, as `no server with lamport > 5` has while that clock is off.
 
-use super::actual::{field_values, value_text, verdict_value};
+use super::actual::{field_as_text, field_values, value_text, verdict_value};
 use crate::base::{NodeId, RunSide};
 use crate::contract::inspect::FieldValue;
 use crate::contract::run::Run;
@@ -74,6 +74,9 @@ impl Situation<'_> {
             return Some(self.reason(&format!("the count of nodes cannot exceed {}", nodes.len()), "write a smaller number"));
         }
         for test in tests.iter().filter(|test| !test.is_of_presence()) {
+            if let Some(why) = field_as_text(test, self.run) {
+                return Some(self.reason(&why, "compare each field with a value"));
+            }
             let reason = self.foreign_role(&nodes, test).or_else(|| self.unlike_values(&nodes, test));
             if let Some(reason) = reason.or_else(|| self.missing_value(&nodes, count, tests, test)) {
                 return Some(reason);

@@ -64,6 +64,10 @@ impl Phrase {
         self.with(name, Value::Text(text))
     }
 
+    pub(super) fn states_quorum(&self) -> bool {
+        self.args.iter().any(|(name, _)| *name == "needed")
+    }
+
     /// The node that fills `{client}`.
     pub(crate) fn client(&self) -> Option<NodeId> {
         match self.args.iter().find(|(name, _)| *name == "client")? {

@@ -14,6 +14,8 @@ use std::cell::Cell;
 const FOLLOWED_MAX: usize = 16;
 /// A sentence counts more stopped nodes than these instead of naming them.
 const NAMED_MAX: usize = 3;
+/// The systems' rules that set the size of a quorum.
+const QUORUM_RULES: [&str; 4] = ["quorum", "prepare_quorum", "majority", "majority_of"];
 
 /// A run at a time between its last event and its next one.
 pub(crate) struct Probe<'a> {
@@ -43,7 +45,20 @@ impl Probe<'_> {
         if service.lacks_cause() || !service.state.is_outage() {
             service.reason.extend(probe.loss());
         }
+        if service.reason.iter().any(Phrase::states_quorum) && probe.has_broken_quorum() {
+            service.reason.push(Phrase::new("service.broken-quorum"));
+        }
         Some(Service { alarm_us: probe.alarm_us.get(), ..service })
+    }
+
+    fn has_broken_quorum(&self) -> bool {
+        let known = &self.run.info().mutants;
+        for id in &self.plan.mutants {
+            if known.iter().any(|mutant| mutant.id == id.as_str() && QUORUM_RULES.contains(&mutant.rule)) {
+                return true;
+            }
+        }
+        false
     }
 
     /// Whether a time has come. If not, the service is judged again then.

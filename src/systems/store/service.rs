@@ -10,7 +10,8 @@ pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<Store>) -> Service {
     // Resending, and finding a coordinator that answers, are part of a usual request.
     let expectation = Expectation::within(probe, 0, config.timeout_us);
     if config.mode == Mode::Cp {
-        return Quorum::majority(probe.servers(), Route::Direct).service(probe, &expectation);
+        let needed = config.rules.majority_of(config.replicas.into(), None);
+        return Quorum { members: probe.servers(), needed, route: Route::Direct }.service(probe, &expectation);
     }
     let service = Quorum::of_servers(probe, config.ap.r.min(config.ap.w).into()).service(probe, &expectation);
     let larger = Quorum::of_servers(probe, config.ap.r.max(config.ap.w).into());
