@@ -99,8 +99,8 @@ for (const [name, path] of Object.entries({ "host/fence.ts": "fence.js", "host/s
 // The style sheets that are not inlined.
 await build({
   ...SHORT,
-  entryPoints: ["code", "drag", "embed-lab", "make-lesson", "glossary", "manual", "play", "scorm", "walkthrough"].map((name) =>
-    join(www, `styles/${name}.css`),
+  entryPoints: ["code", "drag", "embed-lab", "make-lesson", "given", "glossary", "manual", "play", "scorm", "walkthrough"].map(
+    (name) => join(www, `styles/${name}.css`),
   ),
   outdir: join(site, "styles"),
 });

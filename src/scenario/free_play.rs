@@ -5,7 +5,9 @@ use super::compile::{Compiled, compile};
 use super::library::{self, decoded};
 use super::schema::Scenario;
 use crate::sim::plan::Plan;
+use crate::systems::given::Question;
 use crate::systems::{info, linked};
+use crate::words::Lang;
 use std::sync::LazyLock;
 
 /// The free plays and playgrounds of all linked systems.
@@ -35,11 +37,21 @@ pub(crate) fn of_system(system: &str) -> impl Iterator<Item = Compiled> {
 /// The playground or free play that a plan started from. Free play is recognized by its scripted requests and actions.
 pub(crate) fn of_plan(plan: &Plan) -> Option<Compiled> {
     if plan.is_playground() {
-        return playground(&plan.system);
+        return given(plan).or_else(|| playground(&plan.system));
     }
     // Clients have other numbers in a cluster of another size.
     let script = |plan: &Plan| -> Vec<_> {
         plan.workload.operations.iter().map(|planned| (planned.at_us, planned.operation.clone())).collect()
     };
     of_system(&plan.system).find(|free| script(&free.plan) == script(plan) && plan.faults.starts_with(&free.plan.faults))
+}
+
+/// The playground that the form makes of a plan's starting point.
+fn given(plan: &Plan) -> Option<Compiled> {
+    let question = Question::of(plan)?;
+    let mut origin = playground(&plan.system)?;
+    origin.plan = (question.read)(&(question.text)(plan)?, Lang::En).unwrap_or_else(|_| plan.clone());
+    origin.lesson.view = question.view.to_owned();
+    origin.lesson.start_us = (question.start_us)(plan);
+    Some(origin)
 }

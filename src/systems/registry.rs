@@ -3,6 +3,7 @@
 use super::board::BoardSpec;
 use super::decisive::Decisive;
 use super::diagram::DiagramInput;
+use super::given::Question;
 use super::past::Past;
 use super::playground::Setup;
 use super::programs::ProgramFacts;
@@ -55,6 +56,7 @@ pub(super) struct Hooks {
     pub(super) is_refusal: fn(&str) -> bool,
     pub(super) design_notices: fn(&Plan, Lang) -> Vec<(String, String)>,
     pub(super) playground: Option<&'static Setup>,
+    pub(super) question: fn() -> Option<&'static Question>,
     pub(super) decisive: &'static [Decisive],
     pub(super) service: fn(&dyn Run, u64) -> Option<Service>,
     pub(super) listed_choice: fn(&str) -> Option<&'static str>,
@@ -97,6 +99,7 @@ impl Hooks {
         is_refusal: |_| false,
         design_notices: |_, _| Vec::new(),
         playground: None,
+        question: || None,
         decisive: &[],
         service: |_, _| None,
         listed_choice: |_| None,
@@ -116,6 +119,7 @@ macro_rules! register {
         #[doc(hidden)]
         #[allow(non_upper_case_globals)]
         pub mod packages {
+            pub use super::given::Question;
             pub use super::registry::Package;
             $(pub static $system: Package = Package {
                 entry: &super::$system::ENTRY,
@@ -242,6 +246,11 @@ pub(crate) fn design_notices(plan: &Plan, lang: Lang) -> Vec<(String, String)> {
 /// The controls of a system's playground, if it has one.
 pub(crate) fn playground_setup(system: &str) -> Option<&'static Setup> {
     hooks_of(system).playground
+}
+
+/// A system's starting point, if it has one in this module.
+pub(crate) fn question(system: &str) -> Option<&'static Question> {
+    (hooks_of(system).question)()
 }
 
 /// The kinds of events at which a system's playground slows down.

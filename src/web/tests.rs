@@ -104,7 +104,7 @@ fn declarations() -> String {
         lab::playback { FaultBoard, QuickAction }
         lab::playback { MovableRow, MovedRow, PlaygroundRow, SetupControlRow, SweepRow }
         lab::playback { ProgramRow, ProvenanceRow, RequestForm, RouteRow, StoryRow, StoryStepRow, TickRow, TimeBarRow }
-        lab::playback { WalkthroughRow }
+        lab::playback { GivenAnswer, GivenRow, WalkthroughRow }
         lab::playback { MadeLesson, OutageRow, PacingRow, ServiceRow }
         scenario::suggestion { Rehearsal }
         lab::playback::kind { KindRow }

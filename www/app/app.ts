@@ -36,6 +36,7 @@ import { forgetBranches } from "./branches.ts";
 import { Captions } from "./caption.ts";
 import { Code } from "./code.ts";
 import { type Change, Frames } from "./frames.ts";
+import { followGiven } from "./given.ts";
 import { Look } from "./look.ts";
 import { Navigation } from "./navigation.ts";
 import { withParts } from "./on-demand.ts";
@@ -116,6 +117,7 @@ export class App {
     followCourse(this);
     recordProgress(this);
     followStepViews(this);
+    followGiven(this);
     this.settings.addEventListener("change", () => {
       this.lab?.pauseOn("violation", this.settings.values.stopAtViolation);
       this.changed("settings");

@@ -39,6 +39,13 @@ export const loadPlayground = () =>
     () => false,
   );
 
+/** Loads the form for a typed starting point. Resolves to nothing after reporting a failure. */
+export const loadGivenForm = () =>
+  tracked(Promise.all([import("../play/given-form.ts"), loadStyles("styles/given.css")])).then(
+    ([form]) => form,
+    () => void reportFailure(),
+  );
+
 /** Loads the links to the glossary and the bibliography. Without them, terms and sources stay plain text. */
 export const loadGlossary = () =>
   tracked(Promise.allSettled([import("../glossary/links.ts"), loadStyles("styles/glossary.css")]));

@@ -179,10 +179,12 @@ export async function playRecorded(app: App, from_us: number, to_us: number) {
 
 function playClean(app: App, plan: Result<Plan>, said: string) {
   const accepted = app.caption.accept(plan);
+  if (app.run.given) app.time.pause();
   if (!accepted || !restart(app, accepted.value, said)) return;
   const { from_us } = app.run.limits;
+  const waits = app.settings.reducedMotion || app.time.isPausedByReader || app.run.given !== null;
   if (from_us > 0) void app.time.seekTime(from_us);
-  else if (!app.settings.reducedMotion && !app.run.playing && !app.time.isPausedByReader) app.time.play();
+  else if (!waits && !app.run.playing) app.time.play();
 }
 
 /** Restarts a challenge without the reader's actions or an old version. The switches stay, unless the plan breaks the rules. */

@@ -3,6 +3,7 @@
  * room for a column, it shows only the first of them, and a button unfolds the rest.
  */
 
+import { loadGivenForm } from "../app/on-demand.ts";
 import { requestFrame } from "../app/settled.ts";
 import { h, setText } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
@@ -26,6 +27,7 @@ class Playground extends Part {
   #return = h("button", { type: "button", class: "play-return", onclick: () => this.app.walk.back() });
   #suggestion = document.createElement("netsplit-suggestion");
   #board = document.createElement("netsplit-board");
+  #givenForm = document.createElement("netsplit-given");
   #controls = h(
     "div",
     { class: "play-controls", id: "play-controls" },
@@ -58,7 +60,7 @@ class Playground extends Part {
     this.toggleAttribute("data-strip", isStrip);
     if (!isStrip) this.#unfold(false);
     // A strip has room for only one of the two, and its button promises the faults.
-    if (isStrip === (this.#controls.firstChild === this.#board)) return;
+    if (isStrip === (this.#board.nextSibling === this.#suggestion)) return;
     if (isStrip) this.#suggestion.before(this.#board);
     else this.#suggestion.after(this.#board);
   }
@@ -90,6 +92,17 @@ class Playground extends Part {
     const hasActions = document.querySelector("netsplit-actions") !== null;
     this.#toggle.hidden = !hasActions;
     this.#controls.hidden = !hasActions;
+    this.#offerGivenForm();
+  }
+
+  #offerGivenForm() {
+    const { given, limits } = this.app.run;
+    const isOffered = given !== null && limits.isFree;
+    setText(this.#toggle, isOffered ? t("Setup") : t("Faults"));
+    if (!isOffered) this.#givenForm.remove();
+    if (!isOffered || this.#givenForm.isConnected) return;
+    this.#controls.prepend(this.#givenForm);
+    void loadGivenForm();
   }
 
   get #isUnfolded() {

@@ -1,6 +1,7 @@
-/** `<netsplit-service>`: what clients get at the cursor, and why. A pair has a card for each run. */
+/** `<netsplit-service>`: what clients get at the cursor, and why. A pair has a card for each run. A typed question has its answer here. */
 
-import type { Service } from "../netsplit.js";
+import { givenAnswer } from "../app/given.ts";
+import type { Lab, Service } from "../netsplit.js";
 import { h, redraw, setText } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
@@ -12,10 +13,11 @@ const ANNOUNCE_MS = 800;
 const DRAW_MS = 125;
 
 class ServiceCard extends Part {
-  #cards = h("div", { class: "service-cards", role: "group", "aria-label": t("What clients get now") });
+  #cards = h("div", { class: "service-cards", role: "group" });
   /** The cards count seconds and events, so only this element is a live region. */
   #status = h("p", { role: "status", class: "hidden" });
   #services: Service[] = [];
+  #isAnswer = false;
   #hesitates = false;
   #drawnAt = 0;
   #announced = "";
@@ -24,7 +26,7 @@ class ServiceCard extends Part {
   setUp() {
     this.append(this.#cards, this.#status);
     // An action, or a key event in the caption, reaches the card in the same frame as the picture.
-    this.on(["open", "branches"], () => this.#draw());
+    this.on(["open", "branches", "look"], () => this.#draw());
     this.on(["caption"], () => this.app.caption.current.event?.weighty && this.#draw());
     this.on(["moment"], () => this.#follow());
     this.#draw();
@@ -36,7 +38,7 @@ class ServiceCard extends Part {
   }
 
   get #outages() {
-    return outagesOf(this.#services);
+    return this.#isAnswer ? spoken(this.#services) : outagesOf(this.#services);
   }
 
   #follow() {
@@ -49,25 +51,39 @@ class ServiceCard extends Part {
     const { lab } = this.app;
     if (!lab) return;
     const before = this.#outages;
-    const runs = this.app.run.isPair ? (["first", "second"] as const) : (["first"] as const);
-    const services = runs.flatMap((run) => lab.service(run) ?? []);
+    const answer = givenAnswer(this.app);
+    const services = answer ? [neutral(answer.headline, answer.reason)] : this.#servicesOf(lab);
     // During playback a new outage waits for one more drawing, so that an answer that is barely late causes no flash.
     this.#hesitates = isPlaying && !this.#hesitates && !/partial|down/.test(before) && outagesOf(services) !== before;
     if (this.#hesitates) return;
     this.#services = services;
+    this.#isAnswer = answer !== null;
+    this.toggleAttribute("data-answer", this.#isAnswer);
+    this.#cards.ariaLabel = answer ? t("The question") : t("What clients get now");
     redraw(this.#cards, this.#services.length, () => this.#services.map(emptyCard));
     for (const [n, service] of this.#services.entries()) fill(this.#cards.children[n] as HTMLElement, service);
     if (this.#outages === before) return;
+    if (this.app.look.hidesAnswers) setText(this.#status, "");
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => this.#announce(), ANNOUNCE_MS);
+  }
+
+  #servicesOf(lab: Lab) {
+    if (this.app.look.hidesAnswers) return [neutral(t("The answers are hidden"), "")];
+    const runs = this.app.run.isPair ? (["first", "second"] as const) : (["first"] as const);
+    return runs.flatMap((run) => lab.service(run) ?? []);
   }
 
   #announce() {
     if (this.#outages === this.#announced) return;
     this.#announced = this.#outages;
-    setText(this.#status, this.#services.map(({ headline, reason }) => `${headline}. ${reason}`).join(" "));
+    setText(this.#status, spoken(this.#services));
   }
 }
+
+const spoken = (services: Service[]) => services.map(({ headline, reason }) => `${headline}. ${reason}`).join(" ");
+
+const neutral = (headline: string, reason: string): Service => ({ state: "up", harm: false, headline, reason });
 
 /** A key for the states. Whether a working service is in use is no news. */
 const outagesOf = (services: Service[]) =>

@@ -3,8 +3,9 @@
 import { html, nothing, render } from "lit-html";
 import { keyed } from "lit-html/directives/keyed.js";
 import { live } from "lit-html/directives/live.js";
+import { loadGivenForm } from "../app/on-demand.ts";
 import { changePlayground, repeatActions, replayWith } from "../app/run-again.ts";
-import { requestFrame } from "../app/settled.ts";
+import { requestFrame, tracked } from "../app/settled.ts";
 import type { Plan, SetupControl } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
@@ -36,7 +37,7 @@ class Setup extends Part {
       html`
         <details ?open=${hasRoom}>
           <summary @click=${() => this.#reveal()}>${t("Setup")} <span class="muted" aria-hidden="true">${names}</span></summary>
-          <div class="setup-rows"><h3>${t("Changes here start a new run")}</h3>${rows}${this.#repeatButton()}</div>
+          <div class="setup-rows"><h3>${t("Changes here start a new run")}</h3>${rows}${this.#repeatButton()}${this.#givenButton()}</div>
         </details>`,
       this,
     );
@@ -61,6 +62,17 @@ class Setup extends Part {
   #repeat() {
     this.querySelector("summary")?.focus();
     void repeatActions(this.app, this.#repeatable);
+  }
+
+  #givenButton() {
+    const label = this.app.run.playground?.given;
+    if (!label) return nothing;
+    return html`<button type="button" @click=${() => tracked(this.#openGiven())}>${label}</button>`;
+  }
+
+  async #openGiven() {
+    const form = await loadGivenForm();
+    await form?.openExample(this.app);
   }
 
   #row(control: SetupControl) {

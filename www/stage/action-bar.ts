@@ -39,7 +39,7 @@ const BASIC = `[data-key=crash], [data-key=cut], .first-board, ${URGENT}`;
 /** The buttons that a playground has under More at any width, because its board and its quick buttons do their work. */
 const COVERED = `.first-board, ${["crash", "restart", "heal", "request", "faults", "commands"].map((key) => `[data-key=${key}]`).join()}`;
 /** The quick buttons, in the order in which they go under More. */
-const QUICK_ORDER = ["quick-demonstration", "quick-over", "quick-request", "quick-repair", "quick-fault"];
+const QUICK_ORDER = ["quick-demonstration", "quick-over", "quick-request", "quick-repair", "quick-fault", "quick-trial"];
 /** Narrower windows may have the playground's board out of sight, in pixels. */
 const BOARD_WIDTH_MIN = 1280;
 /** More senders than this are picked only in the picture. */

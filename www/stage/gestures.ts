@@ -320,6 +320,8 @@ export class Gestures {
     const { tab, showsBoth } = this.#app.look;
     const { comparing } = this.#app.run;
     if (tab === null && (comparing || showsBoth || document.documentElement.hasAttribute("data-embed"))) return;
+    // The picture of a typed question answers for the selection itself.
+    if (tab === null && this.#app.look.view === this.#app.run.given?.view) return;
     // Delivery by hand needs its list, and the message's menu has the same actions as Inspect.
     if (tab === "messages" && this.#app.look.selectedMessage !== null) return;
     // The workbench beside the picture shows the line that sent a message, and the log of a node.

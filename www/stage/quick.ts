@@ -1,6 +1,7 @@
 /** The playground's buttons and their keys. Each acts at once, on a target that the lab chooses. */
 
 import type { App } from "../app/app.ts";
+import { givenAnswer } from "../app/given.ts";
 import { nameOf } from "../app/limits.ts";
 import { startPlaygroundOver } from "../app/run-again.ts";
 import type { Press, QuickAction } from "../netsplit.js";
@@ -22,14 +23,28 @@ const SHORTCUTS = { fault: "x", request: "c", demonstration: "v", repair: "r" };
 export function quickButtons(app: App): QuickButton[] {
   const { lab, run } = app;
   if (!lab || !run.traits.hasQuickButtons) return [];
-  const buttons: QuickButton[] = lab
-    .quickActions()
-    .filter((action) => isOffered(app, action))
-    .map((action) => buttonFor(app, action));
+  const offered = lab.quickActions().filter((action) => isOffered(app, action));
+  let buttons = offered.map((action) => buttonFor(app, action));
+  const trial = trialButton(app);
+  if (trial) buttons = [trial, ...buttons.filter(({ id }) => id === "repair")];
   // A run that began as a walkthrough has the way back to its stop instead.
   if (run.limits.actions?.length !== 0 && run.playground?.from_stop === null)
     buttons.push({ id: "over", label: t("Start over"), obstacle: null, shortcut: "s", run: () => startPlaygroundOver(app) });
   return buttons;
+}
+
+/** While the question about a starting point is open, the test of its answer replaces the usual buttons. */
+function trialButton(app: App): QuickButton | null {
+  const [label, action] = givenAnswer(app)?.trial ?? [];
+  if (!label || !action || !app.run.limits.allowsAll([action])) return null;
+  return { id: "trial", label, shortcut: SHORTCUTS.demonstration, obstacle: null, run: () => pressTrial(app) };
+}
+
+function pressTrial(app: App) {
+  const [, action] = givenAnswer(app)?.trial ?? [];
+  if (!action) return;
+  app.actions.press({ actions: [action], caption: "" });
+  if (!app.run.playing) app.time.play();
 }
 
 /** The last action of a fault is the fault itself, which an embed may allow without the preparations. */

@@ -104,12 +104,7 @@ fn print(verdicts: &[(&Trace, TraceVerdict)], overall: &str, lang: Lang, out: &m
         if !trace.name.is_empty() || verdicts.len() > 1 {
             writeln!(out, "{}", format!("== {}", one_line(&trace.name)).trim_end())?;
         }
-        for (index, check) in verdict.rows.iter().enumerate() {
-            let shares_reason = verdict.rows.get(index + 1).is_some_and(|next| next.text == check.text);
-            if check.status == "unknown" && check.evidence.is_empty() && shares_reason {
-                write!(out, "{}. ", check.title)?;
-                continue;
-            }
+        for check in &verdict.rows {
             writeln!(out, "{}. {}", check.title, check.text)?;
             for event in &check.evidence {
                 let file = event.file.as_ref().map_or("line ".to_owned(), |file| format!("{file}:"));

@@ -95,9 +95,13 @@ impl Playback {
             texts.push(typed_or(form.steps.get(index).map_or("", String::as_str), &self.instruction(step)));
         }
         let first = played.steps.iter().find(|step| !step.actions.is_empty()).unwrap_or(&played.steps[0]);
+        let question = match self.question_at(&first.before).or_else(|| self.question_at(&played.end)) {
+            Some(asked) => asked.headline,
+            None => words::word(lang, "made.question").to_owned(),
+        };
         let mut scenario = Scenario {
             title: typed_or(&form.title, &self.instruction(first)),
-            question: typed_or(&form.question, words::word(lang, "made.question")),
+            question: typed_or(&form.question, &question),
             prediction: form.prediction.clone(),
             takeaway: form.takeaway.trim().to_owned(),
             lanes,
@@ -173,8 +177,11 @@ impl Playback {
         sentences.join(" ")
     }
 
-    /// What the clients get at a moment, and why. A caption would read braces as a measure.
+    /// What the clients get at a moment and why, or the open question about a starting point. A caption would read braces as a measure.
     fn service_caption(&self, player: &Player) -> String {
+        if let Some(asked) = self.question_at(player) {
+            return format!("{} {}", asked.headline, asked.reason).replace('{', "(").replace('}', ")");
+        }
         let RowContext { lang, names } = self.context_of(RunSide::First);
         let run = part(player.run(), RunSide::First);
         let Some(service) = systems::service_at(run, player.moment().at_us) else { return String::new() };

@@ -46,7 +46,7 @@ pub use crate::systems::service::ServiceState;
 // The rows are the data of the page's panels. `netsplit.d.ts` documents them.
 #[doc(hidden)]
 pub use {
-    crate::systems::given::Answer as GivenAnswer,
+    crate::systems::given::GivenAnswer,
     board::{ActiveFault, FaultBoard, FaultSlider, FaultSwitch, FaultSwitchRow, Press, QuickAction, SliderStop},
     code::ProgramRow,
     controls::{BoardRow, FaultRow},

@@ -8,6 +8,7 @@ use crate::scenario::{free_play, library};
 use crate::sim::plan::{Cluster, KEPT_BEHAVIOUR, Plan};
 use crate::sim::resize::resized;
 use crate::systems;
+use crate::systems::given::Question;
 use crate::systems::playground::{CLOCK, Control, Options, TRAFFIC, setting_value};
 use crate::words::{self, Lang};
 use serde::Serialize;
@@ -34,6 +35,8 @@ pub struct PlaygroundRow {
     pub tabs: &'static [&'static str],
     /// The index of the stop at which the reader took over a walkthrough. Such a run has no suggestions or controls.
     pub from_stop: Option<usize>,
+    /// The label of the button that leads to a typed starting point. A run that has one has no suggestions or controls.
+    pub given: Option<&'static str>,
 }
 
 /// A failure that a playground can show with one press.
@@ -96,8 +99,9 @@ impl Playback {
         let lesson = playground.texts.as_ref().unwrap_or(&built_in);
         let file = library::find(&built_in.id)?;
         let from_stop = if self.kind.is_taken_over() { plan.taken_over_at() } else { None };
-        let offered = if from_stop.is_some() { &[] } else { suggestions(file) };
-        let controls = if from_stop.is_some() { &[] } else { setup.controls };
+        let has_own_start = from_stop.is_some() || Question::of(&plan).is_some();
+        let offered = if has_own_start { &[] } else { suggestions(file) };
+        let controls = if has_own_start { &[] } else { setup.controls };
         let demonstrations: Vec<_> = offered.iter().map(|suggestion| suggestion_row(lang, file, suggestion)).collect();
         Some(PlaygroundRow {
             title: words::scenario_text(lang, &lesson.id, "title").unwrap_or(&lesson.title).to_owned(),
@@ -107,6 +111,7 @@ impl Playback {
             controls: controls.iter().map(|control| control_row(lang, control, &plan)).collect(),
             tabs: setup.tabs,
             from_stop,
+            given: words::text(lang, &format!("{}.given.open", plan.system)),
             system: plan.system,
         })
     }

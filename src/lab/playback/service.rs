@@ -69,6 +69,10 @@ impl Playback {
     pub fn outages(&self, which: RunSide, from_us: u64, to_us: u64) -> Vec<OutageRow> {
         let cursor = self.session.cursor();
         let end_us = cursor.end_us.max(cursor.moment.at_us);
+        // A run that waits at its start has kept nobody waiting.
+        if end_us == 0 {
+            return Vec::new();
+        }
         let changes = lasting(self.session.service_changes(which));
         let begun = changes.partition_point(|change| change.at_us <= to_us.min(end_us));
         let mut outages = Vec::new();

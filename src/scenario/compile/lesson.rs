@@ -7,13 +7,25 @@ use crate::scenario::lesson::{Expectation, Lesson, LessonStep, Prediction, Twin,
 use crate::scenario::{predicate, schema as text};
 use crate::sim::plan::Plan;
 use crate::systems;
+use crate::systems::given::Question;
 use crate::timeline::predicate::Predicate;
+
+/// The first view and moment. A plan with a starting point opens at its question, unless the file says otherwise.
+fn opening<'a>(scenario: &'a text::Scenario, plan: &Plan) -> (&'a str, u64) {
+    let Some(question) = Question::of(plan) else { return (&scenario.view, scenario.start_at.us) };
+    let view = if scenario.view.is_empty() { question.view } else { &scenario.view };
+    if scenario.start_at.us > 0 || !scenario.steps.is_empty() {
+        return (view, scenario.start_at.us);
+    }
+    (view, (question.start_us)(plan).min(scenario.plan.end.us))
+}
 
 impl Compiler<'_> {
     pub(super) fn lesson(&mut self, scenario: &text::Scenario, plan: &Plan) -> Lesson {
         let end = scenario.plan.end;
         let (views, properties) = (self.systems.views(), self.systems.properties());
-        let view = views.iter().find(|view| scenario.view.is_empty() || view.eq_ignore_ascii_case(&scenario.view));
+        let (first_view, start_us) = opening(scenario, plan);
+        let view = views.iter().find(|view| first_view.is_empty() || view.eq_ignore_ascii_case(first_view));
         if view.is_none() {
             let hint = did_you_mean(&scenario.view, views.iter().copied());
             self.error("view", format!("{} has no view `{}`", self.systems.either(), scenario.view), hint);
@@ -57,7 +69,7 @@ impl Compiler<'_> {
             view: view.copied().unwrap_or_default().to_owned(),
             lanes,
             pace_us_per_ms: scenario.pace.us_per_ms(),
-            start_us: scenario.start_at.us,
+            start_us,
             end_us: scenario.plan.end.us,
             steps,
             goal: goal.unwrap_or(Predicate::Time { at_us: end.us }),

@@ -8,21 +8,21 @@ use crate::node::TimerName;
 use crate::sim::kernel::timer_item;
 use crate::sim::plan::Action;
 use crate::systems::ViewInput;
-use crate::systems::given::{Answer, Answers};
+use crate::systems::given::{GivenAnswer, Answers};
 use crate::systems::raft::core::{Reads, Role, Timer};
 use crate::words::render::{capital, listed};
 
 /// With more logs to repair than this, the caption names only their servers.
 const DETAILED_MAX: usize = 4;
 
-pub(super) fn of(look: &ViewInput<'_>, answers: Answers) -> Option<Answer> {
+pub(super) fn of(look: &ViewInput<'_>, answers: Answers) -> Option<GivenAnswer> {
     let facts = Facts::of(look).filter(Facts::is_open)?;
     let [headline, reason] = summary(&facts, answers);
     if answers == Answers::Hidden || facts.is_busy() {
-        return Some(Answer { headline, reason, caption: String::new(), trial: None });
+        return Some(GivenAnswer { headline, reason, caption: String::new(), trial: None });
     }
     let candidate = facts.selected();
-    Some(Answer { headline, reason, caption: caption(&facts, candidate), trial: trial(&facts, candidate) })
+    Some(GivenAnswer { headline, reason, caption: caption(&facts, candidate), trial: trial(&facts, candidate) })
 }
 
 /// Says or asks who can win, and which entries survive.

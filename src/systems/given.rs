@@ -1,0 +1,69 @@
+//! A run that starts from a given state, as an exam question does: Raft's logs, or a diagram of events.
+//!
+//! The state is part of the plan, so such a run is an ordinary one. A system's [`Question`] reads it from typed text, and answers
+//! the usual questions about it.
+
+use super::ViewInput;
+use super::past::Past;
+use crate::drawing::scene::Scene;
+use crate::sim::plan::{Action, Plan};
+use crate::words::Lang;
+use serde::Serialize;
+
+/// A system's starting point. Its form has the texts `SYSTEM.given.open`, `SYSTEM.given.title` and `SYSTEM.given.hint`.
+#[derive(Debug)]
+pub struct Question {
+    /// The view that shows the question.
+    pub(crate) view: &'static str,
+    /// The text with which the form begins.
+    pub(crate) example: &'static str,
+    /// Turns typed text into the plan of a playground.
+    pub(crate) read: fn(&str, Lang) -> Result<Plan, Mistake>,
+    /// A plan's starting point as text for `read`; `None` if it has none.
+    pub(crate) text: fn(&Plan) -> Option<String>,
+    /// The time at which a plan's whole question is in the picture. The run opens there, after all events of that instant.
+    pub(crate) start_us: fn(&Plan) -> u64,
+    /// The answer for the selection; `None` without a starting point, or once the run has left the question behind.
+    pub(crate) answer: fn(&ViewInput<'_>, Answers) -> Option<GivenAnswer>,
+    /// Draws `view` for any run of the system; `None` leaves it to the usual painter.
+    pub(crate) draw: fn(&ViewInput<'_>, Past<'_>, Answers) -> Option<Scene>,
+}
+
+impl Question {
+    /// The question of a plan that has a starting point.
+    pub(crate) fn of(plan: &Plan) -> Option<&'static Question> {
+        super::question(&plan.system).filter(|question| (question.text)(plan).is_some())
+    }
+}
+
+/// Whether pictures and sentences may give the answers away.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Answers {
+    #[default]
+    Shown,
+    Hidden,
+}
+
+/// The reason why typed text is refused.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Mistake {
+    /// The line at fault, from 1.
+    pub(crate) line: Option<usize>,
+    /// Full sentences, without the line's number.
+    pub(crate) message: String,
+}
+
+/// The answer to the question about a starting point. While answers are hidden, its texts only ask.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct GivenAnswer {
+    /// One line that stands alone: `S1, S2 or S3 can win`.
+    pub headline: String,
+    /// The rest of the answer, in full sentences.
+    pub reason: String,
+    /// A sentence about the selected server or event; may be empty.
+    pub caption: String,
+    /// The label and the action of a button that puts the answer to the test.
+    pub trial: Option<(String, Action)>,
+}
