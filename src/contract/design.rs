@@ -43,7 +43,12 @@ pub(crate) fn check_read(plan: &Plan, run: &dyn Run) -> Result<(), OpenError> {
         return Ok(());
     }
     if plan.design.as_deref().is_some_and(|design| design.starts_with(r#"{"logs":"#)) {
-        return Err(OpenError::new("design", NO_DESIGN, format!("{} cannot start from given logs", plan.system), "remove the logs"));
+        return Err(OpenError::new(
+            "design",
+            NO_DESIGN,
+            format!("{} cannot start from given logs", plan.system),
+            "remove the logs",
+        ));
     }
     Err(OpenError::new("design", NO_DESIGN, format!("{} takes no design", plan.system), "remove the design"))
 }

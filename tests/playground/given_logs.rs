@@ -113,13 +113,13 @@ fn the_answers_agree_with_played_elections() {
         };
         let safe = safe_count(&open(&text));
         let mut outcomes = Logs::new();
-        for candidate in usize::from(fault.is_some())..logs.len() {
+        for (candidate, log) in logs.iter().enumerate().skip(usize::from(fault.is_some())) {
             let mut lab = open(&text);
             if let Some(fault) = &fault {
                 lab.act(fault.clone()).unwrap();
             }
             if check_election(&mut lab, candidate, &text) {
-                outcomes.push(logs[candidate].clone());
+                outcomes.push(log.clone());
             }
         }
         let Some(kept) = outcomes.iter().map(|log| shared(log, &outcomes[0])).min() else { continue };
@@ -221,6 +221,7 @@ fn text_is_read_as_people_type_it() {
         "\u{feff}s1 = [1, 1, 2]\r\n\r\ns2 = [1,3]\r\ns3 = []\r\n",
         "1 1 2\n1\u{a0}3\n-",
         "[[1,1,2],[1,3],[]]",
+        "Servers:\nIndices: 1 2 3\nServer #1: 1 1 2\nServer #2: 1 3\nServer #3:",
         "S1: 1 1 2; S2: 1 3; S3: empty",
         "S1;1;1;2\nS2;1;3;\nS3;;;",
         "\t1\t2\t3\nS1\t1\t1\t2\nS2\t1\t3\t\nS3",
@@ -244,6 +245,12 @@ fn a_refusal_names_its_line_and_cause() {
         ("a: 1 1 3\nb: 1 2 3", 2, "term 3 at entry 3, but differ at entry 2. By Log Matching"),
         ("a: 1 x", 1, "“x” is not a term"),
         ("a: 0 1", 1, "from 1 to 999"),
+        ("a: 1\nb: 1\ncurrentTerm: 3", 3, "one server"),
+        ("i: 1 2 3\nS1: 1\nS2: 1", 1, "one server"),
+        ("S1-S3: 1 1\nS4: 1", 1, "one server"),
+        ("a, b: 1 1\nc: 1", 1, "one server"),
+        ("S1: 1\nS2 (crashed): 1", 2, "one server"),
+        ("a\t1\t\t2", 1, "no gaps"),
         ("a: -1", 1, "not a term"),
         ("a: 1.1 1.2", 1, "not a term"),
         ("a: (1,1) (2,2)", 1, "not a term"),

@@ -7,7 +7,8 @@ use netsplit::systems::SYSTEMS;
 use netsplit::words::{self, Lang};
 
 /// Words that present a step as necessary, allowed or certain.
-const CLAIMS: [&str; 9] = [" must ", " may ", " needs", "safe", "prove", "majorit", "is committed,", "are committed", "no return"];
+const CLAIMS: [&str; 9] =
+    [" must ", " may ", " needs", "safe", "prove", "majorit", "is committed,", "are committed", "no return"];
 
 /// Broken rules with a note whose claim stays true under them.
 const STILL_TRUE: [(&str, &str); 7] = [

@@ -189,6 +189,11 @@ fn a_mistake_is_refused_with_its_line() {
         ("P: a\nQ: b\na <- b", "text:3", "a message as"),
         ("a b c\nd e", "text:1", "one process"),
         ("1 2 3\n4 5", "text", "no events"),
+        ("P: a (send), b", "text:1", "one word"),
+        ("P: send m1, local", "text:1", "one word"),
+        ("Time: 1 2 3\nP: a", "text:1", "one process"),
+        ("P: a\nQ: b\nQuestion: a -> b", "text:3", "a comment"),
+        ("P1: a -> b\nP2: c -> d", "text:1", "one process"),
         ("P: a <b>", "text:1", "not a name"),
         ("A:\nB:\nC:\nD:\nE:\nF:\nG: a", "text:7", "at most 6"),
     ] {

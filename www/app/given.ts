@@ -11,14 +11,14 @@ export function givenAnswer({ lab, run, look }: App) {
 export function followGiven(app: App) {
   let told = "";
   let selection: string | null = null;
-  app.on(["open", "look", "moment"], () => {
+  app.on(["open", "look", "moment", "caption"], () => {
     const { run, look, caption } = app;
     if (!run.given || run.busy || run.failure) return;
     const isAsked = look.selection !== selection || isAtQuestion(app);
     selection = look.selection;
     const sentence = isAsked && !run.playing ? sentenceOf(app) : "";
     const key = `${run.n} ${sentence}`;
-    if (sentence && key !== told) caption.say(sentence);
+    if (sentence && (key !== told || caption.current.text === "")) caption.say(sentence);
     told = key;
   });
 }
@@ -28,12 +28,15 @@ function isAtQuestion({ run, actions }: App) {
   const lab = run.need();
   const { at_us } = lab.cursor();
   if (at_us !== run.given?.start_us) return false;
-  return actions.doneUntil(at_us).length === 0 && !lab.story()?.caption && !run.provenance?.text;
+  const hasOwnCaption = !run.hidesAnswers && Boolean(lab.story()?.caption);
+  return actions.doneUntil(at_us).length === 0 && !hasOwnCaption && !run.provenance?.text;
 }
 
 /** Only a playground has a card for the rest of the answer. */
 function sentenceOf(app: App) {
   const answer = givenAnswer(app);
   if (!answer) return "";
-  return app.run.playground ? answer.caption : `${answer.reason} ${answer.caption}`.trim();
+  if (app.run.playground) return answer.caption;
+  const headline = answer.headline.endsWith("?") ? answer.headline : `${answer.headline}.`;
+  return `${headline} ${answer.reason} ${answer.caption}`.trim();
 }

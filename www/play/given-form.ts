@@ -122,5 +122,6 @@ function openEdited(app: App, plan: Plan) {
   const isTouched = actions.doneUntil(Infinity).length > 0 || run.need().changes().length > 0;
   time.pause();
   (isTouched ? restart : replace)(app, plan, "");
+  if (!isTouched) app.caption.say("");
   if (node !== null && node < plan.cluster.servers) look.select(`node:${node}`);
 }

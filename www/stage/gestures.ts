@@ -307,6 +307,7 @@ export class Gestures {
     if (node !== null && (click.shift || this.#sight.choosing)) return this.#choosing.toggle(node);
     if (pickToSend(this.#app, node)) return;
     const again = click.id !== null && click.id === this.#app.look.selected;
+    if (again && this.#app.run.given && !isInspected(click.id)) return this.#select(null);
     if (again) return this.#menu(click.id as string);
     this.#select(click.id);
     if (!isInspected(click.id)) return;

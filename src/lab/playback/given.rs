@@ -6,7 +6,7 @@ use crate::contract::pair::part;
 use crate::drawing::layout::ViewOptions;
 use crate::drawing::scene::Scene;
 use crate::sim::plan::Plan;
-use crate::systems::given::{GivenAnswer, Answers, Mistake, Question};
+use crate::systems::given::{Answers, GivenAnswer, Mistake, Question};
 use crate::systems::past::Past;
 use crate::systems::{self, ViewInput};
 use crate::timeline::player::Player;
@@ -47,7 +47,8 @@ impl Playback {
     pub fn given(&self) -> Option<GivenRow> {
         let plan = &self.plans[0];
         let question = systems::question(&plan.system)?;
-        let word = |part: &str| words::text(self.row_context().lang, &format!("{}.given.{part}", plan.system)).unwrap_or_default();
+        let word =
+            |part: &str| words::text(self.row_context().lang, &format!("{}.given.{part}", plan.system)).unwrap_or_default();
         let text = (question.text)(plan);
         let start_us = if text.is_some() { (question.start_us)(plan) } else { 0 };
         Some(GivenRow {
@@ -79,12 +80,12 @@ impl Playback {
         (self.question()?.answer)(&self.view_input(&options), self.answers)
     }
 
-    /// The question that the first run poses at another moment, without its answer.
-    pub(super) fn question_at(&self, player: &Player) -> Option<GivenAnswer> {
+    /// The question that the first run poses at another moment, or its answer.
+    pub(super) fn question_at(&self, player: &Player, answers: Answers) -> Option<GivenAnswer> {
         let RowContext { lang, names } = *self.context_of(RunSide::First);
         let options = &ViewOptions { lang, ..ViewOptions::default() };
         let input = ViewInput { run: part(player.run(), RunSide::First), names, now_us: player.moment().at_us as f64, options };
-        (Question::of(&self.plans[0])?.answer)(&input, Answers::Hidden)
+        (Question::of(&self.plans[0])?.answer)(&input, answers)
     }
 
     /// The picture that replaces a view's usual one.

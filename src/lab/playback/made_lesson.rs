@@ -8,6 +8,7 @@ use crate::scenario::schema::{Expect, Prediction, Scenario, Story};
 use crate::scenario::write::played::{EVENTS_MAX, Obstacle, PlayedRun, PlayedStep, STEPS_MAX};
 use crate::sim::plan::{Action, Intervention};
 use crate::systems;
+use crate::systems::given::{Answers, GivenAnswer};
 use crate::timeline::player::Player;
 use crate::view::problem::Problem;
 use crate::view::rows::RowContext;
@@ -95,7 +96,7 @@ impl Playback {
             texts.push(typed_or(form.steps.get(index).map_or("", String::as_str), &self.instruction(step)));
         }
         let first = played.steps.iter().find(|step| !step.actions.is_empty()).unwrap_or(&played.steps[0]);
-        let question = match self.question_at(&first.before).or_else(|| self.question_at(&played.end)) {
+        let question = match self.last_question(&played, Answers::Hidden) {
             Some(asked) => asked.headline,
             None => words::word(lang, "made.question").to_owned(),
         };
@@ -119,6 +120,12 @@ impl Playback {
         })
     }
 
+    /// The question about the starting point, at the last of the lesson's stops at which it is open.
+    fn last_question(&self, played: &PlayedRun, answers: Answers) -> Option<GivenAnswer> {
+        let moments = played.steps.iter().map(|step| &step.before).chain([&played.end]);
+        moments.rev().find_map(|player| self.question_at(player, answers))
+    }
+
     fn instruction(&self, step: &PlayedStep) -> String {
         if step.actions.is_empty() {
             return words::word(self.row_context().lang, "made.watch").to_owned();
@@ -135,6 +142,9 @@ impl Playback {
     /// Adds the expectations, an explanation that says only what they check, and the captions.
     fn describe_played(&self, played: &PlayedRun, scenario: &mut Scenario) {
         let mut sentences = Vec::new();
+        if let Some(answer) = self.last_question(played, Answers::Shown) {
+            sentences.push(format!("{}. {}", answer.headline, answer.reason));
+        }
         for &which in &RunSide::BOTH[..self.plans.len()] {
             sentences.push(self.with_run_name(which, self.expect_ending(played, which, scenario)));
         }
@@ -179,7 +189,7 @@ impl Playback {
 
     /// What the clients get at a moment and why, or the open question about a starting point. A caption would read braces as a measure.
     fn service_caption(&self, player: &Player) -> String {
-        if let Some(asked) = self.question_at(player) {
+        if let Some(asked) = self.question_at(player, Answers::Hidden) {
             return format!("{} {}", asked.headline, asked.reason).replace('{', "(").replace('}', ")");
         }
         let RowContext { lang, names } = self.context_of(RunSide::First);

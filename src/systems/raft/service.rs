@@ -60,7 +60,11 @@ impl<'a> Leadership<'a> {
         let leader = servers.iter().copied().filter(|server| can_commit(probe, server)).max_by_key(|server| server.term());
         let informed = servers.iter().copied().max_by_key(|server| (server.log().last_term(), server.log().last_index()));
         let voters = leader.or(informed).map(|server| server.voters().iter().collect());
-        Leadership { servers, leader, quorum: Quorum::majority(voters.unwrap_or_default(), Route::Relayed) }
+        let mut quorum = Quorum::majority(voters.unwrap_or_default(), Route::Relayed);
+        if let Some(server) = informed {
+            quorum.needed = server.config().rules.majority(quorum.members.len().max(1));
+        }
+        Leadership { servers, leader, quorum }
     }
 
     pub(in crate::systems) fn shortage(&self, probe: &Probe<'_>) -> Option<Phrase> {

@@ -103,7 +103,9 @@ test("a lesson made of a starting point asks its question", async () => {
     const { trial } = run.givenAnswer();
     if (trial) assert.ok(run.act(trial[1]).ok);
     await run.seekTime(2_000_000);
-    assert.match(run.makeLesson({}).value.question, /^Which (servers can win|events are concurrent)/);
+    const { question, expected } = run.makeLesson({}).value;
+    assert.match(expected, /^(S1, S2 or S3 can win|12 pairs)/);
+    assert.match(question, /^Which (servers can win|events are concurrent)/);
     assert.equal(empty.givenPlan("1 ".repeat(10_001)).ok, false);
   }
   assert.equal(Lab.open({ system: "lock" }).value.givenPlan("S1: 1").error.code, "nothing-given");

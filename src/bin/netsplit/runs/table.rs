@@ -99,7 +99,8 @@ impl Table {
 /// The mean and its standard error. With a single run the error is undefined and reported as 0.
 fn mean(values: &[f64]) -> (f64, f64) {
     let n = values.len() as f64;
-    let mean = values.iter().sum::<f64>() / n;
+    // An empty sum is -0, which adding 0 turns into 0.
+    let mean = values.iter().sum::<f64>() / n + 0.0;
     if values.len() < 2 {
         return (mean, 0.0);
     }

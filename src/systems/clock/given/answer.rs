@@ -8,7 +8,7 @@ use crate::drawing::text::joined;
 use crate::systems::ViewInput;
 use crate::systems::clock::Clocks;
 use crate::systems::clock::core::Order;
-use crate::systems::given::{GivenAnswer, Answers};
+use crate::systems::given::{Answers, GivenAnswer};
 use crate::words::{self, Lang, render};
 
 /// A run with more events has left its diagram behind.
@@ -31,7 +31,8 @@ pub(super) fn of(input: &ViewInput<'_>, answers: Answers) -> Option<GivenAnswer>
             causes_and_effects(&events, event, lang)
         }
     };
-    let reason = joined(deviation(&events, input).into_iter().chain([reason]), " ");
+    let so_far = (!events.outstanding().is_empty()).then(|| say(lang, "so-far", &[]));
+    let reason = joined(deviation(&events, input).or(so_far).into_iter().chain([reason]), " ");
     Some(GivenAnswer { headline: headline(&events, selected, answers, lang), reason, caption, trial: None })
 }
 

@@ -52,6 +52,9 @@ fn add_process(script: &mut Script, Row { line, process, events }: &Row, plan: &
 }
 
 fn add_message(script: &mut Script, Arrow { line, from, to }: &Arrow) -> Result<(), Mistake> {
+    if script.processes.is_empty() {
+        return Err(line.mistake("no-row", &[]));
+    }
     let send = find(script, from).ok_or_else(|| line.mistake("unknown", &[("name", from)]))?;
     let receipt = find(script, to).ok_or_else(|| line.mistake("unknown", &[("name", to)]))?;
     if script.events[send].node == script.events[receipt].node {

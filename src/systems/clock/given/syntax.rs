@@ -16,7 +16,8 @@ const SEPARATORS: &str = ",;|()[]{}\"“”„`*•\u{feff}\u{200b}";
 const TITLES: &str =
     "title exercise question problem figure diagram example titel aufgabe übung frage abbildung diagramm beispiel";
 /// The words above a table's column or a part of the text.
-const HEADINGS: &str = "process processes node events message messages prozess prozesse knoten ereignisse nachricht nachrichten";
+const HEADINGS: &str = "process processes node events message messages arrows sends edges time index \
+    zeit prozess prozesse knoten ereignisse nachricht nachrichten";
 
 /// A process with its events.
 pub(super) struct Row {
@@ -44,9 +45,14 @@ pub(super) fn parse(text: &str, lang: Lang) -> Result<Diagram, Mistake> {
         let line = Line { number: index + 1, lang };
         for statement in statements(&normalized(typed)) {
             let words = words_of(&statement);
-            if words.contains(&ARROW) {
+            if words.first().is_some_and(|first| is_among(TITLES, first)) && words.contains(&ARROW) {
+                return Err(line.mistake("no-row", &[]));
+            } else if words.contains(&ARROW) {
                 diagram.arrows.extend(arrows(&words, line)?);
             } else if !is_decoration(&words, diagram.rows.is_empty()) {
+                if has_remark(&statement) {
+                    return Err(line.mistake("remark", &[]));
+                }
                 diagram.rows.push(row(&words, typed.trim().contains(['\t', '|']), line)?);
             }
         }
@@ -112,6 +118,15 @@ fn is_decoration(words: &[&str], is_on_top: bool) -> bool {
     }
 }
 
+/// Whether an event has more than a name, as in `a (send)` or `send m1, b`. Each word would become an event.
+fn has_remark(row: &str) -> bool {
+    let Some((_, events)) = row.split_once(':') else { return false };
+    let follows_name = events.split_once(['(', '[']).is_some_and(|(before, _)| !words_of(before).is_empty());
+    let list = events.replace(" and ", ",").replace(" und ", ",");
+    let has_commas = events.trim_end().trim_end_matches(',').contains(',');
+    follows_name || (has_commas && list.split(',').any(|event| words_of(event).len() > 1))
+}
+
 fn row(words: &[&str], is_in_table: bool, line: Line) -> Result<Row, Mistake> {
     let (process, events) = match words {
         [process, ":", events @ ..] if !is_among(HEADINGS, process) => (*process, events),
@@ -123,6 +138,7 @@ fn row(words: &[&str], is_in_table: bool, line: Line) -> Result<Row, Mistake> {
         return Err(line.mistake("no-row", &[]));
     }
     let process = if is_number(process) { format!("P{process}") } else { name(process, line)? };
+    let events = if matches!(events, ["-" | "–"]) { &[] } else { events };
     let events = events.iter().map(|event| name(event, line)).collect::<Result<_, _>>()?;
     Ok(Row { line, process, events })
 }

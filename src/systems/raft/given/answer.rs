@@ -8,7 +8,7 @@ use crate::node::TimerName;
 use crate::sim::kernel::timer_item;
 use crate::sim::plan::Action;
 use crate::systems::ViewInput;
-use crate::systems::given::{GivenAnswer, Answers};
+use crate::systems::given::{Answers, GivenAnswer};
 use crate::systems::raft::core::{Reads, Role, Timer};
 use crate::words::render::{capital, listed};
 

@@ -7,13 +7,34 @@ use crate::systems::raft::core::Term;
 use crate::words::{self, Lang};
 
 /// The first words of a title.
-const TITLES: &[&str] =
-    &["logs", "raft", "given", "figure", "fig", "question", "exercise", "problem", "quiz", "abbildung", "aufgabe", "frage"];
+const TITLES: &[&str] = &[
+    "logs",
+    "raft",
+    "given",
+    "figure",
+    "fig",
+    "question",
+    "exercise",
+    "problem",
+    "quiz",
+    "abbildung",
+    "aufgabe",
+    "frage",
+    "servers",
+    "example",
+    "cluster",
+    "beispiel",
+];
 /// The names of a row of indexes.
-const HEADINGS: &[&str] =
-    &["index", "indexes", "logindex", "idx", "entry", "slot", "position", "server", "node", "name", "eintrag", "knoten"];
+const HEADINGS: &[&str] = &[
+    "index", "indexes", "indices", "logindex", "logentry", "idx", "entry", "slot", "position", "server", "node", "name",
+    "eintrag", "knoten",
+];
 /// The words after which a number belongs to the name.
 const NUMBERED: &[&str] = &["server", "node", "peer", "replica", "follower", "knoten"];
+/// The words in a name that describe a state, which the run would ignore.
+const REMARKS: &str =
+    "term terms currentterm commit committed commitindex index votedfor followers crashed down offline abgestürzt";
 /// The ways to write that there is no entry.
 const BLANKS: &[&str] = &["-", "--", "–", "—", "_", ".", "∅", "empty", "none", "leer"];
 
@@ -55,12 +76,19 @@ pub(super) fn read(text: &str, lang: Lang) -> Result<Vec<Row>, Mistake> {
         }
     }
     check_unambiguous(&rows, lang)?;
+    if let Some(odd) = rows.iter().find(|row| !is_one_server(row, &rows)) {
+        return Err(mistake(lang, odd.line, "no-server", &[("name", &odd.name)]));
+    }
     Ok(rows)
 }
 
 /// A line without its comment, bullet, markup and arrows.
 fn cleaned(line: &str) -> String {
     let mut line = line.replace(['\u{feff}', '\u{200b}', '*', '"', '\'', '•'], "").replace('：', ":").replace('│', "|");
+    // The sign in `Server #1` starts no comment.
+    if line.split_once('#').is_some_and(|(before, _)| NUMBERED.contains(&plain(before).as_str())) {
+        line = line.replacen('#', " ", 1);
+    }
     for comment in ["#", "//", "```"] {
         line.truncate(line.find(comment).unwrap_or(line.len()));
     }
@@ -142,7 +170,7 @@ fn read_terms(text: &str, line: usize, lang: Lang) -> Result<Vec<Term>, Mistake>
         written.pop();
     }
     let has_empty_cell = !text.is_empty() && text.split(['|', ',', ';']).any(|cell| cell.trim().is_empty());
-    if has_empty_cell || written.iter().any(|word| is_blank(word)) {
+    if has_empty_cell || text.contains("\t\t") || written.iter().any(|word| is_blank(word)) {
         return Err(mistake(lang, line, "gap", &[]));
     }
     let mut terms = Vec::new();
@@ -180,6 +208,21 @@ fn check_unambiguous(rows: &[Row], lang: Lang) -> Result<(), Mistake> {
         return Err(mistake(lang, rows[at].line, "no-spaces", &[("n", &column[at].to_string())]));
     }
     Ok(())
+}
+
+/// Whether a row is neither a group such as `S1-S3` nor a remark such as `currentTerm: 3`. Either would change the majority.
+fn is_one_server(row: &Row, all: &[Row]) -> bool {
+    let name = row.name.to_lowercase();
+    let words: Vec<&str> = name.split(|letter: char| !letter.is_alphanumeric()).collect();
+    let labels = words.iter().filter(|word| word.len() == 1 || word.contains(char::is_numeric)).count();
+    let is_group = labels > 1 && !matches!(words[..], ["s" | "n", _]);
+    if is_group || REMARKS.split(' ').any(|remark| words.contains(&remark)) {
+        return false;
+    }
+    let numbered = all.iter().filter(|other| other.name.contains(char::is_numeric)).count();
+    let is_leader = name == "l" || words.contains(&"leader");
+    let stands_out = numbered > 1 && !name.contains(char::is_numeric) && !is_leader;
+    !(stands_out && counts_up(&row.terms))
 }
 
 fn counts_up(numbers: &[Term]) -> bool {

@@ -66,6 +66,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("raft.given.error.term", "“{word}” is not a term from 1 to {max}. Write one server per row, such as “S1: 1 1 2”."),
     ("raft.given.error.gap", "An entry is missing. A log has no gaps."),
     ("raft.given.error.first-index", "The indexes must start at 1. Add the earlier entries, or remove this row."),
+    ("raft.given.error.no-server", "“{name}” does not look like one server. Give each server its own row, and start a remark with #."),
     ("raft.given.error.some-names", "Only some rows have a name. Name all servers or none, and start a title with #."),
     (
         "raft.given.error.title",

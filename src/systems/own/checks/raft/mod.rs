@@ -149,7 +149,10 @@ impl RaftChecks {
                 }
             }
             if committed < self.commits.last_index() || returns < history.returns().len() || refusals < self.copies.refusals {
-                check_refusals(inspection, &Store { world, commits: &self.commits, replies: &self.replies, copies: &self.copies });
+                check_refusals(
+                    inspection,
+                    &Store { world, commits: &self.commits, replies: &self.replies, copies: &self.copies },
+                );
             }
         }
     }
