@@ -1,4 +1,4 @@
-// Reads and replaces the names of a wasm module's functions. The binary format is chapter 5 of the WebAssembly specification.
+// Reads a wasm module's functions, and replaces their names. The binary format is chapter 5 of the WebAssembly specification.
 
 const HEADER_BYTES = 8;
 const CUSTOM_SECTION = 0;
@@ -9,20 +9,19 @@ const FUNCTION_NAMES = 1;
 /** @typedef {{ index: number, name: string, code: Buffer }} WasmFunction */
 
 /**
- * The functions that a module defines. One that has no name gets an empty one.
+ * The functions that a module defines, with empty names.
  * @param {Buffer} wasm
  * @returns {Promise<WasmFunction[]>}
  */
 export async function functionsOf(wasm) {
   const module = await WebAssembly.compile(wasm);
-  const names = namesOf(module);
   // Imported functions have the first indexes.
   const imported = WebAssembly.Module.imports(module).filter(({ kind }) => kind === "function").length;
   const section = sectionsOf(wasm.subarray(HEADER_BYTES)).find(({ id }) => id === CODE_SECTION);
   const reader = new Reader(section.content);
   const end = imported + reader.number();
   const functions = [];
-  for (let index = imported; index < end; index++) functions.push({ index, name: names.get(index) ?? "", code: reader.block() });
+  for (let index = imported; index < end; index++) functions.push({ index, name: "", code: reader.block() });
   return functions;
 }
 
@@ -41,20 +40,6 @@ export function withNames(wasm, functions) {
     parts.push(number(id), block(hasNames ? names : content));
   }
   return Buffer.concat(parts);
-}
-
-/**
- * @param {WebAssembly.Module} module
- * @returns {Map<number, string>} by the function's index
- */
-function namesOf(module) {
-  const names = new Map();
-  const [section = []] = WebAssembly.Module.customSections(module, "name");
-  const list = sectionsOf(Buffer.from(section)).find(({ id }) => id === FUNCTION_NAMES);
-  if (!list) return names;
-  const reader = new Reader(list.content);
-  for (let left = reader.number(); left > 0; left--) names.set(reader.number(), String(reader.block()));
-  return names;
 }
 
 /** @param {Buffer} bytes */
