@@ -897,6 +897,34 @@ export interface FindingStep {
   node: NodeId | null;
 }
 
+/** The form for a system's starting point: given logs, or a given diagram. */
+export interface Given {
+  /** The form's heading. */
+  title: string;
+  /** A line on how to write the text. */
+  hint: string;
+  /** A text to begin with. */
+  example: string;
+  /** This run's starting point, if it has one. */
+  text: string | null;
+  /** The view that shows the question. */
+  view: ViewName;
+  /** The time at which this run's whole question is in the picture. */
+  start_us: Microseconds;
+}
+
+/** The answer to the question about a starting point. While answers are hidden, its texts only ask. */
+export interface GivenAnswer {
+  /** One line that stands alone: `S1, S2 or S3 can win`. */
+  headline: string;
+  /** The rest of the answer, in full sentences. */
+  reason: string;
+  /** A sentence about the selected server or event; may be empty. */
+  caption: string;
+  /** The label and the action of a button that puts the answer to the test. */
+  trial: [string, Action] | null;
+}
+
 /** The state of another branch at the time of the cursor. */
 export interface Glance {
   /** The newest story event there. */
@@ -1671,6 +1699,8 @@ export interface Playground {
   tabs: ViewName[];
   /** The index of the stop at which the reader took over a walkthrough. Such a run has no suggestions or controls. */
   from_stop: number | null;
+  /** The label of the button that leads to a typed starting point. A run that has one has no suggestions or controls. */
+  given: string | null;
 }
 
 /** A playground in a list. */
@@ -1911,6 +1941,12 @@ export interface RequestForm {
   fixed_key: boolean;
   /** Initial values in place of the usual ones of the numeric arguments; may be empty. */
   numbers: Array<number>;
+  /** Says that the run's settings ignore this verb, if they do. */
+  verb_notice: string | null;
+  /** The same for its optional last number. */
+  number_notice: string | null;
+  /** The same for the choice of a server. */
+  target_notice: string | null;
 }
 
 /** The route from a client to the server that a request names. */
@@ -2921,7 +2957,7 @@ export interface Verification {
   errors: Array<Diagnostic>;
   /** The checks that failed. */
   failures: Array<Diagnostic>;
-  /** The parts of the file that have no effect. */
+  /** The parts of the file that have no effect, and the conditions that check nothing. */
   notices: Array<Diagnostic>;
 }
 

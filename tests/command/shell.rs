@@ -67,8 +67,8 @@ fn control_characters_are_never_printed() {
 #[test]
 fn json_lines_name_their_type() {
     for (script, status, expected) in [
-        ("netsplit run raft/first-election --json", 0, "event verdict summary"),
-        ("netsplit run store/one-partition --until 0s --json", 0, "event verdict run verdict run summary"),
+        ("netsplit run raft/first-election --json", 0, "event verdict service summary"),
+        ("netsplit run store/one-partition --until 0s --json", 0, "event verdict service run verdict service run summary"),
         ("netsplit verify raft/split-vote --json", 0, "verification"),
         ("netsplit scenarios --json", 0, "scenario"),
         ("netsplit mutants --json", 0, "mutant"),

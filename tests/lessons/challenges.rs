@@ -417,7 +417,8 @@ fn verify_finds_parts_that_disagree_with_the_goal_or_lack_a_reason() {
         report.checks.into_iter().filter_map(|check| check.failure).collect::<Vec<_>>().join("; ")
     };
     assert_eq!(failures("down", "down"), "");
-    assert_eq!(failures("2 servers", "3 servers"), "the goal is reached, but `Crash two` is not met");
+    let found = "S1 has status = crashed; S2 has status = crashed; S3 has status = running";
+    assert_eq!(failures("2 servers", "3 servers"), format!("the goal is reached, but `Crash two` is not met (found: {found})"));
     assert_eq!(failures("2 servers", "at most 2 servers"), "all parts are met, but the goal is not reached");
     assert_eq!(failures("{ text", "{ if = 'S1.status = crashed', text"), "no reason of `Crash two` applies");
 }

@@ -78,7 +78,7 @@ impl Compiler<'_> {
         }
         self.name_nodes(&named, plan);
         self.check_override_names(&plan.nodes, &named.nodes);
-        if plan.design.is_some() {
+        if plan.design.as_ref().is_some_and(|design| design.0.starts_with(r#"{"logs":"#)) {
             // An entry that had only a log has nothing left.
             named.nodes.retain(|own| own.name.is_some() || !own.settings.is_empty());
         }

@@ -189,7 +189,7 @@ impl RaftChecks {
     }
 
     /// Whether a refused request has another copy that may take effect.
-    pub(in crate::systems::own) fn has_open_copy(&self, world: &World<Own>, operation: &Operation) -> bool {
+    pub(crate) fn has_open_copy(&self, world: &World<Own>, operation: &Operation) -> bool {
         self.copies.may_take_effect(world, operation)
     }
 
