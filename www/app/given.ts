@@ -18,7 +18,9 @@ export function followGiven(app: App) {
     selection = look.selection;
     const sentence = isAsked && !run.playing ? sentenceOf(app) : "";
     const key = `${run.n} ${sentence}`;
-    if (sentence && (key !== told || caption.current.text === "")) caption.say(sentence);
+    // A link that arrives tells its last event, or nothing while the answers are hidden.
+    const isReplaced = caption.current.event !== null || caption.current.text === "";
+    if (sentence && (key !== told || isReplaced)) caption.say(sentence);
     told = key;
   });
 }

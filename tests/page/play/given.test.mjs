@@ -63,6 +63,8 @@ test("an error keeps the text and the run, and a reload keeps the logs", async (
   await page.reload();
   await headline(page, "S2 or S3 can win");
   assert.match(await field.inputValue(), /^S1: 2 3 3\n/);
+  await settled(page);
+  assert.match(await caption(page), /^S1 would get 1 of 3 votes/);
   await page.getByRole("link", { name: "Back to the playground" }).click();
   await page.getByRole("button", { name: "Show me" }).waitFor();
 });
