@@ -153,7 +153,7 @@ fn the_answer_and_the_story_use_the_names() {
     let mut lab = opened(EXAMPLE);
     let answer = lab.given_answer(Some("item:d")).unwrap();
     assert_eq!(answer.headline, "d is concurrent with f, g");
-    assert_eq!(answer.reason, "It follows a, b and c, and it precedes e and h.");
+    assert_eq!(answer.reason, "The selected event follows a, b and c, and it precedes e and h.");
     assert_eq!(answer.caption, "Q receives at d: max(1, 2) + 1 = 3.");
     assert!(lab.events(0..14).iter().any(|row| row.text == answer.caption));
     assert_eq!(lab.given_answer(None).unwrap().headline, "12 pairs of events are concurrent");

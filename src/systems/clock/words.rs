@@ -197,7 +197,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("clock.given.select", "Select an event to see all that are concurrent with it."),
     ("clock.given.concurrent", "{name} is concurrent with {others}"),
     ("clock.given.ordered", "No event is concurrent with {name}"),
-    ("clock.given.between", "It follows {before}, and it precedes {after}."),
+    ("clock.given.between", "The selected event follows {before}, and it precedes {after}."),
     ("clock.given.no-event", "no event"),
     ("clock.given.missing", "In this run, {names} {n|has|have} not happened."),
     ("clock.given.so-far", "Only the events so far count."),
