@@ -1,6 +1,7 @@
 // The CSV, for spreadsheets: a row for each solution and each skipped file or folder.
 
-import { pointsOf, printable, reasonOf } from "./report.js";
+import { pointsOf } from "../../www/code/points.ts";
+import { printable, reasonOf } from "./report.js";
 
 /** The characters that fit into a cell of Excel. */
 const CELL_MAX = 32_767;
@@ -12,17 +13,18 @@ export function csvOf(exercise, entries, separator) {
   const heading = ["Student", "File", "Result", "Points", "Out of", "Reason"];
   for (const { name, seeds } of exercise.tests)
     heading.push(`${name}: runs passed of ${seeds}`, `${name}: reason`, `${name}: link`);
-  const rows = [heading, ...entries.map(rowOf)];
+  const rows = [heading, ...entries.map((entry) => rowOf(entry, exercise.baseline))];
   const lines = rows.map((row) => heading.map((_, n) => cellOf(row[n])).join(separator));
   // Without the byte order mark, Excel does not read UTF-8.
   return `\ufeff${lines.join("\r\n")}\r\n`;
 }
 
-function rowOf({ student, file, result, reason, tests }) {
+function rowOf({ student, file, result, reason, tests }, baseline) {
   if (!tests) return [student, file, result, "", "", reason];
   const reasons = tests.map(({ failure }) => (failure ? `Seed ${failure.seed}: ${reasonOf(failure)}` : ""));
   const cells = tests.flatMap(({ passed, failure }, n) => [passed, reasons[n], linkIn(failure)]);
-  return [student, file, result, pointsOf(tests), tests.length, reasons.find(Boolean), ...cells];
+  const { points, outOf } = pointsOf(tests, baseline.passed);
+  return [student, file, result, points, outOf, reasons.find(Boolean), ...cells];
 }
 
 const linkIn = (failure) =>

@@ -11,7 +11,7 @@ export function need({ ok, value, error }) {
 }
 
 /**
- * The exercise's title and tests, and the source that opens it.
+ * The exercise's title, tests and starting code, and the source that opens it.
  * @param {string} name a built-in id or a scenario file
  */
 export async function openExercise(name) {
@@ -22,7 +22,7 @@ export async function openExercise(name) {
   const lab = need(isFile ? Lab.open(source) : builtIn);
   const tests = lab.exercise()?.tests ?? [];
   if (tests.length === 0) throw new Error(`${name} is not an exercise with tests`);
-  return { source, tests, title: lab.scenario()?.title || name };
+  return { source, tests, code: lab.exercise().code, title: lab.scenario()?.title || name };
 }
 
 function readPlan(file) {

@@ -8,7 +8,7 @@ import { isMainThread } from "node:worker_threads";
 import { csvOf } from "./csv.js";
 import { openExercise } from "./exercise.js";
 import { causeOf, entriesOf } from "./files.js";
-import { gradeAll } from "./pool.js";
+import { gradeAll, measureBaseline } from "./pool.js";
 import { printable, reportOf } from "./report.js";
 import { serve } from "./worker.js";
 
@@ -17,7 +17,8 @@ const HELP = `${USAGE}
 
 Runs an exercise's tests on every .js, .mjs and .cjs file in FOLDER and its subfolders.
 EXERCISE is a built-in id, such as own/broadcast, or a scenario file.
-A test gives one point if all its runs pass.
+A test gives one point if all its runs pass. The points of the starting code are
+subtracted, also from the maximum.
 
   --first-seed N   the first seed of each test (default: 1, as in the page)
   --csv FILE       write or replace this file (default: a new grades.csv, grades-2.csv, ...)
@@ -84,7 +85,9 @@ async function grade(name, folder, settings) {
 
   const interrupt = new AbortController();
   process.once("SIGINT", () => interrupt.abort());
-  await gradeAll(exercise.source, solutions, { ...settings, signal: interrupt.signal, onGraded: progress(solutions.length) });
+  const job = { ...settings, signal: interrupt.signal, onGraded: progress(solutions.length) };
+  exercise.baseline = await measureBaseline(exercise, job);
+  await gradeAll(exercise.source, solutions, job);
 
   console.log(reportOf(exercise, entries, settings));
   writing(csv, () => writeFileSync(csv, csvOf(exercise, entries, settings.separator)));

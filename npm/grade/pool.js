@@ -2,6 +2,15 @@
 
 import { once, setMaxListeners } from "node:events";
 import { Worker } from "node:worker_threads";
+import { passedCount } from "../../www/code/points.ts";
+
+/** The number of tests that the starting code passes with the solutions' seeds. It is 0 if there is a `problem`. */
+export async function measureBaseline({ source, code }, settings) {
+  const thread = new Thread(source, settings);
+  const { tests = [], problem } = await thread.ask({ code, firstSeed: settings.firstSeed });
+  await thread.end();
+  return { passed: passedCount(tests), problem };
+}
 
 /** Gives each solution its `result`, and either its `tests` or the `reason` why it has none. */
 export async function gradeAll(source, solutions, settings) {

@@ -1,5 +1,7 @@
 // The report for the terminal. Links are long, so the table comes last.
 
+import { pointsOf } from "../../www/code/points.ts";
+
 /** The widest name that other rows are aligned with. */
 const NAME_MAX = 60;
 
@@ -8,8 +10,6 @@ export const printable = (text) =>
   text.replace(/[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu, (letter) =>
     letter === "\n" ? "\\n" : `\\u${letter.charCodeAt(0).toString(16).padStart(4, "0")}`,
   );
-
-export const pointsOf = (tests) => tests.filter(({ failure, passed, seeds }) => !failure && passed === seeds).length;
 
 /** The reason of a test's failure, with the error's text and the line. */
 export function reasonOf({ reason, error, line, problem }) {
@@ -25,11 +25,19 @@ export function reportOf(exercise, entries, { firstSeed }) {
   const sections = [
     ...having("failed", "not graded").map(details),
     skipped.map(({ file, reason }) => `Skipped ${file}: ${reason}`),
-    solutions.length > 0 ? [`${exercise.title}, with seeds from ${firstSeed}`, ...table(exercise.tests, solutions)] : [],
+    solutions.length > 0 ? [`${exercise.title}, with seeds from ${firstSeed}`, ...table(exercise, solutions)] : [],
+    solutions.length > 0 ? baselineLines(exercise) : [],
     having("passed").length > 0 ? ["Passing is no proof, because the tests try only some of the possible runs."] : [],
     [`${counts.join(", ")}.`],
   ];
   return sections.flatMap((lines) => lines.map(printable).join("\n") || []).join("\n\n");
+}
+
+function baselineLines({ tests, baseline: { passed, problem } }) {
+  if (problem) return [`The starting code could not be tested, so every passed test gives a point. ${problem}`];
+  if (passed === 0) return [];
+  if (passed === tests.length) return ["The starting code passes every test, so it gets the point too."];
+  return [`The starting code passes ${passed} of ${tests.length} tests. Only the gain over it gives points.`];
 }
 
 function details({ file, result, reason, tests = [] }) {
@@ -51,17 +59,18 @@ function hasOneError(tests) {
 }
 
 /** The tests have numbers in the heading, so that a row fits into a terminal. */
-function table(all, solutions) {
-  const rowOf = ({ file, result, tests }) => [
-    printable(file),
-    result,
-    ...(tests ? [`${pointsOf(tests)}/${tests.length}`, ...tests.map(({ passed, seeds }) => `${passed}/${seeds}`)] : []),
-  ];
+function table({ tests: all, baseline }, solutions) {
   const heading = ["Solution", "Result", "Points", ...all.map((_, n) => `T${n + 1}`)];
-  const rows = [heading, ...solutions.map(rowOf)];
+  const rows = [heading, ...solutions.map((solution) => rowOf(solution, baseline))];
   const widths = heading.map((_, n) => Math.min(Math.max(...rows.map((row) => widthOf(row[n] ?? ""))), NAME_MAX));
   const padded = (cell, n) => cell + " ".repeat(Math.max(widths[n] - widthOf(cell), 0));
   return [...all.map(({ name }, n) => `  T${n + 1}: ${name}`), "", ...rows.map((row) => row.map(padded).join("  ").trimEnd())];
+}
+
+function rowOf({ file, result, tests }, baseline) {
+  if (!tests) return [printable(file), result];
+  const { points, outOf } = pointsOf(tests, baseline.passed);
+  return [printable(file), result, `${points}/${outOf}`, ...tests.map(({ passed, seeds }) => `${passed}/${seeds}`)];
 }
 
 /** The columns of a text in a terminal. Accents take none, and East Asian letters two. */

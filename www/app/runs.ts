@@ -9,6 +9,7 @@ import { alone } from "./address.ts";
 import { type AddressBar, asksToHideAnswers } from "./address-bar.ts";
 import { currentBranchOf, type StoredTree } from "./branches.ts";
 import type { Captions } from "./caption.ts";
+import { checksum } from "./checksum.ts";
 import type { Basics, Source } from "./core.ts";
 import type { Frames } from "./frames.ts";
 import { introductionOf, TRAITS } from "./kinds.ts";
@@ -386,6 +387,7 @@ function lessonOf(lab: Lab, kind: RunKind): ScenarioText | null {
     lesson.steps.length > 0 ? "" : t("Press Play to watch the run. You can add faults and requests at any time.");
   const texts = {
     ...lesson,
+    checksum: lesson.id ? 0 : checksum(lab.plan().lesson ?? ""),
     question: lesson.question || t("What happens in this run?"),
     sentences: lesson.sentences || (lab.lessonParts()?.is_fix ? t("This is the lesson's second run.") : invitation),
   };

@@ -1,9 +1,10 @@
 /** The versions of an exercise's code that an import has kept beside the editor's. The File menu swaps them with it. */
 
+import { PREFIX } from "../app/drafts.ts";
 import { Store } from "./storage.ts";
 
 /** A JSON list of texts for each exercise. */
-export const imported = new Store("localStorage", "netsplit.imported-code.", { inEmbeds: true });
+export const imported = new Store("localStorage", `${PREFIX}imported-code.`, { inEmbeds: true });
 
 export const importedCode = (key: string) => imported.list(key);
 

@@ -6,16 +6,18 @@ import { edited } from "../app/drafts.ts";
 import { packedOf } from "../app/link.ts";
 import type { ScenarioText } from "../netsplit.js";
 import { answerTo, saveAnswer } from "../story/prediction.ts";
-import { isComplete } from "./results.ts";
+import { Scorer } from "./score.ts";
 import { planOf, runOf, type Start, startOf, type Work, workInLink } from "./work.ts";
 
 export type Progress = {
-  /** 100 if the assignment is complete, or else the percentage of passed tests. Null if there is neither. */
+  /** 100 if the assignment is complete, or else the percentage of an exercise's points. Null if there is neither. */
   score: number | null;
   /** Both count from 0. */
   prediction: { chosen: number; right: number } | null;
   work: string;
 };
+
+const HIDDEN_LOOK_MS = 1000;
 
 /** Ends the reports about the previous assignment. */
 let stopReporting = () => {};
@@ -44,8 +46,11 @@ export async function assign(app: App, work: string, report: (progress: Progress
   const stop = app.on(["open", "moment", "branches", "code"], look, { slow: true });
   // A prediction changes nothing in the app.
   addEventListener("change", look);
+  // Tests go on in a hidden tab, but the app's listeners wait for a frame.
+  const timer = setInterval(() => document.hidden && look(), HIDDEN_LOOK_MS);
   stopReporting = () => {
     stop();
+    clearInterval(timer);
     removeEventListener("change", look);
   };
   look();
@@ -56,10 +61,12 @@ class Assignment {
   readonly #start: Start;
   /** The texts of the first run. A run with a fix or other settings has no prediction. */
   readonly #texts: ScenarioText | null;
+  readonly #scorer: Scorer;
 
   constructor(private readonly app: App) {
     this.#start = startOf(app.run.need());
     this.#texts = app.run.scenario;
+    this.#scorer = new Scorer(app, this.#start.code ?? "");
   }
 
   progress(): Progress | null {
@@ -76,7 +83,7 @@ class Assignment {
       work.code = code.text;
       work.editedMs = Number(edited.get(code.drafts.key));
     }
-    return { score: scoreOf(this.app), prediction, work: JSON.stringify(work) };
+    return { score: this.#scorer.score(), prediction, work: JSON.stringify(work) };
   }
 
   async resume(text: string) {
@@ -129,13 +136,4 @@ class Assignment {
     if (draft !== null) drafts.replaced = drafts.unseen = draft;
     this.app.look.openCode("code");
   }
-}
-
-/** A test counts if all its runs pass, as in `netsplit-grade`. An edit during the tests does not void their result. */
-function scoreOf(app: App) {
-  const report = app.code.tests?.report;
-  if (report?.passed || isComplete(app)) return 100;
-  if (!report || report.done < report.total) return null;
-  const passed = report.tests.filter(({ passed, seeds }) => passed === seeds).length;
-  return Math.min(Math.round((100 * passed) / report.tests.length), 99);
 }

@@ -1,14 +1,13 @@
 /** A learner's visit to an assignment. It joins the platform's record with the browser's copy, and keeps both up to date. */
 
 import type { Progress } from "../embed/assignment.ts";
-import { LocalCopy } from "./scorm-copy.ts";
+import { LocalCopy, type Places } from "./scorm-copy.ts";
 import { detailFields, gradeFields, isDetour, plainField, RECORD, resultOf, SCORE, STATUS } from "./scorm-fields.ts";
 import type { Platform } from "./scorm-platform.ts";
-import { bestOf, checksum, type Result, readRecord, respelled, type Work, writeRecord } from "./scorm-record.ts";
+import { bestOf, checksum, newerOf, type Result, readRecord, respelled, type Work, writeRecord } from "./scorm-record.ts";
 
-export type Surroundings = {
+export type Surroundings = Places & {
   activity: string;
-  storage(): Pick<Storage, "getItem" | "setItem">;
   isReachable(): Promise<boolean>;
   nowMs(): number;
 };
@@ -28,7 +27,7 @@ export class Attempt {
   readonly hadFullScore: boolean;
   result: Result;
   work: Work | null;
-  /** Whether the last report failed, so that another must follow. */
+  /** Whether the last report may have failed, so that another must follow. */
   hasFailed: boolean;
   /** Whether the platform had no room for the work of the last report. */
   isTooLong = false;
@@ -61,7 +60,7 @@ export class Attempt {
     const isNamed = id.trim() !== "";
     const learner = isNamed ? id : (remote.result?.alias ?? crypto.getRandomValues(new Uint32Array(2)).join("-"));
     this.reader = checksum(learner);
-    this.copy = new LocalCopy(around.storage, learner, around.activity);
+    this.copy = new LocalCopy(around, learner, around.activity);
     const local = this.copy.read();
 
     const recorded = remote.result ? bestOf(remote.result, local.result) : local.result;
@@ -72,7 +71,7 @@ export class Attempt {
 
     this.#stored = remote.works;
     const stored = remote.works.at(-1) ?? null;
-    this.work = newerOf(stored, local.works.at(-1) ?? null);
+    this.work = newerOf(stored, local.work);
     this.hasLostWork = remote.isDamaged && this.work === stored;
     this.#received = this.hasFailed ? { result: null, work: null } : { result: graded, work: stored };
     if (isDetour(platform.get(SCORE))) this.#received.result = null;
@@ -123,6 +122,7 @@ export class Attempt {
     if (this.mode === "preview") return;
     const mayRepeat = this.hasFailed && (await this.around.isReachable());
     if (this.#isFinished) return;
+    if (this.platform.sendsBeacons) return this.#reportByBeacon(mayRepeat);
     const isAccepted = this.#send(mayRepeat) || (mayRepeat && this.#repeatShort());
     // Only a repeat makes up for an earlier failure.
     if (this.hasFailed && !mayRepeat) return;
@@ -133,6 +133,17 @@ export class Attempt {
     this.#received = sent;
   }
 
+  /** A beacon gets no reply, so it confirms nothing. */
+  async #reportByBeacon(isRepeat: boolean) {
+    this.hasFailed = true;
+    if (isRepeat) {
+      this.platform.commitDetours();
+      // Two beacons at once could arrive in either order, and leave the detours in the gradebook.
+      await this.around.isReachable();
+    }
+    if (!this.#isFinished) this.#send(false);
+  }
+
   /** Returns whether the platform claims to have stored the grade. */
   #send(isRepeat: boolean) {
     const { platform } = this;
@@ -140,7 +151,8 @@ export class Attempt {
     for (const field of detailFields(this.result, this.around.nowMs() - this.#startMs)) platform.set(field);
     const answers = gradeFields(this.result).map((field) => platform.set(field));
     this.#setRecord();
-    answers.push(isRepeat ? platform.recommit() : platform.commit());
+    if (isRepeat) platform.commitDetours();
+    answers.push(platform.commit());
     return answers.every(Boolean);
   }
 
@@ -186,9 +198,9 @@ export class Attempt {
 
   /** Another tab may have earned a better result or saved newer work. */
   #syncCopy() {
-    const { result, works } = this.copy.read();
+    const { result, work } = this.copy.read();
     if (result) this.result = bestOf(result, this.result);
-    this.work = newerOf(this.work, works.at(-1) ?? null);
+    this.work = newerOf(this.work, work);
     this.copy.write(this.result, this.work);
   }
 }
@@ -198,6 +210,3 @@ function modeOf(platform: Platform) {
   if (mode === "browse") return "preview";
   return mode === "review" || platform.get("cmi.core.credit") === "no-credit" ? "review" : "normal";
 }
-
-/** The first, unless the second is newer. */
-const newerOf = (first: Work | null, second: Work | null) => ((second?.savedMs ?? -1) > (first?.savedMs ?? -1) ? second : first);

@@ -1,15 +1,29 @@
-/** The browser's copy of a learner's record. It keeps what the platform has missed, and a pass for later attempts. */
+/**
+ * The browser's copy of a learner's record. It keeps what the platform has missed, and a pass for later attempts.
+ *
+ * It is in two places. Only the database survives a new login. Only `localStorage` answers at once, which a closing page needs.
+ */
 
-import { checksum, type Result, readRecord, type Work, writeRecord } from "./scorm-record.ts";
+import type { Database } from "./scorm-database.ts";
+import { bestOf, checksum, newerOf, type Result, readRecord, type Work, writeRecord } from "./scorm-record.ts";
+
+export type Places = {
+  /** May throw, as a browser does that blocks it. */
+  storage(): Pick<Storage, "getItem" | "setItem">;
+  database?: Database;
+};
+
+type Copy = { result: Result | null; work: Work | null };
 
 export class LocalCopy {
-  /** False if the browser has refused the last write. */
-  isStored = false;
+  /** Whether `localStorage` has taken the last write. */
+  lastsUntilLogout = false;
+  /** Whether the database has taken the last write that has ended. */
+  survivesLogin = false;
   readonly #key: string;
 
-  /** @param storage may throw, as a browser does that blocks it */
   constructor(
-    private readonly storage: () => Pick<Storage, "getItem" | "setItem">,
+    private readonly places: Places,
     learner: string,
     activity: string,
   ) {
@@ -18,28 +32,55 @@ export class LocalCopy {
     this.#key = `netsplit.scorm.${checksum(learner)}.${checksum(reversed)} ${activity}`;
   }
 
-  read() {
-    try {
-      return readRecord(this.storage().getItem(this.#key) ?? "");
-    } catch {
-      return readRecord("");
-    }
+  read(): Copy {
+    return merged(this.#load(), this.places.database?.found.get(this.#key) ?? "");
   }
 
   write(result: Result, work: Work | null) {
-    this.isStored = this.#store(writeRecord(result, work ? [work] : []));
+    const text = textOf({ result, work });
+    this.lastsUntilLogout = this.#store(text);
     // A full storage may still have room for the result.
-    if (!this.isStored) this.#store(writeRecord(result, []));
+    if (!this.lastsUntilLogout) this.#store(writeRecord(result, []));
+    void this.#updateDatabase(text);
+  }
+
+  /** A tab from before the last login knows nothing of what later tabs have earned, so it must not overwrite that. */
+  async #updateDatabase(text: string) {
+    const { database } = this.places;
+    if (database) this.survivesLogin = await database.update(this.#key, (stored) => textOf(merged(text, stored)));
+  }
+
+  #load() {
+    try {
+      return this.places.storage().getItem(this.#key) ?? "";
+    } catch {
+      return "";
+    }
   }
 
   #store(text: string) {
     try {
-      this.storage().setItem(this.#key, text);
+      this.places.storage().setItem(this.#key, text);
       return true;
     } catch {
       return false;
     }
   }
+}
+
+/** The best result and the newest work of two records. */
+function merged(laterText: string, earlierText: string): Copy {
+  const later = readRecord(laterText);
+  const earlier = readRecord(earlierText);
+  return {
+    result: earlier.result ? bestOf(earlier.result, later.result) : later.result,
+    work: newerOf(later.works.at(-1) ?? null, earlier.works.at(-1) ?? null),
+  };
+}
+
+function textOf({ result, work }: Copy): string {
+  if (!result) return "";
+  return writeRecord(result, work ? [work] : []);
 }
 
 /**

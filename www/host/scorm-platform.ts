@@ -1,8 +1,9 @@
 /**
- * The calls to a SCORM 1.2 platform. Its answer to a commit proves little, because Moodle has two habits:
+ * The calls to a SCORM 1.2 platform. Its answer to a commit proves little, because Moodle has three habits:
  *
  * - It sends only changed values, and counts them as sent even if the request fails. Repeating a value sends nothing.
  * - Without a connection, it answers "true".
+ * - In a hidden tab, it sends a beacon, and answers "true" whatever the server replies.
  */
 
 export type Api = Record<
@@ -16,6 +17,8 @@ export type Field = { name: string; value: string; detour: string };
 /** The platform's object outlives a reload of this frame, with the values that it failed to send. So it also holds their names. */
 const UNCONFIRMED = Symbol.for("netsplit.unconfirmed");
 const PROBE_MS_MAX = 10_000;
+/** The HTTP statuses of a server that is down or overloaded. */
+const OUTAGES = [429, 502, 503, 504];
 
 export class Platform {
   #fields = new Map<string, Field>();
@@ -55,13 +58,16 @@ export class Platform {
     return this.#call("LMSCommit", "") === "true";
   }
 
-  /** Commits the unconfirmed values again, by way of their detours. A confirmed value is never touched. */
-  recommit() {
+  /** Makes the next commit send the unconfirmed values again. A confirmed value is never touched. */
+  commitDetours() {
     const fields = [...this.#fields.values()].filter(({ name }) => this.#unconfirmed.has(name));
     for (const { name, detour } of fields) this.#call("LMSSetValue", name, detour);
     this.commit();
     for (const { name, value } of fields) this.#call("LMSSetValue", name, value);
-    return this.commit();
+  }
+
+  get sendsBeacons() {
+    return globalThis.document?.hidden === true;
   }
 
   get unconfirmed(): ReadonlySet<string> {
@@ -94,16 +100,19 @@ export class Platform {
 
 let hasServerAnswered = false;
 
-/** Whether the package's server answers at all. A browser also counts as online in a network that leads nowhere. */
+/** Whether the package's server is up. A browser also counts as online in a network that leads nowhere. */
 export async function isReachable() {
   if (!navigator.onLine) return false;
   try {
-    await fetch(location.href, {
+    const { status } = await fetch(location.href, {
       method: "HEAD",
       cache: "no-store",
       redirect: "manual",
       signal: AbortSignal.timeout(PROBE_MS_MAX),
     });
+    if (OUTAGES.includes(status)) return false;
+    // A server may fail every request of this kind.
+    if (status >= 500) return !hasServerAnswered;
     hasServerAnswered = true;
     return true;
   } catch {

@@ -57,6 +57,10 @@ export function bestOf(earlier: Result, later: Result | null): Result {
   };
 }
 
+/** The first, unless the second is newer. */
+export const newerOf = (first: Work | null, second: Work | null) =>
+  (second?.savedMs ?? -1) > (first?.savedMs ?? -1) ? second : first;
+
 /** FNV-1a with 32 bits. The names under which learners' code is stored depend on it. */
 export function checksum(text: string) {
   let hash = 0x811c9dc5;

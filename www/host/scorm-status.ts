@@ -19,15 +19,21 @@ export function gradeStatus(attempt: Attempt | null) {
 }
 
 function adviceAfterFailure({ copy }: Attempt) {
-  return copy.isStored
-    ? t("The platform does not have this result yet. Keep this page open, or return later in this browser.")
-    : t("The platform does not have this result yet. Keep this page open.");
+  if (copy.survivesLogin)
+    return t("The platform does not have this result yet. Keep this page open, or return later in this browser.");
+  return t("The platform does not have this result yet. Keep this page open.");
+}
+
+function placeOfWork({ copy }: Attempt) {
+  if (copy.survivesLogin) return t("It is saved only in this browser.");
+  if (copy.lastsUntilLogout) return t("It is saved only in this browser, and logging out may erase it.");
+  return t("It is lost if you leave this page.");
 }
 
 /** Empty unless the work is at risk. */
 export function workWarning(attempt: Attempt) {
   if (attempt.isWorkReceived) return "";
-  const place = attempt.copy.isStored ? t("It is saved only in this browser.") : t("It is lost if you leave this page.");
+  const place = placeOfWork(attempt);
   if (attempt.isTooLong) return `${t("Your latest work is too long for the platform.")} ${place}`;
   if (attempt.hasFailed && attempt.isGradeReceived) return `${t("The platform does not have your latest work yet.")} ${place}`;
   return "";

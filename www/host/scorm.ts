@@ -5,6 +5,7 @@ import { h, setText } from "../ui/dom.ts";
 import { ASK_MS, connect, type Message } from "./frame.ts";
 import { Attempt } from "./scorm-attempt.ts";
 import { activityOf } from "./scorm-copy.ts";
+import { type Database, openDatabase } from "./scorm-database.ts";
 import { findApi, isReachable, Platform } from "./scorm-platform.ts";
 import { gradeStatus, savingStatus, workWarning } from "./scorm-status.ts";
 import { language, t } from "./words.ts";
@@ -15,15 +16,16 @@ const UNSAVED_MS_MAX = 15_000;
 /** The wait after a failed report doubles from the first to the second. */
 const RETRY_MS_MIN = 2000;
 const RETRY_MS_MAX = 30_000;
+/** A hidden tab never learns that a report has arrived, so its retries become rarer. */
+const HIDDEN_RETRY_MS_MAX = 600_000;
 
 /** The start of the assignment, and its scenario's id. That of a lesson file is empty. */
 const { address = "", scenario = "" } = document.body.dataset;
-const attempt = beginAttempt();
+let attempt: Attempt | null = null;
+let embed: ReturnType<typeof connect>;
 /** A problem with the saved work. It stays until the learner has saved other work. */
-let loss = attempt?.hasLostWork
-  ? t("The platform cut off your latest work. The browser in which you did it may still have it.")
-  : "";
-const resumedMs = attempt?.work?.savedMs ?? 0;
+let loss = "";
+let resumedMs = 0;
 /** False while the learner is in a run that has left the scenario, as after a change of the cluster's size. */
 let isAssigned = true;
 /** Whether the embed has failed to start, and offers to try again. */
@@ -34,33 +36,47 @@ let timer = 0;
 let unsavedSinceMs: number | null = null;
 let retryMs = RETRY_MS_MIN;
 
-const url = new URL(`netsplit.html?embed=1&story=1&links=0&picture=none&lang=${language}${address}`, location.href);
-if (attempt) url.searchParams.set("reader", attempt.reader);
-const { frame, send } = connect(url, document.title, receive);
 const status = h("span", { role: "status" });
 const saving = h("span");
 const again = h("button", { type: "button", onclick: startOver, onblur: () => confirming(false) });
 // An iPhone has no full screen for elements.
 const fullScreen = h("button", { type: "button", hidden: !document.fullscreenEnabled, onclick: toggleFullScreen });
-// The lower edge of a platform's frame is often out of view.
-document.body.append(h("header", null, h("p", null, status, " ", saving), again, fullScreen), h("main", null, frame));
-show();
-void report();
+void openDatabase().then(start);
 
-document.addEventListener("fullscreenchange", show);
-// A phone may discard a hidden page without another event.
-document.addEventListener("visibilitychange", () => document.hidden && unsavedSinceMs !== null && void report());
-addEventListener("online", report);
-addEventListener("pagehide", () => attempt?.finish());
-// A page that returns from the browser's cache has already ended its visit.
-addEventListener("pageshow", ({ persisted }) => persisted && location.reload());
+function start(database: Database) {
+  attempt = beginAttempt(database);
+  if (attempt?.hasLostWork) loss = t("The platform cut off your latest work. The browser in which you did it may still have it.");
+  resumedMs = attempt?.work?.savedMs ?? 0;
 
-function beginAttempt() {
+  const url = new URL(`netsplit.html?embed=1&story=1&links=0&picture=none&lang=${language}${address}`, location.href);
+  if (attempt) url.searchParams.set("reader", attempt.reader);
+  embed = connect(url, document.title, receive);
+  // The lower edge of a platform's frame is often out of view.
+  document.body.append(h("header", null, h("p", null, status, " ", saving), again, fullScreen), h("main", null, embed.frame));
+  show();
+  void report();
+
+  document.addEventListener("fullscreenchange", show);
+  document.addEventListener("visibilitychange", followVisibility);
+  addEventListener("online", report);
+  addEventListener("pagehide", () => attempt?.finish());
+  // A page that returns from the browser's cache has already ended its visit.
+  addEventListener("pageshow", ({ persisted }) => persisted && location.reload());
+}
+
+function followVisibility() {
+  // A phone may discard a hidden page without another event.
+  if (document.hidden && unsavedSinceMs !== null) void report();
+  // The platform must see this event first, and stop sending beacons.
+  if (!document.hidden && attempt?.hasFailed) reportIn(0);
+}
+
+function beginAttempt(database: Database) {
   const api = findApi();
   const platform = api && Platform.connect(api);
   if (!platform) return null;
   const activity = activityOf(location.pathname, scenario || document.title);
-  return new Attempt(platform, { activity, storage: () => localStorage, isReachable, nowMs: Date.now });
+  return new Attempt(platform, { activity, storage: () => localStorage, database, isReachable, nowMs: Date.now });
 }
 
 function receive({ type, id, code, state, progress, resumed }: Message) {
@@ -75,7 +91,7 @@ function receive({ type, id, code, state, progress, resumed }: Message) {
 
 function assign() {
   awaitsRetry = false;
-  send({ type: "assign", id: "assign", work: attempt?.work?.text ?? "" });
+  embed.send({ type: "assign", id: "assign", work: attempt?.work?.text ?? "" });
 }
 
 function record(attempt: Attempt, progress: Progress) {
@@ -101,8 +117,9 @@ async function report() {
   await attempt.report();
   show();
   if (attempt.hasFailed) {
+    retryMs = Math.min(retryMs, document.hidden ? HIDDEN_RETRY_MS_MAX : RETRY_MS_MAX);
     reportIn(retryMs);
-    retryMs = Math.min(2 * retryMs, RETRY_MS_MAX);
+    retryMs *= 2;
     return;
   }
   // The learner may have worked on while a retry was under way.
@@ -112,7 +129,7 @@ async function report() {
 
 /** A platform may block `confirm`, so the run goes only at a second press. The result and the code stay. */
 function startOver() {
-  if (isConfirming) send({ type: "open", address });
+  if (isConfirming) embed.send({ type: "open", address });
   confirming(!isConfirming);
 }
 
@@ -124,7 +141,7 @@ function confirming(is: boolean) {
 async function toggleFullScreen() {
   if (document.fullscreenElement) return document.exitFullscreen();
   await document.documentElement.requestFullscreen();
-  frame.focus();
+  embed.frame.focus();
 }
 
 function show() {

@@ -17,8 +17,8 @@ const PLACE = `${PREFIX}predictions`;
 /** The index of the chosen answer, by scenario. It also serves a browser without storage. */
 const answers: Map<string, number> = new Map();
 
-/** A lesson from a file has no id. */
-const keyOf = ({ id, prediction }: ScenarioText) => id || JSON.stringify(prediction);
+/** A lesson from a file has no id, so `toldOf` adds the checksum of its text. */
+const keyOf = ({ id, checksum }: ScenarioText & { checksum?: number }) => id || `file ${checksum}`;
 
 function stored(): Record<string, unknown> {
   try {
@@ -30,14 +30,26 @@ function stored(): Record<string, unknown> {
 
 /** The index of the reader's answer, or null if there is none. */
 export function answerTo(scenario: ScenarioText): number | null {
-  const answer = answers.get(keyOf(scenario)) ?? stored()[keyOf(scenario)];
+  const answer = answers.get(keyOf(scenario)) ?? stored()[keyOf(scenario)] ?? claimOldAnswer(scenario);
   return typeof answer === "number" && scenario.prediction?.answers[answer] !== undefined ? answer : null;
 }
 
 export function saveAnswer(scenario: ScenarioText, answer: number) {
   answers.set(keyOf(scenario), answer);
+  store({ ...stored(), [keyOf(scenario)]: answer });
+}
+
+/** Earlier releases stored a file's answer under its prediction alone. The first lesson with that prediction takes it over. */
+function claimOldAnswer(scenario: ScenarioText): unknown {
+  if (scenario.id) return undefined;
+  const { [JSON.stringify(scenario.prediction)]: answer, ...others } = stored();
+  if (answer !== undefined) store({ ...others, [keyOf(scenario)]: answer });
+  return answer;
+}
+
+function store(all: Record<string, unknown>) {
   try {
-    localStorage.setItem(PLACE, JSON.stringify({ ...stored(), [keyOf(scenario)]: answer }));
+    localStorage.setItem(PLACE, JSON.stringify(all));
   } catch {
     // Without storage, the answer lasts for this visit.
   }

@@ -28,6 +28,11 @@ function newBrowser() {
   return () => ({ getItem: (key) => items.get(key) ?? null, setItem: (key, value) => items.set(key, value) });
 }
 
+/** @param {Map<string, string>} rows */
+function databaseWith(rows) {
+  return { found: new Map(rows), update: async (key, change) => Boolean(rows.set(key, change(rows.get(key) ?? ""))) };
+}
+
 function blockedStorage() {
   throw new Error("The browser blocks its storage.");
 }
@@ -36,8 +41,18 @@ function blockedStorage() {
  * Starts a visit, up to the moment when the embed has resumed the work.
  * @param {Server} server
  */
-async function enter(server, storage = newBrowser(), { api = standIn(server, Scorm12API), path = PATH, id = "own/echo" } = {}) {
-  const around = { activity: activityOf(path, id), storage, isReachable: async () => !server.isOffline, nowMs: () => nowMs };
+async function enter(
+  server,
+  storage = newBrowser(),
+  { api = standIn(server, Scorm12API), path = PATH, id = "own/echo", database } = {},
+) {
+  const around = {
+    activity: activityOf(path, id),
+    storage,
+    database,
+    isReachable: async () => !server.isOffline,
+    nowMs: () => nowMs,
+  };
   const attempt = new Attempt(Platform.connect(api), around);
   await attempt.report();
   await achieve(attempt, {});
@@ -94,6 +109,36 @@ test("a pass that was missed arrives at the next start, also in a corrected pack
     assert.deepEqual(gradeIn(server), PASSED);
     assert.equal((await enter(server)).work.text, "solved");
   }
+});
+
+for (const ending of ["stays hidden", "is shown", "is closed"]) {
+  test(`a hidden tab confirms nothing, and its pass arrives after an outage if it ${ending}`, async (t) => {
+    const server = newAttempt();
+    const attempt = await enter(server);
+    globalThis.document = { hidden: true };
+    t.after(() => delete globalThis.document);
+    server.replies = [503, 503, 503];
+    await achieve(attempt, { score: 100, work: "solved" });
+    await attempt.report();
+    assert.deepEqual([gradeIn(server), attempt.isGradeReceived, attempt.hasFailed], [UNGRADED, false, true]);
+
+    document.hidden = ending !== "is shown";
+    if (ending === "is closed") attempt.finish();
+    else await attempt.report();
+    assert.deepEqual([gradeIn(server), attempt.isGradeReceived], [PASSED, !document.hidden]);
+    assert.equal((await enter(server)).work.text, "solved");
+  });
+}
+
+test("a tab from an earlier login does not overwrite a pass or newer work in the database", async () => {
+  const rows = new Map();
+  const logIn = (server) => enter(server, newBrowser(), { database: databaseWith(rows) });
+  const olderTab = await logIn(newAttempt());
+  await achieve(await logIn(newAttempt()), { score: 100, work: "solved" });
+  olderTab.finish();
+  const server = newAttempt();
+  const attempt = await logIn(server);
+  assert.deepEqual([gradeIn(server), attempt.work.text], [PASSED, "solved"]);
 });
 
 test("half a repeat does not count as a received pass, and the next start completes it in any browser", async () => {

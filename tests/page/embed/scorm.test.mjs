@@ -17,7 +17,7 @@ const OTHER_THAN_MANUAL = 'a[href]:not([href*="?manual="])';
 /** @param {Record<string, string>} values */
 const gradeIn = (values) => [values[STATUS], values[SCORE]];
 
-test("an exercise starts at once without links, scores its share of tests, resumes, and reports an offline pass", async (t) => {
+test("an exercise starts at once without links, scores its gain over the starting code, resumes, and reports an offline pass", async (t) => {
   const files = await packageOf({ scenario: "own/unique-ids" });
   const { page, launch, goOffline, values, sco, embed } = await openPlatform(lab, t, files);
   const editor = embed.getByRole("textbox", { name: "The code of every server" });
@@ -32,13 +32,16 @@ test("an exercise starts at once without links, scores its share of tests, resum
   assert.equal(await embed.locator(OTHER_THAN_MANUAL).count(), 0);
   await sco.getByRole("button", { name: "Full screen" }).click();
   await sco.getByRole("button", { name: "Exit full screen" }).click();
-  await tryOut('let firstTry = 0; node.on("generate", () => ({ id: node.id + "-" + firstTry++ }));');
-  await sco.getByText(/^Not passed yet\. Best score.*Your work is saved/).waitFor();
+  await embed.getByRole("button", { name: "Run the tests" }).click();
+  await sco.getByText("Best score: 0 of 100.").waitFor();
+  const open = await embed.locator(".code-tests li.failed").count();
+  await tryOut('let firstTry = 0; const start = Date.now(); node.on("generate", () => ({ id: [node.id, start, firstTry++] }));');
+  await sco.getByText(/^Not passed yet\. Best score: [1-9].*Your work is saved/).waitFor();
   const partial = await values();
   const all = await embed.locator(".code-tests li").count();
   const failed = await embed.locator(".code-tests li.failed").count();
-  assert.ok(failed > 0 && failed < all);
-  assert.deepEqual(gradeIn(partial), ["incomplete", String(Math.round((100 * (all - failed)) / all))]);
+  assert.ok(failed > 0 && failed < open && open < all);
+  assert.deepEqual(gradeIn(partial), ["incomplete", String(Math.round((100 * (open - failed)) / open))]);
 
   await launch({ [STUDENT]: "bob" }, { storage: null });
   await showCode(embed);

@@ -54,7 +54,10 @@ function rowsOf(project, name) {
     [...`${line},`.matchAll(/(?:"((?:[^"]|"")*)"|(\d*)),/g)].map(([, text, n]) => text?.replaceAll('""', '"') ?? n);
   const rows = text.trimEnd().split("\r\n").slice(1).map(cellsOf);
   return Object.fromEntries(
-    rows.map(([student, file, result, points, , reason, , , link]) => [file, { student, result, points, reason, link }]),
+    rows.map(([student, file, result, points, outOf, reason, , , link]) => [
+      file,
+      { student, result, points, outOf, reason, link },
+    ]),
   );
 }
 
@@ -151,6 +154,21 @@ test("a flat export lists a student with only a misnamed file, says a syntax err
   assert.match(stdout, /^Ann\.js\.txt +not graded$/m);
   assert.equal(stdout.match(/SyntaxError/g).length, 1);
   assert.match(stdout, /Two servers: .*n1 halts/);
+});
+
+test("only the gain over the starting code gives points", async () => {
+  const haltsAt = (id) => `${RIGHT}if (node.id === "${id}") throw new Error();`;
+  const files = { "worse.js": haltsAt("n0"), "start.js": haltsAt("n1"), "better.js": haltsAt("n2"), "right.js": RIGHT };
+  const project = await projectWith("gain", files);
+  const larger = [2, 3].map((n) => `[[exercise.tests]]\nname = "${n} servers"\nservers = ${n}\n`).join("");
+  const exercise = EXERCISE.replace("[plan]", `${larger}[plan]`).replace('"// Your code."', JSON.stringify(files["start.js"]));
+  writeFileSync(join(project, "gain.toml"), exercise);
+  const { stdout, stderr } = grade(project, "gain.toml", "gain", "--csv", "gain.csv");
+  assert.match(stdout, /The starting code passes 1 of 3 tests/, stderr);
+  assert.match(stdout, /^right\.js +passed +2\/2 /m);
+  const rows = rowsOf(project, "gain.csv");
+  const points = Object.keys(files).map((file) => `${rows[file].points}/${rows[file].outOf}`);
+  assert.deepEqual(points, ["0/2", "0/2", "1/2", "2/2"]);
 });
 
 test("a solution that stalls stops only itself, and Ctrl+C keeps the results so far", async () => {

@@ -96,3 +96,15 @@ test("a SCORM record of version 2 has the learner's code and grade", async (t) =
   await embed.locator(".cm-content").getByText("// Edited in version 2.").waitFor();
   await sco.getByText("Passed.", { exact: true }).waitFor();
 });
+
+test("a pass and code that only localStorage has are reported, and then survive a new login", async (t) => {
+  const { scenario, values: missed, storage } = SCORM_2.outage;
+  const { sco, embed, launch, logIn, values } = await openPlatform(lab, t, await packageOf({ scenario }));
+  for (const browser of [{ storage }, { storage: null }]) {
+    await launch(missed, browser);
+    await embed.locator(".cm-content").getByText("// Solved during an outage.").waitFor();
+    await sco.getByText("Passed. Your work is saved.").waitFor();
+    assert.equal((await values())[SCORE], "100");
+    await logIn();
+  }
+});

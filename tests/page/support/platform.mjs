@@ -20,8 +20,8 @@ export const RECORD = "cmi.suspend_data";
  */
 
 /**
- * The object that a platform's page offers. It has Moodle's two habits: it sends a changed value once, whether or not that arrives,
- * and it answers "true" while offline. Its source also runs in the browser, so it uses nothing else of this module.
+ * The object that a platform's page offers. It has Moodle's habits: it sends a changed value once, whether or not that arrives,
+ * and it answers "true" while offline or hidden. Its source also runs in the browser, so it uses nothing else of this module.
  * @param {Server} server
  * @param {typeof import("scorm-again").Scorm12API} Checker
  */
@@ -47,7 +47,7 @@ export function standIn(server, Checker) {
     const changed = Object.fromEntries(Object.entries(values).filter(([name, value]) => sent[name] !== value));
     sent = { ...values };
     if (server.isOffline || globalThis.navigator?.onLine === false) return "true";
-    if (server.replies?.shift() === 503) return "false";
+    if (server.replies?.shift() === 503) return String(globalThis.document?.hidden === true);
     if (changed[record]?.length > 4096) {
       if (server.beyond4096 === "refuses later") return "false";
       if (server.beyond4096 === "cuts later") changed[record] = changed[record].slice(0, 4096);
@@ -127,22 +127,35 @@ export async function openPlatform(lab, t, files) {
       await page.context().setOffline(true);
     },
     values: () => page.evaluate(() => window.server.values),
-    /** Starts a visit with these values. `storage` replaces that of the browser, unless it is null. */
+    /** Like Moodle, a new login clears the web storage, but not IndexedDB. */
+    logIn: () => page.evaluate(logIn),
+    /** Starts a visit with these values, in a new browser with this `storage`. With null, it is the same browser. */
     async launch(values, { storage = {}, width = 990 } = {}) {
-      await page.evaluate(enter, { values, storage, width });
+      if (storage) {
+        await page.evaluate(logIn);
+        await page.evaluate(replaceStorage, storage);
+      }
+      await page.evaluate(enter, { values, width });
       await embed.locator(":root[data-lab=ready][data-settled]").waitFor({ state: "attached" });
     },
   };
 }
 
-/** @param {{ values: Record<string, string>, storage: Record<string, string> | null, width: number }} visit */
-function enter({ values, storage, width }) {
+function logIn() {
   document.querySelector("iframe")?.remove();
-  if (storage) {
-    sessionStorage.clear();
-    localStorage.clear();
-    Object.assign(localStorage, storage);
-  }
+  sessionStorage.clear();
+  localStorage.clear();
+}
+
+/** @param {Record<string, string>} storage */
+async function replaceStorage(storage) {
+  Object.assign(localStorage, storage);
+  await new Promise((resolve) => (indexedDB.deleteDatabase("netsplit.scorm").onsuccess = resolve));
+}
+
+/** @param {{ values: Record<string, string>, width: number }} visit */
+function enter({ values, width }) {
+  document.querySelector("iframe")?.remove();
   window.server = { values };
   window.API = standIn(window.server, Scorm12API);
   document.body.innerHTML = `<iframe src="index.html" width="${width}" height="680" allowfullscreen></iframe>`;
