@@ -22,6 +22,8 @@ await sortFunctions(join(site, "netsplit_bg.wasm"));
 
 /** The entry module of each HTML file. */
 const PAGES = { "index.html": "app/main.ts", "embed.html": "embed/embed.ts" };
+/** Their inline scripts. An embed downloads no wasm until it is needed. */
+const INLINE = { "index.html": "app/inline.ts", "embed.html": "app/blocked.ts" };
 /** Published as `lab/link.js`, for others to import. */
 const PUBLIC = "app/link.ts";
 
@@ -45,6 +47,17 @@ const worker = await build({
 });
 const [workerPath = ""] = Object.keys(worker.metafile.outputs);
 
+// As one of the page's chunks, the writer would add esbuild's helpers for CommonJS to every first download.
+const pptx = await build({
+  ...SHORT,
+  entryPoints: [join(www, "slides/pptx.ts")],
+  outdir: join(site, "lab"),
+  format: "esm",
+  entryNames: "[name]-[hash]",
+  metafile: true,
+});
+const [pptxPath = ""] = Object.keys(pptx.metafile.outputs);
+
 /** @type {import("esbuild").Plugin} Wraps dynamic imports; www/ui/language.ts says why. */
 const importsInTurn = {
   name: "imports-in-turn",
@@ -63,6 +76,7 @@ const { metafile } = await build({
   define: {
     ...ENGINE_DEFINE,
     EXPLORER_WORKER: JSON.stringify(`lab/${basename(workerPath)}`),
+    PPTX_WRITER: JSON.stringify(`lab/${basename(pptxPath)}`),
     WASM_BYTES: String(readFileSync(join(site, "netsplit_bg.wasm")).length),
   },
   entryPoints: [...Object.values(PAGES), PUBLIC].map((name) => join(www, name)),
@@ -99,9 +113,19 @@ for (const [name, path] of Object.entries({ "host/fence.ts": "fence.js", "host/s
 // The style sheets that are not inlined.
 await build({
   ...SHORT,
-  entryPoints: ["code", "drag", "embed-lab", "make-lesson", "given", "glossary", "manual", "play", "scorm", "walkthrough"].map(
-    (name) => join(www, `styles/${name}.css`),
-  ),
+  entryPoints: [
+    "code",
+    "drag",
+    "embed-lab",
+    "make-lesson",
+    "given",
+    "glossary",
+    "manual",
+    "play",
+    "scorm",
+    "slides",
+    "walkthrough",
+  ].map((name) => join(www, `styles/${name}.css`)),
   outdir: join(site, "styles"),
 });
 writeManual(join(www, ".."), site);
@@ -113,9 +137,11 @@ const manual = await build({
   metafile: true,
 });
 copyFileSync(ENGINE_WASM, join(site, ENGINE_PATH));
-const bundled = Object.keys({ ...metafile.inputs, ...manual.metafile.inputs }).flatMap(
+const bundled = Object.keys({ ...metafile.inputs, ...manual.metafile.inputs, ...pptx.metafile.inputs }).flatMap(
   (path) => /node_modules\/((@[^/]+\/)?[^/]+)/.exec(path)?.[1] ?? [],
 );
+// JSZip comes as one file that includes these.
+bundled.push("immediate", "lie", "pako", "setimmediate");
 writeFileSync(join(site, "lab/package-licenses.txt"), packageLicenses(join(www, ".."), [...bundled, ...ENGINE_PACKAGES]));
 writeFileSync(join(site, "lab/crate-licenses.txt"), crateLicenses(join(www, "..")));
 
@@ -136,7 +162,7 @@ for (const [page, name] of Object.entries(PAGES)) {
     .replaceAll(/\s*<!--.*?-->/gs, "")
     .replace('<meta name="version" content="" />', `<meta name="version" content="${version}" />`)
     .replace(`<script type="module" src="./${name}">`, `${preloads}<script type="module" src="./lab/${file}">`);
-  writeFileSync(path, await withStyles(await withInlineScript(html)));
+  writeFileSync(path, await withStyles(await withInlineScript(html, INLINE[page])));
 }
 
 /**
@@ -158,12 +184,13 @@ async function scriptWithTexts(name) {
 }
 
 /**
- * Inlines app/inline.ts. The CSP allows it by hash.
+ * Inlines a script. The CSP allows it by hash.
  * @param {string} html
+ * @param {string} name its entry module
  * @returns {Promise<string>}
  */
-async function withInlineScript(html) {
-  const script = await scriptWithTexts("app/inline.ts");
+async function withInlineScript(html, name) {
+  const script = await scriptWithTexts(name);
   const digest = createHash("sha256").update(script).digest("base64");
   return html
     .replace("</title>", () => `</title>\n    <script>${script}</script>`)

@@ -19,6 +19,15 @@ import { snippetOf } from "./snippet.ts";
 /** Frame sizes in CSS pixels: the minimum, beside text, and full width. */
 const SIZES = { small: [320, 280], medium: [640, 420], large: [960, 600] } as const;
 
+/** Whether the scenario's start is the default. Unlike a run, it has a poster, and downloads the lab only on Play. */
+function opensAtStart({ run, look, actions }: App): boolean {
+  if (look.hidesAnswers) return false;
+  // An author who has tried a lesson or a challenge does not mean to hand out its end.
+  if (run.traits.isTask || run.scenario?.steps.length) return true;
+  if (!run.scenario?.id || run.given || run.playground?.from_stop !== null) return false;
+  return actions.doneUntil(Infinity).length === 0 && run.need().changes().length === 0;
+}
+
 /** @param link the run's current link, including `#` */
 export function embedOptions(app: App, link: string): HTMLElement {
   const { lab } = app;
@@ -26,8 +35,7 @@ export function embedOptions(app: App, link: string): HTMLElement {
   const places: [string, string][] = [["here", t("This run, at event {n}", { n: count(lab?.cursor().event ?? 0) })]];
   if (lab?.scenario()) places.push(["start", t("The start of the scenario")]);
   const { isTask } = app.run.traits;
-  // An author who has tried a lesson or a challenge does not mean to hand out its end, unless that is the question.
-  const start = select("start", places, !app.look.hidesAnswers && (isTask || scenario?.steps.length) ? "start" : "here");
+  const start = select("start", places, opensAtStart(app) ? "start" : "here");
   const size = select(
     "size",
     [
@@ -55,7 +63,7 @@ export function embedOptions(app: App, link: string): HTMLElement {
   const clicker = h("p", { class: "muted", hidden: isTask || !scenario?.steps.length });
   const limits = limitFields(app, isTask);
   const source = sourceField();
-  const site = siteField();
+  const site = siteField(t("This lab runs on your computer. Without a published address, the snippet works only for you."));
   const fallback = check("fallback", t("Add a picture and a link, for pages that cannot run the lab"));
   const parent = h("input", {
     type: "url",

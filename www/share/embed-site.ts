@@ -1,4 +1,4 @@
-/** Share > Embed: the address of the published lab, which the snippet needs if this one runs on the author's machine. */
+/** The address of the published lab, which an embed's snippet and a slide's link need if this one runs on the author's machine. */
 
 import { pageUrl } from "../app/files.ts";
 import { h } from "../ui/dom.ts";
@@ -11,22 +11,22 @@ const IS_LOCAL = /^(127(\.\d+){3}|0\.0\.0\.0|\[::1\]|(.+\.)?localhost)$/.test(lo
 /** Lasts for this visit. */
 let written = "";
 
-export function siteField() {
+/** @param warning says what happens while the field is empty */
+export function siteField(warning: string, isLocal = IS_LOCAL) {
   const input = h("input", { type: "url", name: "site", value: written, placeholder: EXAMPLE, spellcheck: "false" });
   const said = h("p", { role: "status", class: "muted" });
-  const part = h("div", { hidden: !IS_LOCAL }, field(t("Address of the published lab"), input), said);
+  const part = h("div", { hidden: !isLocal }, field(t("Address of the published lab"), input), said);
   return {
     part,
     /** Reads the field, and returns a function that moves a URL of this site to the published one. */
     read(isNeeded: boolean) {
-      part.hidden = !IS_LOCAL || !isNeeded;
+      part.hidden = !isLocal || !isNeeded;
       written = input.value.trim();
       const site = folderOf(written);
-      said.textContent = site
-        ? ""
-        : written
-          ? t("Enter a whole address, such as {example}.", { example: EXAMPLE })
-          : t("This lab runs on your computer. Without a published address, the snippet works only for you.");
+      const problem = written ? t("Enter a whole address, such as {example}.", { example: EXAMPLE }) : warning;
+      const status = site ? "" : problem;
+      // A screen reader would repeat a text that is set again.
+      if (said.textContent !== status) said.textContent = status;
       const [here = ""] = pageUrl("").href.split("?");
       return (href: string) => (site && !part.hidden ? site + href.slice(here.length) : href);
     },

@@ -7,20 +7,21 @@ import { PACKED_MAX, textOf } from "../app/link.ts";
 import type { OpenTrace } from "../app/runs.ts";
 import { isSandboxed } from "../app/sandboxed.ts";
 import { tracked } from "../app/settled.ts";
-import type { Lab } from "../netsplit.js";
+import type { Lab, Still } from "../netsplit.js";
+import { openSlides } from "../slides/dialog.ts";
 import { holdRun, openDialog } from "../ui/dialog.ts";
 import { h } from "../ui/dom.ts";
-import { copy, copyable, lineToCopy } from "../ui/fields.ts";
+import { copyable, lineToCopy } from "../ui/fields.ts";
 import { t } from "../ui/language.ts";
 import { button } from "../ui/templates.ts";
 import { count } from "../ui/words.ts";
 import { embedOptions } from "./embed-code.ts";
 import { openLessonMaker } from "./make-lesson.ts";
 import { offlineCopy } from "./one-file.ts";
+import { pictureButtons } from "./picture-buttons.ts";
 import { fileName, runText, save } from "./run-file.ts";
 import { scormPart } from "./scorm.ts";
-
-const PICTURE = { width: 960, height: 600, dpr: 1 };
+import { stillOfRun, stillOfTrace } from "./still.ts";
 
 export async function openShare(app: App) {
   const { lab } = app;
@@ -41,7 +42,8 @@ export async function openShare(app: App) {
     (close) => html`
       ${text === null ? tooLong(app) : linked(app, text, event)}
       ${app.run.traits.allowsActions ? lessonPart(app, close) : ""}
-      ${picture(app, name)}
+      ${app.run.awaitsRun ? "" : slidesPart(app, close)}
+      ${picture(`${name}-${app.look.view}-${event}`, () => stillOfRun(app))}
       <h3>${t("File")}</h3>
       <div class="row">
         ${button(t("Save the run (JSON)"), () => save(`${name}.json`, "application/json", runText({ scenario: exercise, ...lab.plan() })))}
@@ -112,6 +114,13 @@ function lessonPart(app: App, close: () => void) {
     <div class="row">${button(t("Make a lesson"), open)}<span class="muted">${t("Your actions become its steps.")}</span></div>`;
 }
 
+function slidesPart(app: App, close: () => void) {
+  const open = () => tracked(openSlides(app).then(close));
+  return html`
+    <h3>${t("Slides")}</h3>
+    <div class="row">${button(t("Save as slides"), open)}<span class="muted">${t("For PowerPoint, or as a PDF.")}</span></div>`;
+}
+
 /** Exports the events up to the cursor for other tools. */
 function traces(app: App, lab: Lab, name: string) {
   const said = h("span", { role: "status" });
@@ -136,27 +145,11 @@ function shownTrace(app: App, { name, sources }: OpenTrace) {
   };
   return html`
     <p>${t("Another program recorded this trace, so you cannot play or change it.")}</p>
-    ${picture(app, name.replace(/\.\w+$/, ""))}
+    ${picture(name.replace(/\.\w+$/, ""), () => stillOfTrace(app))}
     <h3>${t("File")}</h3>
     <div class="row">${button(t("Save the file"), saveAll)}</div>`;
 }
 
-/** A picture is drawn on demand. */
-function picture(app: App, name: string) {
-  const said = h("span", { role: "status" });
-  const draw = (hand: (svg: string) => void) => {
-    const lab = app.runs.trace ? null : app.lab;
-    const svg =
-      app.look.diagram?.(PICTURE) ??
-      lab?.svg(app.look.view, { ...app.look.paintOptions(PICTURE), verdicts_elsewhere: false, both: true });
-    if (svg?.ok) hand(svg.value);
-    else said.textContent = t("This view cannot be saved as a picture.");
-  };
-  return html`
-    <h3>${t("Picture")}</h3>
-    <div class="row">
-      ${button(t("Save a picture (SVG)"), () => draw((svg) => save(`${name}.svg`, "image/svg+xml", svg)))}
-      ${button(t("Copy the picture (SVG)"), () => draw((svg) => void copy(svg, said)))}
-      ${said}
-    </div>`;
+function picture(name: string, draw: () => Still) {
+  return html`<h3>${t("Picture")}</h3>${pictureButtons(() => name, draw)}`;
 }

@@ -10,6 +10,7 @@ import { SMALL, search } from "../support/explorer.mjs";
 import { DIST, launch, serve } from "../support/harness.mjs";
 import { typeAndRun } from "../support/programs.mjs";
 import { cursorWhere, until } from "../support/reading.mjs";
+import { openSlides, savedParts } from "../support/slides.mjs";
 
 const browser = await launch();
 after(() => browser.close());
@@ -136,6 +137,8 @@ test("after one visit, which downloads each module once, the lab works offline i
     null,
     "the stored full module",
   );
+  await openSlides(page);
+  assert.match((await savedParts(page))["ppt/slides/slide2.xml"], /lang="de-DE"/);
 });
 
 test("only the worker downloads the engine, and then the editor and the engine work offline", async (t) => {

@@ -11,6 +11,7 @@ import { DIST, laboratory, serve, sizes } from "../support/harness.mjs";
 import { headless } from "../support/headless.mjs";
 import { typeAndRun } from "../support/programs.mjs";
 import { cursor, cursorWhere, drawn, go, pressAction, until } from "../support/reading.mjs";
+import { openSlides, savedParts } from "../support/slides.mjs";
 
 const lab = laboratory();
 
@@ -60,6 +61,16 @@ test("the file has the editor and the engine, and searches in slices", async (t)
   await follow(page, null, () => go(page, "#raft"));
   const { state, workers, covered } = await search(page, SMALL);
   assert.deepEqual([state, workers, covered.complete_depth], ["ended", 0, SMALL.depth]);
+});
+
+test("the file saves slides, which link only to a published lab", async (t) => {
+  const { page } = await fromDisk(t, `${FILE}#raft/leader-crash`);
+  await openSlides(page);
+  await page.getByText("the slides have no links").waitFor();
+  assert.equal(await page.locator(".slide a").count(), 0);
+  await page.getByLabel("Address of the published lab").fill(course.url);
+  const parts = await savedParts(page);
+  assert.ok(parts["ppt/slides/_rels/slide2.xml.rels"].includes(`"${course.url}netsplit.html?lang=en`));
 });
 
 test("the file's Share dialog has a link that reopens the run, and says where the link works", async (t) => {

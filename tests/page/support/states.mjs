@@ -287,6 +287,13 @@ export const states = [
     }),
     name: "dialog make a lesson",
   },
+  {
+    ...dialog("Share", async (page) => {
+      await page.getByRole("button", { name: "Save as slides" }).click();
+      await page.locator(".slides-list").waitFor();
+    }),
+    name: "dialog slides",
+  },
   dialog("Display"),
   dialog("Help"),
   {
