@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// The command `netsplit-page`. It serves or copies the folder `page/` beside it, and verifies lesson files.
+// The command `netsplit-page`. It serves or copies the folder `page/` beside it, verifies lesson files, and writes slides.
 
 import { createHash } from "node:crypto";
 import { copyFileSync, lstatSync, mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs";
@@ -11,7 +11,18 @@ import { parseArgs } from "node:util";
 const USAGE = `Usage:
   netsplit-page serve [--port 8080]   serve the lab to this computer only
   netsplit-page copy FOLDER           copy the lab into a folder of your site, or update it there
-  netsplit-page verify FILE...        play the steps of lesson files, and check their expectations`;
+  netsplit-page verify FILE...        play the steps of lesson files, and check their expectations
+  netsplit-page slides SCENARIO DIR   write numbered SVGs and their sentences, for Markdown and Beamer
+
+SCENARIO is an id such as raft/step-by-step, a lesson file, a saved run, or a link. Options of slides:
+  --base URL              link each slide to its moment in the lab at this address
+  --from TIME --to TIME   only this part of the run, such as --from 2s --to 4.5s
+  --view VIEW             the view of a played run, such as log
+  --lang de               German texts
+  --hide-answers          show only the question`;
+
+const TEXT = { type: "string" };
+const SLIDES_FLAGS = { base: TEXT, from: TEXT, to: TEXT, view: TEXT, lang: TEXT, "hide-answers": { type: "boolean" } };
 
 const PAGE = fileURLToPath(new URL("page/", import.meta.url));
 /** The hashes of the site's files. */
@@ -91,22 +102,31 @@ function copy(folder) {
   if (!earlier) console.log("The folder is large. Copy it whenever you build your site, and keep it out of version control.");
 }
 
-/** Only this command loads the wasm. */
+// Only the next two commands load the wasm.
+
 async function verifyFiles(files) {
   const { verify } = await import("./verify.js");
   process.exitCode = await verify(files);
 }
 
+async function slides(source, folder, flags) {
+  const { writeSlides } = await import("./slides.js");
+  await writeSlides(source, folder, flags);
+}
+
 try {
-  const options = { port: { type: "string" }, help: { type: "boolean", short: "h" } };
+  const options = { ...SLIDES_FLAGS, port: TEXT, help: { type: "boolean", short: "h" } };
   const { values, positionals } = parseArgs({ options, allowPositionals: true });
   const [command, folder] = positionals;
+  const slidesFlag = Object.keys(SLIDES_FLAGS).find((name) => name in values);
   if (values.help) console.log(USAGE);
+  else if (command !== "slides" && slidesFlag) fail(`only the command slides takes --${slidesFlag}.\n${USAGE}`, 2);
+  else if (command === "slides" && positionals.length === 3 && !values.port) await slides(positionals[1], positionals[2], values);
   else if (command === "serve" && positionals.length === 1) serve(values.port ?? "8080");
   else if (command === "copy" && positionals.length === 2 && folder && !values.port) copy(folder);
   else if (command === "verify" && positionals.length > 1 && !values.port) await verifyFiles(positionals.slice(1));
   else fail(`expected one of these commands.\n${USAGE}`, 2);
-} catch ({ code, message }) {
+} catch ({ code, message, hint }) {
   if (code?.startsWith("ERR_PARSE_ARGS")) fail(`${message.split(". ")[0]}\n${USAGE}`, 2);
-  fail(message);
+  fail(hint ? `${message} ${hint}` : message);
 }

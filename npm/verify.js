@@ -34,11 +34,11 @@ function verifyFile(file) {
   return passed ? PASSED : FAILED;
 }
 
-const located = ({ place, message, hint }) =>
+export const located = ({ place, message, hint }) =>
   `${place.file}:${place.line}:${place.column}: ${message}${hint && `\n  hint: ${hint}`}`;
 
 /** Some editors on Windows write UTF-16. */
-function textIn(file) {
+export function textIn(file) {
   const bytes = readFileSync(file);
   const encoding = { fffe: "utf-16le", feff: "utf-16be" }[bytes.toString("hex", 0, 2)];
   return new TextDecoder(encoding).decode(bytes);

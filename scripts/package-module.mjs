@@ -1,4 +1,4 @@
-// Bundles the module of the npm package: npm/netsplit.js with a built site's wasm and the engine. Also bundles its grader.
+// Bundles the module of the npm package: npm/netsplit.js with a built site's wasm and the engine. Also bundles its commands.
 
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -42,12 +42,13 @@ export async function writeModule(site, outfile, level) {
 }
 
 /**
- * Writes the command `netsplit-grade`, which needs the module beside it.
+ * Writes a command, which needs the module beside it.
+ * @param {string} name its folder in npm/
  * @param {string} outfile
  */
-export async function writeGrader(outfile) {
+export async function writeCommand(name, outfile) {
   await build({
-    entryPoints: [join(npm, "grade/main.js")],
+    entryPoints: [join(npm, name, "main.js")],
     outfile: resolve(outfile),
     bundle: true,
     format: "esm",
@@ -57,8 +58,10 @@ export async function writeGrader(outfile) {
     plugins: [
       {
         name: "module",
-        setup: ({ onResolve }) =>
-          onResolve({ filter: /^\.\.\/netsplit\.js$/ }, () => ({ path: "./netsplit.js", external: true })),
+        setup({ onResolve }) {
+          onResolve({ filter: /^\.\.?\/netsplit\.js$/ }, () => ({ path: "./netsplit.js", external: true }));
+          onResolve({ filter: /\/language\.ts$/ }, () => ({ path: join(npm, "english.js") }));
+        },
       },
     ],
   });

@@ -1,0 +1,68 @@
+// A deck as a Beamer document. LaTeX reads no SVG, so the frames expect a PDF of each picture.
+
+import { LINK_TEXTS } from "./options.js";
+
+const PREAMBLE = String.raw`% Convert the pictures first: for f in *.svg; do rsvg-convert -f pdf -o "$(basename "$f" .svg).pdf" "$f"; done
+\documentclass[aspectratio=169,10pt]{beamer}
+\usepackage[T1]{fontenc}
+\usepackage{lmodern}
+\setbeamertemplate{navigation symbols}{}
+\date{}`;
+
+/** LaTeX's own characters, and common symbols that pdfLaTeX does not know. */
+const COMMANDS = {
+  "\\": "\\textbackslash{}",
+  "~": "\\textasciitilde{}",
+  "^": "\\textasciicircum{}",
+  "<": "\\textless{}",
+  ">": "\\textgreater{}",
+  '"': "\\textquotedbl{}",
+  "≤": "$\\leq$",
+  "≥": "$\\geq$",
+  "≠": "$\\neq$",
+  "≈": "$\\approx$",
+  "−": "$-$",
+  "∥": "$\\parallel$",
+  "↔": "$\\leftrightarrow$",
+  "∞": "$\\infty$",
+  "✓": "$\\checkmark$",
+  "✗": "$\\times$",
+  ε: "$\\varepsilon$",
+  Δ: "$\\Delta$",
+};
+
+/** @param {import("./main.js").WrittenDeck} deck */
+export function beamer({ title, about, lang, slides }) {
+  const lines = [PREAMBLE, `\\title{${escaped(title)}}`, `\\subtitle{${escaped(about)}}`, "\\begin{document}", "\\maketitle"];
+  for (const slide of slides) lines.push("", ...frame(slide, lang));
+  lines.push("", "\\end{document}", "");
+  return lines.join("\n");
+}
+
+/** @param {import("./main.js").WrittenSlide} slide @param {string} lang */
+function frame({ file, title, text, choices, link }, lang) {
+  const height = choices.length > 0 ? 0.45 : 0.6;
+  const size = `width=\\textwidth,height=${height}\\textheight,keepaspectratio`;
+  const lines = [`\\begin{frame}[t]{${escaped(title)}}`];
+  lines.push(`  \\centerline{\\includegraphics[${size}]{${file.replace(".svg", "")}}}\\medskip`);
+  for (const paragraph of text.split("\n")) lines.push(`  ${escaped(paragraph)}\\par`);
+  if (choices.length > 0) {
+    lines.push("  \\begin{itemize}");
+    // Without the braces, a leading bracket would be an option.
+    for (const choice of choices) lines.push(`    \\item{} ${escaped(choice)}`);
+    lines.push("  \\end{itemize}");
+  }
+  if (link) lines.push(`  \\hfill\\href{${link.replace(/[#%&]/g, "\\$&")}}{\\scriptsize\\structure{${LINK_TEXTS[lang]}}}`);
+  lines.push("\\end{frame}");
+  return lines;
+}
+
+/** @param {string} text */
+function escaped(text) {
+  let latex = "";
+  for (const character of text.replace(/[\s\p{Cc}]+/gu, " ")) {
+    if ("#$%&_{}".includes(character)) latex += `\\${character}`;
+    else latex += COMMANDS[character] ?? character;
+  }
+  return latex;
+}

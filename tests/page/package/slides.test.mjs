@@ -1,0 +1,74 @@
+// The command `netsplit-page slides`, from the installed package.
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { marked } from "marked";
+import { beamer } from "../../../npm/slides/beamer.js";
+import { markdown } from "../../../npm/slides/markdown.js";
+import { ROOT } from "../support/harness.mjs";
+import { installedPackage } from "../support/package.mjs";
+
+function slides(cwd, ...args) {
+  return spawnSync(process.execPath, ["node_modules/.bin/netsplit-page", "slides", ...args], { cwd, encoding: "utf8" });
+}
+
+function deckOf(project, source, folder, ...flags) {
+  const { status, stderr } = slides(project, source, folder, ...flags);
+  assert.equal(status, 0, stderr);
+  return JSON.parse(readFileSync(join(project, folder, "slides.json"), "utf8"));
+}
+
+test("a walkthrough becomes numbered pictures, and a slide's link gives the same deck", async () => {
+  const project = await installedPackage();
+  const deck = deckOf(project, "raft/step-by-step", "walk", "--base", "https://course.example/lab", "--lang", "de");
+  assert.ok(deck.slides.length >= 10);
+  const pictures = deck.slides.map(({ file }) => readFileSync(join(project, "walk", file), "utf8"));
+  assert.equal(new Set(pictures).size, pictures.length);
+  assert.match(readFileSync(join(project, "walk/slides.md"), "utf8"), /\]\(03\.svg\)[\s\S]* und /);
+  const { link } = deck.slides[3];
+  assert.match(link, /^https:\/\/course\.example\/lab\/\?lang=de&view=[\w-]+#v1\./);
+  assert.deepEqual(deckOf(project, link, "again"), deck);
+});
+
+test("a new deck replaces an earlier one, and never an edited file", async () => {
+  const project = await installedPackage();
+  const [, lesson] = /```toml\n([^`]*)```/.exec(readFileSync(join(ROOT, "docs/first-lesson.md"), "utf8"));
+  writeFileSync(join(project, "lesson.toml"), lesson);
+  const long = deckOf(project, "raft/step-by-step", "deck");
+  writeFileSync(join(project, "deck/notes.txt"), "mine");
+  const short = deckOf(project, "lesson.toml", "deck");
+  assert.ok(short.slides.length < long.slides.length);
+  const expected = [...short.slides.map(({ file }) => file), "notes.txt", "slides.json", "slides.md", "slides.tex"];
+  assert.deepEqual(readdirSync(join(project, "deck")).sort(), expected);
+
+  writeFileSync(join(project, "deck/slides.tex"), "mine");
+  assert.match(slides(project, "raft/step-by-step", "deck").stderr, /nothing was written.*\n {2}slides\.tex\n$/);
+  assert.deepEqual(readdirSync(join(project, "deck")).sort(), expected);
+});
+
+test("bad input names its cause, and writes nothing", async () => {
+  const project = await installedPackage();
+  const cases = [
+    [["missing.toml"], /no such file/],
+    [["raft/step-by-stpe"], /raft\/step-by-step/],
+    [["raft/play", "--to", "5"], /--to must be a time with its unit/],
+    [["raft/play", "--base", "course.example"], /--base must be a whole address/],
+  ];
+  for (const [[source, ...flags], message] of cases) {
+    const { status, stderr } = slides(project, source, "refused", ...flags);
+    assert.equal(status, 1);
+    assert.match(stderr, message);
+  }
+  assert.ok(!readdirSync(project).includes("refused"));
+});
+
+test("an author's text stays text", () => {
+  const text = "1. <b>*a*</b> [b](c) `d` 50% & $x_1$ \\input{e} #2";
+  const slide = { file: "01.svg", title: text, text, choices: [text], description: text, link: null };
+  const deck = { title: text, about: text, lang: "en", slides: [slide] };
+  assert.deepEqual(marked.parse(markdown(deck)).match(/(?<=<)\w+/g), ["h1", "p", "h2", "p", "img", "p", "ul", "li"]);
+  const escaped = String.raw`50\% \& \$x\_1\$ \textbackslash{}input\{e\} \#2`;
+  assert.equal(beamer(deck).split(escaped).length - 1, 5);
+});
