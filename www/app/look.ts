@@ -1,6 +1,6 @@
 /** View state: view, selection, panel, and the partition being edited. */
 
-import type { Level, Result, ViewName, Which } from "../netsplit.js";
+import type { Level, SpaceTimeLook, SpaceTimeSource, ViewName, Which } from "../netsplit.js";
 import type { Captions } from "./caption.ts";
 import type { Frames } from "./frames.ts";
 import type { Settings } from "./preferences.ts";
@@ -52,8 +52,8 @@ export class Look {
   level: Level = "story";
   /** The event list's filter and search text; see details/event-filter.ts. */
   filter = "";
-  /** Exports the diagram as SVG. Null while another view is shown. */
-  diagram: ((size: { width: number; height: number }) => Result<string> | null) | null = null;
+  /** What a picture of the space-time diagram is drawn from. Null while another view is shown. */
+  diagram: (() => { source: SpaceTimeSource | null; look: SpaceTimeLook }) | null = null;
   cut: CutMode | null = null;
   /** Whether the run opened as a challenge with delivery by hand. */
   #needsMessages = false;

@@ -8,14 +8,7 @@
 
 import type { App } from "../app/app.ts";
 import { requestFrame } from "../app/settled.ts";
-import type {
-  SpaceTimeHit as Hit,
-  SpaceTimeLook as Look,
-  Result,
-  SpaceTimeFound,
-  SpaceTimePainted,
-  TraceDiagram,
-} from "../netsplit.js";
+import type { SpaceTimeHit as Hit, SpaceTimeLook as Look, SpaceTimeFound, SpaceTimePainted, TraceDiagram } from "../netsplit.js";
 import { TimeWindow, timeWindow } from "../time/window.ts";
 import { h } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
@@ -145,7 +138,10 @@ class SpaceTime extends Part {
   }
 
   #root: App | null = null;
-  #picture = (size: { width: number; height: number }) => this.#svg(size);
+  #picture = () => ({
+    source: this.#source,
+    look: { ...this.#look(), dpr: 1, theme: "light" as const, hover: null, chips: true },
+  });
 
   // ---- painting
 
@@ -309,12 +305,6 @@ class SpaceTime extends Part {
     this.#window.follow(this.#axis === "time" ? cursor.at : cursor.event === 0 ? 0 : this.#placeOf(cursor.event - 1) + 0.5);
   }
 
-  #svg({ width, height }: { width: number; height: number }): Result<string> | null {
-    return (
-      this.#source?.spaceTimeSvg({ ...this.#look(), width, height, dpr: 1, theme: "light", hover: null, chips: true }) ?? null
-    );
-  }
-
   // ---- hover and selection
 
   #hit(x: number, y: number): Hit | null {
@@ -449,7 +439,12 @@ class SpaceTime extends Part {
   }
 
   #save() {
-    const svg = this.#svg({ width: Math.max(720, this.#size.width), height: Math.max(400, this.#size.height) });
+    const { source, look } = this.#picture();
+    const svg = source?.spaceTimeSvg({
+      ...look,
+      width: Math.max(720, this.#size.width),
+      height: Math.max(400, this.#size.height),
+    });
     if (svg?.ok) save(svg.value, this.#subject?.name ?? "run");
   }
 

@@ -4,7 +4,7 @@ import type { App } from "../app/app.ts";
 import type { Tools } from "../app/core.ts";
 import { tracked } from "../app/settled.ts";
 import type { DataType, HistoryContents, HistoryFile, HistoryModel, HistoryReport, Result } from "../netsplit.js";
-import { save } from "../share/run-file.ts";
+import { pictureButtons } from "../share/picture-buttons.ts";
 import { findings } from "../traces/open.ts";
 import { manualLink, openDialog } from "../ui/dialog.ts";
 import { h } from "../ui/dom.ts";
@@ -84,7 +84,14 @@ class FileHistory extends Part {
     h("p", { id: "search-blocks", class: "muted" }, searchBlocks()),
   );
   #lanes = new Lanes();
-  #save = h("button", { type: "button", hidden: true, onclick: () => this.#savePicture() }, t("Save a picture (SVG)"));
+  #save = h(
+    "div",
+    { hidden: true },
+    pictureButtons(
+      () => this.name.replace(/\.\w+$/, ""),
+      () => this.#history?.still(this.#lanes.options),
+    ),
+  );
   #hiding = check("hide-answers", t("Hide the answers"));
   #evidence = h("ul", { class: "history-evidence" });
   #causes = h("div");
@@ -214,11 +221,6 @@ class FileHistory extends Part {
     });
     drawVerdict(this.#verdict, isHidden ? (this.#lanes.question ?? "") : report);
     this.#save.hidden = false;
-  }
-
-  #savePicture() {
-    const svg = this.#history?.figure(this.#lanes.options);
-    if (svg) save(`${this.name.replace(/\.\w+$/, "")}.svg`, "image/svg+xml", unwrap(svg));
   }
 }
 customElements.define("netsplit-history-file", FileHistory);

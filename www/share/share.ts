@@ -7,7 +7,7 @@ import { PACKED_MAX, textOf } from "../app/link.ts";
 import type { OpenTrace } from "../app/runs.ts";
 import { isSandboxed } from "../app/sandboxed.ts";
 import { tracked } from "../app/settled.ts";
-import type { Lab, Still } from "../netsplit.js";
+import type { Lab } from "../netsplit.js";
 import { openSlides } from "../slides/dialog.ts";
 import { holdRun, openDialog } from "../ui/dialog.ts";
 import { h } from "../ui/dom.ts";
@@ -18,7 +18,7 @@ import { count } from "../ui/words.ts";
 import { embedOptions } from "./embed-code.ts";
 import { openLessonMaker } from "./make-lesson.ts";
 import { offlineCopy } from "./one-file.ts";
-import { pictureButtons } from "./picture-buttons.ts";
+import { type DrawStill, pictureButtons } from "./picture-buttons.ts";
 import { fileName, runText, save } from "./run-file.ts";
 import { scormPart } from "./scorm.ts";
 import { stillOfRun, stillOfTrace } from "./still.ts";
@@ -150,6 +150,6 @@ function shownTrace(app: App, { name, sources }: OpenTrace) {
     <div class="row">${button(t("Save the file"), saveAll)}</div>`;
 }
 
-function picture(name: string, draw: () => Still) {
+function picture(name: string, draw: DrawStill) {
   return html`<h3>${t("Picture")}</h3>${pictureButtons(() => name, draw)}`;
 }

@@ -23,7 +23,7 @@ export function preparePrint(app: App) {
     }
     if (!lab || !scenario) return;
     const options = { ...app.look.paintOptions(SIZE), theme: "light" as const, verdicts_elsewhere: false, both: true };
-    const svg = app.look.diagram?.(SIZE) ?? lab.svg(app.look.view, options);
+    const svg = diagramSvg(app) ?? lab.svg(app.look.view, options);
     const picture = svg.ok && drawn(svg.value);
     const events = app.look.hidesAnswers ? [] : lab.recentEvents("story", ROWS);
     sheet = h(
@@ -53,7 +53,7 @@ export function preparePrint(app: App) {
 
 /** The printout of an imported trace: its visible part and its summary. */
 function traceSheet(app: App, trace: OpenTrace) {
-  const svg = app.look.diagram?.(SIZE);
+  const svg = diagramSvg(app);
   const about = document.querySelector("netsplit-foreign .foreign-body")?.cloneNode(true);
   return h(
     "section",
@@ -62,6 +62,11 @@ function traceSheet(app: App, trace: OpenTrace) {
     svg?.ok && drawn(svg.value),
     about instanceof HTMLElement && about,
   );
+}
+
+function diagramSvg(app: App) {
+  const diagram = app.look.diagram?.();
+  return diagram?.source?.spaceTimeSvg({ ...diagram.look, ...SIZE });
 }
 
 const drawn = (svg: string) => document.importNode(new DOMParser().parseFromString(svg, "image/svg+xml").documentElement, true);

@@ -130,5 +130,5 @@ test("the picture of a file has the verdict and the operations on screen", async
   assert.match(svg, />Sequentially consistent/);
   assert.deepEqual(writesIn(svg), writesIn((await operations(page).allTextContents()).join()));
   await page.evaluate(() => document.querySelector("netsplit-lab").app.settings.set("theme", "dark"));
-  assert.notEqual((await savePicture(page)).svg, svg);
+  assert.equal((await savePicture(page)).svg, svg, "a saved picture is always on white");
 });

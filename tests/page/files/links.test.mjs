@@ -286,11 +286,11 @@ test("the picture that Share offers is drawn when it is asked for", async (t) =>
   const { page } = await lab.visit(t, { calm: true });
   await page.evaluate(() => {
     const { lab } = document.querySelector("netsplit-lab").app;
-    const { svg } = lab;
+    const { still } = lab;
     Reflect.set(window, "drawn", 0);
-    lab.svg = (...args) => {
+    lab.still = (...args) => {
       Reflect.set(window, "drawn", Reflect.get(window, "drawn") + 1);
-      return svg(...args);
+      return still(...args);
     };
   });
   const drawn = () => page.evaluate(() => Reflect.get(window, "drawn"));
