@@ -4,6 +4,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import { brotliCompressSync, gzipSync } from "node:zlib";
 import { DIST, launch, serve, sizes } from "../../tests/page/support/harness.mjs";
+import { headless } from "../../tests/page/support/headless.mjs";
 import { slow, transfers } from "../../tests/page/support/network.mjs";
 
 /** Of so many visits the medians are told. */
@@ -12,6 +13,9 @@ const VISITS = Number(process.env.VISITS ?? 5);
 const figure = (name, value, unit) =>
   console.log(JSON.stringify({ name: `page: ${name}`, value, unit, peer: null, peer_value: null }));
 const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1] ?? NaN;
+
+// No small module is chosen for an address with an escape in it.
+const OTHER_ADDRESSES = { "shared link": await sharedLink(), "full module": "#raft%2Fleader-crash" };
 
 // As on GitHub Pages, the browser may cache files for ten minutes.
 const site = await serve(DIST, "/", "max-age=600");
@@ -27,9 +31,11 @@ try {
     figure(`stage reacts on ${where}`, Math.round(median(visits.map(({ reacts }) => reacts))), "ms");
     figure(`stage reacts on ${where}, second visit`, Math.round(median(visits.map(({ again }) => again))), "ms");
     if (prepare) {
-      const whole = [];
-      for (let n = 0; n < VISITS; n++) whole.push(await visitWithFullModule(size, prepare));
-      figure(`stage reacts on ${where}, full module`, Math.round(median(whole)), "ms");
+      for (const [name, address] of Object.entries(OTHER_ADDRESSES)) {
+        const times = [];
+        for (let n = 0; n < VISITS; n++) times.push(await visitOnce(size, prepare, address));
+        figure(`stage reacts on ${where}, ${name}`, Math.round(median(times)), "ms");
+      }
       continue;
     }
     figure("transferred until the stage reacts, gzip", median(visits.map(({ bytes }) => bytes)), "B");
@@ -68,10 +74,19 @@ async function visitTwice(size, prepare) {
   return { ...first, again: second.reacts };
 }
 
-/** No small module is chosen for an address with an escape in it. */
-async function visitWithFullModule(size, prepare) {
+/** A link to Raft's playground, a second after a crash. */
+async function sharedLink() {
+  const { Lab, linkOf } = await headless();
+  const { value: lab } = Lab.open({ scenario: "raft/play" });
+  await lab.seekTime(4_000_000);
+  lab.act({ crash: 0 });
+  await lab.seekTime(5_000_000);
+  return (await linkOf(lab)).value;
+}
+
+async function visitOnce(size, prepare, address) {
   const context = await browser.newContext({ viewport: size });
-  const { reacts } = await visit(await context.newPage(), prepare, "#raft%2Fleader-crash");
+  const { reacts } = await visit(await context.newPage(), prepare, address);
   await context.close();
   return reacts;
 }

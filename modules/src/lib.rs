@@ -6,6 +6,7 @@
 //!   the linker takes the first definition. So every other program gets everything, without a call or a feature.
 //! - Nothing that a Lab call reaches may name `SYSTEMS` or a system's code. A system adds to shared views through its `Hooks`.
 //! - `modules/link` leaves out the exports of the tools. A new tool goes into its list, and into `ToolCall` in `www/app/core.ts`.
+//! - A link whose run needs something that is left out must get the full module from `www/app/link-system.ts`.
 //! - A text that several systems use belongs to the common catalog, unless their modules name its system after `texts`.
 //!
 //! `tests/page/published/modules.test.mjs` compares each module's texts and pictures with the full one's, and `sizes.test.mjs` holds

@@ -77,9 +77,7 @@ export class AddressBar {
   /** Sets the URL to the open run's link. `push` creates a new history entry. */
   enterLink(hash: string, { state = history.state, push = false }: { state?: object | null; push?: boolean } = {}) {
     const address = location.pathname + location.search + hash;
-    // After a reload, the module that made the run opens its link.
-    const entry = { ...state, module: this.run.module };
     // If the browser refuses, the next update catches up.
-    if ((push ? pushEntry : replaceEntry)(entry, address)) this.hash = this.opened = hash;
+    if ((push ? pushEntry : replaceEntry)(state, address)) this.hash = this.opened = hash;
   }
 }

@@ -193,6 +193,15 @@ export class Captions {
     this.countViolations();
   }
 
+  /** Tells the moment at which a link opens: the lesson's sentence, a violation by the last event, or else that event. */
+  tellLinkedMoment() {
+    this.tellLatest("everything");
+    const last = this.run.need().cursor().event - 1;
+    const violation = this.run.verdicts().find(({ witness }) => witness?.event_n === last);
+    if (violation) this.tellViolation(violation.property);
+    this.tellPicture();
+  }
+
   /**
    * Shows the lesson's own sentence on the stopped picture, if it has one. A finished lesson closes with what was measured.
    * That replaces a checker's sentence, but keeps the way to the evidence.

@@ -3,6 +3,9 @@
  * A module is named after its system, and null stands for the full one.
  */
 
+import { h } from "../ui/dom.ts";
+import { systemOfLink } from "./link-system.ts";
+
 export type Module = string | null;
 
 /** From `scripts/modules.mjs`: the size of each small module, in bytes. */
@@ -20,14 +23,12 @@ export function filesOf(module: Module) {
 export const gluePath = (module: Module, again: number) => filesOf(module).glue + (again === 0 ? "" : `?again=${again}`);
 
 /** The small module that opens an address, if there is one. */
-export function moduleOf(hash: string): Module {
-  const name = moduleNamedBy(hash);
+export async function moduleOf(hash: string): Promise<Module> {
+  const name = /^#v\d+\./.test(hash) ? await systemOfLink(hash) : systemNamedBy(hash);
   return Object.hasOwn(SMALL_BYTES, name) ? name : null;
 }
 
-function moduleNamedBy(hash: string): string {
-  // A link may need any system or tool, unless its history entry says which module made its run.
-  if (/^#v\d+\./.test(hash)) return (hash === location.hash && history.state?.module) || "";
+function systemNamedBy(hash: string): string {
   // The catalog and a list of lessons lie over the opening.
   const isHome = /^#?(scenarios)?(\?|$)/.test(hash) || hash.endsWith("/lessons");
   const [system = ""] = (isHome ? (document.documentElement.dataset.home ?? "") : hash.slice(1)).split(/[/?]/, 1);
@@ -38,8 +39,21 @@ let first: Promise<Module> | null = null;
 
 /** The module of the page's first address, or the full one if the service worker has stored it. */
 export function firstModule() {
-  const module = moduleOf(location.hash);
-  return (first ??= module === null ? Promise.resolve(null) : isFullStored().then((isStored) => (isStored ? null : module)));
+  return (first ??= chooseFirstModule());
+}
+
+async function chooseFirstModule(): Promise<Module> {
+  const module = await moduleOf(location.hash);
+  return module === null || (await isFullStored()) ? null : module;
+}
+
+/** Starts the download of the first module, ahead of the scripts that need it. They keep priority. */
+export async function preloadFirstModule() {
+  const { glue, wasm } = filesOf(await firstModule());
+  document.head.append(
+    h("link", { rel: "preload", href: wasm, as: "fetch", type: "application/wasm", crossorigin: "", fetchpriority: "low" }),
+    h("link", { rel: "modulepreload", href: glue }),
+  );
 }
 
 export async function isFullStored() {

@@ -153,7 +153,8 @@ export class Navigation {
     // The URL is read again once the wasm has loaded.
     if (!this.wasm.core) return;
     const hash = this.address.opened;
-    const module = moduleOf(hash);
+    const module = await moduleOf(hash);
+    if (hash !== this.address.opened) return;
     if (!this.wasm.coreFor(module) && !(await this.wasm.loadFor(module))) return this.#forget(hash);
     if (hash !== this.address.opened || this.run.failure) return;
     this.address.problems = [];
@@ -197,7 +198,7 @@ export class Navigation {
   async #openHome() {
     if (this.run.lab !== null || this.run.failure) return;
     const { text } = this.caption.current;
-    const module = moduleOf("");
+    const module = await moduleOf("");
     if (!(await this.wasm.loadFor(module)) || this.run.lab !== null) return;
     await this.runs.open({ scenario: HOME }, { core: this.wasm.coreFor(module) });
     void this.address.report([{ name: "", value: text }]);
@@ -230,7 +231,7 @@ export class Navigation {
     });
   }
 
-  /** After an update of the site, a small module may refuse the link that it made. Only the full one reads older formats. */
+  /** If a small module refuses a link, the full one opens it or gives the reason. */
   async #openPacked(link: Uint8Array, module: Module, wanted: () => boolean) {
     if (await this.runs.open({ link }, { play: false, core: this.wasm.coreFor(module) })) return true;
     if (this.wasm.tools || !(await this.wasm.loadTools()) || !wanted()) return false;
@@ -279,7 +280,7 @@ export class Navigation {
     await lab.arrive();
     if (lab !== this.run.lab) return;
     this.run.provenance = lab.provenance();
-    if (!said) this.caption.tellLatest("everything");
+    if (!said) this.caption.tellLinkedMoment();
     this.run.moved();
     this.frames.changed("branches", "look");
     const told = this.run.provenance?.text ?? this.run.provenance?.keeps;

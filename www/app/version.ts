@@ -38,7 +38,7 @@ export async function offerNewVersion() {
 
 /** The wasm and its glue have no hash in their names, so refresh the cached copies first. */
 export async function reload() {
-  const fetched = [...new Set([null, moduleOf(location.hash)])]
+  const fetched = [...new Set([null, await moduleOf(location.hash)])]
     .flatMap((module) => Object.values(filesOf(module)))
     .map(async (name) => (await fetch(new URL(name, document.baseURI), { cache: "reload" })).arrayBuffer());
   await Promise.allSettled(fetched);

@@ -3,9 +3,12 @@
  * the embed pauses and does not start. A shared run has no poster, so the lab shows it, paused, as soon as it is in view.
  */
 
+import { isLink } from "../app/address.ts";
 import type { App } from "../app/app.ts";
 import { STALL_MS } from "../app/attempt.ts";
 import type { Download } from "../app/download.ts";
+import { IS_ONE_FILE } from "../app/files.ts";
+import { preloadFirstModule } from "../app/modules.ts";
 import { followWorker, keepOffline } from "../app/offline.ts";
 import { isOutdated, reload } from "../app/version.ts";
 import { readOptions, type Theme } from "./options.ts";
@@ -92,6 +95,8 @@ export class Embed {
 
   async #load() {
     this.poster.show(null);
+    // A shared run has no poster to look at meanwhile.
+    if (isLink(location.hash) && !this.#openFirst && !IS_ONE_FILE) void preloadFirstModule();
     // Modules report no progress, so only their total time can tell of a stall.
     const stall = setTimeout(() => this.poster.show({ percent: 0, problem: "stalled" }), STALL_MS);
     let app: App;

@@ -41,6 +41,7 @@ import "../details/panel.ts";
 import "../ui/failure.ts";
 import "./link.ts";
 import "./prediction.ts";
+import "./takeaway.ts";
 
 /**
  * Opens the URL's run, paused. Resolves once the run or an error screen is shown.
@@ -98,7 +99,7 @@ export async function openLab(
 
 /** Loads an address's module for the host, without a dialog that would take its focus. Returns false after reporting a failure. */
 async function loadForHost({ wasm, caption }: App, address: string) {
-  const module = moduleOf(address);
+  const module = await moduleOf(address);
   if (wasm.coreFor(module)) return true;
   const progress = document.createElement("netsplit-download");
   document.querySelector(".caption-line")?.append(progress);
@@ -189,13 +190,13 @@ function arrange(root: LabRoot, options: EmbedOptions, more: More) {
     // The new part may have missed the run's opening.
     if (root.app.lab) root.app.changed("open");
   };
-  // A challenge is solved with the controls under More.
+  // A challenge is solved with the buttons under Controls.
   if (isChallenge) more.setOpen(true);
   root.app.presenter.hidesStory = !story;
   show(story, region("netsplit-story", "region", t("Story")), "main");
   show(story, part("netsplit-predict"), "main");
   show(!story && !isPlayground, part("netsplit-question"), "netsplit-titles");
-  // A playground has its buttons in view, and any other run has them under More.
+  // A playground has its buttons in view, and any other run has them under Controls.
   root.querySelector(isPlayground ? ".embed-tools > netsplit-actions" : "main > netsplit-actions")?.remove();
   show(actions, region("netsplit-actions", "toolbar", t("Actions")), isPlayground ? ".embed-tray" : "netsplit-found-steps");
   show(story && (actions || isChallenge), part("netsplit-switches"), "netsplit-found-steps");

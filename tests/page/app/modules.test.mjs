@@ -91,7 +91,7 @@ test("if the full module fails, the lesson goes on, and another system opens aft
   await page.locator(".steps li.done", { hasText: "Crash the leader" }).waitFor();
 });
 
-test("Back ends the wait for a module, and a reload opens the run's link with the module that made it", async (t) => {
+test("Back ends the wait for a module, and a reload opens the run's link with its system's module", async (t) => {
   const { host, visit, page } = await open(t);
   await host.next();
   await button(page, "Crash the leader").click();

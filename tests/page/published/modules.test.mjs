@@ -1,9 +1,11 @@
 // The small wasm modules under Node: each plays and tells its scenarios as the full module does.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { DIST } from "../support/harness.mjs";
+import { inflateRawSync } from "node:zlib";
+import { transformSync } from "esbuild";
+import { DIST, ROOT } from "../support/harness.mjs";
 
 const read = (path) => readFileSync(join(DIST, path));
 
@@ -17,12 +19,12 @@ async function start(name, texts) {
 const full = await start("netsplit", "data/words/de.json");
 const systems = [...new Set(full.scenarios().map(({ system }) => system))];
 
-/** All that the page reads about a run at its end, in German and in English. */
+/** All that the page reads about a run at its end or at its link's cursor, in German and in English. */
 async function told(glue, source) {
   const opened = glue.Lab.open(source, { lang: "de" });
   assert.ok(opened.ok, opened.error?.message);
   const lab = opened.value;
-  await lab.seekTime(lab.scenario()?.end_us ?? 3_000_000);
+  await (source.link ? lab.arrive() : lab.seekTime(lab.scenario()?.end_us ?? 3_000_000));
   const de = readAll(lab);
   assert.ok(lab.setLanguage("en").ok);
   const en = readAll(lab);
@@ -32,7 +34,7 @@ async function told(glue, source) {
 
 function readAll(lab) {
   const calls =
-    "scenario system help rules asks boards commands notices verdicts summaries story nodes faults explorable plan fixPlan playground service faultBoard";
+    "scenario system help rules asks boards commands notices verdicts summaries story nodes faults explorable plan fixPlan playground service faultBoard fingerprint provenance walkthrough kind";
   const rows = Object.fromEntries(calls.split(" ").map((call) => [call, lab[call]()]));
   const pictures = rows.system.view_texts.map(({ id }) => lab.svg(id, { width: 900, height: 500 }));
   const { event } = lab.cursor();
@@ -53,3 +55,24 @@ for (const system of systems)
     for (const source of [{ system, free_play: true }, ...playgrounds, ...sources])
       assert.deepEqual(await told(small, source), await told(full, source), source.scenario ?? system);
   });
+
+/** The links of all releases. */
+function releasedLinks() {
+  const folder = join(ROOT, "tests/released");
+  const files = readdirSync(folder, { recursive: true }).filter((path) => path.endsWith("links.txt"));
+  return files.sort().flatMap((path) => readFileSync(join(folder, path), "utf8").match(/#v1\.[\w-]+/g));
+}
+
+test("each system's shortest released link shows the same in the small module that the page chooses for it", async () => {
+  const { code } = transformSync(readFileSync(join(ROOT, "www/app/link-system.ts"), "utf8"), { loader: "ts" });
+  const { systemOfLink } = await import(`data:text/javascript,${encodeURIComponent(code)}`);
+  const links = new Map(systems.map((system) => [system, []]));
+  for (const text of releasedLinks())
+    links.get(await systemOfLink(text))?.push(inflateRawSync(Buffer.from(text.slice("#v1.".length), "base64url")));
+  for (const [system, all] of links) {
+    assert.ok(all.length > 0, `no link gets the module of ${system}`);
+    const small = await start(`modules/${system}`, `modules/${system}.de.json`);
+    const link = all.toSorted((a, b) => a.length - b.length)[0];
+    assert.deepEqual(await told(small, { link }), await told(full, { link }));
+  }
+});
