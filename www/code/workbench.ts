@@ -99,12 +99,16 @@ class Workbench extends TabPart {
     const panel = (id: CodeTab) => html`
       <div role="tabpanel" id="code-panel-${id}" aria-labelledby="code-tab-${id}" class=${id === tab ? "" : "away"}
         ?inert=${id !== tab}>${contents[id]}</div>`;
+    const foot = this.#foot(program, exercise);
+    // A frame's lower edge may be below the host's window, so an embed has the tests with Run.
+    const isFootOnTop = isEmbed() && Boolean(exercise?.tests.length);
     render(
       html`
         ${this.#bar(tab, log.lines)}
+        ${isFootOnTop ? foot : null}
         <div class="code-notices">${codeNotices(app)}</div>
         <div class="code-panels">${task.besideEditor}${TABS.map(panel)}</div>
-        ${this.#foot(program, exercise)}`,
+        ${isFootOnTop ? null : foot}`,
       this,
     );
     if (drawTask(app, task.text, scenario, exercise)) task.restorePosition();

@@ -1,4 +1,4 @@
-/** The parts of a small embed that open over the picture: the controls under More, the code, and the unfolded story. */
+/** The parts of a small embed that open over the picture: the tray under Controls, the code, and the unfolded story. */
 
 import type { LabRoot } from "../app/root.ts";
 import { h, setText } from "../ui/dom.ts";
@@ -16,7 +16,7 @@ export class More {
     "button",
     { type: "button", class: "embed-more", "aria-expanded": "false", "aria-controls": "tray", onclick: () => this.#toggle() },
     icon("more"),
-    h("span", null, t("More")),
+    h("span", null, t("Controls")),
   );
   readonly code = h("button", { type: "button", class: "embed-code", hidden: true, onclick: () => this.#toggleCode() });
 
@@ -60,10 +60,10 @@ export class More {
     [...controls].find((each) => each.checkVisibility())?.focus();
   }
 
-  /** Clears the picture when the reader turns to it. An ending's explanation does not cover it. */
+  /** Gives the picture its room back when the run goes on. An ending's explanation stays. */
   #uncover(target: Element) {
     const isCovered = !this.root.querySelector("[data-over]");
-    if (isCovered && target.closest("[data-key=step], [data-key=code], .play, netsplit-stage")) this.#fold?.click();
+    if (isCovered && target.closest("[data-key=step], [data-key=code], .play")) this.#fold?.click();
     if (target.closest("[data-key=step], .story-foot, netsplit-step, netsplit-compare, netsplit-stage")) this.setOpen(false);
   }
 

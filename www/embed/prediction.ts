@@ -5,6 +5,9 @@ import { h } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
 
+/** The least space above the prediction's question, in pixels. */
+const MARGIN = 6;
+
 class Predict extends Part {
   setUp() {
     this.append(h("button", { type: "button", class: "primary", onclick: () => this.#ask() }, t("Make a prediction")));
@@ -22,9 +25,13 @@ class Predict extends Part {
   #ask() {
     document.querySelector<HTMLElement>(".unfold")?.click();
     const guess = document.querySelector<HTMLElement>(".story-guess");
-    const story = guess?.closest("[data-midway]");
-    if (guess && story) story.scrollTop = guess.offsetTop;
-    guess?.querySelector("input")?.focus();
+    const story = guess?.parentElement;
+    if (!guess || !story) return;
+    this.parentElement?.style.setProperty("--prediction-height", `${guess.offsetHeight + MARGIN}px`);
+    // Before the first step, as much of the setup stays in view as the answers allow.
+    const roomForSetup = story.hasAttribute("data-midway") ? 0 : story.clientHeight - guess.offsetHeight;
+    story.scrollTop = guess.offsetTop - Math.max(MARGIN, roomForSetup);
+    guess.querySelector("input")?.focus();
   }
 }
 customElements.define("netsplit-predict", Predict);

@@ -40,6 +40,8 @@ const BASIC = `[data-key=crash], [data-key=cut], .first-board, ${URGENT}`;
 const COVERED = `.first-board, ${["crash", "restart", "heal", "request", "faults", "commands"].map((key) => `[data-key=${key}]`).join()}`;
 /** The quick buttons, in the order in which they go under More. */
 const QUICK_ORDER = ["quick-demonstration", "quick-over", "quick-request", "quick-repair", "quick-fault", "quick-trial"];
+/** An embed's board is closed, so its toolbar keeps the partition longer. */
+const EMBED_ORDER = QUICK_ORDER.flatMap((key) => (key === "quick-request" ? ["cut", key] : key));
 /** Narrower windows may have the playground's board out of sight, in pixels. */
 const BOARD_WIDTH_MIN = 1280;
 /** More senders than this are picked only in the picture. */
@@ -49,7 +51,8 @@ const SENDERS_MAX = 6;
 function rank(button: HTMLElement) {
   const key = button.dataset.key ?? "";
   if (key === "faults") return -1;
-  if (QUICK_ORDER.includes(key)) return 2 + QUICK_ORDER.indexOf(key);
+  const order = button.closest("[data-embed] [data-playground]") ? EMBED_ORDER : QUICK_ORDER;
+  if (order.includes(key)) return 2 + order.indexOf(key);
   return Number(button.matches(URGENT));
 }
 

@@ -3,7 +3,7 @@
 import type { App } from "../app/app.ts";
 import type { Progress } from "../app/presenter.ts";
 import type { Ending, LessonParts, ScenarioText } from "../netsplit.js";
-import { h, redraw, setText } from "../ui/dom.ts";
+import { h, redraw } from "../ui/dom.ts";
 import { tighten } from "../ui/fit.ts";
 import { icon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
@@ -58,16 +58,7 @@ function isAtEnding(app: App) {
   return ending !== null && (app.searchLesson.isOn || app.lab?.cursor().event === ending.event);
 }
 
-/** The takeaway of an embed whose story is folded. */
-class Takeaway extends Part {
-  setUp() {
-    const draw = () => setText(this, takeawayOf(currentEnding(this.app)));
-    this.on(["open", "moment", "search"], draw, { slow: true });
-  }
-}
-customElements.define("netsplit-takeaway", Takeaway);
-
-const takeawayOf = (ending: Ending | null) => (ending ? unbroken(ending.takeaway || ending.measured) : "");
+export const takeawayOf = (ending: Ending | null) => (ending ? unbroken(ending.takeaway || ending.measured) : "");
 
 /** The step that is being performed, and at the end the takeaway. */
 class Step extends Part {

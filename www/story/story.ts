@@ -219,6 +219,7 @@ class Story extends Part {
     this.#challenge.draw(scenario, challenge);
     this.dataset.challenge = challenge.may.length > 0 || isSolved ? "actions" : "switches";
     this.removeAttribute("data-asking");
+    this.removeAttribute("data-predicts");
     this.#head.querySelector("p")?.toggleAttribute("hidden", isOver);
     const leadsOn = isSolved || this.#challenge.isPassedOver(scenario, challenge);
     for (const on of this.#end.querySelectorAll(".told, .next")) on.classList.toggle("primary", leadsOn);
@@ -262,6 +263,7 @@ class Story extends Part {
   #drawGuess(scenario: ScenarioText, stepsOver: number | null) {
     const asking = this.#parts && askingOf(this.app, scenario, this.#parts);
     const prediction = asking && stepsOver !== null && stepsOver >= asking.asks_after ? scenario.prediction : null;
+    this.toggleAttribute("data-predicts", Boolean(prediction));
     const choose = (answer: number) => saveAnswer(scenario, answer);
     return redraw(this.#guess, [prediction, this.app.run.n], () => [
       asking && prediction && predictionForm(prediction, asking.answer_order, answerTo(scenario), choose),

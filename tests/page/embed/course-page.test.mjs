@@ -55,7 +55,7 @@ test("a time range opens at its start, and no message, key or playback leaves it
 
 test("only the chosen actions are offered, and the others are refused", async (t) => {
   const { page, embed } = await embedded(t, "actions=crash,heal&perform=0");
-  await embed.getByRole("button", { name: "More", exact: true }).press("Enter");
+  await embed.getByRole("button", { name: "Controls", exact: true }).press("Enter");
   const buttons = () => embed.getByRole("toolbar").getByRole("button").allInnerTexts();
   assert.deepEqual(await buttons(), ["Crash…"]);
   const before = await stateOf(page);

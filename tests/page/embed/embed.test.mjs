@@ -59,7 +59,7 @@ test("an embed that is asked for more shows it; what it cannot use it says", asy
   assert.equal(await embed.locator(":root").evaluate((root) => getComputedStyle(root).colorScheme), "dark");
 });
 
-test("in a small embed, the setup and the controls under More open over a picture as large as the poster's", async (t) => {
+test("in a small embed, the prediction opens beside a picture as high as the poster's, and Controls over it", async (t) => {
   const path = "embed.html?story=1&actions=1&views=1#lock/first-lock";
   const visit = await lab.visit(t, { path, size: { width: 640, height: 420 }, calm: true, started: false });
   const { page } = visit;
@@ -72,7 +72,8 @@ test("in a small embed, the setup and the controls under More open over a pictur
   ]) {
     await page.locator(opener).click();
     for (const part of parts) assert.ok(await page.locator(part).isVisible(), part);
-    assert.deepEqual(await page.locator("#stage").boundingBox(), poster);
+    const x = opener === ".unfold" ? (await page.locator("netsplit-story").boundingBox()).width : 0;
+    assert.deepEqual(await page.locator("#stage").boundingBox(), { ...poster, x, width: poster.width - x });
     await main(page).click({ trial: true });
     await visit.assertAccessible();
     await page.keyboard.press("Escape");
@@ -86,7 +87,7 @@ test("Open in the full lab: the same run at the same event, in a window of its o
   const embed = page.frameLocator("iframe");
   await embed.getByRole("button", { name: "Play" }).click();
   await embed.getByRole("button", { name: "Pause", exact: true }).waitFor();
-  await embed.getByRole("button", { name: "More", exact: true }).click();
+  await embed.getByRole("button", { name: "Controls", exact: true }).click();
   await embed.getByRole("button", { name: "Crash…" }).click();
   await embed.getByRole("menuitem", { name: /leader/ }).click();
   const opened = page.context().waitForEvent("page");

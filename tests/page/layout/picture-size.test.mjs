@@ -61,7 +61,7 @@ test("an embed with question and steps gives every view 260 px, and its main but
   const predictOrStep = async (press) => {
     if (!(await predict.isVisible())) return press(step);
     await press(predict);
-    // The step's own button folds the prediction, which covers a traitor's form.
+    // The step's own button folds the prediction, which hides a traitor's form.
     await press(page.locator("netsplit-story [data-key=step]"));
   };
   const read = async (press) => {
