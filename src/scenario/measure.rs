@@ -16,6 +16,9 @@ use crate::timeline::{Predicate, Session, Watch};
 use crate::words::render::{self, Arg};
 use crate::words::{self, Lang, Names};
 
+/// Stands for a `{` that opens no measure.
+pub(super) const LITERAL_BRACE: &str = "{{";
+
 /// A term, minus any further terms. Each is about one run of a pair.
 pub(super) struct Measure(Vec<(RunSide, Term)>);
 
@@ -73,7 +76,18 @@ impl Term {
 
 /// The measures in a text's braces, without their plural forms.
 pub(crate) fn measures_in(template: &str) -> impl Iterator<Item = &str> {
-    template.split('{').skip(1).filter_map(|rest| rest.split_once('}')?.0.split('|').next())
+    let opened = template.split(LITERAL_BRACE).flat_map(|piece| piece.split('{').skip(1));
+    opened.filter_map(|rest| rest.split_once('}')?.0.split('|').next())
+}
+
+/// The template that shows exactly this text.
+pub(crate) fn as_template(text: &str) -> String {
+    text.replace('{', LITERAL_BRACE)
+}
+
+/// The inverse of [`as_template`].
+pub(crate) fn as_typed(template: &str) -> String {
+    template.replace(LITERAL_BRACE, "{")
 }
 
 /// A run at one point of a session's current branch, for conditions and measures.
@@ -126,7 +140,9 @@ impl<'a> Reading<'a> {
             FieldValue::Int(n @ 0..) => Some((measure, Arg::Number(n as u64))),
             value => Some((measure, Arg::Words(self.shown(&value)))),
         };
-        Some(render::fill_counts(self.lang, template, &measures_in(template).map(arg).collect::<Option<Vec<_>>>()?))
+        let args = measures_in(template).map(arg).collect::<Option<Vec<_>>>()?;
+        let pieces: Vec<String> = template.split(LITERAL_BRACE).map(|it| render::fill_counts(self.lang, it, &args)).collect();
+        Some(pieces.join("{"))
     }
 
     /// A value in the reading's language.

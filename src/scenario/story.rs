@@ -21,6 +21,9 @@ pub struct Story {
     pub(super) positions: Vec<Position>,
     /// The index of the result whose steps have replaced the lesson's.
     pub(crate) position: Option<usize>,
+    /// Whether the lesson was made of a played run. Its id says so too, but the page removes the id of a user's file.
+    #[serde(default)]
+    pub(crate) is_made: bool,
 }
 
 /// The position of the switches that a result is about.
@@ -41,9 +44,10 @@ pub(crate) enum Explanation {
 }
 
 impl Lesson {
-    /// Whether the explanation has a condition. A built-in scenario without `happened_if` has its expectations as one.
+    /// Whether the explanation has a condition. A built-in scenario without `happened_if` has its expectations as one, and a made
+    /// lesson needs the author's run.
     pub(crate) fn has_condition(&self) -> bool {
-        !self.story.written.happened_if.is_empty() || library::find(&self.id).is_some()
+        !self.story.written.happened_if.is_empty() || self.story.is_made || library::find(&self.id).is_some()
     }
 }
 
@@ -57,7 +61,9 @@ impl Compiled {
         let reading = Reading::at(session, end, Lang::En)?;
         let is_true = |condition: &str, summary: &str| reading.holds(condition) && reading.fill(summary).is_some();
         let needs_expectations = story.happened_if.is_empty() && self.lesson.has_condition() && !is_verified;
+        let needs_authors_run = needs_expectations && self.lesson.story.is_made;
         if changes(&self.plan, &plan).is_empty()
+            && !needs_authors_run
             && is_true(&story.happened_if, &story.summary)
             && (!needs_expectations || verify::meets_expectations(&Compiled { plan: plan.clone(), lesson: self.lesson.clone() }))
         {

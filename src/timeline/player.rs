@@ -95,7 +95,7 @@ impl Player {
     }
 
     /// The number of executed events and the time.
-    pub(super) fn point(&self) -> Point {
+    pub(crate) fn point(&self) -> Point {
         Point { position: self.position, at_us: self.at.at_us }
     }
 

@@ -82,6 +82,17 @@ impl Lab {
         }))
     }
 
+    /// The open lesson file with the form's texts, or without a form as it is. Its run, stops and views stay, wherever the cursor is.
+    #[wasm_bindgen(js_name = reviseLesson, unchecked_return_type = "Result<MadeLesson>")]
+    pub fn revise_lesson(&self, #[wasm_bindgen(unchecked_optional_param_type = "LessonForm")] form: JsValue) -> JsValue {
+        answer(self.with(|opened, read| {
+            let form: Option<LessonForm> = if is_absent(&form) { None } else { Some(read.data(&form, "form")?) };
+            let own = opened.own.clone().ok_or_else(|| Problem::new(read.lang, "lesson-not-open", "", &[]))?;
+            opened.playback.settle();
+            Ok(row(&opened.playback.revise_lesson(&own.scenario, form.as_ref())?))
+        }))
+    }
+
     /// This branch, with your actions, as a scenario file (TOML) that replays it. Fails if the format cannot express the plan.
     #[wasm_bindgen(js_name = scenarioFile, unchecked_return_type = "Result<string>")]
     pub fn scenario_file(&self) -> JsValue {

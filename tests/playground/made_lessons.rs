@@ -8,9 +8,9 @@ use netsplit::base::random::{Purpose, Sequence};
 use netsplit::base::{NodeId, RunSide};
 use netsplit::lab::playback::{LessonForm, Playback};
 use netsplit::lab::verification::{VerifyOptions, verify_file};
-use netsplit::scenario::library;
 use netsplit::scenario::schema::Prediction;
 use netsplit::scenario::verify::ends_us;
+use netsplit::scenario::{file, library};
 use netsplit::sim::plan::{Action, Cut, MessageAct, Plan};
 use netsplit::timeline::{NextMove, StepMark};
 use netsplit::words::Lang;
@@ -37,12 +37,17 @@ fn random_press(lab: &Playback, draws: &mut Sequence) -> Option<Vec<Action>> {
     })
 }
 
-/// Presses the main button until the lesson ends.
-fn follow(file: &str) -> Playback {
+fn open(file: &str) -> Playback {
     let scenario = from_toml(file);
     let start_us = scenario.lesson.start_us;
     let mut lab = Playback::of_lesson(session_of(scenario.plan.clone()), Lang::En, scenario);
     seek(&mut lab, start_us);
+    lab
+}
+
+/// Presses the main button until the lesson ends.
+fn follow(file: &str) -> Playback {
+    let mut lab = open(file);
     lab.pause_when_due(true);
     for _ in 0..20_000 {
         match lab.story().expect("it is a lesson").next {
@@ -60,7 +65,8 @@ fn follow(file: &str) -> Playback {
 
 fn assert_becomes_lesson(mut author: Playback, case: &str) {
     let made = author.make_lesson(&LessonForm::default());
-    let file = made.unwrap_or_else(|problem| panic!("{case}: {problem:?}\n{:?}", author.session().plan().interventions)).file;
+    let made = made.unwrap_or_else(|problem| panic!("{case}: {problem:?}\n{:?}", author.session().plan().interventions));
+    let file = made.file.clone();
     let result = verify_file("", &file, VerifyOptions::default()).expect(case);
     assert!(result.passed && result.skipped.is_none(), "{case}: {result:?}\n{file}");
 
@@ -73,6 +79,16 @@ fn assert_becomes_lesson(mut author: Playback, case: &str) {
     seek(&mut reader, ending.at_us);
     assert_eq!(reader.session().fingerprint(), author.session().fingerprint(), "{case}\n{file}");
     assert_eq!(reader.service(RunSide::First), author.service(RunSide::First), "{case}");
+
+    let start_us = made.stops[0].at_us;
+    let kept = reader.outages(RunSide::First, start_us, ending.at_us);
+    for outage in author.outages(RunSide::First, start_us, ending.at_us) {
+        let span = outage.from_us..=outage.to_us.unwrap_or(u64::MAX);
+        assert!(made.stops.iter().any(|stop| span.contains(&stop.at_us)), "{case}: {outage:?}\n{file}");
+        assert!(kept.iter().any(|it| it.from_us == outage.from_us), "{case}: {outage:?} in {kept:?}");
+    }
+    let reopened = reader.revise_lesson(&file::read("", &file).unwrap().0, None).expect(case);
+    assert_eq!((reopened.file, reopened.stops, reopened.differs), (file, made.stops, false), "{case}");
 }
 
 #[test]
@@ -119,7 +135,8 @@ fn store_after_two_crashes() -> Playback {
 #[test]
 fn the_file_names_nodes_as_the_page_does_and_expects_the_ending() {
     let file = store_after_two_crashes().make_lesson(&LessonForm::default()).unwrap().file;
-    assert!(file.contains(r#"{ text = "Crash R2", do = { crash = "R2" }, until = "after 1.5 s" }"#), "{file}");
+    assert!(file.contains(r#"{ text = "Crash R2", do = { crash = "R2" }, until = "after 495.647 ms" }"#), "{file}");
+    assert!(file.contains("CP: The request of client 2") && !file.contains("AP: AP:"), "{file}");
     let milder = file.replace(r#"crash = "R3""#, r#"restart = "R2""#);
     let failures = verify_file("", &milder, VerifyOptions::default()).unwrap().failures;
     assert!(failures.iter().any(|failure| failure.message.contains("not true: service = ")), "{failures:?}\n{file}");
@@ -154,14 +171,16 @@ fn typed_text_stays_text() {
     form.title = text.clone();
     form.question = text.clone();
     form.takeaway = text.clone();
+    form.captions = vec![text.clone()];
     form.steps = vec![" ".to_owned(), text.clone()];
     form.prediction = Some(Prediction { question: text.clone(), answers: vec![text.clone(); 2], right: 2 });
     let file = store_after_two_crashes().make_lesson(&form).unwrap().file;
     let lesson = from_toml(&file).lesson;
     let prediction = lesson.prediction.unwrap();
+    let caption = open(&file).story().unwrap().caption.unwrap();
+    let label = &lesson.steps.iter().rfind(|step| step.action.is_some()).unwrap().text;
     let takeaway = follow(&file).story().unwrap().ending.unwrap().takeaway;
-    for read in [&lesson.title, &lesson.question, &takeaway, &lesson.steps[1].text, &prediction.question, &prediction.answers[1]]
-    {
+    for read in [&lesson.title, &lesson.question, &takeaway, label, &caption, &prediction.question, &prediction.answers[1]] {
         assert_eq!(*read, text);
     }
     assert_eq!(lesson.steps[0].text, "Crash R2");
@@ -187,4 +206,78 @@ fn actions_that_become_no_steps_are_named() {
 fn a_run_without_actions_or_harm_from_its_broken_rule_becomes_a_lesson() {
     let plan = Plan { mutants: vec!["no_session_dedup".to_owned()], ..plan_of("raft/play") };
     assert_becomes_lesson(lab_at(plan, 1_500_000), "a broken rule");
+}
+
+/// A playground just after its first quick action.
+fn after_first_button(id: &str) -> Playback {
+    let scenario = built_in(id);
+    let start_us = scenario.lesson.start_us;
+    let mut lab = Playback::of_lesson(session_of(scenario.plan.clone()), Lang::En, scenario);
+    seek(&mut lab, start_us + 1);
+    lab.act_all(lab.quick_press(lab.quick_actions()[0].id, None).unwrap().actions).unwrap();
+    lab
+}
+
+#[test]
+fn the_lesson_stops_where_playback_dwelt_and_names_the_outage() {
+    let mut lab = after_first_button("raft/play");
+    let start_us = lab.cursor().at_us;
+    lab.set_pacing(true);
+    lab.set_playing(true);
+    let mut dwelt = Vec::new();
+    while lab.cursor().at_us < start_us + 1_500_000 {
+        lab.tick(100.0, &mut |_| false);
+        dwelt.extend(lab.pacing().callout.map(|callout| (lab.cursor().event, callout)));
+    }
+    dwelt.dedup();
+    let made = lab.make_lesson(&LessonForm::default()).unwrap();
+    assert!(dwelt.len() > 1 && made.steps.len() == 1, "{dwelt:?}");
+    for (event, callout) in &dwelt {
+        assert!(made.stops.iter().any(|stop| stop.event == *event && stop.caption.ends_with(callout)), "{callout} {made:?}");
+    }
+    let outage = format!("No writes for {}", lab.outages(RunSide::First, start_us, u64::MAX)[0].labels[1]);
+    assert!(made.expected.starts_with(&outage), "{made:?}");
+    assert!(follow(&made.file).story().unwrap().ending.unwrap().measured.starts_with(&outage));
+}
+
+#[test]
+fn a_reader_with_another_run_is_not_told_the_authors_outage() {
+    let made = store_after_two_crashes().make_lesson(&LessonForm::default()).unwrap();
+    let mut reader = follow(&made.file);
+    seek(&mut reader, 3_999_000);
+    reader.act(Action::Crash(NodeId(0))).unwrap();
+    wait(&mut reader, 2_000);
+    assert!(!reader.story().unwrap().ending.unwrap().as_written);
+    assert!(reader.revise_lesson(&file::read("", &made.file).unwrap().0, None).unwrap().differs);
+}
+
+#[test]
+fn a_lesson_on_clocks_has_no_clients_and_tells_both_sides() {
+    let mut lab = lab_at(plan_of("clock/play"), 1_000_001);
+    lab.act(Action::Cut(Cut::Isolate(NodeId(0)))).unwrap();
+    wait(&mut lab, 3_000_000);
+    let made = lab.make_lesson(&LessonForm::default()).unwrap();
+    let told = format!("{} {} {:?}", made.question, made.expected, made.stops).to_lowercase();
+    assert!(!told.contains("client") && !told.contains("service"), "{told}");
+    assert!(made.stops.last().unwrap().caption.ends_with(&lab.service(RunSide::First).unwrap().reason), "{told}");
+}
+
+#[test]
+fn a_revision_changes_only_what_was_typed() {
+    let mut form = LessonForm::default();
+    form.title = "Two crahses".to_owned();
+    form.captions = vec!["The quorum is {R1, R2}.".to_owned()];
+    form.explanation = "One is left.\n\nThat is too few.".to_owned();
+    let made = store_after_two_crashes().make_lesson(&form).unwrap();
+    let mut written = file::read("", &made.file).unwrap().0;
+    written.about = "Added in an editor.".to_owned();
+    written.story.as_mut().unwrap().captions[1] = "It is {time}.".to_owned();
+
+    let lab = open(&made.file);
+    let reopened = lab.revise_lesson(&written, None).unwrap();
+    assert_eq!((&reopened.explanation, &reopened.stops[0].caption), (&form.explanation, &form.captions[0]));
+    assert!(reopened.file.contains(&written.about) && !reopened.differs);
+    form.title = "Two crashes".to_owned();
+    form.captions = reopened.stops.into_iter().map(|stop| stop.caption).collect();
+    assert_eq!(lab.revise_lesson(&written, Some(&form)).unwrap().file, reopened.file.replace("crahses", "crashes"));
 }

@@ -39,6 +39,10 @@ export const loadPlayground = () =>
     () => false,
   );
 
+/** Loads a made lesson's card. Without it, the captions still tell of each outage. */
+export const loadLessonCard = () =>
+  tracked(Promise.all([import("../play/service.ts"), loadStyles("styles/play.css")])).catch(() => {});
+
 /** Loads the form for a typed starting point. Resolves to nothing after reporting a failure. */
 export const loadGivenForm = () =>
   tracked(Promise.all([import("../play/given-form.ts"), loadStyles("styles/given.css")])).then(

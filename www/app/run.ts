@@ -72,7 +72,7 @@ export class OpenRun {
   /** The scenario's texts. */
   scenario: ScenarioText | null = null;
   /** The page that is still loading opens with a lesson. */
-  kind: RunKind = { name: "lesson" };
+  kind: RunKind = { name: "lesson", is_made: false };
   traits = TRAITS.lesson;
   /** Set if the run has a typed starting point. */
   given: Given | null = null;
@@ -144,6 +144,11 @@ export class OpenRun {
   /** The texts and the setup controls of a playground. */
   get playground() {
     return this.kind.name === "playground" ? this.kind.playground : null;
+  }
+
+  /** Whether this is a lesson from *Make a lesson*. */
+  get isMadeLesson() {
+    return this.kind.name === "lesson" && this.kind.is_made;
   }
 
   /** Whether the run is there only for the reader's own actions. */

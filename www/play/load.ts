@@ -1,6 +1,6 @@
-/** Puts the playground in the story's place while a playground is open. Its code and styles load on demand. */
+/** Puts the playground in the story's place while one is open, and its card into a made lesson. Both load on demand. */
 
-import { loadPlayground, notLoaded } from "../app/on-demand.ts";
+import { loadLessonCard, loadPlayground, notLoaded } from "../app/on-demand.ts";
 import type { LabRoot } from "../app/root.ts";
 
 export function followPlayground(root: LabRoot) {
@@ -12,7 +12,17 @@ export function followPlayground(root: LabRoot) {
     root.toggleAttribute("data-playground", isShown);
     if (!isShown) element?.remove();
     else if (!element) void addPlayground(root);
+    showLessonCard(root, run.isMadeLesson && !runs.trace);
   });
+}
+
+function showLessonCard(root: LabRoot, isShown: boolean) {
+  const card = root.querySelector("main > netsplit-service");
+  root.toggleAttribute("data-made-lesson", isShown);
+  if (!isShown) card?.remove();
+  if (!isShown || card) return;
+  root.querySelector("netsplit-titles")?.before(document.createElement("netsplit-service"));
+  void loadLessonCard();
 }
 
 async function addPlayground(root: LabRoot) {

@@ -59,7 +59,8 @@ class ServiceCard extends Part {
     this.#services = services;
     this.#isAnswer = answer !== null;
     this.toggleAttribute("data-answer", this.#isAnswer);
-    this.#cards.ariaLabel = answer ? t("The question") : t("What clients get now");
+    const name = this.app.run.isMadeLesson ? t("Current status") : t("What clients get now");
+    this.#cards.ariaLabel = answer ? t("The question") : name;
     redraw(this.#cards, this.#services.length, () => this.#services.map(emptyCard));
     for (const [n, service] of this.#services.entries()) fill(this.#cards.children[n] as HTMLElement, service);
     if (this.#outages === before) return;

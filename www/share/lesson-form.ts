@@ -1,17 +1,14 @@
 /** The fields of *Make a lesson*. An empty one shows the sentence that the lab will fill in. */
 
-import type { MadeLesson } from "../netsplit.js";
+import type { MadeLesson, MadeStop } from "../netsplit.js";
 import { h } from "../ui/dom.ts";
 import { field } from "../ui/fields.ts";
 import { t } from "../ui/language.ts";
 import { time } from "../ui/words.ts";
-import { ANSWERS, type LessonDraft, stepField } from "./lesson-draft.ts";
+import type { LessonDraft } from "./lesson-draft.ts";
 
-/** @param own the lesson with only the lab's sentences */
+/** @param own the lesson without the draft's texts */
 export function lessonFields(draft: LessonDraft, own: MadeLesson) {
-  const steps = own.steps.map(({ text, at_us }, index) =>
-    field(t("Step {n}, at {time}", { n: index + 1, time: time(at_us) }), line(draft, stepField(own.steps, index), text)),
-  );
   const leftOut = t("These actions are left out, because they had no effect or come after the cursor: {actions}.", {
     actions: own.left_out.join("; "),
   });
@@ -19,21 +16,42 @@ export function lessonFields(draft: LessonDraft, own: MadeLesson) {
     field(t("Title"), line(draft, "title", own.title)),
     field(t("Question"), line(draft, "question", own.question)),
     predictionFields(draft),
-    ...steps,
+    h("p", null, t("The lesson stops at these moments. Each sentence appears below the picture.")),
+    ...own.stops.flatMap((stop) => stopFields(draft, own, stop)),
     h("p", { hidden: own.left_out.length === 0 }, leftOut),
-    h("p", null, h("strong", null, t("The lesson expects:")), " ", own.expected),
+    field(t("Explanation at the end (optional)"), lines(draft, "explanation")),
+    h("p", null, h("strong", null, t("The lab adds:")), " ", own.expected),
     field(t("Takeaway (optional)"), line(draft, "takeaway")),
   ];
 }
 
+function stopFields(draft: LessonDraft, own: MadeLesson, stop: MadeStop) {
+  const place = { n: own.stops.indexOf(stop) + 1, time: time(stop.at_us) };
+  const caption = lines(draft, draft.captionField(own, stop), stop.caption);
+  if (place.n === own.stops.length) return [field(t("At the end, at {time}", place), caption)];
+  const name = t("Before step {n}, at {time}", place);
+  if (stop.step === null) return [field(name, caption)];
+  const label = own.steps[stop.step]?.text;
+  if (!draft.hasLabels) return [field(`${name} (${label})`, caption)];
+  return [field(name, caption), field(t("Label of step {n}", place), line(draft, `label.${stop.step}`, label))];
+}
+
 function line(draft: LessonDraft, name: string, placeholder?: string) {
-  const input = h("input", { name, placeholder, value: draft.get(name), autocomplete: "off" });
-  input.addEventListener("input", () => draft.set(name, input.value));
-  return input;
+  return bound(draft, h("input", { name, placeholder, autocomplete: "off" }));
+}
+
+function lines(draft: LessonDraft, name: string, placeholder?: string) {
+  return bound(draft, h("textarea", { name, placeholder, rows: 2 }));
+}
+
+function bound(draft: LessonDraft, control: HTMLInputElement | HTMLTextAreaElement) {
+  control.value = draft.get(control.name);
+  control.addEventListener("input", () => draft.set(control.name, control.value));
+  return control;
 }
 
 function predictionFields(draft: LessonDraft) {
-  const answers = Array.from({ length: ANSWERS }, (_, index) => answerFields(draft, index));
+  const answers = Array.from({ length: draft.answerCount }, (_, index) => answerFields(draft, index));
   return h(
     "details",
     { open: draft.prediction() !== null },

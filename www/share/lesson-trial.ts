@@ -58,6 +58,8 @@ function showWayBack(app: App, onReturn: () => void) {
 export async function leaveTrial(app: App) {
   const trial = openTrial(app);
   if (!trial) return;
+  // The author's run may be this very lesson, if it is being revised.
+  store.set("trial", null);
   const { plan, scenario, event, at_us, speed, view } = trial;
   const saved = app.runs.saved.find(({ n }) => n === authorsRun);
   if (saved) app.runs.backTo(saved);

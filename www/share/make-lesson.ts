@@ -1,11 +1,11 @@
-/** Share > Make a lesson: turns the open run into a lesson, to try and to hand out. */
+/** Share > Make a lesson: turns the open run into a lesson, or revises the open one, to try and to hand out. */
 
 import type { App } from "../app/app.ts";
 import type { Tools } from "../app/core.ts";
 import { loadStyles } from "../app/files.ts";
 import { tracked } from "../app/settled.ts";
 import { viewOfAction } from "../app/step-views.ts";
-import type { Lab, MadeLesson } from "../netsplit.js";
+import type { Lab, LessonForm, MadeLesson } from "../netsplit.js";
 import { manualLink, openDialog } from "../ui/dialog.ts";
 import { h } from "../ui/dom.ts";
 import { copyable, lineToCopy } from "../ui/fields.ts";
@@ -40,6 +40,8 @@ export async function openLessonMaker(app: App) {
 
 class LessonMaker {
   #draft: LessonDraft;
+  /** Whether a made lesson is open with its own run, so that only its texts change. */
+  #keepsRun = false;
   #fields = h("div", { class: "lesson-fields", oninput: () => this.#result.replaceChildren() });
   /** The outcome of the last button. Typing clears it, because a link would have the old texts. */
   #result = h("div", { role: "status", class: "lesson-result" });
@@ -51,12 +53,21 @@ class LessonMaker {
     private readonly tools: Tools,
   ) {
     this.#draft = new LessonDraft(lab.plan().system);
+    if (!app.run.isMadeLesson || app.run.awaitsRun) return;
+    const open = lab.reviseLesson();
+    if (!open.ok) return;
+    this.#draft = LessonDraft.of(open.value, lab.scenario()?.prediction ?? null);
+    this.#keepsRun = !open.value.differs;
+  }
+
+  #make(form?: LessonForm) {
+    return this.#keepsRun ? this.lab.reviseLesson(form) : this.lab.makeLesson(form);
   }
 
   content() {
     const plainFile = quietButton(t("Save without new steps (TOML)"), () => this.#savePlainFile());
     const manual = manualLink("first-lesson", t("Your first lesson"));
-    const made = this.lab.makeLesson();
+    const made = this.#make();
     if (!made.ok) {
       const why = this.app.run.awaitsRun
         ? t("Press Run first, so that there is a run to make a lesson of.")
@@ -64,13 +75,15 @@ class LessonMaker {
       return [h("p", null, why), this.#result, h("div", { class: "row" }, plainFile, manual)];
     }
     const own = made.value;
-    const clear = quietButton(t("Clear the texts"), () => this.#clear(own));
+    const clear = quietButton(this.#draft.isRevision ? t("Restore the saved texts") : t("Clear the texts"), () =>
+      this.#clear(own),
+    );
     const about = t("Students repeat your actions and get your run up to {time}. Type over any gray sentence.", {
       time: time(this.lab.cursor().at_us),
     });
     this.#fields.append(...lessonFields(this.#draft, own));
     return [
-      h("p", null, about),
+      h("p", null, this.#keepsRun ? t("These are the texts of the open lesson. Its run stays the same.") : about),
       this.#fields,
       this.#buttons(own),
       this.#result,
@@ -100,7 +113,7 @@ class LessonMaker {
       return this.#say(gap.text);
     }
     const views = own.steps.map(({ at_us }) => viewOfAction(this.app, at_us));
-    const made = this.lab.makeLesson({ ...this.#draft.form(own.steps), view: this.app.look.view, views });
+    const made = this.#make({ ...this.#draft.form(own), view: this.app.look.view, views });
     if (!made.ok) return this.#say(refusal(made.error));
     const name = `${nameFromTitle(made.value.title)}.toml`;
     const read = this.tools.readScenario(name, made.value.file);

@@ -4,7 +4,6 @@
 
 use super::challenge::ChallengeCache;
 use super::experiment::LastExperiment;
-use super::pacing::Pacer;
 use super::story::LastEnding;
 use super::{Playback, PlaygroundRow, ProgramRow};
 use crate::contract::run::Run;
@@ -40,7 +39,6 @@ pub(super) struct PlaygroundRun {
     pub(super) texts: Option<Lesson>,
     /// Whether playback slows down at decisive events.
     pub(super) is_paced: bool,
-    pub(super) pacer: Option<Pacer>,
 }
 
 /// A scenario with its own plan, and the results that take a replay to find.
@@ -62,7 +60,7 @@ pub(crate) enum KindRow {
     Custom { introduction: Option<IntroductionRow> },
     Recording { program: ProgramRow },
     Playground { playground: PlaygroundRow, introduction: Option<IntroductionRow>, omitted: Vec<&'static str>, is_tall: bool },
-    Lesson,
+    Lesson { is_made: bool },
     Walkthrough,
     Challenge,
     Exercise,
@@ -94,13 +92,18 @@ impl RunKind {
         }
     }
 
-    fn playground(setup: &'static Setup, origin: Compiled, texts: Option<Lesson>) -> RunKind {
-        RunKind::Playground(Box::new(PlaygroundRun { setup, origin, texts, is_paced: false, pacer: None }))
+    pub(super) fn playground(setup: &'static Setup, origin: Compiled, texts: Option<Lesson>) -> RunKind {
+        RunKind::Playground(Box::new(PlaygroundRun { setup, origin, texts, is_paced: false }))
     }
 
     /// Whether this is a playground that began as a walkthrough.
     pub(super) fn is_taken_over(&self) -> bool {
         matches!(self, Self::Playground(playground) if playground.origin.lesson.is_walkthrough())
+    }
+
+    /// Whether this is a lesson that was made of a played run. It keeps the playground's card and outages.
+    pub(super) fn is_made_lesson(&self) -> bool {
+        matches!(self, Self::Lesson(script) if script.scenario.lesson.story.is_made)
     }
 
     fn of_plan(plan: &Plan, run: &dyn Run, texts: Option<Lesson>) -> RunKind {
@@ -186,7 +189,7 @@ impl Playback {
                 omitted: self.omitted(),
                 is_tall: run.setup.is_tall,
             },
-            RunKind::Lesson(_) => KindRow::Lesson,
+            RunKind::Lesson(_) => KindRow::Lesson { is_made: self.kind.is_made_lesson() },
             RunKind::Walkthrough(..) => KindRow::Walkthrough,
             RunKind::Challenge(..) => KindRow::Challenge,
             RunKind::Exercise(_) => KindRow::Exercise,

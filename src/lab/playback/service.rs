@@ -1,7 +1,8 @@
-//! What clients get at the cursor, and the outages of a playground, in words.
+//! What clients get at the cursor, and the outages of a playground or a made lesson, in words.
 
 use super::Playback;
 use crate::base::RunSide;
+use crate::base::sorted::sort_few;
 use crate::systems;
 use crate::systems::service::{Service, ServiceState};
 use crate::timeline::outages::{ServiceChange, lasting};
@@ -11,6 +12,8 @@ use serde::Serialize;
 
 /// The most outages that one call returns. A time bar has no room for more.
 const OUTAGES_MAX: usize = 300;
+/// The most outages of a run that a lesson's ending names.
+const NAMED_MAX: usize = 4;
 
 /// What the clients of one run get at the cursor.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -56,6 +59,13 @@ impl ServiceRow {
     }
 }
 
+impl OutageRow {
+    /// Its length in a run that ends at this time.
+    pub(super) fn length_us(&self, end_us: u64) -> u64 {
+        self.to_us.unwrap_or(end_us) - self.from_us
+    }
+}
+
 impl Playback {
     /// What the clients of a run get at the cursor; `None` for a system that is not built in.
     pub fn service(&self, which: RunSide) -> Option<ServiceRow> {
@@ -65,10 +75,40 @@ impl Playback {
         Some(ServiceRow { headline: self.with_run_name(which, row.headline), ..row })
     }
 
-    /// The latest outages of a run on this branch that overlap these times, oldest first. Only a playground records them.
+    /// The latest outages of a run on this branch that overlap these times, oldest first. Only a playground and a made
+    /// lesson record them.
     pub fn outages(&self, which: RunSide, from_us: u64, to_us: u64) -> Vec<OutageRow> {
         let cursor = self.session.cursor();
-        let end_us = cursor.end_us.max(cursor.moment.at_us);
+        self.outages_as_of(which, from_us, to_us, cursor.end_us.max(cursor.moment.at_us))
+    }
+
+    /// The outages between a lesson's start and its end, whatever was played later.
+    pub(super) fn outages_between(&self, which: RunSide, start_us: u64, end_us: u64) -> Vec<OutageRow> {
+        self.outages_as_of(which, start_us, end_us.saturating_sub(1), end_us)
+    }
+
+    /// Names the longest of those outages in each run, in order, and counts the others.
+    pub(super) fn outage_sentences(&self, start_us: u64, end_us: u64) -> Vec<String> {
+        let lang = self.row_context().lang;
+        let mut sentences = Vec::new();
+        for &which in &RunSide::BOTH[..self.plans.len()] {
+            let mut outages = self.outages_between(which, start_us, end_us);
+            sort_few(&mut outages, |a, b| a.length_us(end_us) > b.length_us(end_us));
+            let others = outages.len().saturating_sub(NAMED_MAX);
+            outages.truncate(NAMED_MAX);
+            sort_few(&mut outages, |a, b| a.from_us < b.from_us);
+            for outage in &outages {
+                let at = words::time(lang, outage.from_us);
+                sentences.push(words::format_sentence(lang, "made.outage", &[("outage", &outage.labels[0]), ("at", &at)]));
+            }
+            if others > 0 {
+                sentences.push(words::format(lang, "made.more-outages", &[("n", &others.to_string())]));
+            }
+        }
+        sentences
+    }
+
+    fn outages_as_of(&self, which: RunSide, from_us: u64, to_us: u64, end_us: u64) -> Vec<OutageRow> {
         // A run that waits at its start has kept nobody waiting.
         if end_us == 0 {
             return Vec::new();

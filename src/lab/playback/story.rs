@@ -92,6 +92,11 @@ impl Playback {
         if let Some(retiming) = retiming {
             retiming.retell(&mut ending, &reading, &scenario.lesson);
         }
+        if self.kind.is_made_lesson() {
+            let mut sentences = self.outage_sentences(scenario.lesson.start_us, end.at_us);
+            sentences.push(ending.measured);
+            ending.measured = sentences.join(" ");
+        }
         Some(ending)
     }
 

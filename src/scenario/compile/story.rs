@@ -4,11 +4,12 @@ use super::Compiler;
 use crate::base::RunSide;
 use crate::scenario::diagnostic::did_you_mean;
 use crate::scenario::lesson::LessonStep;
-use crate::scenario::measure::{Measure, measures_in, split_run};
+use crate::scenario::measure::{LITERAL_BRACE, Measure, measures_in, split_run};
 use crate::scenario::predicate::names_of;
 use crate::scenario::schema as text;
 use crate::scenario::story::{Position, Story};
 use crate::scenario::switch::Switch;
+use crate::scenario::verify::PLAYED_PREFIX;
 
 impl Compiler<'_> {
     pub(super) fn story(&mut self, scenario: &text::Scenario, steps: &[LessonStep], switches: &[Switch]) -> Story {
@@ -59,7 +60,8 @@ impl Compiler<'_> {
                 steps: self.changed_steps(&path, result, steps.to_vec()),
             }
         };
-        Story { written: story.clone(), positions: story.results.iter().enumerate().map(position).collect(), position: None }
+        let positions = story.results.iter().enumerate().map(position).collect();
+        Story { written: story.clone(), positions, position: None, is_made: scenario.id.starts_with(PLAYED_PREFIX) }
     }
 
     fn check_stop_view(&mut self, path: &str, view: &str) {
@@ -183,7 +185,8 @@ impl Compiler<'_> {
 
     /// Reports the errors of the measures in a text.
     pub(super) fn check_template(&mut self, path: &str, template: &str) {
-        if measures_in(template).filter(|measure| !measure.is_empty()).count() < template.matches('{').count() {
+        let opened = template.replace(LITERAL_BRACE, "").matches('{').count();
+        if measures_in(template).filter(|measure| !measure.is_empty()).count() < opened {
             self.error(path, "a `{` is not followed by a measure and a `}`", "for example `{operations ok}`");
         }
         measures_in(template).for_each(|measure| self.check_measure(path, measure));

@@ -1,6 +1,6 @@
 //! Turns a played run into the steps of a lesson that replays it.
 //!
-//! The actions of one moment are one step, which lasts until the next such moment. A wait ends after all events of its last
+//! The actions of one moment are one step, which lasts until the next stop. A wait ends after all events of its last
 //! microsecond, so a step that must end between two of them counts events instead.
 
 use super::plan::Writer;
@@ -8,16 +8,17 @@ use super::{design, last_us, layout, unwritable};
 use crate::base::{NodeId, RunSide};
 use crate::scenario::schema::{self as text, Pace, Scenario, Time};
 use crate::scenario::verify::PLAYED_PREFIX;
-use crate::scenario::{Diagnostic, file, verify};
+use crate::scenario::{Compiled, Diagnostic, file, verify};
 use crate::sim::plan::{Intervention, Plan};
 use crate::sim::trace::{Event, NoTrace};
 use crate::systems;
-use crate::timeline::Stepped;
 use crate::timeline::player::Player;
+use crate::timeline::steps::Point;
+use crate::timeline::{Session, Stepped};
 
 /// The greatest number of events in a lesson. Making one replays them several times, in one call.
 pub(crate) const EVENTS_MAX: usize = 300_000;
-/// The greatest number of steps in a lesson.
+/// The greatest number of steps with actions in a lesson.
 pub(crate) const STEPS_MAX: usize = 50;
 /// The longest real time of a step, milliseconds. The author may have talked for minutes between two actions.
 const STEP_MS_MAX: u64 = 20_000;
@@ -37,7 +38,7 @@ pub(crate) enum Obstacle {
 pub(crate) struct PlayedRun {
     plan: Plan,
     events: Vec<Trace>,
-    /// The first one has no actions if the reader must watch first.
+    /// There is at least one. In a step without actions, the reader only watches.
     pub(crate) steps: Vec<PlayedStep>,
     /// The actions that the run refused.
     pub(crate) refused: Vec<Intervention>,
@@ -120,6 +121,33 @@ impl PlayedRun {
         Ok(PlayedRun { plan, events, steps, refused, end: player })
     }
 
+    /// Splits a step at this position or time, whichever comes first. A stop that already shows that event is enough.
+    pub(crate) fn stop_at(&mut self, Point { position, at_us }: Point) {
+        if at_us >= self.end_us() || self.stops().any(|stop| stop.position() == position) {
+            return;
+        }
+        let index = self.steps.partition_point(|step| step.at_us() <= at_us && step.before.position() < position);
+        let Some(split) = self.steps[..index].last() else { return };
+        let script = &self.plan.interventions;
+        let mut before = split.before.clone();
+        while before.position() < position && before.next_us(script).is_some_and(|next_us| next_us <= at_us) {
+            if matches!(before.step(script, &mut NoTrace), Stepped::Quiet) {
+                break;
+            }
+        }
+        before.advance_to(at_us, script);
+        self.steps.insert(index, PlayedStep { actions: Vec::new(), before });
+    }
+
+    /// The run before each step, and at its end.
+    pub(crate) fn stops(&self) -> impl DoubleEndedIterator<Item = &Player> {
+        self.steps.iter().map(|step| &step.before).chain([&self.end])
+    }
+
+    pub(crate) fn start_us(&self) -> u64 {
+        self.steps.first().map_or(0, PlayedStep::at_us)
+    }
+
     pub(crate) fn end_us(&self) -> u64 {
         self.end.moment().at_us
     }
@@ -159,7 +187,7 @@ impl PlayedRun {
             id: format!("{PLAYED_PREFIX}{}", self.plan.system),
             system: self.plan.system.clone(),
             pace: self.pace(speed),
-            start_at: Time { us: self.steps.first().map_or(0, PlayedStep::at_us) },
+            start_at: Time { us: self.start_us() },
             steps,
             goal: format!("time >= {}", Time { us: goal_us }),
             plan: writer.plan(Time { us: last_us(&self.plan).max(self.end_us()) }),
@@ -197,9 +225,7 @@ impl PlayedRun {
     pub(crate) fn file(&self, scenario: &Scenario) -> Result<String, Obstacle> {
         let text = layout::document(scenario, &[]);
         let (_, compiled) = file::read("", &text).map_err(|errors| self.unreadable(errors))?;
-        let followed = compiled.performed_within(&compiled.plan, usize::MAX, 2 * EVENTS_MAX as u64);
-        let followed = followed.map_err(|error| refusal(&error.message))?;
-        let events = PlayedRun::replay(followed.plan(), self.end_us())?.events;
+        let events = PlayedRun::replay(followed(&compiled)?.plan(), self.end_us())?.events;
         if events != self.events {
             let same = events.iter().zip(&self.events).take_while(|(a, b)| a == b).count();
             return Err(self.obstacle_at(same as u64));
@@ -236,6 +262,11 @@ impl PlayedRun {
     }
 }
 
+/// The session of a reader who has followed all steps.
+pub(crate) fn followed(lesson: &Compiled) -> Result<Session, Obstacle> {
+    lesson.performed_within(&lesson.plan, usize::MAX, 2 * EVENTS_MAX as u64).map_err(|error| refusal(&error.message))
+}
+
 /// Adds an action to the last step if nothing lies between them, or else as a new step.
 fn add_action(steps: &mut Vec<PlayedStep>, action: Intervention, before: Player) {
     if let Some(last) = steps.last_mut()
@@ -261,6 +292,6 @@ fn is_settled(player: &Player) -> bool {
     player.run().next_due_us().is_none_or(|due_us| due_us > player.moment().at_us)
 }
 
-fn refusal(why: &str) -> Obstacle {
+pub(crate) fn refusal(why: &str) -> Obstacle {
     Obstacle::File(unwritable(why))
 }

@@ -8,6 +8,8 @@ import { settled } from "../support/reading.mjs";
 const lab = laboratory();
 
 const TITLE = `A "cut" <b>{n}</b> & \\ more`;
+const CAPTION = "Cut <u>two</u> off: {S1, S2}.";
+const EXPLANATION = "The larger side elects its own.";
 const TAKEAWAY = "<i>Three</i> of {five} are enough.";
 
 const press = (page, name) => page.getByRole("button", { name, exact: true }).click();
@@ -25,7 +27,7 @@ async function savedFile(page) {
   return readFileSync(await saved.path(), "utf8");
 }
 
-test("a played partition becomes a lesson, and trying it or reloading loses nothing", async (t) => {
+test("a played partition becomes a lesson, and trying, reloading or reopening it loses nothing", async (t) => {
   const { page } = await lab.visit(t, { path: "?view=log#raft/play", calm: true });
   await page.evaluate(async () => {
     const { actions, time } = document.querySelector("netsplit-lab").app;
@@ -36,7 +38,8 @@ test("a played partition becomes a lesson, and trying it or reloading loses noth
   await page.waitForURL(/#v1\./);
   await openForm(page);
   await field(page, "Title").fill(TITLE);
-  await field(page, "Step 1").fill("Cut <u>two</u> off");
+  await field(page, "Before step 1,").fill(CAPTION);
+  await field(page, "Explanation").fill(EXPLANATION);
   await field(page, "Takeaway").fill(TAKEAWAY);
   await page.getByText("Prediction (optional)").click();
   await field(page, "What should students predict?").fill("Who goes on?");
@@ -52,8 +55,18 @@ test("a played partition becomes a lesson, and trying it or reloading loses noth
   await press(page, "Try it");
   await page.locator(".crumb").getByText(TITLE).waitFor();
   await page.getByRole("radio", { name: "The majority" }).click();
-  await press(page, "Cut <u>two</u> off");
-  await settled(page);
+  await page.locator(".caption-text", { hasText: CAPTION }).waitFor();
+  const step = page.locator("[data-key=step]");
+  assert.match(await step.innerText(), /^Partition/);
+  let stopsInOutage = 0;
+  while (await step.isVisible()) {
+    stopsInOutage += await page.locator(".service-card[data-harm]:visible").count();
+    await step.click();
+    await settled(page);
+  }
+  assert.ok(stopsInOutage > 0);
+  await page.locator(".marks .outage").first().waitFor();
+  assert.match(await page.locator(".story-end").innerText(), /elects its own\.\s+.* for\s\d+\sms/);
   await page.getByText(TAKEAWAY).filter({ visible: true }).first().waitFor();
   await press(page, "Back to the form");
   assert.equal(await savedFile(page), file);
@@ -65,4 +78,15 @@ test("a played partition becomes a lesson, and trying it or reloading loses noth
   await page.locator(".crumb").getByText(TITLE).waitFor();
   await openForm(page);
   assert.equal(await savedFile(page), file);
+
+  await press(page, "Get the link");
+  const link = await field(page, "Link").inputValue();
+  const { page: other } = await lab.visit(t, { path: new URL(link).hash, calm: true });
+  await openForm(other);
+  assert.equal(await field(other, "Before step 1,").inputValue(), CAPTION);
+  assert.equal(await savedFile(other), file);
+  await field(other, "Explanation").fill("Revised.");
+  await press(other, "Try it");
+  await press(other, "Back to the form");
+  assert.equal(await savedFile(other), file.replace(EXPLANATION, "Revised."));
 });
