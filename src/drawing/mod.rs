@@ -12,6 +12,7 @@
 //! | `figure`, `tally`, `callout` | The decisive number, two quorums as two rows, and a speech bubble. A picture has at most one of each |
 //! | `marks`, `curve`, `actors` | Arrows and signs; nodes, messages in flight and the outline of the selection |
 //! | `labels`, `links`, `side_panel` | The parts that all cluster views share: their top layer, faulty links, and the sides of a partition |
+//! | `still` | A finished view as a picture that stands alone: cropped, on white, with its cards and its caption |
 //! | `frame` | `ViewFrame`, which gives a view its words |
 //! | `lanes` | Lanes on a time axis. `paint` draws any `Chart` of bands, pins and arrows; a system only reads its run into one, with `systems::lanes` |
 //!
@@ -48,6 +49,7 @@ pub(crate) mod selectable;
 pub(crate) mod sheet;
 pub(crate) mod side_panel;
 pub(crate) mod sides;
+pub(crate) mod still;
 pub mod svg;
 pub(crate) mod tally;
 pub(crate) mod text;

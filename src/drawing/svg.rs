@@ -5,10 +5,23 @@ use super::palette::Palette;
 use super::scene::{Anchor, Dash, Form, Role, Scene, Shape, Text};
 use std::fmt::Write;
 
-/// The fonts of texts; canvas and SVG use the same.
+/// The fonts of texts in a browser.
 pub const SANS: &str = "system-ui, sans-serif";
 /// The fonts of data.
 pub const MONO: &str = "ui-monospace, monospace";
+/// The same for a file. Office programs read only the first name, and know neither `system-ui` nor `ui-monospace`.
+const FILE_SANS: &str = "Arial, Helvetica, sans-serif";
+const FILE_MONO: &str = "Consolas, Menlo, monospace";
+/// The stroke that keeps lines away from a text.
+const HALO: &str = r#" stroke-width="4" stroke-linejoin="round""#;
+
+/// The programs that must be able to draw the SVG.
+#[derive(Clone, Copy, PartialEq)]
+enum Viewer {
+    /// Also office programs and converters, which know only SVG 1.1.
+    Any,
+    Browser,
+}
 
 /// Where colors come from.
 #[derive(Clone, Copy)]
@@ -21,36 +34,59 @@ enum Paints<'a> {
 
 /// The scene as an SVG document that stands alone or inline in HTML.
 pub fn to_svg(scene: &Scene, palette: &Palette) -> String {
-    write(scene, Paints::Palette(palette))
+    write(scene, Paints::Palette(palette), Viewer::Any)
+}
+
+/// Like [`to_svg`], for a poster or a card on a page. It is smaller and has the canvas's fonts, but only browsers draw it right.
+#[doc(hidden)]
+pub fn to_browser_svg(scene: &Scene, palette: &Palette) -> String {
+    write(scene, Paints::Palette(palette), Viewer::Browser)
 }
 
 /// The scene as SVG for a page that has the style sheet `picture.css`: one picture for every theme. Nothing in it can be pointed
 /// at.
 pub fn to_inline_svg(scene: &Scene) -> String {
-    write(scene, Paints::Classes)
+    write(scene, Paints::Classes, Viewer::Browser)
 }
 
-fn write(scene: &Scene, paints: Paints<'_>) -> String {
+fn write(scene: &Scene, paints: Paints<'_>, viewer: Viewer) -> String {
     let mut svg = String::with_capacity(64 * scene.shapes.len() + 512);
     let (width, height) = (Fixed(scene.width), Fixed(scene.height));
+    let fonts = if viewer == Viewer::Any { FILE_SANS } else { SANS };
     let _ = writeln!(
         svg,
-        r#"<svg xmlns="http://www.w3.org/2000/svg" role="img" width="{width}" height="{height}" viewBox="0 0 {width} {height}" font-family="{SANS}">"#,
+        r#"<svg xmlns="http://www.w3.org/2000/svg" role="img" width="{width}" height="{height}" viewBox="0 0 {width} {height}" font-family="{fonts}">"#,
     );
     let _ = writeln!(svg, "<title>{}</title>", Escaped(&scene.label));
     if let Paints::Palette(palette) = paints {
         let _ = writeln!(svg, r#"<rect width="{width}" height="{height}" fill="{}"/>"#, palette.paper);
     }
     for shape in &scene.shapes {
-        write_shape(&mut svg, shape, paints);
+        if let (Viewer::Any, Paints::Palette(palette)) = (viewer, paints) {
+            write_halo(&mut svg, shape, palette);
+        }
+        write_shape(&mut svg, shape, paints, viewer);
     }
     svg.push_str("</svg>\n");
     svg
 }
 
-fn write_shape(svg: &mut String, shape: &Shape, paints: Paints<'_>) {
-    let name = write_geometry(svg, &shape.form);
-    write_paint(svg, shape, paints);
+/// Writes a text's halo as an element of its own. Without `paint-order`, a text's own stroke would cover its letters.
+fn write_halo(svg: &mut String, shape: &Shape, palette: &Palette) {
+    let Form::Text(text) = &shape.form else { return };
+    if !text.rim {
+        return;
+    }
+    write_text(svg, text, Viewer::Any);
+    let _ = write!(svg, r#" fill="{0}" stroke="{0}"{HALO}"#, palette.paper);
+    write_opacity(svg, shape);
+    let _ = writeln!(svg, r#" aria-hidden="true">{}</text>"#, Escaped(&text.content));
+}
+
+fn write_shape(svg: &mut String, shape: &Shape, paints: Paints<'_>, viewer: Viewer) {
+    let name = write_geometry(svg, &shape.form, viewer);
+    write_paint(svg, shape, paints, viewer);
+    write_opacity(svg, shape);
     let named = matches!(paints, Paints::Palette(_));
     if let Some(id) = shape.id.as_ref().filter(|_| named) {
         let _ = write!(svg, r#" data-id="{}""#, Escaped(id));
@@ -68,7 +104,7 @@ fn write_shape(svg: &mut String, shape: &Shape, paints: Paints<'_>) {
 }
 
 /// Writes the element up to its geometry, and returns the element's name.
-fn write_geometry(svg: &mut String, form: &Form) -> &'static str {
+fn write_geometry(svg: &mut String, form: &Form, viewer: Viewer) -> &'static str {
     match form {
         Form::Circle { center, radius } => {
             let _ = write!(svg, r#"<circle cx="{}" cy="{}" r="{}""#, Fixed(center.x), Fixed(center.y), Fixed(*radius));
@@ -116,7 +152,7 @@ fn write_geometry(svg: &mut String, form: &Form) -> &'static str {
             "path"
         }
         Form::Text(text) => {
-            write_text(svg, text);
+            write_text(svg, text, viewer);
             "text"
         }
     }
@@ -130,7 +166,7 @@ fn write_points(svg: &mut String, name: &str, points: &[Point]) {
     svg.push('"');
 }
 
-fn write_text(svg: &mut String, text: &Text) {
+fn write_text(svg: &mut String, text: &Text, viewer: Viewer) {
     let _ = write!(svg, r#"<text x="{}" y="{}" font-size="{}""#, Fixed(text.at.x), Fixed(text.at.y), Fixed(text.size));
     match text.anchor {
         Anchor::Start => {}
@@ -138,15 +174,15 @@ fn write_text(svg: &mut String, text: &Text) {
         Anchor::End => svg.push_str(r#" text-anchor="end""#),
     }
     if text.bold {
-        svg.push_str(r#" font-weight="600""#);
+        let _ = write!(svg, r#" font-weight="{}""#, if viewer == Viewer::Any { 700 } else { 600 });
     }
     if text.mono {
-        let _ = write!(svg, r#" font-family="{MONO}""#);
+        let _ = write!(svg, r#" font-family="{}""#, if viewer == Viewer::Any { FILE_MONO } else { MONO });
     }
 }
 
-fn write_paint(svg: &mut String, shape: &Shape, paints: Paints<'_>) {
-    let rim = matches!(&shape.form, Form::Text(text) if text.rim).then_some(Role::Paper);
+fn write_paint(svg: &mut String, shape: &Shape, paints: Paints<'_>, viewer: Viewer) {
+    let rim = matches!(&shape.form, Form::Text(text) if text.rim && viewer == Viewer::Browser).then_some(Role::Paper);
     let outline = shape.stroke.map(|stroke| stroke.role).or(rim);
     match paints {
         Paints::Palette(palette) => {
@@ -172,8 +208,11 @@ fn write_paint(svg: &mut String, shape: &Shape, paints: Paints<'_>) {
             svg.push_str(r#" stroke-linecap="round""#);
         }
     } else if rim.is_some() {
-        svg.push_str(r#" stroke-width="4" stroke-linejoin="round" paint-order="stroke""#);
+        let _ = write!(svg, r#"{HALO} paint-order="stroke""#);
     }
+}
+
+fn write_opacity(svg: &mut String, shape: &Shape) {
     if shape.opacity < 1.0 {
         let _ = write!(svg, r#" opacity="{}""#, Fixed(shape.opacity));
     }

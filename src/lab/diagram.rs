@@ -219,7 +219,7 @@ impl Playback {
     }
 
     /// A diagram, built from scratch, of all played events that are still in memory.
-    pub(in crate::lab) fn space_time_scene(&self, options: &DiagramOptions) -> Scene {
+    pub(crate) fn space_time_scene(&self, options: &DiagramOptions) -> Scene {
         let mut live = LiveDiagram::new(self.row_context());
         live.run.read(&self.session, self.session.cursor().branch, u32::MAX);
         let texts = RunTexts(self);

@@ -7,6 +7,8 @@ use crate::sim::history::{History, Operation};
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Attention {
     pub(crate) is_playground: bool,
+    /// The picture is for a slide or for paper, where nothing can be selected and colors may be lost.
+    pub(crate) is_still: bool,
     /// The client and the time of the latest request.
     pub(crate) request: Option<(NodeId, u64)>,
     /// The time of the latest fault or repair.

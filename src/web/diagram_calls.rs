@@ -384,7 +384,7 @@ fn sought_of(read: Arguments, sought: &JsValue) -> Fallible<SearchState> {
         .map_err(|why| read.problem("bad-data", "sought", &[("why", &format!("invalid pattern: {why:?}"))]))
 }
 
-fn look_of(read: Arguments, look: &JsValue) -> Fallible<(DiagramOptions, Theme, f64)> {
+pub(super) fn look_of(read: Arguments, look: &JsValue) -> Fallible<(DiagramOptions, Theme, f64)> {
     let look: LookRow = read.data(look, "look")?;
     let dpr = look.dpr.unwrap_or(1.0);
     let size = |side: f64| (1.0..=SIDE_MAX).contains(&side) && (0.0..=SIDE_MAX).contains(&(side * dpr));

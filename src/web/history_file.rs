@@ -240,7 +240,7 @@ impl HistoryFile {
         }
     }
 
-    fn view<T>(&self, work: impl FnOnce(HistoryView<'_>, Arguments) -> Fallible<T>) -> Fallible<T> {
+    pub(super) fn view<T>(&self, work: impl FnOnce(HistoryView<'_>, Arguments) -> Fallible<T>) -> Fallible<T> {
         self.with(|state, read| match state {
             State::Judged(judged, _) => work(judged.view(read.lang).with_answers(self.answers.get()), read),
             _ => Err(out_of_turn(read)),

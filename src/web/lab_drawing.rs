@@ -160,17 +160,26 @@ impl Picture {
 }
 
 impl OpenLab {
-    pub(super) fn picture(&mut self, read: Arguments, view: &JsValue, options: &JsValue, naming: Naming) -> Fallible<Picture> {
+    pub(super) fn view_named(&self, read: Arguments, view: &JsValue) -> Fallible<&'static str> {
         let views = self.playback.views();
         let choices: Vec<(&str, &str)> = views.iter().map(|view| (*view, *view)).collect();
-        let view = read.choice(view, "view", &choices)?;
-        let there = read.flag_or_not(&read.property(options, "there", "options")?, "options.there")?;
-        let both = read.flag_or_not(&read.property(options, "both", "options")?, "options.both")?;
-        let run = self.run_in(read, options)?;
+        read.choice(view, "view", &choices)
+    }
+
+    /// The option `span`, if this view has a time axis.
+    pub(super) fn span_for(&self, read: Arguments, view: &str, options: &JsValue) -> Fallible<Option<(f64, f64)>> {
         let timed = |own: &systems::View| own.id == view && matches!(own.axis, Axis::Time(_) | Axis::Ahead);
         let entries = self.playback.session().systems().0.map(|info| systems::entry(info.id));
         let takes_span = systems::is_close_up(view) || entries.iter().flatten().any(|entry| entry.views.iter().any(timed));
-        let span = if takes_span { span_of(read, options)? } else { None };
+        if takes_span { span_of(read, options) } else { Ok(None) }
+    }
+
+    pub(super) fn picture(&mut self, read: Arguments, view: &JsValue, options: &JsValue, naming: Naming) -> Fallible<Picture> {
+        let view = self.view_named(read, view)?;
+        let there = read.flag_or_not(&read.property(options, "there", "options")?, "options.there")?;
+        let both = read.flag_or_not(&read.property(options, "both", "options")?, "options.both")?;
+        let run = self.run_in(read, options)?;
+        let span = self.span_for(read, view, options)?;
         let history = (view == "history").then(|| HistoryLook::read(read, options)).transpose()?;
         let (options, theme, dpr) = view_options(read, options, naming)?;
         let options = ViewOptions { span, ..options };
@@ -184,7 +193,7 @@ impl OpenLab {
             if both { lab.side_by_side(view, &options, &draw) } else { lab.with_focus(run, |lab| draw(lab, &options)) }
         };
         let scene = if there { self.playback.on_other(draw).flatten() } else { draw(&mut self.playback) };
-        let scene = scene.ok_or_else(|| read.problem("bad-choice", "view", &[("choices", &views.join(", "))]))?;
+        let scene = scene.ok_or_else(|| read.problem("bad-choice", "view", &[("choices", &self.playback.views().join(", "))]))?;
         Ok(Picture { scene, theme, dpr })
     }
 }

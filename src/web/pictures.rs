@@ -2,7 +2,7 @@
 
 use super::arguments::{Arguments, is_absent};
 use crate::drawing::palette::Theme;
-use crate::drawing::svg::to_svg;
+use crate::drawing::svg::to_browser_svg;
 use crate::lab::pictures::{CARD, Kind, Still, teaser};
 use crate::scenario::library;
 use crate::words::Lang;
@@ -27,7 +27,7 @@ pub fn scenario_picture(
         Kind::Teaser => teaser(&scenario, lang, CARD),
         _ => Still::of(&scenario, kind).ok()?.scene(kind, lang, CARD),
     };
-    Some(to_svg(&scene?, theme.palette()))
+    Some(to_browser_svg(&scene?, theme.palette()))
 }
 
 const READ: Arguments = Arguments { lang: Lang::En };

@@ -717,7 +717,7 @@ fn goodput_and_latency_are_plotted() {
     golden("plot-low-320", &picture(320.0, 150.0, Lang::En), Theme::Light);
     for width in [320.0, 360.0, 768.0, 1140.0] {
         for height in [150.0, 300.0] {
-            let named = |lang, name: &str| to_svg(&picture(width, height, lang), Theme::Light.palette()).matches(name).count();
+            let named = |lang, name: &str| to_inline_svg(&picture(width, height, lang)).matches(name).count();
             for name in [">78<", ">attempts/s<", ">Offered load<", ">Fault</text>"] {
                 assert_eq!(named(Lang::En, name), 1, "{name} at {width} x {height}");
             }

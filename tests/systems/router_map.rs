@@ -7,7 +7,7 @@ use netsplit::contract::run::Run;
 use netsplit::drawing::layout::{Camera, Naming, ViewOptions};
 use netsplit::drawing::palette::Theme;
 use netsplit::drawing::scene::{Form, Scene, Shape};
-use netsplit::drawing::svg::to_svg;
+use netsplit::drawing::svg::{to_inline_svg, to_svg};
 use netsplit::sim::plan::{Action, Cluster, Cut, Plan, PlannedAction, Setting};
 use netsplit::sim::trace::NoTrace;
 use netsplit::systems::{ViewInput, entry, open};
@@ -94,7 +94,7 @@ fn a_hovered_node_has_its_card_on_a_phone_too() {
         let options = ViewOptions { focus: Some(format!("node:{node}")), ..ViewOptions::sized(360.0, 280.0) };
         let (plain, focused) = (map(&*run, &ViewOptions::sized(360.0, 280.0)), map(&*run, &options));
         let name = run.naming().name(NodeId(node as u16));
-        let says = |scene: &Scene| to_svg(scene, Theme::Light.palette()).matches(&format!(">{name}</text>")).count();
+        let says = |scene: &Scene| to_inline_svg(scene).matches(&format!(">{name}</text>")).count();
         assert_eq!(says(&focused), 1, "{name}");
         assert!(says(&plain) <= 1);
     }

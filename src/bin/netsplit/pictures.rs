@@ -3,7 +3,7 @@
 
 use super::{Done, Failure, compile, programs};
 use netsplit::drawing::palette::Theme;
-use netsplit::drawing::svg::to_svg;
+use netsplit::drawing::svg::to_browser_svg;
 use netsplit::lab::pictures::{CARD, Kind, Still};
 use netsplit::scenario::diagnostic::did_you_mean;
 use netsplit::scenario::schema::Scenario;
@@ -72,7 +72,7 @@ fn draw(name: &Path, scenario: &Compiled, kind: Kind, size: (u32, u32)) -> Done 
         let scene = still.scene(kind, lang, size).ok_or_else(unknown)?;
         for (shade, theme) in [("light", Theme::Light), ("dark", Theme::Dark)] {
             let ending = if lang == Lang::En { shade.to_owned() } else { format!("{}.{shade}", lang.code()) };
-            fs::write(name.with_added_extension(format!("{ending}.svg")), to_svg(&scene, theme.palette()))?;
+            fs::write(name.with_added_extension(format!("{ending}.svg")), to_browser_svg(&scene, theme.palette()))?;
         }
     }
     Ok(())

@@ -37,6 +37,7 @@ impl Trace for Playback {
         let unread_from_us = now_us.saturating_sub((READING_MS * self.speed) as u64);
         let speed = if self.playing { self.speed } else { 0.0 };
         let mut attention = Attention { is_playground: self.is_playground(), unread_from_us, speed, ..Attention::default() };
+        attention.is_still = self.is_still;
         for done in self.interventions.iter().take_while(|done| done.at.at_us <= now_us) {
             match done.action {
                 Action::Request { client, .. } => attention.request = Some((client, done.at.at_us)),

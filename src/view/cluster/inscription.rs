@@ -265,7 +265,8 @@ pub(super) fn reserve_capsules(sheet: &mut Sheet, frame: &Frame<'_>, nodes: &[&N
 /// still in epoch 0 or whose epoch can be read on a leader.
 fn shows_epoch(frame: &Frame<'_>, node: &NodeView) -> bool {
     let shows_logs = frame.majorities.is_some();
-    if !shows_logs {
+    // A still may be printed in gray.
+    if !shows_logs || (frame.attention.is_still && frame.nodes.iter().any(|other| other.epoch > Some(1))) {
         return true;
     }
     let is_follower = is_plain(frame, node);

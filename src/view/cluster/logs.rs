@@ -92,6 +92,16 @@ impl CellSizes {
         CellSizes { height, small_width, large_width, gap }
     }
 
+    /// Widens the small cells at the cost of the large one, so that as many entries fit as before.
+    fn make_room_for_numbers(&mut self) {
+        const NUMBERED_WIDTH: f64 = 15.0;
+        const LARGE_WIDTH_MIN: f64 = 56.0;
+        let added = (NUMBERED_WIDTH - self.small_width).max(0.0);
+        let spare = (self.large_width - LARGE_WIDTH_MIN).max(0.0);
+        self.small_width += added;
+        self.large_width -= spare.min(3.0 * added);
+    }
+
     fn width(&self, cell: &Cell) -> f64 {
         if cell.large.is_some() { self.large_width } else { self.small_width }
     }
@@ -107,7 +117,10 @@ impl CellSizes {
 pub(super) fn draw_log(labels: &mut Labels, frame: &Frame<'_>, node: &NodeView) -> Option<Area> {
     let facts = frame.majorities.as_ref()?;
     let log = facts.logs.get(node.id.index())?;
-    let sizes = CellSizes::for_server(frame.placement(node.id));
+    let mut sizes = CellSizes::for_server(frame.placement(node.id));
+    if numbers_cells(frame) {
+        sizes.make_room_for_numbers();
+    }
     // While the running voters are no majority, the logs of all other servers are dimmed.
     let is_out = facts.too_few.as_ref().is_some_and(|running| !running.contains(&node.id));
     let strength = if is_out { DIMMED } else { frame.strength(node.id) };
@@ -162,9 +175,21 @@ fn draw_cells(sheet: &mut Sheet, frame: &Frame<'_>, cells: &[Cell], sizes: &Cell
             Some(text) => text.as_str(),
         };
         let width = sizes.width(cell);
-        Value::new(text, Role::epoch(cell.epoch), cell.look).draw(sheet, Area { left, width, ..area });
+        let value = Value::new(text, Role::epoch(cell.epoch), cell.look);
+        if numbers_cells(frame) && cell.look != ValueState::Missing {
+            let epoch = words::epoch(frame.lang(), frame.names.system, cell.epoch);
+            Value { note: &epoch, ..value }.draw_with_epoch(sheet, Area { left, width, ..area }, cell.epoch);
+        } else {
+            value.draw(sheet, Area { left, width, ..area });
+        }
         left += width + sizes.gap;
     }
+}
+
+/// Whether the cells name their epochs. They do in a still with several, because it may be printed in gray.
+fn numbers_cells(frame: &Frame<'_>) -> bool {
+    let Some(facts) = &frame.majorities else { return false };
+    frame.attention.is_still && facts.logs.iter().flatten().any(|cell| cell.epoch > 1)
 }
 
 /// A log and ever shorter parts of it, to try until one fits. Older entries are dropped first, then newer ones. The large cell of

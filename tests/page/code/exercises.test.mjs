@@ -42,7 +42,7 @@ async function atEnd(lab, status) {
 
 function drawnText(lab) {
   const svg = need(lab.svg(lab.scenario().view, { width: 580, height: 480 }));
-  return Array.from(svg.matchAll(/<text[^>]*>([^<]*)/g), ([, text]) => text).join(" ");
+  return Array.from(svg.matchAll(/<text(?![^>]*aria-hidden)[^>]*>([^<]*)/g), ([, text]) => text).join(" ");
 }
 
 test("every exercise of the track is tested, here or as a stage of Raft", () => {

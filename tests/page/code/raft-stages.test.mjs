@@ -49,7 +49,7 @@ async function notPassed(lab) {
 
 function drawnText(lab) {
   const svg = lab.svg(lab.scenario().view, { width: 580, height: 480 }).value;
-  return Array.from(svg.matchAll(/<text[^>]*>([^<]*)/g), ([, text]) => text).join(" ");
+  return Array.from(svg.matchAll(/<text(?![^>]*aria-hidden)[^>]*>([^<]*)/g), ([, text]) => text).join(" ");
 }
 
 for (const [n, [stage, { drawn, start }]] of Object.entries(STAGES).entries()) {

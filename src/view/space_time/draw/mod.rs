@@ -11,7 +11,7 @@ mod selection;
 
 use super::{Detail, Diagram, DiagramOptions, Metrics, Now, Texts};
 use crate::drawing::geometry::Point;
-use crate::drawing::scene::{Scene, Shape};
+use crate::drawing::scene::{Form, Scene, Shape};
 use crate::timeline::causal_graph::{CausalGraph, Edge, Fate};
 use crate::words;
 
@@ -52,10 +52,13 @@ pub(super) fn scene(
     let mut drawing = Drawing { diagram, graph, options, texts, metrics, rows, window, detail, scene };
     drawing.hosts();
     drawing.bands();
+    // Nobody can zoom into a saved picture, so there the roles and epochs lie above the events.
+    let lifted = if options.spoken { take_texts(&mut drawing.scene) } else { Vec::new() };
     drawing.network();
     let messages = drawing.messages();
     drawing.cone_stripes();
     drawing.events();
+    drawing.scene.shapes.extend(lifted);
     drawing.compared();
     drawing.beside();
     drawing.chain();
@@ -67,6 +70,12 @@ pub(super) fn scene(
     drawing.chips();
     drawing.labels();
     drawing.scene
+}
+
+fn take_texts(scene: &mut Scene) -> Vec<Shape> {
+    let (texts, others) = std::mem::take(&mut scene.shapes).into_iter().partition(|shape| matches!(shape.form, Form::Text(_)));
+    scene.shapes = others;
+    texts
 }
 
 /// Both ends of a message in the picture; `None` if one of its lanes is not drawn.

@@ -146,7 +146,7 @@ fn draw_verdict(sheet: &mut Sheet, frame: &Frame<'_>, comparison: &Comparison, a
     let with_reason = label.clone().wrapped(reason, size, role, area.width, usize::MAX);
     let mut label = if with_reason.height() <= area.height + 6.0 { with_reason } else { label };
     let hint = Label::new(frame.word("hint.two"), Text::LEAST, Role::Muted);
-    let wants_hint = comparison.rows.len() == 2 && frame.only.is_none();
+    let wants_hint = frame.has_hints && comparison.rows.len() == 2 && frame.only.is_none();
     if wants_hint && !frame.is_narrow() && label.height() + 24.0 < area.height && hint.width() < area.width {
         sheet.write(&hint, Point::new(area.right() - 4.0, area.bottom() - 6.0), Anchor::End);
         label = label.line(" ", Text::LEAST, Role::Muted);

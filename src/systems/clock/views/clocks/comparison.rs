@@ -75,8 +75,10 @@ impl Comparison {
                 }
             });
         }
-        comparison.reason =
-            explain(frame, if comparison.rows.is_empty() { "hint.two" } else { "hint.second" }, Order::Before, None);
+        if frame.has_hints {
+            let hint = if comparison.rows.is_empty() { "hint.two" } else { "hint.second" };
+            comparison.reason = explain(frame, hint, Order::Before, None);
+        }
         match (&*stamps, &*messages, &*versions) {
             ([first, ..], ..) => comparison.compare_stamps(frame, frame.clock_of(first), &stamps),
             (_, [_, ..], _) => comparison.compare_messages(frame, &messages),

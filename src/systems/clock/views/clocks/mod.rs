@@ -71,6 +71,8 @@ struct Frame<'a> {
     /// The clock of a view that shows only one kind.
     only: Option<ClockKind>,
     answers: Answers,
+    /// Whether the reader can select events, and so gets hints on that.
+    has_hints: bool,
     /// The names of A and B.
     letters: [&'static str; 2],
     /// A and B with their indexes in the log. There may be fewer.
@@ -118,7 +120,9 @@ fn draw_frame(frame: &Frame<'_>, past: Past<'_>) -> Scene {
     let (above, card) = inner.split_top(inner.height - f64::min(card_height, inner.height / 2.0));
     let (lanes, _) = above.split_top(above.height - gap);
     let comparison = Comparison::new(frame);
-    card::draw(&mut sheet, frame, &comparison, card);
+    if frame.has_hints || !comparison.rows.is_empty() {
+        card::draw(&mut sheet, frame, &comparison, card);
+    }
     diagram::draw(&mut sheet, frame, past, &comparison, lanes);
     sheet.finish(format!("{} {}", frame.word("summary"), comparison.spoken(frame)))
 }
@@ -170,6 +174,7 @@ impl<'a> Frame<'a> {
             run,
             log,
             only,
+            has_hints: !past.attention().is_still,
             answers,
             letters: LETTERS.into_iter().find(|pair| !names_node(input, *pair)).unwrap_or(LETTERS[0]),
             compared,

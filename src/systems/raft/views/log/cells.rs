@@ -67,7 +67,12 @@ impl Frame<'_> {
         let (text, term) = (text_of(record).unwrap_or_default(), words::epoch(self.lang(), "raft", record.entry.term));
         let terms_differ = self.facts.records.iter().any(|other| other.entry.term != record.entry.term);
         let note = if terms_differ && !text.is_empty() { term.as_str() } else { "" };
-        draw_with_term(sheet, Value { text: &text, note, hue, look }, area);
+        let value = Value { text: &text, note, hue, look };
+        if self.is_still && !note.is_empty() {
+            value.draw_with_epoch(sheet, area, record.entry.term);
+        } else {
+            draw_with_term(sheet, value, area);
+        }
         if text.is_empty() && self.term_caption(n).is_none() {
             let stacked = term.split(' ').fold(Label::default(), |label, word| label.line(word, 12.0, hue));
             let wordings = [Label::new(&term, 13.0, hue), stacked, Label::new(record.entry.term.to_string(), 12.0, hue)];

@@ -35,6 +35,8 @@ struct Frame<'a> {
     nodes: Vec<NodeView>,
     /// The sides of the partition; empty without one.
     sides: Vec<Vec<NodeId>>,
+    /// A still may be printed in gray, so it gives no term by color alone.
+    is_still: bool,
 }
 
 impl ViewFrame for Frame<'_> {
@@ -74,7 +76,7 @@ impl<'a> Frame<'a> {
             Layout::new(&facts, look.run.cluster().clients, look.options)
         })?;
         let sides = Some(look.actors().sides(look.run)).filter(|sides| sides.len() > 1).unwrap_or_default();
-        Some(Frame { look, facts, layout, nodes, sides })
+        Some(Frame { look, facts, layout, nodes, sides, is_still: past.attention().is_still })
     }
 
     fn majority(&self) -> usize {

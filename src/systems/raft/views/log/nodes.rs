@@ -126,6 +126,7 @@ impl Frame<'_> {
         let (role, term) = (render::capital(role.to_owned()), words::epoch(self.lang(), "raft", term));
         let is_follower = matches!(self.facts.servers[node.id.index()].role(), ServerRole::Follower { .. });
         let wordings = match self.actors().status(node) {
+            NodeStatus::Running if is_follower && self.is_still => vec![Label::new(&term, 12.0, Role::Muted)],
             NodeStatus::Running if is_follower => Vec::new(),
             NodeStatus::Running => {
                 let names =

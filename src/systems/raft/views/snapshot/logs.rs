@@ -32,7 +32,8 @@ impl Frame<'_> {
             let plain = |size| Label::new(&text, size, Role::Ink).flowed(area.width);
             let hinted = |size| plain(size).line(self.word("hint"), size - 3.0, Role::Muted).flowed(area.width);
             let is_idle = every == 0 && self.facts.follower.is_none_or(|follower| follower.copied.is_none());
-            write(sheet, area, Anchor::Start, [17.0, 13.0].map(hinted).into_iter().filter(|_| is_idle).chain([plain(17.0)]));
+            let has_hint = is_idle && !self.is_still;
+            write(sheet, area, Anchor::Start, [17.0, 13.0].map(hinted).into_iter().filter(|_| has_hint).chain([plain(17.0)]));
             return;
         };
         self.draw_funnel(sheet, self.layout.cells(log, 0, discarded), area);
@@ -101,7 +102,12 @@ impl Frame<'_> {
                 write_cell(sheet, cell, ELIDED, hue);
                 continue;
             }
-            if server.log().get(last).is_some_and(|entry| entry.command != Command::Noop) {
+            let has_command = server.log().get(last).is_some_and(|entry| entry.command != Command::Noop);
+            let command = if has_command { entry.label.as_str() } else { "" };
+            let with_term = Label::new(format!("{command} T{}", entry.epoch).trim(), 12.0, hue);
+            if self.is_still && self.facts.source.term() > 1 && with_term.width() <= cell.width {
+                sheet.write(&with_term, cell.middle(), Anchor::Middle);
+            } else if has_command {
                 write_cell(sheet, cell, &entry.label, hue);
             } else {
                 write(sheet, cell, Anchor::Middle, [Label::new(self.word("empty"), 12.0, Role::Muted)]);

@@ -35,6 +35,8 @@ struct Frame<'a> {
     sides: Vec<Vec<NodeId>>,
     /// The color of the source's term.
     hue: Role,
+    /// A still has no hint, and may be printed in gray.
+    is_still: bool,
 }
 
 impl ViewFrame for Frame<'_> {
@@ -50,7 +52,8 @@ fn draw(look: &ViewInput<'_>, past: Past<'_>) -> Scene {
     let facts = CheckedWorld::<Raft>::of(look.run).and_then(|run| Facts::read(run.world(), past, &look.run.cut_links()));
     let Some(facts) = facts else { return sheet.finish(String::new()) };
     let (layout, hue) = (Layout::new(&facts, look.options), Role::epoch(facts.source.term().max(1)));
-    let frame = Frame { look, facts, layout, nodes: look.run.node_sketches(), sides: look.actors().sides(look.run), hue };
+    let sides = look.actors().sides(look.run);
+    let frame = Frame { look, facts, layout, nodes: look.run.node_sketches(), sides, hue, is_still: past.attention().is_still };
     frame.draw_servers(&mut sheet);
     frame.draw_source(&mut sheet);
     if let Some(follower) = &frame.facts.follower {

@@ -119,10 +119,11 @@ fn notes(frame: &Frame<'_>, all: &Events<'_>, items: &[Item<'_>], layout: &Layou
         notes.push(words::word(frame.lang(), "clock.given.task").to_owned());
         notes.push(answer::headline(all, selected, frame.answers, frame.lang()));
     } else if !layout.style.has_stamps() && layout.table.is_none() {
-        notes.push(match selected {
-            Some(event) => format!("{}: {}.", event.name, Item::new(frame, event, None).stamps(frame)),
-            None => frame.word("no-room"),
-        });
+        if let Some(event) = selected {
+            notes.push(format!("{}: {}.", event.name, Item::new(frame, event, None).stamps(frame)));
+        } else if frame.has_hints {
+            notes.push(frame.word("no-room"));
+        }
     } else if let Some(item) = items.first().filter(|item| item.has_vector()) {
         let names = Vec::from_iter(frame.actors.iter().map(|actor| frame.actor_name(*actor)));
         let key = if item.lamport.is_some() { "key.both" } else { "key.vector" };
