@@ -18,7 +18,9 @@ export async function writeSlides(source, folder, flags) {
   const options = readOptions(source, flags);
   const lab = await openRun(source, options.lang);
   if (options.hidesAnswers) hideAnswers(lab);
-  const deck = unwrap(await lab.slides({ view: options.view, from_us: options.from_us, to_us: options.to_us }));
+  const made = await lab.slides({ view: options.view, from_us: options.from_us, to_us: options.to_us });
+  if (!made.ok && made.error.code === "bad-choice") throw new Error(`--view ${options.view}: ${made.error.message}`);
+  const deck = unwrap(made);
   if (deck.slides.length < deck.count) {
     const range = `from ${deck.from_us / 1e6}s to ${deck.to_us / 1e6}s`;
     throw new Error(`there are ${deck.count} slides ${range}, and the limit is 60. Choose a shorter range with --from and --to.`);

@@ -1,7 +1,7 @@
 // Opens the run that `netsplit-page slides` is given: a file, a link, or a built-in scenario.
 
 import { readFileSync, statSync } from "node:fs";
-import { addLanguage, Lab, loadEngine, openLink, readScenario, unwrap } from "../netsplit.js";
+import { addLanguage, Lab, loadEngine, openLink, readScenario, scenarios, unwrap } from "../netsplit.js";
 import { located, textIn } from "../verify.js";
 
 /** @param {string} source @param {string} lang @returns {Promise<Lab>} */
@@ -11,14 +11,46 @@ export async function openRun(source, lang) {
     const words = readFileSync(new URL(`page/data/words/${lang}.json`, import.meta.url), "utf8");
     unwrap(addLanguage(lang, JSON.parse(words).lab));
   }
-  if (isFile(source)) return unwrap(Lab.open({ plan: planIn(source) }, { lang }));
+  if (isFile(source)) return unwrap(Lab.open(sourceIn(source), { lang }));
   if (/\.(toml|json)$/i.test(source)) throw new Error(`${source}: there is no such file`);
 
   const fragment = source.slice(source.indexOf("#") + 1).trim();
-  if (/^v\d+\./.test(fragment)) return unwrap(await openLink(fragment, { lang }));
-  const [scenario, query] = fragment.split("?");
+  if (/^v\d+\./.test(fragment)) return unwrap(await openLink(ownBranch(fragment), { lang }));
+  if (fragment.includes("://")) throw new Error(`${source} names no run. Copy the link from Share.`);
+  const opened = Lab.open(sourceNamedBy(fragment), { lang });
+  if (opened.error?.code === "unknown-scenario") opened.error.hint = suggestionFor(fragment) ?? opened.error.hint;
+  return unwrap(opened);
+}
+
+/** Names the scenarios that share the longest start with an id, which must go beyond its system. @param {string} id */
+function suggestionFor(id) {
+  const known = scenarios().map((card) => card.id);
+  for (let start = id; /\/./.test(start); start = start.slice(0, -1)) {
+    const similar = known.filter((other) => other.startsWith(start));
+    if (similar.length > 0) return `Similar ids: ${similar.join(", ")}`;
+  }
+  return null;
+}
+
+/** A comparison's address is `OWN*OTHER` or `OTHER*OWN*`. @param {string} links */
+function ownBranch(links) {
+  const [first, second] = links.split("*");
+  return links.endsWith("*") ? second : first;
+}
+
+/** @param {string} fragment the id of a scenario or a system, perhaps with a seed */
+function sourceNamedBy(fragment) {
+  const [name, query] = fragment.split("?");
   const seed = new URLSearchParams(query).get("seed") ?? undefined;
-  return unwrap(Lab.open({ scenario, seed }, { lang }));
+  const isSystem = scenarios().some(({ system }) => system === name);
+  return isSystem ? { system: name, free_play: true, seed } : { scenario: name, seed };
+}
+
+/** The saved run of a built-in exercise names it, and its links need that for the task and the tests. @param {string} file */
+function sourceIn(file) {
+  const plan = planIn(file);
+  const exercise = scenarios().find(({ id, kind }) => id === plan.scenario && kind === "exercise");
+  return exercise ? { scenario: exercise.id, plan } : { plan };
 }
 
 /** @param {string} path */

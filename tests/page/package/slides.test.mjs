@@ -8,6 +8,7 @@ import { marked } from "marked";
 import { beamer } from "../../../npm/slides/beamer.js";
 import { markdown } from "../../../npm/slides/markdown.js";
 import { ROOT } from "../support/harness.mjs";
+import { headless } from "../support/headless.mjs";
 import { installedPackage } from "../support/package.mjs";
 
 function slides(cwd, ...args) {
@@ -24,12 +25,25 @@ test("a walkthrough becomes numbered pictures, and a slide's link gives the same
   const project = await installedPackage();
   const deck = deckOf(project, "raft/step-by-step", "walk", "--base", "https://course.example/lab", "--lang", "de");
   assert.ok(deck.slides.length >= 10);
-  const pictures = deck.slides.map(({ file }) => readFileSync(join(project, "walk", file), "utf8"));
+  // The takeaway repeats the last stop's picture.
+  const pictures = deck.slides.slice(0, -1).map(({ file }) => readFileSync(join(project, "walk", file), "utf8"));
   assert.equal(new Set(pictures).size, pictures.length);
   assert.match(readFileSync(join(project, "walk/slides.md"), "utf8"), /\]\(03\.svg\)[\s\S]* und /);
   const { link } = deck.slides[3];
   assert.match(link, /^https:\/\/course\.example\/lab\/\?lang=de&view=[\w-]+#v1\./);
   assert.deepEqual(deckOf(project, link, "again"), deck);
+});
+
+test("a system's address, a comparison's address and a saved exercise open as in the page", async () => {
+  const project = await installedPackage();
+  const { link } = deckOf(project, "https://course.example/#lock", "system").slides[0];
+  const { Lab, linkOf } = await headless();
+  const { value: exercise } = Lab.open({ scenario: "own/echo" });
+  const { title } = exercise.scenario();
+  const own = (await linkOf(exercise)).value.slice(1);
+  assert.equal(deckOf(project, `${new URL(link).hash}*${own}*`, "compared").title, title);
+  writeFileSync(join(project, "run.json"), JSON.stringify({ scenario: "own/echo", ...exercise.plan() }));
+  assert.equal(deckOf(project, "run.json", "saved").title, title);
 });
 
 test("a new deck replaces an earlier one, and never an edited file", async () => {
@@ -53,6 +67,8 @@ test("bad input names its cause, and writes nothing", async () => {
   const cases = [
     [["missing.toml"], /no such file/],
     [["raft/step-by-stpe"], /raft\/step-by-step/],
+    [["https://course.example/lab/"], /names no run/],
+    [["raft/play", "--view", "logs"], /--view logs: .* log,/],
     [["raft/play", "--to", "5"], /--to must be a time with its unit/],
     [["raft/play", "--base", "course.example"], /--base must be a whole address/],
   ];
