@@ -55,6 +55,10 @@ export interface LessonForm {
   view?: ViewName;
   /** The view of each step. */
   views?: ViewName[];
+  /** The caption of each stop. */
+  captions?: string[];
+  /** The ending's explanation. The lab's own account follows it. */
+  explanation?: string;
 }
 
 /**
@@ -120,6 +124,17 @@ export interface SweepOptions extends JobOptions {
   limit_us?: Microseconds;
   /** Gets the result so far, which always covers the whole range. */
   onProgress?: (sweep: Sweep) => void;
+}
+/** The range is the whole story by default, or a played run from its opening to the furthest time played on this branch. */
+export interface SlidesOptions extends JobOptions {
+  from_us?: Microseconds;
+  to_us?: Microseconds;
+  /** The view of a played run. */
+  view?: ViewName;
+  /** The layout and the moved nodes of a played run. */
+  paint?: Partial<PaintOptions>;
+  /** Called as slides get done. */
+  onProgress?: (progress: { done: number; total: number }) => void;
 }
 /** A run that fails a test of an exercise, and the point at which it has failed. */
 export interface FailingRun { plan: object; event: number; at_us: Microseconds; reason: string; line: number | null; error: string | null }

@@ -28,11 +28,14 @@ mod past;
 mod playground;
 mod program_output;
 mod reading;
+mod replica;
 mod requests;
 mod rows;
 mod scale;
 mod second_run;
 mod service;
+mod slides;
+mod still;
 mod stop_callout;
 mod stop_marks;
 mod story;
@@ -43,6 +46,7 @@ mod traitors;
 mod walkthrough;
 
 pub use crate::systems::service::ServiceState;
+pub use still::{Still, StillCaption};
 // The rows are the data of the page's panels. `netsplit.d.ts` documents them.
 #[doc(hidden)]
 pub use {
@@ -53,7 +57,7 @@ pub use {
     experiment::ExperimentRow,
     given::GivenRow,
     lesson::{ChangeRow, EndRow},
-    made_lesson::{LessonForm, MadeLesson, MadeStep},
+    made_lesson::{LessonForm, MadeLesson, MadeStep, MadeStop},
     movable::MovableRow,
     moved_ending::SampleRow,
     moves::{MovedRow, PendingMove},
@@ -67,6 +71,7 @@ pub use {
     requests::{RequestForm, RouteRow},
     rows::{BranchRow, Census, CursorRow, InterventionRow, LogPartRow, MarkRow, ProvenanceRow, StoryStepRow, TickRow},
     service::{OutageRow, ServiceRow},
+    slides::{Deck, DeckOptions, PendingDeck, Slide},
     story::StoryRow,
     sweep::{StretchRow, Sweep, SweepOptions, SweepRow},
     time_bar::{RoleSpanRow, ShortMarkRow, TimeBarRow},
@@ -151,9 +156,12 @@ pub struct Playback {
     row_contexts: [RowContext; 2],
     kind: RunKind,
     answers: Answers,
+    /// True while a still is drawn.
+    is_still: bool,
     pub(super) fault_log: RefCell<Option<FaultLog>>,
     pub(super) playing: bool,
     speed: f64,
+    pacer: Option<pacing::Pacer>,
     /// True while playing one event at a time, however far apart the events are.
     by_event: bool,
     /// Real milliseconds since the last event was played.
@@ -254,9 +262,11 @@ impl Playback {
             row_contexts,
             kind,
             answers: Answers::Shown,
+            is_still: false,
             fault_log: RefCell::default(),
             playing: false,
             speed: speed.clamp(SPEED_MIN, SPEED_MAX),
+            pacer: None,
             by_event: false,
             waited_ms: 0.0,
             compared_interventions: Vec::new(),
@@ -274,7 +284,7 @@ impl Playback {
             original_engine: None,
         };
         playback.set_pause_on(PauseOn::default());
-        playback.session.record_service(playback.is_playground());
+        playback.session.record_service(playback.is_playground() || playback.kind.is_made_lesson());
         playback
     }
 
