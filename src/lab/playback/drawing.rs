@@ -36,7 +36,11 @@ impl Playback {
         // The subject, and a callout of the view's own, are found by their ids.
         let naming = if options.naming == Naming::None { Naming::Ids } else { options.naming };
         let mut scene = self.bare_scene(view, &ViewOptions { naming, ..options.clone() })?;
-        annotate(&mut scene, &caption.text, &caption.subject);
+        if self.is_still && options.callout_elsewhere {
+            super::stop_marks::mark(&mut scene, &[caption.subject]);
+        } else {
+            annotate(&mut scene, &caption.text, &caption.subject);
+        }
         Some(scene)
     }
 

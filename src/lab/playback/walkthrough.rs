@@ -88,7 +88,7 @@ impl Playback {
         Some(plan)
     }
 
-    fn scripted_route(&self) -> Option<(&Compiled, &Route)> {
+    pub(super) fn scripted_route(&self) -> Option<(&Compiled, &Route)> {
         let RunKind::Walkthrough(script, route) = &self.kind else { return None };
         Some((&script.scenario, route.get_or_init(|| script.scenario.route())))
     }
@@ -117,7 +117,7 @@ impl Playback {
     }
 
     /// The text of the stop at the cursor. A file that nobody has verified may have a false claim, whose text is withheld.
-    fn stop_text(&self, scenario: &Compiled, stop: usize) -> Option<String> {
+    pub(super) fn stop_text(&self, scenario: &Compiled, stop: usize) -> Option<String> {
         let story = &scenario.lesson.story.written;
         let reading = Reading::here(&self.session, self.row_context().lang);
         if let Some(claim) = story.claims.get(stop)

@@ -113,6 +113,18 @@ impl EndingRow {
             warning: false,
         }
     }
+
+    /// The shortest explanation that is true of the run, or else what was measured. A blank line separates paragraphs.
+    pub(crate) fn plain_explanation(&self, lang: words::Lang, lesson: &Lesson) -> String {
+        let in_full = paragraphs(Conclusion::of(lang, lesson).explanation);
+        let written = if self.summary.is_empty() && self.as_written { &in_full } else { &self.summary };
+        let mut text = String::new();
+        for paragraph in written {
+            text.extend(paragraph.iter().map(|phrase| phrase.text.as_str()));
+            text.push_str("\n\n");
+        }
+        if text.is_empty() { self.measured.clone() } else { text }
+    }
 }
 
 /// A text of a lesson with the run's values; `None` if it is empty or the run lacks one of them.
