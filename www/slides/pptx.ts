@@ -10,11 +10,10 @@ export class PptxWriter {
   readonly #pptx = new Pptx();
   /** The names of the slide layouts, by the top of their text. The library cannot move a placeholder on a single slide. */
   readonly #layouts: Map<number, string> = new Map();
-  /** With its region, as spell checkers need it: `de-DE`. */
   readonly #lang: string;
 
-  constructor(title: string, language: string) {
-    this.#lang = `${language}-${new Intl.Locale(language).maximize().region}`;
+  constructor(title: string, lang: string) {
+    this.#lang = lang;
     this.#pptx.layout = "LAYOUT_WIDE";
     this.#pptx.theme = { headFontFace: FONT, bodyFontFace: FONT };
     this.#pptx.title = title;
@@ -34,7 +33,7 @@ export class PptxWriter {
     slide.addText(runsOf(body), { placeholder: "body", lang });
     if (!link) return;
     const run = { text: link.text, options: { hyperlink: { url: link.url } } };
-    slide.addText([run], { ...footOptions(LINK_BOX), objectName: "Link", isTextBox: true, lang });
+    slide.addText([run], { ...footOptions(LINK_BOX), objectName: link.text, isTextBox: true, lang });
   }
 
   async finish(): Promise<Uint8Array<ArrayBuffer>> {
@@ -61,7 +60,7 @@ function placeholderOf(type: "title" | "body", { box, size, isBold }: TextBlock)
     ...inInches(box),
     type,
     name: type,
-    objectName: type === "title" ? "Title" : "Text",
+    objectName: type,
     align: "left",
     valign: type === "title" ? "bottom" : "top",
     margin: 0,

@@ -3,7 +3,7 @@
 import { pageUrl } from "../app/files.ts";
 import { pngOf } from "../share/png.ts";
 import { nameFromTitle, save } from "../share/run-file.ts";
-import { language } from "../ui/language.ts";
+import { languageTag } from "../ui/words.ts";
 import type { Page, Picture } from "./layout.ts";
 import { hasLongLink } from "./links.ts";
 
@@ -19,7 +19,7 @@ type SaveOptions = { signal: AbortSignal; onProgress: (part: number) => void };
 /** Rejects if the writer cannot be loaded, or the signal aborts. */
 export async function savePptx(title: string, pages: Page[], { signal, onProgress }: SaveOptions) {
   const { PptxWriter } = await loadWriter();
-  const writer = new PptxWriter(title, language());
+  const writer = new PptxWriter(title, languageTag());
   for (const [index, page] of pages.entries()) {
     signal.throwIfAborted();
     onProgress(index / pages.length);

@@ -116,3 +116,6 @@ export const unchecked: () => Record<string, string> = () => ({
 
 /** A moment of real time, given in ms since 1970. */
 export const dateTime = (ms: number) => new Date(ms).toLocaleString(language(), { dateStyle: "medium", timeStyle: "short" });
+
+/** The language with its usual region, as spell checkers need it: `de-DE`. */
+export const languageTag = () => `${language()}-${new Intl.Locale(language()).maximize().region}`;

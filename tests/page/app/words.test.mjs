@@ -80,8 +80,8 @@ test("t is called with a text, not with something computed: otherwise nobody cou
   }
 });
 
-/** Names of keys and of the laboratory: the same in every language. */
-const NAMES = new Set(["Enter", "Escape", "Home", "End", "Tab", "Space", "Netsplit", "English", "Deutsch"]);
+/** Names of keys, of a font and of the laboratory: the same in every language. */
+const NAMES = new Set(["Enter", "Escape", "Home", "End", "Tab", "Space", "Arial", "Netsplit", "English", "Deutsch"]);
 
 test("what looks like a text of the page goes through t", async () => {
   for (const path of await modules()) {

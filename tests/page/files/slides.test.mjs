@@ -166,10 +166,10 @@ test("a long run gets a shorter range that fits, even after rewinding", async (t
   const { page } = await lab.visit(t, { path: "#raft/play", calm: true });
   await page.evaluate(async () => {
     const { actions, time } = document.querySelector("netsplit-lab").app;
-    for (let n = 0; n < 64; n++) {
+    for (let n = 0; n < 128; n++) {
       await actions.act(n % 2 === 0 ? { crash: 0 } : { restart: 0 });
       time.pause();
-      await time.seekTime(2_000_000 + n * 200_000);
+      await time.seekTime(2_000_000 + n * 100_000);
     }
     await time.seekTime(3_000_000);
   });
