@@ -8,5 +8,6 @@ mod histories;
 mod judge;
 mod links;
 mod patterns;
+mod slides;
 mod sources;
 mod support;

@@ -85,7 +85,7 @@ pub fn rehearse(playground: &Scenario, suggestion: &Suggestion, with_remedy: boo
     let Compiled { plan, lesson } = compile(&scenario, info).map_err(|mut errors| errors.swap_remove(0))?;
     let mut session = Session::open(plan, Config::default(), systems::open).map_err(|error| failure(error.to_string()))?;
 
-    session.seek_time(lesson.start_us + LEAD_IN_MS * lesson.pace_us_per_ms);
+    session.seek_time(first_step_us(&lesson));
     let mut steps = Vec::new();
     for (n, step) in suggestion.steps.iter().enumerate() {
         let text = text(&format!("steps.{}", n + 1), &step.text).to_owned();
@@ -104,6 +104,11 @@ pub fn rehearse(playground: &Scenario, suggestion: &Suggestion, with_remedy: boo
     };
     let end_us = session.cursor().moment.at_us;
     Ok(Rehearsal { plan: session.plan(), view: lesson.view, start_us: lesson.start_us, end_us, steps, result, harm })
+}
+
+/// The time at which each suggestion of a playground takes its first step.
+pub(crate) fn first_step_us(playground: &Lesson) -> u64 {
+    playground.start_us.saturating_add(LEAD_IN_MS.saturating_mul(playground.pace_us_per_ms))
 }
 
 /// The playground as a lesson with the suggestion's steps.

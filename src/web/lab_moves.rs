@@ -151,7 +151,7 @@ fn action_ids(read: Arguments, ids: &JsValue) -> Fallible<Vec<u32>> {
 }
 
 /// Reads an option that is a whole number up to `max`, unless the caller left it out.
-fn optional_number(read: Arguments, options: &JsValue, name: &str, max: u64) -> Fallible<Option<u64>> {
+pub(super) fn optional_number(read: Arguments, options: &JsValue, name: &str, max: u64) -> Fallible<Option<u64>> {
     let value = read.property(options, name, "options")?;
     if is_absent(&value) {
         return Ok(None);

@@ -41,6 +41,7 @@ mod lab_program_output;
 mod lab_reading;
 mod lab_search;
 mod lab_service;
+mod lab_slides;
 mod lab_source;
 mod lab_space_time;
 mod lab_time;
@@ -51,6 +52,7 @@ mod promises;
 mod record;
 mod rows;
 pub mod stage;
+mod stills;
 #[doc(hidden)]
 pub mod testing;
 #[doc(hidden)]

@@ -76,6 +76,7 @@ fn declarations() -> String {
     visit! { all:
         crate::contract::excerpts { Excerpts }
         crate::drawing::scene { Target }
+        crate::drawing::still { Still }
         crate::scenario::interview { InterviewGroup }
         crate::scenario::library { Card }
         crate::search { Progress }
@@ -102,7 +103,7 @@ fn declarations() -> String {
         lab::playback { BoardRow, BranchRow, Census, ChangeRow, CursorRow, DifferenceRow, FaultRow, LogPartRow, MarkRow }
         lab::playback { ExperimentRow, ProgramError, FailedLine, ProgramFailure, ProgramLog, ProgramMessage, ProgramNode }
         lab::playback { FaultBoard, QuickAction }
-        lab::playback { MovableRow, MovedRow, PlaygroundRow, SetupControlRow, SweepRow }
+        lab::playback { Deck, MovableRow, MovedRow, PlaygroundRow, SetupControlRow, SweepRow }
         lab::playback { ProgramRow, ProvenanceRow, RequestForm, RouteRow, StoryRow, StoryStepRow, TickRow, TimeBarRow }
         lab::playback { GivenAnswer, GivenRow, WalkthroughRow }
         lab::playback { MadeLesson, OutageRow, PacingRow, ServiceRow }

@@ -338,6 +338,8 @@ fn every_decisive_event_is_a_note_with_a_short_callout_that_uses_its_arguments()
                 assert!(events.iter().any(|other| other.meaning == *earlier), "{earlier}");
             }
             for lang in Lang::ALL {
+                let title = format!("{}.title", decisive.meaning);
+                assert!(places(word(lang, &title)).is_subset(&known), "{title}");
                 let template = word(lang, decisive.meaning);
                 assert!(places(template).is_subset(&known), "{}: {template}", decisive.note);
                 assert!(template.chars().count() <= longest(lang), "{template}");

@@ -275,8 +275,11 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("hotstuff.play.size", "Replicas"),
     ("hotstuff.play.view_timeout_us", "Timeout"),
     ("hotstuff.play.views_per_leader", "Views per leader"),
+    ("hotstuff.meaning.timeout.title", "A view times out"),
     ("hotstuff.meaning.timeout", "{who} {many|gives|give} up on the leader. Leaders take turns, so nobody is elected."),
+    ("hotstuff.meaning.resumes.title", "The next leader takes over"),
     ("hotstuff.meaning.resumes", "{me} continues the chain. It builds on the newest certified block that it knows."),
+    ("hotstuff.meaning.catches-up.title", "A block is missing"),
     ("hotstuff.meaning.catches-up", "{me} has a gap in its chain. It cannot vote for what it cannot check."),
     // What clients get
     ("hotstuff.service.none-running", "No replica is running."),

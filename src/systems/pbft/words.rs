@@ -536,9 +536,13 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("pbft.play.size", "Replicas"),
     ("pbft.play.view_timeout_us", "Timeout"),
     ("pbft.play.checkpoint_period", "Checkpoint every"),
+    ("pbft.meaning.new-view.title", "A new view"),
     ("pbft.meaning.new-view", "{me} is the new primary. It must keep every request that may be committed."),
+    ("pbft.meaning.timeout.title", "A view change begins"),
     ("pbft.meaning.timeout", "{who} {many|suspects|suspect} the primary. Only a quorum can replace it."),
+    ("pbft.meaning.retry.title", "A request times out"),
     ("pbft.meaning.retry", "{me} alerts the backups. They will check that the primary does its job."),
+    ("pbft.meaning.catches-up.title", "Catching up from a checkpoint"),
     ("pbft.meaning.catches-up", "{me} skips what it has missed. A quorum has signed this state."),
     // What clients get
     ("pbft.service.none-running", "No replica is running."),

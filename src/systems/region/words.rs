@@ -574,8 +574,11 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("region.play.mode.1", "2 of 3"),
     ("region.play.mode.2", "one"),
     ("region.play.sessions", "Session guarantees"),
+    ("region.meaning.moved.title", "A user changes regions"),
     ("region.meaning.moved", "{me} now uses another copy of the data. It has only what was replicated to it."),
+    ("region.meaning.lagging.title", "Replication lags"),
     ("region.meaning.lagging", "Writes wait in {me}. Until they arrive, {peer} has older data."),
+    ("region.meaning.caught-up.title", "Replication catches up"),
     ("region.meaning.caught-up", "The backlog has arrived. {me} kept it until it could be delivered."),
     // What clients get
     ("region.service.none-running", "No region is running."),

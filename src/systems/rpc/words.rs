@@ -902,8 +902,11 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("rpc.play.attempts", "Attempts"),
     ("rpc.play.deduplication", "Detect duplicates"),
     ("rpc.play.timeout_us", "Timeout"),
+    ("rpc.meaning.gives-up.title", "The client gives up"),
     ("rpc.meaning.gives-up", "No more retries. The server may still have done the work."),
+    ("rpc.meaning.timeout.title", "An attempt times out"),
     ("rpc.meaning.timeout", "Silence tells {me} nothing. The request or only its reply may be lost."),
+    ("rpc.meaning.duplicate.title", "A duplicate is recognized"),
     ("rpc.meaning.duplicate", "The retry charges nothing. It has the same request id as the first attempt."),
     // What clients get
     ("rpc.service.sample", "{n} of the last {all} {all|call|calls} succeeded."),

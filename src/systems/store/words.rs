@@ -655,9 +655,13 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("store.play.conflicts", "AP keeps"),
     ("store.play.conflicts.1", "the latest"),
     ("store.play.conflicts.0", "siblings"),
+    ("store.meaning.refused.title", "A request fails"),
     ("store.meaning.refused", "No quorum, no result. This store would rather fail than be wrong."),
+    ("store.meaning.unknown.title", "An unknown outcome"),
     ("store.meaning.unknown", "A timeout undoes nothing. Some replicas may have the value."),
+    ("store.meaning.retry.title", "A client retries"),
     ("store.meaning.retry", "Any replica takes requests. There is no leader to wait for."),
+    ("store.meaning.conflict.title", "A lost write"),
     ("store.meaning.conflict", "Two writes conflict, and only one survives. Nobody tells {loser}."),
     // What clients get
     ("store.service.none-running", "No replica is running."),

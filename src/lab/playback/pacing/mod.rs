@@ -1,10 +1,16 @@
 //! Gives the reader's time to a playground's decisive events. Playback eases into each one, dwells on it while its sentence is read,
 //! and hurries through the waiting after a fault. That changes only how far a frame plays, and never the run.
 //!
-//! `scout` finds the events before the cursor reaches them, and `telling` has their captions and callouts.
+//! `scout` finds the events before the cursor reaches them, and `telling` has their captions and callouts. `key_moments` lists
+//! them for a whole branch, for slides and made lessons, and `key_words` tells each one.
 
+mod key_moments;
+mod key_words;
 mod scout;
 mod telling;
+
+pub(super) use key_moments::{KeyKind, KeyMoment, KeyMomentSearch};
+pub(super) use key_words::KeyWords;
 
 use super::kind::RunKind;
 use super::{Playback, Spent, Stride, TickRow};
@@ -69,7 +75,7 @@ impl Playback {
         let RunKind::Playground(playground) = &mut self.kind else { return };
         playground.is_paced = on;
         if !on {
-            playground.pacer = None;
+            self.pacer = None;
         }
     }
 
@@ -82,8 +88,7 @@ impl Playback {
 
     /// The pacer, unless something else has moved the cursor since its latest frame.
     pub(super) fn pacer(&self) -> Option<&Pacer> {
-        let RunKind::Playground(playground) = &self.kind else { return None };
-        playground.pacer.as_ref().filter(|pacer| pacer.place == Place::of(&self.session))
+        self.pacer.as_ref().filter(|pacer| pacer.place == Place::of(&self.session))
     }
 
     /// Plays one frame. The result has a story only if the frame has reached a decisive event or a recorded action.
@@ -107,19 +112,17 @@ impl Playback {
                 row.story = self.latest().map(|action| EventRow { weighty: true, ..action });
             }
         }
-        if let RunKind::Playground(playground) = &mut self.kind {
-            playground.pacer = Some(pacer);
-        }
+        self.pacer = Some(pacer);
         row
     }
 
     /// The pacer for the next frame; `None` if that plays at the chosen speed.
     fn take_pacer(&mut self) -> Option<Pacer> {
-        let RunKind::Playground(playground) = &mut self.kind else { return None };
+        let RunKind::Playground(playground) = &self.kind else { return None };
         if !playground.is_paced || self.by_event || self.session.run().cluster().nodes() > NODES_MAX {
             return None;
         }
-        match playground.pacer.take() {
+        match self.pacer.take() {
             Some(pacer) if pacer.place == Place::of(&self.session) => Some(pacer),
             _ => Some(Pacer::new(&self.session)),
         }

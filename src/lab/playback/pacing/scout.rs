@@ -8,6 +8,7 @@ use crate::systems::decisive::{Decisive, Occurrence};
 use crate::systems::decisive_events;
 use crate::timeline::player::Player;
 use crate::timeline::{Session, Stepped};
+use crate::view::rows::is_action;
 
 // These times are on screen, at the chosen speed, in milliseconds.
 /// How far the scout looks ahead.
@@ -21,7 +22,8 @@ const REPEAT_MS: f64 = 30_000.0;
 const FRAME_EVENTS: usize = 200;
 
 /// A decisive event, or several equal ones. The fields describe the last of them, after which their sentence is true.
-pub(super) struct Highlight {
+#[derive(Clone)]
+pub(in crate::lab::playback) struct Highlight {
     pub(super) kind: &'static Decisive,
     pub(super) note: Note,
     pub(super) event: Event,
@@ -112,6 +114,36 @@ impl Scout {
                 self.add(highlight, speed);
             }
         }
+    }
+
+    /// Plays one step, also if it is a recorded action, and returns the position after it; `None` if no event is pending. An
+    /// action lets the scout start afresh, as it does in playback. With `heeds_plan`, a planned action does so too.
+    pub(super) fn pass(&mut self, speed: f64, heeds_plan: bool) -> Option<u64> {
+        let mut notes = Notes(Vec::new());
+        match self.player.step(&self.script, &mut notes) {
+            Stepped::Quiet => return None,
+            Stepped::Missed { .. } => self.start_afresh(self.action),
+            Stepped::Acted(event) => self.start_afresh(Some(event)),
+            Stepped::Event(event) if heeds_plan && is_action(&event) => self.start_afresh(Some(event)),
+            Stepped::Event(event) => {
+                if let Some(highlight) = self.highlight_of(&event, &notes.0, speed) {
+                    self.add(highlight, speed);
+                }
+            }
+        }
+        Some(self.player.position())
+    }
+
+    fn start_afresh(&mut self, action: Option<Event>) {
+        self.action = action;
+        self.seen.clear();
+        if let Some(last) = self.found.last_mut() {
+            last.open_until_us = 0;
+        }
+    }
+
+    pub(super) fn found(&self) -> &[Highlight] {
+        &self.found
     }
 
     /// The event that the scout has just played, if its system calls it decisive.

@@ -50,17 +50,28 @@ impl Playback {
         if !self.plans[which.index()].mutants.is_empty() || self.session.part(which).fallen() > 0 {
             return None;
         }
-        let RowContext { lang, names } = self.context_of(which);
+        Some(self.fill_for(highlight, highlight.kind.meaning))
+    }
+
+    /// A text of the catalog, with the event's nodes and the arguments of its note.
+    pub(super) fn fill_for(&self, highlight: &Highlight, key: &str) -> String {
+        let RowContext { lang, names } = self.context_of(highlight.run());
         let who = render::nodes(*lang, &highlight.nodes, names.nodes);
         let group = [("who", Arg::Words(who)), ("many", Arg::Number(highlight.nodes.len() as u64))];
-        let template = render::fill(words::word(*lang, highlight.kind.meaning), &group);
-        Some(words::fill_note(*lang, &template, &highlight.note, highlight.event.node(), names))
+        let template = render::fill(words::word(*lang, key), &group);
+        words::fill_note(*lang, &template, &highlight.note, highlight.event.node(), names)
     }
 
     /// The real time for which playback dwells on the event, milliseconds.
     pub(super) fn reading_ms(&self, highlight: &Highlight) -> f64 {
         let Some(meaning) = self.meaning_of(highlight) else { return READING_MS_MAX };
         (CHARACTER_MS * meaning.chars().count() as f64).clamp(READING_MS_MIN, READING_MS_MAX)
+    }
+
+    /// The callout of the event on which playback dwells, unless a picture has had room for it.
+    pub(in crate::lab::playback) fn undrawn_callout(&self) -> Option<String> {
+        let is_drawn = self.pacer()?.callouts.0.borrow().iter().any(|placed| !placed.shapes.is_empty());
+        if is_drawn { None } else { self.pacing().callout }
     }
 
     /// The picture with the callout of the event on which playback dwells; `None` if the focused run has no such callout.

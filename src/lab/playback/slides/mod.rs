@@ -1,0 +1,213 @@
+//! A run as a deck of slides. A [`Storyboard`] chooses the moments and their words, and this file adds the pictures and links.
+//!
+//! `walkthrough` has a slide per stop, and `lesson` follows the steps. Any other run is told by `played`.
+
+mod lesson;
+mod played;
+mod recap;
+mod scripted;
+mod suggested;
+mod walkthrough;
+
+use super::{Playback, Spent, Still, StillCaption};
+use crate::drawing::layout::ViewOptions;
+use crate::share::link::Attachments;
+use crate::view::problem::Problem;
+use serde::Serialize;
+use std::ops::RangeInclusive;
+
+/// The most slides that are drawn.
+const SLIDES_MAX: usize = 60;
+
+/// The slides of a run.
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct Deck {
+    /// The title of the whole deck.
+    pub title: String,
+    /// A sentence or two for a title page.
+    pub about: String,
+    /// The earliest time of a slide.
+    pub from_us: u64,
+    /// The latest time of a slide.
+    pub to_us: u64,
+    /// The number of slides in that range.
+    pub count: usize,
+    /// Their times. A shorter range of a played run has those within it, and a first and a last slide of its own.
+    pub moments_us: Vec<u64>,
+    /// Empty if there are more than 60.
+    pub slides: Vec<Slide>,
+}
+
+/// One moment of a run.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct Slide {
+    /// One line.
+    pub title: String,
+    /// Plain text, with a line break between paragraphs.
+    pub text: String,
+    /// The possible answers, if the slide asks for a prediction.
+    pub choices: Vec<String>,
+    /// The view at that moment.
+    pub picture: Still,
+    /// The view's id.
+    #[cfg_attr(test, ts(type = "ViewName"))]
+    pub view: String,
+    /// Virtual time, microseconds.
+    pub at_us: u64,
+    /// A packed link that opens this moment, unless the run is too large for one.
+    #[cfg_attr(test, ts(type = "Uint8Array | null"))]
+    pub link: Option<Vec<u8>>,
+}
+
+/// Which part of a run becomes slides, and how it is drawn.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct DeckOptions {
+    /// The view of a played run. By default it is the one with which the run opens.
+    pub view: Option<String>,
+    /// By default, the run's opening.
+    pub from_us: Option<u64>,
+    /// By default, the end of the story, or the furthest time played on this branch.
+    pub to_us: Option<u64>,
+    /// The layout and the moved nodes of a played run.
+    pub paint: Option<ViewOptions>,
+    /// The text of a lesson that is not built in, for the links.
+    pub own_lesson: Option<String>,
+}
+
+/// The moments and words of one kind of deck. It works on a playback of its own, such as a [`Playback::replica`].
+trait Storyboard {
+    /// Finds the slides. It is called again for as long as it returns `None`, which means that the time budget ran out.
+    fn outline(&mut self, spent: Spent<'_>) -> Option<Outline>;
+
+    /// Puts the playback at a slide of the outline; `None` as above. The indexes rise, but a range may skip some.
+    fn draft(&mut self, index: usize, spent: Spent<'_>) -> Option<Draft>;
+
+    /// The playback from which the latest draft gets its picture and its link.
+    fn playback(&mut self) -> &mut Playback;
+}
+
+/// See [`Deck`].
+struct Outline {
+    title: String,
+    about: String,
+    moments_us: Vec<u64>,
+}
+
+/// A [`Slide`] without its picture and link.
+struct Draft {
+    title: String,
+    text: String,
+    choices: Vec<String>,
+    view: String,
+    /// Their size and language are ignored.
+    options: ViewOptions,
+}
+
+/// A deck that is being made.
+pub struct PendingDeck {
+    storyboard: Box<dyn Storyboard>,
+    range_us: RangeInclusive<u64>,
+    own_lesson: Option<String>,
+    /// The storyboard's indexes of the slides in the range, once the outline is known.
+    chosen: Option<Vec<usize>>,
+    deck: Deck,
+}
+
+impl Playback {
+    /// The slides of this run, which stays as it is.
+    pub fn slides(&self, options: &DeckOptions) -> Result<Deck, Problem> {
+        let mut pending = self.slides_begin(options)?;
+        while !pending.work(&mut |_| false)? {}
+        Ok(pending.deck)
+    }
+
+    /// Like [`slides`](Playback::slides), for a caller that works in slices.
+    pub fn slides_begin(&self, options: &DeckOptions) -> Result<PendingDeck, Problem> {
+        let range_us = options.from_us.unwrap_or(0)..=options.to_us.unwrap_or(u64::MAX);
+        if range_us.is_empty() {
+            return Err(self.no_slides());
+        }
+        if options.view.as_deref().is_some_and(|view| !self.views().contains(&view)) {
+            return Err(self.no_such_view());
+        }
+        let storyboard = if let Some(stops) = walkthrough::storyboard(self)? {
+            stops
+        } else if let Some(steps) = lesson::storyboard(self)? {
+            steps
+        } else {
+            played::storyboard(self, options)?
+        };
+        Ok(PendingDeck { storyboard, range_us, own_lesson: options.own_lesson.clone(), chosen: None, deck: Deck::default() })
+    }
+
+    fn no_slides(&self) -> Problem {
+        Problem::new(self.row_context().lang, "no-slides", "options.from_us", &[])
+    }
+
+    fn no_such_view(&self) -> Problem {
+        Problem::new(self.row_context().lang, "bad-choice", "options.view", &[("choices", &self.views().join(", "))])
+    }
+}
+
+impl PendingDeck {
+    /// The deck so far. Its `count` is 0 until the moments are found.
+    pub fn deck(&self) -> &Deck {
+        &self.deck
+    }
+
+    /// Works until the time budget is spent, and returns whether the deck is done.
+    pub fn work(&mut self, spent: Spent<'_>) -> Result<bool, Problem> {
+        if self.chosen.is_none() {
+            let Some(outline) = self.storyboard.outline(spent) else { return Ok(false) };
+            self.choose(outline)?;
+        }
+        while let Some(index) = self.next_index() {
+            let Some(draft) = self.storyboard.draft(index, spent) else { return Ok(false) };
+            let slide = self.slide_of(draft)?;
+            self.deck.slides.push(slide);
+            if spent(0) {
+                break;
+            }
+        }
+        Ok(self.next_index().is_none())
+    }
+
+    fn choose(&mut self, Outline { title, about, mut moments_us }: Outline) -> Result<(), Problem> {
+        let chosen: Vec<usize> = (0..moments_us.len()).filter(|index| self.range_us.contains(&moments_us[*index])).collect();
+        moments_us.retain(|at_us| self.range_us.contains(at_us));
+        let (Some(&from_us), Some(&to_us)) = (moments_us.iter().min(), moments_us.iter().max()) else {
+            return Err(self.storyboard.playback().no_slides());
+        };
+        self.deck = Deck { title, about, from_us, to_us, count: chosen.len(), moments_us, slides: Vec::new() };
+        self.chosen = Some(chosen);
+        Ok(())
+    }
+
+    fn next_index(&self) -> Option<usize> {
+        if self.deck.count > SLIDES_MAX {
+            return None;
+        }
+        self.chosen.as_ref()?.get(self.deck.slides.len()).copied()
+    }
+
+    fn slide_of(&mut self, Draft { title, mut text, choices, view, options }: Draft) -> Result<Slide, Problem> {
+        let playback = self.storyboard.playback();
+        let options = ViewOptions { lang: playback.row_context().lang, ..options };
+        let Some(picture) = playback.still(&view, &options, StillCaption::Elsewhere) else { return Err(playback.no_such_view()) };
+        if let Some(meaning) = playback.undrawn_callout() {
+            text = format!("{text}\n{meaning}");
+        }
+        let scenario = match playback.opened_lesson() {
+            Some(lesson) if self.own_lesson.is_none() && !lesson.id.is_empty() => Some(lesson.id.as_str()),
+            _ => None,
+        };
+        let attached = Attachments { lesson: self.own_lesson.clone(), engine: playback.engine_version() };
+        let link = playback.link_without_marks(scenario).pack_all(attached).ok();
+        Ok(Slide { title, text, choices, picture, view, at_us: playback.cursor().at_us, link })
+    }
+}

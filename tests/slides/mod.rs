@@ -1,0 +1,5 @@
+//! Stills and decks of slides.
+
+mod played;
+mod stills;
+mod stories;

@@ -1,0 +1,189 @@
+//! The slides of a played run.
+
+use crate::support::lab::{lab_of, seek, session_of};
+use netsplit::base::{NodeId, RunSide};
+use netsplit::lab::playback::{Deck, DeckOptions, Playback, Slide};
+use netsplit::scenario::suggestion::{rehearse, suggestions};
+use netsplit::scenario::{Compiled, file, library};
+use netsplit::share::Link;
+use netsplit::sim::plan::{Action, Plan};
+use netsplit::words::Lang;
+
+const CORES: [&str; 4] = ["raft", "lock", "clock", "router"];
+
+fn scenario(id: &str) -> Compiled {
+    library::compiled(id).expect(id).expect(id)
+}
+
+fn opened_with(id: &str, plan: Plan) -> Playback {
+    let mut lab = Playback::of_lesson(session_of(plan), Lang::En, scenario(id));
+    seek(&mut lab, scenario(id).lesson.start_us);
+    lab
+}
+
+fn opened(id: &str) -> Playback {
+    opened_with(id, scenario(id).plan)
+}
+
+/// Goes on for some seconds on screen.
+fn wait(lab: &mut Playback, seconds: f64) {
+    let cursor = lab.cursor();
+    seek(lab, cursor.at_us + (seconds * 1_000.0 * cursor.speed) as u64);
+}
+
+fn press(lab: &mut Playback, button: &str) {
+    let actions = lab.quick_press(button, None).expect(button).actions;
+    lab.act_all(actions).expect(button);
+}
+
+/// A playground after its usual fault and the repair.
+fn played(system: &str) -> Playback {
+    let mut lab = opened(&format!("{system}/play"));
+    wait(&mut lab, 1.0);
+    for button in ["fault", "repair"] {
+        press(&mut lab, button);
+        wait(&mut lab, 15.0);
+    }
+    lab
+}
+
+/// A playground that has shown each of its suggestions.
+fn suggested(system: &str) -> Vec<Playback> {
+    let path = format!("{}/src/systems/{system}/play.toml", env!("CARGO_MANIFEST_DIR"));
+    let playground = file::read(&path, &std::fs::read_to_string(&path).expect(system)).expect(system).0;
+    let mut labs = Vec::new();
+    for suggestion in suggestions(&playground) {
+        let rehearsal = rehearse(&playground, suggestion, false, Lang::En).expect(system);
+        let mut lab = Playback::of_lesson(session_of(rehearsal.plan), Lang::En, scenario(&playground.id));
+        seek(&mut lab, rehearsal.end_us);
+        labs.push(lab);
+    }
+    labs
+}
+
+fn deck_of(lab: &Playback) -> Deck {
+    lab.slides(&DeckOptions::default()).expect("the run has slides")
+}
+
+fn titles(deck: &Deck) -> Vec<&str> {
+    deck.slides.iter().map(|slide| slide.title.as_str()).collect()
+}
+
+fn between(from_us: u64, to_us: u64) -> DeckOptions {
+    let mut options = DeckOptions::default();
+    options.from_us = Some(from_us);
+    options.to_us = Some(to_us);
+    options
+}
+
+/// The positions at which the slides' links open. One lab follows them all, to save replays.
+fn positions_of(slides: &[Slide], plan: &Plan) -> Vec<u64> {
+    let mut lab = lab_of(plan.clone());
+    let mut positions = Vec::new();
+    for slide in slides {
+        let link = Link::unpack(slide.link.as_deref().expect("the run fits a link")).expect("the link is whole");
+        assert_eq!(link.plan, *plan);
+        lab.follow(&link);
+        lab.work(&mut |_| false);
+        assert_eq!(lab.provenance().and_then(|provenance| provenance.matches), Some(true));
+        positions.push(lab.cursor().event);
+    }
+    positions
+}
+
+#[test]
+fn slides_and_their_links_are_at_the_events_on_which_playback_dwells() {
+    for system in CORES {
+        let mut lab = opened(&format!("{system}/play"));
+        lab.set_pacing(true);
+        let mut stops = vec![lab.cursor().event];
+        for button in ["fault", "request", "repair"] {
+            if lab.quick_press(button, None).is_none() {
+                continue;
+            }
+            press(&mut lab, button);
+            stops.push(lab.cursor().event);
+            for _ in 0..200 {
+                lab.set_playing(true);
+                let has_caption = lab.tick(100.0, &mut |_| false).story.is_some();
+                if has_caption && lab.pacing().callout.is_some() {
+                    stops.push(lab.cursor().event);
+                }
+            }
+        }
+        let deck = deck_of(&lab);
+        let told = &deck.slides[..deck.count - 1];
+        let positions = positions_of(told, &lab.session().plan());
+        assert!(stops.len() > 4, "{system}");
+        assert_eq!(positions, stops, "{system}: {:?}", titles(&deck));
+    }
+}
+
+#[test]
+fn a_crash_is_told_in_the_third_person_and_the_ending_has_its_outage() {
+    let lab = played("raft");
+    let deck = deck_of(&lab);
+    assert!(deck.slides[1].text.contains("the leader of term 1, crashes"), "{}", deck.slides[1].text);
+    let elected = deck.slides.iter().find(|slide| slide.title == "A new leader").expect("a leader is elected");
+    assert!(elected.picture.svg.contains("A majority"));
+    let outage = &lab.outages(RunSide::First, deck.from_us, deck.to_us)[0];
+    assert!(deck.slides[deck.count - 1].text.contains(&outage.labels[1]), "{outage:?}");
+}
+
+#[test]
+fn neither_slices_nor_cursor_nor_speed_change_a_deck() {
+    let mut lab = played("raft");
+    let whole = deck_of(&lab);
+    seek(&mut lab, 5);
+    lab.set_speed(50_000.0);
+    let mut pending = lab.slides_begin(&DeckOptions::default()).expect("the run has slides");
+    let mut slices = 0;
+    while !pending.work(&mut |_| true).expect("the view exists") {
+        slices += 1;
+    }
+    assert!(slices > whole.count);
+    assert!(*pending.deck() == whole);
+}
+
+#[test]
+fn a_long_run_lists_its_moments_and_a_range_has_those_within_it() {
+    let mut lab = opened("raft/play");
+    for _ in 0..31 {
+        for action in [Action::Pause(NodeId(0)), Action::Resume(NodeId(0))] {
+            lab.act(action).expect("the action is possible");
+            wait(&mut lab, 0.1);
+        }
+    }
+    let long = deck_of(&lab);
+    assert_eq!((long.count, long.slides.len()), (64, 0));
+    let part = lab.slides(&between(long.moments_us[3], long.moments_us[4])).expect("the range has slides");
+    assert_eq!(part.moments_us[1..part.slides.len() - 1], long.moments_us[3..=4]);
+    assert_eq!(lab.slides(&between(2, 1)).expect_err("the range is empty").code, "no-slides");
+}
+
+#[test]
+fn the_run_of_a_suggestion_has_its_words_and_its_violation_unless_answers_are_hidden() {
+    let mut lab = suggested("lock").remove(0);
+    let deck = deck_of(&lab);
+    assert!(deck.title.ends_with("A paused holder"), "{}", deck.title);
+    assert_eq!(
+        titles(&deck)[2..4],
+        ["Client 1 checks its lock, and is paused before its write leaves", "Client 2 takes the lock to write 2"]
+    );
+    assert!(titles(&deck)[deck.count - 2].starts_with("Property violated"));
+    assert!(deck.slides[deck.count - 1].text.starts_with("Without fencing"));
+    lab.hide_answers(true);
+    let hidden = deck_of(&lab);
+    assert_eq!((hidden.count, hidden.slides[5].text.as_str()), (6, ""));
+}
+
+#[test]
+fn a_lesson_that_the_reader_has_left_is_told_as_a_played_run() {
+    let mut lab = opened("raft/write-at-risk");
+    lab.act_all(vec![Action::Pause(NodeId(0)), Action::Pause(NodeId(1))]).expect("both run");
+    wait(&mut lab, 20.0);
+    let deck = deck_of(&lab);
+    assert_eq!(titles(&deck)[1], "S1 and S2 are paused");
+    assert!(titles(&deck).contains(&"A new leader"), "{:?}", titles(&deck));
+    assert!(deck.slides[deck.count - 1].text.starts_with("No writes for"));
+}
