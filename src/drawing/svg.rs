@@ -9,7 +9,7 @@ use std::fmt::Write;
 pub const SANS: &str = "system-ui, sans-serif";
 /// The fonts of data.
 pub const MONO: &str = "ui-monospace, monospace";
-/// The same for a file. Office programs read only the first name, and know neither `system-ui` nor `ui-monospace`.
+/// The same for a file. Slide programs may read only the first name, so that one is a real font.
 const FILE_SANS: &str = "Arial, Helvetica, sans-serif";
 const FILE_MONO: &str = "Consolas, Menlo, monospace";
 /// The stroke that keeps lines away from a text.
@@ -18,7 +18,7 @@ const HALO: &str = r#" stroke-width="4" stroke-linejoin="round""#;
 /// The programs that must be able to draw the SVG.
 #[derive(Clone, Copy, PartialEq)]
 enum Viewer {
-    /// Also office programs and converters, which know only SVG 1.1.
+    /// Also slide programs and converters, which know only SVG 1.1.
     Any,
     Browser,
 }
