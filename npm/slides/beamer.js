@@ -7,6 +7,7 @@ const PREAMBLE = String.raw`% Convert the pictures first: for f in *.svg; do rsv
 \usepackage[T1]{fontenc}
 \usepackage{lmodern}
 \setbeamertemplate{navigation symbols}{}
+\setbeamersize{text margin left=3mm, text margin right=3mm}
 \date{}`;
 
 /** LaTeX's own characters, and common symbols that pdfLaTeX does not know. */
@@ -41,7 +42,7 @@ export function beamer({ title, about, lang, slides }) {
 
 /** @param {import("./main.js").WrittenSlide} slide @param {string} lang */
 function frame({ file, title, text, choices, link }, lang) {
-  const height = choices.length > 0 ? 0.45 : 0.6;
+  const height = choices.length > 0 ? 0.45 : 0.65;
   const size = `width=\\textwidth,height=${height}\\textheight,keepaspectratio`;
   const lines = [`\\begin{frame}[t]{${escaped(title)}}`];
   lines.push(`  \\centerline{\\includegraphics[${size}]{${file.replace(".svg", "")}}}\\medskip`);

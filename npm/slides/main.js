@@ -18,8 +18,9 @@ export async function writeSlides(source, folder, flags) {
   const options = readOptions(source, flags);
   const lab = await openRun(source, options.lang);
   if (options.hidesAnswers) hideAnswers(lab);
-  const made = await lab.slides({ view: options.view, from_us: options.from_us, to_us: options.to_us });
-  if (!made.ok && made.error.code === "bad-choice") throw new Error(`--view ${options.view}: ${made.error.message}`);
+  const { view, model, from_us, to_us } = options;
+  const made = await lab.slides({ view, from_us, to_us, paint: { history: { model } } });
+  if (!made.ok && made.error.place === "options.view") throw new Error(`--view ${options.view}: ${made.error.message}`);
   const deck = unwrap(made);
   if (deck.slides.length < deck.count) {
     const range = `from ${deck.from_us / 1e6}s to ${deck.to_us / 1e6}s`;
@@ -49,9 +50,10 @@ function hideAnswers(lab) {
 }
 
 /** @param {import("netsplit").Slide} slide @param {ReturnType<typeof readOptions>} options */
-async function linkTo({ link, view }, { base, lang, hidesAnswers }) {
+async function linkTo({ link, view }, { base, lang, model, hidesAnswers }) {
   if (!base || !link) return null;
   const query = new URLSearchParams({ lang, view });
+  if (model) query.set("model", model);
   if (hidesAnswers) query.set("answers", "0");
   return `${base}?${query}${await textOf(link)}`;
 }

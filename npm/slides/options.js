@@ -14,6 +14,7 @@ export function readOptions(source, flags) {
     base: readBase(flags.base ?? address?.href),
     lang: readLanguage(flags.lang ?? query.get("lang") ?? "en"),
     view: flags.view ?? query.get("view") ?? undefined,
+    model: query.get("model") ?? undefined,
     from_us: readTime("--from", flags.from),
     to_us: readTime("--to", flags.to),
     hidesAnswers: flags["hide-answers"] ?? query.get("answers") === "0",

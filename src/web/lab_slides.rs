@@ -5,6 +5,7 @@ use super::arguments::Arguments;
 use super::lab::{Lab, OpenLab, with};
 use super::lab_drawing::view_options;
 use super::lab_exercise::progress_listener;
+use super::lab_history::HistoryLook;
 use super::lab_moves::optional_number;
 use super::lab_time::aborted;
 use super::promises::sliced;
@@ -76,6 +77,7 @@ fn deck_options(opened: &OpenLab, read: Arguments, options: &JsValue) -> Fallibl
         from_us: optional_number(read, options, "from_us", SAFE_INTEGER_MAX)?,
         to_us: optional_number(read, options, "to_us", SAFE_INTEGER_MAX)?,
         paint: Some(view_options(read, &paint, Naming::Full)?.0),
+        model: Some(HistoryLook::read(read, &paint)?.model),
         own_lesson: opened.own_text().map(str::to_owned),
     })
 }

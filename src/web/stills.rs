@@ -74,13 +74,10 @@ impl OpenLab {
         let history = HistoryLook::read(read, options)?;
         let span = self.span_for(read, view, options)?;
         let options = ViewOptions { span, ..view_options(read, options, Naming::Full)?.0 };
-        let draw_run = |lab: &Playback, options: &ViewOptions| {
-            if view == "history" && !lab.lacks_view(view) {
-                return Some(lab.history_scene(history.model, history.position, options));
-            }
-            lab.scene(view, options)
-        };
-        Ok(self.playback.still_by(view, &options, StillCaption::Drawn, &|lab, stage| lab.side_by_side(view, stage, &draw_run)))
+        if view == "history" {
+            return Ok(self.playback.history_still(history.model, history.position, &options, StillCaption::Drawn));
+        }
+        Ok(self.playback.still(view, &options, StillCaption::Drawn))
     }
 
     fn diagram_still(&mut self, read: Arguments, look: &JsValue) -> Fallible<Option<Still>> {

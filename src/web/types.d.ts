@@ -131,7 +131,7 @@ export interface SlidesOptions extends JobOptions {
   to_us?: Microseconds;
   /** The view of a played run. */
   view?: ViewName;
-  /** The layout and the moved nodes of a played run. */
+  /** The layout and the moved nodes of a played run, and the model of the History view. */
   paint?: Partial<PaintOptions>;
   /** Called as slides get done. */
   onProgress?: (progress: { done: number; total: number }) => void;

@@ -187,3 +187,25 @@ fn a_lesson_that_the_reader_has_left_is_told_as_a_played_run() {
     assert!(titles(&deck).contains(&"A new leader"), "{:?}", titles(&deck));
     assert!(deck.slides[deck.count - 1].text.starts_with("No writes for"));
 }
+
+#[test]
+fn hidden_answers_leave_only_the_question_about_given_logs() {
+    let plan = opened("raft/play").given_plan("S1: 1 2\nS2: 1\nS3: 1 1").expect("the logs are valid");
+    let mut lab = Playback::of_lesson(session_of(plan), Lang::En, scenario("raft/play"));
+    assert!(deck_of(&lab).count > 2, "with the answers, the deck shows the election");
+    lab.hide_answers(true);
+    let mut options = DeckOptions::default();
+    options.view = Some("cluster".to_owned());
+    let deck = lab.slides(&options).expect("a deck");
+    assert_eq!((deck.count, deck.slides[0].view.as_str()), (1, "log"));
+}
+
+#[test]
+fn the_history_is_judged_by_the_chosen_model() {
+    let mut options = DeckOptions::default();
+    options.view = Some("history".to_owned());
+    options.model = Some(netsplit::judge::Model::Causal);
+    let deck = played("raft").slides(&options).expect("a deck");
+    let last = &deck.slides[deck.count - 1].picture.description;
+    assert!(last.contains("Causally consistent"), "{last}");
+}

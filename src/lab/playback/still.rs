@@ -7,7 +7,9 @@ use crate::drawing::layout::{Naming, ViewOptions};
 use crate::drawing::scene::Scene;
 pub use crate::drawing::still::Still;
 use crate::drawing::still::{StatusCard, stage_size};
+use crate::judge::Model;
 use crate::systems::own_cluster;
+use crate::view::history::Position;
 use crate::view::rows::VerdictRow;
 use crate::words;
 
@@ -31,6 +33,20 @@ impl Playback {
     /// A view at the cursor as a picture that stands alone; `None` if no run has such a view. The size in `options` is ignored.
     pub fn still(&mut self, view: &str, options: &ViewOptions, caption: StillCaption) -> Option<Still> {
         self.still_by(view, options, caption, &|lab, options| lab.whole_scene(view, options))
+    }
+
+    /// The still of the History view for any model and position.
+    pub(crate) fn history_still(
+        &mut self,
+        model: Model,
+        position: Position,
+        options: &ViewOptions,
+        caption: StillCaption,
+    ) -> Option<Still> {
+        let draw_run = |lab: &Playback, stage: &ViewOptions| {
+            if lab.lacks_view("history") { lab.scene("history", stage) } else { Some(lab.history_scene(model, position, stage)) }
+        };
+        self.still_by("history", options, caption, &|lab, stage| lab.side_by_side("history", stage, &draw_run))
     }
 
     /// Like [`still`](Self::still), for a view with options of its own.

@@ -18,14 +18,14 @@ use crate::view::rows::RowContext;
 const STOPS_MAX: usize = 50;
 
 /// A decisive event or a violation, with its sentences.
-pub(super) struct Told {
+pub(super) struct DecisiveStop {
     point: Point,
     text: String,
 }
 
 impl Playback {
     /// A copy of the run that knows its outages, which not every kind of run records, and the events at which to stop.
-    pub(super) fn replay_for_lesson(&self, played: &PlayedRun) -> Result<(Playback, Vec<Told>), Problem> {
+    pub(super) fn replay_for_lesson(&self, played: &PlayedRun) -> Result<(Playback, Vec<DecisiveStop>), Problem> {
         let mut search = KeyMomentSearch::new(self, played.steps[0].before.moment(), played.end_us())?;
         let mut moments = search.work(&mut |_| false).unwrap_or_default();
         moments.retain(|moment| matches!(moment.kind, KeyKind::Decisive(_) | KeyKind::Violation(_)));
@@ -39,14 +39,17 @@ impl Playback {
             let run_name = replica.with_run_name(replica.focus(), String::new());
             let mut sentences = vec![format!("{run_name}{}", sentence.strip_prefix(&run_name).unwrap_or(&sentence))];
             sentences.extend(replica.pacing().callout);
-            decisive.push(Told { point: Point { position: moment.position, at_us: moment.at_us }, text: sentences.join(" ") });
+            decisive.push(DecisiveStop {
+                point: Point { position: moment.position, at_us: moment.at_us },
+                text: sentences.join(" "),
+            });
         }
         replica.session.seek_time(played.end_us());
         Ok((replica, decisive))
     }
 
     /// Adds the stops to the run that this playback has recorded.
-    pub(super) fn add_stops(&self, played: &mut PlayedRun, decisive: &[Told]) {
+    pub(super) fn add_stops(&self, played: &mut PlayedRun, decisive: &[DecisiveStop]) {
         for told in decisive {
             played.stop_at(told.point);
         }
@@ -68,7 +71,7 @@ impl Playback {
     }
 
     /// The caption of each stop, as a template.
-    pub(super) fn stop_captions(&self, played: &PlayedRun, decisive: &[Told]) -> Vec<String> {
+    pub(super) fn stop_captions(&self, played: &PlayedRun, decisive: &[DecisiveStop]) -> Vec<String> {
         let mut captions = Vec::new();
         let mut previous = &played.steps[0].before;
         for player in played.stops() {
@@ -84,7 +87,7 @@ impl Playback {
     }
 
     /// The event's sentences, after the news that an outage has begun or ended since the previous stop.
-    fn decisive_caption(&self, told: &Told, previous: &Player, player: &Player) -> String {
+    fn decisive_caption(&self, told: &DecisiveStop, previous: &Player, player: &Player) -> String {
         let mut sentences = Vec::new();
         for &which in &RunSide::BOTH[..self.plans.len()] {
             if let Some(before) = self.service_of(previous, which)

@@ -11,7 +11,9 @@ mod walkthrough;
 
 use super::{Playback, Spent, Still, StillCaption};
 use crate::drawing::layout::ViewOptions;
+use crate::judge::Model;
 use crate::share::link::Attachments;
+use crate::view::history::Position;
 use crate::view::problem::Problem;
 use serde::Serialize;
 use std::ops::RangeInclusive;
@@ -75,6 +77,8 @@ pub struct DeckOptions {
     pub to_us: Option<u64>,
     /// The layout and the moved nodes of a played run.
     pub paint: Option<ViewOptions>,
+    /// The model of the History view. By default it is linearizability.
+    pub model: Option<Model>,
     /// The text of a lesson that is not built in, for the links.
     pub own_lesson: Option<String>,
 }
@@ -112,6 +116,7 @@ struct Draft {
 pub struct PendingDeck {
     storyboard: Box<dyn Storyboard>,
     range_us: RangeInclusive<u64>,
+    model: Model,
     own_lesson: Option<String>,
     /// The storyboard's indexes of the slides in the range, once the outline is known.
     chosen: Option<Vec<usize>>,
@@ -142,7 +147,27 @@ impl Playback {
         } else {
             played::storyboard(self, options)?
         };
-        Ok(PendingDeck { storyboard, range_us, own_lesson: options.own_lesson.clone(), chosen: None, deck: Deck::default() })
+        let model = options.model.unwrap_or(Model::Linearizable);
+        Ok(PendingDeck {
+            storyboard,
+            range_us,
+            model,
+            own_lesson: options.own_lesson.clone(),
+            chosen: None,
+            deck: Deck::default(),
+        })
+    }
+
+    /// While answers are hidden, the page offers only the views that can hide them, and so does a deck.
+    fn view_without_spoilers(&self, view: String) -> String {
+        if !self.hides_answers() {
+            return view;
+        }
+        let allowed = self.question_views();
+        match allowed.first() {
+            Some(first) if !allowed.contains(&view.as_str()) => (*first).to_owned(),
+            _ => view,
+        }
     }
 
     fn no_slides(&self) -> Problem {
@@ -198,7 +223,13 @@ impl PendingDeck {
     fn slide_of(&mut self, Draft { title, mut text, choices, view, options }: Draft) -> Result<Slide, Problem> {
         let playback = self.storyboard.playback();
         let options = ViewOptions { lang: playback.row_context().lang, ..options };
-        let Some(picture) = playback.still(&view, &options, StillCaption::Elsewhere) else { return Err(playback.no_such_view()) };
+        let view = playback.view_without_spoilers(view);
+        let picture = if view == "history" && self.model != Model::Linearizable {
+            playback.history_still(self.model, Position::Evidence, &options, StillCaption::Elsewhere)
+        } else {
+            playback.still(&view, &options, StillCaption::Elsewhere)
+        };
+        let Some(picture) = picture else { return Err(playback.no_such_view()) };
         if let Some(meaning) = playback.undrawn_callout() {
             text = format!("{text}\n{meaning}");
         }

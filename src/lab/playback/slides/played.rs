@@ -73,6 +73,10 @@ fn default_end_us(open: &Playback, opening: Moment, speed: f64) -> u64 {
         return end_us;
     }
     let cursor = open.cursor();
+    if open.hides_answers() && open.given_answer(None).is_some() {
+        // What happens next would answer the question.
+        return cursor.at_us.max(opening.at_us);
+    }
     let played_us = cursor.end_us.max(cursor.at_us);
     if played_us > opening.at_us {
         return played_us;
@@ -122,7 +126,9 @@ impl Storyboard for Played {
         }
         let mut moments_us = vec![self.from.at_us];
         moments_us.extend(self.moments.iter().map(|moment| moment.at_us));
-        moments_us.push(self.to_us);
+        if self.to_us > self.from.at_us || !self.moments.is_empty() {
+            moments_us.push(self.to_us);
+        }
         Some(Outline { title: self.title(), about: self.about(), moments_us })
     }
 
