@@ -12,8 +12,7 @@ pub mod failure;
 #[doc(hidden)] // Public only for the command line.
 pub mod file_notices;
 mod groups;
-#[cfg(feature = "cli")]
-#[doc(hidden)]
+#[doc(hidden)] // Public only for the command line.
 pub mod narration;
 pub mod pair;
 #[doc(hidden)] // Public only for the command line.

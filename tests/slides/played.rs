@@ -209,3 +209,12 @@ fn the_history_is_judged_by_the_chosen_model() {
     let last = &deck.slides[deck.count - 1].picture.description;
     assert!(last.contains("Causally consistent"), "{last}");
 }
+
+#[test]
+fn a_fault_and_its_repair_at_one_instant_have_a_slide_each() {
+    let mut lab = opened("raft/play");
+    for button in ["fault", "repair"] {
+        press(&mut lab, button);
+    }
+    assert_eq!(titles(&deck_of(&lab))[1..3], ["S1 crashes", "S1 restarts"]);
+}

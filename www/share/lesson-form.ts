@@ -20,7 +20,7 @@ export function lessonFields(draft: LessonDraft, own: MadeLesson) {
     ...own.stops.flatMap((stop) => stopFields(draft, own, stop)),
     h("p", { hidden: own.left_out.length === 0 }, leftOut),
     field(t("Explanation at the end (optional)"), lines(draft, "explanation")),
-    h("p", null, h("strong", null, t("The lab adds:")), " ", own.expected),
+    h("p", { hidden: own.expected === "" }, h("strong", null, t("The lab adds:")), " ", own.expected),
     field(t("Takeaway (optional)"), line(draft, "takeaway")),
   ];
 }

@@ -29,7 +29,7 @@ export async function openLessonMaker(app: App) {
   if (app.lab !== open) return full.release();
   if (full.lab !== open) full.lab.setSpeed(open.cursor().speed);
   const maker = new LessonMaker(app, full.lab, full.tools);
-  const dialog = openDialog(t("Make a lesson"), () => maker.content());
+  const dialog = openDialog(t("Make a lesson"), () => [maker.draw()]);
   dialog.classList.add("make-lesson");
   dialog.addEventListener("close", () => {
     full.release();
@@ -39,7 +39,10 @@ export async function openLessonMaker(app: App) {
 }
 
 class LessonMaker {
+  #root = h("div", { class: "lesson-maker" });
   #draft: LessonDraft;
+  /** The made lesson that is open, if any. */
+  #open: MadeLesson | null = null;
   /** Whether a made lesson is open with its own run, so that only its texts change. */
   #keepsRun = false;
   #fields = h("div", { class: "lesson-fields", oninput: () => this.#result.replaceChildren() });
@@ -55,16 +58,39 @@ class LessonMaker {
     this.#draft = new LessonDraft(lab.plan().system);
     if (!app.run.isMadeLesson || app.run.awaitsRun) return;
     const open = lab.reviseLesson();
-    if (!open.ok) return;
-    this.#draft = LessonDraft.of(open.value, lab.scenario()?.prediction ?? null);
-    this.#keepsRun = !open.value.differs;
+    if (open.ok) this.#startFrom(open.value);
+  }
+
+  #startFrom(open: MadeLesson) {
+    this.#open = open;
+    this.#draft = LessonDraft.of(open, this.lab.scenario()?.prediction ?? null);
+    this.#keepsRun = !open.differs;
+  }
+
+  /** The author may have left the lesson's run by accident, for example by taking a step late. */
+  #differenceNotice(): HTMLElement[] {
+    const open = this.#open;
+    if (!open?.differs) return [];
+    const keepRun = () => {
+      this.#startFrom({ ...open, differs: false });
+      this.draw();
+      this.#fields.querySelector("input")?.focus();
+    };
+    const notice = t("Your run differs from the open lesson. A lesson of your run keeps only the captions of unchanged moments.");
+    return [h("p", null, notice, " ", h("button", { type: "button", onclick: keepRun }, t("Edit only the lesson's texts")))];
+  }
+
+  draw(): HTMLElement {
+    this.#result.replaceChildren();
+    this.#root.replaceChildren(...this.#differenceNotice(), ...this.#content());
+    return this.#root;
   }
 
   #make(form?: LessonForm) {
     return this.#keepsRun ? this.lab.reviseLesson(form) : this.lab.makeLesson(form);
   }
 
-  content() {
+  #content() {
     const plainFile = quietButton(t("Save without new steps (TOML)"), () => this.#savePlainFile());
     const manual = manualLink("first-lesson", t("Your first lesson"));
     const made = this.#make();
@@ -81,7 +107,7 @@ class LessonMaker {
     const about = t("Students repeat your actions and get your run up to {time}. Type over any gray sentence.", {
       time: time(this.lab.cursor().at_us),
     });
-    this.#fields.append(...lessonFields(this.#draft, own));
+    this.#fields.replaceChildren(...lessonFields(this.#draft, own));
     return [
       h("p", null, this.#keepsRun ? t("These are the texts of the open lesson. Its run stays the same.") : about),
       this.#fields,

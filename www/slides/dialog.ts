@@ -62,6 +62,7 @@ class SlidesDialog {
   #entries: Entry[] = [];
   /** Null unless the whole run has too many slides. */
   #range: Range | null = null;
+  #end_us = Infinity;
   #job: Job | null = null;
   #status = "";
 
@@ -133,7 +134,10 @@ class SlidesDialog {
   async #make(job: Job): Promise<string> {
     const { signal } = job.controller;
     const { view, sight, layout } = this.look;
-    const { moved, choices, history } = sight.options(layout);
+    const { moved, choices } = sight.options(layout);
+    const history = { model: this.look.model ?? undefined };
+    // Later times would tell a future that nobody has played.
+    if (this.#range) this.#range.to_us = Math.min(this.#range.to_us, this.#end_us);
     const made = await this.lab.slides({
       ...this.#range,
       view,
@@ -147,6 +151,7 @@ class SlidesDialog {
     if (signal.aborted) return "";
     this.#entries = entries;
     if (entries.length > 0) return t("Uncheck the slides that you do not need.");
+    if (!this.#range) this.#end_us = deck.to_us;
     this.#range = rangeThatFits(deck);
     const figures = { n: count(deck.count), max: SLIDES_MAX };
     return t("That would be {n} slides, and the limit is {max}. Use this shorter range, or enter another.", figures);

@@ -1,8 +1,9 @@
 //! The author's texts, on their way into a scenario and back out of it.
 
-use crate::scenario::measure::{as_template, as_typed};
+use crate::scenario::measure::{as_template, as_typed, measures_in};
 use crate::scenario::schema::{Prediction, Scenario};
 use crate::timeline::steps::Point;
+use crate::words::{self, Lang};
 use serde::{Deserialize, Serialize};
 
 /// Separates the author's explanation from the lab's account, which is the last paragraph of `happened`.
@@ -101,9 +102,8 @@ impl LessonForm {
         let captions = &mut scenario.story.get_or_insert_default().captions;
         captions.resize(scenario.steps.len() + 1, String::new());
         for (caption, typed) in captions.iter_mut().zip(&self.captions) {
-            // An untouched caption keeps the measures that were added to its file.
             if *typed != as_typed(caption) {
-                *caption = typed_or(&as_template(typed), caption);
+                *caption = typed_or(&with_measures_of(caption, typed), caption);
             }
         }
     }
@@ -166,7 +166,31 @@ fn listed_steps(scenario: &Scenario) -> Vec<usize> {
 
 /// The author's explanation and the lab's account.
 fn split_ending(happened: &str) -> (&str, &str) {
-    happened.trim().rsplit_once(PARAGRAPH_BREAK).unwrap_or(("", happened))
+    let (explanation, last) = happened.trim().rsplit_once(PARAGRAPH_BREAK).unwrap_or(("", happened));
+    if is_labs_account(last) { (explanation, last) } else { (happened.trim(), "") }
+}
+
+/// The lab's account always reports the checks. An author may have replaced it in the file.
+fn is_labs_account(paragraph: &str) -> bool {
+    for lang in Lang::ALL {
+        let failed = words::word(lang, "made.failed").trim_end_matches("{checks}.");
+        if paragraph.contains(failed) || paragraph.contains(words::word(lang, "measured.no-failure")) {
+            return true;
+        }
+    }
+    false
+}
+
+/// The template of a typed caption. Its braces are plain text, except those of the measures that the file's caption has.
+fn with_measures_of(caption: &str, typed: &str) -> String {
+    let mut template = as_template(typed);
+    for measure in measures_in(caption) {
+        for end in ["}", "|"] {
+            let written = ["{", measure, end].concat();
+            template = template.replace(&as_template(&written), &written);
+        }
+    }
+    template
 }
 
 fn typed_or(typed: &str, own: &str) -> String {

@@ -2,6 +2,7 @@
 //!
 //! A [`KeyMomentSearch`] finds them. [`Playback::show_key_moment`] puts a replica there, and returns the words.
 
+use super::key_words::reverses;
 use super::scout::{Highlight, Scout};
 use crate::base::RunSide;
 use crate::lab::playback::{Playback, SLICE, Spent};
@@ -128,6 +129,7 @@ impl Playback {
             let position = self.position_after(&taken);
             if let Some(last) = moments.last_mut()
                 && let KeyKind::Actions(press) = &mut last.kind
+                && !press.iter().any(|earlier| reverses(&earlier.action, &taken.action))
                 && self.belong_together(&press[press.len() - 1], &taken)
             {
                 press.push(taken);

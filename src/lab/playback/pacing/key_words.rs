@@ -30,7 +30,7 @@ impl KeyMoment {
     /// The key of the sentence that says what a common fault or repair means.
     pub(in crate::lab::playback) fn consequence(&self) -> Option<&'static str> {
         let KeyKind::Actions(press) = &self.kind else { return None };
-        match main_action(press).action {
+        match main_action(without_replaced_partition(press)).action {
             Action::Crash(_) => Some("slides.crash"),
             Action::Restart { empty: false, .. } => Some("slides.restart"),
             Action::Pause(_) => Some("slides.pause"),
@@ -97,6 +97,7 @@ impl Playback {
 
     fn action_words(&mut self, press: &[TakenAction]) -> KeyWords {
         let lang = self.row_context().lang;
+        let press = without_replaced_partition(press);
         // Messages that are lost with a fault need no sentence.
         let mut told = vec![&press[0]];
         told.extend(press[1..].iter().filter(|taken| taken.action.emptied_link().is_none()));
@@ -170,6 +171,22 @@ fn process_key(action: &Action) -> Option<&'static str> {
 
 fn is_like(taken: &TakenAction, main: &TakenAction) -> bool {
     process_key(&taken.action) == process_key(&main.action)
+}
+
+/// To change a partition, the board heals it and cuts again. Only the result is told.
+fn without_replaced_partition(press: &[TakenAction]) -> &[TakenAction] {
+    match press {
+        [first, second, ..] if matches!((&first.action, &second.action), (Action::Heal(_), Action::Cut(_))) => &press[1..],
+        _ => press,
+    }
+}
+
+/// Whether the later action takes the earlier one back, so that no picture can show both.
+pub(super) fn reverses(earlier: &Action, later: &Action) -> bool {
+    if matches!((earlier, later), (Action::Cut(_), Action::Heal(_))) {
+        return true;
+    }
+    process_key(earlier).is_some() && process_key(later).is_some() && earlier.node() == later.node()
 }
 
 /// The action after which a press is named.

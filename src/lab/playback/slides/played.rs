@@ -184,7 +184,7 @@ impl Played {
 
     fn opening(&self) -> KeyWords {
         let mut paragraphs = vec![self.about()];
-        if paragraphs[0].is_empty() {
+        if paragraphs[0].is_empty() || self.from > self.replica.opening() {
             paragraphs = self.services();
         }
         let changes = self.changes();
@@ -288,6 +288,11 @@ impl Played {
         let RowContext { lang, names } = *self.replica.context_of(which);
         let mut sentences = Vec::new();
         for Downtime { label, lengths_us, lasts } in self.downtimes(which) {
+            if lengths_us == [0] {
+                // The outage begins at this very moment.
+                sentences.extend(self.replica.service(which).map(|service| format!("{}.", service.headline)));
+                continue;
+            }
             let mut time = words::duration(lang, lengths_us.iter().sum());
             if lengths_us.len() > 1 {
                 time = self.say("slides.outages", &[("time", &time), ("n", &lengths_us.len().to_string())]);
