@@ -12,13 +12,15 @@ pub mod failure;
 #[doc(hidden)] // Public only for the command line.
 pub mod file_notices;
 mod groups;
-#[doc(hidden)] // Public only for the command line.
+#[cfg(feature = "cli")]
+#[doc(hidden)]
 pub mod narration;
 pub mod pair;
 #[doc(hidden)] // Public only for the command line.
 pub mod pictures;
 pub mod playback;
 pub mod recorder;
+mod request_results;
 #[cfg(feature = "cli")]
 #[doc(hidden)]
 pub mod status;

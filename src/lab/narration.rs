@@ -1,8 +1,10 @@
 //! The sentences that `netsplit run` prints in place of a picture: results, clocks, the outcome and a lesson's conclusion.
 
 use super::playback::Playback;
+use super::request_results::field_name;
+pub use super::request_results::{result, traffic};
 use crate::base::NodeId;
-use crate::contract::inspect::{FieldValue, NodeStatus, OperationView};
+use crate::contract::inspect::{FieldValue, NodeStatus};
 use crate::contract::run::Run;
 use crate::contract::stored::Item;
 use crate::scenario::Compiled;
@@ -23,16 +25,6 @@ const STATES_MAX: usize = 3;
 /// A label for the margin, and a sentence.
 pub type Labeled = (&'static str, String);
 
-/// The result of an operation, unless it is a command.
-pub fn result(lang: Lang, run: &dyn Run, operation: &OperationView) -> Option<String> {
-    if operation.is_command() || traffic(run, operation.client).is_some() {
-        return None;
-    }
-    let client = words::node_name(lang, operation.client, run.naming());
-    let [result, _] = words::stage::result(lang, run, operation, run.now_us());
-    Some(words::format_sentence(lang, "narration.result", &[("client", &client), ("result", &result)]))
-}
-
 /// Whether the nodes of a system have logical clocks.
 pub fn has_clocks(run: &dyn Run) -> bool {
     run.info().fields.iter().any(|(key, _)| field_name(key) == CLOCKS[0])
@@ -44,22 +36,6 @@ pub fn clock(lang: Lang, run: &dyn Run, node: NodeId) -> Option<String> {
     let clocks = fields.iter().filter(|field| CLOCKS.contains(&field_name(field.key)) && !field.value.is_empty());
     let values = Vec::from_iter(clocks.map(|field| format!("{}: {}", field.label, field.value)));
     (!values.is_empty()).then(|| format!("[{}]", values.join("; ")))
-}
-
-fn field_name(key: &str) -> &str {
-    key.split_once(".field.").map_or(key, |(_, name)| name)
-}
-
-/// The requests and errors of a client that stands for many users. Its own operations only steer the run.
-#[doc(hidden)] // Public only for the command line.
-pub fn traffic(run: &dyn Run, client: NodeId) -> Option<[u64; 2]> {
-    run.info().fields.iter().find(|(key, _)| field_name(key) == "errors")?;
-    let fields = run.node(client)?.fields;
-    let count = |name| match fields.iter().find(|field| field_name(field.key) == name)?.value {
-        FieldValue::Int(n) => Some(n as u64),
-        _ => None,
-    };
-    Some([count("requests")?, count("errors")?])
 }
 
 /// The results of all requests, and the number of failed checks.

@@ -280,4 +280,9 @@ fn a_revision_changes_only_what_was_typed() {
     form.title = "Two crashes".to_owned();
     form.captions = reopened.stops.into_iter().map(|stop| stop.caption).collect();
     assert_eq!(lab.revise_lesson(&written, Some(&form)).unwrap().file, reopened.file.replace("crahses", "crashes"));
+
+    form.captions[1] = "By {time}, only {R3} is left.".to_owned();
+    assert!(lab.revise_lesson(&written, Some(&form)).unwrap().file.contains("By {time}, only {{R3} is left."));
+    written.happened = "Rewritten in an editor.".to_owned();
+    assert_eq!(lab.revise_lesson(&written, None).unwrap().explanation, written.happened);
 }

@@ -89,4 +89,14 @@ test("a played partition becomes a lesson, and trying, reloading or reopening it
   await press(other, "Try it");
   await press(other, "Back to the form");
   assert.equal(await savedFile(other), file.replace(EXPLANATION, "Revised."));
+
+  await other.keyboard.press("Escape");
+  await other.evaluate(async () => {
+    const { actions, time } = document.querySelector("netsplit-lab").app;
+    actions.act({ crash: 4 });
+    await time.seekTime(4_000_000);
+  });
+  await openForm(other);
+  await press(other, "Edit only the lesson's texts");
+  assert.equal(await savedFile(other), file.replace(EXPLANATION, "Revised."));
 });

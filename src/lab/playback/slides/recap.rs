@@ -1,8 +1,8 @@
 //! Tells a lesson's step that has no caption, in the sentences of a few of its events.
 
 use crate::base::{Level, RunSide, sorted};
-use crate::lab::narration;
 use crate::lab::playback::Playback;
+use crate::lab::request_results;
 use crate::timeline::Predicate;
 use crate::view::rows::EventRow;
 use crate::view::sentences::action_sentence;
@@ -86,7 +86,7 @@ fn last_result(playback: &Playback, from: u64) -> Option<Sentence> {
     let run = playback.session.part(event.id.which());
     let operations = run.latest_operations(event.node()?);
     let ended = operations.iter().find(|operation| operation.returned_us == Some(event.at_us))?;
-    let text = narration::result(playback.row_context().lang, run, ended)?;
+    let text = request_results::result(playback.row_context().lang, run, ended)?;
     Some(Sentence { event: last, key: "result", rank: Rank::Key, text: playback.with_run_name(event.id.which(), text) })
 }
 

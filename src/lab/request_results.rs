@@ -1,0 +1,32 @@
+//! The results of the clients' requests, as the command line and the slides tell them.
+
+use crate::base::NodeId;
+use crate::contract::inspect::{FieldValue, OperationView};
+use crate::contract::run::Run;
+use crate::words::{self, Lang};
+
+/// The result of an operation, unless it is a command.
+pub fn result(lang: Lang, run: &dyn Run, operation: &OperationView) -> Option<String> {
+    if operation.is_command() || traffic(run, operation.client).is_some() {
+        return None;
+    }
+    let client = words::node_name(lang, operation.client, run.naming());
+    let [result, _] = words::stage::result(lang, run, operation, run.now_us());
+    Some(words::format_sentence(lang, "narration.result", &[("client", &client), ("result", &result)]))
+}
+
+pub(super) fn field_name(key: &str) -> &str {
+    key.split_once(".field.").map_or(key, |(_, name)| name)
+}
+
+/// The requests and errors of a client that stands for many users. Its own operations only steer the run.
+#[doc(hidden)] // Public only for the command line.
+pub fn traffic(run: &dyn Run, client: NodeId) -> Option<[u64; 2]> {
+    run.info().fields.iter().find(|(key, _)| field_name(key) == "errors")?;
+    let fields = run.node(client)?.fields;
+    let count = |name| match fields.iter().find(|field| field_name(field.key) == name)?.value {
+        FieldValue::Int(n) => Some(n as u64),
+        _ => None,
+    };
+    Some([count("requests")?, count("errors")?])
+}
