@@ -500,6 +500,24 @@ export interface CutRow {
   spoken: string;
 }
 
+/** The slides of a run. */
+export interface Deck {
+  /** The title of the whole deck. */
+  title: string;
+  /** A sentence or two for a title page. */
+  about: string;
+  /** The earliest time of a slide. */
+  from_us: Microseconds;
+  /** The latest time of a slide. */
+  to_us: Microseconds;
+  /** The number of slides in that range. */
+  count: number;
+  /** Their times. A shorter range of a played run has those within it, and a first and a last slide of its own. */
+  moments_us: Array<number>;
+  /** Empty if there are more than 60. */
+  slides: Array<Slide>;
+}
+
 /** One error. */
 export interface Diagnostic {
   /** The location of the error. */
@@ -1232,12 +1250,20 @@ export interface MadeLesson {
   title: string;
   /** Its question. */
   question: string;
-  /** Its steps. */
+  /** Its first step, and all others with actions. */
   steps: Array<MadeStep>;
-  /** The service and the verdicts that it expects at its end, in sentences. */
+  /** Its outages, and the service and the verdicts that it expects at its end, in sentences. */
   expected: string;
   /** The actions that the run refused, or that come after the cursor. */
   left_out: Array<string>;
+  /** The moments at which it waits for the reader: before actions, at decisive events, inside outages, and at its end. */
+  stops: Array<MadeStop>;
+  /** The author's explanation. */
+  explanation: string;
+  /** The author's conclusion. */
+  takeaway: string;
+  /** Whether the open run has other actions or settings than this lesson, which only a revision can have. */
+  differs: boolean;
 }
 
 /** A step of a lesson that replays a run. */
@@ -1246,6 +1272,18 @@ export interface MadeStep {
   text: string;
   /** The time of its actions. */
   at_us: Microseconds;
+}
+
+/** A moment at which a made lesson waits for the reader. */
+export interface MadeStop {
+  /** The sentence below the picture. */
+  caption: string;
+  /** Virtual time. */
+  at_us: Microseconds;
+  /** The number of events before it. */
+  event: number;
+  /** The index in `steps` of the step that begins here, if one does. */
+  step: number | null;
 }
 
 /** A mark on the time bar. */
@@ -2033,6 +2071,7 @@ export type RunKind = {
   is_tall: boolean;
 } | {
   "name": "lesson";
+  is_made: boolean;
 } | {
   "name": "walkthrough";
 } | {
@@ -2314,6 +2353,24 @@ export interface Shortest {
   events: number;
 }
 
+/** One moment of a run. */
+export interface Slide {
+  /** One line. */
+  title: string;
+  /** Plain text, with a line break between paragraphs. */
+  text: string;
+  /** The possible answers, if the slide asks for a prediction. */
+  choices: Array<string>;
+  /** The view at that moment. */
+  picture: Still;
+  /** The view's id. */
+  view: ViewName;
+  /** Virtual time, microseconds. */
+  at_us: Microseconds;
+  /** A packed link that opens this moment, unless the run is too large for one. */
+  link: Uint8Array | null;
+}
+
 /** One value of a slider. */
 export interface SliderStop {
   /** The value with its unit. */
@@ -2448,6 +2505,18 @@ export interface StepState {
   due: boolean;
   /** When the step was given up, if `until` did not come true in time. This happens only with a modified plan. */
   missed_us: Microseconds | null;
+}
+
+/** A picture for a slide or for paper: on white, with large text, and without instructions. */
+export interface Still {
+  /** A whole SVG document. */
+  svg: string;
+  /** In logical pixels. */
+  width: number;
+  /** In logical pixels. */
+  height: number;
+  /** The text alternative. */
+  description: string;
 }
 
 /** How far the reader has come in a lesson. */
