@@ -20,7 +20,8 @@ pub mod pair;
 pub mod pictures;
 pub mod playback;
 pub mod recorder;
-mod request_results;
+#[doc(hidden)] // Public only for the command line.
+pub mod request_results;
 #[cfg(feature = "cli")]
 #[doc(hidden)]
 pub mod status;

@@ -191,7 +191,7 @@ fn a_lesson_that_the_reader_has_left_is_told_as_a_played_run() {
 #[test]
 fn hidden_answers_leave_only_the_question_about_given_logs() {
     let plan = opened("raft/play").given_plan("S1: 1 2\nS2: 1\nS3: 1 1").expect("the logs are valid");
-    let mut lab = Playback::of_lesson(session_of(plan), Lang::En, scenario("raft/play"));
+    let mut lab = lab_of(plan);
     assert!(deck_of(&lab).count > 2, "with the answers, the deck shows the election");
     lab.hide_answers(true);
     let mut options = DeckOptions::default();
@@ -217,4 +217,12 @@ fn a_fault_and_its_repair_at_one_instant_have_a_slide_each() {
         press(&mut lab, button);
     }
     assert_eq!(titles(&deck_of(&lab))[1..3], ["S1 crashes", "S1 restarts"]);
+}
+
+#[test]
+fn a_paused_holder_has_one_slide_although_a_link_stores_no_presses() {
+    let lab = played("lock");
+    let mut reopened = opened_with("lock/play", lab.session().plan());
+    seek(&mut reopened, lab.cursor().at_us);
+    assert_eq!(titles(&deck_of(&reopened)), titles(&deck_of(&lab)));
 }

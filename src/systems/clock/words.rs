@@ -883,5 +883,5 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("clock.service.in-sync", "All clocks can synchronize"),
     ("clock.service.time-server", "Every node reaches the time server {node}."),
     ("clock.service.adrift", "{n} {n|clock|clocks} cannot synchronize"),
-    ("clock.service.outage", "out of touch"),
+    ("clock.service.outage", "processes out of touch"),
 ];

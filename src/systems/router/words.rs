@@ -753,5 +753,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("router.service.latency", "Requests take up to {time}"),
     ("router.service.latency.why", "{region} is slow, but DNS still finds it healthy. No request fails."),
     ("router.service.failing", "{region} is running, but recent requests to it were lost or late."),
+    ("router.slides.crash", "DNS is not notified of a crash. Only health checks can tell it that a region is down."),
+    ("router.slides.restart", "DNS is not notified of a restart. Only health checks can tell it that a region is back."),
     ("router.service.outage.partial", "some requests fail"),
 ];

@@ -150,6 +150,9 @@ impl Playback {
         if is_fault(&earlier.action) && is_fault(&later.action) {
             return true;
         }
+        if belongs_to_pause(&earlier.action, &later.action) {
+            return true;
+        }
         let groups = self.groups.on(self.session.cursor().branch);
         groups.iter().any(|group| group.contains(&first) && group.contains(&second))
     }
@@ -194,6 +197,16 @@ fn restart_of(event: &Event) -> Option<Action> {
 fn is_fault(action: &Action) -> bool {
     is_movable(action) && !matches!(action, Action::Request { .. } | Action::Choose(_) | Action::Message { .. })
         || action.emptied_link().is_some()
+}
+
+/// To pause a client just before it sends, the board holds its link, makes the request and pauses it. Its repair releases the link.
+fn belongs_to_pause(earlier: &Action, later: &Action) -> bool {
+    match (earlier, later) {
+        (Action::Hold(links), Action::Request { client, .. }) => links.iter().any(|(from, _)| from == client),
+        (Action::Request { client, .. }, Action::Pause(paused)) => client == paused,
+        (Action::Release(_), Action::Resume(_)) => true,
+        _ => false,
+    }
 }
 
 /// Inserts a moment after all that are not later.

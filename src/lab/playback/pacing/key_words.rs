@@ -102,6 +102,10 @@ impl Playback {
         let mut told = vec![&press[0]];
         told.extend(press[1..].iter().filter(|taken| taken.action.emptied_link().is_none()));
         let main = main_action(press);
+        if matches!(main.action, Action::Pause(_) | Action::Resume(_)) {
+            // The held link only stands for the message that the paused process has not sent.
+            told.retain(|taken| !matches!(taken.action, Action::Hold(_) | Action::Release(_)));
+        }
         let earlier = press[0].index.checked_sub(1).and_then(|index| self.session.player_after(index));
         let title = self.process_title(&told, main).unwrap_or_else(|| self.short_title(main));
         let mut sentences = Vec::new();

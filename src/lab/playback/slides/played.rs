@@ -187,6 +187,11 @@ impl Played {
         if paragraphs[0].is_empty() || self.from > self.replica.opening() {
             paragraphs = self.services();
         }
+        if let Some(answer) = self.replica.given_answer(None)
+            && self.replica.hides_answers()
+        {
+            paragraphs = vec![answer.headline];
+        }
         let changes = self.changes();
         if !changes.is_empty() {
             paragraphs.push(self.say("slides.changed", &[("changes", &changes.join("; "))]));
@@ -236,10 +241,13 @@ impl Played {
         }
         let Some(key) = moment.consequence() else { return told };
         let is_known = self.moments.iter().any(|other| other.position < moment.position && other.consequence() == Some(key));
-        if told.sentence.is_empty() {
-            told.sentence = self.say(key, &[]);
+        // A system has its own sentence if the general ones about memory and disks miss its point.
+        let own_key = words::own_key(self.replica.row_context().names.system, key);
+        let is_single = matches!(&moment.kind, KeyKind::Actions(press) if press.len() == 1);
+        if told.sentence.is_empty() || (is_single && own_key != key) {
+            told.sentence = self.say(&own_key, &[]);
         } else if !is_known {
-            told.sentence = format!("{}\n{}", told.sentence, self.say(key, &[]));
+            told.sentence = format!("{}\n{}", told.sentence, self.say(&own_key, &[]));
         }
         told
     }
