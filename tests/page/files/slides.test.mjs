@@ -167,7 +167,7 @@ test("a long run gets a shorter range that fits, even after rewinding", async (t
   await page.evaluate(async () => {
     const { actions, time } = document.querySelector("netsplit-lab").app;
     for (let n = 0; n < 128; n++) {
-      await actions.act(n % 2 === 0 ? { crash: 0 } : { restart: 0 });
+      await actions.act(n % 2 === 0 ? { crash: 0 } : { restart: { node: 0, empty: false } });
       time.pause();
       await time.seekTime(2_000_000 + n * 100_000);
     }
