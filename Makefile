@@ -41,7 +41,7 @@ package:      ## the lab as an npm package, in target/npm/
 release:      ## the site as a zip, the one file and the npm tarball, in target/release-files/
 	@scripts/release
 
-bench:        ## measure; write docs/performance.md and target/bench.json (PARTS="judge peers")
+bench:        ## measure; write docs/development/performance.md and target/bench.json (PARTS="judge peers")
 	@scripts/bench $(PARTS)
 
 fmt:          ## format Rust, TypeScript and JavaScript

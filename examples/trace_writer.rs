@@ -6,7 +6,7 @@
 //! ```
 //!
 //! Each process has one tracer, which ticks its own entry at every event. Sent messages carry its vector, and a received vector
-//! is merged. The lines of all processes together, in any order, are the trace (docs/trace-format.md).
+//! is merged. The lines of all processes together, in any order, are the trace (docs/reference/trace-format.md).
 
 use std::collections::BTreeMap;
 use std::io::{self, Write};

@@ -40,7 +40,7 @@
 #![cfg(not(all(test, target_arch = "wasm32")))]
 
 #[cfg(doctest)]
-#[doc = include_str!("../docs/adding-a-system.md")]
+#[doc = include_str!("../docs/development/adding-a-system.md")]
 mod adding_a_system {}
 
 #[macro_use]

@@ -1,4 +1,4 @@
-//! The event pattern language of Amazon EventBridge. `docs/patterns.md` describes it.
+//! The event pattern language of Amazon EventBridge. `docs/reference/patterns.md` describes it.
 //!
 //! ```
 //! use netsplit::pattern::{Json, Pattern};

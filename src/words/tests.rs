@@ -525,7 +525,7 @@ fn actions() -> Vec<Action> {
 #[test]
 fn the_page_is_told_the_name_and_the_repair_of_every_action() {
     use crate::sim::action_facts::{KINDS, Repair};
-    let manual = include_str!("../../docs/action-keys.md");
+    let manual = include_str!("../../docs/reference/action-keys.md");
     let table = manual.split("###").nth(1).expect("the first table has all actions");
     for row in table.lines().filter_map(|line| line.strip_prefix("| `{ ")) {
         let name = row.split(' ').next().expect("a row starts with a name");

@@ -10,11 +10,16 @@ const MARKER: &str = "<!-- The rest is generated: NETSPLIT_REWRITE=1 cargo test 
 
 /// The hand-written part of a page. A new page needs no marker: rewriting adds it.
 fn prose(path: &str) -> String {
-    let text = fs::read_to_string(path).unwrap_or_else(|error| panic!("{path}: {error}. Every system needs a page"));
+    let text = fs::read_to_string(path)
+        .unwrap_or_else(|error| panic!("{path}: {error}. Every system needs a guide and a reference page"));
     text.split(MARKER).next().unwrap().trim_end().to_owned()
 }
 
-fn page_path(system: &str) -> String {
+fn reference_path(system: &str) -> String {
+    format!("docs/reference/systems/{system}.md")
+}
+
+fn guide_path(system: &str) -> String {
     format!("docs/systems/{system}.md")
 }
 
@@ -22,13 +27,13 @@ fn page_path(system: &str) -> String {
 fn the_generated_tables_and_the_json_schema_are_current() {
     let page = |path: String, tables: String| (format!("{}\n\n{MARKER}\n{tables}", prose(&path)), path);
     let mut files = vec![
-        page("docs/scenario-format.md".to_owned(), reference::reference()),
-        page("docs/events.md".to_owned(), reference::events()),
-        page("docs/course.md".to_owned(), reference::course()),
+        page("docs/reference/scenario-format.md".to_owned(), reference::reference()),
+        page("docs/reference/events.md".to_owned(), reference::events()),
+        page("docs/reference/course.md".to_owned(), reference::course()),
         (format!("{:#}\n", json_schema::schema()), "docs/scenario.schema.json".to_owned()),
     ];
     files.extend(reference::keys().into_iter().map(|(path, tables)| page(path.to_owned(), tables)));
-    files.extend(systems::systems().into_iter().map(|info| page(page_path(info.id), reference::system(info))));
+    files.extend(systems::systems().into_iter().map(|info| page(reference_path(info.id), reference::system(info))));
     for (text, path) in files {
         if env::var_os("NETSPLIT_REWRITE").is_some() {
             fs::write(&path, &text).unwrap();
@@ -39,8 +44,9 @@ fn the_generated_tables_and_the_json_schema_are_current() {
 
 #[test]
 fn every_system_has_a_page_with_its_checks_its_limits_and_existing_scenarios() {
+    let readme = fs::read_to_string("README.md").unwrap();
     for info in systems::systems() {
-        let path = page_path(info.id);
+        let path = guide_path(info.id);
         let text = prose(&path);
         for heading in ["## What is checked", "## What the model leaves out"] {
             assert!(text.lines().any(|line| line == heading), "{path} lacks the section {heading}");
@@ -51,7 +57,9 @@ fn every_system_has_a_page_with_its_checks_its_limits_and_existing_scenarios() {
         for id in scenarios {
             assert!(library::find(id).is_some(), "{path}: there is no scenario {id}");
         }
-        assert!(include_str!("../../README.md").contains(&format!("({path})")), "README.md does not link to {path}");
+        for path in [path, reference_path(info.id)] {
+            assert!(readme.contains(&format!("({path})")), "README.md does not link to {path}");
+        }
     }
 }
 

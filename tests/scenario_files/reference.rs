@@ -25,10 +25,10 @@ pub(super) fn reference() -> String {
 /// The page that has the table of keys at this path.
 fn page_of(path: &str) -> &'static str {
     match path.split('.').next() {
-        Some("plan" | "class") => "docs/plan-keys.md",
-        Some("do" | "cut" | "act") => "docs/action-keys.md",
-        Some("challenge" | "exercise" | "fault" | "on") => "docs/assignments.md",
-        _ => "docs/scenario-keys.md",
+        Some("plan" | "class") => "docs/reference/plan-keys.md",
+        Some("do" | "cut" | "act") => "docs/reference/action-keys.md",
+        Some("challenge" | "exercise" | "fault" | "on") => "docs/reference/assignments.md",
+        _ => "docs/reference/scenario-keys.md",
     }
 }
 
@@ -59,7 +59,7 @@ pub(super) fn keys() -> BTreeMap<&'static str, String> {
     pages
 }
 
-/// The tables at the end of a system's page.
+/// The tables at the end of a system's reference page.
 pub(super) fn system(info: &SystemInfo) -> String {
     let names = [
         ("Roles", list(info.roles.iter().map(|role| role.name()))),
@@ -92,7 +92,7 @@ pub(super) fn system(info: &SystemInfo) -> String {
     let groups = event_groups().into_keys().filter(|ids| ids.contains(&info.id));
     let events: Vec<_> = groups.map(|ids| format!("[{}](../events.md#{})", ids.join(", "), ids.join("-"))).collect();
     [
-        "\n## Names\n\nThe rest of this page lists the names that [scenario files](../scenario-format.md) and their conditions can use.\n",
+        "\n## Names\n\nThe rest of this page lists the names that [scenario files](../../scenario-format.md) and their conditions can use.\n",
         &table(["Kind", "Names"], names.into_iter().map(|(kind, names)| [kind.into(), names])),
         "\n## Settings\n\nA setting with `_us` in its name is in microseconds.\n",
         &table(["Setting", "Values", "Default", "Meaning"], settings),
@@ -107,7 +107,7 @@ pub(super) fn system(info: &SystemInfo) -> String {
     .concat()
 }
 
-/// The tables of docs/events.md, with each event once.
+/// The tables of docs/reference/events.md, with each event once.
 pub(super) fn events() -> String {
     let section = |(ids, keys): (Vec<&str>, Vec<&str>)| {
         let rows = keys.into_iter().map(|key| [list([key]), english(key)]);
@@ -128,7 +128,7 @@ fn event_groups() -> BTreeMap<Vec<&'static str>, Vec<&'static str>> {
     groups
 }
 
-/// The tracks of docs/course.md, each with its lessons and its challenge.
+/// The tracks of docs/reference/course.md, each with its lessons and its challenge.
 pub(super) fn course() -> String {
     let row = |id: &str| {
         let scenario = library::find(id).unwrap();

@@ -680,7 +680,7 @@ fn a_call_starts_at_the_target_of_the_previous_call() {
     assert_eq!(crash_far_away(false), crash_far_away(true));
 }
 
-/// What the first example of docs/javascript.md does; `tests/page/package/package.test.mjs` runs that as it stands there.
+/// What the first example of docs/reference/javascript.md does; `tests/page/package/package.test.mjs` runs that as it stands there.
 #[test]
 fn the_example_of_the_manual_ends_with_the_fingerprint_that_it_names() {
     let scenario = library::find("raft/play").expect("a built-in scenario");
@@ -694,5 +694,5 @@ fn the_example_of_the_manual_ends_with_the_fingerprint_that_it_names() {
     lab.seek_time(3_000_000);
     finish(&mut lab);
     let fingerprint = lab.session().fingerprint().to_string();
-    assert!(include_str!("../../docs/javascript.md").contains(&fingerprint), "the manual should name {fingerprint}");
+    assert!(include_str!("../../docs/reference/javascript.md").contains(&fingerprint), "the manual should name {fingerprint}");
 }

@@ -1,4 +1,4 @@
-/** Whether the browser lacks one of the newest features that the page needs. docs/compatibility.md names the versions. */
+/** Whether the browser lacks one of the newest features that the page needs. docs/reference/compatibility.md names the versions. */
 export const isTooOld = () =>
   !(
     CSS.supports("color", "light-dark(red, red)") &&

@@ -129,7 +129,7 @@ class FileHistory extends Part {
         "div",
         { class: "history-end" },
         this.#save,
-        h("p", { class: "manual" }, manualLink("histories", t("History formats and models"))),
+        h("p", { class: "manual" }, manualLink("reference/histories", t("History formats and models"))),
       ),
     );
     // The element cannot reach the App once it is removed.

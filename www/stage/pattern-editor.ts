@@ -93,7 +93,14 @@ export async function openPatternEditor(app: App, { title, commands, sample_even
         field(t("Rule"), rule),
         field(t("Pattern"), pattern),
         result,
-        h("div", { class: "row" }, apply, revert, h("span", { class: "space" }), manualLink("patterns", t("About patterns"))),
+        h(
+          "div",
+          { class: "row" },
+          apply,
+          revert,
+          h("span", { class: "space" }),
+          manualLink("reference/patterns", t("About patterns")),
+        ),
         field(t("Sample event, only for this test"), event),
       ),
     ];

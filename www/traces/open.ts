@@ -139,7 +139,7 @@ function refuse(app: App, file: Logs, name: string, found: FindingRow[], pattern
     h("p", null, t("{file} contains no readable events.", { file: name })),
     findings(found),
     h("div", { class: "row" }, h("button", { type: "button", onclick: again(close) }, t("Try another parser…"))),
-    h("p", { class: "manual" }, manualLink("trace-format", t("Trace format"))),
+    h("p", { class: "manual" }, manualLink("reference/trace-format", t("Trace format"))),
   ]);
 }
 
@@ -226,7 +226,7 @@ export function openPatterns(app: App, source: { file: Logs; name: string } | nu
       h("label", { class: "field" }, t("Delimiter between executions (optional)"), delimiter),
       wrongDelimiter,
       h("div", { class: "row" }, h("button", { type: "submit" }, t("Open"))),
-      h("p", { class: "manual" }, manualLink("trace-format", t("Trace format"))),
+      h("p", { class: "manual" }, manualLink("reference/trace-format", t("Trace format"))),
     ),
   ]);
   check();

@@ -27,16 +27,16 @@ const manual = () => [
   manualLink("index", t("Overview")),
   manualLink("embedding", t("Embedding")),
   manualLink("publishing", t("Publishing")),
-  manualLink("command-line", t("Command line")),
+  manualLink("reference/command-line", t("Command line")),
   manualLink("maelstrom", t("Testing a Maelstrom program")),
   manualLink("explorer", t("The explorer")),
-  manualLink("javascript", t("JavaScript API")),
-  manualLink("performance", t("Performance")),
-  manualLink("trace-format", t("Trace format")),
+  manualLink("reference/javascript", t("JavaScript API")),
+  manualLink("development/performance", t("Performance")),
+  manualLink("reference/trace-format", t("Trace format")),
   manualLink("scenario-format", t("Scenario format")),
-  manualLink("histories", t("History formats and models")),
-  manualLink("translating", t("Translating")),
-  manualLink("adding-a-system", t("Adding a system")),
+  manualLink("reference/histories", t("History formats and models")),
+  manualLink("development/translating", t("Translating")),
+  manualLink("development/adding-a-system", t("Adding a system")),
 ];
 
 /** Alternative keys, and what they do. */

@@ -1,4 +1,4 @@
-//! Reads the histories of other systems: Jepsen's EDN, Jepsen's log lines and JSON (docs/histories.md).
+//! Reads the histories of other systems: Jepsen's EDN, Jepsen's log lines and JSON (docs/reference/histories.md).
 //!
 //! `scan` finds the records in the stream, with `syntax` and `record`. `pairing` joins calls and answers, and keeps their values
 //! in `terms`. At the end, `shape` infers the data type and the keys, and `calls` translates each operation for the judge.

@@ -1,7 +1,7 @@
 //! Reads, checks and writes traces from other programs.
 //!
 //! - [`importer`] turns bytes into traces, in slices; `detect` and `format` choose a reader for each file.
-//! - [`shiviz`] reads the format of ShiViz and GoVector, and [`jsonl`] one JSON object per line (docs/trace-format.md).
+//! - [`shiviz`] reads the format of ShiViz and GoVector, and [`jsonl`] one JSON object per line (docs/reference/trace-format.md).
 //! - `clock_lines` reads vector clocks without a parser, `timed` times without clocks, `spans` tracing data, and `raft_log` the
 //!   debug output of Raft homework and the logs of Raft libraries.
 //! - [`trace`] holds the result: hosts, events, vector clocks and causal order, strictly checked.

@@ -121,7 +121,7 @@ test("results are plain values, with times in seconds", () =>
   }));
 
 test("`lab.act` reads every action of the manual as a scenario file does", async () => {
-  const [table] = /### `do`.*?###/s.exec(await read("docs/action-keys.md"));
+  const [table] = /### `do`.*?###/s.exec(await read("docs/reference/action-keys.md"));
   const forms = [...table.matchAll(/^\| `(.*?)` \|/gm)].map(([, toml]) => toml);
   assert.ok(forms.length >= 29);
   const outcome = (action) => {

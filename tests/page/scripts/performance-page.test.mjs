@@ -1,4 +1,4 @@
-/** `scripts/bench-table`, which writes docs/performance.md. These tests measure nothing. */
+/** `scripts/bench-table`, which writes docs/development/performance.md. These tests measure nothing. */
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -8,7 +8,7 @@ import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 
 const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
-const UPDATE = "--update=docs/performance.md";
+const UPDATE = "--update=docs/development/performance.md";
 
 /** Runs the script on a log with these figures. */
 function benchTable(figures, ...options) {
@@ -21,7 +21,7 @@ function benchTable(figures, ...options) {
 }
 
 test("the page's summary is the one that its tables give", () => {
-  assert.equal(benchTable([], UPDATE).stdout, readFileSync(join(ROOT, "docs/performance.md"), "utf8"));
+  assert.equal(benchTable([], UPDATE).stdout, readFileSync(join(ROOT, "docs/development/performance.md"), "utf8"));
 });
 
 test("a new figure changes its row and the summary, and one that is not selected adds no row", () => {

@@ -13,7 +13,7 @@ initSync({ module: await readFile(join(DIST, "netsplit_bg.wasm")) });
 const withSteps = (scenario) => Lab.open({ scenario, steps: true }).value;
 
 test("the manual's example of a sweep prints what its comments say", async () => {
-  const manual = await readFile(new URL("../../../docs/javascript.md", import.meta.url), "utf8");
+  const manual = await readFile(new URL("../../../docs/reference/javascript.md", import.meta.url), "utf8");
   const [, example] = /## Moving an action\n[\s\S]*?```js\n([\s\S]*?)```/.exec(manual);
   const source = `export default async (Lab, unwrap, console) => {\n${example.split("await init();")[1]}}`;
   const { default: run } = await import(`data:text/javascript,${encodeURIComponent(source)}`);

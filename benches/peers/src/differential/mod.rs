@@ -1,4 +1,4 @@
-//! The same schedules on Netsplit's Raft core and on crate `raft`. See `docs/raft-comparison.md`.
+//! The same schedules on Netsplit's Raft core and on crate `raft`. See `docs/development/raft-comparison.md`.
 
 mod changes;
 mod cluster;

@@ -1,4 +1,4 @@
-//! Reads events in JSON: one object per line, pretty-printed, or in an array. The format is specified in `docs/trace-format.md`.
+//! Reads events in JSON: one object per line, pretty-printed, or in an array. The format is specified in `docs/reference/trace-format.md`.
 
 mod record;
 

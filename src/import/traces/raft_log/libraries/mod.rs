@@ -1,4 +1,4 @@
-//! Reads the logs of servers that use etcd's, HashiCorp's or TiKV's Raft library. See `docs/raft-logs.md`.
+//! Reads the logs of servers that use etcd's, HashiCorp's or TiKV's Raft library. See `docs/reference/raft-logs.md`.
 //!
 //! The wording is fixed, so the facts are exact. Servers have their own clocks, so nothing here compares times across servers.
 
