@@ -30,7 +30,7 @@ const stall = setTimeout(() => offerRetry(t("The download is slow or has stalled
 addEventListener("DOMContentLoaded", () => {
   clearTimeout(stall);
   offer?.remove();
-  if (isTooOld()) explain(t("This browser is too old for the lab, which needs Safari 17.5, Chrome 123, Firefox 125 or later."));
+  if (isTooOld()) explain(t("This browser is too old for the lab, which needs Safari 17.5, Chrome 125, Firefox 126 or later."));
   else if (location.protocol === "file:" || (failed && isSandboxed())) offerOneFile();
   else if (failed) offerRetry(t("The lab could not be loaded. Check your connection."));
 });

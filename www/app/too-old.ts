@@ -1,7 +1,9 @@
 /** Whether the browser lacks one of the newest features that the page needs. docs/reference/compatibility.md names the versions. */
 export const isTooOld = () =>
+  // Safari has light-dark() from 17.5, Chrome has round() from 125, and Firefox has zoom from 126.
   !(
     CSS.supports("color", "light-dark(red, red)") &&
-    "showPopover" in HTMLElement.prototype &&
-    "checkVisibility" in Element.prototype
+    CSS.supports("width", "round(1px, 1px)") &&
+    CSS.supports("zoom", "1") &&
+    "showPopover" in HTMLElement.prototype
   );

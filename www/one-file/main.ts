@@ -1,6 +1,7 @@
 /** Entry point of `netsplit.html`. The query decides which page of the site it becomes: the lab, an embed, or the manual. */
 
 import { isTooOld } from "../app/too-old.ts";
+import { followMovedAddress } from "../manual/moved.ts";
 import { followOutline } from "../manual/outline.ts";
 import { offerSearch } from "../manual/search.ts";
 import { read } from "./archive.ts";
@@ -28,7 +29,7 @@ async function sayTooOld() {
   const { speakPreferred, t } = await import("../ui/language.ts");
   // The browser may also be too old to unpack a language.
   await speakPreferred().catch(() => {});
-  document.body.append(t("This browser is too old for the lab, which needs Safari 17.5, Chrome 123, Firefox 125 or later."));
+  document.body.append(t("This browser is too old for the lab, which needs Safari 17.5, Chrome 125, Firefox 126 or later."));
 }
 
 /** A deck announces its slide as soon as the frame has loaded, which is before the embed is unpacked. */
@@ -77,6 +78,7 @@ async function showManual(path: string, leadsToLab: boolean) {
   await loadStyles("styles/manual.css");
   show(page);
   document.getElementById(location.hash.slice(1))?.scrollIntoView();
+  followMovedAddress();
   followOutline();
   offerSearch({ fetchFile, pageUrl }, leadsToLab);
 }
