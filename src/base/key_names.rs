@@ -1,5 +1,7 @@
 //! The way back from a key's number to its name, such as `balance`. Parsing a request records the name, so it is known before
 //! any node sees the key.
+//!
+//! Cores know a key only as a hash of its name. Plans keep the text, and this module has it for display and for a user's program.
 
 use std::ops::Range;
 use std::sync::{Mutex, PoisonError};

@@ -2,6 +2,9 @@
 //!
 //! A plan uses the first system's numbers. A message kind that only the second system has is [`SECOND_KINDS`] plus its number there.
 //! The second run gets the kind or timer of the same name, or a number that matches nothing.
+//!
+//! No other module translates these numbers. An event is described with the names of the run that it belongs to, and everything
+//! else with the names of the run that has the focus.
 
 use super::inspect::SystemInfo;
 use crate::base::ids::PlaceKind;

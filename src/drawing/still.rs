@@ -2,6 +2,9 @@
 //!
 //! The view is laid out on a small stage in the shape of a slide's picture. The slide enlarges it, and so a label of 12 px comes to
 //! about 14 pt.
+//!
+//! The views are the ordinary ones. They read `Attention::is_still` to omit their hints, and to write what only a color would
+//! show.
 
 use super::callout;
 use super::geometry::{Area, Point};

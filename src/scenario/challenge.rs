@@ -1,6 +1,9 @@
 //! A challenge: a goal that the reader must reach in time, with only the switches and actions that its rules allow.
 //!
 //! The page, `netsplit run --challenge` and `verify` all judge a run with [`Compiled::attempt`].
+//!
+//! A run counts only if its plan equals the challenge's under some position of the switches, so a new field of `Plan` cannot
+//! become a loophole. A run of another behavior version must also solve the challenge in the challenge's version.
 
 use super::compile::Compiled;
 use super::lesson::{Lesson, LessonStep};

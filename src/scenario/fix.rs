@@ -1,4 +1,6 @@
 //! A lesson's second run, with the fix. It is a scenario of its own, derived from the lesson.
+//!
+//! `Compiled::for_plan` recognizes that run by its plan, so links, saved runs and switches need no flag for it.
 
 use super::changes::changes;
 use super::compile::Compiled;

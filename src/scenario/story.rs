@@ -1,4 +1,6 @@
 //! Chooses the texts that are true of a lesson's run. The page and `verify` both choose with [`Compiled::explanation`].
+//!
+//! An explanation appears only if its condition is true of the reader's run. Only a user's file may have one without a condition.
 
 use super::changes::changes;
 use super::compile::Compiled;

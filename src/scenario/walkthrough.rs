@@ -1,4 +1,6 @@
 //! A walkthrough is a lesson whose captions are the stops of one scripted run, its route.
+//!
+//! A stop's text appears only at its moment, and only while the plan and all actions before the cursor match the route.
 
 use super::compile::Compiled;
 use super::fix::is_same_plan;

@@ -1,6 +1,9 @@
 //! The groups of a system's nodes, and which nodes talk to each other.
 //!
 //! The cluster view draws a line only between nodes that talk, and the partition editor offers each group as a whole.
+//!
+//! A test compares each system's topology with the messages of every built-in run. `view::cluster` draws peers as a ring, and
+//! `systems::diagram` draws the systems that have a layout of their own.
 
 use crate::base::NodeId;
 use crate::sim::plan::Cluster;

@@ -1,4 +1,8 @@
 //! Sentences for the notes of cores and checkers.
+//!
+//! A note consists of a template's key and its arguments. If a broken rule makes a text untrue, the catalog must have the
+//! replacement `KEY.under.RULE`. A playground prefers `KEY.play`, with values from the system's `captions.rs`. An event without a
+//! note is described by its kind and one number (`Message::figure`, `Core::told`).
 
 use super::render::{self, Arg, capital_unless_name, fill, fill_counts};
 use super::{Lang, Names, format, index, lie_text, own_key, property_name, text, word};

@@ -1,6 +1,9 @@
 //! The kind of run that a playback has open. It is decided once, at the opening, and holds what only that kind needs.
 //!
 //! A second run, a compared branch and the user's code are independent of the kind.
+//!
+//! A playground is recognized by its plan: by the unlisted setting `playground`, by the script of its system's `free-play.toml`,
+//! or by the setting `from_stop`, which *Break it here* adds to a walkthrough's plan.
 
 use super::challenge::ChallengeCache;
 use super::experiment::LastExperiment;

@@ -2,6 +2,9 @@
 //!
 //! A test is a series of `case`s: the exercise's plan with other seeds and `faults`, of which some follow the run's events
 //! (`aiming`). The [`Grader`] plays them all, and the [`Shortener`] shrinks one that fails.
+//!
+//! A test fails through an ordinary check. Its requirements are part of the run's plan (`TestTerms`), and faults that events
+//! trigger are recorded as actions. So a link to the run shows the same failure.
 
 mod aiming;
 mod case;

@@ -2,6 +2,9 @@
 //!
 //! The actions of one moment are one step, which lasts until the next stop. A wait ends after all events of its last
 //! microsecond, so a step that must end between two of them counts events instead.
+//!
+//! The steps are replayed before the author gets them. They must reproduce the author's events, or else an error names the action
+//! that differs.
 
 use super::plan::Writer;
 use super::{design, last_us, layout, unwritable};

@@ -1,4 +1,7 @@
 //! Carries out what a traitor does: changes or withholds its messages, holds them as drafts, and runs its second face.
+//!
+//! A traitor is a Byzantine node. It runs the ordinary core, and its second face is a copy of that core which talks to other
+//! peers. A run without a traitor keeps none of this state. Checkers judge only honest nodes.
 
 use super::{Deployment, MessageOf, RecordOf, World};
 use crate::base::{Encoder, EventId, NodeId, Note};

@@ -1,4 +1,7 @@
 //! One step of the world: executes a due item, passes the input to a core and carries out its effects.
+//!
+//! One function runs an item, whether it is due or was chosen early. An item that the user or a search chooses runs at the
+//! current time, so all other items keep their times.
 
 use super::{Deployment, MessageOf, RecordOf, World};
 use crate::base::random::{Purpose, Sequence};

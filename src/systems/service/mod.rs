@@ -3,6 +3,8 @@
 //! A [`Service`] depends only on the run's state and the time, so it is the same however the cursor came there. `clients` judges the
 //! clients' operations for all systems. A system's own `service.rs` reads the network through a [`Probe`], names the obstacles that
 //! no request could overcome, such as a missing [`Quorum`], and explains the result.
+//!
+//! A playground's timeline records when that result changes, so the status card and the outages on the time bar agree.
 
 mod clients;
 mod leader;

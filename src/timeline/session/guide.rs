@@ -1,4 +1,6 @@
 //! Leads a reader through a lesson: the next move from wherever the cursor is, and the way back to a step's moment.
+//!
+//! The check marks and the next move are derived from the results of `timeline::steps`, so they survive seeking, undo and links.
 
 use super::{Error, Session, Stop, Undone};
 use crate::sim::plan::{Action, Intervention};

@@ -2,6 +2,8 @@
 //!
 //! A step's result may never come in such a run. So it ends about as long after its last action as the scripted run does, and no
 //! earlier than that run or the `end` of the invitation. Steps that are right at any moment get the whole length of the lesson.
+//!
+//! Dragging, the samples of a sweep and `verify` all use `Session::approach_ending`, so they judge a run at the same moment.
 
 use super::{Session, Stop};
 use crate::sim::plan::Intervention;

@@ -5,6 +5,8 @@
 //!
 //! Large clusters show less of each node and of each message ([`crate::drawing::layout::Placement`], `message`), and what is out of view is not
 //! drawn at all.
+//!
+//! Labels never overlap. Positions depend on the cluster, its sides and the display options, never on the data.
 
 mod chips;
 mod cost;

@@ -1,6 +1,8 @@
 //! Makes a lesson of the run up to the cursor. The lab's own sentences stand in for those that the author leaves empty.
 //!
 //! `stops` chooses where the lesson waits, and `form` has the author's texts.
+//!
+//! The result is an ordinary scenario file. Its id starts with `played/`, which gives it a playground's card and outages.
 
 mod form;
 mod stops;

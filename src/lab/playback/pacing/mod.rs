@@ -3,6 +3,9 @@
 //!
 //! `scout` finds the events before the cursor reaches them, and `telling` has their captions and callouts. `key_moments` lists
 //! them for a whole branch, for slides and made lessons, and `key_words` tells each one.
+//!
+//! A system names these events in its `decisive.rs`. No event happens while a sentence is read, so no caption waits in a
+//! queue.
 
 mod key_moments;
 mod key_words;

@@ -1,6 +1,8 @@
 //! A run as a deck of slides. A [`Storyboard`] chooses the moments and their words, and this file adds the pictures and links.
 //!
 //! `walkthrough` has a slide per stop, and `lesson` follows the steps. Any other run is told by `played`.
+//!
+//! A lesson's deck is played only forward, so no picture or link gives away a later step.
 
 mod lesson;
 mod played;

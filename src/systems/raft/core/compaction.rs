@@ -1,4 +1,6 @@
 //! Log compaction (thesis 5.1): taking a snapshot, sending it to a follower that needs discarded entries, and installing it.
+//!
+//! A server compacts only what earlier events applied, so the checkers have seen every entry before a snapshot replaces it.
 
 use super::configurations::Configurations;
 use super::entry::{Index, Term};
