@@ -1,8 +1,10 @@
-// The frame around a page of the manual: header, sidebar, outline and search dialog. Only the search needs www/manual/.
+// The frame around a page of the manual: header, sidebar, outline and search dialog. It can be read without www/manual/.
+import { GUIDE, OTHER_SHELVES, shelfOf } from "./contents.mjs";
 import { linkFrom, published } from "./paths.mjs";
 
 /** @typedef {import("./sections.mjs").Section} Section */
-/** @typedef {{ name: string, pages: { title: string, path: string }[] }} Group a part of the sidebar */
+/** @typedef {import("./contents.mjs").Group} Group */
+/** @typedef {{ successor?: string, isWhole?: boolean }} Move the page that has taken over some of a page's sections, or all */
 
 const POLICY =
   "default-src 'none'; script-src 'self'; connect-src 'self'; style-src 'self'; img-src 'self' data:; base-uri 'none'; form-action 'none'";
@@ -10,8 +12,9 @@ const POLICY =
 /**
  * The sidebar and the outline are popovers, which the style sheet shows as columns where they fit.
  * @param {string} path of the document in the repository @param {Section[]} sections @param {Group[]} contents
+ * @param {Move} move
  */
-export function page(path, sections, contents) {
+export function page(path, sections, contents, move) {
   return `<!doctype html>
 <html lang="en">
 <meta charset="utf-8" />
@@ -31,8 +34,10 @@ export function page(path, sections, contents) {
 <nav id="manual-contents" aria-label="Contents" popover>
 <a class="lab" href="${linkFrom(path, "index.html")}">Open the lab</a>
 ${pageLink(path, { title: "Overview", path: "README.md" })}
-${contents.map((group) => sidebarGroup(path, group)).join("\n")}
+${sidebarShelf(path, GUIDE, contents)}
+${OTHER_SHELVES.map((shelf) => foldedShelf(path, shelf, contents)).join("\n")}
 </nav>
+${successorLink(path, move)}
 <nav id="manual-outline" aria-label="On this page" popover>
 <p>On this page</p>
 <ul>${sections.map(outlineItem).join("")}</ul>
@@ -48,10 +53,29 @@ ${sections.map(sectionHtml).join("")}</main>
 `;
 }
 
+/** @param {string} from @param {Move} move */
+function successorLink(from, { successor, isWhole }) {
+  if (!successor) return "";
+  return `<a id="manual-successor" href="${linkFrom(from, published(successor))}"${isWhole ? " data-whole" : ""} hidden></a>`;
+}
+
+/** A shelf is open on its own pages. @param {string} from @param {string} shelf @param {Group[]} contents */
+function foldedShelf(from, shelf, contents) {
+  const open = shelfOf(from, contents) === shelf ? " open" : "";
+  return `<details${open}><summary>${shelf}</summary>${sidebarShelf(from, shelf, contents)}</details>`;
+}
+
+/** @param {string} from @param {string} shelf @param {Group[]} contents */
+function sidebarShelf(from, shelf, contents) {
+  const groups = contents.filter((group) => group.shelf === shelf);
+  return groups.map((group) => sidebarGroup(from, group)).join("\n");
+}
+
 /** @param {string} from @param {Group} group */
-function sidebarGroup(from, { name, pages }) {
+function sidebarGroup(from, { shelf, name, pages }) {
   const items = pages.map((each) => `<li>${pageLink(from, each)}</li>`);
-  return `<p>${name}</p><ul aria-label="${name}">${items.join("")}</ul>`;
+  const heading = name === shelf ? "" : `<p>${name}</p>`;
+  return `${heading}<ul aria-label="${name}">${items.join("")}</ul>`;
 }
 
 /** @param {string} from @param {Group["pages"][number]} to */

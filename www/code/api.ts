@@ -71,4 +71,4 @@ export const apiTab = (system: string) => html`
   ${definitions(globals())}
   <h3>${t("Keys#editor")}</h3>
   ${definitions(keys())}
-  <p>${manualLink(`systems/${system}`, t("The manual has the workloads, services, faults and limits."))}</p>`;
+  <p>${manualLink(`reference/systems/${system}`, t("The manual has the workloads, services, faults and limits."))}</p>`;

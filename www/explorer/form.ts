@@ -36,7 +36,7 @@ export function controls(app: App, offer: Offer) {
     ])}
     ${goal === CONDITION ? condition(app) : null}
     <p id="search-error" role="alert">${explorer.error}</p>
-    ${goal === CONDITION ? html`<p class="muted">${link("scenario-format", t("How to write a condition"))}</p>` : null}
+    ${goal === CONDITION ? html`<p class="muted">${link("reference/scenario-format", t("How to write a condition"))}</p>` : null}
     ${method === "systematic" ? bounds(app, offer) : from === "start" ? varies(app) : null}`;
 }
 

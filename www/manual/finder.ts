@@ -2,7 +2,8 @@
  * The search of both the course and the manual.
  *
  * A query that names a subject, such as "quorum", first gets its definition and its lessons. All other entries
- * are ranked by how much of the query they have, where rare words count most.
+ * are ranked by how much of the query they have, where rare words count most. The reference and the pages for
+ * contributors come last, unless the query names one of their titles or identifiers.
  */
 
 import { type Entry, isInManual } from "./entries.ts";
@@ -13,7 +14,7 @@ import { type Matches, SYNONYM, WordIndex } from "./word-index.ts";
 import { sentencesOf, type Word, Words } from "./words.ts";
 
 /** `rank` comes from `Names`, and goes before `score`. */
-export type Hit = { entry: Entry; rank: number[]; score: number };
+export type Hit = { entry: Entry; rank: number[]; score: number; comesLast: boolean };
 
 /** How the search understands what the reader typed. */
 export type Query = {
@@ -130,7 +131,8 @@ export class Finder {
     const least = SCORE_MIN * Math.max(...hits.map(({ score }) => score));
     const isNamed = ({ entry, rank }: Hit) => rank.length > 0 || entry.kind === "playground";
     const scored = hits.filter((hit) => !isNamed(hit) && hit.score >= least).sort(bestFirst);
-    return withoutRepeatedTerms([...hits.filter(isNamed), ...scored.slice(0, SCORED_MAX)].sort(bestFirst));
+    const best = withoutRepeatedTerms([...hits.filter(isNamed), ...scored.slice(0, SCORED_MAX)].sort(bestFirst));
+    return [...best.filter((hit) => !hit.comesLast), ...best.filter((hit) => hit.comesLast)];
   }
 
   /** Beside unknown words, the others must be about the field. Otherwise they would match only by chance. */
@@ -168,7 +170,9 @@ export class Finder {
     const bonus = QUOTE_BONUS * shareOf(names.quotedIn(words), found) + SENTENCE_BONUS * this.#bestSentence(entry, found) ** 2;
     const score = strength * coverage * (1 + bonus) * this.#weightOf(entry);
     const completed = sought.map((each) => each.completed);
-    return { entry, score, rank: isIdentifierOf(entry, text) ? [TIER.identifier] : names.rank(completed) };
+    if (isIdentifierOf(entry, text)) return { entry, score, rank: [TIER.identifier], comesLast: false };
+    const comesLast = entry.kind === "row" || (entry.kind === "reference" && !names.isTitle(completed));
+    return { entry, score, rank: names.rank(completed), comesLast };
   }
 
   /** The greatest share of the query that stands in one sentence or name. */

@@ -222,6 +222,16 @@ test("a term's definition, lesson and guide come before the reference", () => {
   assert.ok(kinds.slice(0, 4).includes("guide"), String(kinds));
 });
 
+test("the reference and the pages for contributors come after the course and the guide", () => {
+  for (const query of ["election timeout", "seed", "How do I embed a lesson?"]) {
+    const isOutsideGuide = ({ file }) => /^docs.(reference|development|architecture|contributing|changelog)/.test(file);
+    const found = english.find(query).filter(({ kind, title }) => kind !== "row" && title !== "What to try");
+    const first = found.findIndex(isOutsideGuide);
+    assert.ok(first > 0, query);
+    assert.ok(found.slice(first).every(isOutsideGuide), query);
+  }
+});
+
 test("the word itself comes before its stem, and that before longer words", async () => {
   const { Finder } = await importFromPage(["manual/finder.ts"]);
   const section = (text) => ({ kind: "section", file: "", id: "", within: "", title: "", text });

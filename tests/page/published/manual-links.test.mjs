@@ -28,30 +28,30 @@ test("Help, Share and the trace dialog link to published pages of the manual", a
     "index",
     "embedding",
     "publishing",
-    "command-line",
+    "reference/command-line",
     "maelstrom",
     "explorer",
-    "javascript",
-    "performance",
-    "trace-format",
+    "reference/javascript",
+    "development/performance",
+    "reference/trace-format",
     "scenario-format",
-    "histories",
-    "translating",
-    "adding-a-system",
+    "reference/histories",
+    "development/translating",
+    "development/adding-a-system",
   ]);
   await page.getByRole("button", { name: "Share" }).click();
   await page.getByRole("dialog").getByText("Embed", { exact: true }).click();
   await linksTo(["embedding"]);
   await page.getByRole("button", { name: "Course" }).click();
   await page.getByRole("button", { name: "Paste a trace…" }).click();
-  await linksTo(["trace-format"]);
+  await linksTo(["reference/trace-format"]);
 });
 
 test("the manual is accessible and fits a phone", async (t) => {
   for (const [name, theme] of [
     ["index", "light"],
     ["embedding", "dark"],
-    ["systems/rpc", "light"],
+    ["reference/systems/rpc", "light"],
   ]) {
     const visit = await lab.visit(t, { path: `docs/${name}.html`, size: sizes.phone, theme, started: false });
     await visit.assertAccessible();
@@ -85,25 +85,38 @@ test("the manual's links within the site lead to existing files and headings, an
   assert.ok(pages.size >= 9 && pages.has(`${lab.url}docs/systems/store.html`));
 });
 
+/** The HTML of a page and of the pages that succeed it. @param {URL} url */
+async function withSuccessors(url) {
+  const response = await fetch(url);
+  assert.equal(response.status, 200, url.href);
+  const html = await response.text();
+  const [, successor] = /id="manual-successor" href="(.*?)"/.exec(html) ?? [];
+  return successor ? html + (await withSuccessors(new URL(successor, url))) : html;
+}
+
 test("every published address of the manual still leads to its page and section", async () => {
   const list = await readFile(new URL("../../released/manual.txt", import.meta.url), "utf8");
   for (const line of list.trim().split("\n")) {
     const [file, ...sections] = line.split(" ");
-    const response = await fetch(`${lab.url}docs/${file}`);
-    const html = await response.text();
-    assert.equal(response.status, 200, file);
+    const html = await withSuccessors(new URL(`docs/${file}`, lab.url));
     for (const section of sections) assert.ok(html.includes(`id="${section}"`), `${file}#${section}`);
   }
 });
 
-test("the old address of a section that has moved shows a link to its new place", async (t) => {
+test("the old address of a page, section or row opens its new place, and Back returns", async (t) => {
   const { page } = await lab.visit(t, { path: "docs/index.html", started: false });
   for (const [from, to] of [
+    ["performance.html#top", "development/performance.html#top"],
     ["stores.html#the-ap-store", "systems/store.html#the-ap-store"],
-    ["scenario-format.html#system-rpc", "systems/rpc.html#names"],
+    ["stores.html#requests", "reference/systems/store.html#requests"],
+    ["embedding.html#messages", "reference/embedding.html#messages"],
+    ["embedding.html#scorm-packages", "embedding.html#scorm-packages"],
+    ["systems/router.html#settings--ttl_us", "reference/systems/router.html#settings--ttl_us"],
   ]) {
-    await page.goto(`${lab.url}docs/${from}`);
-    await page.locator(":target + a").click();
-    await page.waitForURL(`${lab.url}docs/${to}`);
+    await page.goto(`${lab.url}docs/${from}`, { waitUntil: "commit" });
+    await page.locator("body:not(:has([data-whole])) :target").waitFor({ state: "attached" });
+    assert.equal(page.url(), `${lab.url}docs/${to}`);
+    await page.goBack();
+    assert.equal(page.url(), `${lab.url}docs/index.html`);
   }
 });

@@ -67,6 +67,17 @@ test("the search says when it cannot load, and when nothing matches", async (t) 
   await page.getByRole("status").getByText("Nothing was found for “<b>xylophone</b>”").waitFor();
 });
 
+test("the sidebar folds the reference and the pages for contributors, except on their own pages", async (t) => {
+  const { page } = await lab.visit(t, { path: "docs/index.html", size: sizes.laptop, started: false });
+  const sidebar = page.getByRole("navigation", { name: "Contents" });
+  const shown = () => sidebar.getByRole("link", { name: /^(Testing|Events|Architecture)$/ }).allTextContents();
+  assert.deepEqual(await shown(), ["Testing"]);
+  await sidebar.getByText("Reference", { exact: true }).press("Enter");
+  await sidebar.getByRole("link", { name: "Events", exact: true }).click();
+  await page.waitForURL("**/reference/events.html");
+  assert.deepEqual(await shown(), ["Testing", "Events"]);
+});
+
 test("on a phone, the sidebar and the outline open from the header", async (t) => {
   const { page } = await lab.visit(t, { path: "docs/index.html", size: sizes.phone, started: false });
   await page.getByRole("button", { name: "Contents" }).click();
