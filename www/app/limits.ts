@@ -1,4 +1,8 @@
-/** What the reader is limited to: an embed's time range and choice of actions, and the rules of a challenge. */
+/**
+ * What the reader is limited to: an embed's time range and choice of actions, and the rules of a challenge.
+ *
+ * The App's parts `actions` and `time` enforce the limits. A control reads them only to decide what to offer.
+ */
 
 import type { Action, Challenge } from "../netsplit.js";
 

@@ -1,4 +1,8 @@
-/** A learner's visit to an assignment. It joins the platform's record with the browser's copy, and keeps both up to date. */
+/**
+ * A learner's visit to an assignment. It joins the platform's record with the browser's copy, and keeps both up to date.
+ *
+ * The package shows a pass only after the platform has received it.
+ */
 
 import type { Progress } from "../embed/assignment.ts";
 import { LocalCopy, type Places } from "./scorm-copy.ts";

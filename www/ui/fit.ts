@@ -1,4 +1,9 @@
-/** Ways to keep content within a row of fixed size. */
+/**
+ * Ways to keep content within a row of fixed size.
+ *
+ * The picture keeps its height during a lesson, so rows do not wrap or appear later. Their content shrinks or goes under More,
+ * and forms open over or beside the picture. Only a phone's page scrolls instead.
+ */
 
 import type { Item } from "./menu.ts";
 
