@@ -116,7 +116,7 @@ test("after one visit, which downloads each module once, the lab works offline i
   await page.goto(`${site.url}lab/docs/publishing.html`);
   const isStored = () =>
     page.evaluate(async () =>
-      (await Promise.all(["search.json", "translating.html"].map((path) => caches.match(path)))).every(Boolean),
+      (await Promise.all(["search.json", "development/translating.html"].map((path) => caches.match(path)))).every(Boolean),
     );
   await until(page, isStored, Boolean);
   await site.stop();
