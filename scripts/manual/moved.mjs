@@ -12,7 +12,7 @@ const RENAMED = [["docs/stores.md", "docs/systems/store.md"]];
 export function successorsOf(documents) {
   const successors = new Map(RENAMED);
   for (const path of documents) {
-    if (SHELF.test(path)) successors.set(path.replace(SHELF, "docs/"), path);
+    if (SHELF.test(path) && path.endsWith(".md")) successors.set(path.replace(SHELF, "docs/"), path);
   }
   return successors;
 }

@@ -6,8 +6,6 @@ import { published } from "./paths.mjs";
 
 /** The chapters of a system's page that explain it. */
 const GUIDE_CHAPTERS = ["The problem", "How it works"];
-/** This chapter repeats the titles and questions of lessons, which have entries of their own. */
-const LESSON_LIST = "What to try";
 
 /**
  * @param {string} path @param {Section[]} sections @param {import("./contents.mjs").Group[]} contents
@@ -30,7 +28,7 @@ export function pageEntries(path, sections, contents) {
 
 /** @param {string} shelf @param {string} chapter is empty for a page's opening */
 function kindOf(shelf, chapter) {
-  if (shelf !== GUIDE || chapter === LESSON_LIST) return "reference";
+  if (shelf !== GUIDE) return "reference";
   if (chapter === "") return "page";
   return GUIDE_CHAPTERS.includes(chapter) ? "guide" : "section";
 }

@@ -3,7 +3,7 @@
  *
  * A query that names a subject, such as "quorum", first gets its definition and its lessons. All other entries
  * are ranked by how much of the query they have, where rare words count most. The reference and the pages for
- * contributors come last, unless the query names one of their titles or identifiers.
+ * contributors come last, unless the query contains one of their titles or is one of their identifiers.
  */
 
 import { type Entry, isInManual } from "./entries.ts";
@@ -171,7 +171,7 @@ export class Finder {
     const score = strength * coverage * (1 + bonus) * this.#weightOf(entry);
     const completed = sought.map((each) => each.completed);
     if (isIdentifierOf(entry, text)) return { entry, score, rank: [TIER.identifier], comesLast: false };
-    const comesLast = entry.kind === "row" || (entry.kind === "reference" && !names.isTitle(completed));
+    const comesLast = entry.kind === "row" || (entry.kind === "reference" && names.quotedIn(completed).length === 0);
     return { entry, score, rank: names.rank(completed), comesLast };
   }
 

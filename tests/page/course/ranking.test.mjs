@@ -223,13 +223,17 @@ test("a term's definition, lesson and guide come before the reference", () => {
 });
 
 test("the reference and the pages for contributors come after the course and the guide", () => {
-  for (const query of ["election timeout", "seed", "How do I embed a lesson?"]) {
+  for (const query of ["heartbeat", "seed", "exit status"]) {
     const isOutsideGuide = ({ file }) => /^docs.(reference|development|architecture|contributing|changelog)/.test(file);
-    const found = english.find(query).filter(({ kind, title }) => kind !== "row" && title !== "What to try");
+    const found = english.find(query).filter(({ kind }) => kind !== "row");
     const first = found.findIndex(isOutsideGuide);
     assert.ok(first > 0, query);
     assert.ok(found.slice(first).every(isOutsideGuide), query);
   }
+});
+
+test("a query with the title of a reference page finds that page early", () => {
+  assert.ok(english.find("Jepsen history").slice(0, 3).map(nameOf).includes("histories#"));
 });
 
 test("the word itself comes before its stem, and that before longer words", async () => {

@@ -97,6 +97,8 @@ test("Help opens the manual inside the file, with its links and pictures", async
   await page.locator("dialog a").first().click();
   await page.getByRole("heading", { level: 1, name: "HotStuff" }).waitFor();
   assert.equal(await page.getByRole("link", { name: "hotstuff/play" }).first().getAttribute("href"), `${FILE}#hotstuff/play`);
+  await page.goto(`${FILE}?manual=embedding.html#messages`, { waitUntil: "commit" });
+  await page.getByRole("heading", { level: 2, name: "Messages" }).waitFor();
   await page.getByRole("link", { name: "Overview" }).click();
   await pictureIn(page, "main img");
   await page.getByRole("link", { name: "Open the lab" }).first().click();
