@@ -109,10 +109,12 @@ export class Time {
   /** @param elapsed milliseconds */
   advance(elapsed: number) {
     const lab = this.run.need();
-    if (this.#reachesLimit(elapsed)) return void this.#stopAtLimit();
+    const untilLimit = this.#msUntilLimit();
+    // A lesson may end within the last frame, so that frame is played. With pacing, ever shorter frames would never arrive.
+    if (untilLimit <= (this.isPaced ? elapsed : 0)) return void this.#stopAtLimit();
     // A chain of events ends in a pause of its own.
     lab.setPacing(this.isPaced && !this.#nextDue);
-    const [tick, wasWatched] = [lab.tick(Math.min(elapsed, this.#msUntilDue())), this.watched !== null];
+    const [tick, wasWatched] = [lab.tick(Math.min(elapsed, untilLimit, this.#msUntilDue())), this.watched !== null];
     if (tick.paused_by === "step" && this.#isBeforePrediction) {
       tick.paused_by = null;
       lab.play();
@@ -182,10 +184,12 @@ export class Time {
     return by_event ? Infinity : Math.max(1, due_us - at_us) / speed;
   }
 
-  /** Whether playing for this many milliseconds would pass the end of an embed's time range. */
-  #reachesLimit(elapsed: number) {
+  /** The playing time up to the end of an embed's time range. */
+  #msUntilLimit() {
     const { at_us, speed, by_event, playing, busy } = this.run.need().cursor();
-    return playing && !busy && (by_event ? this.#nextIsBeyond : at_us + elapsed * speed >= this.run.embedLimits.to_us);
+    if (!playing || busy) return Infinity;
+    if (by_event) return this.#nextIsBeyond ? 0 : Infinity;
+    return (this.run.embedLimits.to_us - at_us) / speed;
   }
 
   #askForTurn() {

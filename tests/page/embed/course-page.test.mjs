@@ -3,10 +3,11 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
+import { playToEnding } from "../support/drag.mjs";
 import { BINARY, laboratory, serve } from "../support/harness.mjs";
 import { ask, frame, hostPage } from "../support/host-page.mjs";
 import { misplaced } from "../support/layout.mjs";
-import { until } from "../support/reading.mjs";
+import { settled, until } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -51,6 +52,15 @@ test("a time range opens at its start, and no message, key or playback leaves it
   await embed.locator(".play").press("Home");
   await reaches(page, FROM);
   assert.equal(await after({ type: "open", address: "raft/split-vote" }), FROM);
+});
+
+test("at the highest speed, a lesson stops at its ending before the time range ends", async (t) => {
+  const { page } = await lab.visit(t, { path: "embed.html?story=1&to=5s#raft/leader-crash", calm: true });
+  await settled(page);
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.time.setSpeed(1e8));
+  await playToEnding(page);
+  const { at_us } = await page.evaluate(() => document.querySelector("netsplit-lab").app.lab.cursor());
+  assert.ok(at_us < 5e6, `stopped at ${at_us}`);
 });
 
 test("only the chosen actions are offered, and the others are refused", async (t) => {
