@@ -15,6 +15,16 @@ const TAKEAWAY = "<i>Three</i> of {five} are enough.";
 const press = (page, name) => page.getByRole("button", { name, exact: true }).click();
 const field = (page, name) => page.getByRole("textbox", { name });
 
+async function playPartition(page) {
+  await page.evaluate(async () => {
+    const { actions, time } = document.querySelector("netsplit-lab").app;
+    await actions.act({ cut: { islands: [[0, 1]] } });
+    time.pause();
+    await time.seekTime(2_000_000);
+  });
+  await page.waitForURL(/#v1\./);
+}
+
 async function openForm(page) {
   await press(page, "Share");
   await press(page, "Make a lesson");
@@ -29,13 +39,7 @@ async function savedFile(page) {
 
 test("a played partition becomes a lesson, and trying, reloading or reopening it loses nothing", async (t) => {
   const { page } = await lab.visit(t, { path: "?view=log#raft/play", calm: true });
-  await page.evaluate(async () => {
-    const { actions, time } = document.querySelector("netsplit-lab").app;
-    await actions.act({ cut: { islands: [[0, 1]] } });
-    time.pause();
-    await time.seekTime(2_000_000);
-  });
-  await page.waitForURL(/#v1\./);
+  await playPartition(page);
   await openForm(page);
   await field(page, "Title").fill(TITLE);
   await field(page, "Before step 1,").fill(CAPTION);
@@ -99,4 +103,19 @@ test("a played partition becomes a lesson, and trying, reloading or reopening it
   await openForm(other);
   await press(other, "Edit only the lesson's texts");
   assert.equal(await savedFile(other), file.replace(EXPLANATION, "Revised."));
+});
+
+test("on a phone, the caption of a lesson that is being tried ends above the time bar", async (t) => {
+  const { page } = await lab.visit(t, { path: "#raft/play", calm: true, touch: true });
+  await playPartition(page);
+  await openForm(page);
+  await field(page, "Title").fill(TITLE);
+  await field(page, "Before step 1,").fill(`${EXPLANATION} `.repeat(5));
+  await press(page, "Try it");
+  await page.locator(".lesson-trial").waitFor();
+  await page.setViewportSize({ width: 360, height: 740 });
+  await settled(page);
+  const caption = await page.locator(".caption-text", { hasText: EXPLANATION }).boundingBox();
+  const timeBar = await page.locator("netsplit-time").boundingBox();
+  assert.ok(caption.y + caption.height <= timeBar.y, JSON.stringify({ caption, timeBar }));
 });
