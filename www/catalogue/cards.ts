@@ -47,7 +47,7 @@ export const cardsOf = ({ wasm }: App, ids: (string | null)[]) =>
 
 export const variantsOf = ({ wasm }: App, { id }: Card) => wasm.listed.filter(({ parent }) => parent === id);
 
-export const finishedWord = ({ kind }: Card) => (kind === "challenge" || kind === "exercise" ? t("Solved") : t("Finished"));
+const finishedWord = ({ kind }: Card) => (kind === "challenge" || kind === "exercise" ? t("Solved") : t("Finished"));
 
 export const minutesOf = ({ minutes }: Card) => t("{n} min", { n: minutes });
 

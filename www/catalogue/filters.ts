@@ -55,7 +55,7 @@ export function inTeachingOrder({ wasm: { listed, course } }: App): Card[] {
 }
 
 /** The id and name of each system, in teaching order. */
-export const systemsOf = (app: App) => [...new Map(inTeachingOrder(app).map(({ system, system_name }) => [system, system_name]))];
+const systemsOf = (app: App) => [...new Map(inTeachingOrder(app).map(({ system, system_name }) => [system, system_name]))];
 
 export class Filters {
   #filters;

@@ -26,7 +26,7 @@ export async function judge(lab, code, firstSeed = 1) {
  * A name quotes the changed line, as in `no save: await node.save(count);`. Equal names get numbers: `no save 2: …`.
  * @returns {{ name: string, code: string }[]}
  */
-export function mutantsOf(code) {
+function mutantsOf(code) {
   const tree = parse(code, { ecmaVersion: "latest", allowAwaitOutsideFunction: true, locations: true });
   const [lines, counts] = [code.split("\n"), new Map()];
   const mutant = (kind, { start, loc }, end, replacement) => {

@@ -8,14 +8,14 @@ import { constants, createGzip } from "node:zlib";
 import { DIST, stopHost } from "./harness.mjs";
 
 /** Fast 3G as DevTools and Lighthouse define it: 1.6 Mbit/s and 150 ms, both with the factors by which a throttled browser differs from a network. */
-export const FAST_3G = {
+const FAST_3G = {
   offline: false,
   latency: 150 * 3.75,
   downloadThroughput: (1.6 * 1024 * 1024 * 0.9) / 8,
   uploadThroughput: (750 * 1024 * 0.9) / 8,
 };
 /** How much slower the processor is made: Lighthouse's telephone. */
-export const CPU_SLOWDOWN = 4;
+const CPU_SLOWDOWN = 4;
 
 /**
  * @param page listens from now on
