@@ -65,8 +65,12 @@ test("a later stage has the earlier stages' rules, and its manual does not lead 
   await embed.locator("summary", { hasText: "Build Raft 1" }).waitFor();
   assert.equal(await embed.locator(".fold .exercise-rules").count(), 2);
   await page.goto(await embed.locator("a[href]").getAttribute("href"));
+  const waysToLab = page.locator('a[href]:not([href^="#"], [href*="links=0"])');
+  await page.locator("code", { hasText: "own/blank" }).first().waitFor();
+  assert.equal(await waysToLab.count(), 0);
+  await page.getByRole("link", { name: "The guide", exact: true }).click();
   await page.locator("code", { hasText: "own/raft-persistence" }).first().waitFor();
-  assert.equal(await page.locator('a[href]:not([href^="#"], [href*="links=0"])').count(), 0);
+  assert.equal(await waysToLab.count(), 0);
 });
 
 test("a prediction is reported and resumes, but not for another learner", async (t) => {
