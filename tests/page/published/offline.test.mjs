@@ -17,7 +17,7 @@ after(() => browser.close());
 
 /** The built site, with only one scenario's pictures and two pages of the manual. */
 const PART =
-  /^(index\.html|embed\.html|netsplit(\.js|_bg\.wasm)|modules\/raft.+|lab\/.*\.(js|wasm)|styles\/.+|data\/(words|course|search)\/.+|data\/pictures\/raft-leader-crash\..*|docs\/(publishing\.html|translating\.html|manual\.js|search\.json))$/;
+  /^(index\.html|embed\.html|netsplit(\.js|_bg\.wasm)|modules\/raft.+|lab\/.*\.(js|wasm)|styles\/.+|data\/(words|course|search)\/.+|data\/pictures\/raft-leader-crash\..*|docs\/(publishing\.html|development\/translating\.html|manual\.js|search\.json))$/;
 const built = new Map();
 for (const path of await readdir(DIST, { recursive: true }))
   if (PART.test(path)) built.set(path, await readFile(join(DIST, path)));
