@@ -218,16 +218,23 @@ test("while branches are compared the page says how far it is, and shows what it
   await page.locator(".st-note", { hasText: "Comparing" }).waitFor({ state: "hidden" });
 });
 
-test("its picture is what Share gives", async (t) => {
-  const { page } = await lab.visit(t, there);
-  await ready(page);
-  await page.getByRole("button", { name: "Share" }).click();
+async function svgSavedBy(page, role) {
   const download = page.waitForEvent("download");
-  await page.getByRole("button", { name: "Save a picture (SVG)" }).click();
+  await page.getByRole(role, { name: "Save a picture (SVG)" }).click();
   const stream = await (await download).createReadStream();
   let svg = "";
   for await (const chunk of stream) svg += chunk;
   assert.match(svg, /^<svg/);
   assert.match(svg, /client 1/);
-  assert.ok((svg.match(/<title|aria-label/g) ?? []).length > 20, "events have names");
+  return svg;
+}
+
+test("Tools saves its picture with the events' names, and Share saves a still with a description", async (t) => {
+  const { page } = await lab.visit(t, there);
+  await ready(page);
+  await diagram(page).getByRole("button", { name: "Tools…" }).click();
+  const picture = await svgSavedBy(page, "menuitem");
+  assert.ok((picture.match(/<title|aria-label/g) ?? []).length > 20, "events have names");
+  await page.getByRole("button", { name: "Share" }).click();
+  assert.match(await svgSavedBy(page, "button"), /<title>[^<]*space-time diagram/i);
 });
