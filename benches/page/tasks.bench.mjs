@@ -119,7 +119,7 @@ async function openTrace(page) {
 }
 
 async function hideLane(page) {
-  await page.locator("netsplit-foreign").getByRole("button", { name: "More…" }).click();
+  await page.locator("netsplit-foreign").getByRole("button", { name: "Tools…" }).click();
   await page.getByRole("menuitem", { name: "Lanes…" }).click();
   await page.locator("netsplit-foreign netsplit-space-time").evaluate((diagram) => diagram.removeAttribute("data-whole"));
   await page.getByRole("checkbox").first().uncheck();
