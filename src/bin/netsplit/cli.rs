@@ -56,7 +56,7 @@ The npm package has two more programs:
   npx netsplit-page serve                   Serve the lab and its manual
   npx netsplit-grade EXERCISE FOLDER        Grade a class
 
-The manual is in docs/, in the source and on the served site. Start with its page command-line.";
+The manual is in docs/, in the source and on the served site. Start with its page reference/command-line.";
 
 /// A distributed-systems laboratory: real protocol cores in a deterministic world.
 #[derive(Parser)]
