@@ -8,10 +8,11 @@ import { importFromPage } from "../support/in-node.mjs";
 const { scenarios, course } = await headless();
 const WALKTHROUGHS = course().playgrounds.flatMap(({ walkthrough }) => walkthrough ?? []);
 
-/** An entry as `student-questions.txt` names it. */
+/** An entry as `student-questions.txt` names it. A page of the reference has its shelf in front, as it may share a name with the guide's. */
 function nameOf({ kind, file, id, title }) {
   if (kind === "term" || kind === "question") return `~${title.toLowerCase()}`;
-  if (file.startsWith("docs/")) return `${/([\w-]+)\.html/.exec(file)[1]}#${id === "top" ? "" : id}`;
+  const shelf = file.startsWith("docs/reference/") ? "reference/" : "";
+  if (file.startsWith("docs/")) return `${shelf}${/([\w-]+)\.html/.exec(file)[1]}#${id === "top" ? "" : id}`;
   return WALKTHROUGHS.includes(id) ? id.replace(/\/.*/, "/walkthrough") : id;
 }
 
@@ -233,7 +234,7 @@ test("the reference and the pages for contributors come after the course and the
 });
 
 test("a query with the title of a reference page finds that page early", () => {
-  assert.ok(english.find("Jepsen history").slice(0, 3).map(nameOf).includes("histories#"));
+  assert.ok(english.find("Jepsen history").slice(0, 3).map(nameOf).includes("reference/histories#"));
 });
 
 test("the word itself comes before its stem, and that before longer words", async () => {

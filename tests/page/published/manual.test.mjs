@@ -41,9 +41,9 @@ test("the search finds subjects, settings and mistyped words, by keyboard", asyn
   const { page } = visit;
   await page.keyboard.press("Control+k");
   for (const [query, place] of [
-    ["fencing token", "systems/lock.html"],
+    ["fencing token", "docs/systems/lock.html"],
     ["Why is DNS failover so slow?", "index.html#router/region-down"],
-    ["hotstuff", "systems/hotstuff.html#top"],
+    ["hotstuff", "docs/systems/hotstuff.html#top"],
     ["scorm", "embedding.html#scorm-packages"],
     ["translati", "translating.html"],
     ["lecturres", "lecturers.html"],
