@@ -1,7 +1,7 @@
 //! A run that starts from a given state, as an exam question does: Raft's logs, or a diagram of events.
 //!
 //! The state is part of the plan, so such a run is an ordinary one. A system's [`Question`] reads it from typed text, and answers
-//! the usual questions about it.
+//! the usual questions about it. Whether the answers are hidden is a matter of display, and never part of the plan.
 
 use super::ViewInput;
 use super::past::Past;
