@@ -304,3 +304,32 @@ fn a_process_whose_disk_was_emptied_counts_under_a_new_name() {
     assert_eq!(verdicts(0), Vec::<String>::new());
     assert!(!verdicts(1).is_empty(), "names from an emptied disk are used twice");
 }
+
+/// Three clients that use one key at three replicas.
+fn one_key(mix: &[(&str, u32)]) -> Plan {
+    let mut plan = quiet("clock", Cluster { servers: 3, clients: 3 }, &[("versions", 1)], &[]);
+    let mix = mix.iter().map(|(verb, weight)| ((*verb).to_owned(), *weight)).collect();
+    plan.workload.generator =
+        Some(Generator { start_us: 100 * MS, end_us: 20 * SECOND, every_us_min: 100 * MS, every_us_max: 200 * MS, keys: 1, mix });
+    plan
+}
+
+#[test]
+fn every_blind_write_stays_as_a_sibling() {
+    let run = run(&one_key(&[("put", 1)]), 22 * SECOND);
+    assert!(run.operation_count() > 350);
+    assert_eq!(field(&*run, NodeId(0), "siblings"), Some(FieldValue::Int(run.operation_count() as i64)));
+    assert_eq!(others(&*run, Status::Holds), [""; 0]);
+}
+
+#[test]
+fn siblings_that_multiply_stop_their_replicas_at_the_limit() {
+    let plan = Plan { mutants: vec!["tick_on_read".to_owned()], ..one_key(&[("put", 1), ("get", 3)]) };
+    let run = run(&plan, 20 * SECOND);
+    assert_eq!(run.fallen(), 1);
+    for server in (0..3).map(NodeId) {
+        assert!(matches!(field(&*run, server, "siblings"), Some(FieldValue::Int(..=2_000))));
+    }
+    let stopped = run.nodes().iter().filter(|node| node.status != netsplit::contract::inspect::NodeStatus::Running).count();
+    assert!(stopped >= 2, "one replica alone creates no siblings by reading");
+}

@@ -93,7 +93,7 @@ pub static ENTRY: Entry = Entry {
 ]);
 
 /// Version of the behaviour: bumped whenever a pinned fingerprint changes.
-pub const BEHAVIOUR: u32 = 5;
+pub const BEHAVIOUR: u32 = 6;
 /// Behavior that differs from earlier versions.
 pub(super) const CORRECTIONS: &[Correction] = &[
     Correction {

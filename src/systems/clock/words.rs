@@ -311,6 +311,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("clock.conflict", "{me} detects a conflict: {key} has {siblings} concurrent values, called siblings."),
     ("clock.conflict.under.tick_on_read", "{me} takes {siblings} values of {key} for concurrent and keeps them as siblings."),
     ("clock.reads", "{me} returns {siblings} {siblings|value|siblings} for {key} to {client}."),
+    ("clock.too-many-siblings", "{me} stops: {key} would exceed the lab's limit of {most} siblings."),
     // TrueTime
     ("clock.waits", "{me} timestamps {client}'s transaction {seq} and waits {wait}, until that time has definitely passed."),
     (

@@ -156,27 +156,29 @@ impl Versions {
         for key in keys {
             let Some(object) = replica.object(key) else { continue };
             now.insert(key, object.clone());
-            let before = known.get(&key).filter(|_| !starts);
-            if before.is_none_or(|before| !Arc::ptr_eq(before, object)) && !self.lost {
-                self.check(event, node, key, before.map(|before| &**before), object, violations);
+            let before = known.get(&key).filter(|_| !starts).cloned().unwrap_or_default();
+            if !Arc::ptr_eq(&before, object) && !self.lost && !violations.has(PropertyId::Siblings) {
+                self.check(event, node, key, &before, object, violations);
             }
         }
         self.replicas[node.index()] = (replica.changes(), now);
     }
 
-    fn check(&self, event: &Event, node: NodeId, key: u32, before: Option<&Object>, now: &Object, violations: &mut Violations) {
+    /// `before` has passed this check, so only the siblings that came or went can fail it.
+    fn check(&self, event: &Event, node: NodeId, key: u32, before: &Object, now: &Object, violations: &mut Violations) {
         let values: Vec<u64> = now.iter().map(|(_, value)| *value).collect();
-        let again = |at: usize| values[..at].contains(&values[at]);
-        let replaced = |value: u64| values.iter().any(|by| self.replaced_by(key, value, *by));
-        if let Some(at) = (0..values.len()).find(|at| again(*at) || replaced(values[*at])) {
-            self.violation(event, &notes::SIBLINGS_VIOLATED_FALSE, node, key, values[at], violations);
+        let added: Vec<u64> = now.without(before).map(|(_, value)| *value).collect();
+        for (at, value) in values.iter().enumerate() {
+            let is_added = added.contains(value);
+            let others = if is_added { &values } else { &added };
+            let is_repeated = is_added && values[..at].contains(value);
+            if is_repeated || others.iter().any(|by| self.replaced_by(key, *value, *by)) {
+                self.violation(event, &notes::SIBLINGS_VIOLATED_FALSE, node, key, *value, violations);
+                break;
+            }
         }
-        let gone = before
-            .into_iter()
-            .flat_map(|before| before.iter().map(|(_, value)| *value))
-            .find(|value| !self.has(now, key, *value));
-        if let Some(value) = gone {
-            self.lost_value(event, node, key, value, violations);
+        if let Some((_, gone)) = before.without(now).find(|(_, value)| !self.has(now, key, *value)) {
+            self.lost_value(event, node, key, *gone, violations);
         }
     }
 

@@ -67,18 +67,38 @@ impl<A, V> Default for Siblings<A, V> {
 impl<A: Ord + Clone, V: Clone> Siblings<A, V> {
     /// The context for a reader's next write: the combined history of these versions.
     pub fn context(&self) -> VersionVector<A> {
-        self.all.iter().fold(VersionVector::new(), |context, (version, _)| context.merged(&version.history()))
+        let mut context = VersionVector::new();
+        for (Dotted { dot, context: read }, _) in &self.all {
+            context.0.merge(&read.0);
+            context.0.set(dot.server.clone(), context.0.get(&dot.server).max(dot.n));
+        }
+        context
     }
 
     /// Adds a version and drops those it contains, or drops it if another contains it. `replaces` decides whether a given order
     /// makes a version obsolete.
     pub fn add(&mut self, version: Dotted<A>, value: V, replaces: impl Fn(Order) -> bool) {
-        if self.all.iter().any(|(known, _)| known.dot == version.dot || replaces(version.compare(known))) {
+        if self.with_dot(&version.dot).is_some() || self.all.iter().any(|(known, _)| replaces(version.compare(known))) {
             return;
         }
         self.all.retain(|(known, _)| !replaces(known.compare(&version)));
         let at = self.all.partition_point(|(known, _)| known.dot < version.dot);
+        // A disk keeps every state of an object, so spare capacity would double its size.
+        self.all.reserve_exact(1);
         self.all.insert(at, (version, value));
+    }
+
+    /// The siblings that `other` lacks.
+    pub(crate) fn without<'a>(&'a self, other: &'a Siblings<A, V>) -> impl Iterator<Item = &'a (Dotted<A>, V)>
+    where
+        V: PartialEq,
+    {
+        self.all.iter().filter(|sibling| other.with_dot(&sibling.0.dot) != Some(sibling))
+    }
+
+    fn with_dot(&self, dot: &Dot<A>) -> Option<&(Dotted<A>, V)> {
+        let at = self.all.binary_search_by(|(known, _)| known.dot.cmp(dot)).ok()?;
+        self.all.get(at)
     }
 
     /// Versions and values, by dot.

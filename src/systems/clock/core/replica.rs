@@ -17,6 +17,9 @@ use crate::node::{Effects, Input, Slot};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+/// A replica stops before a key gets more siblings. Each change saves the whole object, so memory grows with their square.
+const SIBLINGS_MAX: usize = 2_000;
+
 /// A replica.
 #[derive(Clone, Debug)]
 pub struct Replica {
@@ -106,11 +109,10 @@ impl Replica {
     fn get(&mut self, client: NodeId, seq: u32, key: u32, out: &mut Effects<Node>) {
         let mut object = self.known(key);
         let before = object.clone();
-        for at in 0..object.len() {
-            let next = self.next_dot(&object);
-            if let Some((version, _)) = object.iter_mut().nth(at) {
-                version.dot = self.config.rules.dot_after_read(version.dot, next);
-            }
+        let mut next = self.next_dot(&object);
+        for (version, _) in object.iter_mut() {
+            version.dot = self.config.rules.dot_after_read(version.dot, next);
+            next.n += 1;
         }
         if object != before {
             self.keep(key, object.clone(), None, out);
@@ -133,6 +135,9 @@ impl Replica {
         let dot = self.next_dot(&object);
         let context = self.config.rules.context_of_write(read, object.context());
         object.add(Dotted { dot, context }, value, replaces(self.config.rules));
+        if object.len() > SIBLINGS_MAX {
+            return out.exit(too_many_siblings(key));
+        }
         let siblings = object.len() as u64;
         self.keep(key, object, Some((client, seq)), out);
         out.send_after(client, Message::Stored { seq }, self.last_write);
@@ -148,6 +153,9 @@ impl Replica {
         let mut object = before.clone();
         for (version, value) in theirs.iter() {
             object.add(version.clone(), *value, replaces(self.config.rules));
+        }
+        if object.len() > SIBLINGS_MAX {
+            return out.exit(too_many_siblings(key));
         }
         if object != before {
             let siblings = object.len() as u64;
@@ -188,6 +196,10 @@ impl Replica {
             self.objects.keys().for_each(|key| self.tell(to, *key, out));
         }
     }
+}
+
+fn too_many_siblings(key: u32) -> Note {
+    Note::new(&notes::TOO_MANY_SIBLINGS, [u64::from(key), SIBLINGS_MAX as u64])
 }
 
 /// Whether this order makes a version obsolete, according to the `verdict` rule.

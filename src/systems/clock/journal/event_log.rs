@@ -365,7 +365,7 @@ impl EventLog {
             if read != Some(key) && old.is_some_and(|old| Arc::ptr_eq(old, &object)) {
                 continue;
             }
-            let new = object.iter().filter(|sibling| old.is_none_or(|old| old.iter().all(|known| known != *sibling))).last();
+            let new = old.and_then(|old| object.without(old).last());
             if let Some((version, value)) = new.or(object.iter().last()).cloned() {
                 self.push(event, node, activity, Subject::Version { key, version, value, object }, None);
             }
