@@ -14,6 +14,7 @@ fn scenario(system: &str, rest: &str) -> Compiled {
         "router" | "region" => "servers = 8,",
         "bus" => "",
         "pbft" => "servers = 4,",
+        "rpc" => "servers = 1,",
         _ => "servers = 3,",
     };
     let mode = if system == "region" { "choices.mode = 'one_writer'" } else { "" };
@@ -97,6 +98,54 @@ fn a_fault_that_does_nothing_is_named_with_its_reason() {
         let (found, path) = (notices(system, &faults(actions)), format!("plan.faults[{}]", actions.len() - 1));
         assert!(matches!(&found[..], [one] if one.starts_with(&path) && one.contains(reason)), "{actions:?}: {found:#?}");
     }
+}
+
+#[test]
+fn a_repair_is_named_unless_it_follows_its_fault() {
+    let ask = |request: &str| format!("request = {{ client = 'c1', ask = '{request}' }}");
+    let own = |fault: &str, repair: &str| [fault.to_owned(), repair.to_owned()];
+    let disk = |on: &str, off: &str| [on, off].map(|act| format!("disk = {{ node = 'S2', act.{act} }}"));
+    for (system, [fault, repair], reason) in [
+        ("router", ["drain Ireland", "undrain Ireland"].map(ask), "is not draining Ireland"),
+        ("router", ["fail Ireland 30", "fail Ireland 0"].map(ask), "no injected errors"),
+        ("router", ["slow Ireland 30", "slow Ireland 0"].map(ask), "no added delay"),
+        ("raft", disk("full = true", "full = false"), "does not have the fault"),
+        ("store", disk("torn-tail = '50 %'", "torn-tail = '0 %'"), "does not have the fault"),
+        ("lock", ["500", "0"].map(|ppm| format!("clock-rate = {{ node = 'S2', ppm = {ppm} }}")), "does not have the fault"),
+        ("rpc", ["5 ms", "0 s"].map(|time| format!("slow = {{ node = 'S1', service = '{time}', queue = 9 }}")), "does not have"),
+        ("pbft", ["silent", "truth"].map(|lie| format!("traitor = {{ node = 'S2', lie = '{lie}' }}")), "does not have the fault"),
+        ("raft", own("cut.isolate = 'S1'", "heal = []"), "None of these links"),
+        ("raft", own("channel.loss = '5 %'", "reset-channels = true"), "No earlier action"),
+    ] {
+        for list in ["faults", "actions"] {
+            let at = |time: &str, action: &str| format!("[[plan.{list}]]\nat = '{time}'\ndo.{action}\n");
+            let (alone, path) = (notices(system, &at("1 s", &repair)), format!("plan.{list}[0]"));
+            assert!(matches!(&alone[..], [one] if one.starts_with(&path) && one.contains(reason)), "{repair}: {alone:#?}");
+            assert_eq!(notices(system, &(at("300 ms", &fault) + &at("1 s", &repair))), [""; 0], "{repair}");
+        }
+    }
+}
+
+#[test]
+fn a_redrive_or_a_fix_without_its_cause_is_named() {
+    let repair = "system = { verb = 'repair', node = 'Fraud check' }";
+    let poison = "request = { client = 'c1', ask = 'poison book' }";
+    for (system, actions, reason) in [
+        ("bus", &["system = { verb = 'redrive', node = 'Bus' }"][..], "no dead letter"),
+        ("bus", &[repair], "no client sends a poison order"),
+        ("bus", &[poison, repair, repair], "can already read"),
+        ("rpc", &["request = { client = 'c1', ask = 'redrive x' }"], "no request for x"),
+    ] {
+        let found = notices(system, &faults(actions));
+        assert!(matches!(&found[..], [one] if one.contains(reason)), "{actions:?}: {found:#?}");
+    }
+}
+
+#[test]
+fn a_limit_at_which_a_node_stops_is_named() {
+    let traffic = "generator = { from = '10 ms', until = '2 s', every = '20 ms to 40 ms', keys = 1, mix = { put = 1, get = 3 } }";
+    let found = notices("clock", &format!("settings.versions = 1\nmutants = ['tick_on_read']\n{traffic}"));
+    assert!(matches!(&found[..], [one] if one.contains("limit of 2") && one.contains("000 siblings")), "{found:#?}");
 }
 
 #[test]

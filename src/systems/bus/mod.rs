@@ -56,6 +56,7 @@ pub(super) const HOOKS: Hooks = Hooks {
     decisive: decisive::EVENTS,
     board: board::spec,
     close_ups: &["saga"],
+    is_refusal: |key| key.starts_with("bus.nothing-to-"),
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     ..Hooks::NONE
 };
@@ -161,6 +162,7 @@ impl System for EventBus {
             .need(&[Condition::Own(&setup::HAS_EVENTS)]),
         Subject::Actions("bus.no-effect.redrive", |plan, verb, node| verb == "redrive" && setup::lacks_dead_letters(plan, node))
             .need(&[]),
+        Subject::Actions("bus.no-effect.repair", |plan, verb, _| verb == "repair" && !requests::has_poison(plan)).need(&[]),
         Subject::Settings(&["saga"]).need(&[Condition::NoDesign]),
         Subject::Rules(&["saves_inbox_with_effect", "inbox_key", "is_known"]).need(&[Condition::Is("inbox", 1)]),
         Subject::Rules(&["goes_on_after_failure"])

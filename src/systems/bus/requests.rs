@@ -9,7 +9,7 @@ use crate::base::NodeId;
 use crate::base::random::Sequence;
 use crate::contract::keys;
 use crate::pattern::Json;
-use crate::sim::plan::{Generator, Operation};
+use crate::sim::plan::{Action, Generator, Operation, Plan};
 
 pub(super) const VERBS: &[&str] = &["order", "download", "poison", "cancel", "publish"];
 pub(super) const ACTIONS: &[&str] = &["replay", "replay-to", "redrive", "fail", "decline", "repair", "edit-rule"];
@@ -113,6 +113,18 @@ pub(super) fn action(design: &Design, verb: &str, node: NodeId, args: &[u64], te
         ("repair", _) => only("consumers"),
         _ => only("the bus"),
     }
+}
+
+/// Whether any part of a plan can send a poison order.
+pub(super) fn has_poison(plan: &Plan) -> bool {
+    let actions = plan.faults.iter().map(|fault| &fault.action).chain(plan.interventions.iter().map(|done| &done.action));
+    let by_action = actions.filter_map(|action| match action {
+        Action::Request { operation, .. } => Some(&operation.verb),
+        _ => None,
+    });
+    let planned = plan.workload.operations.iter().map(|planned| &planned.operation.verb);
+    let generated = plan.workload.generator.iter().flat_map(|generator| &generator.mix).filter(|(_, weight)| *weight > 0);
+    by_action.chain(planned).chain(generated.map(|(verb, _)| verb)).any(|verb| verb == "poison")
 }
 
 pub(super) fn text(purchase: &Purchase) -> String {

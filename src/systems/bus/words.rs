@@ -235,6 +235,8 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("bus.drops-old", "{me} gives up on order {order} for {queue} at the age limit and drops it."),
     ("bus.replays", "{me} replays {n} archived {n|event|events} with new ids."),
     ("bus.redrives", "{me} takes {n} {n|message|messages} back from its dead-letter queue."),
+    ("bus.nothing-to-redrive", "{me} has no dead letter to take back."),
+    ("bus.nothing-to-repair", "{me} can already read poison messages."),
     // Queues
     ("bus.enqueues", "{me} accepts a message about order {order}."),
     ("bus.deduplicates", "{me} has seen this event of order {order} within five minutes, and drops the copy."),
@@ -442,6 +444,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("bus.no-effect.publish", "“publish” places only ordinary orders here."),
     ("bus.needs.events", "a design that declares events"),
     ("bus.no-effect.redrive", "A redrive has no effect here: its node has no dead-letter queue."),
+    ("bus.no-effect.repair", "A repair has no effect here: no client sends a poison order."),
     ("bus.needs.saga", "a design with a saga"),
     ("bus.needs.fifo-name", "a queue whose name ends in “.fifo”"),
     ("bus.rule-misses", "Rule “{rule}” does not match the event of order {order}. {reason}"),

@@ -51,10 +51,9 @@ use std::sync::{Arc, OnceLock};
 
 pub(super) const HOOKS: Hooks = Hooks {
     is_refusal: |key| {
-        matches!(
-            key,
-            "clock.not-ready" | "clock.owns-nothing" | "clock.has-share" | "clock.no-such-process" | "clock.keeps-silent"
-        )
+        let of_commands =
+            ["clock.not-ready", "clock.owns-nothing", "clock.has-share", "clock.no-such-process", "clock.keeps-silent"];
+        of_commands.contains(&key) || key == "clock.too-many-siblings"
     },
     playground: Some(&playground::SETUP),
     question: || Some(&given::QUESTION),

@@ -63,6 +63,8 @@ pub(super) const HOOKS: Hooks = Hooks {
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     is_always_told: |key| key.starts_with("router.payment-") || key == notes::CHANGE_UNKNOWN.key,
     summary: summary::of,
+    is_refusal: |key| [notes::HAS_NO_DRAIN.key, notes::HAS_NO_ERRORS.key, notes::HAS_NO_DELAY.key].contains(&key),
+    node_kinds: &NODE_KINDS,
     ..Hooks::NONE
 };
 

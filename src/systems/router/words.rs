@@ -154,10 +154,13 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("router.weighs.under.weight_zero_as_one", "{me} sets the weight of {region} to {weight}. It treats a weight of 0 as 1."),
     ("router.drains", "{me} drains {region}: new answers no longer include it."),
     ("router.ends-drain", "{me} stops draining {region}."),
+    ("router.has-no-drain", "{me} is not draining {region}."),
     // Regions
     ("router.is-full", "{me} is overloaded and rejects {count} {count|request|requests} from {client}."),
     ("router.starts-failing", "{me} now fails {percent} % of all requests."),
     ("router.is-repaired", "{me} works normally again."),
+    ("router.has-no-errors", "{me} has no injected errors to end."),
+    ("router.has-no-delay", "{me} has no added delay to end."),
     ("router.stays-slow", "{me} no longer fails requests, but still takes {by} longer for each."),
     ("router.keeps-failing", "{me} is no longer slow, but still fails {percent} % of all requests."),
     ("router.is-slowed", "{me} now takes {by} longer for each request."),

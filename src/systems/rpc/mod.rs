@@ -55,6 +55,7 @@ pub(super) const HOOKS: Hooks = Hooks {
     decisive: decisive::EVENTS,
     board: board::spec,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
+    is_refusal: |key| key == "rpc.nothing-to-redrive",
     failures: &["rpc.fails", "rpc.gives-up"],
     ..Hooks::NONE
 };

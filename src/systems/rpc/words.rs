@@ -182,6 +182,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ),
     ("rpc.stays-aside", "{me} already has {client}'s call {n} in the dead-letter queue, so attempt {attempt} changes nothing."),
     ("rpc.redrives", "{me} redrives {count} {count|request|requests} for {key} from the dead-letter queue to its worker."),
+    ("rpc.nothing-to-redrive", "{me} has no request for {key} in its dead-letter queue."),
     ("rpc.passes-on", "{me} forwards {client}'s call {n} (attempt {attempt}) as its own call {as}."),
     ("rpc.refuses", "{me} rejects {client}'s call {n} (attempt {attempt}) as invalid."),
     ("rpc.stops", "{me} cancels work on {client}'s call {n} because the caller is no longer waiting."),

@@ -2,6 +2,7 @@
 //! [`notices`](super::notices) about its settings.
 
 mod channels;
+mod node_faults;
 mod rehearsal;
 
 use super::notices::NoticeRow;

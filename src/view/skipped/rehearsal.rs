@@ -1,9 +1,11 @@
 //! Plays a plan without its checks, until it is known what happens to each of its items.
 
 use super::channels::{Changes, UnusedRules};
+use super::node_faults::NodeFaults;
 use super::{Extent, Item, NoticeRow};
 use crate::base::ids::PlaceKind;
 use crate::base::{EventId, Note, RunSide};
+use crate::contract::inspect::NodeStatus;
 use crate::contract::pair::part;
 use crate::contract::run::Run;
 use crate::sim::fault_counts::FaultKind;
@@ -41,16 +43,20 @@ struct Rehearsal<'a> {
     /// By run.
     changes: [Changes; 2],
     unused_rules: UnusedRules<'a>,
-    /// The times of the planned heals.
+    /// By run.
+    node_faults: [NodeFaults; 2],
+    /// The times of the heals.
     heals_us: Vec<u64>,
     awaits_generator: bool,
+    /// Set once a node has stopped at a limit of the lab, which leaves the rest of the plan without its effect.
+    limit: Option<NoticeRow>,
 }
 
 pub(super) fn notices(plan: &Plan, extent: Extent, lang: Lang) -> Vec<NoticeRow> {
     let Ok(mut run) = systems::open(plan) else { return Vec::new() };
     run.set_checking(false);
     let items = Item::all(plan);
-    let heals = plan.faults.iter().filter(|fault| matches!(fault.action, Action::Heal(_)));
+    let heals_us = items.iter().filter(|item| matches!(item.action, Action::Heal(_))).map(|item| item.at_us).collect();
     let mut rehearsal = Rehearsal {
         plan,
         lang,
@@ -61,11 +67,13 @@ pub(super) fn notices(plan: &Plan, extent: Extent, lang: Lang) -> Vec<NoticeRow>
         items,
         latest: 0,
         changes: Default::default(),
-        heals_us: heals.map(|fault| fault.at_us).collect(),
+        node_faults: RunSide::BOTH.map(|_| NodeFaults::at_start(plan)),
+        heals_us,
         awaits_generator: plan.workload.generator.is_some(),
+        limit: None,
     };
     let is_over = rehearsal.play(extent) && extent.is_end;
-    let mut rows = Vec::new();
+    let mut rows = Vec::from_iter(rehearsal.limit.take());
     for fates in &rehearsal.fates {
         if fates.iter().all(|fate| fate.event.is_none() || fate.notice.is_some()) {
             rows.extend(fates.iter().find_map(|fate| fate.notice.clone()));
@@ -109,7 +117,7 @@ impl Rehearsal<'_> {
                 return self.settle(index, RunSide::First, Fate { event: Some(EventId::NONE), notice });
             }
             Stepped::Acted(event) => {
-                self.reach(self.latest_recorded(), &event, None);
+                self.reach(self.latest_recorded(), &event, before.as_ref().map(Player::run));
                 event
             }
             Stepped::Event(event) => {
@@ -127,6 +135,7 @@ impl Rehearsal<'_> {
         }
         if let Some(note) = refusal.0 {
             self.blame(&event, &note);
+            self.notice_limit(&event, &note);
         }
     }
 
@@ -156,7 +165,7 @@ impl Rehearsal<'_> {
         self.fates[index].iter().any(|fate| fate.event.is_some())
     }
 
-    /// Records the event of an item. `before` is the run just before a planned heal.
+    /// Records the event of an item. `before` is the run just before a heal.
     fn reach(&mut self, index: usize, event: &Event, before: Option<&dyn Run>) {
         let which = event.id.which();
         let notice = if event.kind == EventKind::Missed { self.skipped(index, event) } else { self.idle(index, which, before) };
@@ -177,17 +186,21 @@ impl Rehearsal<'_> {
         Some(self.refused(index, &refusal, which))
     }
 
-    /// The notice for an action on the network that was accepted, but changes nothing.
+    /// The notice for an action that was accepted, but changes nothing.
     fn idle(&mut self, index: usize, which: RunSide, before: Option<&dyn Run>) -> Option<NoticeRow> {
         let item = &self.items[index];
+        // The page changes a partition or a link's loss by clearing it first, whether or not there is one.
+        let next = self.items.get(index + 1).filter(|next| item.list == "actions" && next.at_us == item.at_us);
+        let clears_first = next.is_some_and(|next| matches!(next.action, Action::Cut(_) | Action::Channel(_) | Action::Hold(_)));
         let (reason, hint) = match &item.action {
+            Action::Heal(_) if clears_first => return None,
             // Listing all links of a large partition is slow.
             Action::Heal(links) if links.is_empty() && !part(before?, which).cuts().is_empty() => return None,
             Action::Heal(_) if part(before?, which).links() == self.run(which).links() => {
                 ("skipped.heal", "`reset-channels` undoes a `channel` action, and `restart` a crash")
             }
             Action::ResetChannels => {
-                if self.changes[which.index()].reset() || item.list != "faults" {
+                if self.changes[which.index()].reset() || clears_first {
                     return None;
                 }
                 ("skipped.reset", "`heal` ends a partition, and a `channel` action overrides `plan.network`")
@@ -196,6 +209,7 @@ impl Rehearsal<'_> {
                 let other = words::exact_time(self.lang, self.changes[which.index()].add(item.at_us, rule)?);
                 return Some(self.notice(index, "skipped.overruled", ("other", &other), "put `reset-channels` before it"));
             }
+            action if self.node_faults[which.index()].is_needless(action) => ("skipped.repair", ""),
             _ => return None,
         };
         Some(self.notice(index, "skipped.idle", ("reason", words::word(self.lang, reason)), hint))
@@ -209,6 +223,15 @@ impl Rehearsal<'_> {
         if event.is_system_action() || matches!(self.items[index].action, Action::Request { .. }) {
             let reason = words::sentence(self.lang, note, event.node(), &Names::of(self.run(which)));
             self.fates[index][which.index()].notice = Some(self.notice(index, "skipped.idle", ("reason", &reason), ""));
+        }
+    }
+
+    /// A node that ends its process with a refusal has reached a limit.
+    fn notice_limit(&mut self, event: &Event, note: &Note) {
+        let run = self.run(event.id.which());
+        if self.limit.is_none() && event.node().is_some_and(|node| run.status(node) != Some(NodeStatus::Running)) {
+            let text = words::sentence(self.lang, note, event.node(), &Names::of(run));
+            self.limit = Some(NoticeRow { path: "plan".to_owned(), name: None, text, hint: String::new() });
         }
     }
 

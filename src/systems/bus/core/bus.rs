@@ -179,7 +179,7 @@ impl Bus {
         match request {
             Request::Replay(rules) => self.replay(now, rules, out),
             Request::Redrive => {
-                out.note(note(&notes::REDRIVES, [self.dead.len() as u32]));
+                out.note(notes::redrive(self.dead.len()));
                 self.write(Record::Redriven { wall_us: now.wall_us }, out);
             }
             Request::EditRule(rule, pattern) => self.write(Record::Rule(rule, pattern), out),

@@ -94,6 +94,9 @@ impl Consumer {
             Input::Request { request: Request::Fail, .. } => self.failing += 1,
             Input::Request { request: Request::Decline, .. } => self.state.declining += 1,
             Input::Request { request: Request::Repair, .. } => {
+                if self.survives_poison {
+                    out.note(note(&notes::NOTHING_TO_REPAIR, []));
+                }
                 self.survives_poison = true;
                 out.persist(Record::Repaired);
             }

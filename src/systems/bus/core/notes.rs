@@ -66,6 +66,10 @@ note_kinds! {
     REPLAYS = "bus.replays", Story, Some("replay_slice"), ["n": Int];
     /// The bus or a queue takes its dead letters back.
     REDRIVES = "bus.redrives", Story, None, ["n": Int];
+    /// The bus or a queue has no dead letter to take back.
+    NOTHING_TO_REDRIVE = "bus.nothing-to-redrive", Story, None, [];
+    /// A consumer without the bug gets the repair for it.
+    NOTHING_TO_REPAIR = "bus.nothing-to-repair", Story, None, [];
 
     // Queues
     /// A queue accepts a message.
@@ -159,4 +163,9 @@ note_kinds! {
 /// A note whose arguments are all small numbers.
 pub(super) fn note<const K: usize>(kind: &'static NoteKind, args: [u32; K]) -> Note {
     Note::new(kind, args.map(u64::from))
+}
+
+/// The note on a redrive of this many dead letters.
+pub(super) fn redrive(count: usize) -> Note {
+    if count == 0 { Note::new(&NOTHING_TO_REDRIVE, []) } else { Note::new(&REDRIVES, [count as u64]) }
 }

@@ -60,7 +60,7 @@ impl Queue {
             Input::Message { message: Message::Delete(messages), .. } => self.delete(now, &messages, out),
             Input::Timer(_) => self.end_timeouts(now, out),
             Input::Request { request: Request::Redrive, .. } => {
-                out.note(note(&notes::REDRIVES, [self.dead.len() as u32]));
+                out.note(notes::redrive(self.dead.len()));
                 self.write(Record::Redriven { wall_us: now.wall_us }, out);
             }
             _ => return,

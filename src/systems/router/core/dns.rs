@@ -272,11 +272,13 @@ impl Dns {
             Order::Fail(_) | Order::Slow(_) => return,
         };
         let node = u64::from(self.config.region(region).0);
+        let was_drained = self.drained.has(region);
         self.apply(record);
         out.note(match record {
             Record::Weight(_, weight) => Note::new(&notes::WEIGHS, [node, weight.into()]),
             Record::Drain(_, true) => Note::new(&notes::DRAINS, [node]),
-            _ => Note::new(&notes::ENDS_DRAIN, [node]),
+            _ if was_drained => Note::new(&notes::ENDS_DRAIN, [node]),
+            _ => Note::new(&notes::HAS_NO_DRAIN, [node]),
         });
         if matches!(record, Record::Weight(..)) && self.config.policy != Policy::Weighted {
             out.note(Note::new(&notes::IGNORES_WEIGHT, []));

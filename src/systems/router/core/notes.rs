@@ -60,6 +60,8 @@ note_kinds! {
     DRAINS = "router.drains", Story, None, ["region": Node];
     /// A region is not drained any more.
     ENDS_DRAIN = "router.ends-drain", Story, None, ["region": Node];
+    /// DNS is asked to end a drain that it does not have.
+    HAS_NO_DRAIN = "router.has-no-drain", Story, None, ["region": Node];
 
     // Regions
     /// There is no room for some requests.
@@ -68,6 +70,10 @@ note_kinds! {
     STARTS_FAILING = "router.starts-failing", Story, None, ["percent": Int];
     /// A region has neither errors nor a delay any more.
     IS_REPAIRED = "router.is-repaired", Story, None, [];
+    /// A region is asked to end errors that it does not have.
+    HAS_NO_ERRORS = "router.has-no-errors", Story, None, [];
+    /// A region is asked to end a delay that it does not have.
+    HAS_NO_DELAY = "router.has-no-delay", Story, None, [];
     /// A region's errors have ended, but it is still slow.
     STAYS_SLOW = "router.stays-slow", Story, None, ["by": DurationUs];
     /// A region's delay has ended, but requests still fail.

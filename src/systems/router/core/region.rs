@@ -245,6 +245,7 @@ impl Region {
             return out.send(from, Message::Changed { n });
         }
         self.orders.push(op);
+        let (was_failing, was_slow) = (self.fails_percent > 0, self.slower_us > 0);
         match order {
             Order::Fail(percent) => self.fails_percent = percent,
             Order::Slow(by_us) => self.slower_us = by_us,
@@ -253,6 +254,8 @@ impl Region {
         out.note(match order {
             Order::Fail(percent) if percent > 0 => Note::new(&notes::STARTS_FAILING, [percent.into()]),
             Order::Slow(by_us) if by_us > 0 => Note::new(&notes::IS_SLOWED, [by_us]),
+            Order::Fail(_) if !was_failing => Note::new(&notes::HAS_NO_ERRORS, []),
+            Order::Slow(_) if !was_slow => Note::new(&notes::HAS_NO_DELAY, []),
             _ if self.slower_us > 0 => Note::new(&notes::STAYS_SLOW, [self.slower_us]),
             _ if self.fails_percent > 0 => Note::new(&notes::KEEPS_FAILING, [self.fails_percent.into()]),
             _ => Note::new(&notes::IS_REPAIRED, []),

@@ -88,6 +88,8 @@ note_kinds! {
     STAYS_ASIDE = "rpc.stays-aside", Protocol, None, ["client": Node, "n": Int, "attempt": Int];
     /// Moves dead letters back to the queue.
     REDRIVES = "rpc.redrives", Story, None, ["count": Int, "key": Key];
+    /// A redrive finds no dead letter of its account.
+    NOTHING_TO_REDRIVE = "rpc.nothing-to-redrive", Story, None, ["key": Key];
     /// A middle tier forwards an attempt.
     PASSES_ON = "rpc.passes-on", Everything, None, ["client": Node, "n": Int, "attempt": Int, "as": Int];
     /// Rejects an invalid request.

@@ -135,7 +135,11 @@ impl Server {
     pub(super) fn redrive(&mut self, account: u32, now_us: u64, out: &mut Effects<Role>) -> u64 {
         let room = (self.config.capacity as usize).saturating_sub(self.queue.len());
         let letters = self.dead_letters.take(account, room);
-        out.note(Note::new(&notes::REDRIVES, [letters.len() as u64, account.into()]));
+        if letters.is_empty() && room > 0 {
+            out.note(Note::new(&notes::NOTHING_TO_REDRIVE, [account.into()]));
+        } else {
+            out.note(Note::new(&notes::REDRIVES, [letters.len() as u64, account.into()]));
+        }
         for DeadLetter { attempt, .. } in &letters {
             if let Some(key) = attempt.key {
                 self.dedup.begin(key, attempt.ask);

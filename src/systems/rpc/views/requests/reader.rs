@@ -238,7 +238,7 @@ impl Reader {
                 self.send(incoming, latest, Content::Rejection);
             }
             "rpc.sets-aside" => self.send(incoming, latest, Content::Rejection),
-            "rpc.redrives" => self.answer_redrive(caller),
+            "rpc.redrives" | "rpc.nothing-to-redrive" => self.answer_redrive(caller),
             _ => {}
         }
     }
