@@ -49,7 +49,10 @@ export type FieldValue = number | boolean | string | null | (string | number)[];
 export interface Cluster {
   /** Lets this much time pass. */
   run(time: string): Promise<void>;
-  /** Runs until a condition such as `service = up` is true, and gives the seconds that this took. It fails if the time runs out. */
+  /**
+   * Runs until a condition such as `service = up` is true, and gives the seconds that this took. It fails if the time runs out.
+   * To count from now on, write `new event raft.becomes-leader` or `2 new operations ok`.
+   */
   within(time: string, condition: string): Promise<number>;
   /** Lets this much time pass, and fails as soon as the condition is false. */
   throughout(time: string, condition: string): Promise<void>;

@@ -23,6 +23,9 @@ const EXAMPLES = {
   link: [],
 };
 
+// biome-ignore lint/suspicious/noControlCharactersInRegex: Test runners color their messages with escape sequences.
+const TERMINAL_COLORS = /\x1b\[[\d;]*m/g;
+
 /** @type {typeof import("./testing.js").simulate} */
 export async function simulate(scenario, ...rest) {
   const [options, test] = rest.length === 1 ? [{}, rest[0]] : rest;
@@ -50,6 +53,8 @@ class Run {
   #reported = new WeakSet();
   /** @type {Rejection[]} */
   #rejections = [];
+  /** @type {Error | undefined} the first wrong call, which fails the test even if it is caught */
+  #mistake;
 
   /** @param {Simulation} simulation @param {import("./netsplit.js").Lab} lab */
   constructor(simulation, lab) {
@@ -64,10 +69,9 @@ class Run {
       await test(this.#cluster());
       const ignored = this.#ignoredError();
       if (ignored) throw ignored;
-      // The test may have used `lab` itself.
-      this.#call("check");
+      this.#call("finish");
     } catch (thrown) {
-      throw this.#ignoredError() ?? this.#withReport(thrown);
+      throw this.#withReport(this.#ignoredError() ?? thrown);
     } finally {
       this.#hasEnded = true;
       this.#lab.free();
@@ -94,14 +98,14 @@ class Run {
   /** @param {unknown[]} args names, or one list of names as in Rust */
   #partition(args) {
     const nodes = args.length === 1 && Array.isArray(args[0]) ? args[0] : args;
-    if (nodes.some((node) => typeof node !== "string")) throw misuse("partition", nodes, ["S1", "S2"]);
+    if (nodes.some((node) => typeof node !== "string")) throw this.#wrong(misuse("partition", nodes, ["S1", "S2"]));
     this.#call({ partition: nodes });
   }
 
   /** @param {string} name @param {unknown[]} args @param {unknown[]} examples */
   #member(name, args, examples = EXAMPLES[name]) {
     const fits = args.length === examples.length && args.every((value, n) => typeof value === typeof examples[n]);
-    if (!fits || hasPromise(args)) throw misuse(name, args, examples);
+    if (!fits || hasPromise(args)) throw this.#wrong(misuse(name, args, examples));
     if (args.length === 0) return this.#call(name);
     return this.#call({ [name]: args.length === 1 ? args[0] : args });
   }
@@ -109,7 +113,16 @@ class Run {
   /** @param {string | object} call a `Call` of src/web/testing.rs */
   #call(call) {
     if (this.#hasEnded) throw new Error("This cluster's test has ended. Is an await missing?");
-    return valueOrThrow(this.#simulation.call(this.#lab, call));
+    const result = this.#simulation.call(this.#lab, call);
+    if (result.ok) return result.value;
+    const error = errorOf(result.error);
+    throw result.error.code === "test-failed" ? error : this.#wrong(error);
+  }
+
+  /** @param {Error} error of a call that is wrong in itself */
+  #wrong(error) {
+    this.#mistake ??= error;
+    return error;
   }
 
   /**
@@ -120,7 +133,7 @@ class Run {
    */
   #promise(work) {
     try {
-      return Promise.resolve(work());
+      return this.#guarded(work());
     } catch (error) {
       if (this.#hasEnded) throw error;
       const rejection = Rejection.of(this.#withReport(error));
@@ -129,9 +142,24 @@ class Run {
     }
   }
 
-  /** The first failure of a call that the test did not await. */
+  /**
+   * A promise that fails the test if it is read like its value. Otherwise `ask("put z 1").outcome` would be undefined.
+   * @template T
+   * @param {T} value
+   */
+  #guarded(value) {
+    const promise = Promise.resolve(value);
+    const fail = () => {
+      throw this.#wrong(new TypeError("This result is still a promise. Is an await missing?"));
+    };
+    const keys = typeof value === "object" && value !== null ? Object.keys(value) : [];
+    for (const key of keys) Object.defineProperty(promise, key, { get: fail });
+    return Object.defineProperty(promise, Symbol.toPrimitive, { value: fail });
+  }
+
+  /** The first failure of a call that the test did not await, or else its first wrong call. */
   #ignoredError() {
-    return this.#rejections.find((rejection) => !rejection.isAwaited)?.error;
+    return this.#rejections.find((rejection) => !rejection.isAwaited)?.error ?? this.#mistake;
   }
 
   /**
@@ -142,7 +170,7 @@ class Run {
     if (this.#reported.has(thrown)) return thrown;
     const isError = typeof thrown?.message === "string" && Object.isExtensible(thrown);
     const error = isError ? thrown : new Error(String(thrown), { cause: thrown });
-    const report = this.#simulation.call(this.#lab, "report");
+    const report = this.#simulation.call(this.#lab, { report: error.message.replace(TERMINAL_COLORS, "") });
     if (report.ok) append(error, `\n\n${report.value}\n`);
     this.#reported.add(error);
     return error;
@@ -210,7 +238,11 @@ function hasPromise(value, depth = 6) {
  */
 function valueOrThrow(result) {
   if (result.ok) return result.value;
-  const { code, place, message } = result.error;
-  const hint = code === "bad-data" ? "The manual's page Testing has the format." : result.error.hint;
-  throw new Error([place && `${place}:`, message, hint].filter(Boolean).join(" "));
+  throw errorOf(result.error);
+}
+
+/** @param {{ code: string, place: string, message: string, hint: string }} problem */
+function errorOf({ code, place, message, hint: ownHint }) {
+  const hint = code === "bad-data" ? "The manual's page Testing has the format." : ownHint;
+  return new Error([place && `${place}:`, message, hint].filter(Boolean).join(" "));
 }

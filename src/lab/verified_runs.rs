@@ -4,7 +4,7 @@ use super::file_notices::{Origin, harmless_rules};
 use crate::contract::pair::systems_of;
 use crate::contract::run::Run;
 use crate::contract::validate::OpenError;
-use crate::scenario::predicate::{parse_for_test, parse_in, with_units};
+use crate::scenario::predicate::{AsWritten, parse_for_test, parse_in, with_units};
 use crate::scenario::schema::{Expect, Scenario};
 use crate::scenario::verify::{Doubts, verify_twin_with, verify_with};
 use crate::scenario::{Compiled, Report};
@@ -68,7 +68,7 @@ impl VerifiedRuns {
     /// Quotes a condition in failures as the file has it, and points out what a test would refuse, such as a time without a unit.
     fn use_written(&mut self, path: String, text: &str, run: &dyn Run) {
         let Ok(condition) = parse_in(text, run) else { return };
-        if let Err(wrong) = parse_for_test(text, run) {
+        if let Err(wrong) = parse_for_test(text, run, &mut AsWritten) {
             self.add_notice(path, format!("This condition may not mean what it says: {}.", wrong.message), wrong.hint);
         }
         let printed = format!("true: {} (found", with_units(&condition, run.naming(), systems_of(run)));

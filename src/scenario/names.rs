@@ -110,7 +110,7 @@ pub(super) fn holds_nodes(field: &str, info: &SystemInfo) -> bool {
 }
 
 /// Whether a field holds a time.
-pub(crate) fn is_time(field: &str, info: &SystemInfo) -> bool {
+pub(super) fn is_time(field: &str, info: &SystemInfo) -> bool {
     has_kind(field, FieldKind::Duration, info)
 }
 

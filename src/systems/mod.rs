@@ -16,6 +16,7 @@ pub mod hotstuff;
 pub(crate) mod lanes;
 pub mod lock;
 pub(crate) mod no_effect;
+mod node_kinds;
 pub mod own;
 pub(crate) mod partitions;
 pub mod past;
@@ -45,8 +46,8 @@ pub use registry::listed_choice;
 pub(crate) use registry::summary;
 pub(crate) use registry::{
     below_ring, board_spec, decisive_events, design_notices, entries, explanations, is_always_told, is_close_up, is_failure,
-    is_refusal, live_logs, log_ends, majorities, own_cluster, playground_setup, program_facts, question, remove_added_servers,
-    service_at, topology_of,
+    is_refusal, live_logs, log_ends, majorities, node_kinds, own_cluster, playground_setup, program_facts, question,
+    remove_added_servers, service_at, topology_of,
 };
 pub use size::sized;
 pub(crate) use size::sized_by_name;

@@ -4,6 +4,7 @@ use super::board::BoardSpec;
 use super::decisive::Decisive;
 use super::diagram::DiagramInput;
 use super::given::Question;
+use super::node_kinds::NodeKinds;
 use super::past::Past;
 use super::playground::Setup;
 use super::programs::ProgramFacts;
@@ -60,6 +61,7 @@ pub(super) struct Hooks {
     pub(super) decisive: &'static [Decisive],
     pub(super) service: fn(&dyn Run, u64) -> Option<Service>,
     pub(super) listed_choice: fn(&str) -> Option<&'static str>,
+    pub(super) node_kinds: &'static NodeKinds,
 }
 
 /// Draws a system's own cluster view, usually with [`super::diagram::draw`].
@@ -103,6 +105,7 @@ impl Hooks {
         decisive: &[],
         service: |_, _| None,
         listed_choice: |_| None,
+        node_kinds: &NodeKinds::NONE,
     };
 }
 
@@ -251,6 +254,11 @@ pub(crate) fn playground_setup(system: &str) -> Option<&'static Setup> {
 /// A system's starting point, if it has one in this module.
 pub(crate) fn question(system: &str) -> Option<&'static Question> {
     (hooks_of(system).question)()
+}
+
+/// What a system's nodes can come to have, and what changes without an event at them.
+pub(crate) fn node_kinds(system: &str) -> &'static NodeKinds {
+    hooks_of(system).node_kinds
 }
 
 /// The kinds of events at which a system's playground slows down.

@@ -1,15 +1,15 @@
 //! The cluster that a Rust test gets. It converts arguments and results, and turns failures into panics.
 
 use crate::base::NodeId;
-use crate::lab::playback::Playback;
-use crate::lab::testing::{Case, Driver, Failure, Request, Tested, duration_us, reading};
+use crate::lab::playback::{Playback, ServiceState};
+use crate::lab::testing::{Case, Conditions, Driver, Failure, Request, Tested, duration_us, reading};
 use crate::scenario::schema::Action;
 use crate::systems;
 use crate::timeline::{Config, Session};
 use crate::words::Lang;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
-use std::cell::{Cell, Ref, RefCell};
+use std::cell::{Cell, OnceCell, Ref, RefCell};
 use std::time::Duration;
 
 /// One run of a test. Time passes only in [`run`](Self::run), [`within`](Self::within), [`throughout`](Self::throughout),
@@ -27,6 +27,9 @@ pub struct Cluster<'a> {
     names: Vec<String>,
     /// In a cell, so that one call can be the argument of another.
     playback: RefCell<Playback>,
+    conditions: RefCell<Conditions>,
+    /// The first wrong call.
+    mistake: OnceCell<String>,
     has_reported: Cell<bool>,
 }
 
@@ -42,6 +45,24 @@ pub struct Reply {
     pub latency: Duration,
 }
 
+/// These do not compile if they are misspelled, unlike a comparison with [`outcome`](Reply::outcome).
+impl Reply {
+    /// Whether the request succeeded.
+    pub fn is_ok(&self) -> bool {
+        self.outcome == "ok"
+    }
+
+    /// Whether the client knows that the request had no effect.
+    pub fn is_fail(&self) -> bool {
+        self.outcome == "fail"
+    }
+
+    /// Whether the client gave up without an answer.
+    pub fn is_unknown(&self) -> bool {
+        self.outcome == "unknown"
+    }
+}
+
 /// What the clients get, as on the playground's status card.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -52,6 +73,29 @@ pub struct Service {
     pub headline: String,
     /// The cause, in full sentences.
     pub reason: String,
+}
+
+/// These do not compile if they are misspelled, unlike a comparison with [`state`](Service::state).
+impl Service {
+    /// Whether requests succeed.
+    pub fn is_up(&self) -> bool {
+        self.state == ServiceState::Up.name()
+    }
+
+    /// Whether only some clients or requests are served.
+    pub fn is_partial(&self) -> bool {
+        self.state == ServiceState::Partial.name()
+    }
+
+    /// Whether no client is served.
+    pub fn is_down(&self) -> bool {
+        self.state == ServiceState::Down.name()
+    }
+
+    /// Whether there is no recent result, and no known obstacle.
+    pub fn is_idle(&self) -> bool {
+        self.state == ServiceState::Idle.name()
+    }
 }
 
 /// A span of simulated time. Pass a [`Duration`], or a text such as `"150 ms"`, `"2 s"` or `"3 min"`.
@@ -70,6 +114,12 @@ impl From<&String> for Time {
     }
 }
 
+impl From<String> for Time {
+    fn from(text: String) -> Time {
+        Time(duration_us(&text))
+    }
+}
+
 impl From<Duration> for Time {
     fn from(duration: Duration) -> Time {
         Time(Ok(u64::try_from(duration.as_micros()).unwrap_or(u64::MAX)))
@@ -85,15 +135,16 @@ impl Cluster<'_> {
     }
 
     /// Runs until a condition such as `service = up` is true, and returns how long that took. It panics if the time runs out.
+    /// To count from now on, write `new event raft.becomes-leader` or `2 new operations ok`.
     #[track_caller]
-    pub fn within(&self, time: impl Into<Time>, condition: &str) -> Duration {
-        Duration::from_micros(self.drive(|driver| driver.within(time.into().0?, condition)))
+    pub fn within(&self, time: impl Into<Time>, condition: impl AsRef<str>) -> Duration {
+        Duration::from_micros(self.drive(|driver| driver.within(time.into().0?, condition.as_ref())))
     }
 
     /// Lets this much time pass, and panics as soon as the condition is false.
     #[track_caller]
-    pub fn throughout(&self, time: impl Into<Time>, condition: &str) {
-        self.drive(|driver| driver.throughout(time.into().0?, condition));
+    pub fn throughout(&self, time: impl Into<Time>, condition: impl AsRef<str>) {
+        self.drive(|driver| driver.throughout(time.into().0?, condition.as_ref()));
     }
 
     /// Waits up to a minute for a running node with this role, and returns its name. Of several, it takes the first of
@@ -156,8 +207,8 @@ impl Cluster<'_> {
 
     /// Performs any action of a scenario file, such as `"{ clock-jump = { node = 'S1', by = '2 s' } }"`.
     #[track_caller]
-    pub fn act(&self, action: &str) {
-        self.drive(|driver| driver.act(&Value::from(action)));
+    pub fn act(&self, action: impl AsRef<str>) {
+        self.drive(|driver| driver.act(&Value::from(action.as_ref())));
     }
 
     /// Adds a local event to a process of `clock`, and returns its number for [`order`](Self::order).
@@ -214,6 +265,20 @@ impl Cluster<'_> {
         self.drive(|driver| driver.order(a, b))
     }
 
+    /// Whether [`order`](Self::order) is `before`.
+    #[track_caller]
+    #[must_use]
+    pub fn happened_before(&self, a: u64, b: u64) -> bool {
+        self.order(a, b) == "before"
+    }
+
+    /// Whether [`order`](Self::order) is `concurrent`.
+    #[track_caller]
+    #[must_use]
+    pub fn are_concurrent(&self, a: u64, b: u64) -> bool {
+        self.order(a, b) == "concurrent"
+    }
+
     /// The address that opens this moment in the lab.
     #[track_caller]
     #[must_use]
@@ -246,10 +311,21 @@ impl<'a> Cluster<'a> {
             seed,
             names: (0..naming.nodes() as u16).map(|node| naming.name(NodeId(node))).collect(),
             playback: RefCell::new(Playback::of_lesson(session, Lang::En, scenario)),
+            conditions: RefCell::default(),
+            mistake: OnceCell::new(),
             has_reported: Cell::new(false),
         };
         cluster.drive(|driver| driver.start());
         cluster
+    }
+
+    /// Fails for a wrong call whose panic the test has caught, and for what only the whole run shows.
+    #[track_caller]
+    pub(super) fn finish(&self) {
+        if let Some(message) = self.mistake.get() {
+            self.fail(message);
+        }
+        self.drive(|driver| driver.finish());
     }
 
     /// Whether a panic has carried the report already.
@@ -261,7 +337,7 @@ impl<'a> Cluster<'a> {
     pub(super) fn fail(&self, message: &str) -> ! {
         self.has_reported.set(true);
         let report = match self.playback.try_borrow() {
-            Ok(playback) => self.case.report(&playback),
+            Ok(playback) => self.case.report(&playback, message),
             // In wasm, a panic inside the simulator leaves the playback borrowed.
             Err(_) => format!("Seed {}.", self.seed),
         };
@@ -271,8 +347,10 @@ impl<'a> Cluster<'a> {
     #[track_caller]
     fn drive<T>(&self, call: impl FnOnce(&mut Driver<'_>) -> Tested<T>) -> T {
         let result = match self.playback.try_borrow_mut() {
-            Ok(mut playback) => call(&mut Driver { case: self.case, playback: &mut playback }),
-            Err(_) => Err(Failure::new("The result of `lab()` is still in use", "Drop it before this call")),
+            Ok(mut playback) => {
+                call(&mut Driver { case: self.case, playback: &mut playback, conditions: &mut self.conditions.borrow_mut() })
+            }
+            Err(_) => Err(Failure::mistake("The result of `lab()` is still in use", "Drop it before this call")),
         };
         self.expect(result)
     }
@@ -281,7 +359,12 @@ impl<'a> Cluster<'a> {
     fn expect<T>(&self, result: Tested<T>) -> T {
         match result {
             Ok(value) => value,
-            Err(Failure(message)) => self.fail(&message),
+            Err(Failure { message, is_mistake }) => {
+                if is_mistake {
+                    self.mistake.get_or_init(|| message.clone());
+                }
+                self.fail(&message)
+            }
         }
     }
 

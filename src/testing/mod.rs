@@ -20,9 +20,12 @@ pub use cluster::{Cluster, Reply, Service, Time};
 
 use crate::lab::testing::{Case, Failure};
 #[cfg(target_arch = "wasm32")]
-use crate::web::panic::{catch, message_of, resume};
+use crate::web::{
+    panic::{catch, message_of, resume},
+    testing::warn,
+};
 #[cfg(not(target_arch = "wasm32"))]
-use native::{catch, message_of, resume};
+use native::{catch, message_of, resume, warn};
 
 /// Runs a test on a built-in scenario, such as `raft/play`. Each seed starts at the moment at which the page opens the scenario.
 ///
@@ -32,13 +35,16 @@ use native::{catch, message_of, resume};
 /// message gives the seed, the time, the service's status, the last events and a link to that moment.
 #[track_caller]
 pub fn simulate(scenario: &str, options: Options, mut test: impl FnMut(&Cluster<'_>)) {
-    let case = match Case::new(scenario, options) {
+    let case = match Case::new(scenario, options, warn) {
         Ok(case) => case,
-        Err(Failure(message)) => panic!("{message}"),
+        Err(Failure { message, .. }) => panic!("{message}"),
     };
     for seed in case.seeds() {
         let cluster = Cluster::open(&case, seed);
-        let Err(caught) = catch(&mut || test(&cluster)) else { continue };
+        let Err(caught) = catch(&mut || test(&cluster)) else {
+            cluster.finish();
+            continue;
+        };
         if cluster.has_reported() {
             resume(caught);
         }
@@ -46,10 +52,11 @@ pub fn simulate(scenario: &str, options: Options, mut test: impl FnMut(&Cluster<
     }
 }
 
-/// Catches a panic by unwinding. `web::panic` has the same functions for wasm.
+/// Catches a panic by unwinding, and prints warnings. `web` has the same functions for wasm.
 #[cfg(not(target_arch = "wasm32"))]
 mod native {
     use std::any::Any;
+    use std::io::{Write, stderr};
     pub(super) use std::panic::resume_unwind as resume;
     use std::panic::{AssertUnwindSafe, catch_unwind};
 
@@ -57,6 +64,11 @@ mod native {
 
     pub(super) fn catch(work: &mut dyn FnMut()) -> Result<(), Caught> {
         catch_unwind(AssertUnwindSafe(work))
+    }
+
+    /// The test harness would hide the output of `eprintln!` for a test that passes.
+    pub(super) fn warn(text: &str) {
+        let _ = writeln!(stderr(), "{text}");
     }
 
     pub(super) fn message_of(caught: &Caught) -> Option<String> {

@@ -28,6 +28,7 @@ pub mod spans;
 pub(crate) mod steps;
 pub(crate) mod text_values;
 pub mod trace;
+mod unprompted;
 pub mod watch;
 
 #[cfg(test)]

@@ -82,6 +82,18 @@ impl Predicate {
         *self != self.in_run(RunSide::First)
     }
 
+    /// The parts between `and`, `or` and `not`, each with its run and with plain names.
+    pub(crate) fn atoms(&self) -> Vec<(RunSide, Predicate)> {
+        match self {
+            Predicate::And(parts) | Predicate::Or(parts) => parts.iter().flat_map(Predicate::atoms).collect(),
+            Predicate::Not(part) => part.atoms(),
+            atom => match atom.of_second() {
+                Some(plain) => vec![(RunSide::Second, plain)],
+                None => vec![(RunSide::First, atom.clone())],
+            },
+        }
+    }
+
     /// If this is a single condition on the second run: the same condition with plain names.
     pub(crate) fn of_second(&self) -> Option<Predicate> {
         let single = !matches!(self, Predicate::And(_) | Predicate::Or(_) | Predicate::Not(_));

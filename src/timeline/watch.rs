@@ -301,7 +301,7 @@ pub(crate) fn passes(run: &dyn Run, id: NodeId, tests: &[Test]) -> bool {
 }
 
 /// A field that the node does not have passes only the test `= missing`, and not even "is not".
-fn compares(run: &dyn Run, node: &NodeView, test: &Test) -> bool {
+pub(super) fn compares(run: &dyn Run, node: &NodeView, test: &Test) -> bool {
     if test.is_of_presence() {
         let is_missing = match stored::key_in(&test.field) {
             Some(key) => run.stored(node.id).values_of(key).next().is_none(),

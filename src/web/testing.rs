@@ -4,18 +4,19 @@ use super::answers::{Fallible, answer, row};
 use super::arguments::{Arguments, is_absent};
 use super::canvas;
 use super::lab::{Lab, OpenLab};
-use super::lab_source::read_overrides;
+use super::lab_source::{console_warn, read_overrides};
 use crate::base::NodeId;
 use crate::drawing::layout::ViewOptions;
 use crate::drawing::palette::Theme;
 use crate::lab::playback::Playback;
-use crate::lab::testing::{Case, Driver, Failure, Options, Request, Tested, duration_us, reading};
+use crate::lab::testing::{Case, Conditions, Driver, Failure, Options, Request, Tested, duration_us, reading};
 use crate::scenario::diagnostic::did_you_mean;
 use crate::scenario::schema::Action;
 use crate::view::problem::Problem;
 use crate::words::Lang;
 use serde::Deserialize;
 use serde_json::Value;
+use std::cell::RefCell;
 use std::ops::RangeInclusive;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
@@ -29,6 +30,8 @@ const OPTIONS: [&str; 10] = ["seeds", "seed", "size", "servers", "clients", "tra
 pub struct Simulation {
     case: Case,
     seeds_left: RangeInclusive<u64>,
+    /// Those of the current seed.
+    conditions: RefCell<Conditions>,
 }
 
 /// A member of the cluster with its arguments, whose types `npm/testing.js` has checked.
@@ -54,8 +57,9 @@ enum Call {
     Service,
     Order(u64, u64),
     Link,
-    Check,
-    Report,
+    Finish,
+    /// It takes the failure's message.
+    Report(String),
     /// The action is read later, against the run.
     #[serde(skip)]
     Act(Value),
@@ -77,8 +81,8 @@ impl Simulation {
     }
 
     fn new(scenario: &JsValue, options: &JsValue) -> Fallible<Simulation> {
-        let case = Case::new(&READ.text(scenario, "scenario")?, read_options(options)?).map_err(problem)?;
-        Ok(Simulation { seeds_left: case.seeds(), case })
+        let case = Case::new(&READ.text(scenario, "scenario")?, read_options(options)?, warn).map_err(problem)?;
+        Ok(Simulation { seeds_left: case.seeds(), case, conditions: RefCell::default() })
     }
 
     /// Opens the lab of the next seed. The value is null after the last one.
@@ -98,14 +102,15 @@ impl Simulation {
                 Some(action) => Call::Act(action.clone()),
                 None => READ.typed(&json, "cluster")?,
             };
-            perform(Driver { case: &self.case, playback: &mut opened.playback }, call).map_err(problem)
+            let conditions = &mut self.conditions.borrow_mut();
+            perform(Driver { case: &self.case, playback: &mut opened.playback, conditions }, call).map_err(problem)
         }))
     }
 }
 
 fn read_options(options: &JsValue) -> Fallible<Options> {
     if let Some(key) = READ.unknown_keys(options, &OPTIONS).first() {
-        return Err(problem(Failure::new(&format!("There is no option `{key}`"), &did_you_mean(key, OPTIONS))));
+        return Err(problem(Failure::mistake(&format!("There is no option `{key}`"), &did_you_mean(key, OPTIONS))));
     }
     let seed = READ.property(options, "seed", "options")?;
     Ok(Options {
@@ -146,8 +151,8 @@ fn perform(mut driver: Driver<'_>, call: Call) -> Tested<JsValue> {
         Call::Service => row(&reading::service(driver.playback)?),
         Call::Order(a, b) => row(driver.order(a, b)?),
         Call::Link => row(&driver.case.link(driver.playback)?),
-        Call::Check => row(&driver.check_properties()?),
-        Call::Report => row(&driver.case.report(driver.playback)),
+        Call::Finish => row(&driver.finish()?),
+        Call::Report(message) => row(&driver.case.report(driver.playback, &message)),
     })
 }
 
@@ -155,15 +160,21 @@ fn seconds(us: u64) -> Value {
     Value::from(us as f64 / 1e6)
 }
 
-fn problem(Failure(message): Failure) -> Problem {
-    Problem { code: "test-failed", place: String::new(), message, hint: String::new() }
+fn problem(Failure { message, is_mistake }: Failure) -> Problem {
+    let code = if is_mistake { "test-mistake" } else { "test-failed" };
+    Problem { code, place: String::new(), message, hint: String::new() }
+}
+
+/// Prints a warning of a test.
+pub(crate) fn warn(text: &str) {
+    console_warn(text);
 }
 
 /// Paints the cluster diagram at the canvas's size.
 pub(crate) fn paint(playback: &Playback, target: &HtmlCanvasElement) -> Tested<()> {
     let options = ViewOptions { width: target.width().into(), height: target.height().into(), ..ViewOptions::default() };
-    let scene = playback.scene("cluster", &options).ok_or_else(|| Failure::new("This run has no cluster diagram", ""))?;
-    let Ok(Some(context)) = target.get_context("2d") else { return Err(Failure::new("This canvas has no 2D context", "")) };
+    let scene = playback.scene("cluster", &options).ok_or_else(|| Failure::mistake("This run has no cluster diagram", ""))?;
+    let Ok(Some(context)) = target.get_context("2d") else { return Err(Failure::mistake("This canvas has no 2D context", "")) };
     let painted = canvas::paint(context.unchecked_ref(), &scene, Theme::default().palette(), 1.0);
-    painted.map_err(|thrown| Failure(format!("Painting failed: {thrown:?}")))
+    painted.map_err(|thrown| Failure::unmet(format!("Painting failed: {thrown:?}")))
 }

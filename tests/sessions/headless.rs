@@ -69,8 +69,8 @@ fn a_wrong_call_fails_with_its_cause_and_a_link() {
         (|cluster| cluster.throughout("1 s", "0 servers with role = leader"), "Write `no`"),
         (|cluster| cluster.throughout("1 s", "not S1.lease-left > 5"), "Add a unit"),
         (|cluster| cluster.throughout("1 s", "not S1.term > 2s"), "`term` is not a time"),
-        (|cluster| cluster.throughout("1 s", "no server with role = client"), "but client 1 does"),
-        (|cluster| cluster.throughout("1 s", "no server with queue > 0"), "but client 1 does"),
+        (|cluster| cluster.throughout("1 s", "no server with role = client"), "but client 1 can"),
+        (|cluster| cluster.throughout("1 s", "no server with queue > 0"), "but client 1 can"),
         (|cluster| cluster.restart("S1"), "was refused"),
         (|cluster| cluster.resume("S1"), "was refused"),
         (|cluster| cluster.partition(&[]), "was refused"),
@@ -144,8 +144,7 @@ fn a_node_with_a_role_may_be_a_client_but_a_server_may_not() {
         cluster.within("20 s", "1 node with role = holder");
         cluster.within("1 ms", "1 server with role = holder");
     });
-    assert_has(&message, "Not within 1 ms");
-    assert_has(&message, "Write `client` to count clients.");
+    assert_has(&message, "can never have the role `holder`, but client 1 can. Write `client` to count clients.");
 }
 
 #[test]
@@ -160,12 +159,207 @@ fn a_wait_counts_from_now_also_in_an_idle_run() {
     assert_has(&message, "Found:\n  S2 has events = 1\n  0 x event world.crashed\n\nSeed 1 of clock/play, at 2.060 s.");
 }
 
+fn quiet() -> Options {
+    Options::new().traffic(false)
+}
+
+/// How long a condition takes to come true after these steps, by one long wait and by looking every 10 ms.
+fn waited_and_polled(scenario: &str, options: Options, steps: Test, condition: &str, is_true: fn(&Cluster<'_>) -> bool) {
+    let (mut waited, mut polled) = (Duration::ZERO, Duration::ZERO);
+    let interval = Duration::from_millis(10);
+    simulate(scenario, options.clone(), |cluster| {
+        steps(cluster);
+        waited = cluster.within("1 h", condition);
+        assert!(is_true(cluster), "{condition}");
+    });
+    simulate(scenario, options, |cluster| {
+        steps(cluster);
+        while !is_true(cluster) && polled < waited + interval {
+            cluster.run(interval);
+            polled += interval;
+        }
+    });
+    assert!(!waited.is_zero() && waited <= polled && polled < waited + interval, "{condition}: {waited:?}, {polled:?}");
+}
+
 #[test]
-fn a_wait_sees_a_lease_run_down_between_events() {
-    simulate("lock/play", Options::new().traffic(false), |cluster| {
+fn a_wait_sees_what_changes_without_an_event() {
+    let abandon: Test = |cluster| {
         cluster.ask("acquire x");
-        cluster.within("20 s", "S1.left < 5 s");
-        assert!(cluster.field::<Duration>("S1", "left") >= Duration::from_millis(4_980));
+        cluster.crash("client 1");
+    };
+    waited_and_polled("lock/play", quiet(), abandon, "no server with role = locked", |cluster| cluster.all("locked").is_empty());
+    waited_and_polled("lock/play", quiet(), abandon, "S1.keys = 0", |cluster| cluster.field::<u64>("S1", "keys") == 0);
+    waited_and_polled("lock/play", quiet(), abandon, "S1.stored.x = missing", |cluster| {
+        cluster.field::<Option<String>>("S1", "stored.x").is_none()
+    });
+    for condition in ["S1.left = 5 s", "S1.left <= 5 s"] {
+        waited_and_polled("lock/play", quiet(), abandon, condition, |cluster| {
+            cluster.field::<Duration>("S1", "left") <= Duration::from_secs(5)
+        });
+    }
+    let pause: Test = |cluster| {
+        cluster.ask("acquire x");
+        cluster.pause("client 1");
+    };
+    waited_and_polled("lock/play", quiet(), pause, "client 1.believes = no", |cluster| !cluster.field::<bool>("c1", "believes"));
+    for condition in ["service = idle", "service = idle and time >= 0 s"] {
+        waited_and_polled(
+            "raft/play",
+            quiet(),
+            |cluster| _ = cluster.ask("put z 7"),
+            condition,
+            |cluster| cluster.service().is_idle(),
+        );
+    }
+}
+
+#[test]
+fn a_wait_sees_the_time_between_two_expiries() {
+    let message = failure("lock/play", quiet(), |cluster| {
+        cluster.act("clock-rate = { node = 'S1', ppm = 250000 }");
+        cluster.ask("acquire x");
+        cluster.crash("client 1");
+        cluster.throughout("30 s", "S1.role = locked or S2.role = node");
+    });
+    // The lease of 10 s takes 8 s on that clock, and began before the client's answer.
+    assert_has(&message, "Not true after 7.");
+}
+
+#[test]
+fn a_wait_sees_what_an_event_at_another_node_changes() {
+    simulate("clock/play", quiet(), |cluster| {
+        cluster.event("S1");
+        cluster.send("S2", "S3");
+        assert_eq!(cluster.within("1 s", "S1.concurrent = S3"), Duration::from_millis(60));
+    });
+}
+
+#[test]
+fn a_condition_on_what_nodes_can_never_have_fails_also_when_negated() {
+    for (scenario, condition, cause) in [
+        ("router/play", "not Ireland.errors > 0", "Ireland can never have the field `errors`, but users in"),
+        ("router/play", "Ireland.errors = missing", "Ireland can never have"),
+        ("router/play", "no of Ireland, Tokyo with errors > 0", "these nodes can never have"),
+        ("router/play", "DNS.role != serving", "DNS can never have the role `serving`"),
+        ("router/play", "no server with stored.x = 1", "no node of this run can have"),
+        ("clock/play", "no server with lamport > 0", "no node of this run can have the field `lamport`"),
+        ("clock/play", "not S1.vector = (1, 0)", "`vector` has 3 entries"),
+        ("clock/play", "S1.vector != S2.vector", "compared as text"),
+        ("lock/play", "no server with role = leader", "no node of this run can have the role `leader`"),
+        ("lock/play", "not all S1, Storage: keys = 1", "Storage can never have"),
+        ("lock/play", "no node with keys > 0, accepted > 0", "can never have the field `accepted`"),
+        ("lock/play", "not client 1.believes = 2", "does not suit"),
+        ("raft/play", "no server with role = pre-candidate", "no node of this run"),
+        ("raft/play", "no server with lease-left > 0", "no node of this run"),
+        ("raft/play", "all clients: stored.x = missing", "can never have"),
+        ("raft/play", "not 6 servers with role = follower", "only 5 of these nodes"),
+        ("raft/play", "all servers: stored.balanse = missing", "no request of this run named the key `balanse`"),
+        ("store/play", "not second client 1.value = 1", "client 1 can never have"),
+        ("commit/play", "not S1.doubt > 0", "can never have"),
+        ("bus/play", "not verdict linearizable = violated", "does not judge"),
+    ] {
+        let message = failure(scenario, Options::new(), |cluster| cluster.throughout("1 ms", condition));
+        assert_has(&message, cause);
+        followed(&message);
+    }
+}
+
+#[test]
+fn a_condition_may_name_what_nodes_can_still_get() {
+    simulate("lock/play", quiet(), |cluster| {
+        cluster.throughout("1 s", "no server with holder = client 2 and no client with role = holder");
+        cluster.throughout("1 s", "all servers: keys = 0, role = node and Storage.value = missing");
+        cluster.throughout("1 s", "all servers: stored.a-long-name = missing");
+        cluster.ask("acquire a-long-name");
+        cluster.run("20 s");
+    });
+    simulate("raft/play", Options::new().setting("pre_vote", true), |cluster| {
+        cluster.throughout("1 ms", "no server with role = pre-candidate");
+        cluster.partition(&["client 1"]);
+        assert!(cluster.ask("put z 7").is_unknown());
+        cluster.throughout("1 s", "no server with stored.z = 7");
+    });
+}
+
+#[test]
+fn the_word_running_leaves_out_stopped_nodes() {
+    let message = failure("raft/play", Options::new().size(3), |cluster| {
+        cluster.crash("follower");
+        assert!(cluster.ask(format!("put z {}", 7)).is_ok());
+        cluster.within(String::from("1 s"), format!("all running servers: stored.z = {}", 7));
+        cluster.throughout("1 s", "exactly 2 running servers with term >= 1 and not all servers: stored.z = 7");
+        cluster.crash("follower");
+        cluster.crash("leader");
+        cluster.throughout("1 ms", "all running servers: stored.z = 7");
+    });
+    assert!(message.starts_with("Not true after 0 s of 1 ms: all running"), "{message}");
+}
+
+#[test]
+fn a_name_with_spaces_stands_in_a_condition() {
+    simulate("router/play", Options::new(), |cluster| {
+        cluster.throughout("1 s", "users in Paris.errors = 0 and all users in Paris, checker Sydney: status = running");
+        cluster.crash("users in Paris");
+        cluster.within("1 ms", "event world.crashed at users in Paris and no event world.crashed at Ireland");
+    });
+}
+
+#[test]
+fn the_word_new_counts_from_the_start_of_the_wait() {
+    for (old, new) in [("event raft.becomes-leader", "new event raft.becomes-leader"), ("2 operations ok", "2 new operations ok")]
+    {
+        simulate("raft/play", Options::new(), |cluster| {
+            cluster.crash("leader");
+            assert!(cluster.within("5 s", old).is_zero());
+            assert!(cluster.within("5 s", new) > Duration::from_millis(100));
+            cluster.throughout("2 s", "no new event raft.becomes-leader and at most 0 new operations fail");
+        });
+        let message = failure("raft/play", Options::new(), |cluster| {
+            for server in ["S1", "S2", "S3"] {
+                cluster.crash(server);
+            }
+            cluster.run("200 ms");
+            cluster.within("5 s", new);
+        });
+        assert_has(&message, "Not within 5 s");
+    }
+}
+
+#[test]
+fn a_wrong_name_fails_the_test_even_if_it_is_caught() {
+    let message = failure("raft/play", Options::new(), |cluster| {
+        catch_unwind(AssertUnwindSafe(|| cluster.within("1 s", "service = down"))).expect_err("it times out");
+        catch_unwind(AssertUnwindSafe(|| cluster.restart("S1"))).expect_err("it is running");
+        catch_unwind(AssertUnwindSafe(|| cluster.within("1 s", "S1.trem = 1"))).expect_err("it is misspelled");
+    });
+    assert_has(&message, "Did you mean `term`?");
+}
+
+#[test]
+fn the_link_of_a_failure_says_what_the_test_expected() {
+    let name_in = |message: String| link_text::read(message.trim_end().lines().last().unwrap()).unwrap().branch.unwrap();
+    let waited = failure("raft/play", Options::new(), |cluster| _ = cluster.within("1 s", "service = down"));
+    assert_eq!(name_in(waited), "Test failed: Not within 1 s: service = down");
+    let long = failure("raft/play", Options::new(), |_| panic!("one\n two {}", "é".repeat(500)));
+    assert_eq!(name_in(long), "Test failed: one two …");
+}
+
+#[test]
+fn the_typed_accessors_agree_with_the_texts() {
+    simulate("clock/play", quiet(), |cluster| {
+        let [first, second, other] = ["S1", "S1", "S2"].map(|process| cluster.event(process));
+        assert!(cluster.happened_before(first, second) && !cluster.happened_before(second, first));
+        assert!(cluster.are_concurrent(first, other) && !cluster.are_concurrent(first, second));
+    });
+    simulate("lock/play", quiet().setting("attempts", 1), |cluster| {
+        assert!(cluster.ask("acquire x").is_ok() && cluster.service().is_up());
+        assert!(cluster.ask(Request::new("acquire x").client("client 2")).is_fail());
+        for server in cluster.all("locked") {
+            cluster.crash(server);
+        }
+        cluster.within("20 s", "service = down");
+        assert!(cluster.service().is_down() && !cluster.service().is_partial());
     });
 }
 

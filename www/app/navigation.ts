@@ -21,6 +21,7 @@ import {
   parseAddress,
 } from "./address.ts";
 import type { AddressBar } from "./address-bar.ts";
+import { currentBranchOf } from "./branches.ts";
 import type { Captions } from "./caption.ts";
 import type { Frames } from "./frames.ts";
 import { packedOf } from "./link.ts";
@@ -285,5 +286,8 @@ export class Navigation {
     this.frames.changed("branches", "look");
     const told = this.run.provenance?.text ?? this.run.provenance?.keeps;
     if (told) this.caption.say(told);
+    // The link of a failed test names its branch after the failure (src/lab/testing/report.rs).
+    const name = currentBranchOf(lab)?.name ?? "";
+    if (name.startsWith("Test failed: ")) this.address.report([{ name: "", value: name }]);
   }
 }

@@ -10,6 +10,7 @@ use crate::systems;
 use crate::view::notices::notices;
 use crate::view::problem::Problem;
 use crate::words::Lang;
+use std::cell::RefCell;
 use std::fmt::Display;
 use std::ops::RangeInclusive;
 
@@ -99,21 +100,27 @@ pub(crate) struct Case {
     pub(crate) scenario: Compiled,
     plan: Plan,
     pub(super) options: Options,
+    print_warning: fn(&str),
+    /// The warnings so far, which later seeds do not repeat.
+    warnings: RefCell<Vec<String>>,
 }
 
 impl Case {
-    pub(crate) fn new(id: &str, options: Options) -> Tested<Case> {
+    pub(crate) fn new(id: &str, options: Options, print_warning: fn(&str)) -> Tested<Case> {
         if options.seeds == Some(0) {
-            return Err(Failure::new("With 0 seeds, the test would not run", "Set `seeds` to 1 or more"));
+            return Err(Failure::mistake("With 0 seeds, the test would not run", "Set `seeds` to 1 or more"));
         }
         let scenario = built_in(id)?;
         let mut plan = scenario.plan.clone();
         if let Some(size) = options.size {
             if !(1..=MAX_NODES).contains(&size.into()) {
-                return Err(Failure(format!("`size` cannot be {size}. A cluster has 1 to {MAX_NODES} nodes.")));
+                return Err(Failure::mistake(
+                    &format!("`size` cannot be {size}"),
+                    &format!("A cluster has 1 to {MAX_NODES} nodes"),
+                ));
             }
             if options.overrides.servers.is_some() {
-                return Err(Failure::new("`size` and `servers` do not go together", "Set only one of them"));
+                return Err(Failure::mistake("`size` and `servers` do not go together", "Set only one of them"));
             }
             plan = with_control(plan, &scenario, "size", size.into())?;
         }
@@ -124,11 +131,19 @@ impl Case {
         if let Err(error) = systems::open(&plan) {
             let Problem { place, message, hint, .. } = Problem::of_plan(Lang::En, error);
             let hint = if hint.is_empty() { hint } else { format!("Hint: {hint}") };
-            return Err(Failure::new(&format!("These options make `{place}` invalid: {message}"), &hint));
+            return Err(Failure::mistake(&format!("These options make `{place}` invalid: {message}"), &hint));
         }
         check_effect(&plan, &options.overrides)?;
         check_properties(&plan, &options.allow)?;
-        Ok(Case { scenario, plan, options })
+        Ok(Case { scenario, plan, options, print_warning, warnings: RefCell::default() })
+    }
+
+    pub(super) fn warn(&self, text: String) {
+        let mut warnings = self.warnings.borrow_mut();
+        if !warnings.contains(&text) {
+            (self.print_warning)(&text);
+            warnings.push(text);
+        }
     }
 
     pub(crate) fn seeds(&self) -> RangeInclusive<u64> {
@@ -152,7 +167,7 @@ fn built_in(id: &str) -> Tested<Compiled> {
         Some(meant) => format!("Did you mean `{meant}`?"),
         None => "Each system has a playground, such as `raft/play`".to_owned(),
     };
-    Err(Failure::new(&format!("There is no scenario `{id}`"), &hint))
+    Err(Failure::mistake(&format!("There is no scenario `{id}`"), &hint))
 }
 
 /// The plan with a control of the playground's setup at this value.
@@ -164,14 +179,14 @@ fn with_control(plan: Plan, scenario: &Compiled, id: &str, value: i64) -> Tested
         return Ok(setup.changed(plan, control, value, &scenario.plan));
     }
     let message = format!("`{}` does not take the option `{id}`", scenario.lesson.id);
-    Err(Failure::new(&message, "Use `servers`, `clients` or a setting instead"))
+    Err(Failure::mistake(&message, "Use `servers`, `clients` or a setting instead"))
 }
 
 /// A test of a setting or broken rule that does nothing would pass for the wrong reason.
 fn check_effect(plan: &Plan, overrides: &Overrides) -> Tested<()> {
     for notice in notices(plan, Lang::En) {
         if notice.name.is_some_and(|name| overrides.names(name)) {
-            return Err(Failure::new(&notice.text, &notice.hint));
+            return Err(Failure::mistake(&notice.text, &notice.hint));
         }
     }
     Ok(())
@@ -182,7 +197,7 @@ fn check_properties(plan: &Plan, allowed: &[String]) -> Tested<()> {
     let known: Vec<&str> = infos.flat_map(|info| info.properties).copied().collect();
     for id in allowed {
         if !known.contains(&id.as_str()) {
-            return Err(Failure::new(&format!("There is no property `{id}` to allow"), &did_you_mean(id, known)));
+            return Err(Failure::mistake(&format!("There is no property `{id}` to allow"), &did_you_mean(id, known)));
         }
     }
     Ok(())

@@ -1,17 +1,16 @@
 //! The calls of a test that act or let time pass. Each ends by checking the run's properties.
 
-use super::{Case, Failure, Tested, reading, report};
-use crate::base::time::{MS, SECOND};
+use super::{Case, Conditions, Failure, Tested, reading, report};
+use crate::base::time::SECOND;
 use crate::base::{NodeId, RunSide};
 use crate::contract::inspect::{OperationView, Status};
 use crate::lab::playback::{Playback, ServiceState};
-use crate::scenario::predicate::actual::{atoms, overlooked_client};
 use crate::scenario::schema::{self, Time};
-use crate::scenario::{predicate, written_action};
-use crate::sim::plan::Action;
+use crate::scenario::written_action;
+use crate::sim::plan::{Action, Refusal};
 use crate::timeline::causal_graph::cone::Cones;
 use crate::timeline::predicate::SERVICE;
-use crate::timeline::{Predicate, Stop};
+use crate::timeline::{Error, Predicate, Stop};
 use crate::view::problem::Problem;
 use crate::words;
 use serde_json::Value;
@@ -20,8 +19,6 @@ use serde_json::Value;
 const PATIENCE: Time = Time { us: 60 * SECOND };
 /// The longest time that one call simulates. A longer one is more likely a wrong unit than a test.
 const WAIT_US_MAX: u64 = 24 * 3_600 * SECOND;
-/// The most times that a wait reads a field that holds a time, besides at events.
-const SAMPLES_MAX: u64 = 1_000;
 
 /// A request for [`Cluster::ask`](crate::testing::Cluster::ask), with its client and its first server.
 ///
@@ -60,9 +57,16 @@ impl<'a, Text: AsRef<str> + ?Sized> From<&'a Text> for Request<'a> {
     }
 }
 
+/// Leaks the text, because a `Request` is `Copy`. That costs a test a few bytes for each request.
+impl From<String> for Request<'_> {
+    fn from(text: String) -> Self {
+        Request::new(text.leak())
+    }
+}
+
 /// Reads a time such as `2 s`.
 pub(crate) fn duration_us(text: &str) -> Tested<u64> {
-    let time: Time = text.parse().map_err(|why: String| Failure::new(&why, ""))?;
+    let time: Time = text.parse().map_err(|why: String| Failure::mistake(&why, ""))?;
     Ok(time.us)
 }
 
@@ -70,19 +74,28 @@ pub(crate) fn duration_us(text: &str) -> Tested<u64> {
 pub(crate) struct Driver<'a> {
     pub(crate) case: &'a Case,
     pub(crate) playback: &'a mut Playback,
+    pub(crate) conditions: &'a mut Conditions,
 }
 
 impl Driver<'_> {
     /// Goes to the moment at which the page opens the scenario.
     pub(crate) fn start(&mut self) -> Tested<()> {
         if self.playback.code_waits() {
-            return Err(Failure::new(
+            return Err(Failure::mistake(
                 "This scenario runs code, but there is no engine",
                 "In JavaScript, await `loadEngine()` first",
             ));
         }
+        *self.conditions = Conditions::open(&self.playback.session);
         self.seek(self.case.scenario.lesson.start_us);
+        self.conditions.start(&self.playback.session);
         self.check_properties()
+    }
+
+    /// The checks at the test's end. It may have used the lab itself, or caught a violation.
+    pub(crate) fn finish(&mut self) -> Tested<()> {
+        self.check_properties()?;
+        self.conditions.check_keys(&self.playback.session)
     }
 
     pub(crate) fn run(&mut self, us: u64) -> Tested<()> {
@@ -97,7 +110,6 @@ impl Driver<'_> {
         if !self.reaches(&condition, us)? {
             return Err(self.unmet(&format!("Not within {}: {text}", Time { us }), &condition));
         }
-        self.check_counted_nodes(text, &condition)?;
         Ok(self.now_us() - from_us)
     }
 
@@ -108,15 +120,7 @@ impl Driver<'_> {
             let lasted = Time { us: self.now_us() - from_us };
             return Err(self.unmet(&format!("Not true after {lasted} of {}: {text}", Time { us }), &opposite));
         }
-        self.check_counted_nodes(text, &opposite)
-    }
-
-    /// `no server with errors > 0` is true for the wrong reason if only clients count errors.
-    fn check_counted_nodes(&self, text: &str, condition: &Predicate) -> Tested<()> {
-        let run = self.playback.session.whole();
-        let Some(client) = overlooked_client(condition, run) else { return Ok(()) };
-        let message = format!("In `{text}`: no server has that field or role, but {} does", run.naming().name(client));
-        Err(Failure::new(&message, "Write `client` to count clients, or name the servers"))
+        Ok(())
     }
 
     /// Waits for a running node with this role. Of several, it returns the one that the role names in an action.
@@ -140,7 +144,7 @@ impl Driver<'_> {
 
         let result = self.await_result(client, earlier, limit_us);
         self.check_properties()?;
-        result.ok_or_else(|| Failure(format!("No result within {PATIENCE}: {}", request.text)))
+        result.ok_or_else(|| Failure::unmet(format!("No result within {PATIENCE}: {}", request.text)))
     }
 
     fn client(&self, name: Option<&str>) -> Tested<NodeId> {
@@ -148,7 +152,7 @@ impl Driver<'_> {
         match name {
             Some(name) => reading::node(self.playback, name),
             None if cluster.clients > 0 => Ok(cluster.client(0)),
-            None => Err(Failure::new(
+            None => Err(Failure::mistake(
                 "This cluster has no client that could ask",
                 "Set the option `clients`, or use `event` and `send` for clocks",
             )),
@@ -212,19 +216,21 @@ impl Driver<'_> {
         let relation = self.playback.with_space_time(|graph, _, _, _| Cones::of(graph, second)?.relation(graph, first));
         match relation {
             Some(relation) => Ok(relation.name()),
-            None => Err(Failure(format!("{a} and {b} are not both events at a node. Pass results of `event` or `send`."))),
+            None => {
+                Err(Failure::mistake(&format!("{a} and {b} are not both events at a node"), "Pass results of `event` or `send`"))
+            }
         }
     }
 
     /// Fails for the earliest violation that the test does not allow, and moves the cursor to it.
-    pub(crate) fn check_properties(&mut self) -> Tested<()> {
+    fn check_properties(&mut self) -> Tested<()> {
         let violations = self.violations();
         let Some(Violation { position, message }) = violations.into_iter().min_by_key(|violation| violation.position) else {
             return Ok(());
         };
         self.playback.halt();
         self.playback.session.seek(position);
-        Err(Failure(message))
+        Err(Failure::unmet(message))
     }
 
     fn violations(&self) -> Vec<Violation> {
@@ -267,8 +273,10 @@ impl Driver<'_> {
             }
             Err(error) => {
                 let context = self.playback.row_context();
-                let Failure(why) = Problem::of_session(context.lang, &error, &context.names).into();
-                Err(Failure(format!("The action \"{}\" was refused. {why}", self.playback.action_title(&action))))
+                let why = Failure::from(Problem::of_session(context.lang, &error, &context.names)).message;
+                let is_mistake = matches!(error, Error::Refused(Refusal::BadOperation(_) | Refusal::BadValue(..)));
+                let message = format!("The action \"{}\" was refused. {why}", self.playback.action_title(&action));
+                Err(Failure { message, is_mistake })
             }
         }
     }
@@ -277,52 +285,33 @@ impl Driver<'_> {
         Ok(self.playback.session.run().naming().name(reading::node(self.playback, name_or_role)?))
     }
 
-    fn condition(&self, text: &str) -> Tested<Predicate> {
-        let parsed = predicate::parse_for_test(text, self.playback.session.whole());
-        let condition = parsed.map_err(|wrong| Failure::new(&format!("In `{text}`: {}", wrong.message), &wrong.hint))?;
-        if condition.needs_second() && !self.playback.is_pair() {
-            return Err(Failure(format!("In `{text}`: this scenario has no second run.")));
+    fn condition(&mut self, text: &str) -> Tested<Predicate> {
+        let condition = self.conditions.read(text, &self.playback.session)?;
+        if condition.was_met_before {
+            self.case.warn(format!(
+                "Warning: a count in `{text}` was met before the test of {} began. \
+                 To count from the start of the wait, write `new event` or `new operations`.",
+                self.case.scenario.lesson.id
+            ));
         }
-        Ok(condition)
+        Ok(condition.predicate)
     }
 
     /// Runs until the condition is true, or for `us` microseconds. Returns whether it is true then.
     fn reaches(&mut self, condition: &Predicate, us: u64) -> Tested<bool> {
         let limit_us = self.time_after(us)?;
-        // A field such as a lease's time left also changes between events.
-        let interval_us = if self.tests_a_time(condition) { (us / SAMPLES_MAX).max(MS) } else { us };
-        loop {
-            let is_true = self.reaches_by(condition, limit_us.min(self.now_us() + interval_us));
-            if is_true || self.now_us() >= limit_us {
-                self.check_properties()?;
-                return Ok(is_true);
-            }
-        }
-    }
-
-    fn tests_a_time(&self, condition: &Predicate) -> bool {
-        for (which, atom) in atoms(condition) {
-            let Predicate::Nodes { tests, .. } = atom else { continue };
-            if tests.iter().any(|test| predicate::is_time(&test.field, self.playback.session.part(which).info())) {
-                return true;
-            }
-        }
-        false
-    }
-
-    fn reaches_by(&mut self, condition: &Predicate, limit_us: u64) -> bool {
         self.playback.halt();
-        let mut is_true = if self.playback.is_playground() && is_only_about_service(condition) {
+        let is_true = if self.playback.is_playground() && is_only_about_service(condition) {
             self.reaches_service(condition, limit_us)
         } else {
             self.playback.session.run_until(condition.clone(), limit_us) == Stop::Reached
         };
         if !is_true {
-            // An idle run stops before the limit, and time alone can end a lease.
+            // An idle run stops before the limit.
             self.seek(limit_us);
-            is_true = self.playback.session.holds(condition);
         }
-        is_true
+        self.check_properties()?;
+        Ok(is_true)
     }
 
     /// Judging the service can cost more than an event. A playground records its changes anyway, so this looks only after those.
@@ -333,8 +322,11 @@ impl Driver<'_> {
             if states_before.replace(states) != Some(states) && self.playback.session.holds(condition) {
                 return true;
             }
-            if !self.step_up_to(limit_us) {
-                return false;
+            let change_us = RunSide::BOTH.into_iter().filter_map(|which| self.next_service_change_us(which)).min();
+            let change_us = change_us.filter(|change_us| *change_us <= limit_us);
+            if !self.step_up_to(change_us.unwrap_or(limit_us)) {
+                let Some(change_us) = change_us else { return false };
+                self.seek(change_us);
             }
         }
     }
@@ -345,6 +337,12 @@ impl Driver<'_> {
         Some(latest.state)
     }
 
+    /// The record reaches up to the next event, because a request can become overdue before it.
+    fn next_service_change_us(&self, which: RunSide) -> Option<u64> {
+        let changes = self.playback.session.service_changes(which);
+        changes.get(changes.partition_point(|change| change.at_us <= self.now_us())).map(|change| change.at_us)
+    }
+
     /// Executes the next event, unless there is none by this time.
     fn step_up_to(&mut self, limit_us: u64) -> bool {
         let is_due = self.playback.session.whole().next_due_us().is_some_and(|due_us| due_us <= limit_us);
@@ -352,7 +350,7 @@ impl Driver<'_> {
     }
 
     fn unmet(&self, headline: &str, condition: &Predicate) -> Failure {
-        Failure(format!("{headline}{}", report::findings(&self.playback.session, condition)))
+        Failure::unmet(format!("{headline}{}", report::findings(&self.playback.session, condition)))
     }
 
     fn seek(&mut self, at_us: u64) {
@@ -362,7 +360,7 @@ impl Driver<'_> {
 
     fn time_after(&self, us: u64) -> Tested<u64> {
         if us > WAIT_US_MAX {
-            return Err(Failure(format!("{} is too long. One call simulates at most 24 hours.", Time { us })));
+            return Err(Failure::mistake(&format!("{} is too long", Time { us }), "One call simulates at most 24 hours"));
         }
         Ok(self.now_us() + us)
     }
@@ -379,5 +377,5 @@ struct Violation {
 }
 
 fn is_only_about_service(condition: &Predicate) -> bool {
-    atoms(condition).iter().all(|(_, atom)| matches!(atom, Predicate::Verdict { property, .. } if property == SERVICE))
+    condition.atoms().iter().all(|(_, atom)| matches!(atom, Predicate::Verdict { property, .. } if property == SERVICE))
 }

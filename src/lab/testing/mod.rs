@@ -4,44 +4,54 @@
 //! answers questions about it, and [`Case::report`] describes the moment of a failure. All messages are in English.
 
 mod case;
+mod conditions;
 mod driver;
 pub(crate) mod reading;
 mod report;
 
 pub(crate) use case::Case;
 pub use case::Options;
+pub(crate) use conditions::Conditions;
 pub use driver::Request;
 pub(crate) use driver::{Driver, duration_us};
 
 use crate::scenario::Diagnostic;
 use crate::view::problem::Problem;
 
-/// Why a test fails, as the first lines of its message.
-#[derive(Debug)]
-pub(crate) struct Failure(pub(crate) String);
+/// Why a test fails.
+#[derive(Clone, Debug)]
+pub(crate) struct Failure {
+    /// The first lines of the test's message.
+    pub(crate) message: String,
+    /// Whether the call itself is wrong, as with a misspelled name. That fails the test even if it catches the error.
+    pub(crate) is_mistake: bool,
+}
 
 /// The result of a test's call.
 pub(crate) type Tested<T> = Result<T, Failure>;
 
 impl Failure {
+    /// The run did not do what the test asked for.
+    pub(crate) fn unmet(message: String) -> Failure {
+        Failure { message, is_mistake: false }
+    }
+
     /// Makes sentences of a message and a hint, which may be empty.
-    pub(crate) fn new(message: &str, hint: &str) -> Failure {
-        if hint.is_empty() {
-            return Failure(sentence(message));
-        }
-        Failure(format!("{} {}", sentence(message), sentence(hint)))
+    pub(crate) fn mistake(message: &str, hint: &str) -> Failure {
+        let message = if hint.is_empty() { sentence(message) } else { format!("{} {}", sentence(message), sentence(hint)) };
+        Failure { message, is_mistake: true }
     }
 }
 
 impl From<Diagnostic> for Failure {
     fn from(wrong: Diagnostic) -> Failure {
-        Failure::new(&wrong.message, &wrong.hint)
+        Failure::mistake(&wrong.message, &wrong.hint)
     }
 }
 
 impl From<Problem> for Failure {
     fn from(problem: Problem) -> Failure {
-        Failure::new(&problem.message, &problem.hint)
+        Failure::mistake(&problem.message, &problem.hint)
     }
 }
 

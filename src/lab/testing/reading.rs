@@ -20,13 +20,13 @@ pub(crate) fn node(playback: &Playback, name: &str) -> Tested<NodeId> {
     }
     match all(playback, name).as_deref() {
         Ok([first, ..]) => Ok(*first),
-        Ok([]) => Err(Failure(format!("No running node has the role `{name}` now. `one` waits for such a node."))),
+        Ok([]) => Err(Failure::unmet(format!("No running node has the role `{name}` now. `one` waits for such a node."))),
         Err(_) => {
             let hint = match nearest(name, playback.session.run().info().roles.iter().map(|role| role.name())) {
                 Some(role) => format!("Did you mean the role `{role}`? The {}", names_of(&names)),
                 None => format!("The {}", names_of(&names)),
             };
-            Err(Failure::new(&format!("No node is named `{name}`"), &hint))
+            Err(Failure::mistake(&format!("No node is named `{name}`"), &hint))
         }
     }
 }
@@ -36,7 +36,7 @@ pub(crate) fn all(playback: &Playback, role: &str) -> Tested<Vec<NodeId>> {
     let run = playback.session.run();
     let known = run.info().roles.iter().map(|known| known.name());
     if !known.clone().any(|known| known.eq_ignore_ascii_case(role)) {
-        return Err(Failure::new(&format!("There is no role `{role}`"), &did_you_mean(role, known)));
+        return Err(Failure::mistake(&format!("There is no role `{role}`"), &did_you_mean(role, known)));
     }
     let running = roles(&run.nodes()).into_iter();
     Ok(running.filter(|(own, _)| own.eq_ignore_ascii_case(role)).map(|(_, node)| node).collect())
@@ -58,7 +58,7 @@ pub(crate) fn field(playback: &Playback, node_name: &str, field: &str, duration:
 }
 
 pub(crate) fn service(playback: &Playback) -> Tested<ServiceRow> {
-    playback.service(playback.focus()).ok_or_else(|| Failure::new("This system does not say whether its service works", ""))
+    playback.service(playback.focus()).ok_or_else(|| Failure::mistake("This system does not say whether its service works", ""))
 }
 
 fn plain(value: &FieldValue, names: &NodeNames, duration: fn(u64) -> Value) -> Value {
@@ -82,5 +82,5 @@ fn lacks_field(playback: &Playback, node: NodeId, field: &str) -> Failure {
         }
     }
     let message = format!("{} has no field `{field}` now", run.naming().name(node));
-    Failure::new(&message, &format!("It has: {}", present.join(", ")))
+    Failure { is_mistake: false, ..Failure::mistake(&message, &format!("It has: {}", present.join(", "))) }
 }

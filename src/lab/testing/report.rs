@@ -3,7 +3,8 @@
 use super::{Case, Failure, Tested};
 use crate::base::{Level, RunSide};
 use crate::lab::playback::Playback;
-use crate::scenario::predicate::actual::{actual_values, atoms, role_hint};
+use crate::scenario::predicate::actual::{actual_values, role_hint};
+use crate::share::link::{Link, NAME_MAX};
 use crate::share::link_text;
 use crate::timeline::{Predicate, Session};
 use crate::words::{self, Lang};
@@ -12,10 +13,12 @@ use crate::words::{self, Lang};
 const LOCAL_LAB: &str = "http://127.0.0.1:8080/";
 /// The number of recent events in a report.
 const SENTENCES: usize = 5;
+/// A failure's link names its branch after the message. `www/app/navigation.ts` shows a name that begins like this.
+const FAILED: &str = "Test failed:";
 
 impl Case {
     /// Describes the moment at the cursor. It follows the message of a failure.
-    pub(crate) fn report(&self, playback: &Playback) -> String {
+    pub(crate) fn report(&self, playback: &Playback, message: &str) -> String {
         let plan = playback.session.plan();
         let time = words::time(Lang::En, playback.cursor().at_us);
         let mut lines = vec![format!("Seed {} of {}, at {time}.", plan.seed, self.scenario.lesson.id)];
@@ -26,9 +29,9 @@ impl Case {
             lines.push(format!("  {}  {}", words::time(Lang::En, event.at_us), event.text));
         }
         lines.push(format!("To repeat this run, set the option `seed` to {}. To watch it, open:", plan.seed));
-        match self.link(playback) {
+        match self.address(&Link { branch: Some(branch_name(message)), ..self.link_to(playback) }) {
             Ok(link) => lines.push(link),
-            Err(Failure(why)) => lines.push(format!("(There is no link. {why})")),
+            Err(Failure { message: why, .. }) => lines.push(format!("(There is no link. {why})")),
         }
         // A template's narrow and unbreakable spaces would hinder a search in the output.
         lines.join("\n").replace(['\u{a0}', '\u{202f}'], " ")
@@ -36,12 +39,32 @@ impl Case {
 
     /// The address that opens the run at the cursor.
     pub(crate) fn link(&self, playback: &Playback) -> Tested<String> {
-        let link = playback.link_without_marks(Some(&self.scenario.lesson.id));
-        let text = link_text::write(&link).map_err(|error| Failure::new(&error.diagnostic.message, ""))?;
+        self.address(&self.link_to(playback))
+    }
+
+    fn link_to(&self, playback: &Playback) -> Link {
+        playback.link_without_marks(Some(&self.scenario.lesson.id))
+    }
+
+    fn address(&self, link: &Link) -> Tested<String> {
+        let text = link_text::write(link).map_err(|error| Failure::unmet(error.diagnostic.message))?;
         let base = self.options.base.as_deref().unwrap_or(LOCAL_LAB);
         let page = base.split('#').next().unwrap_or(base);
         Ok(format!("{page}{text}"))
     }
+}
+
+/// A message on one line, without the findings that the page shows anyway.
+fn branch_name(message: &str) -> String {
+    let expectation = message.split("\nFound:").next().unwrap_or(message);
+    let mut name = FAILED.to_owned();
+    for word in expectation.split_whitespace() {
+        if name.chars().count() + word.chars().count() + 3 > NAME_MAX {
+            return name + " …";
+        }
+        name = name + " " + word;
+    }
+    name
 }
 
 /// What the run has where a condition looks. Each line of the result starts with a line break.
@@ -57,7 +80,7 @@ pub(super) fn findings(session: &Session, condition: &Predicate) -> String {
 
 fn event_counts(session: &Session, condition: &Predicate) -> Vec<String> {
     let mut lines = Vec::new();
-    for (which, atom) in atoms(condition) {
+    for (which, atom) in condition.atoms() {
         let Predicate::Event { key, node, .. } = atom else { continue };
         let count = session.count(&format!("{}{key}", which.prefix()), node, session.cursor().position);
         let run = if which == RunSide::Second { "second " } else { "" };

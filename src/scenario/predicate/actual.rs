@@ -8,7 +8,7 @@ use crate::scenario::names;
 use crate::scenario::schema::Time;
 use crate::sim::naming::NodeNames;
 use crate::systems;
-use crate::timeline::predicate::{Compare, Operand, Predicate, SERVICE, Test};
+use crate::timeline::predicate::{Operand, Predicate, SERVICE, Test};
 use crate::timeline::watch::{Watch, field_of, passes};
 
 /// The most nodes that are listed for one condition.
@@ -17,7 +17,7 @@ const NODES_MAX: usize = 12;
 /// The values that a condition tests, such as `S1 has term = 2`. It leaves out counts of events, which a run does not keep.
 pub(crate) fn actual_values(condition: &Predicate, whole: &dyn Run, now_us: u64) -> Vec<String> {
     let mut lines = Vec::new();
-    for (which, atom) in atoms(condition) {
+    for (which, atom) in condition.atoms() {
         let prefix = if which == RunSide::Second { "second " } else { "" };
         for value in values_of_atom(&atom, pair::part(whole, which), now_us) {
             let line = format!("{prefix}{value}");
@@ -50,7 +50,7 @@ fn add_event_counts(watch: &Watch, names: &NodeNames, lines: &mut Vec<String>) {
 
 /// Warns of a condition on a role that overlooks a client, or that only a stopped node meets.
 pub(crate) fn role_hint(condition: &Predicate, whole: &dyn Run) -> Option<String> {
-    for (which, atom) in atoms(condition) {
+    for (which, atom) in condition.atoms() {
         let Predicate::Nodes { of, tests, .. } = atom else { continue };
         if !tests.iter().any(|test| test.field == "role") || !of.is_empty() {
             continue;
@@ -71,44 +71,6 @@ pub(crate) fn role_hint(condition: &Predicate, whole: &dyn Run) -> Option<String
         }
     }
     None
-}
-
-/// A client that has a field or role for which the condition searches all servers, none of which has it.
-pub(crate) fn overlooked_client(condition: &Predicate, whole: &dyn Run) -> Option<NodeId> {
-    for (which, atom) in atoms(condition) {
-        let Predicate::Nodes { of, tests, .. } = atom else { continue };
-        if !of.is_empty() {
-            continue;
-        }
-        let run = pair::part(whole, which);
-        for test in &tests {
-            // Servers come first.
-            let first = (0..run.cluster().nodes() as u16).map(NodeId).find(|node| has_subject_of(test, run, *node));
-            if first.is_some_and(|node| run.cluster().is_client(node)) {
-                return first;
-            }
-        }
-    }
-    None
-}
-
-fn has_subject_of(test: &Test, run: &dyn Run, node: NodeId) -> bool {
-    if test.field == "role" && test.compare == Compare::Equal {
-        return passes(run, node, std::slice::from_ref(test));
-    }
-    test.is_of_presence() || stored::key_in(&test.field).is_some() || !field_values(run, node, &test.field).is_empty()
-}
-
-/// The parts of a condition between `and`, `or` and `not`, each with its run and with plain names.
-pub(crate) fn atoms(condition: &Predicate) -> Vec<(RunSide, Predicate)> {
-    match condition {
-        Predicate::And(parts) | Predicate::Or(parts) => parts.iter().flat_map(atoms).collect(),
-        Predicate::Not(part) => atoms(part),
-        atom => match atom.of_second() {
-            Some(plain) => vec![(RunSide::Second, plain)],
-            None => vec![(RunSide::First, atom.clone())],
-        },
-    }
 }
 
 /// The values of a node's field, by its name in conditions. There is none if the node lacks it, and a stored key may have several.
@@ -132,7 +94,7 @@ fn values_of_atom(atom: &Predicate, run: &dyn Run, now_us: u64) -> Vec<String> {
     }
 }
 
-pub(super) fn verdict_value(property: &str, run: &dyn Run, now_us: u64) -> Option<String> {
+pub(crate) fn verdict_value(property: &str, run: &dyn Run, now_us: u64) -> Option<String> {
     if property == SERVICE {
         return Some(format!("service = {}", systems::service_at(run, now_us)?.state.name()));
     }
@@ -158,7 +120,7 @@ fn values_of_nodes(of: &[NodeId], tests: &[Test], run: &dyn Run) -> Vec<String> 
 }
 
 /// Explains a test such as `S1.store = S2.store`, whose value only looks like a node's field.
-pub(super) fn field_as_text(test: &Test, run: &dyn Run) -> Option<String> {
+pub(crate) fn field_as_text(test: &Test, run: &dyn Run) -> Option<String> {
     let Operand::Name(text) = &test.with else { return None };
     let (node, field) = text.rsplit_once('.')?;
     let is_field = run.naming().node(node).is_some() && names::field(field, run.info()).is_ok();

@@ -30,12 +30,12 @@ mod tests;
 mod tokens;
 pub(crate) mod vacuous;
 
-pub(crate) use self::parser::parse_for_test;
 pub(super) use self::parser::parse_with;
+pub(crate) use self::parser::{AsWritten, Meaning, Selection, parse_for_test};
 pub use self::printer::Shown;
 pub(crate) use self::printer::with_units;
+pub(crate) use super::names::tested_field;
 pub use super::names::{check, check_in};
-pub(crate) use super::names::{is_time, tested_field};
 
 use super::diagnostic::Diagnostic;
 use crate::base::NodeId;

@@ -5,7 +5,7 @@ mod values;
 use super::tokens::{Kind, Token, tokens};
 use super::{COMPARISONS, OUTCOMES, STATUSES, names_of};
 use crate::base::{NodeId, RunSide};
-use crate::contract::inspect::{NodeStatus, SystemInfo};
+use crate::contract::inspect::SystemInfo;
 use crate::contract::mixed::Systems;
 use crate::contract::pair::systems_of;
 use crate::contract::run::Run;
@@ -18,26 +18,61 @@ use crate::timeline::predicate::{Compare, Count, Operand, Predicate, SERVICE, Te
 
 /// Deeper than any person nests; keeps the stack from running out.
 const DEPTH_MAX: u32 = 64;
+/// The most words that a node's name can have without hyphens or brackets.
+const NAME_WORDS_MAX: usize = 5;
 /// The words with which a predicate can begin.
 const KEYWORDS: [&str; 11] = ["all", "any", "no", "at", "exactly", "event", "time", "verdict", "not", "second", SERVICE];
 
 /// Reports every unknown name, up to the first syntax error.
 pub(crate) fn parse_with(text: &str, cluster: NodeNames, systems: Option<Systems<'_>>) -> Result<Predicate, Vec<Diagnostic>> {
-    parse_as(text, cluster, systems, Dialect::Scenario)
+    parse_as(text, cluster, systems, Dialect::Scenario, &mut AsWritten)
 }
 
-/// Parses the condition of a headless test, in which a role means a running node.
-pub(crate) fn parse_for_test(text: &str, run: &dyn Run) -> Result<Predicate, Diagnostic> {
-    parse_as(text, run.naming(), Some(systems_of(run)), Dialect::Test).map_err(|mut wrong| wrong.swap_remove(0))
+/// Parses the condition of a headless test.
+pub(crate) fn parse_for_test(text: &str, run: &dyn Run, meaning: &mut dyn Meaning) -> Result<Predicate, Diagnostic> {
+    parse_as(text, run.naming(), Some(systems_of(run)), Dialect::Test, meaning).map_err(|mut wrong| wrong.swap_remove(0))
 }
 
 /// Released files keep their meaning, so only tests get the stricter reading.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Dialect {
-    /// A stopped node keeps its role, the word `node` means a server, and a bare time is in microseconds.
+    /// The word `node` means a server, and a bare time is in microseconds.
     Scenario,
-    /// A role means a running node, `node` includes clients, a time needs its unit, and a count of at least 0 is refused.
+    /// `node` includes clients, a time needs its unit, and a count of at least 0 is refused. It has the words `new` and `running`.
     Test,
+}
+
+/// Checks and completes the parts of a condition whose meaning depends on the run.
+pub(crate) trait Meaning {
+    /// The condition on some nodes of a run.
+    fn nodes(&mut self, which: RunSide, selection: Selection) -> Parsed<Predicate>;
+    /// The condition for a count of events or operations, from now on if it has the word `new`.
+    fn counted(&mut self, which: RunSide, atom: Predicate, is_new: bool) -> Parsed<Predicate>;
+}
+
+/// The meaning in scenario files, which is the same at every moment.
+pub(crate) struct AsWritten;
+
+impl Meaning for AsWritten {
+    fn nodes(&mut self, _: RunSide, Selection { nodes, count, tests, .. }: Selection) -> Parsed<Predicate> {
+        Ok(Predicate::Nodes { of: nodes, count, tests })
+    }
+
+    fn counted(&mut self, _: RunSide, atom: Predicate, _: bool) -> Parsed<Predicate> {
+        Ok(atom)
+    }
+}
+
+/// A condition on nodes, as it was written.
+pub(crate) struct Selection {
+    /// Empty for all servers.
+    pub(crate) nodes: Vec<NodeId>,
+    /// Whether the text lists the nodes.
+    pub(crate) is_named: bool,
+    /// Whether it has the word `running`.
+    pub(crate) only_running: bool,
+    pub(crate) count: Count,
+    pub(crate) tests: Vec<Test>,
 }
 
 fn parse_as(
@@ -45,11 +80,22 @@ fn parse_as(
     cluster: NodeNames,
     systems: Option<Systems<'_>>,
     dialect: Dialect,
+    meaning: &mut dyn Meaning,
 ) -> Result<Predicate, Vec<Diagnostic>> {
     let tokens = tokens(text, |name| cluster.node(name).is_some());
-    let end = text.chars().count() as u32 + 1;
-    let [info, second] = RunSide::BOTH.map(|which| systems.map(|systems| systems.of(which)));
-    let mut parser = Parser { tokens: &tokens, at: 0, cluster, info, second, dialect, end, depth: 0, unknown: Vec::new() };
+    let mut parser = Parser {
+        tokens: &tokens,
+        at: 0,
+        cluster,
+        info: systems.map(|systems| systems.of(RunSide::First)),
+        second: systems.map(|systems| systems.of(RunSide::Second)),
+        which: RunSide::First,
+        dialect,
+        meaning,
+        end: text.chars().count() as u32 + 1,
+        depth: 0,
+        unknown: Vec::new(),
+    };
     match parser.complete() {
         Ok(predicate) if parser.unknown.is_empty() => Ok(predicate),
         parsed => Err(parser.unknown.into_iter().chain(parsed.err()).collect()),
@@ -64,7 +110,10 @@ struct Parser<'a> {
     info: Option<&'a SystemInfo>,
     /// The system that takes its place after the word `second`.
     second: Option<&'a SystemInfo>,
+    /// The run that the text is about at this point.
+    which: RunSide,
     dialect: Dialect,
+    meaning: &'a mut dyn Meaning,
     /// Column after the last character.
     end: u32,
     depth: u32,
@@ -111,9 +160,10 @@ impl Parser<'_> {
         let one = if self.take("not") {
             self.one().map(|inner| Predicate::Not(Box::new(inner)))
         } else if self.take("second") {
-            let outer = std::mem::replace(&mut self.info, self.second);
+            let outer = (self.info, self.which);
+            (self.info, self.which) = (self.second, RunSide::Second);
             let inner = self.one();
-            self.info = outer;
+            (self.info, self.which) = outer;
             inner.map(|inner| inner.in_run(RunSide::Second))
         } else if self.take("(") {
             let inner = self.any_of();
@@ -141,7 +191,7 @@ impl Parser<'_> {
             self.expect("=", "`service = up` or `not service = down`")?;
             return Ok(Predicate::Verdict { property: SERVICE.to_owned(), status: self.one_of(&ServiceState::NAMES)? });
         }
-        if self.take("event") {
+        if self.is_at_event() {
             return self.event(Count::AtLeast(1));
         }
         if let Some(node) = self.dotted() {
@@ -161,15 +211,16 @@ impl Parser<'_> {
                 Diagnostic::at("", "a number means at least that many, so 0 is always true", "write `no`").at_column(column)
             );
         }
-        if self.take("x") {
-            self.expect("event", "`event` and its key")?;
+        if self.take("x") || self.is_at_event() && (count == Count::Exactly(0) || self.is_at_new()) {
             return self.event(count);
         }
-        if count == Count::Exactly(0) && self.take("event") {
-            return self.event(count);
-        }
+        let is_new = self.is_at_new() && self.take("new");
         if self.take("operation") || self.take("operations") {
-            return Ok(Predicate::Operations { count, outcome: self.one_of(&OUTCOMES)? });
+            let outcome = self.one_of(&OUTCOMES)?;
+            return self.meaning.counted(self.which, Predicate::Operations { count, outcome }, is_new);
+        }
+        if is_new {
+            return Err(self.unexpected("`event` or `operations`", "for example `2 new operations ok`"));
         }
         self.nodes(count, column)
     }
@@ -186,11 +237,15 @@ impl Parser<'_> {
             return Some(Err(self.no_such_node(name, column)));
         };
         let (field, column) = (field.to_owned(), column + name.chars().count() as u32 + 1);
-        Some(self.comparison(field, column).map(|test| self.on_nodes(vec![node], Count::All, vec![test])))
+        let selection =
+            |test| Selection { nodes: vec![node], is_named: true, only_running: false, count: Count::All, tests: vec![test] };
+        Some(self.comparison(field, column).and_then(|test| self.meaning.nodes(self.which, selection(test))))
     }
 
     fn nodes(&mut self, count: Count, column: u32) -> Parsed<Predicate> {
+        let only_running = self.dialect == Dialect::Test && self.take("running");
         let says_node = self.take("nodes") || self.take("node");
+        let mut says_client = false;
         let mut of = if says_node || self.take("servers") || self.take("server") {
             if self.take("of") { self.node_list()? } else { Vec::new() }
         } else if self.take("clients") || self.take("client") && !matches!(self.peek(), Some(Token { kind: Kind::Number(_), .. }))
@@ -200,6 +255,7 @@ impl Parser<'_> {
                 let hint = "set plan.cluster.clients";
                 return Err(Diagnostic::at("", "this cluster has no clients", hint).at_column(column));
             }
+            says_client = true;
             clients
         } else {
             // `client 2` began with the word that was just taken.
@@ -211,6 +267,7 @@ impl Parser<'_> {
             }
             self.node_list()?
         };
+        let is_named = !of.is_empty() && !says_client;
         if count == Count::All {
             self.expect(":", "a colon, then the condition that all must meet")?
         } else {
@@ -225,29 +282,26 @@ impl Parser<'_> {
         if self.dialect == Dialect::Test && says_node && suits_clients && of.is_empty() {
             of = (0..self.cluster.nodes() as u16).map(NodeId).collect();
         }
-        Ok(self.on_nodes(of, count, tests))
+        self.meaning.nodes(self.which, Selection { nodes: of, is_named, only_running, count, tests })
     }
 
-    fn on_nodes(&self, of: Vec<NodeId>, mut count: Count, mut tests: Vec<Test>) -> Predicate {
-        let is_tested = |field: &str| tests.iter().any(|test| test.field == field);
-        if self.dialect == Dialect::Test && is_tested("role") && !is_tested("status") {
-            // A stopped node is not the leader, so `all: role != leader` means that no running node is.
-            if let (Count::All, [only @ Test { compare: Compare::NotEqual, .. }]) = (count, &mut tests[..]) {
-                only.compare = Compare::Equal;
-                count = Count::Exactly(0);
-            }
-            let running = Operand::Name(NodeStatus::Running.name().to_owned());
-            tests.push(Test { field: "status".to_owned(), compare: Compare::Equal, with: running });
-        }
-        Predicate::Nodes { of, count, tests }
+    fn is_at_new(&self) -> bool {
+        self.dialect == Dialect::Test && self.text_at(self.at) == "new"
     }
 
+    fn is_at_event(&self) -> bool {
+        self.text_at(self.at + usize::from(self.is_at_new())) == "event"
+    }
+
+    /// `event raft.commits at S1`, or in a test `new event raft.commits`
     fn event(&mut self, times: Count) -> Parsed<Predicate> {
+        let is_new = self.is_at_new() && self.take("new");
+        self.expect("event", "`event` and its key")?;
         let column = self.column();
         let key = self.word("the key of an event", "for example `event world.crashed`")?;
         self.known(column, |info| names::event(&key, info));
         let node = if self.take("at") { Some(self.node()?) } else { None };
-        Ok(Predicate::Event { key, node, times })
+        self.meaning.counted(self.which, Predicate::Event { key, node, times }, is_new)
     }
 
     fn count(&mut self) -> Parsed<Option<Count>> {
@@ -359,16 +413,13 @@ impl Parser<'_> {
         }
     }
 
-    /// `S1`, `client1`, `client 1`
+    /// `S1`, `client1`, `client 1`, `users in Paris`. Of several names that begin here, it takes the longest.
     fn maybe_node(&mut self) -> Option<NodeId> {
-        let word = self.peek()?.text().to_owned();
-        if let Some(node) = self.cluster.node(&word) {
-            self.at += 1;
-            return Some(node);
-        }
-        let number = self.tokens.get(self.at + 1).filter(|_| word == "client")?;
-        let node = self.cluster.node(&format!("client{}", number.text()))?;
-        self.at += 2;
+        let is_word = |token: &&Token| matches!(token.kind, Kind::Word(_) | Kind::Number(_));
+        let words = self.tokens[self.at..].iter().take(NAME_WORDS_MAX).take_while(is_word).count();
+        let mut ends = (self.at + 1..=self.at + words).rev();
+        let (node, end) = ends.find_map(|end| Some((self.cluster.node(&self.source(self.at, end))?, end)))?;
+        self.at = end;
         Some(node)
     }
 
@@ -458,13 +509,7 @@ impl Parser<'_> {
     }
 
     fn no_such_node(&self, name: &str, column: u32) -> Diagnostic {
-        let message = format!("no node is named `{name}`");
-        let mut hint = names_of(&self.cluster);
-        let begins_name = |node: &NodeId| self.cluster.given(*node).is_some_and(|given| given.starts_with(&format!("{name} ")));
-        if let Some(node) = (0..self.cluster.nodes() as u16).map(NodeId).find(begins_name) {
-            hint += &format!("; a condition has a hyphen for each space: `{}`", self.cluster.word(node));
-        }
-        Diagnostic::at("", message, hint).at_column(column)
+        Diagnostic::at("", format!("no node is named `{name}`"), names_of(&self.cluster)).at_column(column)
     }
 }
 

@@ -45,7 +45,7 @@ pub(super) fn tokens(text: &str, is_node: impl Fn(&str) -> bool) -> Vec<Token> {
         let kind = if first.is_whitespace() {
             at += 1;
             continue;
-        } else if let Some(word) = client_field(&chars[at..]) {
+        } else if let Some(word) = client_field(&chars[at..]).or_else(|| spaced_field(&chars[at..], &is_node)) {
             Kind::Word(word)
         } else if first.is_alphabetic() || (first.is_numeric() || first == '_') && starts_name() {
             let word = run(is_in_word);
@@ -68,7 +68,7 @@ pub(super) fn tokens(text: &str, is_node: impl Fn(&str) -> bool) -> Vec<Token> {
     tokens
 }
 
-/// `client 2.read`, the only word with a space.
+/// `client 2.read` is one word, even if there is no such client.
 fn client_field(chars: &[char]) -> Option<String> {
     let rest = chars.strip_prefix(&['c', 'l', 'i', 'e', 'n', 't', ' '])?;
     let digits = rest.iter().take_while(|c| c.is_ascii_digit()).count();
@@ -76,6 +76,18 @@ fn client_field(chars: &[char]) -> Option<String> {
         return None;
     }
     Some(format!("client {}", rest.iter().take_while(|c| is_in_word(**c)).collect::<String>()))
+}
+
+/// So is a field of any node whose name has spaces, such as `users in Paris.errors`.
+fn spaced_field(chars: &[char], is_node: impl Fn(&str) -> bool) -> Option<String> {
+    let dot = chars.iter().take(crate::sim::naming::NAME_MAX + 1).position(|c| *c == '.')?;
+    let name: String = chars[..dot].iter().collect();
+    let has_only_words = name.starts_with(char::is_alphanumeric) && name.chars().all(|c| c == ' ' || is_in_word(c));
+    if !name.contains(' ') || !has_only_words || !is_node(&name) {
+        return None;
+    }
+    let field: String = chars[dot..].iter().take_while(|c| is_in_key(**c)).collect();
+    Some(name + &field)
 }
 
 fn is_in_word(c: char) -> bool {

@@ -146,7 +146,8 @@ impl Situation<'_> {
     }
 }
 
-fn is_comparable(value: &FieldValue, test: &Test, names: &NodeNames) -> bool {
+/// Whether a test's operand has the form of this value, and an order with it if the test needs one.
+pub(crate) fn is_comparable(value: &FieldValue, test: &Test, names: &NodeNames) -> bool {
     let is_stored = stored::key_in(&test.field).is_some();
     match (value, &test.with) {
         (FieldValue::Int(_) | FieldValue::DurationUs(_) | FieldValue::Nodes(_), Operand::Int(_)) => true,

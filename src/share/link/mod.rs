@@ -39,7 +39,7 @@ const DEPTH_MAX: usize = 32;
 /// Length of the header (the version and the length of the text), bytes.
 const HEAD: usize = 4;
 /// The maximum length of a branch name, in characters.
-const NAME_MAX: usize = 200;
+pub(crate) const NAME_MAX: usize = 200;
 const ASK_AGAIN: &str = "Ask for the link again, or open the scenario without the sender's actions.";
 
 /// A run and a position in it.

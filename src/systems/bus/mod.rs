@@ -39,6 +39,7 @@ use crate::node::{Message as _, TimerName};
 use crate::sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use crate::sim::{Deployment, World};
 use crate::systems::controls::Controls;
+use crate::systems::node_kinds::NodeKinds;
 use crate::systems::registry::Hooks;
 use crate::systems::service::Probe;
 use crate::systems::{DefaultValue, Entry, Number, live};
@@ -58,8 +59,11 @@ pub(super) const HOOKS: Hooks = Hooks {
     close_ups: &["saga"],
     is_refusal: |key| key.starts_with("bus.nothing-to-"),
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
+    node_kinds: &NODE_KINDS,
     ..Hooks::NONE
 };
+
+const NODE_KINDS: NodeKinds = NodeKinds { kinds: &[("service", "half-done")], unprompted: "sagas", ..NodeKinds::NONE };
 
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {

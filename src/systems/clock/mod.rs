@@ -24,6 +24,7 @@ use crate::base::random::Sequence;
 use crate::contract::corrections::Correction;
 use crate::contract::inspect::{Field, Mutant, SystemInfo};
 use crate::contract::keys;
+use crate::contract::requirements::Condition::Is;
 use crate::contract::requirements::Requirement;
 use crate::contract::settings::{self, HOUR_US, SettingOf, setting, special_setting};
 use crate::contract::stored::Stored;
@@ -44,6 +45,7 @@ use crate::systems::clock::core::script::{MessageNumber, Script};
 use crate::systems::clock::core::stamp::Carried;
 use crate::systems::clock::show::{FIELDS, ROLES, describe, describe_node, request_text, response_text};
 use crate::systems::controls::Controls;
+use crate::systems::node_kinds::NodeKinds;
 use crate::systems::registry::Hooks;
 use crate::systems::service::Probe;
 use crate::systems::{Category, Entry, VALUE, live};
@@ -66,7 +68,28 @@ pub(super) const HOOKS: Hooks = Hooks {
     cluster: views::cluster::view,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     summary: summary::of,
+    node_kinds: &NODE_KINDS,
     ..Hooks::NONE
+};
+
+const NODE_KINDS: NodeKinds = NodeKinds {
+    kinds: &[
+        ("process newcomer", "lamport vector entries hybrid ahead counter identity tree after concurrent above"),
+        ("replica", "stored.*"),
+        ("server waiting", "last-timestamp wait-left"),
+        ("asker", "correction round-trip bound off stamp"),
+        ("client", "open asked answer has-read"),
+    ],
+    needs: &[
+        ("lamport", &[Is("lamport", 1)]),
+        ("vector entries", &[Is("vector", 1)]),
+        ("hybrid ahead counter", &[Is("hybrid", 1)]),
+        ("newcomer identity tree", &[Is("itc", 1)]),
+        ("after concurrent", &[Is("vector", 1), Is("itc", 1)]),
+        ("above", &[Is("lamport", 1), Is("hybrid", 1)]),
+    ],
+    unprompted: "after concurrent above interval wall correction stamp",
+    vectors: "vector delivered-of collected",
 };
 
 /// The system's registry entry.

@@ -31,6 +31,7 @@ use crate::node::{Message as _, TimerName};
 use crate::sim::plan::{Cluster, Generator, Operation, Plan};
 use crate::sim::{Deployment, World};
 use crate::systems::controls::Controls;
+use crate::systems::node_kinds::NodeKinds;
 use crate::systems::registry::Hooks;
 use crate::systems::service::Probe;
 use crate::systems::{Category, DefaultValue, Entry, Number, VALUE, live};
@@ -43,8 +44,12 @@ pub(super) const HOOKS: Hooks = Hooks {
     decisive: decisive::EVENTS,
     board: board::spec,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
+    node_kinds: &NODE_KINDS,
     ..Hooks::NONE
 };
+
+const NODE_KINDS: NodeKinds =
+    NodeKinds { kinds: &[("participant in-doubt", "stored.*")], unprompted: "decision", ..NodeKinds::NONE };
 
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {

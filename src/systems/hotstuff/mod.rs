@@ -28,6 +28,7 @@ use crate::systems::byzantine::core::notes as shared_notes;
 use crate::systems::byzantine::core::signature::Statement;
 use crate::systems::byzantine::deployment::{self, ProtocolAdapter, Replicas};
 use crate::systems::byzantine::{checks, show};
+use crate::systems::node_kinds::NodeKinds;
 use crate::systems::registry::Hooks;
 use crate::systems::replicated::requests;
 use crate::systems::service::Probe;
@@ -40,7 +41,13 @@ pub(super) const HOOKS: Hooks = Hooks {
     board: board::spec,
     below_ring: views::chain::draw,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
+    node_kinds: &NODE_KINDS,
     ..Hooks::NONE
+};
+
+const NODE_KINDS: NodeKinds = NodeKinds {
+    kinds: &[("leader follower timed-out retired", "stored.* last-request order"), ("client", "outstanding replies")],
+    ..NodeKinds::NONE
 };
 
 /// This system's registry entry.

@@ -25,7 +25,7 @@ use crate::contract::consistency::Meaning;
 use crate::contract::corrections::Correction;
 use crate::contract::inspect::{EntryView, Field, Mutant, SystemInfo};
 use crate::contract::keys;
-use crate::contract::requirements::Requirement;
+use crate::contract::requirements::{Condition, Requirement};
 use crate::contract::settings::{self, HOUR_US, OneOf, SettingOf, setting, special_setting};
 use crate::contract::stored::Stored;
 use crate::contract::system::{Description, NodeDisplay, System};
@@ -43,6 +43,7 @@ use crate::systems::lock::core::notes;
 use crate::systems::lock::core::role::Role;
 use crate::systems::lock::core::rules::{MUTANTS, Rules};
 use crate::systems::lock::show::{FIELDS, ROLES, describe, describe_node, request_text, response_text};
+use crate::systems::node_kinds::NodeKinds;
 use crate::systems::raft::core as raft;
 use crate::systems::registry::Hooks;
 use crate::systems::replicated::locks::command::Mode;
@@ -64,7 +65,30 @@ pub(super) const HOOKS: Hooks = Hooks {
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     is_always_told: |key| matches!(key, "lock.restarts-leases" | "lock.restarts-logged-leases"),
     failures: &["lock.fails", "lock.gives-up", "lock.not-extended", "lock.cancels-job", "lock.works-on", "lock.write-unknown"],
+    node_kinds: &NODE_KINDS,
     ..Hooks::NONE
+};
+
+const NODE_KINDS: NodeKinds = NodeKinds {
+    kinds: &[
+        ("node locked away", "stored.* stored holder left stamp"),
+        ("resource", "stored.* asks-about sequencer greatest-fence value writer stamp"),
+        (
+            "follower pre-candidate candidate leader",
+            "stored.* votes has-committed held queue delayed queued leases lease-of left watches stamp",
+        ),
+        (
+            "client asking holder",
+            "asks-for votes raises attempts-left holds valid-for own-fence extensions releases queues-for waits-for \
+             created behind stamp held-for blocked-for",
+        ),
+    ],
+    needs: &[
+        ("queues-for waits-for created behind", &[Condition::Is("raft", 1)]),
+        ("asks-for raises", &[Condition::Is("raft", 0)]),
+    ],
+    unprompted: "role stored.* keys stored holder stamp believes locks has-committed",
+    ..NodeKinds::NONE
 };
 
 /// This system's registry entry.

@@ -71,6 +71,7 @@ use crate::node::{Message as _, TimerName};
 use crate::sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use crate::sim::{Deployment, World};
 use crate::systems::controls::Controls;
+use crate::systems::node_kinds::NodeKinds;
 use crate::systems::registry::Hooks;
 use crate::systems::service::Probe;
 use crate::systems::{Category, Entry, live};
@@ -85,7 +86,14 @@ pub(super) const HOOKS: Hooks = Hooks {
     log_ends: logs::ends,
     board: board::spec,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
+    node_kinds: &NODE_KINDS,
     ..Hooks::NONE
+};
+
+const NODE_KINDS: NodeKinds = NodeKinds {
+    kinds: &[("server follower candidate leader", "epoch")],
+    unprompted: "server_messages messages_per_operation succeeded",
+    ..NodeKinds::NONE
 };
 
 /// This system's registry entry.

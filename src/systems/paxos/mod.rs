@@ -36,6 +36,7 @@ use crate::judge::Model;
 use crate::node::{Message as _, TimerName};
 use crate::sim::plan::{Cluster, Generator, Operation, Plan};
 use crate::sim::{Deployment, World};
+use crate::systems::node_kinds::NodeKinds;
 use crate::systems::raft::{self, Raft};
 use crate::systems::registry::Hooks;
 use crate::systems::replicated::log_grid;
@@ -52,7 +53,20 @@ pub(super) const HOOKS: Hooks = Hooks {
     board: board::spec,
     caption_facts: captions::facts,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
+    node_kinds: &NODE_KINDS,
     ..Hooks::NONE
+};
+
+const NODE_KINDS: NodeKinds = NodeKinds {
+    kinds: &[
+        ("acceptor non-voter", "voted-for"),
+        ("learner", "learned"),
+        ("proposer", "epoch wants proposes learned"),
+        ("follower candidate leader non-voter", "stored.* promises open-slots"),
+        ("client", "outstanding asked retries silent backs-off"),
+    ],
+    unprompted: "is-chosen",
+    ..NodeKinds::NONE
 };
 
 /// This system's registry entry.

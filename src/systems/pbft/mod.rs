@@ -30,6 +30,7 @@ use crate::systems::byzantine::core::notes as shared_notes;
 use crate::systems::byzantine::core::signature::Statement;
 use crate::systems::byzantine::deployment::{self, ProtocolAdapter, Replicas};
 use crate::systems::byzantine::{checks, show};
+use crate::systems::node_kinds::NodeKinds;
 use crate::systems::registry::Hooks;
 use crate::systems::replicated::requests;
 use crate::systems::service::Probe;
@@ -42,7 +43,16 @@ pub(super) const HOOKS: Hooks = Hooks {
     board: board::spec,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     failures: &["pbft.client-abandons", "pbft.client-gives-up"],
+    node_kinds: &NODE_KINDS,
     ..Hooks::NONE
+};
+
+const NODE_KINDS: NodeKinds = NodeKinds {
+    kinds: &[
+        ("primary backup changing retired", "stored.* last-request order told-proposal told-commit"),
+        ("client", "outstanding replies"),
+    ],
+    ..NodeKinds::NONE
 };
 
 /// This system's registry entry.

@@ -31,7 +31,7 @@ use crate::contract::consistency::Meaning;
 use crate::contract::corrections::Correction;
 use crate::contract::inspect::{Detail, EntryView, Field, Mutant, SystemInfo};
 use crate::contract::members::Members;
-use crate::contract::requirements::Requirement;
+use crate::contract::requirements::{Condition, Requirement};
 use crate::contract::settings::{self, HOUR_US, OneOf, SettingOf, setting};
 use crate::contract::stored::Stored;
 use crate::contract::system::{Description, NodeDisplay, System};
@@ -43,6 +43,7 @@ use crate::sim::plan::{Action, Cluster, Generator, KEPT_BEHAVIOUR, Operation, Pl
 use crate::sim::traitor::Lie;
 use crate::sim::{Deployment, World};
 use crate::systems::controls::Controls;
+use crate::systems::node_kinds::NodeKinds;
 use crate::systems::raft::checks::{PROPERTIES, RaftChecks};
 use crate::systems::raft::core::{
     Client, Config, MAX_CHANGING_SERVERS, MUTANTS, Message, Node, Reads, Record, Request, Rules, Server, Timer, notes,
@@ -70,7 +71,27 @@ pub(super) const HOOKS: Hooks = Hooks {
     remove_added_servers: controls::remove_added_servers,
     caption_facts: captions::facts,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
+    node_kinds: &NODE_KINDS,
     ..Hooks::NONE
+};
+
+const NODE_KINDS: NodeKinds = NodeKinds {
+    kinds: &[
+        (
+            "follower pre-candidate candidate leader learner spare removed",
+            "stored.* votes has-committed write-pause voters old-voters learners configuration-index changing \
+             snapshot-index first-index snapshot-received read-index lease-left transfer-target in-flight",
+        ),
+        ("client", "outstanding asked retries silent backs-off"),
+    ],
+    needs: &[
+        ("pre-candidate", &[Condition::Is("pre_vote", 1)]),
+        ("read-index", &[Condition::Above("reads", 0)]),
+        ("lease-left", &[Condition::Is("reads", 2)]),
+        ("old-voters", &[Condition::Is("joint_consensus", 1)]),
+    ],
+    unprompted: "has-committed",
+    ..NodeKinds::NONE
 };
 
 /// Raft's entry in the list of systems.

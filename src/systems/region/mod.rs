@@ -28,7 +28,7 @@ use crate::base::{NodeId, Note, OpId};
 use crate::contract::consistency::Meaning;
 use crate::contract::inspect::{Field, Mutant, SystemInfo};
 use crate::contract::promises::{Promises, Recovery};
-use crate::contract::requirements::Requirement;
+use crate::contract::requirements::{Condition, Requirement};
 use crate::contract::stored::Stored;
 use crate::contract::system::{Description, NodeDisplay, System};
 use crate::contract::tally::Anomalies;
@@ -38,6 +38,7 @@ use crate::node::{Message as _, TimerName};
 use crate::sim::links::Distances;
 use crate::sim::plan::{Cluster, Generator, Operation, Plan};
 use crate::sim::{Deployment, World};
+use crate::systems::node_kinds::NodeKinds;
 use crate::systems::registry::Hooks;
 use crate::systems::replicated::kv::KvResult;
 use crate::systems::replicated::text::answer_text;
@@ -56,7 +57,15 @@ pub(super) const HOOKS: Hooks = Hooks {
     decisive: decisive::EVENTS,
     board: controls::board::spec,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
+    node_kinds: &NODE_KINDS,
     ..crate::systems::router::HOOKS
+};
+
+const NODE_KINDS: NodeKinds = NodeKinds {
+    kinds: &[("replica writer", "stored.* backlog"), ("controller", "write-latency rto")],
+    needs: &[("writer", &[Condition::Is("mode", Mode::Strong as i64), Condition::Is("mode", Mode::OneWriter as i64)])],
+    unprompted: "only-here acknowledged lost never-readable lost-to-older stale-reads missed-own-writes",
+    ..NodeKinds::NONE
 };
 
 /// This system's registry entry.

@@ -40,6 +40,7 @@ use crate::sim::links::Distances;
 use crate::sim::naming::NodeNames;
 use crate::sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use crate::sim::{Deployment, World};
+use crate::systems::node_kinds::NodeKinds;
 use crate::systems::registry::Hooks;
 use crate::systems::router::checks::{PROPERTIES, RouterChecks};
 use crate::systems::router::core::config::Config;
@@ -66,6 +67,12 @@ pub(super) const HOOKS: Hooks = Hooks {
     is_refusal: |key| [notes::HAS_NO_DRAIN.key, notes::HAS_NO_ERRORS.key, notes::HAS_NO_DELAY.key].contains(&key),
     node_kinds: &NODE_KINDS,
     ..Hooks::NONE
+};
+
+const NODE_KINDS: NodeKinds = NodeKinds {
+    kinds: &[("serving full", "noticed-after left-after detection failover"), ("payments", "value"), ("users", "latency")],
+    unprompted: "role waiting load",
+    ..NodeKinds::NONE
 };
 
 /// This system's registry entry.

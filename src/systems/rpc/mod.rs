@@ -31,6 +31,7 @@ use crate::contract::validate::{OpenError, check_operations};
 use crate::node::{Message as _, TimerName};
 use crate::sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use crate::sim::{Deployment, World};
+use crate::systems::node_kinds::NodeKinds;
 use crate::systems::registry::Hooks;
 use crate::systems::rpc::checks::{PROPERTIES, RpcChecks};
 use crate::systems::rpc::core::backoff::Backoff;
@@ -57,8 +58,22 @@ pub(super) const HOOKS: Hooks = Hooks {
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     is_refusal: |key| key == "rpc.nothing-to-redrive",
     failures: &["rpc.fails", "rpc.gives-up"],
+    node_kinds: &NODE_KINDS,
     ..Hooks::NONE
 };
+
+const NODE_KINDS: NodeKinds = NodeKinds {
+    kinds: &[
+        (
+            "idle working full",
+            "stored.* oldest-waits works-for waited-for failed updates changed set-aside dead-letter value stamp recovered-after",
+        ),
+        ("relay passing-on", OF_CALLERS),
+        ("client waiting backing-off", OF_CALLERS),
+    ],
+    ..NodeKinds::NONE
+};
+const OF_CALLERS: &str = "call attempt waits-for retries-in held waits-with deadline-in stamp tries-again-in rate median p95 p99";
 
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {

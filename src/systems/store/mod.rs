@@ -31,7 +31,7 @@ use crate::contract::conflict::Conflict;
 use crate::contract::consistency::{Consistency, Meaning};
 use crate::contract::corrections::Correction;
 use crate::contract::inspect::{Field, Mutant, SystemInfo};
-use crate::contract::requirements::Requirement;
+use crate::contract::requirements::{Condition, Requirement};
 use crate::contract::settings;
 use crate::contract::stored::Stored;
 use crate::contract::system::{Description, NodeDisplay, System};
@@ -45,6 +45,7 @@ use crate::sim::links::Distances;
 use crate::sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use crate::sim::{Deployment, World};
 use crate::systems::controls::Controls;
+use crate::systems::node_kinds::NodeKinds;
 use crate::systems::registry::Hooks;
 use crate::systems::service::Probe;
 use crate::systems::{Category, DefaultValue, Entry, Number, VALUE, live};
@@ -88,7 +89,15 @@ pub(super) const HOOKS: Hooks = Hooks {
     is_always_told: |key| key == "store.ap.answers-from",
     board: board::spec,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
+    node_kinds: &NODE_KINDS,
     ..Hooks::NONE
+};
+
+const NODE_KINDS: NodeKinds = NodeKinds {
+    kinds: &[("replica", "stored.*"), ("client", "phase replied read stale waited lost")],
+    needs: &[("phase replied", &[Condition::Is("mode", Mode::Cp as i64)])],
+    unprompted: "lost",
+    ..NodeKinds::NONE
 };
 
 const QUORUM: Number = Number { key: "store.ask.quorum", usual: DefaultValue::Is(0) };

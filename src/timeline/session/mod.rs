@@ -432,7 +432,8 @@ impl Session {
         self.here.job = Some(Job::Play { until_us });
     }
 
-    /// Begins to run until the predicate holds; it is looked at now and after every event. Stops at `limit_us` at the latest.
+    /// Begins to run until the predicate holds; it is looked at now, after every event, and whenever time alone changes it.
+    /// Stops at `limit_us` at the latest.
     pub fn run_until_begin(&mut self, predicate: Predicate, limit_us: u64) {
         self.remember();
         let watch = Box::new(self.watch(predicate));

@@ -78,6 +78,11 @@ test("a wrong argument, a missing await and a thrown text all fail with a report
     [(cluster) => cluster.partition(cluster.one("leader")), /await missing/],
     [(cluster) => cluster.act({ cut: { isolate: cluster.one("leader") } }), /await missing/],
     [(cluster) => void cluster.within("1 s", "service = down"), /Not within 1 s/],
+    [(cluster) => assert.notEqual(cluster.ask("put z 1").outcome, "unknown"), /await missing/],
+    [(cluster) => assert.ok(!(cluster.within("1 s", "service = up") > 1)), /await missing/],
+    [(cluster) => assert.rejects(cluster.within("1 s", "S1.trem = 1")), /Did you mean `term`/],
+    [(cluster) => assert.throws(() => cluster.crash("S9")), /No node is named `S9`/],
+    [(cluster) => cluster.throughout("1 s", "all servers: stored.balanse = missing"), /the key `balanse`/],
     [() => Promise.reject("my text"), /^my text/],
   ]) {
     const { message } = await failure(body);
@@ -85,6 +90,18 @@ test("a wrong argument, a missing await and a thrown text all fail with a report
     assert.match(message, /#v1\./);
   }
   await simulate("raft/play", (cluster) => assert.rejects(cluster.within("1 s", "service = down")));
+});
+
+test("a count that was met before the test gets one warning, and a new count gets none", async (t) => {
+  const warn = t.mock.method(console, "warn", () => {});
+  await simulate("raft/play", { seeds: 2 }, async (cluster) => {
+    cluster.crash("leader");
+    await cluster.within("5 s", "event world.crashed and new event raft.becomes-leader");
+    assert.equal(warn.mock.callCount(), Number(cluster.lab.seed()) - 1);
+    await cluster.within("5 s", "event raft.becomes-leader");
+  });
+  assert.equal(warn.mock.callCount(), 1);
+  assert.match(warn.mock.calls[0].arguments[0], /`event raft.becomes-leader` was met before the test.*`new event`/);
 });
 
 test("wrong options fail, and so does a violation behind the cluster's back", async () => {

@@ -1,6 +1,6 @@
 //! Reads a value as the lab prints it: a vector, a list of nodes, several words, or any text in quotes.
 
-use super::{KEYWORDS, Parsed, Parser};
+use super::{KEYWORDS, NAME_WORDS_MAX, Parsed, Parser};
 use crate::contract::inspect::FieldKind;
 use crate::contract::stored;
 use crate::scenario::names;
@@ -9,8 +9,6 @@ use crate::scenario::schema::Time;
 use crate::timeline::predicate::Operand;
 use crate::timeline::text_values::{CLOSING, OPENING, set_text, without_brackets};
 
-/// A longer name at the end of a list needs brackets around the list.
-const NAME_WORDS_MAX: usize = 5;
 const QUOTES: [(&str, &str); 3] = [("\"", "\""), ("'", "'"), ("“", "”")];
 
 impl Parser<'_> {
@@ -134,12 +132,12 @@ impl Parser<'_> {
         self.is_compared(at) && (word.contains('.') || self.info.is_none_or(|info| names::field(word, info).is_ok()))
     }
 
-    fn text_at(&self, at: usize) -> &str {
+    pub(super) fn text_at(&self, at: usize) -> &str {
         self.tokens.get(at).map_or("", Token::text)
     }
 
     /// The text from one token up to another, with a space wherever the source has any.
-    fn source(&self, from: usize, to: usize) -> String {
+    pub(super) fn source(&self, from: usize, to: usize) -> String {
         let mut text = String::new();
         let mut next_column = u32::MAX;
         for token in &self.tokens[from..to] {

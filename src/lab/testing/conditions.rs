@@ -1,0 +1,288 @@
+//! Reads the condition of a test. It refuses one that would be true or false whatever the run does.
+
+use super::{Failure, Tested};
+use crate::base::{NodeId, RunSide};
+use crate::contract::inspect::{FieldValue, NodeStatus, NodeView};
+use crate::contract::pair::systems_of;
+use crate::contract::run::Run;
+use crate::contract::{byzantine, stored};
+use crate::scenario::Diagnostic;
+use crate::scenario::predicate::actual::{field_as_text, field_values, value_text, verdict_value};
+use crate::scenario::predicate::vacuous::is_comparable;
+use crate::scenario::predicate::{Meaning, OUTCOMES, Selection, parse_for_test};
+use crate::sim::plan::Plan;
+use crate::systems;
+use crate::timeline::Session;
+use crate::timeline::predicate::{Compare, Count, Operand, Predicate, Test};
+use crate::timeline::text_values::{are_numbers, parts};
+use crate::timeline::watch::field_of;
+
+/// What the conditions of one seed's test need to know besides the run at the cursor.
+#[derive(Debug, Default)]
+pub(crate) struct Conditions {
+    /// By run. There are none before [`Conditions::open`].
+    runs: Vec<RunFacts>,
+    /// The number of events before the test began.
+    start_position: u64,
+    /// The stored keys that conditions have tested and no node had then, each with its condition.
+    unseen_keys: Vec<(String, String)>,
+}
+
+#[derive(Debug)]
+struct RunFacts {
+    plan: Plan,
+    /// The nodes before the first event.
+    first_nodes: Vec<NodeView>,
+    /// The number of operations before the test began, in the order of [`OUTCOMES`].
+    start_results: [usize; 4],
+}
+
+/// A test's condition, with what the test should hear about it.
+pub(super) struct Condition {
+    pub(super) predicate: Predicate,
+    /// Whether it asks for a number of events or operations that the run had before the test began.
+    pub(super) was_met_before: bool,
+}
+
+impl Conditions {
+    /// Takes the nodes of a session that has not executed an event.
+    pub(super) fn open(session: &Session) -> Conditions {
+        let plan = session.plan();
+        let facts = |which: &RunSide| RunFacts {
+            plan: systems_of(session.whole()).plan_alone(&plan, *which),
+            first_nodes: session.part(*which).nodes(),
+            start_results: [0; 4],
+        };
+        Conditions { runs: plan.runs().iter().map(facts).collect(), ..Conditions::default() }
+    }
+
+    /// Records that the test begins at the cursor.
+    pub(super) fn start(&mut self, session: &Session) {
+        self.start_position = session.cursor().position;
+        for (facts, which) in self.runs.iter_mut().zip(RunSide::BOTH) {
+            facts.start_results = OUTCOMES.map(|outcome| session.part(which).results_with(outcome));
+        }
+    }
+
+    pub(super) fn read(&mut self, text: &str, session: &Session) -> Tested<Condition> {
+        let mistake = |wrong: Diagnostic| Failure::mistake(&format!("In `{text}`: {}", wrong.message), &wrong.hint);
+        let mut reader = Reader { conditions: self, session, text, was_met_before: false };
+        let predicate = parse_for_test(text, session.whole(), &mut reader).map_err(mistake)?;
+        let was_met_before = reader.was_met_before;
+        if predicate.needs_second() && self.runs.len() < 2 {
+            return Err(mistake(refusal("this scenario has no second run".to_owned(), "")));
+        }
+        for (which, atom) in predicate.atoms() {
+            if let Predicate::Verdict { property, .. } = atom
+                && verdict_value(&property, session.part(which), session.cursor().moment.at_us).is_none()
+            {
+                return Err(mistake(refusal(format!("this run does not judge `{property}`"), "check the settings")));
+            }
+        }
+        Ok(Condition { predicate, was_met_before })
+    }
+
+    /// Fails for a tested key that nothing has used. A test may check a key before it writes it, so this waits for the test's end.
+    pub(super) fn check_keys(&self, session: &Session) -> Tested<()> {
+        if self.unseen_keys.is_empty() {
+            return Ok(());
+        }
+        let operations = session.run().operations(usize::MAX);
+        for (key, text) in &self.unseen_keys {
+            let is_requested = operations.iter().any(|operation| operation.request.split(' ').any(|word| word == key));
+            if !is_requested && !is_stored(session.run(), key) {
+                let message = format!("In `{text}`: no request of this run named the key `{key}`, and no node stored it");
+                return Err(Failure::mistake(&message, "Check its spelling, or write it in the test"));
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Completes the parts of one condition for the parser.
+struct Reader<'a> {
+    conditions: &'a mut Conditions,
+    session: &'a Session,
+    text: &'a str,
+    was_met_before: bool,
+}
+
+impl Meaning for Reader<'_> {
+    fn nodes(&mut self, which: RunSide, mut selection: Selection) -> Result<Predicate, Diagnostic> {
+        let run = self.session.part(which);
+        if let Some(facts) = self.conditions.runs.get(which.index()) {
+            let able = facts.able_nodes(run, &selection)?;
+            for test in &selection.tests {
+                check_value(run, &able, test)?;
+            }
+            if selection.count == Count::All {
+                selection.nodes = able;
+            }
+        }
+        for key in selection.tests.iter().filter_map(|test| stored::key_in(&test.field)) {
+            if !is_stored(run, key) && self.conditions.unseen_keys.iter().all(|(known, _)| known != key) {
+                self.conditions.unseen_keys.push((key.to_owned(), self.text.to_owned()));
+            }
+        }
+        Ok(with_statuses(selection))
+    }
+
+    fn counted(&mut self, which: RunSide, mut atom: Predicate, is_new: bool) -> Result<Predicate, Diagnostic> {
+        let (count, at_start, so_far) = match &mut atom {
+            Predicate::Event { times: Count::All, .. } => {
+                return Err(refusal("`all` fits any number of events".to_owned(), "write a number"));
+            }
+            Predicate::Event { key, node, times } => {
+                let before = |position| self.session.count(&format!("{}{key}", which.prefix()), *node, position);
+                (times, before(self.conditions.start_position), before(self.session.cursor().position))
+            }
+            Predicate::Operations { outcome, count } if is_new && (outcome == "pending" || *count == Count::All) => {
+                return Err(refusal(
+                    "`new` counts results, so it does not go with `pending` or `all`".to_owned(),
+                    "leave it out",
+                ));
+            }
+            Predicate::Operations { outcome, count } if outcome != "pending" => {
+                let index = OUTCOMES.iter().position(|known| known == outcome).unwrap_or_default();
+                let at_start = self.conditions.runs.get(which.index()).map_or(0, |facts| facts.start_results[index]);
+                (count, at_start as u32, self.session.part(which).results_with(outcome) as u32)
+            }
+            _ => return Ok(atom),
+        };
+        match count {
+            Count::AtLeast(n) | Count::AtMost(n) | Count::Exactly(n) if is_new => *n = n.saturating_add(so_far),
+            Count::AtLeast(n) => self.was_met_before |= at_start >= *n,
+            Count::Exactly(n) => self.was_met_before |= *n > 0 && at_start == *n,
+            Count::AtMost(_) | Count::All => {}
+        }
+        Ok(atom)
+    }
+}
+
+impl RunFacts {
+    /// The selected nodes that can have all the tested roles and fields. It fails if they are too few for the condition.
+    fn able_nodes(&self, run: &dyn Run, selection: &Selection) -> Result<Vec<NodeId>, Diagnostic> {
+        let mut able = selection.nodes.clone();
+        if able.is_empty() {
+            able.extend((0..run.cluster().servers).map(NodeId));
+        }
+        let is_each_needed = selection.is_named && selection.count == Count::All;
+        for test in &selection.tests {
+            let (having, lacking): (Vec<NodeId>, Vec<NodeId>) = able.iter().partition(|node| self.can_have(run, **node, test));
+            if having.is_empty() || is_each_needed && !lacking.is_empty() {
+                return Err(self.never(run, &lacking, test));
+            }
+            able = having;
+        }
+        match selection.count {
+            Count::AtLeast(n) | Count::Exactly(n) if n as usize > able.len() => {
+                Err(refusal(format!("only {} of these nodes can meet the tests", able.len()), "write a smaller number"))
+            }
+            _ => Ok(able),
+        }
+    }
+
+    /// Whether a node has or can get the role or field that a test is about.
+    fn can_have(&self, run: &dyn Run, id: NodeId, test: &Test) -> bool {
+        let (info, kinds) = (run.info(), systems::node_kinds(run.info().id));
+        let Some(first) = self.first_nodes.get(id.index()) else { return false };
+        let first_role = first.role.name();
+        match (role_in(test), test.field.as_str()) {
+            (Some(role), _) => first_role.eq_ignore_ascii_case(role) || kinds.can_become(first_role, role, &self.plan, info),
+            (None, "status") => true,
+            (None, field) if byzantine::is_field(field) => run.lies().is_some(),
+            (None, field) => field_of(first, field).is_some() || kinds.can_gain(first_role, field, &self.plan, info),
+        }
+    }
+
+    fn never(&self, run: &dyn Run, lacking: &[NodeId], test: &Test) -> Diagnostic {
+        let names = run.naming();
+        let subject = match role_in(test) {
+            Some(role) => format!("the role `{role}`"),
+            None => format!("the field `{}`", test.field),
+        };
+        let mut all = (0..names.nodes() as u16).map(NodeId);
+        let Some(other) = all.find(|node| self.can_have(run, *node, test)) else {
+            return refusal(format!("no node of this run can have {subject}"), "check the settings");
+        };
+        let message = match lacking {
+            [node] => format!("{} can never have {subject}, but {} can", names.name(*node), names.name(other)),
+            _ => format!("these nodes can never have {subject}, but {} can", names.name(other)),
+        };
+        refusal(message, if run.cluster().is_client(other) { "write `client` to count clients" } else { "" })
+    }
+}
+
+/// Refuses a value that the field can never equal, or that has no order with it.
+fn check_value(run: &dyn Run, nodes: &[NodeId], test: &Test) -> Result<(), Diagnostic> {
+    if let Some(why) = field_as_text(test, run) {
+        return Err(refusal(why, "compare each field with a value"));
+    }
+    if test.is_of_presence() || stored::key_in(&test.field).is_some() {
+        return Ok(());
+    }
+    let (field, servers) = (&test.field, usize::from(run.cluster().servers));
+    if systems::node_kinds(run.info().id).is_vector(field) && entry_count(&test.with).is_some_and(|count| count != servers) {
+        return Err(refusal(format!("`{field}` has {servers} entries in this run"), "write one for each process"));
+    }
+    let names = run.naming();
+    let values: Vec<FieldValue> = nodes.iter().flat_map(|node| field_values(run, *node, field)).collect();
+    // A text may have another form later.
+    let can_fit = |value: &FieldValue| matches!(value, FieldValue::Data(_)) || is_comparable(value, test, &names);
+    match values.first() {
+        Some(value) if !values.iter().any(can_fit) => {
+            let message = format!("`{field}` is `{}`, which does not suit this comparison", value_text(value, &names));
+            Err(refusal(message, "write a value of that form. Only numbers, times and vectors have an order"))
+        }
+        _ => Ok(()),
+    }
+}
+
+/// The length of a value that is a list of numbers.
+fn entry_count(value: &Operand) -> Option<usize> {
+    match value {
+        Operand::Int(_) => Some(1),
+        Operand::Name(text) => Some(parts(text)).filter(|entries| are_numbers(entries)).map(|entries| entries.len()),
+        Operand::Node(_) => None,
+    }
+}
+
+/// Adds the tests of the status that a role or the word `running` implies.
+fn with_statuses(Selection { nodes, mut count, mut tests, only_running, .. }: Selection) -> Predicate {
+    let running = |compare| Test { field: "status".to_owned(), compare, with: Operand::Name(NodeStatus::Running.name().into()) };
+    if only_running && count == Count::All {
+        let at = |node: &NodeId, tests| Predicate::Nodes { of: vec![*node], count, tests };
+        let stopped_or_passes = |node| Predicate::Or(vec![at(node, vec![running(Compare::NotEqual)]), at(node, tests.clone())]);
+        let mut parts: Vec<Predicate> = nodes.iter().map(stopped_or_passes).collect();
+        parts.push(Predicate::Nodes { of: nodes, count: Count::AtLeast(1), tests: vec![running(Compare::Equal)] });
+        return Predicate::And(parts);
+    }
+    let is_tested = |field: &str| tests.iter().any(|test| test.field == field);
+    if only_running || is_tested("role") && !is_tested("status") {
+        // A stopped node is not the leader, so `all: role != leader` means that no running node is.
+        if let (Count::All, [only @ Test { compare: Compare::NotEqual, .. }]) = (count, &mut tests[..]) {
+            only.compare = Compare::Equal;
+            count = Count::Exactly(0);
+        }
+        tests.push(running(Compare::Equal));
+    }
+    Predicate::Nodes { of: nodes, count, tests }
+}
+
+/// The role that a test names, without the prefix of its key.
+fn role_in(test: &Test) -> Option<&str> {
+    match &test.with {
+        Operand::Name(role) if test.field == "role" => role.rsplit('.').next(),
+        _ => None,
+    }
+}
+
+/// Whether any node has the key, be it uncommitted or deleted.
+fn is_stored(run: &dyn Run, key: &str) -> bool {
+    let key = FieldValue::Data(key.to_owned());
+    (0..run.cluster().nodes() as u16).any(|node| run.stored(NodeId(node)).items.iter().any(|item| item.key == key))
+}
+
+fn refusal(message: String, hint: &str) -> Diagnostic {
+    Diagnostic::at("", message, hint)
+}
