@@ -19,6 +19,7 @@ mod api_4c4cfcd;
 mod api_b5056cd;
 #[path = "c7c1986/api.rs"]
 mod api_c7c1986;
+mod given;
 #[path = "1b2b049/members.rs"]
 mod members_1b2b049;
 #[path = "1ceee99/members.rs"]
