@@ -2,9 +2,12 @@
 //!
 //! The state is part of the plan, so such a run is an ordinary one. A system's [`Question`] reads it from typed text, and answers
 //! the usual questions about it. Whether the answers are hidden is a matter of display, and never part of the plan.
+//!
+//! A reader understands each piece of a text, or refuses the text and quotes that piece. It skips only comments and titles on top.
 
 use super::ViewInput;
 use super::past::Past;
+use crate::base::names::plain;
 use crate::drawing::scene::Scene;
 use crate::sim::plan::{Action, Plan};
 use crate::words::Lang;
@@ -66,4 +69,41 @@ pub struct GivenAnswer {
     pub caption: String,
     /// The label and the action of a button that puts the answer to the test.
     pub trial: Option<(String, Action)>,
+}
+
+/// The style of a name. A row whose style no other row shares may be a heading.
+#[derive(Clone, PartialEq, Eq)]
+pub(crate) enum NameStyle {
+    /// `a`, `P` or `b'`.
+    Letter,
+    /// `Alice`.
+    Word,
+    /// `P1` or `Time 2`, with the lowercase letters before the number.
+    Numbered(String),
+}
+
+impl NameStyle {
+    pub(crate) fn of(name: &str) -> NameStyle {
+        match name.find(char::is_numeric) {
+            Some(at) => NameStyle::Numbered(plain(&name[..at])),
+            None if plain(name).chars().count() == 1 => NameStyle::Letter,
+            None => NameStyle::Word,
+        }
+    }
+}
+
+/// Whether a list of lowercase words, separated by spaces, has this word in any case.
+pub(crate) fn is_among(list: &str, word: &str) -> bool {
+    let word = word.to_lowercase();
+    list.split(' ').any(|known| known == word)
+}
+
+/// A piece of typed text, short enough for a refusal to quote it.
+pub(crate) fn excerpt(piece: &str) -> String {
+    const LETTERS_MAX: usize = 60;
+    let piece = piece.trim().replace(char::is_control, " ");
+    match piece.char_indices().nth(LETTERS_MAX) {
+        Some((end, _)) => format!("{}…", &piece[..end]),
+        None => piece,
+    }
 }

@@ -232,6 +232,21 @@ fn text_is_read_as_people_type_it() {
         "1. S3: ∅\n2. S1: (1, 1, 2)\n3. S2: t1 t3.",
         "1: [1][1][2]\n2: [1][3]\n3:",
         "{\n\"S1\": [1, 1, 2],\n\"S2\": [1, 3],\n\"S3\": []\n}",
+        "     1  2  3  <- index\nS1:  1  1  2\nS2:  1  3\nS3:",
+        "Aufgabe 3: Wahlen\n1 2 3 (Log-Index)\nS1 – 1 1 2\nS2 – 1 3\nS3 –",
+        "Figure 8:\nServer 1 - [1, 1, 2]\nServer 2 - [1, 3]\nServer 3",
+        "S1: [1][1][2]   S2: [1][3]   S3: []",
+        "S1 [t1][t1][t2], S2 [t1][t3], S3 []",
+        "S1: [1,1] [1,2] [2,3]\nS2: [1,1] [3,2]\nS3: -",
+        "S1 = [(1, 1), (2, 1), (3, 2)]; S2 = [(1, 1), (2, 3)]; S3 = []",
+        "Node,Entry 1,Entry 2,Entry 3\nS1,1,1,2\nS2,1,3,\nS3,,,",
+        "Server \\ Index | 1 | 2 | 3\nS1 | 1 | 1 | 2\nS2 | 1 | 3\nS3 |",
+        "Knoten\tLog (Terms)\nS1\t1 1 2\nS2\t1 3\nS3\tleer",
+        "```text\n1 1 2\n1 3\n- - -\n```",
+        "Can S1 win?\nindex -> 1 2 3\nS1 1 1 2; S2 1 3; S3",
+        "| Server | Term at index 1 | Term at index 2 | Term at index 3 |\n| S1 | 1 | 1 | 2 |\n| S2 | 1 | 3 |\n| S3 |",
+        "Figure 8 after the leader crashed\nS1: 1 1 2\nS2: 1 3\nS3:",
+        "```S1: 1 1 2; S2: 1 3; S3: -```",
     ] {
         assert_eq!(read(text).expect(text), expected, "{text}");
     }
@@ -253,7 +268,7 @@ fn a_refusal_names_its_line_and_cause() {
         ("a\t1\t\t2", 1, "no gaps"),
         ("a: -1", 1, "not a term"),
         ("a: 1.1 1.2", 1, "not a term"),
-        ("a: (1,1) (2,2)", 1, "not a term"),
+        ("a: (1,1) (3,4)", 1, "“(1,1) (3,4)” is not a list of terms"),
         ("a | 1 | | 2", 1, "no gaps"),
         ("a: 1\nA: 1", 2, "already names"),
         ("S1: 1\nS1: 1", 2, "already names"),
@@ -267,6 +282,71 @@ fn a_refusal_names_its_line_and_cause() {
     ] {
         let problem = read(text).expect_err(text);
         assert!(problem.place == format!("text:{line}") && problem.message.contains(cause), "{text}: {problem:?}");
+    }
+}
+
+#[test]
+fn a_piece_that_is_no_log_is_quoted() {
+    for (text, line, piece) in [
+        ("| Node | Last term | Last index |\n|---|---|---|\n| A | 2 | 6 |\n| B | 3 | 4 |", 1, "Last term"),
+        ("Server,lastTerm,lastIndex\nS1,2,6\nS2,3,4", 1, "lastTerm"),
+        ("Quiz 2\nKnoten\tLetzter Term\tLänge\nA\t2\t6\nB\t3\t4", 2, "Letzter Term"),
+        ("Server Term Index\nS1 2 6\nS2 3 4", 1, "Term"),
+        ("Machine  Epoch  Size\nA  2  6\nB  3  4", 1, "Epoch"),
+        ("| Server | Term |\n|--|--|\n| S1 | 2 |\n| S2 | 3 |", 1, "Term"),
+        ("| Server | Log | commitIndex |\n|--|--|--|\n| S1 | 1 1 | 2 |", 1, "commitIndex"),
+        ("Server;1;2;Votes\nS1;1;1;2\nS2;1;2;3", 1, "Votes"),
+        ("| Index | S1 | S2 |\n| 1 | 1 | 1 |\n| 2 | 2 | 3 |", 1, "S1"),
+        ("Last term and index of each server\nS1: 2 6\nS2: 3 4", 1, "Last term and index of each server"),
+        ("S1 | 1 1 2 | 3\nS2 | 1 1 | 2", 1, "3"),
+        ("S1,1 1 2,3", 1, "3"),
+        ("S1: [1, 1, 2] 3", 1, "3"),
+        ("S1: (2, 5)\nS2: (3, 4)", 1, "(2, 5)"),
+        ("S1: (1,1) (1,2)\nS2: (1,1) (2,1)", 2, "(1,1) (2,1)"),
+        ("S1: 1\nS2: [1, 2] (leader)", 2, "(leader"),
+        ("S1: 1\nS2: 1 2 <- leader", 2, "leader"),
+        ("S1: 1*3 2", 1, "1*3"),
+        ("S1 | 1 | 2\nS2 | | 2", 2, "S2 | | 2"),
+        ("S1 1 2\nS2 - 2", 2, "S2 - 2"),
+        ("1 2 3 <- leader\nS1: 1\nS2: 1", 1, "leader"),
+        ("S1: 1 2 the old leader\nS2: 1\nS3: 1", 1, "S1: 1 2 the old leader"),
+        ("Assume that S3 has crashed.\nS1: 1\nS2: 1\nS3: 1", 1, "Assume that S3 has crashed."),
+        ("Server 3 is down now\nS1: 1\nS2: 1\nS3: 1", 1, "Server 3 is down now"),
+        ("Time 2:\nS1: 1 1 4\nS2: 1 1\nS3: 1 2", 1, "Time 2"),
+        ("Term 2:\nS1: 1\nS2: 1", 1, "Term 2"),
+        ("Schritt 1:\nAlice: 1\nBob: 1", 1, "Schritt 1"),
+        ("(c)\nS1 1 2\nS2 1", 1, "(c)"),
+        ("Q2:\nA: 1 2\nB: 1", 1, "Q2"),
+        ("S1: 1\nFigure 8:\nS2: 1", 2, "Figure 8"),
+        ("t = 2\nS1 = 1 2\nS2 = 1", 1, "t"),
+        ("A: 1 2\nB: 1\nMajority: 2", 3, "Majority"),
+        ("S1: 1 2\nS2: 1\nLeader: 1", 3, "Leader"),
+        ("S1: 1 2\nS2: 1\nnextIndex: 3 3", 3, "nextIndex"),
+        ("S1: 1 2\nS2 (ausgefallen): 1", 2, "S2 ausgefallen"),
+        ("Node Epoch Offset\nS1 2 6\nS2 3 4", 1, "Node Epoch Offset"),
+        ("Initially:\nAlice: 1\nBob: 1", 1, "Initially:"),
+        ("S1: 1 2 ?\nS2: 1", 1, "?"),
+        ("S1: 123", 1, "123"),
+    ] {
+        let problem = read(text).expect_err(text);
+        assert!(
+            problem.place == format!("text:{line}") && problem.message.contains(&format!("“{piece}”")),
+            "{text}: {problem:?}"
+        );
+    }
+}
+
+#[test]
+fn a_foreign_word_anywhere_below_the_title_is_quoted_or_read() {
+    for text in [EXAMPLE, SEVEN, "S1: [1][2] S2: [1]", "|Server| 1 | 2 |\n|--|--|--|\n| A | 1 | 2 |\n| B | 1 | |", "1 1\n1 2"] {
+        for (at, _) in text.match_indices([' ', '\n']).chain([(text.len(), "")]) {
+            for piece in [" zebra", " (zebra)", "\nzebra:\n", "\nzebra is not here\n"] {
+                let text = format!("Exercise 1\n{}{piece}{}", &text[..at], &text[at..]);
+                let told = read(&text).map_or_else(|problem| problem.message, |plan| format!("{:?}", plan.nodes));
+                // A new line may also break the row that it splits.
+                assert!(told.contains("zebra") || (piece.ends_with('\n') && told.starts_with("Line")), "{text}\n{told}");
+            }
+        }
     }
 }
 
@@ -291,7 +371,7 @@ fn a_file_gives_each_node_its_log_and_each_error_its_line() {
 
 #[test]
 fn the_form_a_saved_file_and_a_made_lesson_keep_logs_and_names() {
-    for text in [EXAMPLE, SEVEN, "S0 1\nS1 -\nS2 1"] {
+    for text in [EXAMPLE, SEVEN, "S0 1\nS1 -\nS2 1", "S1: [123]\nS2: [123]\nS3: 120"] {
         let plan = read(text).unwrap();
         let mut lab = open(text);
         assert_eq!(read(&lab.given().unwrap().text.unwrap()).unwrap(), plan);

@@ -7,10 +7,12 @@ mod answer;
 mod ballots;
 mod facts;
 mod forecast;
+mod headings;
 mod layout;
 pub(super) mod logs;
 mod picture;
 mod rows;
+mod terms;
 mod typed;
 
 use crate::base::linked::replaceable;

@@ -1,11 +1,12 @@
 //! Turns the rows of the form into a plan, and a plan back into rows.
 
-use super::facts::SERVERS_MAX;
 use super::logs::{ENTRIES_MAX, Flaw, GivenLogs};
 use super::rows::{self, Row, mistake};
+use super::terms;
 use crate::base::json::to_json;
 use crate::base::names::plain;
 use crate::base::{NodeId, sorted};
+use crate::drawing::text::joined;
 use crate::sim::naming::NodeNames;
 use crate::sim::plan::{NodePlan, PLAYGROUND, Plan};
 use crate::systems::given::Mistake;
@@ -29,9 +30,6 @@ pub(super) fn read(text: &str, lang: Lang) -> Result<Plan, Mistake> {
     if rows.is_empty() {
         return Err(Mistake { line: None, message: words::format(lang, "raft.given.error.empty", &[]) });
     }
-    if let Some(extra) = rows.get(SERVERS_MAX) {
-        return Err(mistake(lang, extra.line, "servers", &[("max", &SERVERS_MAX.to_string())]));
-    }
     let mut plan = playground(rows.len() as u16);
     name_servers(&mut plan, &mut rows, lang)?;
     check_logs(&plan, &rows, lang)?;
@@ -45,12 +43,12 @@ pub(super) fn text(plan: &Plan) -> Option<String> {
     let names = NodeNames::of(plan, |_| None);
     let mut lines = Vec::new();
     for (n, log) in (0..).zip(&logs.0) {
-        let mut words = vec![format!("{}:", names.name(NodeId(n)))];
-        words.extend(log.iter().map(u64::to_string));
-        if log.is_empty() {
-            words.push("-".to_owned());
-        }
-        lines.push(words.join(" "));
+        let terms = match log[..] {
+            [] => "-".to_owned(),
+            [term] if terms::looks_like_several(term) => format!("[{term}]"),
+            _ => joined(log.iter().map(u64::to_string), " "),
+        };
+        lines.push(format!("{}: {terms}", names.name(NodeId(n))));
     }
     Some(lines.join("\n"))
 }
