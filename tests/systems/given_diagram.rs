@@ -11,6 +11,7 @@ use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::scene::Scene;
 use netsplit::lab::playback::Playback;
 use netsplit::sim::plan::{Action, Cut, NodePlan, Plan};
+use netsplit::view::notices::notices;
 use netsplit::words::Lang;
 
 const EXAMPLE: &str = "P: a b f\nQ: c d e\nR: g h\nb -> d\ne -> h";
@@ -168,6 +169,8 @@ fn other_spellings_give_the_same_diagram() {
         "P: a b f; Q: c d e; R: g h; b->d; e->h",
         "\t1\t2\t3\nP\ta\tb\tf\nQ\tc\td\te\nR\tg\th\nmessages: B -> D and E -> H",
         "b -> d e -> h // first\n1. Process P: a b f\n2. Process Q: c d e\n• R g h",
+        "Aufgabe 3: Vektoruhren\nP: a → b → f\nQ: c -> d -> e\nProzess R: g → h\nm1: b → d\nreply: e → h",
+        "Figure 8:\nm1: b -> d\n| P | a → b → f |\n| Q | c d e |\n| R | g → h |\ne → h",
     ] {
         assert_eq!(events(&picture(&opened(text))), expected, "{text}");
     }
@@ -193,12 +196,97 @@ fn a_mistake_is_refused_with_its_line() {
         ("P: send m1, local", "text:1", "one word"),
         ("Time: 1 2 3\nP: a", "text:1", "one process"),
         ("P: a\nQ: b\nQuestion: a -> b", "text:3", "a comment"),
-        ("P1: a -> b\nP2: c -> d", "text:1", "one process"),
+        ("m1: a -> b\nm2: c -> d", "text:1", "one process"),
+        ("P: s1 a\nQ: r1\nR: r1", "text:3", "such as r1'"),
+        ("P: s1 r1\nQ: a", "text:1", "one process"),
         ("P: a <b>", "text:1", "not a name"),
         ("A:\nB:\nC:\nD:\nE:\nF:\nG: a", "text:7", "at most 6"),
     ] {
         let problem = lab_of(Plan::new("clock", 3, 1)).given_plan(text).unwrap_err();
         assert!(problem.place == place && problem.message.contains(cause), "{text}: {}", problem.message);
+    }
+}
+
+#[test]
+fn names_pair_sends_with_receipts() {
+    let homework = opened("p0 : s1 a r2\np1 : b r1 s2 s3\np2 : c r3 d");
+    assert_eq!(homework.given_answer(None).unwrap().headline, "17 pairs of events are concurrent");
+    for (rows, arrows) in [
+        ("P: S1 S2\nQ: R2 R1", "\nS2 -> R2\nS1 -> R1"),
+        ("P: send1 recv2\nQ: Receive1 send2 send3", "\nsend2 -> recv2\nsend1 -> Receive1"),
+        ("P: sende_m1 m2_send\nQ: empfange_m1 m2_recv", "\nsende_m1 -> empfange_m1\nm2_send -> m2_recv"),
+        ("P: s1 s10\nQ: r1 r10\nR: r1'\nS: r1b", "\ns1 -> r1\ns10 -> r10\ns1 -> r1'\ns1 -> r1b"),
+        ("P: sender save\nQ: receiver read", ""),
+        ("R: r1 r2\nS: s1 s2", ""),
+        ("P1: p1 p2\nP2: r1 r2\nP3: s1\np1 -> r2", ""),
+    ] {
+        let text = opened(rows).given().unwrap().text.unwrap();
+        assert_eq!(text, format!("{rows}{arrows}"));
+        assert_eq!(plan(&text), plan(rows));
+    }
+}
+
+#[test]
+fn the_answer_says_that_a_diagram_has_no_messages() {
+    let reason = opened("P: a b\nQ: c").given_answer(None).unwrap().reason;
+    assert!(reason.starts_with("The diagram has no messages. Write one as \"b -> d\"."), "{reason}");
+}
+
+#[test]
+fn a_piece_that_is_no_row_or_message_is_quoted_by_the_form_and_by_a_notice_about_a_file() {
+    for (text, line, piece) in [
+        ("Q2: Lamport clocks\nP: a b c\nQ: d e\nb -> e", 1, "Q2: Lamport clocks"),
+        ("Q3: online shop\nAlice: pay ship\nBob: log bill\npay -> bill", 1, "Q3: online shop"),
+        ("A3: Kausale Ordnung\nP1: e1 e2\nP2: e3", 1, "A3: Kausale Ordnung"),
+        ("Sheet2:\nP: a\nQ: b", 1, "Sheet2:"),
+        ("P: a b\nQ: c\nHinweis: x y", 3, "Hinweis: x y"),
+        ("P: a b\nL: 1 2\nQ: c", 2, "L: 1 2"),
+        ("P1: a b\nP2: c\nP3: idle", 3, "P3: idle"),
+        ("| Time | t1 | t2 |\n| P | a | b |", 1, "| Time | t1 | t2 |"),
+        ("P: a\nExample 2\nQ: b", 2, "Example 2"),
+        ("Figure 1: P: a b\nQ: c", 1, "Figure 1: P: a b"),
+        ("| Process | Events | Time |\n| P | a | b |", 1, "| Process | Events | Time |"),
+        ("| P | a b | leader |", 1, "| P | a b | leader |"),
+        ("P1 a send(m1)", 1, "P1 a send(m1)"),
+        ("P: a b\n    \\\nQ: c d", 2, "\\"),
+        ("P: a\nQ: b\n...", 3, "..."),
+        ("P: a\nQ: b\nAnswer: a -> b", 3, "Answer: a -> b"),
+        ("P1: a send m1", 1, "P1: a send m1"),
+        ("P: a then b", 1, "then"),
+        ("P: a 1 b 2", 1, "1"),
+        ("P1: a -> P2\nP2: b", 1, "P2"),
+        ("P: s1\nQ: r1 r2", 2, "r2"),
+        ("P: s1 a s2\nQ: r1 r2\ns1 -> r1", 2, "s2 -> r2"),
+    ] {
+        let quoted = format!("\"{piece}\"");
+        let problem = lab_of(Plan::new("clock", 3, 1)).given_plan(text).expect_err(text);
+        assert!(problem.place == format!("text:{line}") && problem.message.contains(&quoted), "{text}: {problem:?}");
+        let stored = from_toml(&format!("system = 'clock'\n[plan.design]\ndiagram = '''\n{text}'''")).plan;
+        assert!(notices(&stored, Lang::En).iter().any(|notice| notice.text.contains(&quoted)), "{text}");
+    }
+}
+
+#[test]
+fn a_row_that_is_unlike_the_others_is_a_process_if_it_has_a_message_or_says_so() {
+    for text in ["User: ask\nP1: a\nP2: b\nask -> a", "Process Logger: flush\nP1: a\nP2: b", "Logger: c\nP1: a\nP2: b"] {
+        assert_eq!(plan(text).cluster.servers, 3);
+    }
+}
+
+#[test]
+fn a_foreign_word_anywhere_below_the_title_is_quoted_or_read() {
+    for text in [EXAMPLE, "P: a → b\nQ: c → d\nm1: a → d", "|P| s1 a |\n|--|--|\n| Q | r1 |"] {
+        for (at, _) in text.match_indices([' ', '\n']).chain([(text.len(), "")]) {
+            for piece in [" zebra", " (zebra)", "\nzebra:\n", "\nExample zebra\n"] {
+                let text = format!("Exercise 1\n{}{piece}{}", &text[..at], &text[at..]);
+                let told = match lab_of(Plan::new("clock", 3, 1)).given_plan(&text) {
+                    Ok(_) => texts(&picture(&opened(&text))).join(" "),
+                    Err(problem) => problem.message,
+                };
+                // A new line may also break the row that it splits.
+                assert!(told.contains("zebra") || (piece.ends_with('\n') && told.starts_with("Line")), "{text}\n{told}");
+            }
+        }
     }
 }
 

@@ -59,6 +59,7 @@ pub(super) const HOOKS: Hooks = Hooks {
     },
     playground: Some(&playground::SETUP),
     question: || Some(&given::QUESTION),
+    design_notices: given::notices,
     explanations: given::story::explanations,
     decisive: decisive::EVENTS,
     board: board::spec,

@@ -8,6 +8,7 @@ use crate::drawing::text::joined;
 use crate::systems::ViewInput;
 use crate::systems::clock::Clocks;
 use crate::systems::clock::core::Order;
+use crate::systems::clock::core::script::Script;
 use crate::systems::given::{Answers, GivenAnswer};
 use crate::words::{self, Lang, render};
 
@@ -32,7 +33,8 @@ pub(super) fn of(input: &ViewInput<'_>, answers: Answers) -> Option<GivenAnswer>
         }
     };
     let so_far = (!events.outstanding().is_empty()).then(|| say(lang, "so-far", &[]));
-    let reason = joined(deviation(&events, input).or(so_far).into_iter().chain([reason]), " ");
+    let no_messages = events.script.is_some_and(lacks_messages).then(|| say(lang, "no-messages", &[]));
+    let reason = joined([no_messages, deviation(&events, input).or(so_far), Some(reason)].into_iter().flatten(), " ");
     Some(GivenAnswer { headline: headline(&events, selected, answers, lang), reason, caption, trial: None })
 }
 
@@ -62,6 +64,10 @@ pub(crate) fn deviation(events: &Events<'_>, input: &ViewInput<'_>) -> Option<St
         return Some(say(lang, "missing", &[("n", &missing.len().to_string()), ("names", &render::listed(lang, &missing))]));
     }
     events.are_reordered().then(|| say(lang, "reordered", &[]))
+}
+
+fn lacks_messages(script: &Script) -> bool {
+    script.processes.len() > 1 && script.events.iter().all(|event| event.source.is_none())
 }
 
 fn concurrent_pairs(events: &Events<'_>, lang: Lang) -> String {

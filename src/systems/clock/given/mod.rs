@@ -2,9 +2,14 @@
 //!
 //! `syntax` finds the rows and arrows in the text, and `schedule` makes a script of them. `events` reads what the run has made of
 //! the script, which `answer` and `story` put into words.
+//!
+//! Links and files hold the text, so a text that once ran must always give the same script. Only the form is stricter: it refuses
+//! what `doubts` finds, and adds the arrows that `pairs` finds to the text. In a stored text, a doubt is a notice.
 
 pub(super) mod answer;
+mod doubts;
 pub(super) mod events;
+mod pairs;
 mod schedule;
 pub(super) mod story;
 mod syntax;
@@ -16,7 +21,7 @@ use super::views;
 use crate::base::NodeId;
 use crate::contract::validate::OpenError;
 use crate::sim::plan::{PLAYGROUND, Plan};
-use crate::systems::given::{Mistake, Question};
+use crate::systems::given::{Mistake, Question, excerpt};
 use crate::systems::playground::set_in;
 use crate::words::{self, Lang};
 use serde_json::{Value, json};
@@ -37,19 +42,34 @@ const DELAY_US: u64 = 60_000;
 
 /// A line of the text, for error messages.
 #[derive(Clone, Copy)]
-struct Line {
+struct Line<'a> {
     number: usize,
+    text: &'a str,
     lang: Lang,
 }
 
-impl Line {
+impl Line<'_> {
     fn mistake(self, key: &str, args: &[(&str, &str)]) -> Mistake {
         Mistake { line: Some(self.number), message: words::format(self.lang, &format!("clock.given.error.{key}"), args) }
     }
+
+    /// A mistake that quotes the line.
+    fn refusal(self, key: &str) -> Mistake {
+        self.mistake(key, &[("text", &excerpt(self.text))])
+    }
 }
 
-fn read(text: &str, lang: Lang) -> Result<Plan, Mistake> {
-    let script = schedule::script(text, lang)?;
+fn read(typed: &str, lang: Lang) -> Result<Plan, Mistake> {
+    let mut diagram = syntax::parse(typed, lang)?;
+    let mut text = typed.to_owned();
+    if diagram.arrows.is_empty() {
+        diagram.arrows = pairs::missing_arrows(&diagram)?;
+        for arrow in &diagram.arrows {
+            text = format!("{}\n{} -> {}", text.trim_end(), arrow.from, arrow.to);
+        }
+    }
+    doubts::check(&diagram)?;
+    let script = schedule::script(&diagram, lang)?;
     let mut plan = Plan::new("clock", script.processes.len() as u16, 1);
     for name in [PLAYGROUND, "lamport", "vector"] {
         set_in(&mut plan.settings, name, 1);
@@ -84,13 +104,22 @@ pub(super) fn script_of(plan: &Plan) -> Result<Option<Script>, OpenError> {
         OpenError::new("design.diagram", "bad-design", message, hint)
     };
     let Some(Value::String(text)) = design.get(KEY) else { return Err(refusal("the diagram must be a text".to_owned())) };
-    match schedule::script(text, Lang::En) {
+    match syntax::parse(text, Lang::En).and_then(|diagram| schedule::script(&diagram, Lang::En)) {
         Ok(script) => Ok(Some(script)),
         Err(Mistake { line: Some(line), message }) => {
             let place = format!("design.diagram.line[{line}]");
             Err(OpenError { place, ..refusal(format!("line {line} of the diagram: {message}")) })
         }
         Err(Mistake { line: None, message }) => Err(refusal(message)),
+    }
+}
+
+/// The reason why the form would refuse a plan's diagram, with its place in a file.
+pub(super) fn notices(plan: &Plan, lang: Lang) -> Vec<(String, String)> {
+    let Some(text) = text(plan) else { return Vec::new() };
+    match syntax::parse(&text, lang).and_then(|diagram| doubts::check(&diagram)) {
+        Err(Mistake { line: Some(line), message }) => vec![(format!("plan.design.diagram.line[{line}]"), message)],
+        _ => Vec::new(),
     }
 }
 

@@ -1,7 +1,7 @@
 //! Checks that a diagram can happen, and gives each event a time.
 
 use super::node_name;
-use super::syntax::{self, Arrow, Row};
+use super::syntax::{Arrow, Diagram, Row};
 use crate::base::NodeId;
 use crate::drawing::text::joined;
 use crate::sim::naming::NodeNames;
@@ -10,12 +10,8 @@ use crate::systems::clock::core::script::{STEP_US, Script, ScriptedEvent};
 use crate::systems::given::Mistake;
 use crate::words::{self, Lang};
 
-const PROCESSES_MAX: usize = 6;
-const EVENTS_MAX: usize = 40;
-
-pub(super) fn script(text: &str, lang: Lang) -> Result<Script, Mistake> {
-    let diagram = syntax::parse(text, lang)?;
-    let plan = Plan::new("clock", diagram.rows.len().min(PROCESSES_MAX) as u16, 1);
+pub(super) fn script(diagram: &Diagram<'_>, lang: Lang) -> Result<Script, Mistake> {
+    let plan = Plan::new("clock", diagram.rows.len() as u16, 1);
     let mut script = Script::default();
     for row in &diagram.rows {
         add_process(&mut script, row, &plan)?;
@@ -30,12 +26,9 @@ pub(super) fn script(text: &str, lang: Lang) -> Result<Script, Mistake> {
     Ok(script)
 }
 
-fn add_process(script: &mut Script, Row { line, process, events }: &Row, plan: &Plan) -> Result<(), Mistake> {
+fn add_process(script: &mut Script, Row { line, process, events, .. }: &Row<'_>, plan: &Plan) -> Result<(), Mistake> {
     if script.processes.iter().any(|known| known.eq_ignore_ascii_case(process)) {
         return Err(line.mistake("process-twice", &[("name", process)]));
-    }
-    if script.processes.len() == PROCESSES_MAX || script.events.len() + events.len() > EVENTS_MAX {
-        return Err(line.mistake("size", &[("processes", &PROCESSES_MAX.to_string()), ("events", &EVENTS_MAX.to_string())]));
     }
     let node = NodeId(script.processes.len() as u16);
     script.processes.push(process.clone());
@@ -51,9 +44,9 @@ fn add_process(script: &mut Script, Row { line, process, events }: &Row, plan: &
     Ok(())
 }
 
-fn add_message(script: &mut Script, Arrow { line, from, to }: &Arrow) -> Result<(), Mistake> {
+fn add_message(script: &mut Script, Arrow { line, from, to }: &Arrow<'_>) -> Result<(), Mistake> {
     if script.processes.is_empty() {
-        return Err(line.mistake("no-row", &[]));
+        return Err(line.refusal("no-row"));
     }
     let send = find(script, from).ok_or_else(|| line.mistake("unknown", &[("name", from)]))?;
     let receipt = find(script, to).ok_or_else(|| line.mistake("unknown", &[("name", to)]))?;

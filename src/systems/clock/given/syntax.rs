@@ -1,63 +1,125 @@
 //! Finds the rows and the arrows in typed or pasted text.
 
-use super::Line;
-use crate::systems::given::Mistake;
+use super::{Line, doubts};
+use crate::systems::given::{Mistake, excerpt, is_among};
 use crate::words::Lang;
 
 /// The most characters in the name of an event or a process.
 pub(in crate::systems::clock) const NAME_MAX: usize = 12;
+const PROCESSES_MAX: usize = 6;
+const EVENTS_MAX: usize = 40;
 
 const ARROW: &str = "→";
 /// The other spellings of an arrow, each before those that it contains.
 const ARROWS: [&str; 13] = ["--->", "-->", "->>", "->", "==>", "=>", "–>", "—>", "−>", "⟶", "⇒", "➔", "↦"];
 /// The characters that separate names as a space does.
-const SEPARATORS: &str = ",;|()[]{}\"“”„`*•\u{feff}\u{200b}";
-/// The first words of a title.
-const TITLES: &str =
+pub(super) const SEPARATORS: &str = ",;|()[]{}\"“”„`*•\u{feff}\u{200b}";
+/// The first words of a title. A new word here or in `HEADINGS` would change stored diagrams.
+pub(super) const TITLES: &str =
     "title exercise question problem figure diagram example titel aufgabe übung frage abbildung diagramm beispiel";
 /// The words above a table's column or a part of the text.
-const HEADINGS: &str = "process processes node events message messages arrows sends edges time index \
+pub(super) const HEADINGS: &str = "process processes node events message messages arrows sends edges time index \
     zeit prozess prozesse knoten ereignisse nachricht nachrichten";
 
 /// A process with its events.
-pub(super) struct Row {
-    pub(super) line: Line,
+pub(super) struct Row<'a> {
+    pub(super) line: Line<'a>,
     pub(super) process: String,
     pub(super) events: Vec<String>,
+    /// Whether it begins with a word such as `Process`.
+    pub(super) is_declared: bool,
 }
 
 /// A message between two events.
-pub(super) struct Arrow {
-    pub(super) line: Line,
+pub(super) struct Arrow<'a> {
+    pub(super) line: Line<'a>,
     pub(super) from: String,
     pub(super) to: String,
 }
 
 #[derive(Default)]
-pub(super) struct Diagram {
-    pub(super) rows: Vec<Row>,
-    pub(super) arrows: Vec<Arrow>,
+pub(super) struct Diagram<'a> {
+    pub(super) rows: Vec<Row<'a>>,
+    pub(super) arrows: Vec<Arrow<'a>>,
+    /// The first piece that was skipped or guessed at.
+    pub(super) doubt: Option<Mistake>,
 }
 
-pub(super) fn parse(text: &str, lang: Lang) -> Result<Diagram, Mistake> {
-    let mut diagram = Diagram::default();
-    for (index, typed) in text.replace("\r\n", "\n").split(['\n', '\r', '\u{2028}']).enumerate() {
-        let line = Line { number: index + 1, lang };
-        for statement in statements(&normalized(typed)) {
-            let words = words_of(&statement);
-            if words.first().is_some_and(|first| is_among(TITLES, first)) && words.contains(&ARROW) {
-                return Err(line.mistake("no-row", &[]));
-            } else if words.contains(&ARROW) {
-                diagram.arrows.extend(arrows(&words, line)?);
-            } else if !is_decoration(&words, diagram.rows.is_empty()) {
-                if has_remark(&statement) {
-                    return Err(line.mistake("remark", &[]));
-                }
-                diagram.rows.push(row(&words, typed.trim().contains(['\t', '|']), line)?);
-            }
+pub(super) fn parse(text: &str, lang: Lang) -> Result<Diagram<'_>, Mistake> {
+    let mut all = Vec::new();
+    for (number, text) in (1..).zip(text.lines().flat_map(|line| line.split(['\r', '\u{2028}']))) {
+        let line = Line { number, text, lang };
+        all.extend(statements(&normalized(text)).into_iter().map(|statement| (line, statement)));
+    }
+    let mut listed = Vec::new();
+    for words in all.iter().map(|(_, statement)| words_of(statement)) {
+        if !words.contains(&ARROW) && !is_decoration(&words, false) {
+            listed.extend_from_slice(&words[1..]);
         }
     }
+    let mut diagram = Diagram::default();
+    for (line, statement) in &all {
+        diagram.add(statement, &listed, *line)?;
+    }
     Ok(diagram)
+}
+
+impl<'a> Diagram<'a> {
+    /// `listed` has the events of all rows without arrows, including later ones.
+    fn add(&mut self, statement: &str, listed: &[&str], line: Line<'a>) -> Result<(), Mistake> {
+        let mut words = words_of(statement);
+        if words.contains(&ARROW) {
+            if is_among(TITLES, words[0]) {
+                return Err(line.refusal("no-row"));
+            }
+            if !self.is_row_with_arrows(&words, listed) {
+                self.arrows.extend(arrows(&words, line)?);
+                self.note(doubts::in_labels(&words, line));
+                return Ok(());
+            }
+            if !is_chain(&words) {
+                return Err(line.refusal("no-row"));
+            }
+            words.retain(|word| *word != ARROW);
+        } else if is_decoration(&words, self.rows.is_empty()) {
+            self.note(doubts::in_decoration(&words, self.rows.is_empty() && self.arrows.is_empty(), line));
+            return Ok(());
+        }
+        if statement.split_once(':').is_some_and(|(_, events)| has_remark(events)) {
+            return Err(line.refusal("remark"));
+        }
+        self.rows.push(row(&words, line)?);
+        self.note(doubts::in_events(statement, words[0], line));
+        if self.rows.len() > PROCESSES_MAX || self.events().count() > EVENTS_MAX {
+            return Err(line.mistake("size", &[("processes", &PROCESSES_MAX.to_string()), ("events", &EVENTS_MAX.to_string())]));
+        }
+        Ok(())
+    }
+
+    fn note(&mut self, doubt: Option<Mistake>) {
+        self.doubt = self.doubt.take().or(doubt);
+    }
+
+    /// `P: a → b` is a row if `a` is new. Otherwise it is a message with the label `P`.
+    fn is_row_with_arrows(&self, words: &[&str], listed: &[&str]) -> bool {
+        let Some(arrow @ 2..) = words.iter().position(|word| *word == ARROW) else { return false };
+        let first = words[arrow - 1];
+        let is_known = self.events().any(|event| event == first) || listed.iter().any(|event| event.eq_ignore_ascii_case(first));
+        let label = words[0].trim_end_matches(char::is_numeric);
+        !is_known && label != "m" && !is_among("msg message nachricht", label)
+    }
+
+    pub(super) fn events(&self) -> impl Iterator<Item = &String> {
+        self.rows.iter().flat_map(|row| &row.events)
+    }
+
+    pub(super) fn is_receipt(&self, event: &str) -> bool {
+        self.arrows.iter().any(|arrow| arrow.to.eq_ignore_ascii_case(event))
+    }
+
+    pub(super) fn is_local(&self, event: &str) -> bool {
+        !self.is_receipt(event) && !self.arrows.iter().any(|arrow| arrow.from.eq_ignore_ascii_case(event))
+    }
 }
 
 pub(in crate::systems::clock) fn is_name(word: &str) -> bool {
@@ -93,18 +155,20 @@ fn statements(line: &str) -> Vec<String> {
     statements
 }
 
-fn words_of(statement: &str) -> Vec<&str> {
+pub(super) fn words_of(statement: &str) -> Vec<&str> {
     let words = statement.split(|letter: char| letter.is_whitespace() || SEPARATORS.contains(letter));
     let words = words.map(|word| word.strip_suffix('.').unwrap_or(word));
     words.filter(|word| !matches!(*word, "" | "and" | "und")).collect()
 }
 
-fn is_number(word: &str) -> bool {
+pub(super) fn is_number(word: &str) -> bool {
     word.parse::<u32>().is_ok()
 }
 
-fn is_among(list: &str, word: &str) -> bool {
-    list.split(' ').any(|known| known == word.to_lowercase())
+/// Whether arrows and names alternate from the first arrow onward.
+fn is_chain(words: &[&str]) -> bool {
+    let first = words.iter().position(|word| *word == ARROW).unwrap_or(0);
+    words[first..].chunks(2).all(|step| matches!(step, [ARROW, _]))
 }
 
 /// Whether a line is empty, a rule, a title, a heading or a row of indexes.
@@ -119,28 +183,28 @@ fn is_decoration(words: &[&str], is_on_top: bool) -> bool {
 }
 
 /// Whether an event has more than a name, as in `a (send)` or `send m1, b`. Each word would become an event.
-fn has_remark(row: &str) -> bool {
-    let Some((_, events)) = row.split_once(':') else { return false };
+pub(super) fn has_remark(events: &str) -> bool {
     let follows_name = events.split_once(['(', '[']).is_some_and(|(before, _)| !words_of(before).is_empty());
     let list = events.replace(" and ", ",").replace(" und ", ",");
     let has_commas = events.trim_end().trim_end_matches(',').contains(',');
     follows_name || (has_commas && list.split(',').any(|event| words_of(event).len() > 1))
 }
 
-fn row(words: &[&str], is_in_table: bool, line: Line) -> Result<Row, Mistake> {
+fn row<'a>(words: &[&str], line: Line<'a>) -> Result<Row<'a>, Mistake> {
+    let is_in_table = line.text.trim().contains(['\t', '|']);
     let (process, events) = match words {
         [process, ":", events @ ..] if !is_among(HEADINGS, process) => (*process, events),
         [heading, process, ":", events @ ..] if is_among(HEADINGS, heading) => (*process, events),
         [process, events @ ..] if stands_out(process, events, is_in_table) => (*process, events),
-        _ => return Err(line.mistake("no-row", &[])),
+        _ => return Err(line.refusal("no-row")),
     };
     if events.contains(&":") {
-        return Err(line.mistake("no-row", &[]));
+        return Err(line.refusal("no-row"));
     }
     let process = if is_number(process) { format!("P{process}") } else { name(process, line)? };
     let events = if matches!(events, ["-" | "–"]) { &[] } else { events };
     let events = events.iter().map(|event| name(event, line)).collect::<Result<_, _>>()?;
-    Ok(Row { line, process, events })
+    Ok(Row { line, process, events, is_declared: words.get(2) == Some(&":") })
 }
 
 /// Whether the first word of a row without a colon is clearly a process, and neither an event nor the start of a sentence.
@@ -153,7 +217,7 @@ fn stands_out(first: &str, others: &[&str], is_in_table: bool) -> bool {
 }
 
 /// Reads `a → b`, the chain `a → b → c` and the multicast `a → b c`, any number of times. A label such as `m1:` is skipped.
-fn arrows(words: &[&str], line: Line) -> Result<Vec<Arrow>, Mistake> {
+fn arrows<'a>(words: &[&str], line: Line<'a>) -> Result<Vec<Arrow<'a>>, Mistake> {
     let mut arrows = Vec::new();
     let mut sender = None;
     let mut rest = words;
@@ -172,17 +236,16 @@ fn arrows(words: &[&str], line: Line) -> Result<Vec<Arrow>, Mistake> {
                 rest = after;
                 (from, *to)
             }
-            _ => return Err(line.mistake("no-arrow", &[])),
+            _ => return Err(line.refusal("no-arrow")),
         };
         sender = Some(from);
         arrows.push(Arrow { line, from: name(from, line)?, to: name(to, line)? });
     }
 }
 
-fn name(word: &str, line: Line) -> Result<String, Mistake> {
+fn name(word: &str, line: Line<'_>) -> Result<String, Mistake> {
     if is_name(word) {
         return Ok(word.to_owned());
     }
-    let shown: String = word.replace(char::is_control, "?").chars().take(3 * NAME_MAX).collect();
-    Err(line.mistake("name", &[("name", &shown), ("max", &NAME_MAX.to_string())]))
+    Err(line.mistake("name", &[("name", &excerpt(word)), ("max", &NAME_MAX.to_string())]))
 }
