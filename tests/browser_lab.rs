@@ -1,6 +1,14 @@
 //! The Lab handle as a page uses it: through its JavaScript, in a browser.
 #![cfg(target_arch = "wasm32")]
 
+// `netsplit::web` exists only in wasm, so the released names are compiled here too.
+#[macro_use]
+#[path = "released/members.rs"]
+mod members;
+#[path = "released/f137bcb/api.rs"]
+#[rustfmt::skip]
+mod api_f137bcb;
+
 use js_sys::{Array, Function, JSON, Promise, Reflect};
 use netsplit::web::lab::Lab;
 use wasm_bindgen::{JsCast, JsValue};

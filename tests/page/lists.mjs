@@ -40,6 +40,7 @@ const LANDING = [
   // These also test what was released.
   "course/progress-file",
   "files/links",
+  "package/released",
   "published/manual-links",
 ];
 

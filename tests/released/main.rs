@@ -19,6 +19,9 @@ mod api_4c4cfcd;
 mod api_b5056cd;
 #[path = "c7c1986/api.rs"]
 mod api_c7c1986;
+#[path = "f137bcb/api.rs"]
+#[rustfmt::skip]
+mod api_f137bcb;
 mod given;
 #[path = "1b2b049/members.rs"]
 mod members_1b2b049;
@@ -41,7 +44,7 @@ use regex_lite::Regex;
 use std::collections::BTreeSet;
 
 /// The releases after the first, whose folders have files of the same names and formats.
-const RELEASES: [&str; 5] = ["c7c1986", "b5056cd", "1b2b049", "4c4cfcd", "1ceee99"];
+const RELEASES: [&str; 6] = ["c7c1986", "b5056cd", "1b2b049", "4c4cfcd", "1ceee99", "f137bcb"];
 
 fn read(release: &str, name: &str) -> String {
     let path = format!("{}/tests/released/{release}/{name}", env!("CARGO_MANIFEST_DIR"));
@@ -132,7 +135,7 @@ fn every_name_that_was_released_is_still_there() {
     }
     assert_eq!(
         pairs.iter().map(|(released, _)| released.len()).collect::<Vec<_>>(),
-        [42, 81, 62, 107, 139, 140, 26, 37, 10, 18, 8, 32]
+        [42, 81, 62, 107, 139, 140, 26, 37, 10, 18, 8, 32, 10, 30]
     );
     for (released, now) in pairs {
         for (name, words) in released {

@@ -37,7 +37,7 @@ fn every_help_page_still_lists_its_commands_flags_values_and_defaults() {
     };
     let help = RELEASES.map(|release| read(release, "help.txt")).concat();
     let pages: Vec<&str> = help.split("$ netsplit ").skip(1).collect();
-    assert_eq!(pages.len(), 13 + 15 + 3 + 2 + 9);
+    assert_eq!(pages.len(), 13 + 15 + 3 + 2 + 9 + 2);
     for page in pages {
         let (command, released) = page.split_once('\n').expect("a command and its help");
         let (released, now) = (items(released), items(&printed(command, 0)));

@@ -54,6 +54,7 @@ fn the_link_of_every_scenario_gives_its_run_and_its_story() {
         ("4c4cfcd", "links.txt", 1),
         ("1ceee99", "links.txt", 386),
         ("1ceee99", "playground-links.txt", 12),
+        ("f137bcb", "links.txt", 9),
     ] {
         for [scenario, fingerprint, events, text] in rows(release, table, count) {
             let name = &format!("{release}/{table} {scenario}");
@@ -74,7 +75,8 @@ fn the_link_of_every_scenario_gives_its_run_and_its_story() {
 /// The exercises have no such links, because their tests may become stricter.
 #[test]
 fn every_lesson_walkthrough_and_playground_keeps_its_plan() {
-    for [id, _, _, text] in [rows("1ceee99", "links.txt", 386), rows("1ceee99", "playground-links.txt", 12)].concat() {
+    let tables = [("1ceee99", "links.txt", 386), ("1ceee99", "playground-links.txt", 12), ("f137bcb", "links.txt", 9)];
+    for [id, _, _, text] in tables.map(|(release, table, count)| rows(release, table, count)).concat() {
         let mut released = link(&id, &text).plan;
         released.interventions.clear();
         // After a correction, a link's plan also names the version whose rules it keeps.
@@ -174,6 +176,17 @@ fn a_saved_run_gives_its_run_with_and_without_its_version() {
             }
         }
     }
+}
+
+#[test]
+fn a_link_and_a_saved_run_with_exact_keys_keep_the_key_k03() {
+    let key = |plan: Plan| plan.workload.operations[0].operation.key.clone();
+    let saved = |json: &str| key(SavedRun::from_json(json).expect("it opens").plan);
+    let json = read("f137bcb", "exact-keys.json");
+    assert_eq!([saved(&json), saved(&json.replace("exact_keys", "unknown"))], ["k03", "k3"]);
+    let link = link("exact keys", read("f137bcb", "exact-keys-link.txt").trim());
+    follow("exact keys", &link);
+    assert_eq!(key(link.plan), "k03");
 }
 
 #[test]

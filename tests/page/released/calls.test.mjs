@@ -1,4 +1,4 @@
-// The messages that an embed understood, and the functions that the wasm offered, are still there.
+// The messages and options that an embed understood, and the functions that the wasm offered, are still there.
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
@@ -7,7 +7,7 @@ import { DIST, ROOT } from "../support/harness.mjs";
 import { importFromPage } from "../support/in-node.mjs";
 import { released } from "./files.mjs";
 
-const { readCommand } = await importFromPage(["embed/commands.ts"]);
+const { readCommand, readOptions } = await importFromPage(["embed/commands.ts", "embed/options.ts"]);
 
 const read = (path) => readFile(resolve(ROOT, path), "utf8");
 const COMMANDS = ["96ed6b2", "4c4cfcd", "1ceee99"].flatMap((release) => JSON.parse(released(`${release}/embed.json`)).commands);
@@ -16,6 +16,24 @@ test("every message of version 1 is still understood", () => {
   for (const command of COMMANDS) {
     assert.ok(readCommand({ netsplit: 1, ...command }).ok, JSON.stringify(command));
   }
+});
+
+test("every option of an embed's address keeps its meaning", () => {
+  for (const [query, meaning] of Object.entries(JSON.parse(released("f137bcb/embed-options.json")))) {
+    const options = readOptions(query, "#raft/write-at-risk");
+    assert.deepEqual(options, { ...options, ...meaning, wrong: [] }, query);
+  }
+});
+
+test("the glue reports a panic without being asked to", async (t) => {
+  const glue = await import(`data:text/javascript,${encodeURIComponent(await read(join(DIST, "netsplit.js")))}`);
+  const module = await WebAssembly.compile(await readFile(join(DIST, "netsplit_bg.wasm")));
+  const logged = t.mock.method(console, "error", () => {});
+  glue.initSync({ module });
+  assert.equal(typeof glue.start, "function");
+  assert.throws(glue.panicForTest, WebAssembly.RuntimeError);
+  assert.match(logged.mock.calls[0].arguments[0], /triggered by panicForTest/);
+  assert.equal(glue.Lab.open({ system: "raft" }).error.code, "stopped");
 });
 
 /** The members of each exported class, and the exported functions under "": for each name, its required parameters. */
@@ -41,6 +59,7 @@ const KNOWN = {
   "1b2b049": ["Lab.testCode", ".setEngine"],
   "4c4cfcd": ["Lab.moveAction", "Lab.sweep"],
   "1ceee99": ["Lab.service", "Lab.goToStop", ".verifyScenario"],
+  f137bcb: ["Lab.slides", "Lab.givenPlan", "HistoryFile.hideAnswers", "TraceDiagram.still"],
 };
 
 for (const [release, known] of Object.entries(KNOWN)) {

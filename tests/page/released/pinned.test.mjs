@@ -93,6 +93,7 @@ for (const table of [
   "4c4cfcd/links.txt",
   "1ceee99/links.txt",
   "1ceee99/playground-links.txt",
+  "f137bcb/links.txt",
 ]) {
   for (const row of rowsOf(table)) {
     LINKS.push({ name: `${table} ${row[0]}`, link: row.at(-1) });

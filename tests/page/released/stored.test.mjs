@@ -1,4 +1,4 @@
-// The page keeps what b5056cd left with its users: a track's link, a browser's storage, and an embed's messages.
+// The page keeps what releases left with their users: a track's link, a browser's storage, and an embed's messages and address.
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
@@ -82,4 +82,12 @@ test("an embed answers a recorded conversation as it did", async (t) => {
         .catch(() => assert.fail(`no message is like ${line}: ${JSON.stringify(since)}`));
     }
   }
+});
+
+test("an embed takes the options that it shares with the full lab", async (t) => {
+  const { page } = await lab.visit(t, { path: "embed.html?view=history&model=causal&answers=0&lang=de#store/not-causal" });
+  await page
+    .getByText(/kausal konsistent\?/)
+    .first()
+    .waitFor({ state: "attached" });
 });
