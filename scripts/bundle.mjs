@@ -6,8 +6,10 @@ import { copyFileSync, readdirSync, readFileSync, writeFileSync } from "node:fs"
 import { basename, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
+import { scriptWithTexts } from "./classic-script.mjs";
 import { ENGINE_DEFINE, ENGINE_PACKAGES, ENGINE_PATH, ENGINE_WASM } from "./engine.mjs";
 import { SHORT } from "./esbuild-options.mjs";
+import { addStart } from "./glue.mjs";
 import { crateLicenses, packageLicenses } from "./licenses.mjs";
 import { writeCourseEntries } from "./manual/course-entries.mjs";
 import { writeManual } from "./manual/index.mjs";
@@ -19,6 +21,7 @@ const site = process.env.TRUNK_STAGING_DIR;
 if (!site) throw new Error("Trunk runs this: `trunk build`");
 
 await sortFunctions(join(site, "netsplit_bg.wasm"));
+for (const file of ["netsplit.js", "netsplit.d.ts"]) addStart(join(site, file));
 
 /** The entry module of each HTML file. */
 const PAGES = { "index.html": "app/main.ts", "embed.html": "embed/embed.ts" };
@@ -163,24 +166,6 @@ for (const [page, name] of Object.entries(PAGES)) {
     .replace('<meta name="version" content="" />', `<meta name="version" content="${version}" />`)
     .replace(`<script type="module" src="./${name}">`, `${preloads}<script type="module" src="./lab/${file}">`);
   writeFileSync(path, await withStyles(await withInlineScript(html, INLINE[page])));
-}
-
-/**
- * Bundles a script that cannot load a language. It finds the translations of its own texts in `TEXTS`.
- * @param {string} name its entry module
- * @returns {Promise<string>}
- */
-async function scriptWithTexts(name) {
-  // Browsers that are too old for the lab must parse it, to say so.
-  const options = { ...SHORT, target: "es2017", entryPoints: [join(www, name)], write: false };
-  const source = (await build({ ...options, minify: false, charset: "utf8" })).outputFiles?.[0]?.text ?? "";
-  const texts = readdirSync(join(www, "data/words")).map((file) => {
-    const { page } = JSON.parse(readFileSync(join(www, "data/words", file), "utf8"));
-    const used = Object.entries(page).filter(([english]) => source.includes(`(${JSON.stringify(english)}`));
-    return [basename(file, ".json"), Object.fromEntries(used)];
-  });
-  const define = { TEXTS: JSON.stringify(Object.fromEntries(texts)) };
-  return (await build({ ...options, define })).outputFiles?.[0]?.text ?? "";
 }
 
 /**

@@ -5,6 +5,6 @@
 export const SHORT = {
   bundle: true,
   minify: true,
-  target: ["es2022", "chrome125", "firefox126", "safari17"],
+  target: ["es2022", "chrome125", "firefox127", "safari17"],
   logLevel: "warning",
 };

@@ -6,6 +6,7 @@ import { availableParallelism } from "node:os";
 import { basename, join } from "node:path";
 import { promisify } from "node:util";
 import { transform } from "esbuild";
+import { addStart } from "./glue.mjs";
 import { sortFunctions } from "./sorted-wasm.mjs";
 import { textsIn } from "./texts.mjs";
 
@@ -79,6 +80,7 @@ async function finish(folder, name) {
   const [glue, wasm] = [`modules/${name}.js`, `modules/${name}_bg.wasm`];
   await run("wasm-bindgen", ["--target", "web", "--no-typescript", "--out-dir", "modules", `${name}.wasm`], { cwd: folder });
   await sortFunctions(join(folder, wasm));
+  addStart(join(folder, glue));
   const { code } = await transform(readFileSync(join(folder, glue)), { minify: true, logLevel: "error" });
   return [
     [glue, Buffer.from(code)],

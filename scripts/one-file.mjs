@@ -5,6 +5,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { build, transform } from "esbuild";
+import { scriptWithTexts } from "./classic-script.mjs";
 import { ENGINE_DEFINE } from "./engine.mjs";
 import { SHORT } from "./esbuild-options.mjs";
 
@@ -18,13 +19,14 @@ const PACKED = /^(index\.html|embed\.html|.+\.wasm|(data|docs|styles)\/.+(?<!\.j
  */
 export async function oneFile(root, files) {
   const script = await bundle(root, String(files.get("netsplit.js")));
+  const classic = inert(await scriptWithTexts("one-file/inline.ts"));
   const styles = [...files].flatMap(([path, content]) => {
     if (path.endsWith(".css")) return [String(content)];
     return path.endsWith(".html") ? (/<style>(.*?)<\/style>/s.exec(String(content))?.slice(1) ?? []) : [];
   });
   const policy = [
     "default-src 'none'",
-    `script-src ${hashOf(script)} 'wasm-unsafe-eval'`,
+    `script-src ${hashOf(script)} ${hashOf(classic)} 'wasm-unsafe-eval'`,
     `style-src ${styles.map(hashOf).join(" ")}`,
     "img-src data: blob:",
     "base-uri 'none'",
@@ -44,7 +46,7 @@ ${inert(licenses(root, files))}</script>
 ${packs(files).join("\n")}
 <script type="module">${script}</script>
 </head>
-<body><noscript>The lab needs JavaScript and WebAssembly.</noscript></body>
+<body><noscript>The lab needs JavaScript and WebAssembly.</noscript><script>${classic}</script></body>
 </html>
 `;
 }

@@ -54,8 +54,11 @@ pub(crate) fn resume(caught: JsValue) -> ! {
     wasm_bindgen::throw_val(caught)
 }
 
-#[wasm_bindgen(start)]
-fn start() {
+/// Makes a panic stop all labs, and report itself to the callback of `onPanic` or to the console.
+// It is no start function, because wasm-bindgen would run it instead of the `main` of a program that uses the crate. Such a
+// program may also export a `start` of its own, so only our glue gets that name, and calls it (`scripts/glue.mjs`).
+#[wasm_bindgen(js_name = netsplitStart)]
+pub fn install_hook() {
     std::panic::set_hook(Box::new(last_words));
 }
 
@@ -63,6 +66,7 @@ fn start() {
 /// other than a function removes the callback.
 #[wasm_bindgen(js_name = onPanic)]
 pub fn on_panic(#[wasm_bindgen(unchecked_param_type = "((report: PanicReport) => void) | null")] callback: JsValue) {
+    install_hook();
     CALLBACK.set(callback.dyn_into().ok());
 }
 

@@ -6,16 +6,10 @@
 
 import { h } from "../ui/dom.ts";
 import { STALL_MS } from "./attempt.ts";
+import { explain, lang, sayTooOld, t } from "./explain.ts";
 import { isPublished } from "./published.ts";
 import { isSandboxed } from "./sandboxed.ts";
 import { isTooOld } from "./too-old.ts";
-
-/** This module's texts by language. The build fills them in. */
-declare const TEXTS: Record<string, Record<string, string>>;
-
-const asked = [new URLSearchParams(location.search).get("lang"), ...navigator.languages].map((each) => each?.split("-")[0] ?? "");
-const lang = asked.find((each) => each === "en" || Object.keys(TEXTS).includes(each)) ?? "en";
-const t = (english: string) => TEXTS[lang]?.[english] ?? english;
 
 // A second policy keeps the modules from starting behind the explanation.
 if (isTooOld()) document.head.append(h("meta", { "http-equiv": "Content-Security-Policy", content: "script-src 'none'" }));
@@ -30,7 +24,7 @@ const stall = setTimeout(() => offerRetry(t("The download is slow or has stalled
 addEventListener("DOMContentLoaded", () => {
   clearTimeout(stall);
   offer?.remove();
-  if (isTooOld()) explain(t("This browser is too old for the lab, which needs Safari 17.5, Chrome 125, Firefox 126 or later."));
+  if (isTooOld()) sayTooOld();
   else if (location.protocol === "file:" || (failed && isSandboxed())) offerOneFile();
   else if (failed) offerRetry(t("The lab could not be loaded. Check your connection."));
 });
@@ -55,9 +49,4 @@ function offerOneFile() {
     ? h("a", { href: copy.href }, "netsplit.html")
     : t("This development build has no offline copy. Run make build to get one.");
   explain(reason, " ", link);
-}
-
-function explain(...sentence: (Node | string)[]) {
-  document.body.textContent = "";
-  document.body.append(h("main", { class: "blocked", lang }, h("h1", null, "Netsplit"), h("p", null, sentence)));
 }

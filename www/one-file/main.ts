@@ -14,7 +14,8 @@ void start(new URLSearchParams(location.search));
 async function start(query: URLSearchParams) {
   const manual = query.get("manual");
   if (manual !== null) return showManual(`docs/${manual}`, query.get("links") !== "0");
-  if (isTooOld()) return sayTooOld();
+  // `inline.ts` has said so.
+  if (isTooOld()) return;
   const isEmbed = query.get("embed") === "1";
   const release = holdMessages();
   show(await parse(isEmbed ? "embed.html" : "index.html"));
@@ -23,13 +24,6 @@ async function start(query: URLSearchParams) {
   await speakPreferred();
   await (isEmbed ? import("../embed/embed.ts").then(({ listening }) => listening) : import("../app/main.ts"));
   release();
-}
-
-async function sayTooOld() {
-  const { speakPreferred, t } = await import("../ui/language.ts");
-  // The browser may also be too old to unpack a language.
-  await speakPreferred().catch(() => {});
-  document.body.append(t("This browser is too old for the lab, which needs Safari 17.5, Chrome 125, Firefox 126 or later."));
 }
 
 /** A deck announces its slide as soon as the frame has loaded, which is before the embed is unpacked. */

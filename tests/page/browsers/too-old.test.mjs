@@ -8,9 +8,12 @@ import { DIST, laboratory } from "../support/harness.mjs";
 
 const lab = laboratory();
 
-test("the inline script has only the syntax of 2017", async () => {
-  const [, script] = /<script>(.*?)<\/script>/s.exec(await readFile(join(DIST, "index.html"), "utf8"));
-  assert.doesNotThrow(() => parse(script, { ecmaVersion: 2017 }));
+test("each page has the sentence in a script with only the syntax of 2017", async () => {
+  for (const page of ["index.html", "embed.html", "netsplit.html"]) {
+    const [, script] = /<script>(.*?)<\/script>/s.exec(await readFile(join(DIST, page), "utf8"));
+    assert.doesNotThrow(() => parse(script, { ecmaVersion: 2017 }), page);
+    assert.match(script, /browser is too old/, page);
+  }
 });
 
 test("the lab, an embed and the one file say that the browser is too old, and start nothing", async (t) => {
@@ -21,6 +24,7 @@ test("the lab, an embed and the one file say that the browser is too old, and st
     ["?lang=de", "Dieser Browser ist zu alt"],
     ["embed.html?from=0#raft/leader-crash", "This browser is too old"],
     ["netsplit.html", "This browser is too old"],
+    ["netsplit.html?lang=de", "Dieser Browser ist zu alt"],
   ]) {
     await visit.page.goto(lab.url + path);
     await visit.page.getByText(sentence).waitFor();

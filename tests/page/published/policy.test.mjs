@@ -54,7 +54,10 @@ test("the one-file copy allows its own script and styles by hash, and no request
   const { "style-src": styles, ...others } = Object.fromEntries(policyOf(html));
   assert.deepEqual(others, {
     "default-src": ["'none'"],
-    "script-src": [hashOf(/<script type="module">([\s\S]*?)<\/script>/.exec(html)[1]), "'wasm-unsafe-eval'"],
+    "script-src": [
+      ...[...html.matchAll(/<script(?: type="module")?>(.*?)<\/script>/gs)].map(([, script]) => hashOf(script)),
+      "'wasm-unsafe-eval'",
+    ],
     "img-src": ["data:", "blob:"],
     "base-uri": ["'none'"],
     "form-action": ["'none'"],

@@ -1,7 +1,7 @@
 // The commands that decide whether a change lands and whether a release is published.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { cpSync, readFileSync } from "node:fs";
+import { cpSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
@@ -56,6 +56,15 @@ test("other commands stop at the first step that fails", (t) => {
   const { status, stdout } = run(t, "NETSPLIT_PROFILE=page scripts/test code lessons");
   assert.equal(status, 1);
   assert.match(stdout, /0 passed, 1 failed .*\(code \S+\), FAILED in code/);
+});
+
+test("no script relies on `set -e` to end it after a subshell or a condition, because Bash 3.2 does not", () => {
+  const scripts = readdirSync(join(ROOT, "scripts"), { withFileTypes: true }).filter((entry) => entry.isFile());
+  for (const path of [".ci/run", ...scripts.map(({ name }) => `scripts/${name}`)]) {
+    const text = readFileSync(join(ROOT, path), "utf8");
+    if (text.startsWith("#!/usr/bin/env bash"))
+      assert.equal(text.match(/^ *(\(.*[^)]\)|\(\(.*\)\)|\[\[ .* \]\])$/gm), null, path);
+  }
 });
 
 test("every page test is quick or in exactly one slow part", () => {
