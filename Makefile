@@ -2,7 +2,7 @@
 # says so, and takes no time for that when nothing is. The work is in scripts/.
 
 .DEFAULT_GOAL := help
-.PHONY: help run build check test test-slow lint test-native test-wasm test-page test-package bench package release fmt setup clean
+.PHONY: help run preview build check test test-slow lint test-native test-wasm test-page test-package bench package release fmt setup clean
 
 run:          ## build the page and serve it (PORT=8080)
 	@scripts/run
@@ -37,6 +37,11 @@ build:        ## build the page into dist/, ready for any static host
 package:      ## the lab as an npm package, in target/npm/
 	@scripts/build
 	@scripts/package
+
+# Its port is not that of `make run`, which the site's service worker would take over.
+preview: package
+preview:      ## build the published site and serve it, which can also save SCORM packages (PORT=8081)
+	@node target/npm/page.js serve --port $(or $(PORT),8081)
 
 release:      ## the site as a zip, the one file and the npm tarball, in target/release-files/
 	@scripts/release

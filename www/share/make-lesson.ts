@@ -16,7 +16,7 @@ import { LessonDraft } from "./lesson-draft.ts";
 import { lessonFields, predictionGap } from "./lesson-form.ts";
 import { leaveTrial, tryLesson } from "./lesson-trial.ts";
 import { fileName, nameFromTitle, save } from "./run-file.ts";
-import { canPack, savePackage } from "./scorm.ts";
+import { savePackage, whyNoPackage } from "./scorm.ts";
 
 /** A lesson with its file's name, and with the plan that opens it. */
 type Lesson = MadeLesson & { name: string; plan: object };
@@ -126,7 +126,7 @@ class LessonMaker {
       button(t("Try it"), (lesson) => this.#try(lesson), "primary"),
       button(t("Get the link"), (lesson) => this.#showLink(lesson)),
       button(t("Save the lesson (TOML)"), (lesson) => this.#save(lesson)),
-      canPack() && button(t("Save a SCORM package (ZIP)"), (lesson) => this.#pack(lesson)),
+      button(t("Save a SCORM package (ZIP)"), (lesson) => this.#pack(lesson)),
     );
   }
 
@@ -172,6 +172,8 @@ class LessonMaker {
   }
 
   async #pack({ title, plan }: Lesson) {
+    const obstacle = whyNoPackage();
+    if (obstacle) return this.#say(obstacle);
     const address = await this.#linkTo(plan);
     if (address !== "") await savePackage({ title, address, scenario: "" }, this.#result);
   }

@@ -19,8 +19,8 @@ export function scormPart(app: App) {
   const exercise = lab?.exercise();
   if (!lab?.scenario() || !(exercise ? exercise.tests.length : lab.challenge() || run.scenario?.steps.length)) return "";
   const heading = html`<h3>${t("Learning platform")}</h3>`;
-  if (IS_ONE_FILE) return html`${heading}<p>${t("The offline copy cannot save a SCORM package. Use the lab on a website.")}</p>`;
-  if (!isPublished()) return html`${heading}<p>${t("This development build cannot save a SCORM package. Run make build.")}</p>`;
+  const obstacle = whyNoPackage();
+  if (obstacle) return html`${heading}<p>${obstacle}</p>`;
   const said = h("span", { role: "status" });
   const onPress = () => tracked(verifyAndSave(app, said));
   return html`${heading}
@@ -42,7 +42,17 @@ async function verifyAndSave(app: App, said: HTMLElement) {
   said.textContent ||= notice.join(" ");
 }
 
-export const canPack = () => !IS_ONE_FILE && isPublished();
+/** Null if this lab can save a package. That needs the one-file copy, which only a published site can fetch. */
+export function whyNoPackage() {
+  if (IS_ONE_FILE)
+    return t(
+      "The offline copy cannot save a SCORM package. Use the lab on a website, or install its npm package and run “npx netsplit-page serve”.",
+    );
+  if (isPublished()) return null;
+  return t(
+    "This development build cannot save a SCORM package. Run “make preview”, and save it in the lab at the address that this prints.",
+  );
+}
 
 /** @param said shows the progress, or the failure */
 export async function savePackage(assignment: Omit<Assignment, "language">, said: HTMLElement) {

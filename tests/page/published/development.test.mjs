@@ -1,7 +1,8 @@
 // The site as `make run` serves it: without small modules, picture files, the service worker and the one-file copy.
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { test } from "node:test";
-import { laboratory } from "../support/harness.mjs";
+import { laboratory, ROOT } from "../support/harness.mjs";
 
 const lab = laboratory();
 
@@ -59,4 +60,11 @@ test("Share offers no one-file copy", async (t) => {
   await page.getByRole("button", { name: "Share" }).click();
   await page.getByText("This development build has no offline copy.").waitFor();
   assert.equal(await page.locator("a[href*='netsplit.html']").count(), 0);
+});
+
+test("Share names the command whose lab can save a SCORM package", async (t) => {
+  const { page } = await lab.visit(t, { path: "#raft/write-at-risk", calm: true, prepare });
+  await page.getByRole("button", { name: "Share" }).click();
+  const [, target] = /“make (\w+)”/.exec(await page.getByText("cannot save a SCORM package").textContent());
+  assert.match(execFileSync("make", ["--dry-run", target], { cwd: ROOT, encoding: "utf8" }), /scripts\/build\n.* serve /s);
 });
