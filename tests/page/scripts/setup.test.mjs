@@ -9,14 +9,15 @@ import { folderWith } from "./stand-ins.mjs";
 
 const SETUP = fileURLToPath(new URL("../../../scripts/setup", import.meta.url));
 
-/** Sets up Firefox for a user who is not root, and whose `sudo` only prints its arguments. */
-function setUpFirefox(t, programs, FIREFOX = "") {
-  const folder = folderWith(t, { id: "echo 1000", sudo: 'echo "SUDO $*"', "apt-get": "exit 1", ...programs });
-  return spawnSync(SETUP, ["firefox"], {
-    env: { ...process.env, PATH: `${folder}:${process.env.PATH}`, FIREFOX },
-    encoding: "utf8",
-  });
+/** Sets up a part for a user of Debian who is not root, and whose `sudo` only prints its arguments. */
+function setUp(t, part, programs, variables = {}) {
+  const debian = { id: "echo 1000", sudo: 'echo "SUDO $*"', "apt-get": "exit 1", cat: "echo ID=debian" };
+  const PATH = `${folderWith(t, { ...debian, ...programs })}:${process.env.PATH}`;
+  const env = { ...process.env, PATH, CHROMIUM: "", CHROMEDRIVER: "", FIREFOX: "", ...variables };
+  return spawnSync(SETUP, [part], { env, encoding: "utf8" });
 }
+
+const NODE_WITHOUT_BROWSERS = '[ "$1" = --version ] && echo v22.0.0';
 
 test("browsers are found among the applications of macOS", (t) => {
   const CHROMIUM = "Applications/Chromium.app/Contents/MacOS/Chromium";
@@ -34,7 +35,7 @@ test("a variable's path or command comes before the usual browser", (t) => {
 });
 
 test("the set-up installs nothing for a browser that a variable names, and reports a wrong name", (t) => {
-  const [right, wrong] = ["my-fox", "no-fox"].map((name) => setUpFirefox(t, { "my-fox": "" }, name));
+  const [right, wrong] = ["my-fox", "no-fox"].map((name) => setUp(t, "firefox", { "my-fox": "" }, { FIREFOX: name }));
   assert.deepEqual([right.status, right.stdout, wrong.status, wrong.stdout], [0, "", 1, ""]);
   assert.match(wrong.stderr, /FIREFOX is set to "no-fox"/);
 });
@@ -46,8 +47,28 @@ test("on macOS, the set-up says that WebKit is not tested", (t) => {
 });
 
 test("the set-up names the missing program and the command before it calls sudo", (t) => {
-  const { stdout } = setUpFirefox(t, { node: '[ "$1" = --version ] && echo v22.0.0' });
+  const { stdout } = setUp(t, "firefox", { node: NODE_WITHOUT_BROWSERS });
   assert.match(stdout, /^setup: Firefox is missing.*sudo apt-get install .*firefox-esr\n.*\nSUDO apt-get update/);
+});
+
+test("on Ubuntu, the set-up neither installs nor takes a browser that is a snap, and says what to use", (t) => {
+  const stub = 'exec /snap/bin/browser "$@"';
+  for (const programs of [
+    { node: NODE_WITHOUT_BROWSERS },
+    { "chromium-headless-shell": stub, chromedriver: stub, "firefox-esr": stub },
+  ]) {
+    for (const part of ["chromium", "chromedriver", "firefox"]) {
+      const { status, stdout, stderr } = setUp(t, part, { cat: "echo ID=ubuntu", ...programs });
+      assert.deepEqual([status, stdout], [1, ""]);
+      assert.match(stderr, part === "firefox" ? /snap.*set FIREFOX/s : /snap.*Chrome.*set CHROMIUM and CHROMEDRIVER/s);
+    }
+  }
+});
+
+test("Trunk is compiled without the code that GCC 16 refuses", (t) => {
+  const programs = { trunk: "", micromamba: "exit 1", cargo: 'echo "$CFLAGS"' };
+  const { stdout } = setUp(t, "trunk", programs, { NETSPLIT_TOOLS: folderWith(t, {}), CFLAGS: "-O1" });
+  assert.match(stdout, /^-O1 -D\w+_AVX512VNNI -D\w+_VPCLMULQDQ$/m);
 });
 
 test("without a recent Node.js, the set-up installs nothing and says where to get one", (t) => {
@@ -55,7 +76,7 @@ test("without a recent Node.js, the set-up installs nothing and says where to ge
     ["exit 127", /Node\.js is missing/],
     ["echo v18.19.0", /Node\.js v18\.19\.0 is too old/],
   ]) {
-    const { status, stdout, stderr } = setUpFirefox(t, { node });
+    const { status, stdout, stderr } = setUp(t, "firefox", { node });
     assert.deepEqual([status, stdout], [1, ""]);
     assert.match(stderr, cause);
     assert.match(stderr, /20\.12 or later.*nodejs\.org/);
