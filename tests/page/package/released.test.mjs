@@ -11,7 +11,7 @@ test("a program that uses all of netsplit/testing passes, and its types are stil
   const cwd = await installedPackage();
   copyFileSync(join(ROOT, "tests/released/f137bcb/testing.mjs"), join(cwd, "released.mjs"));
   execFileSync(process.execPath, ["released.mjs"], { cwd, encoding: "utf8" });
-  const options = ["--noEmit", "--strict", "--checkJs", "--module", "nodenext", "--target", "es2022"];
+  const options = ["--ignoreConfig", "--noEmit", "--strict", "--checkJs", "--module", "nodenext", "--target", "es2022"];
   execFileSync(join(ROOT, "node_modules/.bin/tsc"), [...options, "released.mjs"], { cwd, encoding: "utf8" });
 });
 
