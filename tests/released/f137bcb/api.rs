@@ -460,7 +460,7 @@ generic! {
     {fn f<A: Ord + Clone>() { functions!(systems::clock::core::version::VersionVector<A>: new updated merged contains compare); }} {fn f<A>(v: &systems::clock::core::version::VersionVector<A>) { let _ = (&v.0,); }}
     {fn f(a: impl FnOnce(&mut systems::rpc::core::queue::Job)) { systems::rpc::core::queue::Queue::change(any(), any(), a); }}
     {fn f() { functions!(systems::store::core::node::Either<systems::store::core::ap::Node, systems::store::core::cp::Node>: new cp_replica); }} {fn f<A, C>() { functions!(systems::store::core::node::Either<A, C>: ap cp); }} {fn f<A, C>(v: &systems::store::core::node::Either<A, C>) { use systems::store::core::node::Either as It; let _ = matches!(v, It::Ap { 0: _, .. } | It::Cp { 0: _, .. }); }}
-    {fn f(a: impl Into<testing::Time>) { <testing::Cluster<'_>>::run(any(), a); }} {fn f(a: impl Into<testing::Time>) { <testing::Cluster<'_>>::throughout(any(), a, any()); }} {fn f(a: impl Into<testing::Time>) { <testing::Cluster<'_>>::within(any(), a, any()); }} {fn f<'r>(a: impl Into<Request<'r>>) { <testing::Cluster<'_>>::ask(any(), a); }} {fn f<T: serde::de::DeserializeOwned>() { let _ = <testing::Cluster<'_>>::field::<T>; }}
+    {fn f(a: impl Into<testing::Time>) { <testing::Cluster<'_>>::run(any(), a); }} {fn f(a: impl Into<testing::Time>) { <testing::Cluster<'_>>::throughout(any(), a, any::<&str>()); }} {fn f(a: impl Into<testing::Time>) { <testing::Cluster<'_>>::within(any(), a, any::<&str>()); }} {fn f() { <testing::Cluster<'_>>::act(any(), any::<&str>()); }} {fn f<'r>(a: impl Into<Request<'r>>) { <testing::Cluster<'_>>::ask(any(), a); }} {fn f<T: serde::de::DeserializeOwned>() { let _ = <testing::Cluster<'_>>::field::<T>; }}
     {fn f(a: impl IntoIterator<Item = (String, timeline::causal_graph::LaneKind)>) { timeline::causal_graph::CausalGraph::new(a); }}
     {fn f(a: impl FnMut(usize, timeline::causal_graph::Edge) -> bool) { timeline::causal_graph::Edges::across(any(), any(), any(), a); }}
     {fn f(a: impl Into<String>) { timeline::causal_graph::Foreign::lane(any(), a); }}
@@ -491,7 +491,7 @@ mod wasm {
         [web::tools] {Tools}
     }
     members! {
-        testing::Cluster [] {} (one crash restart pause resume partition heal act event send all service order link lab paint)
+        testing::Cluster [] {} (one crash restart pause resume partition heal event send all service order link lab paint)
         web::exploration::Exploration [] {} (run progress finding is_branch branch open query next_task report recall free)
         web::exploration::Searcher [] {} (open run free)
         web::foreign::TraceFile [] {} (begin next_file push read progress about events search checks verdict text share free diagram beside)
@@ -525,6 +525,6 @@ mod native {
         systems::own::maelstrom::ErrorCount [] {code text count} ()
         systems::own::maelstrom::FaultSpan [] {kind nodes start_us end_us} ()
         systems::own::maelstrom::Summary [] {} (doubt)
-        testing::Cluster [] {} (one crash restart pause resume partition heal act event send all service order link lab)
+        testing::Cluster [] {} (one crash restart pause resume partition heal event send all service order link lab)
     }
 }
