@@ -246,6 +246,9 @@ fn text_is_read_as_people_type_it() {
         "Can S1 win?\nindex -> 1 2 3\nS1 1 1 2; S2 1 3; S3",
         "| Server | Term at index 1 | Term at index 2 | Term at index 3 |\n| S1 | 1 | 1 | 2 |\n| S2 | 1 | 3 |\n| S3 |",
         "Figure 8 after the leader crashed\nS1: 1 1 2\nS2: 1 3\nS3:",
+        "i: 1 2 3\nS1: 1 1 2\nS2: 1 3\nS3:",
+        "Logs of different length\nS1: 1 1 2\nS2: 1 3\nS3:",
+        "Logs as (index, term)\nS1: (1,1) (2,1) (3,2)\nS2: (1,1) (2,3)\nS3:",
         "```S1: 1 1 2; S2: 1 3; S3: -```",
     ] {
         assert_eq!(read(text).expect(text), expected, "{text}");
@@ -261,7 +264,6 @@ fn a_refusal_names_its_line_and_cause() {
         ("a: 1 x", 1, "“x” is not a term"),
         ("a: 0 1", 1, "from 1 to 999"),
         ("a: 1\nb: 1\ncurrentTerm: 3", 3, "one server"),
-        ("i: 1 2 3\nS1: 1\nS2: 1", 1, "one server"),
         ("S1-S3: 1 1\nS4: 1", 1, "one server"),
         ("a, b: 1 1\nc: 1", 1, "one server"),
         ("S1: 1\nS2 (crashed): 1", 2, "one server"),
@@ -327,6 +329,13 @@ fn a_piece_that_is_no_log_is_quoted() {
         ("Initially:\nAlice: 1\nBob: 1", 1, "Initially:"),
         ("S1: 1 2 ?\nS2: 1", 1, "?"),
         ("S1: 123", 1, "123"),
+        ("Server Term Entries\nA 2 6\nB 3 4", 1, "Server Term Entries"),
+        ("Term and size of each log\nA 2 6\nB 3 4", 1, "Term and size of each log"),
+        ("Logs as (term, value)\nS1: (1,1) (2,1)\nS2: (1,1)", 1, "Logs as (term, value)"),
+        ("Server A has no entries\nServer B: 1 1 2\nServer C: 1", 1, "Server A has no entries"),
+        ("N = 3\nA: 1 2\nB: 1\nC: 1", 1, "N"),
+        ("Majority: 2\nLeader: 1 1 2\nF1: 1 1\nF2: 1", 1, "Majority"),
+        ("S1 (stopped): 1 1 2\nS2: 1 1\nS3: 1", 1, "S1 stopped"),
     ] {
         let problem = read(text).expect_err(text);
         assert!(

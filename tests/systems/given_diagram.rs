@@ -241,7 +241,12 @@ fn a_piece_that_is_no_row_or_message_is_quoted_by_the_form_and_by_a_notice_about
         ("Sheet2:\nP: a\nQ: b", 1, "Sheet2:"),
         ("P: a b\nQ: c\nHinweis: x y", 3, "Hinweis: x y"),
         ("P: a b\nL: 1 2\nQ: c", 2, "L: 1 2"),
-        ("P1: a b\nP2: c\nP3: idle", 3, "P3: idle"),
+        ("P1: a b\nP2: c\nP3: idle", 3, "idle"),
+        ("Lecture5: big ideas\nP1: start send\nP2: recv stop\nsend -> recv", 1, "Lecture5: big ideas"),
+        ("HW3: Q2\nP: a\nQ: b", 1, "HW3: Q2"),
+        ("Setup: two processes\nAlice: pay\nBob: bill", 1, "Setup: two processes"),
+        ("P: a\nQ: b\nVerify: a -> b", 3, "Verify: a -> b"),
+        ("P: a\nQ: b\nlost: a -> b", 3, "lost: a -> b"),
         ("| Time | t1 | t2 |\n| P | a | b |", 1, "| Time | t1 | t2 |"),
         ("P: a\nExample 2\nQ: b", 2, "Example 2"),
         ("Figure 1: P: a b\nQ: c", 1, "Figure 1: P: a b"),
@@ -268,7 +273,13 @@ fn a_piece_that_is_no_row_or_message_is_quoted_by_the_form_and_by_a_notice_about
 
 #[test]
 fn a_row_that_is_unlike_the_others_is_a_process_if_it_has_a_message_or_says_so() {
-    for text in ["User: ask\nP1: a\nP2: b\nask -> a", "Process Logger: flush\nP1: a\nP2: b", "Logger: c\nP1: a\nP2: b"] {
+    for text in [
+        "P1: a\nP2: b\nP3: compute",
+        "Vector clocks\nP: a\nQ: b\nR: c",
+        "User: ask\nP1: a\nP2: b\nask -> a",
+        "Process Logger: flush\nP1: a\nP2: b",
+        "Logger: c\nP1: a\nP2: b",
+    ] {
         assert_eq!(plan(text).cluster.servers, 3);
     }
 }

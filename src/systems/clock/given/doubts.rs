@@ -5,12 +5,14 @@ use super::{Line, pairs};
 use crate::systems::given::{Mistake, NameStyle, excerpt, is_among};
 
 /// The words that begin a remark, besides those of titles.
-const LABELS: &str =
-    "note hint task step part topic answer solution homework quiz legend concurrent hinweis schritt teil thema antwort lösung";
+const LABELS: &str = "note hint task step part topic answer solution homework quiz legend concurrent lecture week setup \
+    show claim prove lost dropped hinweis schritt teil thema antwort lösung vorlesung woche verloren";
+/// The labels of a message that may begin with a capital letter, besides those such as `M1`.
+const MESSAGES: &str = "msg message request reply ack nachricht anfrage";
 /// The words of a title about clocks.
-const SUBJECTS: &str = "lamport vector clocks timestamps causal vektoruhren zeitstempel";
+const SUBJECTS: &str = "lamport vector clocks timestamps causal causality logical processes vektoruhren zeitstempel prozesse";
 /// The words between events, after them, or in their place.
-const FILLERS: &str = "then to from of is no none empty sends receives leader client server crashed \
+const FILLERS: &str = "then to from of is no none empty idle sends receives leader client server crashed \
     dann von nach ist keine leer sendet empfängt abgestürzt";
 
 /// Fails with the first doubt.
@@ -45,9 +47,20 @@ pub(super) fn in_decoration(words: &[&str], is_on_top: bool, line: Line<'_>) -> 
     (!is_harmless).then(|| line.refusal("no-row"))
 }
 
+/// Whether a line without a colon or an arrow is a question, or has a word of a title.
+pub(super) fn is_plain_title(words: &[&str]) -> bool {
+    let is_prose = !words.contains(&":") && words.iter().all(|word| word.chars().count() > 1 || is_number(word));
+    let is_question = words.last().is_some_and(|word| word.ends_with('?'));
+    is_prose && (is_question || words.iter().any(|word| is_label(word) || is_among(SUBJECTS, word)))
+}
+
 /// `Answer: a → b` states an order, and is no message.
 pub(super) fn in_labels(words: &[&str], line: Line<'_>) -> Option<Mistake> {
-    let is_remark = |label: &str| label.starts_with(char::is_uppercase) && (is_label(label) || is_question(label));
+    let is_remark = |label: &str| {
+        let word = label.trim_end_matches(char::is_numeric);
+        let is_capitalized = word.starts_with(char::is_uppercase) && word.chars().count() > 1;
+        is_label(label) || is_question(label) || (is_capitalized && !is_among(MESSAGES, word))
+    };
     words.windows(2).any(|pair| pair[1] == ":" && is_remark(pair[0])).then(|| line.refusal("no-row"))
 }
 
@@ -74,6 +87,10 @@ fn is_heading(row: &Row<'_>, diagram: &Diagram<'_>) -> bool {
     let is_name_alone = others.iter().all(|other| NameStyle::of(&other.process) != style);
     if is_label(&row.process) && (is_name_alone || style == NameStyle::Word) {
         return true;
+    }
+    // A numbered process has siblings with the same letters, unlike `Lecture5`.
+    if matches!(style, NameStyle::Numbered(_)) && others.len() > 1 {
+        return is_name_alone;
     }
     let own: Vec<EventStyle> = row.events.iter().map(|event| EventStyle::of(event)).collect();
     let usual: Vec<EventStyle> = others.iter().flat_map(|other| &other.events).map(|event| EventStyle::of(event)).collect();

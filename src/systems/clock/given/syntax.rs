@@ -88,7 +88,10 @@ impl<'a> Diagram<'a> {
         if statement.split_once(':').is_some_and(|(_, events)| has_remark(events)) {
             return Err(line.refusal("remark"));
         }
-        self.rows.push(row(&words, line)?);
+        match row(&words, line) {
+            Err(_) if self.rows.is_empty() && self.arrows.is_empty() && doubts::is_plain_title(&words) => return Ok(()),
+            row => self.rows.push(row?),
+        }
         self.note(doubts::in_events(statement, words[0], line));
         if self.rows.len() > PROCESSES_MAX || self.events().count() > EVENTS_MAX {
             return Err(line.mistake("size", &[("processes", &PROCESSES_MAX.to_string()), ("events", &EVENTS_MAX.to_string())]));

@@ -10,12 +10,12 @@ use crate::words::Lang;
 const TITLES: &str =
     "logs raft given figure fig question exercise problem quiz abbildung aufgabe frage servers example cluster beispiel";
 /// The first words of other headings.
-const STAGES: &str = "time step stage state phase round case before after task answer note \
-    zeit zeitpunkt schritt zustand runde fall vorher nachher lösung hinweis";
+const STAGES: &str = "time step stage state phase round case before after task answer note points majority quorum \
+    zeit zeitpunkt schritt zustand runde fall vorher nachher lösung hinweis punkte mehrheit";
 /// The words above the column of names.
 const NAME_HEADS: &str = "server servers node nodes name id peer replica knoten";
 /// The words before or after a row of indexes.
-const INDEX_HEADS: &str = "index indexes indices indizes log logindex logentry idx i entry e slot pos position eintrag";
+const INDEX_HEADS: &str = "index indexes indices indizes log logindex logentry idx i entry e slot pos position offset nr eintrag";
 /// The words above a column that holds whole logs.
 const LOG_HEADS: &str = "log logs entries terms einträge logeinträge protokoll";
 /// Parts of a heading that say that the numbers below it are no logs.
@@ -24,7 +24,10 @@ const SUMMARIES: &str = "lastterm lastindex lastlog lastentry termindex indexter
 /// The words that describe a server's state, which the run would ignore.
 const STATES: &str = "term terms currentterm commit committed commitindex index votedfor followers";
 /// The words for a server that cannot vote.
-const FAULTS: &str = "crashed crashes down dead failed offline partitioned isolated abgestürzt ausgefallen";
+const FAULTS: &str = "crashed crashes down dead failed offline partitioned isolated stopped paused unreachable disconnected \
+    abgestürzt ausgefallen gestoppt unerreichbar";
+/// The words that, beside `term`, name a second number.
+const SECOND_NUMBERS: &str = "index size length position count value command größe länge wert befehl";
 /// The words in the name of a server that may be unlike all others.
 const ROLES: &str = "l leader candidate follower kandidat";
 
@@ -45,7 +48,7 @@ pub(super) fn is_title(line: &str) -> bool {
 /// Refuses a title that changes the meaning of the rows, or that says something about a server.
 pub(super) fn check_titles(titles: &[Row], rows: &[Row], lang: Lang) -> Result<(), Mistake> {
     for title in titles {
-        if is_summary(&title.text) || has_word_per_column(&title.text, rows) {
+        if names_columns(&title.text, rows) || has_word_per_column(&title.text, rows) {
             return Err(refusal(lang, title.line, "column", &title.text));
         }
         if rows.iter().any(|row| describes_server(title, row)) {
@@ -55,14 +58,28 @@ pub(super) fn check_titles(titles: &[Row], rows: &[Row], lang: Lang) -> Result<(
     Ok(())
 }
 
+/// Whether a title says that the numbers are something else than one term for each entry.
+fn names_columns(title: &str, rows: &[Row]) -> bool {
+    let sizes: Vec<usize> = rows.iter().map(|row| words(&row.log).count()).collect();
+    let is_table = sizes.iter().all(|size| *size == sizes[0] && *size <= 4);
+    let names_term = words(title).any(|word| is_among("term terms epoch", word));
+    let second = words(title).find(|word| names_term && is_among(SECOND_NUMBERS, word));
+    if rows.iter().any(|row| terms::has_pairs(&row.log)) {
+        return second.is_some_and(|word| !is_among(INDEX_HEADS, word));
+    }
+    let states_number = words(title).last().is_some_and(is_number);
+    (is_summary(title) && (is_table || states_number)) || (second.is_some() && is_table && sizes.first() == Some(&2))
+}
+
 /// Whether a title is like `Node Epoch Offset`, above rows of a name and two numbers.
 fn has_word_per_column(title: &str, rows: &[Row]) -> bool {
     let columns = words(title).count().saturating_sub(1);
     let is_table = !rows.is_empty() && rows.iter().all(|row| words(&row.log).count() == columns);
-    is_table && is_among(NAME_HEADS, first_word(title)) && !words(title).any(|word| is_among(LOG_HEADS, word))
+    let is_one_log = columns == 1 && words(title).any(|word| is_among(LOG_HEADS, word));
+    is_table && is_among(NAME_HEADS, first_word(title)) && !is_one_log
 }
 
-/// Whether a title is a row like this one, or says that such a server has failed.
+/// Whether a title is a row like this one, or says something about such a server.
 fn describes_server(title: &Row, row: &Row) -> bool {
     let style = style_of(&row.name);
     let is_numbered = |word: &str| word.starts_with(char::is_alphabetic) && word.contains(char::is_numeric);
@@ -72,7 +89,12 @@ fn describes_server(title: &Row, row: &Row) -> bool {
     let has_fault = has_name && words.iter().any(|word| is_among(FAULTS, word));
     let is_lettered = title.has_colon() && style == NameStyle::Letter && NameStyle::of(&title.name) == style;
     let has_terms = title.has_colon() && tokens(&title.log).take(2).filter(|word| is_number(word)).count() == 2;
-    has_fault || is_lettered || has_terms || (!row.name.is_empty() && is_name(&title.name))
+    let begins_with_name = match words[..] {
+        [first, second, ..] if row.name.contains(' ') => first == first_word(&row.name) && second.chars().count() == 1,
+        [first, second, ..] => is_among("has is hat ist", second) && style_of(first) == style,
+        _ => false,
+    };
+    has_fault || begins_with_name || is_lettered || has_terms || (!row.name.is_empty() && is_name(&title.name))
 }
 
 /// If a line is the header of a table, its cells after the one above the names.
@@ -125,7 +147,8 @@ pub(super) fn with_label_first(line: &str) -> String {
 /// Removes the first row if it only numbers the entries.
 pub(super) fn remove_indexes(rows: &mut Vec<Row>, lang: Lang) -> Result<(), Mistake> {
     let [first, second, ..] = &rows[..] else { return Ok(()) };
-    let is_labeled = is_heading(&first.name) && plain(&first.name) != "log";
+    let is_counter = first.name == "i" && !second.name.starts_with(char::is_lowercase);
+    let is_labeled = is_counter || (is_heading(&first.name) && plain(&first.name) != "log");
     let is_above_names = first.name.is_empty() && !second.name.is_empty();
     if !is_labeled && !is_above_names {
         return Ok(());
@@ -154,7 +177,7 @@ pub(super) fn check_servers(rows: &[Row], lang: Lang) -> Result<(), Mistake> {
     }
     for (at, row) in rows.iter().enumerate() {
         let others: Vec<&Row> = rows[..at].iter().chain(&rows[at + 1..]).collect();
-        if is_group_or_state(row) || is_label(row, &others) || is_unlike(row, &others) {
+        if is_group_or_state(row) || is_label(row, &others) || is_equation(row, &others) || is_unlike(row, &others) {
             return Err(refusal(lang, row.line, "no-server", &row.name));
         }
     }
@@ -188,6 +211,12 @@ fn is_label(row: &Row, others: &[&Row]) -> bool {
     let is_shared = !row.terms.is_empty() && others.iter().any(|other| first_word(&other.name) == word);
     let is_title = (is_among(TITLES, word) || is_among(STAGES, word)) && !is_shared;
     is_title || is_heading(&row.name)
+}
+
+/// Whether a row is like `N = 3` among rows without such a sign.
+fn is_equation(row: &Row, others: &[&Row]) -> bool {
+    let has_sign = |row: &Row| row.text.contains('=');
+    has_sign(row) && row.terms.len() == 1 && others.len() > 1 && !others.iter().any(|other| has_sign(other))
 }
 
 /// Whether a row's name is in a style of its own, and its numbers do not make up for that.

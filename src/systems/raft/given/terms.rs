@@ -62,7 +62,7 @@ fn groups(log: &str) -> Vec<Vec<&str>> {
     groups.map(|group| words_of(group).collect()).collect()
 }
 
-fn has_pairs(log: &str) -> bool {
+pub(super) fn has_pairs(log: &str) -> bool {
     let opens = log.trim_start_matches([' ', '\t', '|', ',']).starts_with(['(', '[', '{', '<', '⟨']);
     opens && matches!(&groups(log)[..], [first, second, ..] if first.len() == 2 && second.len() == 2)
 }
