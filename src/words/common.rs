@@ -844,6 +844,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("skipped.unused-rule", "A network rule has no effect: no message of this run matches it."),
     ("skipped.heal", "None of these links is cut, stalled or held."),
     ("skipped.reset", "No earlier action has changed a link's delay or loss."),
+    ("skipped.chances", "No link has the loss, duplication or reordering that this would end."),
     ("skipped.repair", "The node does not have the fault that this would end."),
     ("skipped.overruled", "“{action}” at {at} does not reach the messages that the change at {other} covers."),
     ("skipped.lie", "The traitor sends no message that this lie applies to."),

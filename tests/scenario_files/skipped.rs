@@ -2,7 +2,9 @@
 
 use netsplit::base::{NodeId, RunSide};
 use netsplit::contract::inspect::NodeStatus;
+use netsplit::lab::file_notices::Origin;
 use netsplit::lab::playback::{Goals, Playback};
+use netsplit::lab::verified_runs::VerifiedRuns;
 use netsplit::scenario::{Compiled, compile, file, library, verify};
 use netsplit::sim::plan::{Action, Plan, PlannedAction};
 use netsplit::systems::{info, open};
@@ -114,6 +116,7 @@ fn a_repair_is_named_unless_it_follows_its_fault() {
         ("lock", ["500", "0"].map(|ppm| format!("clock-rate = {{ node = 'S2', ppm = {ppm} }}")), "does not have the fault"),
         ("rpc", ["5 ms", "0 s"].map(|time| format!("slow = {{ node = 'S1', service = '{time}', queue = 9 }}")), "does not have"),
         ("pbft", ["silent", "truth"].map(|lie| format!("traitor = {{ node = 'S2', lie = '{lie}' }}")), "does not have the fault"),
+        ("raft", own("channel.loss = '5 %'", "channel.loss = '0 %'"), "No link has the loss"),
         ("raft", own("cut.isolate = 'S1'", "heal = []"), "None of these links"),
         ("raft", own("channel.loss = '5 %'", "reset-channels = true"), "No earlier action"),
     ] {
@@ -132,6 +135,7 @@ fn a_redrive_or_a_fix_without_its_cause_is_named() {
     let poison = "request = { client = 'c1', ask = 'poison book' }";
     for (system, actions, reason) in [
         ("bus", &["system = { verb = 'redrive', node = 'Bus' }"][..], "no dead letter"),
+        ("bus", &["system = { verb = 'replay', node = 'Bus' }"], "no archived event"),
         ("bus", &[repair], "no client sends a poison order"),
         ("bus", &[poison, repair, repair], "can already read"),
         ("rpc", &["request = { client = 'c1', ask = 'redrive x' }"], "no request for x"),
@@ -144,8 +148,9 @@ fn a_redrive_or_a_fix_without_its_cause_is_named() {
 #[test]
 fn a_limit_at_which_a_node_stops_is_named() {
     let traffic = "generator = { from = '10 ms', until = '2 s', every = '20 ms to 40 ms', keys = 1, mix = { put = 1, get = 3 } }";
-    let found = notices("clock", &format!("settings.versions = 1\nmutants = ['tick_on_read']\n{traffic}"));
-    assert!(matches!(&found[..], [one] if one.contains("limit of 2") && one.contains("000 siblings")), "{found:#?}");
+    let doubling = scenario("clock", &format!("settings.versions = 1\nmutants = ['tick_on_read']\n{traffic}"));
+    let found = VerifiedRuns::of(&doubling, &Origin::BuiltIn).unwrap().notices;
+    assert!(matches!(&found[..], [one] if one.text.contains("limit of 2000 siblings")), "{found:#?}");
 }
 
 #[test]

@@ -1,13 +1,17 @@
-//! Collects a notice for each accepted condition that has checked nothing.
+//! Collects a notice for each accepted condition that has checked nothing, and for a limit at which a node has stopped.
 
 use super::Reader;
+use crate::base::Note;
+use crate::contract::inspect::NodeStatus;
 use crate::contract::pair::part;
 use crate::contract::run::Run;
 use crate::scenario::Diagnostic;
 use crate::scenario::measure::Reading;
 use crate::scenario::predicate::vacuous::{self, Situation};
 use crate::sim::trace::Event;
+use crate::systems;
 use crate::timeline::Watch;
+use crate::words::{self, Lang, Names};
 
 /// The default collects nothing.
 #[derive(Default)]
@@ -27,11 +31,16 @@ impl Doubts {
         Doubts { find: Some(vacuous::reasons), ..Doubts::default() }
     }
 
-    pub(super) fn hear(&mut self, event: &Event, whole: &dyn Run) {
+    pub(super) fn hear(&mut self, event: &Event, notes: &[Note], whole: &dyn Run) {
         if self.find.is_none() {
             return;
         }
         let run = part(whole, event.id.which());
+        // A node that ends its process with a refusal has reached a limit of the lab.
+        let has_stopped = event.node().is_some_and(|node| run.status(node) != Some(NodeStatus::Running));
+        if has_stopped && let Some(note) = notes.iter().find(|note| systems::is_refusal(note.kind.key)) {
+            self.notices.push(Diagnostic::at("plan", words::sentence(Lang::En, note, event.node(), &Names::of(run)), ""));
+        }
         let client = event.node().filter(|node| run.cluster().is_client(*node));
         if let Some(client) = client.and_then(|client| run.node(client))
             && !self.client_roles.contains(&client.role.name())

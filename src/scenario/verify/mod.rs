@@ -553,7 +553,7 @@ impl<'a> Reader<'a> {
         self.latest = self.moment(event.at_us);
         self.latest.executed += 1;
         self.judged = false;
-        self.doubts.hear(event, &*self.run);
+        self.doubts.hear(event, &heard.notes, &*self.run);
         let key = event.class().key;
         for watch in self.watches() {
             watch.event(event, key);

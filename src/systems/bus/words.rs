@@ -234,6 +234,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("bus.gives-up-old", "{me} gives up on order {order} for {queue} at the age limit and keeps it as a dead letter."),
     ("bus.drops-old", "{me} gives up on order {order} for {queue} at the age limit and drops it."),
     ("bus.replays", "{me} replays {n} archived {n|event|events} with new ids."),
+    ("bus.nothing-to-replay", "{me} has no archived event to replay."),
     ("bus.redrives", "{me} takes {n} {n|message|messages} back from its dead-letter queue."),
     ("bus.nothing-to-redrive", "{me} has no dead letter to take back."),
     ("bus.nothing-to-repair", "{me} can already read poison messages."),

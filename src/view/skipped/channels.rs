@@ -47,6 +47,21 @@ impl Changes {
         !std::mem::take(&mut self.0).is_empty()
     }
 
+    /// Whether a change only sets chances to zero that are zero on all links.
+    pub(super) fn has_nothing_to_end(&self, rule: &ChannelRule, plan: &Plan) -> bool {
+        let chances = |set: &ChannelPatch| [set.loss_ppm, set.duplicate_ppm, set.reorder_ppm];
+        let usual = plan.network.default;
+        let mut earlier = vec![[usual.loss_ppm, usual.duplicate_ppm, usual.reorder_ppm].map(Some)];
+        earlier.extend(plan.network.rules.iter().chain(self.0.iter().map(|(_, known)| known)).map(|known| chances(&known.set)));
+        let is_idle = |(kind, chance): (usize, Option<u32>)| match chance {
+            Some(ppm) => ppm == 0 && earlier.iter().all(|known| known[kind].unwrap_or(0) == 0),
+            None => true,
+        };
+        rule.set.delay_us.is_none()
+            && rule.set.reorder_us_max.is_none()
+            && chances(&rule.set).into_iter().enumerate().all(is_idle)
+    }
+
     /// Adds a change, and returns the time of an earlier one that wins against it.
     pub(super) fn add(&mut self, at_us: u64, rule: &ChannelRule) -> Option<u64> {
         let Some(place) = self.0.iter().position(|(_, known)| known.select == rule.select) else {

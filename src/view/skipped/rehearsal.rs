@@ -5,7 +5,6 @@ use super::node_faults::NodeFaults;
 use super::{Extent, Item, NoticeRow};
 use crate::base::ids::PlaceKind;
 use crate::base::{EventId, Note, RunSide};
-use crate::contract::inspect::NodeStatus;
 use crate::contract::pair::part;
 use crate::contract::run::Run;
 use crate::sim::fault_counts::FaultKind;
@@ -48,8 +47,6 @@ struct Rehearsal<'a> {
     /// The times of the heals.
     heals_us: Vec<u64>,
     awaits_generator: bool,
-    /// Set once a node has stopped at a limit of the lab, which leaves the rest of the plan without its effect.
-    limit: Option<NoticeRow>,
 }
 
 pub(super) fn notices(plan: &Plan, extent: Extent, lang: Lang) -> Vec<NoticeRow> {
@@ -70,10 +67,9 @@ pub(super) fn notices(plan: &Plan, extent: Extent, lang: Lang) -> Vec<NoticeRow>
         node_faults: RunSide::BOTH.map(|_| NodeFaults::at_start(plan)),
         heals_us,
         awaits_generator: plan.workload.generator.is_some(),
-        limit: None,
     };
     let is_over = rehearsal.play(extent) && extent.is_end;
-    let mut rows = Vec::from_iter(rehearsal.limit.take());
+    let mut rows = Vec::new();
     for fates in &rehearsal.fates {
         if fates.iter().all(|fate| fate.event.is_none() || fate.notice.is_some()) {
             rows.extend(fates.iter().find_map(|fate| fate.notice.clone()));
@@ -135,7 +131,6 @@ impl Rehearsal<'_> {
         }
         if let Some(note) = refusal.0 {
             self.blame(&event, &note);
-            self.notice_limit(&event, &note);
         }
     }
 
@@ -205,6 +200,7 @@ impl Rehearsal<'_> {
                 }
                 ("skipped.reset", "`heal` ends a partition, and a `channel` action overrides `plan.network`")
             }
+            Action::Channel(rule) if self.changes[which.index()].has_nothing_to_end(rule, self.plan) => ("skipped.chances", ""),
             Action::Channel(rule) => {
                 let other = words::exact_time(self.lang, self.changes[which.index()].add(item.at_us, rule)?);
                 return Some(self.notice(index, "skipped.overruled", ("other", &other), "put `reset-channels` before it"));
@@ -223,15 +219,6 @@ impl Rehearsal<'_> {
         if event.is_system_action() || matches!(self.items[index].action, Action::Request { .. }) {
             let reason = words::sentence(self.lang, note, event.node(), &Names::of(self.run(which)));
             self.fates[index][which.index()].notice = Some(self.notice(index, "skipped.idle", ("reason", &reason), ""));
-        }
-    }
-
-    /// A node that ends its process with a refusal has reached a limit.
-    fn notice_limit(&mut self, event: &Event, note: &Note) {
-        let run = self.run(event.id.which());
-        if self.limit.is_none() && event.node().is_some_and(|node| run.status(node) != Some(NodeStatus::Running)) {
-            let text = words::sentence(self.lang, note, event.node(), &Names::of(run));
-            self.limit = Some(NoticeRow { path: "plan".to_owned(), name: None, text, hint: String::new() });
         }
     }
 

@@ -195,7 +195,10 @@ impl Bus {
         archived.chunk_by_mut(same_slice).for_each(<[Envelope]>::reverse);
         let (ids, replay) = (self.last_id + 1.., self.last_replay + 1);
         let events = archived.into_iter().zip(ids).map(|(old, id)| self.route(Envelope { id, replay, ..old }, rules)).collect();
-        out.note(note(&notes::REPLAYS, [self.archive.len() as u32]));
+        out.note(match self.archive.len() {
+            0 => note(&notes::NOTHING_TO_REPLAY, []),
+            count => note(&notes::REPLAYS, [count as u32]),
+        });
         self.write(Record::Accepted { events, wall_us: now.wall_us }, out);
     }
 

@@ -64,6 +64,8 @@ note_kinds! {
     DROPS_OLD = "bus.drops-old", Story, Some("after_last_attempt"), ["order": Int, "queue": Node] { weighty: true };
     /// The bus replays its archive.
     REPLAYS = "bus.replays", Story, Some("replay_slice"), ["n": Int];
+    /// The bus is asked for a replay of an empty archive.
+    NOTHING_TO_REPLAY = "bus.nothing-to-replay", Story, None, [];
     /// The bus or a queue takes its dead letters back.
     REDRIVES = "bus.redrives", Story, None, ["n": Int];
     /// The bus or a queue has no dead letter to take back.

@@ -35,6 +35,8 @@ encode_fields!(Write { replaces; skip event });
 pub(super) struct Versions {
     /// By key and value: values are unique.
     writes: BTreeMap<(u32, u64), Write>,
+    /// The keys and values that any writer had read. Only these can be replaced.
+    read: BTreeSet<(u32, u64)>,
     /// By client: the operation that it is at.
     open: NodeMap<(OpId, Ask, NodeId)>,
     /// By replica: its objects, and how often they have changed.
@@ -49,14 +51,14 @@ pub(super) struct Versions {
     pub(super) spoiled_values: bool,
 }
 
-encode_fields!(Versions { lost, spoiled_values, writes, acknowledged => items(acknowledged), spoiled; skip open, replicas });
+encode_fields!(Versions { lost, spoiled_values, writes, acknowledged => items(acknowledged), spoiled; skip read, open, replicas });
 
 impl Versions {
     pub(super) fn new(servers: u16) -> Versions {
         let replicas = vec![Default::default(); servers as usize];
         let acknowledged = vec![BTreeSet::new(); servers as usize];
         let (writes, open, spoiled) = (BTreeMap::new(), NodeMap::new(), BTreeSet::new());
-        Versions { writes, open, replicas, acknowledged, spoiled, lost: false, spoiled_values: false }
+        Versions { writes, read: BTreeSet::new(), open, replicas, acknowledged, spoiled, lost: false, spoiled_values: false }
     }
 
     /// Something happened at a client: it may have sent a write, or had it acknowledged.
@@ -97,6 +99,7 @@ impl Versions {
         let mut replaces = BTreeSet::new();
         for read in client.read(key).iter().flat_map(|read| &read.values) {
             replaces.insert(*read);
+            self.read.insert((key, *read));
             replaces.extend(self.writes.get(&(key, *read)).iter().flat_map(|write| write.replaces.iter()));
         }
         let write = Write { event: event.id, replaces: Arc::new(replaces) };
@@ -166,20 +169,33 @@ impl Versions {
 
     /// `before` has passed this check, so only the siblings that came or went can fail it.
     fn check(&self, event: &Event, node: NodeId, key: u32, before: &Object, now: &Object, violations: &mut Violations) {
-        let values: Vec<u64> = now.iter().map(|(_, value)| *value).collect();
         let added: Vec<u64> = now.without(before).map(|(_, value)| *value).collect();
-        for (at, value) in values.iter().enumerate() {
-            let is_added = added.contains(value);
-            let others = if is_added { &values } else { &added };
-            let is_repeated = is_added && values[..at].contains(value);
-            if is_repeated || others.iter().any(|by| self.replaced_by(key, *value, *by)) {
-                self.violation(event, &notes::SIBLINGS_VIOLATED_FALSE, node, key, *value, violations);
-                break;
-            }
+        if let Some(value) = self.false_sibling(key, now, &added) {
+            self.violation(event, &notes::SIBLINGS_VIOLATED_FALSE, node, key, value, violations);
         }
         if let Some((_, gone)) = before.without(now).find(|(_, value)| !self.has(now, key, *value)) {
             self.lost_value(event, node, key, *gone, violations);
         }
+    }
+
+    /// The first sibling that is there twice, or that another has replaced. One of the two must be among the added values.
+    fn false_sibling(&self, key: u32, object: &Object, added: &[u64]) -> Option<u64> {
+        let values: Vec<u64> = object.iter().map(|(_, value)| *value).collect();
+        let writes = added.iter().filter_map(|value| self.writes.get(&(key, *value)));
+        let replaced_by_added: BTreeSet<u64> = writes.flat_map(|write| write.replaces.iter().copied()).collect();
+        for (at, value) in values.iter().enumerate() {
+            if replaced_by_added.contains(value) {
+                return Some(*value);
+            }
+            if !added.contains(value) {
+                continue;
+            }
+            let is_replaced = self.read.contains(&(key, *value)) && values.iter().any(|by| self.replaced_by(key, *value, *by));
+            if is_replaced || values[..at].contains(value) {
+                return Some(*value);
+            }
+        }
+        None
     }
 
     fn lost_value(&self, event: &Event, node: NodeId, key: u32, value: u64, violations: &mut Violations) {

@@ -78,7 +78,7 @@ impl<A: Ord + Clone, V: Clone> Siblings<A, V> {
     /// Adds a version and drops those it contains, or drops it if another contains it. `replaces` decides whether a given order
     /// makes a version obsolete.
     pub fn add(&mut self, version: Dotted<A>, value: V, replaces: impl Fn(Order) -> bool) {
-        if self.with_dot(&version.dot).is_some() || self.all.iter().any(|(known, _)| replaces(version.compare(known))) {
+        if self.all.iter().any(|(known, _)| known.dot == version.dot || replaces(version.compare(known))) {
             return;
         }
         self.all.retain(|(known, _)| !replaces(known.compare(&version)));
@@ -88,17 +88,20 @@ impl<A: Ord + Clone, V: Clone> Siblings<A, V> {
         self.all.insert(at, (version, value));
     }
 
-    /// The siblings that `other` lacks.
+    /// The siblings that `other` lacks. It walks both lists once.
     pub(crate) fn without<'a>(&'a self, other: &'a Siblings<A, V>) -> impl Iterator<Item = &'a (Dotted<A>, V)>
     where
         V: PartialEq,
     {
-        self.all.iter().filter(|sibling| other.with_dot(&sibling.0.dot) != Some(sibling))
-    }
-
-    fn with_dot(&self, dot: &Dot<A>) -> Option<&(Dotted<A>, V)> {
-        let at = self.all.binary_search_by(|(known, _)| known.dot.cmp(dot)).ok()?;
-        self.all.get(at)
+        let mut rest = other.all.as_slice();
+        self.all.iter().filter(move |sibling| {
+            while let [first, later @ ..] = rest
+                && first.0.dot < sibling.0.dot
+            {
+                rest = later;
+            }
+            rest.first() != Some(sibling)
+        })
     }
 
     /// Versions and values, by dot.

@@ -149,15 +149,20 @@ impl Replica {
     }
 
     fn merge(&mut self, from: NodeId, key: u32, theirs: &Object, out: &mut Effects<Node>) {
-        let before = self.known(key);
-        let mut object = before.clone();
-        for (version, value) in theirs.iter() {
+        let before = self.objects.get(&key).cloned().unwrap_or_default();
+        // Most of an object is known already, and adding a version compares it with all others.
+        let unknown: Vec<_> = theirs.without(&before).collect();
+        if unknown.is_empty() {
+            return;
+        }
+        let mut object = Object::clone(&before);
+        for (version, value) in unknown {
             object.add(version.clone(), *value, replaces(self.config.rules));
         }
         if object.len() > SIBLINGS_MAX {
             return out.exit(too_many_siblings(key));
         }
-        if object != before {
+        if object != *before {
             let siblings = object.len() as u64;
             self.keep(key, object, None, out);
             out.note(Note::new(&notes::MERGES, [u64::from(key), u64::from(from.0), siblings]));
