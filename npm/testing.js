@@ -51,8 +51,8 @@ class Run {
   #hasEnded = false;
   /** @type {WeakSet<Error>} the errors that have their report already */
   #reported = new WeakSet();
-  /** @type {Rejection[]} */
-  #rejections = [];
+  /** @type {Outcome[]} those that fail the test unless it awaits them */
+  #needed = [];
   /** @type {Error | undefined} the first wrong call, which fails the test even if it is caught */
   #mistake;
 
@@ -86,8 +86,9 @@ class Run {
       partition: (...nodes) => this.#partition(nodes),
     };
     for (const name of Object.keys(EXAMPLES)) cluster[name] = (...args) => this.#member(name, args);
-    for (const name of ["run", "within", "throughout", "one"])
+    for (const name of ["run", "within", "throughout"])
       cluster[name] = (...args) => this.#promise(() => this.#member(name, args));
+    cluster.one = (...args) => this.#promise(() => this.#member("one", args), { needsAwait: true });
     for (const name of ["crash", "restart", "pause", "resume", "heal"])
       cluster[name] = (...args) => void this.#member(name, args);
     cluster.ask = (request, asker = {}, ...rest) =>
@@ -129,37 +130,39 @@ class Run {
    * Does the work at once, so that a missing `await` cannot change the order of calls.
    * @template T
    * @param {() => T} work
+   * @param options `needsAwait` is for a result that is only compared or passed on, which no getter notices
    * @returns {Promise<T>}
    */
-  #promise(work) {
+  #promise(work, { needsAwait = false } = {}) {
     try {
-      return this.#guarded(work());
+      const outcome = this.#guarded(work());
+      if (needsAwait) this.#needed.push(Object.assign(outcome, { error: missingAwait() }));
+      return outcome;
     } catch (error) {
       if (this.#hasEnded) throw error;
-      const rejection = Rejection.of(this.#withReport(error));
-      this.#rejections.push(rejection);
+      const rejection = Outcome.failed(this.#withReport(error));
+      this.#needed.push(rejection);
       return rejection;
     }
   }
 
   /**
    * A promise that fails the test if it is read like its value. Otherwise `ask("put z 1").outcome` would be undefined.
-   * @template T
-   * @param {T} value
+   * @param {unknown} value
    */
   #guarded(value) {
-    const promise = Promise.resolve(value);
+    const outcome = Outcome.resolve(value);
     const fail = () => {
-      throw this.#wrong(new TypeError("This result is still a promise. Is an await missing?"));
+      throw this.#wrong(missingAwait());
     };
     const keys = typeof value === "object" && value !== null ? Object.keys(value) : [];
-    for (const key of keys) Object.defineProperty(promise, key, { get: fail });
-    return Object.defineProperty(promise, Symbol.toPrimitive, { value: fail });
+    for (const key of keys) Object.defineProperty(outcome, key, { get: fail, enumerable: true });
+    return Object.defineProperty(outcome, Symbol.toPrimitive, { value: fail });
   }
 
-  /** The first failure of a call that the test did not await, or else its first wrong call. */
+  /** The test's first wrong call, or else the error of the first call that it had to await and did not. */
   #ignoredError() {
-    return this.#rejections.find((rejection) => !rejection.isAwaited)?.error ?? this.#mistake;
+    return this.#mistake ?? this.#needed.find((outcome) => !outcome.isAwaited)?.error;
   }
 
   /**
@@ -177,16 +180,16 @@ class Run {
   }
 }
 
-/** A rejected promise that notices whether anything awaits it. */
-class Rejection extends Promise {
+/** A promise that notices whether anything awaits it. */
+class Outcome extends Promise {
   static [Symbol.species] = Promise;
   isAwaited = false;
-  /** @type {Error | undefined} */
+  /** @type {Error | undefined} what the test fails with if nothing does */
   error;
 
   /** @param {Error} error */
-  static of(error) {
-    const rejection = Rejection.reject(error);
+  static failed(error) {
+    const rejection = Outcome.reject(error);
     // `Run` reports it, so the runtime must not.
     rejection.catch(() => {});
     return Object.assign(rejection, { error, isAwaited: false });
@@ -212,6 +215,8 @@ function append(error, text) {
   for (const [key, value] of Object.entries(changed))
     Object.defineProperty(error, key, { value, writable: true, configurable: true });
 }
+
+const missingAwait = () => new TypeError("This result is still a promise. Is an await missing?");
 
 /** @param {{ invoked_us: number, returned_us: number }} operation */
 function withLatency(operation) {

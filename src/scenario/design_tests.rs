@@ -94,9 +94,9 @@ fn an_error_in_the_design_has_its_line_and_column_and_no_echo() {
 }
 
 #[test]
-fn a_condition_with_a_space_in_a_name_says_how_to_write_it() {
-    let errors = file::read("toy.toml", &FILE.replace("at Mail", "at Billing queue")).unwrap_err();
-    assert!(errors[0].hint.ends_with("`Billing-queue`"), "{errors:#?}");
+fn a_condition_names_a_node_with_a_space_or_a_hyphen() {
+    let lesson = |name: &str| read(&FILE.replace("at Mail", name)).1.lesson;
+    assert_eq!(lesson("at Billing queue"), lesson("at Billing-queue"));
 }
 
 #[test]

@@ -246,6 +246,11 @@ fn a_condition_on_what_nodes_can_never_have_fails_also_when_negated() {
         ("clock/play", "no server with lamport > 0", "no node of this run can have the field `lamport`"),
         ("clock/play", "not S1.vector = (1, 0)", "`vector` has 3 entries"),
         ("clock/play", "S1.vector != S2.vector", "compared as text"),
+        ("clock/play", "not S1.vector = banana", "`vector` has 3 entries"),
+        ("commit/play", "all servers: role = coordinator", "Not true after 0 s"),
+        ("rpc/play", "no client with tries-again-in > 0 s", "no node of this run"),
+        ("raft/play", "at most 9 servers with role = leader", "only 5 such nodes"),
+        ("raft/play", "no server with stored.put = 1", "the key `put`"),
         ("lock/play", "no server with role = leader", "no node of this run can have the role `leader`"),
         ("lock/play", "not all S1, Storage: keys = 1", "Storage can never have"),
         ("lock/play", "no node with keys > 0, accepted > 0", "can never have the field `accepted`"),
@@ -269,6 +274,7 @@ fn a_condition_on_what_nodes_can_never_have_fails_also_when_negated() {
 fn a_condition_may_name_what_nodes_can_still_get() {
     simulate("lock/play", quiet(), |cluster| {
         cluster.throughout("1 s", "no server with holder = client 2 and no client with role = holder");
+        cluster.throughout("1 s", "6 servers with role != locked and 6 servers with holder = missing");
         cluster.throughout("1 s", "all servers: keys = 0, role = node and Storage.value = missing");
         cluster.throughout("1 s", "all servers: stored.a-long-name = missing");
         cluster.ask("acquire a-long-name");
@@ -331,6 +337,7 @@ fn a_wrong_name_fails_the_test_even_if_it_is_caught() {
     let message = failure("raft/play", Options::new(), |cluster| {
         catch_unwind(AssertUnwindSafe(|| cluster.within("1 s", "service = down"))).expect_err("it times out");
         catch_unwind(AssertUnwindSafe(|| cluster.restart("S1"))).expect_err("it is running");
+        catch_unwind(AssertUnwindSafe(|| cluster.act("pause = 'candidate'"))).expect_err("there is none");
         catch_unwind(AssertUnwindSafe(|| cluster.within("1 s", "S1.trem = 1"))).expect_err("it is misspelled");
     });
     assert_has(&message, "Did you mean `term`?");
@@ -403,7 +410,7 @@ fn the_link_of_a_violation_opens_its_event_in_either_run() {
         let options = if rule.starts_with("second.") { options.setting("second.mode", "cp") } else { options };
         let message = failure(scenario, options.seeds(5), |cluster| {
             for server in ["S1", "S2", "S3"] {
-                cluster.act(&format!("disk = {{ node = '{server}', act = {{ fsync = '300 ms' }} }}"));
+                cluster.act(format!("disk = {{ node = '{server}', act = {{ fsync = '300 ms' }} }}"));
             }
             cluster.run("10 s");
         });

@@ -176,7 +176,7 @@ fn between_systems(module: &str, used: &str) -> Option<String> {
     let mut names = module.split("::").skip_while(|name| *name != "systems").skip(1);
     let (system, part) = (names.next()?, names.next().unwrap_or(""));
     if let Some(other) = used.strip_prefix("systems::").and_then(|rest| rest.split("::").next()) {
-        let is_shared = ["diagram", "replicated", "service"].contains(&other);
+        let is_shared = ["diagram", "node_kinds", "replicated", "service"].contains(&other);
         let is_system = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/systems").join(other).is_dir() && !is_shared;
         let listed = other == system || SERVICES.contains(&(system, other));
         if is_system && !listed {

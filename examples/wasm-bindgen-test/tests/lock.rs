@@ -101,7 +101,7 @@ fn fast_clocks_give_the_lock_to_two_clients() {
     simulate("lock/play", by_hand().allow("exclusion-by-belief").allow("covered-belief"), |cluster| {
         cluster.ask("acquire x");
         for server in ["S1", "S2", "S3"] {
-            cluster.act(&format!("{{ clock-rate = {{ node = '{server}', ppm = 1_000_000 }} }}"));
+            cluster.act(format!("{{ clock-rate = {{ node = '{server}', ppm = 1_000_000 }} }}"));
         }
         cluster.run("5 s");
         cluster.ask(Request::new("acquire x").client("client 2"));

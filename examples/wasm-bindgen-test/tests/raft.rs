@@ -21,7 +21,7 @@ fn a_crashed_leader_is_replaced_and_restarts_as_a_follower() {
         assert!(cluster.field::<u64>(new, "term") > old_term);
 
         cluster.restart(old);
-        cluster.within("2 s", &format!("{old}.role = follower and {old}.leader = {new}"));
+        cluster.within("2 s", format!("{old}.role = follower and {old}.leader = {new}"));
     });
 }
 
@@ -60,7 +60,7 @@ fn a_paused_leader_steps_down_when_it_resumes() {
         assert_eq!(cluster.field::<String>(old, "role"), "leader");
 
         cluster.resume(old);
-        cluster.within("1 s", &format!("{old}.role = follower"));
+        cluster.within("1 s", format!("{old}.role = follower"));
     });
 }
 
@@ -103,10 +103,10 @@ fn a_follower_that_is_far_behind_catches_up_from_a_snapshot() {
         cluster.crash(follower);
         cluster.ask("put z 7");
         let index: u64 = cluster.field(leader, "last-index");
-        cluster.within("20 s", &format!("{leader}.first-index > {index}"));
+        cluster.within("20 s", format!("{leader}.first-index > {index}"));
 
         cluster.restart(follower);
-        cluster.within("3 s", &format!("{follower}.stored.z = 7"));
+        cluster.within("3 s", format!("{follower}.stored.z = 7"));
     });
 }
 

@@ -14,7 +14,7 @@ use crate::sim::plan::Plan;
 use crate::systems;
 use crate::timeline::Session;
 use crate::timeline::predicate::{Compare, Count, Operand, Predicate, Test};
-use crate::timeline::text_values::{are_numbers, parts};
+use crate::timeline::text_values::{are_numbers, is_word, parts};
 use crate::timeline::watch::field_of;
 
 /// What the conditions of one seed's test need to know besides the run at the cursor.
@@ -89,7 +89,7 @@ impl Conditions {
         }
         let operations = session.run().operations(usize::MAX);
         for (key, text) in &self.unseen_keys {
-            let is_requested = operations.iter().any(|operation| operation.request.split(' ').any(|word| word == key));
+            let is_requested = operations.iter().any(|operation| operation.request.split(' ').skip(1).any(|word| word == key));
             if !is_requested && !is_stored(session.run(), key) {
                 let message = format!("In `{text}`: no request of this run named the key `{key}`, and no node stored it");
                 return Err(Failure::mistake(&message, "Check its spelling, or write it in the test"));
@@ -111,12 +111,9 @@ impl Meaning for Reader<'_> {
     fn nodes(&mut self, which: RunSide, mut selection: Selection) -> Result<Predicate, Diagnostic> {
         let run = self.session.part(which);
         if let Some(facts) = self.conditions.runs.get(which.index()) {
-            let able = facts.able_nodes(run, &selection)?;
+            selection.nodes = facts.able_nodes(run, &selection)?;
             for test in &selection.tests {
-                check_value(run, &able, test)?;
-            }
-            if selection.count == Count::All {
-                selection.nodes = able;
+                check_value(run, &selection.nodes, test)?;
             }
         }
         for key in selection.tests.iter().filter_map(|test| stored::key_in(&test.field)) {
@@ -160,23 +157,36 @@ impl Meaning for Reader<'_> {
 }
 
 impl RunFacts {
-    /// The selected nodes that can have all the tested roles and fields. It fails if they are too few for the condition.
+    /// The selected nodes, without those that could never pass a test. It fails if they are too few for the condition.
     fn able_nodes(&self, run: &dyn Run, selection: &Selection) -> Result<Vec<NodeId>, Diagnostic> {
         let mut able = selection.nodes.clone();
         if able.is_empty() {
             able.extend((0..run.cluster().servers).map(NodeId));
         }
-        let is_each_needed = selection.is_named && selection.count == Count::All;
+        let selected = able.len();
+        let is_all = selection.count == Count::All;
         for test in &selection.tests {
             let (having, lacking): (Vec<NodeId>, Vec<NodeId>) = able.iter().partition(|node| self.can_have(run, **node, test));
-            if having.is_empty() || is_each_needed && !lacking.is_empty() {
+            if having.is_empty() || is_all && selection.is_named && !lacking.is_empty() {
                 return Err(self.never(run, &lacking, test));
             }
-            able = having;
+            let passes_without = match role_in(test) {
+                Some(_) => test.compare == Compare::NotEqual,
+                None => test.is_of_presence() && test.compare == Compare::Equal,
+            };
+            // Among the nodes that can be a coordinator, all are one.
+            let would_be_trivial =
+                is_all && role_in(test).is_some_and(|role| !systems::node_kinds(run.info().id).is_passing(role));
+            if !passes_without && !would_be_trivial {
+                able = having;
+            }
         }
         match selection.count {
             Count::AtLeast(n) | Count::Exactly(n) if n as usize > able.len() => {
                 Err(refusal(format!("only {} of these nodes can meet the tests", able.len()), "write a smaller number"))
+            }
+            Count::AtMost(n) if n as usize > selected => {
+                Err(refusal(format!("there are only {selected} such nodes"), "write a smaller number"))
             }
             _ => Ok(able),
         }
@@ -238,10 +248,11 @@ fn check_value(run: &dyn Run, nodes: &[NodeId], test: &Test) -> Result<(), Diagn
     }
 }
 
-/// The length of a value that is a list of numbers.
+/// The number of entries that a value would have as a vector; `None` for one with labels.
 fn entry_count(value: &Operand) -> Option<usize> {
     match value {
         Operand::Int(_) => Some(1),
+        Operand::Name(text) if is_word(text) && !text.contains(':') => Some(0),
         Operand::Name(text) => Some(parts(text)).filter(|entries| are_numbers(entries)).map(|entries| entries.len()),
         Operand::Node(_) => None,
     }

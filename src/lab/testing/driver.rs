@@ -6,7 +6,7 @@ use crate::base::{NodeId, RunSide};
 use crate::contract::inspect::{OperationView, Status};
 use crate::lab::playback::{Playback, ServiceState};
 use crate::scenario::schema::{self, Time};
-use crate::scenario::written_action;
+use crate::scenario::{Diagnostic, written_action};
 use crate::sim::plan::{Action, Refusal};
 use crate::timeline::causal_graph::cone::Cones;
 use crate::timeline::predicate::SERVICE;
@@ -181,8 +181,8 @@ impl Driver<'_> {
 
     /// Performs an action in the form of scenario files, and returns the number of its event.
     pub(crate) fn act(&mut self, written: &Value) -> Tested<u64> {
-        let action = written_action::read(written, self.playback.session.whole())?;
-        self.apply(action)
+        let action = written_action::read(written, self.playback.session.whole());
+        self.apply(action.map_err(|wrong| self.unresolved(wrong))?)
     }
 
     /// Performs an action that names only a node, such as [`schema::Action::Crash`].
@@ -262,7 +262,17 @@ impl Driver<'_> {
     }
 
     fn perform(&mut self, action: &schema::Action) -> Tested<u64> {
-        self.apply(written_action::resolve(action, self.playback.session.whole())?)
+        let action = written_action::resolve(action, self.playback.session.whole());
+        self.apply(action.map_err(|wrong| self.unresolved(wrong))?)
+    }
+
+    /// A role that no node has at the moment is no wrong name.
+    fn unresolved(&self, wrong: Diagnostic) -> Failure {
+        let mut roles = self.playback.session.run().info().roles.iter().map(|role| role.name());
+        match roles.find(|role| wrong.message == format!("no node is named `{role}`")) {
+            Some(role) => reading::vacant(role),
+            None => wrong.into(),
+        }
     }
 
     fn apply(&mut self, action: Action) -> Tested<u64> {

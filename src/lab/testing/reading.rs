@@ -20,7 +20,7 @@ pub(crate) fn node(playback: &Playback, name: &str) -> Tested<NodeId> {
     }
     match all(playback, name).as_deref() {
         Ok([first, ..]) => Ok(*first),
-        Ok([]) => Err(Failure::unmet(format!("No running node has the role `{name}` now. `one` waits for such a node."))),
+        Ok([]) => Err(vacant(name)),
         Err(_) => {
             let hint = match nearest(name, playback.session.run().info().roles.iter().map(|role| role.name())) {
                 Some(role) => format!("Did you mean the role `{role}`? The {}", names_of(&names)),
@@ -29,6 +29,10 @@ pub(crate) fn node(playback: &Playback, name: &str) -> Tested<NodeId> {
             Err(Failure::mistake(&format!("No node is named `{name}`"), &hint))
         }
     }
+}
+
+pub(super) fn vacant(role: &str) -> Failure {
+    Failure::unmet(format!("No running node has the role `{role}` now. `one` waits for such a node."))
 }
 
 /// The running nodes with this role: servers first, then by falling term, then by number.

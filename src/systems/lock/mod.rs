@@ -85,6 +85,7 @@ const NODE_KINDS: NodeKinds = NodeKinds {
     ],
     needs: &[
         ("queues-for waits-for created behind", &[Condition::Is("raft", 1)]),
+        ("asks-about sequencer", &[Condition::Is("sequencers", 1)]),
         ("asks-for raises", &[Condition::Is("raft", 0)]),
     ],
     unprompted: "role stored.* keys stored holder stamp believes locks has-committed",

@@ -31,6 +31,11 @@ impl NodeKinds {
         self.kinds.iter().any(|(roles, _)| lists(roles, role) && lists(roles, other)) && self.allows(other, plan, info)
     }
 
+    /// Whether nodes take and leave this role, as opposed to keeping it for good.
+    pub(crate) fn is_passing(&self, role: &str) -> bool {
+        self.kinds.iter().any(|(roles, _)| roles.contains(' ') && lists(roles, role))
+    }
+
     /// Whether a node with this role can gain a field, in the single run of this plan.
     pub(crate) fn can_gain(&self, role: &str, field: &str, plan: &Plan, info: &SystemInfo) -> bool {
         self.kinds.iter().any(|(roles, fields)| lists(roles, role) && lists(fields, field)) && self.allows(field, plan, info)

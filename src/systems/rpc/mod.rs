@@ -22,7 +22,7 @@ use crate::base::random::{Purpose, Sequence, mix};
 use crate::contract::corrections::Correction;
 use crate::contract::inspect::{Field, Mutant, SystemInfo};
 use crate::contract::keys;
-use crate::contract::requirements::Requirement;
+use crate::contract::requirements::{Condition, Requirement};
 use crate::contract::settings::{self, HOUR_US, OneOf, SettingOf, setting};
 use crate::contract::stored::Stored;
 use crate::contract::system::{Description, NodeDisplay, System};
@@ -71,6 +71,7 @@ const NODE_KINDS: NodeKinds = NodeKinds {
         ("relay passing-on", OF_CALLERS),
         ("client waiting backing-off", OF_CALLERS),
     ],
+    needs: &[("tries-again-in", &[Condition::Above("breaker_percent", 0)]), ("waits-with", &[Condition::Is("collapse", 1)])],
     ..NodeKinds::NONE
 };
 const OF_CALLERS: &str = "call attempt waits-for retries-in held waits-with deadline-in stamp tries-again-in rate median p95 p99";

@@ -302,3 +302,10 @@ test("the picture that Share offers is drawn when it is asked for", async (t) =>
   assert.equal(await drawn(), 1);
   assert.match(await readFile(await file.path(), "utf8"), /^<svg/);
 });
+
+test("the link of a failed test shows what the test expected", async (t) => {
+  const path =
+    "#v1.AAQA-_8DegEATZBZT8MwDIDF8c4kJG5wKDdMIu7B1kr8BZ54Q6jKGo9WdE1J0iEe-t9pWibmBx-fbfkApsXcPtal-IHzVzKWzUVRkkzYi7Lsu7B5UTFkJnGK9JJ0D5lWJbFnVpKQpMHDmDuBSw4XfI-kpGgqZr7vB1LIMMQ4i7JIcowF93G2fxAeurFHeByc-Kc7WU7ZZ_rVKN0sRny3EgvyEi8rlSGZlkrVI1xBt-iHVk0l15imdKks_beaStQmVzalyuqCzFqmFl31cEmHW7iC6wDd6jfBxJlbuIN7eAAeDBfh9CnkKwH_jwZh1NsQIaob640RJmcwHb6wybch5htDsIVdgG37PvYqJcl4yVvn1qLQvdv-Ag";
+  const { page } = await lab.visit(t, { path, calm: true });
+  await page.locator("netsplit-notice").getByText("Test failed: Not within 1 s: 1 server with role = leader").waitFor();
+});

@@ -80,6 +80,8 @@ test("a wrong argument, a missing await and a thrown text all fail with a report
     [(cluster) => void cluster.within("1 s", "service = down"), /Not within 1 s/],
     [(cluster) => assert.notEqual(cluster.ask("put z 1").outcome, "unknown"), /await missing/],
     [(cluster) => assert.ok(!(cluster.within("1 s", "service = up") > 1)), /await missing/],
+    [(cluster) => assert.notEqual({ ...cluster.ask("put z 1") }.outcome, "unknown"), /await missing/],
+    [(cluster) => assert.notEqual(cluster.one("leader"), "S1"), /await missing/],
     [(cluster) => assert.rejects(cluster.within("1 s", "S1.trem = 1")), /Did you mean `term`/],
     [(cluster) => assert.throws(() => cluster.crash("S9")), /No node is named `S9`/],
     [(cluster) => cluster.throughout("1 s", "all servers: stored.balanse = missing"), /the key `balanse`/],
