@@ -288,6 +288,6 @@ export class Navigation {
     if (told) this.caption.say(told);
     // The link of a failed test names its branch after the failure (src/lab/testing/report.rs).
     const name = currentBranchOf(lab)?.name ?? "";
-    if (name.startsWith("Test failed: ")) this.address.report([{ name: "", value: name }]);
+    if (/^Test failed: /.test(name)) this.address.report([{ name: "", value: name }]);
   }
 }
