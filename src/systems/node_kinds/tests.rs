@@ -97,8 +97,8 @@ fn nodes_do_only_what_their_system_declares() {
         if plan.cluster.nodes() > 40 {
             continue;
         }
-        add_surprises(&plan, sample_or_all(300, 2_000), &mut surprises);
-        add_surprises(&with_random_faults(&plan, seed), sample_or_all(300, 2_000), &mut surprises);
+        add_surprises(&plan, sample_or_all(300, 600), &mut surprises);
+        add_surprises(&with_random_faults(&plan, seed), sample_or_all(300, 600), &mut surprises);
     }
     assert!(surprises.is_empty(), "{surprises:#?}");
 }

@@ -52,6 +52,7 @@ const NODE_KINDS: NodeKinds = NodeKinds {
         ("primary backup changing retired", "stored.* last-request order told-proposal told-commit"),
         ("client", "outstanding replies"),
     ],
+    unprompted: "told-proposal told-commit",
     ..NodeKinds::NONE
 };
 
