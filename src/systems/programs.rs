@@ -1,19 +1,33 @@
 //! The facts that the shared views and rows show about a run with a program. The registry's `program_facts` finds them.
 
-use crate::base::NodeId;
+use crate::base::{EventId, NodeId, Note};
 use crate::contract::verdict::Verdict;
+use crate::judge::Outcome;
 use crate::sim::trace::Event;
-use crate::words::{Lang, Names};
+use crate::words::{self, Lang, Names, render};
 use std::rc::Rc;
-
-// Only records: all code that reads the system's world is behind the trait.
-pub(crate) use super::own::facts::{
-    Blame, Cause, CodePlace, Failure, Halt, Journal, Listed, Lost, Printed, Sent, ShownField, Story,
-};
 
 /// A run with a program, at its present.
 pub(crate) trait ProgramFacts {
-    fn journal(&self) -> &Journal;
+    /// The message with this id, whatever has happened to it.
+    fn sent(&self, id: EventId) -> Option<&dyn SentMessage>;
+
+    /// The receivers of an event's messages, each with the first one that it got.
+    fn sent_by(&self, event: EventId) -> Vec<(NodeId, &dyn SentMessage)>;
+
+    /// The losses from a time onward, newest first.
+    fn losses_since(&self, from_us: u64) -> Box<dyn Iterator<Item = Lost> + '_>;
+
+    /// The loss of the message with this id.
+    fn loss(&self, id: EventId) -> Option<Lost> {
+        self.losses_since(self.sent(id)?.at_us()).find(|lost| lost.id == id)
+    }
+
+    /// The losses that explain why final reads lack an acknowledged value.
+    fn harmful_losses(&self) -> Vec<Lost>;
+
+    /// The errors that have halted servers, oldest first.
+    fn halts(&self) -> &[Rc<Halt>];
 
     /// The log lines up to the present.
     fn log(&self) -> Box<dyn Iterator<Item = &Printed> + '_>;
@@ -40,10 +54,10 @@ pub(crate) trait ProgramFacts {
     fn fields(&self) -> Vec<Vec<ShownField>>;
 
     /// All operations, then the final reads.
-    fn listed(&self) -> Vec<Listed<'_>>;
+    fn listed(&self, verdict: &Verdict) -> Vec<Listed>;
 
-    /// An operation with its server and its result: `acquire (n2): 7`.
-    fn operation_label(&self, lang: Lang, listed: Listed<'_>) -> String;
+    /// The operation at a place in that list, with its server and its result: `acquire (n2): 7`.
+    fn operation_label(&self, lang: Lang, place: usize) -> String;
 
     /// The worst verdict, and among equals the first that is the workload's own.
     fn decisive(&self) -> Option<Verdict>;
@@ -55,8 +69,171 @@ pub(crate) trait ProgramFacts {
     fn blame(&self, verdict: &Verdict) -> Blame;
 
     /// The failed check whose decisive steps are known, with its story.
-    fn failure(&self, lang: Lang, names: &Names) -> Option<(Rc<Failure>, Story)>;
+    fn failure(&self, lang: Lang, names: &Names) -> Option<FailureStory>;
 
     /// The cause of a program's output, or of the fate of its reply. `None` if the trace's cause is right.
     fn cause(&self, event: &Event) -> Option<Cause>;
+}
+
+/// A message that a program, a client or a service has sent.
+pub(crate) trait SentMessage {
+    fn at_us(&self) -> u64;
+
+    /// The whole JSON text.
+    fn body(&self) -> &str;
+
+    /// The line of the code that sent it.
+    fn line(&self) -> Option<u32>;
+
+    /// The message's type, shortened if it is very long.
+    fn name(&self) -> String;
+
+    /// The type with the content that a sentence needs.
+    fn quotation(&self) -> String;
+
+    /// The type with the start of the content.
+    fn summary(&self) -> String;
+}
+
+/// The loss of a message.
+#[derive(Clone, Copy)]
+pub(crate) struct Lost {
+    pub(crate) id: EventId,
+    pub(crate) at_us: u64,
+    /// True if the message is known to be its receiver's last one with a missing value.
+    pub(crate) is_final: bool,
+}
+
+/// A line of the log.
+#[derive(Clone, Debug)]
+pub(crate) struct Printed {
+    pub(crate) at_us: u64,
+    pub(crate) node: NodeId,
+    pub(crate) text: Rc<str>,
+    /// The line of the code that printed it.
+    pub(crate) line: Option<u32>,
+}
+
+/// An error that halted a server.
+pub(crate) struct Halt {
+    pub(crate) at_us: u64,
+    pub(crate) node: NodeId,
+    /// The reason in a word, such as `thrown`.
+    pub(crate) kind: &'static str,
+    /// The key of the reason's note.
+    pub(crate) key: &'static str,
+    /// The engine's text, or the unknown address; may be empty.
+    pub(crate) message: String,
+    pub(crate) line: Option<u32>,
+}
+
+impl Halt {
+    /// Why the code halted, in a sentence that names no node, followed by the JavaScript engine's error message. A syntax error's
+    /// message loses its prefix, which would repeat the sentence.
+    pub(crate) fn reason(&self, lang: Lang) -> String {
+        if self.kind == "syntax"
+            && let Some(detail) = self.message.strip_prefix("SyntaxError: ")
+        {
+            return words::format(lang, "own.halted.syntax.detail", &[("detail", detail)]);
+        }
+        let reason = words::format(lang, &format!("{}.reason", self.key), &[]);
+        format!("{reason} {}", self.message).trim_end().to_owned()
+    }
+}
+
+/// The place in the code at which to start looking for a failure's cause.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Blame {
+    pub(crate) line: Option<u32>,
+    /// The engine's text for the error that halted a server.
+    pub(crate) error: Option<String>,
+    /// A sentence that says more than the verdict's, and replaces it.
+    pub(crate) cause: Option<Note>,
+    /// The sentence that names the task's rule.
+    pub(crate) rule: Option<Note>,
+}
+
+/// The cause of an event in a recording.
+pub(crate) enum Cause {
+    /// The arrival of the request that the message answers.
+    Request(EventId),
+    /// The trace has the server's latest event, which may be unrelated.
+    Guessed,
+}
+
+/// A client's operation or a final read.
+pub(crate) struct Listed {
+    pub(crate) client: NodeId,
+    /// The time and the event of its call.
+    pub(crate) invoked: (u64, EventId),
+    /// The time and the event of its outcome.
+    pub(crate) returned: Option<(u64, EventId)>,
+    pub(crate) outcome: Outcome,
+    /// Whether it is a part of the violation's evidence.
+    pub(crate) is_evidence: bool,
+}
+
+/// A failed check in words.
+pub(crate) struct FailureStory {
+    pub(crate) property: &'static str,
+    pub(crate) at_us: u64,
+    pub(crate) event: EventId,
+    pub(crate) title: String,
+    pub(crate) steps: Vec<StoryStep>,
+}
+
+pub(crate) struct StoryStep {
+    pub(crate) text: String,
+    /// A few words for the margin of the editor.
+    pub(crate) label: String,
+    pub(crate) place: CodePlace,
+    /// The sending of the message that the step handled, with a few words about it.
+    pub(crate) sent: Option<(String, CodePlace)>,
+}
+
+/// An event, with a line of the code that ran in it.
+pub(crate) struct CodePlace {
+    pub(crate) at_us: u64,
+    pub(crate) event: EventId,
+    pub(crate) line: Option<u32>,
+    /// The text of a link to both.
+    pub(crate) link: String,
+}
+
+impl CodePlace {
+    pub(crate) fn new(lang: Lang, at_us: u64, event: EventId, line: Option<u32>) -> CodePlace {
+        let key = if line.is_some() { "own.failure.go-to-line" } else { "own.failure.go-to-time" };
+        let link = words::format(lang, key, &[("line", &line.unwrap_or(0).to_string()), ("at", &render::time(lang, at_us))]);
+        CodePlace { at_us, event, line, link }
+    }
+}
+
+/// A field that a server shows, or a key of a service.
+pub(crate) struct ShownField {
+    pub(crate) name: String,
+    /// The value itself, or the items of a list or object.
+    pub(crate) items: Vec<String>,
+    /// The numbers of items before and after `items`.
+    pub(crate) omitted: (usize, usize),
+    /// The position in `items` that stays visible.
+    pub(crate) focus: usize,
+    /// The length of the list.
+    pub(crate) length: usize,
+}
+
+impl ShownField {
+    /// The value with ever fewer items: `5 6 7 8`, `…6 7 8 (4)`.
+    pub(crate) fn wordings(&self) -> impl Iterator<Item = String> {
+        (1..=self.items.len()).rev().map(|count| {
+            let from = self.focus.saturating_sub(count / 2).min(self.items.len() - count);
+            let items = self.items[from..from + count].join(" ");
+            match (self.omitted.0 + from, self.omitted.1 + self.items.len() - from - count) {
+                (0, 0) => items,
+                (0, _) => format!("{items}…"),
+                (_, 0) if count > 1 => format!("…{items} ({})", self.length),
+                (_, 0) => format!("…{items}"),
+                _ => format!("…{items}…"),
+            }
+        })
+    }
 }

@@ -5,7 +5,7 @@ use crate::base::{EventId, Level, NodeId, RunSide};
 use crate::drawing::selectable::Selectable;
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::program_facts;
-use crate::systems::programs::{Cause, CodePlace, Halt, ProgramFacts, Sent};
+use crate::systems::programs::{Cause, CodePlace, Halt, ProgramFacts, SentMessage};
 use crate::view::rows::{EventRow, NoteRow, RowContext};
 use crate::view::sentences::message_sentence;
 use crate::words;
@@ -176,9 +176,9 @@ impl Playback {
     /// The failure that the Log view tells at the cursor.
     pub fn program_failure(&self) -> Option<ProgramFailure> {
         let RowContext { lang, names } = self.row_context();
-        let (failure, story) = program_facts(self.session.run())?.failure(*lang, names)?;
+        let failure = program_facts(self.session.run())?.failure(*lang, names)?;
         let mut steps = Vec::new();
-        for step in story.steps {
+        for step in failure.steps {
             steps.push(ProgramStep {
                 text: step.text,
                 label: step.label,
@@ -190,7 +190,7 @@ impl Playback {
             });
         }
         let event_n = self.index_of(failure.event);
-        Some(ProgramFailure { property: failure.property, title: story.title, at_us: failure.at_us, event_n, steps })
+        Some(ProgramFailure { property: failure.property, title: failure.title, at_us: failure.at_us, event_n, steps })
     }
 
     /// The row for the sending of a message; `None` unless a line of the code sent it.
@@ -203,7 +203,7 @@ impl Playback {
     pub fn program_errors(&self) -> Vec<ProgramError> {
         let mut errors: Vec<ProgramError> = Vec::new();
         let Some(facts) = program_facts(self.session.run()) else { return errors };
-        for halt in &facts.journal().halts {
+        for halt in facts.halts() {
             let error = self.program_error(halt);
             match errors.iter_mut().find(|known| known.line == error.line && known.text == error.text) {
                 Some(known) if known.nodes.contains(&error.nodes[0]) => {}
@@ -237,8 +237,8 @@ impl Playback {
         let lines = matching().skip(earlier).map(|printed| ProgramLogLine {
             at_us: printed.at_us,
             node: self.display_name(printed.node),
-            text: printed.output.text.to_string(),
-            line: printed.output.line,
+            text: printed.text.to_string(),
+            line: printed.line,
         });
         ProgramLog { lines: lines.collect(), earlier }
     }
@@ -257,24 +257,24 @@ impl Playback {
 
     /// A played message, by its own id or by that of a shape: `message:ID`, `edge:N`, or `event:N` for its delivery or loss.
     pub fn program_message(&self, id: &str) -> Option<ProgramMessage> {
-        let journal = program_facts(self.session.furthest_run())?.journal();
+        let facts = program_facts(self.session.furthest_run())?;
         let id = self.message_of_shape(id)?;
-        let sent = journal.sent(id)?;
+        let sent = facts.sent(id)?;
         Some(ProgramMessage {
             id,
             from: self.display_name(id.place().node()),
             to: self.display_name(id.place().to()),
             r#type: sent.name(),
-            body: sent.message.text().to_owned(),
-            line: sent.message.line(),
-            sent_us: sent.at_us,
-            lost_us: journal.loss(id).map(|lost| lost.at_us),
+            body: sent.body().to_owned(),
+            line: sent.line(),
+            sent_us: sent.at_us(),
+            lost_us: facts.loss(id).map(|lost| lost.at_us),
         })
     }
 
     /// The message that an event of this branch delivered or lost, if the run has a program.
-    pub(in crate::lab) fn message_of(&self, event: &Event) -> Option<&Sent> {
-        self.facts_after(event)?.journal().sent(event.item)
+    pub(in crate::lab) fn message_of(&self, event: &Event) -> Option<&dyn SentMessage> {
+        self.facts_after(event)?.sent(event.item)
     }
 
     /// Rewrites `text`, an event's sentence with this key, to quote the program's messages that the event sent or concerns.
@@ -289,7 +289,7 @@ impl Playback {
         if is_sending {
             return self.sending_sentences(facts, event).unwrap_or(text);
         }
-        let Some(sent) = facts.journal().sent(event.item) else { return text };
+        let Some(sent) = facts.sent(event.item) else { return text };
         let RowContext { lang, names } = self.context_of(event.id.which());
         message_sentence(*lang, event, &sent.quotation(), names)
     }
@@ -299,7 +299,7 @@ impl Playback {
         let RowContext { lang, names } = self.context_of(event.id.which());
         let from = self.display_name(event.id.place().node());
         // A run does not know that it is in a pair, so its journal always has the ids of a first run.
-        let messages = Vec::from_iter(facts.journal().sent_by(event.id.in_run(RunSide::First)));
+        let messages = facts.sent_by(event.id.in_run(RunSide::First));
         if messages.is_empty() {
             return None;
         }
@@ -341,7 +341,7 @@ impl Playback {
     fn program_error(&self, halt: &Halt) -> ProgramError {
         let nodes = vec![self.display_name(halt.node)];
         let text = halt.reason(self.row_context().lang);
-        ProgramError { at_us: halt.at_us, nodes, kind: halt.failure.kind(), text, line: halt.failure.line }
+        ProgramError { at_us: halt.at_us, nodes, kind: halt.kind, text, line: halt.line }
     }
 
     fn node_called(&self, name: &str) -> Option<NodeId> {

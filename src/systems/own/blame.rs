@@ -9,26 +9,15 @@ use crate::base::{EventId, Note};
 use crate::contract::verdict::Verdict;
 use crate::judge::Model;
 use crate::sim::World;
+use crate::systems::programs::Blame;
 use std::rc::Rc;
-
-/// The place in the code at which to start looking for a failure's cause.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Blame {
-    pub(crate) line: Option<u32>,
-    /// The engine's text for the error that halted a server.
-    pub(crate) error: Option<String>,
-    /// A sentence that says more than the verdict's, and replaces it.
-    pub(crate) cause: Option<Note>,
-    /// The sentence that names the task's rule.
-    pub(crate) rule: Option<Note>,
-}
 
 pub(super) fn blame(world: &World<Own>, observer: &Observer, verdict: &Verdict) -> Blame {
     let journal = &observer.journal;
     if verdict.property == "code-runs" {
         let Some(halt) = journal.halts.first() else { return Blame::default() };
-        let error = Some(halt.failure.message.clone()).filter(|text| !text.is_empty());
-        return Blame { line: halt.failure.line, error, ..Blame::default() };
+        let error = Some(halt.message.clone()).filter(|text| !text.is_empty());
+        return Blame { line: halt.line, error, ..Blame::default() };
     }
     if let Some(failure) = failure_of(world, observer, verdict) {
         let line = failure.steps.iter().rev().find_map(|(_, moment)| line_of(world, journal, moment));

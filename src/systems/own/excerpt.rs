@@ -4,6 +4,7 @@ use super::core::message::Message;
 use super::core::raw::parts;
 use crate::base::sorted;
 use crate::drawing::text::abridged;
+use crate::systems::programs::ShownField;
 
 /// The members of a body that are no part of its content.
 const ENVELOPE: [&str; 3] = ["type", "msg_id", "in_reply_to"];
@@ -18,64 +19,28 @@ const NESTED_MAX: usize = 4;
 /// The most characters of a transaction or a poll in a sentence.
 const STEPS_MAX: usize = 400;
 
-/// A field that a server shows, or a key of a service.
-pub(crate) struct ShownField {
-    pub(crate) name: String,
-    /// The value itself, or the items of a list or object.
-    items: Vec<String>,
-    /// The numbers of items before and after `items`.
-    omitted: (usize, usize),
-    /// The position in `items` that stays visible.
-    focus: usize,
-    /// The length of the list.
-    length: usize,
+/// A field whose last items stay visible.
+pub(super) fn field(name: &str, json: &str) -> ShownField {
+    let (all, step) = (parts(json), if json.starts_with('{') { 2 } else { 1 });
+    let length = all.len() / step;
+    let before = length.saturating_sub(ITEMS_MAX);
+    let item = |item: &[&str]| Vec::from_iter(item.iter().map(|json| brief(json, 2))).join(":");
+    let items = if length == 0 { vec![brief(json, 1)] } else { all.chunks(step).skip(before).map(item).collect() };
+    ShownField { name: word(name), focus: items.len() - 1, items, omitted: (before, 0), length }
 }
 
-impl ShownField {
-    /// A field whose last items stay visible.
-    pub(super) fn new(name: &str, json: &str) -> ShownField {
-        let (all, step) = (parts(json), if json.starts_with('{') { 2 } else { 1 });
-        let length = all.len() / step;
-        let before = length.saturating_sub(ITEMS_MAX);
-        let item = |item: &[&str]| Vec::from_iter(item.iter().map(|json| brief(json, 2))).join(":");
-        let items = if length == 0 { vec![brief(json, 1)] } else { all.chunks(step).skip(before).map(item).collect() };
-        ShownField { name: word(name), focus: items.len() - 1, items, omitted: (before, 0), length }
+/// A list of numbers in ascending order, of which this value or the gap for it stays visible.
+pub(super) fn field_around(name: &str, json: &str, value: i64) -> Option<ShownField> {
+    let (mut numbers, value) = (numbers(json)?, u64::try_from(value).ok()?);
+    sorted::sort(&mut numbers);
+    let place = numbers.partition_point(|number| *number < value);
+    let is_listed = numbers.get(place) == Some(&value);
+    let (from, to) = (place.saturating_sub(NEIGHBORS), numbers.len().min(place + usize::from(is_listed) + NEIGHBORS));
+    let mut items = Vec::from_iter(numbers[from..to].iter().map(u64::to_string));
+    if !is_listed {
+        items.insert(place - from, "_".to_owned());
     }
-
-    /// A list of numbers in ascending order, of which this value or the gap for it stays visible.
-    pub(super) fn around(name: &str, json: &str, value: i64) -> Option<ShownField> {
-        let (mut numbers, value) = (numbers(json)?, u64::try_from(value).ok()?);
-        sorted::sort(&mut numbers);
-        let place = numbers.partition_point(|number| *number < value);
-        let is_listed = numbers.get(place) == Some(&value);
-        let (from, to) = (place.saturating_sub(NEIGHBORS), numbers.len().min(place + usize::from(is_listed) + NEIGHBORS));
-        let mut items = Vec::from_iter(numbers[from..to].iter().map(u64::to_string));
-        if !is_listed {
-            items.insert(place - from, "_".to_owned());
-        }
-        Some(ShownField {
-            name: word(name),
-            items,
-            omitted: (from, numbers.len() - to),
-            focus: place - from,
-            length: numbers.len(),
-        })
-    }
-
-    /// The value with ever fewer items: `5 6 7 8`, `…6 7 8 (4)`.
-    pub(crate) fn wordings(&self) -> impl Iterator<Item = String> {
-        (1..=self.items.len()).rev().map(|count| {
-            let from = self.focus.saturating_sub(count / 2).min(self.items.len() - count);
-            let items = self.items[from..from + count].join(" ");
-            match (self.omitted.0 + from, self.omitted.1 + self.items.len() - from - count) {
-                (0, 0) => items,
-                (0, _) => format!("{items}…"),
-                (_, 0) if count > 1 => format!("…{items} ({})", self.length),
-                (_, 0) => format!("…{items}"),
-                _ => format!("…{items}…"),
-            }
-        })
-    }
+    Some(ShownField { name: word(name), items, omitted: (from, numbers.len() - to), focus: place - from, length: numbers.len() })
 }
 
 fn numbers(json: &str) -> Option<Vec<u64>> {

@@ -2,38 +2,62 @@
 
 use super::core::node::Node;
 use super::core::server::{Server, saved};
-use super::excerpt::{lists, members};
+use super::excerpt::{self, lists, members};
+use super::journal::Journal;
 use super::recording::causes;
 use super::{Own, blame, listing, logs, show};
-use crate::base::NodeId;
+use crate::base::{EventId, NodeId};
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
 use crate::contract::verdict::Verdict;
 use crate::sim::World;
 use crate::sim::trace::Event;
-use crate::systems::programs::ProgramFacts;
+use crate::systems::programs::{Blame, Cause, FailureStory, Halt, Listed, Lost, Printed, ProgramFacts, SentMessage, ShownField};
 use crate::words::{Lang, Names};
+use ref_cast::RefCast;
 use std::rc::Rc;
-
-pub(crate) use super::blame::Blame;
-pub(crate) use super::checks::raft::failure::Failure;
-pub(crate) use super::excerpt::ShownField;
-pub(crate) use super::journal::{Halt, Journal, Lost, Printed, Sent};
-pub(crate) use super::listing::Listed;
-pub(crate) use super::logs::story::{CodePlace, Story};
-pub(crate) use super::recording::causes::Cause;
 
 /// The most fields of a node in a picture or its description. Inspect has all.
 const FIELDS_MAX: usize = 6;
 
 /// `None` if the run has no program.
 pub(super) fn of(run: &dyn Run) -> Option<&dyn ProgramFacts> {
-    CheckedWorld::<Own>::of(run).map(|run| run as _)
+    CheckedWorld::<Own>::of(run).map(|run| Facts::ref_cast(run) as _)
 }
 
-impl ProgramFacts for CheckedWorld<Own> {
+#[derive(RefCast)]
+#[repr(transparent)]
+struct Facts(CheckedWorld<Own>);
+
+impl Facts {
+    fn world(&self) -> &World<Own> {
+        self.0.world()
+    }
+
     fn journal(&self) -> &Journal {
-        &self.checks().journal
+        &self.0.checks().journal
+    }
+}
+
+impl ProgramFacts for Facts {
+    fn sent(&self, id: EventId) -> Option<&dyn SentMessage> {
+        Some(self.journal().sent(id)?)
+    }
+
+    fn sent_by(&self, event: EventId) -> Vec<(NodeId, &dyn SentMessage)> {
+        self.journal().sent_by(event).map(|(to, sent)| (to, sent as _)).collect()
+    }
+
+    fn losses_since(&self, from_us: u64) -> Box<dyn Iterator<Item = Lost> + '_> {
+        Box::new(self.journal().losses_since(from_us))
+    }
+
+    fn harmful_losses(&self) -> Vec<Lost> {
+        self.journal().absence().map(|absence| absence.losses.clone()).unwrap_or_default()
+    }
+
+    fn halts(&self) -> &[Rc<Halt>] {
+        &self.journal().halts
     }
 
     fn log(&self) -> Box<dyn Iterator<Item = &Printed> + '_> {
@@ -77,8 +101,8 @@ impl ProgramFacts for CheckedWorld<Own> {
             .absence()
             .and_then(|absence| Some((shown.iter().flatten().find(|(_, json)| lists(json, absence.value))?.0, absence.value)));
         let field = |&(name, json): &(&str, &str)| {
-            let around = gap.filter(|(list, _)| *list == name).and_then(|(_, value)| ShownField::around(name, json, value));
-            around.unwrap_or_else(|| ShownField::new(name, json))
+            let around = gap.filter(|(list, _)| *list == name).and_then(|(_, value)| excerpt::field_around(name, json, value));
+            around.unwrap_or_else(|| excerpt::field(name, json))
         };
         let has_logs = logs::are_kept(self.world());
         let of_node = |node: NodeId| match self.world().core(node) {
@@ -96,28 +120,30 @@ impl ProgramFacts for CheckedWorld<Own> {
         nodes().map(of_node).collect()
     }
 
-    fn listed(&self) -> Vec<Listed<'_>> {
-        listing::listed(self.world(), self.journal())
+    fn listed(&self, verdict: &Verdict) -> Vec<Listed> {
+        listing::listed(self.world(), self.journal(), verdict)
     }
 
-    fn operation_label(&self, lang: Lang, listed: Listed<'_>) -> String {
-        listing::label(self.world(), self.journal(), lang, listed)
+    fn operation_label(&self, lang: Lang, place: usize) -> String {
+        listing::label(self.world(), self.journal(), lang, place)
     }
 
     fn decisive(&self) -> Option<Verdict> {
-        listing::decisive(self.verdicts())
+        listing::decisive(self.0.verdicts())
     }
 
     fn backdated(&self) -> Option<Verdict> {
-        self.checks().checks.backdated(self.world())
+        self.0.checks().checks.backdated(self.world())
     }
 
     fn blame(&self, verdict: &Verdict) -> Blame {
-        blame::blame(self.world(), self.checks(), verdict)
+        blame::blame(self.world(), self.0.checks(), verdict)
     }
 
-    fn failure(&self, lang: Lang, names: &Names) -> Option<(Rc<Failure>, Story)> {
-        logs::story::told(self).zip(logs::story::of_failure(self, lang, names))
+    fn failure(&self, lang: Lang, names: &Names) -> Option<FailureStory> {
+        let failure = logs::story::told(&self.0)?;
+        let logs::story::Story { title, steps, .. } = logs::story::of_failure(&self.0, lang, names)?;
+        Some(FailureStory { property: failure.property, at_us: failure.at_us, event: failure.event, title, steps })
     }
 
     fn cause(&self, event: &Event) -> Option<Cause> {

@@ -2,7 +2,6 @@
 
 use super::Own;
 use super::checks::Checks;
-use super::core::answer::{Failure, LogLine};
 use super::core::message::{Message, Timer};
 use super::core::node::Node;
 use super::excerpt;
@@ -13,7 +12,7 @@ use crate::base::{EventId, NodeId, Place};
 use crate::contract::checker::Checker;
 use crate::sim::World;
 use crate::sim::trace::{Event, EventKind};
-use crate::words::{self, Lang};
+use crate::systems::programs::{Halt, Lost, Printed, SentMessage};
 use litemap::LiteMap;
 use std::rc::Rc;
 
@@ -46,30 +45,6 @@ pub(crate) struct Sent {
     pub(super) delivery: Option<EventId>,
 }
 
-/// The loss of a message.
-#[derive(Clone, Copy)]
-pub(crate) struct Lost {
-    pub(crate) id: EventId,
-    pub(crate) at_us: u64,
-    /// True if the message is known to be its receiver's last one with a missing value.
-    pub(crate) is_final: bool,
-}
-
-/// A line of the log.
-#[derive(Clone, Debug)]
-pub(crate) struct Printed {
-    pub(crate) at_us: u64,
-    pub(crate) node: NodeId,
-    pub(crate) output: LogLine,
-}
-
-/// An error that halted a server.
-pub(crate) struct Halt {
-    pub(crate) at_us: u64,
-    pub(crate) node: NodeId,
-    pub(crate) failure: Failure,
-}
-
 /// An acknowledged value that final reads did not return.
 pub(crate) struct Absence {
     pub(crate) value: i64,
@@ -78,35 +53,29 @@ pub(crate) struct Absence {
     pub(crate) losses: Vec<Lost>,
 }
 
-impl Sent {
-    /// The message's type, shortened if it is very long.
-    pub(crate) fn name(&self) -> String {
+impl SentMessage for Sent {
+    fn at_us(&self) -> u64 {
+        self.at_us
+    }
+
+    fn body(&self) -> &str {
+        self.message.text()
+    }
+
+    fn line(&self) -> Option<u32> {
+        self.message.line()
+    }
+
+    fn name(&self) -> String {
         excerpt::type_name(&self.message)
     }
 
-    /// The type with the content that a sentence needs.
-    pub(crate) fn quotation(&self) -> String {
+    fn quotation(&self) -> String {
         excerpt::quotation(&self.message)
     }
 
-    /// The type with the start of the content.
-    pub(crate) fn summary(&self) -> String {
+    fn summary(&self) -> String {
         excerpt::summary(&self.message)
-    }
-}
-
-impl Halt {
-    /// Why the code halted, in a sentence that names no node, followed by the JavaScript engine's error message. A syntax error's
-    /// message loses its prefix, which would repeat the sentence.
-    pub(crate) fn reason(&self, lang: Lang) -> String {
-        let failure = &self.failure;
-        if failure.kind() == "syntax"
-            && let Some(detail) = failure.message.strip_prefix("SyntaxError: ")
-        {
-            return words::format(lang, "own.halted.syntax.detail", &[("detail", detail)]);
-        }
-        let reason = words::format(lang, &format!("{}.reason", failure.reason.key), &[]);
-        format!("{reason} {}", failure.message).trim_end().to_owned()
     }
 }
 
@@ -122,8 +91,16 @@ impl Journal {
         if let Some(node) = event.node().filter(|_| event.kind.is_step())
             && let Some(server) = world.core(node).server()
         {
-            self.log.extend(server.log().iter().map(|output| Printed { at_us, node, output: output.clone() }));
-            self.halts.extend(server.failure().map(|failure| Rc::new(Halt { at_us, node, failure: failure.clone() })));
+            self.log.extend(server.log().iter().map(|output| Printed {
+                at_us,
+                node,
+                text: output.text.clone(),
+                line: output.line,
+            }));
+            if let Some(failure) = server.failure() {
+                let (kind, key) = (failure.kind(), failure.reason.key);
+                self.halts.push(Rc::new(Halt { at_us, node, kind, key, message: failure.message.clone(), line: failure.line }));
+            }
         }
         if event.kind == EventKind::Delivered
             && world.deployment().is_recorded()
@@ -217,10 +194,6 @@ impl Journal {
     /// The losses from a time onward, newest first.
     pub(crate) fn losses_since(&self, from_us: u64) -> impl Iterator<Item = Lost> {
         (0..self.losses.len()).rev().map(|n| self.losses[n]).take_while(move |lost| lost.at_us >= from_us)
-    }
-
-    pub(crate) fn loss(&self, id: EventId) -> Option<Lost> {
-        self.losses_since(self.sent(id)?.at_us).find(|lost| lost.id == id)
     }
 
     pub(crate) fn absence(&self) -> Option<&Absence> {

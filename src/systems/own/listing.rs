@@ -7,14 +7,16 @@ use super::core::design::Design;
 use super::core::message::Message;
 use super::core::node::Node;
 use super::core::workload::{Op, Request, Response};
-use super::excerpt::ShownField;
+use super::excerpt;
 use super::journal::Journal;
 use super::requests::{plain, response_text};
 use crate::base::{EventId, NodeId, OpId};
 use crate::contract::verdict::{Status, Verdict};
+use crate::judge;
 use crate::node::Outcome;
 use crate::sim::World;
 use crate::sim::trace::Event;
+use crate::systems::programs::Listed;
 use crate::words::{self, Lang};
 
 /// The properties that all workloads have.
@@ -49,34 +51,45 @@ impl FinalReads {
     }
 }
 
-/// A client's operation or a final read.
-#[derive(Clone, Copy)]
-pub(crate) struct Listed<'a> {
-    pub(crate) operation: &'a Operation,
-    /// The cause of a final read's outcome.
-    final_reply: Option<EventId>,
+/// Whether the operation is a part of a violation's evidence. `final_reply` is the cause of a final read's outcome.
+fn is_evidence(operation: &Operation, final_reply: Option<EventId>, verdict: &Verdict) -> bool {
+    let reply = operation.returned.as_ref().filter(|_| !WHOLE.contains(&verdict.property)).map(|(_, event, _)| *event);
+    let event = final_reply.or(reply).unwrap_or(operation.invoked.1);
+    let Some(witness) = &verdict.witness else { return false };
+    let is_silent = final_reply.is_some() && calls::response(operation).is_none() && !GENERAL.contains(&verdict.property);
+    witness.events.contains(&event)
+        || (is_silent && operation.request.target.is_some_and(|server| witness.nodes.contains(&server)))
 }
 
-impl Listed<'_> {
-    /// Whether the operation is a part of a violation's evidence.
-    pub(crate) fn is_evidence(self, verdict: &Verdict) -> bool {
-        let reply = self.operation.returned.as_ref().filter(|_| !WHOLE.contains(&verdict.property)).map(|(_, event, _)| *event);
-        let event = self.final_reply.or(reply).unwrap_or(self.operation.invoked.1);
-        let Some(witness) = &verdict.witness else { return false };
-        let is_silent =
-            self.final_reply.is_some() && calls::response(self.operation).is_none() && !GENERAL.contains(&verdict.property);
-        witness.events.contains(&event)
-            || (is_silent && self.operation.request.target.is_some_and(|server| witness.nodes.contains(&server)))
+pub(super) fn listed(world: &World<Own>, journal: &Journal, verdict: &Verdict) -> Vec<Listed> {
+    let requested = world.history().operations().iter().map(|operation| row(operation, None, verdict));
+    let reads = journal.final_reads.0.iter().map(|(read, reply)| row(read, Some(*reply), verdict));
+    requested.chain(reads).collect()
+}
+
+fn row(operation: &Operation, final_reply: Option<EventId>, verdict: &Verdict) -> Listed {
+    Listed {
+        client: operation.op.client,
+        invoked: operation.invoked,
+        returned: operation.returned.as_ref().map(|(at_us, event, _)| (*at_us, *event)),
+        outcome: match operation.returned {
+            Some((.., Outcome::Ok(_))) => judge::Outcome::Ok,
+            Some((.., Outcome::Fail)) => judge::Outcome::Fail,
+            _ => judge::Outcome::Unknown,
+        },
+        is_evidence: is_evidence(operation, final_reply, verdict),
     }
 }
 
-pub(super) fn listed<'a>(world: &'a World<Own>, journal: &'a Journal) -> Vec<Listed<'a>> {
-    let requested = world.history().operations().iter().map(|operation| Listed { operation, final_reply: None });
-    let reads = journal.final_reads.0.iter();
-    requested.chain(reads.map(|(operation, reply)| Listed { operation, final_reply: Some(*reply) })).collect()
-}
-
-pub(super) fn label(world: &World<Own>, journal: &Journal, lang: Lang, Listed { operation, final_reply }: Listed<'_>) -> String {
+pub(super) fn label(world: &World<Own>, journal: &Journal, lang: Lang, place: usize) -> String {
+    let requested = world.history().operations();
+    let (operation, final_reply) = match requested.get(place) {
+        Some(operation) => (operation, None),
+        None => {
+            let (read, reply) = &journal.final_reads.0[place - requested.len()];
+            (read, Some(*reply))
+        }
+    };
     let (Request { op, target }, response) = (&operation.request, calls::response(operation));
     let mut label = if final_reply.is_some() { words::word(lang, "own.final-read") } else { op.type_name() }.to_owned();
     // The result of a transaction repeats its steps.
@@ -99,8 +112,8 @@ pub(super) fn label(world: &World<Own>, journal: &Journal, lang: Lang, Listed { 
 /// A set as on a server's card: its end, or the part around a missing value.
 fn set_text(values: &[i64], missing: Option<i64>) -> String {
     let json = serde_json::Value::from(values).to_string();
-    let around = missing.filter(|_| !values.is_empty()).and_then(|value| ShownField::around("", &json, value));
-    around.unwrap_or_else(|| ShownField::new("", &json)).wordings().next().unwrap_or_default()
+    let around = missing.filter(|_| !values.is_empty()).and_then(|value| excerpt::field_around("", &json, value));
+    around.unwrap_or_else(|| excerpt::field("", &json)).wordings().next().unwrap_or_default()
 }
 
 pub(super) fn decisive(verdicts: Vec<Verdict>) -> Option<Verdict> {

@@ -24,7 +24,7 @@ mod core;
 #[doc(hidden)]
 pub mod driver;
 mod excerpt;
-pub(super) mod facts;
+mod facts;
 mod journal;
 mod listing;
 mod logs;

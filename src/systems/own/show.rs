@@ -6,11 +6,11 @@ use super::core::message::{Message, Timer};
 use super::core::node::Node;
 use super::core::server::Server;
 use super::excerpt::type_name;
-use super::{facts, logs};
+use super::logs;
 use crate::base::NodeId;
 use crate::contract::inspect::{FieldKind, FieldValue, Fill, RoleView, field};
 use crate::contract::run::Run;
-use crate::contract::system::{Description, NodeDisplay};
+use crate::contract::system::{CheckedWorld, Description, NodeDisplay};
 use crate::sim::World;
 use crate::systems::controls::{Overlay, Phase};
 use crate::words::{self, Lang, MESSAGE_TYPE};
@@ -53,7 +53,7 @@ pub(super) fn describe(message: &Message) -> Description {
 
 /// The moments at which a missing value was lost and the final reads began.
 pub(super) fn overlay(run: &dyn Run, lang: Lang) -> Option<Overlay> {
-    let journal = facts::of(run)?.journal();
+    let journal = &CheckedWorld::<Own>::of(run)?.checks().journal;
     let moment = |at_us, label| Phase { from_us: at_us, to_us: Some(at_us), hue: None, labels: vec![label] };
     let lost = journal.absence().and_then(|absence| {
         let label = words::format(lang, "program.value-lost", &[("value", &absence.value.to_string())]);

@@ -4,8 +4,7 @@ use super::{CheckRow, Source};
 use crate::base::{NodeId, sorted};
 use crate::contract::run::Run;
 use crate::contract::verdict::{Status, Verdict};
-use crate::judge::{Call, Evidence, Operation, Outcome, Value};
-use crate::node;
+use crate::judge::{Call, Evidence, Operation, Value};
 use crate::systems::program_facts;
 use crate::systems::programs::{Listed, ProgramFacts};
 use crate::words::{self, Lang, Names};
@@ -13,8 +12,7 @@ use crate::words::{self, Lang, Names};
 pub(super) struct WorkloadSource<'a> {
     run: &'a dyn Run,
     facts: &'a dyn ProgramFacts,
-    listed: Vec<Listed<'a>>,
-    /// The bars in the order of their calls. Each has its place in `listed` as its key, and a placeholder as its call.
+    /// The bars in the order of their calls. Each has its place in the list of `facts` as its key, and a placeholder as its call.
     operations: Vec<Operation>,
     /// The time of each moment.
     times_us: Vec<u64>,
@@ -28,7 +26,7 @@ pub(crate) fn workload_check(run: &dyn Run, lang: Lang) -> Option<CheckRow> {
     Some(CheckRow {
         property: verdict.property,
         status,
-        has_evidence: program_facts(run)?.listed().iter().any(|listed| listed.is_evidence(&verdict)),
+        has_evidence: program_facts(run)?.listed(&verdict).iter().any(|listed| listed.is_evidence),
         verdict: words::format(lang, &format!("judge.{status}"), &[("model", words::property_name(lang, verdict.property))]),
         sentence: words::verdict_sentence(lang, &verdict, &Names::of(run)),
     })
@@ -41,21 +39,21 @@ fn verdict_of(run: &dyn Run) -> Option<Verdict> {
 impl<'a> WorkloadSource<'a> {
     pub(super) fn of(run: &'a dyn Run) -> Option<WorkloadSource<'a>> {
         let (facts, verdict) = (program_facts(run)?, verdict_of(run)?);
-        let listed = facts.listed();
+        let listed = facts.listed(&verdict);
         let (operations, times_us) = in_order(&listed);
-        let is_evidence = |index: &u32| listed[operations[*index as usize].key as usize].is_evidence(&verdict);
+        let is_evidence = |index: &u32| listed[operations[*index as usize].key as usize].is_evidence;
         let marked: Vec<u32> = (0..operations.len() as u32).filter(is_evidence).collect();
         let evidence = (!marked.is_empty()).then_some(Evidence { operations: marked, sources: Vec::new(), minimal: false });
-        Some(WorkloadSource { run, facts, listed, operations, times_us, evidence })
+        Some(WorkloadSource { run, facts, operations, times_us, evidence })
     }
 }
 
 /// The operations in the order of their calls, and the times of all calls and outcomes.
-fn in_order(listed: &[Listed<'_>]) -> (Vec<Operation>, Vec<u64>) {
+fn in_order(listed: &[Listed]) -> (Vec<Operation>, Vec<u64>) {
     let mut moments = Vec::new();
-    for (place, Listed { operation, .. }) in listed.iter().enumerate() {
+    for (place, operation) in listed.iter().enumerate() {
         moments.push((operation.invoked, place, false));
-        moments.extend(operation.returned.as_ref().map(|(at_us, event, _)| ((*at_us, *event), place, true)));
+        moments.extend(operation.returned.map(|moment| (moment, place, true)));
     }
     sorted::sort_by(&mut moments, Ord::cmp);
     let mut returned = vec![Operation::OPEN; listed.len()];
@@ -63,12 +61,7 @@ fn in_order(listed: &[Listed<'_>]) -> (Vec<Operation>, Vec<u64>) {
         returned[*place] = moment;
     }
     let operations = moments.iter().zip(0..).filter(|((.., is_outcome), _)| !is_outcome).map(|(&(_, place, _), invoked)| {
-        let outcome = match listed[place].operation.returned {
-            Some((.., node::Outcome::Ok(_))) => Outcome::Ok,
-            Some((.., node::Outcome::Fail)) => Outcome::Fail,
-            _ => Outcome::Unknown,
-        };
-        let client = listed[place].operation.op.client.0.into();
+        let (client, outcome) = (listed[place].client.0.into(), listed[place].outcome);
         Operation { client, key: place as u32, call: Call::Read(Value::NIL), outcome, invoked, returned: returned[place] }
     });
     (operations.collect(), moments.iter().map(|((at_us, _), ..)| *at_us).collect())
@@ -100,7 +93,7 @@ impl Source for WorkloadSource<'_> {
     }
 
     fn label(&self, lang: Lang, operation: &Operation) -> Option<String> {
-        Some(self.facts.operation_label(lang, self.listed[operation.key as usize]))
+        Some(self.facts.operation_label(lang, operation.key as usize))
     }
 
     fn check(&self, lang: Lang) -> Option<CheckRow> {

@@ -1,7 +1,7 @@
 //! A failure in words, with the moments and lines of its decisive steps.
 
 use super::{label, states};
-use crate::base::{EventId, NodeId};
+use crate::base::NodeId;
 use crate::contract::keys;
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
@@ -10,8 +10,9 @@ use crate::systems::own::checks::raft::failure::{Failure, Moment, Phrase};
 use crate::systems::own::core::raft_state::ShownEntry;
 use crate::systems::own::core::workload::Op;
 use crate::systems::own::{Own, blame};
+use crate::systems::programs::{CodePlace, SentMessage, StoryStep};
 use crate::systems::replicated::text::spaced;
-use crate::words::{self, Lang, Names, render};
+use crate::words::{self, Lang, Names};
 use std::rc::Rc;
 
 pub(crate) struct Story {
@@ -32,32 +33,6 @@ pub(crate) struct Story {
 impl Story {
     pub(super) fn is_about_votes(&self) -> bool {
         self.entry.is_none() && self.has_election
-    }
-}
-
-pub(crate) struct StoryStep {
-    pub(crate) text: String,
-    /// A few words for the margin of the editor.
-    pub(crate) label: String,
-    pub(crate) place: CodePlace,
-    /// The sending of the message that the step handled, with a few words about it.
-    pub(crate) sent: Option<(String, CodePlace)>,
-}
-
-/// An event, with a line of the code that ran in it.
-pub(crate) struct CodePlace {
-    pub(crate) at_us: u64,
-    pub(crate) event: EventId,
-    pub(crate) line: Option<u32>,
-    /// The text of a link to both.
-    pub(crate) link: String,
-}
-
-impl CodePlace {
-    fn new(lang: Lang, at_us: u64, event: EventId, line: Option<u32>) -> CodePlace {
-        let key = if line.is_some() { "own.failure.go-to-line" } else { "own.failure.go-to-time" };
-        let link = words::format(lang, key, &[("line", &line.unwrap_or(0).to_string()), ("at", &render::time(lang, at_us))]);
-        CodePlace { at_us, event, line, link }
     }
 }
 

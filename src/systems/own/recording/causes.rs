@@ -5,17 +5,10 @@ use crate::sim::trace::{Event, EventKind};
 use crate::systems::own::Own;
 use crate::systems::own::core::raw::Members;
 use crate::systems::own::journal::{Journal, Sent};
+use crate::systems::programs::Cause;
 
 /// The number of a link's latest messages that are searched for a request.
 const SEARCHED_MAX: usize = 200;
-
-/// The cause of an event in a recording.
-pub(crate) enum Cause {
-    /// The arrival of the request that the message answers.
-    Request(EventId),
-    /// The trace has the server's latest event, which may be unrelated.
-    Guessed,
-}
 
 pub(crate) fn cause(own: &Own, journal: &Journal, event: &Event) -> Option<Cause> {
     let is_program = |node: &NodeId| own.is_recorded() && node.0 < own.design.servers;

@@ -7,14 +7,13 @@
 pub(super) mod causes;
 pub(super) mod log;
 
-use super::core::answer::LogLine;
 use super::core::design::Design;
 use super::core::tape::{Output, Tape};
-use super::journal::Printed;
 use crate::base::{NodeId, RunHash, digest};
 use crate::contract::program::{RECORDING, design_of, unchangeable};
 use crate::contract::validate::OpenError;
 use crate::sim::plan::{Action, KEPT_BEHAVIOUR, Plan};
+use crate::systems::programs::Printed;
 use base64::prelude::{BASE64_STANDARD_NO_PAD as BASE64, Engine as _};
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
@@ -143,7 +142,7 @@ fn read_log(part: &str, design: &Design, end_us: u64) -> Option<Vec<Printed>> {
     while !rest.is_empty() {
         let (Logged { at_us, node, text }, next) = postcard::take_from_bytes(rest).ok()?;
         (rest, room) = (next, room.checked_sub(size(text)).filter(|_| node.0 < design.servers)?);
-        log.push(Printed { at_us: at_us.min(end_us), node, output: LogLine { text: text.into(), line: None } });
+        log.push(Printed { at_us: at_us.min(end_us), node, text: text.into(), line: None });
     }
     Some(log)
 }

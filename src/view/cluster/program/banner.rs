@@ -32,7 +32,7 @@ impl Banner {
         if run.fallen() == 0 && backdated.is_none() {
             return None;
         }
-        let halt = facts.journal().halts.first();
+        let halt = facts.halts().first();
         let Report { headline, details } = match (halt, backdated) {
             (Some(halt), _) => halted(input, facts, halt),
             (None, Some(verdict)) => violated(input, &[verdict])?,
@@ -67,9 +67,7 @@ impl Banner {
 fn halted(input: &ClusterInput<'_>, facts: &dyn ProgramFacts, first: &Halt) -> Report {
     const DETAILS_CHARS_MAX: usize = 240;
     let lang = input.options.lang;
-    let failure = &first.failure;
-    let alike =
-        facts.journal().halts.iter().filter(|halt| halt.failure.kind() == failure.kind() && halt.failure.line == failure.line);
+    let alike = facts.halts().iter().filter(|halt| halt.kind == first.kind && halt.line == first.line);
     let mut nodes = Vec::new();
     for node in input.nodes {
         if alike.clone().any(|halt| halt.node == node.id) {
@@ -77,12 +75,12 @@ fn halted(input: &ClusterInput<'_>, facts: &dyn ProgramFacts, first: &Halt) -> R
         }
     }
     let n = nodes.len().to_string();
-    let line = failure.line.unwrap_or(0).to_string();
-    let key = if failure.line.is_some() { "program.halts.at" } else { "program.halts" };
+    let line = first.line.unwrap_or(0).to_string();
+    let key = if first.line.is_some() { "program.halts.at" } else { "program.halts" };
     let headline =
         words::format(lang, key, &[("nodes", &render::nodes(lang, &nodes, input.names.nodes)), ("n", &n), ("line", &line)]);
-    let speaks_for_itself = matches!(failure.kind(), "syntax" | "thrown") && !failure.message.is_empty();
-    let reason = if speaks_for_itself { failure.message.clone() } else { first.reason(lang) };
+    let speaks_for_itself = matches!(first.kind, "syntax" | "thrown") && !first.message.is_empty();
+    let reason = if speaks_for_itself { first.message.clone() } else { first.reason(lang) };
     Report { headline, details: abridged(&reason, DETAILS_CHARS_MAX) }
 }
 

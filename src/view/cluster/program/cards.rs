@@ -112,8 +112,8 @@ pub(in crate::view::cluster) fn phrases(frame: &Frame<'_>, facts: &dyn ProgramFa
 /// fault.
 fn fault(frame: &Frame<'_>, facts: &dyn ProgramFacts, node: &NodeView) -> Vec<String> {
     if let Some(halt) = facts.halt(node.id) {
-        let reason = frame.word(&format!("{}.short", halt.failure.reason.key));
-        let Some(line) = halt.failure.line else { return vec![reason, frame.word("status.halted")] };
+        let reason = frame.word(&format!("{}.short", halt.key));
+        let Some(line) = halt.line else { return vec![reason, frame.word("status.halted")] };
         let line = frame.numbered("program.line", line.into());
         return vec![format!("{reason}, {line}"), reason, line];
     }

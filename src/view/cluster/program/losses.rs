@@ -9,7 +9,7 @@ use crate::drawing::labels::Labels;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::{Sheet, rounded};
-use crate::systems::programs::{Lost, ProgramFacts, Sent};
+use crate::systems::programs::{Lost, ProgramFacts, SentMessage};
 
 /// The time for which a paused picture shows a loss, microseconds.
 const SHOWN_US: u64 = 1_000_000;
@@ -26,7 +26,7 @@ pub(in crate::view::cluster) fn draw(
 ) -> bool {
     let mut labeled = None;
     for lost in losses_to_draw(frame, facts) {
-        let Some(sent) = facts.journal().sent(lost.id) else { continue };
+        let Some(sent) = facts.sent(lost.id) else { continue };
         let cross = draw_way(sheet, labels, frame, lost, sent);
         if labeled.is_none() || frame.is_selected(Selectable::Message(lost.id)) {
             labeled = Some((lost, sent, cross));
@@ -40,11 +40,10 @@ pub(in crate::view::cluster) fn draw(
 /// The losses that explain a missing value and, in a paused picture, those of one recent broadcast. Any other loss that the
 /// reader selects is shown alone.
 fn losses_to_draw(frame: &Frame<'_>, facts: &dyn ProgramFacts) -> Vec<Lost> {
-    let journal = facts.journal();
-    let mut losses = journal.absence().map(|absence| absence.losses.clone()).unwrap_or_default();
+    let mut losses = facts.harmful_losses();
     if !frame.is_playing && !frame.has_banner() {
         let since_us = (frame.now_us as u64).saturating_sub(SHOWN_US);
-        for lost in journal.losses_since(since_us).take(RECENT_MAX) {
+        for lost in facts.losses_since(since_us).take(RECENT_MAX) {
             if losses.iter().all(|other| is_same_broadcast(facts, other, &lost)) {
                 losses.push(lost);
             }
@@ -53,7 +52,7 @@ fn losses_to_draw(frame: &Frame<'_>, facts: &dyn ProgramFacts) -> Vec<Lost> {
     let selected = frame.options.selected.as_deref().and_then(Selectable::parse);
     if let Some(Selectable::Message(id)) = selected
         && losses.iter().all(|lost| lost.id != id)
-        && let Some(lost) = journal.loss(id)
+        && let Some(lost) = facts.loss(id)
     {
         return vec![lost];
     }
@@ -62,7 +61,7 @@ fn losses_to_draw(frame: &Frame<'_>, facts: &dyn ProgramFacts) -> Vec<Lost> {
 
 /// Whether one node sent two messages at the same time to different receivers.
 fn is_same_broadcast(facts: &dyn ProgramFacts, one: &Lost, other: &Lost) -> bool {
-    let sent_us = |lost: &Lost| facts.journal().sent(lost.id).map(|sent| sent.at_us);
+    let sent_us = |lost: &Lost| facts.sent(lost.id).map(|sent| sent.at_us());
     let link = one.id.place();
     let other_link = other.id.place();
     link.node() == other_link.node() && link.to() != other_link.to() && sent_us(one) == sent_us(other)
@@ -79,7 +78,7 @@ fn free_cross_place(labels: &Labels, from: Point, to: Point) -> Point {
 }
 
 /// Draws the way up to a cross, and returns the place of the cross.
-fn draw_way(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_>, lost: Lost, sent: &Sent) -> Point {
+fn draw_way(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_>, lost: Lost, sent: &dyn SentMessage) -> Point {
     let sender = lost.id.place().node();
     let receiver = lost.id.place().to();
     let object = Selectable::Message(lost.id);
@@ -107,7 +106,7 @@ fn draw_way(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_>, lost: Los
 }
 
 /// Writes the longest wording that has room near a cross.
-fn draw_label(labels: &mut Labels, frame: &Frame<'_>, lost: Lost, sent: &Sent, at: Point) {
+fn draw_label(labels: &mut Labels, frame: &Frame<'_>, lost: Lost, sent: &dyn SentMessage, at: Point) {
     let when = frame.say("program.lost", &[("at", &frame.time(lost.at_us))]);
     let never = if lost.is_final { frame.word("program.never-again") } else { String::new() };
     let summary = sent.summary();

@@ -9,7 +9,6 @@ use crate::sim::plan::{Action, MessageAct};
 use crate::sim::trace::{Event, EventKind, Loss, Sink};
 use crate::systems;
 use crate::systems::program_facts;
-use crate::systems::programs::Sent;
 use crate::timeline::player::{Player, Stepped};
 use crate::words::{self, Names};
 
@@ -27,8 +26,8 @@ pub(super) struct Entry {
     pub(super) request: Option<String>,
     /// The loss that follows if the action drops a message. Its sentence names the kind of message.
     pub(super) loss: Option<Box<Event>>,
-    /// The message that the event delivers, loses or drops, if the run has a program.
-    pub(super) message: Option<Sent>,
+    /// The summary of the message that the event delivers, loses or drops, if the run has a program.
+    pub(super) message: Option<String>,
 }
 
 impl Entry {
@@ -56,7 +55,7 @@ impl Entry {
             _ => {}
         }
         let item = self.loss.as_ref().map_or(event.item, |loss| loss.id);
-        self.message = program_facts(run).and_then(|facts| facts.journal().sent(item).cloned());
+        self.message = program_facts(run).and_then(|facts| facts.sent(item)).map(|sent| sent.summary());
     }
 }
 

@@ -80,8 +80,8 @@ impl Teller<'_> {
 
     fn own_sentence(&self, Entry { event, action, node, request, loss, message, .. }: &Entry) -> String {
         let (lang, names) = (self.lang, &self.record.names);
-        if let Some(sent) = message {
-            return message_sentence(lang, loss.as_deref().unwrap_or(event), &sent.summary(), names);
+        if let Some(summary) = message {
+            return message_sentence(lang, loss.as_deref().unwrap_or(event), summary, names);
         }
         if let Some(loss) = loss {
             return event_sentence(lang, loss, Context::default(), names);
