@@ -494,7 +494,7 @@ pub fn prepare() {}
 #[allow(deprecated)]
 pub(crate) mod plain {
     use crate::base::json::{DecodeError, Input, decode, missing_in};
-    use crate::import::json::{Json, Unexpected};
+    use crate::base::json_reader::{Json, Unexpected};
     use crate::share::SavedRun;
     use serde::de::{Deserializer, Visitor};
     use serde_json::Value;

@@ -7,6 +7,7 @@ pub mod chunked;
 pub mod encode;
 pub mod ids;
 pub mod json;
+pub mod json_reader;
 pub(crate) mod key_names;
 pub(crate) mod linked;
 pub(crate) mod names;

@@ -18,6 +18,7 @@ pub mod pair;
 pub mod pauses;
 pub mod program;
 pub mod promises;
+pub(crate) mod readings;
 pub mod requirements;
 pub mod run;
 pub mod settings;

@@ -5,8 +5,10 @@
 
 pub mod finding;
 pub mod histories;
-pub mod json;
 pub mod regex;
 pub mod text;
 mod time;
 pub mod traces;
+
+#[doc(inline)]
+pub use crate::base::json_reader as json;

@@ -1,9 +1,9 @@
 //! Turns the failures from searching and shrinking into rows and branches.
 
 use super::playback::{Playback, Spent};
-use crate::search::random::Tried;
 use crate::search::{Failure, RandomSearch, Shrinker};
 use crate::sim::plan::Intervention;
+use crate::timeline::random_search::Tried;
 use crate::timeline::{BranchName, Error, Graft};
 use crate::words;
 use serde::Serialize;

@@ -31,6 +31,7 @@ mod paths;
 mod read;
 mod refusal;
 mod remark;
+pub(crate) mod sentences;
 mod strings;
 mod texts;
 mod typos;

@@ -2,6 +2,7 @@
 
 use super::compile::{Compiled, compile_draft};
 use super::diagnostic::{Diagnostic, did_you_mean};
+use super::fix;
 use super::schema::Scenario;
 use super::{recorded, refusal, toml};
 use crate::sim::plan::Plan;
@@ -49,7 +50,7 @@ pub fn read_changed(name: &str, text: &str, change: impl FnOnce(&mut Scenario)) 
         if !compiled.plan.interventions.is_empty() {
             check_opens("plan", &compiled.plan, &scenario)?;
         }
-        if let Some((fix, fixed)) = compiled.lesson.fix.as_ref().zip(scenario.fixed()) {
+        if let Some((fix, fixed)) = compiled.lesson.fix.as_ref().zip(fix::fixed(&scenario)) {
             check_opens("fix.plan", &fix.scenario.plan, &fixed)?;
         }
         Ok(compiled)

@@ -26,51 +26,48 @@ pub struct Fix {
     pub scenario: Compiled,
 }
 
-impl Scenario {
-    /// The scenario that `[fix]` describes.
-    pub(super) fn fixed(&self) -> Option<Scenario> {
-        let fix = self.fix.clone()?;
-        let or = |own: String, default: &str| if own.is_empty() { default.to_owned() } else { own };
-        let story = schema::Story {
-            happened_if: fix.happened_if,
-            summary: fix.summary,
-            prediction_step: None,
-            prediction_shuffle: None,
-            captions: Vec::new(),
-            subjects: Vec::new(),
-            claims: Vec::new(),
-            views: Vec::new(),
-            walkthrough: false,
-            results: Vec::new(),
-            what_if: self.what_if_among(&fix.steps),
-            ..self.story.clone().unwrap_or_default()
-        };
-        Some(Scenario {
-            story: (story != schema::Story::default()).then_some(story),
-            about: fix.about,
-            happened: fix.happened,
-            takeaway: or(fix.takeaway, &self.takeaway),
-            goal: or(fix.goal, if self.search.is_some() { &self.goal } else { ALWAYS }),
-            steps: if fix.steps.is_empty() { self.steps.clone() } else { fix.steps },
-            plan: changed(self.plan.clone(), fix.plan),
-            expect: fix.expect,
-            plays_on: Vec::new(),
-            prediction: None,
-            twin: None,
-            fix: None,
-            switches: Vec::new(),
-            ..self.clone()
-        })
-    }
+/// The scenario that `[fix]` describes.
+pub(super) fn fixed(scenario: &Scenario) -> Option<Scenario> {
+    let fix = scenario.fix.clone()?;
+    let or = |own: String, default: &str| if own.is_empty() { default.to_owned() } else { own };
+    let story = schema::Story {
+        happened_if: fix.happened_if,
+        summary: fix.summary,
+        prediction_step: None,
+        prediction_shuffle: None,
+        captions: Vec::new(),
+        subjects: Vec::new(),
+        claims: Vec::new(),
+        views: Vec::new(),
+        walkthrough: false,
+        results: Vec::new(),
+        what_if: what_if_among(scenario, &fix.steps),
+        ..scenario.story.clone().unwrap_or_default()
+    };
+    Some(Scenario {
+        story: (story != schema::Story::default()).then_some(story),
+        about: fix.about,
+        happened: fix.happened,
+        takeaway: or(fix.takeaway, &scenario.takeaway),
+        goal: or(fix.goal, if scenario.search.is_some() { &scenario.goal } else { ALWAYS }),
+        steps: if fix.steps.is_empty() { scenario.steps.clone() } else { fix.steps },
+        plan: changed(scenario.plan.clone(), fix.plan),
+        expect: fix.expect,
+        plays_on: Vec::new(),
+        prediction: None,
+        twin: None,
+        fix: None,
+        switches: Vec::new(),
+        ..scenario.clone()
+    })
+}
 
-    /// The lesson's invitation, for the step with the same action among a fix's own steps.
-    fn what_if_among(&self, steps: &[schema::Step]) -> Option<schema::WhatIf> {
-        let what_if = self.story.as_ref()?.what_if.clone()?;
-        let invited = self.steps.get((what_if.step as usize).checked_sub(1)?)?;
-        let step =
-            if steps.is_empty() { what_if.step } else { (1..).zip(steps).find(|(_, own)| own.action == invited.action)?.0 };
-        Some(schema::WhatIf { step, ..what_if })
-    }
+/// The lesson's invitation, for the step with the same action among a fix's own steps.
+fn what_if_among(scenario: &Scenario, steps: &[schema::Step]) -> Option<schema::WhatIf> {
+    let what_if = scenario.story.as_ref()?.what_if.clone()?;
+    let invited = scenario.steps.get((what_if.step as usize).checked_sub(1)?)?;
+    let step = if steps.is_empty() { what_if.step } else { (1..).zip(steps).find(|(_, own)| own.action == invited.action)?.0 };
+    Some(schema::WhatIf { step, ..what_if })
 }
 
 pub(super) fn changed(mut plan: schema::Plan, fix: FixPlan) -> schema::Plan {

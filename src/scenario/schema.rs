@@ -272,6 +272,18 @@ pub enum FaultKind {
     ClockJump,
 }
 
+impl FaultKind {
+    /// Whether the fault affects each message by chance.
+    pub(crate) fn has_chance(self) -> bool {
+        matches!(self, FaultKind::Loss | FaultKind::Duplicate | FaultKind::Reorder)
+    }
+
+    /// Whether the fault cuts links.
+    pub(crate) fn is_cut(self) -> bool {
+        matches!(self, FaultKind::Partition | FaultKind::Isolate)
+    }
+}
+
 /// A lesson's texts that depend on how the run went. They may contain measures in braces, and are judged at its ending.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]

@@ -113,7 +113,7 @@ pub(crate) fn first_step_us(playground: &Lesson) -> u64 {
 
 /// The playground as a lesson with the suggestion's steps.
 fn scenario_of(playground: &Scenario, suggestion: &Suggestion) -> Scenario {
-    let mut scenario = playground.without_suggestions();
+    let mut scenario = without_suggestions(playground);
     scenario.steps = suggestion.steps.clone();
     scenario.plan = changed(scenario.plan, suggestion.plan.clone());
     if suggestion.by_hand {
@@ -135,14 +135,12 @@ fn take_step(session: &mut Session, lesson: &Lesson, step: usize) -> Result<(), 
     Ok(())
 }
 
-impl Scenario {
-    /// Only a built-in playground offers its suggestions, so a file that is made from it leaves them out.
-    pub(super) fn without_suggestions(&self) -> Scenario {
-        let mut scenario = self.clone();
-        if let Some(story) = &mut scenario.story {
-            story.suggestions.clear();
-        }
-        scenario.story.take_if(|story| *story == Default::default());
-        scenario
+/// Only a built-in playground offers its suggestions, so a file that is made from it leaves them out.
+pub(super) fn without_suggestions(playground: &Scenario) -> Scenario {
+    let mut scenario = playground.clone();
+    if let Some(story) = &mut scenario.story {
+        story.suggestions.clear();
     }
+    scenario.story.take_if(|story| *story == Default::default());
+    scenario
 }

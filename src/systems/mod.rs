@@ -3,7 +3,6 @@
 pub(crate) mod attention;
 pub(crate) mod board;
 pub mod bus;
-mod byzantine;
 pub mod clock;
 pub mod commit;
 pub mod controls;

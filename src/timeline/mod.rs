@@ -18,12 +18,17 @@ pub mod branch;
 pub mod causal_graph;
 pub mod compare;
 pub mod cone;
+pub(crate) mod halving;
 pub(crate) mod moving;
 pub(crate) mod outages;
 pub mod player;
 pub mod predicate;
+#[doc(hidden)]
+pub mod random_search;
 pub mod replay;
 pub mod session;
+#[doc(hidden)]
+pub mod shrink;
 pub mod spans;
 pub(crate) mod steps;
 pub(crate) mod text_values;

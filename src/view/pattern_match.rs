@@ -2,6 +2,7 @@
 
 use super::problem::Problem;
 use crate::pattern::envelopes::{Pair, Refused, Report};
+use crate::pattern::sentences::{pattern_decision, pattern_refusal, pattern_remark};
 use crate::pattern::{Decision, Place, Reason};
 use crate::words::{self, Lang};
 use serde::Serialize;
@@ -57,7 +58,7 @@ impl PatternMatch {
             Reason::PresentInElement => "present-in-element",
             Reason::Undecided => "undecided",
         };
-        let text = words::pattern_decision(lang, decision);
+        let text = pattern_decision(lang, decision);
         PatternMatch { matches: decision.matches, field: decision.field.clone(), reason, text, ..PatternMatch::default() }
     }
 
@@ -70,7 +71,7 @@ impl PatternMatch {
             [pair] => PatternMatch::of_pair(lang, pair),
             pairs => PatternMatch::of_all(lang, pairs.iter().map(|pair| PatternMatch::of_pair(lang, pair)).collect()),
         };
-        let notices = report.notices.iter().map(|(rule, notice)| origin(lang, rule, "") + &words::pattern_remark(lang, notice));
+        let notices = report.notices.iter().map(|(rule, notice)| origin(lang, rule, "") + &pattern_remark(lang, notice));
         Ok(PatternMatch { pattern: report.pattern, notices: (notices.len() > 0).then(|| notices.collect()), ..result })
     }
 
@@ -78,13 +79,13 @@ impl PatternMatch {
         let result = match &pair.outcome {
             Ok(decision) => PatternMatch::new(lang, decision),
             Err(Refused::Pattern(refusal) | Refused::Event(refusal)) => {
-                let text = format!("{} {}", words::word(lang, "pattern.untested"), words::pattern_refusal(lang, refusal));
+                let text = format!("{} {}", words::word(lang, "pattern.untested"), pattern_refusal(lang, refusal));
                 PatternMatch { reason: REFUSED, text, ..PatternMatch::default() }
             }
         };
         let mut text = origin(lang, &pair.rule, &pair.event) + &result.text;
         for caveat in &pair.caveats {
-            text.extend([" ", &words::pattern_remark(lang, caveat)]);
+            text.extend([" ", &pattern_remark(lang, caveat)]);
         }
         let [rule, event] = [&pair.rule, &pair.event].map(|place| (!place.is_empty()).then(|| place.clone()));
         PatternMatch { text, rule, event, ..result }
@@ -123,5 +124,5 @@ fn problem(lang: Lang, refused: &Refused, rule: &str, event: &str) -> Problem {
         Place::Text { line, column } if origin.is_empty() => format!("{argument}:{line}:{column}"),
         _ => argument.to_owned(),
     };
-    Problem { code: refusal.cause.code(), place, message: origin + &words::pattern_refusal(lang, refusal), hint: String::new() }
+    Problem { code: refusal.cause.code(), place, message: origin + &pattern_refusal(lang, refusal), hint: String::new() }
 }

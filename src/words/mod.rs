@@ -13,7 +13,6 @@ pub(crate) mod lang;
 mod names;
 mod notes;
 pub(crate) mod operations;
-mod patterns;
 pub(crate) mod render;
 mod rules;
 pub(crate) mod stage;
@@ -29,12 +28,11 @@ use crate::sim::naming::NodeNames;
 use crate::sim::plan::Cluster;
 use render::{Arg, capital, fill_counts};
 
+pub use crate::pattern::sentences::{pattern_decision, pattern_refusal};
 pub use errors::{error, refusal};
 pub use labels::*;
 pub use lang::{Lang, learn};
 pub use notes::*;
-pub use patterns::{pattern_decision, pattern_refusal};
-pub(crate) use patterns::{pattern_notices, pattern_reason, pattern_remark};
 pub use render::exact_time;
 pub use rules::*;
 

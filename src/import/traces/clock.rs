@@ -1,8 +1,8 @@
 //! Reads vector clocks: JSON objects from hosts to counts, also as Python and TLC print them.
 
 use super::trace::{Draft, Entry, Span};
+use crate::base::json_reader::{Json, Unexpected};
 use crate::import::finding::Finding;
-use crate::import::json::{Json, Unexpected};
 use crate::import::text::Text;
 use crate::import::time::scaled;
 

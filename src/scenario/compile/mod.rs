@@ -11,6 +11,7 @@ mod story;
 mod switches;
 
 use super::diagnostic::{Diagnostic, did_you_mean};
+use super::fix;
 use super::fix::{Fix, is_same_plan};
 use super::lesson::Lesson;
 use super::schema as text;
@@ -73,7 +74,7 @@ fn second_system<'a>(name: &str, first: &'a SystemInfo) -> Result<&'a SystemInfo
 
 /// Compiles the run with the fix. `plan` is the lesson's own.
 fn fix(scenario: &text::Scenario, plan: &Plan, info: &SystemInfo) -> Result<Option<Box<Fix>>, Vec<Diagnostic>> {
-    let Some((fixed, written)) = scenario.fixed().zip(scenario.fix.as_ref()) else { return Ok(None) };
+    let Some((fixed, written)) = fix::fixed(scenario).zip(scenario.fix.as_ref()) else { return Ok(None) };
     let mut compiled = compile(&fixed, info).map_err(|mut errors| {
         errors.dedup_by(|a, b| a.message == b.message);
         for error in &mut errors {

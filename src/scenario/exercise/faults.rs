@@ -16,18 +16,6 @@ const REORDER_US: u64 = 300 * MS;
 /// The greatest number of times that one random fault strikes in a run.
 const EPISODES_MAX: usize = 200;
 
-impl FaultKind {
-    /// Whether the fault affects each message by chance.
-    pub(crate) fn has_chance(self) -> bool {
-        matches!(self, FaultKind::Loss | FaultKind::Duplicate | FaultKind::Reorder)
-    }
-
-    /// Whether the fault cuts links.
-    pub(crate) fn is_cut(self) -> bool {
-        matches!(self, FaultKind::Partition | FaultKind::Isolate)
-    }
-}
-
 /// The faults of a test in a run of this plan, whose first `servers` nodes run the code. All scripted ones are one episode.
 pub(super) fn episodes(test: &Test, plan: &Plan, servers: u16) -> Vec<Episode> {
     let mut episodes = Vec::from_iter((!test.scripted.is_empty()).then(|| test.scripted.clone()));

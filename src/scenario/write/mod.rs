@@ -7,8 +7,10 @@ pub(crate) mod played;
 
 use super::changes::changes;
 use super::diagnostic::Diagnostic;
+use super::fix;
 use super::recorded::Recorded;
 use super::schema::{self, Scenario, Time};
+use super::suggestion::without_suggestions;
 use super::{compile, file, library};
 use crate::base::{Fingerprint, sorted};
 use crate::contract::inspect::SystemInfo;
@@ -52,7 +54,7 @@ pub fn run(plan: &Plan, story: Option<&Scenario>, until_us: u64) -> Result<Strin
     }
     let actions = writer.actions();
     let saved = if let Some(story) = story
-        && let Some(lesson) = lesson_for_run(&story.without_suggestions(), info, plan, &bare.plan, end_us)
+        && let Some(lesson) = lesson_for_run(&without_suggestions(story), info, plan, &bare.plan, end_us)
         && let Ok(saved) = round_trip(&lesson, &actions)
     {
         saved
@@ -84,7 +86,7 @@ fn round_trip(scenario: &Scenario, actions: &[Recorded]) -> Result<SavedFile, Di
 /// `written` is `plan` as a file states it.
 fn lesson_for_run(story: &Scenario, info: &SystemInfo, plan: &Plan, written: &schema::Plan, end_us: u64) -> Option<Scenario> {
     let is_fix = compile(story, info).ok()?.for_plan(plan).lesson.is_fix;
-    let fixed = if is_fix { story.fixed() } else { None };
+    let fixed = if is_fix { fix::fixed(story) } else { None };
     // The fix of a search never reaches its goal, so it is no lesson by itself.
     if fixed.is_some() && story.search.is_some() {
         return None;

@@ -14,10 +14,10 @@ pub(crate) use simpler::generated;
 
 use super::finding::Finding;
 use super::guided::is_promised;
-use super::halving::Halving;
 use super::origin::Origin;
 use crate::base::time::MS;
 use crate::sim::plan::{Moment, Plan};
+use crate::timeline::halving::Halving;
 use attempt::{Attempt, Checkpoint, Limit, Verdict};
 use std::ops::Range;
 

@@ -6,6 +6,7 @@ use super::{EventBus, setup};
 use crate::base::Level;
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
+use crate::pattern::sentences::{pattern_notices, pattern_reason};
 use crate::sim::plan::Plan;
 use crate::sim::trace::Event;
 use crate::words::{self, Lang};
@@ -27,7 +28,7 @@ pub(super) fn explanations(run: &dyn Run, step: &Event, lang: Lang) -> Vec<(&'st
         let (json, order) = (design.json(&routed.envelope), routed.envelope.event.order.to_string());
         let level = if routed.matched == 0 { Level::Story } else { Level::Protocol };
         for rule in (0..design.rules.len()).filter(|rule| (routed.eligible & !routed.matched) >> rule & 1 == 1) {
-            let reason = words::pattern_reason(lang, &routing.patterns[rule].pattern.decide(&json));
+            let reason = pattern_reason(lang, &routing.patterns[rule].pattern.decide(&json));
             let args = [("rule", design.rules[rule].name.as_str()), ("order", &order), ("reason", &reason)];
             sentences.push((RULE_MISSES, level, words::format(lang, RULE_MISSES, &args)));
         }
@@ -40,7 +41,7 @@ pub(super) fn design_notices(plan: &Plan, lang: Lang) -> Vec<(String, String)> {
     let design = if plan.design.is_some() { setup::design(plan).ok() } else { None };
     let mut notices = Vec::new();
     for (n, rule) in design.iter().flat_map(|design| &design.rules).enumerate() {
-        for notice in words::pattern_notices(lang, &rule.pattern.pattern) {
+        for notice in pattern_notices(lang, &rule.pattern.pattern) {
             let text = words::format(lang, "bus.rule-notice", &[("rule", &rule.name), ("notice", &notice)]);
             notices.push((format!("plan.design.rules[{n}].pattern"), text));
         }

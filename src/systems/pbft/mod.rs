@@ -1,6 +1,7 @@
 //! PBFT: a key-value store whose replicas agree although some of them lie.
 
 mod board;
+pub(crate) mod byzantine;
 #[allow(unreachable_pub, private_interfaces, private_bounds)] // The traits expose its types, which stay opaque.
 pub(crate) mod core;
 mod decisive;
@@ -25,12 +26,12 @@ use crate::node::{Message as _, TimerName};
 use crate::sim::World;
 use crate::sim::plan::{Action, KEPT_BEHAVIOUR, Plan};
 use crate::sim::traitor::{Lie, LieKind, TraitorAct};
-use crate::systems::byzantine::core::node::Timer;
-use crate::systems::byzantine::core::notes as shared_notes;
-use crate::systems::byzantine::core::signature::Statement;
-use crate::systems::byzantine::deployment::{self, ProtocolAdapter, Replicas};
-use crate::systems::byzantine::{checks, show};
 use crate::systems::node_kinds::NodeKinds;
+use crate::systems::pbft::byzantine::core::node::Timer;
+use crate::systems::pbft::byzantine::core::notes as shared_notes;
+use crate::systems::pbft::byzantine::core::signature::Statement;
+use crate::systems::pbft::byzantine::deployment::{self, ProtocolAdapter, Replicas};
+use crate::systems::pbft::byzantine::{checks, show};
 use crate::systems::registry::Hooks;
 use crate::systems::replicated::requests;
 use crate::systems::service::Probe;

@@ -6,8 +6,8 @@ pub(super) use record::names_host;
 
 use super::format::{FormatReader, SLICE, Skipped};
 use super::trace::{Draft, Executions};
+use crate::base::json_reader::{Json, Unexpected};
 use crate::import::finding::Finding;
-use crate::import::json::{Json, Unexpected};
 use crate::import::text::{File, Text};
 use record::{Assumed, Record};
 

@@ -1,7 +1,7 @@
 //! Turns one JSON object into an event.
 
+use crate::base::json_reader::{Json, Unexpected};
 use crate::import::finding::Finding;
-use crate::import::json::{Json, Unexpected};
 use crate::import::text::Text;
 use crate::import::time::{self, Days, Unit};
 use crate::import::traces::clock;

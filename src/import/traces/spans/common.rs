@@ -6,7 +6,7 @@ use super::Span;
 use super::fields::{Read, array, context, id, object, plain, significant, value};
 use super::otlp::service;
 use super::times::{DURATION, END, START, Written};
-use crate::import::json::Json;
+use crate::base::json_reader::Json;
 use crate::import::time::Unit;
 
 /// Reads a field that only one format has, given its key in [`plain`] spelling. Returns false for any other field.

@@ -1,6 +1,6 @@
 //! Reads the values in a span. A value of another type than expected, such as Go's `null` for an empty array, counts as absent.
 
-use crate::import::json::{Json, Unexpected};
+use crate::base::json_reader::{Json, Unexpected};
 use base64::engine::general_purpose::{GeneralPurpose, NO_PAD};
 use base64::{Engine, alphabet};
 

@@ -3,7 +3,7 @@
 use super::fields::{Read, array, object, plain, skip, value};
 use super::otlp::service;
 use super::{Span, Tags, common};
-use crate::import::json::Json;
+use crate::base::json_reader::Json;
 use crate::import::time::Unit;
 use std::collections::HashMap;
 

@@ -2,7 +2,7 @@
 
 use super::fields::plain;
 use super::times::{DURATION, END, START};
-use crate::import::json::Json;
+use crate::base::json_reader::Json;
 use crate::import::traces::jsonl;
 
 /// The number of bytes, and of objects in them, that are searched for a span.

@@ -18,8 +18,8 @@ pub(in crate::import) use layout::Layout;
 
 use super::format::{FormatReader, Skipped};
 use super::trace::Executions;
+use crate::base::json_reader::{Json, Unexpected};
 use crate::import::finding::Finding;
-use crate::import::json::{Json, Unexpected};
 use crate::import::text::{File, Text};
 use layout::Format;
 use std::collections::HashMap;

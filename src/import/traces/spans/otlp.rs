@@ -2,7 +2,7 @@
 
 use super::fields::{Read, array, context, object, plain, rows, skip, value, values};
 use super::{Span, Tags, common};
-use crate::import::json::Json;
+use crate::base::json_reader::Json;
 use crate::import::time::Unit;
 
 /// The kinds of span, which are numbered from 1.

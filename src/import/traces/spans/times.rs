@@ -1,7 +1,7 @@
 //! Reads the start and the duration of a span, in the units and forms of all exporters.
 
 use super::fields::{array, object, plain, value};
-use crate::import::json::Json;
+use crate::base::json_reader::Json;
 use crate::import::time::{self, Unit};
 
 /// The keys of the three times, in [`plain`] spelling.

@@ -2,7 +2,7 @@
 
 use super::fields::{Read, array, object, skip, value, values};
 use super::{Span, common};
-use crate::import::json::Json;
+use crate::base::json_reader::Json;
 use crate::import::time::Unit;
 
 /// The kinds of span in version 1, with the annotations for their start and end.

@@ -5,7 +5,7 @@ mod names;
 mod parser;
 
 use super::trace::{Event, Trace};
-use crate::import::json::quote;
+use crate::base::json_reader::quote;
 use parser::Parser;
 use std::io::{self, Write};
 

@@ -2,7 +2,7 @@
 
 use super::names::{all_fields, of_groups};
 use super::{TIMESTAMP, is_time, one_cell, one_line};
-use crate::import::json::quote;
+use crate::base::json_reader::quote;
 use crate::import::traces::shiviz::{PARSER_GO, PARSER_TIMES};
 use crate::import::traces::trace::{Event, Trace};
 use std::io::{self, Write};

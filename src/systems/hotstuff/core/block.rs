@@ -2,8 +2,8 @@
 
 use super::config::Config;
 use crate::base::encode_fields;
-use crate::systems::byzantine::core::request::SignedRequest;
-use crate::systems::byzantine::core::signature::{Certificate, Digest, Key, Kind, Signature, Statement};
+use crate::systems::pbft::byzantine::core::request::SignedRequest;
+use crate::systems::pbft::byzantine::core::signature::{Certificate, Digest, Key, Kind, Signature, Statement};
 use std::sync::Arc;
 
 /// The name of a block: the statement that a vote for it signs, with its view and digest.

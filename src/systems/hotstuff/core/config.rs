@@ -2,8 +2,8 @@
 
 use super::rules::Rules;
 use crate::base::NodeId;
-use crate::systems::byzantine::core::config::{self as shared, Group};
-use crate::systems::byzantine::core::signature::Signature;
+use crate::systems::pbft::byzantine::core::config::{self as shared, Group};
+use crate::systems::pbft::byzantine::core::signature::Signature;
 
 /// The settings that a plan can change.
 #[derive(Clone, Debug)]

@@ -4,8 +4,8 @@ use super::block::{Block, BlockId};
 use super::timeouts::Timeouts;
 use crate::base::encode_fields;
 use crate::node::{self, RecordSummary, messages};
-use crate::systems::byzantine::core::request::{Reply, SignedRequest};
-use crate::systems::byzantine::core::signature::{Certificate, Signature, Statement};
+use crate::systems::pbft::byzantine::core::request::{Reply, SignedRequest};
+use crate::systems::pbft::byzantine::core::signature::{Certificate, Signature, Statement};
 use std::sync::Arc;
 
 /// The proof of how far a replica has come.

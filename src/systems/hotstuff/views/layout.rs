@@ -5,9 +5,9 @@ use super::reasons::Reason;
 use crate::base::sorted;
 use crate::drawing::geometry::Area;
 use crate::drawing::layout::ViewOptions;
-use crate::systems::byzantine::core::signature::Signers;
-use crate::systems::byzantine::journal::blocks::SeenBlock;
 use crate::systems::hotstuff::core::block::{BlockId, genesis};
+use crate::systems::pbft::byzantine::core::signature::Signers;
+use crate::systems::pbft::byzantine::journal::blocks::SeenBlock;
 use std::collections::BTreeSet;
 
 const MARGIN: f64 = 6.0;

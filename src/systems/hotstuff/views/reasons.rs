@@ -8,8 +8,8 @@ use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::drawing::sheet::Sheet;
-use crate::systems::byzantine::journal::blocks::SeenBlock;
 use crate::systems::hotstuff::core::block::BlockId;
+use crate::systems::pbft::byzantine::journal::blocks::SeenBlock;
 
 /// The factor by which a long bold line can be wider than its estimate.
 const SLACK: f64 = 1.04;

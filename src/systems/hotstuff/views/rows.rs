@@ -12,10 +12,10 @@ use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::{Sheet, rounded};
 use crate::sim::fault_counts::FaultKind;
-use crate::systems::byzantine::show::RETIRED;
 use crate::systems::hotstuff::core::block::BlockId;
 use crate::systems::hotstuff::core::replica::Replica;
 use crate::systems::hotstuff::{FOLLOWER, role};
+use crate::systems::pbft::byzantine::show::RETIRED;
 use crate::words;
 
 /// The room above a replica's name for its progress, pixels.

@@ -2,7 +2,7 @@
 
 use super::rules::Rules;
 use crate::base::NodeId;
-use crate::systems::byzantine::core::config::{self as shared, Group};
+use crate::systems::pbft::byzantine::core::config::{self as shared, Group};
 
 /// The settings that a plan can change.
 #[derive(Clone, Debug)]

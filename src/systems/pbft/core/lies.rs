@@ -4,8 +4,8 @@ use super::message::Message;
 use super::proofs::{NewView, Proposal, ViewChange, digest_of};
 use super::replica::Replica;
 use crate::base::NodeId;
-use crate::systems::byzantine::core::request::SignedRequest;
-use crate::systems::byzantine::core::signature::{Kind, Signature, Statement};
+use crate::systems::pbft::byzantine::core::request::SignedRequest;
+use crate::systems::pbft::byzantine::core::signature::{Kind, Signature, Statement};
 use std::sync::Arc;
 
 /// The message that `to` gets in place of `truth`; `None` if the lie does not apply to it.

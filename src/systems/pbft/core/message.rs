@@ -3,9 +3,9 @@
 use super::proofs::{Certified, NewView, Proposal, ViewChange};
 use crate::base::encode_fields;
 use crate::node::{self, RecordSummary, messages};
-use crate::systems::byzantine::core::request::{Reply, SignedRequest};
-use crate::systems::byzantine::core::service::State;
-use crate::systems::byzantine::core::signature::{Certificate, Signature, Statement};
+use crate::systems::pbft::byzantine::core::request::{Reply, SignedRequest};
+use crate::systems::pbft::byzantine::core::service::State;
+use crate::systems::pbft::byzantine::core::signature::{Certificate, Signature, Statement};
 use std::sync::Arc;
 
 #[derive(Clone, Debug)]

@@ -2,8 +2,8 @@
 
 use super::config::Config;
 use crate::base::encode_fields;
-use crate::systems::byzantine::core::request::SignedRequest;
-use crate::systems::byzantine::core::signature::{Certificate, Digest, Key, Kind, Signature, Signers, Statement};
+use crate::systems::pbft::byzantine::core::request::SignedRequest;
+use crate::systems::pbft::byzantine::core::signature::{Certificate, Digest, Key, Kind, Signature, Signers, Statement};
 use std::sync::Arc;
 
 pub(crate) fn digest_of(request: Option<SignedRequest>) -> Digest {

@@ -4,7 +4,7 @@ use super::frame::Frame;
 use crate::base::NodeId;
 use crate::drawing::chip::Fill;
 use crate::drawing::scene::Role;
-use crate::systems::byzantine::core::signature::Digest;
+use crate::systems::pbft::byzantine::core::signature::Digest;
 use crate::systems::pbft::core::replica::{Replica, Slot};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,6 +1,6 @@
 //! Unwraps a library's message from what loggers and log collectors put around it: text prefixes, JSON or logfmt.
 
-use crate::import::json::Json;
+use crate::base::json_reader::Json;
 use crate::import::time::{self, Unit};
 use crate::import::traces::prefix_words::{is_component, is_level, is_level_and_date, is_level_letter, is_source};
 use std::borrow::Cow;

@@ -11,12 +11,12 @@ use super::message::{Message, Position, Record};
 use super::tree::Tree;
 use crate::base::{NodeId, Note, WriteId, encode_fields};
 use crate::node::RecordSummary;
-use crate::systems::byzantine::core::config::Group;
-use crate::systems::byzantine::core::node::{Protocol, Running, Timer};
-use crate::systems::byzantine::core::request::{Reply, SignedRequest};
-use crate::systems::byzantine::core::service::Service;
-use crate::systems::byzantine::core::signature::{Certificate, Key, Kind, Signature, Tally};
-use crate::systems::byzantine::core::{notes as shared_notes, output};
+use crate::systems::pbft::byzantine::core::config::Group;
+use crate::systems::pbft::byzantine::core::node::{Protocol, Running, Timer};
+use crate::systems::pbft::byzantine::core::request::{Reply, SignedRequest};
+use crate::systems::pbft::byzantine::core::service::Service;
+use crate::systems::pbft::byzantine::core::signature::{Certificate, Key, Kind, Signature, Tally};
+use crate::systems::pbft::byzantine::core::{notes as shared_notes, output};
 use std::sync::Arc;
 
 type Output<'a> = output::Output<'a, Replica>;

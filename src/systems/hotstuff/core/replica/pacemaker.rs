@@ -4,11 +4,11 @@
 
 use super::{Output, Replica};
 use crate::base::NodeId;
-use crate::systems::byzantine::core::node::Timer;
-use crate::systems::byzantine::core::signature::{Kind, Signature};
 use crate::systems::hotstuff::core::message::{Message, Position, Record};
 use crate::systems::hotstuff::core::notes;
 use crate::systems::hotstuff::core::timeouts::{self, Timeouts};
+use crate::systems::pbft::byzantine::core::node::Timer;
+use crate::systems::pbft::byzantine::core::signature::{Kind, Signature};
 
 impl Replica {
     pub(super) fn view_timeout_us(&self) -> u64 {

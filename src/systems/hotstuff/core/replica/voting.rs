@@ -2,13 +2,13 @@
 
 use super::{Output, Replica};
 use crate::base::NodeId;
-use crate::systems::byzantine::core::output::Observation;
-use crate::systems::byzantine::core::request::SignedRequest;
-use crate::systems::byzantine::core::signature::Signature;
 use crate::systems::hotstuff::core::block::Block;
 use crate::systems::hotstuff::core::message::{Message, Position, Record};
 use crate::systems::hotstuff::core::notes;
 use crate::systems::hotstuff::core::timeouts::Timeouts;
+use crate::systems::pbft::byzantine::core::output::Observation;
+use crate::systems::pbft::byzantine::core::request::SignedRequest;
+use crate::systems::pbft::byzantine::core::signature::Signature;
 use std::sync::Arc;
 
 impl Replica {

@@ -2,9 +2,9 @@
 
 use super::{Output, Replica, shared_notes};
 use crate::base::NodeId;
-use crate::systems::byzantine::core::output::Observation;
-use crate::systems::byzantine::core::service::State;
-use crate::systems::byzantine::core::signature::{Certificate, Kind, Signature, Statement};
+use crate::systems::pbft::byzantine::core::output::Observation;
+use crate::systems::pbft::byzantine::core::service::State;
+use crate::systems::pbft::byzantine::core::signature::{Certificate, Kind, Signature, Statement};
 use crate::systems::pbft::core::message::{Message, Record};
 use crate::systems::pbft::core::notes;
 use std::sync::Arc;

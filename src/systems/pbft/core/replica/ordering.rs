@@ -2,10 +2,10 @@
 
 use super::{Output, Replica, Slot, shared_notes};
 use crate::base::NodeId;
-use crate::systems::byzantine::core::node::Timer;
-use crate::systems::byzantine::core::output::Observation;
-use crate::systems::byzantine::core::request::SignedRequest;
-use crate::systems::byzantine::core::signature::{Kind, Signature, Signers, Statement};
+use crate::systems::pbft::byzantine::core::node::Timer;
+use crate::systems::pbft::byzantine::core::output::Observation;
+use crate::systems::pbft::byzantine::core::request::SignedRequest;
+use crate::systems::pbft::byzantine::core::signature::{Kind, Signature, Signers, Statement};
 use crate::systems::pbft::core::message::{Message, Record};
 use crate::systems::pbft::core::notes;
 use crate::systems::pbft::core::proofs::{Certified, Proposal};

@@ -1,7 +1,7 @@
 //! Rebuilds a replica from its disk. Decisions after its last snapshot are not saved, so it learns them again from its peers.
 
 use super::{Output, Replica, Running};
-use crate::systems::byzantine::core::service::State;
+use crate::systems::pbft::byzantine::core::service::State;
 use crate::systems::pbft::core::message::Record;
 use crate::systems::pbft::core::notes;
 

@@ -2,7 +2,7 @@
 
 use super::{Output, Replica, Slot, shared_notes};
 use crate::base::NodeId;
-use crate::systems::byzantine::core::signature::{Certificate, Kind, Statement};
+use crate::systems::pbft::byzantine::core::signature::{Certificate, Kind, Statement};
 use crate::systems::pbft::core::message::{Message, Status};
 use crate::systems::pbft::core::notes;
 use crate::systems::pbft::core::proofs::Certified;

@@ -2,10 +2,10 @@
 
 use super::{Output, Replica, shared_notes};
 use crate::base::NodeId;
-use crate::systems::byzantine::core::node::Timer;
-use crate::systems::byzantine::core::output::Observation;
-use crate::systems::byzantine::core::request::{RequestId, SignedRequest};
-use crate::systems::byzantine::core::signature::Signers;
+use crate::systems::pbft::byzantine::core::node::Timer;
+use crate::systems::pbft::byzantine::core::output::Observation;
+use crate::systems::pbft::byzantine::core::request::{RequestId, SignedRequest};
+use crate::systems::pbft::byzantine::core::signature::Signers;
 use crate::systems::pbft::core::message::{Message, Record};
 use crate::systems::pbft::core::notes;
 use crate::systems::pbft::core::proofs::{NewView, Proposal, ViewChange, newest_checkpoint, reissued};

@@ -8,7 +8,7 @@ use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::{Label, fitting};
 use crate::drawing::scene::{Anchor, Role, Shape};
 use crate::drawing::sheet::{Sheet, rounded};
-use crate::systems::byzantine::core::signature::{Digest, Kind};
+use crate::systems::pbft::byzantine::core::signature::{Digest, Kind};
 use crate::systems::pbft::views::frame::{Frame, hue_of, name_of};
 use crate::systems::pbft::views::standing::{SlotStatus, Stage};
 use crate::systems::replicated::text::op_text;

@@ -7,8 +7,8 @@ use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::{Label, fitting};
 use crate::drawing::scene::{Anchor, Role};
 use crate::drawing::sheet::{Sheet, rounded};
-use crate::systems::byzantine::core::signature::Signers;
-use crate::systems::byzantine::journal::decision_log::Decision;
+use crate::systems::pbft::byzantine::core::signature::Signers;
+use crate::systems::pbft::byzantine::journal::decision_log::Decision;
 use crate::systems::pbft::views::frame::{Frame, hue_of, name_of};
 
 pub(super) struct Dispute<'a> {

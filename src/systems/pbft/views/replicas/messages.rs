@@ -9,7 +9,7 @@ use crate::drawing::curve::Curve;
 use crate::drawing::geometry::Point;
 use crate::drawing::scene::{Role, Shape};
 use crate::drawing::sheet::Sheet;
-use crate::systems::byzantine::core::signature::Digest;
+use crate::systems::pbft::byzantine::core::signature::Digest;
 use crate::systems::pbft::core::message::Message;
 use crate::systems::pbft::views::frame::{Frame, hue_of, name_of};
 use crate::words::render;

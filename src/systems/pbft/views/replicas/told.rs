@@ -11,7 +11,7 @@ use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role};
 use crate::drawing::sheet::Sheet;
 use crate::sim::traitor::{Behavior, SILENT, TRUTH, Version, find_lie};
-use crate::systems::byzantine::core::signature::{Digest, Kind, Statement};
+use crate::systems::pbft::byzantine::core::signature::{Digest, Kind, Statement};
 use crate::systems::pbft::core::message::Message;
 use crate::systems::pbft::views::frame::{Frame, hue_of, name_of};
 use crate::words;

@@ -9,7 +9,7 @@ use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::drawing::sheet::{Sheet, rounded};
 use crate::drawing::text::wrap;
-use crate::systems::byzantine::core::signature::Statement;
+use crate::systems::pbft::byzantine::core::signature::Statement;
 use crate::systems::pbft::core::proofs::{NewView, ViewChange, newest_checkpoint};
 use crate::systems::pbft::core::replica::Replica;
 use crate::systems::pbft::views::frame::{Frame, hue_of, name_of};

@@ -2,7 +2,7 @@
 
 use crate::base::NodeId;
 use crate::drawing::frame::ViewFrame;
-use crate::systems::byzantine::core::signature::{Certificate, Digest, Kind, Signers};
+use crate::systems::pbft::byzantine::core::signature::{Certificate, Digest, Kind, Signers};
 use crate::systems::pbft::core::proofs::Certified;
 use crate::systems::pbft::views::frame::{Frame, name_of};
 use crate::systems::pbft::views::standing::{SlotStatus, Stage};

@@ -4,7 +4,7 @@
 
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::tally::{Count, Mark, Quorum, Tally};
-use crate::systems::byzantine::core::signature::{Digest, Kind, Signers};
+use crate::systems::pbft::byzantine::core::signature::{Digest, Kind, Signers};
 use crate::systems::pbft::views::frame::{Frame, hue_of, name_of};
 use crate::systems::pbft::views::replicas::story::Story;
 use crate::systems::pbft::views::standing::{SlotStatus, Stage};

@@ -8,7 +8,7 @@ use crate::drawing::geometry::Area;
 use crate::drawing::label::{Label, fitting};
 use crate::drawing::scene::{Anchor, Role};
 use crate::drawing::sheet::Sheet;
-use crate::systems::byzantine::core::signature::{Kind, Signers};
+use crate::systems::pbft::byzantine::core::signature::{Kind, Signers};
 use crate::systems::pbft::views::frame::Frame;
 use crate::systems::pbft::views::replicas::story::Story;
 use crate::systems::pbft::views::standing::SlotStatus;

@@ -1,15 +1,15 @@
 //! Shrinks a failure: removes interventions as long as the same property is still violated, and no later than before.
-//! Deprecated: use the [`Explorer`](super::Explorer).
+//! Deprecated: use `search::Explorer`.
 //!
 //! It first tries removing everything, then ever smaller ranges, as in delta debugging. Each attempt is a separate run. The
 //! result is 1-minimal: no *single* intervention can be removed, but a shorter sequence may exist.
 
 use super::halving::Halving;
-use super::random::{Failure, failure, violated};
 use crate::base::sorted;
 use crate::sim::plan::Intervention;
 use crate::sim::trace::NoTrace;
 use crate::timeline::player::{Player, Stepped};
+use crate::timeline::random_search::{Failure, failure, violated};
 use crate::timeline::session::Session;
 
 /// Maximum number of events across all attempts.

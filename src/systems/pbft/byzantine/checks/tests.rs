@@ -8,8 +8,8 @@ use crate::contract::system::System;
 use crate::sim::World;
 use crate::sim::plan::{Operation, Plan, PlannedOperation};
 use crate::sim::trace::{Event, NoTrace};
-use crate::systems::byzantine::core::output::Observation;
 use crate::systems::pbft::Pbft;
+use crate::systems::pbft::byzantine::core::output::Observation;
 use std::sync::Arc;
 
 /// Runs one request on four replicas, and lets `tamper` change the checks after each event.

@@ -2,7 +2,7 @@
 
 use crate::base::NodeId;
 use crate::base::chunked::Chunked;
-use crate::systems::byzantine::core::signature::{Certificate, Digest, Signers};
+use crate::systems::pbft::byzantine::core::signature::{Certificate, Digest, Signers};
 
 /// One request that was decided for a sequence number.
 #[derive(Clone, Copy, Debug)]

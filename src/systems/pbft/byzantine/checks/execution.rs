@@ -3,8 +3,8 @@
 use super::{PropertyId, ViolationSink, notes};
 use crate::base::chunked::Chunked;
 use crate::base::{EventId, NodeId, Note, OpId, encode_fields};
-use crate::systems::byzantine::core::request::{RequestId, SignedRequest};
-use crate::systems::byzantine::core::signature::Digest;
+use crate::systems::pbft::byzantine::core::request::{RequestId, SignedRequest};
+use crate::systems::pbft::byzantine::core::signature::Digest;
 use crate::systems::replicated::kv::KvResult;
 use crate::systems::replicated::machine::Op;
 

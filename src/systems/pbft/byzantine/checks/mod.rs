@@ -22,8 +22,8 @@ use crate::node::Outcome;
 use crate::sim::kernel::Process;
 use crate::sim::trace::{Event, EventKind};
 use crate::sim::{Deployment, World};
-use crate::systems::byzantine::journal::blocks::SeenBlocks;
-use crate::systems::byzantine::journal::decision_log::DecisionLog;
+use crate::systems::pbft::byzantine::journal::blocks::SeenBlocks;
+use crate::systems::pbft::byzantine::journal::decision_log::DecisionLog;
 
 properties! {
     "pbft";

@@ -1,5 +1,5 @@
 //! Searches the possible continuations of a run for a property violation.
-//! Deprecated: use the [`Explorer`](super::Explorer).
+//! Deprecated: use `search::Explorer`.
 //!
 //! A continuation, or *trial*, is a list of interventions that a [`Plan`] can express, so it can be shared, replayed and shrunk.
 //! Trials run in a fixed order, and each depends only on its number and the run so far. The same moment therefore gives

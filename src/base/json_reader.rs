@@ -196,7 +196,7 @@ impl<'a> Json<'a> {
     }
 
     /// Like `any`, but also accepts `NaN` and `Infinity`, which Python writes.
-    pub(super) fn any_or_nan(&mut self) -> Read<&'a str> {
+    pub(crate) fn any_or_nan(&mut self) -> Read<&'a str> {
         self.peek();
         let rest = &self.text[self.at..];
         let Some(word) = ["NaN", "Infinity"].into_iter().find(|word| rest.starts_with(word)) else { return self.any() };

@@ -4,7 +4,7 @@ use super::{PropertyId, ViolationSink, notes};
 use crate::base::chunked::Chunked;
 use crate::base::encode::list;
 use crate::base::{EventId, NodeId, NodeMap, encode_fields};
-use crate::systems::byzantine::core::signature::{Certificate, Kind, Signers, Statement};
+use crate::systems::pbft::byzantine::core::signature::{Certificate, Kind, Signers, Statement};
 use std::sync::Arc;
 
 /// The first arrival of a signature at an honest replica.

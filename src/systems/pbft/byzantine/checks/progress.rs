@@ -8,7 +8,7 @@ use crate::sim::kernel::{Flight, NodeState, Process};
 use crate::sim::links::Links;
 use crate::sim::trace::{Event, EventKind, Loss};
 use crate::sim::{Deployment, World};
-use crate::systems::byzantine::core::config::Group;
+use crate::systems::pbft::byzantine::core::config::Group;
 
 /// The length of the longest view timeout, in multiples of the setting.
 const LONGEST_TIMEOUT: u64 = 16;

@@ -1,8 +1,8 @@
 //! Sentences for the refusals and decisions of event patterns. The English texts are in `pattern::texts`.
 
-use super::render::{Arg, fill};
-use super::{Lang, word};
 use crate::pattern::{Decision, Pattern, Place, Reason, Refusal, Remark};
+use crate::words::render::{Arg, fill};
+use crate::words::{Lang, word};
 
 /// A refusal with its place: `Field detail.total: An array must not be empty.`
 pub fn pattern_refusal(lang: Lang, refusal: &Refusal) -> String {

@@ -2,8 +2,8 @@
 
 use crate::base::NodeId;
 use crate::base::chunked::Chunked;
-use crate::systems::byzantine::core::output::Observation;
-use crate::systems::byzantine::core::signature::{Kind, Signers, Statement};
+use crate::systems::pbft::byzantine::core::output::Observation;
+use crate::systems::pbft::byzantine::core::signature::{Kind, Signers, Statement};
 
 /// A block, named by the statement of a vote for it.
 #[derive(Clone, Copy, Debug)]
