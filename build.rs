@@ -9,16 +9,16 @@ macro_rules! released_names {
 
 // Modules shared with the crate. The build script uses only part of them.
 #[allow(dead_code, unreachable_pub)]
-#[path = "src/scenario/diagnostic.rs"]
+#[path = "src/format/diagnostic.rs"]
 mod diagnostic;
 #[allow(dead_code, unreachable_pub)]
-#[path = "src/scenario/schema.rs"]
+#[path = "src/format/schema.rs"]
 mod schema;
 #[allow(dead_code, unreachable_pub)]
-#[path = "src/scenario/toml/mod.rs"]
+#[path = "src/format/toml/mod.rs"]
 mod toml;
 #[allow(dead_code, unreachable_pub)]
-#[path = "src/scenario/units.rs"]
+#[path = "src/format/units.rs"]
 mod units;
 
 use std::path::{Path, PathBuf};

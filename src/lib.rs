@@ -49,6 +49,7 @@ mod released;
 pub mod base;
 pub mod contract;
 pub mod drawing;
+mod format;
 pub mod import;
 pub mod judge;
 pub mod lab;
@@ -61,6 +62,7 @@ pub mod sim;
 pub mod systems;
 pub mod testing;
 pub mod timeline;
+mod toolkit;
 #[doc(hidden)]
 pub mod view;
 pub mod web;

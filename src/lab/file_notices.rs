@@ -6,7 +6,7 @@ use crate::contract::inspect::Status;
 use crate::scenario::schema::{EACH_CLIENT, Scenario};
 use crate::scenario::{self, Compiled, Diagnostic, Report};
 use crate::sim::plan::{Plan, PlannedAction};
-use crate::systems;
+use crate::toolkit as systems;
 use crate::view::notices::{NoticeRow, notices};
 use crate::view::skipped::{self, Extent};
 use crate::words::Lang;

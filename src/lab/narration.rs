@@ -9,8 +9,8 @@ use crate::contract::run::Run;
 use crate::contract::stored::Item;
 use crate::scenario::Compiled;
 use crate::sim::history::PENDING;
-use crate::systems;
 use crate::timeline::Session;
+use crate::toolkit as systems;
 use crate::view::rows::{RowContext, lesson_text, plain_prose};
 use crate::words::{self, Lang, Names};
 

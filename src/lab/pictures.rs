@@ -9,8 +9,8 @@ use crate::drawing::thumbnail::thumbnail;
 use crate::scenario::Compiled;
 use crate::scenario::verify::{ends_us, with_steps};
 use crate::sim::plan::Plan;
-use crate::systems;
 use crate::timeline::Session;
+use crate::toolkit as systems;
 use crate::view::rows::ScenarioText;
 use crate::words::Lang;
 

@@ -6,9 +6,9 @@ use crate::contract::inspect::NodeStatus;
 use crate::contract::pair::part;
 use crate::contract::run::Run;
 use crate::sim::trace::{Event, EventKind, Sink};
-use crate::systems;
-use crate::systems::service::ServiceState;
 use crate::timeline::outages::{ServiceLog, lasting};
+use crate::toolkit as systems;
+use crate::toolkit::service::ServiceState;
 use crate::words::{self, Lang, Names};
 use serde::Serialize;
 

@@ -7,7 +7,7 @@ use crate::contract::validate::OpenError;
 use crate::scenario::exercise::early_ends;
 use crate::scenario::{Compiled, Diagnostic, Expectation, Report, file, toml, verify};
 use crate::sim::plan::Plan;
-use crate::systems::runs_programs;
+use crate::toolkit::runs_programs;
 use serde::{Deserialize, Serialize};
 
 /// What a verification may do.

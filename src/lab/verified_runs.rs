@@ -8,7 +8,7 @@ use crate::scenario::predicate::{AsWritten, parse_for_test, parse_in, with_units
 use crate::scenario::schema::{Expect, Scenario};
 use crate::scenario::verify::{Doubts, verify_twin_with, verify_with};
 use crate::scenario::{Compiled, Report};
-use crate::systems;
+use crate::toolkit as systems;
 use crate::view::notices::NoticeRow;
 
 /// The reports on the runs of one scenario.

@@ -14,9 +14,9 @@ use crate::base::sorted;
 use crate::contract::validate::OpenError;
 use crate::sim::plan::{KEPT_BEHAVIOUR, Plan, Setting};
 use crate::sim::repartition::repartitions;
-use crate::systems;
 use crate::timeline::Session;
 use crate::timeline::steps::End;
+use crate::toolkit as systems;
 use serde::{Deserialize, Serialize};
 
 /// The rules, hints and solution of a challenge.

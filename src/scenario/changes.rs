@@ -8,11 +8,11 @@ use crate::contract::corrections::Correction;
 use crate::contract::inspect::SettingInfo;
 use crate::sim::plan::{Plan, Setting};
 use crate::sim::resize::resized;
-use crate::systems;
-use crate::systems::corrections::{as_of, since};
-use crate::systems::size::servers_for;
 use crate::timeline::predicate::Predicate;
 use crate::timeline::steps::Steps;
+use crate::toolkit as systems;
+use crate::toolkit::corrections::{as_of, since};
+use crate::toolkit::size::servers_for;
 
 /// One difference from the scenario, with the run's value.
 #[derive(Clone, Debug)]

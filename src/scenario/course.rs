@@ -2,7 +2,7 @@
 
 use super::library;
 use super::schema::Scenario;
-use crate::systems::{DUPLICATES, TEACHING_ORDER, entries, entry};
+use crate::toolkit::{DUPLICATES, TEACHING_ORDER, entries, entry};
 
 /// The ids of all tracks, in teaching order.
 pub(crate) fn tracks() -> Vec<&'static str> {

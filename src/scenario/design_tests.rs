@@ -6,7 +6,7 @@ use crate::base::json::to_json;
 use crate::base::{NodeId, RunSide};
 use crate::sim::pair::SecondRun;
 use crate::sim::plan::{Action, Cluster, Plan};
-use crate::systems;
+use crate::toolkit as systems;
 
 const FILE: &str = r#"system = "toy"
 expect = [{ that = "Billing-queue.status = crashed and event world.system at Mail" }]

@@ -6,7 +6,7 @@ use super::fix;
 use super::schema::Scenario;
 use super::{recorded, refusal, toml};
 use crate::sim::plan::Plan;
-use crate::systems;
+use crate::toolkit as systems;
 
 /// Values that are judged against another one, and that other value. They are not judged against a placeholder.
 const DEPENDENT: [(&str, &str); 7] = [

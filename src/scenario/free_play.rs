@@ -5,8 +5,8 @@ use super::compile::{Compiled, compile};
 use super::library::{self, decoded};
 use super::schema::Scenario;
 use crate::sim::plan::Plan;
-use crate::systems::given::Question;
-use crate::systems::{info, linked};
+use crate::toolkit::given::Question;
+use crate::toolkit::{info, linked};
 use crate::words::Lang;
 use std::sync::LazyLock;
 

@@ -15,9 +15,9 @@ use crate::contract::inspect::{NodeStatus, NodeView};
 use crate::contract::run::Run;
 use crate::sim::plan::{Action, Plan};
 use crate::sim::trace::NoTrace;
-use crate::systems;
 use crate::timeline::predicate::Predicate;
 use crate::timeline::steps::{Step, Steps, TRIAL_N};
+use crate::toolkit as systems;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 

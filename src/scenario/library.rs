@@ -8,7 +8,7 @@ use super::diagnostic::Diagnostic;
 use super::schema::{Action, FaultKind, Level, Network, Scenario};
 use crate::base::sorted;
 use crate::sim::plan::{Cluster, Plan, Workload};
-use crate::systems::{entry, info, is_left_out, linked};
+use crate::toolkit::{entry, info, is_left_out, linked};
 use std::sync::LazyLock;
 
 /// All scenarios but the [playgrounds], in display order: correct rules before broken ones, then by level.

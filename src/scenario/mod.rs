@@ -21,7 +21,6 @@ pub mod compile;
 pub(crate) mod course;
 #[cfg(test)]
 mod design_tests;
-pub mod diagnostic;
 #[doc(hidden)] // Public only for tests with programs in Rust.
 pub mod exercise;
 pub mod file;
@@ -38,20 +37,19 @@ pub mod predicate;
 mod prediction;
 mod recorded;
 mod refusal;
-pub mod schema;
 mod search;
 pub(crate) mod story;
 #[doc(hidden)] // Public only for the test that tries other seeds.
 pub mod suggestion;
 mod switch;
-pub mod toml;
-mod units;
 pub mod verify;
 pub(crate) mod walkthrough;
 mod what_if;
 pub mod write;
 pub(crate) mod written_action;
 
+#[doc(inline)]
+pub use crate::format::{diagnostic, schema, toml};
 pub use challenge::Challenge;
 pub use compile::{Compiled, compile};
 pub use diagnostic::{Diagnostic, Location};

@@ -13,9 +13,9 @@ use crate::sim::naming::NodeNames;
 use crate::sim::plan::Action;
 use crate::sim::trace::Event;
 use crate::sim::traitor::{self, TraitorAct};
-use crate::systems::service::ServiceState;
 use crate::timeline::predicate::{Operand, Predicate, SERVICE, Test};
 use crate::timeline::text_values::is_word;
+use crate::toolkit::service::ServiceState;
 use crate::words::{self, Lang};
 
 type Known = Result<(), Diagnostic>;
@@ -233,7 +233,7 @@ mod tests {
     /// What is wrong with a text, and with the same predicate as data.
     #[track_caller]
     fn refused(system: &str, text: &str) -> Diagnostic {
-        let info = crate::systems::info(system).expect("a system");
+        let info = crate::toolkit::info(system).expect("a system");
         let wrong = parse_for(text, CLUSTER, info).expect_err(text);
         let data = check(&parse(text, CLUSTER).expect(text), CLUSTER, info).expect_err(text);
         assert_eq!((&wrong.message, &wrong.hint), (&data.message, &data.hint));
@@ -274,7 +274,7 @@ mod tests {
             ("lock", "S1.term >= 2 and event raft.becomes-leader and c1.believes = yes and c1.believes = 1"),
             ("rpc", "1 client with breaker = half-open, median >= 3 ms"),
         ] {
-            let info = crate::systems::info(system).expect("a system");
+            let info = crate::toolkit::info(system).expect("a system");
             let predicate = parse_for(text, CLUSTER, info).unwrap_or_else(|wrong| panic!("{text}: {wrong}"));
             assert_eq!(check(&predicate, CLUSTER, info), Ok(()), "{text}");
         }
@@ -282,7 +282,7 @@ mod tests {
 
     #[test]
     fn data_can_be_wrong_in_ways_that_texts_cannot() {
-        let info = crate::systems::info("raft").expect("Raft");
+        let info = crate::toolkit::info("raft").expect("Raft");
         let refused = |predicate: Predicate| check(&predicate, CLUSTER, info).expect_err("nothing can be so").message;
         let event = |node| Predicate::Event { key: "world.crashed".into(), node, times: Count::AtLeast(1) };
         assert_eq!(check(&event(Some(NodeId(6))), CLUSTER, info), Ok(()));

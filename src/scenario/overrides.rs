@@ -9,7 +9,7 @@ use crate::contract::inspect::SystemInfo;
 use crate::contract::validate::MAX_NODES;
 use crate::sim::plan::{Cluster, Plan};
 use crate::sim::resize::resized;
-use crate::systems::{self, playground};
+use crate::toolkit::{self as systems, playground};
 
 /// Changes to a plan. The default changes nothing.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -8,7 +8,7 @@ use super::diagnostic::Diagnostic;
 use super::schema::{self, Time};
 use crate::contract::inspect::SystemInfo;
 use crate::sim::plan::{Action, Intervention, Moment, Plan};
-use crate::systems;
+use crate::toolkit as systems;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 

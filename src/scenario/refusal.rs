@@ -5,7 +5,7 @@ use super::diagnostic::Diagnostic;
 use super::schema as text;
 use crate::contract::validate::OpenError;
 use crate::sim::plan::{Plan, Setting};
-use crate::systems;
+use crate::toolkit as systems;
 use std::collections::BTreeMap;
 
 /// The most values that are tried as the cause. Each trial opens the plan.

@@ -10,8 +10,8 @@ use super::measure::Reading;
 use super::{library, schema, verify};
 use crate::contract::validate::OpenError;
 use crate::sim::plan::Plan;
-use crate::systems;
 use crate::timeline::{Predicate, Session};
+use crate::toolkit as systems;
 use crate::words::Lang;
 use serde::{Deserialize, Serialize};
 

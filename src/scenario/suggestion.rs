@@ -8,8 +8,8 @@ use super::measure::Reading;
 use super::schema::{Scenario, Suggestion};
 use crate::contract::inspect::FieldValue;
 use crate::sim::plan::Plan;
-use crate::systems;
 use crate::timeline::{Config, Session, Stop};
+use crate::toolkit as systems;
 use crate::words::{self, Lang};
 use serde::Serialize;
 

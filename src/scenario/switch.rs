@@ -5,7 +5,7 @@ use super::fix::is_same_plan;
 use crate::base::RunSide;
 use crate::sim::plan::{Cluster, Plan, Setting};
 use crate::sim::resize::resized;
-use crate::systems;
+use crate::toolkit as systems;
 use serde::{Deserialize, Serialize};
 
 /// A choice that the page offers beside the stage.

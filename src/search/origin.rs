@@ -4,8 +4,8 @@ use super::goal::{Goal, GoalMonitor};
 use crate::contract::program::{is_recording, unchangeable};
 use crate::contract::validate::OpenError;
 use crate::sim::plan::{Moment, Plan};
-use crate::systems;
 use crate::timeline::player::Player;
+use crate::toolkit as systems;
 
 /// The greatest number of events before the start of a search. Every worker plays them.
 const EVENTS_MAX: u64 = 2_000_000;

@@ -3,7 +3,7 @@
 use super::goal::Goal;
 use super::systematic::Bounds;
 use crate::sim::plan::{Moment, Plan};
-use crate::systems;
+use crate::toolkit as systems;
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
 

@@ -18,7 +18,7 @@
 
 use crate::base::json::{DecodeError, decode};
 use crate::sim::plan::Plan;
-use crate::systems::{self, corrections};
+use crate::toolkit::{self as systems, corrections};
 use serde::de::Error;
 use serde::{Serialize, Serializer};
 use serde_json::Value;

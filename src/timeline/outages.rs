@@ -2,8 +2,8 @@
 
 use crate::contract::run::Run;
 use crate::sim::trace::{Event, EventKind};
-use crate::systems;
-use crate::systems::service::{Service, ServiceState};
+use crate::toolkit as systems;
+use crate::toolkit::service::{Service, ServiceState};
 use std::ops::Range;
 
 /// The start of a state.

@@ -5,7 +5,7 @@ use super::watch::compares;
 use crate::base::{NodeId, RunSide};
 use crate::contract::pair::part;
 use crate::contract::run::Run;
-use crate::systems;
+use crate::toolkit as systems;
 
 /// The parts of a condition that can change without an event at their nodes.
 #[derive(Clone, Debug, Default)]

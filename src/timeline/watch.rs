@@ -13,7 +13,7 @@ use crate::contract::run::Run;
 use crate::contract::stored;
 use crate::judge::Model;
 use crate::sim::trace::{Event, EventKind};
-use crate::systems;
+use crate::toolkit as systems;
 use crate::words::{Lang, operations};
 use std::borrow::Cow;
 use std::cmp::Ordering;

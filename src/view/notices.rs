@@ -8,8 +8,8 @@ use crate::contract::pair::part;
 use crate::contract::requirements::Condition;
 use crate::contract::run::Run;
 use crate::sim::plan::{KEPT_BEHAVIOUR, Plan};
-use crate::systems::no_effect::{self, NoEffect, Part};
-use crate::systems::{design_notices, open};
+use crate::toolkit::no_effect::{self, NoEffect, Part};
+use crate::toolkit::{design_notices, open};
 use crate::words::{self, Lang, Names};
 use serde::Serialize;
 

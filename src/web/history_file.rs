@@ -13,7 +13,7 @@ use crate::drawing::svg::to_svg;
 use crate::import::histories::{Limits, Options, Reader, looks_like_history};
 use crate::import::traces::Finding;
 use crate::judge::{Budget, DataType, History, Isolation, Labels, Model};
-use crate::systems::given::Answers;
+use crate::toolkit::given::Answers;
 use crate::view::history::{HistoryView, Judged};
 use crate::view::problem::Problem;
 use crate::view::trace_report::FindingRow;

@@ -10,7 +10,7 @@ use super::rows::RunWithLesson;
 use crate::scenario::Compiled;
 use crate::scenario::exercise::{FailingRun, Grader, Shortener, Untestable};
 use crate::share::SavedRun;
-use crate::systems;
+use crate::toolkit as systems;
 use crate::view::problem::Problem;
 use crate::view::rows::RowContext;
 use crate::words::Names;

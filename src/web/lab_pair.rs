@@ -4,7 +4,7 @@ use super::answers::{Fallible, answer, row};
 use super::arguments::{Arguments, is_absent};
 use super::lab::{Lab, OpenLab, empty_list};
 use crate::base::RunSide;
-use crate::systems;
+use crate::toolkit as systems;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 

@@ -7,7 +7,7 @@ use crate::lab::playback::Playback;
 use crate::scenario::library;
 use crate::scenario::suggestion::{rehearse, suggestions};
 use crate::sim::plan::Plan;
-use crate::systems;
+use crate::toolkit as systems;
 use crate::view::problem::Problem;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;

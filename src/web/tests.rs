@@ -81,7 +81,7 @@ fn declarations() -> String {
         crate::scenario::library { Card }
         crate::search { Progress }
         crate::sim::action_facts { ActionKind }
-        crate::systems::controls { CommandGroup, SwitchGroup }
+        crate::toolkit::controls { CommandGroup, SwitchGroup }
         view::notices { NoticeRow }
         view::pattern_match { PatternMatch }
         view::problem { Problem }

@@ -230,7 +230,7 @@ fn goal_texts(scenario: &crate::scenario::schema::Scenario) -> Vec<(String, &Str
 fn every_language_tells_every_scenario_in_all_its_parts_and_nothing_else() {
     for lang in Lang::ALL.into_iter().filter(|lang| *lang != Lang::En) {
         let mut known: BTreeSet<String> = texts().map(|(key, _)| key.to_owned()).collect();
-        for name in crate::systems::systems().into_iter().flat_map(|info| info.timers) {
+        for name in crate::toolkit::systems().into_iter().flat_map(|info| info.timers) {
             let key = format!("timer.{name}");
             assert!(lang::text(lang, &key).is_some_and(|text| !text.is_empty()), "{} has no {key}", lang.code());
             known.insert(key);
@@ -326,8 +326,8 @@ fn every_kind_of_note_has_a_sentence_that_uses_its_own_arguments() {
 
 #[test]
 fn every_decisive_event_is_a_note_with_a_short_callout_that_uses_its_arguments() {
-    for entry in SYSTEMS.iter().filter(|entry| crate::systems::playground_setup(entry.id).is_some()) {
-        let events = crate::systems::decisive_events(entry.id);
+    for entry in SYSTEMS.iter().filter(|entry| crate::toolkit::playground_setup(entry.id).is_some()) {
+        let events = crate::toolkit::decisive_events(entry.id);
         assert!(!events.is_empty(), "{}", entry.id);
         for decisive in events {
             let kind = kinds().find(|kind| kind.key == decisive.note).expect(decisive.note);
@@ -437,7 +437,7 @@ fn one_entry_is_not_described_as_a_range() {
 
 #[test]
 fn every_broken_rule_has_a_short_name_and_a_sentence() {
-    for (lang, info) in Lang::ALL.into_iter().flat_map(|lang| crate::systems::systems().into_iter().map(move |info| (lang, info)))
+    for (lang, info) in Lang::ALL.into_iter().flat_map(|lang| crate::toolkit::systems().into_iter().map(move |info| (lang, info)))
     {
         for mutant in info.mutants {
             let name = mutant_name(lang, info.id, mutant.id);
@@ -570,10 +570,10 @@ fn every_action_is_described_in_the_second_and_in_the_third_person() {
 
 #[test]
 fn every_verb_of_a_system_has_its_three_texts() {
-    for (lang, info) in Lang::ALL.into_iter().flat_map(|lang| crate::systems::systems().into_iter().map(move |info| (lang, info)))
+    for (lang, info) in Lang::ALL.into_iter().flat_map(|lang| crate::toolkit::systems().into_iter().map(move |info| (lang, info)))
     {
         let run = (1..=7)
-            .find_map(|servers| crate::systems::open(&crate::systems::sized(Plan::new(info.id, servers, 1))).ok())
+            .find_map(|servers| crate::toolkit::open(&crate::toolkit::sized(Plan::new(info.id, servers, 1))).ok())
             .expect("it opens");
         let names = Names::new(info, run.cluster());
         for verb in run.action_verbs() {
@@ -626,7 +626,7 @@ fn every_event_of_the_world_has_a_key_a_level_and_a_sentence() {
 fn frequent_events_have_a_sentence_for_each_kind() {
     let at_node = Place::of_node(PlaceKind::Node, NodeId(0));
     let lost = Place::of_link(PlaceKind::Loss, NodeId(0), NodeId(2));
-    for (lang, info) in Lang::ALL.into_iter().flat_map(|lang| crate::systems::systems().into_iter().map(move |info| (lang, info)))
+    for (lang, info) in Lang::ALL.into_iter().flat_map(|lang| crate::toolkit::systems().into_iter().map(move |info| (lang, info)))
     {
         let names = Names::new(info, Cluster { servers: 5, clients: 2 });
         let tell = |place, kind, sub: usize, detail| {
@@ -640,7 +640,7 @@ fn frequent_events_have_a_sentence_for_each_kind() {
                 tell(at_node, EventKind::Delivered, sub, figure);
             }
             let called = |system| text(lang, &format!("{system}.called.{}", message.name));
-            let mut reused = crate::systems::entry(info.id).expect("it is registered").reused();
+            let mut reused = crate::toolkit::entry(info.id).expect("it is registered").reused();
             assert!(called(info.id).or_else(|| reused.find_map(called)).is_some(), "{}: {}", info.id, message.name);
             for reason in Loss::ALL {
                 tell(lost, EventKind::Lost, sub, reason as u32);
@@ -648,7 +648,7 @@ fn frequent_events_have_a_sentence_for_each_kind() {
         }
         (0..info.timers.len()).for_each(|sub| drop(tell(at_node, EventKind::TimerFired, sub, 0)));
         let written = tell(at_node, EventKind::Persisted, usize::from(u8::MAX), 0);
-        for (sub, record) in crate::systems::entry(info.id).expect("it is registered").records.iter().enumerate() {
+        for (sub, record) in crate::toolkit::entry(info.id).expect("it is registered").records.iter().enumerate() {
             assert_ne!(tell(at_node, EventKind::Persisted, sub, 12_000), written, "{}: {record} has a sentence", info.id);
         }
     }
@@ -659,7 +659,7 @@ fn a_heartbeat_says_what_it_is_for() {
     let heartbeat =
         Event { sub: 5, detail: 3, ..event(Place::of_node(PlaceKind::Node, NodeId(0)), EventKind::Delivered, EventId::NONE) };
     for system in ["raft", "lock"] {
-        let info = crate::systems::info(system).expect("it exists");
+        let info = crate::toolkit::info(system).expect("it exists");
         let sub = info.messages.iter().position(|kind| kind.name == "Heartbeat").expect("it has heartbeats") as u8;
         let told = event_sentence(Lang::En, &Event { sub, ..heartbeat }, Context::default(), &Names::new(info, names().cluster));
         assert_eq!(told, "S1 receives a heartbeat: S3 is still leader of term 3, so no election is needed.");
@@ -710,7 +710,7 @@ fn every_name_that_a_system_declares_has_a_text() {
             assert!(text(Lang::En, number.key).is_some(), "{}", number.key);
         }
     }
-    for info in crate::systems::systems() {
+    for info in crate::toolkit::systems() {
         for mutant in info.mutants {
             assert!(!mutant_about(Lang::En, info.id, mutant.id).is_empty(), "{}", mutant.id);
             assert_ne!(property_name(Lang::En, mutant.falls), mutant.falls);
@@ -724,7 +724,7 @@ fn every_name_that_a_system_declares_has_a_text() {
 
 #[test]
 fn every_setting_has_a_label_and_an_explanation_in_every_language() {
-    for (lang, info) in Lang::ALL.into_iter().flat_map(|lang| crate::systems::systems().into_iter().map(move |info| (lang, info)))
+    for (lang, info) in Lang::ALL.into_iter().flat_map(|lang| crate::toolkit::systems().into_iter().map(move |info| (lang, info)))
     {
         for setting in info.settings {
             let key = format!("{}.setting.{}", info.id, setting.name);
@@ -743,9 +743,9 @@ fn every_setting_has_a_label_and_an_explanation_in_every_language() {
 
 #[test]
 fn events_that_were_not_checked_are_told_of_every_property() {
-    for info in crate::systems::systems().into_iter().filter(|info| !crate::systems::runs_programs(info.id)) {
+    for info in crate::toolkit::systems().into_iter().filter(|info| !crate::toolkit::runs_programs(info.id)) {
         let mut run = (1..=7)
-            .find_map(|servers| crate::systems::open(&crate::systems::sized(Plan::new(info.id, servers, 1))).ok())
+            .find_map(|servers| crate::toolkit::open(&crate::toolkit::sized(Plan::new(info.id, servers, 1))).ok())
             .expect("it opens");
         run.set_checking(false);
         run.step(&mut NoTrace).expect("a node starts");
@@ -762,7 +762,7 @@ fn events_that_were_not_checked_are_told_of_every_property() {
 fn an_action_names_servers_as_the_plan_does() {
     let title = |verb: &str, args: &[u64], plan: &Plan| {
         let action = Action::System { verb: verb.to_owned(), node: NodeId(0), args: args.to_vec(), text: String::new() };
-        action_title(Lang::En, &action, &Names::of(crate::systems::open(plan).expect("it opens").as_ref()))
+        action_title(Lang::En, &action, &Names::of(crate::toolkit::open(plan).expect("it opens").as_ref()))
     };
     let plain = Plan::new("raft", 5, 1);
     assert_eq!(title("replace-server", &[1, 5], &plain), "Replace S1 with S5");

@@ -47,7 +47,7 @@ pub struct CheckedWorld<S: System> {
 }
 
 impl<S: System> CheckedWorld<S> {
-    /// Opens a plan with concrete types, for benchmarks and searches. Unlike [`open`](crate::systems::open), it does not validate the
+    /// Opens a plan with concrete types, for benchmarks and searches. Unlike [`open`](crate::toolkit::open), it does not validate the
     /// parts that all systems share.
     pub fn open(plan: &Plan) -> Result<CheckedWorld<S>, OpenError> {
         let deployment = S::deploy(plan)?;

@@ -6,7 +6,7 @@ use crate::scenario::predicate;
 use crate::search::{Bounds, Goal, Method, Query, Seeds};
 use crate::sim::plan::{Cluster, Moment, Plan};
 use crate::sim::resize::resized;
-use crate::systems;
+use crate::toolkit as systems;
 use crate::view::problem::Problem;
 use crate::view::sentences;
 use serde::Serialize;

@@ -8,7 +8,7 @@ use crate::contract::run::Run;
 use crate::lab::playback::Playback;
 use crate::sim::pair::SecondRun;
 use crate::sim::plan::{Action, Operation, Plan, Setting};
-use crate::systems;
+use crate::toolkit as systems;
 use serde::Serialize;
 
 /// A second run of another system that the page can offer.

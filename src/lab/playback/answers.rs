@@ -2,9 +2,9 @@
 
 use super::Playback;
 use crate::drawing::layout::ViewOptions;
-use crate::systems;
-use crate::systems::given::Answers;
-use crate::systems::past::Past;
+use crate::toolkit as systems;
+use crate::toolkit::given::Answers;
+use crate::toolkit::past::Past;
 
 impl Playback {
     /// Leaves only the question in the [`question_views`](Self::question_views), or brings the answers back. While they are hidden,

@@ -7,7 +7,7 @@ use crate::drawing::geometry::Point;
 use crate::drawing::layout::{STRIP, ViewOptions};
 use crate::drawing::scene::Scene;
 use crate::sim::plan::Action;
-use crate::systems::past::Past;
+use crate::toolkit::past::Past;
 use crate::view::cluster::{Chip, ChipRow, draw_chips};
 use crate::view::rows::RowContext;
 use crate::words;

@@ -10,9 +10,9 @@ use crate::drawing::geometry::Point;
 use crate::drawing::layout::{Camera, LayoutKind, ViewOptions};
 use crate::drawing::scene::Scene;
 use crate::drawing::sides::sides_of;
-use crate::systems::diagram::DiagramInput;
-use crate::systems::past::Past;
-use crate::systems::{ViewInput, below_ring, entry, own_cluster};
+use crate::toolkit::diagram::DiagramInput;
+use crate::toolkit::past::Past;
+use crate::toolkit::{ViewInput, below_ring, entry, own_cluster};
 use crate::view::cluster::{ChipRow, ClusterInput, Context, run_scene};
 use crate::words::{self, Lang};
 

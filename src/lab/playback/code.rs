@@ -2,8 +2,8 @@
 
 use super::Playback;
 use crate::contract::program::engine;
-use crate::systems::program_facts;
-use crate::systems::programs::ProgramFacts;
+use crate::toolkit::program_facts;
+use crate::toolkit::programs::ProgramFacts;
 use crate::words;
 use serde::Serialize;
 

@@ -5,8 +5,8 @@ use super::{JobId, Playback};
 use crate::base::{Fingerprint, RunSide};
 use crate::share::{Link, Marks};
 use crate::sim::plan::{KEPT_BEHAVIOUR, Moment};
-use crate::systems::{corrections, entry};
 use crate::timeline::{BranchId, BranchName};
+use crate::toolkit::{corrections, entry};
 use crate::words;
 use std::cmp::Ordering;
 

@@ -45,12 +45,12 @@ mod time_bar;
 mod traitors;
 mod walkthrough;
 
-pub use crate::systems::service::ServiceState;
+pub use crate::toolkit::service::ServiceState;
 pub use still::{Still, StillCaption};
 // The rows are the data of the page's panels. `netsplit.d.ts` documents them.
 #[doc(hidden)]
 pub use {
-    crate::systems::given::GivenAnswer,
+    crate::toolkit::given::GivenAnswer,
     board::{ActiveFault, FaultBoard, FaultSlider, FaultSwitch, FaultSwitchRow, Press, QuickAction, SliderStop},
     code::ProgramRow,
     controls::{BoardRow, FaultRow},
@@ -85,10 +85,10 @@ use crate::contract::inspect::{NodeBefore, NodeStatus, RequestWay};
 use crate::contract::run::Run;
 use crate::scenario::Lesson;
 use crate::sim::plan::{Action, Intervention, Moment, Plan};
-use crate::systems::fault_log::FaultLog;
-use crate::systems::given::Answers;
 use crate::timeline::steps::Steps;
 use crate::timeline::{Acted, BranchId, BranchInfo, BranchName, Predicate, Progress, Session, StepKind, Stop};
+use crate::toolkit::fault_log::FaultLog;
+use crate::toolkit::given::Answers;
 use crate::view::rows::{EventRow, RowContext};
 use crate::words::{self, Names};
 use kind::RunKind;

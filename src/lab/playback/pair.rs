@@ -7,7 +7,7 @@ use crate::contract::pair::Difference;
 use crate::contract::run::Run;
 use crate::sim::plan::Action;
 use crate::sim::trace::Event;
-use crate::systems::no_effect::{self, Part};
+use crate::toolkit::no_effect::{self, Part};
 use crate::view::rows::{EventRow, RowContext, is_action, system_name};
 use crate::view::sentences;
 use crate::words;

@@ -7,9 +7,9 @@ use crate::contract::verdict::Verdict;
 use crate::scenario::schema;
 use crate::sim::plan::{Action, ClockPlan, Cluster};
 use crate::sim::trace::Event;
-use crate::systems::attention::Attention;
-use crate::systems::fault_log::FaultLog;
-use crate::systems::past::{FindIdle, Trace};
+use crate::toolkit::attention::Attention;
+use crate::toolkit::fault_log::FaultLog;
+use crate::toolkit::past::{FindIdle, Trace};
 use std::cell::RefCell;
 use std::ops::Range;
 
@@ -140,14 +140,14 @@ mod tests {
     use crate::lab::playback::{Goals, Playback};
     use crate::scenario::file;
     use crate::sim::plan::Action;
-    use crate::systems::past::Past;
     use crate::timeline::{Config, Session};
+    use crate::toolkit::past::Past;
     use crate::words::Lang;
 
     fn open(system: &str, plan: &str, config: Config) -> Playback {
         let text = format!("system = '{system}'\n[plan]\nseed = 1\nend = '1000 s'\n{plan}");
         let plan = file::read("lanes.toml", &text).expect("it compiles").1.plan;
-        Playback::new(Session::open(plan, config, crate::systems::open).expect("it opens"), Lang::En, Goals::default(), 1.0)
+        Playback::new(Session::open(plan, config, crate::toolkit::open).expect("it opens"), Lang::En, Goals::default(), 1.0)
     }
 
     fn seek(lab: &mut Playback, at_us: u64) {

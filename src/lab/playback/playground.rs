@@ -7,9 +7,9 @@ use crate::scenario::suggestion::{suggestions, translated};
 use crate::scenario::{free_play, library};
 use crate::sim::plan::{Cluster, KEPT_BEHAVIOUR, Plan};
 use crate::sim::resize::resized;
-use crate::systems;
-use crate::systems::given::Question;
-use crate::systems::playground::{CLOCK, Control, Options, TRAFFIC, setting_value};
+use crate::toolkit as systems;
+use crate::toolkit::given::Question;
+use crate::toolkit::playground::{CLOCK, Control, Options, TRAFFIC, setting_value};
 use crate::words::{self, Lang};
 use serde::Serialize;
 

@@ -9,11 +9,11 @@ use crate::contract::run::Run;
 use crate::drawing::layout::ViewOptions;
 use crate::sim::plan::{Action, Intervention, Operation};
 use crate::sim::trace::Event;
-use crate::systems::caption_facts;
-use crate::systems::past::Trace;
-use crate::systems::replicated::log_grid::{log_rows, log_window};
-use crate::systems::{Number, SPECIAL_VIEWS, entry, program_facts, topology_of, views_of};
 use crate::timeline::{Before, Mark, MarkShape};
+use crate::toolkit::caption_facts;
+use crate::toolkit::past::Trace;
+use crate::toolkit::replicated::log_grid::{log_rows, log_window};
+use crate::toolkit::{Number, SPECIAL_VIEWS, entry, program_facts, topology_of, views_of};
 use crate::view::help::HelpText;
 use crate::view::rows::{
     About, AskRow, CutRow, EnabledRow, EntryRow, EventRow, FateRow, GroupRow, LinkRow, MessageRow, NodeRow, NumberRow,
@@ -56,7 +56,7 @@ impl Playback {
             About { notes: &notes, action: action.as_ref(), before: self.before_action(&event), cause_n: self.session.cause(n) };
         let mut row = context.event(n, &event, about);
         // These sentences quote values from the picture, such as timestamps.
-        if !self.hides_answers() || crate::systems::question(context.names.system).is_none() {
+        if !self.hides_answers() || crate::toolkit::question(context.names.system).is_none() {
             self.word_for_playground(&event, &notes, &mut row);
             row.explain(&context.explanations(self.run_after(&event), &event));
         }

@@ -4,9 +4,9 @@ use super::kind::RunKind;
 use super::{Goals, Playback, Spent};
 use crate::scenario::{Lesson, free_play, library};
 use crate::sim::plan::Moment;
-use crate::systems;
-use crate::systems::given::Question;
 use crate::timeline::{Config, Session};
+use crate::toolkit as systems;
+use crate::toolkit::given::Question;
 use crate::view::problem::Problem;
 
 impl Playback {

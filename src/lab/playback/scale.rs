@@ -6,8 +6,8 @@ use crate::scenario::lesson::Lesson;
 use crate::scenario::schema::Action;
 use crate::scenario::verify::ending_within;
 use crate::scenario::{Compiled, library};
-use crate::systems::past::{FindIdle, Past};
-use crate::systems::{Axis, entry, is_close_up};
+use crate::toolkit::past::{FindIdle, Past};
+use crate::toolkit::{Axis, entry, is_close_up};
 
 /// The greatest number of events that are played ahead, for each of a lesson's runs, to find its ending.
 const EVENTS_MAX: u64 = 100_000;

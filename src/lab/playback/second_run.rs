@@ -2,8 +2,8 @@
 
 use super::Playback;
 use crate::scenario::library;
-use crate::systems;
 use crate::timeline::Session;
+use crate::toolkit as systems;
 
 /// The real time for which a second run plays before the action that leads to its difference, milliseconds.
 const LEAD_MS: u64 = 1_500;

@@ -3,9 +3,9 @@
 use super::Playback;
 use crate::base::RunSide;
 use crate::base::sorted::sort_few;
-use crate::systems;
-use crate::systems::service::{Service, ServiceState};
 use crate::timeline::outages::{ServiceChange, lasting};
+use crate::toolkit as systems;
+use crate::toolkit::service::{Service, ServiceState};
 use crate::view::rows::RowContext;
 use crate::words::{self, Lang, Names};
 use serde::Serialize;

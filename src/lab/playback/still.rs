@@ -8,7 +8,7 @@ use crate::drawing::scene::Scene;
 pub use crate::drawing::still::Still;
 use crate::drawing::still::{StatusCard, stage_size};
 use crate::judge::Model;
-use crate::systems::own_cluster;
+use crate::toolkit::own_cluster;
 use crate::view::history::Position;
 use crate::view::rows::VerdictRow;
 use crate::words;

@@ -10,8 +10,8 @@ use crate::scenario::Compiled;
 use crate::scenario::measure::Reading;
 use crate::scenario::walkthrough::Route;
 use crate::sim::plan::{FROM_STOP, Moment, Plan};
-use crate::systems::{playground, playground_setup};
 use crate::timeline::Error;
+use crate::toolkit::{playground, playground_setup};
 use crate::view::rows::{filled_text, lesson_text};
 use serde::Serialize;
 

@@ -6,7 +6,7 @@ use crate::scenario::diagnostic::{did_you_mean, nearest};
 use crate::scenario::overrides::Overrides;
 use crate::scenario::{Compiled, library};
 use crate::sim::plan::Plan;
-use crate::systems;
+use crate::toolkit as systems;
 use crate::view::notices::notices;
 use crate::view::problem::Problem;
 use crate::words::Lang;

@@ -11,11 +11,11 @@ use crate::scenario::predicate::actual::{field_as_text, field_values, value_text
 use crate::scenario::predicate::vacuous::is_comparable;
 use crate::scenario::predicate::{Meaning, OUTCOMES, Selection, parse_for_test};
 use crate::sim::plan::Plan;
-use crate::systems;
 use crate::timeline::Session;
 use crate::timeline::predicate::{Compare, Count, Operand, Predicate, Test};
 use crate::timeline::text_values::{are_numbers, is_word, parts};
 use crate::timeline::watch::field_of;
+use crate::toolkit as systems;
 
 /// What the conditions of one seed's test need to know besides the run at the cursor.
 #[derive(Debug, Default)]

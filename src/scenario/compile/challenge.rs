@@ -7,7 +7,7 @@ use crate::scenario::schema as text;
 use crate::scenario::switch::Switch;
 use crate::scenario::toml::grammar;
 use crate::sim::plan::Plan;
-use crate::systems;
+use crate::toolkit as systems;
 
 impl Compiler<'_> {
     pub(super) fn challenge(&mut self, scenario: &text::Scenario, switches: &[Switch], plan: &Plan) -> Option<Challenge> {

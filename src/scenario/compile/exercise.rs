@@ -10,7 +10,7 @@ use crate::scenario::diagnostic::nearest;
 use crate::scenario::exercise::{Aim, Exercise, Origin, Test};
 use crate::scenario::{library, schema as text};
 use crate::sim::plan::{Action, Cluster, Plan, PlannedOperation};
-use crate::systems;
+use crate::toolkit as systems;
 use std::collections::BTreeMap;
 use std::ops::Range;
 

@@ -6,9 +6,9 @@ use crate::scenario::diagnostic::{Diagnostic, did_you_mean};
 use crate::scenario::lesson::{Expectation, Lesson, LessonStep, Prediction, Twin, When};
 use crate::scenario::{predicate, schema as text};
 use crate::sim::plan::Plan;
-use crate::systems;
-use crate::systems::given::Question;
 use crate::timeline::predicate::Predicate;
+use crate::toolkit as systems;
+use crate::toolkit::given::Question;
 
 /// The first view and moment. A plan with a starting point opens at its question, unless the file says otherwise.
 fn opening<'a>(scenario: &'a text::Scenario, plan: &Plan) -> (&'a str, u64) {

@@ -21,7 +21,7 @@ use crate::contract::mixed::Systems;
 use crate::contract::validate::MAX_NODES;
 use crate::sim::naming::NodeNames;
 use crate::sim::plan::{Action, Cluster, Operation, Plan};
-use crate::systems;
+use crate::toolkit as systems;
 
 /// Maximum number of servers in a scenario.
 pub const SERVERS_MAX: u16 = MAX_NODES as u16;

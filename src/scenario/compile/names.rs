@@ -10,7 +10,7 @@ use crate::scenario::{refusal, schema as text};
 use crate::sim::naming::NAME_MAX;
 use crate::sim::plan::{Plan, Setting};
 use crate::sim::traitor::all_lies;
-use crate::systems;
+use crate::toolkit as systems;
 
 impl Compiler<'_> {
     /// Takes the nodes' names from the plan and its system. An invalid setting must not cause errors about valid names.

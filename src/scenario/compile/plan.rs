@@ -14,7 +14,7 @@ use crate::sim::plan::{
     COMMON_SWITCHES, Channel, ChannelPatch, ChannelRule, ClockPlan, Cluster, DiskSettings, Generator, KEPT_BEHAVIOUR, Network,
     NodePlan, Operation, PairPlan, Plan, PlannedAction, PlannedOperation, Selector, Setting, Workload,
 };
-use crate::systems;
+use crate::toolkit as systems;
 use std::collections::BTreeMap;
 
 impl Compiler<'_> {

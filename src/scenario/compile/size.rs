@@ -4,7 +4,8 @@ use super::{CLIENTS_MAX, Compiler, SERVERS_MAX};
 use crate::contract::validate::MAX_NODES;
 use crate::scenario::schema as text;
 use crate::sim::plan::{Cluster, Plan};
-use crate::systems::{self, size::servers_for};
+use crate::toolkit as systems;
+use crate::toolkit::size::servers_for;
 
 impl Compiler<'_> {
     /// The cluster of a plan that has only its settings, design and second run so far. A number of servers that the system calls

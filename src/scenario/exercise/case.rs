@@ -11,8 +11,8 @@ use crate::scenario::Compiled;
 use crate::sim::fault::Episode;
 use crate::sim::plan::Plan;
 use crate::sim::trace::NoTrace;
-use crate::systems;
-use crate::systems::programs::Blame;
+use crate::toolkit as systems;
+use crate::toolkit::programs::Blame;
 use std::cmp::Reverse;
 
 /// The property that limits the messages per operation.

@@ -4,7 +4,7 @@ use super::faults;
 use crate::scenario::schema::Time;
 use crate::scenario::{Compiled, Diagnostic};
 use crate::sim::plan::Plan;
-use crate::systems;
+use crate::toolkit as systems;
 
 /// An error for the exercise's plan, and for each test, whose end is too early.
 pub fn early_ends(scenario: &Compiled) -> Vec<Diagnostic> {

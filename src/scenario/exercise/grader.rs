@@ -5,7 +5,7 @@ use super::{Flaw, TOO_COSTLY, Untestable};
 use crate::scenario::Compiled;
 use crate::sim::naming::NodeNames;
 use crate::sim::plan::Cluster;
-use crate::systems::programs::Blame;
+use crate::toolkit::programs::Blame;
 
 /// The results of the finished runs.
 #[derive(Clone, Debug, Default, PartialEq)]

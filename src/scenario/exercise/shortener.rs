@@ -8,8 +8,8 @@ use super::{Flaw, Untestable};
 use crate::scenario::Compiled;
 use crate::search::generated;
 use crate::sim::plan::Plan;
-use crate::systems::programs::Blame;
 use crate::timeline::halving::Halving;
+use crate::toolkit::programs::Blame;
 
 /// The work after which the shortest run so far is the result, in events: about three seconds of JavaScript.
 const EVENTS_MAX: u64 = 30_000;

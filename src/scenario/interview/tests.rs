@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::scenario::{compile, library, schema::Expect, verify, verify_fix};
-use crate::systems;
+use crate::toolkit as systems;
 use regex_lite::{Captures, Regex};
 use std::collections::BTreeSet;
 use toml_edit::{InlineTable, Value};

@@ -7,9 +7,9 @@ use crate::contract::{consistency, pair, stored};
 use crate::scenario::names;
 use crate::scenario::schema::Time;
 use crate::sim::naming::NodeNames;
-use crate::systems;
 use crate::timeline::predicate::{Operand, Predicate, SERVICE, Test};
 use crate::timeline::watch::{Watch, field_of, passes};
+use crate::toolkit as systems;
 
 /// The most nodes that are listed for one condition.
 const NODES_MAX: usize = 12;

@@ -13,8 +13,8 @@ use crate::scenario::diagnostic::{Diagnostic, did_you_mean, nearest};
 use crate::scenario::names;
 use crate::scenario::schema::Time;
 use crate::sim::naming::NodeNames;
-use crate::systems::service::ServiceState;
 use crate::timeline::predicate::{Compare, Count, Operand, Predicate, SERVICE, Test};
+use crate::toolkit::service::ServiceState;
 
 /// Deeper than any person nests; keeps the stack from running out.
 const DEPTH_MAX: u32 = 64;

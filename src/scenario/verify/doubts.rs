@@ -9,8 +9,8 @@ use crate::scenario::Diagnostic;
 use crate::scenario::measure::Reading;
 use crate::scenario::predicate::vacuous::{self, Situation};
 use crate::sim::trace::Event;
-use crate::systems;
 use crate::timeline::Watch;
+use crate::toolkit as systems;
 use crate::words::{self, Lang, Names};
 
 /// The default collects nothing.

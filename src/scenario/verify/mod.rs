@@ -34,9 +34,9 @@ use crate::contract::run::Run;
 use crate::contract::validate::OpenError;
 use crate::sim::plan::{Action, Intervention, Moment, Plan};
 use crate::sim::trace::{Event, Sink};
-use crate::systems::{self, open};
 use crate::timeline::steps::{Findings, Judge, Point, Steps};
 use crate::timeline::{Predicate, Watch};
+use crate::toolkit::{self as systems, open};
 use crate::words::{self, Lang, Names};
 
 pub(crate) use doubts::Doubts;

@@ -5,9 +5,9 @@ use crate::contract::validate::OpenError;
 use crate::scenario::measure::Reading;
 use crate::scenario::{Compiled, Lesson};
 use crate::sim::plan::Plan;
-use crate::systems;
 use crate::timeline::Session;
 use crate::timeline::moving::{Press, range_of};
+use crate::toolkit as systems;
 use crate::words::Lang;
 
 /// A check for each outcome with an example. The examples are about the lesson's first run.

@@ -16,8 +16,8 @@ use crate::base::{Fingerprint, sorted};
 use crate::contract::inspect::SystemInfo;
 use crate::contract::program::with_code;
 use crate::sim::plan::Plan;
-use crate::systems;
 use crate::timeline::Session;
+use crate::toolkit as systems;
 use plan::Writer;
 
 /// A scenario as TOML. Links and saved runs carry this text, so the author's comments and a challenge's solution stay private.

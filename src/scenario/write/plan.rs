@@ -12,7 +12,7 @@ use crate::sim::plan::{
     Action, ChannelRule, ClockAct, Cut, DiskAct, DiskSettings, FROM_STOP, Intervention, MessageAct, Operation, Plan, Setting,
 };
 use crate::sim::traitor::TraitorAct;
-use crate::systems;
+use crate::toolkit as systems;
 use std::collections::BTreeMap;
 
 pub(super) struct Writer<'a> {

@@ -14,10 +14,10 @@ use crate::scenario::verify::PLAYED_PREFIX;
 use crate::scenario::{Compiled, Diagnostic, file, verify};
 use crate::sim::plan::{Intervention, Plan};
 use crate::sim::trace::{Event, NoTrace};
-use crate::systems;
 use crate::timeline::player::Player;
 use crate::timeline::steps::Point;
 use crate::timeline::{Session, Stepped};
+use crate::toolkit as systems;
 
 /// The greatest number of events in a lesson. Making one replays them several times, in one call.
 pub(crate) const EVENTS_MAX: usize = 300_000;

@@ -2,7 +2,7 @@
 
 use crate::contract::tolerance::{Strain, Tolerance};
 use crate::sim::plan::Plan;
-use crate::systems;
+use crate::toolkit as systems;
 
 /// The greatest drift that the search gives a clock, parts per million.
 const DRIFT_PPM_MAX: u64 = 200_000;

@@ -11,7 +11,7 @@ use crate::contract::run::Run;
 use crate::contract::tolerance::{Strain, Tolerance};
 use crate::search::origin::Origin;
 use crate::sim::plan::{Channel, ClockPlan, Cluster, DiskSettings, Moment, Plan, Setting};
-use crate::systems;
+use crate::toolkit as systems;
 
 /// The numbers of servers to try, each as often as it is listed.
 const SERVERS: [u16; 12] = [2, 3, 3, 3, 3, 4, 4, 4, 5, 5, 6, 7];

@@ -3,7 +3,7 @@ use crate::base::NodeId;
 use crate::scenario::library;
 use crate::sim::plan::{Action, ClockAct, Intervention, Moment, Plan, Setting};
 use crate::sim::traitor::TraitorAct;
-use crate::systems;
+use crate::toolkit as systems;
 
 fn bare(system: &str, servers: u16, mutant: &str) -> Plan {
     let mut plan = Plan::new(system, servers, 1);

@@ -5,7 +5,7 @@ use crate::base::NodeId;
 use crate::base::random::Sequence;
 use crate::contract::run::Run;
 use crate::sim::plan::{Action, Operation};
-use crate::systems::{self, DefaultValue};
+use crate::toolkit::{self as systems, DefaultValue};
 
 /// How often a request or an action is drawn until the system understands it.
 const TRIES: usize = 12;

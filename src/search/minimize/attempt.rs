@@ -4,8 +4,8 @@ use super::super::finding::Finding;
 use super::super::goal::{Goal, GoalMonitor, Reached};
 use super::super::origin::Origin;
 use crate::sim::plan::Plan;
-use crate::systems;
 use crate::timeline::player::{Player, Stepped};
+use crate::toolkit as systems;
 
 /// The number of steps between two looks at the clock: well under a millisecond.
 const STEPS_PER_SLICE: u64 = 200;

@@ -8,7 +8,7 @@ use crate::contract::inspect::OperationView;
 use crate::contract::run::Run;
 use crate::sim::plan::{Action, Cluster, DiskSettings, Generator, Operation, Plan, PlannedOperation};
 use crate::sim::resize::renumbered;
-use crate::systems;
+use crate::toolkit as systems;
 use std::cmp::Ordering;
 
 /// Maximum number of interventions among which all pairs are tried.

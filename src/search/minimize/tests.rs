@@ -8,9 +8,9 @@ use crate::sim::nemesis::{self, Spec};
 use crate::sim::plan::{
     Action, ChannelPatch, ChannelRule, ClockPlan, Cluster, Generator, Intervention, Moment, PlannedAction, Selector, Setting,
 };
-use crate::systems;
 use crate::timeline::player::Player;
 use crate::timeline::predicate::{Count, Predicate};
+use crate::toolkit as systems;
 
 /// The finding of a plan, if it reaches the goal by this time.
 fn replay(plan: &Plan, goal: &Goal, until_us: u64) -> Option<Finding> {

@@ -6,7 +6,7 @@ use crate::contract::run::Run;
 use crate::sim::history::PENDING;
 use crate::sim::plan::{Action, Operation, Plan};
 use crate::sim::trace::NoTrace;
-use crate::systems::{self, DefaultValue, Entry};
+use crate::toolkit::{self as systems, DefaultValue, Entry};
 
 /// The number of events within which an idle cluster must begin an election.
 const IDLE_EVENTS_MAX: u64 = 2_000;

@@ -9,9 +9,9 @@ use crate::search::{End, Finding, Goal, first_plan, on_threads};
 use crate::sim::fault_counts::FaultKind;
 use crate::sim::plan::{Action, Moment, Plan, Setting};
 use crate::sim::trace::{EventKind, NoTrace};
-use crate::systems;
 use crate::timeline::player::{Player, Stepped};
 use crate::timeline::predicate::{Count, Predicate};
+use crate::toolkit as systems;
 
 fn plan(system: &str, mutants: &[&str]) -> Plan {
     let plan = first_plan(system).expect("a system");

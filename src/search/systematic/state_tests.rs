@@ -10,7 +10,7 @@ use crate::search::breadth::Model;
 use crate::search::goal::Goal;
 use crate::search::origin::Origin;
 use crate::sim::plan::{Moment, Operation, Plan, PlannedOperation, Setting};
-use crate::systems::systems;
+use crate::toolkit::systems;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Raise it after changing what a system encodes. Some omissions show only in one walk of eight.
@@ -74,7 +74,7 @@ fn equal_states_have_equal_futures() {
     let walked: BTreeSet<&str> = CASES.iter().map(|case| case.0).collect();
     assert_eq!(
         walked,
-        systems().iter().map(|info| info.id).filter(|id| !crate::systems::runs_programs(id)).collect(),
+        systems().iter().map(|info| info.id).filter(|id| !crate::toolkit::runs_programs(id)).collect(),
         "every system needs a case"
     );
 }

@@ -20,7 +20,7 @@ use crate::base::json::{DecodeError, SAFE_INTEGER_MAX, decode, missing_in, outsi
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::library;
 use crate::sim::plan::{Moment, Plan};
-use crate::systems::corrections::as_of;
+use crate::toolkit::corrections::as_of;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::fmt;

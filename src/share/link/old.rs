@@ -11,9 +11,9 @@ use crate::base::Fingerprint;
 use crate::scenario::diagnostic::nearest;
 use crate::share::saved::SavedRun;
 use crate::sim::plan::{ClockPlan, Cluster, DiskSettings, Intervention, Moment, Network, Plan, PlannedAction, Setting, Workload};
-use crate::systems;
-use crate::systems::corrections::{as_of, respell_keys};
 use crate::timeline::{Config, Session};
+use crate::toolkit as systems;
+use crate::toolkit::corrections::{as_of, respell_keys};
 use serde::Deserialize;
 
 const RELEASED: &str = include_str!("released.jsonl");

@@ -14,7 +14,7 @@ use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
 use crate::sim::World;
 use crate::sim::plan::{Action, Operation};
-use crate::systems::controls::{Command, CommandGroup, Mode, Prefill};
+use crate::toolkit::controls::{Command, CommandGroup, Mode, Prefill};
 use crate::words::{self, Lang};
 
 /// The item of a poison order and of the sample event.

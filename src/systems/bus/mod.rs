@@ -38,16 +38,16 @@ use crate::contract::validate::{OpenError, check_operations};
 use crate::node::{Message as _, TimerName};
 use crate::sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use crate::sim::{Deployment, World};
-use crate::systems::controls::Controls;
-use crate::systems::node_kinds::NodeKinds;
-use crate::systems::registry::Hooks;
-use crate::systems::service::Probe;
-use crate::systems::{DefaultValue, Entry, Number, live};
+use crate::toolkit::controls::Controls;
+use crate::toolkit::node_kinds::NodeKinds;
+use crate::toolkit::registry::Hooks;
+use crate::toolkit::service::Probe;
+use crate::toolkit::{DefaultValue, Entry, Number, live};
 use std::sync::{Arc, OnceLock};
 
 const TOTAL: Number = Number { key: "bus.ask.total", usual: DefaultValue::Is(80) };
 
-pub(super) const HOOKS: Hooks = Hooks {
+pub(crate) const HOOKS: Hooks = Hooks {
     topology: views::cluster::topology,
     cluster: views::cluster::of,
     explanations: explain::explanations,
@@ -92,7 +92,7 @@ pub static ENTRY: Entry = Entry {
     ],
     ..Entry::new("bus", info, live::<EventBus>)
 }
-.with_views(super::view_list![views::flow::VIEW, views::lanes::VIEW, views::saga::VIEW, views::ledger::VIEW]);
+.with_views(crate::toolkit::view_list![views::flow::VIEW, views::lanes::VIEW, views::saga::VIEW, views::ledger::VIEW]);
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.
 const BEHAVIOUR: u32 = 2;

@@ -1,6 +1,6 @@
 //! The playground's controls.
 
-use crate::systems::playground::{Control, Options, Setup, TRAFFIC, Target};
+use crate::toolkit::playground::{Control, Options, Setup, TRAFFIC, Target};
 
 pub(super) static SETUP: Setup = Setup {
     tabs: &[],

@@ -3,7 +3,7 @@
 use super::Clocks;
 use super::core::config::Mode;
 use crate::contract::system::CheckedWorld;
-use crate::systems::decisive::{Decisive, Occurrence, has_reader_acted};
+use crate::toolkit::decisive::{Decisive, Occurrence, has_reader_acted};
 
 pub(super) static EVENTS: &[Decisive] = &[
     Decisive::new("clock.pulled-ahead", "clock.meaning.pulled").when(has_reader_acted),

@@ -44,14 +44,14 @@ use crate::systems::clock::core::rules::{MUTANTS, Rules};
 use crate::systems::clock::core::script::{MessageNumber, Script};
 use crate::systems::clock::core::stamp::Carried;
 use crate::systems::clock::show::{FIELDS, ROLES, describe, describe_node, request_text, response_text};
-use crate::systems::controls::Controls;
-use crate::systems::node_kinds::NodeKinds;
-use crate::systems::registry::Hooks;
-use crate::systems::service::Probe;
-use crate::systems::{Category, Entry, VALUE, live};
+use crate::toolkit::controls::Controls;
+use crate::toolkit::node_kinds::NodeKinds;
+use crate::toolkit::registry::Hooks;
+use crate::toolkit::service::Probe;
+use crate::toolkit::{Category, Entry, VALUE, live};
 use std::sync::{Arc, OnceLock};
 
-pub(super) const HOOKS: Hooks = Hooks {
+pub(crate) const HOOKS: Hooks = Hooks {
     is_refusal: |key| {
         let of_commands =
             ["clock.not-ready", "clock.owns-nothing", "clock.has-share", "clock.no-such-process", "clock.keeps-silent"];
@@ -107,7 +107,7 @@ pub static ENTRY: Entry = Entry {
     numbers: &[("put", &[VALUE]), ("broadcast", &[VALUE])],
     ..Entry::new("clock", info, live::<Clocks>)
 }
-.with_views(super::view_list![
+.with_views(crate::toolkit::view_list![
     views::clocks::VIEW,
     views::intervals::VIEW,
     views::clocks::WALL,
@@ -118,7 +118,7 @@ pub static ENTRY: Entry = Entry {
 /// Version of the behaviour: bumped whenever a pinned fingerprint changes.
 pub const BEHAVIOUR: u32 = 6;
 /// Behavior that differs from earlier versions.
-pub(super) const CORRECTIONS: &[Correction] = &[
+pub(crate) const CORRECTIONS: &[Correction] = &[
     Correction {
         since: 3,
         mutant: None,
@@ -491,7 +491,7 @@ mod tests {
         lonely.cluster.servers = 1;
         let wrong = config(&lonely).unwrap_err();
         assert!(wrong.place == "cluster.servers" && !wrong.hint.is_empty());
-        let range = super::super::open(&plan(&[("samples", 9)])).err().expect("nine are too many");
+        let range = crate::toolkit::open(&plan(&[("samples", 9)])).err().expect("nine are too many");
         assert_eq!((range.place.as_str(), range.hint.as_str()), ("settings.samples", "from 1 to 8"));
     }
 

@@ -2,7 +2,7 @@
 
 use super::given;
 use crate::sim::plan::Plan;
-use crate::systems::playground::{CLOCK, Control, OTHER, Options, Setup, TRAFFIC, Target, set, setting_value};
+use crate::toolkit::playground::{CLOCK, Control, OTHER, Options, Setup, TRAFFIC, Target, set, setting_value};
 
 pub(super) static SETUP: Setup = Setup {
     tabs: &[],

@@ -8,7 +8,7 @@ use super::journal::event_log::EventLog;
 use crate::base::NodeId;
 use crate::contract::system::CheckedWorld;
 use crate::sim::World;
-use crate::systems::service::{Expectation, Phrase, Probe, Quorum, Service, ServiceState};
+use crate::toolkit::service::{Expectation, Phrase, Probe, Quorum, Service, ServiceState};
 
 /// A process is behind if it has heard nothing of another for this many rounds, in each of which everyone sends to everyone.
 const SILENT_ROUNDS: u64 = 2;

@@ -6,7 +6,7 @@ use super::show::request_text;
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
 use crate::sim::history::PENDING;
-use crate::systems::registry::Summary;
+use crate::toolkit::registry::Summary;
 use crate::words::{self, Lang, render};
 
 /// How many lost commands get a sentence each.

@@ -8,7 +8,7 @@ use crate::contract::system::CheckedWorld;
 use crate::sim::World;
 use crate::sim::kernel::Process;
 use crate::sim::plan::Action;
-use crate::systems::board::{BoardSpec, FaultEffect, MainFault};
+use crate::toolkit::board::{BoardSpec, FaultEffect, MainFault};
 use crate::words::Lang;
 
 pub(super) fn spec(run: &dyn Run, _: Lang) -> Option<BoardSpec<'_>> {

@@ -30,14 +30,14 @@ use crate::contract::validate::{OpenError, check_operations};
 use crate::node::{Message as _, TimerName};
 use crate::sim::plan::{Cluster, Generator, Operation, Plan};
 use crate::sim::{Deployment, World};
-use crate::systems::controls::Controls;
-use crate::systems::node_kinds::NodeKinds;
-use crate::systems::registry::Hooks;
-use crate::systems::service::Probe;
-use crate::systems::{Category, DefaultValue, Entry, Number, VALUE, live};
+use crate::toolkit::controls::Controls;
+use crate::toolkit::node_kinds::NodeKinds;
+use crate::toolkit::registry::Hooks;
+use crate::toolkit::service::Probe;
+use crate::toolkit::{Category, DefaultValue, Entry, Number, VALUE, live};
 use std::sync::OnceLock;
 
-pub(super) const HOOKS: Hooks = Hooks {
+pub(crate) const HOOKS: Hooks = Hooks {
     topology: views::cluster::topology,
     cluster: views::cluster::of,
     playground: Some(&playground::SETUP),
@@ -69,7 +69,7 @@ pub static ENTRY: Entry = Entry {
     numbers: &[("put", &[VALUE]), ("veto", &[Number { key: "commit.ask.participant", usual: DefaultValue::Is(1) }])],
     ..Entry::new("commit", info, live::<TwoPhaseCommit>)
 }
-.with_views(super::view_list![views::votes::VIEW]);
+.with_views(crate::toolkit::view_list![views::votes::VIEW]);
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.
 const BEHAVIOUR: u32 = 1;

@@ -3,7 +3,7 @@
 use super::TwoPhaseCommit;
 use super::core::config::COORDINATOR;
 use crate::contract::system::CheckedWorld;
-use crate::systems::service::{Expectation, Probe, Service};
+use crate::toolkit::service::{Expectation, Probe, Service};
 
 pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<TwoPhaseCommit>) -> Service {
     let config = &live.world().deployment().config;

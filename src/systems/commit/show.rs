@@ -14,7 +14,7 @@ use crate::contract::stored::{Item, Stored};
 use crate::contract::system::{CheckedWorld, Description, NodeDisplay};
 use crate::node::Message as _;
 use crate::sim::World;
-use crate::systems::controls::{Fault, Overlay, Phase};
+use crate::toolkit::controls::{Fault, Overlay, Phase};
 use crate::words::{self, Lang};
 
 const COORDINATING: RoleView = RoleView { key: "commit.role.coordinator", letter: 'C', fill: Fill::Outline };

@@ -23,19 +23,20 @@ use crate::judge::Model;
 use crate::node::{Message as _, TimerName};
 use crate::sim::plan::{KEPT_BEHAVIOUR, Plan};
 use crate::sim::traitor::{Lie, LieKind};
-use crate::systems::node_kinds::NodeKinds;
 use crate::systems::pbft::byzantine::core::node::Timer;
 use crate::systems::pbft::byzantine::core::notes as shared_notes;
 use crate::systems::pbft::byzantine::core::signature::Statement;
 use crate::systems::pbft::byzantine::deployment::{self, ProtocolAdapter, Replicas};
 use crate::systems::pbft::byzantine::{checks, show};
-use crate::systems::registry::Hooks;
-use crate::systems::replicated::requests;
-use crate::systems::service::Probe;
-use crate::systems::{Category, Entry, live, raft};
+use crate::systems::raft;
+use crate::toolkit::node_kinds::NodeKinds;
+use crate::toolkit::registry::Hooks;
+use crate::toolkit::replicated::requests;
+use crate::toolkit::service::Probe;
+use crate::toolkit::{Category, Entry, live};
 use std::sync::OnceLock;
 
-pub(super) const HOOKS: Hooks = Hooks {
+pub(crate) const HOOKS: Hooks = Hooks {
     playground: Some(&playground::SETUP),
     decisive: decisive::EVENTS,
     board: board::spec,

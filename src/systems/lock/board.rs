@@ -9,8 +9,8 @@ use crate::contract::system::CheckedWorld;
 use crate::sim::World;
 use crate::sim::kernel::Process;
 use crate::sim::plan::{Action, Operation};
-use crate::systems::board::{BoardSpec, FaultEffect, MainFault, QuickRequest};
-use crate::systems::topology;
+use crate::toolkit::board::{BoardSpec, FaultEffect, MainFault, QuickRequest};
+use crate::toolkit::topology;
 use crate::words::Lang;
 
 /// The value that a holder writes if it has taken the lock without a job.

@@ -6,7 +6,7 @@ use super::core::message::Message;
 use super::core::role::Role;
 use crate::base::NodeId;
 use crate::contract::system::CheckedWorld;
-use crate::systems::decisive::{Decisive, Occurrence};
+use crate::toolkit::decisive::{Decisive, Occurrence};
 
 pub(super) static EVENTS: &[Decisive] = &[
     Decisive::new("lock.asks", "lock.meaning.expired").when(have_keys_expired),

@@ -12,7 +12,7 @@ use crate::systems::lock::core::node::LockNode;
 use crate::systems::lock::core::resource::Resource;
 use crate::systems::lock::core::role::Role;
 use crate::systems::lock::journal::leases::{Leases, Lost};
-use crate::systems::replicated::locks::command::Mode;
+use crate::toolkit::replicated::locks::command::Mode;
 
 #[doc(inline)]
 pub use crate::contract::readings::{Lease, LeaseKind, LeaseRow, LeaseWrite, LeasesView};

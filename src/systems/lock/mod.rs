@@ -43,20 +43,20 @@ use crate::systems::lock::core::notes;
 use crate::systems::lock::core::role::Role;
 use crate::systems::lock::core::rules::{MUTANTS, Rules};
 use crate::systems::lock::show::{FIELDS, ROLES, describe, describe_node, request_text, response_text};
-use crate::systems::node_kinds::NodeKinds;
 use crate::systems::raft::core as raft;
-use crate::systems::registry::Hooks;
-use crate::systems::replicated::locks::command::Mode;
-use crate::systems::replicated::log_grid;
-use crate::systems::service::Probe;
-use crate::systems::{DefaultValue, Entry, Number, VALUE, live};
+use crate::toolkit::node_kinds::NodeKinds;
+use crate::toolkit::registry::Hooks;
+use crate::toolkit::replicated::locks::command::Mode;
+use crate::toolkit::replicated::log_grid;
+use crate::toolkit::service::Probe;
+use crate::toolkit::{DefaultValue, Entry, Number, VALUE, live};
 use std::sync::{Arc, OnceLock};
 
 /// The name of the resource.
 const STORAGE: &str = "Storage";
 const WORK_MS: Number = Number { key: "lock.ask.work", usual: DefaultValue::Is(100) };
 
-pub(super) const HOOKS: Hooks = Hooks {
+pub(crate) const HOOKS: Hooks = Hooks {
     playground: Some(&playground::SETUP),
     decisive: decisive::EVENTS,
     board: board::spec,
@@ -105,12 +105,12 @@ pub static ENTRY: Entry = Entry {
     numbers: &[("write", &[VALUE]), ("use", &[WORK_MS, VALUE]), ("read", &[WORK_MS])],
     ..Entry::new("lock", info, live::<Locks>)
 }
-.with_views(super::view_list![views::leases::VIEW, log_grid::VIEW]);
+.with_views(crate::toolkit::view_list![views::leases::VIEW, log_grid::VIEW]);
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.
 pub const BEHAVIOUR: u32 = 5;
 /// The old rules that links keep. Version 5 keeps none: a holder that never checks its lock also writes after the expiry.
-pub(super) const CORRECTIONS: &[Correction] = &[
+pub(crate) const CORRECTIONS: &[Correction] = &[
     Correction { since: 3, mutant: None, settings: &[("dead_leader_bars", 1)], concerns: |plan| plan.setting("raft") == Some(1) },
     Correction { since: 4, mutant: None, settings: &[(KEPT_BEHAVIOUR, 3)], concerns: Correction::all },
 ];
@@ -403,7 +403,7 @@ mod tests {
     #[test]
     fn bad_settings_are_reported_with_their_position_and_a_hint() {
         let refused =
-            |settings: &[(&str, i64)]| super::super::open(&plan(settings)).err().expect("these settings cannot work together");
+            |settings: &[(&str, i64)]| crate::toolkit::open(&plan(settings)).err().expect("these settings cannot work together");
         for (settings, place) in [
             (&[("ttl_us", 0)][..], "settings.ttl_us"),
             (&[("ttl_us", i64::MAX)], "settings.ttl_us"),

@@ -2,8 +2,8 @@
 
 use crate::base::time::MS;
 use crate::sim::plan::Plan;
-use crate::systems::playground::{Control, Options, Setup, TRAFFIC, Target, is_broken, set, set_broken, setting_value};
 use crate::systems::raft::core as raft;
+use crate::toolkit::playground::{Control, Options, Setup, TRAFFIC, Target, is_broken, set, set_broken, setting_value};
 
 pub(super) static SETUP: Setup = Setup {
     tabs: &[],

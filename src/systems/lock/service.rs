@@ -12,7 +12,7 @@ use crate::base::{NodeId, sorted};
 use crate::contract::system::CheckedWorld;
 use crate::sim::World;
 use crate::systems::raft::service::Leadership;
-use crate::systems::service::{Expectation, Phrase, Probe, Quorum, Route, Service, ServiceState};
+use crate::toolkit::service::{Expectation, Phrase, Probe, Quorum, Route, Service, ServiceState};
 
 pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<Locks>) -> Service {
     let locking = Locking::of(probe, live);

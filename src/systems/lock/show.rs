@@ -19,8 +19,8 @@ use crate::systems::lock::core::resource::Resource;
 use crate::systems::lock::core::role::{Holder, Role};
 use crate::systems::lock::core::session::{Phase, Session};
 use crate::systems::raft::Raft;
-use crate::systems::replicated::locks::command::{DELAY, Mode};
-use crate::systems::replicated::locks::table::Waiter;
+use crate::toolkit::replicated::locks::command::{DELAY, Mode};
+use crate::toolkit::replicated::locks::table::Waiter;
 
 const NODE: RoleView = RoleView { key: "lock.role.node", letter: 'N', fill: Fill::Outline };
 const STORES: RoleView = RoleView { key: "lock.role.locked", letter: 'N', fill: Fill::Half };

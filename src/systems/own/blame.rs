@@ -9,7 +9,7 @@ use crate::base::{EventId, Note};
 use crate::contract::verdict::Verdict;
 use crate::judge::Model;
 use crate::sim::World;
-use crate::systems::programs::Blame;
+use crate::toolkit::programs::Blame;
 use std::rc::Rc;
 
 pub(super) fn blame(world: &World<Own>, observer: &Observer, verdict: &Verdict) -> Blame {

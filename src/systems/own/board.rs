@@ -2,7 +2,7 @@
 
 use super::Own;
 use crate::contract::run::Run;
-use crate::systems::board::BoardSpec;
+use crate::toolkit::board::BoardSpec;
 use crate::words::Lang;
 
 pub(super) fn spec(run: &dyn Run, _: Lang) -> Option<BoardSpec<'_>> {

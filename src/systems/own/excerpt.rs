@@ -4,7 +4,7 @@ use super::core::message::Message;
 use super::core::raw::parts;
 use crate::base::sorted;
 use crate::drawing::text::abridged;
-use crate::systems::programs::ShownField;
+use crate::toolkit::programs::ShownField;
 
 /// The members of a body that are no part of its content.
 const ENVELOPE: [&str; 3] = ["type", "msg_id", "in_reply_to"];

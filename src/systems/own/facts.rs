@@ -12,7 +12,7 @@ use crate::contract::system::CheckedWorld;
 use crate::contract::verdict::Verdict;
 use crate::sim::World;
 use crate::sim::trace::Event;
-use crate::systems::programs::{Blame, Cause, FailureStory, Halt, Listed, Lost, Printed, ProgramFacts, SentMessage, ShownField};
+use crate::toolkit::programs::{Blame, Cause, FailureStory, Halt, Listed, Lost, Printed, ProgramFacts, SentMessage, ShownField};
 use crate::words::{Lang, Names};
 use ref_cast::RefCast;
 use std::rc::Rc;

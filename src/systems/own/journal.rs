@@ -12,7 +12,7 @@ use crate::base::{EventId, NodeId, Place};
 use crate::contract::checker::Checker;
 use crate::sim::World;
 use crate::sim::trace::{Event, EventKind};
-use crate::systems::programs::{Halt, Lost, Printed, SentMessage};
+use crate::toolkit::programs::{Halt, Lost, Printed, SentMessage};
 use litemap::LiteMap;
 use std::rc::Rc;
 

@@ -16,7 +16,7 @@ use crate::judge;
 use crate::node::Outcome;
 use crate::sim::World;
 use crate::sim::trace::Event;
-use crate::systems::programs::Listed;
+use crate::toolkit::programs::Listed;
 use crate::words::{self, Lang};
 
 /// The properties that all workloads have.

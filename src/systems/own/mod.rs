@@ -70,18 +70,18 @@ use crate::judge::{Isolation, Model};
 use crate::node::{Message as _, TimerName};
 use crate::sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use crate::sim::{Deployment, World};
-use crate::systems::controls::Controls;
-use crate::systems::node_kinds::NodeKinds;
-use crate::systems::registry::Hooks;
-use crate::systems::service::Probe;
-use crate::systems::{Category, Entry, live};
+use crate::toolkit::controls::Controls;
+use crate::toolkit::node_kinds::NodeKinds;
+use crate::toolkit::registry::Hooks;
+use crate::toolkit::service::Probe;
+use crate::toolkit::{Category, Entry, live};
 use std::cell::RefCell;
 use std::rc::Rc;
 use std::sync::OnceLock;
 
-pub(super) const ID: &str = "own";
+pub(crate) const ID: &str = "own";
 
-pub(super) const HOOKS: Hooks = Hooks {
+pub(crate) const HOOKS: Hooks = Hooks {
     program_facts: facts::of,
     log_ends: logs::ends,
     board: board::spec,

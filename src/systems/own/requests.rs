@@ -14,8 +14,8 @@ use crate::contract::run::Run;
 use crate::contract::settings::{self, SettingOf, setting};
 use crate::contract::system::CheckedWorld;
 use crate::sim::plan::{Generator, Operation, Plan};
-use crate::systems::controls::{Mode, Prefill};
-use crate::systems::{DefaultValue, Number, VALUE};
+use crate::toolkit::controls::{Mode, Prefill};
+use crate::toolkit::{DefaultValue, Number, VALUE};
 
 /// The verbs of all workloads.
 pub(super) const VERBS: &[&str] =

@@ -3,7 +3,7 @@
 use super::Own;
 use crate::base::time::SECOND;
 use crate::contract::system::CheckedWorld;
-use crate::systems::service::{Expectation, Probe, Quorum, Service};
+use crate::toolkit::service::{Expectation, Probe, Quorum, Service};
 
 pub(super) fn judge(probe: &Probe<'_>, _: &CheckedWorld<Own>) -> Service {
     let expectation = Expectation::within(probe, 12, SECOND);

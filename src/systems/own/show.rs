@@ -12,7 +12,7 @@ use crate::contract::inspect::{FieldKind, FieldValue, Fill, RoleView, field};
 use crate::contract::run::Run;
 use crate::contract::system::{CheckedWorld, Description, NodeDisplay};
 use crate::sim::World;
-use crate::systems::controls::{Overlay, Phase};
+use crate::toolkit::controls::{Overlay, Phase};
 use crate::words::{self, Lang, MESSAGE_TYPE};
 
 pub(super) const SERVER: RoleView = RoleView { key: "own.role.server", letter: ' ', fill: Fill::Outline };

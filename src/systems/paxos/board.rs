@@ -2,8 +2,8 @@
 
 use super::Paxos;
 use crate::contract::run::Run;
-use crate::systems::board::{BoardSpec, MainFault, QuickRequest};
-use crate::systems::mode_of;
+use crate::toolkit::board::{BoardSpec, MainFault, QuickRequest};
+use crate::toolkit::mode_of;
 use crate::words::Lang;
 
 pub(super) fn spec(run: &dyn Run, _: Lang) -> Option<BoardSpec<'_>> {

@@ -12,7 +12,7 @@ use crate::contract::stored::{AcknowledgedWrite, Item, Stored};
 use crate::sim::World;
 use crate::sim::kernel::Process;
 use crate::systems::raft::stored::{SEARCHED, acknowledged_in, list_value, write};
-use crate::systems::replicated::command::Command;
+use crate::toolkit::replicated::command::Command;
 
 /// Only this many of the newest slots are read for a summary, so a long log costs no more than a short one.
 const RECENT: u64 = 32;

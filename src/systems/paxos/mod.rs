@@ -36,16 +36,16 @@ use crate::judge::Model;
 use crate::node::{Message as _, TimerName};
 use crate::sim::plan::{Cluster, Generator, Operation, Plan};
 use crate::sim::{Deployment, World};
-use crate::systems::node_kinds::NodeKinds;
 use crate::systems::raft::{self, Raft};
-use crate::systems::registry::Hooks;
-use crate::systems::replicated::log_grid;
-use crate::systems::service::Probe;
-use crate::systems::timeouts::{self, Configs};
-use crate::systems::{Category, Entry, live};
+use crate::toolkit::node_kinds::NodeKinds;
+use crate::toolkit::registry::Hooks;
+use crate::toolkit::replicated::log_grid;
+use crate::toolkit::service::Probe;
+use crate::toolkit::timeouts::{self, Configs};
+use crate::toolkit::{Category, Entry, live};
 use std::sync::{Arc, OnceLock};
 
-pub(super) const HOOKS: Hooks = Hooks {
+pub(crate) const HOOKS: Hooks = Hooks {
     topology: views::cluster::topology,
     cluster: views::cluster::of,
     playground: Some(&playground::SETUP),
@@ -79,11 +79,11 @@ pub static ENTRY: Entry = Entry {
     shelf: Category { id: "paxos", broken_rules: true },
     template: "paxos/one-value",
     usual_verb: "put",
-    numbers: super::replicated::requests::NUMBERS,
+    numbers: crate::toolkit::replicated::requests::NUMBERS,
     ..Entry::new("paxos", info, live::<Paxos>)
 }
 .with_views(
-    super::view_list![views::BALLOTS, views::lanes::VIEW, log_grid::SLOTS_VIEW, views::SLOTS; ("slots:raft", views::draw_raft)],
+    crate::toolkit::view_list![views::BALLOTS, views::lanes::VIEW, log_grid::SLOTS_VIEW, views::SLOTS; ("slots:raft", views::draw_raft)],
 );
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.

@@ -7,8 +7,8 @@ use crate::base::random::Sequence;
 use crate::contract::keys;
 use crate::sim::plan::{Cluster, Generator, Operation};
 use crate::systems::raft::core as raft;
-use crate::systems::replicated::requests;
-use crate::systems::replicated::text::{answer_text, op_text};
+use crate::toolkit::replicated::requests;
+use crate::toolkit::replicated::text::{answer_text, op_text};
 
 const PROPOSE: &str = "propose";
 

@@ -6,7 +6,7 @@ use crate::base::{NodeId, sorted};
 use crate::contract::system::CheckedWorld;
 use crate::sim::World;
 use crate::systems::raft::service::{FIRST_ELECTION_TIMEOUTS, search};
-use crate::systems::service::{Expectation, Phrase, Probe, Quorum, Route, Service};
+use crate::toolkit::service::{Expectation, Phrase, Probe, Quorum, Route, Service};
 
 pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<Paxos>) -> Service {
     let config = &live.world().deployment().config;

@@ -7,7 +7,7 @@ use crate::contract::settings::{self, HOUR_US, OneOf, SettingOf, setting};
 use crate::contract::validate::OpenError;
 use crate::sim::plan::Plan;
 use crate::systems::raft::core as raft;
-use crate::systems::replicated::quorum::majority;
+use crate::toolkit::replicated::quorum::majority;
 use std::sync::Arc;
 
 /// The greatest quorum size that can be named. Larger clusters use majorities.

@@ -16,7 +16,7 @@ use crate::contract::system::{Description, NodeDisplay};
 use crate::node::TimerName;
 use crate::sim::World;
 use crate::systems::raft;
-use crate::systems::replicated::text::{label_of, store_text};
+use crate::toolkit::replicated::text::{label_of, store_text};
 
 const PROPOSER: RoleView = RoleView { key: "paxos.role.proposer", letter: 'P', fill: Fill::Solid };
 const ACCEPTOR: RoleView = RoleView { key: "paxos.role.acceptor", letter: 'A', fill: Fill::Outline };

@@ -2,7 +2,7 @@
 
 use super::Pbft;
 use crate::contract::run::Run;
-use crate::systems::board::{BoardSpec, MainFault};
+use crate::toolkit::board::{BoardSpec, MainFault};
 use crate::words::Lang;
 
 pub(super) fn spec(run: &dyn Run, _: Lang) -> Option<BoardSpec<'_>> {

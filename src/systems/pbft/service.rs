@@ -2,7 +2,7 @@
 
 use super::Pbft;
 use crate::contract::system::CheckedWorld;
-use crate::systems::service::{Expectation, Probe, Quorum, Service, ViewLeader};
+use crate::toolkit::service::{Expectation, Probe, Quorum, Service, ViewLeader};
 
 pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<Pbft>) -> Service {
     let config = &live.world().deployment().config;

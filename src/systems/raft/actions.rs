@@ -5,7 +5,7 @@
 use super::core::{Admin, Change, MAX_CHANGING_SERVERS};
 use crate::base::NodeId;
 use crate::sim::plan::Cluster;
-use crate::systems::replicated::quorum::NodeSet;
+use crate::toolkit::replicated::quorum::NodeSet;
 
 pub(super) const VERBS: &[&str] =
     &["add-server", "add-learner", "remove-server", "replace-server", "set-voters", "transfer-leadership", "take-snapshot"];

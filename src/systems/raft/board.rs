@@ -3,7 +3,7 @@
 use super::{Raft, split_vote};
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
-use crate::systems::board::{BoardSpec, MainFault};
+use crate::toolkit::board::{BoardSpec, MainFault};
 use crate::words::Lang;
 
 pub(super) fn spec(run: &dyn Run, _: Lang) -> Option<BoardSpec<'_>> {

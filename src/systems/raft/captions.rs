@@ -7,9 +7,9 @@ use crate::base::{NodeId, Note, OpId};
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
 use crate::sim::trace::Event;
-use crate::systems::replicated::command::Command;
-use crate::systems::replicated::machine::Op;
-use crate::systems::replicated::text::assignment;
+use crate::toolkit::replicated::command::Command;
+use crate::toolkit::replicated::machine::Op;
+use crate::toolkit::replicated::text::assignment;
 use crate::words::render::Arg;
 use crate::words::{CaptionFacts, Lang};
 
@@ -35,7 +35,7 @@ pub(super) fn facts(run: &dyn Run, event: &Event, note: &Note, _: Lang) -> Optio
 }
 
 /// The request that a client sends again or gives up in this note.
-pub(in crate::systems) fn unanswered_request(event: &Event, note: &Note) -> Option<OpId> {
+pub(crate) fn unanswered_request(event: &Event, note: &Note) -> Option<OpId> {
     if ![notes::CLIENT_RETRIES.key, notes::CLIENT_GIVES_UP.key].contains(&note.kind.key) {
         return None;
     }
@@ -43,11 +43,11 @@ pub(in crate::systems) fn unanswered_request(event: &Event, note: &Note) -> Opti
     Some(OpId { client: event.node()?, n: note.args[seq] as u32 })
 }
 
-pub(in crate::systems) fn of_write(op: &Op) -> Option<CaptionFacts> {
+pub(crate) fn of_write(op: &Op) -> Option<CaptionFacts> {
     Some(CaptionFacts { form: "write", args: vec![("write", assignment(op)?.into())] })
 }
 
-pub(in crate::systems) fn of_command(command: Command) -> Option<CaptionFacts> {
+pub(crate) fn of_command(command: Command) -> Option<CaptionFacts> {
     if command == Command::Noop {
         return Some(CaptionFacts { form: "no-op", args: Vec::new() });
     }

@@ -7,8 +7,8 @@ use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
 use crate::sim::plan::{Action, Cluster, Plan};
 use crate::sim::resize::{resized, with_idle_server};
-use crate::systems::controls::{Command, CommandGroup};
-use crate::systems::playground::{set_in, setting_value};
+use crate::toolkit::controls::{Command, CommandGroup};
+use crate::toolkit::playground::{set_in, setting_value};
 use crate::words::{self, Lang};
 
 const SPARE_SERVERS: &str = "spare_servers";

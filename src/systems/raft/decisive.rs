@@ -2,7 +2,7 @@
 
 use super::{Raft, members};
 use crate::contract::system::CheckedWorld;
-use crate::systems::decisive::{Decisive, Occurrence};
+use crate::toolkit::decisive::{Decisive, Occurrence};
 
 /// The number of latest operations among which a newer write is searched.
 const OPERATIONS_MAX: usize = 16;

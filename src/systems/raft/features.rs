@@ -8,8 +8,8 @@ use super::{Raft, members};
 use crate::base::NodeId;
 use crate::contract::inspect::{Field, FieldKind, FieldValue, Fill, RoleView, field, int};
 use crate::sim::World;
-use crate::systems::replicated::log_grid::Installation;
-use crate::systems::replicated::quorum::NodeSet;
+use crate::toolkit::replicated::log_grid::Installation;
+use crate::toolkit::replicated::quorum::NodeSet;
 
 const LEARNER: RoleView = RoleView { key: "raft.role.learner", letter: 'E', fill: Fill::Outline };
 const SPARE: RoleView = RoleView { key: "raft.role.spare", letter: 'N', fill: Fill::Outline };

@@ -2,7 +2,7 @@
 
 mod actions;
 mod board;
-pub(super) mod captions;
+pub(crate) mod captions;
 #[doc(hidden)]
 pub mod checks;
 mod controls;
@@ -16,11 +16,11 @@ mod members;
 mod playground;
 mod remarks;
 mod requirements;
-pub(super) mod service;
-pub(super) mod show;
+pub(crate) mod service;
+pub(crate) mod show;
 mod split_vote;
-pub(super) mod stored;
-pub(super) mod tolerance;
+pub(crate) mod stored;
+pub(crate) mod tolerance;
 mod views;
 
 use self::given::logs::GivenLogs;
@@ -42,24 +42,24 @@ use crate::node::{Message as _, TimerName};
 use crate::sim::plan::{Action, Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use crate::sim::traitor::Lie;
 use crate::sim::{Deployment, World};
-use crate::systems::controls::Controls;
-use crate::systems::node_kinds::NodeKinds;
 use crate::systems::raft::checks::{PROPERTIES, RaftChecks};
 use crate::systems::raft::core::{
     Client, Config, MAX_CHANGING_SERVERS, MUTANTS, Message, Node, Reads, Record, Request, Rules, Server, Timer, notes,
 };
-use crate::systems::registry::Hooks;
-use crate::systems::replicated::calls;
-use crate::systems::replicated::machine::{self, ApplyResult};
-use crate::systems::replicated::quorum::NodeSet;
-use crate::systems::replicated::requests::{self, VERBS};
-use crate::systems::replicated::text::{answer_text, op_text};
-use crate::systems::service::Probe;
-use crate::systems::timeouts::{self, Configs};
-use crate::systems::{Category, Entry, live};
+use crate::toolkit::controls::Controls;
+use crate::toolkit::node_kinds::NodeKinds;
+use crate::toolkit::registry::Hooks;
+use crate::toolkit::replicated::calls;
+use crate::toolkit::replicated::machine::{self, ApplyResult};
+use crate::toolkit::replicated::quorum::NodeSet;
+use crate::toolkit::replicated::requests::{self, VERBS};
+use crate::toolkit::replicated::text::{answer_text, op_text};
+use crate::toolkit::service::Probe;
+use crate::toolkit::timeouts::{self, Configs};
+use crate::toolkit::{Category, Entry, live};
 use std::sync::{Arc, OnceLock};
 
-pub(super) const HOOKS: Hooks = Hooks {
+pub(crate) const HOOKS: Hooks = Hooks {
     is_refusal: |key| key.starts_with("raft.refuses-"),
     majorities: majorities::of,
     live_logs: views::log::live::of,
@@ -114,12 +114,12 @@ pub static ENTRY: Entry = Entry {
     numbers: requests::NUMBERS,
     ..Entry::new("raft", info, live::<Raft>)
 }
-.with_views(super::view_list![views::log::VIEW, views::lanes::LANES, views::lanes::MEMBERS, views::snapshot::VIEW]);
+.with_views(crate::toolkit::view_list![views::log::VIEW, views::lanes::LANES, views::lanes::MEMBERS, views::snapshot::VIEW]);
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.
 pub const BEHAVIOUR: u32 = 4;
 /// The old rules that links keep. Version 4 keeps none: it times catch-up rounds, aborts slow changes and drops overdue reads.
-pub(super) const CORRECTIONS: &[Correction] = &[
+pub(crate) const CORRECTIONS: &[Correction] = &[
     Correction { since: 2, mutant: Some("dead_leader_bars"), settings: &[], concerns: Correction::all },
     Correction { since: 3, mutant: None, settings: &[(KEPT_BEHAVIOUR, 2)], concerns: has_requests_beside_a_generator },
 ];

@@ -1,7 +1,7 @@
 //! The playground's controls.
 
 use crate::sim::plan::Plan;
-use crate::systems::playground::{Control, Options, Setup, TRAFFIC, Target, set, setting_value};
+use crate::toolkit::playground::{Control, Options, Setup, TRAFFIC, Target, set, setting_value};
 
 pub(super) static SETUP: Setup = Setup {
     tabs: &["cluster", "log", "space-time"],

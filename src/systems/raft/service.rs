@@ -4,12 +4,12 @@ use super::core::{Client, Server};
 use super::{Raft, members};
 use crate::base::NodeId;
 use crate::contract::system::CheckedWorld;
-use crate::systems::replicated::quorum::NodeSet;
-use crate::systems::replicated::text::assignment;
-use crate::systems::service::{Expectation, Phrase, Probe, Quorum, Route, Service};
+use crate::toolkit::replicated::quorum::NodeSet;
+use crate::toolkit::replicated::text::assignment;
+use crate::toolkit::service::{Expectation, Phrase, Probe, Quorum, Route, Service};
 
 /// The number of election timeouts for which a new cluster is not yet expected to have a leader.
-pub(in crate::systems) const FIRST_ELECTION_TIMEOUTS: u64 = 5;
+pub(crate) const FIRST_ELECTION_TIMEOUTS: u64 = 5;
 
 pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<Raft>) -> Service {
     let world = live.world();
@@ -30,7 +30,7 @@ pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<Raft>) -> Service {
 }
 
 /// A new leader does not end a client's outage while the client still turns to a server that cannot answer.
-pub(in crate::systems) fn search(probe: &Probe<'_>, client: &Client, leader: NodeId) -> Option<Phrase> {
+pub(crate) fn search(probe: &Probe<'_>, client: &Client, leader: NodeId) -> Option<Phrase> {
     let asked = match client.outstanding() {
         Some(request) => [Some(request.server), request.silent],
         None => [probe.pause_us().map(|_| client.leader_guess()), None],
@@ -47,16 +47,16 @@ fn retry(client: &Client, leader: NodeId) -> Option<Phrase> {
 }
 
 /// The leader of a group of Raft servers, as an onlooker sees it.
-pub(in crate::systems) struct Leadership<'a> {
+pub(crate) struct Leadership<'a> {
     /// By node.
     servers: Vec<&'a Server>,
     /// The running leader of the highest term that reaches a majority.
-    pub(in crate::systems) leader: Option<&'a Server>,
+    pub(crate) leader: Option<&'a Server>,
     quorum: Quorum,
 }
 
 impl<'a> Leadership<'a> {
-    pub(in crate::systems) fn of(probe: &Probe<'_>, servers: Vec<&'a Server>) -> Leadership<'a> {
+    pub(crate) fn of(probe: &Probe<'_>, servers: Vec<&'a Server>) -> Leadership<'a> {
         let leader = servers.iter().copied().filter(|server| can_commit(probe, server)).max_by_key(|server| server.term());
         let informed = servers.iter().copied().max_by_key(|server| (server.log().last_term(), server.log().last_index()));
         let voters = leader.or(informed).map(|server| server.voters().iter().collect());
@@ -67,7 +67,7 @@ impl<'a> Leadership<'a> {
         Leadership { servers, leader, quorum }
     }
 
-    pub(in crate::systems) fn shortage(&self, probe: &Probe<'_>) -> Option<Phrase> {
+    pub(crate) fn shortage(&self, probe: &Probe<'_>) -> Option<Phrase> {
         self.quorum.shortage(probe).or_else(|| self.vacancy(probe))
     }
 
@@ -78,7 +78,7 @@ impl<'a> Leadership<'a> {
     }
 
     /// Why a client's command cannot be committed now.
-    pub(in crate::systems) fn obstacle(&self, probe: &Probe<'_>, client: NodeId) -> Option<Phrase> {
+    pub(crate) fn obstacle(&self, probe: &Probe<'_>, client: NodeId) -> Option<Phrase> {
         if self.leader.is_some_and(|leader| probe.reaches(client, leader.id())) {
             return None;
         }

@@ -12,8 +12,8 @@ use crate::contract::system::{Description, NodeDisplay};
 use crate::node::TimerName;
 use crate::sim::kernel::Process;
 use crate::sim::{Deployment, World};
-use crate::systems::replicated::quorum::NodeSet;
-use crate::systems::replicated::text::{answer_text, label_of, op_text, store_text};
+use crate::toolkit::replicated::quorum::NodeSet;
+use crate::toolkit::replicated::text::{answer_text, label_of, op_text, store_text};
 
 fn server(node: &Node) -> Option<&Server> {
     match node {
@@ -26,13 +26,13 @@ const FOLLOWER: RoleView = RoleView { key: "raft.role.follower", letter: 'F', fi
 const PRE_CANDIDATE: RoleView = RoleView { key: "raft.role.pre-candidate", letter: 'P', fill: Fill::Half };
 const CANDIDATE: RoleView = RoleView { key: "raft.role.candidate", letter: 'C', fill: Fill::Half };
 pub(super) const LEADER: RoleView = RoleView { key: "raft.role.leader", letter: 'L', fill: Fill::Solid };
-pub(in crate::systems) const CLIENT: RoleView = RoleView { key: "raft.role.client", letter: ' ', fill: Fill::Outline };
+pub(crate) const CLIENT: RoleView = RoleView { key: "raft.role.client", letter: ' ', fill: Fill::Outline };
 
 /// Roles of servers.
-pub(in crate::systems) const SERVER_ROLES: &[RoleView] = &[FOLLOWER, PRE_CANDIDATE, CANDIDATE, LEADER];
+pub(crate) const SERVER_ROLES: &[RoleView] = &[FOLLOWER, PRE_CANDIDATE, CANDIDATE, LEADER];
 
 /// Fields of servers, see [`SystemInfo::fields`].
-pub(in crate::systems) const SERVER_FIELDS: &[(&str, FieldKind)] = &[
+pub(crate) const SERVER_FIELDS: &[(&str, FieldKind)] = &[
     ("epoch", FieldKind::Int),
     ("last", FieldKind::Int),
     ("committed", FieldKind::Int),
@@ -52,7 +52,7 @@ pub(in crate::systems) const SERVER_FIELDS: &[(&str, FieldKind)] = &[
     ("raft.field.votes", FieldKind::Nodes),
 ];
 /// Fields of clients, and of servers that keep a store.
-pub(in crate::systems) const CLIENT_AND_STORE_FIELDS: &[(&str, FieldKind)] = &[
+pub(crate) const CLIENT_AND_STORE_FIELDS: &[(&str, FieldKind)] = &[
     ("raft.field.store", FieldKind::Data),
     ("raft.field.leader-guess", FieldKind::Node),
     ("raft.field.queue", FieldKind::Int),
@@ -90,7 +90,7 @@ fn sketch_server(server: &Server, conflict: Option<u64>) -> NodeDisplay {
     }
 }
 
-pub(in crate::systems) fn describe_server(server: &Server, conflict: Option<u64>) -> NodeDisplay {
+pub(crate) fn describe_server(server: &Server, conflict: Option<u64>) -> NodeDisplay {
     let int = |value: u64| FieldValue::Int(value as i64);
     let log = server.log();
     let mut fields = vec![
@@ -120,7 +120,7 @@ pub(in crate::systems) fn describe_server(server: &Server, conflict: Option<u64>
     NodeDisplay { fields, peers, ..sketch_server(server, conflict) }
 }
 
-pub(in crate::systems) fn describe_client(client: &Client) -> NodeDisplay {
+pub(crate) fn describe_client(client: &Client) -> NodeDisplay {
     let outstanding = client.outstanding();
     let mut fields = vec![
         field("raft.field.leader-guess", FieldValue::Node(Some(client.leader_guess()))),
@@ -146,7 +146,7 @@ pub(in crate::systems) fn describe_client(client: &Client) -> NodeDisplay {
 
 /// Whether a server's log has every entry that was ever committed, and so every acknowledged write. `None` if the checkers cannot
 /// tell.
-pub(in crate::systems) fn has_committed<D: Deployment>(world: &World<D>, checks: &RaftChecks, server: &Server) -> Option<Field> {
+pub(crate) fn has_committed<D: Deployment>(world: &World<D>, checks: &RaftChecks, server: &Server) -> Option<Field> {
     let has = checks.has_committed(world.kernel().executed(), server.log())?;
     Some(field("raft.field.has-committed", FieldValue::Bool(has)))
 }
@@ -199,7 +199,7 @@ fn first_difference(a: &Log, b: &Log) -> Option<u64> {
 }
 
 /// Entries `first..=last` of a server's log, as far as they exist, by themselves.
-pub(in crate::systems) fn entries_of(server: &Server, first: u64, last: u64) -> Vec<EntryView> {
+pub(crate) fn entries_of(server: &Server, first: u64, last: u64) -> Vec<EntryView> {
     let view = |index: u64| {
         let entry = server.log().get(index)?;
         Some(EntryView {
@@ -298,7 +298,7 @@ pub(super) fn checked_fields(world: &World<Raft>, checks: &RaftChecks, node: Nod
     has_committed.into_iter().chain(features::write_pause(world, checks, node)).collect()
 }
 
-pub(in crate::systems) fn describe_sketch(message: &Message) -> Description {
+pub(crate) fn describe_sketch(message: &Message) -> Description {
     let (answer, faint) = match message {
         Message::RequestVoteResponse { granted, .. } => (Some(*granted), false),
         Message::AppendEntries { entries, .. } => (None, entries.is_empty()),
@@ -352,7 +352,7 @@ pub(super) fn last_write(world: &World<Raft>, node: NodeId) -> Option<Vec<NodeId
     Some(writer.membership().all_voters().iter().filter(|node| server(world.core(*node)).is_some_and(keeps)).collect())
 }
 
-pub(in crate::systems) fn describe(message: &Message) -> Description {
+pub(crate) fn describe(message: &Message) -> Description {
     let int = |value: u64| FieldValue::Int(value as i64);
     let mut described = describe_sketch(message);
     let mut add = |key, value| described.fields.push(field(key, value));

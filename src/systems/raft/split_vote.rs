@@ -12,7 +12,7 @@ use crate::sim::World;
 use crate::sim::kernel::{Process, timer_item};
 use crate::sim::plan::Action;
 use crate::sim::trace::{EventKind, NoTrace};
-use crate::systems::board::Demonstration;
+use crate::toolkit::board::Demonstration;
 
 /// The number of actions can grow with the square of the number of servers.
 const SERVERS_MAX: u16 = 15;

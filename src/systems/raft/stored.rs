@@ -8,14 +8,14 @@ use crate::contract::stored::{AcknowledgedWrite, Item, Stored};
 use crate::node::Outcome;
 use crate::sim::World;
 use crate::sim::history::History;
-use crate::systems::replicated::kv::{Op, Store};
-use crate::systems::replicated::machine;
-use crate::systems::replicated::text::op_text;
+use crate::toolkit::replicated::kv::{Op, Store};
+use crate::toolkit::replicated::machine;
+use crate::toolkit::replicated::text::op_text;
 
 /// Only this many of the newest entries are read, so a long log costs no more than a short one.
 const RECENT: u64 = 32;
 /// The number of entries that are searched for an acknowledged write. Many clients can append more than [`RECENT`] after it.
-pub(in crate::systems) const SEARCHED: u64 = 256;
+pub(crate) const SEARCHED: u64 = 256;
 
 pub(super) fn of(server: &Server) -> Stored {
     let Some(store) = server.store() else { return Stored::default() };
@@ -52,7 +52,7 @@ pub(super) fn last_acknowledged(world: &World<Raft>, node: NodeId, server: Optio
 
 /// The last acknowledged write of a history whose requests carry the operations that `op_of` finds. A leader passes `has_request`,
 /// which searches its log.
-pub(in crate::systems) fn acknowledged_in<Q: Clone, A: Clone>(
+pub(crate) fn acknowledged_in<Q: Clone, A: Clone>(
     history: &History<Q, A>,
     node: NodeId,
     op_of: fn(&Q) -> Option<machine::Op>,
@@ -101,7 +101,7 @@ fn has_request(server: &Server, request: OpId) -> Option<bool> {
 }
 
 /// What an operation writes; `None` for a read.
-pub(in crate::systems) fn write(op: Op, store: &Store) -> Option<Item> {
+pub(crate) fn write(op: Op, store: &Store) -> Option<Item> {
     let text = match op {
         Op::Get(_) | Op::Sum(_) | Op::Members(_) => return None,
         Op::Delete(key) => return Some(Item { deleted: true, ..Item::new(key.0, store.get(key).map(|list| list_value(&list))) }),
@@ -114,7 +114,7 @@ pub(in crate::systems) fn write(op: Op, store: &Store) -> Option<Item> {
 }
 
 /// A list of numbers; only the end of a long one.
-pub(in crate::systems) fn list_value(list: &[u64]) -> FieldValue {
+pub(crate) fn list_value(list: &[u64]) -> FieldValue {
     FieldValue::Data(match list {
         [_, _, _, .., last] => format!("… {last}"),
         _ => list.iter().map(u64::to_string).collect::<Vec<_>>().join(" "),

@@ -38,18 +38,19 @@ use crate::node::{Message as _, TimerName};
 use crate::sim::links::Distances;
 use crate::sim::plan::{Cluster, Generator, Operation, Plan};
 use crate::sim::{Deployment, World};
-use crate::systems::node_kinds::NodeKinds;
-use crate::systems::registry::Hooks;
-use crate::systems::replicated::kv::KvResult;
-use crate::systems::replicated::text::answer_text;
 use crate::systems::router::core::config::Config as Routing;
 use crate::systems::router::core::message::Record as RoutingRecord;
-use crate::systems::service::Probe;
-use crate::systems::{DefaultValue, Entry, Number, VALUE, live, raft, router};
+use crate::systems::{raft, router};
+use crate::toolkit::node_kinds::NodeKinds;
+use crate::toolkit::registry::Hooks;
+use crate::toolkit::replicated::kv::KvResult;
+use crate::toolkit::replicated::text::answer_text;
+use crate::toolkit::service::Probe;
+use crate::toolkit::{DefaultValue, Entry, Number, VALUE, live};
 use std::sync::{Arc, OnceLock};
 
 // Its settings name the router's places.
-pub(super) const HOOKS: Hooks = Hooks {
+pub(crate) const HOOKS: Hooks = Hooks {
     topology: views::cluster::topology,
     cluster: views::cluster::of,
     is_refusal: |key| matches!(key, "region.is-writer" | "region.has-lost-disk"),
@@ -81,7 +82,7 @@ pub static ENTRY: Entry = Entry {
     numbers: &[("put", &[VALUE]), ("book", &[VALUE]), ("cas", &[EXPECTED, VALUE]), ("add", &[AMOUNT])],
     ..Entry::new("region", info, live::<GlobalTable>)
 }
-.with_views(super::view_list![views::map::VIEW, views::replicas::VIEW, views::lanes::VIEW]);
+.with_views(crate::toolkit::view_list![views::map::VIEW, views::replicas::VIEW, views::lanes::VIEW]);
 
 const EXPECTED: Number = Number { key: "region.ask.expected", usual: DefaultValue::Last };
 const AMOUNT: Number = Number { key: "store.ask.amount", usual: DefaultValue::Is(1) };

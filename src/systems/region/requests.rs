@@ -8,9 +8,9 @@ use crate::contract::consistency::Meaning;
 use crate::contract::keys;
 use crate::judge::{Call, Value};
 use crate::sim::plan::{Generator, Operation};
-use crate::systems::replicated::kv::{Key, KvResult, Op};
-use crate::systems::replicated::{calls, text};
 use crate::systems::router::core::places::PLACES;
+use crate::toolkit::replicated::kv::{Key, KvResult, Op};
+use crate::toolkit::replicated::{calls, text};
 
 /// The verbs. `book` writes a value only if the key has none.
 pub(super) const VERBS: &[&str] = &["get", "put", "delete", "book", "cas", "add", "sum"];

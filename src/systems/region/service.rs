@@ -6,7 +6,7 @@ use super::core::node::Node;
 use crate::base::NodeId;
 use crate::contract::system::CheckedWorld;
 use crate::sim::World;
-use crate::systems::service::{Expectation, Phrase, Probe, Quorum, Route, Service};
+use crate::toolkit::service::{Expectation, Phrase, Probe, Quorum, Route, Service};
 
 pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<GlobalTable>) -> Service {
     let world = live.world();

@@ -40,8 +40,6 @@ use crate::sim::links::Distances;
 use crate::sim::naming::NodeNames;
 use crate::sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use crate::sim::{Deployment, World};
-use crate::systems::node_kinds::NodeKinds;
-use crate::systems::registry::Hooks;
 use crate::systems::router::checks::{PROPERTIES, RouterChecks};
 use crate::systems::router::core::config::Config;
 use crate::systems::router::core::message::{Message, Order, Record, Request, Response, Timer};
@@ -50,11 +48,13 @@ use crate::systems::router::core::places::{self, PLACES};
 use crate::systems::router::core::role::Role;
 use crate::systems::router::core::rules::MUTANTS;
 use crate::systems::router::show::{FIELDS, ROLES, checked, describe, describe_node, request_text, response_text};
-use crate::systems::service::Probe;
-use crate::systems::{DefaultValue, Entry, Number, live};
+use crate::toolkit::node_kinds::NodeKinds;
+use crate::toolkit::registry::Hooks;
+use crate::toolkit::service::Probe;
+use crate::toolkit::{DefaultValue, Entry, Number, live};
 use std::sync::{Arc, OnceLock};
 
-pub(super) const HOOKS: Hooks = Hooks {
+pub(crate) const HOOKS: Hooks = Hooks {
     listed_choice: |word| Some(self::core::places::PLACES[usize::from(self::core::places::named(word)?)].name),
     playground: Some(&playground::SETUP),
     decisive: decisive::EVENTS,

@@ -2,7 +2,7 @@
 
 use crate::sim::plan::{Cluster, Plan};
 use crate::sim::resize::resized;
-use crate::systems::playground::{Control, Options, Setup, Target, set, setting_value};
+use crate::toolkit::playground::{Control, Options, Setup, Target, set, setting_value};
 
 pub(super) static SETUP: Setup = Setup {
     tabs: &["cluster", "map", "load"],

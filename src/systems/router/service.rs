@@ -5,7 +5,7 @@ use super::traffic::{RegionTraffic, Traffic, slowest, traffic_of};
 use crate::base::NodeId;
 use crate::base::time::SECOND;
 use crate::contract::system::CheckedWorld;
-use crate::systems::service::{Phrase, Probe, Service, ServiceState};
+use crate::toolkit::service::{Phrase, Probe, Service, ServiceState};
 
 pub(super) fn judge(probe: &Probe<'_>, _: &CheckedWorld<Router>) -> Service {
     // The figures change with the first event of each second.

@@ -4,7 +4,7 @@ use super::Router;
 use super::journal::seconds::Rate;
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
-use crate::systems::registry::Summary;
+use crate::toolkit::registry::Summary;
 use crate::words::{self, Lang, render};
 
 /// The traffic of a whole run.

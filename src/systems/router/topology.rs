@@ -5,7 +5,7 @@ use super::core::config::Config;
 use crate::base::NodeId;
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
-use crate::systems::topology::{Topology, clients};
+use crate::toolkit::topology::{Topology, clients};
 
 pub(super) fn of(run: &dyn Run) -> Option<Topology> {
     let config = CheckedWorld::<Router>::of(run)?.world().deployment().config();

@@ -2,7 +2,7 @@
 
 use super::Calls;
 use crate::contract::run::Run;
-use crate::systems::board::{BoardSpec, MainFault, QuickRequest};
+use crate::toolkit::board::{BoardSpec, MainFault, QuickRequest};
 use crate::words::Lang;
 
 pub(super) fn spec(run: &dyn Run, _: Lang) -> Option<BoardSpec<'_>> {

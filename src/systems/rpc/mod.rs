@@ -31,8 +31,6 @@ use crate::contract::validate::{OpenError, check_operations};
 use crate::node::{Message as _, TimerName};
 use crate::sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use crate::sim::{Deployment, World};
-use crate::systems::node_kinds::NodeKinds;
-use crate::systems::registry::Hooks;
 use crate::systems::rpc::checks::{PROPERTIES, RpcChecks};
 use crate::systems::rpc::core::backoff::Backoff;
 use crate::systems::rpc::core::config::{Config, ConfigError, Work};
@@ -42,14 +40,16 @@ use crate::systems::rpc::core::queue::Order;
 use crate::systems::rpc::core::role::Role;
 use crate::systems::rpc::core::rules::{MUTANTS, Rules};
 use crate::systems::rpc::show::{FIELDS, ROLES, describe, describe_node, request_text, response_text};
-use crate::systems::service::Probe;
-use crate::systems::{DefaultValue, Entry, Number, live};
+use crate::toolkit::node_kinds::NodeKinds;
+use crate::toolkit::registry::Hooks;
+use crate::toolkit::service::Probe;
+use crate::toolkit::{DefaultValue, Entry, Number, live};
 use std::sync::{Arc, OnceLock};
 
 const AMOUNT: Number = Number { key: "rpc.ask.amount", usual: DefaultValue::Is(5) };
 const CALL: Number = Number { key: "rpc.ask.call", usual: DefaultValue::Is(1) };
 
-pub(super) const HOOKS: Hooks = Hooks {
+pub(crate) const HOOKS: Hooks = Hooks {
     topology: views::cluster::topology,
     cluster: views::cluster::of,
     playground: Some(&playground::SETUP),
@@ -96,12 +96,12 @@ pub static ENTRY: Entry = Entry {
     numbers: &[("charge", &[AMOUNT]), ("faulty", &[AMOUNT]), ("reuse", &[AMOUNT, CALL])],
     ..Entry::new("rpc", info, live::<Calls>)
 }
-.with_views(super::view_list![views::requests::VIEW, views::plot::VIEW]);
+.with_views(crate::toolkit::view_list![views::requests::VIEW, views::plot::VIEW]);
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.
 pub const BEHAVIOUR: u32 = 5;
 /// Differences from earlier versions.
-pub(super) const CORRECTIONS: &[Correction] = &[
+pub(crate) const CORRECTIONS: &[Correction] = &[
     // Only middle tiers pass calls on under ids of their own.
     Correction { since: 4, mutant: Some("starts_counted"), settings: &[], concerns: |plan| plan.cluster.servers > 1 },
     Correction { since: 4, mutant: None, settings: &[("budget_failure_all", 1)], concerns: Correction::all },
@@ -405,7 +405,7 @@ mod tests {
 
     #[test]
     fn bad_settings_are_reported_with_their_position_and_a_hint() {
-        let refused = |settings: &[(&str, i64)]| super::super::open(&plan(settings)).err().expect("it cannot work");
+        let refused = |settings: &[(&str, i64)]| crate::toolkit::open(&plan(settings)).err().expect("it cannot work");
         for (settings, place) in [
             (&[("attempts", 0)][..], "settings.attempts"),
             (&[("attempts", -1)], "settings.attempts"),

@@ -1,6 +1,6 @@
 //! The playground's controls.
 
-use crate::systems::playground::{Control, Options, Setup, TRAFFIC, Target, is_broken, set_broken};
+use crate::toolkit::playground::{Control, Options, Setup, TRAFFIC, Target, is_broken, set_broken};
 
 pub(super) static SETUP: Setup = Setup {
     tabs: &[],

@@ -6,7 +6,7 @@ use crate::base::time::SECOND;
 use crate::contract::system::CheckedWorld;
 use crate::node::Outcome;
 use crate::sim::World;
-use crate::systems::service::{Expectation, Phrase, Probe, Service};
+use crate::toolkit::service::{Expectation, Phrase, Probe, Service};
 
 /// Clients that pause no longer than this between calls model a rate.
 const RATE_PAUSE_US: u64 = SECOND / 4;

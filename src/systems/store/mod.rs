@@ -44,11 +44,11 @@ use crate::node::{Message as _, TimerName};
 use crate::sim::links::Distances;
 use crate::sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use crate::sim::{Deployment, World};
-use crate::systems::controls::Controls;
-use crate::systems::node_kinds::NodeKinds;
-use crate::systems::registry::Hooks;
-use crate::systems::service::Probe;
-use crate::systems::{Category, DefaultValue, Entry, Number, VALUE, live};
+use crate::toolkit::controls::Controls;
+use crate::toolkit::node_kinds::NodeKinds;
+use crate::toolkit::registry::Hooks;
+use crate::toolkit::service::Probe;
+use crate::toolkit::{Category, DefaultValue, Entry, Number, VALUE, live};
 use std::sync::{Arc, OnceLock};
 
 /// This system's registry entry.
@@ -79,9 +79,9 @@ pub static ENTRY: Entry = Entry {
     ],
     ..Entry::new("store", info, live::<Store>)
 }
-.with_views(super::view_list![views::lanes::VIEW, views::replicas::VIEW, views::quorums::VIEW, views::order::VIEW]);
+.with_views(crate::toolkit::view_list![views::lanes::VIEW, views::replicas::VIEW, views::quorums::VIEW, views::order::VIEW]);
 
-pub(super) const HOOKS: Hooks = Hooks {
+pub(crate) const HOOKS: Hooks = Hooks {
     topology: views::cluster::topology,
     cluster: views::cluster::of,
     playground: Some(&playground::SETUP),

@@ -2,7 +2,7 @@
 
 use crate::base::RunSide;
 use crate::sim::plan::Plan;
-use crate::systems::playground::{Control, Options, Setup, TRAFFIC, Target, set_in, setting_value};
+use crate::toolkit::playground::{Control, Options, Setup, TRAFFIC, Target, set_in, setting_value};
 
 pub(super) static SETUP: Setup = Setup {
     tabs: &["cluster", "lanes", "space-time", "history"],

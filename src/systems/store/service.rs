@@ -3,7 +3,7 @@
 use super::Store;
 use super::core::config::Mode;
 use crate::contract::system::CheckedWorld;
-use crate::systems::service::{Expectation, Probe, Quorum, Route, Service};
+use crate::toolkit::service::{Expectation, Probe, Quorum, Route, Service};
 
 pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<Store>) -> Service {
     let config = live.world().deployment().config();

@@ -14,12 +14,12 @@ use crate::drawing::geometry::{Area, Point, segment_distance};
 use crate::drawing::layout::Placement;
 use crate::drawing::scene::Shape;
 use crate::drawing::selectable::Selectable;
-use crate::systems::attention::Attention;
-use crate::systems::program_facts;
-use crate::systems::programs::{ProgramFacts, ShownField};
-use crate::systems::replicated::log_grid::live::LiveLogs;
-use crate::systems::replicated::log_grid::table::Table;
-use crate::systems::replicated::majorities::{Majorities, Stage, Write};
+use crate::toolkit::attention::Attention;
+use crate::toolkit::program_facts;
+use crate::toolkit::programs::{ProgramFacts, ShownField};
+use crate::toolkit::replicated::log_grid::live::LiveLogs;
+use crate::toolkit::replicated::log_grid::table::Table;
+use crate::toolkit::replicated::majorities::{Majorities, Stage, Write};
 use std::ops::Deref;
 
 /// One picture: its input, where nodes stand, and what is pointed at.

@@ -11,8 +11,8 @@ use crate::drawing::labels::Labels;
 use crate::drawing::links::{self, LinkFrame, Route};
 use crate::drawing::scene::{Role, Scene, Shape};
 use crate::drawing::selectable::Selectable;
-use crate::systems::topology::Topology;
-use crate::systems::topology_of;
+use crate::toolkit::topology::Topology;
+use crate::toolkit::topology_of;
 use crate::words;
 
 /// Healthy links are drawn in clusters of up to this many servers.

@@ -9,7 +9,7 @@ use crate::drawing::labels::Labels;
 use crate::drawing::layout::Placement;
 use crate::drawing::scene::Role;
 use crate::drawing::value::Value;
-use crate::systems::replicated::majorities::{EndCell, LogEnd};
+use crate::toolkit::replicated::majorities::{EndCell, LogEnd};
 
 /// The least radius of a server with a log. A crowd shows logs only when zoomed in, which saves painting hundreds of cells.
 const RADIUS_MIN: f64 = 5.0;
@@ -33,7 +33,7 @@ pub(super) fn draw(labels: &mut Labels, frame: &Frame<'_>, nodes: &[&NodeView]) 
     if servers.is_empty() {
         return;
     }
-    for log in &crate::systems::log_ends(run, &servers) {
+    for log in &crate::toolkit::log_ends(run, &servers) {
         draw_log(labels, frame, log);
     }
 }

@@ -15,8 +15,8 @@ use crate::drawing::layout::Placement;
 use crate::drawing::scene::{Anchor, Role, Shape};
 use crate::drawing::sheet::Sheet;
 use crate::drawing::value::{Value, ValueState};
-use crate::systems::replicated::log_grid::live::{self, LiveGrid};
-use crate::systems::replicated::majorities::{Cell, Fact, Stage};
+use crate::toolkit::replicated::log_grid::live::{self, LiveGrid};
+use crate::toolkit::replicated::majorities::{Cell, Fact, Stage};
 use crate::words;
 
 /// The gap between a node and a log or a write below it, pixels.

@@ -18,7 +18,7 @@ use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::Sheet;
 use crate::drawing::value::{Value, ValueState};
 use crate::node::{Class, Shape as Glyph};
-use crate::systems::replicated::log_grid::live::Refusal;
+use crate::toolkit::replicated::log_grid::live::Refusal;
 use crate::words;
 
 /// Kinds are written while no more than this many messages that are not routine are in view.

@@ -44,12 +44,12 @@ use crate::drawing::sheet::Sheet;
 use crate::drawing::sides::sides_of_links;
 use crate::node::MessageKind;
 use crate::sim::plan::{Cluster, Cut};
-use crate::systems::past::Past;
-use crate::systems::programs::ProgramFacts;
-use crate::systems::replicated::log_grid;
-use crate::systems::replicated::log_grid::live::{self, LiveLogs};
-use crate::systems::replicated::majorities::Majorities;
-use crate::systems::{ViewInput, program_facts};
+use crate::toolkit::past::Past;
+use crate::toolkit::programs::ProgramFacts;
+use crate::toolkit::replicated::log_grid;
+use crate::toolkit::replicated::log_grid::live::{self, LiveLogs};
+use crate::toolkit::replicated::majorities::Majorities;
+use crate::toolkit::{ViewInput, program_facts};
 use crate::words::Names;
 pub(crate) use chips::{ChipRow, draw_chips};
 use faces::Faces;
@@ -164,7 +164,7 @@ fn followed_majorities(run: &dyn Run, past: Past<'_>) -> Option<Majorities> {
     if run.traitors().iter().any(|traitor| traitor.second_face.is_some()) {
         return None;
     }
-    crate::systems::majorities(run, past)
+    crate::toolkit::majorities(run, past)
 }
 
 /// The facts for a grid of logs beside the ring. `None` if the picture has no grid, which also cannot show a traitor's two logs.
@@ -178,7 +178,7 @@ fn live_logs(input: &ClusterInput<'_>, run: &dyn Run, past: Past<'_>, context: &
         Subject::Table => log_grid::table::COLUMNS,
         _ => live::Layout::new(stage.grid, input.cluster().servers, options.height).columns,
     };
-    crate::systems::live_logs(&ViewInput { run, names, now_us, options }, past, nodes, columns)
+    crate::toolkit::live_logs(&ViewInput { run, names, now_us, options }, past, nodes, columns)
 }
 
 /// A playground has the full grid, and a walkthrough its simpler table.

@@ -17,7 +17,7 @@ use crate::drawing::layout::{self, Naming, Placement, ViewOptions};
 use crate::drawing::legend::Legend;
 use crate::drawing::scene::{Form, Role, Scene, Shape};
 use crate::drawing::sheet::Sheet;
-use crate::systems::past::Past;
+use crate::toolkit::past::Past;
 use crate::words;
 
 /// A frame, with the facts that only one part of the picture needs.

@@ -8,7 +8,7 @@ use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Area;
 use crate::drawing::labels::Labels;
 use crate::drawing::scene::Role;
-use crate::systems::replicated::majorities::{OVERDUE_US, Request};
+use crate::toolkit::replicated::majorities::{OVERDUE_US, Request};
 use crate::words::{self, render};
 
 pub(super) fn of<'a>(frame: &'a Frame<'_>, client: NodeId) -> Option<&'a Request> {
@@ -50,7 +50,7 @@ pub(super) fn sentences(frame: &Frame<'_>) -> String {
 fn has_outage(frame: &Frame<'_>) -> bool {
     frame
         .run
-        .and_then(|run| crate::systems::service_at(run, frame.now_us as u64))
+        .and_then(|run| crate::toolkit::service_at(run, frame.now_us as u64))
         .is_some_and(|service| service.state.is_outage())
 }
 

@@ -9,7 +9,7 @@ use crate::contract::stored::Stored;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::layout::Placement;
 use crate::drawing::scene::Role;
-use crate::systems::replicated::majorities::{OVERDUE_US, Stage};
+use crate::toolkit::replicated::majorities::{OVERDUE_US, Stage};
 use crate::words;
 
 /// The remarks beside a client, from top to bottom: its last acknowledged write, its last other result and its open request. If

@@ -11,7 +11,7 @@ use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape};
 use crate::drawing::sheet::Sheet;
 use crate::drawing::side_panel;
 use crate::sim::trace::Loss;
-use crate::systems::past::Past;
+use crate::toolkit::past::Past;
 use crate::words;
 
 /// The time for which a loss at the cut stays marked, microseconds. It spans several heartbeats, so the mark does not blink.

@@ -14,7 +14,7 @@ use crate::drawing::scene::{Anchor, Role, Shape, Text};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::Sheet;
 use crate::drawing::value::{Value, ValueState};
-use crate::systems::replicated::log_grid::table::Token;
+use crate::toolkit::replicated::log_grid::table::Token;
 use crate::words;
 
 /// A message appears after this time, so that a stop at an event shows it without the messages that it causes. Microseconds.

@@ -13,9 +13,9 @@ use crate::drawing::links::label_places;
 use crate::drawing::marks::Head;
 use crate::drawing::scene::{Role, Shape};
 use crate::drawing::sheet::Sheet;
-use crate::systems::past::Past;
-use crate::systems::replicated::log_grid::live::Refusal;
-use crate::systems::replicated::majorities::{Majorities, Stage};
+use crate::toolkit::past::Past;
+use crate::toolkit::replicated::log_grid::live::Refusal;
+use crate::toolkit::replicated::majorities::{Majorities, Stage};
 use crate::words::{self, render};
 
 /// Votes are arrows in clusters of up to this many servers.

@@ -7,7 +7,7 @@ use crate::drawing::scene::Scene;
 use crate::import::traces;
 use crate::judge::{Assessment, Budget, Convergence, History, Isolation, Judgment, Labels, Model, Operation, Statement, Value};
 use crate::judge::{Call, Evidence, by_weak_level, converges, isolated, judge, kafka, obstacle};
-use crate::systems::given::Answers;
+use crate::toolkit::given::Answers;
 use crate::words::{self, Lang};
 
 /// The maximum height of a picture that is sized to fit its content, in logical pixels.

@@ -8,7 +8,7 @@ use crate::contract::keys;
 use crate::contract::run::Run;
 use crate::judge::{History, Judgment, Labels, Model, ModelStatus, Operation};
 use crate::sim::naming::NodeNames;
-use crate::systems::given::Answers;
+use crate::toolkit::given::Answers;
 use crate::words::{self, Lang};
 use std::cell::OnceCell;
 use std::sync::LazyLock;
@@ -32,7 +32,7 @@ struct RunSource<'a> {
 
 /// How a run stands with each model, strongest first. Empty if no models judge it.
 pub fn standings(run: &dyn Run, lang: Lang) -> Vec<StandingRow> {
-    let has_models = crate::systems::views_of(run).contains(&"history") && workload_check(run, lang).is_none();
+    let has_models = crate::toolkit::views_of(run).contains(&"history") && workload_check(run, lang).is_none();
     let models = Model::ALL.into_iter().filter(|_| has_models);
     models.map(|model| HistoryView::of_run(run, model, false, lang).standing()).collect()
 }

@@ -25,7 +25,7 @@ pub(crate) use workload::workload_check;
 
 use crate::import::traces;
 use crate::judge::{Assessment, Convergence, Evidence, Model, Operation, Reason, Value};
-use crate::systems::given::Answers;
+use crate::toolkit::given::Answers;
 use crate::words::{self, Lang};
 
 /// The operations of a file or a live run, with their names, times and places.

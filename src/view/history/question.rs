@@ -1,7 +1,7 @@
 //! A history as a problem for the reader: the operations and their results, without anything that the judge found.
 
 use super::{Finding, HistoryView};
-use crate::systems::given::Answers;
+use crate::toolkit::given::Answers;
 use crate::words;
 
 impl HistoryView<'_> {

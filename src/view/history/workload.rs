@@ -5,8 +5,8 @@ use crate::base::{NodeId, sorted};
 use crate::contract::run::Run;
 use crate::contract::verdict::{Status, Verdict};
 use crate::judge::{Call, Evidence, Operation, Value};
-use crate::systems::program_facts;
-use crate::systems::programs::{Listed, ProgramFacts};
+use crate::toolkit::program_facts;
+use crate::toolkit::programs::{Listed, ProgramFacts};
 use crate::words::{self, Lang, Names};
 
 pub(super) struct WorkloadSource<'a> {

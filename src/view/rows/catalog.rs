@@ -5,7 +5,7 @@ use super::prose;
 use super::system::system_name;
 use crate::base::sorted;
 use crate::scenario::{Card, Lesson, Prediction, library, schema};
-use crate::systems::{Category, entries, entry};
+use crate::toolkit::{Category, entries, entry};
 use crate::words::{self, Lang};
 use serde::Serialize;
 

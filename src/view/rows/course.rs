@@ -2,7 +2,7 @@
 
 use super::system::system_name;
 use crate::scenario::{course, library};
-use crate::systems::{FEATURED, entries};
+use crate::toolkit::{FEATURED, entries};
 use crate::words::{self, Lang};
 use serde::Serialize;
 

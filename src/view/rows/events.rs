@@ -7,7 +7,7 @@ use crate::contract::inspect::{Enabled, MessageView, NodeBefore, OperationView, 
 use crate::contract::run::Run;
 use crate::sim::plan::Action;
 use crate::sim::trace::{Event, EventKind};
-use crate::systems;
+use crate::toolkit as systems;
 use crate::view::sentences::{self, Context};
 use crate::words;
 use serde::Serialize;

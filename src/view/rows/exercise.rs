@@ -7,7 +7,7 @@ use crate::contract::program::code_of;
 use crate::scenario::exercise::{Flaw, Grade, TOO_COSTLY, Test, TestGrade};
 use crate::scenario::schema::TaskMessage;
 use crate::scenario::{Compiled, Lesson};
-use crate::systems::programs::Blame;
+use crate::toolkit::programs::Blame;
 use crate::words::{self, Lang, Names};
 use serde::Serialize;
 

@@ -7,7 +7,7 @@ use crate::scenario::predicate::Shown;
 use crate::scenario::schema::{Incident, Search};
 use crate::search::Goal;
 use crate::sim::plan::Plan;
-use crate::systems;
+use crate::toolkit as systems;
 use crate::words::{self, Lang};
 use serde::Serialize;
 

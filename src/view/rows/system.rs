@@ -6,7 +6,7 @@ use crate::contract::inspect::{SettingInfo, SystemInfo};
 use crate::contract::mixed::Systems;
 use crate::node::{Class, Shape};
 use crate::scenario::library;
-use crate::systems::{Axis, DefaultValue, entry};
+use crate::toolkit::{Axis, DefaultValue, entry};
 use crate::view::sentences;
 use crate::words::{self, Lang};
 use serde::Serialize;

@@ -10,7 +10,7 @@ use crate::contract::run::Run;
 use crate::sim::plan::Action;
 use crate::sim::trace::{Event, EventClass, EventKind};
 use crate::sim::traitor::notes::{is_second_face, is_tells};
-use crate::systems::{entry, explanations, is_always_told};
+use crate::toolkit::{entry, explanations, is_always_told};
 use crate::words::{Lang, Names, fill_note, format, sentence, text};
 
 pub use finding::{FindingRow, FindingStep, finding_rows};

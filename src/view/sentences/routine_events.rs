@@ -5,7 +5,7 @@
 
 use crate::contract::keys;
 use crate::sim::trace::{Event, EventKind, Loss};
-use crate::systems::entry;
+use crate::toolkit::entry;
 use crate::words::render::{Arg, capital, capital_unless_name, fill, node};
 use crate::words::{self, Lang, Names, text};
 

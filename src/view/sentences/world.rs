@@ -12,7 +12,7 @@ use crate::node::Class;
 use crate::sim::plan::{Action, ChannelRule, ClockAct, Cut, DiskAct, MessageAct, Operation, Refusal};
 use crate::sim::trace::{Boot, CrashCause, Event, EventKind};
 use crate::sim::traitor::{SILENT, TRUTH, TraitorAct};
-use crate::systems::entry;
+use crate::toolkit::entry;
 use crate::words::render::{Arg, capital_unless_name, duration, fill, listed, node, nodes, per_cent, signed_duration};
 use crate::words::{self, Lang, Names, text};
 

@@ -4,7 +4,7 @@ use crate::base::NodeId;
 use crate::contract::run::Run;
 use crate::sim::links::{Link, merge, selects};
 use crate::sim::plan::{Action, ChannelPatch, ChannelRule, Plan, Selector};
-use crate::systems::no_effect;
+use crate::toolkit::no_effect;
 
 /// The plan's rules for certain messages that none has matched yet, each with its path below `plan`.
 pub(super) struct UnusedRules<'a>(pub(super) Vec<(String, &'a ChannelRule)>);

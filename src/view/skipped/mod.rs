@@ -10,7 +10,7 @@ use super::sentences::action_title;
 use crate::scenario::Compiled;
 use crate::scenario::verify::skipped_steps;
 use crate::sim::plan::{Action, Plan};
-use crate::systems;
+use crate::toolkit as systems;
 use crate::words::{self, Lang, Names};
 
 /// How far a plan is played.

@@ -12,8 +12,8 @@ use crate::sim::kernel::scripted_item;
 use crate::sim::plan::{Action, DiskAct, Plan, Refusal};
 use crate::sim::trace::{Event, EventKind, NoTrace, Sink};
 use crate::sim::traitor::{SILENT, TRUTH, TraitorAct};
-use crate::systems;
 use crate::timeline::player::{Player, Stepped};
+use crate::toolkit as systems;
 use crate::words::{self, Lang, Names};
 
 /// The number of events after the last item in which its node may still refuse it.

@@ -15,8 +15,8 @@ pub use rows::{ActiveFault, FaultBoard, FaultSlider, FaultSwitch, FaultSwitchRow
 use super::Playback;
 use crate::base::{NodeId, RunSide, sorted};
 use crate::sim::plan::Action;
-use crate::systems::board::BoardSpec;
-use crate::systems::board_spec;
+use crate::toolkit::board::BoardSpec;
+use crate::toolkit::board_spec;
 use crate::words::{self, Lang, render};
 use channels::Channels;
 use partition::Partition;

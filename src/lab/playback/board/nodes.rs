@@ -7,7 +7,7 @@ use crate::sim::links::Link;
 use crate::sim::plan::{Action, ClockAct, DiskAct};
 use crate::sim::trace::NoTrace;
 use crate::sim::traitor::{Behavior, TRUTH, TraitorAct};
-use crate::systems::no_effect::{Part, missing_for};
+use crate::toolkit::no_effect::{Part, missing_for};
 use crate::words::render;
 
 /// The drift of a skewed clock: five times the true speed, which no margin of a timeout or a lease absorbs.

@@ -9,7 +9,7 @@ use crate::drawing::sides::sides_of;
 use crate::lab::playback::controls::is_cut_individually;
 use crate::sim::links::{Link, Links};
 use crate::sim::plan::{Action, Cut};
-use crate::systems::board::LinkSwitch;
+use crate::toolkit::board::LinkSwitch;
 use crate::words;
 
 /// The cut links, divided into those between sides and all others.

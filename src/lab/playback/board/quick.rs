@@ -4,8 +4,8 @@ use super::{Board, Playback, Press, QuickAction};
 use crate::base::NodeId;
 use crate::contract::inspect::{NodeStatus, NodeView};
 use crate::sim::plan::{Action, Operation};
-use crate::systems::DefaultValue;
-use crate::systems::board::{FaultEffect, MainFault, QuickRequest};
+use crate::toolkit::DefaultValue;
+use crate::toolkit::board::{FaultEffect, MainFault, QuickRequest};
 use crate::words;
 
 /// The reader's values start after a multiple of this, so that they stand out from the workload's.

@@ -17,10 +17,10 @@ use crate::scenario::schema::{Expect, Scenario, Story};
 use crate::scenario::write::played::{EVENTS_MAX, Obstacle, PlayedRun, PlayedStep, STEPS_MAX, followed, refusal};
 use crate::scenario::{file, write};
 use crate::sim::plan::{Action, Intervention};
-use crate::systems;
-use crate::systems::given::{Answers, GivenAnswer};
 use crate::timeline::player::Player;
 use crate::timeline::steps::Point;
+use crate::toolkit as systems;
+use crate::toolkit::given::{Answers, GivenAnswer};
 use crate::view::problem::Problem;
 use crate::words::{self, render};
 

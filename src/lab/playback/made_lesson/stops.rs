@@ -7,10 +7,10 @@ use crate::lab::playback::pacing::{KeyKind, KeyMomentSearch};
 use crate::lab::playback::{OutageRow, Playback, ServiceRow};
 use crate::scenario::measure::as_template;
 use crate::scenario::write::played::PlayedRun;
-use crate::systems;
-use crate::systems::given::Answers;
 use crate::timeline::player::Player;
 use crate::timeline::steps::Point;
+use crate::toolkit as systems;
+use crate::toolkit::given::Answers;
 use crate::view::problem::Problem;
 use crate::view::rows::RowContext;
 

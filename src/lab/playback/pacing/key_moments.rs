@@ -8,10 +8,10 @@ use crate::base::RunSide;
 use crate::lab::playback::{Playback, SLICE, Spent};
 use crate::sim::plan::{Action, Moment};
 use crate::sim::trace::{Boot, Event};
-use crate::systems::decisive_events;
 use crate::timeline::MarkShape;
 use crate::timeline::moving::is_movable;
 use crate::timeline::outages::lasting;
+use crate::toolkit::decisive_events;
 use crate::view::problem::Problem;
 
 /// A place on a branch at which a teller of the run stops.

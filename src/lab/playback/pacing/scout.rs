@@ -4,10 +4,10 @@ use crate::base::{NodeId, Note, RunSide};
 use crate::contract::pair::part;
 use crate::sim::plan::Intervention;
 use crate::sim::trace::{Event, Sink};
-use crate::systems::decisive::{Decisive, Occurrence};
-use crate::systems::decisive_events;
 use crate::timeline::player::Player;
 use crate::timeline::{Session, Stepped};
+use crate::toolkit::decisive::{Decisive, Occurrence};
+use crate::toolkit::decisive_events;
 use crate::view::rows::is_action;
 
 // These times are on screen, at the chosen speed, in milliseconds.

@@ -17,9 +17,9 @@ use crate::sim::plan::{
 };
 use crate::sim::trace::{EventKind, NoTrace};
 use crate::sim::traitor::TraitorAct;
-use crate::systems;
 use crate::timeline::player::{Player, Stepped};
 use crate::timeline::predicate::{Compare, Count, Operand, Predicate, Test};
+use crate::toolkit as systems;
 use crate::words::Lang;
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -11,11 +11,11 @@ use crate::systems::bus::core::config::{BUS, ORDERS, RELAY};
 use crate::systems::bus::core::jobs::Job;
 use crate::systems::bus::core::node::Role as Core;
 use crate::systems::bus::core::rules::Publishing;
-use crate::systems::diagram::DiagramInput;
-use crate::systems::diagram::cards::{self, CardValue, NodeCard, Tier};
-use crate::systems::registry::DrawCluster;
-use crate::systems::topology::{Topology, clients};
-use crate::systems::{ViewInput, topology_of};
+use crate::toolkit::diagram::DiagramInput;
+use crate::toolkit::diagram::cards::{self, CardValue, NodeCard, Tier};
+use crate::toolkit::registry::DrawCluster;
+use crate::toolkit::topology::{Topology, clients};
+use crate::toolkit::{ViewInput, topology_of};
 use crate::words;
 
 /// Without an outbox, the order service publishes by itself. So does every consumer that has events of its own.

@@ -8,7 +8,6 @@ use crate::contract::verdict::Verdict;
 use crate::drawing::actors::Actors;
 use crate::drawing::frame::ViewFrame;
 use crate::sim::World;
-use crate::systems::ViewInput;
 use crate::systems::bus::EventBus;
 use crate::systems::bus::checks::Checks;
 use crate::systems::bus::checks::ledger::{EventTrace, Ledger};
@@ -20,6 +19,7 @@ use crate::systems::bus::core::event::BusinessEvent;
 use crate::systems::bus::core::node::Role;
 use crate::systems::bus::core::queue::Queue;
 use crate::systems::bus::core::rules::Publishing;
+use crate::toolkit::ViewInput;
 use crate::words;
 
 /// The most entries of a list that a frame reads.

@@ -9,7 +9,7 @@ use crate::drawing::layout::{NARROW, ViewOptions};
 use crate::drawing::scene::{Anchor, Role, Scene, Shape};
 use crate::drawing::sheet::rounded;
 use crate::systems::bus::checks::ledger::EventTrace;
-use crate::systems::{Axis, View, ViewInput};
+use crate::toolkit::{Axis, View, ViewInput};
 use std::ops::Range;
 
 /// The view.

@@ -6,7 +6,7 @@ use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
 use crate::systems::bus::EventBus;
 use crate::systems::bus::checks::ledger::{Incident, IncidentKind};
-use crate::systems::controls::{Overlay, Phase};
+use crate::toolkit::controls::{Overlay, Phase};
 use crate::words::{self, Lang};
 
 /// The most incidents that get a mark.

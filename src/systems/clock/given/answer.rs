@@ -5,11 +5,11 @@ use super::story;
 use crate::base::sorted;
 use crate::contract::system::CheckedWorld;
 use crate::drawing::text::joined;
-use crate::systems::ViewInput;
 use crate::systems::clock::Clocks;
 use crate::systems::clock::core::Order;
 use crate::systems::clock::core::script::Script;
-use crate::systems::given::{Answers, GivenAnswer};
+use crate::toolkit::ViewInput;
+use crate::toolkit::given::{Answers, GivenAnswer};
 use crate::words::{self, Lang, render};
 
 /// A run with more events has left its diagram behind.

@@ -21,8 +21,8 @@ use super::views;
 use crate::base::NodeId;
 use crate::contract::validate::OpenError;
 use crate::sim::plan::{PLAYGROUND, Plan};
-use crate::systems::given::{Mistake, Question, excerpt};
-use crate::systems::playground::set_in;
+use crate::toolkit::given::{Mistake, Question, excerpt};
+use crate::toolkit::playground::set_in;
 use crate::words::{self, Lang};
 use serde_json::{Value, json};
 

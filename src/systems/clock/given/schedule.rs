@@ -7,7 +7,7 @@ use crate::drawing::text::joined;
 use crate::sim::naming::NodeNames;
 use crate::sim::plan::Plan;
 use crate::systems::clock::core::script::{STEP_US, Script, ScriptedEvent};
-use crate::systems::given::Mistake;
+use crate::toolkit::given::Mistake;
 use crate::words::{self, Lang};
 
 pub(super) fn script(diagram: &Diagram<'_>, lang: Lang) -> Result<Script, Mistake> {

@@ -1,7 +1,7 @@
 //! Finds the rows and the arrows in typed or pasted text.
 
 use super::{Line, doubts};
-use crate::systems::given::{Mistake, excerpt, is_among};
+use crate::toolkit::given::{Mistake, excerpt, is_among};
 use crate::words::Lang;
 
 /// The most characters in the name of an event or a process.

@@ -9,7 +9,7 @@ use super::core::config;
 use super::core::stamp::Carried;
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
-use crate::systems::controls::Mode;
+use crate::toolkit::controls::Mode;
 
 static USUAL: Mode = Mode { id: "clock", views: &["cluster", "clocks", "intervals", "space-time"], client_keys: &[] };
 

@@ -9,7 +9,7 @@ use crate::base::{NodeId, Note, NoteKind, encode_fields};
 use crate::sim::kernel::Process;
 use crate::sim::trace::{Boot, Event, EventKind};
 use crate::sim::{Deployment, World};
-use crate::systems::replicated::quorum::NodeSet;
+use crate::toolkit::replicated::quorum::NodeSet;
 
 /// The rounds that a doubt may last without a fault. The longest way takes eight: two for the coordinator's timer, two for the
 /// participant's, the inquiry, the coordinator's write, the answer, and the participant's write.

@@ -7,7 +7,7 @@ use super::notes::{self, note};
 use super::waiting::Waiting;
 use crate::base::{NodeId, NodeMap, OpId, WriteId, encode_fields};
 use crate::node::{Effects, Input};
-use crate::systems::replicated::quorum::NodeSet;
+use crate::toolkit::replicated::quorum::NodeSet;
 
 #[derive(Clone, Debug)]
 pub(crate) struct Coordinator {

@@ -15,11 +15,11 @@ use crate::systems::commit::core::message::{Decision, Record};
 use crate::systems::commit::core::node::Role as Core;
 use crate::systems::commit::core::participant::Participant;
 use crate::systems::commit::show::decision_word;
-use crate::systems::diagram::DiagramInput;
-use crate::systems::diagram::cards::{self, CardValue, NodeCard, Tier};
-use crate::systems::registry::DrawCluster;
-use crate::systems::topology::{Topology, clients};
-use crate::systems::{ViewInput, topology_of};
+use crate::toolkit::diagram::DiagramInput;
+use crate::toolkit::diagram::cards::{self, CardValue, NodeCard, Tier};
+use crate::toolkit::registry::DrawCluster;
+use crate::toolkit::topology::{Topology, clients};
+use crate::toolkit::{ViewInput, topology_of};
 use crate::words;
 
 /// Participants talk to each other only if they ask their peers for the decision.

@@ -11,9 +11,9 @@ use crate::drawing::label::{Label, fitting};
 use crate::drawing::layout::{Naming, ViewOptions};
 use crate::drawing::scene::{Anchor, Role, Scene, Shape};
 use crate::drawing::sheet::Sheet;
-use crate::systems::ViewInput;
 use crate::systems::hotstuff::core::block::BlockId;
-use crate::systems::replicated::text::op_text;
+use crate::toolkit::ViewInput;
+use crate::toolkit::replicated::text::op_text;
 
 pub(in crate::systems::hotstuff) fn draw(input: &ViewInput<'_>) -> Option<Scene> {
     let options = input.options;

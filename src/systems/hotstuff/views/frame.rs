@@ -8,13 +8,13 @@ use crate::drawing::frame::ViewFrame;
 use crate::drawing::layout::ViewOptions;
 use crate::drawing::scene::Role;
 use crate::sim::World;
-use crate::systems::ViewInput;
 use crate::systems::hotstuff::HotStuff;
 use crate::systems::hotstuff::core::block::{BlockId, genesis};
 use crate::systems::hotstuff::core::config::Config;
 use crate::systems::hotstuff::core::replica::Replica;
 use crate::systems::pbft::byzantine::journal::blocks::{SeenBlock, SeenBlocks};
 use crate::systems::pbft::byzantine::show;
+use crate::toolkit::ViewInput;
 use crate::words::Names;
 
 pub(super) struct Frame<'a> {

@@ -17,7 +17,7 @@ use self::layout::Layout;
 use crate::drawing::layout::Naming;
 use crate::drawing::scene::Scene;
 use crate::drawing::sheet::Sheet;
-use crate::systems::{Axis, View, ViewInput};
+use crate::toolkit::{Axis, View, ViewInput};
 
 /// The view.
 pub(super) const BLOCKS: View = View { id: "blocks", axis: Axis::None, draw };

@@ -8,7 +8,7 @@ use crate::sim::trace::Event;
 use crate::systems::lock::core::config::{Config, Variant};
 use crate::systems::lock::core::node::LockNode;
 use crate::systems::lock::core::role::Holder;
-use crate::systems::replicated::quorum::majority;
+use crate::toolkit::replicated::quorum::majority;
 
 /// Runs the check after any event. Only Redlock has nodes that vote.
 pub(super) fn step<'a, C, N>(

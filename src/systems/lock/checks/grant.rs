@@ -15,8 +15,8 @@ use crate::systems::lock::core::node::{LockNode, NodeEvent};
 use crate::systems::lock::core::role::{Holder, Role};
 use crate::systems::lock::core::session::SessionEvent;
 use crate::systems::raft::core as raft;
-use crate::systems::replicated::locks::command::Command;
-use crate::systems::replicated::machine::Op;
+use crate::toolkit::replicated::locks::command::Command;
+use crate::toolkit::replicated::machine::Op;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The checker's record of each token that a client has asked for.

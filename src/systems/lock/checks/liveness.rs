@@ -15,7 +15,7 @@ use crate::systems::lock::core::node::{LockNode, NodeEvent};
 use crate::systems::lock::core::resource::{WriteDecision, WriteEvent};
 use crate::systems::lock::core::role::Holder;
 use crate::systems::lock::core::session::{Phase, SessionEvent};
-use crate::systems::replicated::quorum::majority;
+use crate::toolkit::replicated::quorum::majority;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The maximum number of split votes in a row.

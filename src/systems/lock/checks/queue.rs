@@ -14,8 +14,8 @@ use crate::systems::lock::core::consensus::replica::Replica;
 use crate::systems::lock::core::role::Holder;
 use crate::systems::lock::core::session::SessionEvent;
 use crate::systems::raft::core::entry;
-use crate::systems::replicated::locks::command::{Command, Mode, Revision};
-use crate::systems::replicated::locks::table::{Table, Waiter};
+use crate::toolkit::replicated::locks::command::{Command, Mode, Revision};
+use crate::toolkit::replicated::locks::table::{Table, Waiter};
 use std::collections::BTreeMap;
 
 /// Optional values by log index. Clones share the storage.
@@ -209,7 +209,7 @@ fn orphans(event: &Event, node: NodeId, table: &Table, violations: &mut Violatio
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::systems::replicated::locks::command::Lease;
+    use crate::toolkit::replicated::locks::command::Lease;
 
     #[test]
     fn removed_waiters_are_tracked_in_a_log_of_any_length() {

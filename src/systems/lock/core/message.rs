@@ -5,7 +5,7 @@ use crate::base::encode::{items, when};
 use crate::base::{NodeId, encode_fields};
 use crate::node::{RecordSummary, kind_enum, messages, timers};
 use crate::systems::raft::core as raft;
-use crate::systems::replicated::locks::command::{Lease, Mode, Revision, Sequencer};
+use crate::toolkit::replicated::locks::command::{Lease, Mode, Revision, Sequencer};
 
 /// A lock value, unique across all clients and attempts. Real clients draw 20 random bytes. Here it consists of the client, the
 /// operation number (never reused, even after a restart) and the attempt.

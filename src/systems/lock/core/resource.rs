@@ -17,8 +17,8 @@ use crate::base::encode::{list, when};
 use crate::base::{LocalTime, NodeId, Note, WriteId, encode_fields};
 use crate::node::{Effects, Input, Slot};
 use crate::systems::raft::core as raft;
-use crate::systems::replicated::locks::command::{Command, CommandResult, Sequencer};
-use crate::systems::replicated::machine;
+use crate::toolkit::replicated::locks::command::{Command, CommandResult, Sequencer};
+use crate::toolkit::replicated::machine;
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
@@ -366,7 +366,7 @@ mod tests {
     use crate::node::Effect;
     use crate::systems::lock::core::config::{Consensus, Variant};
     use crate::systems::lock::core::message::Token;
-    use crate::systems::replicated::locks::command::Mode;
+    use crate::toolkit::replicated::locks::command::Mode;
 
     const CLIENT: NodeId = NodeId(6);
 

@@ -13,7 +13,7 @@ use super::session::Alarm;
 use crate::base::LocalTime;
 use crate::base::time::MS;
 use crate::node::mutants::mutants;
-use crate::systems::replicated::locks::command::Revision;
+use crate::toolkit::replicated::locks::command::Revision;
 
 mutants! {
     ReleaseByResource, "release_by_resource", "token_to_release", "exclusion-by-belief", "a failed attempt releases any lock of that name on the client";

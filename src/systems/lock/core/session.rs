@@ -8,7 +8,7 @@ use super::role::Role;
 use crate::base::encode::items;
 use crate::base::{LocalTime, NodeId, Note, OpId, encode_fields};
 use crate::node::{Effects, Outcome};
-use crate::systems::replicated::locks::command::Mode;
+use crate::toolkit::replicated::locks::command::Mode;
 
 /// One round of requests to all nodes.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -7,7 +7,7 @@ use super::role::Role;
 use super::session::{Session, SessionEvent};
 use crate::base::{LocalTime, Note, OpId, encode_fields};
 use crate::node::{Effects, Outcome};
-use crate::systems::replicated::locks::command::Sequencer;
+use crate::toolkit::replicated::locks::command::Sequencer;
 
 /// What a holder is to write.
 #[derive(Clone, Copy, Debug)]

@@ -10,7 +10,7 @@ use crate::systems::lock::core::node::LockNode;
 use crate::systems::lock::core::resource::{Resource, WriteDecision};
 use crate::systems::lock::core::role::{Holder, Role};
 use crate::systems::lock::core::session::{Phase, SessionEvent};
-use crate::systems::replicated::locks::command::Revision;
+use crate::toolkit::replicated::locks::command::Revision;
 use std::collections::VecDeque;
 
 /// The maximum length of each history.

@@ -18,9 +18,9 @@ use crate::drawing::scene::{Anchor, Role, Scene};
 use crate::drawing::value::ValueState;
 use crate::sim::World;
 use crate::sim::kernel::Process;
-use crate::systems::replicated::log_grid::{self, Extras};
-use crate::systems::replicated::majorities::{END_POSITIONS, EndCell, LogEnd};
-use crate::systems::{View, ViewInput};
+use crate::toolkit::replicated::log_grid::{self, Extras};
+use crate::toolkit::replicated::majorities::{END_POSITIONS, EndCell, LogEnd};
+use crate::toolkit::{View, ViewInput};
 use crate::words;
 
 pub(super) const VIEW: View = View { draw, ..log_grid::VIEW };

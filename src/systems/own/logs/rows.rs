@@ -20,11 +20,11 @@ use crate::drawing::sheet::{Sheet, rounded};
 use crate::drawing::sides::sides_of;
 use crate::drawing::value::{Value, ValueState};
 use crate::sim::World;
-use crate::systems::ViewInput;
 use crate::systems::own::Own;
 use crate::systems::own::core::raft_state::ShownEntry;
 use crate::systems::own::show::LEADER;
-use crate::systems::replicated::text::spaced;
+use crate::toolkit::ViewInput;
+use crate::toolkit::replicated::text::spaced;
 use crate::words::{self, render};
 
 /// The heights of the column numbers, and of the gap above the callout.

@@ -10,8 +10,8 @@ use crate::systems::own::checks::raft::failure::{Failure, Moment, Phrase};
 use crate::systems::own::core::raft_state::ShownEntry;
 use crate::systems::own::core::workload::Op;
 use crate::systems::own::{Own, blame};
-use crate::systems::programs::{CodePlace, SentMessage, StoryStep};
-use crate::systems::replicated::text::spaced;
+use crate::toolkit::programs::{CodePlace, SentMessage, StoryStep};
+use crate::toolkit::replicated::text::spaced;
 use crate::words::{self, Lang, Names};
 use std::rc::Rc;
 

@@ -5,7 +5,7 @@ use crate::sim::trace::{Event, EventKind};
 use crate::systems::own::Own;
 use crate::systems::own::core::raw::Members;
 use crate::systems::own::journal::{Journal, Sent};
-use crate::systems::programs::Cause;
+use crate::toolkit::programs::Cause;
 
 /// The number of a link's latest messages that are searched for a request.
 const SEARCHED_MAX: usize = 200;

@@ -13,7 +13,7 @@ use crate::base::{NodeId, RunHash, digest};
 use crate::contract::program::{RECORDING, design_of, unchangeable};
 use crate::contract::validate::OpenError;
 use crate::sim::plan::{Action, KEPT_BEHAVIOUR, Plan};
-use crate::systems::programs::Printed;
+use crate::toolkit::programs::Printed;
 use base64::prelude::{BASE64_STANDARD_NO_PAD as BASE64, Engine as _};
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::decompress_to_vec_with_limit;

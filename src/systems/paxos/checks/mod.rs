@@ -31,7 +31,7 @@ use crate::sim::trace::{Boot, Event, EventKind};
 use crate::sim::{Deployment, World};
 use crate::systems::paxos::journal::ballots::Ballots;
 use crate::systems::paxos::journal::states::Journal;
-use crate::systems::replicated::quorum::majority;
+use crate::toolkit::replicated::quorum::majority;
 use std::sync::Arc;
 
 properties! {

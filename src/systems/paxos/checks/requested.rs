@@ -3,7 +3,7 @@
 use crate::base::{Chunked, NodeMap, OpId, encode_fields};
 use crate::systems::paxos::core::message::Request;
 use crate::systems::paxos::core::value::Value;
-use crate::systems::replicated::machine::Op;
+use crate::toolkit::replicated::machine::Op;
 
 /// All requests so far.
 #[derive(Clone, Debug, Default)]

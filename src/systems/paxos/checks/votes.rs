@@ -6,7 +6,7 @@ use crate::base::{Chunked, Encode, Encoder, EventId, NodeId};
 use crate::systems::paxos::core::acceptor::Acceptor;
 use crate::systems::paxos::core::value::{Ballot, Proposal, SlotNumber, Value};
 use crate::systems::paxos::journal::holes::Holes;
-use crate::systems::replicated::quorum::NodeSet;
+use crate::toolkit::replicated::quorum::NodeSet;
 
 /// A value that was proposed for a slot in a ballot, with its votes.
 #[derive(Clone, Debug)]

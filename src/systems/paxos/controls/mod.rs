@@ -5,7 +5,7 @@ use super::{Paxos, views};
 use crate::base::NodeId;
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
-use crate::systems::controls::{Controls, Mode};
+use crate::toolkit::controls::{Controls, Mode};
 
 pub(super) const CONTROLS: Controls =
     Controls { mode, uses_setting, overlay: views::overlay, delivers_by_hand: true, ..Controls::NONE };

@@ -4,7 +4,7 @@ use super::rules::Rules;
 use crate::base::NodeId;
 use crate::base::time::{MS, SECOND};
 use crate::systems::raft::core as raft;
-use crate::systems::replicated::quorum::NodeSet;
+use crate::toolkit::replicated::quorum::NodeSet;
 use std::sync::Arc;
 
 /// The variant of the protocol.

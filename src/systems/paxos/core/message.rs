@@ -4,7 +4,7 @@ use super::value::{Ballot, Proposal, SlotNumber, Vote};
 use crate::base::encode_fields;
 use crate::node::{self, RecordSummary, kind_enum, messages, timers};
 use crate::systems::raft::core as raft;
-use crate::systems::replicated::machine::ApplyResult;
+use crate::toolkit::replicated::machine::ApplyResult;
 use std::sync::Arc;
 
 /// A message. Every reply names the ballot that it answers, so a late reply cannot be mistaken for a newer one.

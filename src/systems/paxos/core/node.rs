@@ -11,7 +11,7 @@ use super::{client, notes};
 use crate::base::{LocalTime, NodeId, Note, encode_fields};
 use crate::node::{Core, Effects, Input, RecordSummary};
 use crate::systems::raft::core as raft;
-use crate::systems::replicated::quorum::NodeSet;
+use crate::toolkit::replicated::quorum::NodeSet;
 use std::sync::Arc;
 
 /// A node of either mode.

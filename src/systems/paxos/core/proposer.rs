@@ -11,7 +11,7 @@ use super::value::{Ballot, DECREE, Proposal, Value, Vote};
 use crate::base::encode::list;
 use crate::base::{NodeId, NodeMap, OpId, encode_fields};
 use crate::node::{Input, Outcome, Slot};
-use crate::systems::replicated::quorum::NodeSet;
+use crate::toolkit::replicated::quorum::NodeSet;
 use std::sync::Arc;
 
 /// The greatest number of requests that wait for one result.

@@ -5,12 +5,12 @@ use crate::contract::inspect::NodeView;
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
 use crate::drawing::scene::{Role, Scene};
-use crate::systems::diagram::DiagramInput;
-use crate::systems::diagram::cards::{self, NodeCard, Tier};
 use crate::systems::paxos::Paxos;
-use crate::systems::registry::DrawCluster;
-use crate::systems::topology::{Topology, clients};
-use crate::systems::{ViewInput, topology_of};
+use crate::toolkit::diagram::DiagramInput;
+use crate::toolkit::diagram::cards::{self, NodeCard, Tier};
+use crate::toolkit::registry::DrawCluster;
+use crate::toolkit::topology::{Topology, clients};
+use crate::toolkit::{ViewInput, topology_of};
 use crate::words;
 
 /// Only proposers talk to the other nodes.

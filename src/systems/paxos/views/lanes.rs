@@ -8,15 +8,15 @@ use crate::drawing::figure::Figure;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::lanes::chart::{Arrow, ArrowEnd, Band, BandState, Bracket, CONTEXT, Chart, Lane};
 use crate::drawing::scene::{Role, Scene};
-use crate::systems::lanes::{self, Interest};
-use crate::systems::past::{Flight, Past};
 use crate::systems::paxos::checks::Checks;
 use crate::systems::paxos::core::message::Kind;
 use crate::systems::paxos::core::notes;
 use crate::systems::paxos::core::value::{Ballot, Vote};
 use crate::systems::paxos::journal::states::{Change, State};
 use crate::systems::paxos::{Paxos, show};
-use crate::systems::{Axis, PastView, ViewInput};
+use crate::toolkit::lanes::{self, Interest};
+use crate::toolkit::past::{Flight, Past};
+use crate::toolkit::{Axis, PastView, ViewInput};
 use crate::words;
 
 pub(crate) const VIEW: PastView = PastView { id: "lanes", axis: Axis::Ahead, draw };

@@ -2,11 +2,11 @@
 
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
-use crate::systems::controls::{Overlay, Phase};
 use crate::systems::paxos::checks::votes::Round;
 use crate::systems::paxos::journal::ballots::Attempt;
 use crate::systems::paxos::views::ballots::decisions;
 use crate::systems::paxos::{Paxos, show};
+use crate::toolkit::controls::{Overlay, Phase};
 use crate::words::{self, Lang};
 
 /// The number of latest attempts that are shown.

@@ -23,10 +23,10 @@ use crate::sim::traitor::Lie;
 use crate::sim::{Deployment, World};
 use crate::systems::raft::Raft;
 use crate::systems::raft::core::Request;
-use crate::systems::replicated::kv::KvResult;
-use crate::systems::replicated::machine::ApplyResult;
-use crate::systems::replicated::requests;
-use crate::systems::replicated::text::{answer_text, op_text};
+use crate::toolkit::replicated::kv::KvResult;
+use crate::toolkit::replicated::machine::ApplyResult;
+use crate::toolkit::replicated::requests;
+use crate::toolkit::replicated::text::{answer_text, op_text};
 use std::sync::Arc;
 
 /// The parts of a system that depend on its protocol, apart from the replica itself.

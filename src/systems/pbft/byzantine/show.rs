@@ -14,8 +14,8 @@ use crate::contract::system::NodeDisplay;
 use crate::sim::{Deployment, World};
 use crate::systems::raft::show::CLIENT;
 use crate::systems::raft::stored::{acknowledged_in, list_value};
-use crate::systems::replicated::machine::ApplyResult;
-use crate::systems::replicated::text::{answer_text, op_text, store_text};
+use crate::toolkit::replicated::machine::ApplyResult;
+use crate::toolkit::replicated::text::{answer_text, op_text, store_text};
 
 /// The subjects of signed messages.
 #[allow(unreachable_pub, dead_code)] // They are headings, not sentences, so no system lists them.

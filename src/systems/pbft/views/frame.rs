@@ -11,13 +11,13 @@ use crate::drawing::layout::ViewOptions;
 use crate::drawing::scene::Role;
 use crate::sim::World;
 use crate::sim::traitor::Behavior;
-use crate::systems::ViewInput;
 use crate::systems::pbft::Pbft;
 use crate::systems::pbft::byzantine::checks::Checks;
 use crate::systems::pbft::byzantine::core::signature::{Digest, Signers};
 use crate::systems::pbft::byzantine::show;
 use crate::systems::pbft::core::config::Config;
 use crate::systems::pbft::core::replica::Replica;
+use crate::toolkit::ViewInput;
 use crate::words;
 
 pub(super) struct Frame<'a> {

@@ -3,7 +3,7 @@
 use crate::base::{Encode, EventId, NodeId};
 use crate::sim::trace::Event;
 use crate::systems::raft::core::{Index, Log, Server, Term};
-use crate::systems::replicated::kv::Store;
+use crate::toolkit::replicated::kv::Store;
 
 /// A log as the checkers read it. The methods mean the same as those of [`Log`].
 pub(crate) trait CheckedLog: Clone + Encode {

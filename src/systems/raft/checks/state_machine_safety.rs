@@ -20,7 +20,7 @@ use crate::base::{Chunked, Encoder, EventId, NodeId, Note, encode_fields};
 use crate::contract::violation::FirstViolation;
 use crate::sim::trace::Event;
 use crate::systems::raft::core::Index;
-use crate::systems::replicated::kv::Store;
+use crate::toolkit::replicated::kv::Store;
 
 /// The checker of State Machine Safety.
 #[derive(Clone, Debug, Default)]

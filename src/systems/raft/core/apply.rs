@@ -10,8 +10,8 @@ use super::sessions::Session;
 use super::{notes, quorum};
 use crate::base::{NodeId, Note, OpId};
 use crate::node::Effects;
-use crate::systems::replicated::machine::Op;
-use crate::systems::replicated::quorum::NodeSet;
+use crate::toolkit::replicated::machine::Op;
+use crate::toolkit::replicated::quorum::NodeSet;
 
 /// In a cluster with more voters than this, a leader counts copies only when enough acknowledgments have arrived.
 const FEW: usize = 64;

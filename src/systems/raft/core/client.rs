@@ -8,8 +8,8 @@ use super::notes;
 use crate::base::encode::list;
 use crate::base::{NodeId, Note, OpId, encode_fields};
 use crate::node::{Effects, Input, Outcome};
-use crate::systems::replicated::machine::ApplyResult;
-use crate::systems::replicated::quorum::NodeSet;
+use crate::toolkit::replicated::machine::ApplyResult;
+use crate::toolkit::replicated::quorum::NodeSet;
 use std::collections::VecDeque;
 use std::sync::Arc;
 

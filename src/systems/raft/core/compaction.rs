@@ -15,7 +15,7 @@ use super::sessions::Sessions;
 use super::snapshot::{self, Chunk, Header, Item, Snapshot};
 use crate::base::{NodeId, Note, encode_fields};
 use crate::node::Effects;
-use crate::systems::replicated::machine::Machine;
+use crate::toolkit::replicated::machine::Machine;
 use std::sync::Arc;
 
 /// The most entries by which a leader postpones a snapshot. A follower that never catches up must not make its log grow forever.

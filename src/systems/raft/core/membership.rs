@@ -5,7 +5,7 @@
 use super::admin::Objection;
 use super::entry::Command;
 use crate::base::{NodeId, encode_fields};
-use crate::systems::replicated::quorum::NodeSet;
+use crate::toolkit::replicated::quorum::NodeSet;
 
 /// The largest number of servers in a cluster whose members change. A log entry holds each set of servers in one word.
 pub(crate) const MAX_CHANGING_SERVERS: u16 = u32::BITS as u16;

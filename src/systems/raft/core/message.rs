@@ -7,7 +7,7 @@ use super::entry::{Entries, Index, Term};
 use super::snapshot::Chunk;
 use crate::base::{NodeId, encode_fields};
 use crate::node::messages;
-use crate::systems::replicated::machine;
+use crate::toolkit::replicated::machine;
 use std::sync::Arc;
 
 /// A message of a Raft cluster. The sender is known from the network.

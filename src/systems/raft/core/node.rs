@@ -8,7 +8,7 @@ use super::server::Server;
 use crate::base::encode::items;
 use crate::base::{LocalTime, NodeId, encode_fields};
 use crate::node::{Core, Effects, Input, RecordSummary, timers};
-use crate::systems::replicated::{kv, machine};
+use crate::toolkit::replicated::{kv, machine};
 
 /// A server or a client.
 #[derive(Clone, Debug)]

@@ -3,7 +3,7 @@
 use super::membership::Membership;
 use super::rules::Rules;
 use crate::base::{NodeId, sorted};
-use crate::systems::replicated::quorum::NodeSet;
+use crate::toolkit::replicated::quorum::NodeSet;
 
 /// Up to this many values are ranked by counting, which needs no allocation.
 const FEW: usize = 9;

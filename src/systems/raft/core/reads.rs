@@ -13,7 +13,7 @@ use super::{notes, quorum};
 use crate::base::encode::{list, per_node};
 use crate::base::{NodeId, Note, encode_fields};
 use crate::node::Effects;
-use crate::systems::replicated::machine::Op;
+use crate::toolkit::replicated::machine::Op;
 use std::collections::VecDeque;
 
 /// A read at the server that its client asked. A client has at most one.

@@ -9,7 +9,7 @@ use super::role::Role;
 use super::server::Server;
 use crate::base::Note;
 use crate::node::Effects;
-use crate::systems::replicated::quorum::NodeSet;
+use crate::toolkit::replicated::quorum::NodeSet;
 
 /// The number of slow rounds after which a leader aborts a change (thesis 4.2.1).
 const MAX_SLOW_ROUNDS: u8 = 10;

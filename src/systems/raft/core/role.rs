@@ -9,7 +9,7 @@ use super::sessions;
 use super::transfer::Transfer;
 use crate::base::encode::per_node;
 use crate::base::{Encode, Encoder, NodeId, encode_fields};
-use crate::systems::replicated::quorum::NodeSet;
+use crate::toolkit::replicated::quorum::NodeSet;
 
 /// A server's current role.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -11,8 +11,8 @@ use super::membership::Membership;
 use super::role::Votes;
 use crate::base::NodeId;
 use crate::node::mutants::mutants;
-use crate::systems::replicated::machine::Op;
-use crate::systems::replicated::quorum::NodeSet;
+use crate::toolkit::replicated::machine::Op;
+use crate::toolkit::replicated::quorum::NodeSet;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 

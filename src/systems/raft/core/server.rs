@@ -20,9 +20,9 @@ use super::snapshot::Snapshot;
 use crate::base::encode::{items, list, when};
 use crate::base::{LocalTime, NodeId, Note, encode_fields};
 use crate::node::{Effects, Input};
-use crate::systems::replicated::kv;
-use crate::systems::replicated::machine::Machine;
-use crate::systems::replicated::quorum::NodeSet;
+use crate::toolkit::replicated::kv;
+use crate::toolkit::replicated::machine::Machine;
+use crate::toolkit::replicated::quorum::NodeSet;
 use std::sync::Arc;
 
 /// A server of the cluster (paper figure 2).

@@ -1,7 +1,7 @@
 //! Client sessions, which make a retried request take effect only once (thesis 6.3).
 
 use crate::base::{NodeId, encode_fields};
-use crate::systems::replicated::machine::ApplyResult;
+use crate::toolkit::replicated::machine::ApplyResult;
 
 /// What the state machine remembers of one client.
 #[derive(Clone, Debug, PartialEq, Eq)]

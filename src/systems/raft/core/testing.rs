@@ -4,8 +4,8 @@
 use super::*;
 use crate::base::{LocalTime, NoteKind, OpId, WriteId};
 use crate::node::{Core, Effect, Effects, Input, Outcome, Slot, TimerName};
-use crate::systems::replicated::quorum::NodeSet;
-use crate::systems::replicated::{kv, machine};
+use crate::toolkit::replicated::quorum::NodeSet;
+use crate::toolkit::replicated::{kv, machine};
 use std::collections::VecDeque;
 use std::sync::Arc;
 

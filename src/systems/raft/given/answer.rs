@@ -7,9 +7,9 @@ use crate::drawing::frame::ViewFrame;
 use crate::node::TimerName;
 use crate::sim::kernel::timer_item;
 use crate::sim::plan::Action;
-use crate::systems::ViewInput;
-use crate::systems::given::{Answers, GivenAnswer};
 use crate::systems::raft::core::{Reads, Role, Timer};
+use crate::toolkit::ViewInput;
+use crate::toolkit::given::{Answers, GivenAnswer};
 use crate::words::render::{capital, listed};
 
 /// With more logs to repair than this, the caption names only their servers.

@@ -9,9 +9,9 @@ use crate::drawing::frame::ViewFrame;
 use crate::node::Class;
 use crate::sim::World;
 use crate::sim::kernel::Process;
-use crate::systems::ViewInput;
 use crate::systems::raft::core::{Server, Term};
 use crate::systems::raft::{Raft, members};
+use crate::toolkit::ViewInput;
 
 /// The size of the largest cluster whose question is answered.
 pub(super) const SERVERS_MAX: usize = 11;

@@ -3,7 +3,7 @@
 use super::rows::{Row, is_blank, is_number, is_rule, refusal, tokens};
 use super::terms::{self, counts_up};
 use crate::base::names::plain;
-use crate::systems::given::{Mistake, NameStyle, is_among};
+use crate::toolkit::given::{Mistake, NameStyle, is_among};
 use crate::words::Lang;
 
 /// The first words of a title.

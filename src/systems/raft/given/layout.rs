@@ -5,7 +5,7 @@ use crate::base::NodeId;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Area;
 use crate::drawing::scene::Text;
-use crate::systems::given::Answers;
+use crate::toolkit::given::Answers;
 
 /// The heights of the headings and of the bracket below the rows, pixels.
 pub(super) const HEAD: f64 = 24.0;

@@ -16,7 +16,7 @@ mod terms;
 mod typed;
 
 use crate::base::linked::replaceable;
-use crate::systems::given::Question;
+use crate::toolkit::given::Question;
 
 static QUESTION: Question = Question {
     view: "log",

@@ -16,11 +16,11 @@ use crate::drawing::label::{Label, fitting};
 use crate::drawing::scene::{Anchor, Role, Scene, Shape, Text};
 use crate::drawing::sheet::{Sheet, rounded};
 use crate::drawing::value::{Value, ValueState};
-use crate::systems::ViewInput;
-use crate::systems::given::Answers;
-use crate::systems::past::Past;
 use crate::systems::raft::core::Term;
-use crate::systems::replicated::text::assignment;
+use crate::toolkit::ViewInput;
+use crate::toolkit::given::Answers;
+use crate::toolkit::past::Past;
+use crate::toolkit::replicated::text::assignment;
 use crate::words;
 
 /// A picture of this height has room for the question or its answer on top, so that it can stand alone.

@@ -5,8 +5,8 @@ use super::logs::TERM_MAX;
 use super::{headings, terms};
 use crate::base::names::plain;
 use crate::drawing::text::joined;
-use crate::systems::given::{Mistake, excerpt, is_among};
 use crate::systems::raft::core::Term;
+use crate::toolkit::given::{Mistake, excerpt, is_among};
 use crate::words::{self, Lang};
 
 /// The words after which a number belongs to the name.

@@ -3,8 +3,8 @@
 use super::logs::TERM_MAX;
 use super::rows::{Row, is_blank, is_punctuation, refusal, tokens, words_of};
 use crate::drawing::text::joined;
-use crate::systems::given::Mistake;
 use crate::systems::raft::core::Term;
+use crate::toolkit::given::Mistake;
 use crate::words::Lang;
 
 pub(super) fn read(rows: &mut [Row], lang: Lang) -> Result<(), Mistake> {

@@ -9,8 +9,8 @@ use crate::base::{NodeId, sorted};
 use crate::drawing::text::joined;
 use crate::sim::naming::NodeNames;
 use crate::sim::plan::{NodePlan, PLAYGROUND, Plan};
-use crate::systems::given::Mistake;
-use crate::systems::playground::set_in;
+use crate::toolkit::given::Mistake;
+use crate::toolkit::playground::set_in;
 use crate::words::{self, Lang};
 use serde_json::{Map, Value, json};
 

@@ -6,7 +6,7 @@ use crate::sim::trace::{Event, EventKind};
 use crate::sim::{Deployment, World};
 use crate::systems::raft::checks::RunsRaft;
 use crate::systems::raft::core::{Index, Membership, Server, Term};
-use crate::systems::replicated::quorum::NodeSet;
+use crate::toolkit::replicated::quorum::NodeSet;
 use std::cmp::Reverse;
 use std::sync::Arc;
 

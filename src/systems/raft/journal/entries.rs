@@ -2,7 +2,7 @@
 
 use crate::base::NodeId;
 use crate::systems::raft::core::{Entry, Index, Server, Term};
-use crate::systems::replicated::quorum::NodeSet;
+use crate::toolkit::replicated::quorum::NodeSet;
 use std::sync::Arc;
 
 /// The size of the largest cluster that is recorded.

@@ -4,7 +4,7 @@ use super::{Cluster, voters_of};
 use crate::base::{Milestone, NodeId, NodesArg, Note, NoteKind};
 use crate::systems::raft::core::{Role, Server, notes};
 use crate::systems::raft::members;
-use crate::systems::replicated::majorities::{Group, Stage};
+use crate::toolkit::replicated::majorities::{Group, Stage};
 
 /// The time for which refusals are searched, microseconds. A campaign rarely lasts longer.
 const CAMPAIGN_US: u64 = 10_000_000;

@@ -6,7 +6,7 @@ use crate::contract::system::CheckedWorld;
 use crate::drawing::value::ValueState;
 use crate::systems::raft::Raft;
 use crate::systems::raft::core::Server;
-use crate::systems::replicated::majorities::{END_POSITIONS, EndCell, LogEnd};
+use crate::toolkit::replicated::majorities::{END_POSITIONS, EndCell, LogEnd};
 
 /// The logs of these servers at the last positions that any server has; empty if the run is not Raft's.
 pub(in crate::systems::raft) fn of(run: &dyn Run, shown: &[NodeId]) -> Vec<LogEnd> {

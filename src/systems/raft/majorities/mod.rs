@@ -16,9 +16,9 @@ use crate::sim::World;
 use crate::sim::fault_counts::FaultKind;
 use crate::sim::kernel::Process;
 use crate::sim::plan::Action;
-use crate::systems::attention::Attention;
-use crate::systems::past::Past;
-use crate::systems::replicated::majorities::{Fact, Group, Majorities, Request, Stage, Write};
+use crate::toolkit::attention::Attention;
+use crate::toolkit::past::Past;
+use crate::toolkit::replicated::majorities::{Fact, Group, Majorities, Request, Stage, Write};
 
 /// The largest cluster in which a write is followed. A larger one has no room beside its servers, and shows only [`log_ends`].
 const SERVERS_MAX: u16 = 15;

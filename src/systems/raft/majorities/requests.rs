@@ -7,8 +7,8 @@ use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
 use crate::systems::raft::Raft;
 use crate::systems::raft::core::Entry;
-use crate::systems::replicated::majorities::{OVERDUE_US, Request};
-use crate::systems::replicated::text::{label_of, spaced};
+use crate::toolkit::replicated::majorities::{OVERDUE_US, Request};
+use crate::toolkit::replicated::text::{label_of, spaced};
 
 /// With more clients, only the reader's request has room.
 const CLIENTS_MAX: u16 = 8;

@@ -7,8 +7,8 @@ use crate::node::Outcome;
 use crate::systems::raft::core::{Entry, Message, Server};
 use crate::systems::raft::members;
 use crate::systems::raft::stored::{SEARCHED, has_confirmed};
-use crate::systems::replicated::majorities::{Cell, Group, Stage, Write};
-use crate::systems::replicated::text::{label_of, spaced};
+use crate::toolkit::replicated::majorities::{Cell, Group, Stage, Write};
+use crate::toolkit::replicated::text::{label_of, spaced};
 
 /// The number of cells on either side of a log's large one.
 const NEARBY: u64 = 3;

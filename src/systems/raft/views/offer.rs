@@ -3,9 +3,9 @@
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
 use crate::sim::plan::Action;
-use crate::systems::controls::Mode;
 use crate::systems::raft::core::{Admin, MAX_CHANGING_SERVERS};
 use crate::systems::raft::{Raft, actions};
+use crate::toolkit::controls::Mode;
 
 pub(in crate::systems::raft) const ALL: &[&str] = &["cluster", "members", "snapshot", "log", "lanes", "space-time", "history"];
 

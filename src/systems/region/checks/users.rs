@@ -8,8 +8,8 @@ use crate::sim::World;
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::region::core::config::Mode;
 use crate::systems::region::core::user::User;
-use crate::systems::replicated::kv::KvResult;
 use crate::systems::store::core::ap::Object;
+use crate::toolkit::replicated::kv::KvResult;
 use std::collections::BTreeMap;
 
 /// The records about users' requests.

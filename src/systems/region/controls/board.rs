@@ -2,8 +2,8 @@
 
 use super::{outages, regions};
 use crate::contract::run::Run;
-use crate::systems::board::{BoardSpec, MainFault, OwnFault};
 use crate::systems::region::GlobalTable;
+use crate::toolkit::board::{BoardSpec, MainFault, OwnFault};
 use crate::words::Lang;
 
 pub(in crate::systems::region) fn spec(run: &dyn Run, lang: Lang) -> Option<BoardSpec<'_>> {

@@ -4,7 +4,7 @@ use super::{RegionAt, regions};
 use crate::base::time::MS;
 use crate::contract::run::Run;
 use crate::sim::plan::{Action, ClockAct, Plan};
-use crate::systems::controls::{Change, Switch, SwitchGroup};
+use crate::toolkit::controls::{Change, Switch, SwitchGroup};
 use crate::words::{self, Lang, render};
 
 /// The offsets to choose from, microseconds. The last one is also in the region's menu.

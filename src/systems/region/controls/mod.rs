@@ -13,9 +13,9 @@ use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
 use crate::sim::World;
 use crate::sim::plan::Plan;
-use crate::systems::controls::{Board, Controls, Fault, SwitchGroup};
 use crate::systems::router::controls::serving;
 use crate::systems::router::core::config::Config as Routing;
+use crate::toolkit::controls::{Board, Controls, Fault, SwitchGroup};
 use crate::words::{self, Lang};
 
 pub(super) const CONTROLS: Controls = Controls {

@@ -5,7 +5,7 @@ use crate::base::NodeId;
 use crate::contract::inspect::NodeStatus;
 use crate::contract::run::Run;
 use crate::sim::plan::{Action, Cut, Plan};
-use crate::systems::controls::{Change, Switch, SwitchGroup};
+use crate::toolkit::controls::{Change, Switch, SwitchGroup};
 use crate::words::{self, Lang, render};
 
 pub(super) fn switches(run: &dyn Run, _: &Plan, lang: Lang) -> Vec<SwitchGroup> {

@@ -3,12 +3,12 @@
 use crate::base::time::MS;
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
-use crate::systems::controls::{Overlay, Phase};
 use crate::systems::region::GlobalTable;
 use crate::systems::region::checks::ledger::whole_ms;
 use crate::systems::region::checks::outages::{Outage, Part};
 use crate::systems::region::core::config::Config;
 use crate::systems::router::failover::{CACHES_HUE, CHECKS_HUE};
+use crate::toolkit::controls::{Overlay, Phase};
 use crate::words::{self, Lang};
 use std::ops::Range;
 

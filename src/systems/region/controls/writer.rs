@@ -4,9 +4,9 @@ use super::{RegionAt, regions};
 use crate::contract::inspect::NodeStatus;
 use crate::contract::run::Run;
 use crate::sim::plan::{Action, Plan};
-use crate::systems::controls::{Change, Switch, SwitchGroup};
 use crate::systems::region::core::config::{Config, Mode};
 use crate::systems::region::core::node::Node;
+use crate::toolkit::controls::{Change, Switch, SwitchGroup};
 use crate::words::Lang;
 
 /// For each region: a switchover and a failover to it. Other modes than that with one writer have neither.

@@ -2,10 +2,10 @@
 
 use super::message::ABSENT;
 use crate::base::{NodeMap, OpId, encode_fields};
-use crate::systems::replicated::kv::{KvResult, Op};
 use crate::systems::store::core::ap::{Actor, Conflicts, Context, Dependencies, Dot, Object, Stamp, Update, Version};
 use crate::systems::store::core::request::Op as StoreOp;
 use crate::systems::store::core::rules::Rules as StoreRules;
+use crate::toolkit::replicated::kv::{KvResult, Op};
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 

@@ -4,10 +4,10 @@ use super::database::Database;
 use crate::base::{NodeId, OpId, encode_fields};
 use crate::node::{RecordSummary, Slot, kind_enum, messages, timers};
 use crate::systems::raft::core as raft;
-use crate::systems::replicated::kv::{KvResult, Op};
 use crate::systems::router::core::config::Regions;
 use crate::systems::router::core::message as routing;
 use crate::systems::store::core::ap::{Actor, Dot, Object, Vector};
+use crate::toolkit::replicated::kv::{KvResult, Op};
 use std::sync::Arc;
 
 /// The expected value with which a conditional write demands that the key has no value.

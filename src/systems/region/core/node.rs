@@ -8,9 +8,9 @@ use super::routing;
 use super::user::User;
 use crate::base::{LocalTime, NodeId, Note, encode_fields};
 use crate::node::{Core, Effects, Input, RecordSummary};
-use crate::systems::replicated::kv::KvResult;
 use crate::systems::router::core::notes::CANNOT_WRITE;
 use crate::systems::router::core::role::Role;
+use crate::toolkit::replicated::kv::KvResult;
 use std::sync::Arc;
 
 /// A node of the system.

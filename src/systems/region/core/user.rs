@@ -9,10 +9,10 @@ use super::node::Node;
 use super::notes;
 use crate::base::{NodeId, Note, OpId, encode_fields};
 use crate::node::{Effects, Input, Outcome};
-use crate::systems::replicated::kv::{KvResult, Op};
 use crate::systems::router::core::config::Config as Routing;
 use crate::systems::router::core::message as routing;
 use crate::systems::store::core::ap::{Actor, Dot, Vector};
+use crate::toolkit::replicated::kv::{KvResult, Op};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

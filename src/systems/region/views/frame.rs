@@ -11,7 +11,6 @@ use crate::drawing::frame::ViewFrame;
 use crate::drawing::layout::ViewOptions;
 use crate::drawing::selectable::Selectable;
 use crate::sim::World;
-use crate::systems::ViewInput;
 use crate::systems::region::GlobalTable;
 use crate::systems::region::checks::ledger::Write;
 use crate::systems::region::checks::{Checks, outages};
@@ -22,6 +21,7 @@ use crate::systems::region::core::region::Region;
 use crate::systems::router::core::places::round_trip_us;
 use crate::systems::router::traffic::place_name;
 use crate::systems::store::core::ap::{Content, Object, Version};
+use crate::toolkit::ViewInput;
 use crate::words::Names;
 
 /// The number of writes that one search reads.

@@ -9,7 +9,7 @@ use crate::systems::router::core::config::Regions;
 use crate::systems::store::core::ap::{Content, Object, Version};
 use crate::systems::store::views::replicas;
 use crate::systems::store::views::table::{Holder, Key, Value};
-use crate::systems::{Axis, View, ViewInput};
+use crate::toolkit::{Axis, View, ViewInput};
 use crate::words;
 use std::ops::Range;
 

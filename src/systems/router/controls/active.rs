@@ -3,9 +3,9 @@
 use super::faults::{between, is_cut, linked_places, probes, probes_of};
 use super::{config_of, place_name};
 use crate::contract::run::Run;
-use crate::systems::controls::Fault;
 use crate::systems::router::conditions;
 use crate::systems::router::traffic::traffic_of;
+use crate::toolkit::controls::Fault;
 use crate::words::{self, Lang};
 
 /// The conditions of regions, then broken links, then blind checkers, then regions that no checker reaches.

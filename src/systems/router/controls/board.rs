@@ -6,10 +6,10 @@ use crate::base::NodeId;
 use crate::contract::inspect::NodeStatus;
 use crate::contract::run::Run;
 use crate::sim::plan::Action;
-use crate::systems::board::{BoardSpec, LinkSwitch, MainFault, OwnFault, QuickRequest};
 use crate::systems::router::traffic::{RegionTraffic, Traffic, traffic_of};
 use crate::systems::router::views::cluster::eastward;
 use crate::systems::router::{Router, conditions};
+use crate::toolkit::board::{BoardSpec, LinkSwitch, MainFault, OwnFault, QuickRequest};
 use crate::words::{self, Lang};
 
 pub(in crate::systems::router) fn spec(run: &dyn Run, lang: Lang) -> Option<BoardSpec<'_>> {

@@ -8,10 +8,10 @@ use crate::contract::system::{CheckedWorld, System};
 use crate::sim::Deployment;
 use crate::sim::history::PENDING;
 use crate::sim::plan::{Action, Cut, Operation, Plan};
-use crate::systems::controls::{Change, Switch, SwitchGroup};
 use crate::systems::router::core::config::{Config, REGIONS_MAX};
 use crate::systems::router::traffic::{CheckerTraffic, PLACES, RegionTraffic, Traffic, traffic_of};
 use crate::systems::router::{Router, conditions};
+use crate::toolkit::controls::{Change, Switch, SwitchGroup};
 use crate::words::render::count;
 use crate::words::{self, Lang};
 

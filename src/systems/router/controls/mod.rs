@@ -13,7 +13,7 @@ use super::traffic::place_name;
 use crate::base::NodeId;
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
-use crate::systems::controls::{Board, Controls};
+use crate::toolkit::controls::{Board, Controls};
 use crate::words::{self, Lang};
 
 pub(super) const CONTROLS: Controls = Controls {

@@ -4,10 +4,10 @@ use super::place_name;
 use crate::base::time::SECOND;
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
-use crate::systems::controls::{Overlay, Phase};
 use crate::systems::router::Router;
 use crate::systems::router::failover::{CACHES_HUE, CHECKS_HUE, rounded_s};
 use crate::systems::router::journal::outages::{Detection, Period};
+use crate::toolkit::controls::{Overlay, Phase};
 use crate::words::render::count;
 use crate::words::{self, Lang};
 

@@ -7,9 +7,9 @@ use crate::contract::run::Run;
 use crate::sim::naming::NodeNames;
 use crate::sim::plan::{Action, Cluster, NodePlan, Operation, Plan, Setting};
 use crate::sim::resize::renumbered;
-use crate::systems::controls::{Change, Switch, SwitchGroup};
 use crate::systems::router::core::config::{Config, REGIONS_MAX};
 use crate::systems::router::core::places::named;
+use crate::toolkit::controls::{Change, Switch, SwitchGroup};
 use crate::words::{self, Lang};
 
 pub(super) fn places(run: &dyn Run, plan: &Plan, lang: Lang) -> Vec<SwitchGroup> {

@@ -10,7 +10,7 @@ use crate::drawing::scene::{Anchor, Role, Scene, Shape};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::Sheet;
 use crate::systems::router::traffic::{Second, Traffic, place_name, seconds_of, traffic_of};
-use crate::systems::{Axis, View, ViewInput};
+use crate::toolkit::{Axis, View, ViewInput};
 use crate::words::{self, Names};
 
 /// The view.

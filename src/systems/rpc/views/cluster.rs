@@ -5,18 +5,18 @@ use crate::contract::inspect::{FieldValue, NodeView};
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
 use crate::drawing::scene::{Role, Scene};
-use crate::systems::diagram::DiagramInput;
-use crate::systems::diagram::cards::{self, NodeCard, Tier};
-use crate::systems::registry::DrawCluster;
 use crate::systems::rpc::Calls;
 use crate::systems::rpc::core::breaker::State;
 use crate::systems::rpc::core::call::Phase;
 use crate::systems::rpc::core::client::Client;
 use crate::systems::rpc::core::role::Role as Core;
 use crate::systems::rpc::core::server::Server;
-use crate::systems::topology::{Group, servers};
-use crate::systems::topology::{Topology, clients};
-use crate::systems::{ViewInput, topology_of};
+use crate::toolkit::diagram::DiagramInput;
+use crate::toolkit::diagram::cards::{self, NodeCard, Tier};
+use crate::toolkit::registry::DrawCluster;
+use crate::toolkit::topology::{Group, servers};
+use crate::toolkit::topology::{Topology, clients};
+use crate::toolkit::{ViewInput, topology_of};
 use crate::words;
 
 /// Clients call the first tier, and each tier calls the next one.

@@ -9,13 +9,13 @@ use crate::drawing::scene::Role;
 use crate::drawing::value::ValueState;
 use crate::node::Outcome;
 use crate::sim::history::Operation;
-use crate::systems::ViewInput;
-use crate::systems::attention::Attention;
 use crate::systems::store::Store;
 use crate::systems::store::core::ap::{self, Content, Object, Ring};
 use crate::systems::store::core::config::{Config, Mode};
 use crate::systems::store::core::cp::Tagged;
 use crate::systems::store::core::request::{self, Op, Response};
+use crate::toolkit::ViewInput;
+use crate::toolkit::attention::Attention;
 use crate::words;
 
 /// The writes among this many of the latest operations have a hue. Older values are gray.

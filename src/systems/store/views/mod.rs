@@ -14,7 +14,7 @@ use crate::drawing::geometry::Point;
 use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role, Scene};
 use crate::drawing::sheet::Sheet;
-use crate::systems::ViewInput;
+use crate::toolkit::ViewInput;
 
 /// A picture that only says why a view cannot show the run.
 fn notice(look: &ViewInput<'_>, text: String) -> Scene {

@@ -12,8 +12,8 @@ use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Role, Scene, Text};
 use crate::drawing::sheet::Sheet;
 use crate::judge::{Budget, History, Judgment, Model, ModelStatus, judge};
-use crate::systems::past::Past;
-use crate::systems::{Axis, PastView, ViewInput};
+use crate::toolkit::past::Past;
+use crate::toolkit::{Axis, PastView, ViewInput};
 
 pub(crate) const VIEW: PastView = PastView { id: "sequence", axis: Axis::None, draw };
 

@@ -8,7 +8,7 @@ use crate::drawing::geometry::Point;
 use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::text::shortened;
-use crate::systems::{Axis, View, ViewInput};
+use crate::toolkit::{Axis, View, ViewInput};
 use crate::words;
 use std::ops::Range;
 

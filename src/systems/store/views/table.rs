@@ -4,11 +4,11 @@ use crate::base::NodeId;
 use crate::contract::keys;
 use crate::contract::system::CheckedWorld;
 use crate::sim::World;
-use crate::systems::ViewInput;
 use crate::systems::store::Store;
 use crate::systems::store::core::ap::{self, Content, Object, Version};
 use crate::systems::store::core::config::Config;
 use crate::systems::store::core::cp::Tagged;
+use crate::toolkit::ViewInput;
 use crate::words;
 use std::collections::BTreeMap;
 

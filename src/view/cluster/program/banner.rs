@@ -9,8 +9,8 @@ use crate::drawing::label::Label;
 use crate::drawing::labels::Labels;
 use crate::drawing::scene::{Anchor, Role, Text};
 use crate::drawing::text::abridged;
-use crate::systems::program_facts;
-use crate::systems::programs::{Halt, ProgramFacts};
+use crate::toolkit::program_facts;
+use crate::toolkit::programs::{Halt, ProgramFacts};
 use crate::words::{self, Report, render};
 
 const MARGIN: f64 = 4.0;

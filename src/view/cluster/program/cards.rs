@@ -13,7 +13,7 @@ use crate::drawing::layout::Naming;
 use crate::drawing::scene::{Anchor, Role, Text};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::Sheet;
-use crate::systems::programs::{ProgramFacts, ShownField};
+use crate::toolkit::programs::{ProgramFacts, ShownField};
 
 /// The greatest width and number of rows, best first.
 const FORMS: [(f64, usize); 13] = [

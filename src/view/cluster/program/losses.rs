@@ -9,7 +9,7 @@ use crate::drawing::labels::Labels;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::{Sheet, rounded};
-use crate::systems::programs::{Lost, ProgramFacts, SentMessage};
+use crate::toolkit::programs::{Lost, ProgramFacts, SentMessage};
 
 /// The time for which a paused picture shows a loss, microseconds.
 const SHOWN_US: u64 = 1_000_000;

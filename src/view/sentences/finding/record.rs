@@ -7,9 +7,9 @@ use crate::contract::run::Run;
 use crate::search::Finding;
 use crate::sim::plan::{Action, MessageAct};
 use crate::sim::trace::{Event, EventKind, Loss, Sink};
-use crate::systems;
-use crate::systems::program_facts;
 use crate::timeline::player::{Player, Stepped};
+use crate::toolkit as systems;
+use crate::toolkit::program_facts;
 use crate::words::{self, Names};
 
 /// One event of the run.

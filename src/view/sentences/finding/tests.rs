@@ -7,8 +7,8 @@ use crate::scenario;
 use crate::share::Link;
 use crate::sim::plan::{Action, Cluster, Generator, Intervention, MessageAct, Moment, Plan, PlannedAction, Setting};
 use crate::sim::trace::NoTrace;
-use crate::systems;
 use crate::timeline::player::Player;
+use crate::toolkit as systems;
 
 fn finding_at(plan: Plan, player: &Player, steps: Vec<std::ops::Range<u64>>) -> Finding {
     let violated = player.run().verdicts().into_iter().find(|verdict| verdict.status == Status::Violated);

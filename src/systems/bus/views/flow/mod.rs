@@ -14,7 +14,7 @@ use super::frame::Frame;
 use super::outcome;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::scene::{Anchor, Scene};
-use crate::systems::{Axis, View, ViewInput};
+use crate::toolkit::{Axis, View, ViewInput};
 
 /// The view.
 pub(crate) const VIEW: View = View { id: "flow", axis: Axis::None, draw };

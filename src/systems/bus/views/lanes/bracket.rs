@@ -6,7 +6,7 @@ use crate::drawing::lanes::chart::Bracket;
 use crate::systems::bus::core::config::ORDERS;
 use crate::systems::bus::core::record::Handled;
 use crate::systems::bus::journal::itinerary::{Hop, Place};
-use crate::systems::lanes;
+use crate::toolkit::lanes;
 
 /// Two hops that take the same event to the same station.
 struct Repeat<'a> {

@@ -21,8 +21,8 @@ use crate::systems::bus::core::config::{BUS, ORDERS};
 use crate::systems::bus::core::jobs::{Change, Job};
 use crate::systems::bus::core::record::Handled;
 use crate::systems::bus::journal::itinerary::{Hop, Item, Leg, Place, Stay};
-use crate::systems::past::{Outage, Past};
-use crate::systems::{Axis, PastView, ViewInput, lanes};
+use crate::toolkit::past::{Outage, Past};
+use crate::toolkit::{Axis, PastView, ViewInput, lanes};
 
 /// The view.
 pub(crate) const VIEW: PastView = PastView { id: "lanes", axis: Axis::Ahead, draw };

@@ -9,8 +9,8 @@ use crate::systems::bus::core::event::Envelope;
 use crate::systems::bus::views::followed::{dead_letters, incidents};
 use crate::systems::bus::views::frame::Frame;
 use crate::systems::bus::views::outcome::{self, is_matched_by};
-use crate::systems::lanes::{self, Interest, LANES_MAX};
-use crate::systems::past::Outage;
+use crate::toolkit::lanes::{self, Interest, LANES_MAX};
+use crate::toolkit::past::Outage;
 use std::cmp::Reverse;
 
 /// A part that holds events. All but the last are in the order of an event's way.

@@ -13,8 +13,8 @@ use super::canvas::Canvas;
 use super::frame::Frame;
 use super::outcome;
 use crate::drawing::scene::{Role, Scene};
-use crate::systems::past::Past;
-use crate::systems::{Axis, PastView, ViewInput};
+use crate::toolkit::past::Past;
+use crate::toolkit::{Axis, PastView, ViewInput};
 
 /// The view. Its time axis spans one order, however long the run is, or else its lesson.
 pub(crate) const VIEW: PastView = PastView { id: "saga", axis: Axis::None, draw };

@@ -12,7 +12,7 @@ use crate::drawing::sheet::Sheet;
 use crate::sim::trace::{Event, EventKind, Loss};
 use crate::systems::clock::core::message::Kind;
 use crate::systems::clock::journal::event_log::{Activity, Subject};
-use crate::systems::past::{Fate, Flight, Past};
+use crate::toolkit::past::{Fate, Flight, Past};
 
 /// The greatest number of messages that are drawn.
 const ARROWS_MAX: usize = 200;

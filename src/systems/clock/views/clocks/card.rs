@@ -9,7 +9,7 @@ use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role, Shape, Text};
 use crate::drawing::sheet::Sheet;
-use crate::systems::diagram::name_detail;
+use crate::toolkit::diagram::name_detail;
 use std::cmp::Ordering;
 
 /// The card's height at which its type has the full size, pixels.

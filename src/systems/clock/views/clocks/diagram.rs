@@ -18,9 +18,9 @@ use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::Sheet;
 use crate::systems::clock::given::events::name_of;
 use crate::systems::clock::journal::event_log::{Activity, LogEntry, Subject};
-use crate::systems::diagram::name_detail;
-use crate::systems::partitions;
-use crate::systems::past::Past;
+use crate::toolkit::diagram::name_detail;
+use crate::toolkit::partitions;
+use crate::toolkit::past::Past;
 use crate::words::{self, render};
 
 /// The least height of a lane in which every event shows its clock, pixels.

@@ -32,9 +32,9 @@ use crate::systems::clock::core::config::Mode;
 use crate::systems::clock::core::stamp::{Actor, Stamp};
 use crate::systems::clock::given::events::are_named;
 use crate::systems::clock::journal::event_log::{EventLog, LogEntry, Subject};
-use crate::systems::given::Answers;
-use crate::systems::past::Past;
-use crate::systems::{Axis, PastView, ViewInput};
+use crate::toolkit::given::Answers;
+use crate::toolkit::past::Past;
+use crate::toolkit::{Axis, PastView, ViewInput};
 use crate::words;
 use comparison::Comparison;
 

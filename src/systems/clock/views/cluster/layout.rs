@@ -4,9 +4,9 @@ use crate::base::{NodeId, sorted};
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::scene::Anchor;
 use crate::systems::clock::core::config::Mode;
-use crate::systems::diagram::columns::{self, Column};
-use crate::systems::diagram::{Body, DiagramInput, Layout};
-use crate::systems::{ViewInput, topology, topology_of};
+use crate::toolkit::diagram::columns::{self, Column};
+use crate::toolkit::diagram::{Body, DiagramInput, Layout};
+use crate::toolkit::{ViewInput, topology, topology_of};
 use crate::words;
 
 const SERVERS_MAX: u16 = 12;

@@ -25,13 +25,13 @@ use crate::drawing::label::Label;
 use crate::drawing::layout::{LayoutKind, NARROW};
 use crate::drawing::scene::{Anchor, Role, Scene};
 use crate::drawing::sheet::Sheet;
-use crate::systems::ViewInput;
 use crate::systems::clock::Clocks;
 use crate::systems::clock::core::config::Mode;
 use crate::systems::clock::core::time_node::TIME_SERVER;
-use crate::systems::diagram::{self, Body, Content, Diagram, DiagramInput, LineLook, MessageLook};
-use crate::systems::registry::DrawCluster;
-use crate::systems::topology::{self, Topology};
+use crate::toolkit::ViewInput;
+use crate::toolkit::diagram::{self, Body, Content, Diagram, DiagramInput, LineLook, MessageLook};
+use crate::toolkit::registry::DrawCluster;
+use crate::toolkit::topology::{self, Topology};
 use crate::words;
 
 /// TrueTime's servers talk only to clients, and servers that synchronize talk only to the time server. All others are peers.

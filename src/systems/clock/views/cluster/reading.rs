@@ -9,12 +9,12 @@ use crate::drawing::frame::ViewFrame;
 use crate::drawing::scene::Role;
 use crate::drawing::text::joined;
 use crate::sim::World;
-use crate::systems::ViewInput;
 use crate::systems::clock::Clocks;
 use crate::systems::clock::core::config::Config;
 use crate::systems::clock::core::message::Message;
 use crate::systems::clock::core::node::Node;
 use crate::systems::clock::journal::event_log::EventLog;
+use crate::toolkit::ViewInput;
 
 /// The most messages that show their stamps. More would hide each other.
 const STAMPS_MAX: usize = 24;

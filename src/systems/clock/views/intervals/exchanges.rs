@@ -13,7 +13,7 @@ use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Role, Scene};
 use crate::systems::clock::core::time_node::TIME_SERVER;
 use crate::systems::clock::journal::readings::Estimate;
-use crate::systems::past::{Fate, Flight};
+use crate::toolkit::past::{Fate, Flight};
 use std::cmp::Reverse;
 
 /// A time client's latest complete exchange or, before the first, its attempts within the last poll interval.

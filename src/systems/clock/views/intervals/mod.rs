@@ -19,13 +19,13 @@ use crate::drawing::frame::ViewFrame;
 use crate::drawing::scene::{Role, Scene};
 use crate::sim::World;
 use crate::sim::kernel::Process;
-use crate::systems::ViewInput;
 use crate::systems::clock::Clocks;
 use crate::systems::clock::core::config::Config;
 use crate::systems::clock::journal::readings::Readings;
-use crate::systems::partitions::{self, Partition};
-use crate::systems::past::{Flight, Past};
-use crate::systems::{Axis, PastView};
+use crate::toolkit::ViewInput;
+use crate::toolkit::partitions::{self, Partition};
+use crate::toolkit::past::{Flight, Past};
+use crate::toolkit::{Axis, PastView};
 use crate::words;
 
 pub(crate) const VIEW: PastView = PastView { id: "intervals", axis: Axis::None, draw };

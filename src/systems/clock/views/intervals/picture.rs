@@ -14,7 +14,7 @@ use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::Sheet;
-use crate::systems::past::{Fate, Flight};
+use crate::toolkit::past::{Fate, Flight};
 use crate::words;
 
 /// The space on each side of the content, as a fraction of its length.

@@ -13,8 +13,8 @@ use crate::drawing::geometry::Area;
 use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role, Scene};
 use crate::drawing::sheet::Sheet;
-use crate::systems::past::Past;
-use crate::systems::{Axis, PastView, ViewInput};
+use crate::toolkit::past::Past;
+use crate::toolkit::{Axis, PastView, ViewInput};
 
 /// The view.
 pub(crate) const VIEW: PastView = PastView { id: "votes", axis: Axis::None, draw };

@@ -10,14 +10,14 @@ use crate::drawing::frame::ViewFrame;
 use crate::drawing::scene::Role;
 use crate::sim::World;
 use crate::sim::kernel::Process;
-use crate::systems::ViewInput;
-use crate::systems::attention::Attention;
 use crate::systems::commit::TwoPhaseCommit;
 use crate::systems::commit::checks::ledger::{Entry, Part};
 use crate::systems::commit::core::config::COORDINATOR;
 use crate::systems::commit::core::message::{Decision, Record};
 use crate::systems::commit::core::node::Role as NodeRole;
 use crate::systems::commit::show::decision_word;
+use crate::toolkit::ViewInput;
+use crate::toolkit::attention::Attention;
 use crate::words;
 
 /// The number of latest transactions among which the reader's is searched.

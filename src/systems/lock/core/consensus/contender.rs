@@ -19,9 +19,9 @@ use crate::systems::lock::core::session::{Job, Phase, Session, SessionEvent, hel
 use crate::systems::lock::core::timers;
 use crate::systems::lock::core::writes::{Open, Write, Writes};
 use crate::systems::raft::core as raft;
-use crate::systems::replicated::locks::command;
-use crate::systems::replicated::locks::command::{Command, DELAY, Lease, QueuePosition};
-use crate::systems::replicated::machine;
+use crate::toolkit::replicated::locks::command;
+use crate::toolkit::replicated::locks::command::{Command, DELAY, Lease, QueuePosition};
+use crate::toolkit::replicated::machine;
 use std::sync::Arc;
 
 /// The maximum number of locks per client.

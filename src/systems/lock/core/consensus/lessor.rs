@@ -5,8 +5,8 @@ use crate::base::encode::list;
 use crate::base::{LocalTime, encode_fields};
 use crate::systems::lock::core::config::Config;
 use crate::systems::lock::core::message::{Entry, Token};
-use crate::systems::replicated::locks::command::{Lease, Revision};
-use crate::systems::replicated::locks::table::{LeaseState, Table};
+use crate::toolkit::replicated::locks::command::{Lease, Revision};
+use crate::toolkit::replicated::locks::table::{LeaseState, Table};
 use litemap::LiteMap;
 use std::collections::BTreeMap;
 
@@ -118,7 +118,7 @@ fn end_us(measured: &Measured, lock_delay_us: u64) -> u64 {
 mod tests {
     use super::*;
     use crate::base::NodeId;
-    use crate::systems::replicated::locks::command::Command;
+    use crate::toolkit::replicated::locks::command::Command;
 
     /// One lease ends and another begins in the same step, so the table has as many leases as before.
     #[test]

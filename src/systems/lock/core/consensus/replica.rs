@@ -11,11 +11,11 @@ use crate::systems::lock::core::role::Role;
 use crate::systems::lock::core::timers;
 use crate::systems::raft::core as raft;
 use crate::systems::raft::core::Server;
-use crate::systems::replicated::locks::command::{Command, CommandResult, Lease, Mode};
-use crate::systems::replicated::locks::table::Table;
-use crate::systems::replicated::machine;
-use crate::systems::replicated::machine::{Machine, Op};
-use crate::systems::replicated::quorum::NodeSet;
+use crate::toolkit::replicated::locks::command::{Command, CommandResult, Lease, Mode};
+use crate::toolkit::replicated::locks::table::Table;
+use crate::toolkit::replicated::machine;
+use crate::toolkit::replicated::machine::{Machine, Op};
+use crate::toolkit::replicated::quorum::NodeSet;
 use std::sync::Arc;
 
 /// An observation from a leader's last step, for the checkers.

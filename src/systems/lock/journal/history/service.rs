@@ -11,7 +11,7 @@ use crate::systems::lock::core::consensus::replica::{Replica, lock_command};
 use crate::systems::lock::core::message::Token;
 use crate::systems::lock::core::node::NodeEvent;
 use crate::systems::lock::core::role::Role;
-use crate::systems::replicated::locks::command::{Command, Lease};
+use crate::toolkit::replicated::locks::command::{Command, Lease};
 
 /// A period in which a Redlock node, or Raft's lock table, reserves a lock for a client.
 #[derive(Clone, Copy, Debug)]

@@ -10,7 +10,7 @@ use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Dash, Role};
 use crate::drawing::sheet::Sheet;
 use crate::drawing::text::joined;
-use crate::systems::diagram::{Body, name_detail};
+use crate::toolkit::diagram::{Body, name_detail};
 
 /// The heights from which a box has two lines of text, and three.
 const TWO_LINES: f64 = 32.0;

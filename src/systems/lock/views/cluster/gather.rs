@@ -14,8 +14,8 @@ use crate::systems::lock::core::node::LockNode;
 use crate::systems::lock::core::role::Role;
 use crate::systems::lock::core::session::{Phase, Session};
 use crate::systems::lock::journal::leases::Leases;
-use crate::systems::replicated::locks::command::Lease;
-use crate::systems::{ViewInput, topology};
+use crate::toolkit::replicated::locks::command::Lease;
+use crate::toolkit::{ViewInput, topology};
 
 pub(super) fn facts(look: &ViewInput<'_>, live: &CheckedWorld<Locks>) -> Facts {
     let world = live.world();

@@ -11,8 +11,8 @@ use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role};
 use crate::drawing::sheet::Sheet;
 use crate::drawing::value::{Value, ValueState};
-use crate::systems::diagram::{Diagram, name_detail};
 use crate::systems::lock::core::message::Accepted;
+use crate::toolkit::diagram::{Diagram, name_detail};
 
 /// The room for the sign of a violation, left of a holder.
 const SIGN: f64 = 15.0;

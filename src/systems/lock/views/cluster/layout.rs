@@ -7,10 +7,10 @@ use crate::drawing::geometry::{Area, Point};
 use crate::drawing::layout::{NARROW, ViewOptions};
 use crate::drawing::scene::{Anchor, Text};
 use crate::drawing::selectable::Selectable;
-use crate::systems::ViewInput;
-use crate::systems::diagram::columns::{self, Cell, Column};
-use crate::systems::diagram::{Body, DiagramInput, Layout};
-use crate::systems::topology::Topology;
+use crate::toolkit::ViewInput;
+use crate::toolkit::diagram::columns::{self, Cell, Column};
+use crate::toolkit::diagram::{Body, DiagramInput, Layout};
+use crate::toolkit::topology::Topology;
 use crate::words;
 
 const STORAGE: usize = 0;

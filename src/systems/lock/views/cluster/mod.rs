@@ -27,13 +27,13 @@ use crate::drawing::scene::{Anchor, Role, Scene, Text};
 use crate::drawing::sheet::Sheet;
 use crate::drawing::value::{Value, ValueState};
 use crate::node::Class;
-use crate::systems::ViewInput;
-use crate::systems::diagram::{self, Body, Content, Diagram, DiagramInput, LineLook, MessageLook};
 use crate::systems::lock::Locks;
 use crate::systems::lock::core::config::Variant;
 use crate::systems::lock::core::message::Kind;
-use crate::systems::registry::DrawCluster;
-use crate::systems::topology::{self, Topology};
+use crate::toolkit::ViewInput;
+use crate::toolkit::diagram::{self, Body, Content, Diagram, DiagramInput, LineLook, MessageLook};
+use crate::toolkit::registry::DrawCluster;
+use crate::toolkit::topology::{self, Topology};
 use crate::words;
 
 /// The most characters of a write whose message also names the key.

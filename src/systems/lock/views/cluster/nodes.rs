@@ -11,7 +11,7 @@ use crate::drawing::layout::Placement;
 use crate::drawing::scene::{Anchor, Role, Shape, Text};
 use crate::drawing::sheet::Sheet;
 use crate::drawing::value::{Value, ValueState};
-use crate::systems::diagram::{Body, name_detail};
+use crate::toolkit::diagram::{Body, name_detail};
 use crate::words;
 
 /// The distance between two boxes.

@@ -9,7 +9,7 @@ use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role};
 use crate::drawing::sheet::Sheet;
 use crate::drawing::value::{Value, ValueState};
-use crate::systems::diagram::{Body, Diagram};
+use crate::toolkit::diagram::{Body, Diagram};
 
 /// The least height of a value's row.
 const ROW_MIN: f64 = 18.0;

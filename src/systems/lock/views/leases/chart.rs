@@ -4,8 +4,8 @@ use crate::base::{NodeId, sorted};
 use crate::drawing::scene::Role;
 use crate::systems::lock::core::message::{Accepted, Token};
 use crate::systems::lock::journal::history::{Countdown, Delay, End, Grant, Leader, Logged, OPEN, Value, Wait};
-use crate::systems::partitions::Partition;
-use crate::systems::past::Outage;
+use crate::toolkit::partitions::Partition;
+use crate::toolkit::past::Outage;
 use crate::words::{self, Lang, Names, render};
 
 /// A period in which a client believes that it holds a lock.

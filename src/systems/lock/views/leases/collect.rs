@@ -8,7 +8,6 @@ use crate::contract::inspect::NodeStatus;
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
 use crate::sim::plan::{Action, ClockAct, Plan};
-use crate::systems::ViewInput;
 use crate::systems::lock::Locks;
 use crate::systems::lock::checks::LockChecks;
 use crate::systems::lock::core::config::{Config, Variant};
@@ -16,8 +15,9 @@ use crate::systems::lock::core::message::{Accepted, Kind, Token};
 use crate::systems::lock::journal::history::{End, Grant, OPEN, Sent, Value};
 use crate::systems::lock::journal::leases::{self, Belief, MOST};
 use crate::systems::lock::leases::{Lease, LeaseKind};
-use crate::systems::partitions;
-use crate::systems::past::{Outage, Past};
+use crate::toolkit::ViewInput;
+use crate::toolkit::partitions;
+use crate::toolkit::past::{Outage, Past};
 use crate::words::{Lang, Names};
 
 fn empty(lang: Lang, names: Names, now_us: f64, config: &Config) -> Chart {

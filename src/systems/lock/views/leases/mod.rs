@@ -22,8 +22,8 @@ use crate::contract::inspect::NodeView;
 use crate::drawing::layout::ViewOptions;
 use crate::drawing::scene::Scene;
 use crate::systems::lock::leases::LeasesView;
-use crate::systems::past::Past;
-use crate::systems::{Axis, PastView, ViewInput};
+use crate::toolkit::past::Past;
+use crate::toolkit::{Axis, PastView, ViewInput};
 use crate::words::Names;
 
 /// The view.

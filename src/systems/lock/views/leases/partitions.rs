@@ -5,7 +5,7 @@ use super::layout::{Lane, Subject};
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Role};
-use crate::systems::partitions::Partition;
+use crate::toolkit::partitions::Partition;
 
 /// The height of the thin strip, pixels.
 const STRIP: f64 = 6.0;

@@ -7,7 +7,7 @@ use crate::systems::paxos::core::message::{Message, Timer};
 use crate::systems::paxos::core::notes;
 use crate::systems::paxos::core::output::{Observation, Output};
 use crate::systems::paxos::core::value::{Ballot, Proposal, SlotNumber, Slots, Vote};
-use crate::systems::replicated::quorum::NodeSet;
+use crate::toolkit::replicated::quorum::NodeSet;
 use std::collections::VecDeque;
 
 impl Server {

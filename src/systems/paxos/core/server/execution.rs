@@ -7,8 +7,8 @@ use crate::systems::paxos::core::notes;
 use crate::systems::paxos::core::output::{Observation, Output};
 use crate::systems::paxos::core::value::{Proposal, SlotNumber, Value, Vote};
 use crate::systems::raft::core::{self as raft, Session};
-use crate::systems::replicated::command::Command;
-use crate::systems::replicated::{kv, machine};
+use crate::toolkit::replicated::command::Command;
+use crate::toolkit::replicated::{kv, machine};
 use std::sync::Arc;
 
 impl Server {

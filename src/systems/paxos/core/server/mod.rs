@@ -20,8 +20,8 @@ use crate::base::encode::list;
 use crate::base::{NodeId, NodeMap, WriteId, encode_fields};
 use crate::node::Input;
 use crate::systems::raft::core::{self as raft, Sessions};
-use crate::systems::replicated::kv::Store;
-use crate::systems::replicated::quorum::NodeSet;
+use crate::toolkit::replicated::kv::Store;
+use crate::toolkit::replicated::quorum::NodeSet;
 use std::collections::VecDeque;
 use std::sync::Arc;
 

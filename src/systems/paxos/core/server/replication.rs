@@ -6,7 +6,7 @@ use crate::systems::paxos::core::message::{Message, Timer};
 use crate::systems::paxos::core::notes;
 use crate::systems::paxos::core::output::{Observation, Output};
 use crate::systems::paxos::core::value::{Ballot, Proposal, Vote};
-use crate::systems::replicated::quorum::NodeSet;
+use crate::toolkit::replicated::quorum::NodeSet;
 use std::sync::Arc;
 
 impl Server {

@@ -32,7 +32,7 @@ use crate::systems::paxos::checks::Checks;
 use crate::systems::paxos::core::config::Config;
 use crate::systems::paxos::core::value::{Ballot, Value};
 use crate::systems::paxos::{Paxos, show};
-use crate::systems::{Axis, View, ViewInput};
+use crate::toolkit::{Axis, View, ViewInput};
 use crate::words::{self, Names};
 
 /// The view.

@@ -5,7 +5,7 @@ use crate::base::{NodeId, sorted};
 use crate::systems::paxos::checks::votes::{Round, Votes};
 use crate::systems::paxos::core::value::{DECREE, Vote};
 use crate::systems::paxos::journal::ballots::Attempt;
-use crate::systems::replicated::quorum::NodeSet;
+use crate::toolkit::replicated::quorum::NodeSet;
 
 /// The greatest number of rows on any stage.
 const ROWS_MAX: usize = 40;

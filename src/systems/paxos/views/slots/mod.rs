@@ -25,8 +25,8 @@ use crate::drawing::sheet::Sheet;
 use crate::systems::paxos::core::value::Value;
 use crate::systems::paxos::show;
 use crate::systems::paxos::show::LEADER;
-use crate::systems::replicated::text::spaced;
-use crate::systems::{Axis, View, ViewInput};
+use crate::toolkit::replicated::text::spaced;
+use crate::toolkit::{Axis, View, ViewInput};
 use crate::words;
 
 /// The view.

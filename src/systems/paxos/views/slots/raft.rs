@@ -11,12 +11,12 @@ use crate::drawing::label::Label;
 use crate::drawing::layout::Placement;
 use crate::drawing::scene::{Anchor, Role, Scene};
 use crate::drawing::sheet::Sheet;
-use crate::systems::ViewInput;
-use crate::systems::past::Past;
 use crate::systems::raft::Raft;
 use crate::systems::raft::core::{Server, notes};
-use crate::systems::replicated::command::Command;
-use crate::systems::replicated::text::spaced;
+use crate::toolkit::ViewInput;
+use crate::toolkit::past::Past;
+use crate::toolkit::replicated::command::Command;
+use crate::toolkit::replicated::text::spaced;
 
 /// The time for which a follower's refusal is mentioned, microseconds.
 const RECENT_US: u64 = 1_000_000;

@@ -5,8 +5,8 @@ use crate::base::chunked::Chunked;
 use crate::base::{EventId, NodeId, Note, OpId, encode_fields};
 use crate::systems::pbft::byzantine::core::request::{RequestId, SignedRequest};
 use crate::systems::pbft::byzantine::core::signature::Digest;
-use crate::systems::replicated::kv::KvResult;
-use crate::systems::replicated::machine::Op;
+use crate::toolkit::replicated::kv::KvResult;
+use crate::toolkit::replicated::machine::Op;
 
 /// A digest with the honest replica that had it first, and the event.
 #[derive(Clone, Copy, Debug)]

@@ -8,8 +8,8 @@ use super::signature::{Key, Signers};
 use crate::base::{NodeId, OpId, encode_fields};
 use crate::node::{Input, Outcome};
 use crate::systems::raft::core::Request;
-use crate::systems::replicated::kv::KvResult;
-use crate::systems::replicated::machine::Op;
+use crate::toolkit::replicated::kv::KvResult;
+use crate::toolkit::replicated::machine::Op;
 use std::collections::VecDeque;
 
 /// The greatest number of requests that wait behind the open one.

@@ -10,7 +10,7 @@ use super::signature::{Certificate, Key};
 use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, WriteId, encode_fields};
 use crate::node::{Core, Effects, Input, Message, RecordSummary, Slot, timers};
 use crate::systems::raft::core::Request;
-use crate::systems::replicated::kv::KvResult;
+use crate::toolkit::replicated::kv::KvResult;
 use std::fmt::Debug;
 use std::sync::Arc;
 

@@ -5,7 +5,7 @@ use super::request::SignedRequest;
 use super::signature::{Certificate, Digest, Statement};
 use crate::base::{NodeId, Note, NoteKind, WriteId};
 use crate::node::Effects;
-use crate::systems::replicated::kv::KvResult;
+use crate::toolkit::replicated::kv::KvResult;
 
 /// A fact about a replica's last step. It says what the replica did, never whether that was right.
 #[derive(Clone, Debug)]

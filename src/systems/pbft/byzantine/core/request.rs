@@ -2,7 +2,7 @@
 
 use super::signature::{Digest, Key, Kind, Signature, Statement};
 use crate::base::{NodeId, encode_fields};
-use crate::systems::replicated::kv::{self, KvResult};
+use crate::toolkit::replicated::kv::{self, KvResult};
 use std::sync::Arc;
 
 /// The value in every lie: in a wrong reply, a wrong state and an invented request.

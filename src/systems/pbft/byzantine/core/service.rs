@@ -7,7 +7,7 @@ use super::output::{Observation, Output};
 use super::request::{FALSE_VALUE, Reply, RequestId, SignedRequest};
 use super::signature::Digest;
 use crate::base::{NodeId, encode_fields};
-use crate::systems::replicated::kv::{self, KvResult, Store};
+use crate::toolkit::replicated::kv::{self, KvResult, Store};
 use std::sync::Arc;
 
 /// The number of latest requests that a state remembers.

@@ -11,7 +11,7 @@ use crate::drawing::sheet::{Sheet, rounded};
 use crate::systems::pbft::byzantine::core::signature::{Digest, Kind};
 use crate::systems::pbft::views::frame::{Frame, hue_of, name_of};
 use crate::systems::pbft::views::standing::{SlotStatus, Stage};
-use crate::systems::replicated::text::op_text;
+use crate::toolkit::replicated::text::op_text;
 use crate::words::operations;
 
 /// The least heights of a card with a heading, with a sentence, and with two lines of votes.

@@ -16,7 +16,7 @@ use crate::systems::pbft::byzantine::core::request::{Reply, RequestId};
 use crate::systems::pbft::byzantine::core::signature::Digest;
 use crate::systems::pbft::byzantine::show;
 use crate::systems::pbft::views::frame::{Frame, hue_of, name_of};
-use crate::systems::replicated::kv::KvResult;
+use crate::toolkit::replicated::kv::KvResult;
 use crate::words;
 
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, heading: Area, tiles: &[Area]) {

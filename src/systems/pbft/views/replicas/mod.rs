@@ -26,7 +26,7 @@ use crate::drawing::label::{Label, fitting};
 use crate::drawing::layout::Naming;
 use crate::drawing::scene::{Anchor, Role, Scene};
 use crate::drawing::sheet::Sheet;
-use crate::systems::{Axis, View, ViewInput};
+use crate::toolkit::{Axis, View, ViewInput};
 use crate::words;
 
 /// The view.

@@ -3,7 +3,7 @@
 use super::super::state_machine_safety::StateMachineSafety;
 use super::*;
 use crate::systems::raft::core::{HardState, Snapshot, record};
-use crate::systems::replicated::kv::{Key, Op, Store};
+use crate::toolkit::replicated::kv::{Key, Op, Store};
 use std::sync::Arc;
 
 fn log_of(terms: &[Term]) -> Log {

@@ -4,8 +4,8 @@
 use super::super::testing::*;
 use super::super::*;
 use crate::base::random::{Purpose, Sequence};
-use crate::systems::replicated::kv;
-use crate::systems::replicated::quorum::NodeSet;
+use crate::toolkit::replicated::kv;
+use crate::toolkit::replicated::quorum::NodeSet;
 use std::collections::BTreeMap;
 
 const SEEDS: u64 = 600;

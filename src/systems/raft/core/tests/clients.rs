@@ -4,10 +4,10 @@ use super::super::testing::*;
 use super::super::*;
 use crate::base::OpId;
 use crate::node::{Input, Outcome};
-use crate::systems::replicated::kv;
+use crate::toolkit::replicated::kv;
 use std::sync::Arc;
 
-fn value(items: &[u64]) -> Outcome<crate::systems::replicated::machine::ApplyResult> {
+fn value(items: &[u64]) -> Outcome<crate::toolkit::replicated::machine::ApplyResult> {
     Outcome::Ok(kv::KvResult::Value(Some(Arc::new(items.to_vec()))).into())
 }
 

@@ -4,7 +4,7 @@ use super::super::record::{ReplayError, replay};
 use super::super::testing::*;
 use super::super::*;
 use crate::node::{Input, Slot};
-use crate::systems::replicated::kv;
+use crate::toolkit::replicated::kv;
 
 fn hard(term: Term, voted_for: Option<NodeId>) -> Slot<Record> {
     Slot::Intact(Record::HardState(HardState { term, voted_for }))

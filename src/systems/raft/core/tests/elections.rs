@@ -3,7 +3,7 @@
 use super::super::testing::*;
 use super::super::*;
 use crate::node::TimerName;
-use crate::systems::replicated::quorum::NodeSet;
+use crate::toolkit::replicated::quorum::NodeSet;
 
 fn role(cluster: &Cluster, id: NodeId) -> &'static str {
     cluster.server(id).role().name()

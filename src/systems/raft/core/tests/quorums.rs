@@ -5,7 +5,7 @@ use super::super::quorum::{is_quorum, reached};
 use super::super::testing::*;
 use super::super::*;
 use crate::base::random::{Purpose, Sequence};
-use crate::systems::replicated::quorum::NodeSet;
+use crate::toolkit::replicated::quorum::NodeSet;
 
 const SETS: u32 = 1 << 7;
 

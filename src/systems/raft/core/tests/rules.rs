@@ -3,8 +3,8 @@
 use super::super::rules::{LogEnd, Refusal};
 use super::super::testing::*;
 use super::super::*;
-use crate::systems::replicated::kv;
-use crate::systems::replicated::quorum::NodeSet;
+use crate::toolkit::replicated::kv;
+use crate::toolkit::replicated::quorum::NodeSet;
 
 const RIGHT: Rules = Rules::RIGHT;
 

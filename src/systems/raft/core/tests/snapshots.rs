@@ -3,7 +3,7 @@
 use super::super::testing::*;
 use super::super::*;
 use crate::node::Slot;
-use crate::systems::replicated::kv;
+use crate::toolkit::replicated::kv;
 
 fn chunked() -> Config {
     Config { snapshot_chunk_items: 1, ..paper() }

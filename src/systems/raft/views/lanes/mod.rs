@@ -19,11 +19,11 @@ use crate::drawing::layout::NARROW;
 use crate::drawing::scene::{Anchor, Role, Scene};
 use crate::drawing::sheet::Sheet;
 use crate::sim::World;
-use crate::systems::past::Past;
 use crate::systems::raft::Raft;
 use crate::systems::raft::journal::changes::ChangeRecord;
 use crate::systems::raft::journal::roles::Periods;
-use crate::systems::{Axis, PastView, ViewInput, lanes, partitions};
+use crate::toolkit::past::Past;
+use crate::toolkit::{Axis, PastView, ViewInput, lanes, partitions};
 use crate::words;
 
 pub(in crate::systems::raft) const LANES: PastView = PastView { id: "lanes", axis: Axis::Ahead, draw: draw_lanes };

@@ -7,7 +7,7 @@ use crate::drawing::scene::Role;
 use crate::drawing::sheet::Sheet;
 use crate::systems::raft::journal::changes::ChangeRecord;
 use crate::systems::raft::members;
-use crate::systems::replicated::quorum::NodeSet;
+use crate::toolkit::replicated::quorum::NodeSet;
 use crate::words::render;
 
 impl Frame<'_> {

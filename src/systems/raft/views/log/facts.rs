@@ -7,14 +7,14 @@ use crate::drawing::callout::Callout;
 use crate::drawing::tally::Tally;
 use crate::node::Outcome;
 use crate::sim::World;
-use crate::systems::ViewInput;
-use crate::systems::past::Past;
 use crate::systems::raft::core::{Mutant, Reads, Role, Server};
 use crate::systems::raft::journal::entries::EntryRecord;
 use crate::systems::raft::{Raft, majorities, members};
-use crate::systems::replicated::machine::ApplyResult;
-use crate::systems::replicated::majorities::{Stage, Write};
-use crate::systems::replicated::text::{label_of, spaced};
+use crate::toolkit::ViewInput;
+use crate::toolkit::past::Past;
+use crate::toolkit::replicated::machine::ApplyResult;
+use crate::toolkit::replicated::majorities::{Stage, Write};
+use crate::toolkit::replicated::text::{label_of, spaced};
 
 /// The broken rules that concern a follower's own commit index, which only the grid shows.
 const OF_COMMIT_INDEX: [Mutant; 3] = [Mutant::CommitToLastIndex, Mutant::HeartbeatCommitUnclipped, Mutant::CommitRegress];

@@ -6,13 +6,13 @@ use crate::contract::system::CheckedWorld;
 use crate::drawing::scene::Scene;
 use crate::drawing::selectable::Selectable;
 use crate::sim::World;
-use crate::systems::ViewInput;
-use crate::systems::past::Past;
 use crate::systems::raft::core::{Membership, Mutant, Server};
 use crate::systems::raft::{Raft, features, members};
-use crate::systems::replicated::log_grid::{self, Configuration, Extras, Window};
-use crate::systems::replicated::quorum::NodeSet;
-use crate::systems::replicated::text::store_text;
+use crate::toolkit::ViewInput;
+use crate::toolkit::past::Past;
+use crate::toolkit::replicated::log_grid::{self, Configuration, Extras, Window};
+use crate::toolkit::replicated::quorum::NodeSet;
+use crate::toolkit::replicated::text::store_text;
 use crate::words::{self, render};
 
 /// The broken rules that mislead a leader about its followers' logs.

@@ -7,13 +7,13 @@ use crate::contract::keys;
 use crate::contract::system::CheckedWorld;
 use crate::drawing::scene::Role as Hue;
 use crate::sim::World;
-use crate::systems::ViewInput;
-use crate::systems::past::Past;
 use crate::systems::raft::core::{Command, Entry, Index, Message, Role, Server, notes};
 use crate::systems::raft::{Raft, members, show, stored};
-use crate::systems::replicated::log_grid::Window;
-use crate::systems::replicated::log_grid::live::{self, LiveLog, LiveLogs, Refusal};
-use crate::systems::replicated::text::{label_of, spaced};
+use crate::toolkit::ViewInput;
+use crate::toolkit::past::Past;
+use crate::toolkit::replicated::log_grid::Window;
+use crate::toolkit::replicated::log_grid::live::{self, LiveLog, LiveLogs, Refusal};
+use crate::toolkit::replicated::text::{label_of, spaced};
 use crate::words::{self, Lang};
 
 /// The time for which a deleted entry or a refused vote stays in the picture, microseconds.

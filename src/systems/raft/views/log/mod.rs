@@ -20,9 +20,9 @@ use crate::drawing::actors::Actors;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::scene::Scene;
 use crate::drawing::sheet::Sheet;
-use crate::systems::past::Past;
-use crate::systems::replicated::log_grid::{self, log_rows, log_window};
-use crate::systems::{PastView, ViewInput};
+use crate::toolkit::past::Past;
+use crate::toolkit::replicated::log_grid::{self, log_rows, log_window};
+use crate::toolkit::{PastView, ViewInput};
 use crate::words;
 
 pub(in crate::systems::raft) const VIEW: PastView = PastView { id: log_grid::VIEW.id, axis: log_grid::VIEW.axis, draw };

@@ -16,7 +16,7 @@ use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::{Sheet, rounded};
 use crate::systems::raft::core::{Message, Role as ServerRole};
 use crate::systems::raft::show;
-use crate::systems::replicated::text::spaced;
+use crate::toolkit::replicated::text::spaced;
 use crate::words::{self, render};
 
 /// The height that a client needs.

@@ -5,13 +5,13 @@ use crate::base::{Milestone, NodesArg};
 use crate::drawing::scene::Role as Hue;
 use crate::sim::World;
 use crate::sim::kernel::Flight;
-use crate::systems::ViewInput;
-use crate::systems::past::Past;
 use crate::systems::raft::core::{Message, Server};
 use crate::systems::raft::{Raft, members};
-use crate::systems::replicated::log_grid::live::Refusal;
-use crate::systems::replicated::log_grid::table::{Count, Table, Token};
-use crate::systems::replicated::text::{label_of, spaced};
+use crate::toolkit::ViewInput;
+use crate::toolkit::past::Past;
+use crate::toolkit::replicated::log_grid::live::Refusal;
+use crate::toolkit::replicated::log_grid::table::{Count, Table, Token};
+use crate::toolkit::replicated::text::{label_of, spaced};
 use crate::words::{self, Lang};
 
 pub(super) fn of(look: &ViewInput<'_>, world: &World<Raft>, past: Past<'_>, refusals: &[Refusal]) -> Table {

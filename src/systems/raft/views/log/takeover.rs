@@ -2,10 +2,10 @@
 
 use crate::base::Milestone;
 use crate::sim::World;
-use crate::systems::past::Past;
 use crate::systems::raft::core::{Index, Server, notes};
 use crate::systems::raft::{Raft, members};
-use crate::systems::replicated::log_grid::Repair;
+use crate::toolkit::past::Past;
+use crate::toolkit::replicated::log_grid::Repair;
 use crate::words::{self, Lang};
 
 /// The time after an election for which the repair is shown.

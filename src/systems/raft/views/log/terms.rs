@@ -15,11 +15,11 @@ use crate::drawing::scene::{Anchor, Role, Scene, Shape};
 use crate::drawing::sheet::{Sheet, rounded};
 use crate::drawing::value::{Value, ValueState};
 use crate::sim::World;
-use crate::systems::ViewInput;
-use crate::systems::past::Past;
 use crate::systems::raft::core::{Index, Message, Server};
 use crate::systems::raft::{Raft, members};
-use crate::systems::replicated::log_grid::triangle;
+use crate::toolkit::ViewInput;
+use crate::toolkit::past::Past;
+use crate::toolkit::replicated::log_grid::triangle;
 use crate::words;
 
 /// The number of hues for terms.

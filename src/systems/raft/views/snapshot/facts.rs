@@ -3,11 +3,11 @@
 use crate::base::{NodeId, Note, OpId};
 use crate::sim::World;
 use crate::sim::kernel::Process;
-use crate::systems::past::Past;
 use crate::systems::raft::core::{Index, Server, notes};
 use crate::systems::raft::{Raft, features, members};
-use crate::systems::replicated::log_grid::Installation;
-use crate::systems::replicated::{kv, machine};
+use crate::toolkit::past::Past;
+use crate::toolkit::replicated::log_grid::Installation;
+use crate::toolkit::replicated::{kv, machine};
 
 /// The greatest number of discarded entries that are looked up, and of recent operations among which they are sought.
 const FOLDED_MAX: Index = 16;

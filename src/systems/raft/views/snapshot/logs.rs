@@ -12,8 +12,8 @@ use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::drawing::sheet::{Sheet, rounded};
 use crate::systems::raft::core::{Command, Index, Item, Server};
 use crate::systems::raft::show;
-use crate::systems::replicated::machine::Op;
-use crate::systems::replicated::text::label_of;
+use crate::toolkit::replicated::machine::Op;
+use crate::toolkit::replicated::text::label_of;
 use crate::words;
 
 /// The text of a cell that stands for several entries, or whose command has no room.

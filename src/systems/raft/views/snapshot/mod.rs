@@ -18,10 +18,10 @@ use crate::drawing::label::{Label, fitting};
 use crate::drawing::layout::Placement;
 use crate::drawing::scene::{Anchor, Role, Scene};
 use crate::drawing::sheet::{Sheet, rounded};
-use crate::systems::past::Past;
 use crate::systems::raft::core::{Index, Server};
 use crate::systems::raft::{Raft, members};
-use crate::systems::{Axis, PastView, ViewInput};
+use crate::toolkit::past::Past;
+use crate::toolkit::{Axis, PastView, ViewInput};
 use crate::words::{self, render};
 
 pub(crate) const VIEW: PastView = PastView { id: "snapshot", axis: Axis::None, draw };

@@ -16,8 +16,8 @@ use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::Sheet;
 use crate::systems::raft::core::{Chunk, Item, Message, Server};
 use crate::systems::raft::members;
-use crate::systems::replicated::log_grid::Installation;
-use crate::systems::replicated::text::store_text;
+use crate::toolkit::replicated::log_grid::Installation;
+use crate::toolkit::replicated::text::store_text;
 use crate::words;
 
 impl Frame<'_> {

@@ -11,8 +11,8 @@ use crate::systems::region::core::config::Config;
 use crate::systems::region::core::database::{Execution, Write, result};
 use crate::systems::region::core::message::{Call, Message, Record, Reply, Timer};
 use crate::systems::region::core::node::Node;
-use crate::systems::replicated::kv::Op;
 use crate::systems::store::core::ap::{Actor, Conflicts, Stamp};
+use crate::toolkit::replicated::kv::Op;
 use std::sync::Arc;
 
 const TIMERS: [(Timer, raft::Timer); 3] = [

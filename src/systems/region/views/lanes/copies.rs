@@ -4,13 +4,13 @@ use super::Reader;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::lanes::chart::{Arrow, ArrowEnd, Bracket, Chart};
 use crate::drawing::scene::Role;
-use crate::systems::lanes;
-use crate::systems::past::{self, Flight};
 use crate::systems::region::checks::ledger::{Fate, Write};
 use crate::systems::region::core::config::{Mode, RESEND_US};
 use crate::systems::region::core::message::Kind;
 use crate::systems::region::journal::changes::KeyChange;
 use crate::systems::router::core::places::round_trip_us;
+use crate::toolkit::lanes;
+use crate::toolkit::past::{self, Flight};
 
 /// The number of latest writes whose copies are drawn.
 const WRITES_MAX: usize = 24;

@@ -17,10 +17,10 @@ use crate::base::{NodeId, OpId, sorted};
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::lanes::chart::{Bracket, Chart, Lane};
 use crate::drawing::scene::{Role, Scene};
-use crate::systems::lanes::{self, Interest, LANES_MAX};
-use crate::systems::past::Past;
 use crate::systems::region::core::config::Mode;
-use crate::systems::{Axis, PastView, ViewInput};
+use crate::toolkit::lanes::{self, Interest, LANES_MAX};
+use crate::toolkit::past::Past;
+use crate::toolkit::{Axis, PastView, ViewInput};
 
 /// The view.
 pub(crate) const VIEW: PastView = PastView { id: "lanes", axis: Axis::Ahead, draw: draw_past };

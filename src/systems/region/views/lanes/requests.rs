@@ -8,8 +8,8 @@ use crate::drawing::lanes::chart::{Pin, PinKind};
 use crate::node::Outcome;
 use crate::systems::region::checks::ledger::{Fate, Write};
 use crate::systems::region::core::message::{self, ABSENT};
-use crate::systems::replicated::kv::{KvResult, Op};
 use crate::systems::store::core::ap::Object;
+use crate::toolkit::replicated::kv::{KvResult, Op};
 use crate::words::render;
 
 /// A request that is not part of the steady traffic. Times are microseconds.

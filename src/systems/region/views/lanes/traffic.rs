@@ -6,10 +6,10 @@ use crate::base::time::MS;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::lanes::chart::{Arrow, Band, Bracket, CONTEXT, Chart, Lane, Pin, PinKind};
 use crate::drawing::scene::Role;
-use crate::systems::lanes::{self, Interest, LANES_MAX};
 use crate::systems::region::core::config::Mode;
 use crate::systems::region::journal::changes::Period;
 use crate::systems::router::core::places::round_trip_us;
+use crate::toolkit::lanes::{self, Interest, LANES_MAX};
 use crate::words::render;
 
 /// The lane of the backlog. It stands between its source and the region that it waits for.

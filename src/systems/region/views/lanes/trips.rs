@@ -7,9 +7,9 @@ use crate::contract::keys;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::lanes::chart::{Arrow, ArrowKind, Bracket, Chart};
 use crate::drawing::scene::Role;
-use crate::systems::lanes;
-use crate::systems::past::{Fate, Flight};
 use crate::systems::region::core::message::Kind;
+use crate::toolkit::lanes;
+use crate::toolkit::past::{Fate, Flight};
 
 /// The messages that have been sent for a request so far.
 #[derive(Default)]

@@ -6,12 +6,12 @@ use crate::base::time::MS;
 use crate::contract::keys;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::lanes::chart::{Band, BandState, Bracket, Chart};
-use crate::systems::lanes;
-use crate::systems::past::Past;
 use crate::systems::region::checks::ledger::Write;
 use crate::systems::region::core::config::{Mode, RESEND_US};
 use crate::systems::region::journal::changes::KeyChange;
 use crate::systems::store::core::ap::{Conflicts, Object, Version};
+use crate::toolkit::lanes;
+use crate::toolkit::past::Past;
 use crate::words;
 
 /// The most siblings that get a row each.

@@ -12,7 +12,7 @@ use crate::drawing::scene::{Anchor, Role, Scene};
 use crate::drawing::sheet::Sheet;
 use crate::systems::router::views::map::atlas::Atlas;
 use crate::systems::router::views::map::land;
-use crate::systems::{Axis, View, ViewInput};
+use crate::toolkit::{Axis, View, ViewInput};
 
 /// The view.
 pub(crate) const VIEW: View = View { id: "world", axis: Axis::None, draw };

@@ -10,9 +10,9 @@ use crate::drawing::links::LinkFrame;
 use crate::drawing::scene::{Dash, Role, Shape};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::Sheet;
-use crate::systems::diagram::Diagram;
 use crate::systems::router::traffic::Rate;
 use crate::systems::router::views::map::TRAFFIC;
+use crate::toolkit::diagram::Diagram;
 
 /// The width of the thinnest band.
 const WIDTH_MIN: f64 = 2.0;

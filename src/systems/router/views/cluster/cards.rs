@@ -7,10 +7,10 @@ use crate::drawing::geometry::{Area, Point};
 use crate::drawing::label::Label;
 use crate::drawing::scene::{Anchor, Dash, Role, Text};
 use crate::drawing::sheet::{Sheet, rounded};
-use crate::systems::diagram::{Body, Diagram};
 use crate::systems::router::conditions;
 use crate::systems::router::traffic::RegionTraffic;
 use crate::systems::router::views::map::TRAFFIC;
+use crate::toolkit::diagram::{Body, Diagram};
 
 /// The least height of two lines of text.
 const TWO_LINES: f64 = 30.0;

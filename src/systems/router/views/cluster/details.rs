@@ -12,10 +12,10 @@ use crate::drawing::frame::ViewFrame;
 use crate::drawing::geometry::Area;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::drawing::sheet::{Sheet, rounded};
-use crate::systems::diagram::{Body, Diagram, name_detail};
 use crate::systems::router::core::places::round_trip_us;
 use crate::systems::router::core::policy::Policy;
 use crate::systems::router::views::map::TRAFFIC;
+use crate::toolkit::diagram::{Body, Diagram, name_detail};
 
 /// The parts of a route at which its latency may stand, the best one first.
 const LATENCY_AT: [f64; 5] = [0.33, 0.38, 0.42, 0.46, 0.5];

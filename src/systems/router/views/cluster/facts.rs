@@ -10,7 +10,7 @@ use crate::systems::router::core::policy;
 use crate::systems::router::core::role::Role;
 use crate::systems::router::traffic::{Rate, Traffic, UsersTraffic};
 use crate::systems::router::{Router, service};
-use crate::systems::service::Probe;
+use crate::toolkit::service::Probe;
 
 pub(super) struct Facts<'a> {
     pub(super) config: &'a Config,

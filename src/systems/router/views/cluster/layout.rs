@@ -7,8 +7,8 @@ use crate::base::{NodeId, sorted};
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::layout::ViewOptions;
 use crate::drawing::scene::Anchor;
-use crate::systems::diagram::{Body, Diagram, Layout};
 use crate::systems::router::traffic::{Continent, PLACES, Traffic};
+use crate::toolkit::diagram::{Body, Diagram, Layout};
 
 /// The least height of a row with one line of text, and with two.
 const ONE_LINE: f64 = 18.5;

@@ -8,7 +8,7 @@ use super::{CHECKS, Picture};
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::scene::{Role, Shape};
 use crate::drawing::sheet::{Sheet, rounded};
-use crate::systems::diagram::name_detail;
+use crate::toolkit::diagram::name_detail;
 
 /// The least distance between the centers of two dots.
 const PITCH_MIN: f64 = 5.0;

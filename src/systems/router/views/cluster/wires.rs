@@ -12,8 +12,8 @@ use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::Sheet;
-use crate::systems::diagram::{Body, Diagram};
 use crate::systems::router::core::config::Config;
+use crate::toolkit::diagram::{Body, Diagram};
 
 /// The least x of a message's route, so that its glyph stays on the stage.
 const ROUTE_X_MIN: f64 = 16.0;

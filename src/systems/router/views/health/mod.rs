@@ -20,7 +20,7 @@ use crate::systems::router::Router;
 use crate::systems::router::core::config::Config;
 use crate::systems::router::journal::seconds::Tally;
 use crate::systems::router::traffic::RegionTraffic;
-use crate::systems::{Axis, View, ViewInput};
+use crate::toolkit::{Axis, View, ViewInput};
 use crate::words::{self, render};
 
 /// The view.

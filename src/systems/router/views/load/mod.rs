@@ -20,7 +20,7 @@ use crate::systems::router::Router;
 use crate::systems::router::core::config::Config;
 use crate::systems::router::core::role::Role as Core;
 use crate::systems::router::traffic::{Rate, RegionTraffic};
-use crate::systems::{Axis, View, ViewInput};
+use crate::toolkit::{Axis, View, ViewInput};
 use crate::words::render;
 use std::cmp::Reverse;
 

@@ -31,7 +31,7 @@ use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::Sheet;
 use crate::systems::router::conditions;
 use crate::systems::router::traffic::{Rate, RegionTraffic, Traffic, traffic_of};
-use crate::systems::{Axis, View, ViewInput};
+use crate::toolkit::{Axis, View, ViewInput};
 use crate::words::Names;
 use faults::Faults;
 use foot::Foot;

@@ -3,13 +3,13 @@
 use crate::base::time::SECOND;
 use crate::contract::system::CheckedWorld;
 use crate::sim::World;
-use crate::systems::ViewInput;
 use crate::systems::rpc::Calls;
 use crate::systems::rpc::checks::goodput;
 use crate::systems::rpc::core::config::Config;
 use crate::systems::rpc::core::queue::Order;
 use crate::systems::rpc::journal::load::{BreakerChange, Fault, FaultKind, Sample};
 use crate::systems::rpc::requests::{LoadSecond, load_of};
+use crate::toolkit::ViewInput;
 use crate::words;
 use std::ops::Range;
 

@@ -17,7 +17,7 @@ use crate::drawing::layout::ViewOptions;
 use crate::drawing::scene::{Anchor, Role, Scene, Shape};
 use crate::drawing::sheet::Sheet;
 use crate::systems::rpc::requests::LoadSecond;
-use crate::systems::{Axis, View, ViewInput};
+use crate::toolkit::{Axis, View, ViewInput};
 use crate::words::{self, Lang};
 use chart::{Chart, Second, Subject};
 use panel::{Curve, Panel};

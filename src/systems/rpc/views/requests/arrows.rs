@@ -13,7 +13,7 @@ use crate::drawing::marks::Head;
 use crate::drawing::room::beside;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::sim::trace::Loss;
-use crate::systems::past::Fate;
+use crate::toolkit::past::Fate;
 use crate::words;
 
 /// The least room per message for a bold arrow with a label, pixels.

@@ -4,8 +4,8 @@ use crate::base::NodeId;
 use crate::base::ids::PlaceKind;
 use crate::drawing::scene::Role;
 use crate::node::Outcome;
-use crate::systems::past::Flight;
 use crate::systems::rpc::core::message::{Balance, Key, Request};
+use crate::toolkit::past::Flight;
 
 /// Everything that happened since the first call shown.
 #[derive(Debug, Default)]

@@ -11,7 +11,7 @@ use crate::drawing::label::Label;
 use crate::drawing::lanes::TimeAxis;
 use crate::drawing::room::beside;
 use crate::drawing::scene::{Anchor, Role, Scene, Shape};
-use crate::systems::past::Fate;
+use crate::toolkit::past::Fate;
 
 /// The heights of the parts, relative to each other.
 const CALL_ROW: f64 = 1.0;

@@ -6,9 +6,9 @@ use crate::base::{NodeId, Note, sorted};
 use crate::node::{Class, Message as _};
 use crate::sim::kernel::Process;
 use crate::sim::trace::{Event, EventKind};
-use crate::systems::past::{Fate, Flight};
 use crate::systems::rpc::core::message::{Ask, CallId, Message};
 use crate::systems::rpc::core::role::Role;
+use crate::toolkit::past::{Fate, Flight};
 
 /// The notes that become remarks, and the keys of the remarks.
 const REMARKS: &[(&str, &str)] = &[

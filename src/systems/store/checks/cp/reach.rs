@@ -5,8 +5,8 @@ use crate::base::{Encoder, NodeId, NodeMap, Note, OpId};
 use crate::sim::World;
 use crate::sim::kernel::Process;
 use crate::sim::trace::{Boot, Event, EventKind};
-use crate::systems::replicated::quorum::majority;
 use crate::systems::store::checks::AnyStore;
+use crate::toolkit::replicated::quorum::majority;
 use std::collections::BTreeSet;
 
 /// A client's connection to a replica. Moments are counted in the client's requests: those with lower ids had begun.

@@ -5,9 +5,9 @@ use crate::base::encode::list;
 use crate::base::{EventId, NodeId, Note, encode_fields};
 use crate::sim::World;
 use crate::sim::trace::Event;
-use crate::systems::replicated::quorum::majority;
 use crate::systems::store::checks::AnyStore;
 use crate::systems::store::core::cp::{Replica, Tag, Tagged};
+use crate::toolkit::replicated::quorum::majority;
 use std::collections::BTreeMap;
 
 #[derive(Clone, Debug, Default)]

@@ -10,10 +10,10 @@ use crate::drawing::links::Route;
 use crate::drawing::scene::{Anchor, Role};
 use crate::drawing::sheet::rounded;
 use crate::drawing::tally::STRIP;
-use crate::systems::ViewInput;
-use crate::systems::diagram::{self, Body, Heading};
 use crate::systems::store::Store;
 use crate::systems::store::core::config::Mode;
+use crate::toolkit::ViewInput;
+use crate::toolkit::diagram::{self, Body, Heading};
 use crate::words;
 
 const REPLICAS_MAX: u16 = 12;

@@ -20,12 +20,12 @@ use crate::drawing::layout::LayoutKind;
 use crate::drawing::links::Route;
 use crate::drawing::scene::{Anchor, Role, Scene};
 use crate::drawing::sheet::{Sheet, rounded};
-use crate::systems::ViewInput;
-use crate::systems::diagram::{self, Body, Content, Diagram, DiagramInput, LineLook, MessageLook};
-use crate::systems::registry::DrawCluster;
 use crate::systems::store::Store;
 use crate::systems::store::core::config::Mode;
-use crate::systems::topology::{Topology, clients, servers};
+use crate::toolkit::ViewInput;
+use crate::toolkit::diagram::{self, Body, Content, Diagram, DiagramInput, LineLook, MessageLook};
+use crate::toolkit::registry::DrawCluster;
+use crate::toolkit::topology::{Topology, clients, servers};
 use layout::Layout;
 use quorums::Quorums;
 

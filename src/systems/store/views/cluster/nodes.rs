@@ -11,8 +11,8 @@ use crate::drawing::layout::Placement;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape, Text};
 use crate::drawing::sheet::{Sheet, rounded};
 use crate::drawing::value::{Value, ValueState};
-use crate::systems::diagram::Body;
 use crate::systems::store::views::frame::{Frame, Shown};
+use crate::toolkit::diagram::Body;
 use crate::words;
 
 /// The least width of each of several values side by side, pixels.

@@ -11,10 +11,10 @@ use crate::drawing::links::LinkFrame;
 use crate::drawing::marks::Head;
 use crate::drawing::scene::Role;
 use crate::drawing::sheet::Sheet;
-use crate::systems::diagram::Diagram;
 use crate::systems::store::core::cp::Body;
 use crate::systems::store::journal::copies::Content;
 use crate::systems::store::views::frame::Frame;
+use crate::toolkit::diagram::Diagram;
 use crate::words;
 
 /// The stage's width from which a value and its version share a line, and from which they are large, pixels.

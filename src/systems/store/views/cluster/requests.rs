@@ -9,10 +9,10 @@ use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Role, Shape, Text};
 use crate::drawing::sheet::Sheet;
 use crate::node::Outcome;
-use crate::systems::diagram::name_detail;
 use crate::systems::store::core::request::Response;
 use crate::systems::store::views::frame::{Frame, Request};
 use crate::systems::store::views::wording;
+use crate::toolkit::diagram::name_detail;
 
 /// The age from which a served request no longer needs its arrows.
 const SETTLED_AFTER_US: u64 = 4_000_000;

@@ -7,10 +7,10 @@ use crate::contract::keys;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::lanes::chart::{Band, BandState, CONTEXT};
 use crate::drawing::scene::Role;
-use crate::systems::lanes::rank_of_sole_writer;
 use crate::systems::store::core::ap::{Content, Object};
 use crate::systems::store::core::request::Response;
 use crate::systems::store::journal::copies::{Held, Value};
+use crate::toolkit::lanes::rank_of_sole_writer;
 use crate::words::{self, operations};
 use std::sync::Arc;
 

@@ -15,13 +15,13 @@ use crate::drawing::actors::Actors;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::lanes::chart::{Chart, Lane};
 use crate::drawing::scene::{Role, Scene};
-use crate::systems::lanes::{self, Interest, LANES_MAX};
-use crate::systems::past::Past;
 use crate::systems::store::Store;
 use crate::systems::store::core::config::{Config, Mode};
 use crate::systems::store::core::request::Op;
 use crate::systems::store::core::rules::Rules;
-use crate::systems::{Axis, PastView, ViewInput};
+use crate::toolkit::lanes::{self, Interest, LANES_MAX};
+use crate::toolkit::past::Past;
+use crate::toolkit::{Axis, PastView, ViewInput};
 use crate::words;
 
 pub(crate) const VIEW: PastView = PastView { id: "lanes", axis: Axis::Ahead, draw };

@@ -9,10 +9,10 @@ use crate::contract::keys;
 use crate::drawing::figure::Figure;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::lanes::chart::Bracket;
-use crate::systems::lanes;
 use crate::systems::store::core::ap::{Content, Ring};
 use crate::systems::store::core::config::Mode;
 use crate::systems::store::journal::copies::{Value, held};
+use crate::toolkit::lanes;
 use crate::words;
 
 impl Frame<'_> {

@@ -14,8 +14,8 @@ use crate::drawing::scene::{Anchor, Role, Scene};
 use crate::drawing::selectable::Selectable;
 use crate::drawing::sheet::{Sheet, rounded};
 use crate::drawing::value::{Value, ValueState};
-use crate::systems::past::Past;
-use crate::systems::{Axis, PastView, ViewInput};
+use crate::toolkit::past::Past;
+use crate::toolkit::{Axis, PastView, ViewInput};
 use crate::words::render;
 
 pub(crate) const VIEW: PastView = PastView { id: "quorums", axis: Axis::None, draw };

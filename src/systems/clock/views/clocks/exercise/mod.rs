@@ -20,7 +20,7 @@ use crate::drawing::sheet::Sheet;
 use crate::systems::clock::core::Order;
 use crate::systems::clock::given::answer;
 use crate::systems::clock::given::events::{Events, NamedEvent};
-use crate::systems::past::Past;
+use crate::toolkit::past::Past;
 use crate::words;
 use layout::Layout;
 

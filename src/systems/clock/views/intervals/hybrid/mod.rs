@@ -15,7 +15,7 @@ use crate::drawing::label::Label;
 use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape};
 use crate::systems::clock::journal::readings::HybridEvents;
-use crate::systems::past::Fate;
+use crate::toolkit::past::Fate;
 use chart::{Chart, Mark, Stamping};
 use plot::Plot;
 

@@ -18,10 +18,10 @@ use crate::drawing::marks::Head;
 use crate::drawing::scene::{Anchor, Role, Scene, Shape};
 use crate::drawing::sheet::{Sheet, rounded};
 use crate::drawing::tally::{STRIP, Tally};
-use crate::systems::past::Past;
 use crate::systems::pbft::core::message::Message;
 use crate::systems::pbft::views::frame::{Frame, hue_of};
-use crate::systems::{Axis, PastView, ViewInput};
+use crate::toolkit::past::Past;
+use crate::toolkit::{Axis, PastView, ViewInput};
 
 /// The view.
 pub(crate) const VIEW: PastView = PastView { id: "phases", axis: Axis::None, draw: draw_past };

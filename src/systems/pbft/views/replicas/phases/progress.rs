@@ -5,13 +5,13 @@ use crate::base::time::SECOND;
 use crate::drawing::chip::Fill;
 use crate::drawing::frame::ViewFrame;
 use crate::drawing::scene::Role;
-use crate::systems::past::Past;
 use crate::systems::pbft::byzantine::core::signature::{Digest, Kind};
 use crate::systems::pbft::core::notes;
 use crate::systems::pbft::views::frame::{Frame, hue_of, name_of};
 use crate::systems::pbft::views::replicas::story::Story;
 use crate::systems::pbft::views::replicas::view_change::Change;
 use crate::systems::pbft::views::standing::{SlotStatus, Stage};
+use crate::toolkit::past::Past;
 
 /// A view change shows the forgotten proposals of this last span of time, microseconds.
 const RECALLED_US: u64 = 2 * SECOND;

@@ -10,8 +10,8 @@ use crate::systems::region::core::message::{Call, Entry, Record, Reply};
 use crate::systems::region::core::node::Node;
 use crate::systems::region::core::notes;
 use crate::systems::region::core::region::{ReplyTo, Table};
-use crate::systems::replicated::kv::Op;
 use crate::systems::store::core::ap::{Actor, Object, Version};
+use crate::toolkit::replicated::kv::Op;
 use std::sync::Arc;
 
 impl Replica {

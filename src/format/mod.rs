@@ -1,0 +1,6 @@
+//! The syntax of scenario files. It knows no system, so a system's build script can use it.
+
+pub mod diagnostic;
+pub mod schema;
+pub mod toml;
+mod units;

@@ -1,0 +1,179 @@
+//! What a card says about a node, or about a stack of nodes.
+
+use super::Complete;
+use crate::base::NodeId;
+use crate::contract::inspect::{FieldValue, Fill, NodeStatus, NodeView};
+use crate::contract::stored::Item;
+use crate::drawing::scene::Role;
+use crate::drawing::text::joined;
+use crate::drawing::value::ValueState;
+use crate::toolkit::ViewInput;
+use crate::toolkit::topology::Group;
+use crate::words;
+
+/// The contents of a card. Without room, the last values and lines are left out.
+#[derive(Default)]
+pub(crate) struct NodeCard {
+    pub(super) name: String,
+    pub(crate) values: Vec<CardValue>,
+    /// The node's status, speed and clock, unless they are as usual.
+    pub(super) faults: Vec<Line>,
+    /// A client's request and its outcome.
+    pub(crate) request: Vec<Line>,
+    /// The same for a card with a single line.
+    pub(super) brief_request: Option<Line>,
+    pub(super) lines: Vec<Line>,
+    /// The color of a heavy outline, for a node that leads or is busy.
+    pub(crate) accent: Option<Role>,
+    /// Whether it has a padlock.
+    pub(crate) is_locked: bool,
+    /// Whether its messages are boxes with their kind, instead of glyphs.
+    pub(crate) spells_messages: bool,
+    /// The node that it sends its requests to. Their line is heavy.
+    pub(crate) uses: Option<NodeId>,
+}
+
+/// A large value on a card.
+pub(crate) struct CardValue {
+    pub(crate) text: String,
+    pub(crate) hue: Role,
+    pub(crate) state: ValueState,
+    /// Its text with its state, for screen readers.
+    spoken: String,
+}
+
+pub(crate) struct Line {
+    /// Longest first.
+    pub(super) wordings: Vec<String>,
+    pub(super) role: Role,
+}
+
+impl CardValue {
+    pub(crate) fn new(text: String, hue: Role, state: ValueState) -> CardValue {
+        CardValue { spoken: text.clone(), text, hue, state }
+    }
+
+    pub(super) fn as_line(&self) -> Line {
+        Line { wordings: vec![self.spoken.clone()], role: self.hue }
+    }
+
+    fn of_item(look: &ViewInput<'_>, item: &Item, hue: Role) -> CardValue {
+        let lang = look.options.lang;
+        let key = words::field_value(lang, &item.key, &look.names);
+        let values = joined(item.values.iter().map(|value| words::field_value(lang, value, &look.names)), " | ");
+        let is_phrase = matches!(item.key, FieldValue::Word(_));
+        let text = joined([key, values], if is_phrase { " " } else { " = " });
+        let state = match item {
+            Item { deleted: true, .. } => ValueState::Replaced,
+            Item { pending: true, .. } => ValueState::Uncommitted,
+            _ => ValueState::Followed,
+        };
+        let spoken = if is_phrase { text.clone() } else { words::stage::item(lang, item, &look.names) };
+        CardValue { text, hue, state, spoken }
+    }
+}
+
+impl NodeCard {
+    pub(super) fn of_node(look: &ViewInput<'_>, node: &NodeView, complete: Complete) -> NodeCard {
+        let mut card = NodeCard { name: words::node_name(look.options.lang, node.id, look.names.nodes), ..NodeCard::default() };
+        let plain = NodeView { status: look.actors().status(node), fields: Vec::new(), votes: Vec::new(), ..node.clone() };
+        for remark in words::node_remarks(look.options.lang, &plain, &look.names) {
+            card.faults.push(Line { wordings: vec![remark], role: Role::Ink });
+        }
+        if node.client {
+            card.add_request(look, node.id);
+        }
+        complete(look, node, &mut card);
+        // A crashed process does nothing, and only a server's data remains.
+        if node.status == NodeStatus::Crashed {
+            let values = if node.client { Vec::new() } else { card.values };
+            return NodeCard { name: card.name, faults: card.faults, values, ..NodeCard::default() };
+        }
+        card
+    }
+
+    /// Counts the members, and those of them that are down, paused or busy.
+    pub(super) fn of_stack(look: &ViewInput<'_>, group: &Group, members: &[&NodeView]) -> NodeCard {
+        let lang = look.options.lang;
+        let mut card = NodeCard { name: format!("{} ({})", words::word(lang, group.key), members.len()), ..NodeCard::default() };
+        let mut faults = Vec::new();
+        let mut roles = Vec::new();
+        for node in members {
+            match look.actors().status(node) {
+                NodeStatus::Running if matches!(node.role.fill, Fill::Outline | Fill::Diamond) => {}
+                NodeStatus::Running => roles.push(words::word(lang, node.role.key)),
+                status => faults.push(words::status(lang, status)),
+            }
+        }
+        card.say_tally(faults);
+        card.say_tally(roles);
+        card
+    }
+
+    /// Adds a line with the count of each state. Their order is alphabetical, so that they stay in place during playback.
+    fn say_tally(&mut self, mut states: Vec<&str>) {
+        while let Some(state) = states.iter().copied().min() {
+            let before = states.len();
+            states.retain(|other| *other != state);
+            self.say(Role::Ink, format!("{state}: {}", before - states.len()));
+        }
+    }
+
+    pub(crate) fn say(&mut self, role: Role, text: String) {
+        self.lines.push(Line { wordings: vec![text], role });
+    }
+
+    /// Adds a line with a number, unless that is zero.
+    pub(crate) fn say_count(&mut self, look: &ViewInput<'_>, key: &str, n: i64) {
+        if n != 0 {
+            self.say(Role::Ink, words::format(look.options.lang, key, &[("n", &n.to_string())]));
+        }
+    }
+
+    pub(crate) fn show_items(&mut self, look: &ViewInput<'_>, items: &[Item], hue: Role) {
+        self.values.extend(items.iter().map(|item| CardValue::of_item(look, item, hue)));
+    }
+
+    /// Marks the place of the values, if there are none.
+    pub(crate) fn show_gap(&mut self, look: &ViewInput<'_>) {
+        if self.values.is_empty() {
+            let text = words::word(look.options.lang, "card.no-value").to_owned();
+            self.values.push(CardValue::new(text, Role::Muted, ValueState::Missing));
+        }
+    }
+
+    /// A client's open request, or else its last one with the result.
+    fn add_request(&mut self, look: &ViewInput<'_>, client: NodeId) {
+        let lang = look.options.lang;
+        let operations = look.run.latest_operations(client);
+        let open = operations.iter().find(|operation| operation.returned_us.is_none());
+        let Some(operation) = open.or(operations.last()) else {
+            return self.say(Role::Muted, words::word(lang, "card.no-request").to_owned());
+        };
+        let request = words::operations::request(lang, look.names.system, &operation.request);
+        let outcome = words::stage::bare_outcome(lang, look.run, operation);
+        let mut wordings = Vec::new();
+        let waited_us = (look.now_us as u64).saturating_sub(operation.invoked_us);
+        if open.is_some() && waited_us >= 100_000 {
+            let time = words::stage::running_time(lang, waited_us);
+            wordings.push(words::format(lang, "result.for", &[("result", &outcome), ("time", &time)]));
+        }
+        self.brief_request = Some(Line { wordings: vec![format!("{request}: {outcome}"), outcome.clone()], role: Role::Ink });
+        wordings.push(outcome);
+        self.request = vec![Line { wordings: vec![request], role: Role::Ink }, Line { wordings, role: Role::Muted }];
+    }
+
+    /// The values and lines for screen readers. The node's own label has its faults.
+    pub(super) fn spoken(&self) -> String {
+        let values = self.values.iter().map(|value| &value.spoken);
+        joined(values.chain(self.request.iter().chain(&self.lines).map(|line| &line.wordings[0])), ", ")
+    }
+}
+
+/// The number in one of a node's fields, or 0 if it has no such field.
+pub(crate) fn count(node: &NodeView, key: &str) -> i64 {
+    match node.fields.iter().find(|field| field.key == key).map(|field| &field.value) {
+        Some(FieldValue::Int(n)) => *n,
+        _ => 0,
+    }
+}

@@ -1,0 +1,146 @@
+//! A ready-made diagram for a system with tiers: each node is a card with its name, its value and a few lines on its state.
+
+mod facts;
+mod paint;
+mod places;
+
+pub(crate) use facts::{CardValue, NodeCard, count};
+
+use super::columns::Grid;
+use super::{Body, Content, Diagram, DiagramInput, LineLook, MessageLook, routes};
+use crate::base::NodeId;
+use crate::contract::inspect::{MessageView, NodeView};
+use crate::drawing::chip::{Chip, Fill};
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::layout::LayoutKind;
+use crate::drawing::scene::{Anchor, Role, Scene};
+use crate::drawing::sheet::Sheet;
+use crate::drawing::side_panel;
+use crate::toolkit::ViewInput;
+use crate::toolkit::topology::{Group, Topology};
+use crate::words::{self, Lang};
+
+/// A column of cards.
+pub(crate) struct Tier {
+    pub(crate) heading: String,
+    /// A group without room for all its cards becomes one stack.
+    pub(crate) groups: Vec<Group>,
+    /// The key of a group that is always a stack.
+    pub(crate) stacked: Option<&'static str>,
+}
+
+impl Tier {
+    pub(crate) fn of(lang: Lang, group: Group) -> Tier {
+        Tier { heading: words::word(lang, group.key).to_owned(), groups: vec![group], stacked: None }
+    }
+
+    /// A tier of several groups. The heading and the groups are given by their keys.
+    pub(crate) fn joining(lang: Lang, heading: &str, topology: &Topology, keys: &[&str]) -> Tier {
+        let groups = topology.groups.iter().filter(|group| keys.contains(&group.key)).cloned().collect();
+        Tier { heading: words::word(lang, heading).to_owned(), groups, stacked: None }
+    }
+}
+
+/// Adds a system's own facts to a node's card.
+pub(crate) type Complete = fn(&ViewInput<'_>, &NodeView, &mut NodeCard);
+
+/// Whether the viewer leaves the layout to the system. In a row or at two sites, all nodes are circles.
+pub(crate) fn are_wanted(look: &ViewInput<'_>) -> bool {
+    look.options.layout == LayoutKind::Ring
+}
+
+/// Draws the tiers from left to right.
+pub(crate) fn draw(input: &DiagramInput<'_>, tiers: &[Tier], complete: Complete) -> Scene {
+    let Grid { layout, has_rows, .. } = places::grid(input, tiers);
+    let nodes = input.look.run.node_sketches();
+    let mut content = Cards { input: *input, tiers, has_rows, complete, nodes, cards: Vec::new() };
+    content.cards = layout.bodies.iter().map(|body| (body.node(), content.gather(body))).collect();
+    super::draw(input, layout, &content)
+}
+
+struct Cards<'a> {
+    input: DiagramInput<'a>,
+    tiers: &'a [Tier],
+    has_rows: bool,
+    complete: Complete,
+    nodes: Vec<NodeView>,
+    /// Each body's card, with its first node.
+    cards: Vec<(NodeId, NodeCard)>,
+}
+
+impl Cards<'_> {
+    fn gather(&self, body: &Body) -> NodeCard {
+        let mut groups = self.tiers.iter().flat_map(|tier| &tier.groups);
+        match groups.find(|group| body.nodes.len() > 1 && group.nodes.contains(&body.node())) {
+            Some(group) => {
+                let members: Vec<&NodeView> = body.nodes.iter().map(|node| &self.nodes[node.index()]).collect();
+                NodeCard::of_stack(&self.input.look, group, &members)
+            }
+            None => NodeCard::of_node(&self.input.look, &self.nodes[body.node().index()], self.complete),
+        }
+    }
+
+    fn card(&self, body: &Body) -> Option<&NodeCard> {
+        self.cards.iter().find(|(first, _)| *first == body.node()).map(|(_, card)| card)
+    }
+
+    /// A message's kind in a box, which is solid for a no.
+    fn chip(&self, message: &MessageView) -> Chip {
+        let ViewInput { names, options, .. } = self.input.look;
+        let kind = words::message_short(options.lang, &MessageView { epoch: None, ..message.clone() }, &names);
+        let fill = if message.answer == Some(false) { Fill::Solid(hue_of(message)) } else { Fill::Hollow(hue_of(message)) };
+        Chip::new(kind, fill, (options.width / 45.0).clamp(18.0, 28.0))
+    }
+
+    fn uses(&self, body: &Body, other: &Body) -> bool {
+        self.card(body).and_then(|card| card.uses).is_some_and(|node| other.nodes.contains(&node))
+    }
+}
+
+impl Content for Cards<'_> {
+    fn line(&self, a: &Body, b: &Body) -> LineLook {
+        if self.uses(a, b) || self.uses(b, a) { LineLook::Strong(Role::Muted, 2.5) } else { LineLook::Hairline }
+    }
+
+    fn flow(&self) -> Option<Point> {
+        Some(if self.has_rows { routes::DOWN } else { routes::RIGHT })
+    }
+
+    fn draw_body(&self, sheet: &mut Sheet, diagram: &Diagram<'_>, body: &Body) {
+        if let Some(card) = self.card(body) {
+            paint::card(sheet, body, card, diagram.is_down(body));
+        }
+    }
+
+    fn message(&self, message: &MessageView) -> MessageLook {
+        let hue = hue_of(message);
+        if !self.cards.iter().any(|(node, card)| *node == message.from && card.spells_messages) {
+            return MessageLook::Glyph(hue);
+        }
+        let chip = self.chip(message);
+        MessageLook::Payload { hue, width: chip.width(), height: chip.height }
+    }
+
+    fn draw_payload(&self, sheet: &mut Sheet, message: &MessageView, area: Area) {
+        self.chip(message).draw(sheet, area.middle(), Anchor::Middle);
+    }
+
+    fn side_notes(&self, side: &[NodeId]) -> Vec<String> {
+        let ViewInput { run, options, .. } = self.input.look;
+        let voters = side_panel::voters(run);
+        if voters.is_empty() {
+            return Vec::new();
+        }
+        let on_sides = self.input.sides().concat();
+        let bridge: Vec<NodeId> = voters.iter().copied().filter(|node| !on_sides.contains(node)).collect();
+        side_panel::Quorum { run, nodes: &self.nodes, voters: &voters }.shares(options.lang, side, &bridge)
+    }
+
+    fn describe(&self, node: NodeId) -> String {
+        NodeCard::of_node(&self.input.look, &self.nodes[node.index()], self.complete).spoken()
+    }
+}
+
+fn hue_of(message: &MessageView) -> Role {
+    message.epoch.filter(|epoch| *epoch > 0).map_or(Role::Muted, Role::epoch)
+}

@@ -1,0 +1,171 @@
+//! The facts that all parts of a diagram share.
+
+use super::{Body, Content, DiagramInput, Layout, LineLook, routes};
+use crate::base::NodeId;
+use crate::contract::inspect::{MessageView, NodeView};
+use crate::drawing::actors::{Actors, DIMMED};
+use crate::drawing::frame::ViewFrame;
+use crate::drawing::geometry::Area;
+use crate::drawing::links::{LinkFrame, Route};
+use crate::drawing::selectable::Selectable;
+use crate::drawing::sheet::Sheet;
+use crate::toolkit::topology::{NodeSet, Topology};
+use crate::toolkit::topology_of;
+use std::cell::OnceCell;
+
+/// In a cluster of more nodes, messages come without their content.
+const LABELED_UP_TO: usize = 100;
+/// The opacity of a link with [`LineLook::OnlyFaults`].
+const FAINT: f64 = 0.55;
+
+/// A diagram at one moment, with the bodies where the user has put them.
+pub(crate) struct Diagram<'a> {
+    pub(crate) input: DiagramInput<'a>,
+    pub(crate) layout: Layout,
+    /// The sketches of all nodes, by number.
+    pub(crate) nodes: Vec<NodeView>,
+    pub(crate) sides: Vec<Vec<NodeId>>,
+    pub(super) messages: Vec<MessageView>,
+    pub(super) topology: Topology,
+    content: &'a dyn Content,
+    /// The place of each node's body in the layout.
+    body_of: Vec<Option<usize>>,
+    /// The routes that were needed so far, by line number.
+    routes: Vec<OnceCell<Route>>,
+    /// For each node, the nodes that it cannot reach.
+    unreachable: Vec<NodeSet>,
+    /// The objects of the selection, the pointer and the keyboard's focus.
+    highlighted: [Option<Selectable>; 3],
+}
+
+impl<'a> Diagram<'a> {
+    pub(super) fn new(input: DiagramInput<'a>, mut layout: Layout, content: &'a dyn Content) -> Diagram<'a> {
+        let run = input.look.run;
+        let options = input.look.options;
+        layout.apply_moves(options);
+        let mut body_of = vec![None; run.cluster().nodes()];
+        for (n, body) in layout.bodies.iter().enumerate() {
+            for node in &body.nodes {
+                body_of[node.index()] = Some(n);
+            }
+        }
+        let mut unreachable = vec![NodeSet::default(); body_of.len()];
+        for (from, to) in run.cut_links() {
+            unreachable[from.index()].insert(to);
+        }
+        Diagram {
+            input,
+            routes: vec![OnceCell::new(); layout.bodies.len().pow(2)],
+            layout,
+            nodes: run.node_sketches(),
+            sides: input.sides(),
+            messages: if body_of.len() <= LABELED_UP_TO { run.messages() } else { run.message_sketches() },
+            topology: topology_of(run),
+            content,
+            body_of,
+            unreachable,
+            highlighted: [&options.selected, &options.hover, &options.focus].map(|id| id.as_deref().and_then(Selectable::parse)),
+        }
+    }
+
+    pub(crate) fn body(&self, node: NodeId) -> Option<&Body> {
+        let place = (*self.body_of.get(node.index())?)?;
+        Some(&self.layout.bodies[place])
+    }
+
+    /// Whether all nodes of a body are crashed, halted or not yet started.
+    pub(crate) fn is_down(&self, body: &Body) -> bool {
+        body.nodes.iter().all(|node| self.actors().is_down(&self.nodes[node.index()]))
+    }
+
+    /// Whether a partition stops the messages in this direction.
+    pub(crate) fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
+        self.unreachable[from.index()].contains(to)
+    }
+
+    /// A body's opacity: below 1 if evidence is shown that involves none of its nodes.
+    pub(crate) fn strength(&self, body: &Body) -> f64 {
+        match self.input.evidence {
+            Some(evidence) if self.input.shows_all || evidence.nodes.is_empty() => 1.0,
+            Some(evidence) if !body.nodes.iter().any(|node| evidence.nodes.contains(node)) => DIMMED,
+            _ => 1.0,
+        }
+    }
+
+    /// Makes a later callout prefer a place that covers no line and no edge of a side.
+    pub(crate) fn avoid_lines(&self, sheet: &mut Sheet) {
+        for area in self.layout.panels.iter().map(|panel| panel.area) {
+            let far = area.corner().by(area.width, area.height);
+            for corner in [area.corner().by(area.width, 0.0), area.corner().by(0.0, area.height)] {
+                sheet.room.arrows.extend([(area.corner(), corner), (corner, far)]);
+            }
+        }
+        for (n, first) in self.layout.bodies.iter().enumerate() {
+            for second in &self.layout.bodies[..n] {
+                if self.topology.talks(first.node(), second.node()) && !self.is_cut(first.node(), second.node()) {
+                    sheet.room.arrows.push((first.area.middle(), second.area.middle()));
+                }
+            }
+        }
+    }
+
+    pub(super) fn side_of(&self, node: NodeId) -> Option<usize> {
+        self.sides.iter().position(|side| side.contains(&node))
+    }
+
+    /// Whether two nodes are on different sides. A bridge is apart from nobody.
+    pub(super) fn are_apart(&self, a: NodeId, b: NodeId) -> bool {
+        matches!((self.side_of(a), self.side_of(b)), (Some(here), Some(there)) if here != there)
+    }
+
+    /// The bodies at both ends of a link, if they are two.
+    pub(super) fn ends(&self, from: NodeId, to: NodeId) -> Option<(&Body, &Body)> {
+        let ends = (self.body(from)?, self.body(to)?);
+        (ends.0.node() != ends.1.node()).then_some(ends)
+    }
+
+    /// A number for the line that a link's messages take, below the square of the number of bodies.
+    pub(super) fn line_number(&self, from: NodeId, to: NodeId) -> Option<usize> {
+        self.ends(from, to)?;
+        Some(self.body_of[from.index()]? * self.layout.bodies.len() + self.body_of[to.index()]?)
+    }
+
+    /// The way from one body to another, around the other bodies.
+    pub(crate) fn route_between(&self, from: &Body, to: &Body) -> Route {
+        if let Some(route) = self.content.route(self, from, to) {
+            return route;
+        }
+        if from.node() > to.node() {
+            let back = self.route_between(to, from);
+            return Route { from: back.to, to: back.from, ..back };
+        }
+        let Some(line) = self.line_number(from.node(), to.node()) else { return Route::default() };
+        let options = self.input.look.options;
+        let stage = Area { left: 0.0, top: 0.0, width: options.width, height: options.height };
+        *self.routes[line].get_or_init(|| routes::between(from, to, &self.layout.bodies, stage, self.content.flow()))
+    }
+}
+
+impl ViewFrame for Diagram<'_> {
+    const WORDS: &'static str = "";
+
+    fn actors(&self) -> Actors<'_> {
+        self.input.look.actors()
+    }
+}
+
+impl LinkFrame for Diagram<'_> {
+    fn route(&self, from: NodeId, to: NodeId, lane: f64) -> Route {
+        self.ends(from, to).map(|(from, to)| self.route_between(from, to).lane(lane)).unwrap_or_default()
+    }
+
+    fn is_pointed_at(&self, object: Selectable) -> bool {
+        self.highlighted.contains(&Some(object))
+    }
+
+    fn link_strength(&self, from: NodeId, to: NodeId) -> f64 {
+        let Some((from, to)) = self.ends(from, to) else { return 1.0 };
+        let strength = self.strength(from).min(self.strength(to));
+        if self.content.line(from, to) == LineLook::OnlyFaults { strength * FAINT } else { strength }
+    }
+}
