@@ -1,7 +1,7 @@
-// Links the small wasm modules of modules/, and writes the data that they need beside them. www/app/wasm.ts loads both.
+// Links the small wasm modules of src/modules/, and writes the data that they need beside them. www/app/wasm.ts loads both.
 
 import { execFile } from "node:child_process";
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { basename, join } from "node:path";
 import { promisify } from "node:util";
@@ -21,7 +21,7 @@ const WASM = "wasm32-unknown-unknown";
  * @returns {Promise<Map<string, Buffer>>} the new and changed files, by path
  */
 export async function smallModules(root, profile, { lab, languages }, site) {
-  const sources = join(root, "modules/src/bin");
+  const sources = join(root, "src/modules/src/bin");
   const all = readdirSync(sources).map((file) => basename(file, ".rs"));
   // The quick tests make do with the opening's module.
   const names = all.filter((name) => profile === "page" || String(site.get("index.html")).includes(`data-home="${name}/`));
@@ -29,8 +29,7 @@ export async function smallModules(root, profile, { lab, languages }, site) {
 
   const json = (/** @type {unknown} */ value) => Buffer.from(JSON.stringify(value));
   for (const name of names) {
-    const words = readFileSync(join(sources, `${name}.rs`), "utf8").match(/\w+/g) ?? [];
-    const systems = words.filter((word) => existsSync(join(root, "src/systems", word)));
+    const systems = readFileSync(join(sources, `${name}.rs`), "utf8").match(/(?<=netsplit_)\w+(?=::rows::ENGLISH)/g) ?? [];
     for (const lang of languages.slice(1)) files.set(`modules/${name}.${lang}.json`, json(textsIn(root, lang, systems)));
   }
   // The catalog loads the full module, which has the variants' questions. The search has a file of its own.
@@ -61,11 +60,11 @@ export async function smallModules(root, profile, { lab, languages }, site) {
  */
 async function link(root, profile, names) {
   const folder = join(process.env.CARGO_TARGET_DIR ?? join(root, "target"), WASM, profile);
-  const flags = ["-C", `linker=${join(root, "modules/link")}`, "-C", "strip=debuginfo"];
   const finished = [];
   for (const name of names) {
     const target = ["--package", "netsplit-modules", "--bin", name, "--target", WASM, "--profile", profile];
-    await run("cargo", ["rustc", "--quiet", "--locked", ...target, "--", ...flags], { cwd: root });
+    if (name === "own") target.push("--features", "code");
+    await run("cargo", ["build", "--quiet", "--locked", ...target], { cwd: root });
     finished.push(finish(folder, name));
     await finished.at(-availableParallelism());
   }

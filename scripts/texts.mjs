@@ -10,8 +10,10 @@ import { join } from "node:path";
  * @param {string[]} systems the systems' folders; all by default
  */
 export function textsIn(root, lang, systems = readdirSync(join(root, "src/systems"))) {
-  const texts = JSON.parse(readFileSync(join(root, "www/data/words", `${lang}.json`), "utf8"));
-  for (const file of systems.map((system) => join(root, "src/systems", system, `words.${lang}.json`)).filter(existsSync)) {
+  const { page } = JSON.parse(readFileSync(join(root, "www/data/words", `${lang}.json`), "utf8"));
+  const texts = { page, lab: {}, rules: {} };
+  const crates = ["words", ...systems.map((system) => `systems/${system}`)];
+  for (const file of crates.map((crate) => join(root, "src", crate, `words.${lang}.json`)).filter(existsSync)) {
     const { lab, rules } = JSON.parse(readFileSync(file, "utf8"));
     Object.assign(texts.lab, lab);
     Object.assign(texts.rules, rules);

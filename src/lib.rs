@@ -36,54 +36,34 @@
 //! A [`Session`](timeline::Session) rewinds and forks a run, [`scenario`] reads scenario files, and [`judge`] checks histories. To
 //! add a system, implement the traits of [`node`] and [`contract`]. ARCHITECTURE.md has the map and the invariants.
 
-// The unit tests are native: they need `proptest` and `ts_rs`, and the wasm runner does not run `#[test]`.
-#![cfg(not(all(test, target_arch = "wasm32")))]
-
 #[cfg(doctest)]
 #[doc = include_str!("../docs/development/adding-a-system.md")]
 mod adding_a_system {}
 
-#[macro_use]
 mod released;
-
-pub mod base;
-pub mod contract;
-pub mod drawing;
-mod format;
-pub mod import;
-pub mod judge;
-pub mod lab;
-pub mod node;
-pub mod pattern;
-pub mod scenario;
-pub mod search;
-pub mod share;
-pub mod sim;
-pub mod systems;
 pub mod testing;
-pub mod timeline;
-mod toolkit;
-#[doc(hidden)]
-pub mod view;
-pub mod web;
-pub mod words;
+
+/// The systems of the lab, and the parts that they share. Each system is also a crate of its own, such as `netsplit-raft`.
+pub mod systems {
+    pub use netsplit_registry::*;
+    pub use netsplit_toolkit::*;
+}
+
+#[cfg(target_arch = "wasm32")]
+#[doc(inline)]
+pub use netsplit_web as web;
+pub use released::*;
+#[doc(inline)]
+pub use {
+    netsplit_base as base, netsplit_contract as contract, netsplit_import as import, netsplit_judge as judge,
+    netsplit_lab as lab, netsplit_node as node, netsplit_pattern as pattern, netsplit_search as search, netsplit_share as share,
+    netsplit_sim as sim,
+};
 
 #[doc(inline)]
 pub use {
-    base::{LocalTime, NodeId},
-    node::{Core, Effect, Effects, Input},
+    base::{LocalTime, NodeId, encode_fields, note_kinds},
+    contract::{properties, property_table},
+    node::{Core, Effect, Effects, Input, messages, mutants::mutants, timers},
     testing::{Cluster, Options, Reply, Request, Service, Time, simulate},
 };
-
-/// `web` compiles only to wasm, but its TypeScript declarations are generated natively.
-#[cfg(test)]
-#[path = "web/tests.rs"]
-mod web_tests;
-
-/// How much a slow unit test tries: a sample, unless `NETSPLIT_ALL_CASES` is set.
-#[cfg(test)]
-fn sample_or_all<T>(sample: T, all: T) -> T {
-    if std::env::var_os("NETSPLIT_ALL_CASES").is_some() { all } else { sample }
-}
-
-released_names!(root);

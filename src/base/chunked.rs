@@ -65,8 +65,7 @@ impl<T: Clone, const N: usize> Chunked<T, N> {
     /// The item at `index`.
     #[inline]
     pub fn get(&self, index: usize) -> Option<&T> {
-        #[cfg(test)]
-        super::visits::add(1);
+        super::visits::add_past(1);
         self.chunks.get(index / N)?.get(index % N)
     }
 
@@ -97,7 +96,8 @@ impl<T: Clone, const N: usize> Chunked<T, N> {
     }
 
     /// Removes the whole chunks among the first `count` items, and returns the number of items removed.
-    pub(crate) fn remove_front(&mut self, count: usize) -> usize {
+    #[doc(hidden)]
+    pub fn remove_front(&mut self, count: usize) -> usize {
         let removed = self.chunks.drain(..count.min(self.len) / N).count() * N;
         self.len -= removed;
         removed
@@ -109,18 +109,19 @@ impl<T: Clone, const N: usize> Chunked<T, N> {
         let head = self.chunks.get(chunk).map(|c| c.get(offset..).unwrap_or(&[])).unwrap_or(&[]);
         let rest = self.chunks.get(chunk + 1..).unwrap_or(&[]);
         let rest = rest.iter().flat_map(|c| c.iter());
-        #[cfg(test)]
-        let rest = rest.inspect(|_| super::visits::add(1));
+        let rest = rest.inspect(|_| super::visits::add_past(1));
         head.iter().chain(rest)
     }
 
     /// The last `most` items, in order.
-    pub(crate) fn latest(&self, most: usize) -> impl Iterator<Item = &T> + '_ {
+    #[doc(hidden)]
+    pub fn latest(&self, most: usize) -> impl Iterator<Item = &T> + '_ {
         self.iter_from(self.len.saturating_sub(most))
     }
 
     /// The number of items that pass a test, if those come first.
-    pub(crate) fn partition_point(&self, passes: impl Fn(&T) -> bool) -> usize {
+    #[doc(hidden)]
+    pub fn partition_point(&self, passes: impl Fn(&T) -> bool) -> usize {
         let (mut low, mut high) = (0, self.len);
         while low < high {
             let middle = low.midpoint(high);

@@ -32,19 +32,22 @@ impl Encoder {
     }
 
     /// An empty encoder with room for the state of a small cluster.
-    pub(crate) fn for_state() -> Encoder {
+    #[doc(hidden)]
+    pub fn for_state() -> Encoder {
         Encoder { bytes: Vec::with_capacity(2048), renaming: None }
     }
 
     /// Forgets its bytes, and renames nodes from now on if there is a renaming.
-    pub(crate) fn restart(&mut self, renaming: Option<Renaming>) {
+    #[doc(hidden)]
+    pub fn restart(&mut self, renaming: Option<Renaming>) {
         self.bytes.clear();
         self.renaming = renaming;
     }
 
     /// The renaming in force.
     #[inline]
-    pub(crate) fn renaming(&self) -> Option<&Renaming> {
+    #[doc(hidden)]
+    pub fn renaming(&self) -> Option<&Renaming> {
         self.renaming.as_ref()
     }
 
@@ -133,7 +136,8 @@ impl Encoder {
     }
 
     /// Appends the same 16 bytes for any order of the items: the sum of their fingerprints.
-    pub(crate) fn unordered<T>(&mut self, items: impl Iterator<Item = T>, mut encode: impl FnMut(&mut Encoder, T)) {
+    #[doc(hidden)]
+    pub fn unordered<T>(&mut self, items: impl Iterator<Item = T>, mut encode: impl FnMut(&mut Encoder, T)) {
         let (start, mut sum) = (self.bytes.len(), 0u128);
         for item in items {
             encode(self, item);
@@ -151,7 +155,8 @@ impl Encoder {
     }
 
     /// Appends a list whose order follows from the node ids in its items. Under a renaming that order means nothing.
-    pub(crate) fn put_by_id(&mut self, items: impl ExactSizeIterator<Item: Encode>) {
+    #[doc(hidden)]
+    pub fn put_by_id(&mut self, items: impl ExactSizeIterator<Item: Encode>) {
         self.len(items.len());
         match self.renaming {
             None => items.for_each(|item| self.put(&item)),
@@ -160,7 +165,8 @@ impl Encoder {
     }
 
     /// Appends something for each of the first `count` nodes. Under a renaming it moves with its node.
-    pub(crate) fn per_node(&mut self, count: usize, mut encode: impl FnMut(&mut Encoder, NodeId)) {
+    #[doc(hidden)]
+    pub fn per_node(&mut self, count: usize, mut encode: impl FnMut(&mut Encoder, NodeId)) {
         let nodes = (0..count as u16).map(NodeId);
         match self.renaming {
             None => nodes.for_each(|node| encode(self, node)),
@@ -202,7 +208,7 @@ impl Encode for () {
 ///   function instead. Without either, other bytes must tell the variants apart.
 ///
 /// ```
-/// use netsplit::base::{Encoder, NodeId, encode_fields};
+/// use netsplit_base::{Encoder, NodeId, encode_fields};
 ///
 /// enum Role { Follower(NodeId), Leader { acks: u8 } }
 /// encode_fields!(enum Role { 0 => Follower(leader), 1 => Leader { acks } });
@@ -220,14 +226,14 @@ impl Encode for () {
 ///
 /// ```compile_fail
 /// struct Server { term: u64, voted: bool }
-/// netsplit::base::encode_fields!(Server { term });
+/// netsplit_base::encode_fields!(Server { term });
 /// ```
 ///
 /// It must be encoded or skipped:
 ///
 /// ```
 /// struct Server { term: u64, voted: bool }
-/// netsplit::base::encode_fields!(Server { term, voted });
+/// netsplit_base::encode_fields!(Server { term, voted });
 /// ```
 #[macro_export]
 macro_rules! encode_fields {
@@ -236,8 +242,8 @@ macro_rules! encode_fields {
         $(($($item:ident $(=> $item_value:expr)?),+))?
         $({ $($field:ident $(=> $value:expr)?),+ $(; skip $($skipped:ident),+)? })?
     ),+ $(,)?}) => {
-        impl $(<$($generic: $crate::base::Encode),+>)? $crate::base::Encode for $type $(<$($generic),+>)? {
-            fn encode(&self, to: &mut $crate::base::Encoder) {
+        impl $(<$($generic: $crate::Encode),+>)? $crate::Encode for $type $(<$($generic),+>)? {
+            fn encode(&self, to: &mut $crate::Encoder) {
                 $(to.u8($tag_of(self));)?
                 match self {$(
                     Self::$variant $(($($item),+))? $({ $($field,)+ $($($skipped: _),+)? })? => {
@@ -253,9 +259,9 @@ macro_rules! encode_fields {
         $(($($item:ident $(=> $item_value:expr)?),+))?
         $({ $($field:ident $(=> $value:expr)?),+ $(,)? $(; skip $($skipped:ident),+)? })?
     ) => {
-        impl $(<$($generic: $crate::base::Encode),+>)? $crate::base::Encode for $type $(<$($generic),+>)? {
+        impl $(<$($generic: $crate::Encode),+>)? $crate::Encode for $type $(<$($generic),+>)? {
             #[inline]
-            fn encode(&self, to: &mut $crate::base::Encoder) {
+            fn encode(&self, to: &mut $crate::Encoder) {
                 let Self $(($($item),+))? $({ $($field,)+ $($($skipped),+)? })? = self;
                 $($($(let _ = $skipped;)+)?)?
                 $($($crate::encode_fields!(@value $item $($item_value)?).encode(to);)+)?
@@ -314,12 +320,14 @@ encode_containers! {
 struct EncodeWith<F>(F);
 
 /// Encodes the number of the values, then the values.
-pub(crate) fn list(values: impl ExactSizeIterator<Item: Encode> + Clone) -> impl Encode {
+#[doc(hidden)]
+pub fn list(values: impl ExactSizeIterator<Item: Encode> + Clone) -> impl Encode {
     (values.len(), items(values))
 }
 
 /// Encodes the values without their number, which the settings or other bytes must imply.
-pub(crate) fn items(values: impl IntoIterator<Item: Encode> + Clone) -> impl Encode {
+#[doc(hidden)]
+pub fn items(values: impl IntoIterator<Item: Encode> + Clone) -> impl Encode {
     EncodeWith(move |to: &mut Encoder| values.clone().into_iter().for_each(|value| to.put(&value)))
 }
 
@@ -329,7 +337,8 @@ pub fn per_node<T: Encode>(values: &[T]) -> impl Encode {
 }
 
 /// Encodes the value if the condition is true, and otherwise nothing.
-pub(crate) fn when(condition: bool, value: impl Encode) -> impl Encode {
+#[doc(hidden)]
+pub fn when(condition: bool, value: impl Encode) -> impl Encode {
     EncodeWith(move |to: &mut Encoder| condition.then_some(&value).into_iter().for_each(|value| to.put(value)))
 }
 

@@ -10,7 +10,7 @@ use std::str::FromStr;
 
 /// A node of the cluster: server, client or resource, counted from 0 in the order of the plan.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct NodeId(pub u16);
 
 impl NodeId {
@@ -196,7 +196,7 @@ impl FromStr for Place {
 /// of a client's workload), `plan#0`. Formats for
 /// people (JSON, the page) write that text; packed ones write the 64 bits.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Id", type = "string"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Id", type = "string"))]
 pub struct EventId(pub u64);
 
 impl EventId {

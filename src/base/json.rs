@@ -8,7 +8,8 @@ use serde_json::ser::{CharEscape, CompactFormatter, Formatter};
 use std::{fmt, io, iter};
 
 /// The largest integer that a JavaScript number holds exactly.
-pub(crate) const SAFE_INTEGER_MAX: u64 = (1 << 53) - 1;
+#[doc(hidden)]
+pub const SAFE_INTEGER_MAX: u64 = (1 << 53) - 1;
 
 /// A value as compact JSON. Integers that a JavaScript number cannot hold are written as strings.
 ///
@@ -53,7 +54,8 @@ impl Formatter for ReleasedFormat {
 }
 
 /// The bytes of a JSON text that are outside its strings, with their offsets.
-pub(crate) fn outside_strings(json: &str) -> impl Iterator<Item = (usize, u8)> {
+#[doc(hidden)]
+pub fn outside_strings(json: &str) -> impl Iterator<Item = (usize, u8)> {
     let (mut quoted, mut escaped) = (false, false);
     json.bytes().enumerate().filter(move |(_, byte)| {
         quoted ^= *byte == b'"' && !escaped;
@@ -63,7 +65,8 @@ pub(crate) fn outside_strings(json: &str) -> impl Iterator<Item = (usize, u8)> {
 }
 
 /// The offset of the first bracket that is nested deeper than `depth_max`.
-pub(crate) fn too_deep(json: &str, depth_max: usize) -> Option<usize> {
+#[doc(hidden)]
+pub fn too_deep(json: &str, depth_max: usize) -> Option<usize> {
     let mut depth = 0_usize;
     outside_strings(json).find_map(|(at, byte)| {
         match byte {
@@ -76,7 +79,8 @@ pub(crate) fn too_deep(json: &str, depth_max: usize) -> Option<usize> {
 }
 
 /// The path to the first part of `value` that `other` lacks or has another value for, in the form of [`DecodeError::place`].
-pub(crate) fn missing_in(value: &Value, other: &Value) -> Option<String> {
+#[doc(hidden)]
+pub fn missing_in(value: &Value, other: &Value) -> Option<String> {
     match (value, other) {
         (Value::Object(entries), Value::Object(others)) => entries.iter().find_map(|(key, value)| {
             let rest = others.get(key).map_or_else(|| Some(String::new()), |other| missing_in(value, other))?;
@@ -91,7 +95,8 @@ pub(crate) fn missing_in(value: &Value, other: &Value) -> Option<String> {
 }
 
 /// Converts a JSON value to a Rust type. Any integer may be given as a string of digits.
-pub(crate) fn decode<T: DeserializeOwned>(value: &Value) -> Result<T, DecodeError> {
+#[doc(hidden)]
+pub fn decode<T: DeserializeOwned>(value: &Value) -> Result<T, DecodeError> {
     T::deserialize(Input(value))
 }
 

@@ -47,7 +47,8 @@ impl<'a> Json<'a> {
     }
 
     /// Consumes this byte if it is next.
-    pub(crate) fn take(&mut self, byte: u8) -> bool {
+    #[doc(hidden)]
+    pub fn take(&mut self, byte: u8) -> bool {
         let found = self.peek() == Some(byte);
         self.at += usize::from(found);
         found
@@ -196,7 +197,8 @@ impl<'a> Json<'a> {
     }
 
     /// Like `any`, but also accepts `NaN` and `Infinity`, which Python writes.
-    pub(crate) fn any_or_nan(&mut self) -> Read<&'a str> {
+    #[doc(hidden)]
+    pub fn any_or_nan(&mut self) -> Read<&'a str> {
         self.peek();
         let rest = &self.text[self.at..];
         let Some(word) = ["NaN", "Infinity"].into_iter().find(|word| rest.starts_with(word)) else { return self.any() };

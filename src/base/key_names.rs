@@ -7,13 +7,13 @@ use std::ops::Range;
 use std::sync::{Mutex, PoisonError};
 
 /// The numbers that are hashes of names. No lower number has an entry here.
-pub(crate) const HASHED: Range<u32> = 1 << 30..1 << 31;
+pub const HASHED: Range<u32> = 1 << 30..1 << 31;
 
 /// The names that this program has parsed, sorted by number.
 static NAMES: Mutex<Vec<(u32, String)>> = Mutex::new(Vec::new());
 
 /// Records a name. The error is another name with the same number.
-pub(crate) fn record(key: u32, name: &str) -> Result<(), String> {
+pub fn record(key: u32, name: &str) -> Result<(), String> {
     let mut names = NAMES.lock().unwrap_or_else(PoisonError::into_inner);
     match names.binary_search_by_key(&key, |(number, _)| *number) {
         Ok(at) if names[at].1 != name => return Err(names[at].1.clone()),
@@ -24,7 +24,7 @@ pub(crate) fn record(key: u32, name: &str) -> Result<(), String> {
 }
 
 /// The name that a plan or an action has given to a key.
-pub(crate) fn name_of(key: u32) -> Option<String> {
+pub fn name_of(key: u32) -> Option<String> {
     if key < HASHED.start {
         return None;
     }
@@ -34,7 +34,7 @@ pub(crate) fn name_of(key: u32) -> Option<String> {
 }
 
 /// The key with this name. It may be another run's, so only compare it with the keys of requests.
-pub(crate) fn key_of(name: &str) -> Option<u32> {
+pub fn key_of(name: &str) -> Option<u32> {
     let names = NAMES.lock().unwrap_or_else(PoisonError::into_inner);
     names.iter().find(|(_, known)| known == name).map(|(key, _)| *key)
 }

@@ -1,20 +1,40 @@
-//! Tables that a small wasm module replaces when it is linked. See `modules/`.
+//! The table of the systems, texts and pictures that a program links.
+//!
+//! It is declared here, and defined once by whoever links: `netsplit-registry`, a small module, or a crate's unit tests. So the lab
+//! and the systems do not depend on each other, and the linker drops whatever a table does not reach. A core never reads the table.
 
-/// Declares a table with its usual content, and a function that reads it.
-///
-/// In wasm the table is a symbol with a fixed name. If a module defines that symbol itself, the linker drops the usual content, and
-/// with it all code and data that nothing else reaches.
-macro_rules! replaceable {
-    ($(#[$doc:meta])* $visibility:vis fn $read:ident() -> $type:ty { $symbol:ident = $content:expr }) => {
-        $(#[$doc])*
-        $visibility fn $read() -> $type {
-            #[allow(unsafe_code, reason = "only the modules define this symbol too, with the same type")]
-            #[cfg_attr(target_family = "wasm", unsafe(no_mangle))]
-            static $symbol: $type = $content;
-            // The compiler must not copy the usual content into the callers.
-            *std::hint::black_box(&$symbol)
+use std::any::Any;
+
+/// A type of the table's rows. The crate that reads such rows declares it.
+pub trait Linked: Any + Sync {}
+
+// The table is a function, because wasm would take a missing static for address 0. A missing function is an import that fails by name.
+// The version in the name lets two versions of Netsplit share a program.
+#[allow(unsafe_code, reason = "only `link!` defines the symbol, with this signature")]
+unsafe extern "Rust" {
+    safe fn netsplit_linked_table_0_1() -> &'static [&'static dyn Linked];
+}
+
+/// Defines the table from a list of statics.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! link {
+    ($($(#[$condition:meta])? $row:path),* $(,)?) => {
+        #[unsafe(no_mangle)]
+        fn netsplit_linked_table_0_1() -> &'static [&'static dyn $crate::linked::Linked] {
+            static TABLE: &[&dyn $crate::linked::Linked] = &[$($(#[$condition])? &$row),*];
+            TABLE
         }
     };
 }
 
-pub(crate) use replaceable;
+/// The rows of one type, in the table's order.
+pub fn all<T: Linked>() -> impl Iterator<Item = &'static T> {
+    netsplit_linked_table_0_1().iter().filter_map(|row| (*row as &dyn Any).downcast_ref())
+}
+
+#[test]
+fn the_name_of_the_table_has_the_version() {
+    let name = concat!("fn netsplit_linked_table_", env!("CARGO_PKG_VERSION_MAJOR"), "_", env!("CARGO_PKG_VERSION_MINOR"), "(");
+    assert_eq!(include_str!("linked.rs").matches(name).count(), 2);
+}

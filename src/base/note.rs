@@ -7,7 +7,7 @@ use super::NodeId;
 
 /// The level of detail at which a note is shown. Each level includes those before it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 pub enum Level {
     /// Key events: a new leader, a crash, a committed write.
@@ -108,17 +108,17 @@ impl NoteKind {
 #[macro_export]
 macro_rules! note_kinds {
     ($($(#[doc = $doc:literal])+ $name:ident = $key:literal, $($level:ident, $rule:expr,)? [$($arg:literal: $type:ident),*] $({ $($field:ident: $value:expr),* })?;)*) => {
-        $($(#[doc = $doc])+ pub static $name: $crate::base::NoteKind = $crate::base::NoteKind {
+        $($(#[doc = $doc])+ pub static $name: $crate::NoteKind = $crate::NoteKind {
             $($($field: $value,)*)?
-            ..$crate::base::NoteKind::new(
+            ..$crate::NoteKind::new(
                 $key,
-                $crate::note_kinds!(@or $crate::base::Level::Story $(, $crate::base::Level::$level)?),
+                $crate::note_kinds!(@or $crate::Level::Story $(, $crate::Level::$level)?),
                 $crate::note_kinds!(@or None $(, $rule)?),
-                &[$(($arg, $crate::base::ArgType::$type)),*],
+                &[$(($arg, $crate::ArgType::$type)),*],
             )
         };)*
         /// All of them, in this order.
-        pub static ALL: &[&$crate::base::NoteKind] = &[$(&$name),*];
+        pub static ALL: &[&$crate::NoteKind] = &[$(&$name),*];
     };
     (@or $default:expr) => { $default };
     (@or $default:expr, $given:expr) => { $given };
@@ -140,7 +140,7 @@ impl Note {
 
     /// A note of `kind` with its arguments in the order that the kind declares.
     pub fn new<const K: usize>(kind: &'static NoteKind, args: [u64; K]) -> Note {
-        if cfg!(self_checks) {
+        if crate::SELF_CHECKS {
             assert_eq!(K, kind.args.len(), "{}: one value for each declared argument", kind.key);
         }
         let mut all = [0; Note::MAX_ARGS];

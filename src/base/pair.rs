@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 /// One of the two runs of a plan. A plan's only run is the first.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Which"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Which"))]
 #[serde(rename_all = "lowercase")]
 pub enum RunSide {
     /// The run with the plan's own settings.
@@ -30,12 +30,14 @@ impl RunSide {
     }
 
     /// The prefix of this run's event ids, and of the names in predicates about it.
-    pub(crate) fn prefix(self) -> &'static str {
+    #[doc(hidden)]
+    pub fn prefix(self) -> &'static str {
         ["", "second:"][self.index()]
     }
 
     /// The run that a name belongs to, and the name without its prefix.
-    pub(crate) fn split(name: &str) -> (RunSide, &str) {
+    #[doc(hidden)]
+    pub fn split(name: &str) -> (RunSide, &str) {
         name.strip_prefix(RunSide::Second.prefix()).map_or((RunSide::First, name), |rest| (RunSide::Second, rest))
     }
 }

@@ -104,7 +104,8 @@ impl Sequence {
     }
 
     /// An exponentially distributed number. Von Neumann's method only compares draws, so every machine gets the same one.
-    pub(crate) fn exponential(&mut self, mean: u64) -> u64 {
+    #[doc(hidden)]
+    pub fn exponential(&mut self, mean: u64) -> u64 {
         let mut whole: u64 = 0;
         loop {
             let fraction = self.next_u64();

@@ -8,11 +8,11 @@ const RENAMINGS_MAX: u32 = 720;
 
 /// New ids for the first nodes. All others keep theirs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Renaming([u8; Renaming::NODES]);
+pub struct Renaming([u8; Renaming::NODES]);
 
 impl Renaming {
     /// The exclusive upper bound of the ids that can change.
-    pub(crate) const NODES: usize = 16;
+    pub const NODES: usize = 16;
 
     const IDENTITY: Renaming = Renaming([0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15]);
 
@@ -23,7 +23,7 @@ impl Renaming {
     }
 
     /// Renames the members of a set whose bit `i` is node `i`. Members that get the same id add up.
-    pub(crate) fn of_bits(&self, bits: u64) -> u64 {
+    pub fn of_bits(&self, bits: u64) -> u64 {
         let mut rest = bits & ((1 << Self::NODES) - 1);
         let mut renamed = bits - rest;
         while rest != 0 {
@@ -40,7 +40,7 @@ impl Renaming {
 }
 
 /// A state whose nodes can be renamed.
-pub(crate) trait Renamable {
+pub trait Renamable {
     /// The fingerprint of the state after a renaming.
     fn fingerprint(&mut self, renaming: Renaming) -> Fingerprint;
 
@@ -53,7 +53,7 @@ pub(crate) trait Renamable {
 ///
 /// It is the least fingerprint among the renamings that sort the nodes by signature. Two nodes are twins if swapping them changes
 /// nothing, and only one order of twins is tried. So most states take one renaming, and one more for each twin.
-pub(crate) fn fingerprint_up_to(nodes: &[NodeId], state: &mut dyn Renamable) -> Fingerprint {
+pub fn fingerprint_up_to(nodes: &[NodeId], state: &mut dyn Renamable) -> Fingerprint {
     let blurred = nodes.iter().fold(Renaming::IDENTITY, |renaming, node| renaming.with(*node, nodes[1]));
     let mut ranked = [Ranked { node: NodeId(0), signature: 0, twin: None }; Renaming::NODES];
     let ranked = &mut ranked[..nodes.len()];

@@ -9,7 +9,8 @@ use std::collections::BTreeSet;
 use std::marker::PhantomData;
 
 /// A map by node, as a sorted list. A plan has few enough nodes for that, and it needs a fraction of the code of a `BTreeMap`.
-pub(crate) type NodeMap<V> = litemap::LiteMap<NodeId, V>;
+#[doc(hidden)]
+pub type NodeMap<V> = litemap::LiteMap<NodeId, V>;
 
 /// Something that is known by a number, and sorted as that number.
 pub trait Numbered: Copy {
@@ -142,7 +143,8 @@ pub fn sort_pairs(numbers: &mut [u128]) {
 
 /// A stable sort that shares its code among all types. It allocates and calls `compare` through a pointer, so hot loops use the
 /// standard library's sort.
-pub(crate) fn sort_by<T>(items: &mut [T], mut compare: impl FnMut(&T, &T) -> Ordering) {
+#[doc(hidden)]
+pub fn sort_by<T>(items: &mut [T], mut compare: impl FnMut(&T, &T) -> Ordering) {
     let mut order = sorted_indexes(items.len(), &mut |a, b| compare(&items[a], &items[b]));
     for to in 0..items.len() {
         // An item from before `to` has been swapped away, and `order` says where to.
@@ -156,19 +158,22 @@ pub(crate) fn sort_by<T>(items: &mut [T], mut compare: impl FnMut(&T, &T) -> Ord
 }
 
 /// Like [`sort_by`], comparing keys.
-pub(crate) fn sort_by_key<T, K: Ord>(items: &mut [T], mut key: impl FnMut(&T) -> K) {
+#[doc(hidden)]
+pub fn sort_by_key<T, K: Ord>(items: &mut [T], mut key: impl FnMut(&T) -> K) {
     sort_by(items, |a, b| key(a).cmp(&key(b)));
 }
 
 /// The items in order, each of them once.
-pub(crate) fn distinct<T: Ord>(mut items: Vec<T>) -> Vec<T> {
+#[doc(hidden)]
+pub fn distinct<T: Ord>(mut items: Vec<T>) -> Vec<T> {
     sort_by(&mut items, Ord::cmp);
     items.dedup();
     items
 }
 
 /// A set of the items. `collect` would also compile a sort for their type.
-pub(crate) fn set_of<T: Ord>(items: impl Iterator<Item = T>) -> BTreeSet<T> {
+#[doc(hidden)]
+pub fn set_of<T: Ord>(items: impl Iterator<Item = T>) -> BTreeSet<T> {
     let mut set = BTreeSet::new();
     set.extend(items);
     set

@@ -2,15 +2,16 @@
 
 use super::inspect::NodeView;
 use super::stored::Stored;
-use crate::base::{EventId, NodeId, Note};
-use crate::sim::traitor::{Behavior, LieKind};
+use netsplit_base::{EventId, NodeId, Note};
+use netsplit_sim::traitor::{Behavior, LieKind};
 
 /// The keys of the yes-or-no fields that only traitors have: that the node is one, that honest nodes hold evidence against it,
 /// and that it has a draft.
 pub(crate) const FIELDS: [&str; 3] = ["traitor.field.traitor", "traitor.field.convicted", "traitor.field.has-turn"];
 
 /// Whether a predicate's name for a field is one of [`FIELDS`].
-pub(crate) fn is_field(name: &str) -> bool {
+#[doc(hidden)]
+pub fn is_field(name: &str) -> bool {
     FIELDS.iter().any(|key| key.strip_prefix("traitor.field.") == Some(name))
 }
 
@@ -66,7 +67,8 @@ pub struct TraitorView {
     /// Its second face, with that face's timers.
     pub second_face: Option<NodeView>,
     /// The data of its second face.
-    pub(crate) second_stored: Stored,
+    #[doc(hidden)]
+    pub second_stored: Stored,
 }
 
 /// A draft, with the choices for each receiver.

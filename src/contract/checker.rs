@@ -5,9 +5,9 @@
 //! checkpoint, which is how seeking and forking restore verdicts.
 
 use super::verdict::Verdict;
-use crate::base::Encoder;
-use crate::sim::trace::Event;
-use crate::sim::{Deployment, World};
+use netsplit_base::Encoder;
+use netsplit_sim::trace::Event;
+use netsplit_sim::{Deployment, World};
 
 /// The live checkers of a deployment.
 pub trait Checker<D: Deployment>: Clone {
@@ -57,7 +57,8 @@ impl EventsSeen {
 
     /// Whether the checker has seen exactly the `executed` events.
     #[inline]
-    pub(crate) fn is_complete(self, executed: u64) -> bool {
+    #[doc(hidden)]
+    pub fn is_complete(self, executed: u64) -> bool {
         self.0 == executed
     }
 }

@@ -1,31 +1,36 @@
 //! Two conflicting copies of a key and how a replica resolved them.
 
-use crate::base::NodeId;
+use netsplit_base::NodeId;
 
 /// A resolved conflict.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Conflict {
-    pub(crate) key: u32,
+    #[doc(hidden)]
+    pub key: u32,
     /// In the order of their writes.
-    pub(crate) copies: [ConflictingCopy; 2],
-    pub(crate) resolution: Resolution,
+    #[doc(hidden)]
+    pub copies: [ConflictingCopy; 2],
+    #[doc(hidden)]
+    pub resolution: Resolution,
 }
 
 /// A copy before the merge, with the latest write that the other copy lacked.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct ConflictingCopy {
-    pub(crate) value: String,
+#[doc(hidden)]
+pub struct ConflictingCopy {
+    pub value: String,
     /// The node that gave the write its version.
-    pub(crate) writer: NodeId,
+    pub writer: NodeId,
     /// True time of the write, microseconds.
-    pub(crate) written_us: u64,
+    pub written_us: u64,
     /// The writer's clock reading in microseconds, and the count of a hybrid clock.
-    pub(crate) timestamp: (i64, u32),
+    pub timestamp: (i64, u32),
 }
 
 /// The outcome of the merge.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Resolution {
+#[doc(hidden)]
+pub enum Resolution {
     /// The copy with this index replaced the other.
     LastWriter(usize),
     Siblings,

@@ -3,7 +3,7 @@
 //! A link records the behavior version that made it, and its plan opens with that version's rules. A correction names the setting
 //! that restores them: usually `behaviour`, which a core reads through `Plan::predates` and which no list of settings shows.
 
-use crate::sim::plan::Plan;
+use netsplit_sim::plan::Plan;
 
 /// One correction of a system's behavior.
 #[derive(Debug)]

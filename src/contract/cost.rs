@@ -3,27 +3,27 @@
 
 use super::inspect::OperationView;
 use super::run::Run;
-use crate::base::chunked::Chunked;
-use crate::base::ids::PlaceKind;
-use crate::base::{EventId, NodeId};
-use crate::sim::plan::Cluster;
-use crate::sim::trace::{Event, EventKind};
+use netsplit_base::chunked::Chunked;
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::{EventId, NodeId};
+use netsplit_sim::plan::Cluster;
+use netsplit_sim::trace::{Event, EventKind};
 
 /// The totals of one run, kept up to date event by event.
 #[derive(Clone, Debug)]
-pub(crate) struct Cost {
+pub struct Cost {
     cluster: Cluster,
-    pub(crate) decisions: u64,
+    pub decisions: u64,
     /// The messages from server to server that were delivered or lost. Copies that the network made do not count.
-    pub(crate) messages: u64,
+    pub messages: u64,
     /// Those of them whose chain of causes reaches a client's message, and not a timer or a start.
-    pub(crate) for_requests: u64,
+    pub for_requests: u64,
     /// The same by the number of their kind.
-    pub(crate) by_kind: Vec<u64>,
+    pub by_kind: Vec<u64>,
     /// For each of the first 64 servers, a bit for each lower server with which it has exchanged such a message.
     peers: Vec<u64>,
     /// The sum of all requests' latencies, whatever their outcome, without the time in their clients' queues.
-    pub(crate) waited_us: u64,
+    pub waited_us: u64,
     /// By server and number of its event: whether a client's message caused that event.
     is_for_request: Vec<Chunked<bool, 512>>,
     clients: Vec<Client>,
@@ -90,7 +90,7 @@ impl Cost {
     }
 
     /// The pairs of servers that have exchanged a message for a request.
-    pub(crate) fn links(&self) -> impl Iterator<Item = (NodeId, NodeId)> {
+    pub fn links(&self) -> impl Iterator<Item = (NodeId, NodeId)> {
         let pairs = (0..self.peers.len() as u16).flat_map(|high| (0..high).map(move |low| (NodeId(low), NodeId(high))));
         pairs.filter(|(low, high)| self.peers[high.index()] & (1 << low.0) != 0)
     }

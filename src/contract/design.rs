@@ -4,9 +4,9 @@ use super::pair::part;
 use super::program::is_recording;
 use super::run::Run;
 use super::validate::OpenError;
-use crate::base::RunSide;
-use crate::base::json::too_deep;
-use crate::sim::plan::Plan;
+use netsplit_base::RunSide;
+use netsplit_base::json::too_deep;
+use netsplit_sim::plan::Plan;
 use serde_json::Value;
 
 /// The maximum length of a design, bytes.
@@ -16,10 +16,10 @@ const RECORDING_LENGTH_MAX: usize = 128 << 20;
 /// The maximum nesting depth of a design.
 const DEPTH_MAX: usize = 32;
 /// The code of the error for a design that no system of the plan reads.
-pub(crate) const NO_DESIGN: &str = "no-design";
+pub const NO_DESIGN: &str = "no-design";
 
 /// Checks that the plan's design, if it has one, is a JSON object within the limits.
-pub(crate) fn check(plan: &Plan) -> Result<(), OpenError> {
+pub fn check(plan: &Plan) -> Result<(), OpenError> {
     let Some(design) = &plan.design else { return Ok(()) };
     let error = |message: String, hint: String| Err(OpenError::new("design", "bad-design", message, hint));
     let length_max = if is_recording(plan) { RECORDING_LENGTH_MAX } else { LENGTH_MAX };
@@ -38,7 +38,7 @@ pub(crate) fn check(plan: &Plan) -> Result<(), OpenError> {
 }
 
 /// Checks that a system of the run has read the plan's design, if it has one.
-pub(crate) fn check_read(plan: &Plan, run: &dyn Run) -> Result<(), OpenError> {
+pub fn check_read(plan: &Plan, run: &dyn Run) -> Result<(), OpenError> {
     if plan.design.is_none() || RunSide::BOTH.into_iter().any(|which| part(run, which).has_design()) {
         return Ok(());
     }
@@ -55,7 +55,8 @@ pub(crate) fn check_read(plan: &Plan, run: &dyn Run) -> Result<(), OpenError> {
 
 impl OpenError {
     /// Whether the design or a part of it is at fault.
-    pub(crate) fn is_in_design(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_in_design(&self) -> bool {
         self.place.split(['.', '[']).next() == Some("design")
     }
 }

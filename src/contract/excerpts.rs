@@ -5,7 +5,7 @@ use serde::Serialize;
 
 /// The rules of a core, cut out of the source that runs.
 #[derive(Clone, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Excerpts {
     /// The source file.
     pub source: String,
@@ -15,7 +15,7 @@ pub struct Excerpts {
 
 /// A rule in words and code.
 #[derive(Clone, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "RuleSource"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "RuleSource"))]
 pub struct Rule {
     /// The name of the function.
     pub name: String,
@@ -32,13 +32,13 @@ pub struct Rule {
     /// The correct body.
     pub right: Vec<String>,
     /// The body of each mutant, in the order in which they take effect.
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub wrong: Vec<Wrong>,
 }
 
 /// What a mutant does instead.
 #[derive(Clone, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Wrong {
     /// The mutant's id, e.g. `even_majority`.
     pub mutant: &'static str,

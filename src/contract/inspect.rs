@@ -1,12 +1,12 @@
 //! How a system shows its state: generic view data, so that painters and panels never match on a protocol.
 
 use super::promises::Promises;
-pub use crate::base::Fill;
-use crate::base::{EventId, Level, NodeId, NoteKind};
-pub use crate::contract::verdict::{Status, Verdict, ViolationEvidence};
-use crate::node::mutants::MutantInfo;
+pub use crate::verdict::{Status, Verdict, ViolationEvidence};
+pub use netsplit_base::Fill;
+use netsplit_base::{EventId, Level, NodeId, NoteKind};
+use netsplit_node::mutants::MutantInfo;
 
-released_names!(verdict);
+netsplit_base::aliases! { type Witness = crate::verdict::ViolationEvidence; }
 
 /// A node's role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -336,7 +336,8 @@ pub struct OperationView {
 
 impl OperationView {
     /// Whether this is a command that was only sent, and so has no result.
-    pub(crate) fn is_command(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_command(&self) -> bool {
         self.response.as_deref() == Some("sent")
     }
 }
@@ -349,7 +350,7 @@ pub struct SystemInfo {
     /// Version of its behavior: bumped whenever a pinned fingerprint changes.
     pub behaviour: u32,
     /// Message kinds by number.
-    pub messages: &'static [crate::node::MessageKind],
+    pub messages: &'static [netsplit_node::MessageKind],
     /// Timer names by number.
     pub timers: &'static [&'static str],
     /// Ids of its properties, in the order to be shown.
@@ -471,7 +472,7 @@ pub struct Enabled {
     /// When it is due in timed mode, microseconds.
     pub due_us: u64,
     /// The kind of event that executing this item would produce.
-    pub kind: crate::sim::trace::EventKind,
+    pub kind: netsplit_sim::trace::EventKind,
     /// Message kind or timer number.
     pub sub: u8,
     /// The node at which it would happen.

@@ -4,9 +4,9 @@
 //! Any other name, such as `balance`, stands for a hash of its text. So its number depends on nothing else in the plan, and an
 //! action that brings a new name changes no other event. Plans keep the text, and parsing it records the way back for [`name`].
 
-use crate::base::encode::digest;
-use crate::base::key_names::{self, HASHED};
-use crate::sim::plan::Plan;
+use netsplit_base::encode::digest;
+use netsplit_base::key_names::{self, HASHED};
+use netsplit_sim::plan::Plan;
 
 /// The most characters of a name.
 const NAME_MAX: usize = 24;
@@ -15,13 +15,14 @@ const NAME_MAX: usize = 24;
 const WORD_MAX: usize = 12;
 
 /// The end of the error for a malformed name.
-pub(crate) const NAME_RULE: &str =
-    "use up to 24 letters and digits, starting with a letter or /; _ - . : and / may stand between them";
+#[doc(hidden)]
+pub const NAME_RULE: &str = "use up to 24 letters and digits, starting with a letter or /; _ - . : and / may stand between them";
 
 const FIRST: [&str; 3] = ["x", "y", "z"];
 
 /// How many keys have a letter.
-pub(crate) const LETTERS: u32 = FIRST.len() as u32;
+#[doc(hidden)]
+pub const LETTERS: u32 = FIRST.len() as u32;
 
 /// The number of the seat 0A. Rows go up to 99, and letters to Z.
 const FIRST_SEAT: u32 = u32::MAX - 100 * 26;
@@ -48,17 +49,20 @@ pub fn name(key: impl Into<u64>) -> String {
 }
 
 /// The number of a name such as `balance`; `None` for x, k3 and other text.
-pub(crate) fn named(name: &str) -> Option<u32> {
+#[doc(hidden)]
+pub fn named(name: &str) -> Option<u32> {
     number(name, "key").ok().filter(|key| HASHED.contains(key))
 }
 
 /// The key that a picture shows before the first request: the first planned one if it has a name, otherwise x.
-pub(crate) fn first_of(plan: &Plan) -> u32 {
+#[doc(hidden)]
+pub fn first_of(plan: &Plan) -> u32 {
     plan.workload.operations.first().and_then(|planned| named(&planned.operation.key)).unwrap_or(0)
 }
 
 /// Packs a word of letters and digits into a number, whose [`name`] is the word again. One of more than 8 bytes is hashed.
-pub(crate) fn word(word: &str) -> Result<u64, String> {
+#[doc(hidden)]
+pub fn word(word: &str) -> Result<u64, String> {
     let mut bytes = [0; 8];
     if word.is_empty() || word.chars().count() > WORD_MAX || !word.chars().all(char::is_alphanumeric) {
         return Err(format!("\"{word}\" is not a valid value; use up to {WORD_MAX} letters or digits"));
@@ -71,24 +75,28 @@ pub(crate) fn word(word: &str) -> Result<u64, String> {
 }
 
 /// The key of a person's account.
-pub(crate) fn payee(name: &str) -> Option<u32> {
+#[doc(hidden)]
+pub fn payee(name: &str) -> Option<u32> {
     PAYEES.into_iter().find(|(known, _)| *known == name).map(|(_, number)| number)
 }
 
 /// Whether a key is a seat.
-pub(crate) fn is_seat(key: u32) -> bool {
+#[doc(hidden)]
+pub fn is_seat(key: u32) -> bool {
     (FIRST_SEAT..u32::MAX).contains(&key)
 }
 
 /// Parses the name of a seat, in either case.
-pub(crate) fn seat(name: &str) -> Option<u32> {
+#[doc(hidden)]
+pub fn seat(name: &str) -> Option<u32> {
     let letter = name.bytes().last().filter(u8::is_ascii_alphabetic)?.to_ascii_uppercase();
     let row = name[..name.len() - 1].parse::<u32>().ok().filter(|row| *row < 100)?;
     Some(FIRST_SEAT + row * 26 + u32::from(letter - b'A'))
 }
 
 /// Parses a key name. The error uses `noun`, this system's word for a key (`key`, `account`).
-pub(crate) fn number(name: &str, noun: &str) -> Result<u32, String> {
+#[doc(hidden)]
+pub fn number(name: &str, noun: &str) -> Result<u32, String> {
     if let Some(known) = FIRST.iter().position(|key| *key == name) {
         return Ok(known as u32);
     }
@@ -109,7 +117,8 @@ fn numbered(name: &str) -> Option<u32> {
 }
 
 /// The other key that earlier releases took this one for: `k3` for `k03`.
-pub(crate) fn former_spelling(name: &str) -> Option<String> {
+#[doc(hidden)]
+pub fn former_spelling(name: &str) -> Option<String> {
     let number = numbered(name)?;
     name[1..].starts_with(['0', '+']).then(|| format!("k{number}"))
 }
@@ -121,7 +130,8 @@ fn hashed(name: &str) -> Result<u32, String> {
 }
 
 /// No character of a name has a meaning in markup, in a template or in a terminal.
-pub(crate) fn is_well_formed(name: &str) -> bool {
+#[doc(hidden)]
+pub fn is_well_formed(name: &str) -> bool {
     let is_allowed = |letter: char| letter.is_alphanumeric() || matches!(letter, '_' | '-' | '.' | ':' | '/');
     let has_plain_ends =
         name.starts_with(|first: char| first.is_alphabetic() || first == '/') && name.ends_with(char::is_alphanumeric);

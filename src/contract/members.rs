@@ -1,6 +1,6 @@
 //! The members of a cluster in which not all servers vote.
 
-use crate::base::NodeId;
+use netsplit_base::NodeId;
 
 /// One configuration. Each list is sorted. Servers that none of them names are outside the cluster.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -15,8 +15,14 @@ pub struct Members {
 }
 
 impl Members {
+    #[doc(hidden)]
+    pub fn new(voters: Vec<NodeId>, old_voters: Vec<NodeId>, learners: Vec<NodeId>) -> Members {
+        Members { voters, old_voters, learners }
+    }
+
     /// Whether a server is an old or a new voter.
-    pub(crate) fn is_voter(&self, node: NodeId) -> bool {
+    #[doc(hidden)]
+    pub fn is_voter(&self, node: NodeId) -> bool {
         self.voters.contains(&node) || self.old_voters.contains(&node)
     }
 }

@@ -7,10 +7,10 @@
 //! else with the names of the run that has the focus.
 
 use super::inspect::SystemInfo;
-use crate::base::ids::PlaceKind;
-use crate::base::{EventId, RunSide};
-use crate::node::MessageKind;
-use crate::sim::plan::{Action, ChannelRule, Plan};
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::{EventId, RunSide};
+use netsplit_node::MessageKind;
+use netsplit_sim::plan::{Action, ChannelRule, Plan};
 
 const SECOND_KINDS: u8 = 128;
 /// The number of no message kind and of no timer.
@@ -18,10 +18,10 @@ const NOTHING: u8 = u8::MAX;
 
 /// The systems of the first and the second run. They are the same one unless the second run names its own.
 #[derive(Clone, Copy)]
-pub(crate) struct Systems<'a>(pub(crate) [&'a SystemInfo; 2]);
+pub struct Systems<'a>(pub [&'a SystemInfo; 2]);
 
 impl<'a> Systems<'a> {
-    pub(crate) fn of(self, which: RunSide) -> &'a SystemInfo {
+    pub fn of(self, which: RunSide) -> &'a SystemInfo {
         self.0[which.index()]
     }
 
@@ -33,17 +33,17 @@ impl<'a> Systems<'a> {
         self.of(RunSide::Second)
     }
 
-    pub(crate) fn differ(self) -> bool {
+    pub fn differ(self) -> bool {
         self.first().id != self.second().id
     }
 
     /// The id of the system, or both ids with "or", for messages.
-    pub(crate) fn either(self) -> String {
+    pub fn either(self) -> String {
         if self.differ() { format!("{} or {}", self.first().id, self.second().id) } else { self.first().id.to_owned() }
     }
 
     /// The items of both systems, the first one's first, without repetitions.
-    pub(crate) fn union<T: PartialEq>(self, items: impl Fn(&'a SystemInfo) -> Vec<T>) -> Vec<T> {
+    pub fn union<T: PartialEq>(self, items: impl Fn(&'a SystemInfo) -> Vec<T>) -> Vec<T> {
         let mut all = items(self.first());
         let others: Vec<T> = items(self.second()).into_iter().filter(|item| !all.contains(item)).collect();
         all.extend(others);
@@ -51,18 +51,18 @@ impl<'a> Systems<'a> {
     }
 
     /// The views that either system has.
-    pub(crate) fn views(self) -> Vec<&'static str> {
+    pub fn views(self) -> Vec<&'static str> {
         self.union(|info| info.views.to_vec())
     }
 
     /// The properties that either system has.
-    pub(crate) fn properties(self) -> Vec<&'static str> {
+    pub fn properties(self) -> Vec<&'static str> {
         self.union(|info| info.properties.to_vec())
     }
 
     /// The message kinds of both systems, each with the number that plans use for it. A kind that both have is listed once, with
     /// the first system's number.
-    pub(crate) fn kinds(self) -> impl Iterator<Item = (u8, &'static MessageKind)> + Clone {
+    pub fn kinds(self) -> impl Iterator<Item = (u8, &'static MessageKind)> + Clone {
         let first = self.first().messages;
         let of_first = (0..SECOND_KINDS).zip(first);
         let of_second = (SECOND_KINDS..NOTHING).zip(self.second().messages);
@@ -71,7 +71,7 @@ impl<'a> Systems<'a> {
     }
 
     /// The only run that has the kind of message which a rule selects; `None` if the rule reaches both.
-    pub(crate) fn only_run(self, rule: &ChannelRule) -> Option<RunSide> {
+    pub fn only_run(self, rule: &ChannelRule) -> Option<RunSide> {
         let kind = rule.select.kind?;
         if !self.differ() {
             return None;
@@ -87,7 +87,7 @@ impl<'a> Systems<'a> {
 
     /// A copy of the plan without the channel rules for message kinds that only the run `which` has, so that the other run can be
     /// opened alone.
-    pub(crate) fn without_rules_of(self, which: RunSide, plan: &Plan) -> Plan {
+    pub fn without_rules_of(self, which: RunSide, plan: &Plan) -> Plan {
         let mut plan = plan.clone();
         plan.network.rules.retain(|rule| self.only_run(rule) != Some(which));
         plan.faults.retain(|planned| !self.is_rule_only_for(which, &planned.action));
@@ -117,7 +117,7 @@ impl<'a> Systems<'a> {
     }
 
     /// A user's action with the second system's numbers. An action on a single timer has them already.
-    pub(crate) fn action_in_second(self, action: &Action) -> Action {
+    pub fn action_in_second(self, action: &Action) -> Action {
         let mut action = action.in_run(RunSide::First);
         if let Action::Channel(rule) = &mut action {
             self.renumber(rule);
@@ -126,7 +126,7 @@ impl<'a> Systems<'a> {
     }
 
     /// Like [`Plan::alone`], with the numbers of that run's system.
-    pub(crate) fn plan_alone(self, plan: &Plan, which: RunSide) -> Plan {
+    pub fn plan_alone(self, plan: &Plan, which: RunSide) -> Plan {
         let mut plan = plan.alone(which);
         if which == RunSide::First {
             return plan;

@@ -1,6 +1,6 @@
 //! Two runs behind one [`Run`], so that seeking, undo, branches and checkpoints treat them as one.
 //!
-//! Their events form one stream in the order of time, and an event's id says [which](crate::base::EventId::which) run it belongs
+//! Their events form one stream in the order of time, and an event's id says [which](netsplit_base::EventId::which) run it belongs
 //! to. Neither world knows of the other. Verdicts and fingerprints cover both runs; all other queries are about the first, and
 //! [`part`] gives either.
 
@@ -16,12 +16,12 @@ use super::run::Run;
 use super::stored::Stored;
 use super::tally::Tally;
 use super::tolerance::Tolerance;
-use crate::base::{Encoder, Fingerprint, NodeId, Note, RunSide};
-use crate::sim::fault_counts::FaultCounts;
-use crate::sim::naming::NodeNames;
-use crate::sim::plan::{Action, Cluster, Cut, Operation, Refusal};
-use crate::sim::trace::{Event, Sink};
-use crate::sim::traitor::{Lie, TraitorAct};
+use netsplit_base::{Encoder, Fingerprint, NodeId, Note, RunSide};
+use netsplit_sim::fault_counts::FaultCounts;
+use netsplit_sim::naming::NodeNames;
+use netsplit_sim::plan::{Action, Cluster, Cut, Operation, Refusal};
+use netsplit_sim::trace::{Event, Sink};
+use netsplit_sim::traitor::{Lie, TraitorAct};
 use std::any::Any;
 use std::collections::VecDeque;
 
@@ -31,7 +31,8 @@ pub fn part(run: &dyn Run, which: RunSide) -> &dyn Run {
 }
 
 /// The systems of both runs. A single run's system is both.
-pub(crate) fn systems_of(run: &dyn Run) -> Systems<'static> {
+#[doc(hidden)]
+pub fn systems_of(run: &dyn Run) -> Systems<'static> {
     Systems(RunSide::BOTH.map(|which| part(run, which).info()))
 }
 
@@ -66,13 +67,15 @@ pub struct Difference {
 
 impl Pair {
     /// Joins two runs of the same cluster before their first events.
-    pub(crate) fn new(runs: [Box<dyn Run>; 2]) -> Pair {
+    #[doc(hidden)]
+    pub fn new(runs: [Box<dyn Run>; 2]) -> Pair {
         let costs = (runs[0].info().id != runs[1].info().id).then(|| runs.each_ref().map(|run| Cost::new(run.cluster())));
         Pair { runs, echoes: VecDeque::new(), earlier: [0; 2], compared: [0; 2], difference: None, requests_differ: false, costs }
     }
 
     /// What a run has spent on its decisions; `None` if both runs are of one system.
-    pub(crate) fn cost(&self, which: RunSide) -> Option<&Cost> {
+    #[doc(hidden)]
+    pub fn cost(&self, which: RunSide) -> Option<&Cost> {
         Some(&self.costs.as_ref()?[which.index()])
     }
 
@@ -82,7 +85,8 @@ impl Pair {
     }
 
     /// How many of the next steps only report events that the second run has already executed.
-    pub(crate) fn echoes(&self) -> usize {
+    #[doc(hidden)]
+    pub fn echoes(&self) -> usize {
         self.echoes.len()
     }
 

@@ -1,20 +1,22 @@
 //! Tracks when nodes were paused. Work that came due during a pause may be late until the node resumes, but no longer.
 
-use crate::base::{NodeId, NodeMap, encode_fields};
-use crate::sim::trace::EventKind;
+use netsplit_base::{NodeId, NodeMap, encode_fields};
+use netsplit_sim::trace::EventKind;
 
 /// Tolerance for timer rounding, microseconds.
-pub(crate) const ROUNDING_US: u64 = 1_000;
+#[doc(hidden)]
+pub const ROUNDING_US: u64 = 1_000;
 
 /// The last pause of each node, by its monotonic clock: from, to, microseconds.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Pauses(NodeMap<(u64, u64)>);
+#[doc(hidden)]
+pub struct Pauses(NodeMap<(u64, u64)>);
 
 encode_fields!(Pauses(spans));
 
 impl Pauses {
     /// Something happened at a node whose monotonic clock shows `now_us`.
-    pub(crate) fn event(&mut self, kind: EventKind, node: NodeId, now_us: impl Fn() -> u64) {
+    pub fn event(&mut self, kind: EventKind, node: NodeId, now_us: impl Fn() -> u64) {
         match kind {
             EventKind::Paused => {
                 let (from_us, to_us) = self.0.entry(node).or_insert((now_us(), u64::MAX));
@@ -33,7 +35,7 @@ impl Pauses {
     }
 
     /// The deadline for work that was due at `due_us`, on the node's monotonic clock.
-    pub(crate) fn latest_us(&self, node: NodeId, due_us: u64) -> u64 {
+    pub fn latest_us(&self, node: NodeId, due_us: u64) -> u64 {
         let paused = self.0.get(&node).filter(|(from_us, to_us)| {
             let meanwhile = *from_us..=*to_us;
             meanwhile.contains(&due_us) || meanwhile.contains(&due_us.saturating_add(ROUNDING_US))

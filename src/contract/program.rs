@@ -1,7 +1,7 @@
 //! Nodes that run the user's code. The lab has no interpreter of its own: it asks the [`Engine`] of its thread.
 
 use super::validate::OpenError;
-use crate::sim::plan::Plan;
+use netsplit_sim::plan::Plan;
 use serde_json::{Value, json};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -52,13 +52,13 @@ pub fn set_engine(engine: Option<Rc<dyn Engine>>) {
 }
 
 /// The engine of this thread.
-pub(crate) fn engine() -> Option<Rc<dyn Engine>> {
+#[doc(hidden)]
+pub fn engine() -> Option<Rc<dyn Engine>> {
     ENGINE.with_borrow(Clone::clone)
 }
 
 /// The code of a run, and its task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ProgramInfo<'a> {
     /// The source text.
     pub code: &'a str,
@@ -73,11 +73,13 @@ pub struct ProgramInfo<'a> {
     /// The end of the run if it is a recording of external programs, microseconds.
     pub recorded_until_us: Option<u64>,
     /// The time of the first final reads, if the workload has any, microseconds.
-    pub(crate) final_reads_us: Option<u64>,
+    #[doc(hidden)]
+    pub final_reads_us: Option<u64>,
 }
 
 /// The key of a recording in a design.
-pub(crate) const RECORDING: &str = "recording";
+#[doc(hidden)]
+pub const RECORDING: &str = "recording";
 
 /// Whether a plan replays external programs. It then needs no engine, and cannot be changed.
 pub fn is_recording(plan: &Plan) -> bool {
@@ -105,30 +107,33 @@ pub fn with_code(plan: &Plan, code: &str) -> Plan {
 }
 
 /// The key of a test's terms in a design.
-pub(crate) const TEST: &str = "test";
+#[doc(hidden)]
+pub const TEST: &str = "test";
 
 /// The number of events at which a test's run fails, so that a storm of messages cannot stall a class's grading.
-pub(crate) const EVENTS_MAX: u64 = 100_000;
+#[doc(hidden)]
+pub const EVENTS_MAX: u64 = 100_000;
 
 /// The demands of an exercise's test. They are a part of the plan, so the run fails wherever it is opened.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct TestTerms {
-    pub(crate) end_us: u64,
+#[doc(hidden)]
+pub struct TestTerms {
+    pub end_us: u64,
     /// The ids of the optional checks.
-    pub(crate) checks: Vec<String>,
+    pub checks: Vec<String>,
     /// The least share of successful operations. `None` in a shortened run, which is not judged as a whole at its end.
-    pub(crate) success_ppm: Option<u32>,
+    pub success_ppm: Option<u32>,
     /// The number of messages per operation that the code must stay below.
-    pub(crate) messages_limit: Option<u32>,
+    pub messages_limit: Option<u32>,
 }
 
 impl TestTerms {
     /// The terms in a plan's design; `None` if it has none, or malformed ones.
-    pub(crate) fn of(plan: &Plan) -> Option<TestTerms> {
+    pub fn of(plan: &Plan) -> Option<TestTerms> {
         TestTerms::read(design_of(plan)?.get(TEST)?)
     }
 
-    pub(crate) fn read(terms: &Value) -> Option<TestTerms> {
+    pub fn read(terms: &Value) -> Option<TestTerms> {
         let number = |key| terms.get(key).map_or(Some(None), |value| value.as_u64()?.try_into().ok().map(Some));
         let checks = terms.get("checks").map_or(Some(&[][..]), |checks| checks.as_array().map(Vec::as_slice))?;
         Some(TestTerms {
@@ -140,7 +145,7 @@ impl TestTerms {
     }
 
     /// The same plan with these terms.
-    pub(crate) fn imposed_on(&self, plan: &Plan) -> Plan {
+    pub fn imposed_on(&self, plan: &Plan) -> Plan {
         let mut design = design_of(plan).unwrap_or_default();
         design[TEST] = json!({"end_us": self.end_us, "checks": self.checks});
         for (key, number) in [("success_ppm", self.success_ppm), ("messages_per_operation", self.messages_limit)] {
@@ -150,6 +155,7 @@ impl TestTerms {
     }
 }
 
-pub(crate) fn design_of(plan: &Plan) -> Option<Value> {
+#[doc(hidden)]
+pub fn design_of(plan: &Plan) -> Option<Value> {
     serde_json::from_str(plan.design.as_ref()?).ok().filter(Value::is_object)
 }

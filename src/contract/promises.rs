@@ -1,7 +1,7 @@
 //! A system's guarantees under faults, and their assumptions. Random fault injection uses them to check a property only where it
 //! is promised.
 
-use crate::sim::plan::{Action, ClockAct, Plan};
+use netsplit_sim::plan::{Action, ClockAct, Plan};
 
 /// The system's guarantees under faults.
 #[derive(Clone, Copy, Debug, Default)]
@@ -41,7 +41,8 @@ pub struct Recovery {
 
 impl Promises {
     /// Whether a property depends on an assumption.
-    pub(crate) fn assumes(&self, property: &str, premise: Premise) -> bool {
+    #[doc(hidden)]
+    pub fn assumes(&self, property: &str, premise: Premise) -> bool {
         self.premises.iter().any(|(of, other)| *of == property && *other == premise)
     }
 

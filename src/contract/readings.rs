@@ -1,6 +1,6 @@
 //! The records of the Leases, Requests and Load views. They stand below their systems, because released methods of every run return them.
 
-use crate::base::NodeId;
+use netsplit_base::NodeId;
 
 /// The data for the Leases view: clients' locks, nodes' keys and the resource's writes, all in true time.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

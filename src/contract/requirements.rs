@@ -1,16 +1,18 @@
 //! The conditions under which a system's settings, broken rules and faults take effect. The lab tells the user when one is not met.
 
 use super::inspect::SystemInfo;
-use crate::base::NodeId;
-use crate::node::{Message, kind_number};
-use crate::sim::plan::{Cluster, Operation, Plan};
+use netsplit_base::NodeId;
+use netsplit_node::{Message, kind_number};
+use netsplit_sim::plan::{Cluster, Operation, Plan};
 
 /// A subject that has no effect unless one of the conditions holds. Without a condition it never has one. A subject may have
 /// several requirements, and then it needs all of them.
 #[derive(Clone, Copy, Debug)]
 pub struct Requirement {
-    pub(crate) subject: Subject,
-    pub(crate) any_of: &'static [Condition],
+    #[doc(hidden)]
+    pub subject: Subject,
+    #[doc(hidden)]
+    pub any_of: &'static [Condition],
 }
 
 /// The parts of a plan that a [`Requirement`] is about.
@@ -35,7 +37,6 @@ pub enum Subject {
 
 /// A fact about the settings, the broken rules or the design of a plan.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Condition {
     /// The setting has this value.
     Is(&'static str, i64),
@@ -55,10 +56,13 @@ pub enum Condition {
 #[derive(Debug)]
 pub struct Fact {
     /// The key of the text that completes "An effect needs".
-    pub(crate) key: &'static str,
+    #[doc(hidden)]
+    pub key: &'static str,
     /// The change to a scenario file that makes the fact true.
-    pub(crate) hint: &'static str,
-    pub(crate) is_true: fn(&Plan) -> bool,
+    #[doc(hidden)]
+    pub hint: &'static str,
+    #[doc(hidden)]
+    pub is_true: fn(&Plan) -> bool,
 }
 
 impl PartialEq for Fact {
@@ -71,7 +75,8 @@ impl Eq for Fact {}
 
 impl Subject {
     /// [`Subject::Messages`] with kinds of `M`. In a constant, a name that `M` lacks is a compile error.
-    pub(crate) const fn messages<M: Message>(names: &'static [&'static str]) -> Subject {
+    #[doc(hidden)]
+    pub const fn messages<M: Message>(names: &'static [&'static str]) -> Subject {
         let mut index = 0;
         while index < names.len() {
             kind_number(M::KINDS, names[index]);
@@ -88,7 +93,8 @@ impl Subject {
 
 impl Requirement {
     /// Whether the plan of a single run meets the requirement.
-    pub(crate) fn is_met(&self, plan: &Plan, info: &SystemInfo) -> bool {
+    #[doc(hidden)]
+    pub fn is_met(&self, plan: &Plan, info: &SystemInfo) -> bool {
         // One node with a value of its own is enough.
         let any_value = |name: &str, fits: &dyn Fn(i64) -> bool| {
             let default = info.settings.iter().find(|known| known.name == name).map(|known| known.default);
@@ -106,10 +112,12 @@ impl Requirement {
     }
 }
 
-pub(crate) fn all_nodes(_: &Cluster, _: NodeId) -> bool {
+#[doc(hidden)]
+pub fn all_nodes(_: &Cluster, _: NodeId) -> bool {
     true
 }
 
-pub(crate) fn servers(cluster: &Cluster, node: NodeId) -> bool {
+#[doc(hidden)]
+pub fn servers(cluster: &Cluster, node: NodeId) -> bool {
     !cluster.is_client(node)
 }

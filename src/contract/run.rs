@@ -13,18 +13,18 @@ use super::requirements::Requirement;
 use super::stored::Stored;
 use super::tally::Tally;
 use super::tolerance::Tolerance;
-use crate::base::{EventId, Fingerprint, NodeId, Note};
-use crate::sim::fault_counts::FaultCounts;
-use crate::sim::naming::NodeNames;
-use crate::sim::plan::{Action, Cluster, Cut, Operation, Refusal};
-use crate::sim::trace::{Event, Sink};
-use crate::sim::traitor::Lie;
+use netsplit_base::{EventId, Fingerprint, NodeId, Note};
+use netsplit_sim::fault_counts::FaultCounts;
+use netsplit_sim::naming::NodeNames;
+use netsplit_sim::plan::{Action, Cluster, Cut, Operation, Refusal};
+use netsplit_sim::trace::{Event, Sink};
+use netsplit_sim::traitor::Lie;
 use std::any::Any;
 
 /// A running world with its checkers. Cloning one is cheap: checkpoints are clones.
 ///
 /// A system does not implement this trait: [`CheckedWorld`](super::system::CheckedWorld) does, for every system.
-/// The author of a system implements [`System`](super::system::System) and [`Deployment`](crate::sim::Deployment).
+/// The author of a system implements [`System`](super::system::System) and [`Deployment`](netsplit_sim::Deployment).
 ///
 /// # Required members
 ///
@@ -119,7 +119,7 @@ pub trait Run {
     fn memory_bytes(&self) -> usize;
     /// Fingerprint of all events executed so far.
     fn run_fingerprint(&self) -> Fingerprint;
-    /// Fingerprint of the state, property monitors included, for search: see [`World::encode_state`](crate::sim::World::encode_state).
+    /// Fingerprint of the state, property monitors included, for search: see [`World::encode_state`](netsplit_sim::World::encode_state).
     fn state_fingerprint(&self) -> Fingerprint;
 
     // ---- Optional: the system and its cluster ----
@@ -314,7 +314,7 @@ pub trait Run {
 
     // ---- Optional: systematic search ----
 
-    /// The choices of the systematic search: see [`World::next_items`](crate::sim::World::next_items). A pair has none.
+    /// The choices of the systematic search: see [`World::next_items`](netsplit_sim::World::next_items). A pair has none.
     fn next_items(&self) -> Vec<(EventId, u64)> {
         Vec::new()
     }

@@ -1,17 +1,19 @@
 //! The settings of a system: one table gives both what the lab shows of them and the `Config` of the system's core.
 
 use super::inspect::SettingInfo;
-use crate::base::NodeId;
-use crate::sim::plan::Plan;
+use netsplit_base::NodeId;
+use netsplit_sim::plan::Plan;
 use std::ops::RangeInclusive;
 
 /// An hour in microseconds: the greatest value of most settings that are times.
-pub(crate) const HOUR_US: i64 = 3_600_000_000;
+#[doc(hidden)]
+pub const HOUR_US: i64 = 3_600_000_000;
 
 /// A setting of plans and the field of the core's `Config` that it sets. The field's documentation says what it means, and
 /// `Config::default()` has its default.
-pub(crate) struct SettingOf<Config> {
-    pub(crate) name: &'static str,
+#[doc(hidden)]
+pub struct SettingOf<Config> {
+    pub name: &'static str,
     min: i64,
     max: i64,
     value: ValueOf<Config>,
@@ -25,17 +27,20 @@ enum ValueOf<Config> {
 type FieldOf<Config> = fn(&mut Config) -> &mut dyn Numbered;
 
 /// A setting that sets one field.
-pub(crate) const fn setting<Config>(name: &'static str, range: RangeInclusive<i64>, field: FieldOf<Config>) -> SettingOf<Config> {
+#[doc(hidden)]
+pub const fn setting<Config>(name: &'static str, range: RangeInclusive<i64>, field: FieldOf<Config>) -> SettingOf<Config> {
     SettingOf { name, min: *range.start(), max: *range.end(), value: ValueOf::Field(field) }
 }
 
 /// A setting that no single field holds: the system reads it from the plan itself.
-pub(crate) const fn special_setting<Config>(name: &'static str, default: i64, range: RangeInclusive<i64>) -> SettingOf<Config> {
+#[doc(hidden)]
+pub const fn special_setting<Config>(name: &'static str, default: i64, range: RangeInclusive<i64>) -> SettingOf<Config> {
     SettingOf { name, min: *range.start(), max: *range.end(), value: ValueOf::Special { default } }
 }
 
 /// What the lab shows of these settings. Made once for a system, and kept.
-pub(crate) fn catalog<Config: Default>(settings: &[SettingOf<Config>]) -> &'static [SettingInfo] {
+#[doc(hidden)]
+pub fn catalog<Config: Default>(settings: &[SettingOf<Config>]) -> &'static [SettingInfo] {
     let mut defaults = Config::default();
     let mut info = |setting: &SettingOf<Config>| SettingInfo {
         name: setting.name,
@@ -50,12 +55,14 @@ pub(crate) fn catalog<Config: Default>(settings: &[SettingOf<Config>]) -> &'stat
 }
 
 /// The default `Config` with everything that the plan sets.
-pub(crate) fn config<Config: Default>(settings: &[SettingOf<Config>], plan: &Plan) -> Config {
+#[doc(hidden)]
+pub fn config<Config: Default>(settings: &[SettingOf<Config>], plan: &Plan) -> Config {
     config_of(settings, |name| plan.setting(name))
 }
 
 /// The same for a node, with what the plan sets for it alone.
-pub(crate) fn config_at<Config: Default>(settings: &[SettingOf<Config>], plan: &Plan, node: NodeId) -> Config {
+#[doc(hidden)]
+pub fn config_at<Config: Default>(settings: &[SettingOf<Config>], plan: &Plan, node: NodeId) -> Config {
     config_of(settings, |name| plan.setting_at(node, name))
 }
 
@@ -70,7 +77,8 @@ fn config_of<Config: Default>(settings: &[SettingOf<Config>], planned: impl Fn(&
 }
 
 /// The value of a field, as the number that plans write.
-pub(crate) trait Numbered {
+#[doc(hidden)]
+pub trait Numbered {
     /// The number that stands for the value.
     fn number(&self) -> i64;
     /// Takes the value that a number stands for. A number that stands for none changes nothing.
@@ -103,7 +111,8 @@ impl Numbered for bool {
 }
 
 /// An enum from which a setting chooses a variant.
-pub(crate) trait OneOf: Copy + PartialEq + 'static {
+#[doc(hidden)]
+pub trait OneOf: Copy + PartialEq + 'static {
     /// The variants, by number from 0.
     const ALL: &'static [Self];
 }
@@ -122,7 +131,7 @@ impl<E: OneOf> Numbered for E {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::plan::Setting;
+    use netsplit_sim::plan::Setting;
 
     #[derive(Clone, Copy, Debug, PartialEq)]
     enum Order {

@@ -7,12 +7,12 @@ use super::run::Run;
 const NODES: std::ops::RangeInclusive<usize> = 2..=100;
 
 /// The loss, duplication, reordering and delay that all links of a run share, as the view of one link.
-pub(crate) fn of(run: &dyn Run) -> Option<LinkView> {
+pub fn of(run: &dyn Run) -> Option<LinkView> {
     if NODES.contains(&run.cluster().nodes()) { among(run, &run.links_beside_cuts()) } else { None }
 }
 
 /// A run's faulty links without the fault that they all share. Two nodes keep it on their single line.
-pub(crate) fn remove(run: &dyn Run, mut links: Vec<LinkView>) -> Vec<LinkView> {
+pub fn remove(run: &dyn Run, mut links: Vec<LinkView>) -> Vec<LinkView> {
     let Some(shared) = among(run, &links).filter(|_| links.len() > 2) else { return links };
     let usual_us = usual_delay_us(&links);
     for link in &mut links {

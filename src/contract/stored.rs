@@ -12,16 +12,25 @@ pub struct Stored {
     /// The copies that the newest pending write has, and the copies it needs, if this node counts them.
     pub copies: Option<(usize, usize)>,
     /// The cluster's last acknowledged write, if this node is its client or a leader.
-    pub(crate) acknowledged: Option<AcknowledgedWrite>,
+    #[doc(hidden)]
+    pub acknowledged: Option<AcknowledgedWrite>,
     /// The key of a text that says what the pending items are.
-    pub(crate) pending_kind: Option<&'static str>,
+    #[doc(hidden)]
+    pub pending_kind: Option<&'static str>,
     /// What else the node holds or waits for, most important first.
-    pub(crate) remarks: Vec<Remark>,
+    #[doc(hidden)]
+    pub remarks: Vec<Remark>,
 }
 
 impl Stored {
+    #[doc(hidden)]
+    pub fn with_acknowledged(self, acknowledged: Option<AcknowledgedWrite>) -> Stored {
+        Stored { acknowledged, ..self }
+    }
+
     /// The committed values of a key. Text that spells a number counts as that number.
-    pub(crate) fn values_of(self, key: &str) -> impl Iterator<Item = FieldValue> + use<> {
+    #[doc(hidden)]
+    pub fn values_of(self, key: &str) -> impl Iterator<Item = FieldValue> + use<> {
         let key = FieldValue::Data(key.to_owned());
         let items = self.items.into_iter().filter(move |item| item.key == key && !item.pending && !item.deleted);
         items.flat_map(|item| item.values).map(|value| match value {
@@ -32,26 +41,29 @@ impl Stored {
 }
 
 /// The key that a condition's field such as `stored.balance` names.
-pub(crate) fn key_in(field: &str) -> Option<&str> {
+#[doc(hidden)]
+pub fn key_in(field: &str) -> Option<&str> {
     field.strip_prefix("stored.")
 }
 
 /// A few words beside a node, such as the time that is left of its lease.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Remark {
+#[doc(hidden)]
+pub struct Remark {
     /// The key of its text. A text with `.short` after the key serves where there is less room.
-    pub(crate) key: &'static str,
-    pub(crate) args: Vec<(&'static str, FieldValue)>,
+    pub key: &'static str,
+    pub args: Vec<(&'static str, FieldValue)>,
 }
 
 /// A write that its client was told is done.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct AcknowledgedWrite {
-    pub(crate) operation: OperationView,
+#[doc(hidden)]
+pub struct AcknowledgedWrite {
+    pub operation: OperationView,
     /// The key and the value that it wrote.
-    pub(crate) item: Item,
+    pub item: Item,
     /// True at a leader whose log lacks the write.
-    pub(crate) missing: bool,
+    pub missing: bool,
 }
 
 impl FromIterator<Item> for Stored {
@@ -83,5 +95,20 @@ impl Item {
     /// A number named by a word from the catalog, such as the length of a queue.
     pub fn number(word: &'static str, value: u64) -> Item {
         Item { key: FieldValue::Word(word), values: vec![int(value)], pending: false, deleted: false }
+    }
+
+    #[doc(hidden)]
+    pub fn with_values(self, values: Vec<FieldValue>) -> Item {
+        Item { values, ..self }
+    }
+
+    #[doc(hidden)]
+    pub fn with_pending(self, pending: bool) -> Item {
+        Item { pending, ..self }
+    }
+
+    #[doc(hidden)]
+    pub fn with_deleted(self, deleted: bool) -> Item {
+        Item { deleted, ..self }
     }
 }

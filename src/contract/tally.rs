@@ -1,7 +1,7 @@
 //! The results of a run's requests, in a few figures.
 
-use crate::node::Outcome;
-use crate::sim::history::History;
+use netsplit_node::Outcome;
+use netsplit_sim::history::History;
 
 /// The median covers this many of the latest returns, so that a frame's cost does not grow with the run.
 const LATEST: usize = 1_000;
@@ -19,7 +19,8 @@ pub struct Tally {
     /// `None` if the system does not count them.
     pub anomalies: Option<Anomalies>,
     /// See [`System::lost_writes`](super::system::System::lost_writes).
-    pub(crate) lost_writes: Option<u64>,
+    #[doc(hidden)]
+    pub lost_writes: Option<u64>,
     /// Median latency of the served requests among the latest 1,000 that returned; `None` if there are none.
     pub median_us: Option<u64>,
 }

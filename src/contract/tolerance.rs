@@ -3,8 +3,8 @@
 
 use super::inspect::{SettingInfo, SystemInfo};
 use super::promises::Premise;
-use crate::base::NodeId;
-use crate::sim::plan::{Action, ClockAct, DiskAct, MessageAct, Operation, Plan};
+use netsplit_base::NodeId;
+use netsplit_sim::plan::{Action, ClockAct, DiskAct, MessageAct, Operation, Plan};
 
 /// The limits within which a system promises one property. Crashes, partitions and lost or duplicated messages have no limit.
 #[derive(Clone, Debug)]
@@ -100,7 +100,8 @@ impl Tolerance {
 
 impl<'a> Strain<'a> {
     /// The strains of a plan's settings, network and clocks.
-    pub(crate) fn of_setup(plan: &'a Plan) -> Vec<Strain<'a>> {
+    #[doc(hidden)]
+    pub fn of_setup(plan: &'a Plan) -> Vec<Strain<'a>> {
         let settings = plan.settings.iter().chain(plan.nodes.iter().flat_map(|own| &own.settings));
         let mut strains: Vec<_> = settings.map(|setting| Strain::Setting(&setting.name, setting.value)).collect();
         strains.push(Strain::Delay(plan.network.default.delay_us_max.saturating_add(plan.network.default.reorder_us_max)));
@@ -122,7 +123,8 @@ impl<'a> Strain<'a> {
     }
 
     /// The worst that an action can do. An action does not say when a pause ends, or how wrong a clock is after a jump.
-    pub(crate) fn of_action(at_us: u64, action: &'a Action) -> Option<Strain<'a>> {
+    #[doc(hidden)]
+    pub fn of_action(at_us: u64, action: &'a Action) -> Option<Strain<'a>> {
         Some(match action {
             Action::Crash(node) => Strain::Restart(*node),
             Action::Restart { node, empty: true } => Strain::LostDisk(*node),
@@ -147,6 +149,7 @@ impl<'a> Strain<'a> {
 }
 
 /// The first `count` nodes. A cluster's servers come first.
-pub(crate) fn first_nodes(count: u16) -> Vec<NodeId> {
+#[doc(hidden)]
+pub fn first_nodes(count: u16) -> Vec<NodeId> {
     (0..count).map(NodeId).collect()
 }

@@ -3,10 +3,10 @@
 use super::inspect::{Scope, SystemInfo};
 use super::pair::part;
 use super::run::Run;
-use crate::base::{NodeId, RunSide};
-use crate::sim::action::{check_verb, known_verbs};
-use crate::sim::naming::NodeNames;
-use crate::sim::plan::{Action, COMMON_SWITCHES, FROM_STOP, KEPT_BEHAVIOUR, Operation, Plan, Setting};
+use netsplit_base::{NodeId, RunSide};
+use netsplit_sim::action::{check_verb, known_verbs};
+use netsplit_sim::naming::NodeNames;
+use netsplit_sim::plan::{Action, COMMON_SWITCHES, FROM_STOP, KEPT_BEHAVIOUR, Operation, Plan, Setting};
 use std::fmt;
 
 /// The reason why a plan cannot run, with the field at fault.
@@ -66,7 +66,8 @@ pub fn check_operations<R>(
 }
 
 /// Validates the design, cluster, settings, broken rules, network, workload, clocks, disks and faults of a plan.
-pub(crate) fn check(plan: &Plan, info: &SystemInfo) -> Result<(), OpenError> {
+#[doc(hidden)]
+pub fn check(plan: &Plan, info: &SystemInfo) -> Result<(), OpenError> {
     let error = |place: &str, message: &str, hint: &str| Err(OpenError::new(place, "bad-value", message, hint));
     super::design::check(plan)?;
     if plan.cluster.servers == 0 {
@@ -104,7 +105,7 @@ pub(crate) fn check(plan: &Plan, info: &SystemInfo) -> Result<(), OpenError> {
         if !node_exists(plan, clock.node) {
             return error("clocks", "no such node", "a server or client of the cluster");
         }
-        if !crate::sim::clock::Clock::RATE_PPM.contains(&clock.rate_ppm) {
+        if !netsplit_sim::clock::Clock::RATE_PPM.contains(&clock.rate_ppm) {
             return error("clocks.rate_ppm", "out of range", "from -999,000 to 999,000,000");
         }
     }
@@ -128,7 +129,8 @@ pub(crate) fn check(plan: &Plan, info: &SystemInfo) -> Result<(), OpenError> {
 
 /// Validates the system's own actions and the planned acts of traitors. A user's action needs only a known verb: the user may have changed a setting
 /// since, and the replay reports what is refused.
-pub(crate) fn check_system_actions(plan: &Plan, run: &dyn Run) -> Result<(), OpenError> {
+#[doc(hidden)]
+pub fn check_system_actions(plan: &Plan, run: &dyn Run) -> Result<(), OpenError> {
     let mut verbs = run.action_verbs().to_vec();
     verbs.extend(part(run, RunSide::Second).action_verbs().iter().filter(|verb| !run.action_verbs().contains(verb)));
     let verbs = &verbs[..];

@@ -1,6 +1,6 @@
 //! A checker's verdict: *holds*, *violated* with evidence, or *unknown* with a reason.
 
-use crate::base::{EventId, NodeId};
+use netsplit_base::{EventId, NodeId};
 use std::fmt;
 
 /// Whether a property holds in this run, so far.
@@ -39,7 +39,7 @@ pub struct ViolationEvidence {
     /// The log positions involved.
     pub indexes: Vec<u64>,
     /// The client operations involved.
-    pub operations: Vec<crate::base::OpId>,
+    pub operations: Vec<netsplit_base::OpId>,
 }
 
 /// A property and the result of its check.
@@ -50,7 +50,7 @@ pub struct Verdict {
     /// Holds, violated, unknown.
     pub status: Status,
     /// The explanation of the status: a catalog key with arguments.
-    pub note: crate::base::Note,
+    pub note: netsplit_base::Note,
     /// The evidence, if the property is violated.
     pub witness: Option<ViolationEvidence>,
 }
@@ -62,4 +62,4 @@ impl fmt::Display for Verdict {
     }
 }
 
-released_names!(verdict);
+netsplit_base::aliases! { type Witness = crate::verdict::ViolationEvidence; }

@@ -1,8 +1,8 @@
 //! Records the first violation of a property, with its evidence. Later violations never replace it.
 
-use crate::base::{ArgType, Encoder, EventId, Level, NodeId, Note, NoteKind};
-use crate::contract::verdict::{Status, Verdict, ViolationEvidence};
-use crate::sim::trace::Event;
+use crate::verdict::{Status, Verdict, ViolationEvidence};
+use netsplit_base::{ArgType, Encoder, EventId, Level, NodeId, Note, NoteKind};
+use netsplit_sim::trace::Event;
 use std::marker::PhantomData;
 use std::sync::Arc;
 
@@ -18,7 +18,8 @@ impl FirstViolation {
     }
 
     /// The sentence and the evidence, if the property is violated.
-    pub(crate) fn get(&self) -> Option<&(Note, ViolationEvidence)> {
+    #[doc(hidden)]
+    pub fn get(&self) -> Option<&(Note, ViolationEvidence)> {
         self.0.as_deref()
     }
 
@@ -145,10 +146,10 @@ macro_rules! properties {
             }
         }
 
-        $crate::contract::violation::property_table! { $system; $($id, $holds, $unknown;)* }
+        $crate::violation::property_table! { $system; $($id, $holds, $unknown;)* }
 
         /// The violations of this system's properties.
-        type Violations = $crate::contract::violation::Violations<PropertyId, { PROPERTIES.len() }>;
+        type Violations = $crate::violation::Violations<PropertyId, { PROPERTIES.len() }>;
 
         // The names that earlier releases generated.
         #[allow(unused_imports)]
@@ -163,8 +164,8 @@ macro_rules! property_table {
     ($system:literal; $($id:literal, $holds:ident, $unknown:ident;)*) => {
         /// The ids of the properties, in display order.
         pub const PROPERTIES: &[&str] = &[$($id),*];
-        static TABLE: [$crate::contract::violation::Property; PROPERTIES.len()] = [$(
-            $crate::contract::violation::Property { id: $id, holds: &notes::$holds, unknown: &unchecked::$unknown }
+        static TABLE: [$crate::violation::Property; PROPERTIES.len()] = [$(
+            $crate::violation::Property { id: $id, holds: &notes::$holds, unknown: &unchecked::$unknown }
         ),*];
 
         // Some systems re-export these note kinds, because their names were released.
@@ -172,10 +173,14 @@ macro_rules! property_table {
         mod unchecked {
             $(
                 #[doc = concat!("The verdict on `", $id, "` is unknown because some events were not checked.")]
-                pub static $unknown: $crate::base::NoteKind =
-                    $crate::contract::violation::unchecked(concat!($system, ".", $id, ".unknown"));
+                pub static $unknown: $crate::violation::UncheckedKind =
+                    $crate::violation::unchecked(concat!($system, ".", $id, ".unknown"));
             )*
         }
     };
 }
 pub use property_table;
+
+/// For the macro above, whose caller may not depend on `netsplit-base`.
+#[doc(hidden)]
+pub type UncheckedKind = NoteKind;

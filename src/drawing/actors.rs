@@ -11,14 +11,14 @@ use super::scene::{Anchor, Dash, Role, Shape};
 use super::selectable::Selectable;
 use super::sheet::{Sheet, rounded};
 use super::sides::sides_of;
-use crate::base::NodeId;
-use crate::contract::inspect::{MessageView, NodeStatus, NodeView};
-use crate::contract::run::Run;
-use crate::node::Class;
-use crate::words::{self, Names};
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::{MessageView, NodeStatus, NodeView};
+use netsplit_contract::run::Run;
+use netsplit_node::Class;
+use netsplit_words::{self as words, Names};
 
 /// Opacity of everything that is not part of the evidence.
-pub(crate) const DIMMED: f64 = 0.35;
+pub const DIMMED: f64 = 0.35;
 /// The part of its way at which a message starts. Nearer to the sender, a broadcast's messages would cover each other.
 const START: f64 = 0.25;
 /// The part of its time after which a lost message is shown as lost, and the part of its way that it has then covered.
@@ -29,15 +29,15 @@ const QUEUE_PITCH: f64 = 20.0;
 
 /// The moment and the viewer's options, on which the looks of nodes and messages depend.
 #[derive(Clone, Copy)]
-pub(crate) struct Actors<'a> {
-    pub(crate) names: Names,
-    pub(crate) now_us: f64,
-    pub(crate) options: &'a ViewOptions,
+pub struct Actors<'a> {
+    pub names: Names,
+    pub now_us: f64,
+    pub options: &'a ViewOptions,
 }
 
 impl Actors<'_> {
     /// The outline that shows the selection, the keyboard's focus or the pointer on a shape: its color and width.
-    pub(crate) fn highlight(&self, id: impl FnOnce() -> String) -> Option<(Role, f64)> {
+    pub fn highlight(&self, id: impl FnOnce() -> String) -> Option<(Role, f64)> {
         let ViewOptions { selected, focus, hover, .. } = self.options;
         let looks = [(selected, Role::Ink, 3.0), (focus, Role::Ink, 2.0), (hover, Role::Line, 1.5)];
         let id = looks.iter().any(|(id, ..)| id.is_some()).then(id)?;
@@ -45,18 +45,18 @@ impl Actors<'_> {
     }
 
     /// The outline of a node, which may be one of several that are chosen together.
-    pub(crate) fn node_highlight(&self, node: NodeId) -> Option<(Role, f64)> {
+    pub fn node_highlight(&self, node: NodeId) -> Option<(Role, f64)> {
         self.options.chosen.contains(&node).then_some((Role::Ink, 3.0)).or_else(|| self.highlight(|| Selectable::Node(node).id()))
     }
 
     /// Makes a box selectable, describes it, and outlines it while it is highlighted.
-    pub(crate) fn select_box(&self, sheet: &mut Sheet, area: Area, id: impl Fn() -> String, text: impl FnOnce() -> String) {
+    pub fn select_box(&self, sheet: &mut Sheet, area: Area, id: impl Fn() -> String, text: impl FnOnce() -> String) {
         sheet.outline(area.inset(-2.0), 8.0, self.highlight(&id));
         sheet.describe(area, id, text);
     }
 
     /// The sides of the partition, or of the one that the user is drawing.
-    pub(crate) fn sides(&self, run: &dyn Run) -> Vec<Vec<NodeId>> {
+    pub fn sides(&self, run: &dyn Run) -> Vec<Vec<NodeId>> {
         let count = run.cluster().nodes();
         let known = |side: &Vec<NodeId>| (0..count as u16).map(NodeId).filter(|node| side.contains(node)).collect();
         match &self.options.draft {
@@ -66,7 +66,7 @@ impl Actors<'_> {
     }
 
     /// Gives a shape an object's id and a label, if the options ask for them.
-    pub(crate) fn named(&self, shape: Shape, object: Selectable, label: impl FnOnce() -> String) -> Shape {
+    pub fn named(&self, shape: Shape, object: Selectable, label: impl FnOnce() -> String) -> Shape {
         match self.options.naming {
             Naming::Full => shape.named(object.id(), label()),
             Naming::Ids => shape.named(object.id(), ""),
@@ -76,30 +76,30 @@ impl Actors<'_> {
 }
 
 /// The look of a node's circle while the node is up.
-pub(crate) struct Disc<'a> {
-    pub(crate) place: Placement,
-    pub(crate) fill: Fill,
-    pub(crate) name: &'a str,
+pub struct Disc<'a> {
+    pub place: Placement,
+    pub fill: Fill,
+    pub name: &'a str,
     /// The wordings of the line below the name, longest first.
-    pub(crate) remarks: &'a [&'a str],
+    pub remarks: &'a [&'a str],
 }
 
 /// Nodes.
 impl Actors<'_> {
     /// A node that is about to start for the first time counts as running.
-    pub(crate) fn status(&self, node: &NodeView) -> NodeStatus {
+    pub fn status(&self, node: &NodeView) -> NodeStatus {
         match node.status {
             NodeStatus::NotStarted if self.now_us == 0.0 => NodeStatus::Running,
             status => status,
         }
     }
 
-    pub(crate) fn is_down(&self, node: &NodeView) -> bool {
+    pub fn is_down(&self, node: &NodeView) -> bool {
         !matches!(self.status(node), NodeStatus::Running | NodeStatus::Paused)
     }
 
     /// Draws a node with its rings and its status. `text` is for screen readers. Returns whether a remark had room.
-    pub(crate) fn draw_node(&self, sheet: &mut Sheet, node: &NodeView, disc: Disc<'_>, text: impl FnOnce() -> String) -> bool {
+    pub fn draw_node(&self, sheet: &mut Sheet, node: &NodeView, disc: Disc<'_>, text: impl FnOnce() -> String) -> bool {
         let Placement { center, radius } = disc.place;
         let fill = if self.is_down(node) { Fill::Dashed(Role::Line) } else { disc.fill };
         let (circle, line) = (Shape::circle(center, radius).filled(Role::Paper), (radius / 6.0).min(2.0));
@@ -134,7 +134,7 @@ impl Actors<'_> {
     }
 
     /// Marks a crashed or a paused node.
-    pub(crate) fn draw_status(&self, sheet: &mut Sheet, node: &NodeView, Placement { center, radius }: Placement) {
+    pub fn draw_status(&self, sheet: &mut Sheet, node: &NodeView, Placement { center, radius }: Placement) {
         if node.status == NodeStatus::Crashed {
             sheet.scene().shapes.extend(crash_marks(Placement { center, radius }, 0.0));
         }
@@ -165,18 +165,18 @@ impl Disc<'_> {
 /// Messages.
 impl Actors<'_> {
     /// The part of its time that a message has behind it. With reduced motion it hops.
-    pub(crate) fn part(&self, message: &MessageView) -> f64 {
+    pub fn part(&self, message: &MessageView) -> f64 {
         self.part_between(message.sent_us, message.due_us.unwrap_or(message.sent_us))
     }
 
-    pub(crate) fn part_between(&self, sent_us: u64, due_us: u64) -> f64 {
+    pub fn part_between(&self, sent_us: u64, due_us: u64) -> f64 {
         let (sent, due) = (sent_us as f64, due_us as f64);
         let part = if due > sent { ((self.now_us - sent) / (due - sent)).clamp(0.0, 1.0) } else { 1.0 };
         if self.options.reduced_motion { ((part * 3.0).floor().min(2.0) + 0.5) / 3.0 } else { part }
     }
 
     /// The part of its way that a message has behind it.
-    pub(crate) fn way(&self, message: &MessageView) -> f64 {
+    pub fn way(&self, message: &MessageView) -> f64 {
         match self.part(message) {
             _ if message.waiting || message.due_us.is_none() => 0.6,
             part if message.lost => START + (LOST_AT - START) * (part / VANISHES).min(1.0),
@@ -185,7 +185,7 @@ impl Actors<'_> {
     }
 
     /// The part of a link of this length that lies behind a message in a cluster view. A lost one gets as far as `lost_at`.
-    pub(crate) fn progress(
+    pub fn progress(
         &self,
         message: &MessageView,
         receiver: Option<&NodeView>,
@@ -204,11 +204,11 @@ impl Actors<'_> {
         if message.lost { part.min(VANISHES) / VANISHES * lost_at } else { part }
     }
 
-    pub(crate) fn is_vanishing(&self, message: &MessageView) -> bool {
+    pub fn is_vanishing(&self, message: &MessageView) -> bool {
         message.lost && !message.waiting && self.part(message) >= VANISHES
     }
 
-    pub(crate) fn draw_message(&self, sheet: &mut Sheet, message: &MessageView, at: Point, half: f64, hue: Role) {
+    pub fn draw_message(&self, sheet: &mut Sheet, message: &MessageView, at: Point, half: f64, hue: Role) {
         let (kind, object) = (&self.names.messages[usize::from(message.kind)], Selectable::Message(message.id));
         let strength = if self.is_vanishing(message) { 0.3 } else { 1.0 };
         if message.copy {
@@ -238,22 +238,22 @@ impl Actors<'_> {
 }
 
 /// The words for a message in flight, with its color and place.
-pub(crate) type Caption = (String, Role, Point);
+pub type Caption = (String, Role, Point);
 
 impl Sheet {
     /// Draws a box's highlight, if it has one.
-    pub(crate) fn outline(&mut self, area: Area, radius: f64, highlight: Option<(Role, f64)>) {
+    pub fn outline(&mut self, area: Area, radius: f64, highlight: Option<(Role, f64)>) {
         self.scene().shapes.extend(highlight.map(|(role, width)| rounded(area, radius).outlined(role, width)));
     }
 
     /// Shades the area around nodes on one side of a partition. Neighboring sides differ in their gray.
-    pub(crate) fn tint_side(&mut self, area: Area, side: usize) {
+    pub fn tint_side(&mut self, area: Area, side: usize) {
         self.push(rounded(area, 8.0).filled(Role::Line).faded(if side.is_multiple_of(2) { 0.08 } else { 0.16 }));
         self.push(rounded(area, 8.0).stroked(Role::Ink, 1.5, Dash::Dotted));
     }
 
     /// Labels messages of this half width, the first one first. Those that say the same share one label.
-    pub(crate) fn label_messages(&mut self, captions: &[Caption], half: f64) {
+    pub fn label_messages(&mut self, captions: &[Caption], half: f64) {
         let mut written: Vec<&str> = Vec::new();
         for (text, hue, at) in captions {
             let label = Label::new(text, if half < 7.0 { 12.0 } else { 14.0 }, *hue).bold();

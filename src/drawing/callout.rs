@@ -6,9 +6,9 @@ use super::scene::{Anchor, Role, Shape, Text};
 use super::sheet::{Sheet, rounded};
 
 /// The id of the callout's shape.
-pub(crate) const ID: &str = "callout";
+pub const ID: &str = "callout";
 /// Its id if the reason had no room. The page then adds the shape's label to the caption.
-pub(crate) const BRIEF_ID: &str = "callout-brief";
+pub const BRIEF_ID: &str = "callout-brief";
 /// The font sizes and the widths of the text, best first.
 const FORMS: [(f64, f64); 7] =
     [(14.0, 210.0), (14.0, 290.0), (13.0, 160.0), (12.0, 290.0), (12.0, 170.0), (12.0, 116.0), (12.0, 84.0)];
@@ -20,57 +20,57 @@ const TIGHT_TAILS: [f64; 6] = [7.0, 15.0, 26.0, 38.0, 54.0, 76.0];
 
 /// A bold line and its reason.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Callout {
-    pub(crate) title: String,
+pub struct Callout {
+    pub title: String,
     /// May be empty.
-    pub(crate) reason: String,
+    pub reason: String,
     /// True if it tells of a violation or of harm to a user, which makes it red.
-    pub(crate) is_violated: bool,
+    pub is_violated: bool,
 }
 
 impl Callout {
-    pub(crate) fn new(title: impl Into<String>, reason: impl Into<String>) -> Callout {
+    pub fn new(title: impl Into<String>, reason: impl Into<String>) -> Callout {
         Callout { title: title.into(), reason: reason.into(), is_violated: false }
     }
 
     /// The callout whose bold line is a text's first sentence.
-    pub(crate) fn of_sentences(text: &str) -> Callout {
+    pub fn of_sentences(text: &str) -> Callout {
         let end = [". ", "? "].into_iter().filter_map(|mark| text.find(mark)).min();
         let (title, reason) = text.split_at(end.map_or(text.len(), |end| end + 1));
         Callout::new(title, reason.trim())
     }
 
     /// The bold line in this font size, and the reason below it, in lines of this width.
-    pub(crate) fn label(&self, size: f64, width: f64) -> Label {
+    pub fn label(&self, size: f64, width: f64) -> Label {
         let title = Label::default().paragraph(&self.title, size, self.role(), true, width);
         title.paragraph(&self.reason, size - 1.0, Role::Ink, false, width)
     }
 
     /// The callout as one text for screen readers.
-    pub(crate) fn text(&self) -> String {
+    pub fn text(&self) -> String {
         format!("{} {}", self.title, self.reason).trim().to_owned()
     }
 
     /// Draws the callout at the first of these subjects that has room. If need be it loses its reason, then its bubble, and at last
     /// its place, so that only the caption has it. Returns its area.
-    pub(crate) fn draw(&self, sheet: &mut Sheet, subjects: &[Area]) -> Option<Area> {
+    pub fn draw(&self, sheet: &mut Sheet, subjects: &[Area]) -> Option<Area> {
         self.draw_whole(sheet, subjects).or_else(|| self.draw_brief(sheet, subjects))
     }
 
     /// Draws only the bold line, with or without its bubble.
-    pub(crate) fn draw_brief(&self, sheet: &mut Sheet, subjects: &[Area]) -> Option<Area> {
+    pub fn draw_brief(&self, sheet: &mut Sheet, subjects: &[Area]) -> Option<Area> {
         self.draw_title(sheet, subjects).or_else(|| self.draw_bare(sheet, subjects))
     }
 
     /// Draws the bubble with the reason, if it has room.
-    pub(crate) fn draw_whole(&self, sheet: &mut Sheet, subjects: &[Area]) -> Option<Area> {
+    pub fn draw_whole(&self, sheet: &mut Sheet, subjects: &[Area]) -> Option<Area> {
         let (subject, place) =
             subjects.iter().find_map(|subject| Some((*subject, self.place(sheet, *subject, &self.reason)?)))?;
         Some(self.paint(sheet, subject, place, ID))
     }
 
     /// Draws the bubble without the reason, if it has room.
-    pub(crate) fn draw_title(&self, sheet: &mut Sheet, subjects: &[Area]) -> Option<Area> {
+    pub fn draw_title(&self, sheet: &mut Sheet, subjects: &[Area]) -> Option<Area> {
         let (subject, place) = subjects.iter().find_map(|subject| Some((*subject, self.place(sheet, *subject, "")?)))?;
         Some(self.paint(sheet, subject, place, BRIEF_ID))
     }
@@ -150,7 +150,7 @@ fn around(subject: Area, (width, height): (f64, f64), gap: f64) -> impl Iterator
 }
 
 /// The root of the tail on the bubble's edge, and its tip at the subject.
-pub(crate) fn ends(area: Area, subject: Area) -> (Point, Point) {
+pub fn ends(area: Area, subject: Area) -> (Point, Point) {
     let (inner, middle) = (area.inset(13.0_f64.min(area.height / 2.0)).nearest(subject.middle()), subject.middle());
     let is_beside = area.left >= subject.right() || area.right() <= subject.left;
     let edge = area.nearest(middle);
@@ -159,7 +159,7 @@ pub(crate) fn ends(area: Area, subject: Area) -> (Point, Point) {
     (root, tip.along(tip.direction(root), 2.0))
 }
 
-pub(crate) fn draw_tail(sheet: &mut Sheet, area: Area, subject: Area, role: Role) {
+pub fn draw_tail(sheet: &mut Sheet, area: Area, subject: Area, role: Role) {
     let (root, tip) = ends(area, subject);
     let is_beside = root.x <= area.left || root.x >= area.right();
     let along = if is_beside { Point::new(0.0, 1.0) } else { Point::new(1.0, 0.0) };
@@ -176,7 +176,7 @@ pub(crate) fn draw_tail(sheet: &mut Sheet, area: Area, subject: Area, role: Role
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::drawing::layout::ViewOptions;
+    use crate::layout::ViewOptions;
 
     #[test]
     fn a_callout_stands_on_the_free_side_of_its_subject_or_is_left_out() {

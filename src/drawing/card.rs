@@ -7,7 +7,7 @@ use super::scene::Anchor;
 use super::sheet::Sheet;
 
 /// The room beside the texts. Centered ones may use half of it.
-pub(crate) const PADDING: f64 = 7.0;
+pub const PADDING: f64 = 7.0;
 /// The room above the first line and below the last one together.
 const EDGES: f64 = 6.0;
 /// The least distance between the title and the value.
@@ -15,21 +15,21 @@ const BETWEEN: f64 = 10.0;
 
 /// The contents of a card, from the most important to the least.
 #[derive(Clone, Debug)]
-pub(crate) struct Card {
-    pub(crate) fill: Fill,
-    pub(crate) title: Label,
+pub struct Card {
+    pub fill: Fill,
+    pub title: Label,
     /// The label at the right end of the title's line; may be empty.
-    pub(crate) value: Label,
-    pub(crate) lines: Vec<Label>,
+    pub value: Label,
+    pub lines: Vec<Label>,
 }
 
 impl Card {
-    pub(crate) fn new(fill: Fill, title: Label) -> Card {
+    pub fn new(fill: Fill, title: Label) -> Card {
         Card { fill, title, value: Label::default(), lines: Vec::new() }
     }
 
     /// The width and height that all contents need.
-    pub(crate) fn size(&self) -> (f64, f64) {
+    pub fn size(&self) -> (f64, f64) {
         let head = self.title.width() + if self.value.width() > 0.0 { BETWEEN + self.value.width() } else { 0.0 };
         let width = self.lines.iter().map(Label::width).fold(head, f64::max);
         let height = self.title.height().max(self.value.height()) + self.lines.iter().map(Label::height).sum::<f64>();
@@ -37,7 +37,7 @@ impl Card {
     }
 
     /// Draws the card and keeps labels off it. Only the title is ever shortened: a value or a line without room is left out.
-    pub(crate) fn draw(&self, sheet: &mut Sheet, area: Area, anchor: Anchor) {
+    pub fn draw(&self, sheet: &mut Sheet, area: Area, anchor: Anchor) {
         sheet.panel(area, self.fill);
         sheet.reserve(area);
         let width = area.width - if anchor == Anchor::Middle { PADDING } else { 2.0 * PADDING };

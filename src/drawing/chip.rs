@@ -6,13 +6,13 @@ use super::scene::{Anchor, Dash, Role, Text};
 use super::sheet::{Sheet, rounded};
 
 /// The least height of a box with a text in it.
-pub(crate) const LETTERED: f64 = 14.0;
+pub const LETTERED: f64 = 14.0;
 /// The room left and right of a text together.
 const MARGINS: f64 = 10.0;
 
 /// The look of a box.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum Fill {
+pub enum Fill {
     /// A fact, such as a granted lease or a stored value.
     Solid(Role),
     /// A belief or a wait.
@@ -27,7 +27,7 @@ pub(crate) enum Fill {
 
 impl Fill {
     /// The color of a text on the box.
-    pub(crate) fn ink(self) -> Role {
+    pub fn ink(self) -> Role {
         match self {
             Fill::Solid(Role::Paper | Role::Raised) | Fill::Hollow(Role::Line) | Fill::Hatched => Role::Ink,
             Fill::Solid(Role::Ink) => Role::Paper,
@@ -40,40 +40,40 @@ impl Fill {
 
 /// A box that is as wide as its text.
 #[derive(Clone, Debug)]
-pub(crate) struct Chip {
-    pub(crate) text: String,
+pub struct Chip {
+    pub text: String,
     pub(crate) fill: Fill,
-    pub(crate) height: f64,
+    pub height: f64,
 }
 
 impl Chip {
-    pub(crate) fn new(text: impl Into<String>, fill: Fill, height: f64) -> Chip {
+    pub fn new(text: impl Into<String>, fill: Fill, height: f64) -> Chip {
         Chip { text: text.into(), fill, height }
     }
 
     /// The chip for the first of several wordings that fits a width.
-    pub(crate) fn fitting(texts: impl IntoIterator<Item = String>, fill: Fill, width: f64, height: f64) -> Option<Chip> {
+    pub fn fitting(texts: impl IntoIterator<Item = String>, fill: Fill, width: f64, height: f64) -> Option<Chip> {
         texts.into_iter().map(|text| Chip::new(text, fill, height)).find(|chip| chip.width() <= width)
     }
 
-    pub(crate) fn width(&self) -> f64 {
+    pub fn width(&self) -> f64 {
         (lettering(&self.text, self.fill, f64::MAX, self.height).width() + MARGINS).max(self.height).ceil()
     }
 
     /// The area that the chip covers when it is vertically centered on `at`.
-    pub(crate) fn area(&self, at: Point, anchor: Anchor) -> Area {
+    pub fn area(&self, at: Point, anchor: Anchor) -> Area {
         anchor.area(at, self.width(), self.height)
     }
 
     /// Draws the chip whether or not the place is free, and returns its area.
-    pub(crate) fn draw(&self, sheet: &mut Sheet, at: Point, anchor: Anchor) -> Area {
+    pub fn draw(&self, sheet: &mut Sheet, at: Point, anchor: Anchor) -> Area {
         let area = self.area(at, anchor);
         sheet.span(area, self.fill, &[&self.text]);
         area
     }
 
     /// Draws the chip at the first free place. Returns its area, or `None` if it was left out.
-    pub(crate) fn place(&self, sheet: &mut Sheet, places: &[(Point, Anchor)]) -> Option<Area> {
+    pub fn place(&self, sheet: &mut Sheet, places: &[(Point, Anchor)]) -> Option<Area> {
         let &(at, anchor) = places.iter().find(|(at, anchor)| sheet.is_free(self.area(*at, *anchor)))?;
         Some(self.draw(sheet, at, anchor))
     }
@@ -87,7 +87,7 @@ fn lettering(text: &str, fill: Fill, width: f64, height: f64) -> Label {
 
 impl Sheet {
     /// Draws a box and keeps labels off it. The first of `texts` that fits is written inside; returns whether one did.
-    pub(crate) fn span(&mut self, area: Area, fill: Fill, texts: &[&str]) -> bool {
+    pub fn span(&mut self, area: Area, fill: Fill, texts: &[&str]) -> bool {
         self.panel(area, fill);
         self.reserve(area);
         let width = area.width - (area.width / 10.0).min(4.0);
@@ -100,14 +100,14 @@ impl Sheet {
     }
 
     /// Outlines a group of shapes without covering any, and keeps labels off it. A red border shows a violation.
-    pub(crate) fn border(&mut self, area: Area, is_violated: bool) {
+    pub fn border(&mut self, area: Area, is_violated: bool) {
         let rect = rounded(area, 8.0);
         self.push(if is_violated { rect.outlined(Role::Violated, 2.0) } else { rect.outlined(Role::Line, 1.0).faded(0.6) });
         self.reserve(area);
     }
 
     /// Draws a box without a text. Labels may stand on it.
-    pub(crate) fn panel(&mut self, area: Area, fill: Fill) {
+    pub fn panel(&mut self, area: Area, fill: Fill) {
         let rect = || rounded(area, (area.width.min(area.height) / 4.0).min(6.0));
         let line = (area.width.min(area.height) / 4.0).clamp(0.5, 1.5);
         match fill {

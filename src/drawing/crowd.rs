@@ -5,7 +5,7 @@
 
 use super::geometry::{Area, Point, direction_at};
 use super::layout::Placement;
-use crate::base::sorted;
+use netsplit_base::sorted;
 
 /// Clusters with more servers than this use concentric rings.
 pub(crate) const MANY: u16 = 40;

@@ -7,21 +7,21 @@ const PIECES: u32 = 24;
 
 /// A cubic Bézier curve.
 #[derive(Clone, Copy)]
-pub(crate) struct Curve(pub(crate) [Point; 4]);
+pub struct Curve(pub [Point; 4]);
 
 impl Curve {
     /// The curve that leaves `from` toward a corner, and reaches `to` from there.
-    pub(crate) fn around(from: Point, corner: Point, to: Point) -> Curve {
+    pub fn around(from: Point, corner: Point, to: Point) -> Curve {
         Curve([from, from.towards(corner, 2.0 / 3.0), to.towards(corner, 2.0 / 3.0), to])
     }
 
-    pub(crate) fn at(self, part: f64) -> Point {
+    pub fn at(self, part: f64) -> Point {
         let [a, b, c, d] = self.0;
         let (near, middle, far) = (a.towards(b, part), b.towards(c, part), c.towards(d, part));
         near.towards(middle, part).towards(middle.towards(far, part), part)
     }
 
-    pub(crate) fn points(self) -> impl Iterator<Item = Point> {
+    pub fn points(self) -> impl Iterator<Item = Point> {
         (0..=PIECES).map(move |n| self.at(f64::from(n) / f64::from(PIECES)))
     }
 }

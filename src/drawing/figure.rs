@@ -14,20 +14,20 @@ const SIGN: f64 = 22.0;
 
 /// A quantity and what it means.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Figure {
+pub struct Figure {
     /// The quantity's name: `Balance`.
-    pub(crate) title: String,
-    pub(crate) value: String,
+    pub title: String,
+    pub value: String,
     /// True if the title continues the value, as in `3 charges for 2 orders`.
-    pub(crate) is_value_first: bool,
+    pub is_value_first: bool,
     /// A lost value, struck through beside the present one; may be empty.
-    pub(crate) struck: String,
+    pub struck: String,
     /// The finding in a few bold words: `No recovery`; may be empty.
-    pub(crate) finding: String,
+    pub finding: String,
     /// A further remark, shown if there is room: `It should be 5.`
-    pub(crate) remark: String,
+    pub remark: String,
     /// True if the value shows a violation, which makes the card red.
-    pub(crate) is_violated: bool,
+    pub is_violated: bool,
 }
 
 /// The places of a card's contents.
@@ -40,7 +40,7 @@ struct Layout {
 
 impl Figure {
     /// The figure as one text for screen readers.
-    pub(crate) fn text(&self) -> String {
+    pub fn text(&self) -> String {
         let Figure { title, value, .. } = self;
         let head = if self.is_value_first { format!("{value} {title}") } else { format!("{title}: {value}") };
         let parts = [&head, &self.finding, &self.remark].into_iter().filter(|part| !part.is_empty());
@@ -49,7 +49,7 @@ impl Figure {
 
     /// Draws the card, with the id `figure`. A column of 200 by 180 pixels suits it, and so does a strip 56 pixels high.
     /// A card without room for everything drops the remark, and then the finding.
-    pub(crate) fn draw(&self, sheet: &mut Sheet, area: Area) {
+    pub fn draw(&self, sheet: &mut Sheet, area: Area) {
         sheet.panel(area, if self.is_violated { Fill::Tinted(Role::Violated) } else { Fill::Solid(Role::Raised) });
         sheet.reserve(area);
         sheet.describe(area, || "figure".to_owned(), || self.text());

@@ -2,14 +2,14 @@
 
 use super::actors::Actors;
 use super::text::abridged;
-use crate::base::NodeId;
-use crate::words::{self, Lang};
+use netsplit_base::NodeId;
+use netsplit_words::{self as words, Lang};
 
 /// A name with more characters than this is shortened in a picture.
-pub(crate) const SHORT_NAME_MAX: usize = 24;
+pub const SHORT_NAME_MAX: usize = 24;
 
 /// A view's words, in the viewer's language.
-pub(crate) trait ViewFrame {
+pub trait ViewFrame {
     /// The prefix of the view's keys, such as `paxos.ballots.`.
     const WORDS: &'static str;
 

@@ -52,7 +52,8 @@ impl Point {
 ///
 /// `sin` of the standard library differs between platforms in the last bit; this polynomial does not. It is exact at quarter
 /// turns and elsewhere off by less than 1e-8.
-pub(crate) fn direction_at(turns: f64) -> Point {
+#[doc(hidden)]
+pub fn direction_at(turns: f64) -> Point {
     let turns = turns - turns.floor();
     let quarter = (turns * 4.0).floor();
     let (sin, cos) = quarter_sine(turns * 4.0 - quarter);
@@ -82,14 +83,16 @@ fn quarter_sine(part: f64) -> (f64, f64) {
 }
 
 /// The box around points: left, top, right, bottom.
-pub(crate) fn bounds(points: impl Iterator<Item = Point>) -> (f64, f64, f64, f64) {
+#[doc(hidden)]
+pub fn bounds(points: impl Iterator<Item = Point>) -> (f64, f64, f64, f64) {
     points.fold((f64::INFINITY, f64::INFINITY, f64::NEG_INFINITY, f64::NEG_INFINITY), |(left, top, right, bottom), p| {
         (left.min(p.x), top.min(p.y), right.max(p.x), bottom.max(p.y))
     })
 }
 
 /// Distance from `p` to the segment from `a` to `b`.
-pub(crate) fn segment_distance(p: Point, a: Point, b: Point) -> f64 {
+#[doc(hidden)]
+pub fn segment_distance(p: Point, a: Point, b: Point) -> f64 {
     p.distance(nearest_on_segment(p, a, b))
 }
 
@@ -126,77 +129,79 @@ pub(crate) fn edges(polygon: &[Point]) -> impl Iterator<Item = (Point, Point)> +
 }
 
 /// The corners of an upright octagon whose flat sides are `radius` from its center.
-pub(crate) fn octagon(center: Point, radius: f64) -> Vec<Point> {
+#[doc(hidden)]
+pub fn octagon(center: Point, radius: f64) -> Vec<Point> {
     let corner = radius * 1.0824;
     (0..8).map(|i| center.along(direction_at((i as f64 + 0.5) / 8.0), corner)).collect()
 }
 
 /// An upright rectangle.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Area {
-    pub(crate) left: f64,
-    pub(crate) top: f64,
-    pub(crate) width: f64,
-    pub(crate) height: f64,
+#[doc(hidden)]
+pub struct Area {
+    pub left: f64,
+    pub top: f64,
+    pub width: f64,
+    pub height: f64,
 }
 
 impl Area {
-    pub(crate) fn around(center: Point, half_width: f64, half_height: f64) -> Area {
+    pub fn around(center: Point, half_width: f64, half_height: f64) -> Area {
         Area { left: center.x - half_width, top: center.y - half_height, width: 2.0 * half_width, height: 2.0 * half_height }
     }
 
     /// The top left corner.
-    pub(crate) fn corner(self) -> Point {
+    pub fn corner(self) -> Point {
         Point::new(self.left, self.top)
     }
 
-    pub(crate) fn middle(self) -> Point {
+    pub fn middle(self) -> Point {
         self.corner().by(self.width / 2.0, self.height / 2.0)
     }
 
-    pub(crate) fn right(self) -> f64 {
+    pub fn right(self) -> f64 {
         self.left + self.width
     }
 
-    pub(crate) fn bottom(self) -> f64 {
+    pub fn bottom(self) -> f64 {
         self.top + self.height
     }
 
     /// Smaller by a margin on every side, but at least one pixel wide and high.
-    pub(crate) fn inset(self, by: f64) -> Area {
+    pub fn inset(self, by: f64) -> Area {
         Area::around(self.middle(), (self.width / 2.0 - by).max(0.5), (self.height / 2.0 - by).max(0.5))
     }
 
     /// The upper part of this height, and the rest.
-    pub(crate) fn split_top(self, height: f64) -> (Area, Area) {
+    pub fn split_top(self, height: f64) -> (Area, Area) {
         (Area { height, ..self }, Area { top: self.top + height, height: self.height - height, ..self })
     }
 
     /// The left part of this width, and the rest.
-    pub(crate) fn split_left(self, width: f64) -> (Area, Area) {
+    pub fn split_left(self, width: f64) -> (Area, Area) {
         (Area { width, ..self }, Area { left: self.left + width, width: self.width - width, ..self })
     }
 
-    pub(crate) fn union(self, other: Area) -> Area {
+    pub fn union(self, other: Area) -> Area {
         let (left, top) = (self.left.min(other.left), self.top.min(other.top));
         Area { left, top, width: self.right().max(other.right()) - left, height: self.bottom().max(other.bottom()) - top }
     }
 
-    pub(crate) fn overlaps(self, other: Area) -> bool {
+    pub fn overlaps(self, other: Area) -> bool {
         self.left < other.right() && other.left < self.right() && self.top < other.bottom() && other.top < self.bottom()
     }
 
-    pub(crate) fn contains(self, other: Area) -> bool {
+    pub fn contains(self, other: Area) -> bool {
         self.left <= other.left && other.right() <= self.right() && self.top <= other.top && other.bottom() <= self.bottom()
     }
 
     /// The point of the area that is nearest to `to`.
-    pub(crate) fn nearest(self, to: Point) -> Point {
+    pub fn nearest(self, to: Point) -> Point {
         Point::new(to.x.min(self.right()).max(self.left), to.y.min(self.bottom()).max(self.top))
     }
 
     /// The shortest move that brings another area inside.
-    pub(crate) fn pull(self, other: Area) -> Point {
+    pub fn pull(self, other: Area) -> Point {
         let corner = Area { width: self.width - other.width, height: self.height - other.height, ..self }.nearest(other.corner());
         corner.by(-other.left, -other.top)
     }

@@ -2,10 +2,10 @@
 
 use super::geometry::Point;
 use super::scene::Shape;
-use crate::node::Shape as Glyph;
+use netsplit_node::Shape as Glyph;
 
 /// A square, a circle or a diamond that looks about twice `half` wide.
-pub(crate) fn glyph(glyph: Glyph, at: Point, half: f64) -> Shape {
+pub fn glyph(glyph: Glyph, at: Point, half: f64) -> Shape {
     match glyph {
         Glyph::Data => Shape::rect(at.by(-half * 0.86, -half * 0.86), half * 1.72, half * 1.72, 1.5),
         Glyph::Control => Shape::circle(at, half * 0.95),

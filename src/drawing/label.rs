@@ -9,7 +9,7 @@ const LEADING: f64 = 1.25;
 
 /// A few lines of text that are placed together.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Label(Vec<Line>);
+pub struct Label(Vec<Line>);
 
 #[derive(Clone, Debug)]
 struct Line {
@@ -31,24 +31,24 @@ impl Line {
 }
 
 impl Label {
-    pub(crate) fn new(text: impl Into<String>, size: f64, role: Role) -> Label {
+    pub fn new(text: impl Into<String>, size: f64, role: Role) -> Label {
         Label(Vec::new()).line(text, size, role)
     }
 
     /// Adds a line below. An empty line takes no room.
-    pub(crate) fn line(mut self, text: impl Into<String>, size: f64, role: Role) -> Label {
+    pub fn line(mut self, text: impl Into<String>, size: f64, role: Role) -> Label {
         self.0.push(Line { text: text.into(), size: size.max(Text::LEAST), role, is_bold: false });
         self
     }
 
     /// Makes the last line bold.
-    pub(crate) fn bold(mut self) -> Label {
+    pub fn bold(mut self) -> Label {
         self.0.iter_mut().rev().take(1).for_each(|line| line.is_bold = true);
         self
     }
 
     /// Makes the last line fit a width: in a smaller font and, below the least size, shortened with an ellipsis.
-    pub(crate) fn within(mut self, width: f64) -> Label {
+    pub fn within(mut self, width: f64) -> Label {
         let Some(line) = self.0.last_mut().filter(|line| line.width() > width) else { return self };
         line.size = (line.size * width / line.width()).floor().max(Text::LEAST);
         line.text = shortened(&line.text, line.size, width / line.stretch());
@@ -56,7 +56,7 @@ impl Label {
     }
 
     /// Makes the last line fit a width: in a smaller font and, below the least size, broken at spaces. A long word may still stick out.
-    pub(crate) fn flowed(mut self, width: f64) -> Label {
+    pub fn flowed(mut self, width: f64) -> Label {
         let Some(line) = self.0.pop() else { return self };
         let broken = |tenths: u8| wrap(&line.text, Text::LEAST * line.stretch(), width * f64::from(tenths) / 10.0, usize::MAX);
         // The narrowest column with as few lines balances their lengths.
@@ -71,12 +71,12 @@ impl Label {
     }
 
     /// Adds a text below, broken into at most `most` lines of this width.
-    pub(crate) fn wrapped(self, text: &str, size: f64, role: Role, width: f64, most: usize) -> Label {
+    pub fn wrapped(self, text: &str, size: f64, role: Role, width: f64, most: usize) -> Label {
         wrap(text, size, width, most).into_iter().fold(self, |label, line| label.line(line, size, role).within(width))
     }
 
     /// Adds a text below, broken into as many lines of this width as it needs.
-    pub(crate) fn paragraph(mut self, text: &str, size: f64, role: Role, is_bold: bool, width: f64) -> Label {
+    pub fn paragraph(mut self, text: &str, size: f64, role: Role, is_bold: bool, width: f64) -> Label {
         let size = size.max(Text::LEAST);
         let lines = wrap(text, size * if is_bold { Text::BOLD } else { 1.0 }, width, usize::MAX);
         self.0.extend(lines.into_iter().map(|text| Line { text, size, role, is_bold }));
@@ -84,17 +84,17 @@ impl Label {
     }
 
     /// The first of several wordings that fits a width without an ellipsis, in a smaller font if need be. It is empty if none does.
-    pub(crate) fn first_within(wordings: impl IntoIterator<Item = Label>, width: f64) -> Label {
+    pub fn first_within(wordings: impl IntoIterator<Item = Label>, width: f64) -> Label {
         let fits = |label: &Label| label.lines().all(|line| line.width() * Text::LEAST / line.size <= width);
         let lines = wordings.into_iter().find(fits).into_iter().flat_map(|label| label.0);
         Label(lines.flat_map(|line| Label(vec![line]).within(width).0).collect())
     }
 
-    pub(crate) fn width(&self) -> f64 {
+    pub fn width(&self) -> f64 {
         self.lines().map(Line::width).fold(0.0, f64::max)
     }
 
-    pub(crate) fn height(&self) -> f64 {
+    pub fn height(&self) -> f64 {
         self.lines().map(|line| line.size * LEADING).sum()
     }
 
@@ -103,11 +103,11 @@ impl Label {
     }
 
     /// The area that the label covers when it is vertically centered on `at`.
-    pub(crate) fn area(&self, at: Point, anchor: Anchor) -> Area {
+    pub fn area(&self, at: Point, anchor: Anchor) -> Area {
         anchor.area(at, self.width(), self.height())
     }
 
-    pub(crate) fn shapes(&self, at: Point, anchor: Anchor) -> impl Iterator<Item = Shape> {
+    pub fn shapes(&self, at: Point, anchor: Anchor) -> impl Iterator<Item = Shape> {
         let mut top = at.y - self.height() / 2.0;
         self.lines().map(move |line| {
             let middle = Point::new(at.x, top + line.size * LEADING / 2.0);
@@ -119,7 +119,7 @@ impl Label {
 }
 
 /// The first label that fits into a width and a height.
-pub(crate) fn fitting(labels: impl IntoIterator<Item = Label>, width: f64, height: f64) -> Option<Label> {
+pub fn fitting(labels: impl IntoIterator<Item = Label>, width: f64, height: f64) -> Option<Label> {
     labels.into_iter().find(|label| label.width() <= width && label.height() <= height)
 }
 

@@ -2,9 +2,9 @@
 
 use super::arrangement::Arrangement;
 use super::geometry::{Area, Point};
-use crate::base::NodeId;
-use crate::sim::plan::Cluster;
-use crate::words::Lang;
+use netsplit_base::NodeId;
+use netsplit_sim::plan::Cluster;
+use netsplit_words::Lang;
 
 /// How nodes are arranged.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -142,7 +142,8 @@ impl ViewOptions {
     }
 
     /// Whether the picture is too low for legends, codes and counters at zero, as on a laptop.
-    pub(crate) fn is_short(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_short(&self) -> bool {
         self.height < 460.0
     }
 }
@@ -162,31 +163,38 @@ impl Placement {
     /// Nodes of less than this radius have no timer ring and no badges.
     pub const NAMED: f64 = 22.0;
     /// Nodes of less than this radius have no room for name, letter and epoch.
-    pub(crate) const READ: f64 = 16.0;
+    #[doc(hidden)]
+    pub const READ: f64 = 16.0;
     /// Nodes of less than this radius show their fill only.
     pub const LETTERED: f64 = 12.0;
     /// From this radius on, role and epoch are written out.
-    pub(crate) const TITLED: f64 = 30.0;
+    #[doc(hidden)]
+    pub const TITLED: f64 = 30.0;
     /// From this radius on, a client is wide enough for its name.
-    pub(crate) const WIDE_CLIENT: f64 = 15.0;
+    #[doc(hidden)]
+    pub const WIDE_CLIENT: f64 = 15.0;
 
     /// Whether the node has room for larger items and for minor remarks.
-    pub(crate) fn is_large(self) -> bool {
+    #[doc(hidden)]
+    pub fn is_large(self) -> bool {
         self.radius > 36.0
     }
 
     /// The radius of a server with its timer ring.
-    pub(crate) fn reach(self) -> f64 {
+    #[doc(hidden)]
+    pub fn reach(self) -> f64 {
         self.radius + if self.radius >= Placement::NAMED { 8.0 } else { 2.0 }
     }
 
     /// The font size of a candidate's epoch beside a grid of logs. It is the largest in the picture.
-    pub(crate) fn rising_epoch_size(self) -> f64 {
+    #[doc(hidden)]
+    pub fn rising_epoch_size(self) -> f64 {
         (self.radius * 0.6).floor().max(16.0)
     }
 
     /// The room for a server beside a grid of logs, with its epoch in a capsule below and, if it is small, its role in one above.
-    pub(crate) fn with_capsules(self) -> Area {
+    #[doc(hidden)]
+    pub fn with_capsules(self) -> Area {
         let node = Area::around(self.center, self.reach(), self.reach());
         if self.radius < Placement::READ {
             return node;
@@ -196,29 +204,34 @@ impl Placement {
         node.union(Area { left: self.center.x - 2.3 * size, top, width: 4.6 * size, height: 2.0 * self.radius + size + 7.0 })
     }
 
-    pub(crate) fn client_half_width(self) -> f64 {
+    #[doc(hidden)]
+    pub fn client_half_width(self) -> f64 {
         if self.radius >= Placement::WIDE_CLIENT { self.radius.max(35.0) } else { self.radius }
     }
 
     /// The usual width of a stored item at this node, and the distance between two rows of items.
-    pub(crate) fn item_size(self) -> (f64, f64) {
+    #[doc(hidden)]
+    pub fn item_size(self) -> (f64, f64) {
         if self.is_large() { (96.0, 27.0) } else { (66.0, 21.0) }
     }
 }
 
 /// Views use their compact form on stages narrower than this.
-pub(crate) const NARROW: f64 = 640.0;
+#[doc(hidden)]
+pub const NARROW: f64 = 640.0;
 /// Height of the strip for chips, and of that for a legend.
-pub(crate) const STRIP: f64 = 30.0;
+#[doc(hidden)]
+pub const STRIP: f64 = 30.0;
 /// Height of a chip.
-pub(crate) const CHIP: f64 = 24.0;
+#[doc(hidden)]
+pub const CHIP: f64 = 24.0;
 
 /// Every node's position while there is no partition, indexed by node number. `head` pixels at the top are kept free.
 pub fn place(cluster: Cluster, options: &ViewOptions, head: f64) -> Vec<Placement> {
     Arrangement::new(cluster, options, head, &[]).placements
 }
 
-released_names!(layout);
+netsplit_base::aliases! { type Spot = crate::layout::Placement; }
 
 #[cfg(test)]
 mod tests {

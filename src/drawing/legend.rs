@@ -12,10 +12,12 @@ const SIZE: f64 = 12.0;
 const MARK: f64 = 20.0;
 
 /// A mark, drawn to the right of the origin, and its text; one without a mark is text alone.
-pub(crate) type Item = (Vec<Shape>, String);
+#[doc(hidden)]
+pub type Item = (Vec<Shape>, String);
 
 /// The marks with their texts.
-pub(crate) struct Legend {
+#[doc(hidden)]
+pub struct Legend {
     /// Each with its left end.
     lines: Vec<Vec<(f64, Item)>>,
 }
@@ -26,7 +28,7 @@ fn width_of((mark, text): &Item) -> f64 {
 
 impl Legend {
     /// The legend for a picture of this size. A short picture has none.
-    pub(crate) fn new(options: &ViewOptions, items: Vec<Item>) -> Legend {
+    pub fn new(options: &ViewOptions, items: Vec<Item>) -> Legend {
         if options.is_short() {
             return Legend { lines: Vec::new() };
         }
@@ -46,18 +48,18 @@ impl Legend {
     }
 
     /// The height of the picture's foot, which has room for one line even without a legend.
-    pub(crate) fn height(&self) -> f64 {
+    pub fn height(&self) -> f64 {
         (FOOT + LINE * (self.lines.len() as f64 - 1.0)).max(2.0 * SIZE)
     }
 
     /// Leaves out the item with this text; its place stays free.
-    pub(crate) fn without(mut self, text: &str) -> Legend {
+    pub fn without(mut self, text: &str) -> Legend {
         self.lines.iter_mut().for_each(|line| line.retain(|(_, (_, label))| label != text));
         self
     }
 
     /// Adds items to the last line. They are drawn only if there is room, so the legend's height stays the same.
-    pub(crate) fn with(mut self, items: impl IntoIterator<Item = Item>) -> Legend {
+    pub fn with(mut self, items: impl IntoIterator<Item = Item>) -> Legend {
         if let Some(line) = self.lines.last_mut() {
             for item in items {
                 line.push((line.last().map_or(12.0, |(x, last)| x + 16.0 + width_of(last)), item));
@@ -67,7 +69,7 @@ impl Legend {
     }
 
     /// Draws it; what would lie beyond `right` in the last line is left out.
-    pub(crate) fn draw(self, scene: &mut Scene, options: &ViewOptions, right: f64) {
+    pub fn draw(self, scene: &mut Scene, options: &ViewOptions, right: f64) {
         let top = options.height - 13.0 - LINE * (self.lines.len() as f64 - 1.0);
         let last = self.lines.len().saturating_sub(1);
         for (n, line) in self.lines.into_iter().enumerate() {

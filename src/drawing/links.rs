@@ -6,9 +6,9 @@ use super::labels::Labels;
 use super::layout::NARROW;
 use super::scene::{Anchor, Dash, Role, Scene, Shape};
 use super::selectable::Selectable;
-use crate::base::NodeId;
-use crate::contract::inspect::LinkView;
-use crate::words;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::LinkView;
+use netsplit_words as words;
 
 /// Words stand at faulty links while there are no more than this many remarks; on a narrow stage no more than one has room.
 const WORDS_UP_TO: usize = 4;
@@ -16,7 +16,7 @@ const WORDS_UP_TO: usize = 4;
 const LANE: f64 = 4.0;
 
 /// A picture with links.
-pub(crate) trait LinkFrame {
+pub trait LinkFrame {
     /// The way from one node to another, `lane` pixels to the right of their line.
     fn route(&self, from: NodeId, to: NodeId, lane: f64) -> Route;
     /// Whether the selection, the pointer or the keyboard's focus is on an object.
@@ -27,41 +27,41 @@ pub(crate) trait LinkFrame {
 
 /// A straight line or a parabola.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Route {
-    pub(crate) from: Point,
-    pub(crate) to: Point,
+pub struct Route {
+    pub from: Point,
+    pub to: Point,
     /// The offset of its middle from that of the straight line.
-    pub(crate) bulge: Point,
+    pub bulge: Point,
 }
 
 impl Route {
-    pub(crate) fn straight(from: Point, to: Point) -> Route {
+    pub fn straight(from: Point, to: Point) -> Route {
         Route { from, to, bulge: Point::default() }
     }
 
     /// The point at `part` (0 to 1) of the way.
-    pub(crate) fn at(self, part: f64) -> Point {
+    pub fn at(self, part: f64) -> Point {
         self.from.towards(self.to, part).along(self.bulge, 4.0 * part * (1.0 - part))
     }
 
     /// Its first part.
-    pub(crate) fn until(self, part: f64) -> Route {
+    pub fn until(self, part: f64) -> Route {
         Route { to: self.at(part), bulge: Point::default().along(self.bulge, part * part), ..self }
     }
 
     /// Shifted to the right of its direction.
-    pub(crate) fn lane(self, by: f64) -> Route {
+    pub fn lane(self, by: f64) -> Route {
         let right = self.from.direction(self.to).right();
         Route { from: self.from.along(right, by), to: self.to.along(right, by), ..self }
     }
 
     /// Shorter by about this many pixels at each end.
-    pub(crate) fn shortened(self, by: f64) -> Route {
+    pub fn shortened(self, by: f64) -> Route {
         let part = (by / self.from.distance(self.to)).min(0.4);
         Route { from: self.at(part), to: self.at(1.0 - part), bulge: self.until(1.0 - 2.0 * part).bulge }
     }
 
-    pub(crate) fn shape(self) -> Shape {
+    pub fn shape(self) -> Shape {
         if self.bulge == Point::default() {
             return Shape::line(self.from, self.to);
         }
@@ -70,7 +70,7 @@ impl Route {
 }
 
 /// Draws faulty links with their words. Of more than `drawn_max`, only words tell how many there are.
-pub(crate) fn draw_faults(
+pub fn draw_faults(
     scene: &mut Scene,
     labels: &mut Labels,
     actors: Actors<'_>,
@@ -170,7 +170,7 @@ fn same_fault(a: &LinkView, b: &LinkView) -> bool {
 }
 
 /// Beside a line, first on the side that faces away from the middle of the stage.
-pub(crate) fn label_places(from: Point, to: Point, middle: Point) -> Vec<(Point, Anchor)> {
+pub fn label_places(from: Point, to: Point, middle: Point) -> Vec<(Point, Anchor)> {
     let right = from.direction(to).right();
     let half = from.towards(to, 0.5);
     let outwards = (half.x - middle.x) * right.x + (half.y - middle.y) * right.y >= 0.0;

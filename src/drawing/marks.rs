@@ -11,7 +11,7 @@ const HATCH_GAP: f64 = 9.0;
 
 /// The head of an arrow.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum Head {
+pub enum Head {
     /// A request.
     Filled,
     /// A reply.
@@ -20,7 +20,7 @@ pub(crate) enum Head {
 
 impl Sheet {
     /// Covers an area with faint diagonal lines.
-    pub(crate) fn hatch(&mut self, area: Area) {
+    pub fn hatch(&mut self, area: Area) {
         let line = |offset: f64| {
             let upper = Point::new(offset.min(area.width), (offset - area.width).max(0.0));
             let lower = Point::new((offset - area.height).max(0.0), offset.min(area.height));
@@ -31,7 +31,7 @@ impl Sheet {
     }
 
     /// Draws an arrow whose tip is at `to`. The head grows with the line's width.
-    pub(crate) fn arrow(&mut self, from: Point, to: Point, role: Role, width: f64, head: Head) {
+    pub fn arrow(&mut self, from: Point, to: Point, role: Role, width: f64, head: Head) {
         let length = (5.0 + 3.0 * width).min(from.distance(to));
         if length < 1.0 {
             return;
@@ -48,7 +48,7 @@ impl Sheet {
     }
 
     /// Draws a message that vanishes halfway to `to`: a line, a cross, and dots for the rest. Returns the cross's area.
-    pub(crate) fn lost(&mut self, from: Point, to: Point, role: Role, width: f64) -> Area {
+    pub fn lost(&mut self, from: Point, to: Point, role: Role, width: f64) -> Area {
         let (at, arm) = (from.towards(to, 0.5), 2.0 + 3.5 * width);
         let clear = ((arm + 3.0) / from.distance(to).max(1.0)).min(0.5);
         self.push(Shape::line(from, from.towards(to, 0.5 - clear)).outlined(role, width));
@@ -57,7 +57,7 @@ impl Sheet {
     }
 
     /// Draws a cross in ink and keeps labels off it. Returns its area.
-    pub(crate) fn cross(&mut self, at: Point, arm: f64) -> Area {
+    pub fn cross(&mut self, at: Point, arm: f64) -> Area {
         let lines = vec![(at.by(-arm, -arm), at.by(arm, arm)), (at.by(-arm, arm), at.by(arm, -arm))];
         self.push(Shape::hatch(lines).outlined(Role::Ink, (arm * 0.36).max(1.5)));
         let area = Area::around(at, arm, arm);
@@ -66,27 +66,27 @@ impl Sheet {
     }
 
     /// Draws the disc behind a sign, and keeps labels off it.
-    pub(crate) fn sign_disc(&mut self, at: Point, radius: f64) {
+    pub fn sign_disc(&mut self, at: Point, radius: f64) {
         self.push(Shape::circle(at, radius).filled(Role::Paper).outlined(Role::Ink, 1.5));
         self.reserve(Area::around(at, radius, radius));
     }
 
     /// Draws a filled disc with a tick.
-    pub(crate) fn tick_disc(&mut self, at: Point, radius: f64, hue: Role) {
+    pub fn tick_disc(&mut self, at: Point, radius: f64, hue: Role) {
         let tick = [(-0.42, 0.02), (-0.12, 0.32), (0.42, -0.28)].map(|(x, y)| at.by(x * radius, y * radius));
         self.push(Shape::circle(at, radius).filled(hue));
         self.push(Shape::polyline(tick.into()).outlined(Role::Paper, (radius / 6.0).max(1.5)));
     }
 
     /// Draws the red octagon of a violation.
-    pub(crate) fn violation_sign(&mut self, at: Point) {
+    pub fn violation_sign(&mut self, at: Point) {
         self.push(Shape::polygon(octagon(at, 10.0)).filled(Role::Violated));
         self.write(&Label::new("!", 14.0, Role::OnEpoch).bold(), at, Anchor::Middle);
     }
 }
 
 /// A crashed node's hatching, and the small cross on its edge, which lies `wider` pixels further right. A tiny node is crossed out.
-pub(crate) fn crash_marks(Placement { center, radius }: Placement, wider: f64) -> Vec<Shape> {
+pub fn crash_marks(Placement { center, radius }: Placement, wider: f64) -> Vec<Shape> {
     if radius < Placement::LETTERED {
         return vec![cross(center, radius * 0.86).outlined(Role::Ink, 1.5)];
     }
@@ -107,7 +107,7 @@ fn cross(at: Point, arm: f64) -> Shape {
 }
 
 /// A dark disc with a cross.
-pub(crate) fn crash_badge(at: Point, radius: f64) -> Vec<Shape> {
+pub fn crash_badge(at: Point, radius: f64) -> Vec<Shape> {
     vec![
         Shape::circle(at, radius).filled(Role::Ink).outlined(Role::Paper, 1.5),
         cross(at, radius * 0.38).outlined(Role::Paper, 2.0),
@@ -115,14 +115,14 @@ pub(crate) fn crash_badge(at: Point, radius: f64) -> Vec<Shape> {
 }
 
 /// A dark disc with two bars.
-pub(crate) fn pause_badge(at: Point, radius: f64) -> Vec<Shape> {
+pub fn pause_badge(at: Point, radius: f64) -> Vec<Shape> {
     let mut shapes = vec![Shape::circle(at, radius).filled(Role::Ink)];
     draw_pause(&mut shapes, at, (radius - 0.5) / 2.0, Role::Paper);
     shapes
 }
 
 /// A dial whose hand is ahead of twelve or behind it.
-pub(crate) fn skew_badge(at: Point, radius: f64, skew_us: i64) -> Vec<Shape> {
+pub fn skew_badge(at: Point, radius: f64, skew_us: i64) -> Vec<Shape> {
     let hand = radius - 2.5;
     vec![
         Shape::circle(at, radius).filled(Role::Paper).outlined(Role::Ink, 1.5),
@@ -132,7 +132,7 @@ pub(crate) fn skew_badge(at: Point, radius: f64, skew_us: i64) -> Vec<Shape> {
 }
 
 /// Two bars, each as high as twice `half`.
-pub(crate) fn draw_pause(shapes: &mut Vec<Shape>, at: Point, half: f64, role: Role) {
+pub fn draw_pause(shapes: &mut Vec<Shape>, at: Point, half: f64, role: Role) {
     for side in [-half, half / 3.0] {
         shapes.push(Shape::rect(at.by(side, -half), half / 1.5, half * 2.0, 0.0).filled(role));
     }

@@ -6,51 +6,46 @@ use super::scene::Anchor;
 
 /// The areas that are taken, within limits.
 #[derive(Debug)]
-pub(crate) struct Room {
+pub struct Room {
     limits: Area,
     taken: Vec<Area>,
     /// Points of lines, which a label covers only if it must.
-    pub(crate) avoided: Vec<Point>,
+    pub avoided: Vec<Point>,
     /// The ends of arrows between lanes, which are too long and too many to be avoided point by point.
-    pub(crate) arrows: Vec<(Point, Point)>,
+    pub arrows: Vec<(Point, Point)>,
     /// The middles of named things. A label that stands nearer to another one than to its own would be misread.
-    pub(crate) landmarks: Vec<Point>,
+    pub landmarks: Vec<Point>,
 }
 
 impl Room {
-    pub(crate) fn new(limits: Area) -> Room {
+    pub fn new(limits: Area) -> Room {
         Room { limits, taken: Vec::new(), avoided: Vec::new(), arrows: Vec::new(), landmarks: Vec::new() }
     }
 
-    pub(crate) fn take(&mut self, area: Area) {
+    pub fn take(&mut self, area: Area) {
         self.taken.push(area);
     }
 
     /// Whether an area lies within the limits and clear of all that is taken.
-    pub(crate) fn is_free(&self, area: Area) -> bool {
+    pub fn is_free(&self, area: Area) -> bool {
         self.limits.contains(area) && !self.taken.iter().any(|taken| taken.overlaps(area))
     }
 
     /// An area, shifted as far as needed to lie within the limits.
-    pub(crate) fn pulled_in(&self, area: Area) -> Area {
+    pub fn pulled_in(&self, area: Area) -> Area {
         let shift = self.limits.inset(3.0).pull(area);
         Area { left: area.left + shift.x, top: area.top + shift.y, ..area }
     }
 
     /// Whether something lies across a line, apart from its ends.
-    pub(crate) fn blocks(&self, (from, to): (Point, Point)) -> bool {
+    pub fn blocks(&self, (from, to): (Point, Point)) -> bool {
         let (way, length) = (from.direction(to), from.distance(to));
         let mut steps = (1..).map(|n| 6.0 * f64::from(n)).take_while(|step| *step < length - 8.0);
         steps.any(|step| !self.is_free(Area::around(from.along(way, step), 1.0, 1.0)))
     }
 
     /// The best free area of this size at one of the distances from a node. Among equals, the first distance wins.
-    pub(crate) fn near(
-        &self,
-        Placement { center, radius }: Placement,
-        (width, height): (f64, f64),
-        gaps: &[f64],
-    ) -> Option<Area> {
+    pub fn near(&self, Placement { center, radius }: Placement, (width, height): (f64, f64), gaps: &[f64]) -> Option<Area> {
         const SIDES: [(f64, f64); 4] = [(1.0, 0.0), (0.0, 1.0), (-1.0, 0.0), (0.0, -1.0)];
         let area = |gap: f64, slide: f64, (x, y): (f64, f64)| {
             let offset = |way: f64, half: f64| if way == 0.0 { slide * (half - 8.0) } else { way * (radius + gap + half) };
@@ -61,19 +56,19 @@ impl Room {
     }
 
     /// The free area of this size around one of the centers that covers the fewest lines.
-    pub(crate) fn clearest(&self, (width, height): (f64, f64), centers: &[Point]) -> Option<Area> {
+    pub fn clearest(&self, (width, height): (f64, f64), centers: &[Point]) -> Option<Area> {
         let areas = centers.iter().map(|at| Area::around(*at, width / 2.0, height / 2.0));
         areas.filter(|area| self.is_free(*area)).min_by_key(|area| self.covered(*area))
     }
 
     /// The number of landmarks that are about as near to an area as its own.
-    pub(crate) fn strangers(&self, own: Point, area: Area) -> usize {
+    pub fn strangers(&self, own: Point, area: Area) -> usize {
         let distance = |point: Point| point.distance(area.nearest(point));
         self.landmarks.iter().filter(|other| **other != own && distance(**other) <= distance(own) + 4.0).count()
     }
 
     /// The number of arrows and avoided points that an area touches.
-    pub(crate) fn covered(&self, area: Area) -> usize {
+    pub fn covered(&self, area: Area) -> usize {
         let crosses = |&&(from, to): &&(Point, Point)| {
             let (upper, lower) = if from.y < to.y { (from, to) } else { (to, from) };
             let x = |y: f64| upper.towards(lower, ((y - upper.y) / (lower.y - upper.y).max(1.0)).clamp(0.0, 1.0)).x;
@@ -86,7 +81,7 @@ impl Room {
 }
 
 /// The places for a label of this height right of a point, left of it, above it and below it.
-pub(crate) fn beside(at: Point, gap: f64, height: f64) -> [(Point, Anchor); 4] {
+pub fn beside(at: Point, gap: f64, height: f64) -> [(Point, Anchor); 4] {
     let [above, below] = [-1.0, 1.0].map(|down| (at.by(0.0, down * (gap + height / 2.0 - 2.0)), Anchor::Middle));
     [(at.by(gap, 0.0), Anchor::Start), (at.by(-gap, 0.0), Anchor::End), above, below]
 }

@@ -1,9 +1,9 @@
 //! Axis ticks.
 
-use crate::words::{self, Lang};
+use netsplit_words::{self as words, Lang};
 
 /// The label of a tick on a time axis, with just enough digits to differ from the next.
-pub(crate) fn mark_text(lang: Lang, at_us: f64, step_us: f64) -> String {
+pub fn mark_text(lang: Lang, at_us: f64, step_us: f64) -> String {
     let in_tenths = step_us >= 1e5 && at_us < 1e8;
     match at_us as u64 {
         0 => "0".to_owned(),
@@ -13,7 +13,7 @@ pub(crate) fn mark_text(lang: Lang, at_us: f64, step_us: f64) -> String {
 }
 
 /// The least of 1, 2, 5 times a power of ten that is not below this.
-pub(crate) fn nice_step(least: f64) -> f64 {
+pub fn nice_step(least: f64) -> f64 {
     let powers = std::iter::successors(Some(1.0_f64), |power| Some(power * 10.0));
     let power = powers.take_while(|power| power.is_finite() && *power <= least).last().unwrap_or(1.0);
     let factor = [1.0, 2.0, 5.0, 10.0].into_iter().find(|factor| factor * power >= least);

@@ -4,7 +4,7 @@
 //! decoration, which the pointer and screen readers ignore.
 
 use super::geometry::{self, Area, Point};
-use crate::base::sorted;
+use netsplit_base::sorted;
 use std::collections::BTreeSet;
 
 /// The distance in pixels within which a line is hit before the shapes beneath it.
@@ -85,7 +85,8 @@ pub enum Anchor {
 
 impl Anchor {
     /// The area of this size that is aligned to a point and vertically centered on it.
-    pub(crate) fn area(self, at: Point, width: f64, height: f64) -> Area {
+    #[doc(hidden)]
+    pub fn area(self, at: Point, width: f64, height: f64) -> Area {
         let left = match self {
             Anchor::Start => at.x,
             Anchor::Middle => at.x - width / 2.0,
@@ -356,7 +357,8 @@ impl Shape {
     }
 
     /// The bounding box as an area.
-    pub(crate) fn area(&self) -> Area {
+    #[doc(hidden)]
+    pub fn area(&self) -> Area {
         let (left, top, right, bottom) = self.bounds();
         Area { left, top, width: right - left, height: bottom - top }
     }
@@ -401,7 +403,7 @@ impl Shape {
 
 /// An interactive shape and its bounding box, mirrored in the DOM for keyboards and screen readers.
 #[derive(Clone, Debug, PartialEq, serde::Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Target {
     /// The shape's id, such as `node:0`.
     pub id: String,

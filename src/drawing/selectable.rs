@@ -1,15 +1,15 @@
 //! Selectable objects on the stage and their ids.
 
-use crate::base::{EventId, NodeId};
-use crate::words;
+use netsplit_base::{EventId, NodeId};
+use netsplit_words as words;
 
 /// The start of the ids of shapes that the reader compares in pairs. The page passes the picked ids as the selection, with a comma
 /// between them, and the shape that the keyboard is on as the focus.
-pub(crate) const PICK: &str = "pick:";
+pub const PICK: &str = "pick:";
 
 /// A node, a message in flight or a directed link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Selectable {
+pub enum Selectable {
     /// A node, with an id such as `node:0`.
     Node(NodeId),
     /// A message, with an id such as `message:n0>n1#3`.
@@ -20,7 +20,7 @@ pub(crate) enum Selectable {
 
 impl Selectable {
     /// Parses a shape id; `None` if it is not a node, message or link.
-    pub(crate) fn parse(id: &str) -> Option<Selectable> {
+    pub fn parse(id: &str) -> Option<Selectable> {
         let (kind, name) = id.split_once(':')?;
         match kind {
             "node" => name.parse().ok().map(|node| Selectable::Node(NodeId(node))),
@@ -34,7 +34,7 @@ impl Selectable {
     }
 
     /// The id of the shape that shows this object.
-    pub(crate) fn id(self) -> String {
+    pub fn id(self) -> String {
         match self {
             Selectable::Node(node) => format!("node:{}", node.0),
             Selectable::Message(message) => words::message_id(message),
@@ -46,8 +46,8 @@ impl Selectable {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::Place;
-    use crate::base::ids::PlaceKind;
+    use netsplit_base::Place;
+    use netsplit_base::ids::PlaceKind;
 
     #[test]
     fn ids_round_trip() {

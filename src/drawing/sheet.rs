@@ -9,18 +9,18 @@ use super::scene::{Anchor, Scene, Shape};
 
 /// A scene and the areas that labels must keep clear of.
 #[derive(Debug)]
-pub(crate) struct Sheet {
+pub struct Sheet {
     scene: Scene,
     naming: Naming,
     pub(super) marks_times: bool,
     pub(super) callout_elsewhere: bool,
-    pub(crate) room: Room,
+    pub room: Room,
     /// The texts, which are painted above all other shapes.
     texts: Vec<Shape>,
 }
 
 impl Sheet {
-    pub(crate) fn new(options: &ViewOptions) -> Sheet {
+    pub fn new(options: &ViewOptions) -> Sheet {
         Sheet {
             scene: Scene::new(options.width, options.height, ""),
             naming: options.naming,
@@ -32,17 +32,17 @@ impl Sheet {
     }
 
     /// Puts a shape above the earlier ones and below all labels.
-    pub(crate) fn push(&mut self, shape: Shape) {
+    pub fn push(&mut self, shape: Shape) {
         self.scene.push(shape);
     }
 
     /// The shapes so far, for code that draws on a scene.
-    pub(crate) fn scene(&mut self) -> &mut Scene {
+    pub fn scene(&mut self) -> &mut Scene {
         &mut self.scene
     }
 
     /// Makes an area selectable and gives it a description for screen readers. A canvas frame needs neither, so both are lazy.
-    pub(crate) fn describe(&mut self, area: Area, id: impl FnOnce() -> String, text: impl FnOnce() -> String) {
+    pub fn describe(&mut self, area: Area, id: impl FnOnce() -> String, text: impl FnOnce() -> String) {
         let text = match self.naming {
             Naming::Full => text(),
             Naming::Ids => String::new(),
@@ -52,17 +52,17 @@ impl Sheet {
     }
 
     /// Keeps later labels out of an area.
-    pub(crate) fn reserve(&mut self, area: Area) {
+    pub fn reserve(&mut self, area: Area) {
         self.room.take(area);
     }
 
     /// Whether an area lies within the picture and clear of all labels and reserved areas.
-    pub(crate) fn is_free(&self, area: Area) -> bool {
+    pub fn is_free(&self, area: Area) -> bool {
         self.room.is_free(area)
     }
 
     /// Writes a label at the first free place, with a halo. Returns its area, or `None` if it was left out.
-    pub(crate) fn label(&mut self, label: &Label, places: &[(Point, Anchor)]) -> Option<Area> {
+    pub fn label(&mut self, label: &Label, places: &[(Point, Anchor)]) -> Option<Area> {
         let &(at, anchor) = places.iter().find(|(at, anchor)| self.is_free(label.area(*at, *anchor)))?;
         self.texts.extend(label.shapes(at, anchor).map(Shape::rimmed));
         let area = label.area(at, anchor);
@@ -71,30 +71,30 @@ impl Sheet {
     }
 
     /// Writes a label around the free center at which it covers the fewest lines. Returns whether one was free.
-    pub(crate) fn label_clear(&mut self, label: &Label, centers: &[Point]) -> bool {
+    pub fn label_clear(&mut self, label: &Label, centers: &[Point]) -> bool {
         let place = self.room.clearest((label.width(), label.height()), centers);
         place.and_then(|area| self.label(label, &[(area.middle(), Anchor::Middle)])).is_some()
     }
 
     /// Writes a label on a filled shape: without a halo, and whether or not the place is free.
-    pub(crate) fn write(&mut self, label: &Label, at: Point, anchor: Anchor) {
+    pub fn write(&mut self, label: &Label, at: Point, anchor: Anchor) {
         self.texts.extend(label.shapes(at, anchor));
         self.reserve(label.area(at, anchor));
     }
 
     /// Writes a label around a center, with a halo, whether or not the place is free.
-    pub(crate) fn write_rimmed(&mut self, label: &Label, center: Point) {
+    pub fn write_rimmed(&mut self, label: &Label, center: Point) {
         self.texts.extend(label.shapes(center, Anchor::Middle).map(Shape::rimmed));
         self.reserve(label.area(center, Anchor::Middle));
     }
 
     /// Whether one of the labels lies on an area.
-    pub(crate) fn has_text_on(&self, area: Area) -> bool {
+    pub fn has_text_on(&self, area: Area) -> bool {
         self.texts.iter().any(|text| text.area().overlaps(area))
     }
 
     /// Draws shapes and labels with less opacity.
-    pub(crate) fn faded(&mut self, strength: f64, draw: &mut dyn FnMut(&mut Sheet)) {
+    pub fn faded(&mut self, strength: f64, draw: &mut dyn FnMut(&mut Sheet)) {
         let first_shape = self.scene.shapes.len();
         let first_text = self.texts.len();
         draw(self);
@@ -109,21 +109,21 @@ impl Sheet {
     }
 
     /// The finished scene. `summary` says what the whole picture shows.
-    pub(crate) fn finish(mut self, summary: String) -> Scene {
+    pub fn finish(mut self, summary: String) -> Scene {
         self.settle();
         Scene { label: summary, ..self.scene }
     }
 }
 
 /// An area as a rectangle with round corners.
-pub(crate) fn rounded(area: Area, radius: f64) -> Shape {
+pub fn rounded(area: Area, radius: f64) -> Shape {
     Shape::rect(area.corner(), area.width, area.height, radius.min(area.width / 2.0).min(area.height / 2.0))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::drawing::scene::Role;
+    use crate::scene::Role;
 
     #[test]
     fn a_label_takes_its_first_free_place_or_is_left_out() {

@@ -5,13 +5,13 @@ use super::geometry::Area;
 use super::labels::Labels;
 use super::layout::ViewOptions;
 use super::scene::{Anchor, Dash, Role, Scene, Shape};
-use crate::base::NodeId;
-use crate::contract::inspect::{NodeStatus, NodeView};
-use crate::contract::run::Run;
-use crate::words::{self, Lang};
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::{NodeStatus, NodeView};
+use netsplit_contract::run::Run;
+use netsplit_words::{self as words, Lang};
 
 /// Draws a side with the first of the `shares` that fits. While the partition is not applied yet, its outline is dashed.
-pub(crate) fn draw(scene: &mut Scene, labels: &mut Labels, options: &ViewOptions, panel: &Panel, shares: &[String]) {
+pub fn draw(scene: &mut Scene, labels: &mut Labels, options: &ViewOptions, panel: &Panel, shares: &[String]) {
     let Some(side) = panel.side else { return };
     let area = panel.area;
     let ground = Shape::rect(area.corner(), area.width, area.height, (area.width.min(area.height) / 8.0).min(14.0));
@@ -41,20 +41,20 @@ fn label(labels: &mut Labels, panel: &Panel, name: String, shares: &[String]) {
     }
 }
 
-pub(crate) fn voters(run: &dyn Run) -> Vec<NodeId> {
+pub fn voters(run: &dyn Run) -> Vec<NodeId> {
     (0..run.cluster().nodes() as u16).map(NodeId).filter(|node| run.is_voter(*node)).collect()
 }
 
 /// The nodes of which a side needs a majority.
-pub(crate) struct Quorum<'a> {
-    pub(crate) run: &'a dyn Run,
-    pub(crate) nodes: &'a [NodeView],
-    pub(crate) voters: &'a [NodeId],
+pub struct Quorum<'a> {
+    pub run: &'a dyn Run,
+    pub nodes: &'a [NodeView],
+    pub voters: &'a [NodeId],
 }
 
 impl Quorum<'_> {
     /// Whether a side has a majority, longest wording first. Empty if the system needs no majority. A bridge counts for both sides.
-    pub(crate) fn shares(&self, lang: Lang, side: &[NodeId], bridge: &[NodeId]) -> Vec<String> {
+    pub fn shares(&self, lang: Lang, side: &[NodeId], bridge: &[NodeId]) -> Vec<String> {
         let Quorum { run, nodes, voters } = *self;
         let servers = [side, bridge].concat();
         let members = run.members(&servers);

@@ -1,21 +1,21 @@
 //! The sides of a partition: which nodes still reach each other.
 
-use crate::base::{NodeId, sorted};
-use crate::contract::inspect::LinkView;
-use crate::sim::plan::Cut;
+use netsplit_base::{NodeId, sorted};
+use netsplit_contract::inspect::LinkView;
+use netsplit_sim::plan::Cut;
 
 /// The sides of the current partition: groups of nodes with no traffic between them in either direction.
 ///
 /// Sides are derived from the links, so two partitions combine and a healed link joins two sides. The exception is a bridge,
 /// which keeps all nodes connected through one node and is shown as it was created. Empty if the cluster is not split.
 /// Sides that the latest partition lists keep its order. Others are ordered by their lowest node.
-pub(crate) fn sides_of_links(nodes: usize, links: &[LinkView], cuts: &[Cut]) -> Vec<Vec<NodeId>> {
+pub fn sides_of_links(nodes: usize, links: &[LinkView], cuts: &[Cut]) -> Vec<Vec<NodeId>> {
     let cut: Vec<(NodeId, NodeId)> = links.iter().filter(|link| link.cut).map(|link| (link.from, link.to)).collect();
     sides_of(nodes, &cut, cuts)
 }
 
 /// Like [`sides_of_links`], from a list of the directed links that are cut.
-pub(crate) fn sides_of(nodes: usize, cut: &[(NodeId, NodeId)], cuts: &[Cut]) -> Vec<Vec<NodeId>> {
+pub fn sides_of(nodes: usize, cut: &[(NodeId, NodeId)], cuts: &[Cut]) -> Vec<Vec<NodeId>> {
     let mut sides = if cut.is_empty() { Vec::new() } else { components(nodes, cut) };
     if sides.len() > 1 {
         if let Some(Cut::Islands(listed)) = cuts.last()

@@ -36,7 +36,7 @@ const CAPTION_WIDTH_MIN: f64 = 520.0;
 
 /// A picture for a slide or for paper: on white, with large text, and without instructions.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Still {
     /// A whole SVG document.
@@ -50,15 +50,15 @@ pub struct Still {
 }
 
 /// A box above the view: what clients get, the answer to a question, or a failed check.
-pub(crate) struct StatusCard {
-    pub(crate) headline: String,
+pub struct StatusCard {
+    pub headline: String,
     /// May be empty.
-    pub(crate) reason: String,
-    pub(crate) is_red: bool,
+    pub reason: String,
+    pub is_red: bool,
 }
 
 /// The width and height of the stage for this many nodes or lanes, below these cards.
-pub(crate) fn stage_size(rows: usize, cards: &[StatusCard]) -> (f64, f64) {
+pub fn stage_size(rows: usize, cards: &[StatusCard]) -> (f64, f64) {
     let height = (rows as f64 * ROW_HEIGHT).clamp(STAGE_HEIGHT, STAGE_HEIGHT_MAX);
     let above = if cards.is_empty() { 0.0 } else { CARD_HEIGHT + GAP };
     (((height + above) * ASPECT).round(), height)
@@ -66,7 +66,8 @@ pub(crate) fn stage_size(rows: usize, cards: &[StatusCard]) -> (f64, f64) {
 
 impl Still {
     /// A single picture, cropped to its content. The caption may be empty.
-    pub(crate) fn cropped(view: Scene, cards: &[StatusCard], caption: &str) -> Still {
+    #[doc(hidden)]
+    pub fn cropped(view: Scene, cards: &[StatusCard], caption: &str) -> Still {
         let mut scene = without_targets(view);
         let content = content_area(&scene);
         let least_width = match (cards, caption) {
@@ -83,7 +84,8 @@ impl Still {
     }
 
     /// One of a series. It keeps its whole stage, so that nothing moves from one slide to the next.
-    pub(crate) fn in_series(view: Scene, cards: &[StatusCard]) -> Still {
+    #[doc(hidden)]
+    pub fn in_series(view: Scene, cards: &[StatusCard]) -> Still {
         let mut scene = without_targets(view);
         add_cards(&mut scene, cards);
         Still::of(scene)

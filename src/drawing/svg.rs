@@ -233,7 +233,8 @@ fn class(role: Role) -> &'static str {
 }
 
 /// A number with at most two decimals, written from an integer.
-pub(crate) struct Fixed(pub(crate) f64);
+#[doc(hidden)]
+pub struct Fixed(pub f64);
 
 impl std::fmt::Display for Fixed {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
@@ -278,8 +279,8 @@ impl std::fmt::Display for Escaped<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::drawing::palette::Theme;
-    use crate::drawing::scene::Role;
+    use crate::palette::Theme;
+    use crate::scene::Role;
 
     #[test]
     fn numbers_are_short_and_never_exponents() {

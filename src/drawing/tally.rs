@@ -9,13 +9,13 @@ use super::text::joined;
 use super::value::{Value, ValueState};
 
 /// The height of the form whose titles stand left of their rows.
-pub(crate) const STRIP: f64 = 62.0;
+pub const STRIP: f64 = 62.0;
 /// The least height of the form whose titles stand above and below the rows.
 const CARD: f64 = 122.0;
 
 /// A server's part in a quorum.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Mark {
+pub enum Mark {
     In,
     Out,
     /// It was asked, and said no.
@@ -24,7 +24,7 @@ pub(crate) enum Mark {
 
 /// The size of a quorum. The default is not shown.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Count {
+pub struct Count {
     /// `3 of 5`.
     text: String,
     /// `3/5`.
@@ -33,45 +33,45 @@ pub(crate) struct Count {
 
 impl Count {
     /// `members` of `all` servers, which `text` says in the viewer's language.
-    pub(crate) fn share(members: usize, all: usize, text: String) -> Count {
+    pub fn share(members: usize, all: usize, text: String) -> Count {
         Count { text, short: format!("{members}/{all}") }
     }
 
     /// A number without a total.
-    pub(crate) fn bare(members: usize) -> Count {
+    pub fn bare(members: usize) -> Count {
         Count { text: members.to_string(), short: members.to_string() }
     }
 }
 
 /// One row.
 #[derive(Clone, Debug)]
-pub(crate) struct Quorum {
+pub struct Quorum {
     /// `Has x = 9`.
-    pub(crate) title: String,
-    pub(crate) count: Count,
-    pub(crate) hue: Role,
+    pub title: String,
+    pub count: Count,
+    pub hue: Role,
     /// The value in a member's box, such as `9`. Without one, members are discs with a tick.
-    pub(crate) value: Option<String>,
+    pub value: Option<String>,
     /// One for each column.
-    pub(crate) marks: Vec<Mark>,
+    pub marks: Vec<Mark>,
 }
 
 /// One or two quorums of the same servers.
 #[derive(Clone, Debug)]
-pub(crate) struct Tally {
+pub struct Tally {
     /// The servers' names.
-    pub(crate) names: Vec<String>,
-    pub(crate) upper: Quorum,
-    pub(crate) lower: Option<Quorum>,
+    pub names: Vec<String>,
+    pub upper: Quorum,
+    pub lower: Option<Quorum>,
     /// A sentence at the foot, if there is room. May be empty.
-    pub(crate) remark: String,
+    pub remark: String,
     /// The remark in a strip, where it stands beside the names: `Not committed`. May be empty.
-    pub(crate) short_remark: String,
+    pub short_remark: String,
 }
 
 impl Tally {
     /// The tally in sentences for screen readers.
-    pub(crate) fn text(&self) -> String {
+    pub fn text(&self) -> String {
         let sentence = |row: &Quorum| {
             let members = self.names.iter().zip(&row.marks).filter(|(_, mark)| **mark == Mark::In).map(|(name, _)| &**name);
             let count = if row.count.text.is_empty() { String::new() } else { format!(" ({})", row.count.text) };
@@ -82,7 +82,7 @@ impl Tally {
 
     /// Draws the tally at the top of an area, with the id `tally`, and returns the part that it covers. The full form takes
     /// 48 pixels for each server and 300 in height; a strip of [`STRIP`] pixels suits a phone.
-    pub(crate) fn draw(&self, sheet: &mut Sheet, area: Area) -> Area {
+    pub fn draw(&self, sheet: &mut Sheet, area: Area) -> Area {
         let used = if area.height < CARD { self.draw_strip(sheet, area) } else { self.draw_card(sheet, area) };
         sheet.reserve(used);
         sheet.describe(used, || "tally".to_owned(), || self.text());

@@ -1,19 +1,19 @@
 //! Fits texts into a width, by breaking or shortening them.
 
 use super::scene::Text;
-use crate::contract::keys;
+use netsplit_contract::keys;
 
 /// The nouns that form a name with the number after them, in all languages.
 const NUMBERED: [&str; 9] = ["client", "node", "term", "ballot", "view", "slot", "block", "commit", "token"];
 
 /// The texts that are not empty, as one.
-pub(crate) fn joined<T: AsRef<str>>(texts: impl IntoIterator<Item = T>, separator: &str) -> String {
+pub fn joined<T: AsRef<str>>(texts: impl IntoIterator<Item = T>, separator: &str) -> String {
     let texts = texts.into_iter().filter(|text| !text.as_ref().is_empty());
     texts.fold(String::new(), |all, text| [all.as_str(), if all.is_empty() { "" } else { separator }, text.as_ref()].concat())
 }
 
 /// The words of a text. Those of `client 1`, `x = 2` and `3 ms` stay together.
-pub(crate) fn phrases(text: &str) -> Vec<String> {
+pub fn phrases(text: &str) -> Vec<String> {
     let belong_together = |left: &&str, right: &&str| {
         let is_name = right.starts_with(char::is_numeric) && NUMBERED.iter().any(|noun| noun.eq_ignore_ascii_case(left));
         let is_unit = matches!(right.trim_end_matches([',', '.', ':', ')']), "s" | "ms" | "%");
@@ -23,7 +23,7 @@ pub(crate) fn phrases(text: &str) -> Vec<String> {
 }
 
 /// Breaks a text between phrases. The last of `most` lines takes all the remaining words.
-pub(crate) fn wrap(text: &str, size: f64, width: f64, most: usize) -> Vec<String> {
+pub fn wrap(text: &str, size: f64, width: f64, most: usize) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     for word in phrases(text) {
         let is_last = lines.len() >= most;
@@ -37,7 +37,7 @@ pub(crate) fn wrap(text: &str, size: f64, width: f64, most: usize) -> Vec<String
 
 /// The text, or else its longest beginning that fits with an ellipsis. The result is empty if no letter fits.
 /// A command keeps its value if it can.
-pub(crate) fn shortened(text: &str, size: f64, width: f64) -> String {
+pub fn shortened(text: &str, size: f64, width: f64) -> String {
     if let Some(command) = with_short_key(text, size, width) {
         return command;
     }
@@ -60,7 +60,7 @@ pub(crate) fn with_short_key(text: &str, size: f64, width: f64) -> Option<String
 }
 
 /// At most `most` printable characters. Both ends stay, because appends differ at the end.
-pub(crate) fn abridged(text: &str, most: usize) -> String {
+pub fn abridged(text: &str, most: usize) -> String {
     let mut characters: Vec<char> = text.chars().map(|each| if each.is_control() { ' ' } else { each }).collect();
     if characters.len() > most {
         characters.splice(most / 2..characters.len() - most.saturating_sub(1) / 2, ['…']);
@@ -69,7 +69,7 @@ pub(crate) fn abridged(text: &str, most: usize) -> String {
 }
 
 /// Like [`shortened`], with the ellipsis in the middle.
-pub(crate) fn abridged_within(text: &str, size: f64, width: f64) -> String {
+pub fn abridged_within(text: &str, size: f64, width: f64) -> String {
     let mut versions = (1..=text.chars().count()).rev().map(|most| abridged(text, most));
     versions.find(|version| Text::width_of(version, size) <= width + 0.5).unwrap_or_default()
 }

@@ -9,11 +9,11 @@ use super::text::with_short_key;
 /// From this height on, a key is small and its value large.
 const TALL: f64 = 52.0;
 /// From this height on, a box has room for its note.
-pub(crate) const NOTED: f64 = 40.0;
+pub const NOTED: f64 = 40.0;
 
 /// The state of a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum ValueState {
+pub enum ValueState {
     /// The value that the picture follows: solid.
     Followed,
     /// Any other stored value: pale.
@@ -28,27 +28,27 @@ pub(crate) enum ValueState {
 
 /// A value with its look.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Value<'a> {
+pub struct Value<'a> {
     /// `x = 9`, or any other text. May be empty.
-    pub(crate) text: &'a str,
+    pub text: &'a str,
     /// A small line below the text, if there is room. May be empty.
-    pub(crate) note: &'a str,
-    pub(crate) hue: Role,
-    pub(crate) look: ValueState,
+    pub note: &'a str,
+    pub hue: Role,
+    pub look: ValueState,
 }
 
 impl<'a> Value<'a> {
-    pub(crate) fn new(text: &'a str, hue: Role, look: ValueState) -> Value<'a> {
+    pub fn new(text: &'a str, hue: Role, look: ValueState) -> Value<'a> {
         Value { text, note: "", hue, look }
     }
 
     /// The width of a box in which a text is sure to fit.
-    pub(crate) fn least_width(text: &str) -> f64 {
+    pub fn least_width(text: &str) -> f64 {
         Text::width_of(text, Text::LEAST * Text::BOLD) * 8.0 / 7.0 + 1.0
     }
 
     /// Draws the box and keeps labels off it. A text that does not fit loses its key, and is then left out.
-    pub(crate) fn draw(&self, sheet: &mut Sheet, area: Area) {
+    pub fn draw(&self, sheet: &mut Sheet, area: Area) {
         let rect = || rounded(area, (area.width.min(area.height) / 4.0).min(6.0));
         let paper = rect().filled(Role::Paper);
         match self.look {
@@ -66,7 +66,7 @@ impl<'a> Value<'a> {
     }
 
     /// Like [`draw`](Self::draw), for a value whose note names its epoch. The text gets smaller, so that at least the number fits.
-    pub(crate) fn draw_with_epoch(&self, sheet: &mut Sheet, area: Area, epoch: u64) {
+    pub fn draw_with_epoch(&self, sheet: &mut Sheet, area: Area, epoch: u64) {
         let ink = self.ink();
         let tight = self.text.replace(" = ", "=");
         let number = if self.text.is_empty() { epoch.to_string() } else { format!("T{epoch}") };
@@ -117,7 +117,7 @@ impl<'a> Value<'a> {
         }
     }
 
-    pub(crate) fn ink(&self) -> Role {
+    pub fn ink(&self) -> Role {
         match (self.look, self.hue) {
             (ValueState::Followed, Role::Ink | Role::Muted) => Role::Paper,
             (ValueState::Followed, _) => Role::OnEpoch,

@@ -4,14 +4,16 @@
 
 use std::fmt;
 
-released_names!(diagnostic);
+#[doc(hidden)]
+#[deprecated = "use `Location`"]
+pub type Place = Location;
 
 /// One error.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Diagnostic {
     /// The location of the error.
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub place: Location,
     /// The error message.
     pub message: String,
@@ -21,7 +23,7 @@ pub struct Diagnostic {
 
 /// A location in a text or a data structure.
 #[derive(Clone, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Location {
     /// The file's name, or empty.
     pub file: String,

@@ -151,7 +151,7 @@ pub struct Exercise {
 
 /// A request that the code of an exercise must answer.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
 pub struct TaskMessage {
@@ -228,7 +228,6 @@ pub struct AimedFault {
 /// The kinds of event that set off an [`AimedFault`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
 #[allow(missing_docs, reason = "the grammar describes each kind")]
 pub enum Trigger {
     Campaigned,
@@ -255,10 +254,17 @@ pub struct RandomFault {
     pub reorder_by: Option<Time>,
 }
 
+impl RandomFault {
+    /// A fault with the default gap and chance.
+    #[doc(hidden)]
+    pub fn new(fault: FaultKind, lasts: Option<Span>) -> RandomFault {
+        RandomFault { fault, lasts, gap: None, chance: None, reorder_by: None }
+    }
+}
+
 /// The kinds of [`RandomFault`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
 #[allow(missing_docs, reason = "the grammar describes each kind")]
 pub enum FaultKind {
     Loss,
@@ -274,12 +280,14 @@ pub enum FaultKind {
 
 impl FaultKind {
     /// Whether the fault affects each message by chance.
-    pub(crate) fn has_chance(self) -> bool {
+    #[doc(hidden)]
+    pub fn has_chance(self) -> bool {
         matches!(self, FaultKind::Loss | FaultKind::Duplicate | FaultKind::Reorder)
     }
 
     /// Whether the fault cuts links.
-    pub(crate) fn is_cut(self) -> bool {
+    #[doc(hidden)]
+    pub fn is_cut(self) -> bool {
         matches!(self, FaultKind::Partition | FaultKind::Isolate)
     }
 }
@@ -329,8 +337,8 @@ pub struct Story {
 
 impl Story {
     /// The keys of a caption in a file, besides its text, each with the field that lists its values.
-    pub(crate) const CAPTION_KEYS: [(&'static str, &'static str); 3] =
-        [("about", "subjects"), ("claim", "claims"), ("view", "views")];
+    #[doc(hidden)]
+    pub const CAPTION_KEYS: [(&'static str, &'static str); 3] = [("about", "subjects"), ("claim", "claims"), ("view", "views")];
 }
 
 /// A failure that a playground can show with one press.
@@ -555,7 +563,7 @@ pub struct Solution {
 
 /// A published outage or test.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
 pub struct Incident {
@@ -652,7 +660,7 @@ pub struct SwitchOption {
 
 /// The difficulty: beginner, intermediate or advanced.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 pub enum Level {
     /// Beginner: needs no prior knowledge.
@@ -1152,7 +1160,8 @@ pub enum Action {
 
 impl Action {
     /// The actions of a list, or this action alone.
-    pub(crate) fn parts(&self) -> &[Action] {
+    #[doc(hidden)]
+    pub fn parts(&self) -> &[Action] {
         if let Action::All(actions) = self { actions } else { std::slice::from_ref(self) }
     }
 }

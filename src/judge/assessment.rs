@@ -1,32 +1,34 @@
 //! The result of a check that names its own reason: an isolation level, or the check of Kafka's logs.
 
 use super::{Evidence, History, Judgment, Value, notes};
-use crate::base::{NodeId, Note, NoteKind, sorted};
+use netsplit_base::{NodeId, Note, NoteKind, sorted};
 
 /// A judgment with its reason.
 #[derive(Clone, Debug)]
-pub(crate) struct Assessment {
+#[doc(hidden)]
+pub struct Assessment {
     /// The name of the isolation level, or `kafka`.
-    pub(crate) model: &'static str,
+    pub model: &'static str,
     /// `None` if the verdict is unknown for a reason that only the statement gives.
-    pub(crate) judgment: Option<Judgment>,
-    pub(crate) statement: Statement,
+    pub judgment: Option<Judgment>,
+    pub statement: Statement,
 }
 
 /// One of the [`notes`] with its arguments. Those that the kind does not declare mean nothing.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Statement {
-    pub(crate) kind: &'static NoteKind,
-    pub(crate) client: u32,
-    pub(crate) key: u32,
-    pub(crate) value: Value,
-    pub(crate) other: Value,
+#[doc(hidden)]
+pub struct Statement {
+    pub kind: &'static NoteKind,
+    pub client: u32,
+    pub key: u32,
+    pub value: Value,
+    pub other: Value,
     /// An offset or a count.
-    pub(crate) n: i64,
+    pub n: i64,
 }
 
 impl Statement {
-    pub(crate) fn new(kind: &'static NoteKind) -> Statement {
+    pub fn new(kind: &'static NoteKind) -> Statement {
         Statement { kind, client: 0, key: 0, value: Value::NIL, other: Value::NIL, n: 0 }
     }
 }
@@ -69,7 +71,7 @@ impl Assessment {
     }
 
     /// The reason as a checker's note. `node` gives the node of a client. Keys and values appear as their numbers.
-    pub(crate) fn note(&self, node: impl Fn(u32) -> NodeId) -> Note {
+    pub fn note(&self, node: impl Fn(u32) -> NodeId) -> Note {
         let Statement { kind, client, key, value, other, n } = self.statement;
         let mut args = [0; Note::MAX_ARGS];
         for (arg, (name, _)) in args.iter_mut().zip(kind.args) {
@@ -86,6 +88,6 @@ impl Assessment {
 }
 
 /// Why no consistency model and no isolation level can judge a history, if that is so.
-pub(crate) fn obstacle(history: &History) -> Option<&'static NoteKind> {
+pub fn obstacle(history: &History) -> Option<&'static NoteKind> {
     if history.has_success() { history.is_kafka().then_some(&notes::ONLY_KAFKA) } else { Some(&notes::NO_SUCCESS) }
 }

@@ -129,6 +129,6 @@ pub(super) fn predecessors(entries: &[InSession<'_>]) -> Vec<Option<u32>> {
 /// The numbers below `count`, sorted by a key; equal keys keep their order.
 pub(super) fn sorted_by(count: usize, key: impl Fn(usize) -> u32) -> impl Iterator<Item = usize> {
     let mut packed: Vec<u64> = (0..count).map(|at| u64::from(key(at)) << 32 | at as u64).collect();
-    crate::base::sorted::sort(&mut packed);
+    netsplit_base::sorted::sort(&mut packed);
     packed.into_iter().map(|pair| pair as u32 as usize)
 }

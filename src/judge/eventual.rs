@@ -11,17 +11,18 @@ use rustc_hash::FxHashMap;
 
 /// The judge's answer for eventual consistency.
 #[derive(Clone, Debug)]
-pub(crate) struct Convergence {
+#[doc(hidden)]
+pub struct Convergence {
     /// [`Reason::NotReadOrWrite`] names an operation of a data type that the model does not cover.
-    pub(crate) judgment: Judgment,
+    pub judgment: Judgment,
     /// The number of final reads.
-    pub(crate) reads: usize,
+    pub reads: usize,
     /// True if the judgment is unknown because the key of its operation has no final read.
-    pub(crate) lacks_read: bool,
+    pub lacks_read: bool,
 }
 
 /// Judges a history. `marked` lists its final reads in rising order; if it is empty, each client's last call on a key counts.
-pub(crate) fn converges(history: &History, marked: &[u32], budget: Budget) -> Convergence {
+pub fn converges(history: &History, marked: &[u32], budget: Budget) -> Convergence {
     let History { operations, initial } = history;
     let unknown = |reason, lacks_read| Convergence { judgment: Judgment::Unknown(reason), reads: 0, lacks_read };
     if let Some(index) = operations.iter().position(|operation| !is_covered(&operation.call)) {

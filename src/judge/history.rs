@@ -1,6 +1,6 @@
 //! A history: the clients' operations, their results, and their order.
 
-use crate::base::{Encode, Encoder};
+use netsplit_base::{Encode, Encoder};
 use std::sync::Arc;
 
 /// A stored value: nil, a number, a character or a text. The judge only compares values, and adds those of a counter.
@@ -45,7 +45,6 @@ impl Value {
 ///
 /// A register holds a list: nil is the empty list, and a single value is a list of one.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub enum Call {
     /// Reads a register and gets this value.
     Read(Value),
@@ -113,7 +112,8 @@ pub struct Batch {
 
 impl Batch {
     /// A successful poll whose answer the history lacks. It may have returned any message.
-    pub(crate) const UNRECORDED: Batch = Batch { from: Some(i64::MIN), messages: Vec::new(), is_final: false };
+    #[doc(hidden)]
+    pub const UNRECORDED: Batch = Batch { from: Some(i64::MIN), messages: Vec::new(), is_final: false };
 }
 
 /// The kind of object behind a key. It follows from the calls.
@@ -169,16 +169,19 @@ impl Call {
         }
     }
 
-    pub(crate) fn is_transaction(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_transaction(&self) -> bool {
         matches!(self, Call::Transaction(_))
     }
 
-    pub(crate) fn is_kafka(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_kafka(&self) -> bool {
         matches!(self, Call::Send { .. } | Call::Poll(_))
     }
 
     /// The list that a read of a register returned.
-    pub(crate) fn list_read(&self) -> Option<&[Value]> {
+    #[doc(hidden)]
+    pub fn list_read(&self) -> Option<&[Value]> {
         match self {
             Call::Read(value) => Some(value.as_list()),
             Call::ReadList(list) => Some(list),
@@ -187,7 +190,8 @@ impl Call {
     }
 
     /// The values that an update of a register stores if it takes effect.
-    pub(crate) fn list_stored(&self) -> Option<&[Value]> {
+    #[doc(hidden)]
+    pub fn list_stored(&self) -> Option<&[Value]> {
         match self {
             Call::Write(value) | Call::Cas { new: value, .. } => Some(value.as_list()),
             Call::WriteList(list) | Call::Append(list) => Some(list),
@@ -229,7 +233,8 @@ impl Operation {
     pub const OPEN: u32 = u32::MAX;
 
     /// The steps of a transaction with their keys. Any other operation is its own only step.
-    pub(crate) fn steps(&self) -> impl Iterator<Item = (u32, &Call)> + Clone {
+    #[doc(hidden)]
+    pub fn steps(&self) -> impl Iterator<Item = (u32, &Call)> + Clone {
         let (steps, single) = match &self.call {
             Call::Transaction(steps) => (&steps[..], None),
             call => (&[][..], Some((self.key, call))),
@@ -301,7 +306,8 @@ impl History {
     }
 
     /// Whether the first step is a send or a poll.
-    pub(crate) fn is_kafka(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_kafka(&self) -> bool {
         self.operations.iter().flat_map(Operation::steps).next().is_some_and(|(_, call)| call.is_kafka())
     }
 }

@@ -4,13 +4,13 @@
 
 use super::assessment::{Anomaly, Assessment, Statement};
 use super::{Batch, Call, History, Operation, Outcome, Value, entry, notes};
-use crate::base::{NoteKind, sorted};
+use netsplit_base::{NoteKind, sorted};
 use rustc_hash::{FxHashMap, FxHashSet};
 
 const MODEL: &str = "kafka";
 
 /// Judges a history of sends and polls, which must be in the order of their calls.
-pub(crate) fn kafka(history: &History) -> Assessment {
+pub fn kafka(history: &History) -> Assessment {
     let steps = (0..)
         .zip(&history.operations)
         .flat_map(|(index, operation)| operation.steps().map(move |(key, call)| Step { index, operation, key, call }));

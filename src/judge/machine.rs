@@ -200,7 +200,7 @@ impl<'a> Machine<'a> {
     fn set_of(&mut self, elements: &[Value]) -> Array {
         let (old, mut array) = std::mem::take(&mut self.last_set);
         let mut new: Vec<u64> = elements.iter().map(|element| self.see(&[*element]).into()).collect();
-        crate::base::sorted::sort(&mut new);
+        netsplit_base::sorted::sort(&mut new);
         for (these, others, has) in [(&old, &new, 0), (&new, &old, 1)] {
             for element in these.iter().filter(|element| others.binary_search(element).is_err()) {
                 array = self.arrays.set(array, *element as u32, has);

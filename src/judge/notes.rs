@@ -1,6 +1,6 @@
 //! The reasons that an assessment gives.
 
-crate::base::note_kinds! {
+netsplit_base::note_kinds! {
     /// No operation succeeded.
     NO_SUCCESS = "judge.no-success", [];
     /// The history is strictly serializable.

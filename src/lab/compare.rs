@@ -1,11 +1,11 @@
 //! Compares the current branch with another one, which a second cursor keeps at the same time.
 
 use super::playback::{Playback, SLICE, Spent, TickRow};
-use crate::base::Level;
-use crate::sim::plan::{Action, Intervention};
-use crate::timeline::{Acted, BranchId, BranchName, Error, Graft, Progress, Stop};
-use crate::view::rows::{About, EventRow};
-use crate::words;
+use netsplit_base::Level;
+use netsplit_sim::plan::{Action, Intervention};
+use netsplit_timeline::{Acted, BranchId, BranchName, Error, Graft, Progress, Stop};
+use netsplit_view::rows::{About, EventRow};
+use netsplit_words as words;
 use serde::Serialize;
 
 /// The maximum number of slices that the compared branch plays to catch up before a user action: 4,096 events, about 10 ms on a
@@ -16,7 +16,7 @@ const SENTENCE_MAX: usize = 110;
 
 /// The compared branch at its own cursor.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Compared"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Compared"))]
 pub struct ComparedRow {
     /// The branch's id.
     pub branch: u32,
@@ -34,7 +34,7 @@ pub struct ComparedRow {
 
 /// The point at which two branches first differ.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Divergence"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Divergence"))]
 pub struct DivergenceRow {
     /// Number of events that they share.
     pub position: u64,

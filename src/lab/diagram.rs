@@ -1,19 +1,19 @@
 //! The space-time diagram of a playback, kept up to date as the run advances.
 
-use crate::base::{EventId, NodeId};
-use crate::drawing::layout::ViewOptions;
-use crate::drawing::scene::Scene;
-use crate::lab::playback::Playback;
-use crate::sim::naming::NodeNames;
-use crate::sim::plan::Cluster;
-use crate::sim::trace::Event;
-use crate::timeline::causal_graph::diff::{Content, Differences, Side};
-use crate::timeline::causal_graph::{CausalGraph, LaneKind, RunGraph};
-use crate::timeline::{BranchId, Replay, Session};
-use crate::view::cluster::Chip;
-use crate::view::rows::RowContext;
-use crate::view::space_time::{Compared, Diagram, DiagramOptions, Now, Texts, role_of};
-use crate::words;
+use crate::playback::Playback;
+use netsplit_base::{EventId, NodeId};
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::Scene;
+use netsplit_sim::naming::NodeNames;
+use netsplit_sim::plan::Cluster;
+use netsplit_sim::trace::Event;
+use netsplit_timeline::causal_graph::diff::{Content, Differences, Side};
+use netsplit_timeline::causal_graph::{CausalGraph, LaneKind, RunGraph};
+use netsplit_timeline::{BranchId, Replay, Session};
+use netsplit_view::cluster::Chip;
+use netsplit_view::rows::RowContext;
+use netsplit_view::space_time::{Compared, Diagram, DiagramOptions, Now, Texts, role_of};
+use netsplit_words as words;
 
 /// A session's causal graph and its diagram.
 #[derive(Clone, Debug)]
@@ -86,7 +86,7 @@ impl LiveDiagram {
     }
 
     /// Forgets all but the first events, because the branch's id now stands for another run.
-    pub(in crate::lab) fn rewind(&mut self, events: u64) {
+    pub(crate) fn rewind(&mut self, events: u64) {
         let events = events.min(u64::from(u32::MAX)) as u32;
         self.run.truncate(events);
         self.diagram.sought.truncate(events);
@@ -173,7 +173,8 @@ impl Playback {
     }
 
     /// Reads the run into the diagram up to this event, or to its end.
-    pub(crate) fn read_space_time_through(&mut self, event: u32) {
+    #[doc(hidden)]
+    pub fn read_space_time_through(&mut self, event: u32) {
         let mut read_before = None;
         loop {
             let Read { read, .. } = self.space_time_follow(1_024);
@@ -219,7 +220,8 @@ impl Playback {
     }
 
     /// A diagram, built from scratch, of all played events that are still in memory.
-    pub(crate) fn space_time_scene(&self, options: &DiagramOptions) -> Scene {
+    #[doc(hidden)]
+    pub fn space_time_scene(&self, options: &DiagramOptions) -> Scene {
         let mut live = LiveDiagram::new(self.row_context());
         live.run.read(&self.session, self.session.cursor().branch, u32::MAX);
         let texts = RunTexts(self);

@@ -1,23 +1,23 @@
 //! Turns the failures from searching and shrinking into rows and branches.
 
 use super::playback::{Playback, Spent};
-use crate::search::{Failure, RandomSearch, Shrinker};
-use crate::sim::plan::Intervention;
-use crate::timeline::random_search::Tried;
-use crate::timeline::{BranchName, Error, Graft};
-use crate::words;
+use netsplit_search::{Failure, RandomSearch, Shrinker};
+use netsplit_sim::plan::Intervention;
+use netsplit_timeline::random_search::Tried;
+use netsplit_timeline::{BranchName, Error, Graft};
+use netsplit_words as words;
 use serde::Serialize;
 
 /// The progress of a random search.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Searched"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Searched"))]
 pub struct SearchRow {
     /// The number of finished trials.
     pub runs: u64,
     /// The number of events executed in all trials.
     pub events: u64,
     /// The faults that were injected.
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub tried: Tried,
     /// The violation, once one is found.
     pub found: Option<FailureRow>,
@@ -25,7 +25,7 @@ pub struct SearchRow {
 
 /// A property violation and its place in the session.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Failure"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Failure"))]
 pub struct FailureRow {
     /// The id of the branch with the violation.
     pub branch: u32,
@@ -41,7 +41,7 @@ pub struct FailureRow {
 
 /// The result of shrinking a failure.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Shortest"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Shortest"))]
 pub struct ShortestRow {
     /// The violation in the shrunk run.
     pub failure: FailureRow,

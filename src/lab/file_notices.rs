@@ -1,15 +1,15 @@
 //! The notices about the parts of a scenario that do nothing, each at its line in the file.
 
-use crate::base::sorted;
-use crate::contract::consistency;
-use crate::contract::inspect::Status;
-use crate::scenario::schema::{EACH_CLIENT, Scenario};
-use crate::scenario::{self, Compiled, Diagnostic, Report};
-use crate::sim::plan::{Plan, PlannedAction};
-use crate::toolkit as systems;
-use crate::view::notices::{NoticeRow, notices};
-use crate::view::skipped::{self, Extent};
-use crate::words::Lang;
+use netsplit_base::sorted;
+use netsplit_contract::consistency;
+use netsplit_contract::inspect::Status;
+use netsplit_scenario::schema::{EACH_CLIENT, Scenario};
+use netsplit_scenario::{self as scenario, Compiled, Diagnostic, Report};
+use netsplit_sim::plan::{Plan, PlannedAction};
+use netsplit_toolkit as systems;
+use netsplit_view::notices::{NoticeRow, notices};
+use netsplit_view::skipped::{self, Extent};
+use netsplit_words::Lang;
 use std::collections::BTreeSet;
 
 /// Where a scenario is written.

@@ -1,9 +1,9 @@
 //! Groups of user actions that are undone together.
 
-use crate::sim::plan::{Intervention, Plan};
-use crate::sim::repartition::repartitions;
-use crate::timeline::BranchId;
 use litemap::LiteMap;
+use netsplit_sim::plan::{Intervention, Plan};
+use netsplit_sim::repartition::repartitions;
+use netsplit_timeline::BranchId;
 
 /// The groups of intervention numbers on each branch. A number identifies an intervention only within its branch.
 #[derive(Clone, Debug)]

@@ -3,16 +3,16 @@
 use super::playback::Playback;
 use super::request_results::field_name;
 pub use super::request_results::{result, traffic};
-use crate::base::NodeId;
-use crate::contract::inspect::{FieldValue, NodeStatus};
-use crate::contract::run::Run;
-use crate::contract::stored::Item;
-use crate::scenario::Compiled;
-use crate::sim::history::PENDING;
-use crate::timeline::Session;
-use crate::toolkit as systems;
-use crate::view::rows::{RowContext, lesson_text, plain_prose};
-use crate::words::{self, Lang, Names};
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::{FieldValue, NodeStatus};
+use netsplit_contract::run::Run;
+use netsplit_contract::stored::Item;
+use netsplit_scenario::Compiled;
+use netsplit_sim::history::PENDING;
+use netsplit_timeline::Session;
+use netsplit_toolkit as systems;
+use netsplit_view::rows::{RowContext, lesson_text, plain_prose};
+use netsplit_words::{self as words, Lang, Names};
 
 /// The names of the fields that hold clocks.
 const CLOCKS: [&str; 7] = ["lamport", "vector", "hybrid", "tree", "delivered-of", "versions", "interval"];

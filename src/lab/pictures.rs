@@ -2,17 +2,17 @@
 
 use super::cards::illustration;
 use super::playback::Playback;
-use crate::contract::validate::OpenError;
-use crate::drawing::layout::ViewOptions;
-use crate::drawing::scene::Scene;
-use crate::drawing::thumbnail::thumbnail;
-use crate::scenario::Compiled;
-use crate::scenario::verify::{ends_us, with_steps};
-use crate::sim::plan::Plan;
-use crate::timeline::Session;
-use crate::toolkit as systems;
-use crate::view::rows::ScenarioText;
-use crate::words::Lang;
+use netsplit_contract::validate::OpenError;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::Scene;
+use netsplit_drawing::thumbnail::thumbnail;
+use netsplit_scenario::Compiled;
+use netsplit_scenario::verify::{ends_us, with_steps};
+use netsplit_sim::plan::Plan;
+use netsplit_timeline::Session;
+use netsplit_toolkit as systems;
+use netsplit_view::rows::ScenarioText;
+use netsplit_words::Lang;
 
 /// Width and height of a card's picture, logical pixels.
 pub const CARD: (u32, u32) = (288, 180);
@@ -34,7 +34,7 @@ pub enum Kind {
 }
 
 /// The illustration on a scenario's card, which needs no run. `None` if it is malformed. The size is in logical pixels.
-pub(crate) fn teaser(Compiled { lesson, .. }: &Compiled, lang: Lang, (width, height): (u32, u32)) -> Option<Scene> {
+pub fn teaser(Compiled { lesson, .. }: &Compiled, lang: Lang, (width, height): (u32, u32)) -> Option<Scene> {
     illustration(&lesson.id, ScenarioText::new(lang, lesson).question, (f64::from(width), f64::from(height)))
 }
 

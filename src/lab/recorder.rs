@@ -1,11 +1,11 @@
 //! Exports the lab's own run as a trace, so that the tools for imported traces can read it.
 
 use super::playback::{Playback, SLICE};
-use crate::base::ids::PlaceKind;
-use crate::base::{EventId, NodeId};
-use crate::import::traces::Trace;
-use crate::import::traces::trace::{Build, Draft, Entry, Texts};
-use crate::words;
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::{EventId, NodeId};
+use netsplit_import::traces::Trace;
+use netsplit_import::traces::trace::{Build, Draft, Entry, Texts};
+use netsplit_words as words;
 use std::sync::Arc;
 
 /// Exports a run as a trace, in slices. Each node event gets its sentence, its time, and its two causal edges: the previous event

@@ -1,9 +1,9 @@
 //! The results of the clients' requests, as the command line and the slides tell them.
 
-use crate::base::NodeId;
-use crate::contract::inspect::{FieldValue, OperationView};
-use crate::contract::run::Run;
-use crate::words::{self, Lang};
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::{FieldValue, OperationView};
+use netsplit_contract::run::Run;
+use netsplit_words::{self as words, Lang};
 
 /// The result of an operation, unless it is a command.
 pub fn result(lang: Lang, run: &dyn Run, operation: &OperationView) -> Option<String> {

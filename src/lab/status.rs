@@ -1,15 +1,15 @@
 //! The status card and the outages of any run, for the command line. Unlike a playground's time bar, they need no timeline.
 
 use super::playback::ServiceRow;
-use crate::base::{Note, RunSide};
-use crate::contract::inspect::NodeStatus;
-use crate::contract::pair::part;
-use crate::contract::run::Run;
-use crate::sim::trace::{Event, EventKind, Sink};
-use crate::timeline::outages::{ServiceLog, lasting};
-use crate::toolkit as systems;
-use crate::toolkit::service::ServiceState;
-use crate::words::{self, Lang, Names};
+use netsplit_base::{Note, RunSide};
+use netsplit_contract::inspect::NodeStatus;
+use netsplit_contract::pair::part;
+use netsplit_contract::run::Run;
+use netsplit_sim::trace::{Event, EventKind, Sink};
+use netsplit_timeline::outages::{ServiceLog, lasting};
+use netsplit_toolkit as systems;
+use netsplit_toolkit::service::ServiceState;
+use netsplit_words::{self as words, Lang, Names};
 use serde::Serialize;
 
 /// Judging a service looks at every node. So a cluster with more nodes than these is judged once per as many events as it has nodes.

@@ -2,12 +2,12 @@
 
 use super::file_notices::Origin;
 use super::verified_runs::VerifiedRuns;
-use crate::contract::program::is_recording;
-use crate::contract::validate::OpenError;
-use crate::scenario::exercise::early_ends;
-use crate::scenario::{Compiled, Diagnostic, Expectation, Report, file, toml, verify};
-use crate::sim::plan::Plan;
-use crate::toolkit::runs_programs;
+use netsplit_contract::program::is_recording;
+use netsplit_contract::validate::OpenError;
+use netsplit_scenario::exercise::early_ends;
+use netsplit_scenario::{Compiled, Diagnostic, Expectation, Report, file, toml, verify};
+use netsplit_sim::plan::Plan;
+use netsplit_toolkit::runs_programs;
 use serde::{Deserialize, Serialize};
 
 /// What a verification may do.
@@ -22,7 +22,7 @@ pub struct VerifyOptions {
 
 /// The result of verifying a scenario file.
 #[derive(Clone, Debug, Default, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Verification {
     /// True if the file has no errors and no failures.
@@ -30,7 +30,7 @@ pub struct Verification {
     /// The number of checks, with those of a twin and a fix.
     pub checks: usize,
     /// Why only the form was checked: `code` for an exercise or code that may not run, `length` beyond `max_events`.
-    #[cfg_attr(test, ts(type = "'code' | 'length' | null"))]
+    #[cfg_attr(feature = "ts", ts(type = "'code' | 'length' | null"))]
     pub skipped: Option<&'static str>,
     /// The errors that keep the file from being played.
     pub errors: Vec<Diagnostic>,

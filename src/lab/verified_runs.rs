@@ -1,15 +1,15 @@
 //! Verifies a scenario with its twin and its fix, for the command line, the page and the npm package.
 
 use super::file_notices::{Origin, harmless_rules};
-use crate::contract::pair::systems_of;
-use crate::contract::run::Run;
-use crate::contract::validate::OpenError;
-use crate::scenario::predicate::{AsWritten, parse_for_test, parse_in, with_units};
-use crate::scenario::schema::{Expect, Scenario};
-use crate::scenario::verify::{Doubts, verify_twin_with, verify_with};
-use crate::scenario::{Compiled, Report};
-use crate::toolkit as systems;
-use crate::view::notices::NoticeRow;
+use netsplit_contract::pair::systems_of;
+use netsplit_contract::run::Run;
+use netsplit_contract::validate::OpenError;
+use netsplit_scenario::predicate::{AsWritten, parse_for_test, parse_in, with_units};
+use netsplit_scenario::schema::{Expect, Scenario};
+use netsplit_scenario::verify::{Doubts, verify_twin_with, verify_with};
+use netsplit_scenario::{Compiled, Report};
+use netsplit_toolkit as systems;
+use netsplit_view::notices::NoticeRow;
 
 /// The reports on the runs of one scenario.
 pub struct VerifiedRuns {

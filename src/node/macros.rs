@@ -1,13 +1,13 @@
 //! Macros that declare a system's message kinds and timers. Both are numbered by their position, and run fingerprints contain
 //! the numbers, so add new ones at the end.
 
-/// Declares `KINDS` and `kind` inside an implementation of [`Message`](crate::node::Message). Each row is a kind: a pattern for
-/// its messages, then its name, [`Class`](crate::node::Class) and [`Shape`](crate::node::Shape). The first matching row
+/// Declares `KINDS` and `kind` inside an implementation of [`Message`](crate::Message). Each row is a kind: a pattern for
+/// its messages, then its name, [`Class`](crate::Class) and [`Shape`](crate::Shape). The first matching row
 /// counts, and a message that no row matches is a compile error.
 ///
 /// ```
-/// use netsplit::base::encode_fields;
-/// use netsplit::node::{Message, messages};
+/// use netsplit_base::encode_fields;
+/// use netsplit_node::{Message, messages};
 ///
 /// #[derive(Clone, Debug)]
 /// enum Log { Append(Vec<u64>), Ack }
@@ -27,36 +27,39 @@
 #[macro_export]
 macro_rules! messages {
     ($($pattern:pat $(if $guard:expr)? => $name:ident, $class:ident, $shape:ident;)+) => {
-        const KINDS: &'static [$crate::node::MessageKind] = &[$(
-            $crate::node::MessageKind {
-                name: stringify!($name), class: $crate::node::Class::$class, shape: $crate::node::Shape::$shape,
+        const KINDS: &'static [$crate::MessageKind] = &[$(
+            $crate::MessageKind {
+                name: stringify!($name), class: $crate::Class::$class, shape: $crate::Shape::$shape,
             },
         )+];
 
         fn kind(&self) -> u8 {
             #[repr(u8)]
+        #[doc(hidden)]
             enum Row { $($name),+ }
             match self { $($pattern $(if $guard)? => Row::$name as u8),+ }
         }
     };
 }
-pub use messages;
 
 /// Declares an enum of the message kinds that a system's checks and views ask for. Events and flights store a kind as its number
 /// in `KINDS`. Each variant gets that number at compile time, so a name that `KINDS` lacks is a compile error.
+#[doc(hidden)]
+#[macro_export]
 macro_rules! kind_enum {
     ($(#[$doc:meta])* enum $type:ident of $message:ty { $($name:ident),+ $(,)? }) => {
         $(#[$doc])*
         #[derive(Clone, Copy, PartialEq)]
         #[repr(u8)]
-        pub(crate) enum $type {
-            $($name = $crate::node::kind_number(<$message as $crate::node::Message>::KINDS, stringify!($name))),+
+        #[doc(hidden)]
+        pub enum $type {
+            $($name = $crate::kind_number(<$message as $crate::Message>::KINDS, stringify!($name))),+
         }
 
         impl $type {
             /// The kind with this number, if the enum lists it.
             #[allow(dead_code)] // A system may only need `Event::delivers`.
-            pub(crate) fn of(number: u8) -> Option<Self> {
+            pub fn of(number: u8) -> Option<Self> {
                 match number {
                     $(_ if number == Self::$name as u8 => Some(Self::$name),)+
                     _ => None,
@@ -71,10 +74,9 @@ macro_rules! kind_enum {
         }
     };
 }
-pub(crate) use kind_enum;
 
 /// The position of the kind called `name`. It runs at compile time, where iterators and `==` on strings are not available.
-pub(crate) const fn kind_number(kinds: &[super::MessageKind], name: &str) -> u8 {
+pub const fn kind_number(kinds: &[super::MessageKind], name: &str) -> u8 {
     let mut number = 0;
     while number < kinds.len() {
         if is_same(kinds[number].name.as_bytes(), name.as_bytes()) {
@@ -93,10 +95,10 @@ const fn is_same(left: &[u8], right: &[u8]) -> bool {
     }
 }
 
-/// Declares an enum of timers, each with the name that the lab shows, and implements [`TimerName`](crate::node::TimerName).
+/// Declares an enum of timers, each with the name that the lab shows, and implements [`TimerName`](crate::TimerName).
 ///
 /// ```
-/// use netsplit::node::{TimerName, timers};
+/// use netsplit_node::{TimerName, timers};
 ///
 /// timers! {
 ///     /// The timers of a server.
@@ -117,9 +119,10 @@ macro_rules! timers {
         $(#[$attribute])*
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         #[repr(u8)]
+        #[doc(hidden)]
         $visibility enum $type { $($(#[$doc])* $timer),+ }
 
-        impl $crate::node::TimerName for $type {
+        impl $crate::TimerName for $type {
             const NAMES: &'static [&'static str] = &[$($name),+];
 
             fn index(self) -> u8 {
@@ -132,4 +135,3 @@ macro_rules! timers {
         }
     };
 }
-pub use timers;

@@ -27,8 +27,8 @@ macro_rules! mutants {
         pub enum Mutant { $(#[doc = $instead] $mutant),* }
 
         /// All mutants, in the order of [`Mutant`].
-        pub static MUTANTS: &[$crate::node::mutants::MutantInfo<Mutant>] = &[$(
-            $crate::node::mutants::MutantInfo {
+        pub static MUTANTS: &[$crate::mutants::MutantInfo<Mutant>] = &[$(
+            $crate::mutants::MutantInfo {
                 mutant: Mutant::$mutant, id: $id, rule: $rule, falls: $property, instead: $instead,
             },
         )*];
@@ -36,7 +36,7 @@ macro_rules! mutants {
 
         impl Mutant {
             /// The mutant's row in [`MUTANTS`].
-            pub fn info(self) -> &'static $crate::node::mutants::MutantInfo<Mutant> {
+            pub fn info(self) -> &'static $crate::mutants::MutantInfo<Mutant> {
                 &MUTANTS[self as usize]
             }
 

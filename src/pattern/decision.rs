@@ -29,7 +29,6 @@ pub struct Decision {
 
 /// Why a field matches or fails. Values and tests are JSON texts, cut off after 60 characters.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Reason {
     /// A test accepts a value.
     Accepted {

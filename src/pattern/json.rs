@@ -2,7 +2,7 @@
 
 use super::number::Numeric;
 use super::{Refusal, read};
-use crate::base::json_reader::quote;
+use netsplit_base::json_reader::quote;
 use std::borrow::Cow;
 use std::fmt::{self, Write};
 

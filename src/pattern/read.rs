@@ -2,7 +2,7 @@
 
 use super::number::Numeric;
 use super::{BYTES_MAX, Cause, DEPTH_MAX, Json, Place, Refusal, typos};
-use crate::base::json_reader::{Json as Tokens, Unexpected};
+use netsplit_base::json_reader::{Json as Tokens, Unexpected};
 use std::borrow::Cow;
 
 /// Reads a text whose top level must be an object.

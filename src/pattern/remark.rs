@@ -2,7 +2,8 @@
 
 /// A key of the catalog, without its prefix `pattern.`, and the values of its placeholders.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Remark {
+#[doc(hidden)]
+pub struct Remark {
     pub(crate) key: &'static str,
     pub(crate) args: Vec<(&'static str, String)>,
 }

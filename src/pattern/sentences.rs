@@ -1,8 +1,8 @@
 //! Sentences for the refusals and decisions of event patterns. The English texts are in `pattern::texts`.
 
-use crate::pattern::{Decision, Pattern, Place, Reason, Refusal, Remark};
-use crate::words::render::{Arg, fill};
-use crate::words::{Lang, word};
+use crate::{Decision, Pattern, Place, Reason, Refusal, Remark};
+use netsplit_words::render::{Arg, fill};
+use netsplit_words::{Lang, word};
 
 /// A refusal with its place: `Field detail.total: An array must not be empty.`
 pub fn pattern_refusal(lang: Lang, refusal: &Refusal) -> String {
@@ -33,7 +33,7 @@ pub fn pattern_decision(lang: Lang, decision: &Decision) -> String {
 }
 
 /// Says which field decided and why, and names the likely cause of a miss.
-pub(crate) fn pattern_reason(lang: Lang, decision: &Decision) -> String {
+pub fn pattern_reason(lang: Lang, decision: &Decision) -> String {
     let say = |key: &str, args: &[(&str, Arg)]| fill(word(lang, key), args);
     let field = ("field", Arg::from(decision.field.as_str()));
     let reason = match &decision.reason {
@@ -59,12 +59,12 @@ pub(crate) fn pattern_reason(lang: Lang, decision: &Decision) -> String {
 }
 
 /// Names the tests that have no effect, and the wildcards that AWS would refuse together.
-pub(crate) fn pattern_notices(lang: Lang, pattern: &Pattern) -> Vec<String> {
+pub fn pattern_notices(lang: Lang, pattern: &Pattern) -> Vec<String> {
     pattern.notices().iter().map(|notice| pattern_remark(lang, notice)).collect()
 }
 
 /// The sentences of a hint, a notice or a caveat.
-pub(crate) fn pattern_remark(lang: Lang, remark: &Remark) -> String {
+pub fn pattern_remark(lang: Lang, remark: &Remark) -> String {
     let args: Vec<_> = remark.args.iter().map(|(name, value)| (*name, Arg::from(value.as_str()))).collect();
     fill(word(lang, &format!("pattern.{}", remark.key)), &args)
 }

@@ -4,7 +4,7 @@ use super::Json;
 use super::cidr::Block;
 use super::number::{Number, Numeric};
 use super::strings::StringTest;
-use crate::base::sorted;
+use netsplit_base::sorted;
 use std::cmp::Ordering;
 
 #[derive(Clone, Debug)]

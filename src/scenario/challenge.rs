@@ -10,45 +10,51 @@ use super::lesson::{Lesson, LessonStep};
 use super::measure::Reading;
 use super::schema::GoalPart;
 use super::switch::Switch;
-use crate::base::sorted;
-use crate::contract::validate::OpenError;
-use crate::sim::plan::{KEPT_BEHAVIOUR, Plan, Setting};
-use crate::sim::repartition::repartitions;
-use crate::timeline::Session;
-use crate::timeline::steps::End;
-use crate::toolkit as systems;
+use netsplit_base::sorted;
+use netsplit_contract::validate::OpenError;
+use netsplit_sim::plan::{KEPT_BEHAVIOUR, Plan, Setting};
+use netsplit_sim::repartition::repartitions;
+use netsplit_timeline::Session;
+use netsplit_timeline::steps::End;
+use netsplit_toolkit as systems;
 use serde::{Deserialize, Serialize};
 
 /// The rules, hints and solution of a challenge.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Challenge {
     /// The allowed actions, by their names in scenario files.
-    pub(crate) may: Vec<String>,
+    #[doc(hidden)]
+    pub may: Vec<String>,
     /// The actions that are allowed a single time.
-    pub(crate) once: Vec<String>,
-    pub(crate) actions_max: Option<u32>,
+    #[doc(hidden)]
+    pub once: Vec<String>,
+    #[doc(hidden)]
+    pub actions_max: Option<u32>,
     /// The greatest number of switches that may leave the plan's position.
-    pub(crate) changes_max: Option<u32>,
-    pub(crate) hints: Vec<String>,
+    #[doc(hidden)]
+    pub changes_max: Option<u32>,
+    #[doc(hidden)]
+    pub hints: Vec<String>,
     pub(super) solution: Option<Solution>,
     #[serde(default)]
-    pub(crate) parts: Vec<Part>,
+    #[doc(hidden)]
+    pub parts: Vec<Part>,
 }
 
 /// A part of the goal. Parts explain a result, and only the goal decides it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Part {
-    pub(crate) written: GoalPart,
+pub struct Part {
+    pub written: GoalPart,
     /// For each reason, the index of an option for each switch; `None` or missing for any.
     pub(super) positions: Vec<Vec<Option<usize>>>,
 }
 
 /// How a part of the goal stands in a decided attempt.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct PartMark {
-    pub(crate) met: bool,
+pub struct PartMark {
+    pub met: bool,
     /// The index of the first reason that applies.
-    pub(crate) reason: Option<usize>,
+    pub reason: Option<usize>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -60,19 +66,19 @@ pub(super) struct Solution {
 
 /// A run of a challenge, as of the cursor. What happens after the goal or the time limit does not count.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Attempt {
-    pub(crate) actions: u32,
+pub struct Attempt {
+    pub actions: u32,
     /// The number of switches that are not in the plan's position.
-    pub(crate) changes: u32,
-    pub(crate) status: AttemptStatus,
+    pub changes: u32,
+    pub status: AttemptStatus,
     /// The actions that are allowed a single time and are still unused.
-    pub(crate) unused: Vec<String>,
+    pub unused: Vec<String>,
     /// See [`Challenge::cut_heals`].
-    pub(crate) cut_heals: bool,
+    pub cut_heals: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum AttemptStatus {
+pub enum AttemptStatus {
     Open,
     Solved {
         at_us: u64,
@@ -95,7 +101,7 @@ pub(crate) enum AttemptStatus {
 
 /// The last plan that was replayed in a challenge's version, and whether it solved it. The page asks for the result in every frame.
 #[derive(Debug, Default)]
-pub(crate) struct LastReplay(Option<(Plan, bool)>);
+pub struct LastReplay(Option<(Plan, bool)>);
 
 impl Challenge {
     /// Whether `cut` includes the heal that makes way for it. That holds if a heal can end nothing but the reader's own partitions.
@@ -117,7 +123,8 @@ impl Compiled {
     }
 
     /// Judges a session that has this scenario's [steps](Compiled::steps_of). `None` if the scenario is not a challenge.
-    pub(crate) fn attempt(&self, session: &mut Session, last_replay: &mut LastReplay) -> Option<Attempt> {
+    #[doc(hidden)]
+    pub fn attempt(&self, session: &mut Session, last_replay: &mut LastReplay) -> Option<Attempt> {
         self.lesson.challenge.as_ref()?;
         let end = session.step_ends().pop().flatten();
         let taken = session.interventions_before(end.map(|end| end.point));
@@ -125,14 +132,16 @@ impl Compiled {
     }
 
     /// How the attempt on the session's branch ended, wherever the cursor is; `None` if it has not been played that far.
-    pub(crate) fn decided_attempt(&self, session: &mut Session, last_replay: &mut LastReplay) -> Option<Attempt> {
+    #[doc(hidden)]
+    pub fn decided_attempt(&self, session: &mut Session, last_replay: &mut LastReplay) -> Option<Attempt> {
         let end = session.findings().end(session.step_count())?;
         let taken = session.player_at(end.point)?.next_intervention();
         self.attempt_until(session.plan(), Some(end), taken, last_replay)
     }
 
     /// Judges each part of the goal in a run of `plan`.
-    pub(crate) fn part_marks(&self, plan: &Plan, reading: &Reading<'_>) -> Vec<PartMark> {
+    #[doc(hidden)]
+    pub fn part_marks(&self, plan: &Plan, reading: &Reading<'_>) -> Vec<PartMark> {
         let is_chosen = |(option, switch): (&Option<usize>, &Switch)| option.is_none() || *option == switch.chosen(plan);
         let mark = |Part { written, positions }: &Part| PartMark {
             met: reading.holds(&written.condition),

@@ -2,21 +2,21 @@
 
 use super::compile::Compiled;
 use super::lesson::{Lesson, LessonStep};
-use crate::base::time::SECOND;
-use crate::base::{NodeId, RunSide};
-use crate::contract::corrections::Correction;
-use crate::contract::inspect::SettingInfo;
-use crate::sim::plan::{Plan, Setting};
-use crate::sim::resize::resized;
-use crate::timeline::predicate::Predicate;
-use crate::timeline::steps::Steps;
-use crate::toolkit as systems;
-use crate::toolkit::corrections::{as_of, since};
-use crate::toolkit::size::servers_for;
+use netsplit_base::time::SECOND;
+use netsplit_base::{NodeId, RunSide};
+use netsplit_contract::corrections::Correction;
+use netsplit_contract::inspect::SettingInfo;
+use netsplit_sim::plan::{Plan, Setting};
+use netsplit_sim::resize::resized;
+use netsplit_timeline::predicate::Predicate;
+use netsplit_timeline::steps::Steps;
+use netsplit_toolkit as systems;
+use netsplit_toolkit::corrections::{as_of, since};
+use netsplit_toolkit::size::servers_for;
 
 /// One difference from the scenario, with the run's value.
 #[derive(Clone, Debug)]
-pub(crate) enum Change {
+pub enum Change {
     Servers(u16),
     Clients(u16),
     Design,
@@ -38,7 +38,7 @@ pub(crate) enum Change {
 
 /// The part of a plan that a setting applies to.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum Owner {
+pub enum Owner {
     Run(RunSide),
     Node(NodeId),
     Link(NodeId, NodeId),
@@ -57,14 +57,14 @@ impl Owner {
 }
 
 impl Change {
-    pub(crate) fn is_rule(&self) -> bool {
+    pub fn is_rule(&self) -> bool {
         matches!(self, Change::Rule { .. })
     }
 }
 
 /// The user's changes to a scenario's `original` plan: design, cluster, load, systems, settings and rules. Settings and rules
 /// that only preserve the behavior of a run from an older version are left out, because the user did not choose them.
-pub(crate) fn changes(original: &Plan, plan: &Plan) -> Vec<Change> {
+pub fn changes(original: &Plan, plan: &Plan) -> Vec<Change> {
     let mut changes = Vec::new();
     if plan.design != original.design {
         changes.push(Change::Design);
@@ -214,7 +214,8 @@ impl Compiled {
 
     /// The lesson's steps for a run of `plan`, with a time limit where one is needed. Only the scenario's own plan is known to
     /// reach every step. Any other could wait forever, so its waits are limited to the scenario's duration. So are a challenge's.
-    pub(crate) fn steps_of(&self, plan: &Plan) -> Steps {
+    #[doc(hidden)]
+    pub fn steps_of(&self, plan: &Plan) -> Steps {
         let is_own = Plan { interventions: self.plan.interventions.clone(), ..plan.clone() } == self.plan;
         let has_limit = !is_own || self.lesson.challenge.is_some();
         let duration_us = self.lesson.end_us.saturating_sub(self.lesson.start_us);

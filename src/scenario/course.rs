@@ -2,10 +2,10 @@
 
 use super::library;
 use super::schema::Scenario;
-use crate::toolkit::{DUPLICATES, TEACHING_ORDER, entries, entry};
+use netsplit_toolkit::{DUPLICATES, TEACHING_ORDER, entries, entry};
 
 /// The ids of all tracks, in teaching order.
-pub(crate) fn tracks() -> Vec<&'static str> {
+pub fn tracks() -> Vec<&'static str> {
     let mut tracks = TEACHING_ORDER.to_vec();
     for entry in entries() {
         if !tracks.contains(&entry.shelf.id) {
@@ -21,28 +21,28 @@ pub(super) fn track_of(scenario: &Scenario) -> &'static str {
 }
 
 /// The ids of a few lessons across the tracks.
-pub(crate) fn tour() -> Vec<&'static str> {
+pub fn tour() -> Vec<&'static str> {
     numbered(|scenario| scenario.start)
 }
 
 /// The ids of a track's lessons.
-pub(crate) fn lessons(track: &str) -> Vec<&'static str> {
+pub fn lessons(track: &str) -> Vec<&'static str> {
     numbered(|scenario| scenario.lesson.filter(|_| track_of(scenario) == track))
 }
 
 /// The id of the walkthrough with which a system's lessons begin.
-pub(crate) fn walkthrough(system: &str) -> Option<&'static str> {
+pub fn walkthrough(system: &str) -> Option<&'static str> {
     let current = walkthroughs().find(|scenario| scenario.system == system && scenario.lesson.is_some())?;
     Some(&current.id)
 }
 
 /// The ids of released walkthroughs whose successor, their `parent`, has another plan.
-pub(crate) fn replaced() -> Vec<&'static str> {
+pub fn replaced() -> Vec<&'static str> {
     walkthroughs().filter(|scenario| scenario.parent.is_some()).map(|scenario| scenario.id.as_str()).collect()
 }
 
 /// The ids of the scenarios that only their addresses lead to.
-pub(crate) fn unlisted() -> Vec<&'static str> {
+pub fn unlisted() -> Vec<&'static str> {
     let mut ids = replaced();
     ids.extend(DUPLICATES);
     ids
@@ -53,7 +53,7 @@ fn walkthroughs() -> impl Iterator<Item = &'static Scenario> {
 }
 
 /// The id of the challenge that ends a track.
-pub(crate) fn challenge(track: &str) -> Option<&'static str> {
+pub fn challenge(track: &str) -> Option<&'static str> {
     let found = library::all().iter().find(|scenario| scenario.challenge.is_some() && track_of(scenario) == track);
     found.map(|scenario| scenario.id.as_str())
 }
@@ -62,6 +62,6 @@ pub(crate) fn challenge(track: &str) -> Option<&'static str> {
 fn numbered(number: impl Fn(&Scenario) -> Option<u32>) -> Vec<&'static str> {
     let mut found: Vec<_> =
         library::all().iter().filter_map(|scenario| Some((number(scenario)?, scenario.id.as_str()))).collect();
-    crate::base::sorted::sort_by(&mut found, Ord::cmp);
+    netsplit_base::sorted::sort_by(&mut found, Ord::cmp);
     found.into_iter().map(|(_, id)| id).collect()
 }

@@ -5,8 +5,8 @@ use super::diagnostic::{Diagnostic, did_you_mean};
 use super::fix;
 use super::schema::Scenario;
 use super::{recorded, refusal, toml};
-use crate::sim::plan::Plan;
-use crate::toolkit as systems;
+use netsplit_sim::plan::Plan;
+use netsplit_toolkit as systems;
 
 /// Values that are judged against another one, and that other value. They are not judged against a placeholder.
 const DEPENDENT: [(&str, &str); 7] = [

@@ -6,11 +6,11 @@ use super::changes::changes;
 use super::compile::Compiled;
 use super::lesson::Lesson;
 use super::schema::{self, FixPlan, Scenario};
-use crate::base::NodeId;
-use crate::contract::program::TestTerms;
-use crate::sim::plan::{Cluster, Plan};
-use crate::sim::resize::resized;
-use crate::timeline::predicate::Predicate;
+use netsplit_base::NodeId;
+use netsplit_contract::program::TestTerms;
+use netsplit_sim::plan::{Cluster, Plan};
+use netsplit_sim::resize::resized;
+use netsplit_timeline::predicate::Predicate;
 use serde::{Deserialize, Serialize};
 
 /// The goal of a fix that ends with its steps.
@@ -30,20 +30,18 @@ pub struct Fix {
 pub(super) fn fixed(scenario: &Scenario) -> Option<Scenario> {
     let fix = scenario.fix.clone()?;
     let or = |own: String, default: &str| if own.is_empty() { default.to_owned() } else { own };
-    let story = schema::Story {
-        happened_if: fix.happened_if,
-        summary: fix.summary,
-        prediction_step: None,
-        prediction_shuffle: None,
-        captions: Vec::new(),
-        subjects: Vec::new(),
-        claims: Vec::new(),
-        views: Vec::new(),
-        walkthrough: false,
-        results: Vec::new(),
-        what_if: what_if_among(scenario, &fix.steps),
-        ..scenario.story.clone().unwrap_or_default()
-    };
+    let mut story = scenario.story.clone().unwrap_or_default();
+    story.happened_if = fix.happened_if;
+    story.summary = fix.summary;
+    story.prediction_step = None;
+    story.prediction_shuffle = None;
+    story.captions = Vec::new();
+    story.subjects = Vec::new();
+    story.claims = Vec::new();
+    story.views = Vec::new();
+    story.walkthrough = false;
+    story.results = Vec::new();
+    story.what_if = what_if_among(scenario, &fix.steps);
     Some(Scenario {
         story: (story != schema::Story::default()).then_some(story),
         about: fix.about,
@@ -64,10 +62,11 @@ pub(super) fn fixed(scenario: &Scenario) -> Option<Scenario> {
 
 /// The lesson's invitation, for the step with the same action among a fix's own steps.
 fn what_if_among(scenario: &Scenario, steps: &[schema::Step]) -> Option<schema::WhatIf> {
-    let what_if = scenario.story.as_ref()?.what_if.clone()?;
+    let mut what_if = scenario.story.as_ref()?.what_if.clone()?;
     let invited = scenario.steps.get((what_if.step as usize).checked_sub(1)?)?;
-    let step = if steps.is_empty() { what_if.step } else { (1..).zip(steps).find(|(_, own)| own.action == invited.action)?.0 };
-    Some(schema::WhatIf { step, ..what_if })
+    what_if.step =
+        if steps.is_empty() { what_if.step } else { (1..).zip(steps).find(|(_, own)| own.action == invited.action)?.0 };
+    Some(what_if)
 }
 
 pub(super) fn changed(mut plan: schema::Plan, fix: FixPlan) -> schema::Plan {

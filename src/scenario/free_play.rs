@@ -4,10 +4,10 @@
 use super::compile::{Compiled, compile};
 use super::library::{self, decoded};
 use super::schema::Scenario;
-use crate::sim::plan::Plan;
-use crate::toolkit::given::Question;
-use crate::toolkit::{info, linked};
-use crate::words::Lang;
+use netsplit_sim::plan::Plan;
+use netsplit_toolkit::given::Question;
+use netsplit_toolkit::{info, linked};
+use netsplit_words::Lang;
 use std::sync::LazyLock;
 
 /// The free plays and playgrounds of all linked systems.
@@ -22,12 +22,12 @@ pub(super) fn is_playground(scenario: &Scenario) -> bool {
 }
 
 /// A system's scenario `SYSTEM/play`.
-pub(crate) fn playground(system: &str) -> Option<Compiled> {
+pub fn playground(system: &str) -> Option<Compiled> {
     library::compiled(&format!("{system}/play"))?.ok()
 }
 
 /// The plan, view and pace of a system's free play, followed by those of the earlier one in its folder `released`.
-pub(crate) fn of_system(system: &str) -> impl Iterator<Item = Compiled> {
+pub fn of_system(system: &str) -> impl Iterator<Item = Compiled> {
     all()
         .iter()
         .filter(move |scenario| scenario.system == system && !is_playground(scenario))
@@ -35,7 +35,7 @@ pub(crate) fn of_system(system: &str) -> impl Iterator<Item = Compiled> {
 }
 
 /// The playground or free play that a plan started from. Free play is recognized by its scripted requests and actions.
-pub(crate) fn of_plan(plan: &Plan) -> Option<Compiled> {
+pub fn of_plan(plan: &Plan) -> Option<Compiled> {
     if plan.is_playground() {
         return given(plan).or_else(|| playground(&plan.system));
     }

@@ -9,15 +9,15 @@ use super::schema;
 pub use super::schema::Level;
 use super::story::Story;
 use super::switch::Switch;
-use crate::base::sorted::sort_few;
-use crate::base::{NodeId, RunSide};
-use crate::contract::inspect::{NodeStatus, NodeView};
-use crate::contract::run::Run;
-use crate::sim::plan::{Action, Plan};
-use crate::sim::trace::NoTrace;
-use crate::timeline::predicate::Predicate;
-use crate::timeline::steps::{Step, Steps, TRIAL_N};
-use crate::toolkit as systems;
+use netsplit_base::sorted::sort_few;
+use netsplit_base::{NodeId, RunSide};
+use netsplit_contract::inspect::{NodeStatus, NodeView};
+use netsplit_contract::run::Run;
+use netsplit_sim::plan::{Action, Plan};
+use netsplit_sim::trace::NoTrace;
+use netsplit_timeline::predicate::Predicate;
+use netsplit_timeline::steps::{Step, Steps, TRIAL_N};
+use netsplit_toolkit as systems;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
@@ -119,7 +119,7 @@ pub struct LessonStep {
 
 /// A prediction that the reader makes before the run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Prediction {
     /// The question that the reader is asked.
     pub question: String,
@@ -187,7 +187,8 @@ impl Lesson {
     }
 
     /// The action of a step with index `n`, in the current state.
-    pub(crate) fn nth_action(&self, step: usize, n: usize, run: &dyn Run) -> Option<Result<Action, Diagnostic>> {
+    #[doc(hidden)]
+    pub fn nth_action(&self, step: usize, n: usize, run: &dyn Run) -> Option<Result<Action, Diagnostic>> {
         let action = self.steps.get(step)?.action.as_ref()?.parts().get(n)?;
         Some(super::written_action::resolve(action, run))
     }
@@ -208,14 +209,16 @@ impl Lesson {
     }
 
     /// The first property whose violation the goal or the last step asks for.
-    pub(crate) fn violates(&self) -> Option<&str> {
+    #[doc(hidden)]
+    pub fn violates(&self) -> Option<&str> {
         let conditions = [&self.goal].into_iter().chain(self.steps.last().map(|step| &step.until));
         conditions.flat_map(|condition| super::verify::violations(condition, true)).map(|name| RunSide::split(name).1).next()
     }
 
     /// The properties whose violation is beside the point of a built-in lesson: the lesson expects it, and it comes from rules
     /// that stay broken in the second run.
-    pub(crate) fn incidental(&self) -> Vec<&'static str> {
+    #[doc(hidden)]
+    pub fn incidental(&self) -> Vec<&'static str> {
         let keeps_rules = |written: &&schema::Scenario| written.fix.as_ref().is_some_and(|fix| fix.plan.mutants.is_none());
         let Some((written, info)) = library::find(&self.id).filter(keeps_rules).zip(systems::info(&self.system)) else {
             return Vec::new();
@@ -248,13 +251,15 @@ impl Lesson {
 }
 
 /// The node with this name, or the first that now has this role, as an action chooses it.
-pub(crate) fn node_named(name: &str, run: &dyn Run) -> Option<NodeId> {
+#[doc(hidden)]
+pub fn node_named(name: &str, run: &dyn Run) -> Option<NodeId> {
     let by_role = || roles(&run.nodes()).into_iter().find(|(role, _)| role.eq_ignore_ascii_case(name)).map(|(_, node)| node);
     run.naming().node(name).or_else(by_role)
 }
 
 /// The roles of running nodes: servers first, latest epoch first.
-pub(crate) fn roles(nodes: &[NodeView]) -> Vec<(&'static str, NodeId)> {
+#[doc(hidden)]
+pub fn roles(nodes: &[NodeView]) -> Vec<(&'static str, NodeId)> {
     let mut running: Vec<&NodeView> = nodes.iter().filter(|node| node.status == NodeStatus::Running).collect();
     sort_few(&mut running, |a, b| (a.client, std::cmp::Reverse(a.epoch), a.id) < (b.client, std::cmp::Reverse(b.epoch), b.id));
     running.iter().map(|node| (node.role.name(), node.id)).collect()

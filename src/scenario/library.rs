@@ -6,9 +6,9 @@ use super::compile::{Compiled, compile};
 use super::course;
 use super::diagnostic::Diagnostic;
 use super::schema::{Action, FaultKind, Level, Network, Scenario};
-use crate::base::sorted;
-use crate::sim::plan::{Cluster, Plan, Workload};
-use crate::toolkit::{entry, info, is_left_out, linked};
+use netsplit_base::sorted;
+use netsplit_sim::plan::{Cluster, Plan, Workload};
+use netsplit_toolkit::{entry, info, is_left_out, linked};
 use std::sync::LazyLock;
 
 /// All scenarios but the [playgrounds], in display order: correct rules before broken ones, then by level.
@@ -81,7 +81,7 @@ pub fn of_mutant(system: &str, mutant: &str) -> Option<&'static Scenario> {
 
 /// A scenario's entry in the catalog.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ScenarioCard"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "ScenarioCard"))]
 pub struct Card {
     /// The scenario's id, e.g. `raft/leader-crash`.
     pub id: &'static str,
@@ -98,7 +98,7 @@ pub struct Card {
     /// Phrases that people type to find it, in English.
     pub keywords: &'static [String],
     /// The difficulty: beginner, intermediate or advanced.
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub level: Level,
     /// The time that a newcomer needs.
     pub minutes: u32,
@@ -111,10 +111,10 @@ pub struct Card {
     /// The display names of those properties, in the same order.
     pub falls_names: Vec<&'static str>,
     /// The kinds of faults in its plan and steps: `crash`, `pause`, `cut`, `messages`, `clock`, `disk`.
-    #[cfg_attr(test, ts(type = "Array<FaultKind>"))]
+    #[cfg_attr(feature = "ts", ts(type = "Array<FaultKind>"))]
     pub faults: Vec<&'static str>,
     /// `lesson`, `variant` for a further case of a lesson, `challenge`, `incident` or `exercise`.
-    #[cfg_attr(test, ts(type = "'lesson' | 'variant' | 'challenge' | 'incident' | 'exercise'"))]
+    #[cfg_attr(feature = "ts", ts(type = "'lesson' | 'variant' | 'challenge' | 'incident' | 'exercise'"))]
     pub kind: &'static str,
     /// The id of a variant's lesson.
     pub parent: Option<&'static str>,
@@ -188,7 +188,8 @@ fn violated_properties(scenario: &Scenario) -> Vec<&'static str> {
 const FAULTS: [&str; 6] = ["crash", "pause", "cut", "messages", "clock", "disk"];
 
 /// The kinds of faults in a scenario's plan, steps and tests.
-pub(crate) fn faults(scenario: &Scenario) -> Vec<&'static str> {
+#[doc(hidden)]
+pub fn faults(scenario: &Scenario) -> Vec<&'static str> {
     let plan = &scenario.plan;
     let steps = scenario.steps.iter().filter_map(|step| step.action.as_ref()).flat_map(Action::parts);
     let mut found: Vec<&str> = plan.faults.iter().map(|fault| &fault.action).chain(steps).filter_map(fault_of).collect();

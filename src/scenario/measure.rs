@@ -3,18 +3,18 @@
 use super::diagnostic::Diagnostic;
 use super::schema::Time;
 use super::{names, predicate};
-use crate::base::{NodeId, RunSide};
-use crate::contract::inspect::FieldValue;
-use crate::contract::mixed::Systems;
-use crate::contract::pair::{part, systems_of};
-use crate::contract::run::Run;
-use crate::sim::naming::NodeNames;
-use crate::timeline::player::Player;
-use crate::timeline::steps::Point;
-use crate::timeline::watch::{field_of, passes};
-use crate::timeline::{Predicate, Session, Watch};
-use crate::words::render::{self, Arg};
-use crate::words::{self, Lang, Names};
+use netsplit_base::{NodeId, RunSide};
+use netsplit_contract::inspect::FieldValue;
+use netsplit_contract::mixed::Systems;
+use netsplit_contract::pair::{part, systems_of};
+use netsplit_contract::run::Run;
+use netsplit_sim::naming::NodeNames;
+use netsplit_timeline::player::Player;
+use netsplit_timeline::steps::Point;
+use netsplit_timeline::watch::{field_of, passes};
+use netsplit_timeline::{Predicate, Session, Watch};
+use netsplit_words::render::{self, Arg};
+use netsplit_words::{self as words, Lang, Names};
 
 /// Stands for a `{` that opens no measure.
 pub(super) const LITERAL_BRACE: &str = "{{";
@@ -42,7 +42,7 @@ impl Measure {
 }
 
 /// The run that a measure's first term is about, and the text without that prefix.
-pub(crate) fn split_run(text: &str) -> (RunSide, &str) {
+pub fn split_run(text: &str) -> (RunSide, &str) {
     text.strip_prefix("second ").map_or((RunSide::First, text), |rest| (RunSide::Second, rest))
 }
 
@@ -75,45 +75,45 @@ impl Term {
 }
 
 /// The measures in a text's braces, without their plural forms.
-pub(crate) fn measures_in(template: &str) -> impl Iterator<Item = &str> {
+pub fn measures_in(template: &str) -> impl Iterator<Item = &str> {
     let opened = template.split(LITERAL_BRACE).flat_map(|piece| piece.split('{').skip(1));
     opened.filter_map(|rest| rest.split_once('}')?.0.split('|').next())
 }
 
 /// The template that shows exactly this text.
-pub(crate) fn as_template(text: &str) -> String {
+pub fn as_template(text: &str) -> String {
     text.replace('{', LITERAL_BRACE)
 }
 
 /// The inverse of [`as_template`].
-pub(crate) fn as_typed(template: &str) -> String {
+pub fn as_typed(template: &str) -> String {
     template.replace(LITERAL_BRACE, "{")
 }
 
 /// A run at one point of a session's current branch, for conditions and measures.
-pub(crate) struct Reading<'a> {
+pub struct Reading<'a> {
     session: &'a Session,
     player: Player,
-    pub(crate) lang: Lang,
+    pub lang: Lang,
 }
 
 impl<'a> Reading<'a> {
     /// The reading at a point; `None` if that has not been played.
-    pub(crate) fn at(session: &'a mut Session, point: Point, lang: Lang) -> Option<Reading<'a>> {
+    pub fn at(session: &'a mut Session, point: Point, lang: Lang) -> Option<Reading<'a>> {
         Some(Reading { player: session.player_at(point)?, session, lang })
     }
 
     /// The reading at the cursor.
-    pub(crate) fn here(session: &'a Session, lang: Lang) -> Reading<'a> {
+    pub fn here(session: &'a Session, lang: Lang) -> Reading<'a> {
         Reading { player: session.player_here(), session, lang }
     }
 
-    pub(crate) fn run(&self) -> &dyn Run {
+    pub fn run(&self) -> &dyn Run {
         self.player.run()
     }
 
     /// Whether a condition holds. An empty one does, and one that names a node that this run lacks does not.
-    pub(crate) fn holds(&self, condition: &str) -> bool {
+    pub fn holds(&self, condition: &str) -> bool {
         condition.is_empty() || self.watch(condition).is_some_and(|mut watch| watch.holds(self.run(), self.now_us()))
     }
 
@@ -135,7 +135,7 @@ impl<'a> Reading<'a> {
     }
 
     /// A text with the values of its measures; `None` if one of them has none.
-    pub(crate) fn fill(&self, template: &str) -> Option<String> {
+    pub fn fill(&self, template: &str) -> Option<String> {
         let arg = |measure| match self.value(measure)? {
             FieldValue::Int(n @ 0..) => Some((measure, Arg::Number(n as u64))),
             value => Some((measure, Arg::Words(self.shown(&value)))),
@@ -146,12 +146,12 @@ impl<'a> Reading<'a> {
     }
 
     /// A value in the reading's language.
-    pub(crate) fn shown(&self, value: &FieldValue) -> String {
+    pub fn shown(&self, value: &FieldValue) -> String {
         words::field_value(self.lang, value, &Names::of(self.run()))
     }
 
     /// A measure's value; `None` if the run lacks it.
-    pub(crate) fn value(&self, measure: &str) -> Option<FieldValue> {
+    pub fn value(&self, measure: &str) -> Option<FieldValue> {
         let Measure(terms) = Measure::parse(measure, self.run().naming(), systems_of(self.run())).ok()?;
         let mut values = terms.into_iter().map(|(run, term)| self.term(run, term));
         let first = values.next()??;

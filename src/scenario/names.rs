@@ -2,21 +2,21 @@
 
 use super::diagnostic::{Diagnostic, did_you_mean, nearest};
 use super::predicate::{OUTCOMES, STATUSES, names_of};
-use crate::contract::byzantine;
-use crate::contract::inspect::{FieldKind, NodeStatus, SystemInfo};
-use crate::contract::mixed::Systems;
-use crate::contract::pair::systems_of;
-use crate::contract::run::Run;
-use crate::contract::{keys, stored};
-use crate::judge::Model;
-use crate::sim::naming::NodeNames;
-use crate::sim::plan::Action;
-use crate::sim::trace::Event;
-use crate::sim::traitor::{self, TraitorAct};
-use crate::timeline::predicate::{Operand, Predicate, SERVICE, Test};
-use crate::timeline::text_values::is_word;
-use crate::toolkit::service::ServiceState;
-use crate::words::{self, Lang};
+use netsplit_contract::byzantine;
+use netsplit_contract::inspect::{FieldKind, NodeStatus, SystemInfo};
+use netsplit_contract::mixed::Systems;
+use netsplit_contract::pair::systems_of;
+use netsplit_contract::run::Run;
+use netsplit_contract::{keys, stored};
+use netsplit_judge::Model;
+use netsplit_sim::naming::NodeNames;
+use netsplit_sim::plan::Action;
+use netsplit_sim::trace::Event;
+use netsplit_sim::traitor::{self, TraitorAct};
+use netsplit_timeline::predicate::{Operand, Predicate, SERVICE, Test};
+use netsplit_timeline::text_values::is_word;
+use netsplit_toolkit::service::ServiceState;
+use netsplit_words::{self as words, Lang};
 
 type Known = Result<(), Diagnostic>;
 
@@ -35,7 +35,7 @@ fn check_with(predicate: &Predicate, cluster: &NodeNames, systems: Systems<'_>) 
     if let Some(plain) = predicate.of_second() {
         return check_with(&plain, cluster, Systems([second; 2]));
     }
-    let exists = |node: &crate::base::NodeId| {
+    let exists = |node: &netsplit_base::NodeId| {
         let message = format!("no node has the number {}", node.0);
         if node.index() < cluster.nodes() { Ok(()) } else { Err(Diagnostic::at("", message, names_of(cluster))) }
     };
@@ -95,7 +95,7 @@ pub(super) fn field(name: &str, info: &SystemInfo) -> Known {
 }
 
 /// Checks the field of a condition, which may also name a stored key.
-pub(crate) fn tested_field(name: &str, info: &SystemInfo) -> Known {
+pub fn tested_field(name: &str, info: &SystemInfo) -> Known {
     let Some(key) = stored::key_in(name) else { return field(name, info) };
     if keys::seat(key).is_some() {
         return Ok(());
@@ -223,17 +223,17 @@ fn last_part(key: &str) -> &str {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::NodeId;
-    use crate::scenario::predicate::{parse, parse_for};
-    use crate::sim::plan::Cluster;
-    use crate::timeline::predicate::Count;
+    use crate::predicate::{parse, parse_for};
+    use netsplit_base::NodeId;
+    use netsplit_sim::plan::Cluster;
+    use netsplit_timeline::predicate::Count;
 
     const CLUSTER: Cluster = Cluster { servers: 5, clients: 2 };
 
     /// What is wrong with a text, and with the same predicate as data.
     #[track_caller]
     fn refused(system: &str, text: &str) -> Diagnostic {
-        let info = crate::toolkit::info(system).expect("a system");
+        let info = netsplit_toolkit::info(system).expect("a system");
         let wrong = parse_for(text, CLUSTER, info).expect_err(text);
         let data = check(&parse(text, CLUSTER).expect(text), CLUSTER, info).expect_err(text);
         assert_eq!((&wrong.message, &wrong.hint), (&data.message, &data.hint));
@@ -274,7 +274,7 @@ mod tests {
             ("lock", "S1.term >= 2 and event raft.becomes-leader and c1.believes = yes and c1.believes = 1"),
             ("rpc", "1 client with breaker = half-open, median >= 3 ms"),
         ] {
-            let info = crate::toolkit::info(system).expect("a system");
+            let info = netsplit_toolkit::info(system).expect("a system");
             let predicate = parse_for(text, CLUSTER, info).unwrap_or_else(|wrong| panic!("{text}: {wrong}"));
             assert_eq!(check(&predicate, CLUSTER, info), Ok(()), "{text}");
         }
@@ -282,7 +282,7 @@ mod tests {
 
     #[test]
     fn data_can_be_wrong_in_ways_that_texts_cannot() {
-        let info = crate::toolkit::info("raft").expect("Raft");
+        let info = netsplit_toolkit::info("raft").expect("Raft");
         let refused = |predicate: Predicate| check(&predicate, CLUSTER, info).expect_err("nothing can be so").message;
         let event = |node| Predicate::Event { key: "world.crashed".into(), node, times: Count::AtLeast(1) };
         assert_eq!(check(&event(Some(NodeId(6))), CLUSTER, info), Ok(()));

@@ -4,27 +4,27 @@
 
 use super::diagnostic::{Diagnostic, did_you_mean};
 use super::toml::parse_setting;
-use crate::base::RunSide;
-use crate::contract::inspect::SystemInfo;
-use crate::contract::validate::MAX_NODES;
-use crate::sim::plan::{Cluster, Plan};
-use crate::sim::resize::resized;
-use crate::toolkit::{self as systems, playground};
+use netsplit_base::RunSide;
+use netsplit_contract::inspect::SystemInfo;
+use netsplit_contract::validate::MAX_NODES;
+use netsplit_sim::plan::{Cluster, Plan};
+use netsplit_sim::resize::resized;
+use netsplit_toolkit::{self as systems, playground};
 
 /// Changes to a plan. The default changes nothing.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Overrides {
-    pub(crate) servers: Option<u16>,
-    pub(crate) clients: Option<u16>,
+pub struct Overrides {
+    pub servers: Option<u16>,
+    pub clients: Option<u16>,
     /// Names with their values as text, such as `3`, `true`, `5 s` or `weighted`.
-    pub(crate) settings: Vec<(String, String)>,
+    pub settings: Vec<(String, String)>,
     /// The ids of further broken rules.
-    pub(crate) mutants: Vec<String>,
+    pub mutants: Vec<String>,
 }
 
 impl Overrides {
     /// The changed plan. Ranges and combinations are checked when it opens.
-    pub(crate) fn apply(&self, mut plan: Plan) -> Result<Plan, Diagnostic> {
+    pub fn apply(&self, mut plan: Plan) -> Result<Plan, Diagnostic> {
         plan = self.resize(plan)?;
         self.set_all(&mut plan)?;
         if plan.is_playground()
@@ -72,7 +72,7 @@ impl Overrides {
     }
 
     /// Whether this setting or broken rule is among the changes, for either run.
-    pub(crate) fn names(&self, name: &str) -> bool {
+    pub fn names(&self, name: &str) -> bool {
         let settings = self.settings.iter().map(|(written, _)| written);
         settings.chain(&self.mutants).any(|written| run_and_name(written).1 == name)
     }

@@ -2,18 +2,20 @@
 
 use super::lesson::Lesson;
 use super::library;
-use crate::base::random::{Purpose, Sequence};
+use netsplit_base::random::{Purpose, Sequence};
 
 impl Lesson {
     /// The number of steps that are over when the prediction is asked.
-    pub(crate) fn asks_after(&self) -> usize {
+    #[doc(hidden)]
+    pub fn asks_after(&self) -> usize {
         let step = self.story.written.prediction_step.unwrap_or(1) as usize;
         // Another position of the switches may have fewer steps.
         step.min(self.steps.len()).saturating_sub(1)
     }
 
     /// The indexes of the answers as they are shown. The order depends only on the question, so a class can vote by position.
-    pub(crate) fn answer_order(&self) -> Vec<usize> {
+    #[doc(hidden)]
+    pub fn answer_order(&self) -> Vec<usize> {
         let Some(prediction) = &self.prediction else { return Vec::new() };
         let mut order: Vec<usize> = (0..prediction.answers.len()).collect();
         let seed = prediction.question.bytes().fold(0_u64, |hash, byte| hash.wrapping_mul(31).wrapping_add(u64::from(byte)));

@@ -6,9 +6,9 @@
 use super::compile;
 use super::diagnostic::Diagnostic;
 use super::schema::{self, Time};
-use crate::contract::inspect::SystemInfo;
-use crate::sim::plan::{Action, Intervention, Moment, Plan};
-use crate::toolkit as systems;
+use netsplit_contract::inspect::SystemInfo;
+use netsplit_sim::plan::{Action, Intervention, Moment, Plan};
+use netsplit_toolkit as systems;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 

@@ -3,9 +3,9 @@
 
 use super::diagnostic::Diagnostic;
 use super::schema as text;
-use crate::contract::validate::OpenError;
-use crate::sim::plan::{Plan, Setting};
-use crate::toolkit as systems;
+use netsplit_contract::validate::OpenError;
+use netsplit_sim::plan::{Plan, Setting};
+use netsplit_toolkit as systems;
 use std::collections::BTreeMap;
 
 /// The most values that are tried as the cause. Each trial opens the plan.
@@ -34,7 +34,7 @@ fn path(error: &OpenError, plan: &Plan, written: &text::Plan) -> Option<String> 
         ["nodes", n, "settings", name] => Some(node_setting(n.parse().ok()?, name, written)),
         ["network"] => Some(longest_delay(&written.network)),
         ["clocks", "rate_ppm"] => {
-            let i = written.clocks.iter().position(|clock| !crate::sim::clock::Clock::RATE_PPM.contains(&clock.rate_ppm))?;
+            let i = written.clocks.iter().position(|clock| !netsplit_sim::clock::Clock::RATE_PPM.contains(&clock.rate_ppm))?;
             Some(format!("clocks[{i}].rate_ppm"))
         }
         ["settings", name] if plan.setting(name).is_some() => Some(setting(name, &written.settings)),

@@ -2,10 +2,10 @@
 
 use super::compile::Compiled;
 use super::lesson::Lesson;
-use crate::contract::validate::OpenError;
-use crate::search::{Bounds, Coordinator, End, Explorer, Goal, Method, Query, Searcher, Worker};
-use crate::sim::plan::{Moment, Plan};
-use crate::timeline::Predicate;
+use netsplit_contract::validate::OpenError;
+use netsplit_search::{Bounds, Coordinator, End, Explorer, Goal, Method, Query, Searcher, Worker};
+use netsplit_sim::plan::{Moment, Plan};
+use netsplit_timeline::Predicate;
 
 /// The number of states at which a lesson's search gives up. Its reader would not wait for more.
 pub(super) const STATES_MAX: u64 = 1_000_000;
@@ -22,7 +22,8 @@ pub(super) enum Searched {
 
 impl Lesson {
     /// The goal as a search takes it. A goal that is only a violation names its property.
-    pub(crate) fn search_goal(&self) -> Goal {
+    #[doc(hidden)]
+    pub fn search_goal(&self) -> Goal {
         match &self.goal {
             Predicate::Verdict { property, status } if status == "violated" => Goal::Violation(property.clone()),
             condition => Goal::Condition(condition.clone()),

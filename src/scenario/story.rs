@@ -8,24 +8,27 @@ use super::fix::is_same_plan;
 use super::lesson::{Lesson, LessonStep};
 use super::measure::Reading;
 use super::{library, schema, verify};
-use crate::contract::validate::OpenError;
-use crate::sim::plan::Plan;
-use crate::timeline::{Predicate, Session};
-use crate::toolkit as systems;
-use crate::words::Lang;
+use netsplit_contract::validate::OpenError;
+use netsplit_sim::plan::Plan;
+use netsplit_timeline::{Predicate, Session};
+use netsplit_toolkit as systems;
+use netsplit_words::Lang;
 use serde::{Deserialize, Serialize};
 
 /// A lesson's texts that depend on how the run went.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Story {
-    pub(crate) written: schema::Story,
+    #[doc(hidden)]
+    pub written: schema::Story,
     /// One for each written result.
     pub(super) positions: Vec<Position>,
     /// The index of the result whose steps have replaced the lesson's.
-    pub(crate) position: Option<usize>,
+    #[doc(hidden)]
+    pub position: Option<usize>,
     /// Whether the lesson was made of a played run. Its id says so too, but the page removes the id of a user's file.
     #[serde(default)]
-    pub(crate) is_made: bool,
+    #[doc(hidden)]
+    pub is_made: bool,
 }
 
 /// The position of the switches that a result is about.
@@ -38,7 +41,7 @@ pub(super) struct Position {
 
 /// A written text that explains a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Explanation {
+pub enum Explanation {
     /// The lesson's own, with the answer to its prediction.
     Lesson,
     /// The result with this index.
@@ -48,14 +51,16 @@ pub(crate) enum Explanation {
 impl Lesson {
     /// Whether the explanation has a condition. A built-in scenario without `happened_if` has its expectations as one, and a made
     /// lesson needs the author's run.
-    pub(crate) fn has_condition(&self) -> bool {
+    #[doc(hidden)]
+    pub fn has_condition(&self) -> bool {
         !self.story.written.happened_if.is_empty() || self.story.is_made || library::find(&self.id).is_some()
     }
 }
 
 impl Compiled {
     /// The text that is true of the session's completed lesson, if there is one.
-    pub(crate) fn explanation(&self, session: &mut Session) -> Option<Explanation> {
+    #[doc(hidden)]
+    pub fn explanation(&self, session: &mut Session) -> Option<Explanation> {
         let end = session.completed_at().filter(|_| session.findings().ends().all(|(_, end)| end.met))?;
         let (mut plan, story) = (session.plan(), &self.lesson.story.written);
         plan.interventions.retain(|done| done.at.at_us <= end.at_us);
@@ -76,12 +81,14 @@ impl Compiled {
     }
 
     /// Whether the session has so far gone exactly like the run that `verify` checks.
-    pub(crate) fn is_verified_run(&self, session: &Session) -> bool {
+    #[doc(hidden)]
+    pub fn is_verified_run(&self, session: &Session) -> bool {
         session.is_scripted() && is_same_plan(&self.plan, &session.plan())
     }
 
     /// Whether `verify` checks a text for this very plan.
-    pub(crate) fn has_text_for(&self, plan: &Plan) -> bool {
+    #[doc(hidden)]
+    pub fn has_text_for(&self, plan: &Plan) -> bool {
         let position = self.lesson.story.position.and_then(|_| self.chosen(plan)).unwrap_or_default();
         is_same_plan(&self.plan_at(&position), plan)
     }
@@ -109,12 +116,14 @@ impl Compiled {
     }
 
     /// A session of a plan in which this many steps have been performed.
-    pub(crate) fn performed(&self, plan: &Plan, steps: usize) -> Result<Session, OpenError> {
+    #[doc(hidden)]
+    pub fn performed(&self, plan: &Plan, steps: usize) -> Result<Session, OpenError> {
         self.performed_within(plan, steps, u64::MAX)
     }
 
     /// Like [`performed`](Compiled::performed), but it gives up after this many events.
-    pub(crate) fn performed_within(&self, plan: &Plan, steps: usize, events: u64) -> Result<Session, OpenError> {
+    #[doc(hidden)]
+    pub fn performed_within(&self, plan: &Plan, steps: usize, events: u64) -> Result<Session, OpenError> {
         let mut session = Session::open(Plan { interventions: Vec::new(), ..plan.clone() }, Default::default(), systems::open)?;
         session.set_steps(self.steps_of(plan));
         session.perform_steps(steps, events);

@@ -6,11 +6,11 @@ use super::fix::changed;
 use super::lesson::Lesson;
 use super::measure::Reading;
 use super::schema::{Scenario, Suggestion};
-use crate::contract::inspect::FieldValue;
-use crate::sim::plan::Plan;
-use crate::timeline::{Config, Session, Stop};
-use crate::toolkit as systems;
-use crate::words::{self, Lang};
+use netsplit_contract::inspect::FieldValue;
+use netsplit_sim::plan::Plan;
+use netsplit_timeline::{Config, Session, Stop};
+use netsplit_toolkit as systems;
+use netsplit_words::{self as words, Lang};
 use serde::Serialize;
 
 /// The time on screen in which the reader sees the clean run before the first step, milliseconds.
@@ -20,14 +20,14 @@ const STEP_MS_MAX: u64 = 120_000;
 
 /// A suggestion's run, ready to be played.
 #[derive(Clone, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Rehearsal {
     /// The playground's plan, with the suggestion's settings and actions.
-    #[cfg_attr(test, ts(type = "Plan"))]
+    #[cfg_attr(feature = "ts", ts(type = "Plan"))]
     pub plan: Plan,
     /// The view that shows the point.
-    #[cfg_attr(test, ts(type = "ViewName"))]
+    #[cfg_attr(feature = "ts", ts(type = "ViewName"))]
     pub view: String,
     /// Virtual time at which to start playing.
     pub start_us: u64,
@@ -43,7 +43,7 @@ pub struct Rehearsal {
 
 /// A step of a rehearsal.
 #[derive(Clone, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct RehearsedStep {
     /// Virtual time of its actions.
@@ -58,13 +58,7 @@ pub fn suggestions(playground: &Scenario) -> &[Suggestion] {
 }
 
 /// One of a suggestion's texts in a language. `part` is the end of its key.
-pub(crate) fn translated<'a>(
-    lang: Lang,
-    playground: &Scenario,
-    suggestion: &Suggestion,
-    part: &str,
-    english: &'a str,
-) -> &'a str {
+pub fn translated<'a>(lang: Lang, playground: &Scenario, suggestion: &Suggestion, part: &str, english: &'a str) -> &'a str {
     words::scenario_text(lang, &playground.id, &format!("{}.{part}", suggestion.id)).unwrap_or(english)
 }
 
@@ -107,7 +101,7 @@ pub fn rehearse(playground: &Scenario, suggestion: &Suggestion, with_remedy: boo
 }
 
 /// The time at which each suggestion of a playground takes its first step.
-pub(crate) fn first_step_us(playground: &Lesson) -> u64 {
+pub fn first_step_us(playground: &Lesson) -> u64 {
     playground.start_us.saturating_add(LEAD_IN_MS.saturating_mul(playground.pace_us_per_ms))
 }
 

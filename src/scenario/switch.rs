@@ -2,23 +2,26 @@
 
 use super::compile::Compiled;
 use super::fix::is_same_plan;
-use crate::base::RunSide;
-use crate::sim::plan::{Cluster, Plan, Setting};
-use crate::sim::resize::resized;
-use crate::toolkit as systems;
+use netsplit_base::RunSide;
+use netsplit_sim::plan::{Cluster, Plan, Setting};
+use netsplit_sim::resize::resized;
+use netsplit_toolkit as systems;
 use serde::{Deserialize, Serialize};
 
 /// A choice that the page offers beside the stage.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Switch {
-    pub(crate) label: String,
-    pub(crate) options: Vec<SwitchOption>,
+    #[doc(hidden)]
+    pub label: String,
+    #[doc(hidden)]
+    pub options: Vec<SwitchOption>,
 }
 
 /// One position of a switch. All options of a switch list the same settings and rules.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct SwitchOption {
-    pub(crate) label: String,
+#[doc(hidden)]
+pub struct SwitchOption {
+    pub label: String,
     /// Settings by name; `None` is the default.
     pub(super) settings: Vec<(RunSide, String, Option<i64>)>,
     /// Rules by id, and whether each is broken.
@@ -35,7 +38,8 @@ impl Switch {
     }
 
     /// The index of the option that a plan has; `None` if it has other values.
-    pub(crate) fn chosen(&self, plan: &Plan) -> Option<usize> {
+    #[doc(hidden)]
+    pub fn chosen(&self, plan: &Plan) -> Option<usize> {
         self.options.iter().position(|option| option.is_chosen(plan))
     }
 }
@@ -53,7 +57,8 @@ impl Compiled {
     }
 
     /// A plan with one switch moved. Results are written for the lesson's plan, so a fix's other changes are taken back.
-    pub(crate) fn switched(&self, mut plan: Plan, switch: usize, option: usize) -> Option<Plan> {
+    #[doc(hidden)]
+    pub fn switched(&self, mut plan: Plan, switch: usize, option: usize) -> Option<Plan> {
         let is_fix = self.lesson.fix.as_ref().is_some_and(|fix| is_same_plan(&fix.scenario.plan, &plan));
         if is_fix && !self.lesson.story.positions.is_empty() {
             let kept = |switch: &Switch| switch.chosen(&plan).or_else(|| switch.chosen(&self.plan));

@@ -5,29 +5,29 @@
 use super::compile::Compiled;
 use super::fix::is_same_plan;
 use super::lesson::Lesson;
-use crate::sim::plan::{Intervention, Moment};
-use crate::timeline::Session;
+use netsplit_sim::plan::{Intervention, Moment};
+use netsplit_timeline::Session;
 
 /// The greatest number of events on a route.
 const EVENTS_MAX: u64 = 1_000_000;
 
 /// The scripted run of a walkthrough.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Route {
+pub struct Route {
     /// The moments of the stops that the run reaches. No two are equal, because every step takes time.
-    pub(crate) stops: Vec<Moment>,
+    pub stops: Vec<Moment>,
     /// The actions of all steps.
-    pub(crate) actions: Vec<Intervention>,
+    pub actions: Vec<Intervention>,
 }
 
 impl Route {
     /// The number of a script's first actions that are the route's.
-    pub(crate) fn shared(&self, script: &[Intervention]) -> usize {
+    pub fn shared(&self, script: &[Intervention]) -> usize {
         script.iter().zip(&self.actions).take_while(|(taken, own)| taken == own).count()
     }
 
     /// The last moment at which a run with this script is on the route; `None` if it never leaves.
-    pub(crate) fn left_at(&self, script: &[Intervention]) -> Option<Moment> {
+    pub fn left_at(&self, script: &[Intervention]) -> Option<Moment> {
         let shared = self.shared(script);
         script.get(shared).into_iter().chain(self.actions.get(shared)).map(|action| action.at).min()
     }
@@ -40,14 +40,16 @@ impl Lesson {
     }
 
     /// The view of the stop with this index.
-    pub(crate) fn view_at(&self, stop: usize) -> &str {
+    #[doc(hidden)]
+    pub fn view_at(&self, stop: usize) -> &str {
         self.story.written.views.get(stop).filter(|view| !view.is_empty()).unwrap_or(&self.view)
     }
 }
 
 impl Compiled {
     /// Plays the walkthrough. The route has no stops if the plan cannot be opened.
-    pub(crate) fn route(&self) -> Route {
+    #[doc(hidden)]
+    pub fn route(&self) -> Route {
         let Ok(mut session) = self.performed_within(&self.plan, usize::MAX, EVENTS_MAX) else { return Route::default() };
         let findings = session.findings();
         let mut stops = Vec::new();
@@ -59,7 +61,8 @@ impl Compiled {
     }
 
     /// Whether a session has this scenario's plan, apart from the reader's actions.
-    pub(crate) fn has_plan_of(&self, session: &Session) -> bool {
+    #[doc(hidden)]
+    pub fn has_plan_of(&self, session: &Session) -> bool {
         is_same_plan(&self.plan, &session.plan())
     }
 }

@@ -3,11 +3,11 @@
 use super::diagnostic::Diagnostic;
 use super::lesson::roles;
 use super::{compile, schema, toml};
-use crate::base::NodeId;
-use crate::contract::pair::systems_of;
-use crate::contract::run::Run;
-use crate::sim::naming::NodeNames;
-use crate::sim::plan::Action;
+use netsplit_base::NodeId;
+use netsplit_contract::pair::systems_of;
+use netsplit_contract::run::Run;
+use netsplit_sim::naming::NodeNames;
+use netsplit_sim::plan::Action;
 use serde_json::Value;
 
 /// The keys whose values name nodes. A program may give a node's number there.
@@ -18,7 +18,7 @@ const NODE_KEYS: [&str; 20] = [
 ];
 
 /// Reads an action as JSON data, or as a string with its TOML. Roles such as `leader` mean the run's present nodes.
-pub(crate) fn read(written: &Value, run: &dyn Run) -> Result<Action, Diagnostic> {
+pub fn read(written: &Value, run: &dyn Run) -> Result<Action, Diagnostic> {
     let text = match written {
         Value::String(text) if text.trim_start().starts_with(['{', '"', '\'']) => text.trim().to_owned(),
         Value::String(text) if text.contains('=') => format!("{{ {} }}", text.trim()),
@@ -28,7 +28,7 @@ pub(crate) fn read(written: &Value, run: &dyn Run) -> Result<Action, Diagnostic>
 }
 
 /// Resolves the names and roles in an action.
-pub(crate) fn resolve(action: &schema::Action, run: &dyn Run) -> Result<Action, Diagnostic> {
+pub fn resolve(action: &schema::Action, run: &dyn Run) -> Result<Action, Diagnostic> {
     compile::action_of_either(action, run.naming(), systems_of(run), &roles(&run.nodes()))
 }
 

@@ -8,12 +8,12 @@ use super::searcher::{Done, Job, Report, Subject, Task};
 use super::seeds::SeedQueue;
 use super::systematic::Gap;
 use super::work::{Coordinator, End};
-use crate::contract::validate::OpenError;
+use netsplit_contract::validate::OpenError;
 use serde::Serialize;
 
 /// What a search has covered so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Explored"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Explored"))]
 #[non_exhaustive]
 pub struct Progress {
     /// The number of new states at each depth, from 1. Those beyond `complete_depth` may be incomplete.

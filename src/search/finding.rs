@@ -1,8 +1,8 @@
 //! The result of a search: a plan whose run reaches the goal.
 
 use super::goal::Reached;
-use crate::sim::plan::{Moment, Plan};
-use crate::timeline::player::Player;
+use netsplit_sim::plan::{Moment, Plan};
+use netsplit_timeline::player::Player;
 use serde::{Deserialize, Serialize};
 
 /// A run that reaches the goal of a search.
@@ -27,10 +27,15 @@ pub struct Finding {
 }
 
 impl Finding {
+    /// A finding that ends at a player's position, without a violated property.
+    pub fn at(plan: Plan, first: u64, player: &Player) -> Finding {
+        let (position, moment) = (player.position(), player.moment());
+        Finding { plan, property: None, position, moment, first, steps: Vec::new(), is_minimal: false }
+    }
+
     /// The finding of a search that began after `first` events, and whose `player` has just reached the goal.
     pub(crate) fn new(plan: Plan, first: u64, player: &Player, reached: Reached) -> Finding {
         let property = if let Reached::Violation(id) = reached { Some(id.to_owned()) } else { None };
-        let (position, moment) = (player.position(), player.moment());
-        Finding { plan, property, position, moment, first, steps: Vec::new(), is_minimal: false }
+        Finding { property, ..Finding::at(plan, first, player) }
     }
 }

@@ -1,11 +1,11 @@
 //! What a search looks for, and the monitor that recognizes it along a run.
 
-use crate::base::{Encoder, Note};
-use crate::contract::inspect::Status;
-use crate::contract::run::Run;
-use crate::sim::trace::{Event, Sink};
-use crate::timeline::predicate::Predicate;
-use crate::timeline::watch::Watch;
+use netsplit_base::{Encoder, Note};
+use netsplit_contract::inspect::Status;
+use netsplit_contract::run::Run;
+use netsplit_sim::trace::{Event, Sink};
+use netsplit_timeline::predicate::Predicate;
+use netsplit_timeline::watch::Watch;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 

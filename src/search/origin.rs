@@ -1,11 +1,11 @@
 //! The moment of a run at which a search begins.
 
 use super::goal::{Goal, GoalMonitor};
-use crate::contract::program::{is_recording, unchangeable};
-use crate::contract::validate::OpenError;
-use crate::sim::plan::{Moment, Plan};
-use crate::timeline::player::Player;
-use crate::toolkit as systems;
+use netsplit_contract::program::{is_recording, unchangeable};
+use netsplit_contract::validate::OpenError;
+use netsplit_sim::plan::{Moment, Plan};
+use netsplit_timeline::player::Player;
+use netsplit_toolkit as systems;
 
 /// The greatest number of events before the start of a search. Every worker plays them.
 const EVENTS_MAX: u64 = 2_000_000;

@@ -2,8 +2,8 @@
 
 use super::goal::Goal;
 use super::systematic::Bounds;
-use crate::sim::plan::{Moment, Plan};
-use crate::toolkit as systems;
+use netsplit_sim::plan::{Moment, Plan};
+use netsplit_toolkit as systems;
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
 

@@ -9,7 +9,7 @@ use super::origin::Origin;
 use super::query::{Method, Query, Seeds};
 use super::systematic::Continuations;
 use super::work::{Coordinator, Worker};
-use crate::contract::validate::OpenError;
+use netsplit_contract::validate::OpenError;
 use serde::{Deserialize, Serialize};
 
 /// A piece of a search, for any worker of the same query.

@@ -14,7 +14,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
 /// The reason why a search ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "SearchEnd"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "SearchEnd"))]
 #[serde(rename_all = "lowercase")]
 #[non_exhaustive]
 pub enum End {

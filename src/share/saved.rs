@@ -16,9 +16,9 @@
 //!
 //! A new field of [`Plan`] needs a `#[serde(default)]` that gives the behavior from before the field existed.
 
-use crate::base::json::{DecodeError, decode};
-use crate::sim::plan::Plan;
-use crate::toolkit::{self as systems, corrections};
+use netsplit_base::json::{DecodeError, decode};
+use netsplit_sim::plan::Plan;
+use netsplit_toolkit::{self as systems, corrections};
 use serde::de::Error;
 use serde::{Serialize, Serializer};
 use serde_json::Value;
@@ -41,12 +41,12 @@ const FIRST_RELEASE: [(&str, u32); 12] = [
 
 /// A plan with the version of its system's behavior.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct SavedRun {
     /// The version of the system's behavior that made the run.
     pub behaviour: u32,
     /// The plan as that version wrote it.
-    #[cfg_attr(test, ts(flatten))]
+    #[cfg_attr(feature = "ts", ts(flatten))]
     pub plan: Plan,
 }
 
@@ -86,7 +86,8 @@ impl SavedRun {
         SavedRun::from_value(&serde_json::from_str(json).map_err(DecodeError::custom)?)
     }
 
-    pub(crate) fn from_value(from: &Value) -> Result<SavedRun, DecodeError> {
+    #[doc(hidden)]
+    pub fn from_value(from: &Value) -> Result<SavedRun, DecodeError> {
         Ok(SavedRun::as_written(from)?.with_keys_of(from))
     }
 

@@ -2,8 +2,8 @@
 
 use super::plan::{ChannelRule, Operation};
 use super::traitor::TraitorAct;
-use crate::base::ids::PlaceKind;
-use crate::base::{EventId, NodeId, Place, RunSide};
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::{EventId, NodeId, Place, RunSide};
 use serde::ser::SerializeStruct;
 use serde::{Deserialize, Serialize, Serializer};
 use std::fmt;
@@ -20,7 +20,7 @@ const ALL_MESSAGES: u32 = u32::MAX;
 
 /// Everything that the plan, the nemesis or the user can do to a world. `redraw` takes a new seed below 2^32.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 pub enum Action {
     /// The process stops; volatile state is lost.
@@ -79,7 +79,7 @@ pub enum Action {
         /// The message's id: its link and sequence number. With the number 4294967295, `drop` applies to all messages on the link.
         message: EventId,
         /// What to do with it.
-        #[cfg_attr(test, ts(inline))]
+        #[cfg_attr(feature = "ts", ts(inline))]
         act: MessageAct,
     },
     /// Change a node's clocks.
@@ -87,7 +87,7 @@ pub enum Action {
         /// The node that owns the clocks.
         node: NodeId,
         /// The jump or drift to apply.
-        #[cfg_attr(test, ts(inline))]
+        #[cfg_attr(feature = "ts", ts(inline))]
         act: ClockAct,
     },
     /// Apply a fault or a setting to a node's disk.
@@ -95,7 +95,7 @@ pub enum Action {
         /// The node that owns the disk.
         node: NodeId,
         /// The disk fault to apply.
-        #[cfg_attr(test, ts(inline))]
+        #[cfg_attr(feature = "ts", ts(inline))]
         act: DiskAct,
     },
     /// A client invokes an operation now.
@@ -121,7 +121,7 @@ pub enum Action {
         args: Vec<u64>,
         /// At most 16 KB of text, whose meaning depends on the verb. Most verbs take none.
         #[serde(default)]
-        #[cfg_attr(test, ts(as = "Option<_>", optional))]
+        #[cfg_attr(feature = "ts", ts(as = "Option<_>", optional))]
         text: String,
     },
     /// A server becomes a traitor, or a traitor acts. Only some systems have traitors.
@@ -129,7 +129,7 @@ pub enum Action {
         /// The server that lies.
         node: NodeId,
         /// What it does.
-        #[cfg_attr(test, ts(inline))]
+        #[cfg_attr(feature = "ts", ts(inline))]
         act: TraitorAct,
     },
     /// End all random draws until the next `redraw`. Messages and writes take their least time, nothing is lost by chance, and
@@ -152,19 +152,22 @@ fn system_action<S: Serializer>(verb: &str, node: &NodeId, args: &[u64], text: &
 
 impl Action {
     /// The action that drops all messages that are on a link at its moment. It leaves no fault behind.
-    pub(crate) fn drop_all(from: NodeId, to: NodeId) -> Action {
+    #[doc(hidden)]
+    pub fn drop_all(from: NodeId, to: NodeId) -> Action {
         Action::Message { message: EventId::new(Place::of_link(PlaceKind::Link, from, to), ALL_MESSAGES), act: MessageAct::Drop }
     }
 
     /// The link of an action that [drops all its messages](Action::drop_all).
-    pub(crate) fn emptied_link(&self) -> Option<(NodeId, NodeId)> {
+    #[doc(hidden)]
+    pub fn emptied_link(&self) -> Option<(NodeId, NodeId)> {
         let Action::Message { message, .. } = self else { return None };
         let place = message.in_run(RunSide::First).place();
         (self.in_run(RunSide::First) == Action::drop_all(place.node(), place.to())).then(|| (place.node(), place.to()))
     }
 
     /// The node that must have started before the action can happen. A system may hand its own action to another node.
-    pub(crate) fn needs_start_of(&self) -> Option<NodeId> {
+    #[doc(hidden)]
+    pub fn needs_start_of(&self) -> Option<NodeId> {
         match self {
             Action::Crash(node) | Action::Pause(node) | Action::Resume(node) => Some(*node),
             Action::Request { client: node, .. } | Action::System { node, .. } => Some(*node),
@@ -176,7 +179,8 @@ impl Action {
     }
 
     /// The traitor whose draft the action sends, if it sends one.
-    pub(crate) fn teller(&self) -> Option<NodeId> {
+    #[doc(hidden)]
+    pub fn teller(&self) -> Option<NodeId> {
         if let Action::Traitor { node, act: TraitorAct::Tell(_) } = self { Some(*node) } else { None }
     }
 
@@ -239,7 +243,7 @@ impl Action {
 }
 
 /// Checks what no setting can change about a system's own action: its size, and that its verb is one of `known`.
-pub(crate) fn check_verb(verb: &str, args: &[u64], text: &str, known: &[&str]) -> Result<(), String> {
+pub fn check_verb(verb: &str, args: &[u64], text: &str, known: &[&str]) -> Result<(), String> {
     if verb.len() > VERB_MAX {
         return Err(format!("the verb of an action has at most {VERB_MAX} characters"));
     }
@@ -256,13 +260,13 @@ pub(crate) fn check_verb(verb: &str, args: &[u64], text: &str, known: &[&str]) -
 }
 
 /// The verbs of a system's own actions, as the hint of an error.
-pub(crate) fn known_verbs(known: &[&str]) -> String {
+pub fn known_verbs(known: &[&str]) -> String {
     if known.is_empty() { "this system has no actions of its own".to_owned() } else { format!("known: {}", known.join(", ")) }
 }
 
 /// The shape of a partition: which directed links are cut.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 pub enum Cut {
     /// Sides with no links between them. Unlisted nodes form one more side.
@@ -293,7 +297,7 @@ pub enum Cut {
 
 /// An action on one message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 pub enum MessageAct {
     /// Deliver it now.
@@ -310,7 +314,7 @@ pub enum MessageAct {
 
 /// An action on a node's clocks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 pub enum ClockAct {
     /// The wall clock jumps by this many microseconds.
@@ -321,7 +325,7 @@ pub enum ClockAct {
 
 /// An action on a node's disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 pub enum DiskAct {
     /// Sets the minimum and maximum write latency, microseconds.
@@ -393,12 +397,14 @@ impl Refusal {
     }
 
     /// The reason with this [number](Refusal::number).
-    pub(crate) fn from_number(number: u8) -> Option<Refusal> {
+    #[doc(hidden)]
+    pub fn from_number(number: u8) -> Option<Refusal> {
         SKIP_REASONS.get(usize::from(number).checked_sub(1)?).copied().map(Refusal::NothingToDo)
     }
 
     /// Whether a node objects to one of its system's own actions. Only such keys start with a system's name and a dot.
-    pub(crate) fn is_objection(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_objection(&self) -> bool {
         matches!(self, Refusal::NothingToDo(why) if why.contains('.'))
     }
 }

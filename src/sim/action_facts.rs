@@ -3,14 +3,14 @@
 
 use super::action::{Action, ClockAct, Cut, DiskAct, MessageAct};
 use super::traitor::TraitorAct;
-use crate::base::NodeId;
-use crate::base::ids::PlaceKind;
+use netsplit_base::NodeId;
+use netsplit_base::ids::PlaceKind;
 use serde::Serialize;
 use std::mem::{Discriminant, discriminant};
 
 /// What a fault and its repair both change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Subject<'a> {
+pub enum Subject<'a> {
     Process(NodeId),
     Pause(NodeId),
     Speed(NodeId),
@@ -27,7 +27,7 @@ pub(crate) enum Subject<'a> {
 
 /// How a fault ends.
 #[derive(Debug, PartialEq, Eq)]
-pub(crate) enum Repair<'a> {
+pub enum Repair<'a> {
     By(Action),
     /// By healing those links of this partition that no other one cuts.
     Heal(&'a Cut),
@@ -37,20 +37,22 @@ pub(crate) enum Repair<'a> {
 
 /// A variant of an action, for controls and limits.
 #[derive(Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub(crate) struct ActionKind {
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct ActionKind {
     /// What it acts on.
-    #[cfg_attr(test, ts(type = "'nodes' | 'messages' | 'links' | 'partitions' | 'time' | 'disks' | 'order' | 'other'"))]
+    #[cfg_attr(
+        feature = "ts",
+        ts(type = "'nodes' | 'messages' | 'links' | 'partitions' | 'time' | 'disks' | 'order' | 'other'")
+    )]
     family: &'static str,
     /// Its names in scenario files.
-    pub(crate) names: &'static [&'static str],
+    pub names: &'static [&'static str],
     /// The names of the actions that can repair it.
-    pub(crate) repairs: &'static [&'static str],
+    pub repairs: &'static [&'static str],
 }
 
 /// The variants, indexed by [`Action::number`].
-#[allow(dead_code, reason = "only the page asks")]
-pub(crate) const KINDS: [ActionKind; Action::KEYS.len()] = [
+pub const KINDS: [ActionKind; Action::KEYS.len()] = [
     ActionKind { family: "nodes", names: &["crash"], repairs: &["restart"] },
     ActionKind { family: "nodes", names: &["restart", "restart-empty"], repairs: &[] },
     ActionKind { family: "nodes", names: &["pause"], repairs: &["resume"] },
@@ -77,7 +79,8 @@ pub(crate) const KINDS: [ActionKind; Action::KEYS.len()] = [
 
 impl Action {
     /// Its name in scenario files, or the verb of a system's own action.
-    pub(crate) fn name(&self) -> &str {
+    #[doc(hidden)]
+    pub fn name(&self) -> &str {
         match self {
             Action::Crash(_) => "crash",
             Action::Restart { empty: false, .. } => "restart",
@@ -117,7 +120,8 @@ impl Action {
     }
 
     /// The node that it targets, if it targets a single node.
-    pub(crate) fn node(&self) -> Option<NodeId> {
+    #[doc(hidden)]
+    pub fn node(&self) -> Option<NodeId> {
         match *self {
             Action::Crash(node) | Action::Restart { node, .. } | Action::Pause(node) | Action::Resume(node) => Some(node),
             Action::Slow { node, .. } | Action::Clock { node, .. } | Action::Disk { node, .. } => Some(node),
@@ -129,7 +133,8 @@ impl Action {
     }
 
     /// `None` for an action that leaves no state behind for a later one to change.
-    pub(crate) fn subject(&self) -> Option<Subject<'_>> {
+    #[doc(hidden)]
+    pub fn subject(&self) -> Option<Subject<'_>> {
         Some(match *self {
             Action::Crash(node) | Action::Restart { node, .. } => Subject::Process(node),
             Action::Pause(node) | Action::Resume(node) => Subject::Pause(node),
@@ -148,7 +153,8 @@ impl Action {
     }
 
     /// `None` if it is no lasting fault, or if the action alone does not tell the healthy state.
-    pub(crate) fn repair(&self) -> Option<Repair<'_>> {
+    #[doc(hidden)]
+    pub fn repair(&self) -> Option<Repair<'_>> {
         Some(match *self {
             // These are repairs themselves.
             Action::Restart { .. } | Action::Resume(_) | Action::Heal(_) | Action::Release(_) => return None,

@@ -11,8 +11,8 @@ use super::kernel::Process;
 use super::plan::{Action, MessageAct, Refusal};
 use super::trace::{Event, Sink};
 use super::world::{Deployment, World};
-use crate::base::ids::PlaceKind;
-use crate::base::{EventId, NodeId, encode_fields};
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::{EventId, NodeId, encode_fields};
 
 /// How many faults of each kind a search may still choose.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -1,7 +1,7 @@
 //! A node's clocks: a wall clock with offset, rate and jumps, and a monotonic clock with the same rate and no jumps.
 
 use super::plan::Refusal;
-use crate::base::LocalTime;
+use netsplit_base::LocalTime;
 
 const MILLION: i128 = 1_000_000;
 

@@ -6,10 +6,10 @@
 
 use super::fault_counts::{FaultCounts, FaultKind};
 use super::plan::{DiskAct, DiskSettings, Refusal};
-use crate::base::ids::PlaceKind;
-use crate::base::random::{Purpose, chance, in_range, mix};
-use crate::base::{Chunked, Encode, Encoder, EventId, NodeId, Place, WriteId};
-use crate::node::Slot;
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::random::{Purpose, chance, in_range, mix};
+use netsplit_base::{Chunked, Encode, Encoder, EventId, NodeId, Place, WriteId};
+use netsplit_node::Slot;
 use std::collections::VecDeque;
 
 /// A write on its way to the disk.
@@ -63,7 +63,7 @@ impl<R: Clone + Encode> Disk<R> {
         }
     }
 
-    /// This disk for a core whose records can [replace earlier ones](crate::node::Core::supersedes).
+    /// This disk for a core whose records can [replace earlier ones](netsplit_node::Core::supersedes).
     pub(super) fn compacted_by(self, supersedes: fn(&R) -> bool) -> Disk<R> {
         Disk { supersedes, ..self }
     }
@@ -100,22 +100,26 @@ impl<R: Clone + Encode> Disk<R> {
     }
 
     /// A bound on the time that a write takes if it starts now, microseconds.
-    pub(crate) fn longest_write_us(&self, now_us: u64) -> u64 {
+    #[doc(hidden)]
+    pub fn longest_write_us(&self, now_us: u64) -> u64 {
         self.pending.back().map_or(0, |last| last.due_us.saturating_sub(now_us)).max(self.settings.fsync_us_max)
     }
 
     /// Whether new writes fail.
-    pub(crate) fn is_full(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_full(&self) -> bool {
         self.full
     }
 
     /// Its latency and its behavior in a crash.
-    pub(crate) fn settings(&self) -> DiskSettings {
+    #[doc(hidden)]
+    pub fn settings(&self) -> DiskSettings {
         self.settings
     }
 
     /// The slots on disk, oldest first.
-    pub(crate) fn slots(&self) -> &Chunked<Slot<R>> {
+    #[doc(hidden)]
+    pub fn slots(&self) -> &Chunked<Slot<R>> {
         &self.records
     }
 

@@ -1,15 +1,15 @@
 //! A fault with its repair, as the tests of exercises and of programs plan it.
 
 use super::plan::{Action, Cut, PlannedAction};
-use crate::base::NodeId;
+use netsplit_base::NodeId;
 
 /// A fault and its repair at their times. Shrinking removes them only together, so that correct code passes the shorter run.
 pub type Episode = Vec<PlannedAction>;
 
 /// The actions that begin a fault, and those that repair it.
 pub struct Fault {
-    pub(crate) begin: Vec<Action>,
-    pub(crate) repair: Vec<Action>,
+    pub begin: Vec<Action>,
+    pub repair: Vec<Action>,
 }
 
 impl Fault {

@@ -3,8 +3,8 @@
 //! Three outcomes, never two. After *unknown* the client continues under a new process id, so that no process ever has two
 //! operations open and an open one stays open to the end.
 
-use crate::base::{Chunked, Encoder, EventId, NodeId, OpId};
-use crate::node::Outcome;
+use netsplit_base::{Chunked, Encoder, EventId, NodeId, OpId};
+use netsplit_node::Outcome;
 
 /// The outcome label of an operation that has not returned.
 pub const PENDING: &str = "pending";
@@ -110,7 +110,8 @@ impl<Q: Clone, A: Clone> History<Q, A> {
     }
 
     /// The operation of a client that returned last, then its oldest open one.
-    pub(crate) fn latest(&self, client: NodeId) -> impl Iterator<Item = &Operation<Q, A>> {
+    #[doc(hidden)]
+    pub fn latest(&self, client: NodeId) -> impl Iterator<Item = &Operation<Q, A>> {
         let entry = self.clients.get(client.0.wrapping_sub(self.first_client) as usize);
         let places = entry.map(|entry| [entry.returned, entry.open.iter().map(|(_, place)| *place).min()]);
         places.into_iter().flatten().filter_map(|place| self.operations.get(place?))
@@ -122,19 +123,22 @@ impl<Q: Clone, A: Clone> History<Q, A> {
     }
 
     /// An operation that was invoked before this time. The search goes back from there.
-    pub(crate) fn find_before(&self, op: OpId, at_us: u64) -> Option<&Operation<Q, A>> {
+    #[doc(hidden)]
+    pub fn find_before(&self, op: OpId, at_us: u64) -> Option<&Operation<Q, A>> {
         let earlier = (0..self.invoked_before(at_us)).rev().map(|place| &self.operations[place]);
         let mut own = earlier.filter(|operation| operation.op.client == op.client);
         own.find(|operation| operation.op.n <= op.n).filter(|operation| operation.op == op)
     }
 
     /// The operations invoked at exactly this time.
-    pub(crate) fn invoked_at(&self, at_us: u64) -> impl Iterator<Item = &Operation<Q, A>> {
+    #[doc(hidden)]
+    pub fn invoked_at(&self, at_us: u64) -> impl Iterator<Item = &Operation<Q, A>> {
         self.operations.iter_from(self.invoked_before(at_us)).take_while(move |operation| operation.invoked.0 == at_us)
     }
 
     /// The number of operations invoked before this time.
-    pub(crate) fn invoked_before(&self, at_us: u64) -> usize {
+    #[doc(hidden)]
+    pub fn invoked_before(&self, at_us: u64) -> usize {
         let (mut low, mut high) = (0, self.operations.len());
         while low < high {
             let middle = low.midpoint(high);
@@ -144,7 +148,8 @@ impl<Q: Clone, A: Clone> History<Q, A> {
     }
 
     /// The places of the operations that have returned, in the order in which they did.
-    pub(crate) fn returns(&self) -> &Chunked<u32, 256> {
+    #[doc(hidden)]
+    pub fn returns(&self) -> &Chunked<u32, 256> {
         &self.returns
     }
 

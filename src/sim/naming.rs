@@ -1,8 +1,8 @@
 //! Node names: S1, S2, … and client 1, client 2, …, unless the plan or its system provides others.
 
 use super::plan::{Cluster, Plan};
-use crate::base::NodeId;
-use crate::base::names::plain;
+use netsplit_base::NodeId;
+use netsplit_base::names::plain;
 use std::collections::BTreeSet;
 use std::ops::Deref;
 use std::sync::Mutex;
@@ -43,20 +43,24 @@ impl NodeNames {
         NodeNames { cluster: plan.cluster, given, chosen_by, aliases: &[], broken_rules: kept(plan.mutants.clone()) }
     }
 
-    pub(crate) fn broken_rules(&self) -> &'static [String] {
+    #[doc(hidden)]
+    pub fn broken_rules(&self) -> &'static [String] {
         self.broken_rules
     }
 
-    pub(crate) fn with_aliases(self, aliases: &'static [(&'static str, &'static str)]) -> NodeNames {
+    #[doc(hidden)]
+    pub fn with_aliases(self, aliases: &'static [(&'static str, &'static str)]) -> NodeNames {
         NodeNames { aliases, ..self }
     }
 
-    pub(crate) fn aliases(&self) -> &'static [(&'static str, &'static str)] {
+    #[doc(hidden)]
+    pub fn aliases(&self) -> &'static [(&'static str, &'static str)] {
         self.aliases
     }
 
     /// Whether a word is a node's name of the kind that programs use, such as `jobs.fifo`.
-    pub(crate) fn is_identifier(&self, word: &str) -> bool {
+    #[doc(hidden)]
+    pub fn is_identifier(&self, word: &str) -> bool {
         word.contains(['-', '_', '.']) && self.given.iter().any(|name| name == word)
     }
 
@@ -71,7 +75,8 @@ impl NodeNames {
     }
 
     /// The system that named a node, and so can translate the name. Names from a plan are never translated.
-    pub(crate) fn chosen_by(&self, node: NodeId) -> Option<&'static str> {
+    #[doc(hidden)]
+    pub fn chosen_by(&self, node: NodeId) -> Option<&'static str> {
         self.chosen_by.get(node.index()).map(String::as_str).filter(|system| !system.is_empty())
     }
 
@@ -166,7 +171,7 @@ fn kept(names: Vec<String>) -> &'static [String] {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::plan::NodePlan;
+    use crate::plan::NodePlan;
 
     fn named(names: &[&str]) -> Plan {
         let own =

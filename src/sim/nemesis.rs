@@ -6,11 +6,11 @@
 //! confined to a few victims.
 
 use super::plan::{Action, ChannelPatch, ChannelRule, ClockAct, Cluster, Cut, DiskAct, Plan, PlannedAction, Selector};
-use crate::base::NodeId;
-use crate::base::random::{Purpose, Sequence};
-use crate::base::sorted;
-use crate::base::time::{MS, SECOND};
-use crate::node::Class;
+use netsplit_base::NodeId;
+use netsplit_base::random::{Purpose, Sequence};
+use netsplit_base::sorted;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_node::Class;
 
 /// When faults strike, and what the protocol claims to survive.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,13 +1,13 @@
 //! The second run of a plan: other settings, broken rules or another system, with everything else in common.
 
 use super::plan::{Action, COMMON_SWITCHES, MessageAct, Plan, Setting};
-use crate::base::RunSide;
+use netsplit_base::RunSide;
 use serde::ser::SerializeStruct;
 use serde::{Deserialize, Serialize, Serializer};
 
 /// The system, settings and broken rules that replace the plan's in its second run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(default)]
 pub struct SecondRun {
     /// The second run's settings. An unlisted setting has its default, whatever the first run uses.
@@ -15,10 +15,10 @@ pub struct SecondRun {
     /// Ids of the enabled broken rules.
     pub mutants: Vec<String>,
     /// The second run's system, if it is not the plan's. The settings of single nodes and links then apply only to the first run.
-    #[cfg_attr(test, ts(optional))]
+    #[cfg_attr(feature = "ts", ts(optional))]
     pub system: Option<String>,
     /// The version of that system's behavior that made the run. Only saved runs and links have it; opening them removes it.
-    #[cfg_attr(test, ts(optional))]
+    #[cfg_attr(feature = "ts", ts(optional))]
     pub behaviour: Option<u32>,
 }
 

@@ -5,74 +5,79 @@
 
 pub use super::action::{Action, ClockAct, Cut, DiskAct, MessageAct, Refusal};
 use super::pair::SecondRun;
-use crate::base::NodeId;
-use crate::base::random::Sequence;
-use crate::node::Class;
+use netsplit_base::NodeId;
+use netsplit_base::random::Sequence;
+use netsplit_node::Class;
 use serde::ser::SerializeStruct;
 use serde::{Deserialize, Serialize, Serializer};
 
 /// The setting that makes a plan run as an earlier version of its system did. No system lists it: old links and saved runs get it
 /// when they are opened, and keep it when they are saved again.
-pub(crate) const KEPT_BEHAVIOUR: &str = "behaviour";
+#[doc(hidden)]
+pub const KEPT_BEHAVIOUR: &str = "behaviour";
 /// The setting that makes the generator wait for each client's open requests.
-pub(crate) const CLOSED_LOOP: &str = "closed_loop";
+#[doc(hidden)]
+pub const CLOSED_LOOP: &str = "closed_loop";
 /// The setting that marks a playground, so that saved runs and links need no scenario to be one.
-pub(crate) const PLAYGROUND: &str = "playground";
+#[doc(hidden)]
+pub const PLAYGROUND: &str = "playground";
 /// The setting that makes a walkthrough's run a playground. It is the stop at which the reader took over, from 1, and changes no event.
-pub(crate) const FROM_STOP: &str = "from_stop";
+#[doc(hidden)]
+pub const FROM_STOP: &str = "from_stop";
 /// The switches that every system takes and none lists. A second run inherits them.
-pub(crate) const COMMON_SWITCHES: [&str; 2] = [CLOSED_LOOP, PLAYGROUND];
+#[doc(hidden)]
+pub const COMMON_SWITCHES: [&str; 2] = [CLOSED_LOOP, PLAYGROUND];
 
 /// The whole input of a run.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Plan {
     /// The system's name in the catalog, e.g. `raft`.
     pub system: String,
     /// The seed of every random draw. Human-readable formats write it as text if a JavaScript number cannot hold it.
     #[serde(with = "seed_text")]
-    #[cfg_attr(test, ts(type = "number | string"))]
+    #[cfg_attr(feature = "ts", ts(type = "number | string"))]
     pub seed: u64,
     /// The numbers of servers and clients.
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub cluster: Cluster,
     /// The system's settings by name. An unlisted setting keeps its default.
     pub settings: Vec<Setting>,
     /// Ids of the enabled broken rules.
     pub mutants: Vec<String>,
     /// Link behavior in the absence of faults.
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub network: Network,
     /// The clocks with skew or drift. Unlisted nodes have perfect clocks.
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub clocks: Vec<ClockPlan>,
     /// Disk latency and behavior in a crash.
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub disk: DiskSettings,
     /// The clients' requests.
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub workload: Workload,
     /// Scheduled faults, in any order.
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub faults: Vec<PlannedAction>,
     /// The user's actions, in order.
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub interventions: Vec<Intervention>,
     /// Nodes that have a name or settings of their own.
     #[serde(default)]
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub nodes: Vec<NodePlan>,
     /// Pairs of nodes that have settings of their own.
     #[serde(default)]
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub pairs: Vec<PairPlan>,
     /// A second run beside this one, under the same faults, requests and user actions.
     #[serde(default)]
-    #[cfg_attr(test, ts(optional))]
+    #[cfg_attr(feature = "ts", ts(optional))]
     pub second: Option<SecondRun>,
     /// The structure of the system that settings cannot express: the JSON text of an object, which the system defines and validates.
     #[serde(default)]
-    #[cfg_attr(test, ts(optional))]
+    #[cfg_attr(feature = "ts", ts(optional))]
     pub design: Option<String>,
 }
 
@@ -153,22 +158,26 @@ impl Plan {
     }
 
     /// Whether a generator waits for each client's open requests.
-    pub(crate) fn is_closed_loop(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_closed_loop(&self) -> bool {
         self.workload.generator.is_some() && self.setting(CLOSED_LOOP) == Some(1)
     }
 
     /// Whether the plan has the setting [`PLAYGROUND`]. The plans of free play are older than it.
-    pub(crate) fn is_playground(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_playground(&self) -> bool {
         self.setting(PLAYGROUND) == Some(1)
     }
 
     /// The index of the stop that [`FROM_STOP`] names.
-    pub(crate) fn taken_over_at(&self) -> Option<usize> {
+    #[doc(hidden)]
+    pub fn taken_over_at(&self) -> Option<usize> {
         usize::from(u16::try_from(self.setting(FROM_STOP)?).ok()?).checked_sub(1)
     }
 
     /// Whether the plan keeps a version of its system's behavior that is older than `version`.
-    pub(crate) fn predates(&self, version: u32) -> bool {
+    #[doc(hidden)]
+    pub fn predates(&self, version: u32) -> bool {
         self.setting(KEPT_BEHAVIOUR).is_some_and(|kept| kept < i64::from(version))
     }
 
@@ -230,7 +239,7 @@ mod seed_text {
 
 /// The nodes: servers first, then clients.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Cluster {
     /// Number of servers: nodes 0 to servers - 1, named S1, S2, ...
     pub servers: u16,
@@ -275,7 +284,7 @@ impl Cluster {
 
 /// One of the system's settings.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Setting {
     /// The setting's name, ending in its unit, e.g. `heartbeat_us`.
     pub name: String,
@@ -285,7 +294,7 @@ pub struct Setting {
 
 /// Overrides for one node.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(default)]
 pub struct NodePlan {
     /// The node they apply to.
@@ -298,7 +307,7 @@ pub struct NodePlan {
 
 /// Overrides for one pair of nodes, in one direction.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(default)]
 pub struct PairPlan {
     /// The sending node.
@@ -311,7 +320,7 @@ pub struct PairPlan {
 
 /// The behavior of a directed link for one class of messages. Probabilities are in parts per million and apply to each message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Channel {
     /// Minimum delay, microseconds.
     pub delay_us_min: u64,
@@ -337,7 +346,7 @@ impl Default for Channel {
 
 /// Overrides for a [`Channel`]. A field that is `None` stays unchanged.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields = nullable))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(optional_fields = nullable))]
 #[serde(default)]
 pub struct ChannelPatch {
     /// Minimum and maximum delay, microseconds.
@@ -354,41 +363,41 @@ pub struct ChannelPatch {
 
 /// The messages that a channel rule applies to. Empty lists and `None` mean *all*.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(default)]
 pub struct Selector {
     /// Senders to match; empty means all.
-    #[cfg_attr(test, ts(as = "Option<_>", optional))]
+    #[cfg_attr(feature = "ts", ts(as = "Option<_>", optional))]
     pub from: Vec<NodeId>,
     /// Receivers to match; empty means all.
-    #[cfg_attr(test, ts(as = "Option<_>", optional))]
+    #[cfg_attr(feature = "ts", ts(as = "Option<_>", optional))]
     pub to: Vec<NodeId>,
     /// Requests, replies or one-way messages only.
-    #[cfg_attr(test, ts(inline, optional = nullable))]
+    #[cfg_attr(feature = "ts", ts(inline, optional = nullable))]
     pub class: Option<Class>,
     /// Number of one message kind in the system's table.
-    #[cfg_attr(test, ts(optional = nullable))]
+    #[cfg_attr(feature = "ts", ts(optional = nullable))]
     pub kind: Option<u8>,
 }
 
 /// A channel setting for some messages. Later rules win, field by field.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct ChannelRule {
     /// The messages that the rule applies to.
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub select: Selector,
     /// The channel settings that it overrides.
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub set: ChannelPatch,
 }
 
 /// The network's behavior before any fault.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Network {
     /// Applies to every link unless a rule overrides it.
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub default: Channel,
     /// Exceptions, in order.
     pub rules: Vec<ChannelRule>,
@@ -396,7 +405,7 @@ pub struct Network {
 
 /// One node's clocks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct ClockPlan {
     /// The node that owns the clocks.
     pub node: NodeId,
@@ -408,7 +417,7 @@ pub struct ClockPlan {
 
 /// Disk latency and behavior in a crash.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct DiskSettings {
     /// Minimum time until a write is on disk, microseconds.
     pub fsync_us_min: u64,
@@ -429,19 +438,19 @@ impl Default for DiskSettings {
 
 /// The clients' requests: scripted operations, and a generator for the rest.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Workload {
     /// Operations at fixed times.
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub operations: Vec<PlannedOperation>,
     /// Random operations of every client.
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub generator: Option<Generator>,
 }
 
 /// An operation at a fixed time.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct PlannedOperation {
     /// Virtual time since the start of the run, microseconds.
     pub at_us: u64,
@@ -453,7 +462,7 @@ pub struct PlannedOperation {
 
 /// A client operation in a generic form, which each system parses into its own request type.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Operation {
     /// The kind of operation: `get`, `put`, `delete`, `cas`, `append`, ...
     pub verb: String,
@@ -463,14 +472,14 @@ pub struct Operation {
     pub args: Vec<u64>,
     /// The server to try first, even if it is not the leader.
     #[serde(default)]
-    #[cfg_attr(test, ts(optional = nullable))]
+    #[cfg_attr(feature = "ts", ts(optional = nullable))]
     pub target: Option<NodeId>,
 }
 
 /// Generates random operations in an open loop: a client invokes the next one whether or not the last has returned. With the
 /// plan's setting `closed_loop = 1`, a client waits until it has no open request, and then pauses for the time between invocations.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Generator {
     /// The earliest time of an invocation, microseconds.
     pub start_us: u64,
@@ -502,7 +511,7 @@ impl Generator {
 
 /// A point in a run: a time, and the number of events already executed at exactly that time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Moment {
     /// Virtual time, microseconds.
     pub at_us: u64,
@@ -512,7 +521,7 @@ pub struct Moment {
 
 /// An action at a scheduled time.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct PlannedAction {
     /// Virtual time since the start of the run, microseconds.
     pub at_us: u64,
@@ -522,10 +531,10 @@ pub struct PlannedAction {
 
 /// A user's action at a recorded moment.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Intervention {
     /// The point in the run at which to replay it.
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub at: Moment,
     /// The intervention's number. It identifies the event and stays the same when another intervention is undone.
     pub n: u32,

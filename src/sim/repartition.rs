@@ -6,7 +6,7 @@ use std::ops::Range;
 
 /// The ranges of a plan's interventions that each replace a partition: a heal, possibly a hold that the heal ended, and a partition
 /// that cuts something. No event lies between them.
-pub(crate) fn repartitions(plan: &Plan) -> Vec<Range<usize>> {
+pub fn repartitions(plan: &Plan) -> Vec<Range<usize>> {
     let script = &plan.interventions;
     // An action is an event in each run of a pair.
     let events = plan.runs().len() as u32;

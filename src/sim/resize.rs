@@ -2,7 +2,7 @@
 
 use super::plan::{Action, Cluster, Cut, Plan};
 use super::traitor::TraitorAct;
-use crate::base::{EventId, NodeId};
+use netsplit_base::{EventId, NodeId};
 
 /// The same plan with this many servers and clients. Actions on single messages and events are left out: there are others now.
 pub fn resized(plan: &Plan, cluster: Cluster) -> Plan {
@@ -11,7 +11,8 @@ pub fn resized(plan: &Plan, cluster: Cluster) -> Plan {
 
 /// The same plan with a further server that takes no part at first. So the other servers' messages and timers keep their ids, and
 /// the actions on them stay.
-pub(crate) fn with_idle_server(plan: &Plan) -> Plan {
+#[doc(hidden)]
+pub fn with_idle_server(plan: &Plan) -> Plan {
     let cluster = Cluster { servers: plan.cluster.servers + 1, ..plan.cluster };
     Resize { number: &same_place(plan, cluster), keeps_items: true }.plan(plan, cluster)
 }
@@ -30,7 +31,8 @@ fn same_place(plan: &Plan, cluster: Cluster) -> impl Fn(NodeId) -> Option<NodeId
 }
 
 /// Like [`resized`], with each node's new number given by `number`; `None` removes the node.
-pub(crate) fn renumbered(plan: &Plan, cluster: Cluster, number: &dyn Fn(NodeId) -> Option<NodeId>) -> Plan {
+#[doc(hidden)]
+pub fn renumbered(plan: &Plan, cluster: Cluster, number: &dyn Fn(NodeId) -> Option<NodeId>) -> Plan {
     Resize { number, keeps_items: false }.plan(plan, cluster)
 }
 
@@ -134,7 +136,7 @@ impl Resize<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::plan::{Operation, PlannedAction, PlannedOperation};
+    use crate::plan::{Operation, PlannedAction, PlannedOperation};
 
     #[test]
     fn resizing_renumbers_clients_and_drops_removed_nodes() {
@@ -156,7 +158,7 @@ mod tests {
     #[test]
     fn an_idle_server_keeps_the_actions_on_the_other_servers_items() {
         let mut plan = Plan { cluster: Cluster { servers: 3, clients: 1 }, ..Plan::new("raft", 3, 1) };
-        let choose = |node| PlannedAction { at_us: 2, action: Action::Choose(crate::sim::kernel::timer_item(NodeId(node), 0)) };
+        let choose = |node| PlannedAction { at_us: 2, action: Action::Choose(crate::kernel::timer_item(NodeId(node), 0)) };
         plan.faults = vec![choose(2), choose(3)];
         assert_eq!(with_idle_server(&plan).faults, [choose(2)]);
         assert_eq!(resized(&plan, Cluster { servers: 4, clients: 1 }).faults, []);

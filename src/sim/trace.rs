@@ -5,9 +5,9 @@
 
 use super::plan::Action;
 use super::traitor::TraitorAct;
-use crate::base::ids::PlaceKind;
-use crate::base::{EventId, Level, NodeId, Note, Place, RunSide};
-use crate::node::TimerName;
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::{EventId, Level, NodeId, Note, Place, RunSide};
+use netsplit_node::TimerName;
 
 /// The kind of event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -16,12 +16,12 @@ pub enum EventKind {
     /// At a node: it starts for the first time or again (`detail`: 0 first boot, 1 with its disk, 2 with an empty one).
     Started = 0,
     /// At a node: a message arrives (`item`: the message; `peer`: the sender; `sub`: its kind; `detail`: its
-    /// [figure](crate::node::Message::figure)).
+    /// [figure](netsplit_node::Message::figure)).
     Delivered = 1,
     /// At a node: a timer runs out (`sub`: the timer).
     TimerFired = 2,
     /// At a node: a write is on disk (`item`: the write; `sub`, `peer` and `detail`: the record's
-    /// [summary](crate::node::Core::told)).
+    /// [summary](netsplit_node::Core::told)).
     Persisted = 3,
     /// At a node: a write failed (`item`: the write).
     WriteFailed = 4,
@@ -45,7 +45,8 @@ pub enum EventKind {
 
 impl EventKind {
     /// Whether an event of this kind, if it happens at a node, is an input to that node's core.
-    pub(crate) fn is_step(self) -> bool {
+    #[doc(hidden)]
+    pub fn is_step(self) -> bool {
         use EventKind::{Acted, Delivered, Invoked, Persisted, Started, TimerFired, WriteFailed};
         matches!(self, Started | Delivered | TimerFired | Persisted | WriteFailed | Invoked | Acted)
     }
@@ -74,7 +75,8 @@ impl Loss {
 
 /// How a node starts.
 #[derive(Clone, Copy, PartialEq)]
-pub(crate) enum Boot {
+#[doc(hidden)]
+pub enum Boot {
     /// The first start of the run.
     First = 0,
     /// A restart with the records on its disk.
@@ -85,7 +87,8 @@ pub(crate) enum Boot {
 
 /// Why a node's process ended.
 #[derive(Clone, Copy, PartialEq)]
-pub(crate) enum CrashCause {
+#[doc(hidden)]
+pub enum CrashCause {
     /// The plan or the user crashed it.
     Action = 0,
     /// It ended itself.
@@ -155,7 +158,8 @@ impl Event {
     pub(super) const TEST_END: u32 = u32::MAX;
 
     /// Whether the event is the end of a test.
-    pub(crate) fn is_test_end(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_test_end(&self) -> bool {
         self.item == EventId::new(Place::plan(), Event::TEST_END)
     }
 
@@ -166,25 +170,29 @@ impl Event {
 
     /// How the node started, if the event is a start.
     #[inline]
-    pub(crate) fn boot(&self) -> Option<Boot> {
+    #[doc(hidden)]
+    pub fn boot(&self) -> Option<Boot> {
         self.decode_detail(EventKind::Started, &[Boot::First, Boot::WithDisk, Boot::EmptyDisk])
     }
 
     /// Whether a node starts again, with or without its disk.
     #[inline]
-    pub(crate) fn is_restart(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_restart(&self) -> bool {
         matches!(self.boot(), Some(Boot::WithDisk | Boot::EmptyDisk))
     }
 
     /// Why the process ended, if the event is a crash.
     #[inline]
-    pub(crate) fn crash_cause(&self) -> Option<CrashCause> {
+    #[doc(hidden)]
+    pub fn crash_cause(&self) -> Option<CrashCause> {
         self.decode_detail(EventKind::Crashed, &[CrashCause::Action, CrashCause::Exit, CrashCause::Violation])
     }
 
     /// Why the message was lost, if the event is a loss.
     #[inline]
-    pub(crate) fn loss(&self) -> Option<Loss> {
+    #[doc(hidden)]
+    pub fn loss(&self) -> Option<Loss> {
         self.decode_detail(EventKind::Lost, &Loss::ALL)
     }
 
@@ -197,38 +205,44 @@ impl Event {
         meanings.get(self.detail as usize).copied()
     }
 
-    /// The [number that summarizes](crate::node::Message::figure) a delivered message or a written record, such as a key or an
+    /// The [number that summarizes](netsplit_node::Message::figure) a delivered message or a written record, such as a key or an
     /// index. Other events use `detail` differently, so the caller checks the event's kind.
     #[inline]
-    pub(crate) fn figure(&self) -> u32 {
+    #[doc(hidden)]
+    pub fn figure(&self) -> u32 {
         self.detail
     }
 
     /// Whether a message arrives whose figure means yes. A rejection or an empty reply has the figure 0.
     #[inline]
-    pub(crate) fn says_yes(&self) -> bool {
+    #[doc(hidden)]
+    pub fn says_yes(&self) -> bool {
         self.kind == EventKind::Delivered && self.detail != 0
     }
 
     /// Whether a message of this kind arrives. The kind must belong to the system that ran the event.
     #[inline]
-    pub(crate) fn delivers(&self, kind: impl Into<u8>) -> bool {
+    #[doc(hidden)]
+    pub fn delivers(&self, kind: impl Into<u8>) -> bool {
         self.kind == EventKind::Delivered && self.sub == kind.into()
     }
 
     /// Whether this timer fires. The timer must belong to the system that ran the event.
     #[inline]
-    pub(crate) fn fires(&self, timer: impl TimerName) -> bool {
+    #[doc(hidden)]
+    pub fn fires(&self, timer: impl TimerName) -> bool {
         self.kind == EventKind::TimerFired && self.sub == timer.index()
     }
 
     /// Whether the event is an [`Action::Redraw`].
-    pub(crate) fn is_redraw(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_redraw(&self) -> bool {
         self.kind == EventKind::Acted && self.detail == Action::Redraw(0).number()
     }
 
     /// Whether the event is an [`Action::StopDrawing`].
-    pub(crate) fn is_stop_drawing(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_stop_drawing(&self) -> bool {
         self.kind == EventKind::Acted && self.detail == Action::StopDrawing.number()
     }
 
@@ -239,12 +253,14 @@ impl Event {
 
     /// Whether the event is an act of a traitor.
     #[inline]
-    pub(crate) fn is_traitor_act(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_traitor_act(&self) -> bool {
         self.kind == EventKind::Acted && self.detail == Action::TRAITOR
     }
 
     /// Whether the event is an action that only some systems accept: one of their own, or an act of a running traitor.
-    pub(crate) fn is_system_action(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_system_action(&self) -> bool {
         self.kind == EventKind::Acted && self.node().is_some()
     }
 

@@ -6,8 +6,8 @@
 pub mod notes;
 
 use super::plan::{Cluster, Refusal};
-use crate::base::{Encode, Encoder, EventId, Fingerprint, NodeId};
-use crate::node::Core;
+use netsplit_base::{Encode, Encoder, EventId, Fingerprint, NodeId};
+use netsplit_node::Core;
 use notes::lie_number;
 use serde::{Deserialize, Serialize};
 use std::collections::VecDeque;
@@ -23,9 +23,8 @@ pub(crate) const DRAFTS_MAX: usize = 64;
 
 /// An act of a traitor. Each of the first three replaces the node's previous behavior.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
 pub enum TraitorAct {
     /// Tell a lie in every message that it applies to, and the truth in all others.
     Behave {
@@ -45,10 +44,11 @@ pub enum TraitorAct {
 
 impl TraitorAct {
     /// Catalog keys of the acts' events, indexed by the events' `sub`.
-    pub(crate) const KEYS: [&'static str; 4] =
-        ["world.traitor", "world.traitor.split", "world.traitor.write", "world.traitor.tell"];
+    #[doc(hidden)]
+    pub const KEYS: [&'static str; 4] = ["world.traitor", "world.traitor.split", "world.traitor.write", "world.traitor.tell"];
     /// The number of [`TraitorAct::Tell`].
-    pub(crate) const TELL: u8 = 3;
+    #[doc(hidden)]
+    pub const TELL: u8 = 3;
 
     /// The act's index in [`TraitorAct::KEYS`].
     pub(crate) fn number(&self) -> u8 {
@@ -61,7 +61,8 @@ impl TraitorAct {
     }
 
     /// The other nodes that the act names.
-    pub(crate) fn nodes(&self) -> Vec<NodeId> {
+    #[doc(hidden)]
+    pub fn nodes(&self) -> Vec<NodeId> {
         match self {
             TraitorAct::Behave { to: nodes, .. } | TraitorAct::Split(nodes) => nodes.clone(),
             TraitorAct::Write => Vec::new(),
@@ -70,7 +71,8 @@ impl TraitorAct {
     }
 
     /// Checks what no state of the run can change: that the system has traitors and these lies, and that the nodes exist.
-    pub(crate) fn check(&self, node: NodeId, lies: Option<&[Lie]>, cluster: Cluster) -> Result<(), Refusal> {
+    #[doc(hidden)]
+    pub fn check(&self, node: NodeId, lies: Option<&[Lie]>, cluster: Cluster) -> Result<(), Refusal> {
         let lies = lies.ok_or_else(|| Refusal::BadOperation("this system has no traitors".to_owned()))?;
         if let Some(missing) = self.nodes().into_iter().chain([node]).find(|node| node.index() >= cluster.nodes()) {
             return Err(Refusal::NoSuchNode(missing));
@@ -111,12 +113,14 @@ pub enum LieKind {
 }
 
 /// The truth, a system's lies, and silence.
-pub(crate) fn all_lies(lies: &[Lie]) -> impl Iterator<Item = Lie> + '_ {
+#[doc(hidden)]
+pub fn all_lies(lies: &[Lie]) -> impl Iterator<Item = Lie> + '_ {
     let common = |id| [Lie { id, kind: LieKind::Behavior }];
     common(TRUTH).into_iter().chain(lies.iter().copied()).chain(common(SILENT))
 }
 
-pub(crate) fn find_lie(id: &str, lies: &[Lie]) -> Result<Lie, Refusal> {
+#[doc(hidden)]
+pub fn find_lie(id: &str, lies: &[Lie]) -> Result<Lie, Refusal> {
     all_lies(lies).find(|lie| lie.id == id).ok_or_else(|| {
         let known: Vec<&str> = all_lies(lies).map(|lie| lie.id).collect();
         let shown: String = id.chars().take(40).collect();
@@ -126,7 +130,6 @@ pub(crate) fn find_lie(id: &str, lies: &[Lie]) -> Result<Lie, Refusal> {
 
 /// What a traitor currently does with its messages.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Behavior {
     /// It tells a standing lie.
     Behave {
@@ -150,14 +153,15 @@ pub(crate) enum Face {
 
 /// The state of a traitor, apart from its first core.
 #[derive(Clone, Debug)]
-pub(crate) struct Traitor<C: Core> {
-    pub(crate) behavior: Behavior,
+#[doc(hidden)]
+pub struct Traitor<C: Core> {
+    pub behavior: Behavior,
     /// Present while the behavior is [`Behavior::Split`].
     pub(crate) second: Option<SecondFace<C>>,
     /// The messages that wait for a [`TraitorAct::Tell`], oldest first.
-    pub(crate) drafts: VecDeque<Draft<C::Message>>,
+    pub drafts: VecDeque<Draft<C::Message>>,
     /// The latest drafts that were sent, oldest first.
-    pub(crate) sent: VecDeque<Arc<SentDraft<C::Message>>>,
+    pub sent: VecDeque<Arc<SentDraft<C::Message>>>,
 }
 
 /// The second core of a traitor. It has timers of its own, and no disk.
@@ -171,28 +175,31 @@ pub(crate) struct SecondFace<C> {
 
 /// A message that waits for the traitor's choice, with all its receivers from one event.
 #[derive(Clone, Debug)]
-pub(crate) struct Draft<M> {
-    pub(crate) message: M,
-    pub(crate) receivers: Vec<NodeId>,
+#[doc(hidden)]
+pub struct Draft<M> {
+    pub message: M,
+    pub receivers: Vec<NodeId>,
     pub(super) fingerprint: Fingerprint,
     pub(super) event: EventId,
 }
 
 /// A draft that was sent.
 #[derive(Clone, Debug)]
-pub(crate) struct SentDraft<M> {
-    pub(crate) truth: M,
-    pub(crate) versions: Vec<Version<M>>,
+#[doc(hidden)]
+pub struct SentDraft<M> {
+    pub truth: M,
+    pub versions: Vec<Version<M>>,
     pub(super) fingerprint: Fingerprint,
 }
 
 /// What one receiver gets in place of a message.
 #[derive(Clone, Debug)]
-pub(crate) struct Version<M> {
-    pub(crate) to: NodeId,
-    pub(crate) lie: &'static str,
+#[doc(hidden)]
+pub struct Version<M> {
+    pub to: NodeId,
+    pub lie: &'static str,
     /// `None` for silence.
-    pub(crate) message: Option<M>,
+    pub message: Option<M>,
 }
 
 impl<C: Core> Traitor<C> {
@@ -230,4 +237,4 @@ impl<C: Core> Encode for Traitor<C> {
     }
 }
 
-released_names!(traitor);
+netsplit_base::aliases! { use Conduct = crate::traitor::Behavior; }

@@ -1,12 +1,12 @@
 //! The cluster that a Rust test gets. It converts arguments and results, and turns failures into panics.
 
-use crate::base::NodeId;
-use crate::lab::playback::{Playback, ServiceState};
-use crate::lab::testing::{Case, Conditions, Driver, Failure, Request, Tested, duration_us, reading};
-use crate::scenario::schema::Action;
-use crate::timeline::{Config, Session};
-use crate::toolkit as systems;
-use crate::words::Lang;
+use netsplit_base::NodeId;
+use netsplit_lab::playback::{Playback, ServiceState};
+use netsplit_lab::testing::{Case, Conditions, Driver, Failure, Request, Tested, duration_us, reading};
+use netsplit_scenario::schema::Action;
+use netsplit_timeline::{Config, Session};
+use netsplit_toolkit as systems;
+use netsplit_words::Lang;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use std::cell::{Cell, OnceCell, Ref, RefCell};
@@ -294,8 +294,8 @@ impl Cluster<'_> {
     /// Paints the cluster diagram at the canvas's size, in the light theme.
     #[cfg(target_arch = "wasm32")]
     #[track_caller]
-    pub fn paint(&self, canvas: &crate::web::testing::HtmlCanvasElement) {
-        self.expect(crate::web::testing::paint(&self.lab(), canvas));
+    pub fn paint(&self, canvas: &netsplit_web::testing::HtmlCanvasElement) {
+        self.expect(netsplit_web::testing::paint(&self.lab(), canvas));
     }
 }
 

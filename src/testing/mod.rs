@@ -15,17 +15,16 @@
 
 mod cluster;
 
-pub use crate::lab::testing::{Options, Request};
 pub use cluster::{Cluster, Reply, Service, Time};
+pub use netsplit_lab::testing::{Options, Request};
 
-use crate::lab::testing::{Case, Failure};
-#[cfg(target_arch = "wasm32")]
-use crate::web::{
-    panic::{catch, message_of, resume},
-    testing::warn,
-};
 #[cfg(not(target_arch = "wasm32"))]
 use native::{catch, message_of, resume, warn};
+use netsplit_lab::testing::{Case, Failure};
+#[cfg(target_arch = "wasm32")]
+use netsplit_web::panic::{catch, message_of, resume};
+#[cfg(target_arch = "wasm32")]
+use netsplit_web::testing::warn;
 
 /// Runs a test on a built-in scenario, such as `raft/play`. Each seed starts at the moment at which the page opens the scenario.
 ///

@@ -6,12 +6,12 @@ use super::spans::Spans;
 use super::steps::{Findings, Judge, Point, StepAction, Steps};
 use super::trace::{Body, Collector, Kinds, Mark, MarkShape, Reading, Recorder, Trace};
 use super::watch::Watch;
-use crate::base::{EventId, Fingerprint, Level, NodeId, Note, RunSide};
-use crate::contract::inspect::Status;
-use crate::contract::pair::{Difference, Pair, part};
-use crate::sim::plan::{Action, Intervention, Refusal};
-use crate::sim::trace::{Event, NoTrace, Sink};
-use crate::sim::traitor::notes::is_tells;
+use netsplit_base::{EventId, Fingerprint, Level, NodeId, Note, RunSide};
+use netsplit_contract::inspect::Status;
+use netsplit_contract::pair::{Difference, Pair, part};
+use netsplit_sim::plan::{Action, Intervention, Refusal};
+use netsplit_sim::trace::{Event, NoTrace, Sink};
+use netsplit_sim::traitor::notes::is_tells;
 use std::ops::Range;
 
 /// A branch of a session, counted from 0 (the original) in the order of making. Only a preview's id is reused.
@@ -605,8 +605,7 @@ impl Tree {
     }
 
     pub(super) fn event(&self, id: BranchId, index: u64) -> Option<&Event> {
-        #[cfg(test)]
-        crate::base::visits::add(1);
+        netsplit_base::visits::add_past(1);
         self.holder(id, index).event(index)
     }
 
@@ -661,8 +660,7 @@ impl Tree {
         let marks = line
             .iter()
             .flat_map(|(id, below)| self.branch(*id).trace.marks().iter().filter(|mark| mark.position < *below).copied());
-        #[cfg(test)]
-        let marks = marks.inspect(|_| crate::base::visits::add(1));
+        let marks = marks.inspect(|_| netsplit_base::visits::add_past(1));
         marks.collect()
     }
 
@@ -785,7 +783,7 @@ impl Tree {
         records
     }
 
-    fn samples(&self, id: BranchId, from: u64, to: u64) -> Vec<(u64, crate::base::Fingerprint)> {
+    fn samples(&self, id: BranchId, from: u64, to: u64) -> Vec<(u64, netsplit_base::Fingerprint)> {
         let mut line: Vec<(BranchId, u64)> = self.line(id).collect();
         line.reverse();
         let all = line.iter().flat_map(|(id, below)| {

@@ -4,8 +4,8 @@
 
 use super::branch::{Branch, BranchId, BranchName, Divergence};
 use super::session::{BranchCursor, Error, Job, Progress, Session, Stop, Target};
-use crate::sim::plan::Intervention;
-use crate::sim::trace::Event;
+use netsplit_sim::plan::Intervention;
+use netsplit_sim::trace::Event;
 
 /// Maximum number of events played for a graft: about a second of work.
 const GRAFT_EVENTS_MAX: u64 = 2_000_000;
@@ -217,4 +217,4 @@ pub struct SavedCursors {
     there: Option<BranchCursor>,
 }
 
-released_names!(timeline_compare);
+netsplit_base::aliases! { type Elsewhere = crate::SavedCursors; }

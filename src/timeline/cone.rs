@@ -17,10 +17,10 @@
 //!
 //! Everything else must be identical in id, time and content: [`Change::outside`].
 
-use crate::base::ids::PlaceKind;
-use crate::base::{EventId, NodeId};
-use crate::sim::plan::{Action, Cluster, Cut, Intervention, MessageAct};
-use crate::sim::trace::{Event, EventKind, Loss};
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::{EventId, NodeId};
+use netsplit_sim::plan::{Action, Cluster, Cut, Intervention, MessageAct};
+use netsplit_sim::trace::{Event, EventKind, Loss};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The events of one trace that a set of seeds may have influenced: the seeds, and everything after them by the two edges of
@@ -197,7 +197,7 @@ impl Change {
     pub fn of(intervention: &Intervention, cluster: Cluster, original: &[Event], changed: &[Event]) -> Change {
         let aim = Aim::of(&intervention.action, cluster);
         let at_us = intervention.at.at_us;
-        let action_id = EventId::new(crate::base::Place::hand(), intervention.n);
+        let action_id = EventId::new(netsplit_base::Place::hand(), intervention.n);
         let misses = original.iter().chain(changed).filter(|event| event.kind == EventKind::Missed);
         let missed = misses.map(|event| event.id).collect();
         let nodes = aim.nodes.iter().map(|node| (*node, at_us)).collect();
@@ -370,7 +370,7 @@ fn first_difference(link: (NodeId, NodeId), whole_link: bool, original: &[Event]
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::Place;
+    use netsplit_base::Place;
 
     fn event(node: u16, n: u32, at_us: u64, cause: Option<(u16, u32)>) -> Event {
         let id = |(node, n)| EventId::new(Place::of_node(PlaceKind::Node, NodeId(node)), n);

@@ -1,18 +1,18 @@
 //! A small run for tests: nodes that pass tokens on, with delays and routes drawn statelessly. Token `t` goes from node to node
 //! forever; each arrival is an event, and many share a time.
 
-use crate::base::ids::PlaceKind;
-use crate::base::random::{Purpose, in_range, mix};
-use crate::base::{Encoder, EventId, Fingerprint, Level, Milestone, NodeId, Note, NoteKind, Place, RunHash};
-use crate::contract::inspect::{
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::random::{Purpose, in_range, mix};
+use netsplit_base::{Encoder, EventId, Fingerprint, Level, Milestone, NodeId, Note, NoteKind, Place, RunHash};
+use netsplit_contract::inspect::{
     Enabled, EntryView, Field, FieldValue, Fill, LinkView, MessageView, NodeStatus, NodeView, OperationView, RoleView, Status,
     SystemInfo, Verdict, ViolationEvidence,
 };
-use crate::contract::promises::Promises;
-use crate::contract::run::Run;
-use crate::sim::fault_counts::FaultCounts;
-use crate::sim::plan::{Action, Cluster, Cut, MessageAct, Operation, Plan, Refusal};
-use crate::sim::trace::{Event, EventKind, Sink};
+use netsplit_contract::promises::Promises;
+use netsplit_contract::run::Run;
+use netsplit_sim::fault_counts::FaultCounts;
+use netsplit_sim::plan::{Action, Cluster, Cut, MessageAct, Operation, Plan, Refusal};
+use netsplit_sim::trace::{Event, EventKind, Sink};
 use std::collections::BTreeMap;
 
 static TENTH: NoteKind =

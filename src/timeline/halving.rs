@@ -6,7 +6,7 @@ use std::ops::Range;
 
 /// The schedule of removals from one list, which shrinks along the way.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Halving {
+pub struct Halving {
     from: usize,
     count: usize,
     /// Whether the current sweep over the list has removed anything.
@@ -15,12 +15,12 @@ pub(crate) struct Halving {
 
 impl Halving {
     /// A schedule that begins with ranges of `count` items.
-    pub(crate) fn new(count: usize) -> Halving {
+    pub fn new(count: usize) -> Halving {
         Halving { from: 0, count, has_removed: false }
     }
 
     /// The range to remove next from a list that now has `length` items; `None` once no single item can be removed.
-    pub(crate) fn range(&mut self, length: usize) -> Option<Range<usize>> {
+    pub fn range(&mut self, length: usize) -> Option<Range<usize>> {
         if self.from >= length {
             if length == 0 || self.count <= 1 && !self.has_removed {
                 return None;
@@ -31,7 +31,7 @@ impl Halving {
     }
 
     /// Records whether the last range was removed.
-    pub(crate) fn record(&mut self, is_removed: bool) {
+    pub fn record(&mut self, is_removed: bool) {
         if is_removed {
             self.has_removed = true;
         } else {

@@ -4,9 +4,9 @@
 //! (`lab::playback::moves`) is one trial, and a `sweep` plays one per sample. Every call that adds a branch first keeps an open preview.
 //! `session::retimed` gives a lesson an ending when its steps' actions come at other times.
 
-use crate::base::ids::PlaceKind;
-use crate::sim::action_facts::Subject;
-use crate::sim::plan::{Action, Intervention, Moment};
+use netsplit_base::ids::PlaceKind;
+use netsplit_sim::action_facts::Subject;
+use netsplit_sim::plan::{Action, Intervention, Moment};
 use std::ops::{Range, RangeInclusive};
 
 /// A fault that pushes its repair keeps one of this many parts of its length.
@@ -14,16 +14,16 @@ const LENGTH_PARTS: u64 = 4;
 
 /// Adjacent actions of a script that have the same time, and move together.
 #[derive(Clone, Debug)]
-pub(crate) struct Press {
-    pub(crate) script: Vec<Intervention>,
-    pub(crate) indexes: Range<usize>,
+pub struct Press {
+    pub script: Vec<Intervention>,
+    pub indexes: Range<usize>,
     /// The keys whose requests count as faults and repairs.
-    pub(crate) switched: Vec<String>,
+    pub switched: Vec<String>,
 }
 
 impl Press {
     /// The actions with these numbers; `None` unless they are adjacent, in order, simultaneous and movable.
-    pub(crate) fn find(script: Vec<Intervention>, numbers: &[u32]) -> Option<Press> {
+    pub fn find(script: Vec<Intervention>, numbers: &[u32]) -> Option<Press> {
         let start = script.iter().position(|done| Some(&done.n) == numbers.first())?;
         let own = script.get(start..start + numbers.len())?;
         let fits =
@@ -31,17 +31,17 @@ impl Press {
         own.iter().zip(numbers).all(fits).then(|| Press { indexes: start..start + numbers.len(), script, switched: Vec::new() })
     }
 
-    pub(crate) fn actions(&self) -> &[Intervention] {
+    pub fn actions(&self) -> &[Intervention] {
         &self.script[self.indexes.clone()]
     }
 
-    pub(crate) fn at_us(&self) -> u64 {
+    pub fn at_us(&self) -> u64 {
         self.actions()[0].at.at_us
     }
 
     /// The script with the actions at another time. A fault pushes its repair along, and all that follows on the same subject.
     /// Each action is an event in each of the plan's `runs`.
-    pub(crate) fn moved(&self, at_us: u64, runs: usize) -> Vec<Intervention> {
+    pub fn moved(&self, at_us: u64, runs: usize) -> Vec<Intervention> {
         let mut script = self.script.clone();
         if at_us == self.at_us() {
             return script;
@@ -107,7 +107,7 @@ fn shares_subject(own: &[Intervention], other: &Intervention, switched: &[String
 
 /// The times within `bounds` to which some actions of a script may move: no repair passes its fault.
 /// Their own time is always one of them. Requests for the `switched` keys count as faults and repairs.
-pub(crate) fn range_of(
+pub fn range_of(
     script: &[Intervention],
     indexes: Range<usize>,
     bounds: RangeInclusive<u64>,
@@ -121,7 +121,7 @@ pub(crate) fn range_of(
 }
 
 /// Whether an action is a fault, a repair, a request or a timeout, and no mere choice of the next event or draw.
-pub(crate) fn is_movable(action: &Action) -> bool {
+pub fn is_movable(action: &Action) -> bool {
     match action {
         Action::Choose(item) => item.place().kind() == PlaceKind::Timer,
         Action::Redraw(_) | Action::StopDrawing => false,

@@ -1,26 +1,26 @@
 //! The states that a run's service has been in, recorded as a branch grows. The time bar paints the outages among them.
 
-use crate::contract::run::Run;
-use crate::sim::trace::{Event, EventKind};
-use crate::toolkit as systems;
-use crate::toolkit::service::{Service, ServiceState};
+use netsplit_contract::run::Run;
+use netsplit_sim::trace::{Event, EventKind};
+use netsplit_toolkit as systems;
+use netsplit_toolkit::service::{Service, ServiceState};
 use std::ops::Range;
 
 /// The start of a state.
 #[derive(Clone, Copy)]
-pub(crate) struct ServiceChange {
+pub struct ServiceChange {
     /// The index of the last event before it.
     position: u64,
-    pub(crate) at_us: u64,
-    pub(crate) state: ServiceState,
+    pub at_us: u64,
+    pub state: ServiceState,
     /// See [`Service::label`].
-    pub(crate) label: &'static str,
-    pub(crate) has_users: bool,
+    pub label: &'static str,
+    pub has_users: bool,
 }
 
 /// The changes on a branch, including inherited ones.
 #[derive(Default)]
-pub(crate) struct ServiceLog {
+pub struct ServiceLog {
     /// Oldest first. A request can become overdue between two events, so they reach up to the next event that is due.
     changes: Vec<ServiceChange>,
     /// See [`Service::watched`].
@@ -31,7 +31,7 @@ pub(crate) struct ServiceLog {
 }
 
 impl ServiceLog {
-    pub(crate) fn changes(&self) -> &[ServiceChange] {
+    pub fn changes(&self) -> &[ServiceChange] {
         &self.changes
     }
 
@@ -42,7 +42,7 @@ impl ServiceLog {
     }
 
     /// Records the event that `run` has just executed. `role_changes` grows whenever a node starts or ceases to lead.
-    pub(crate) fn record(&mut self, run: &dyn Run, event: &Event, position: u64, role_changes: usize) {
+    pub fn record(&mut self, run: &dyn Run, event: &Event, position: u64, role_changes: usize) {
         let next_us = run.next_due_us().unwrap_or(u64::MAX - 1).max(event.at_us);
         if next_us < self.alarm_us && role_changes == self.role_changes && !self.is_affected_by(event) {
             return;
@@ -81,7 +81,7 @@ impl ServiceLog {
 }
 
 /// Leaves out the states that last no time. To change a partition, the board heals it and cuts again, and that must not end an outage.
-pub(crate) fn lasting(changes: &[ServiceChange]) -> Vec<ServiceChange> {
+pub fn lasting(changes: &[ServiceChange]) -> Vec<ServiceChange> {
     let mut kept: Vec<ServiceChange> = Vec::new();
     for change in changes {
         kept.pop_if(|last| last.at_us == change.at_us);

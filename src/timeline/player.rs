@@ -1,10 +1,10 @@
 //! A run together with its script of interventions. A checkpoint is a clone of a player.
 
 use super::steps::Point;
-use crate::base::Fingerprint;
-use crate::contract::run::Run;
-use crate::sim::plan::{Intervention, Moment, Refusal};
-use crate::sim::trace::{Event, Sink};
+use netsplit_base::Fingerprint;
+use netsplit_contract::run::Run;
+use netsplit_sim::plan::{Intervention, Moment, Refusal};
+use netsplit_sim::trace::{Event, Sink};
 
 /// The result of opening a run: the initial world, or why the plan cannot run.
 pub type Opened<E> = Result<Box<dyn Run>, E>;
@@ -90,12 +90,14 @@ impl Player {
     }
 
     /// The intervention that the next step will carry out, if it is one.
-    pub(crate) fn next_action<'a>(&self, script: &'a [Intervention]) -> Option<&'a Intervention> {
+    #[doc(hidden)]
+    pub fn next_action<'a>(&self, script: &'a [Intervention]) -> Option<&'a Intervention> {
         script.get(self.next).filter(|next| self.reaches(next, self.due_us()))
     }
 
     /// The number of executed events and the time.
-    pub(crate) fn point(&self) -> Point {
+    #[doc(hidden)]
+    pub fn point(&self) -> Point {
         Point { position: self.position, at_us: self.at.at_us }
     }
 

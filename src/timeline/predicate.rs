@@ -1,12 +1,13 @@
 //! Predicates on a run: what *run until*, a scenario's steps, its goal and its assertions are made of.
 //!
-//! Data only: `scenario` parses them from text, [`crate::timeline`] evaluates them.
+//! Data only: `scenario` parses them from text, [`crate`] evaluates them.
 
-use crate::base::{NodeId, RunSide};
+use netsplit_base::{NodeId, RunSide};
 use serde::{Deserialize, Serialize};
 
 /// The property of a [`Predicate::Verdict`] that asks for the state of the service.
-pub(crate) const SERVICE: &str = "service";
+#[doc(hidden)]
+pub const SERVICE: &str = "service";
 
 /// What a field without a value is equal to.
 pub(crate) const MISSING: &str = "missing";
@@ -83,7 +84,8 @@ impl Predicate {
     }
 
     /// The parts between `and`, `or` and `not`, each with its run and with plain names.
-    pub(crate) fn atoms(&self) -> Vec<(RunSide, Predicate)> {
+    #[doc(hidden)]
+    pub fn atoms(&self) -> Vec<(RunSide, Predicate)> {
         match self {
             Predicate::And(parts) | Predicate::Or(parts) => parts.iter().flat_map(Predicate::atoms).collect(),
             Predicate::Not(part) => part.atoms(),
@@ -95,7 +97,8 @@ impl Predicate {
     }
 
     /// If this is a single condition on the second run: the same condition with plain names.
-    pub(crate) fn of_second(&self) -> Option<Predicate> {
+    #[doc(hidden)]
+    pub fn of_second(&self) -> Option<Predicate> {
         let single = !matches!(self, Predicate::And(_) | Predicate::Or(_) | Predicate::Not(_));
         (single && self.needs_second()).then(|| self.in_run(RunSide::First))
     }
@@ -139,11 +142,13 @@ pub struct Test {
 
 impl Test {
     /// Whether the test asks if the field has a value at all.
-    pub(crate) fn is_of_presence(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_of_presence(&self) -> bool {
         !self.needs_order() && matches!(&self.with, Operand::Name(name) if name == MISSING)
     }
 
-    pub(crate) fn needs_order(&self) -> bool {
+    #[doc(hidden)]
+    pub fn needs_order(&self) -> bool {
         !matches!(self.compare, Compare::Equal | Compare::NotEqual)
     }
 }
@@ -178,7 +183,8 @@ pub enum Operand {
 
 impl Operand {
     /// Whether the value depends on the numbering of the nodes, as a list of them or a vector does.
-    pub(crate) fn may_name_nodes(&self) -> bool {
+    #[doc(hidden)]
+    pub fn may_name_nodes(&self) -> bool {
         match self {
             Operand::Int(_) => false,
             Operand::Name(text) => !super::text_values::is_word(text),

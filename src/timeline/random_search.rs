@@ -15,15 +15,15 @@
 //! some. Clocks are left alone, because each system assumes different bounds. No fault is injected that no protocol claims to
 //! survive.
 
-use crate::base::random::{Purpose, Sequence, mix};
-use crate::base::time::{MS, SECOND};
-use crate::contract::inspect::Status;
-use crate::sim::nemesis;
-use crate::sim::plan::{Action, Intervention, Moment, Plan};
-use crate::sim::trace::NoTrace;
-use crate::sim::traitor::{Behavior, SILENT, TraitorAct};
-use crate::timeline::player::{Player, Stepped};
-use crate::timeline::session::Session;
+use crate::player::{Player, Stepped};
+use crate::session::Session;
+use netsplit_base::random::{Purpose, Sequence, mix};
+use netsplit_base::time::{MS, SECOND};
+use netsplit_contract::inspect::Status;
+use netsplit_sim::nemesis;
+use netsplit_sim::plan::{Action, Intervention, Moment, Plan};
+use netsplit_sim::trace::NoTrace;
+use netsplit_sim::traitor::{Behavior, SILENT, TraitorAct};
 
 /// Maximum number of events of one trial.
 const EVENTS_MAX: u64 = 3_000;
@@ -65,7 +65,7 @@ pub enum Outcome {
 
 /// The faults that a search has injected, summed over its trials, and how far ahead it has looked.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Tried {
     /// Nodes crashed.
     pub crashes: u64,

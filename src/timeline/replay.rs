@@ -3,8 +3,8 @@
 use super::branch::BranchId;
 use super::player::{Player, Stepped};
 use super::session::Session;
-use crate::base::{Note, digest};
-use crate::sim::trace::{Event, Sink};
+use netsplit_base::{Note, digest};
+use netsplit_sim::trace::{Event, Sink};
 use std::fmt;
 
 /// A replay in progress. It continues where it stopped when the branch grows.

@@ -5,12 +5,12 @@
 //! result is 1-minimal: no *single* intervention can be removed, but a shorter sequence may exist.
 
 use super::halving::Halving;
-use crate::base::sorted;
-use crate::sim::plan::Intervention;
-use crate::sim::trace::NoTrace;
-use crate::timeline::player::{Player, Stepped};
-use crate::timeline::random_search::{Failure, failure, violated};
-use crate::timeline::session::Session;
+use crate::player::{Player, Stepped};
+use crate::random_search::{Failure, failure, violated};
+use crate::session::Session;
+use netsplit_base::sorted;
+use netsplit_sim::plan::Intervention;
+use netsplit_sim::trace::NoTrace;
 
 /// Maximum number of events across all attempts.
 const EVENTS_MAX: u64 = 20_000_000;

@@ -2,11 +2,11 @@
 //!
 //! Spans are recorded as a branch grows, and stay when trace segments are dropped.
 
-use crate::base::sorted::Sorted;
-use crate::base::{Fill, NodeId};
-use crate::contract::inspect::NodeStatus;
-use crate::contract::run::Run;
-use crate::sim::trace::{Event, EventKind};
+use netsplit_base::sorted::Sorted;
+use netsplit_base::{Fill, NodeId};
+use netsplit_contract::inspect::NodeStatus;
+use netsplit_contract::run::Run;
+use netsplit_sim::trace::{Event, EventKind};
 
 /// The condition that lasts for a span.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

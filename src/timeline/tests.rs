@@ -3,9 +3,9 @@
 use super::fake;
 use super::predicate::{Compare, Count, Operand, Predicate, Test};
 use super::*;
-use crate::base::{EventId, Fingerprint, Level, NodeId};
-use crate::sim::plan::{Action, MessageAct, Plan, Setting};
-use crate::sim::trace::{EventKind, NoTrace};
+use netsplit_base::{EventId, Fingerprint, Level, NodeId};
+use netsplit_sim::plan::{Action, MessageAct, Plan, Setting};
+use netsplit_sim::trace::{EventKind, NoTrace};
 
 fn plan(seed: u64) -> Plan {
     Plan::new("fake", 3, seed)
@@ -469,7 +469,7 @@ fn acting_at_the_end_of_a_plan_that_goes_on_keeps_what_it_has_planned() {
 fn any_order_of_calls_leads_to_a_run_that_its_plan_reproduces() {
     for seed in 0..60 {
         let mut session = session(seed);
-        let mut draws = crate::base::random::Sequence::new(seed, crate::base::random::Purpose::Nemesis, 5);
+        let mut draws = netsplit_base::random::Sequence::new(seed, netsplit_base::random::Purpose::Nemesis, 5);
         for _ in 0..60 {
             let position = draws.range(0, session.event_count() + 60);
             let node = NodeId(draws.range(0, 3) as u16);

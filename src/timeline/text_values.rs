@@ -1,15 +1,15 @@
 //! Compares the values that a node shows as text, such as a vector or a hybrid time, with what a condition says.
 
-use crate::base::NodeId;
-use crate::sim::naming::NodeNames;
-use crate::sim::plan::Cluster;
+use netsplit_base::NodeId;
+use netsplit_sim::naming::NodeNames;
+use netsplit_sim::plan::Cluster;
 use std::cmp::Ordering;
 
-pub(crate) const OPENING: [char; 5] = ['(', '[', '{', '<', '⟨'];
-pub(crate) const CLOSING: [char; 5] = [')', ']', '}', '>', '⟩'];
+pub const OPENING: [char; 5] = ['(', '[', '{', '<', '⟨'];
+pub const CLOSING: [char; 5] = [')', ']', '}', '>', '⟩'];
 
 #[derive(Clone, Debug, PartialEq, PartialOrd)]
-pub(crate) enum Part {
+pub enum Part {
     /// In millionths. A time counts as its milliseconds.
     Number(i128),
     Word(String),
@@ -17,22 +17,22 @@ pub(crate) enum Part {
 }
 
 /// Whether a condition can have this value without quotes or brackets, whatever the field.
-pub(crate) fn is_word(text: &str) -> bool {
+pub fn is_word(text: &str) -> bool {
     text.starts_with(char::is_alphabetic) && text.chars().all(|c| c.is_alphanumeric() || "_-.:/".contains(c))
 }
 
 /// The one spelling of a set of nodes in a predicate.
-pub(crate) fn set_text(nodes: &[NodeId], names: &NodeNames) -> String {
+pub fn set_text(nodes: &[NodeId], names: &NodeNames) -> String {
     let members = (0..names.nodes() as u16).map(NodeId).filter(|node| nodes.contains(node));
     format!("[{}]", members.map(|node| Cluster::name(names, node)).collect::<Vec<_>>().join(", "))
 }
 
-pub(crate) fn without_brackets(text: &str) -> &str {
+pub fn without_brackets(text: &str) -> &str {
     text.strip_prefix(OPENING).and_then(|rest| rest.strip_suffix(CLOSING)).unwrap_or(text)
 }
 
 /// The parts of a text, without its outer brackets, separators and case.
-pub(crate) fn parts(text: &str) -> Vec<Part> {
+pub fn parts(text: &str) -> Vec<Part> {
     let is_in_word = |c: char| c.is_alphanumeric() || "_-+.".contains(c);
     let mut parts = Vec::new();
     for piece in without_brackets(text.trim()).split_inclusive(|c| !is_in_word(c)) {
@@ -72,12 +72,12 @@ fn millionths(digits: &str) -> Option<i128> {
     Some(i128::from(number) * i128::from(10_u32.pow(6_u32.checked_sub(places)?)))
 }
 
-pub(crate) fn are_numbers(parts: &[Part]) -> bool {
+pub fn are_numbers(parts: &[Part]) -> bool {
     parts.iter().all(|part| matches!(part, Part::Number(_)))
 }
 
 /// Like [`parts`], but `{S1: 1, S3: 2}` becomes the vector `(1, 0, 2)`.
-pub(crate) fn vector_parts(text: &str, names: &NodeNames) -> Vec<Part> {
+pub fn vector_parts(text: &str, names: &NodeNames) -> Vec<Part> {
     let written = parts(text);
     let mut vector = vec![Part::Number(0); usize::from(names.servers)];
     for entry in written.chunks(3) {

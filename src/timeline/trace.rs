@@ -1,9 +1,9 @@
 //! The trace as the session keeps it: events and notes in segments, marks, summaries.
 
-use crate::base::ids::PlaceKind;
-use crate::base::{EventId, Fill, Fingerprint, Level, Milestone, NodeId, Note, NoteKind, Place, RunSide};
-use crate::sim::trace::{Event, EventKind, Sink};
-use crate::sim::traitor::notes::is_second_face;
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::{EventId, Fill, Fingerprint, Level, Milestone, NodeId, Note, NoteKind, Place, RunSide};
+use netsplit_sim::trace::{Event, EventKind, Sink};
+use netsplit_sim::traitor::notes::is_second_face;
 use std::ops::Range;
 
 /// The mark that a note makes.

@@ -2,10 +2,10 @@
 
 use super::predicate::{Compare, Operand, Predicate, SERVICE, Test};
 use super::watch::compares;
-use crate::base::{NodeId, RunSide};
-use crate::contract::pair::part;
-use crate::contract::run::Run;
-use crate::toolkit as systems;
+use netsplit_base::{NodeId, RunSide};
+use netsplit_contract::pair::part;
+use netsplit_contract::run::Run;
+use netsplit_toolkit as systems;
 
 /// The parts of a condition that can change without an event at their nodes.
 #[derive(Clone, Debug, Default)]

@@ -2,19 +2,19 @@
 
 use super::predicate::{Compare, Count, MISSING, Operand, Predicate, SERVICE, Test};
 use super::text_values::{self, Part};
-use crate::base::encode::digest;
-use crate::base::time::SECOND;
-use crate::base::{Encoder, NodeId, Note, RunSide};
-use crate::contract::byzantine;
-use crate::contract::consistency;
-use crate::contract::inspect::{Field, FieldValue, NodeView, Status};
-use crate::contract::pair;
-use crate::contract::run::Run;
-use crate::contract::stored;
-use crate::judge::Model;
-use crate::sim::trace::{Event, EventKind};
-use crate::toolkit as systems;
-use crate::words::{Lang, operations};
+use netsplit_base::encode::digest;
+use netsplit_base::time::SECOND;
+use netsplit_base::{Encoder, NodeId, Note, RunSide};
+use netsplit_contract::byzantine;
+use netsplit_contract::consistency;
+use netsplit_contract::inspect::{Field, FieldValue, NodeView, Status};
+use netsplit_contract::pair;
+use netsplit_contract::run::Run;
+use netsplit_contract::stored;
+use netsplit_judge::Model;
+use netsplit_sim::trace::{Event, EventKind};
+use netsplit_toolkit as systems;
+use netsplit_words::{Lang, operations};
 use std::borrow::Cow;
 use std::cmp::Ordering;
 
@@ -96,7 +96,8 @@ impl Watch {
     }
 
     /// The operands of `and`, `or` or `not`, each with its counts of events.
-    pub(crate) fn operands(&self) -> Vec<Watch> {
+    #[doc(hidden)]
+    pub fn operands(&self) -> Vec<Watch> {
         let watch = |(predicate, state): (&Predicate, &State)| Watch { state: state.clone(), ..Watch::new(predicate.clone()) };
         match (&self.predicate, &self.state) {
             (Predicate::And(parts) | Predicate::Or(parts), State::And(states) | State::Or(states)) => {
@@ -108,7 +109,8 @@ impl Watch {
     }
 
     /// The number of events so far, if the whole condition is a count of events.
-    pub(crate) fn events_seen(&self) -> Option<u32> {
+    #[doc(hidden)]
+    pub fn events_seen(&self) -> Option<u32> {
         let state = if let State::Second(part) = &self.state { &**part } else { &self.state };
         if let State::Event { seen, .. } = state { Some(*seen) } else { None }
     }
@@ -124,12 +126,14 @@ impl Watch {
     }
 
     /// Appends what the condition knows and a state fingerprint may lack: counts up to their thresholds, and the time.
-    pub(crate) fn encode_state(&self, run: &dyn Run, to: &mut Encoder) {
+    #[doc(hidden)]
+    pub fn encode_state(&self, run: &dyn Run, to: &mut Encoder) {
         self.state.encode(run, to);
     }
 
     /// For each node, a hash of the fields that the condition tests there. Cores leave their statistics out of the state.
-    pub(crate) fn node_marks(&self, run: &dyn Run) -> Vec<u64> {
+    #[doc(hidden)]
+    pub fn node_marks(&self, run: &dyn Run) -> Vec<u64> {
         let mut marks = vec![0; run.cluster().nodes()];
         self.state.mark_nodes(run, &mut marks);
         marks
@@ -292,7 +296,8 @@ impl State {
 }
 
 /// Whether a node passes all tests. Those of its status come first, because they need no description of the node.
-pub(crate) fn passes(run: &dyn Run, id: NodeId, tests: &[Test]) -> bool {
+#[doc(hidden)]
+pub fn passes(run: &dyn Run, id: NodeId, tests: &[Test]) -> bool {
     let Some(status) = run.status(id) else { return false };
     let is_of_status = |test: &&Test| test.field == "status";
     let mut others = tests.iter().filter(|test| !is_of_status(test)).peekable();
@@ -320,7 +325,8 @@ pub(super) fn compares(run: &dyn Run, node: &NodeView, test: &Test) -> bool {
 }
 
 /// A node's field, by its name in conditions. Honest nodes answer no to a traitor's fields.
-pub(crate) fn field_of<'a>(node: &'a NodeView, name: &str) -> Option<Cow<'a, FieldValue>> {
+#[doc(hidden)]
+pub fn field_of<'a>(node: &'a NodeView, name: &str) -> Option<Cow<'a, FieldValue>> {
     let int = |value: u64| FieldValue::Int(signed(value));
     Some(Cow::Owned(match (name, node.log) {
         ("role", _) => FieldValue::Word(node.role.key),

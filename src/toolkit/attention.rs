@@ -1,27 +1,27 @@
 //! The reader's latest actions, which pictures prefer to steady traffic.
 
-use crate::base::NodeId;
-use crate::sim::history::{History, Operation};
+use netsplit_base::NodeId;
+use netsplit_sim::history::{History, Operation};
 
 /// What the reader has done up to the cursor. Times are in microseconds.
 #[derive(Clone, Copy, Default)]
-pub(crate) struct Attention {
-    pub(crate) is_playground: bool,
+pub struct Attention {
+    pub is_playground: bool,
     /// The picture is for a slide or for paper, where nothing can be selected and colors may be lost.
-    pub(crate) is_still: bool,
+    pub is_still: bool,
     /// The client and the time of the latest request.
-    pub(crate) request: Option<(NodeId, u64)>,
+    pub request: Option<(NodeId, u64)>,
     /// The time of the latest fault or repair.
-    pub(crate) fault_us: Option<u64>,
+    pub fault_us: Option<u64>,
     /// A result from before this time has been shown long enough to read.
-    pub(crate) unread_from_us: u64,
+    pub unread_from_us: u64,
     /// The time that passes in a millisecond on screen; 0 while playback is paused.
-    pub(crate) speed: f64,
+    pub speed: f64,
 }
 
 impl Attention {
     /// The reader's latest request while it is open, and then until its result has been read or a fault follows.
-    pub(crate) fn request_in<Q: Clone, A: Clone>(self, history: &History<Q, A>) -> Option<&Operation<Q, A>> {
+    pub fn request_in<Q: Clone, A: Clone>(self, history: &History<Q, A>) -> Option<&Operation<Q, A>> {
         let (client, at_us) = self.request?;
         let operation = history.invoked_at(at_us).filter(|operation| operation.op.client == client).last()?;
         match operation.returned {
@@ -31,12 +31,12 @@ impl Attention {
     }
 
     /// The time of the latest action of any kind.
-    pub(crate) fn latest_us(self) -> Option<u64> {
+    pub fn latest_us(self) -> Option<u64> {
         self.request.map(|(_, at_us)| at_us).max(self.fault_us)
     }
 
     /// Whether a result says nothing about a playground's present state, because a fault or repair has followed it.
-    pub(crate) fn is_outdated(self, returned_us: u64) -> bool {
+    pub fn is_outdated(self, returned_us: u64) -> bool {
         self.is_playground && self.fault_us >= Some(returned_us)
     }
 }

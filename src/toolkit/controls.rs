@@ -2,11 +2,11 @@
 
 use super::ViewInput;
 use super::past::Past;
-use crate::base::NodeId;
-use crate::contract::run::Run;
-use crate::drawing::scene::Scene;
-use crate::sim::plan::{Action, Operation, Plan};
-use crate::words::Lang;
+use netsplit_base::NodeId;
+use netsplit_contract::run::Run;
+use netsplit_drawing::scene::Scene;
+use netsplit_sim::plan::{Action, Operation, Plan};
+use netsplit_words::Lang;
 use serde::Serialize;
 use std::ops::Range;
 
@@ -50,14 +50,15 @@ pub struct Controls {
 pub struct Mode {
     /// The prefix of its texts. The text `<id>.page.<term>` replaces the page's usual words for that term.
     pub id: &'static str,
-    /// The views among [`SystemInfo::views`](crate::contract::inspect::SystemInfo::views) that apply.
+    /// The views among [`SystemInfo::views`](netsplit_contract::inspect::SystemInfo::views) that apply.
     pub views: &'static [&'static str],
     /// The initial keys of the request form, which the clients get in turn. If empty, all clients start with the same key.
     pub client_keys: &'static [&'static str],
 }
 
 /// Draws a view from the run at the cursor and its earlier events.
-pub(crate) type DrawPast = fn(&ViewInput<'_>, Past<'_>) -> Scene;
+#[doc(hidden)]
+pub type DrawPast = fn(&ViewInput<'_>, Past<'_>) -> Scene;
 
 /// The visible rows of a table, and the number of all its rows.
 type TableRows = (Range<usize>, usize);
@@ -93,7 +94,7 @@ pub struct Prefill {
 
 /// Commands of one kind, such as a redrive of each queue. The page offers several as a menu, and a single one directly.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct CommandGroup {
     /// A name that does not change with the language.
     pub id: &'static str,
@@ -110,7 +111,7 @@ pub struct CommandGroup {
 
 /// An action that the user can take. Unlike a [`Switch`], it has no state.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Command {
     /// The menu item: `Redrive Fraud queue`.
     pub label: String,
@@ -126,10 +127,10 @@ pub struct Command {
 
 /// A system's own additions to the time bar.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Overlay {
     /// Periods such as the parts of an outage. They may overlap. One without length and hue marks a moment.
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub phases: Vec<Phase>,
     /// A quantity over time: each change with its time in microseconds. The quantity starts at 0.
     pub curve: Vec<(u64, u32)>,
@@ -139,7 +140,7 @@ pub struct Overlay {
 
 /// A named period of a run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Phase {
     /// Virtual time of the start.
     pub from_us: u64,
@@ -173,7 +174,7 @@ pub struct Board {
 
 /// One row of a board.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct SwitchGroup {
     /// The row's heading, such as a node's name.
     pub name: String,
@@ -185,7 +186,7 @@ pub struct SwitchGroup {
 
 /// A toggle that one click turns on or off.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Switch {
     /// Its name within the group: `Down`.
     pub label: String,
@@ -196,17 +197,17 @@ pub struct Switch {
     /// The nodes whose menus offer it.
     pub nodes: Vec<NodeId>,
     /// An action for `act`, or the plan of a new run; `None` while it cannot be switched.
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub change: Option<Change>,
 }
 
 /// The effect of a switch.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 pub enum Change {
     /// An action at the cursor.
     Action(Action),
     /// A restart with this plan, in which nodes may have other numbers.
-    Plan(#[cfg_attr(test, ts(type = "object"))] Box<Plan>),
+    Plan(#[cfg_attr(feature = "ts", ts(type = "object"))] Box<Plan>),
 }

@@ -1,11 +1,11 @@
 //! Plans that were made for earlier versions of their system's behavior.
 
 use super::entry;
-use crate::base::RunSide;
-use crate::contract::corrections::Correction;
-use crate::contract::keys;
-use crate::contract::validate::OpenError;
-use crate::sim::plan::{Action, KEPT_BEHAVIOUR, Operation, Plan, Setting};
+use netsplit_base::RunSide;
+use netsplit_contract::corrections::Correction;
+use netsplit_contract::keys;
+use netsplit_contract::validate::OpenError;
+use netsplit_sim::plan::{Action, KEPT_BEHAVIOUR, Operation, Plan, Setting};
 
 /// A system's corrections, oldest first.
 pub fn corrections(system: &str) -> &'static [Correction] {
@@ -58,7 +58,8 @@ pub fn as_of(mut plan: Plan, behaviour: u32) -> Plan {
 }
 
 /// Spells the keys of a plan as earlier releases read them, for which `k03` was `k3`. True if that changes a key.
-pub(crate) fn respell_keys(plan: &mut Plan) -> bool {
+#[doc(hidden)]
+pub fn respell_keys(plan: &mut Plan) -> bool {
     // The items of an order and proposed values are words, which always kept their spelling.
     let has_items = plan.system == "bus";
     let mut has_changed = false;

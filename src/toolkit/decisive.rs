@@ -1,78 +1,78 @@
 //! The few events at which a playground's playback slows down. Each system lists its own in its `decisive.rs`.
 
-use crate::base::{NodeId, Note};
-use crate::contract::run::Run;
-use crate::sim::trace::Event;
+use netsplit_base::{NodeId, Note};
+use netsplit_contract::run::Run;
+use netsplit_sim::trace::Event;
 
 /// A kind of decisive event. If several kinds fit one event, the first in the system's list counts.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Decisive {
+pub struct Decisive {
     /// The key of the note that reports it. The note's sentence is the caption, which says what happened.
-    pub(crate) note: &'static str,
+    pub note: &'static str,
     /// The key of the callout, which says what that means. It may use the note's arguments. Events with the same callout are
     /// repeats of each other.
-    pub(crate) meaning: &'static str,
+    pub meaning: &'static str,
     /// The note's argument that names the node at which the callout points, unless that is the event's own node.
-    pub(crate) subject: Option<&'static str>,
+    pub subject: Option<&'static str>,
     /// The id of a shape at which the callout points instead, in the views that have it.
-    pub(crate) shape: fn(&Occurrence<'_>) -> Option<String>,
+    pub shape: fn(&Occurrence<'_>) -> Option<String>,
     /// Whether equal events at about the same time share the callout. Its `{who}` then lists their nodes, and `{many}` counts them.
-    pub(crate) is_shared: bool,
+    pub is_shared: bool,
     /// The callouts of which one must have come earlier. Without that, the event is routine.
-    pub(crate) follows: &'static [&'static str],
-    pub(crate) applies: fn(&Occurrence<'_>) -> bool,
+    pub follows: &'static [&'static str],
+    pub applies: fn(&Occurrence<'_>) -> bool,
 }
 
 /// A note, with the run just after its event.
-pub(crate) struct Occurrence<'a> {
-    pub(crate) run: &'a dyn Run,
-    pub(crate) event: &'a Event,
-    pub(crate) node: NodeId,
-    pub(crate) note: &'a Note,
+pub struct Occurrence<'a> {
+    pub run: &'a dyn Run,
+    pub event: &'a Event,
+    pub node: NodeId,
+    pub note: &'a Note,
     /// The reader's latest action.
-    pub(crate) action: Option<&'a Event>,
+    pub action: Option<&'a Event>,
 }
 
 impl Decisive {
-    pub(crate) const fn new(note: &'static str, meaning: &'static str) -> Decisive {
+    pub const fn new(note: &'static str, meaning: &'static str) -> Decisive {
         Decisive { note, meaning, subject: None, shape: |_| None, is_shared: false, follows: &[], applies: |_| true }
     }
 
-    pub(crate) const fn about(self, argument: &'static str) -> Decisive {
+    pub const fn about(self, argument: &'static str) -> Decisive {
         Decisive { subject: Some(argument), ..self }
     }
 
-    pub(crate) const fn at(self, shape: fn(&Occurrence<'_>) -> Option<String>) -> Decisive {
+    pub const fn at(self, shape: fn(&Occurrence<'_>) -> Option<String>) -> Decisive {
         Decisive { shape, ..self }
     }
 
-    pub(crate) const fn shared(self) -> Decisive {
+    pub const fn shared(self) -> Decisive {
         Decisive { is_shared: true, ..self }
     }
 
-    pub(crate) const fn after(self, follows: &'static [&'static str]) -> Decisive {
+    pub const fn after(self, follows: &'static [&'static str]) -> Decisive {
         Decisive { follows, ..self }
     }
 
-    pub(crate) const fn when(self, applies: fn(&Occurrence<'_>) -> bool) -> Decisive {
+    pub const fn when(self, applies: fn(&Occurrence<'_>) -> bool) -> Decisive {
         Decisive { applies, ..self }
     }
 }
 
 impl Occurrence<'_> {
     /// The note's argument with this name.
-    pub(crate) fn number(&self, name: &str) -> Option<u64> {
+    pub fn number(&self, name: &str) -> Option<u64> {
         let index = self.note.kind.args.iter().position(|(known, _)| *known == name)?;
         Some(self.note.args[index])
     }
 
     /// The same for an argument that is a node.
-    pub(crate) fn named(&self, name: &str) -> Option<NodeId> {
+    pub fn named(&self, name: &str) -> Option<NodeId> {
         Some(NodeId(self.number(name)? as u16))
     }
 }
 
 /// The condition for an event that also occurs in undisturbed traffic.
-pub(crate) fn has_reader_acted(occurrence: &Occurrence<'_>) -> bool {
+pub fn has_reader_acted(occurrence: &Occurrence<'_>) -> bool {
     occurrence.action.is_some()
 }

@@ -4,11 +4,11 @@
 //! with the run.
 
 use super::past::{Outage, Trace};
-use crate::base::{NodeId, sorted};
-use crate::contract::run::Run;
-use crate::sim::links::Links;
-use crate::sim::plan::{Action, ClockAct, Cluster, Network};
-use crate::sim::trace::{Event, EventKind};
+use netsplit_base::{NodeId, sorted};
+use netsplit_contract::run::Run;
+use netsplit_sim::links::Links;
+use netsplit_sim::plan::{Action, ClockAct, Cluster, Network};
+use netsplit_sim::trace::{Event, EventKind};
 
 /// The greatest number of changes that a frame reads from one list. Of more it reads the latest ones.
 const CHANGES_MAX: usize = 256;
@@ -32,7 +32,7 @@ pub(crate) struct Skew {
 type CutLinks = Vec<(NodeId, NodeId)>;
 
 /// The changes on one branch, oldest first. They reach as far as the cursor has ever been.
-pub(crate) struct FaultLog {
+pub struct FaultLog {
     /// The number of events up to and including the last fault that was read.
     end: u64,
     /// The number of events before the cursor.
@@ -199,8 +199,7 @@ impl FaultLog {
         let first_after = known.partition_point(|change| change.at_us <= to_us);
         let end = known.len().min(first_after + 1);
         let first = first_inside.saturating_sub(2).max(end.saturating_sub(CHANGES_MAX));
-        #[cfg(test)]
-        crate::base::visits::add(end - first);
+        netsplit_base::visits::add_past(end - first);
         &known[first..end]
     }
 }

@@ -7,41 +7,49 @@
 
 use super::ViewInput;
 use super::past::Past;
-use crate::base::names::plain;
-use crate::drawing::scene::Scene;
-use crate::sim::plan::{Action, Plan};
-use crate::words::Lang;
+use netsplit_base::names::plain;
+use netsplit_drawing::scene::Scene;
+use netsplit_sim::plan::{Action, Plan};
+use netsplit_words::Lang;
 use serde::Serialize;
 
 /// A system's starting point. Its form has the texts `SYSTEM.given.open`, `SYSTEM.given.title` and `SYSTEM.given.hint`.
 #[derive(Debug)]
 pub struct Question {
     /// The view that shows the question.
-    pub(crate) view: &'static str,
+    #[doc(hidden)]
+    pub view: &'static str,
     /// The text with which the form begins.
-    pub(crate) example: &'static str,
+    #[doc(hidden)]
+    pub example: &'static str,
     /// Turns typed text into the plan of a playground.
-    pub(crate) read: fn(&str, Lang) -> Result<Plan, Mistake>,
+    #[doc(hidden)]
+    pub read: fn(&str, Lang) -> Result<Plan, Mistake>,
     /// A plan's starting point as text for `read`; `None` if it has none.
-    pub(crate) text: fn(&Plan) -> Option<String>,
+    #[doc(hidden)]
+    pub text: fn(&Plan) -> Option<String>,
     /// The time at which a plan's whole question is in the picture. The run opens there, after all events of that instant.
-    pub(crate) start_us: fn(&Plan) -> u64,
+    #[doc(hidden)]
+    pub start_us: fn(&Plan) -> u64,
     /// The answer for the selection; `None` without a starting point, or once the run has left the question behind.
-    pub(crate) answer: fn(&ViewInput<'_>, Answers) -> Option<GivenAnswer>,
+    #[doc(hidden)]
+    pub answer: fn(&ViewInput<'_>, Answers) -> Option<GivenAnswer>,
     /// Draws `view` for any run of the system; `None` leaves it to the usual painter.
-    pub(crate) draw: fn(&ViewInput<'_>, Past<'_>, Answers) -> Option<Scene>,
+    #[doc(hidden)]
+    pub draw: fn(&ViewInput<'_>, Past<'_>, Answers) -> Option<Scene>,
 }
 
 impl Question {
     /// The question of a plan that has a starting point.
-    pub(crate) fn of(plan: &Plan) -> Option<&'static Question> {
+    #[doc(hidden)]
+    pub fn of(plan: &Plan) -> Option<&'static Question> {
         super::question(&plan.system).filter(|question| (question.text)(plan).is_some())
     }
 }
 
 /// Whether pictures and sentences may give the answers away.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Answers {
+pub enum Answers {
     #[default]
     Shown,
     Hidden,
@@ -49,16 +57,16 @@ pub(crate) enum Answers {
 
 /// The reason why typed text is refused.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Mistake {
+pub struct Mistake {
     /// The line at fault, from 1.
-    pub(crate) line: Option<usize>,
+    pub line: Option<usize>,
     /// Full sentences, without the line's number.
-    pub(crate) message: String,
+    pub message: String,
 }
 
 /// The answer to the question about a starting point. While answers are hidden, its texts only ask.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct GivenAnswer {
     /// One line that stands alone: `S1, S2 or S3 can win`.
@@ -71,9 +79,15 @@ pub struct GivenAnswer {
     pub trial: Option<(String, Action)>,
 }
 
+impl GivenAnswer {
+    pub fn new(headline: String, reason: String, caption: String, trial: Option<(String, Action)>) -> GivenAnswer {
+        GivenAnswer { headline, reason, caption, trial }
+    }
+}
+
 /// The style of a name. A row whose style no other row shares may be a heading.
 #[derive(Clone, PartialEq, Eq)]
-pub(crate) enum NameStyle {
+pub enum NameStyle {
     /// `a`, `P` or `b'`.
     Letter,
     /// `Alice`.
@@ -83,7 +97,7 @@ pub(crate) enum NameStyle {
 }
 
 impl NameStyle {
-    pub(crate) fn of(name: &str) -> NameStyle {
+    pub fn of(name: &str) -> NameStyle {
         match name.find(char::is_numeric) {
             Some(at) => NameStyle::Numbered(plain(&name[..at])),
             None if plain(name).chars().count() == 1 => NameStyle::Letter,
@@ -93,13 +107,13 @@ impl NameStyle {
 }
 
 /// Whether a list of lowercase words, separated by spaces, has this word in any case.
-pub(crate) fn is_among(list: &str, word: &str) -> bool {
+pub fn is_among(list: &str, word: &str) -> bool {
     let word = word.to_lowercase();
     list.split(' ').any(|known| known == word)
 }
 
 /// A piece of typed text, short enough for a refusal to quote it.
-pub(crate) fn excerpt(piece: &str) -> String {
+pub fn excerpt(piece: &str) -> String {
     const LETTERS_MAX: usize = 60;
     let piece = piece.trim().replace(char::is_control, " ");
     match piece.char_indices().nth(LETTERS_MAX) {

@@ -6,25 +6,25 @@
 use super::ViewInput;
 use super::fault_log::{Change, Skew};
 use super::past::{Fate, Flight, Past};
-use crate::base::{NodeId, OpId, sorted};
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::lanes::chart::{Arrow, ArrowEnd, Bracket, Chart, Hatch, HatchPlace};
-use crate::drawing::scene::Role;
-use crate::words::{self, Lang, render};
+use netsplit_base::{NodeId, OpId, sorted};
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::lanes::chart::{Arrow, ArrowEnd, Bracket, Chart, Hatch, HatchPlace};
+use netsplit_drawing::scene::Role;
+use netsplit_words::{self as words, Lang, render};
 use std::ops::RangeInclusive;
 
 /// The greatest number of lanes.
-pub(crate) const LANES_MAX: usize = 4;
+pub const LANES_MAX: usize = 4;
 
 /// The visible times. Unless the viewer asks for others, they are `usual_us` long and end shortly after the cursor.
-pub(crate) fn span(input: &ViewInput<'_>, usual_us: u64) -> (u64, u64) {
+pub fn span(input: &ViewInput<'_>, usual_us: u64) -> (u64, u64) {
     let from_us = (input.now_us as u64).saturating_sub(usual_us - usual_us / 10);
     input.options.span.map_or((from_us, from_us + usual_us), |(from_us, to_us)| (from_us as u64, to_us.max(from_us) as u64))
 }
 
 /// The reasons to show a node, weakest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Interest {
+pub enum Interest {
     None,
     Operation,
     Fault,
@@ -32,7 +32,7 @@ pub(crate) enum Interest {
 }
 
 /// Splits the candidates into the `most` most interesting ones and the rest. Both keep their order, and among equals the first wins.
-pub(crate) fn choose<T: Copy>(candidates: &[(T, Interest)], most: usize) -> (Vec<T>, Vec<T>) {
+pub fn choose<T: Copy>(candidates: &[(T, Interest)], most: usize) -> (Vec<T>, Vec<T>) {
     let mut order: Vec<usize> = (0..candidates.len()).collect();
     sorted::sort_by_key(&mut order, |&index| (std::cmp::Reverse(candidates[index].1), index));
     order.truncate(most);
@@ -42,17 +42,17 @@ pub(crate) fn choose<T: Copy>(candidates: &[(T, Interest)], most: usize) -> (Vec
 }
 
 /// Like [`choose`], for the candidates that have a reason to be shown: at least two, and at most `most`.
-pub(crate) fn choose_involved<T: Copy>(candidates: &[(T, Interest)], most: usize) -> (Vec<T>, Vec<T>) {
+pub fn choose_involved<T: Copy>(candidates: &[(T, Interest)], most: usize) -> (Vec<T>, Vec<T>) {
     choose(candidates, candidates.iter().filter(|(_, interest)| *interest > Interest::None).count().clamp(2, most))
 }
 
 /// The hue of the client with this index.
-pub(crate) fn hue(index: impl Into<u64>) -> Role {
+pub fn hue(index: impl Into<u64>) -> Role {
     Role::epoch(index.into() + 1)
 }
 
 /// A write's position among those of a chart, if one client made them all. Added to that client's index, it gives each value a hue.
-pub(crate) fn rank_of_sole_writer(writes: &[OpId], write: OpId) -> Option<u64> {
+pub fn rank_of_sole_writer(writes: &[OpId], write: OpId) -> Option<u64> {
     if writes.iter().any(|other| other.client != write.client) {
         return None;
     }
@@ -60,20 +60,20 @@ pub(crate) fn rank_of_sole_writer(writes: &[OpId], write: OpId) -> Option<u64> {
 }
 
 /// The times whose events a chart may show: from a time in its span to the end of the messages that leave the span.
-pub(crate) fn times_from(chart: &Chart, from_us: u64) -> RangeInclusive<u64> {
+pub fn times_from(chart: &Chart, from_us: u64) -> RangeInclusive<u64> {
     let (first_us, last_us) = chart.span_us;
     from_us.max(first_us)..=last_us.saturating_add(last_us - first_us)
 }
 
 /// The arrow of a message, if both of its nodes have a lane.
-pub(crate) fn arrow(chart: &Chart, flight: &Flight, hue: Role) -> Option<Arrow> {
+pub fn arrow(chart: &Chart, flight: &Flight, hue: Role) -> Option<Arrow> {
     let arrow = Arrow::new((chart.lane_of(flight.from)?, flight.sent_us), (chart.lane_of(flight.to)?, flight.end_us), hue);
     let end = if matches!(flight.fate, Fate::Lost(_)) { ArrowEnd::Lost } else { ArrowEnd::Arrives };
     Some(Arrow { end, message: Some(flight.id), ..arrow })
 }
 
 /// A bracket between two lanes and times. Its text also gets its length as `time`, which stands alone where the text has no room.
-pub(crate) fn bracket(words: &impl ViewFrame, key: &str, args: &[(&str, &str)], from: (usize, u64), to: (usize, u64)) -> Bracket {
+pub fn bracket(words: &impl ViewFrame, key: &str, args: &[(&str, &str)], from: (usize, u64), to: (usize, u64)) -> Bracket {
     let time = words.duration(to.1.saturating_sub(from.1));
     let text = render::capital(words.say(key, &[args, &[("time", &time)]].concat()));
     Bracket { from, to, texts: vec![text, time] }
@@ -82,7 +82,7 @@ pub(crate) fn bracket(words: &impl ViewFrame, key: &str, args: &[(&str, &str)], 
 /// Adds the hatches for the crashes, pauses, clock skews and partitions of the lanes that have a node.
 ///
 /// Most hatches that ended before the span are left out. One stays, so an empty list means that the lanes have had no fault.
-pub(crate) fn add_faults(chart: &mut Chart, input: &ViewInput<'_>, past: Past<'_>) {
+pub fn add_faults(chart: &mut Chart, input: &ViewInput<'_>, past: Past<'_>) {
     let nodes: Vec<(usize, NodeId)> = chart.lanes.iter().enumerate().filter_map(|(n, lane)| Some((n, lane.node?))).collect();
     let (lang, span_us, first_us) = (input.options.lang, chart.span_us, chart.span_us.0);
     for outage in past.outages_around(input.run, span_us) {

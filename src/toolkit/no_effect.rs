@@ -1,26 +1,26 @@
 //! Finds the settings, broken rules, faults and requests of a plan that can have no effect, by its system's requirements.
 
 use super::entry;
-use crate::base::{NodeId, RunSide};
-use crate::contract::inspect::Scope;
-use crate::contract::pair::{part, systems_of};
-use crate::contract::requirements::{Condition, Subject};
-use crate::contract::run::Run;
-use crate::sim::plan::{Action, CLOSED_LOOP, Channel, ChannelRule, ClockAct, DiskAct, DiskSettings, NodePlan, Operation, Plan};
+use netsplit_base::{NodeId, RunSide};
+use netsplit_contract::inspect::Scope;
+use netsplit_contract::pair::{part, systems_of};
+use netsplit_contract::requirements::{Condition, Subject};
+use netsplit_contract::run::Run;
+use netsplit_sim::plan::{Action, CLOSED_LOOP, Channel, ChannelRule, ClockAct, DiskAct, DiskSettings, NodePlan, Operation, Plan};
 
 /// A part of a plan that its system ignores.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct NoEffect {
-    pub(crate) part: Part,
+pub struct NoEffect {
+    pub part: Part,
     /// Its path below `plan` in a scenario file, such as `faults[2]`.
-    pub(crate) path: String,
+    pub path: String,
     /// Any one of these conditions is missing for an effect; empty if none would help.
-    pub(crate) needs: &'static [Condition],
+    pub needs: &'static [Condition],
 }
 
 /// A kind of thing that a plan can ask for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Part {
+pub enum Part {
     Setting(&'static str),
     /// A setting at a node whose role does not have it.
     SettingAt(&'static str, NodeId),
@@ -50,7 +50,7 @@ pub(crate) enum Part {
 }
 
 /// The parts without effect in any run of the plan that has them, by run. `run` is the plan's.
-pub(crate) fn in_plan(plan: &Plan, run: &dyn Run) -> [Vec<NoEffect>; 2] {
+pub fn in_plan(plan: &Plan, run: &dyn Run) -> [Vec<NoEffect>; 2] {
     if plan.second.is_none() {
         return [in_run(plan, run), Vec::new()];
     }
@@ -73,7 +73,7 @@ pub(crate) fn in_plan(plan: &Plan, run: &dyn Run) -> [Vec<NoEffect>; 2] {
 }
 
 /// The parts without effect in the plan of a single run.
-pub(crate) fn in_run(plan: &Plan, run: &dyn Run) -> Vec<NoEffect> {
+pub fn in_run(plan: &Plan, run: &dyn Run) -> Vec<NoEffect> {
     let without_effect = |(path, part)| Some(NoEffect { part, path, needs: missing_for(part, plan, run)? });
     rules_and_settings(plan, run)
         .into_iter()
@@ -118,7 +118,7 @@ fn overruled(plan: &Plan, run: &dyn Run) -> Vec<NoEffect> {
 }
 
 /// The conditions of the first requirement that a part does not meet in a single run; `None` if it can have an effect.
-pub(crate) fn missing_for(part: Part, plan: &Plan, run: &dyn Run) -> Option<&'static [Condition]> {
+pub fn missing_for(part: Part, plan: &Plan, run: &dyn Run) -> Option<&'static [Condition]> {
     if let Part::SettingAt(..) | Part::Overridden(_) | Part::ReplacedSetting(..) = part {
         return Some(&[]);
     }
@@ -181,7 +181,7 @@ fn sets(entries: &[NodePlan], node: NodeId, name: &str) -> bool {
 }
 
 /// The parts of a request that only some settings heed.
-pub(crate) fn request_parts(operation: &Operation, run: &dyn Run) -> Vec<Part> {
+pub fn request_parts(operation: &Operation, run: &dyn Run) -> Vec<Part> {
     let mut parts = Vec::new();
     for requirement in run.requirements() {
         if let Subject::Requests(key, applies) = requirement.subject

@@ -1,25 +1,25 @@
 //! Names the partitions in the fault log, for views with a time axis.
 
 use super::past::Past;
-use crate::base::NodeId;
-use crate::drawing::sides::sides_of;
-use crate::words::{self, Lang, Names, render};
+use netsplit_base::NodeId;
+use netsplit_drawing::sides::sides_of;
+use netsplit_words::{self as words, Lang, Names, render};
 
 /// A period in which the same links are cut. Times are in microseconds.
 #[derive(Clone, Debug)]
-pub(crate) struct Partition {
-    pub(crate) from_us: u64,
+pub struct Partition {
+    pub from_us: u64,
     /// `u64::MAX` if it lasts at the cursor.
-    pub(crate) until_us: u64,
+    pub until_us: u64,
     /// The nodes outside the largest side or, without sides, one end of the cut links.
-    pub(crate) apart: Vec<NodeId>,
+    pub apart: Vec<NodeId>,
     /// Its name: `S1 cut off`.
-    pub(crate) text: String,
+    pub text: String,
 }
 
 /// The partitions that last beyond `from_us`, oldest first, each with its cut-off nodes and a caption. One that has not healed
 /// ends at `u64::MAX`. Only links among the first `nodes` nodes count. Empty if the run was not recorded.
-pub(crate) fn since(from_us: u64, past: Past<'_>, nodes: usize, lang: Lang, names: Names) -> Vec<Partition> {
+pub fn since(from_us: u64, past: Past<'_>, nodes: usize, lang: Lang, names: Names) -> Vec<Partition> {
     let Some(log) = past.fault_log() else { return Vec::new() };
     let changes = log.cuts_since(from_us);
     let mut partitions = Vec::new();

@@ -6,11 +6,11 @@
 use super::ViewInput;
 use super::attention::Attention;
 use super::fault_log::FaultLog;
-use crate::base::{EventId, NodeId, Note};
-use crate::contract::run::Run;
-use crate::contract::verdict::Verdict;
-use crate::sim::plan::{Action, ClockPlan, Cluster};
-use crate::sim::trace::{Event, EventKind, Loss};
+use netsplit_base::{EventId, NodeId, Note};
+use netsplit_contract::run::Run;
+use netsplit_contract::verdict::Verdict;
+use netsplit_sim::plan::{Action, ClockPlan, Cluster};
+use netsplit_sim::trace::{Event, EventKind, Loss};
 use std::cell::{RefCell, RefMut};
 use std::fmt;
 use std::ops::{Range, RangeInclusive};
@@ -19,10 +19,12 @@ use std::ops::{Range, RangeInclusive};
 const EVENTS_MAX: u64 = 20_000;
 
 /// A view's reading of the first and last time of the stretch that its axis compresses.
-pub(crate) type FindIdle = fn(&ViewInput<'_>, Past<'_>) -> Option<(u64, u64)>;
+#[doc(hidden)]
+pub type FindIdle = fn(&ViewInput<'_>, Past<'_>) -> Option<(u64, u64)>;
 
 /// The recorded events of one run up to the cursor. In a pair, their ids do not name the run.
-pub(crate) trait Trace {
+#[doc(hidden)]
+pub trait Trace {
     /// The number of events up to and including a time in microseconds.
     fn position_at(&self, at_us: u64) -> u64;
     /// Calls `visit` for each event of a range of positions that is still in memory.
@@ -70,23 +72,25 @@ impl fmt::Debug for Past<'_> {
 
 /// A message from its sending to its end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Flight {
-    pub(crate) id: EventId,
-    pub(crate) from: NodeId,
-    pub(crate) to: NodeId,
+#[doc(hidden)]
+pub struct Flight {
+    pub id: EventId,
+    pub from: NodeId,
+    pub to: NodeId,
     /// The number of its kind in the system's table.
-    pub(crate) kind: u8,
+    pub kind: u8,
     /// The event that sent it; [`EventId::NONE`] while it is in flight.
-    pub(crate) sent_by: EventId,
-    pub(crate) sent_us: u64,
+    pub sent_by: EventId,
+    pub sent_us: u64,
     /// The time at which it was handled or lost. In flight: the time at which it is due, or the run's time while it is held.
-    pub(crate) end_us: u64,
-    pub(crate) fate: Fate,
+    pub end_us: u64,
+    pub fate: Fate,
 }
 
 /// The outcome of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Fate {
+#[doc(hidden)]
+pub enum Fate {
     InFlight,
     /// The receiver handled it in this event.
     Delivered(Event),
@@ -95,27 +99,31 @@ pub(crate) enum Fate {
 
 /// A period in which a node does not run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Outage {
-    pub(crate) node: NodeId,
+#[doc(hidden)]
+pub struct Outage {
+    pub node: NodeId,
     /// True for a pause, false for a crash.
-    pub(crate) is_pause: bool,
-    pub(crate) from_us: u64,
+    pub is_pause: bool,
+    pub from_us: u64,
     /// `None` if it lasts at the cursor.
-    pub(crate) to_us: Option<u64>,
+    pub to_us: Option<u64>,
 }
 
 impl<'a> Past<'a> {
-    pub(crate) fn of(trace: &'a dyn Trace) -> Past<'a> {
+    #[doc(hidden)]
+    pub fn of(trace: &'a dyn Trace) -> Past<'a> {
         Past(Some(trace))
     }
 
     /// See [`Trace::attention`].
-    pub(crate) fn attention(self) -> Attention {
+    #[doc(hidden)]
+    pub fn attention(self) -> Attention {
         self.0.map(Trace::attention).unwrap_or_default()
     }
 
     /// See [`Trace::backdated`].
-    pub(crate) fn backdated(self) -> Option<Verdict> {
+    #[doc(hidden)]
+    pub fn backdated(self) -> Option<Verdict> {
         self.0?.backdated()
     }
 
@@ -126,13 +134,15 @@ impl<'a> Past<'a> {
     }
 
     /// The number of events within these times, without reading them.
-    pub(crate) fn count(&self, times_us: RangeInclusive<u64>) -> u64 {
+    #[doc(hidden)]
+    pub fn count(&self, times_us: RangeInclusive<u64>) -> u64 {
         let Range { start, end } = self.positions(&times_us);
         end.saturating_sub(start)
     }
 
     /// The time from which [`visit`](Past::visit) reads every event of this range. A view must not claim anything about earlier times.
-    pub(crate) fn complete_from_us(&self, times_us: RangeInclusive<u64>) -> u64 {
+    #[doc(hidden)]
+    pub fn complete_from_us(&self, times_us: RangeInclusive<u64>) -> u64 {
         let all = self.positions(&times_us);
         let mut from_us = *times_us.start();
         if let Some(trace) = self.0.filter(|_| all.end.saturating_sub(all.start) > EVENTS_MAX) {
@@ -142,7 +152,8 @@ impl<'a> Past<'a> {
     }
 
     /// Calls `visit` with each event within these times and its notes, oldest first.
-    pub(crate) fn visit(&self, times_us: RangeInclusive<u64>, mut visit: impl FnMut(&Event, &[Note])) {
+    #[doc(hidden)]
+    pub fn visit(&self, times_us: RangeInclusive<u64>, mut visit: impl FnMut(&Event, &[Note])) {
         let Range { start, end } = self.positions(&times_us);
         if let Some(trace) = self.0 {
             trace.visit(start.max(end.saturating_sub(EVENTS_MAX))..end, &mut visit);
@@ -150,7 +161,8 @@ impl<'a> Past<'a> {
     }
 
     /// The messages that ended within these times, in that order, followed by those in flight.
-    pub(crate) fn flights(&self, run: &dyn Run, times_us: RangeInclusive<u64>) -> Vec<Flight> {
+    #[doc(hidden)]
+    pub fn flights(&self, run: &dyn Run, times_us: RangeInclusive<u64>) -> Vec<Flight> {
         let mut flights = Vec::new();
         // For each node, the numbers and times of its events so far.
         let mut seen: Vec<Vec<(u32, u64)>> = vec![Vec::new(); run.cluster().nodes()];
@@ -183,32 +195,38 @@ impl<'a> Past<'a> {
     }
 
     /// All faults and user actions since the start, oldest first. [`Event::by_hand`] tells them apart.
-    pub(crate) fn actions(&self) -> Vec<(Event, Action)> {
+    #[doc(hidden)]
+    pub fn actions(&self) -> Vec<(Event, Action)> {
         self.fault_log().map(|log| log.actions()).unwrap_or_default()
     }
 
     /// The nodes that the open lesson chooses for the lane view.
-    pub(crate) fn lanes(&self) -> Vec<NodeId> {
+    #[doc(hidden)]
+    pub fn lanes(&self) -> Vec<NodeId> {
         self.0.map(Trace::lanes).unwrap_or_default()
     }
 
     /// The name of the key that the open lesson's first request is about.
-    pub(crate) fn first_key(&self) -> Option<&'a str> {
+    #[doc(hidden)]
+    pub fn first_key(&self) -> Option<&'a str> {
         self.0?.first_key()
     }
 
     /// The open lesson's fixed axis, for a view that cannot be panned and so gets no span in its options.
-    pub(crate) fn lesson_span(&self) -> Option<(u64, u64)> {
+    #[doc(hidden)]
+    pub fn lesson_span(&self) -> Option<(u64, u64)> {
         self.0?.lesson_span()
     }
 
     /// The stretch that the open lesson's axis compresses from its start, so that the picture holds still while the run plays.
-    pub(crate) fn lesson_idle_us(&self, find: FindIdle) -> Option<(u64, u64)> {
+    #[doc(hidden)]
+    pub fn lesson_idle_us(&self, find: FindIdle) -> Option<(u64, u64)> {
         self.0?.lesson_idle_us(find)
     }
 
     /// Whether the run comes from moving an action. An axis must then stay as it was.
-    pub(crate) fn is_moved(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_moved(&self) -> bool {
         self.0.is_some_and(|trace| trace.is_moved())
     }
 
@@ -231,17 +249,20 @@ impl<'a> Past<'a> {
     }
 
     /// The pauses and crashes in a span, and each node's last one before it, oldest first. Their cost does not grow with the run.
-    pub(crate) fn outages_around(&self, run: &dyn Run, span_us: (u64, u64)) -> Vec<Outage> {
+    #[doc(hidden)]
+    pub fn outages_around(&self, run: &dyn Run, span_us: (u64, u64)) -> Vec<Outage> {
         self.read_faults(run, |log| log.outages_around(span_us))
     }
 
     /// All elections and commits since the start, each with its node, newest first.
-    pub(crate) fn milestones(self) -> impl Iterator<Item = (NodeId, &'a Note)> {
+    #[doc(hidden)]
+    pub fn milestones(self) -> impl Iterator<Item = (NodeId, &'a Note)> {
         self.0.into_iter().flat_map(Trace::milestones)
     }
 
     /// All pauses and crashes since the start, oldest first.
-    pub(crate) fn outages(&self) -> Vec<Outage> {
+    #[doc(hidden)]
+    pub fn outages(&self) -> Vec<Outage> {
         self.fault_log().map(|log| log.outages()).unwrap_or_default()
     }
 }

@@ -1,36 +1,36 @@
 //! The controls with which a playground starts a new run. Each system lists its own in its `playground.rs`.
 
 use super::{info, sized};
-use crate::base::RunSide;
-use crate::sim::plan::{CLOSED_LOOP, Cluster, Plan, Setting};
-use crate::sim::resize::resized;
+use netsplit_base::RunSide;
+use netsplit_sim::plan::{CLOSED_LOOP, Cluster, Plan, Setting};
+use netsplit_sim::resize::resized;
 
 /// A playground's controls.
 #[derive(Debug)]
-pub(crate) struct Setup {
+pub struct Setup {
     /// The views that have a tab, in order. The others are under a menu. If it is empty, all have a tab.
-    pub(crate) tabs: &'static [&'static str],
+    pub tabs: &'static [&'static str],
     /// The ids of the views, panels of switches and quick buttons that the page does not offer for a plan. An address still opens
     /// such a view, and the nodes' menus keep such a panel's switches.
-    pub(crate) omitted: fn(&Plan) -> &'static [&'static str],
+    pub omitted: fn(&Plan) -> &'static [&'static str],
     /// Whether its picture has a second part below the nodes, for which a phone's page may scroll.
-    pub(crate) is_tall: bool,
-    pub(crate) controls: &'static [Control],
+    pub is_tall: bool,
+    pub controls: &'static [Control],
     /// Fits the rest of a plan to its controls, after each change.
-    pub(crate) adjust: fn(&mut Plan),
+    pub adjust: fn(&mut Plan),
 }
 
 /// A control, whose label is the text `SYSTEM.play.ID` or else `play.ID`.
 #[derive(Debug)]
-pub(crate) struct Control {
-    pub(crate) id: &'static str,
-    pub(crate) options: Options,
-    pub(crate) target: Target,
+pub struct Control {
+    pub id: &'static str,
+    pub options: Options,
+    pub target: Target,
 }
 
 /// The values that a control offers.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum Options {
+pub enum Options {
     Counts(&'static [i64]),
     /// Microseconds.
     Durations(&'static [i64]),
@@ -41,7 +41,7 @@ pub(crate) enum Options {
 
 /// The part of a plan that a control changes.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum Target {
+pub enum Target {
     /// The number of servers, apart from some with another job.
     Servers {
         others: u16,
@@ -58,15 +58,15 @@ pub(crate) enum Target {
 }
 
 /// By hand or steady.
-pub(crate) const TRAFFIC: Control = Control { id: "traffic", options: Options::Named(&[0, 1]), target: Target::Generator };
+pub const TRAFFIC: Control = Control { id: "traffic", options: Options::Named(&[0, 1]), target: Target::Generator };
 /// The id of the choice of a logical clock. Clocks only label events, so the reader's actions stay when it changes.
-pub(crate) const CLOCK: &str = "clock";
+pub const CLOCK: &str = "clock";
 /// The value of a control for a plan that has none of its options.
-pub(crate) const OTHER: i64 = -1;
+pub const OTHER: i64 = -1;
 
 impl Setup {
     /// The plan with a control at this value. `usual` is the plan of `SYSTEM/play`.
-    pub(crate) fn changed(&self, mut plan: Plan, control: &Control, value: i64, usual: &Plan) -> Plan {
+    pub fn changed(&self, mut plan: Plan, control: &Control, value: i64, usual: &Plan) -> Plan {
         match control.target {
             Target::Servers { others } => plan = resized(&plan, Cluster { servers: value as u16 + others, ..plan.cluster }),
             Target::Clients => plan = resized(&plan, Cluster { clients: value as u16, ..plan.cluster }),
@@ -84,21 +84,21 @@ impl Setup {
 }
 
 impl Control {
-    pub(crate) const fn size(counts: &'static [i64], target: Target) -> Control {
+    pub const fn size(counts: &'static [i64], target: Target) -> Control {
         Control { id: "size", options: Options::Counts(counts), target }
     }
 
-    pub(crate) const fn setting(name: &'static str, options: Options) -> Control {
+    pub const fn setting(name: &'static str, options: Options) -> Control {
         Control { id: name, options, target: Target::Setting }
     }
 
     /// A switch for more than a single setting.
-    pub(crate) const fn switch(id: &'static str, read: fn(&Plan) -> i64, write: fn(&mut Plan, i64)) -> Control {
+    pub const fn switch(id: &'static str, read: fn(&Plan) -> i64, write: fn(&mut Plan, i64)) -> Control {
         Control { id, options: Options::OffOn, target: Target::Custom { read, write } }
     }
 
     /// A plan's value, which need not be among the options.
-    pub(crate) fn value(&self, plan: &Plan) -> i64 {
+    pub fn value(&self, plan: &Plan) -> i64 {
         match self.target {
             Target::Servers { others } => plan.cluster.servers.saturating_sub(others).into(),
             Target::Clients => plan.cluster.clients.into(),
@@ -113,7 +113,7 @@ impl Control {
 }
 
 impl Options {
-    pub(crate) fn values(self) -> &'static [i64] {
+    pub fn values(self) -> &'static [i64] {
         match self {
             Options::Counts(values) | Options::Durations(values) | Options::Named(values) => values,
             Options::OffOn => &[0, 1],
@@ -122,13 +122,13 @@ impl Options {
 }
 
 /// The value of a setting in a plan's first run, or its default.
-pub(crate) fn setting_value(plan: &Plan, name: &str) -> i64 {
+pub fn setting_value(plan: &Plan, name: &str) -> i64 {
     let known = info(&plan.system).and_then(|info| info.settings.iter().find(|setting| setting.name == name));
     plan.setting(name).unwrap_or(known.map_or(0, |setting| setting.default))
 }
 
 /// Changes a setting of the first run. A second run follows, unless the two differ in that setting or in their systems.
-pub(crate) fn set(plan: &mut Plan, name: &str, value: i64) {
+pub fn set(plan: &mut Plan, name: &str, value: i64) {
     let before = setting_value(plan, name);
     if before == value {
         return;
@@ -141,7 +141,7 @@ pub(crate) fn set(plan: &mut Plan, name: &str, value: i64) {
 }
 
 /// Changes a setting in one run's list.
-pub(crate) fn set_in(settings: &mut Vec<Setting>, name: &str, value: i64) {
+pub fn set_in(settings: &mut Vec<Setting>, name: &str, value: i64) {
     match settings.iter_mut().rfind(|setting| setting.name == name) {
         Some(setting) => setting.value = value,
         None => settings.push(Setting { name: name.to_owned(), value }),
@@ -149,12 +149,12 @@ pub(crate) fn set_in(settings: &mut Vec<Setting>, name: &str, value: i64) {
 }
 
 /// Whether a plan's first run has this broken rule.
-pub(crate) fn is_broken(plan: &Plan, rule: &str) -> bool {
+pub fn is_broken(plan: &Plan, rule: &str) -> bool {
     plan.mutants.iter().any(|id| id == rule)
 }
 
 /// Breaks or restores a rule in the first run.
-pub(crate) fn set_broken(plan: &mut Plan, rule: &str, breaks: bool) {
+pub fn set_broken(plan: &mut Plan, rule: &str, breaks: bool) {
     if !breaks {
         plan.mutants.retain(|id| id != rule);
     } else if !is_broken(plan, rule) {

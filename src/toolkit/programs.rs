@@ -1,14 +1,14 @@
 //! The facts that the shared views and rows show about a run with a program. The registry's `program_facts` finds them.
 
-use crate::base::{EventId, NodeId, Note};
-use crate::contract::verdict::Verdict;
-use crate::judge::Outcome;
-use crate::sim::trace::Event;
-use crate::words::{self, Lang, Names, render};
+use netsplit_base::{EventId, NodeId, Note};
+use netsplit_contract::verdict::Verdict;
+use netsplit_judge::Outcome;
+use netsplit_sim::trace::Event;
+use netsplit_words::{self as words, Lang, Names, render};
 use std::rc::Rc;
 
 /// A run with a program, at its present.
-pub(crate) trait ProgramFacts {
+pub trait ProgramFacts {
     /// The message with this id, whatever has happened to it.
     fn sent(&self, id: EventId) -> Option<&dyn SentMessage>;
 
@@ -76,7 +76,7 @@ pub(crate) trait ProgramFacts {
 }
 
 /// A message that a program, a client or a service has sent.
-pub(crate) trait SentMessage {
+pub trait SentMessage {
     fn at_us(&self) -> u64;
 
     /// The whole JSON text.
@@ -97,40 +97,40 @@ pub(crate) trait SentMessage {
 
 /// The loss of a message.
 #[derive(Clone, Copy)]
-pub(crate) struct Lost {
-    pub(crate) id: EventId,
-    pub(crate) at_us: u64,
+pub struct Lost {
+    pub id: EventId,
+    pub at_us: u64,
     /// True if the message is known to be its receiver's last one with a missing value.
-    pub(crate) is_final: bool,
+    pub is_final: bool,
 }
 
 /// A line of the log.
 #[derive(Clone, Debug)]
-pub(crate) struct Printed {
-    pub(crate) at_us: u64,
-    pub(crate) node: NodeId,
-    pub(crate) text: Rc<str>,
+pub struct Printed {
+    pub at_us: u64,
+    pub node: NodeId,
+    pub text: Rc<str>,
     /// The line of the code that printed it.
-    pub(crate) line: Option<u32>,
+    pub line: Option<u32>,
 }
 
 /// An error that halted a server.
-pub(crate) struct Halt {
-    pub(crate) at_us: u64,
-    pub(crate) node: NodeId,
+pub struct Halt {
+    pub at_us: u64,
+    pub node: NodeId,
     /// The reason in a word, such as `thrown`.
-    pub(crate) kind: &'static str,
+    pub kind: &'static str,
     /// The key of the reason's note.
-    pub(crate) key: &'static str,
+    pub key: &'static str,
     /// The engine's text, or the unknown address; may be empty.
-    pub(crate) message: String,
-    pub(crate) line: Option<u32>,
+    pub message: String,
+    pub line: Option<u32>,
 }
 
 impl Halt {
     /// Why the code halted, in a sentence that names no node, followed by the JavaScript engine's error message. A syntax error's
     /// message loses its prefix, which would repeat the sentence.
-    pub(crate) fn reason(&self, lang: Lang) -> String {
+    pub fn reason(&self, lang: Lang) -> String {
         if self.kind == "syntax"
             && let Some(detail) = self.message.strip_prefix("SyntaxError: ")
         {
@@ -143,18 +143,18 @@ impl Halt {
 
 /// The place in the code at which to start looking for a failure's cause.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Blame {
-    pub(crate) line: Option<u32>,
+pub struct Blame {
+    pub line: Option<u32>,
     /// The engine's text for the error that halted a server.
-    pub(crate) error: Option<String>,
+    pub error: Option<String>,
     /// A sentence that says more than the verdict's, and replaces it.
-    pub(crate) cause: Option<Note>,
+    pub cause: Option<Note>,
     /// The sentence that names the task's rule.
-    pub(crate) rule: Option<Note>,
+    pub rule: Option<Note>,
 }
 
 /// The cause of an event in a recording.
-pub(crate) enum Cause {
+pub enum Cause {
     /// The arrival of the request that the message answers.
     Request(EventId),
     /// The trace has the server's latest event, which may be unrelated.
@@ -162,46 +162,46 @@ pub(crate) enum Cause {
 }
 
 /// A client's operation or a final read.
-pub(crate) struct Listed {
-    pub(crate) client: NodeId,
+pub struct Listed {
+    pub client: NodeId,
     /// The time and the event of its call.
-    pub(crate) invoked: (u64, EventId),
+    pub invoked: (u64, EventId),
     /// The time and the event of its outcome.
-    pub(crate) returned: Option<(u64, EventId)>,
-    pub(crate) outcome: Outcome,
+    pub returned: Option<(u64, EventId)>,
+    pub outcome: Outcome,
     /// Whether it is a part of the violation's evidence.
-    pub(crate) is_evidence: bool,
+    pub is_evidence: bool,
 }
 
 /// A failed check in words.
-pub(crate) struct FailureStory {
-    pub(crate) property: &'static str,
-    pub(crate) at_us: u64,
-    pub(crate) event: EventId,
-    pub(crate) title: String,
-    pub(crate) steps: Vec<StoryStep>,
+pub struct FailureStory {
+    pub property: &'static str,
+    pub at_us: u64,
+    pub event: EventId,
+    pub title: String,
+    pub steps: Vec<StoryStep>,
 }
 
-pub(crate) struct StoryStep {
-    pub(crate) text: String,
+pub struct StoryStep {
+    pub text: String,
     /// A few words for the margin of the editor.
-    pub(crate) label: String,
-    pub(crate) place: CodePlace,
+    pub label: String,
+    pub place: CodePlace,
     /// The sending of the message that the step handled, with a few words about it.
-    pub(crate) sent: Option<(String, CodePlace)>,
+    pub sent: Option<(String, CodePlace)>,
 }
 
 /// An event, with a line of the code that ran in it.
-pub(crate) struct CodePlace {
-    pub(crate) at_us: u64,
-    pub(crate) event: EventId,
-    pub(crate) line: Option<u32>,
+pub struct CodePlace {
+    pub at_us: u64,
+    pub event: EventId,
+    pub line: Option<u32>,
     /// The text of a link to both.
-    pub(crate) link: String,
+    pub link: String,
 }
 
 impl CodePlace {
-    pub(crate) fn new(lang: Lang, at_us: u64, event: EventId, line: Option<u32>) -> CodePlace {
+    pub fn new(lang: Lang, at_us: u64, event: EventId, line: Option<u32>) -> CodePlace {
         let key = if line.is_some() { "own.failure.go-to-line" } else { "own.failure.go-to-time" };
         let link = words::format(lang, key, &[("line", &line.unwrap_or(0).to_string()), ("at", &render::time(lang, at_us))]);
         CodePlace { at_us, event, line, link }
@@ -209,21 +209,21 @@ impl CodePlace {
 }
 
 /// A field that a server shows, or a key of a service.
-pub(crate) struct ShownField {
-    pub(crate) name: String,
+pub struct ShownField {
+    pub name: String,
     /// The value itself, or the items of a list or object.
-    pub(crate) items: Vec<String>,
+    pub items: Vec<String>,
     /// The numbers of items before and after `items`.
-    pub(crate) omitted: (usize, usize),
+    pub omitted: (usize, usize),
     /// The position in `items` that stays visible.
-    pub(crate) focus: usize,
+    pub focus: usize,
     /// The length of the list.
-    pub(crate) length: usize,
+    pub length: usize,
 }
 
 impl ShownField {
     /// The value with ever fewer items: `5 6 7 8`, `…6 7 8 (4)`.
-    pub(crate) fn wordings(&self) -> impl Iterator<Item = String> {
+    pub fn wordings(&self) -> impl Iterator<Item = String> {
         (1..=self.items.len()).rev().map(|count| {
             let from = self.focus.saturating_sub(count / 2).min(self.items.len() - count);
             let items = self.items[from..from + count].join(" ");

@@ -1,4 +1,4 @@
-//! The only way from the layers above to a system's code and data. A small module of the page links only some systems.
+//! The only way from the lab to a system's code and data. A small module of the page links only some systems.
 
 use super::board::BoardSpec;
 use super::decisive::Decisive;
@@ -13,76 +13,87 @@ use super::replicated::majorities::{LogEnd, Majorities};
 use super::service::Service;
 use super::topology::Topology;
 use super::{Entry, ViewInput};
-use crate::base::{Level, NodeId, Note, RunSide};
-use crate::contract::inspect::NodeView;
-use crate::contract::run::Run;
-use crate::drawing::scene::Scene;
-use crate::sim::plan::{Action, Plan};
-use crate::sim::trace::Event;
-use crate::words::{CaptionFacts, Lang};
+use netsplit_base::linked::{self, Linked};
+use netsplit_base::{Level, NodeId, Note, RunSide};
+use netsplit_contract::inspect::NodeView;
+use netsplit_contract::run::Run;
+use netsplit_drawing::scene::Scene;
+use netsplit_sim::plan::{Action, Plan};
+use netsplit_sim::trace::Event;
+use netsplit_words::{CaptionFacts, Lang};
+use std::sync::LazyLock;
 
 /// A system with all that belongs to it.
 #[derive(Debug)]
 pub struct Package {
-    pub(crate) entry: &'static Entry,
+    #[doc(hidden)]
+    pub entry: &'static Entry,
     /// Its scenarios, as `build.rs` encoded them.
-    pub(crate) scenarios: &'static [u8],
+    #[doc(hidden)]
+    pub scenarios: &'static [u8],
     /// Its free play and its playground, in the same form.
-    pub(crate) free_play: &'static [u8],
-    pub(crate) hooks: Hooks,
+    #[doc(hidden)]
+    pub free_play: &'static [u8],
+    #[doc(hidden)]
+    pub hooks: Hooks,
 }
+
+impl Linked for Package {}
+
+/// A system's file `cards.txt`.
+pub struct Cards(pub &'static str);
+
+impl Linked for Cards {}
 
 /// A system's additions to the shared views and rows. A run or a plan goes only to the hooks of its own system.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Hooks {
-    pub(crate) majorities: fn(&dyn Run, Past<'_>) -> Option<Majorities>,
-    pub(crate) board: fn(&dyn Run, Lang) -> Option<BoardSpec<'_>>,
-    pub(crate) live_logs: fn(&ViewInput<'_>, Past<'_>, &[NodeView], u64) -> Option<LiveLogs>,
-    pub(crate) remove_added_servers: fn(&mut Plan, &[&Action]),
-    pub(crate) log_ends: fn(&dyn Run, &[NodeId]) -> Vec<LogEnd>,
-    pub(crate) topology: fn(&dyn Run) -> Option<Topology>,
-    pub(crate) cluster: fn(&ViewInput<'_>) -> Option<DrawCluster>,
-    pub(crate) below_ring: fn(&ViewInput<'_>) -> Option<Scene>,
+pub struct Hooks {
+    pub majorities: fn(&dyn Run, Past<'_>) -> Option<Majorities>,
+    pub board: fn(&dyn Run, Lang) -> Option<BoardSpec<'_>>,
+    pub live_logs: fn(&ViewInput<'_>, Past<'_>, &[NodeView], u64) -> Option<LiveLogs>,
+    pub remove_added_servers: fn(&mut Plan, &[&Action]),
+    pub log_ends: fn(&dyn Run, &[NodeId]) -> Vec<LogEnd>,
+    pub topology: fn(&dyn Run) -> Option<Topology>,
+    pub cluster: fn(&ViewInput<'_>) -> Option<DrawCluster>,
+    pub below_ring: fn(&ViewInput<'_>) -> Option<Scene>,
     /// The ids of the views that fit their time axis to the latest events. They take a requested span, but decide themselves
     /// whether a lesson's span suits them.
-    pub(crate) close_ups: &'static [&'static str],
-    pub(crate) program_facts: fn(&dyn Run) -> Option<&dyn ProgramFacts>,
-    pub(crate) explanations: fn(&dyn Run, &Event, Lang) -> Vec<Explanation>,
-    pub(crate) caption_facts: fn(&dyn Run, &Event, &Note, Lang) -> Option<CaptionFacts>,
-    pub(crate) is_always_told: fn(&str) -> bool,
+    pub close_ups: &'static [&'static str],
+    pub program_facts: fn(&dyn Run) -> Option<&dyn ProgramFacts>,
+    pub explanations: fn(&dyn Run, &Event, Lang) -> Vec<Explanation>,
+    pub caption_facts: fn(&dyn Run, &Event, &Note, Lang) -> Option<CaptionFacts>,
+    pub is_always_told: fn(&str) -> bool,
     /// The keys of the notes that report a failure whose reason is in the earlier notes of the same event.
-    pub(crate) failures: &'static [&'static str],
-    #[cfg_attr(not(feature = "cli"), allow(dead_code, reason = "only the command line prints it"))]
-    pub(crate) summary: fn(&dyn Run, Lang) -> Option<Summary>,
-    pub(crate) is_refusal: fn(&str) -> bool,
-    pub(crate) design_notices: fn(&Plan, Lang) -> Vec<(String, String)>,
-    pub(crate) playground: Option<&'static Setup>,
-    pub(crate) question: fn() -> Option<&'static Question>,
-    pub(crate) decisive: &'static [Decisive],
-    pub(crate) service: fn(&dyn Run, u64) -> Option<Service>,
-    pub(crate) listed_choice: fn(&str) -> Option<&'static str>,
-    pub(crate) node_kinds: &'static NodeKinds,
+    pub failures: &'static [&'static str],
+    pub summary: fn(&dyn Run, Lang) -> Option<Summary>,
+    pub is_refusal: fn(&str) -> bool,
+    pub design_notices: fn(&Plan, Lang) -> Vec<(String, String)>,
+    pub playground: Option<&'static Setup>,
+    pub question: fn() -> Option<&'static Question>,
+    pub decisive: &'static [Decisive],
+    pub service: fn(&dyn Run, u64) -> Option<Service>,
+    pub listed_choice: fn(&str) -> Option<&'static str>,
+    pub node_kinds: &'static NodeKinds,
 }
 
 /// Draws a system's own cluster view, usually with [`super::diagram::draw`].
-pub(crate) type DrawCluster = fn(&DiagramInput<'_>) -> Scene;
+pub type DrawCluster = fn(&DiagramInput<'_>) -> Scene;
 
 /// The results of a run whose history does not tell them.
-#[cfg_attr(not(feature = "cli"), allow(dead_code, reason = "only the command line prints it"))]
-pub(crate) struct Summary {
+pub struct Summary {
     /// The sentence on all requests.
-    pub(crate) requests: String,
+    pub requests: String,
     /// Whether the operations of the history are further requests, which that sentence omits.
-    pub(crate) omits_operations: bool,
+    pub omits_operations: bool,
     /// Sentences on parts of the requests.
-    pub(crate) details: Vec<String>,
+    pub details: Vec<String>,
 }
 
 /// The key, level and sentence of a further note on an event.
 type Explanation = (&'static str, Level, String);
 
 impl Hooks {
-    pub(crate) const NONE: Hooks = Hooks {
+    pub const NONE: Hooks = Hooks {
         majorities: |_, _| None,
         board: |_, _| None,
         live_logs: |_, _, _, _| None,
@@ -109,45 +120,44 @@ impl Hooks {
     };
 }
 
-/// Declares the lists of systems from their folders' names. A name may be followed by that of the folder's [`Hooks`].
-macro_rules! register {
-    ($($system:ident $(with $hooks:ident)?,)+) => {
-        /// All systems, in catalog order.
-        pub static SYSTEMS: &[&Entry] = &[$(&$system::ENTRY),+];
-
-        /// The ids of all systems, linked or not.
-        pub(crate) const IDS: &[&str] = &[$(stringify!($system)),+];
-
-        /// The packages that the small modules choose from.
+/// Declares a system's rows of the linked table, from its `ENTRY`, its `HOOKS`, its `words.rs`, and the files that its build script has gathered.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! rows {
+    () => {
         #[doc(hidden)]
-        #[allow(non_upper_case_globals)]
-        pub mod packages {
-            pub use super::given::Question;
-            pub use super::registry::Package;
-            $(pub static $system: Package = Package {
-                entry: &super::$system::ENTRY,
-                scenarios: include_bytes!(concat!(env!("OUT_DIR"), "/", stringify!($system), ".scenarios")),
-                free_play: include_bytes!(concat!(env!("OUT_DIR"), "/", stringify!($system), ".free-play")),
-                hooks: [$(super::$system::$hooks,)? super::registry::Hooks::NONE][0],
-            };)+
-        }
+        pub mod rows {
+            use netsplit_words::{index::Texts, lang::Translations};
+            use $crate::registry::{Cards, Package};
 
-        crate::base::linked::replaceable! {
-            /// The systems of this program or module.
-            pub(crate) fn linked() -> &'static [&'static packages::Package] { NETSPLIT_SYSTEMS = &[$(&packages::$system),+] }
+            mod files {
+                include!(concat!(env!("OUT_DIR"), "/files.rs"));
+            }
+
+            pub static PACKAGE: Package =
+                Package { entry: &super::ENTRY, scenarios: files::SCENARIOS, free_play: files::FREE_PLAY, hooks: super::HOOKS };
+            pub static ENGLISH: Texts = Texts(super::words::TEXTS);
+            pub static TRANSLATIONS: Translations = Translations(files::TRANSLATIONS);
+            pub static CARDS: Cards = Cards(files::CARDS);
+            /// The lesson that `netsplit new` prints; may be empty.
+            pub static TEMPLATE: &str = files::TEMPLATE;
         }
     };
 }
 
-pub(crate) use register;
+/// The systems of this program or module.
+pub fn linked() -> &'static [&'static Package] {
+    static PACKAGES: LazyLock<Vec<&Package>> = LazyLock::new(|| linked::all().collect());
+    &PACKAGES
+}
 
 /// The entries of the linked systems.
-pub(crate) fn entries() -> impl Iterator<Item = &'static Entry> {
-    super::linked().iter().map(|package| package.entry)
+pub fn entries() -> impl Iterator<Item = &'static Entry> {
+    linked().iter().map(|package| package.entry)
 }
 
 fn hooks_of(system: &str) -> &'static Hooks {
-    match super::linked().iter().find(|package| package.entry.id == system) {
+    match linked().iter().find(|package| package.entry.id == system) {
         Some(package) => &package.hooks,
         None => &Hooks::NONE,
     }
@@ -155,119 +165,118 @@ fn hooks_of(system: &str) -> &'static Hooks {
 
 /// For questions about a key or a name. Systems that reuse a core share its notes, so those questions go to all.
 fn hooks() -> impl Iterator<Item = &'static Hooks> {
-    super::linked().iter().map(|package| &package.hooks)
+    linked().iter().map(|package| &package.hooks)
 }
 
 /// The logs and majorities for the cluster view, if the run's system reports them.
-pub(crate) fn majorities(run: &dyn Run, past: Past<'_>) -> Option<Majorities> {
+pub fn majorities(run: &dyn Run, past: Past<'_>) -> Option<Majorities> {
     (hooks_of(run.info().id).majorities)(run, past)
 }
 
 /// A single run's state and its system's choices for the board of faults.
-pub(crate) fn board_spec(run: &dyn Run, lang: Lang) -> Option<BoardSpec<'_>> {
+pub fn board_spec(run: &dyn Run, lang: Lang) -> Option<BoardSpec<'_>> {
     (hooks_of(run.info().id).board)(run, lang)
 }
 
 /// The logs for a grid of this many columns beside the ring, if the run's system has such a picture.
-pub(crate) fn live_logs(look: &ViewInput<'_>, past: Past<'_>, nodes: &[NodeView], columns: u64) -> Option<LiveLogs> {
+pub fn live_logs(look: &ViewInput<'_>, past: Past<'_>, nodes: &[NodeView], columns: u64) -> Option<LiveLogs> {
     (hooks_of(look.run.info().id).live_logs)(look, past, nodes, columns)
 }
 
 /// Reverses what [`Controls::plan_for_command`](super::controls::Controls::plan_for_command) did to a plan for these actions.
-pub(crate) fn remove_added_servers(plan: &mut Plan, actions: &[&Action]) {
+pub fn remove_added_servers(plan: &mut Plan, actions: &[&Action]) {
     (hooks_of(&plan.system).remove_added_servers)(plan, actions);
 }
 
 /// The ends of these servers' logs, if the run's system reports them.
-pub(crate) fn log_ends(run: &dyn Run, servers: &[NodeId]) -> Vec<LogEnd> {
+pub fn log_ends(run: &dyn Run, servers: &[NodeId]) -> Vec<LogEnd> {
     (hooks_of(run.info().id).log_ends)(run, servers)
 }
 
 /// The groups of a single run's nodes, and which nodes talk.
-pub(crate) fn topology_of(run: &dyn Run) -> Topology {
+pub fn topology_of(run: &dyn Run) -> Topology {
     (hooks_of(run.info().id).topology)(run).unwrap_or_else(|| Topology::peers(run.cluster()))
 }
 
 /// The view that replaces the shared cluster view for this run on this stage, if its system has one.
-pub(crate) fn own_cluster(look: &ViewInput<'_>) -> Option<DrawCluster> {
+pub fn own_cluster(look: &ViewInput<'_>) -> Option<DrawCluster> {
     (hooks_of(look.run.info().id).cluster)(look)
 }
 
 /// The strip that a playground shows below the shared cluster view, if its system has one and this stage has room.
-pub(crate) fn below_ring(look: &ViewInput<'_>) -> Option<Scene> {
+pub fn below_ring(look: &ViewInput<'_>) -> Option<Scene> {
     (hooks_of(look.run.info().id).below_ring)(look)
 }
 
 /// The output and state of a run's program; `None` if it has none.
-pub(crate) fn program_facts(run: &dyn Run) -> Option<&dyn ProgramFacts> {
+pub fn program_facts(run: &dyn Run) -> Option<&dyn ProgramFacts> {
     (hooks_of(run.info().id).program_facts)(run)
 }
 
 /// The notes on a step whose words depend on the run. `run` has executed the step.
-pub(crate) fn explanations(run: &dyn Run, step: &Event, lang: Lang) -> Vec<Explanation> {
+pub fn explanations(run: &dyn Run, step: &Event, lang: Lang) -> Vec<Explanation> {
     (hooks_of(run.info().id).explanations)(run, step, lang)
 }
 
 /// The values that a playground's caption adds to a note; `None` unless `run` has executed the step and still knows them.
-pub(crate) fn caption_facts(run: &dyn Run, step: &Event, note: &Note, lang: Lang) -> Option<CaptionFacts> {
+pub fn caption_facts(run: &dyn Run, step: &Event, note: &Note, lang: Lang) -> Option<CaptionFacts> {
     // A run does not know that it is in a pair, so its journal always has the ids of a first run.
     let step = Event { id: step.id.in_run(RunSide::First), ..*step };
     (hooks_of(run.info().id).caption_facts)(run, &step, note, lang)
 }
 
 /// Whether a note with this key gets a line even if another note gives its step the main sentence.
-pub(crate) fn is_always_told(key: &str) -> bool {
+pub fn is_always_told(key: &str) -> bool {
     hooks().any(|hooks| (hooks.is_always_told)(key))
 }
 
 /// Whether a note with this key reports a failure that the earlier notes of its event explain.
-pub(crate) fn is_failure(key: &str) -> bool {
+pub fn is_failure(key: &str) -> bool {
     hooks().any(|hooks| hooks.failures.contains(&key))
 }
 
 /// The system's own account of a run's requests, if it has one.
-#[cfg(feature = "cli")]
-pub(crate) fn summary(run: &dyn Run, lang: Lang) -> Option<Summary> {
+pub fn summary(run: &dyn Run, lang: Lang) -> Option<Summary> {
     (hooks_of(run.info().id).summary)(run, lang)
 }
 
 /// Whether a view fits its time axis to the latest events.
-pub(crate) fn is_close_up(view: &str) -> bool {
+pub fn is_close_up(view: &str) -> bool {
     hooks().any(|hooks| hooks.close_ups.contains(&view))
 }
 
 /// Whether a note with this key, on an action or a client's command, says that the node does not carry it out.
-pub(crate) fn is_refusal(key: &str) -> bool {
+pub fn is_refusal(key: &str) -> bool {
     hooks().any(|hooks| (hooks.is_refusal)(key))
 }
 
 /// The notices about a plan's design, each with its path in a scenario file.
-pub(crate) fn design_notices(plan: &Plan, lang: Lang) -> Vec<(String, String)> {
+pub fn design_notices(plan: &Plan, lang: Lang) -> Vec<(String, String)> {
     (hooks_of(&plan.system).design_notices)(plan, lang)
 }
 
 /// The controls of a system's playground, if it has one.
-pub(crate) fn playground_setup(system: &str) -> Option<&'static Setup> {
+pub fn playground_setup(system: &str) -> Option<&'static Setup> {
     hooks_of(system).playground
 }
 
 /// A system's starting point, if it has one in this module.
-pub(crate) fn question(system: &str) -> Option<&'static Question> {
+pub fn question(system: &str) -> Option<&'static Question> {
     (hooks_of(system).question)()
 }
 
 /// What a system's nodes can come to have, and what changes without an event at them.
-pub(crate) fn node_kinds(system: &str) -> &'static NodeKinds {
+pub fn node_kinds(system: &str) -> &'static NodeKinds {
     hooks_of(system).node_kinds
 }
 
 /// The kinds of events at which a system's playground slows down.
-pub(crate) fn decisive_events(system: &str) -> &'static [Decisive] {
+pub fn decisive_events(system: &str) -> &'static [Decisive] {
     hooks_of(system).decisive
 }
 
 /// What a run's clients get at a time between its last event and its next one.
-pub(crate) fn service_at(run: &dyn Run, at_us: u64) -> Option<Service> {
+pub fn service_at(run: &dyn Run, at_us: u64) -> Option<Service> {
     (hooks_of(run.info().id).service)(run, at_us)
 }
 

@@ -1,9 +1,9 @@
 //! Completes the error of two settings that do not fit together. One of them often has its default, which the user cannot see.
 
-use crate::contract::inspect::SystemInfo;
-use crate::contract::validate::OpenError;
-use crate::sim::plan::Plan;
-use crate::words::{Lang, exact_time};
+use netsplit_contract::inspect::SystemInfo;
+use netsplit_contract::validate::OpenError;
+use netsplit_sim::plan::Plan;
+use netsplit_words::{Lang, exact_time};
 
 /// Adds the value of each setting that an error about settings names to its hint.
 pub(crate) fn with_values(mut error: OpenError, plan: &Plan, info: &SystemInfo) -> OpenError {

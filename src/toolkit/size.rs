@@ -1,15 +1,15 @@
 //! The sizes of a cluster that the settings and the design allow.
 
 use super::{entry, naming, open};
-use crate::contract::design;
-use crate::contract::validate::MAX_NODES;
-use crate::sim::naming::NodeNames;
-use crate::sim::plan::{Cluster, Plan, Workload};
-use crate::sim::resize::{renumbered, resized};
+use netsplit_contract::design;
+use netsplit_contract::validate::MAX_NODES;
+use netsplit_sim::naming::NodeNames;
+use netsplit_sim::plan::{Cluster, Plan, Workload};
+use netsplit_sim::resize::{renumbered, resized};
 
 /// The number of servers that a plan calls for; `None` if the user chooses it, or if the design is invalid. In a pair, the first
 /// run that calls for a number decides.
-pub(crate) fn servers_for(plan: &Plan) -> Option<u16> {
+pub fn servers_for(plan: &Plan) -> Option<u16> {
     design::check(plan).ok()?;
     let mut runs = plan.runs().iter().map(|which| plan.alone(*which));
     runs.find_map(|alone| (entry(&alone.system)?.controls.servers)(&alone))
@@ -26,7 +26,7 @@ pub fn sized(plan: Plan) -> Plan {
 }
 
 /// Like [`sized`], for a plan whose settings have changed: each node follows its name, and one whose name is gone is dropped.
-pub(crate) fn sized_by_name(plan: Plan, before: NodeNames) -> Plan {
+pub fn sized_by_name(plan: Plan, before: NodeNames) -> Plan {
     let Some(servers) = servers_for(&plan).filter(|servers| *servers != plan.cluster.servers) else { return plan };
     let cluster = Cluster { servers, ..plan.cluster };
     let (after, _) = naming(&renumbered(&plan, cluster, &|_| None));
@@ -34,7 +34,7 @@ pub(crate) fn sized_by_name(plan: Plan, before: NodeNames) -> Plan {
 }
 
 /// The least and the greatest number of servers with which a plan's settings open.
-pub(crate) fn server_range(plan: &Plan) -> [u16; 2] {
+pub fn server_range(plan: &Plan) -> [u16; 2] {
     let bare = Plan { workload: Workload::default(), faults: Vec::new(), interventions: Vec::new(), ..plan.clone() };
     [farthest_size(&bare, 1), farthest_size(&bare, MAX_NODES as u16 - plan.cluster.clients)]
 }

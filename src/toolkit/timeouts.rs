@@ -2,31 +2,27 @@
 
 use super::playground::set_in;
 use super::setting_hints::with_values;
-use crate::base::NodeId;
-use crate::contract::inspect::{Scope, SystemInfo};
-use crate::contract::validate::OpenError;
-use crate::sim::plan::Plan;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::{Scope, SystemInfo};
+use netsplit_contract::validate::OpenError;
+use netsplit_sim::plan::Plan;
 use std::sync::Arc;
 
 /// The timers of a leader election, which each server may have for itself.
-pub(crate) const ELECTION: &[(&str, Scope)] =
+pub const ELECTION: &[(&str, Scope)] =
     &[("election_timeout_us_min", Scope::Node), ("election_timeout_us_max", Scope::Node), ("heartbeat_us", Scope::Node)];
 
 /// The configurations of a cluster.
-pub(crate) struct Configs<C> {
+pub struct Configs<C> {
     /// Covers all servers: it has the least of their minimums, and the greatest of their other values. Checks wait by it.
-    pub(crate) shared: Arc<C>,
+    pub shared: Arc<C>,
     /// By server; empty if no server has a setting of its own.
-    pub(crate) own: Vec<Arc<C>>,
+    pub own: Vec<Arc<C>>,
 }
 
 /// Reads and validates the settings of each server, and then those that cover them all. So a server's heartbeats must also be
 /// frequent enough for the others.
-pub(crate) fn configs<C>(
-    plan: &Plan,
-    info: &SystemInfo,
-    read: fn(&Plan) -> Result<C, OpenError>,
-) -> Result<Configs<C>, OpenError> {
+pub fn configs<C>(plan: &Plan, info: &SystemInfo, read: fn(&Plan) -> Result<C, OpenError>) -> Result<Configs<C>, OpenError> {
     let mut own = Vec::new();
     if plan.nodes.iter().all(|node| node.settings.is_empty()) {
         return Ok(Configs { shared: Arc::new(read(plan)?), own });

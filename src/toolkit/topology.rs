@@ -5,32 +5,32 @@
 //! A test compares each system's topology with the messages of every built-in run. `view::cluster` draws peers as a ring, and
 //! `systems::diagram` draws the systems that have a layout of their own.
 
-use crate::base::NodeId;
-use crate::sim::plan::Cluster;
+use netsplit_base::NodeId;
+use netsplit_sim::plan::Cluster;
 
 /// Nodes with the same job.
 #[derive(Clone, Debug)]
-pub(crate) struct Group {
+pub struct Group {
     /// The key of its heading, such as `group.name.clients`.
-    pub(crate) key: &'static str,
-    pub(crate) nodes: Vec<NodeId>,
+    pub key: &'static str,
+    pub nodes: Vec<NodeId>,
 }
 
 /// A run's groups and connections. It depends on the plan, and never on the cursor. Every node is in exactly one group.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Topology {
+pub struct Topology {
     /// In the order of the columns.
-    pub(crate) groups: Vec<Group>,
+    pub groups: Vec<Group>,
     /// Each node of the first set talks to each node of the second.
     connections: Vec<[NodeSet; 2]>,
 }
 
 impl Topology {
-    pub(crate) const CLIENTS: &'static str = "group.name.clients";
-    pub(crate) const SERVERS: &'static str = "group.name.servers";
+    pub const CLIENTS: &'static str = "group.name.clients";
+    pub const SERVERS: &'static str = "group.name.servers";
 
     /// Servers that all talk to each other, and clients that talk to every server. A system that declares nothing has these.
-    pub(crate) fn peers(cluster: Cluster) -> Topology {
+    pub fn peers(cluster: Cluster) -> Topology {
         let servers = servers(cluster);
         let clients = clients(cluster);
         Topology::default()
@@ -41,7 +41,7 @@ impl Topology {
     }
 
     /// Adds a group, unless it is empty.
-    pub(crate) fn group(mut self, key: &'static str, nodes: &[NodeId]) -> Topology {
+    pub fn group(mut self, key: &'static str, nodes: &[NodeId]) -> Topology {
         if !nodes.is_empty() {
             self.groups.push(Group { key, nodes: nodes.to_vec() });
         }
@@ -49,13 +49,13 @@ impl Topology {
     }
 
     /// Declares that each of these nodes talks to each of the others, in either direction.
-    pub(crate) fn connect(mut self, nodes: &[NodeId], others: &[NodeId]) -> Topology {
+    pub fn connect(mut self, nodes: &[NodeId], others: &[NodeId]) -> Topology {
         self.connections.push([NodeSet::of(nodes), NodeSet::of(others)]);
         self
     }
 
     /// Whether one of two nodes may send a message to the other.
-    pub(crate) fn talks(&self, a: NodeId, b: NodeId) -> bool {
+    pub fn talks(&self, a: NodeId, b: NodeId) -> bool {
         a != b && (self.lists(a, b) || self.lists(b, a))
     }
 
@@ -87,10 +87,10 @@ impl NodeSet {
     }
 }
 
-pub(crate) fn servers(cluster: Cluster) -> Vec<NodeId> {
+pub fn servers(cluster: Cluster) -> Vec<NodeId> {
     (0..cluster.servers).map(NodeId).collect()
 }
 
-pub(crate) fn clients(cluster: Cluster) -> Vec<NodeId> {
+pub fn clients(cluster: Cluster) -> Vec<NodeId> {
     (cluster.servers..cluster.nodes() as u16).map(NodeId).collect()
 }

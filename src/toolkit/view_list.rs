@@ -3,39 +3,42 @@
 use super::controls::DrawPast;
 use super::past::Past;
 use super::{Axis, Entry, View, ViewInput};
-use crate::drawing::scene::Scene;
+use netsplit_drawing::scene::Scene;
 
 /// Like a [`View`], but it also reads the trace.
-pub(crate) struct PastView {
-    pub(crate) id: &'static str,
-    pub(crate) axis: Axis,
-    pub(crate) draw: DrawPast,
+#[doc(hidden)]
+pub struct PastView {
+    pub id: &'static str,
+    pub axis: Axis,
+    pub draw: DrawPast,
 }
 
 impl PastView {
-    pub(crate) fn scene(&self, input: &ViewInput<'_>, past: Past<'_>) -> Scene {
+    pub fn scene(&self, input: &ViewInput<'_>, past: Past<'_>) -> Scene {
         (self.draw)(input, past)
     }
 }
 
 impl View {
-    pub(crate) fn scene(&self, input: &ViewInput<'_>, _: Past<'_>) -> Scene {
+    #[doc(hidden)]
+    pub fn scene(&self, input: &ViewInput<'_>, _: Past<'_>) -> Scene {
         (self.draw)(input)
     }
 }
 
 /// The argument of [`Entry::with_views`], from constants of both types. After a `;` may come a painter for another system's run.
+#[doc(hidden)]
+#[macro_export]
 macro_rules! view_list {
     ($($view:path),+ $(; $lent:expr)?) => {(
-        &[$($crate::toolkit::View { id: $view.id, axis: $view.axis, draw: |input| $view.scene(input, Default::default()) }),+],
+        &[$($crate::View { id: $view.id, axis: $view.axis, draw: |input| $view.scene(input, Default::default()) }),+],
         &[$(($view.id, |input, past| $view.scene(input, past)),)+ $($lent)?],
     )};
 }
 
-pub(crate) use view_list;
-
 impl Entry {
-    pub(crate) const fn with_views(mut self, lists: (&'static [View], &'static [(&'static str, DrawPast)])) -> Entry {
+    #[doc(hidden)]
+    pub const fn with_views(mut self, lists: (&'static [View], &'static [(&'static str, DrawPast)])) -> Entry {
         (self.views, self.controls.draw_past) = lists;
         self
     }

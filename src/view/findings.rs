@@ -1,13 +1,13 @@
 //! Texts for imported traces: problems in a file, hints, and differences between two executions. The table is separate because
 //! only code that opens files needs it.
 
-use crate::import::traces::Finding;
-use crate::words::render::{Arg, fill_counts};
-use crate::words::{self, Lang, lang};
+use netsplit_import::traces::Finding;
+use netsplit_words::render::{Arg, fill_counts};
+use netsplit_words::{self as words, Lang, lang};
 use std::borrow::Cow;
 
 /// `trace.<code>` is a finding's message and `trace.<code>.hint` its hint. `diff.` keys compare two executions.
-pub(crate) static TEXTS: &[(&str, &str)] = &[
+pub static TEXTS: &[(&str, &str)] = &[
     // The file
     ("trace.empty", "The file is empty."),
     ("trace.empty.hint", "Expected a parser line, a delimiter or empty line, and a log; or one JSON object per line."),

@@ -1,13 +1,12 @@
 //! The legends of a system's views and the glossary of its terms.
 
-use crate::contract::inspect::SystemInfo;
-use crate::words::{self, Lang};
+use netsplit_contract::inspect::SystemInfo;
+use netsplit_words::{self as words, Lang};
 use serde::Serialize;
 
 /// What Help explains about a system.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-#[non_exhaustive]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct HelpText {
     /// The symbols of all views except a ring of nodes, whose legend depends on the run.
     pub legend: Vec<LegendRow>,
@@ -17,10 +16,10 @@ pub struct HelpText {
 
 /// A symbol of a view, from the text with the key `legend.<view>.<symbol>`, or with `<system>.` before it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct LegendRow {
     /// The id of the view.
-    #[cfg_attr(test, ts(type = "ViewName"))]
+    #[cfg_attr(feature = "ts", ts(type = "ViewName"))]
     pub view: &'static str,
     /// A shape that the page can draw, such as `dashed-bar`.
     pub symbol: &'static str,
@@ -30,7 +29,7 @@ pub struct LegendRow {
 
 /// A term of a system, from the text `glossary.<system>.<id>`, which reads `Term: Definition.`
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct GlossaryRow {
     /// The term.
     pub term: &'static str,

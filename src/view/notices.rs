@@ -2,21 +2,20 @@
 //! old version of the system that the plan keeps.
 
 use super::rows::RowContext;
-use crate::base::RunSide;
-use crate::contract::inspect::SystemInfo;
-use crate::contract::pair::part;
-use crate::contract::requirements::Condition;
-use crate::contract::run::Run;
-use crate::sim::plan::{KEPT_BEHAVIOUR, Plan};
-use crate::toolkit::no_effect::{self, NoEffect, Part};
-use crate::toolkit::{design_notices, open};
-use crate::words::{self, Lang, Names};
+use netsplit_base::RunSide;
+use netsplit_contract::inspect::SystemInfo;
+use netsplit_contract::pair::part;
+use netsplit_contract::requirements::Condition;
+use netsplit_contract::run::Run;
+use netsplit_sim::plan::{KEPT_BEHAVIOUR, Plan};
+use netsplit_toolkit::no_effect::{self, NoEffect, Part};
+use netsplit_toolkit::{design_notices, open};
+use netsplit_words::{self as words, Lang, Names};
 use serde::Serialize;
 
 /// A part of a plan that has no effect, or its setting `behaviour`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-#[non_exhaustive]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct NoticeRow {
     /// Its path in a scenario file, such as `plan.faults[2]`.
     pub path: String,
@@ -54,12 +53,12 @@ pub fn old_version(plan: &Plan, lang: Lang) -> Option<NoticeRow> {
 
 impl RowContext {
     /// The parts without effect in a single run.
-    pub(crate) fn notices(&self, plan: &Plan, run: &dyn Run) -> Vec<NoticeRow> {
+    pub fn notices(&self, plan: &Plan, run: &dyn Run) -> Vec<NoticeRow> {
         let without_effect = no_effect::in_run(plan, run).into_iter().map(|found| self.notice(&found, run.info()));
         old_version(plan, self.lang).into_iter().chain(without_effect).collect()
     }
 
-    pub(crate) fn notice(&self, found: &NoEffect, info: &SystemInfo) -> NoticeRow {
+    pub fn notice(&self, found: &NoEffect, info: &SystemInfo) -> NoticeRow {
         let lang = self.lang;
         let label = |name| words::name(lang, &format!("{}.setting.{name}", info.id), name).to_owned();
         let node = |node| words::node_name(lang, node, self.names.nodes);

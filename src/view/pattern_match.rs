@@ -1,10 +1,10 @@
 //! The result of matching an event against a pattern, for the command line and for JavaScript.
 
 use super::problem::Problem;
-use crate::pattern::envelopes::{Pair, Refused, Report};
-use crate::pattern::sentences::{pattern_decision, pattern_refusal, pattern_remark};
-use crate::pattern::{Decision, Place, Reason};
-use crate::words::{self, Lang};
+use netsplit_pattern::envelopes::{Pair, Refused, Report};
+use netsplit_pattern::sentences::{pattern_decision, pattern_refusal, pattern_remark};
+use netsplit_pattern::{Decision, Place, Reason};
+use netsplit_words::{self as words, Lang};
 use serde::Serialize;
 
 /// The `reason` of a pair without a result.
@@ -12,7 +12,7 @@ const REFUSED: &str = "refused";
 
 /// Whether an event matches a pattern, and which field decided.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct PatternMatch {
     /// Whether the event matches.
@@ -25,23 +25,23 @@ pub struct PatternMatch {
     pub text: String,
     /// The part of an envelope that was used as the pattern, such as `Rules[0].EventPattern (orders)`.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[cfg_attr(feature = "ts", ts(optional))]
     pub rule: Option<String>,
     /// The part of an envelope that was used as the event, such as `Records[0].body (SQS)`.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[cfg_attr(feature = "ts", ts(optional))]
     pub event: Option<String>,
     /// The pattern as JSON, if an envelope held exactly one, and all its values are known.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[cfg_attr(feature = "ts", ts(optional))]
     pub pattern: Option<String>,
     /// Warnings, such as a test without effect.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[cfg_attr(feature = "ts", ts(optional))]
     pub notices: Option<Vec<String>>,
     /// With several rules or events, the result of each pair. `matches` then says whether any pair matches.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[cfg_attr(feature = "ts", ts(optional))]
     pub results: Option<Vec<PatternMatch>>,
 }
 

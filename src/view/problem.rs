@@ -1,16 +1,16 @@
 //! Why a call was refused: a code for programs, a place, and two sentences for people.
 
-use crate::contract::validate::OpenError;
-use crate::scenario::Diagnostic;
-use crate::share::LinkError;
-use crate::sim::plan::Refusal;
-use crate::timeline;
-use crate::words::{self, Lang, Names};
+use netsplit_contract::validate::OpenError;
+use netsplit_scenario::Diagnostic;
+use netsplit_share::LinkError;
+use netsplit_sim::plan::Refusal;
+use netsplit_timeline as timeline;
+use netsplit_words::{self as words, Lang, Names};
 use serde::Serialize;
 
 /// An error as a value. A call that returns one has changed nothing.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "LabError"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "LabError"))]
 pub struct Problem {
     /// The kind of error: does not change with the language.
     pub code: &'static str,

@@ -2,13 +2,13 @@
 
 use super::findings::{counted, of_trace};
 use super::trace_report::TraceEventRow;
-use crate::base::sorted;
-use crate::import::traces::Trace;
-use crate::import::traces::raft_log::check::{ELECTION_SAFETY, Outcome, Verdict, check};
-use crate::import::traces::raft_log::wording::Reading;
-pub use crate::import::traces::raft_log::wording::{Meaning, Wording};
-use crate::import::traces::raft_log::{LIBRARY, has_facts, unread};
-use crate::words::Lang;
+use netsplit_base::sorted;
+use netsplit_import::traces::Trace;
+use netsplit_import::traces::raft_log::check::{ELECTION_SAFETY, Outcome, Verdict, check};
+use netsplit_import::traces::raft_log::wording::Reading;
+pub use netsplit_import::traces::raft_log::wording::{Meaning, Wording};
+use netsplit_import::traces::raft_log::{LIBRARY, has_facts, unread};
+use netsplit_words::Lang;
 use serde::Serialize;
 
 /// The properties that need lines about log entries.
@@ -16,13 +16,13 @@ const ABOUT_ENTRIES: [&str; 4] = ["log-matching", "leader-completeness", "state-
 
 /// What the lines of a log show about one property.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct TraceCheckRow {
     /// The property's id, such as `election-safety`.
     pub property: &'static str,
     /// `passes`, `violated` or `unknown`.
-    #[cfg_attr(test, ts(type = "'passes' | 'violated' | 'unknown'"))]
+    #[cfg_attr(feature = "ts", ts(type = "'passes' | 'violated' | 'unknown'"))]
     pub status: &'static str,
     /// The property and its status in words.
     pub title: String,
@@ -34,11 +34,11 @@ pub struct TraceCheckRow {
 
 /// The verdicts on one execution, and what they amount to.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct TraceVerdict {
     /// `passes` only if a leader was recognized and no line leaves a property in doubt.
-    #[cfg_attr(test, ts(type = "'passes' | 'violated' | 'unknown'"))]
+    #[cfg_attr(feature = "ts", ts(type = "'passes' | 'violated' | 'unknown'"))]
     pub status: &'static str,
     /// The status and its reason in words.
     pub text: String,

@@ -1,9 +1,9 @@
 //! Rows and sentences that compare two imported executions, for the page, screen readers and the command line.
 
 use super::findings;
-use crate::import::traces::Trace;
-use crate::import::traces::compare::{Comparison, Difference, Mark, Side, heard};
-use crate::words::Lang;
+use netsplit_import::traces::Trace;
+use netsplit_import::traces::compare::{Comparison, Difference, Mark, Side, heard};
+use netsplit_words::Lang;
 use serde::Serialize;
 
 /// Longest text of an event in a sentence, characters.
@@ -20,7 +20,7 @@ pub struct Sentences<'a> {
 
 /// A summary of the comparison of two executions.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "TraceDiff"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "TraceDiff"))]
 pub struct TraceDiffRow {
     /// The names of both executions.
     pub names: [String; 2],
@@ -42,7 +42,7 @@ pub struct TraceDiffRow {
 
 /// A stretch of a host in which two executions differ.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct DifferenceRow {
     /// Its number, from 0.
     pub n: usize,

@@ -1,18 +1,18 @@
 //! Rows for an imported file, its findings and its events, and a text search over the events.
 
 use super::findings;
-use crate::import::traces::{Finding, Imported, Trace};
-use crate::words::Lang;
+use netsplit_import::traces::{Finding, Imported, Trace};
+use netsplit_words::Lang;
 use serde::Serialize;
 
 /// A summary of an imported file.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "TraceText"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "TraceText"))]
 pub struct FileRow {
     /// True if some of the data is missing or inconsistent.
     pub partial: bool,
     /// The executions, by descending number of events.
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub executions: Vec<ExecutionRow>,
     /// The errors and notices.
     pub findings: Vec<FindingRow>,
@@ -22,7 +22,7 @@ pub struct FileRow {
 
 /// One execution.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct ExecutionRow {
     /// The name that the delimiter captured; may be empty.
     pub name: String,
@@ -38,16 +38,16 @@ pub struct ExecutionRow {
 
 /// An error or notice about a file.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct FindingRow {
     /// A stable code, such as `clock-gap`.
     pub code: &'static str,
     /// `error` or `notice`.
-    #[cfg_attr(test, ts(type = "'error' | 'notice'"))]
+    #[cfg_attr(feature = "ts", ts(type = "'error' | 'notice'"))]
     pub weight: &'static str,
     /// The name of its file, if several were read.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[cfg_attr(feature = "ts", ts(optional))]
     pub file: Option<String>,
     /// Line from 1; 0 if it concerns the whole file, or a pattern that was given separately.
     pub line: u32,
@@ -63,7 +63,7 @@ pub struct FindingRow {
 
 /// An event of a trace.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct TraceEventRow {
     /// The event's index in the trace, from 0.
     pub n: u32,
@@ -73,7 +73,7 @@ pub struct TraceEventRow {
     pub host_n: u32,
     /// The name of its file, if several were read.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[cfg_attr(feature = "ts", ts(optional))]
     pub file: Option<String>,
     /// Line in the file, from 1.
     pub line: u32,
@@ -175,5 +175,3 @@ pub fn search(trace: &Trace, query: &str, from: u32, count: u32) -> Vec<u32> {
         })
         .collect()
 }
-
-released_names!(trace_report);

@@ -1,14 +1,14 @@
 //! Converts arbitrary JavaScript values to Rust. Nothing here throws, and nothing here touches a lab.
 
 use super::answers::Fallible;
-use crate::base::json::{DecodeError, SAFE_INTEGER_MAX, decode, too_deep};
-use crate::share::SavedRun;
-use crate::share::link::Attachments;
-use crate::share::link::PACKED_MAX;
-use crate::sim::plan::Plan;
-use crate::view::problem::Problem;
-use crate::words::Lang;
 use js_sys::{ArrayBuffer, JSON, Reflect, Uint8Array};
+use netsplit_base::json::{DecodeError, SAFE_INTEGER_MAX, decode, too_deep};
+use netsplit_share::SavedRun;
+use netsplit_share::link::Attachments;
+use netsplit_share::link::PACKED_MAX;
+use netsplit_sim::plan::Plan;
+use netsplit_view::problem::Problem;
+use netsplit_words::Lang;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 use wasm_bindgen::{JsCast, JsValue};

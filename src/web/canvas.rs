@@ -1,9 +1,9 @@
 //! The Canvas 2D painter: the same look as the SVG painter, from the same scene.
 
-use crate::drawing::geometry::Point;
-use crate::drawing::palette::Palette;
-use crate::drawing::scene::{Anchor, Dash, Form, Scene, Shape, Stroke, Text};
-use crate::drawing::svg::{Fixed, MONO, SANS};
+use netsplit_drawing::geometry::Point;
+use netsplit_drawing::palette::Palette;
+use netsplit_drawing::scene::{Anchor, Dash, Form, Scene, Shape, Stroke, Text};
+use netsplit_drawing::svg::{Fixed, MONO, SANS};
 use std::f64::consts::{FRAC_PI_2, TAU};
 use wasm_bindgen::JsValue;
 use web_sys::CanvasRenderingContext2d;

@@ -3,22 +3,23 @@
 use super::answers::{Fallible, answer, row, targets};
 use super::arguments::{Arguments, is_absent};
 use super::canvas;
+#[cfg(feature = "tools")]
 use super::foreign_diagram::TraceDiagram;
 use super::lab::Lab;
 use super::lab_drawing::SIDE_MAX;
 use super::promises::stopwatch;
-use super::rows::{
+use netsplit_base::Level;
+use netsplit_base::sorted;
+use netsplit_drawing::palette::Theme;
+use netsplit_drawing::svg::to_svg;
+use netsplit_lab::call_rows::{
     SpaceTimeBetween, SpaceTimeEvent, SpaceTimeFound, SpaceTimeHit, SpaceTimeLane, SpaceTimePainted, SpaceTimeSearch,
     SpaceTimeWhere,
 };
-use crate::base::Level;
-use crate::base::sorted;
-use crate::drawing::palette::Theme;
-use crate::drawing::svg::to_svg;
-use crate::timeline::causal_graph::cone::Cones;
-use crate::timeline::causal_graph::motif::Motif;
-use crate::timeline::causal_graph::{Axis, LaneKind, NONE, chain};
-use crate::view::space_time::{Detail, DiagramOptions, Hit, SearchState, Way};
+use netsplit_timeline::causal_graph::cone::Cones;
+use netsplit_timeline::causal_graph::motif::Motif;
+use netsplit_timeline::causal_graph::{Axis, LaneKind, NONE, chain};
+use netsplit_view::space_time::{Detail, DiagramOptions, Hit, SearchState, Way};
 use serde::Deserialize;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
@@ -88,7 +89,7 @@ macro_rules! diagram_calls {
             pub fn space_time_lanes(&self) -> JsValue {
                 self.diagram(|_, graph, _, _, _| {
                     Ok({
-                        let lane = |lane: &crate::timeline::causal_graph::Lane| {
+                        let lane = |lane: &netsplit_timeline::causal_graph::Lane| {
                             let kind = match lane.kind {
                                 LaneKind::Server => "server",
                                 LaneKind::Client => "client",
@@ -371,6 +372,7 @@ macro_rules! diagram_calls {
 }
 
 diagram_calls!(Lab);
+#[cfg(feature = "tools")]
 diagram_calls!(TraceDiagram);
 
 fn sought_of(read: Arguments, sought: &JsValue) -> Fallible<SearchState> {

@@ -1,7 +1,7 @@
 //! Binds an engine that is written in JavaScript to [`Engine`].
 
-use crate::contract::program::{self, Engine, Program};
 use js_sys::{Function, Reflect};
+use netsplit_contract::program::{self, Engine, Program};
 use std::rc::Rc;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};

@@ -2,8 +2,8 @@
 
 use super::answers::row;
 use super::arguments::Arguments;
-use crate::scenario::interview::groups;
-use crate::words::Lang;
+use netsplit_scenario::interview::groups;
+use netsplit_words::Lang;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 

@@ -9,22 +9,22 @@ use super::lab_search::Searching;
 use super::lab_source::{KEYS, KEYS_OF_LINK, overridden, warn_of_ignored_keys};
 use super::panic::{self, PanicContext};
 use super::tools::unpack_link;
-use crate::contract::program::unchangeable;
-use crate::contract::validate::MAX_NODES;
-use crate::lab::playback::{Goals, Playback};
-use crate::scenario::{Compiled, Lesson, free_play, library};
-use crate::share::Link;
-use crate::share::link::Attachments;
-use crate::sim::plan::{Cluster, Plan};
-use crate::sim::resize::resized;
-use crate::timeline::{self, Session};
-use crate::toolkit as systems;
-use crate::toolkit::given::Question;
-use crate::view::problem::Problem;
-use crate::view::rows::{self, ScenarioText};
-use crate::words;
-use crate::words::Lang;
 use js_sys::Promise;
+use netsplit_contract::program::unchangeable;
+use netsplit_contract::validate::MAX_NODES;
+use netsplit_lab::playback::{Goals, Playback};
+use netsplit_scenario::{Compiled, Lesson, free_play, library};
+use netsplit_share::Link;
+use netsplit_share::link::Attachments;
+use netsplit_sim::plan::{Cluster, Plan};
+use netsplit_sim::resize::resized;
+use netsplit_timeline::{self as timeline, Session};
+use netsplit_toolkit as systems;
+use netsplit_toolkit::given::Question;
+use netsplit_view::problem::Problem;
+use netsplit_view::rows::{self, ScenarioText};
+use netsplit_words as words;
+use netsplit_words::Lang;
 use serde::Serialize;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -32,6 +32,7 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 /// The built-in scenarios, in the order to be offered.
+#[cfg(feature = "tools")]
 #[wasm_bindgen(unchecked_return_type = "ScenarioCard[]")]
 pub fn scenarios(#[wasm_bindgen(unchecked_optional_param_type = "Lang")] lang: JsValue) -> JsValue {
     let lang = Arguments { lang: Lang::En }.lang(&lang, "lang").unwrap_or_default();
@@ -39,6 +40,7 @@ pub fn scenarios(#[wasm_bindgen(unchecked_optional_param_type = "Lang")] lang: J
 }
 
 /// The sections of the scenario catalog. Each covers one or more systems.
+#[cfg(feature = "tools")]
 #[wasm_bindgen(unchecked_return_type = "Shelf[]")]
 pub fn shelves(#[wasm_bindgen(unchecked_optional_param_type = "Lang")] lang: JsValue) -> JsValue {
     let lang = Arguments { lang: Lang::En }.lang(&lang, "lang").unwrap_or_default();
@@ -46,6 +48,7 @@ pub fn shelves(#[wasm_bindgen(unchecked_optional_param_type = "Lang")] lang: JsV
 }
 
 /// The course: a short tour, the tracks with their lessons and challenges, and the playgrounds.
+#[cfg(feature = "tools")]
 #[wasm_bindgen(unchecked_return_type = "Course")]
 pub fn course(#[wasm_bindgen(unchecked_optional_param_type = "Lang")] lang: JsValue) -> JsValue {
     let lang = Arguments { lang: Lang::En }.lang(&lang, "lang").unwrap_or_default();
@@ -380,7 +383,8 @@ impl Lab {
         #[wasm_bindgen(unchecked_param_type = "number")] client: JsValue,
         #[wasm_bindgen(unchecked_param_type = "number")] server: JsValue,
     ) -> JsValue {
-        let node = |value: &JsValue| value.as_f64().filter(|n| f64::from(*n as u16) == *n).map(|n| crate::base::NodeId(n as u16));
+        let node =
+            |value: &JsValue| value.as_f64().filter(|n| f64::from(*n as u16) == *n).map(|n| netsplit_base::NodeId(n as u16));
         self.get(JsValue::NULL, |opened| opened.playback.route(node(&client)?, node(&server)?))
     }
 

@@ -3,8 +3,8 @@
 use super::answers::{Fallible, row};
 use super::arguments::{Arguments, is_absent};
 use super::lab::{Lab, empty_list};
-use crate::base::NodeId;
-use crate::sim::action_facts;
+use netsplit_base::NodeId;
+use netsplit_sim::action_facts;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 

@@ -2,13 +2,13 @@
 
 use super::answers::{Fallible, answer, row};
 use super::lab::{Lab, OpenLab, empty_list, lesson_for};
-use super::rows::{Acted, ActedThere};
 use super::tools::tools;
-use crate::base::NodeId;
-use crate::lab::compare::ActedInBoth;
-use crate::scenario::compile;
-use crate::sim::plan::{Action, Operation};
-use crate::view::problem::Problem;
+use netsplit_base::NodeId;
+use netsplit_lab::call_rows::{Acted, ActedThere};
+use netsplit_lab::compare::ActedInBoth;
+use netsplit_scenario::compile;
+use netsplit_sim::plan::{Action, Operation};
+use netsplit_view::problem::Problem;
 use serde_json::Value;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;

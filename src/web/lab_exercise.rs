@@ -6,15 +6,15 @@ use super::lab::{Lab, OpenLab};
 use super::lab_time::aborted;
 use super::panic;
 use super::promises::promise;
-use super::rows::RunWithLesson;
-use crate::scenario::Compiled;
-use crate::scenario::exercise::{FailingRun, Grader, Shortener, Untestable};
-use crate::share::SavedRun;
-use crate::toolkit as systems;
-use crate::view::problem::Problem;
-use crate::view::rows::RowContext;
-use crate::words::Names;
 use js_sys::{Function, Promise};
+use netsplit_lab::call_rows::RunWithLesson;
+use netsplit_scenario::Compiled;
+use netsplit_scenario::exercise::{FailingRun, Grader, Shortener, Untestable};
+use netsplit_share::SavedRun;
+use netsplit_toolkit as systems;
+use netsplit_view::problem::Problem;
+use netsplit_view::rows::RowContext;
+use netsplit_words::Names;
 use serde::Serialize;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
@@ -45,6 +45,7 @@ impl Lab {
     }
 
     /// Runs all tests of the exercise with this code. The settings, faults and actions of the open run play no part.
+    #[cfg(feature = "code")]
     #[wasm_bindgen(js_name = testCode, unchecked_return_type = "Promise<Result<TestReport>>")]
     pub fn test_code(
         &self,
@@ -71,6 +72,7 @@ impl Lab {
 
     /// Shrinks the failing run of the test with this index and the seed that its report names, within a few seconds. Open the
     /// plan with the same scenario.
+    #[cfg(feature = "code")]
     #[wasm_bindgen(js_name = shortestFailure, unchecked_return_type = "Promise<Result<FailingRun>>")]
     pub fn shortest_failure(
         &self,
@@ -85,7 +87,7 @@ impl Lab {
             let mut shortener = Shortener::new(scenario, &code, test as usize, seed).map_err(|why| problem(read, why))?;
             let mut lesson = opened.own_text().map(str::to_owned);
             Ok(Box::new(move |spent| {
-                let Some(FailingRun { plan, event, at_us, flaw, blame }) = shortener.work(spent)? else { return Ok(None) };
+                let Some(FailingRun { plan, event, at_us, flaw, blame, .. }) = shortener.work(spent)? else { return Ok(None) };
                 // A test may have more servers than its exercise.
                 let names = Names::of(&*systems::open(&plan).map_err(Untestable::Plan)?);
                 let reason = RowContext { names, ..context }.flaw(&flaw, &blame);

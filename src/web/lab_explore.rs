@@ -2,12 +2,13 @@
 
 use super::answers::{Fallible, answer};
 use super::arguments::{Arguments, is_absent};
+#[cfg(feature = "tools")]
 use super::exploration::Exploration;
 use super::lab::{Lab, OpenLab};
-use crate::base::json::SAFE_INTEGER_MAX;
-use crate::contract::validate::MAX_NODES;
-use crate::lab::explore::{Options, STATES_MAX, default_bounds};
-use crate::search::{Bounds, Method, Seeds};
+use netsplit_base::json::SAFE_INTEGER_MAX;
+use netsplit_contract::validate::MAX_NODES;
+use netsplit_lab::explore::{Options, STATES_MAX, default_bounds};
+use netsplit_search::{Bounds, Method, Seeds};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -24,6 +25,7 @@ impl Lab {
 
     /// Prepares a search for a run that violates a property or reaches a condition; `run` on the result carries it out. In a pair,
     /// it searches the focused run alone. The lab does not change, and stays usable.
+    #[cfg(feature = "tools")]
     #[wasm_bindgen(unchecked_return_type = "Result<Exploration>")]
     pub fn explore(&self, #[wasm_bindgen(unchecked_optional_param_type = "ExploreOptions")] options: JsValue) -> JsValue {
         answer(self.with(|opened, read| {

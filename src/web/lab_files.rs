@@ -3,16 +3,16 @@
 use super::answers::{Fallible, answer, row};
 use super::arguments::{Arguments, is_absent};
 use super::lab::{Lab, OpenLab};
-use super::rows::{RunWithLesson, ScenarioFile};
 use super::tools::read_lesson;
-use crate::lab::playback::LessonForm;
-use crate::lab::verification::{VerifyOptions, verify_file};
-use crate::scenario::schema::Scenario;
-use crate::scenario::{Compiled, Diagnostic, file, library, write};
-use crate::share::SavedRun;
-use crate::sim::plan::Plan;
-use crate::view::problem::Problem;
-use crate::words::Lang;
+use netsplit_lab::call_rows::{RunWithLesson, ScenarioFile};
+use netsplit_lab::playback::LessonForm;
+use netsplit_lab::verification::{VerifyOptions, verify_file};
+use netsplit_scenario::schema::Scenario;
+use netsplit_scenario::{Compiled, Diagnostic, file, library, write};
+use netsplit_share::SavedRun;
+use netsplit_sim::plan::Plan;
+use netsplit_view::problem::Problem;
+use netsplit_words::Lang;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -37,6 +37,7 @@ impl OwnLesson {
 }
 
 /// Reads a scenario file (TOML). Returns either a plan with its lesson for `Lab.open({plan})`, or all errors in the file.
+#[cfg(feature = "tools")]
 #[wasm_bindgen(js_name = readScenario, unchecked_return_type = "Result<ScenarioFile>")]
 pub fn read_scenario(
     #[wasm_bindgen(unchecked_param_type = "string")] name: JsValue,
@@ -56,6 +57,7 @@ pub fn read_scenario(
 }
 
 /// Plays a scenario file's steps and checks its expectations, as `netsplit verify` does. The call returns when the runs have ended.
+#[cfg(feature = "tools")]
 #[wasm_bindgen(js_name = verifyScenario, unchecked_return_type = "Result<Verification>")]
 pub fn verify_scenario(
     #[wasm_bindgen(unchecked_param_type = "string")] name: JsValue,
@@ -70,6 +72,7 @@ pub fn verify_scenario(
     }))
 }
 
+#[cfg(feature = "tools")]
 #[wasm_bindgen]
 impl Lab {
     /// Makes a lesson whose steps are your actions, and which ends at the cursor. Fails if an action cannot become a step.

@@ -4,10 +4,10 @@ use super::answers::{Fallible, answer, row};
 use super::arguments::{Arguments, is_absent};
 use super::lab::{Lab, OpenLab};
 use super::lab_drawing::view_options;
-use crate::drawing::layout::Naming;
-use crate::judge::Model;
-use crate::lab::playback::Playback;
-use crate::view::history::{Position, standings, workload_check};
+use netsplit_drawing::layout::Naming;
+use netsplit_judge::Model;
+use netsplit_lab::playback::Playback;
+use netsplit_view::history::{Position, standings, workload_check};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 

@@ -3,14 +3,14 @@
 use super::answers::{Fallible, answer, row};
 use super::arguments::Arguments;
 use super::lab::{Lab, lesson_for};
-use super::rows::SwitchedRun;
 use super::tools::tools;
-use crate::scenario::Compiled;
-use crate::scenario::verify::with_own_steps;
-use crate::sim::plan::{Action, Intervention, Plan};
-use crate::sim::traitor::TraitorAct;
-use crate::view::problem::Problem;
-use crate::view::rows::LessonParts;
+use netsplit_lab::call_rows::SwitchedRun;
+use netsplit_scenario::Compiled;
+use netsplit_scenario::verify::with_own_steps;
+use netsplit_sim::plan::{Action, Intervention, Plan};
+use netsplit_sim::traitor::TraitorAct;
+use netsplit_view::problem::Problem;
+use netsplit_view::rows::LessonParts;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 

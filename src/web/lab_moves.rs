@@ -6,9 +6,9 @@ use super::lab::{Lab, OpenLab, empty_list, with};
 use super::lab_exercise::progress_listener;
 use super::lab_time::aborted;
 use super::promises::sliced;
-use crate::base::json::SAFE_INTEGER_MAX;
-use crate::lab::playback::{PendingMove, Sweep, SweepOptions};
 use js_sys::{Function, Promise};
+use netsplit_base::json::SAFE_INTEGER_MAX;
+use netsplit_lab::playback::{PendingMove, Sweep, SweepOptions};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
@@ -77,6 +77,7 @@ impl Lab {
 
     /// How the run ends for each time of the actions of a `movable` row. It samples the times and bisects the borders, so it can
     /// miss a narrow stretch. The lab stays usable and unchanged.
+    #[cfg(feature = "tools")]
     #[wasm_bindgen(unchecked_return_type = "Promise<Result<Sweep>>")]
     pub fn sweep(
         &self,
@@ -161,14 +162,14 @@ pub(super) fn optional_number(read: Arguments, options: &JsValue, name: &str, ma
 }
 
 fn sweep_options(read: Arguments, options: &JsValue) -> Fallible<SweepOptions> {
-    Ok(SweepOptions {
-        from_us: optional_number(read, options, "from_us", SAFE_INTEGER_MAX)?,
-        to_us: optional_number(read, options, "to_us", SAFE_INTEGER_MAX)?,
-        until_us: optional_number(read, options, "until_us", SAFE_INTEGER_MAX)?,
-        limit_us: optional_number(read, options, "limit_us", SAFE_INTEGER_MAX)?,
-        samples: match optional_number(read, options, "samples", SAMPLES_MAX)? {
-            Some(samples) => samples as u32,
-            None => SweepOptions::default().samples,
-        },
-    })
+    let mut sweep = SweepOptions::default();
+    sweep.from_us = optional_number(read, options, "from_us", SAFE_INTEGER_MAX)?;
+    sweep.to_us = optional_number(read, options, "to_us", SAFE_INTEGER_MAX)?;
+    sweep.until_us = optional_number(read, options, "until_us", SAFE_INTEGER_MAX)?;
+    sweep.limit_us = optional_number(read, options, "limit_us", SAFE_INTEGER_MAX)?;
+    sweep.samples = match optional_number(read, options, "samples", SAMPLES_MAX)? {
+        Some(samples) => samples as u32,
+        None => SweepOptions::default().samples,
+    };
+    Ok(sweep)
 }

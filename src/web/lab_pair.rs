@@ -3,8 +3,8 @@
 use super::answers::{Fallible, answer, row};
 use super::arguments::{Arguments, is_absent};
 use super::lab::{Lab, OpenLab, empty_list};
-use crate::base::RunSide;
-use crate::toolkit as systems;
+use netsplit_base::RunSide;
+use netsplit_toolkit as systems;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -33,6 +33,7 @@ impl Lab {
     }
 
     /// The other systems that can run beside the first run, each with the value for the plan's `second`.
+    #[cfg(feature = "tools")]
     #[wasm_bindgen(unchecked_return_type = "Partner[]")]
     pub fn partners(&self) -> JsValue {
         self.get(empty_list(), |opened| opened.playback.partners())

@@ -3,12 +3,12 @@
 use super::answers::{Fallible, answer, row};
 use super::arguments::{Arguments, is_absent};
 use super::lab::Lab;
-use crate::lab::playback::Playback;
-use crate::scenario::library;
-use crate::scenario::suggestion::{rehearse, suggestions};
-use crate::sim::plan::Plan;
-use crate::toolkit as systems;
-use crate::view::problem::Problem;
+use netsplit_lab::playback::Playback;
+use netsplit_scenario::library;
+use netsplit_scenario::suggestion::{rehearse, suggestions};
+use netsplit_sim::plan::Plan;
+use netsplit_toolkit as systems;
+use netsplit_view::problem::Problem;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 

@@ -2,37 +2,42 @@
 
 use super::answers::row;
 use super::lab::{Lab, empty_list};
-use crate::lab::playback::ProgramLog;
+use netsplit_lab::playback::ProgramLog;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 #[wasm_bindgen]
 impl Lab {
     /// The errors that have halted servers up to the cursor, oldest first.
+    #[cfg(feature = "code")]
     #[wasm_bindgen(js_name = programErrors, unchecked_return_type = "ProgramError[]")]
     pub fn program_errors(&self) -> JsValue {
         self.get(empty_list(), |opened| opened.playback.program_errors())
     }
 
     /// The line of the code that is closest to the first violation up to the cursor; null if there is none.
+    #[cfg(feature = "code")]
     #[wasm_bindgen(js_name = failedLine, unchecked_return_type = "FailedLine | null")]
     pub fn failed_line(&self) -> JsValue {
         self.get(JsValue::NULL, |opened| opened.playback.failed_line())
     }
 
     /// The ids of the views for which the code has shown nothing up to the cursor. They draw a placeholder.
+    #[cfg(feature = "code")]
     #[wasm_bindgen(js_name = emptyViews, unchecked_return_type = "string[]")]
     pub fn empty_views(&self) -> JsValue {
         self.get(empty_list(), |opened| opened.playback.empty_views().to_vec())
     }
 
     /// The failed check of the user's Raft at the cursor, with the moments and lines of its decisive steps; null if there is none.
+    #[cfg(feature = "code")]
     #[wasm_bindgen(js_name = programFailure, unchecked_return_type = "ProgramFailure | null")]
     pub fn program_failure(&self) -> JsValue {
         self.get(JsValue::NULL, |opened| opened.playback.program_failure())
     }
 
     /// The last lines that the code printed up to the cursor: on all servers, or on one, such as `n0` or `node:0`.
+    #[cfg(feature = "code")]
     #[wasm_bindgen(js_name = programLog, unchecked_return_type = "ProgramLog")]
     pub fn program_log(&self, #[wasm_bindgen(unchecked_optional_param_type = "string")] node: JsValue) -> JsValue {
         self.get(row(&ProgramLog::default()), |opened| opened.playback.program_log(node.as_string().as_deref()))

@@ -5,11 +5,11 @@ use super::arguments::{Arguments, is_absent};
 use super::lab::{Lab, OpenLab, with};
 use super::lab_time::aborted;
 use super::promises::promise;
-use crate::base::json::SAFE_INTEGER_MAX;
-use crate::lab::failure::{Arriving, FailureRow, SearchRow, ShortestRow};
-use crate::search::{Limits, Outcome, RandomSearch, Shrinker};
-use crate::timeline::Error;
 use js_sys::Promise;
+use netsplit_base::json::SAFE_INTEGER_MAX;
+use netsplit_lab::failure::{Arriving, FailureRow, SearchRow, ShortestRow};
+use netsplit_search::{Limits, Outcome, RandomSearch, Shrinker};
+use netsplit_timeline::Error;
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
@@ -32,6 +32,7 @@ impl Lab {
     /// branch; the cursor does not move. The lab stays usable during the search, and `searched` reports progress.
     ///
     /// @deprecated Use `explore`.
+    #[cfg(feature = "tools")]
     #[wasm_bindgen(js_name = searchFailure, unchecked_return_type = "Promise<Result<Searched>>")]
     pub fn search_failure(&self, #[wasm_bindgen(unchecked_optional_param_type = "SearchOptions")] options: JsValue) -> Promise {
         let searching = Rc::clone(&self.searching);
@@ -76,6 +77,7 @@ impl Lab {
     }
 
     /// The progress of the last search; null if there was none.
+    #[cfg(feature = "tools")]
     #[wasm_bindgen(unchecked_return_type = "Searched | null")]
     pub fn searched(&self) -> JsValue {
         let futures = self.searching.try_borrow().ok();

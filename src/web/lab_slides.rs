@@ -10,10 +10,10 @@ use super::lab_moves::optional_number;
 use super::lab_time::aborted;
 use super::promises::sliced;
 use super::stills::with_size;
-use crate::base::json::SAFE_INTEGER_MAX;
-use crate::drawing::layout::Naming;
-use crate::lab::playback::{Deck, DeckOptions, PendingDeck, Slide};
 use js_sys::{Array, Function, Object, Promise, Uint8Array};
+use netsplit_base::json::SAFE_INTEGER_MAX;
+use netsplit_drawing::layout::Naming;
+use netsplit_lab::playback::{Deck, DeckOptions, PendingDeck, Slide};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -72,14 +72,14 @@ impl DeckJob {
 
 fn deck_options(opened: &OpenLab, read: Arguments, options: &JsValue) -> Fallible<DeckOptions> {
     let paint = with_size(read, &read.property(options, "paint", "options")?)?;
-    Ok(DeckOptions {
-        view: read.text_or_none(&read.property(options, "view", "options")?, "options.view")?,
-        from_us: optional_number(read, options, "from_us", SAFE_INTEGER_MAX)?,
-        to_us: optional_number(read, options, "to_us", SAFE_INTEGER_MAX)?,
-        paint: Some(view_options(read, &paint, Naming::Full)?.0),
-        model: Some(HistoryLook::read(read, &paint)?.model),
-        own_lesson: opened.own_text().map(str::to_owned),
-    })
+    let mut deck = DeckOptions::default();
+    deck.view = read.text_or_none(&read.property(options, "view", "options")?, "options.view")?;
+    deck.from_us = optional_number(read, options, "from_us", SAFE_INTEGER_MAX)?;
+    deck.to_us = optional_number(read, options, "to_us", SAFE_INTEGER_MAX)?;
+    deck.paint = Some(view_options(read, &paint, Naming::Full)?.0);
+    deck.model = Some(HistoryLook::read(read, &paint)?.model);
+    deck.own_lesson = opened.own_text().map(str::to_owned);
+    Ok(deck)
 }
 
 /// The deck with its links as bytes, for which JSON has no type.

@@ -5,11 +5,11 @@ use super::arguments::{Arguments, is_absent};
 use super::diagram_calls::SLICE_MS;
 use super::lab::Lab;
 use super::promises::stopwatch;
-use super::rows::{SpaceTimeDiff, SpaceTimeRead};
-use crate::lab::diagram::Read;
-use crate::timeline::causal_graph::CausalGraph;
-use crate::timeline::causal_graph::diff::Side;
-use crate::view::space_time::{Diagram, Now, Texts};
+use netsplit_lab::call_rows::{SpaceTimeDiff, SpaceTimeRead};
+use netsplit_lab::diagram::Read;
+use netsplit_timeline::causal_graph::CausalGraph;
+use netsplit_timeline::causal_graph::diff::Side;
+use netsplit_view::space_time::{Diagram, Now, Texts};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -59,7 +59,7 @@ impl Lab {
             let branch = if is_absent(&branch) { None } else { Some(read.whole(&branch, "branch", u32::MAX.into())? as u32) };
             let branches = opened.playback.branches();
             if let Some(unknown) = branch.filter(|branch| branches.iter().all(|row| row.id != *branch)) {
-                let unknown = crate::timeline::Error::NoSuchBranch(crate::timeline::BranchId(unknown));
+                let unknown = netsplit_timeline::Error::NoSuchBranch(netsplit_timeline::BranchId(unknown));
                 return Err(opened.problem(&unknown));
             }
             opened.playback.space_time_compare(branch);

@@ -39,18 +39,21 @@ extern "C" {
 }
 
 /// Catches the panic of a test. In wasm a panic does not unwind, but JavaScript can catch the trap that follows it.
-pub(crate) fn catch(work: &mut dyn FnMut()) -> Result<(), JsValue> {
+#[doc(hidden)]
+pub fn catch(work: &mut dyn FnMut()) -> Result<(), JsValue> {
     let mut work = AssertUnwindSafe(work);
     call_from_javascript(&mut move || (*work)(), &JsValue::UNDEFINED, &Array::new())
 }
 
 /// The message of an exception from JavaScript. A panic's trap has none, because only the panic hook gets that message.
-pub(crate) fn message_of(caught: &JsValue) -> Option<String> {
+#[doc(hidden)]
+pub fn message_of(caught: &JsValue) -> Option<String> {
     if caught.is_instance_of::<WebAssembly::RuntimeError>() { None } else { Some(format!("{caught:?}")) }
 }
 
 /// Passes on what [`catch`] has caught.
-pub(crate) fn resume(caught: JsValue) -> ! {
+#[doc(hidden)]
+pub fn resume(caught: JsValue) -> ! {
     wasm_bindgen::throw_val(caught)
 }
 

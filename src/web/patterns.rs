@@ -2,10 +2,10 @@
 
 use super::answers::{Fallible, answer, row};
 use super::arguments::Arguments;
-use crate::pattern::BYTES_MAX;
-use crate::view::pattern_match::PatternMatch;
-use crate::words::Lang;
 use js_sys::JsString;
+use netsplit_pattern::BYTES_MAX;
+use netsplit_view::pattern_match::PatternMatch;
+use netsplit_words::Lang;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 

@@ -1,11 +1,11 @@
 //! The still pictures of the built-in scenarios in JavaScript.
 
 use super::arguments::{Arguments, is_absent};
-use crate::drawing::palette::Theme;
-use crate::drawing::svg::to_browser_svg;
-use crate::lab::pictures::{CARD, Kind, Still, teaser};
-use crate::scenario::library;
-use crate::words::Lang;
+use netsplit_drawing::palette::Theme;
+use netsplit_drawing::svg::to_browser_svg;
+use netsplit_lab::pictures::{CARD, Kind, Still, teaser};
+use netsplit_scenario::library;
+use netsplit_words::Lang;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 

@@ -1,4 +1,4 @@
-// Generated from the Rust types: NETSPLIT_REWRITE=1 cargo test --lib web_tests
+// Generated from the Rust types: NETSPLIT_REWRITE=1 cargo test declarations
 
 /** The result of the user's actions. */
 export interface Acted {

@@ -4,9 +4,9 @@
 use super::answers::{answer, row, targets};
 use super::lab::Lab;
 use super::lab_drawing::view_options;
-use crate::base::NodeId;
-use crate::drawing::layout::Naming;
-use crate::lab::playback::Census;
+use netsplit_base::NodeId;
+use netsplit_drawing::layout::Naming;
+use netsplit_lab::playback::Census;
 use serde_json::Value;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;

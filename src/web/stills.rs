@@ -3,16 +3,18 @@
 use super::answers::{Fallible, answer, row};
 use super::arguments::{Arguments, is_absent};
 use super::diagram_calls::look_of;
+#[cfg(feature = "tools")]
 use super::foreign_diagram::TraceDiagram;
+#[cfg(feature = "tools")]
 use super::history_file::HistoryFile;
 use super::lab::{Lab, OpenLab};
 use super::lab_drawing::view_options;
 use super::lab_history::HistoryLook;
-use crate::drawing::layout::{Naming, ViewOptions};
-use crate::drawing::scene::Scene;
-use crate::drawing::still::{Still, stage_size};
-use crate::lab::playback::{Playback, StillCaption};
-use crate::view::space_time::DiagramOptions;
+use netsplit_drawing::layout::{Naming, ViewOptions};
+use netsplit_drawing::scene::Scene;
+use netsplit_drawing::still::{Still, stage_size};
+use netsplit_lab::playback::{Playback, StillCaption};
+use netsplit_view::space_time::DiagramOptions;
 use serde_json::{Map, Value};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -41,6 +43,7 @@ impl Lab {
     }
 }
 
+#[cfg(feature = "tools")]
 #[wasm_bindgen]
 impl TraceDiagram {
     /// The diagram's window as a picture for a slide or for paper. It chooses its own size and colors.
@@ -56,6 +59,7 @@ impl TraceDiagram {
     }
 }
 
+#[cfg(feature = "tools")]
 #[wasm_bindgen]
 impl HistoryFile {
     /// The same operations as in `figure`, on white and cropped, for a slide or for paper.

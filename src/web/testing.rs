@@ -1,26 +1,26 @@
-//! The calls behind `npm/testing.js`, and the canvas of a Rust test. The logic is in [`crate::lab::testing`].
+//! The calls behind `npm/testing.js`, and the canvas of a Rust test. The logic is in [`netsplit_lab::testing`].
 
 use super::answers::{Fallible, answer, row};
 use super::arguments::{Arguments, is_absent};
 use super::canvas;
 use super::lab::{Lab, OpenLab};
 use super::lab_source::{console_warn, read_overrides};
-use crate::base::NodeId;
-use crate::drawing::layout::ViewOptions;
-use crate::drawing::palette::Theme;
-use crate::lab::playback::Playback;
-use crate::lab::testing::{Case, Conditions, Driver, Failure, Options, Request, Tested, duration_us, reading};
-use crate::scenario::diagnostic::did_you_mean;
-use crate::scenario::schema::Action;
-use crate::view::problem::Problem;
-use crate::words::Lang;
+use netsplit_base::NodeId;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::palette::Theme;
+use netsplit_lab::playback::Playback;
+use netsplit_lab::testing::{Case, Conditions, Driver, Failure, Options, Request, Tested, duration_us, reading};
+use netsplit_scenario::diagnostic::did_you_mean;
+use netsplit_scenario::schema::Action;
+use netsplit_view::problem::Problem;
+use netsplit_words::Lang;
 use serde::Deserialize;
 use serde_json::Value;
 use std::cell::RefCell;
 use std::ops::RangeInclusive;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
-pub(crate) use web_sys::HtmlCanvasElement;
+pub use web_sys::HtmlCanvasElement;
 
 const READ: Arguments = Arguments { lang: Lang::En };
 const OPTIONS: [&str; 10] = ["seeds", "seed", "size", "servers", "clients", "traffic", "settings", "broken", "allow", "base"];
@@ -166,12 +166,12 @@ fn problem(Failure { message, is_mistake }: Failure) -> Problem {
 }
 
 /// Prints a warning of a test.
-pub(crate) fn warn(text: &str) {
+pub fn warn(text: &str) {
     console_warn(text);
 }
 
 /// Paints the cluster diagram at the canvas's size.
-pub(crate) fn paint(playback: &Playback, target: &HtmlCanvasElement) -> Tested<()> {
+pub fn paint(playback: &Playback, target: &HtmlCanvasElement) -> Tested<()> {
     let options = ViewOptions { width: target.width().into(), height: target.height().into(), ..ViewOptions::default() };
     let scene = playback.scene("cluster", &options).ok_or_else(|| Failure::mistake("This run has no cluster diagram", ""))?;
     let Ok(Some(context)) = target.get_context("2d") else { return Err(Failure::mistake("This canvas has no 2D context", "")) };

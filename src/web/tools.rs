@@ -1,19 +1,18 @@
-//! The tools that ordinary Lab calls may need. A small module has none; `modules/link` leaves out the calls of all other tools.
+//! The tools that ordinary Lab calls may need. A small module has none, because it lacks the feature `tools`.
 
 use super::answers::Fallible;
-use crate::base::linked::replaceable;
-use crate::contract::run::Run;
-use crate::contract::validate::OpenError;
-use crate::scenario::overrides::Overrides;
-use crate::scenario::predicate::actual::role_hint;
-use crate::scenario::schema::Scenario;
-use crate::scenario::verify::with_steps;
-use crate::scenario::{Compiled, Diagnostic, file, written_action};
-use crate::share::Link;
-use crate::share::link::{Attachments, OLD_LINKS, OldLinks};
-use crate::sim::plan::{Action, Plan};
-use crate::timeline::Predicate;
-use crate::view::problem::Problem;
+use netsplit_contract::run::Run;
+use netsplit_contract::validate::OpenError;
+use netsplit_scenario::overrides::Overrides;
+use netsplit_scenario::predicate::actual::role_hint;
+use netsplit_scenario::schema::Scenario;
+use netsplit_scenario::verify::with_steps;
+use netsplit_scenario::{Compiled, Diagnostic, file, written_action};
+use netsplit_share::Link;
+use netsplit_share::link::{Attachments, OLD_LINKS, OldLinks};
+use netsplit_sim::plan::{Action, Plan};
+use netsplit_timeline::Predicate;
+use netsplit_view::problem::Problem;
 use serde_json::Value;
 
 /// The readers of old links and of scenario files, the player of a lesson's steps, and conveniences that the page does not use.
@@ -29,17 +28,18 @@ pub struct Tools {
 
 type ReadLesson = Result<(Scenario, Compiled), Vec<Diagnostic>>;
 
-replaceable! {
-    pub(super) fn tools() -> Option<&'static Tools> {
-        NETSPLIT_TOOLS = Some(&Tools {
-            old_links: OLD_LINKS,
-            lesson: |text| file::read("lesson", text),
-            with_steps,
-            apply_overrides: Overrides::apply,
-            read_action: written_action::read,
-            role_hint,
-        })
+pub(super) fn tools() -> Option<&'static Tools> {
+    if !cfg!(feature = "tools") {
+        return None;
     }
+    Some(&Tools {
+        old_links: OLD_LINKS,
+        lesson: |text| file::read("lesson", text),
+        with_steps,
+        apply_overrides: Overrides::apply,
+        read_action: written_action::read,
+        role_hint,
+    })
 }
 
 /// Reads a link that is the argument `place`.

@@ -2,10 +2,10 @@
 
 use super::render::{self, Arg, capital, fill};
 use super::{Lang, Names, text, word};
-use crate::base::ids::PlaceKind;
-use crate::base::{EventId, NodeId};
-use crate::contract::keys;
-use crate::sim::plan::Refusal;
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::{EventId, NodeId};
+use netsplit_contract::keys;
+use netsplit_sim::plan::Refusal;
 
 /// The message and the hint for a refused action.
 pub fn refusal(lang: Lang, refusal: &Refusal, names: &Names) -> (String, String) {

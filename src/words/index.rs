@@ -1,21 +1,17 @@
 //! The English texts by key.
-//!
-//! `build.rs` gathers the `words.rs` of every system, as it gathers the other languages. So the catalog is complete without a call to
-//! set it up, and imports no system.
 
 use super::{common, judge};
-use crate::base::linked::replaceable;
-use crate::pattern;
+use netsplit_base::linked::{self, Linked};
 use rustc_hash::FxHashMap;
 use std::sync::LazyLock;
 
 /// A table of keys and texts.
-type Texts = &'static [(&'static str, &'static str)];
+pub struct Texts(pub &'static [(&'static str, &'static str)]);
 
-include!(concat!(env!("OUT_DIR"), "/english.rs"));
+impl Linked for Texts {}
 
 /// The text with this key.
-pub(super) fn text(key: &str) -> Option<&'static str> {
+pub fn text(key: &str) -> Option<&'static str> {
     // Sorting all keys would take longer than judging a small history.
     static INDEX: LazyLock<FxHashMap<&'static str, &'static str>> = LazyLock::new(|| {
         let mut texts = FxHashMap::default();
@@ -26,7 +22,7 @@ pub(super) fn text(key: &str) -> Option<&'static str> {
     INDEX.get(key).copied()
 }
 
-/// The common texts, followed by each system's and those of event patterns.
-pub(super) fn all() -> impl Iterator<Item = (&'static str, &'static str)> {
-    common::TEXTS.iter().chain(judge::TEXTS).chain(system_texts().iter().copied().flatten()).copied()
+/// The common texts, followed by the linked ones.
+pub fn all() -> impl Iterator<Item = (&'static str, &'static str)> {
+    common::TEXTS.iter().chain(judge::TEXTS).chain(linked::all::<Texts>().flat_map(|texts| texts.0)).copied()
 }

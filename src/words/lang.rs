@@ -1,12 +1,13 @@
 //! The languages, and where their texts come from.
 
+use netsplit_base::linked::{self, Linked};
 use std::collections::HashMap;
 use std::sync::OnceLock;
 
 /// A language of the catalog.
 ///
-/// English is compiled in. Every other language has a file for the page, `www/data/words/<code>.json`, and one in each system's
-/// folder, `words.<code>.json`. The build merges them. The page loads the result on demand and passes its `lab` part to
+/// English is compiled in. Every other language has a file `words.<code>.json` in this crate and in each system's.
+/// The build merges them with the page's own. The page loads the result on demand and passes its `lab` part to
 /// [`learn`]; the command line embeds all languages. Texts that are missing or not yet loaded fall back to English.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 #[serde(rename_all = "lowercase")]
@@ -20,6 +21,14 @@ pub enum Lang {
 
 /// Texts by their keys.
 type Texts = HashMap<String, String>;
+
+/// The code and the text of each file `words.<code>.json` of a crate.
+pub struct Translations(pub &'static [(&'static str, &'static str)]);
+
+impl Linked for Translations {}
+
+/// The translations of all texts that belong to no system.
+pub static TRANSLATIONS: Translations = Translations(&[("de", include_str!("words.de.json"))]);
 
 static LEARNT: [OnceLock<Texts>; Lang::ALL.len()] = [const { OnceLock::new() }; Lang::ALL.len()];
 
@@ -40,29 +49,25 @@ impl Lang {
         }
     }
 
-    /// The contents of the language's files: the page's, and one per system.
-    #[cfg(any(test, feature = "cli"))]
-    pub(crate) fn files(self) -> Vec<&'static str> {
-        const SYSTEMS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/languages.rs"));
-        const PAGE: &[(&str, &str)] = &[("de", include_str!("../../www/data/words/de.json"))];
-        PAGE.iter().chain(SYSTEMS).filter(|(code, _)| *code == self.code()).map(|(_, text)| *text).collect()
+    /// The contents of the language's linked files.
+    #[doc(hidden)]
+    pub fn files(self) -> Vec<&'static str> {
+        let all = linked::all::<Translations>().flat_map(|translations| translations.0);
+        all.filter(|(code, _)| *code == self.code()).map(|(_, text)| *text).collect()
     }
 
-    /// The texts in the language's files.
-    #[cfg(any(test, feature = "cli"))]
-    fn built_in(self) -> Option<&'static Texts> {
+    /// The texts that were learned, or else those in the language's files.
+    fn texts(self) -> Option<&'static Texts> {
         #[derive(serde::Deserialize)]
         struct File {
             lab: Texts,
         }
+        if !cfg!(feature = "translations") {
+            return LEARNT[self as usize].get();
+        }
         // Tests read every file: at run time it cannot fail.
         let read = |text: &str| serde_json::from_str::<File>(text).map(|file| file.lab).unwrap_or_default();
         Some(LEARNT[self as usize].get_or_init(|| self.files().into_iter().flat_map(read).collect()))
-    }
-
-    #[cfg(not(any(test, feature = "cli")))]
-    fn built_in(self) -> Option<&'static Texts> {
-        LEARNT[self as usize].get()
     }
 }
 
@@ -72,9 +77,9 @@ pub fn learn(lang: Lang, texts: HashMap<String, String>) {
 }
 
 /// The translation with this key; `None` for English.
-pub(crate) fn text(lang: Lang, key: &str) -> Option<&'static str> {
+pub fn text(lang: Lang, key: &str) -> Option<&'static str> {
     if lang == Lang::En {
         return None;
     }
-    lang.built_in()?.get(key).map(String::as_str)
+    lang.texts()?.get(key).map(String::as_str)
 }

@@ -6,21 +6,23 @@
 
 use super::render::{self, Arg, capital_unless_name, fill, fill_counts};
 use super::{Lang, Names, format, index, lie_text, own_key, property_name, text, word};
-use crate::base::{ArgType, NodeId, Note};
-use crate::contract::inspect::{Status, Verdict};
-use crate::sim::traitor::notes::{LIES, is_tells, lie_number, told_labels};
+use netsplit_base::{ArgType, NodeId, Note};
+use netsplit_contract::inspect::{Status, Verdict};
+use netsplit_sim::traitor::notes::{LIES, is_tells, lie_number, told_labels};
 
 /// What a playground's picture shows of a note's subject, beyond the note's own arguments.
-pub(crate) struct CaptionFacts {
+#[doc(hidden)]
+pub struct CaptionFacts {
     /// The last part of the template's key, such as `write` in `raft.commits.play.write`.
-    pub(crate) form: &'static str,
-    pub(crate) args: Vec<(&'static str, Arg)>,
+    pub form: &'static str,
+    pub args: Vec<(&'static str, Arg)>,
 }
 
 /// A note's sentence in a playground, if that differs from the usual one. It names only what the picture shows.
 ///
 /// Its key is the usual one with the ending `.play`, followed by the form of the facts if there is such a text.
-pub(crate) fn playground_sentence(
+#[doc(hidden)]
+pub fn playground_sentence(
     lang: Lang,
     note: &Note,
     node: Option<NodeId>,
@@ -42,7 +44,8 @@ pub fn sentence(lang: Lang, note: &Note, node: Option<NodeId>, names: &Names) ->
 }
 
 /// Fills a template with a note's arguments. `{me}` is the node that made the note.
-pub(crate) fn fill_note(lang: Lang, template: &str, note: &Note, node: Option<NodeId>, names: &Names) -> String {
+#[doc(hidden)]
+pub fn fill_note(lang: Lang, template: &str, note: &Note, node: Option<NodeId>, names: &Names) -> String {
     capital_unless_name(fill_arguments(lang, template, note, node, names), names)
 }
 
@@ -82,13 +85,15 @@ fn template_key(lang: Lang, note: &Note, me: Option<NodeId>, names: &Names) -> S
 }
 
 /// The key of the sentence that replaces one which a broken rule of the run makes untrue: `paxos.adopts.under.first_reported`.
-pub(crate) fn key_under_broken_rule(key: &str, names: &Names) -> Option<String> {
+#[doc(hidden)]
+pub fn key_under_broken_rule(key: &str, names: &Names) -> Option<String> {
     let mut keys = names.nodes.broken_rules().iter().map(|rule| format!("{key}.under.{rule}"));
     keys.find(|key| index::text(key).is_some())
 }
 
 /// Whether a broken rule of the run changes a note's sentence.
-pub(crate) fn is_reworded(note: &Note, names: &Names) -> bool {
+#[doc(hidden)]
+pub fn is_reworded(note: &Note, names: &Names) -> bool {
     key_under_broken_rule(&variant_key(Lang::En, note, None, names), names).is_some()
 }
 
@@ -126,8 +131,8 @@ pub fn verdict_sentence(lang: Lang, verdict: &Verdict, names: &Names) -> String 
 }
 
 /// Like [`verdict_sentence`], for a run that has ended. It leaves out the words that are marked like `{~ so far}`.
-#[cfg(any(feature = "cli", test))]
-pub(crate) fn final_verdict_sentence(lang: Lang, verdict: &Verdict, names: &Names) -> String {
+#[doc(hidden)]
+pub fn final_verdict_sentence(lang: Lang, verdict: &Verdict, names: &Names) -> String {
     let node = subject(verdict);
     if let Some(template) = template(lang, &verdict.note, node, names)
         && let Some((before, marked)) = template.split_once("{~")
@@ -139,13 +144,15 @@ pub(crate) fn final_verdict_sentence(lang: Lang, verdict: &Verdict, names: &Name
 }
 
 /// A headline without a final period, and the sentences that go with it.
-pub(crate) struct Report {
-    pub(crate) headline: String,
-    pub(crate) details: String,
+#[doc(hidden)]
+pub struct Report {
+    pub headline: String,
+    pub details: String,
 }
 
 /// A verdict in the two parts that its template marks: `Headline{.} Details.` or `Details{:} headline{.}`. `None` without marks.
-pub(crate) fn verdict_report(lang: Lang, verdict: &Verdict, names: &Names) -> Option<Report> {
+#[doc(hidden)]
+pub fn verdict_report(lang: Lang, verdict: &Verdict, names: &Names) -> Option<Report> {
     let node = subject(verdict);
     let filled = |part: &str| with_property(lang, &fill_arguments(lang, part, &verdict.note, node, names), verdict);
     let (first, others) = template(lang, &verdict.note, node, names)?.split_once("{.}")?;

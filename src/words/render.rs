@@ -2,8 +2,8 @@
 
 use super::names::{push_declined, translated};
 use super::{Lang, Names, text, word};
-use crate::base::{ArgType, NodeId, NodesArg, key_names};
-use crate::sim::naming::NodeNames;
+use netsplit_base::{ArgType, NodeId, NodesArg, key_names};
+use netsplit_sim::naming::NodeNames;
 use std::borrow::Cow;
 
 /// The smallest count that is written with separators.
@@ -11,7 +11,7 @@ const SEPARATED_FROM: u64 = 10_000;
 
 /// The value of a `{name}` placeholder.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Arg {
+pub enum Arg {
     /// A number, after which words may follow: `{n|entry|entries}`.
     Number(u64),
     /// Text that is inserted as is.
@@ -31,12 +31,12 @@ impl From<String> for Arg {
 }
 
 /// The text of a mark, given without its braces. `{:}` and `{.}` delimit a headline, and `{~ so far}` is for a run that goes on.
-pub(super) fn marked_text(mark: &str) -> Option<&str> {
+pub fn marked_text(mark: &str) -> Option<&str> {
     if matches!(mark, ":" | ".") { Some(mark) } else { mark.strip_prefix('~') }
 }
 
 /// Fills a template. Placeholders without an argument are left as written.
-pub(crate) fn fill(template: &str, args: &[(&str, Arg)]) -> String {
+pub fn fill(template: &str, args: &[(&str, Arg)]) -> String {
     let mut out = String::with_capacity(template.len() + 32);
     let mut rest = template;
     while let Some(open) = rest.find('{') {
@@ -58,7 +58,7 @@ pub(crate) fn fill(template: &str, args: &[(&str, Arg)]) -> String {
 }
 
 /// Like [`fill`], but a number that has a plural form in the template is written as a [`count`].
-pub(crate) fn fill_counts(lang: Lang, template: &str, args: &[(&str, Arg)]) -> String {
+pub fn fill_counts(lang: Lang, template: &str, args: &[(&str, Arg)]) -> String {
     let mut template = Cow::from(template);
     for (name, arg) in args {
         if let Arg::Number(n @ SEPARATED_FROM..) = arg
@@ -71,7 +71,7 @@ pub(crate) fn fill_counts(lang: Lang, template: &str, args: &[(&str, Arg)]) -> S
 }
 
 /// Capitalizes a sentence, which may begin with a name such as `client 1`. Addresses such as `n0` and `lin-kv` keep their case.
-pub(crate) fn capital(sentence: String) -> String {
+pub fn capital(sentence: String) -> String {
     let mut sentence = sentence;
     let is_address = matches!(sentence.as_bytes(), [b'n', b'0'..=b'9', ..]) || matches!(sentence.get(3..6), Some("-kv" | "-ts"));
     if let Some(first) = sentence.get_mut(..1).filter(|_| !is_address) {
@@ -81,7 +81,7 @@ pub(crate) fn capital(sentence: String) -> String {
 }
 
 /// Like [`capital`], but a node's name such as `jobs.fifo` keeps its spelling.
-pub(crate) fn capital_unless_name(sentence: String, names: &Names) -> String {
+pub fn capital_unless_name(sentence: String, names: &Names) -> String {
     let is_name = sentence.split([' ', ',', ':', '\'']).next().is_some_and(|word| names.nodes.is_identifier(word));
     if is_name { sentence } else { capital(sentence) }
 }
@@ -107,7 +107,7 @@ pub(crate) fn typed(lang: Lang, ty: ArgType, value: u64, names: &Names) -> Arg {
         ArgType::Nodes => some_nodes(lang, &NodesArg::read(value, names.cluster.servers), names.nodes).into(),
         ArgType::DurationUs => duration(lang, value).into(),
         ArgType::TimeUs => time(lang, value).into(),
-        ArgType::Key => crate::contract::keys::name(value).into(),
+        ArgType::Key => netsplit_contract::keys::name(value).into(),
         ArgType::Message => message_kind(lang, names, value as usize).into(),
         ArgType::Timer => super::timer(lang, names, value as usize).into(),
         ArgType::Signed => (value as i64).to_string().into(),
@@ -116,13 +116,13 @@ pub(crate) fn typed(lang: Lang, ty: ArgType, value: u64, names: &Names) -> Arg {
 }
 
 /// The name of a kind of message as pictures show it: the system's text, such as `pbft.message.NewView`, or else its name in the code.
-pub(crate) fn message_kind(lang: Lang, names: &Names, kind: usize) -> &'static str {
+pub fn message_kind(lang: Lang, names: &Names, kind: usize) -> &'static str {
     let name = names.messages.get(kind).map_or("?", |kind| kind.name);
     text(lang, &format!("{}.message.{name}", names.system)).unwrap_or(name)
 }
 
 /// A node's name: `S1`, `client 1`.
-pub(crate) fn node(lang: Lang, naming: NodeNames, node: NodeId) -> String {
+pub fn node(lang: Lang, naming: NodeNames, node: NodeId) -> String {
     if naming.given(node).is_some() || !naming.is_client(node) {
         let name = naming.name(node);
         return naming.chosen_by(node).and_then(|system| translated(lang, system, &name)).unwrap_or(name);
@@ -137,7 +137,7 @@ const NAMED_UP_TO: usize = 9;
 const NAMED_OF_MANY: usize = 3;
 
 /// A list of nodes: `S1, S2 and S4`, or if it is long, `S1, S2, S3 and 97 others`.
-pub(crate) fn nodes(lang: Lang, nodes: &[NodeId], naming: NodeNames) -> String {
+pub fn nodes(lang: Lang, nodes: &[NodeId], naming: NodeNames) -> String {
     some_nodes(lang, &NodesArg { named: nodes.to_vec(), others: 0 }, naming)
 }
 
@@ -153,7 +153,7 @@ fn some_nodes(lang: Lang, nodes: &NodesArg, naming: NodeNames) -> String {
 }
 
 /// A list as `a, b and c`, or `none` for an empty list.
-pub(crate) fn listed(lang: Lang, names: &[String]) -> String {
+pub fn listed(lang: Lang, names: &[String]) -> String {
     match names {
         [] => word(lang, "list.none").to_owned(),
         [only] => only.clone(),
@@ -167,7 +167,7 @@ pub(crate) fn listed_or_empty(lang: Lang, names: &[String]) -> String {
 }
 
 /// A virtual time: `1.204 s`.
-pub(crate) fn time(lang: Lang, at_us: u64) -> String {
+pub fn time(lang: Lang, at_us: u64) -> String {
     format!("{}{}{:03} s", at_us / 1_000_000, point(lang), at_us / 1_000 % 1_000)
 }
 
@@ -185,7 +185,7 @@ pub fn exact_time(lang: Lang, us: u64) -> String {
 }
 
 /// A count, with separators from five digits onward: `9999`, `12,345`.
-pub(crate) fn count(lang: Lang, n: u64) -> String {
+pub fn count(lang: Lang, n: u64) -> String {
     fn grouped(n: u64, separator: &str) -> String {
         if n < 1_000 { n.to_string() } else { format!("{}{separator}{:03}", grouped(n / 1_000, separator), n % 1_000) }
     }
@@ -193,7 +193,7 @@ pub(crate) fn count(lang: Lang, n: u64) -> String {
 }
 
 /// A number of thousandths as a decimal: `14`, `0.1`.
-pub(crate) fn thousandths(lang: Lang, n: u64) -> String {
+pub fn thousandths(lang: Lang, n: u64) -> String {
     match format!("{:03}", n % 1_000).trim_end_matches('0') {
         "" => (n / 1_000).to_string(),
         fraction => format!("{}{}{fraction}", n / 1_000, point(lang)),
@@ -206,7 +206,7 @@ fn point(lang: Lang) -> &'static str {
 }
 
 /// A duration: `850 µs`, `3.2 ms`, `214 ms`, `1.2 s`.
-pub(crate) fn duration(lang: Lang, us: u64) -> String {
+pub fn duration(lang: Lang, us: u64) -> String {
     let (unit, name) = match us {
         0 => return "0 ms".to_owned(),
         1..1_000 => return format!("{us} µs"),
@@ -218,12 +218,12 @@ pub(crate) fn duration(lang: Lang, us: u64) -> String {
 }
 
 /// A duration with its sign: `+400 ms`, `-1.2 s`.
-pub(crate) fn signed_duration(lang: Lang, us: i64) -> String {
+pub fn signed_duration(lang: Lang, us: i64) -> String {
     format!("{}{}", if us < 0 { '-' } else { '+' }, duration(lang, us.unsigned_abs()))
 }
 
 /// Parts per million as `30 %`, `0.05 %`.
-pub(crate) fn per_cent(lang: Lang, ppm: u64) -> String {
+pub fn per_cent(lang: Lang, ppm: u64) -> String {
     let (whole, part) = (ppm / 10_000, ppm % 10_000);
     if part == 0 {
         return format!("{whole} %");

@@ -38,6 +38,9 @@ fn work(plan: &Plan) -> [usize; 4] {
 
 #[test]
 fn the_work_for_an_event_does_not_grow_with_a_backlog() {
+    if !netsplit::base::SELF_CHECKS {
+        return;
+    }
     let mut growing = Vec::new();
     for system in systems() {
         let cluster = playground_with(system, &[]).cluster;
@@ -61,6 +64,9 @@ fn the_work_for_an_event_does_not_grow_with_a_backlog() {
 
 #[test]
 fn a_delivered_backlog_leaves_nothing_to_read_or_copy() {
+    if !netsplit::base::SELF_CHECKS {
+        return;
+    }
     let mut session = session(playground_with("lock", &[(1, Action::Pause(NodeId(2))), (1_500, Action::Resume(NodeId(2)))]));
     let [paused, resumed] = [1_499, 1_530].map(|seconds| {
         session.seek_time(seconds * SECOND);
@@ -71,6 +77,9 @@ fn a_delivered_backlog_leaves_nothing_to_read_or_copy() {
 
 #[test]
 fn a_seek_into_the_future_does_not_copy_the_world_for_each_slice() {
+    if !netsplit::base::SELF_CHECKS {
+        return;
+    }
     let [whole, sliced] = [u64::MAX, 64].map(|budget| {
         let mut session = session(playground_with("store", &[(1, Action::Pause(NodeId(2)))]));
         session.seek_time_begin(60 * SECOND);

@@ -1,6 +1,5 @@
 //! The playground: its traffic, its card, its board and its pictures.
 
-#[cfg(self_checks)]
 mod backlog;
 mod board;
 mod captions;

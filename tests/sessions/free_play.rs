@@ -59,7 +59,7 @@ fn an_empty_cluster_has_no_requests_and_no_changes() {
 #[test]
 fn suggestions_quote_only_labels_that_exist() {
     // The page's German file has the English labels as its keys.
-    let mut labels = read("www/data/words/de.json") + &read("src/words/common.rs");
+    let mut labels = read("www/data/words/de.json") + &read("src/words/words.de.json") + &read("src/words/common.rs");
     labels.extend(SYSTEMS.iter().flat_map(|entry| entry.words).map(|(_, text)| format!("{text:?}")));
     labels.extend(SYSTEMS.iter().map(|entry| read(&format!("src/systems/{}/words.de.json", entry.id))));
     let labels = labels.replace('…', "");

@@ -1,4 +1,4 @@
-//! The layers of the crate: which module may use which.
+//! The rules of the architecture that Cargo does not enforce.
 
 use netsplit::systems::SYSTEMS;
 use regex_lite::Regex;
@@ -6,30 +6,12 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The top-level modules, lowest first. Each may use itself and those before it.
-const LAYERS: [&str; 19] = [
-    "base", "judge", "node", "import", "pattern", "sim", "contract", "words", "drawing", "systems", "timeline", "search",
-    "scenario", "share", "view", "lab", "web", "testing", "released",
-];
-
-/// Systems that use another one. What is in `diagram`, `replicated` and `service` is for all of them.
-const SERVICES: [(&str, &str); 11] = [
-    ("byzantine", "raft"),
-    ("hotstuff", "byzantine"),
-    ("hotstuff", "raft"),
-    ("lock", "raft"),
-    ("own", "raft"),
-    ("paxos", "raft"),
-    ("pbft", "byzantine"),
-    ("pbft", "raft"),
-    ("region", "raft"),
-    ("region", "router"),
-    ("region", "store"),
-];
+/// The crates of the application. A system uses none of them, and they use no system.
+const APPLICATION: [&str; 7] = ["timeline", "search", "scenario", "share", "view", "lab", "web"];
 
 /// The modules that each part of a system may use.
 const PARTS: [(&str, &[&str]); 3] = [
-    ("core", &["base", "node", "pattern", "systems::*::core", "systems::replicated"]),
+    ("core", &["base", "node", "pattern", "systems::*::core", "toolkit::replicated"]),
     (
         "checks",
         &[
@@ -42,7 +24,7 @@ const PARTS: [(&str, &[&str]); 3] = [
             "systems::*::core",
             "systems::*::checks",
             "systems::*::journal",
-            "systems::replicated",
+            "toolkit::replicated",
         ],
     ),
     (
@@ -56,7 +38,7 @@ const PARTS: [(&str, &[&str]); 3] = [
             "systems::*::core",
             "systems::*::checks",
             "systems::*::journal",
-            "systems::replicated",
+            "toolkit::replicated",
         ],
     ),
 ];
@@ -64,11 +46,11 @@ const PARTS: [(&str, &[&str]); 3] = [
 /// Words that a module must not contain, and why. A star stands for any system.
 const FORBIDDEN: [(&str, &[&str], &str); 14] = [
     ("systems::*::core", CORES, "cores have no clock, no randomness, no I/O, no floats, no unstable order"),
-    ("systems::replicated::locks", CORES, "what a log carries is the same everywhere"),
-    ("systems::replicated::kv", CORES, "what a log carries is the same everywhere"),
-    ("systems::replicated::command", CORES, "what a log carries is the same everywhere"),
-    ("systems::replicated::machine", CORES, "what a log carries is the same everywhere"),
-    ("systems::replicated::quorum", CORES, "cores use it"),
+    ("toolkit::replicated::locks", CORES, "what a log carries is the same everywhere"),
+    ("toolkit::replicated::kv", CORES, "what a log carries is the same everywhere"),
+    ("toolkit::replicated::command", CORES, "what a log carries is the same everywhere"),
+    ("toolkit::replicated::machine", CORES, "what a log carries is the same everywhere"),
+    ("toolkit::replicated::quorum", CORES, "cores use it"),
     ("systems::*::checks", &["std::time", "HashMap", "HashSet", "f64", "f32"], "verdicts are the same everywhere"),
     ("systems::*::journal", &["std::time", "HashMap", "HashSet", "f64", "f32"], "a journal is the same everywhere"),
     (
@@ -111,9 +93,14 @@ fn code(source: &str) -> String {
     source.lines().map(|line| line.split("//").next().unwrap_or("")).collect::<Vec<_>>().join("\n")
 }
 
-/// The paths that a piece of code names after `crate::`, alone or in groups.
-fn named(code: &str) -> Vec<String> {
-    code.match_indices("crate::").flat_map(|(at, crate_)| paths(&code[at + crate_.len()..]).0).collect()
+/// The paths that a module's code names in any of our crates, alone or in groups. Each begins with its crate's folder.
+fn named(module: &str, code: &str) -> Vec<String> {
+    let own = module.trim_start_matches("systems::").split("::").next().unwrap_or("");
+    let code = code.replace("crate::", &format!("netsplit_{own}::")).replace("netsplit::", "netsplit_");
+    let all = code.match_indices("netsplit_").flat_map(|(at, prefix)| paths(&code[at + prefix.len()..]).0);
+    let is_of_system = |path: &str| SYSTEMS.iter().any(|entry| is_in(path, entry.id));
+    all.map(|path| if is_of_system(&path) { format!("systems::{path}").replace("pbft::byzantine", "byzantine") } else { path })
+        .collect()
 }
 
 /// The paths with which a text begins, and how long they are: `a::{b, c::d}` are two.
@@ -142,49 +129,28 @@ fn is_in(path: &str, module: &str) -> bool {
     module.split("::").all(|wanted| names.next().is_some_and(|name| wanted == "*" || name == wanted))
 }
 
-fn layer(path: &str) -> Option<usize> {
-    LAYERS.iter().position(|layer| is_in(path, layer))
-}
-
 /// The imports and words in a source that its module may not have.
 fn forbidden_uses(module: &str, source: &str) -> Vec<String> {
     let code = code(source);
+    // The parts that HotStuff shares with PBFT are laid out like a system.
+    let place = module.replace("pbft::byzantine", "byzantine");
     let mut found = Vec::new();
-    for used in named(&code) {
-        if layer(&used) > layer(module) {
-            found.push(format!("uses {used}, which is in a higher layer"));
+    for (part, may) in PARTS.iter().filter(|(part, _)| is_in(&place, &format!("systems::*::{part}"))) {
+        for used in named(module, &code) {
+            if is_in(&used, "base::linked") || !may.iter().any(|allowed| is_in(&used, allowed)) {
+                found.push(format!("uses {used}, which a system's {part} may not"));
+            }
         }
-        found.extend(between_systems(module, &used));
     }
-    for (_, words, why) in FORBIDDEN.iter().filter(|(place, ..)| is_in(module, place)) {
+    for (_, words, why) in FORBIDDEN.iter().filter(|(pattern, ..)| is_in(&place, pattern)) {
         let said = words.iter().filter(|word| code.contains(*word) && !ALLOWED.contains(&(module, **word)));
         found.extend(said.map(|word| format!("says {word}: {why}")));
-    }
-    let web_only = ["wasm_bindgen", "web_sys", "js_sys", "getrandom"];
-    if !is_in(module, "web") {
-        found.extend(web_only.iter().filter(|word| code.contains(*word)).map(|word| format!("says {word}: only web may")));
     }
     // The front end for tests catches a panic in one way natively, and through `web` in wasm.
     if code.contains("target_arch") && !is_in(module, "web") && !is_in(module, "testing") {
         found.push("says target_arch: only web and testing may".to_owned());
     }
     found
-}
-
-/// A complaint if a system uses another one that is not listed, or a module that is closed to this part of it.
-fn between_systems(module: &str, used: &str) -> Option<String> {
-    let mut names = module.split("::").skip_while(|name| *name != "systems").skip(1);
-    let (system, part) = (names.next()?, names.next().unwrap_or(""));
-    if let Some(other) = used.strip_prefix("systems::").and_then(|rest| rest.split("::").next()) {
-        let is_shared = ["diagram", "node_kinds", "replicated", "service"].contains(&other);
-        let is_system = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/systems").join(other).is_dir() && !is_shared;
-        let listed = other == system || SERVICES.contains(&(system, other));
-        if is_system && !listed {
-            return Some(format!("uses {other}, which is another system"));
-        }
-    }
-    let (_, may) = PARTS.iter().find(|(name, _)| *name == part)?;
-    (!may.iter().any(|allowed| is_in(used, allowed))).then(|| format!("uses {used}, which a system's {part} may not"))
 }
 
 /// The path of a source's module.
@@ -204,11 +170,25 @@ fn modules_use_only_what_they_may() {
         if module == "lib" || is_in(&module, "bin") || module.split("::").any(|name| name == "tests") {
             continue;
         }
-        assert!(layer(&module).is_some(), "{module} is in no layer");
         let source = fs::read_to_string(&file).expect("a readable source");
         complaints.extend(forbidden_uses(&module, &source).into_iter().map(|what| format!("{module} {what}")));
     }
     assert!(complaints.is_empty(), "{}", complaints.join("\n"));
+}
+
+#[test]
+fn the_systems_and_the_application_stand_beside_each_other() {
+    let uses = |folder: &str, other: &str| {
+        let manifest = fs::read_to_string(format!("src/{folder}/Cargo.toml")).expect("a manifest");
+        manifest.split("dev-dependencies]").next().unwrap_or("").contains(&format!("\nnetsplit-{other}"))
+    };
+    assert!(uses("lab", "view") && uses("systems/lock", "raft"));
+    for part in APPLICATION {
+        assert!(!uses(part, "registry"), "{part}");
+        for entry in SYSTEMS {
+            assert!(!uses(part, entry.id) && !uses(&format!("systems/{}", entry.id), part), "{part} and {}", entry.id);
+        }
+    }
 }
 
 #[test]
@@ -224,36 +204,29 @@ fn the_test_profile_keeps_the_crates_own_assertions() {
 #[test]
 fn a_forbidden_use_is_noticed() {
     let noticed = |module, source| !forbidden_uses(module, source).is_empty();
-    assert!(noticed("node", "use crate::sim::World;"));
-    assert!(noticed("base", "use crate::{\n    base::NodeId,\n    view::{cluster, report},\n};"));
-    assert!(noticed("sim::world", "fn f() { crate::contract::checker::verdict(); }"));
     assert!(noticed("systems::raft::core::log", "use std::collections::HashMap;"));
-    assert!(noticed("systems::raft::core::log", "use crate::sim::World;"));
-    assert!(noticed("systems::raft::core::log", "use crate::systems::lock::core::rules;"));
-    assert!(noticed("systems::raft::core::log", "use crate::systems::raft::show::CLIENT;"));
-    assert!(noticed("systems::clock::checks", "use crate::drawing::{scene::Scene, svg};"));
+    assert!(noticed("systems::raft::core::log", "use netsplit_sim::World;"));
+    assert!(noticed("systems::raft::core::log", "use netsplit_base::{NodeId, linked};"));
+    assert!(noticed("systems::pbft::byzantine::core", "use crate::byzantine::show;"));
+    assert!(noticed("systems::raft::core::log", "use crate::show::CLIENT;"));
+    assert!(noticed("systems::clock::checks", "use netsplit_drawing::{scene::Scene, svg};"));
     assert!(noticed("systems::raft::journal::roles", "fn step(violations: &mut Violations) {}"));
-    assert!(noticed("systems::raft::journal::roles", "use crate::drawing::scene::Scene;"));
-    assert!(noticed("words::index", "use crate::systems::SYSTEMS;"));
+    assert!(noticed("systems::raft::journal::roles", "use netsplit_drawing::scene::Scene;"));
     assert!(noticed("search::breadth", "use std::thread;"));
     assert!(noticed("search::work", "use std::collections::HashMap;"));
-    assert!(noticed("view", "pub use crate::released::view::*;"));
     assert!(noticed("view::cluster", "#[cfg(target_arch = \"wasm32\")]"));
-    assert!(!noticed("sim::world", "// crate::view is not known here\nuse crate::{base::NodeId, node::Core};"));
-    assert!(!noticed("systems::lock::core::message", "use crate::systems::raft::core::Message;"));
-    assert!(!noticed("web::lab", "use crate::timeline::Session; use wasm_bindgen::prelude::*;"));
+    assert!(!noticed("systems::lock::core::message", "use netsplit_raft::core::Message;"));
 }
 
-/// The modules above `systems` that may name a system.
-const NAME_SYSTEMS: [&str; 10] = [
+/// The modules of the application that may name a system.
+const NAME_SYSTEMS: [&str; 9] = [
     // A command of one system.
     "bin::netsplit::test",
-    // Released paths and formats.
-    "released",
+    // Released formats.
     "share::saved",
     "share::link::phrases",
     // Examples and defaults.
-    "scenario::toml::grammar",
+    "format::toml::grammar",
     "bin::netsplit::mutants",
     "bin::netsplit::new",
     // The names for `--model`.
@@ -274,7 +247,7 @@ const NAMESAKES: [(&str, &str); 5] = [
 /// The systems that a source names before its tests: by a path, or by a string that is an id or begins with one.
 fn systems_in(source: &str) -> Vec<&'static str> {
     let code = code(source.split("#[cfg(test)]\nmod tests {").next().unwrap_or(""));
-    let paths = named(&code.replace("netsplit::", "crate::"));
+    let paths = named("bin", &code);
     let is_named = |id: &&str| {
         paths.iter().any(|path| is_in(path, &format!("systems::{id}")))
             || ['"', '/', '.'].iter().any(|end| code.contains(&format!("\"{id}{end}")))
@@ -283,13 +256,13 @@ fn systems_in(source: &str) -> Vec<&'static str> {
 }
 
 #[test]
-fn nothing_above_the_systems_names_one() {
+fn the_application_names_no_system() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
     let mut complaints = Vec::new();
     for file in sources(&root) {
         let module = module(&root, &file);
-        let is_above = layer(&module) > layer("systems") || is_in(&module, "bin");
-        if is_above && !module.ends_with("tests") && !NAME_SYSTEMS.iter().any(|free| is_in(&module, free)) {
+        let is_above = APPLICATION.iter().chain(&["bin", "format", "testing"]).any(|name| is_in(&module, name));
+        if is_above && !module.contains("tests") && !NAME_SYSTEMS.iter().any(|free| is_in(&module, free)) {
             let named = systems_in(&fs::read_to_string(&file).expect("a readable source"));
             let named = named.into_iter().filter(|id| !NAMESAKES.contains(&(&module, id)));
             complaints.extend(named.map(|id| format!("{module} names {id}")));

@@ -1,7 +1,9 @@
 //! Checks of the source text: its layers, its wording, the excerpts of rules, and the declared types.
 
 mod architecture;
+mod declarations;
 mod german;
 mod lab_types;
 mod rules;
+mod texts;
 mod wording;

@@ -156,9 +156,11 @@ fn a_broadcast_backlog_is_resent_and_delivered_in_the_released_order() {
     assert_eq!(run(&broadcast(), 8 * SECOND).run_fingerprint().to_string(), "b6d4d263d6af1bfaa3b47ef19ef441dd");
 }
 
-#[cfg(self_checks)]
 #[test]
 fn causal_broadcast_does_linear_work_while_a_process_is_down_and_after_its_return() {
+    if !netsplit::base::SELF_CHECKS {
+        return;
+    }
     let settings = [("broadcast", 1), ("every_us_min", 50_000), ("every_us_max", 100_000)];
     let mut plan = quiet("clock", Cluster { servers: 5, clients: 0 }, &settings, &[]);
     let [short, long] = [4, 20].map(|seconds: u64| {

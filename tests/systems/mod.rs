@@ -17,6 +17,7 @@ mod locks;
 mod lost_data;
 mod metastable;
 mod no_effect;
+mod node_kinds;
 mod paxos;
 mod plan_parts;
 mod raft;

@@ -1,4 +1,4 @@
-/** The shortest run drops the user actions that a violation does not need (`src/search/shrink.rs`). */
+/** The shortest run drops the user actions that a violation does not need (`src/timeline/shrink.rs`). */
 
 import type { App } from "../app/app.ts";
 import type { Failure, Lab, VerdictRow } from "../netsplit.js";

@@ -2,10 +2,8 @@
 
 use super::{Done, system_named};
 use netsplit::scenario::Diagnostic;
+use netsplit::systems::TEMPLATES;
 use std::io::Write;
-
-/// The id of each system and the text of its `template.toml`.
-const TEMPLATES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/templates.rs"));
 
 #[derive(clap::Args)]
 pub(super) struct Arguments {
@@ -17,6 +15,6 @@ pub(super) struct Arguments {
 pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     let id = system_named(&arguments.system.to_ascii_lowercase())?.id;
     let missing = || Diagnostic::at("system", format!("{id} has no template"), "copy one of its scenarios instead");
-    let (_, template) = TEMPLATES.iter().find(|(system, _)| *system == id).ok_or_else(missing)?;
+    let (_, template) = TEMPLATES.iter().find(|(system, text)| *system == id && !text.is_empty()).ok_or_else(missing)?;
     Ok(out.write_all(template.as_bytes())?)
 }

@@ -7,15 +7,16 @@ pub mod notes;
 
 use super::system::System;
 use super::verdict::{Status, Verdict, ViolationEvidence};
-use crate::base::{Chunked, Encoder, EventId, NodeId, Note, OpId, sorted};
-use crate::judge::{Call, Evidence, Model, ModelStatus, Monitor, Outcome, Reason, Storage};
-use crate::node::{self, Core};
-use crate::sim::trace::{Event, EventKind};
-use crate::sim::{World, history};
+use netsplit_base::{Chunked, Encoder, EventId, NodeId, Note, OpId, sorted};
+use netsplit_judge::{Call, Evidence, Model, ModelStatus, Monitor, Outcome, Reason, Storage};
+use netsplit_node::{self as node, Core};
+use netsplit_sim::trace::{Event, EventKind};
+use netsplit_sim::{World, history};
 use std::sync::Arc;
 
 /// The model that a property id names, if any.
-pub(crate) fn model(property: &str) -> Option<Model> {
+#[doc(hidden)]
+pub fn model(property: &str) -> Option<Model> {
     Model::ALL.into_iter().find(|model| model.name() == property)
 }
 

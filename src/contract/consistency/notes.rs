@@ -1,8 +1,8 @@
 //! The notes of verdicts on consistency models. All models share them: `{property}` in a sentence is the model's name.
 
 use super::Consistency;
-use crate::base::{Note, note_kinds};
-use crate::judge::{Call, Evidence, Operation, Outcome, Value};
+use netsplit_base::{Note, note_kinds};
+use netsplit_judge::{Call, Evidence, Operation, Outcome, Value};
 
 note_kinds! {
     /// The history fits the model.

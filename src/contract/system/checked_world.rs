@@ -2,34 +2,34 @@
 
 use super::symmetry::Renamed;
 use super::{NodeDisplay, System, traitors};
-use crate::base::ids::PlaceKind;
-use crate::base::renaming::{self, Renaming};
-use crate::base::{Encoder, EventId, Fingerprint, NodeId, Note, OpId, sorted};
-use crate::contract::byzantine::TraitorView;
-use crate::contract::checker::Checker;
-use crate::contract::conflict::Conflict;
-use crate::contract::consistency::{Consistency, is_unsupported};
-use crate::contract::inspect::{
+use crate::byzantine::TraitorView;
+use crate::checker::Checker;
+use crate::conflict::Conflict;
+use crate::consistency::{Consistency, is_unsupported};
+use crate::inspect::{
     Detail, Enabled, EntryView, Field, LinkView, MessageView, NodeStatus, NodeView, OperationView, SystemInfo, TimerView, Verdict,
 };
-use crate::contract::members::Members;
-use crate::contract::program::ProgramInfo;
-use crate::contract::requirements::Requirement;
-use crate::contract::run::Run;
-use crate::contract::stored::Stored;
-use crate::contract::tally::Tally;
-use crate::contract::tolerance::Tolerance;
-use crate::contract::validate::OpenError;
-use crate::node::{Class, Core, Outcome, TimerName};
-use crate::sim::World;
-use crate::sim::choices::{Budgets, Choice};
-use crate::sim::fault_counts::FaultCounts;
-use crate::sim::history::{self, PENDING};
-use crate::sim::kernel::{Flight, Process, timer_item};
-use crate::sim::naming::NodeNames;
-use crate::sim::plan::{Action, Cluster, Cut, Operation, Plan, Refusal};
-use crate::sim::trace::{Event, EventKind, Sink};
-use crate::sim::traitor::{Lie, TraitorAct};
+use crate::members::Members;
+use crate::program::ProgramInfo;
+use crate::requirements::Requirement;
+use crate::run::Run;
+use crate::stored::Stored;
+use crate::tally::Tally;
+use crate::tolerance::Tolerance;
+use crate::validate::OpenError;
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::renaming::{self, Renaming};
+use netsplit_base::{Encoder, EventId, Fingerprint, NodeId, Note, OpId, sorted};
+use netsplit_node::{Class, Core, Outcome, TimerName};
+use netsplit_sim::World;
+use netsplit_sim::choices::{Budgets, Choice};
+use netsplit_sim::fault_counts::FaultCounts;
+use netsplit_sim::history::{self, PENDING};
+use netsplit_sim::kernel::{Flight, Process, timer_item};
+use netsplit_sim::naming::NodeNames;
+use netsplit_sim::plan::{Action, Cluster, Cut, Operation, Plan, Refusal};
+use netsplit_sim::trace::{Event, EventKind, Sink};
+use netsplit_sim::traitor::{Lie, TraitorAct};
 use std::any::Any;
 use std::sync::Arc;
 
@@ -47,7 +47,7 @@ pub struct CheckedWorld<S: System> {
 }
 
 impl<S: System> CheckedWorld<S> {
-    /// Opens a plan with concrete types, for benchmarks and searches. Unlike [`open`](crate::toolkit::open), it does not validate the
+    /// Opens a plan with concrete types, for benchmarks and searches. Unlike [`open`](netsplit_toolkit::open), it does not validate the
     /// parts that all systems share.
     pub fn open(plan: &Plan) -> Result<CheckedWorld<S>, OpenError> {
         let deployment = S::deploy(plan)?;
@@ -77,7 +77,8 @@ impl<S: System> CheckedWorld<S> {
         &self.world
     }
 
-    pub(crate) fn world_mut(&mut self) -> &mut World<S> {
+    #[doc(hidden)]
+    pub fn world_mut(&mut self) -> &mut World<S> {
         &mut self.world
     }
 
@@ -259,7 +260,8 @@ impl<S: System> CheckedWorld<S> {
         OperationView { request, ..Self::operation_view(operation) }
     }
 
-    pub(crate) fn operation_view(
+    #[doc(hidden)]
+    pub fn operation_view(
         operation: &history::Operation<<S::Node as Core>::Request, <S::Node as Core>::Response>,
     ) -> OperationView {
         OperationView {

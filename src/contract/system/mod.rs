@@ -18,12 +18,12 @@ use super::stored::Stored;
 use super::tally::Anomalies;
 use super::tolerance::Tolerance;
 use super::validate::OpenError;
-use crate::base::{NodeId, Note, OpId};
-use crate::judge::Model;
-use crate::node::{Core, TimerName};
-use crate::sim::plan::{Cluster, Plan};
-use crate::sim::world::MessageOf;
-use crate::sim::{Deployment, World};
+use netsplit_base::{NodeId, Note, OpId};
+use netsplit_judge::Model;
+use netsplit_node::{Core, TimerName};
+use netsplit_sim::plan::{Cluster, Plan};
+use netsplit_sim::world::MessageOf;
+use netsplit_sim::{Deployment, World};
 
 /// A deployment with its checkers and with the functions that describe its state for display.
 ///

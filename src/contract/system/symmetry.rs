@@ -1,10 +1,10 @@
 //! A world and its checkers as a state whose nodes can be renamed.
 
 use super::System;
-use crate::base::renaming::{Renamable, Renaming};
-use crate::base::{Encoder, Fingerprint, NodeId};
-use crate::contract::checker::Checker;
-use crate::sim::World;
+use crate::checker::Checker;
+use netsplit_base::renaming::{Renamable, Renaming};
+use netsplit_base::{Encoder, Fingerprint, NodeId};
+use netsplit_sim::World;
 
 pub(super) struct Renamed<'a, S: System> {
     pub(super) world: &'a World<S>,

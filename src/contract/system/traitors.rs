@@ -1,13 +1,13 @@
 //! Describes a world's traitors and their drafts in the terms of its system.
 
 use super::System;
-use crate::base::{NodeId, Note};
-use crate::contract::byzantine::{Choice, FIELDS, Turn};
-use crate::contract::inspect::{Field, FieldValue, field};
-use crate::node::Message;
-use crate::sim::World;
-use crate::sim::traitor::{LieKind, SILENT, TRUTH, Version, all_lies, find_lie, notes};
-use crate::sim::world::MessageOf;
+use crate::byzantine::{Choice, FIELDS, Turn};
+use crate::inspect::{Field, FieldValue, field};
+use netsplit_base::{NodeId, Note};
+use netsplit_node::Message;
+use netsplit_sim::World;
+use netsplit_sim::traitor::{LieKind, SILENT, TRUTH, Version, all_lies, find_lie, notes};
+use netsplit_sim::world::MessageOf;
 
 /// The fields that a node has as a traitor; none if it is honest.
 pub(super) fn fields<S: System>(world: &World<S>, checks: &S::Checks, node: NodeId) -> Vec<Field> {

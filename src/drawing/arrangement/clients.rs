@@ -1,9 +1,9 @@
 //! Places a panel's clients: in a row at its foot or, in a flat panel, in a column at its left.
 
 use super::{Notes, Panel};
-use crate::drawing::crowd::{self, Order};
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::layout::{LayoutKind, Placement, ViewOptions};
+use crate::crowd::{self, Order};
+use crate::geometry::{Area, Point};
+use crate::layout::{LayoutKind, Placement, ViewOptions};
 
 /// The width of a client with its last result.
 const WITH_RESULT: f64 = 320.0;

@@ -1,9 +1,9 @@
 //! Shares the stage between a ring and a grid of logs, and places the nodes in the ring's part.
 
 use super::{Notes, Panel, Subject, servers};
-use crate::drawing::geometry::{Area, Point, segment_distance};
-use crate::drawing::layout::{LayoutKind, Placement, ViewOptions};
-use crate::sim::plan::Cluster;
+use crate::geometry::{Area, Point, segment_distance};
+use crate::layout::{LayoutKind, Placement, ViewOptions};
+use netsplit_sim::plan::Cluster;
 
 /// The distance between the sides of a partition, pixels.
 pub(super) const SIDE_GAP: f64 = 12.0;
@@ -18,14 +18,14 @@ const RADII: [f64; 11] = [54.0, 46.0, 40.0, 35.0, 30.0, 26.0, 22.0, 19.0, 16.0, 
 
 /// The two parts of a stage.
 #[derive(Clone, Copy)]
-pub(crate) struct SharedStage {
+pub struct SharedStage {
     pub(crate) ring: Area,
-    pub(crate) grid: Area,
+    pub grid: Area,
 }
 
 impl SharedStage {
     /// Divides the stage below `head`. `None` if it is too small for both parts, which neither a chip nor a partition changes.
-    pub(crate) fn of(subject: Subject, cluster: Cluster, options: &ViewOptions, head: f64) -> Option<SharedStage> {
+    pub fn of(subject: Subject, cluster: Cluster, options: &ViewOptions, head: f64) -> Option<SharedStage> {
         const RING_SHARE: f64 = 0.46;
         const TABLE_WIDTH_MIN: f64 = 360.0;
         const ROW_MIN: f64 = 22.0;

@@ -1,9 +1,9 @@
 //! Places servers that have their logs beside them: in rows, as a ring or as one side's half of it.
 
 use super::Notes;
-use crate::drawing::geometry::{Area, Point, direction_at};
-use crate::drawing::layout::{NARROW, Placement, ViewOptions};
-use crate::drawing::tally;
+use crate::geometry::{Area, Point, direction_at};
+use crate::layout::{NARROW, Placement, ViewOptions};
+use crate::tally;
 
 /// The radii of servers, best first.
 const RADII: [f64; 7] = [46.0, 36.0, 30.0, 26.0, 22.0, 18.0, 16.0];
@@ -12,7 +12,7 @@ const RADII: [f64; 7] = [46.0, 36.0, 30.0, 26.0, 22.0, 18.0, 16.0];
 const TALLIED_MAX: u16 = 9;
 
 /// The usual width and the height of a server's log.
-pub(crate) fn log_size(placement: Placement) -> (f64, f64) {
+pub fn log_size(placement: Placement) -> (f64, f64) {
     let radius = placement.radius.min(RADII[0]);
     ((radius * 3.8).max(74.0).round(), (radius * 1.2).round())
 }

@@ -7,18 +7,18 @@ mod grid;
 mod logs;
 mod servers;
 
-pub(crate) use grid::SharedStage;
-pub(crate) use logs::log_size;
+pub use grid::SharedStage;
+pub use logs::log_size;
 
 use super::geometry::{Area, Point};
 use super::layout::{LayoutKind, NARROW, Placement, STRIP, ViewOptions};
 use super::selectable::Selectable;
-use crate::base::NodeId;
-use crate::sim::plan::Cluster;
+use netsplit_base::NodeId;
+use netsplit_sim::plan::Cluster;
 
 /// Where a node's data and remarks go.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Notes {
+pub enum Notes {
     Left,
     Right,
     /// With room for this many rows of data.
@@ -27,7 +27,7 @@ pub(crate) enum Notes {
 
 /// What the picture is about, and so needs room for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Subject {
+pub enum Subject {
     Servers,
     /// The servers are small and have their logs beside them. A tally has an area of its own.
     Logs,
@@ -42,48 +42,48 @@ pub(crate) enum Subject {
 }
 
 /// The area of one side, or of the nodes that are on no side.
-pub(crate) struct Panel {
-    pub(crate) area: Area,
+pub struct Panel {
+    pub area: Area,
     /// The side's number, from 0.
-    pub(crate) side: Option<usize>,
-    pub(crate) servers: Vec<NodeId>,
-    pub(crate) clients: Vec<NodeId>,
+    pub side: Option<usize>,
+    pub servers: Vec<NodeId>,
+    pub clients: Vec<NodeId>,
     /// The clients share one placement.
-    pub(crate) grouped: bool,
+    pub grouped: bool,
     /// It runs across the tiers of a diagram, and has one small line for its label.
-    pub(crate) is_band: bool,
+    pub is_band: bool,
 }
 
 /// Where everything is. `placements`, `notes` and `panel_of` are indexed by node number.
-pub(crate) struct Arrangement {
-    pub(crate) placements: Vec<Placement>,
-    pub(crate) notes: Vec<Notes>,
-    pub(crate) panels: Vec<Panel>,
-    pub(crate) panel_of: Vec<usize>,
+pub struct Arrangement {
+    pub placements: Vec<Placement>,
+    pub notes: Vec<Notes>,
+    pub panels: Vec<Panel>,
+    pub panel_of: Vec<usize>,
     /// The area for a tally or a grid, if the subject has one and there is room.
-    pub(crate) side: Option<Area>,
+    pub side: Option<Area>,
 }
 
 impl Subject {
     /// Whether all logs stand together, apart from the ring.
-    pub(crate) fn has_grid(self) -> bool {
+    pub fn has_grid(self) -> bool {
         matches!(self, Subject::Grid | Subject::Table)
     }
 
     /// The distance between two of its panels on a stage of this width.
-    pub(crate) fn gap(self, width: f64) -> f64 {
+    pub fn gap(self, width: f64) -> f64 {
         if self.has_grid() { grid::SIDE_GAP } else { gap(width) }
     }
 }
 
 impl Panel {
     /// Whether the clients form a group unless one of them is selected.
-    pub(crate) fn has_many_clients(&self) -> bool {
+    pub fn has_many_clients(&self) -> bool {
         self.clients.len() > 8
     }
 
     /// The height of the side's label: one large line, two small ones, one small one, or none.
-    pub(crate) fn header(&self) -> f64 {
+    pub fn header(&self) -> f64 {
         match self.area {
             _ if self.side.is_none() => 0.0,
             _ if self.is_band => 20.0,
@@ -97,12 +97,12 @@ impl Panel {
 
 impl Arrangement {
     /// Keeps `head` pixels at the top free. `sides` is empty if there is no partition.
-    pub(crate) fn new(cluster: Cluster, options: &ViewOptions, head: f64, sides: &[Vec<NodeId>]) -> Arrangement {
+    pub fn new(cluster: Cluster, options: &ViewOptions, head: f64, sides: &[Vec<NodeId>]) -> Arrangement {
         Arrangement::about(Subject::Servers, cluster, options, head, sides, &[])
     }
 
     /// Like [`Arrangement::new`], with room for a subject, and none for the `hidden` nodes.
-    pub(crate) fn about(
+    pub fn about(
         subject: Subject,
         cluster: Cluster,
         options: &ViewOptions,

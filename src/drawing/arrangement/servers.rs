@@ -1,9 +1,9 @@
 //! Places servers: tries sizes from large to small, and takes the first at which a pattern fits into every panel.
 
 use super::{Notes, Subject};
-use crate::drawing::crowd::{self, Crowd, MANY, Order};
-use crate::drawing::geometry::{Area, Point, direction_at};
-use crate::drawing::layout::{LayoutKind, Placement};
+use crate::crowd::{self, Crowd, MANY, Order};
+use crate::geometry::{Area, Point, direction_at};
+use crate::layout::{LayoutKind, Placement};
 
 /// Radii and places for notes, best first. Notes beside a node go to the side that faces away from the others.
 const SIZES: [(f64, Notes); 21] = [
@@ -118,7 +118,7 @@ pub(super) fn patterns(count: usize, area: Area, layout: LayoutKind) -> Vec<Vec<
             // An even number has two nodes at the top, which saves a row.
             let start = if more == fewer { -0.5 } else { 0.0 };
             let ring = pattern(&|n| direction_at((count as f64 + n as f64 + start) / count as f64 % 1.0));
-            let (_, top, right, bottom) = crate::drawing::geometry::bounds(ring.iter().copied());
+            let (_, top, right, bottom) = crate::geometry::bounds(ring.iter().copied());
             let ring = pattern(&|n| Point::new(ring[n].x / right, 2.0 * (ring[n].y - top) / (bottom - top) - 1.0));
             let rows = pattern(&|n| match n.checked_sub(fewer) {
                 None => Point::new(spaced(n, fewer, more), -1.0),

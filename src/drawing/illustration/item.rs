@@ -1,7 +1,7 @@
 //! Reads one item of an illustration.
 
-use crate::drawing::geometry::Point;
-use crate::drawing::scene::{Dash, Role};
+use crate::geometry::Point;
+use crate::scene::{Dash, Role};
 
 /// There is no red, which would announce a violation.
 const COLORS: [(&str, Role); 6] = [

@@ -17,14 +17,14 @@ const SYMBOL: f64 = 10.0;
 const OUTLINE: f64 = 2.0;
 
 /// The items after `name:` in a file, including those on the indented lines below.
-pub(crate) fn entry(file: &str, name: &str) -> Option<String> {
+pub fn entry(file: &str, name: &str) -> Option<String> {
     let mut lines = file.lines();
     let first = lines.find_map(|line| line.strip_prefix(name)?.strip_prefix(':'))?;
     Some([first].into_iter().chain(lines.take_while(|line| line.starts_with(' '))).collect())
 }
 
 /// The shapes of the items, centered in a picture of this size. `None` if an item is malformed.
-pub(crate) fn shapes(items: &str, width: f64, height: f64) -> Option<Vec<Shape>> {
+pub fn shapes(items: &str, width: f64, height: f64) -> Option<Vec<Shape>> {
     let scale = (width / GRID.0).min(height / GRID.1);
     let origin = Point::new((width - GRID.0 * scale) / 2.0, (height - GRID.1 * scale) / 2.0);
     Pen { origin, scale, color: Role::Epoch(0) }.items(items)

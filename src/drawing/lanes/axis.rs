@@ -1,12 +1,12 @@
 //! A horizontal time axis, which can compress one idle stretch.
 
-use crate::base::sorted;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::scale::nice_step;
-use crate::drawing::scene::{Anchor, Role, Shape};
-use crate::drawing::sheet::Sheet;
-use crate::words::{self, Lang};
+use crate::geometry::{Area, Point};
+use crate::label::Label;
+use crate::scale::nice_step;
+use crate::scene::{Anchor, Role, Shape};
+use crate::sheet::Sheet;
+use netsplit_base::sorted;
+use netsplit_words::{self as words, Lang};
 
 /// The least distance between two labeled ticks, pixels.
 const TICK_GAP: f64 = 72.0;
@@ -20,7 +20,7 @@ const COMPRESSION_MAX: f64 = 40.0;
 
 /// Maps times in microseconds to x positions in a plot.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct TimeAxis {
+pub struct TimeAxis {
     plot: Area,
     from_us: f64,
     to_us: f64,
@@ -32,18 +32,18 @@ pub(crate) struct TimeAxis {
 
 impl TimeAxis {
     /// A linear axis across the plot.
-    pub(crate) fn new(plot: Area, (from_us, to_us): (f64, f64)) -> TimeAxis {
+    pub fn new(plot: Area, (from_us, to_us): (f64, f64)) -> TimeAxis {
         TimeAxis { plot, from_us, to_us: to_us.max(from_us + 1.0), idle_us: (from_us, from_us), idle_scale: 1.0 }
     }
 
     /// Compresses the longest stretch between two of these times, if it would take up much of the plot. The axis changes smoothly
     /// while that stretch grows, so include the cursor's time.
-    pub(crate) fn compressed(self, busy_us: impl IntoIterator<Item = u64>) -> TimeAxis {
+    pub fn compressed(self, busy_us: impl IntoIterator<Item = u64>) -> TimeAxis {
         self.compressed_by(busy_us, COMPRESSION_MAX)
     }
 
     /// Like [`TimeAxis::compressed`], but by at most the factor `most`.
-    pub(crate) fn compressed_by(self, busy_us: impl IntoIterator<Item = u64>, most: f64) -> TimeAxis {
+    pub fn compressed_by(self, busy_us: impl IntoIterator<Item = u64>, most: f64) -> TimeAxis {
         let mut times: Vec<u64> = busy_us.into_iter().filter(|at_us| self.shows(*at_us as f64)).collect();
         sorted::sort_by(&mut times, Ord::cmp);
         let Some(gap) = times.windows(2).max_by_key(|gap| gap[1] - gap[0]) else { return self };
@@ -55,7 +55,7 @@ impl TimeAxis {
     }
 
     /// The first and last visible time.
-    pub(crate) fn span(&self) -> (f64, f64) {
+    pub fn span(&self) -> (f64, f64) {
         (self.from_us, self.to_us)
     }
 
@@ -65,17 +65,17 @@ impl TimeAxis {
         if from_us < to_us { Some((from_us as u64, to_us as u64)) } else { None }
     }
 
-    pub(crate) fn shows(&self, at_us: f64) -> bool {
+    pub fn shows(&self, at_us: f64) -> bool {
         (self.from_us..=self.to_us).contains(&at_us)
     }
 
     /// The x position of a time, clamped to the plot.
-    pub(crate) fn x(&self, at_us: f64) -> f64 {
+    pub fn x(&self, at_us: f64) -> f64 {
         self.plot.left + self.length(at_us.clamp(self.from_us, self.to_us)) / self.length(self.to_us) * self.plot.width
     }
 
     /// The visible part of a period, as a bar of this height around `y`.
-    pub(crate) fn bar(&self, (from_us, to_us): (f64, f64), y: f64, height: f64) -> Option<Area> {
+    pub fn bar(&self, (from_us, to_us): (f64, f64), y: f64, height: f64) -> Option<Area> {
         let left = self.x(from_us);
         let is_visible = from_us <= to_us && from_us <= self.to_us && to_us >= self.from_us;
         is_visible.then(|| Area { left, top: y - height / 2.0, width: (self.x(to_us) - left).max(1.5), height })
@@ -88,7 +88,7 @@ impl TimeAxis {
     }
 
     /// Draws the base line, the ticks with their labels and faint grid lines. The compressed stretch is labeled as such.
-    pub(crate) fn draw(&self, sheet: &mut Sheet, lang: Lang) {
+    pub fn draw(&self, sheet: &mut Sheet, lang: Lang) {
         self.draw_ticks(sheet, lang, true);
     }
 
@@ -150,14 +150,14 @@ impl TimeAxis {
     }
 
     /// Keeps later labels off the cursor's line.
-    pub(crate) fn reserve_cursor(&self, sheet: &mut Sheet, now_us: f64) {
+    pub fn reserve_cursor(&self, sheet: &mut Sheet, now_us: f64) {
         if self.shows(now_us) {
             sheet.reserve(Area { left: self.x(now_us), width: 1.0, ..self.plot });
         }
     }
 
     /// Draws the cursor's line, if its time is visible.
-    pub(crate) fn draw_cursor(&self, sheet: &mut Sheet, now_us: f64) {
+    pub fn draw_cursor(&self, sheet: &mut Sheet, now_us: f64) {
         if self.shows(now_us) {
             let top = Point::new(self.x(now_us), self.plot.top);
             sheet.push(Shape::line(top, top.by(0.0, self.plot.height)).outlined(Role::Ink, 1.5));

@@ -2,19 +2,19 @@
 //!
 //! A picture that is drawn with the focus on [`FOCUS`] has invisible shapes for them. They move with it into a larger picture.
 
-use crate::drawing::geometry::Area;
-use crate::drawing::sheet::Sheet;
+use crate::geometry::Area;
+use crate::sheet::Sheet;
 
 pub(crate) const FOCUS: &str = "time-axis";
 
 impl Sheet {
     /// Marks a time at which the axis begins, ends or changes its scale. An axis may begin before time zero.
-    pub(crate) fn mark_time(&mut self, at_us: f64, x: f64, plot: Area) {
+    pub fn mark_time(&mut self, at_us: f64, x: f64, plot: Area) {
         self.mark("axis-time", at_us as i64, Area { left: x, width: 0.0, ..plot });
     }
 
     /// Marks the end of a fault's bar, where its repair can be grasped.
-    pub(crate) fn mark_repair(&mut self, at_us: u64, bar: Area) {
+    pub fn mark_repair(&mut self, at_us: u64, bar: Area) {
         self.mark("axis-repair", at_us as i64, Area { left: bar.right(), width: 0.0, ..bar });
     }
 

@@ -7,11 +7,11 @@
 //! A view of data that is copied between nodes only fills a [`Chart`](chart::Chart), which paints itself.
 
 mod axis;
-pub(crate) mod chart;
+pub mod chart;
 pub(super) mod marks;
 mod paint;
 
-pub(crate) use axis::TimeAxis;
+pub use axis::TimeAxis;
 
 use super::actors::Actors;
 use super::geometry::{Area, Point};
@@ -29,18 +29,18 @@ const STRIP: f64 = 56.0;
 
 /// The areas of a view with lanes.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Columns {
+pub struct Columns {
     /// The lanes, without their names and the tick labels.
-    pub(crate) plot: Area,
+    pub plot: Area,
     /// The area for the state at the cursor: a column right of the lanes or, on a narrow stage, a strip above them.
-    pub(crate) side: Area,
+    pub side: Area,
     /// True on a narrow stage, where the name of a lane stands at its top left corner instead of beside it.
-    pub(crate) is_narrow: bool,
+    pub is_narrow: bool,
 }
 
 impl Columns {
     /// Divides the stage. Without `has_side` the lanes take the room of the side area, which is then empty.
-    pub(crate) fn new(options: &ViewOptions, has_side: bool) -> Columns {
+    pub fn new(options: &ViewOptions, has_side: bool) -> Columns {
         let is_narrow = options.width < NARROW;
         let stage = Area { left: 0.0, top: 0.0, width: options.width, height: options.height };
         if is_narrow {
@@ -58,7 +58,7 @@ impl Columns {
     }
 
     /// Stacks lanes in the plot, with heights in proportion to their weights.
-    pub(crate) fn lanes(&self, weights: &[f64]) -> Vec<Area> {
+    pub fn lanes(&self, weights: &[f64]) -> Vec<Area> {
         let unit = self.plot.height / weights.iter().sum::<f64>().max(f64::MIN_POSITIVE);
         let mut rest = self.plot;
         let mut lanes = Vec::with_capacity(weights.len());
@@ -71,13 +71,13 @@ impl Columns {
     }
 
     /// On a narrow stage, makes room for names of this width beside the lanes.
-    pub(crate) fn with_names(self, width: f64) -> Columns {
+    pub fn with_names(self, width: f64) -> Columns {
         let plot = self.plot.split_left(width.min(self.plot.width / 3.0)).1;
         if self.is_narrow { Columns { plot, ..self } } else { self }
     }
 
     /// Writes a lane's name and, if there is room, a remark. Without room beside the lane, the name stands at its top.
-    pub(crate) fn name(&self, sheet: &mut Sheet, lane: Area, (name, about): (&str, &str), role: Role) {
+    pub fn name(&self, sheet: &mut Sheet, lane: Area, (name, about): (&str, &str), role: Role) {
         if self.plot.left < MARGIN {
             sheet.label(&Label::new(name, 12.0, role).bold(), &[(lane.corner().by(0.0, 6.0), Anchor::Start)]);
             return;
@@ -97,7 +97,7 @@ impl Columns {
 
 impl Actors<'_> {
     /// Makes a lane selectable, and outlines it while it is selected or pointed at.
-    pub(crate) fn describe_lane(&self, sheet: &mut Sheet, area: Area, id: String, text: impl FnOnce() -> String) {
+    pub fn describe_lane(&self, sheet: &mut Sheet, area: Area, id: String, text: impl FnOnce() -> String) {
         sheet.outline(area, 6.0, self.highlight(|| id.clone()));
         sheet.describe(area, || id, text);
     }
@@ -105,7 +105,7 @@ impl Actors<'_> {
 
 impl Sheet {
     /// Writes a heading into an area, with a remark below if there is room. Returns whether the heading had room.
-    pub(crate) fn caption(&mut self, area: Area, heading: Label, remark: &str) -> bool {
+    pub fn caption(&mut self, area: Area, heading: Label, remark: &str) -> bool {
         const MARGINS: f64 = 6.0;
         const TOLERANCE: f64 = 0.1;
         let heading = heading.flowed(area.width);
@@ -122,13 +122,13 @@ impl Sheet {
     }
 
     /// Writes a label at the first free place within limits.
-    pub(crate) fn label_inside(&mut self, limits: Area, label: &Label, places: &[(Point, Anchor)]) -> Option<Area> {
+    pub fn label_inside(&mut self, limits: Area, label: &Label, places: &[(Point, Anchor)]) -> Option<Area> {
         let mut inside = places.iter().filter(|(at, anchor)| limits.contains(label.area(*at, *anchor)));
         inside.find_map(|place| self.label(label, &[*place]))
     }
 
     /// Draws the hairline through the middle of a lane.
-    pub(crate) fn lane_line(&mut self, lane: Area) {
+    pub fn lane_line(&mut self, lane: Area) {
         let left = Point::new(lane.left, lane.middle().y);
         self.push(Shape::line(left, left.by(lane.width, 0.0)).outlined(Role::Line, 1.0).faded(0.5));
     }

@@ -1,7 +1,7 @@
 //! Scales shapes to fit an area.
 
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::scene::{Form, Shape};
+use crate::geometry::{Area, Point};
+use crate::scene::{Form, Shape};
 
 /// A scaling that takes one point to another.
 #[derive(Clone, Copy)]

@@ -1,9 +1,9 @@
 //! The large line at the top of a thumbnail: a view's decisive figure or, if it has none, its most prominent statement.
 
 use super::{LEGIBLE, MARGIN, box_around, is_wording, text_of};
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::scene::{Anchor, Role, Shape, Text};
-use crate::drawing::text::wrap;
+use crate::geometry::{Area, Point};
+use crate::scene::{Anchor, Role, Shape, Text};
+use crate::text::wrap;
 
 /// The font size from which a view's text is a decisive figure.
 const FIGURE: f64 = 22.0;

@@ -2,10 +2,10 @@
 
 use super::fit::Fit;
 use super::{LEGIBLE, box_around, is_box, is_lane, is_wording, text_of};
-use crate::base::sorted;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::layout::CHIP;
-use crate::drawing::scene::{Form, Role, Shape, Text};
+use crate::geometry::{Area, Point};
+use crate::layout::CHIP;
+use crate::scene::{Form, Role, Shape, Text};
+use netsplit_base::sorted;
 
 /// The font size from which a view's text is prominent.
 const PROMINENT: f64 = 17.0;

@@ -1,8 +1,8 @@
 use super::*;
-use crate::drawing::geometry::Point;
-use crate::drawing::layout::ViewOptions;
-use crate::drawing::legend::Legend;
-use crate::drawing::scene::Anchor;
+use crate::geometry::Point;
+use crate::layout::ViewOptions;
+use crate::legend::Legend;
+use crate::scene::Anchor;
 
 const BLUE: Role = Role::Epoch(0);
 

@@ -505,7 +505,8 @@ const PREDICTION: Shape = Table(&[
 ]);
 
 /// The keys of `[prediction]` that the schema keeps in its story, each with its name there.
-pub(crate) const PREDICTION_IN_STORY: [(&str, &str); 2] = [("step", "prediction_step"), ("shuffle", "prediction_shuffle")];
+#[doc(hidden)]
+pub const PREDICTION_IN_STORY: [(&str, &str); 2] = [("step", "prediction_step"), ("shuffle", "prediction_shuffle")];
 
 const EXPECTATION: Shape = Table(&[
     key("when", &Text("end"), "A time, a condition (the first moment at which it holds), or `end`, the default."),
@@ -628,7 +629,8 @@ const SECOND: Shape = Table(&[
     key("mutants", &MUTANTS, "Its broken rules. It inherits none."),
 ]);
 
-pub(crate) const ACTION: Shape = OneOf(
+#[doc(hidden)]
+pub const ACTION: Shape = OneOf(
     "action",
     &[
         key("crash", &NODE, "The process crashes and loses its volatile state."),

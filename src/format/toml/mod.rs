@@ -53,7 +53,8 @@ pub fn locate(file: &str, text: &str, diagnostics: &mut [Diagnostic]) {
 }
 
 /// The paths of the settings that override a choice of the same name.
-pub(crate) fn set_twice(text: &str) -> Vec<String> {
+#[doc(hidden)]
+pub fn set_twice(text: &str) -> Vec<String> {
     draft("", text).1.set_twice
 }
 
@@ -67,7 +68,8 @@ fn line_in_block(rest: &str, path: &str) -> Option<usize> {
 }
 
 /// As much of a scenario as can be read, with placeholders for the values that cannot.
-pub(crate) fn draft(file: &str, text: &str) -> (Option<Scenario>, Source) {
+#[doc(hidden)]
+pub fn draft(file: &str, text: &str) -> (Option<Scenario>, Source) {
     let (mut scenario, source) = Source::read::<Scenario>(file, text, &grammar::SCENARIO);
     if let Some(scenario) = &mut scenario {
         let name = file.rsplit(['/', '\\']).next().unwrap_or(file);
@@ -82,7 +84,8 @@ pub(crate) fn draft(file: &str, text: &str) -> (Option<Scenario>, Source) {
 
 /// A file, with the positions of its values and errors as byte offsets.
 #[derive(Default)]
-pub(crate) struct Source {
+#[doc(hidden)]
+pub struct Source {
     file: String,
     text: String,
     errors: Vec<(usize, Diagnostic)>,
@@ -107,23 +110,23 @@ impl Source {
     }
 
     /// Takes the items of `plan.actions`.
-    pub(crate) fn actions<T: DeserializeOwned>(&mut self) -> Result<Vec<T>, Vec<Diagnostic>> {
+    pub fn actions<T: DeserializeOwned>(&mut self) -> Result<Vec<T>, Vec<Diagnostic>> {
         let read = self.actions.take().map_or(Ok(Vec::new()), serde::Deserialize::deserialize);
         read.map_err(|error| vec![Diagnostic::at("plan.actions", error.to_string(), "")])
     }
 
-    pub(crate) fn is_sound(&self) -> bool {
+    pub fn is_sound(&self) -> bool {
         self.errors.is_empty()
     }
 
     /// Whether the value at this path is a placeholder, contains one, or is part of one.
-    pub(crate) fn is_damaged(&self, path: &str) -> bool {
+    pub fn is_damaged(&self, path: &str) -> bool {
         let within = |a: &str, b: &str| a.strip_prefix(b).is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[']));
         self.damaged.iter().any(|damaged| within(path, damaged) || within(damaged, path))
     }
 
     /// The file's own errors and those that were found in its values, in the order of the file.
-    pub(crate) fn report(&self, found: Vec<Diagnostic>) -> Vec<Diagnostic> {
+    pub fn report(&self, found: Vec<Diagnostic>) -> Vec<Diagnostic> {
         let found = found.into_iter().filter(|wrong| !self.is_damaged(&wrong.place.path));
         let found = found.map(|wrong| (self.offset(&wrong), wrong));
         let mut all: Vec<_> = self.errors.iter().cloned().chain(found).take(MOST + 1).collect();

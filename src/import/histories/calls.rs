@@ -6,8 +6,8 @@ use super::number::whole_number;
 use super::pairing::{Draft, Entry, Names};
 use super::terms::{Term, Terms};
 use super::{Finding, Loaded, Notices, Options, shape, syntax, transactions};
-use crate::judge::DataType::{self, Counter, Lock, Queue, Register, Set};
-use crate::judge::{Call, History, Labels, Operation, Outcome, Value};
+use netsplit_judge::DataType::{self, Counter, Lock, Queue, Register, Set};
+use netsplit_judge::{Call, History, Labels, Operation, Outcome, Value};
 use std::sync::Arc;
 
 /// The kind of value that a register holds.

@@ -6,7 +6,7 @@ use super::function::Function::{self, Assign, Bookkeeping, Crash, Dequeue, Send,
 use super::pairing::{Draft, Entry};
 use super::terms::{ENTRY_BYTES, Term, Terms};
 use super::{Finding, Loaded, Options};
-use crate::judge::{Batch, Call, DataType, History, Labels, Operation, Outcome, Value};
+use netsplit_judge::{Batch, Call, DataType, History, Labels, Operation, Outcome, Value};
 use rustc_hash::FxHashMap;
 use std::sync::Arc;
 

@@ -25,8 +25,8 @@ pub use question::Question;
 
 use super::text::Decoder;
 use super::traces::Finding;
-use crate::import::traces::spans;
-use crate::judge::{DataType, History, Labels};
+use crate::traces::spans;
+use netsplit_judge::{DataType, History, Labels};
 use pairing::Pairing;
 use scan::Scanner;
 

@@ -1,8 +1,8 @@
 //! The line and time of each *moment*: an operation's invocation or response.
 
 use super::number::whole_number;
-use crate::base::sorted;
-use crate::judge::Operation;
+use netsplit_base::sorted;
+use netsplit_judge::Operation;
 
 const SECOND_NS: u64 = 1_000_000_000;
 

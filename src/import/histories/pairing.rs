@@ -7,7 +7,7 @@ use super::record::{Field, Mistake, Phase, Record, wrong};
 use super::syntax::Form;
 use super::terms::{ENTRY_BYTES, Term, Terms};
 use super::{Finding, Limits, Notices, Options};
-use crate::judge::{Operation, Outcome, Value};
+use netsplit_judge::{Operation, Outcome, Value};
 use rustc_hash::FxHashMap;
 
 /// An operation as written in the file. An absent key, argument or response is nil.

@@ -1,7 +1,7 @@
 //! Parses the model names accepted on the command line.
 
 use super::lookup;
-use crate::judge::{DataType, Model};
+use netsplit_judge::{DataType, Model};
 
 /// The check that a model's name selects. The name of a data type selects linearizability.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -20,7 +20,7 @@ impl Question {
         ["register", "cas-register", "kv", "counter", "queue", "set", "lock"].into_iter().chain(Model::ALL.map(Model::name))
     }
 
-    /// Whether a name ends like that of a level below strict serializability. [`Isolation`](crate::judge::Isolation) reads those.
+    /// Whether a name ends like that of a level below strict serializability. [`Isolation`](netsplit_judge::Isolation) reads those.
     pub fn is_weaker_isolation(name: &str) -> bool {
         const ENDINGS: [&str; 10] = [
             "serializable",

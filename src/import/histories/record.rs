@@ -3,7 +3,7 @@
 use super::function::Function;
 use super::syntax::{self, Form, Kind, Node, Stop};
 use super::{Finding, lookup};
-use crate::judge::Outcome;
+use netsplit_judge::Outcome;
 
 /// An error with its byte offset in the scanned text.
 pub(super) type Mistake = (usize, Finding);

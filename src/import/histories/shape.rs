@@ -4,7 +4,7 @@ use super::function::Function::{self, *};
 use super::pairing::{Draft, Entry};
 use super::terms::{Term, Terms};
 use super::{Finding, Options};
-use crate::judge::{DataType, Outcome};
+use netsplit_judge::{DataType, Outcome};
 
 /// Moves the keys out of `[key value]` tuples, if the file has those. Returns whether the history has keys.
 pub(super) fn find_keys(draft: &mut Draft, options: &Options) -> Result<bool, Finding> {

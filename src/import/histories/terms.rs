@@ -3,8 +3,8 @@
 use super::Finding;
 use super::number::{Decimal, whole_number};
 use super::syntax::{Form, Kind};
-use crate::base::sorted;
-use crate::judge::Value;
+use netsplit_base::sorted;
+use netsplit_judge::Value;
 use rustc_hash::FxHashMap;
 use std::sync::Arc;
 

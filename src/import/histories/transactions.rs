@@ -4,7 +4,7 @@ use super::Finding;
 use super::function::Function::{self, Append, Read, Transaction, Write};
 use super::pairing::{Draft, Entry};
 use super::terms::{Term, Terms};
-use crate::judge::{Call, Operation, Outcome};
+use netsplit_judge::{Call, Operation, Outcome};
 
 /// `[function key value]`. The call of a read may leave the value out.
 #[derive(Clone, Copy)]

@@ -1,6 +1,6 @@
 //! Sets of characters.
 
-use crate::base::sorted;
+use netsplit_base::sorted;
 
 /// A set of characters, as sorted ranges that neither overlap nor touch.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

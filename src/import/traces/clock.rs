@@ -1,10 +1,10 @@
 //! Reads vector clocks: JSON objects from hosts to counts, also as Python and TLC print them.
 
 use super::trace::{Draft, Entry, Span};
-use crate::base::json_reader::{Json, Unexpected};
-use crate::import::finding::Finding;
-use crate::import::text::Text;
-use crate::import::time::scaled;
+use crate::finding::Finding;
+use crate::text::Text;
+use crate::time::scaled;
+use netsplit_base::json_reader::{Json, Unexpected};
 
 /// Returns true and adds a notice if all of a clock's counts are 0, as in the initial state that a model checker prints.
 pub(super) fn skip_initial(draft: &mut Draft, text: &Text, clock: Span) -> bool {

@@ -7,10 +7,10 @@
 use super::format::{FormatReader, Lines, Skipped};
 use super::trace::{EXECUTIONS_MAX, Entry, Executions};
 use super::{clock, shiviz};
-use crate::import::finding::Finding;
-use crate::import::regex::{Outcome, Program, Search};
-use crate::import::text::{File, Text};
-use crate::import::time::{self, Unit};
+use crate::finding::Finding;
+use crate::regex::{Outcome, Program, Search};
+use crate::text::{File, Text};
+use crate::time::{self, Unit};
 use std::collections::HashMap;
 
 /// The parts of a clock line.

@@ -5,10 +5,10 @@ use super::format::{FormatReader, Skipped};
 use super::importer::{Format, Options};
 use super::shiviz::{self, Layout, Pattern};
 use super::{jsonl, spans};
-use crate::import::finding::Finding;
-use crate::import::regex::Program;
-use crate::import::text::{File, Text};
-use crate::import::time;
+use crate::finding::Finding;
+use crate::regex::Program;
+use crate::text::{File, Text};
+use crate::time;
 
 /// The maximum number of nonblank title lines before a parser pattern or JSON.
 const TITLE_MAX: usize = 20;

@@ -4,8 +4,8 @@ use super::importer::Options;
 use super::raft_log::libraries;
 use super::trace::Executions;
 use super::{detect, raft_log, spans, timed};
-use crate::import::finding::Finding;
-use crate::import::text::{File, Text};
+use crate::finding::Finding;
+use crate::text::{File, Text};
 use std::collections::VecDeque;
 use std::fmt::Debug;
 

@@ -2,9 +2,9 @@
 
 use super::format::Reading;
 use super::trace::{Build, Draft, Executions, Texts, Trace};
-use crate::base::sorted;
-use crate::import::finding::{Finding, Findings};
-use crate::import::text::{BYTES_MAX, Decoder, Text};
+use crate::finding::{Finding, Findings};
+use crate::text::{BYTES_MAX, Decoder, Text};
+use netsplit_base::sorted;
 use std::sync::Arc;
 
 /// The format of a trace file.

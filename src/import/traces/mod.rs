@@ -22,7 +22,8 @@ mod format;
 pub mod importer;
 pub mod jsonl;
 mod prefix_words;
-pub(crate) mod raft_log;
+#[doc(hidden)]
+pub mod raft_log;
 pub mod shiviz;
 pub(super) mod spans;
 mod timed;

@@ -10,10 +10,10 @@ use super::clock;
 use super::clock_lines::ClockLine;
 use super::format::FormatReader;
 use super::trace::{Draft, EXECUTIONS_MAX, Entry, Executions};
-use crate::import::finding::Finding;
-use crate::import::regex::{Found, Outcome, PatternError, Program, Search};
-use crate::import::text::{File, Text};
-use crate::import::time::{self, Unit};
+use crate::finding::Finding;
+use crate::regex::{Found, Outcome, PatternError, Program, Search};
+use crate::text::{File, Text};
+use crate::time::{self, Unit};
 use std::collections::HashMap;
 
 /// The default parser, used if line 1 is empty.

@@ -4,9 +4,9 @@ use super::clock_lines::is_separator;
 use super::format::{FormatReader, Lines, Skipped, host_of_file};
 use super::prefix_words::{is_component, is_level, is_level_letter, is_source};
 use super::trace::{Entry, Executions};
-use crate::import::finding::Finding;
-use crate::import::text::{File, Text};
-use crate::import::time;
+use crate::finding::Finding;
+use crate::text::{File, Text};
+use crate::time;
 use std::collections::BTreeSet;
 
 /// Words that name a host together with the number after them.

@@ -1,6 +1,6 @@
 //! Dependencies between transactions, and their cycles.
 
-use crate::judge::Value;
+use crate::Value;
 use std::collections::VecDeque;
 
 /// The transaction `later` has read or overwritten a value of the transaction `earlier`. Both are indexes in the history.

@@ -1,6 +1,6 @@
 //! The names of isolation levels, as Maelstrom and Elle take them.
 
-use crate::base::{Encode, Encoder};
+use netsplit_base::{Encode, Encoder};
 use std::fmt;
 
 pub(super) const STRICT: &str = "strict-serializable";

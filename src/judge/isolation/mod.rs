@@ -13,7 +13,7 @@ use levels::{COMMITTED, STRICT, UNCOMMITTED, implies};
 use reads::Reads;
 
 /// Judges a history of transactions against isolation levels.
-pub(crate) fn isolated(history: &History, isolation: Isolation, budget: Budget) -> Assessment {
+pub fn isolated(history: &History, isolation: Isolation, budget: Budget) -> Assessment {
     let model = isolation.levels().next().unwrap_or(STRICT);
     if let Some(reason) = obstacle(history) {
         return Assessment::unknown(model, reason);
@@ -22,7 +22,7 @@ pub(crate) fn isolated(history: &History, isolation: Isolation, budget: Budget) 
 }
 
 /// The verdict, if read committed or read uncommitted decides it. Their anomalies are the simplest, so they come first.
-pub(crate) fn by_weak_level(history: &History, isolation: Isolation) -> Option<Assessment> {
+pub fn by_weak_level(history: &History, isolation: Isolation) -> Option<Assessment> {
     let weakest_above = |weak| Some((weak, isolation.levels().filter(|level| implies(level, weak)).last()?));
     let (weak, level) = [COMMITTED, UNCOMMITTED].into_iter().find_map(weakest_above)?;
     match Reads::new(history, weak == COMMITTED)?.check() {
@@ -54,7 +54,7 @@ fn by_strict_serializability(history: &History, model: &'static str, budget: Bud
 
 impl Assessment {
     /// Whether the judgment is that of [`Model::Linearizable`], which the History view explains in more detail.
-    pub(crate) fn is_strict(&self) -> bool {
+    pub fn is_strict(&self) -> bool {
         let of_search = [&notes::STRICT, &notes::NOT_STRICT, &notes::EXHAUSTED];
         self.model == STRICT && of_search.iter().any(|kind| kind.key == self.statement.kind.key)
     }

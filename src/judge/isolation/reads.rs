@@ -3,9 +3,9 @@
 //! A list shows the order of its writes. A register shows it only where a transaction reads the key and then writes it.
 
 use super::graph::{Dependency, Graph};
-use crate::base::NoteKind;
-use crate::judge::assessment::Anomaly;
-use crate::judge::{Call, History, Operation, Outcome, Value, notes};
+use crate::assessment::Anomaly;
+use crate::{Call, History, Operation, Outcome, Value, notes};
+use netsplit_base::NoteKind;
 use rustc_hash::{FxHashMap, FxHashSet};
 
 /// A step's place: the index of its transaction, and its own index there.

@@ -3,7 +3,7 @@
 use super::memo::Memo;
 use super::moves::Move;
 use super::window::Window;
-use crate::judge::fuel::{Exhausted, Fuel};
+use crate::fuel::{Exhausted, Fuel};
 
 /// A state on the current path.
 struct Frame {

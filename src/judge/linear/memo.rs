@@ -4,7 +4,7 @@
 //! other's. Whatever can follow the other one can follow it too, so only states that nothing covers are kept.
 
 use super::moves::{Config, FLAGS, STATE, USED};
-use crate::judge::arrays::{Array, Arrays};
+use crate::arrays::{Array, Arrays};
 use rustc_hash::FxHashMap;
 
 const END: u32 = u32::MAX;

@@ -8,9 +8,9 @@
 
 use super::tasks::Task;
 use super::window::Window;
-use crate::judge::Operation;
-use crate::judge::arrays::Array;
-use crate::judge::machine::{State, Step, UNSEEN};
+use crate::Operation;
+use crate::arrays::Array;
+use crate::machine::{State, Step, UNSEEN};
 
 /// A search state: the machine's state, how many open tasks of each class are used, then two flags per task in the window.
 pub(super) type Config = [u64];

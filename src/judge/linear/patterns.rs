@@ -1,8 +1,8 @@
 //! Contradictions in queues, sets and counters that need no search. They can span a whole history, where a search would have
 //! to try every order of everything in between. Finding none proves nothing.
 
-use crate::judge::entry::{Entry, sorted_by};
-use crate::judge::{Call, DataType, Operation, Value, content};
+use crate::entry::{Entry, sorted_by};
+use crate::{Call, DataType, Operation, Value, content};
 use rustc_hash::{FxHashMap, FxHashSet};
 
 /// Positions of entries that contradict each other.

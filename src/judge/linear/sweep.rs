@@ -3,7 +3,7 @@
 use super::memo::Memo;
 use super::moves::{Config, Move};
 use super::window::Window;
-use crate::judge::fuel::{Exhausted, Fuel};
+use crate::fuel::{Exhausted, Fuel};
 use std::rc::Rc;
 
 /// The moves that lead through the whole history, if there are any.

@@ -1,8 +1,8 @@
 //! Prepares a key's entries for search, using what the whole history says about each value.
 
-use crate::judge::entry::Entry;
-use crate::judge::machine::{Machine, Step};
-use crate::judge::{DataType, Operation};
+use crate::entry::Entry;
+use crate::machine::{Machine, Step};
+use crate::{DataType, Operation};
 use rustc_hash::FxHashMap;
 
 const NEVER: u32 = Operation::OPEN;

@@ -4,10 +4,10 @@
 //! the tasks in the window are placed. Its size depends on the concurrency, not on the length of the history.
 
 use super::tasks::{self, Task};
-use crate::judge::entry::{Entry, sorted_by};
-use crate::judge::fuel::{Exhausted, Fuel, check_memory};
-use crate::judge::machine::{Machine, Step};
-use crate::judge::{Operation, Value};
+use crate::entry::{Entry, sorted_by};
+use crate::fuel::{Exhausted, Fuel, check_memory};
+use crate::machine::{Machine, Step};
+use crate::{Operation, Value};
 use rustc_hash::FxHashMap;
 
 /// Where a task stands in the window.

@@ -4,8 +4,8 @@
 //! comes first, the register holds the value throughout the zone; otherwise at some point in it.
 
 use super::Finding;
-use crate::judge::entry::{Entry, sorted_by};
-use crate::judge::{Call, Value};
+use crate::entry::{Entry, sorted_by};
+use crate::{Call, Value};
 use rustc_hash::FxHashMap;
 
 /// Positions of entries. Cluster 0 is the initial value, which has no write and is there before any call.

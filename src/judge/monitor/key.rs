@@ -3,10 +3,10 @@
 //! Most answers fit at its end. Otherwise the last 4, 16, 64, … operations are ordered anew. Only if the whole history has no
 //! order is the key violated.
 
-use crate::base::Chunked;
-use crate::judge::entry::{Entry, sorted_by};
-use crate::judge::fuel::Fuel;
-use crate::judge::{Call, DataType, Judgment, Operation, Outcome, Value, content, linear};
+use crate::entry::{Entry, sorted_by};
+use crate::fuel::Fuel;
+use crate::{Call, DataType, Judgment, Operation, Outcome, Value, content, linear};
+use netsplit_base::Chunked;
 
 #[derive(Clone, Debug)]
 pub(super) struct Key {

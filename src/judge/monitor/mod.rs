@@ -6,13 +6,14 @@
 mod key;
 mod storage;
 
-pub(crate) use storage::Storage;
+#[doc(hidden)]
+pub use storage::Storage;
 
 use super::entry::{Entry, in_sessions};
 use super::fuel::Fuel;
 use super::{Budget, Call, Evidence, Judgment, Model, Operation, Outcome, Reason, evidence, linear};
-use crate::base::{Chunked, Encoder};
 use key::Key;
+use netsplit_base::{Chunked, Encoder};
 use std::sync::Arc;
 
 /// For one search: a few milliseconds, plus the allowance for the operations that it covers.
@@ -56,12 +57,14 @@ pub struct Monitor {
 }
 
 impl Monitor {
-    pub(crate) fn new(storage: Storage, skips_weaker: bool) -> Monitor {
+    #[doc(hidden)]
+    pub fn new(storage: Storage, skips_weaker: bool) -> Monitor {
         Monitor { storage, skips_weaker, ..Monitor::default() }
     }
 
     /// Records that a client has lost its memory. Its further calls belong to a new session.
-    pub(crate) fn restart(&mut self, client: u32) {
+    #[doc(hidden)]
+    pub fn restart(&mut self, client: u32) {
         if let Err(at) = self.restarts.binary_search(&(client, self.moments))
             && self.moments > 0
         {

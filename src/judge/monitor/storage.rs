@@ -1,19 +1,20 @@
 //! Ways of storing data for which some models are not defined. Those judge the other operations, and are at best unknown.
 
-use crate::judge::entry::InSession;
-use crate::judge::fuel::Fuel;
-use crate::judge::{Call, DataType, Judgment, Model, Operation, Reason, weak};
+use crate::entry::InSession;
+use crate::fuel::Fuel;
+use crate::{Call, DataType, Judgment, Model, Operation, Reason, weak};
 use rustc_hash::{FxHashMap, FxHashSet};
 
 /// How a system treats concurrent updates.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Storage {
+#[doc(hidden)]
+pub struct Storage {
     /// A list that is read holds concurrent values of a register. No single order explains such a read, and the models below
     /// sequential consistency are not defined for it.
-    pub(crate) lists_are_siblings: bool,
+    pub lists_are_siblings: bool,
     /// A counter or a set is one value. The session guarantees let a concurrent write replace a client's own, so a missing
     /// addition or element does not violate them.
-    pub(crate) updates_overwrite: bool,
+    pub updates_overwrite: bool,
 }
 
 impl Storage {

@@ -1,7 +1,7 @@
 //! What an operation does to each of its keys, as other operations see it.
 
-use crate::judge::entry::{Entry, sorted_by};
-use crate::judge::{Call, Value};
+use crate::entry::{Entry, sorted_by};
+use crate::{Call, Value};
 use std::borrow::Cow;
 
 /// The sum of an operation's steps on one key.

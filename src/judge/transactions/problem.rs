@@ -5,9 +5,9 @@
 //! of a value that was read took effect before that answer, whatever its own outcome.
 
 use super::access::{Access, accesses};
-use crate::base::sorted;
-use crate::judge::entry::{Entry, sorted_by};
-use crate::judge::{Call, Operation, Value};
+use crate::entry::{Entry, sorted_by};
+use crate::{Call, Operation, Value};
+use netsplit_base::sorted;
 use rustc_hash::FxHashMap;
 use std::ops::Range;
 

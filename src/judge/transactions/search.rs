@@ -6,9 +6,9 @@
 use super::focus::Focus;
 use super::problem::Problem;
 use super::state::{Fit, State, scatter};
-use crate::judge::Operation;
-use crate::judge::entry::sorted_by;
-use crate::judge::fuel::{Exhausted, Fuel, check_memory};
+use crate::Operation;
+use crate::entry::sorted_by;
+use crate::fuel::{Exhausted, Fuel, check_memory};
 use rustc_hash::FxHashSet;
 
 /// Narrowing a window can cost the square of its size, so a larger one stays as it is.

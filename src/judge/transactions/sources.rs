@@ -1,10 +1,10 @@
 //! Chooses the writers that help to read a contradiction among transactions.
 
 use super::Group;
-use crate::base::sorted;
-use crate::judge::evidence::shrink;
-use crate::judge::fuel::Fuel;
-use crate::judge::{Evidence, Judgment, Operation, Outcome, Value};
+use crate::evidence::shrink;
+use crate::fuel::Fuel;
+use crate::{Evidence, Judgment, Operation, Outcome, Value};
+use netsplit_base::sorted;
 use rustc_hash::FxHashMap;
 
 /// Sources are looked up for this many operations, the last ones of the evidence.

@@ -5,7 +5,7 @@
 //! no cycle with the causal order (Bouajjani et al., 2017).
 
 use super::graph::{Graph, INITIAL, rank};
-use crate::judge::fuel::{Exhausted, Fuel};
+use crate::fuel::{Exhausted, Fuel};
 use rustc_hash::FxHashMap;
 use std::collections::BinaryHeap;
 

@@ -1,9 +1,9 @@
 //! The causal order of reads and writes: each operation follows its session's previous one, and a read follows its write.
 
 use super::GAVE_UP;
-use crate::judge::entry::{Entry, InSession, predecessors, split};
-use crate::judge::fuel::{Exhausted, Fuel};
-use crate::judge::{Call, Reason, Value};
+use crate::entry::{Entry, InSession, predecessors, split};
+use crate::fuel::{Exhausted, Fuel};
+use crate::{Call, Reason, Value};
 use rustc_hash::{FxHashMap, FxHashSet};
 
 /// In place of a write: the initial value.

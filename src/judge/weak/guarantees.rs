@@ -4,8 +4,8 @@
 //! initial value, or a write that causally precedes it. Concurrent writes may win in either order.
 
 use super::graph::{Graph, INITIAL};
-use crate::judge::Model;
-use crate::judge::fuel::{Exhausted, Fuel};
+use crate::Model;
+use crate::fuel::{Exhausted, Fuel};
 use rustc_hash::{FxHashMap, FxHashSet};
 
 pub(super) fn fits(graph: &Graph, session: &[u32], model: Model, fuel: &mut Fuel) -> Result<bool, Exhausted> {

@@ -3,10 +3,10 @@
 //! Both guarantees ask only that a read contains certain writes, in any order (Terry et al., 1994). So a read violates them if
 //! an element has gone missing, and no write of the whole list can have replaced it. Finding no such read proves nothing.
 
-use crate::judge::content::sorted;
-use crate::judge::entry::{Entry, InSession, split};
-use crate::judge::fuel::{Exhausted, Fuel};
-use crate::judge::{Call, Model, Value};
+use crate::content::sorted;
+use crate::entry::{Entry, InSession, split};
+use crate::fuel::{Exhausted, Fuel};
+use crate::{Call, Model, Value};
 use rustc_hash::FxHashSet;
 
 /// Whether some read lacks a write that the model requires it to contain.

@@ -2,10 +2,10 @@
 //!
 //! A read is placed as soon as it fits, and a value that a read still waits for is not overwritten unless it can come back.
 
-use crate::judge::entry::{InSession, predecessors, sorted_by, split};
-use crate::judge::fuel::{Exhausted, Fuel, check_memory};
-use crate::judge::machine::{Machine, State, Step};
-use crate::judge::{DataType, Value};
+use crate::entry::{InSession, predecessors, sorted_by, split};
+use crate::fuel::{Exhausted, Fuel, check_memory};
+use crate::machine::{Machine, State, Step};
+use crate::{DataType, Value};
 use rustc_hash::{FxHashMap, FxHashSet};
 
 /// An order of indexes in the history that explains all answers, if there is one.

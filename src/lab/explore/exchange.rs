@@ -3,8 +3,8 @@
 //! Queries, tasks and reports travel as bytes with a checksum. That of a task or a report also covers its query, so neither side
 //! ever reads damaged bytes or those of another search.
 
-use crate::contract::validate::OpenError;
-use crate::search::{Coordinator, Explorer, Query, Report, Searcher, Task, Worker};
+use netsplit_contract::validate::OpenError;
+use netsplit_search::{Coordinator, Explorer, Query, Report, Searcher, Task, Worker};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use xxhash_rust::xxh3::xxh3_64_with_seed;
@@ -35,10 +35,10 @@ impl Seal {
 }
 
 /// The coordinator's side. It keeps each task until its report arrives.
-pub(crate) struct Dispatcher {
-    pub(crate) explorer: Explorer,
+pub struct Dispatcher {
+    pub explorer: Explorer,
     /// The packed query, from which each worker makes its [`Runner`].
-    pub(crate) query: Vec<u8>,
+    pub query: Vec<u8>,
     task_seal: Seal,
     report_seal: Seal,
     /// The tasks without a report, oldest first.
@@ -53,14 +53,14 @@ struct OpenTask {
 }
 
 impl Dispatcher {
-    pub(crate) fn new(query: &Query) -> Result<Dispatcher, OpenError> {
+    pub fn new(query: &Query) -> Result<Dispatcher, OpenError> {
         let (explorer, query) = (Explorer::new(query)?, Seal::QUERY.pack(query));
         let [task_seal, report_seal] = Seal::of(&query);
         Ok(Dispatcher { explorer, query, task_seal, report_seal, open: Vec::new(), next_id: 0 })
     }
 
     /// The next task; `None` if the search is over or waits for a report.
-    pub(crate) fn next_task(&mut self) -> Option<Vec<u8>> {
+    pub fn next_task(&mut self) -> Option<Vec<u8>> {
         if self.explorer.is_over() {
             return None;
         }
@@ -75,7 +75,7 @@ impl Dispatcher {
     }
 
     /// Takes a report; false if the bytes are no report of this search. A second report of one task changes nothing.
-    pub(crate) fn report(&mut self, bytes: &[u8]) -> bool {
+    pub fn report(&mut self, bytes: &[u8]) -> bool {
         let Some((id, report)) = self.report_seal.unpack::<(u64, Report)>(bytes) else { return false };
         if let Some(place) = self.open.iter().position(|task| task.id == id) {
             self.open.remove(place);
@@ -85,12 +85,12 @@ impl Dispatcher {
     }
 
     /// Hands out the tasks without a report once more, because their workers are gone.
-    pub(crate) fn recall(&mut self) {
+    pub fn recall(&mut self) {
         self.open.iter_mut().for_each(|task| task.is_handed_out = false);
     }
 
     /// Has `runner` do the tasks until the time is spent. Returns whether the search is over.
-    pub(crate) fn work_with(&mut self, runner: &mut Runner, spent: &mut dyn FnMut() -> bool) -> bool {
+    pub fn work_with(&mut self, runner: &mut Runner, spent: &mut dyn FnMut() -> bool) -> bool {
         while !self.explorer.is_over() {
             let has_task = runner.is_busy() || self.next_task().is_some_and(|task| runner.begin(&task));
             let Some(report) = has_task.then(|| runner.work(spent)).flatten() else { return false };
@@ -104,7 +104,7 @@ impl Dispatcher {
 }
 
 /// A worker's side.
-pub(crate) struct Runner {
+pub struct Runner {
     searcher: Searcher,
     task_seal: Seal,
     report_seal: Seal,
@@ -114,14 +114,14 @@ pub(crate) struct Runner {
 
 impl Runner {
     /// `None` if the bytes are not the query of a [`Dispatcher`].
-    pub(crate) fn new(query: &[u8]) -> Option<Runner> {
+    pub fn new(query: &[u8]) -> Option<Runner> {
         let searcher = Searcher::new(&Seal::QUERY.unpack(query)?).ok()?;
         let [task_seal, report_seal] = Seal::of(query);
         Some(Runner { searcher, task_seal, report_seal, task: None })
     }
 
     /// Starts a task and drops any unfinished one; false if the bytes are no task of this search.
-    pub(crate) fn begin(&mut self, bytes: &[u8]) -> bool {
+    pub fn begin(&mut self, bytes: &[u8]) -> bool {
         let Some((id, task)) = self.task_seal.unpack::<(u64, Task)>(bytes) else { return false };
         self.searcher.begin(task);
         self.task = Some(id);
@@ -129,12 +129,12 @@ impl Runner {
     }
 
     /// Whether a task is unfinished.
-    pub(crate) fn is_busy(&self) -> bool {
+    pub fn is_busy(&self) -> bool {
         self.task.is_some()
     }
 
     /// Works until the time is spent. Returns the report once the task is done.
-    pub(crate) fn work(&mut self, spent: &mut dyn FnMut() -> bool) -> Option<Vec<u8>> {
+    pub fn work(&mut self, spent: &mut dyn FnMut() -> bool) -> Option<Vec<u8>> {
         let report = self.searcher.work(spent)?;
         Some(self.report_seal.pack(&(self.task.take()?, report)))
     }

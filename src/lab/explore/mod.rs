@@ -3,22 +3,25 @@
 mod exchange;
 mod query;
 
-pub(crate) use exchange::{Dispatcher, Runner};
-pub(crate) use query::{ExplorableRow, Options, STATES_MAX, default_bounds};
+pub use exchange::{Dispatcher, Runner};
+pub use query::ExplorableRow;
+pub use query::{Options, STATES_MAX, default_bounds};
 
 use super::playback::Playback;
-use crate::sim::plan::{Intervention, Plan};
-use crate::timeline::{BranchName, Error, Graft};
-use crate::words;
+use netsplit_sim::plan::{Intervention, Plan};
+use netsplit_timeline::{BranchName, Error, Graft};
+use netsplit_words as words;
 
 impl Playback {
     /// Whether a plan differs from this session's only in the user's actions.
-    pub(crate) fn is_branch(&self, plan: &Plan) -> bool {
+    #[doc(hidden)]
+    pub fn is_branch(&self, plan: &Plan) -> bool {
         Plan { interventions: plan.interventions.clone(), ..self.session.plan() } == *plan
     }
 
     /// Starts a branch with the actions of a finding at `at_us`; `None` if the current branch already leads to it.
-    pub(crate) fn graft_finding(
+    #[doc(hidden)]
+    pub fn graft_finding(
         &mut self,
         actions: &[Intervention],
         at_us: u64,

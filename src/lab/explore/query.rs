@@ -1,39 +1,39 @@
 //! Turns the options of a search into a query about a playback's run.
 
-use crate::contract::inspect::Status;
-use crate::lab::playback::Playback;
-use crate::scenario::predicate;
-use crate::search::{Bounds, Goal, Method, Query, Seeds};
-use crate::sim::plan::{Cluster, Moment, Plan};
-use crate::sim::resize::resized;
-use crate::toolkit as systems;
-use crate::view::problem::Problem;
-use crate::view::sentences;
+use crate::playback::Playback;
+use netsplit_contract::inspect::Status;
+use netsplit_scenario::predicate;
+use netsplit_search::{Bounds, Goal, Method, Query, Seeds};
+use netsplit_sim::plan::{Cluster, Moment, Plan};
+use netsplit_sim::resize::resized;
+use netsplit_toolkit as systems;
+use netsplit_view::problem::Problem;
+use netsplit_view::sentences;
 use serde::Serialize;
 use std::ops::RangeInclusive;
 
 /// The most states that a systematic search keeps. They must fit into a phone's tab.
-pub(crate) const STATES_MAX: u64 = 5_000_000;
+pub const STATES_MAX: u64 = 5_000_000;
 /// The numbers of servers that are offered besides the run's own.
 const SIZES: RangeInclusive<u16> = 2..=7;
 
 /// What to search for in a playback's run, and how.
 #[derive(Clone, Debug)]
-pub(crate) struct Options {
-    pub(crate) method: Method,
+pub struct Options {
+    pub method: Method,
     /// Whether the search continues from the cursor. From the start, it drops the user's actions.
-    pub(crate) from_cursor: bool,
+    pub from_cursor: bool,
     /// The id of the property to violate.
-    pub(crate) property: Option<String>,
+    pub property: Option<String>,
     /// The condition to reach, as in scenario files.
-    pub(crate) until: Option<String>,
-    pub(crate) servers: Option<u16>,
+    pub until: Option<String>,
+    pub servers: Option<u16>,
 }
 
 /// The choices for a search of a run, with the default bounds.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Explorable"))]
-pub(crate) struct ExplorableRow {
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Explorable"))]
+pub struct ExplorableRow {
     /// The number of servers in the run.
     pub(crate) servers: u16,
     /// The usual values for the option `servers`, in order. Empty if the number follows from the settings.
@@ -47,13 +47,14 @@ pub(crate) struct ExplorableRow {
 }
 
 /// The default bounds, within [`STATES_MAX`].
-pub(crate) fn default_bounds() -> Bounds {
+pub fn default_bounds() -> Bounds {
     Bounds { states: STATES_MAX, ..Bounds::default() }
 }
 
 impl Playback {
     /// The choices for a search of the focused run.
-    pub(crate) fn explorable(&self) -> ExplorableRow {
+    #[doc(hidden)]
+    pub fn explorable(&self) -> ExplorableRow {
         let (plan, run) = (self.focused_plan(false), self.session.part(self.focus()));
         let servers = plan.cluster.servers;
         let opens = |size: &u16| *size == servers || with_servers(&plan, *size).is_some_and(|plan| systems::open(&plan).is_ok());
@@ -71,7 +72,8 @@ impl Playback {
     }
 
     /// The query for a search of the focused run.
-    pub(crate) fn query(&self, options: Options) -> Result<Query, Problem> {
+    #[doc(hidden)]
+    pub fn query(&self, options: Options) -> Result<Query, Problem> {
         let lang = self.row_context().lang;
         let mut plan = self.focused_plan(options.from_cursor);
         if let Some(servers) = options.servers.filter(|servers| *servers != plan.cluster.servers) {

@@ -1,14 +1,14 @@
 //! Both runs in one picture, for files, printouts and the catalog.
 
 use super::RunSummary;
-use crate::base::RunSide;
-use crate::drawing::geometry::Point;
-use crate::drawing::layout::{NARROW, ViewOptions};
-use crate::drawing::scene::{Anchor, Role, Scene, Shape, Text};
-use crate::drawing::text::shortened;
-use crate::judge::Model;
-use crate::lab::playback::{FigureRow, Playback};
-use crate::view::history::Position;
+use crate::playback::{FigureRow, Playback};
+use netsplit_base::RunSide;
+use netsplit_drawing::geometry::Point;
+use netsplit_drawing::layout::{NARROW, ViewOptions};
+use netsplit_drawing::scene::{Anchor, Role, Scene, Shape, Text};
+use netsplit_drawing::text::shortened;
+use netsplit_judge::Model;
+use netsplit_view::history::Position;
 
 const MARGIN: f64 = 12.0;
 const LINE: f64 = 20.0;
@@ -27,7 +27,8 @@ impl Playback {
 
     /// Calls `draw` for each run and places the pictures side by side or, in a narrow and tall picture, one above the other. The ids
     /// of the second run's shapes start with `second:`.
-    pub(crate) fn side_by_side(&self, view: &str, options: &ViewOptions, draw: Draw<'_>) -> Option<Scene> {
+    #[doc(hidden)]
+    pub fn side_by_side(&self, view: &str, options: &ViewOptions, draw: Draw<'_>) -> Option<Scene> {
         if !self.is_pair() {
             return draw(self, options);
         }

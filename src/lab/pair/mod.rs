@@ -6,19 +6,19 @@ mod partners;
 pub use partners::Partner;
 
 use super::playback::{Playback, RunRow};
-use crate::base::RunSide;
-use crate::contract::run::Run;
-use crate::judge::Model;
-use crate::toolkit::entry;
-use crate::toolkit::{mode_of, views_of};
-use crate::view::history::StandingRow;
-use crate::view::rows::MutantRow;
-use crate::words;
+use netsplit_base::RunSide;
+use netsplit_contract::run::Run;
+use netsplit_judge::Model;
+use netsplit_toolkit::entry;
+use netsplit_toolkit::{mode_of, views_of};
+use netsplit_view::history::StandingRow;
+use netsplit_view::rows::MutantRow;
+use netsplit_words as words;
 use serde::Serialize;
 
 /// One run at the cursor.
 #[derive(Clone, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct RunSummary {
     /// Whether this is the first or the second run.
@@ -38,7 +38,7 @@ pub struct RunSummary {
 
 /// A setting with named values that the system offers beside the run's name.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct FeaturedSetting {
     /// The setting's name in plans.

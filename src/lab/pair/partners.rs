@@ -1,25 +1,25 @@
 //! The other systems that can run beside a single run.
 
-use crate::base::RunSide;
-use crate::base::sorted::sort_few;
-use crate::contract::inspect::SystemInfo;
-use crate::contract::pair::part;
-use crate::contract::run::Run;
-use crate::lab::playback::Playback;
-use crate::sim::pair::SecondRun;
-use crate::sim::plan::{Action, Operation, Plan, Setting};
-use crate::toolkit as systems;
+use crate::playback::Playback;
+use netsplit_base::RunSide;
+use netsplit_base::sorted::sort_few;
+use netsplit_contract::inspect::SystemInfo;
+use netsplit_contract::pair::part;
+use netsplit_contract::run::Run;
+use netsplit_sim::pair::SecondRun;
+use netsplit_sim::plan::{Action, Operation, Plan, Setting};
+use netsplit_toolkit as systems;
 use serde::Serialize;
 
 /// A second run of another system that the page can offer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Partner {
     /// The heading that the run would have, such as `Multi-Paxos`.
     pub title: String,
     /// The value for the plan's `second`.
-    #[cfg_attr(test, ts(type = "object"))]
+    #[cfg_attr(feature = "ts", ts(type = "object"))]
     pub second: SecondRun,
 }
 

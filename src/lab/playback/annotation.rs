@@ -1,10 +1,10 @@
 //! Adds a lesson's caption to a finished picture of any view, as a callout at its subject.
 
-use crate::drawing::callout::{self, Callout};
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::layout::ViewOptions;
-use crate::drawing::scene::{Form, Scene, Shape};
-use crate::drawing::sheet::Sheet;
+use netsplit_drawing::callout::{self, Callout};
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::{Form, Scene, Shape};
+use netsplit_drawing::sheet::Sheet;
 
 /// The font size from which a label is never removed.
 const MAJOR_SIZE: f64 = 15.0;

@@ -1,10 +1,10 @@
 //! *Hide the answers*: view state that turns a picture into a problem for the reader. It never changes the run.
 
 use super::Playback;
-use crate::drawing::layout::ViewOptions;
-use crate::toolkit as systems;
-use crate::toolkit::given::Answers;
-use crate::toolkit::past::Past;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_toolkit as systems;
+use netsplit_toolkit::given::Answers;
+use netsplit_toolkit::past::Past;
 
 impl Playback {
     /// Leaves only the question in the [`question_views`](Self::question_views), or brings the answers back. While they are hidden,
@@ -15,7 +15,8 @@ impl Playback {
         self.set_pause_on(self.pause_on);
     }
 
-    pub(crate) fn hides_answers(&self) -> bool {
+    #[doc(hidden)]
+    pub fn hides_answers(&self) -> bool {
         self.answers == Answers::Hidden
     }
 

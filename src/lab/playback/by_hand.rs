@@ -3,11 +3,11 @@
 //! The state is nothing but a `Hold` of all links, so links, undo and seeking need no support for it.
 
 use super::Playback;
-use crate::contract::holds;
-use crate::contract::inspect::Enabled;
-use crate::sim::plan::Action;
-use crate::sim::trace::EventKind;
-use crate::timeline::{Acted, Error};
+use netsplit_contract::holds;
+use netsplit_contract::inspect::Enabled;
+use netsplit_sim::plan::Action;
+use netsplit_sim::trace::EventKind;
+use netsplit_timeline::{Acted, Error};
 
 /// The largest cluster, in nodes, that offers it. The action lists every link.
 const NODES_MAX: usize = 20;

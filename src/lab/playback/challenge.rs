@@ -2,14 +2,14 @@
 
 use super::Playback;
 use super::kind::RunKind;
-use crate::scenario::Compiled;
-use crate::scenario::challenge::{Attempt, AttemptStatus, LastReplay};
-use crate::scenario::measure::Reading;
-use crate::sim::plan::Plan;
-use crate::timeline::Session;
-use crate::timeline::steps::Point;
-use crate::view::rows::{ChallengePart, ChallengeResult, ChallengeRow};
-use crate::words::Lang;
+use netsplit_scenario::Compiled;
+use netsplit_scenario::challenge::{Attempt, AttemptStatus, LastReplay};
+use netsplit_scenario::measure::Reading;
+use netsplit_sim::plan::Plan;
+use netsplit_timeline::Session;
+use netsplit_timeline::steps::Point;
+use netsplit_view::rows::{ChallengePart, ChallengeResult, ChallengeRow};
+use netsplit_words::Lang;
 
 /// Finding a result may take a replay, and the page asks in every frame.
 #[derive(Default)]

@@ -1,16 +1,16 @@
 //! The strip of status chips above every view: violations, broken rules, and a fault on all links.
 
 use super::Playback;
-use crate::contract::inspect::Status;
-use crate::contract::shared_fault;
-use crate::drawing::geometry::Point;
-use crate::drawing::layout::{STRIP, ViewOptions};
-use crate::drawing::scene::Scene;
-use crate::sim::plan::Action;
-use crate::toolkit::past::Past;
-use crate::view::cluster::{Chip, ChipRow, draw_chips};
-use crate::view::rows::RowContext;
-use crate::words;
+use netsplit_contract::inspect::Status;
+use netsplit_contract::shared_fault;
+use netsplit_drawing::geometry::Point;
+use netsplit_drawing::layout::{STRIP, ViewOptions};
+use netsplit_drawing::scene::Scene;
+use netsplit_sim::plan::Action;
+use netsplit_toolkit::past::Past;
+use netsplit_view::cluster::{Chip, ChipRow, draw_chips};
+use netsplit_view::rows::RowContext;
+use netsplit_words as words;
 
 /// The x of the first chip, pixels.
 const LEFT: f64 = 12.0;
@@ -42,7 +42,7 @@ impl Playback {
     }
 
     /// The status chips shown in every view.
-    pub(in crate::lab) fn stage_chips(&self, options: &ViewOptions) -> ChipRow {
+    pub(crate) fn stage_chips(&self, options: &ViewOptions) -> ChipRow {
         let mut chips = self.run_chips(options);
         if let Some(fault) = self.shared_fault_text() {
             let text = self.on_all_links(&fault);

@@ -1,20 +1,20 @@
 //! Gathers what the cluster view shows at the cursor, for a ring of peers or for a system's own diagram.
 
 use super::Playback;
-use crate::base::{Level, NodeId, RunSide};
-use crate::contract::cost::Cost;
-use crate::contract::holds::faulty_links;
-use crate::contract::inspect::{LinkView, Verdict, ViolationEvidence};
-use crate::contract::shared_fault;
-use crate::drawing::geometry::Point;
-use crate::drawing::layout::{Camera, LayoutKind, ViewOptions};
-use crate::drawing::scene::Scene;
-use crate::drawing::sides::sides_of;
-use crate::toolkit::diagram::DiagramInput;
-use crate::toolkit::past::Past;
-use crate::toolkit::{ViewInput, below_ring, entry, own_cluster};
-use crate::view::cluster::{ChipRow, ClusterInput, Context, run_scene};
-use crate::words::{self, Lang};
+use netsplit_base::{Level, NodeId, RunSide};
+use netsplit_contract::cost::Cost;
+use netsplit_contract::holds::faulty_links;
+use netsplit_contract::inspect::{LinkView, Verdict, ViolationEvidence};
+use netsplit_contract::shared_fault;
+use netsplit_drawing::geometry::Point;
+use netsplit_drawing::layout::{Camera, LayoutKind, ViewOptions};
+use netsplit_drawing::scene::Scene;
+use netsplit_drawing::sides::sides_of;
+use netsplit_toolkit::diagram::DiagramInput;
+use netsplit_toolkit::past::Past;
+use netsplit_toolkit::{ViewInput, below_ring, entry, own_cluster};
+use netsplit_view::cluster::{ChipRow, ClusterInput, Context, run_scene};
+use netsplit_words::{self as words, Lang};
 
 /// The duration of the pulse animation after a role change, in milliseconds of real time.
 const PULSE_MS: f64 = 240.0;

@@ -1,10 +1,10 @@
 //! The code of a run, and the version of the engine that links and saved runs name.
 
 use super::Playback;
-use crate::contract::program::engine;
-use crate::toolkit::program_facts;
-use crate::toolkit::programs::ProgramFacts;
-use crate::words;
+use netsplit_contract::program::engine;
+use netsplit_toolkit::program_facts;
+use netsplit_toolkit::programs::ProgramFacts;
+use netsplit_words as words;
 use serde::Serialize;
 
 /// The maximum length of an engine's version, in characters.
@@ -12,7 +12,7 @@ const VERSION_MAX: usize = 40;
 
 /// The code that a run's servers execute.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct ProgramRow {
     /// The source text.
@@ -58,7 +58,8 @@ impl Playback {
     }
 
     /// The version of the engine for this run's links and files.
-    pub(crate) fn engine_version(&self) -> Option<String> {
+    #[doc(hidden)]
+    pub fn engine_version(&self) -> Option<String> {
         if self.is_recording() {
             return None;
         }
@@ -77,11 +78,12 @@ impl Playback {
     }
 
     /// Whether the run replays external programs.
-    pub(crate) fn is_recording(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_recording(&self) -> bool {
         self.session.run().program().is_some_and(|program| program.recorded_until_us.is_some())
     }
 
-    pub(in crate::lab) fn code_waits(&self) -> bool {
+    pub(crate) fn code_waits(&self) -> bool {
         self.session.run().program().is_some_and(|program| program.waits)
     }
 }

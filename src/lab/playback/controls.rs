@@ -1,15 +1,15 @@
 //! The system-specific controls and the active faults at the cursor.
 
 use super::Playback;
-use crate::base::NodeId;
-use crate::contract::inspect::{NodeStatus, Scope};
-use crate::sim::links::Link;
-use crate::sim::plan::{Action, Cut, Plan};
-use crate::toolkit::controls::{Board, CommandGroup, Controls, SwitchGroup};
-use crate::toolkit::{entry, mode_of, size};
-use crate::view::notices::{NoticeRow, notices};
-use crate::view::skipped::{self, Extent};
-use crate::words;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::{NodeStatus, Scope};
+use netsplit_sim::links::Link;
+use netsplit_sim::plan::{Action, Cut, Plan};
+use netsplit_toolkit::controls::{Board, CommandGroup, Controls, SwitchGroup};
+use netsplit_toolkit::{entry, mode_of, size};
+use netsplit_view::notices::{NoticeRow, notices};
+use netsplit_view::skipped::{self, Extent};
+use netsplit_words as words;
 use serde::Serialize;
 
 /// The most events that are played ahead for the notices about a plan. The page waits for them.
@@ -17,12 +17,12 @@ const REHEARSED_EVENTS: u64 = 100_000;
 
 /// A panel of switches that a toolbar button opens.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Board"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Board"))]
 pub struct BoardRow {
     /// The argument for [`Playback::switches`].
     pub id: &'static str,
     /// The view whose toolbar offers it.
-    #[cfg_attr(test, ts(type = "ViewName"))]
+    #[cfg_attr(feature = "ts", ts(type = "ViewName"))]
     pub view: &'static str,
     /// The label of its button.
     pub title: &'static str,
@@ -32,7 +32,7 @@ pub struct BoardRow {
 
 /// An active fault.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct FaultRow {
     /// A sentence that describes the fault.
     pub spoken: String,

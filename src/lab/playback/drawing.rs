@@ -2,17 +2,17 @@
 
 use super::Playback;
 use super::annotation::annotate;
-use crate::base::RunSide;
-use crate::drawing::geometry::Point;
-use crate::drawing::layout::{Naming, ViewOptions};
-use crate::drawing::scene::{Role, Scene, Shape};
-use crate::drawing::text::shortened;
-use crate::judge::Model;
-use crate::toolkit::past::Past;
-use crate::toolkit::{ViewInput, entry, views_of};
-use crate::view::history::{HistoryView, Position};
-use crate::view::space_time;
-use crate::words;
+use netsplit_base::RunSide;
+use netsplit_drawing::geometry::Point;
+use netsplit_drawing::layout::{Naming, ViewOptions};
+use netsplit_drawing::scene::{Role, Scene, Shape};
+use netsplit_drawing::text::shortened;
+use netsplit_judge::Model;
+use netsplit_toolkit::past::Past;
+use netsplit_toolkit::{ViewInput, entry, views_of};
+use netsplit_view::history::{HistoryView, Position};
+use netsplit_view::space_time;
+use netsplit_words as words;
 
 /// The font size of the sentence that stands in for a missing view.
 const PLACEHOLDER_SIZE: f64 = 14.0;
@@ -45,7 +45,8 @@ impl Playback {
     }
 
     /// The picture without the lesson's caption.
-    pub(crate) fn bare_scene(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
+    #[doc(hidden)]
+    pub fn bare_scene(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
         let span = options.span.or_else(|| self.default_span(view));
         let options = &ViewOptions { span, ..options.clone() };
         let mut scene = self.view_scene(view, options)?;
@@ -85,7 +86,8 @@ impl Playback {
     }
 
     /// Whether only the other run of a pair has this view.
-    pub(crate) fn lacks_view(&self, view: &str) -> bool {
+    #[doc(hidden)]
+    pub fn lacks_view(&self, view: &str) -> bool {
         !views_of(self.session.run()).contains(&view) && self.views().contains(&view)
     }
 

@@ -1,22 +1,22 @@
 //! The reader's experiment in a lesson: the actions that no step asks for, their result, and the ways back to the lesson.
 
 use super::{CursorRow, JobId, Playback};
-use crate::contract::run::Run;
-use crate::scenario::measure::Reading;
-use crate::sim::action_facts::Repair;
-use crate::sim::links::Links;
-use crate::sim::plan::{Action, Cut, Plan};
-use crate::timeline::steps::after;
-use crate::timeline::{Error, NextMove};
-use crate::toolkit::controls::{Change, Switch};
-use crate::view::rows::{RowContext, outcome};
-use crate::view::sentences::{action_title, extra_actions_sentence};
-use crate::words::Lang;
+use netsplit_contract::run::Run;
+use netsplit_scenario::measure::Reading;
+use netsplit_sim::action_facts::Repair;
+use netsplit_sim::links::Links;
+use netsplit_sim::plan::{Action, Cut, Plan};
+use netsplit_timeline::steps::after;
+use netsplit_timeline::{Error, NextMove};
+use netsplit_toolkit::controls::{Change, Switch};
+use netsplit_view::rows::{RowContext, outcome};
+use netsplit_view::sentences::{action_title, extra_actions_sentence};
+use netsplit_words::Lang;
 use serde::Serialize;
 
 /// What the reader did in a lesson besides its steps.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Experiment"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Experiment"))]
 #[non_exhaustive]
 pub struct ExperimentRow {
     /// The sentence that names the actions: `You also crashed A1.`

@@ -1,18 +1,18 @@
 //! The starting point that a reader has typed, and the answer to its question.
 
 use super::Playback;
-use crate::base::RunSide;
-use crate::contract::pair::part;
-use crate::drawing::layout::ViewOptions;
-use crate::drawing::scene::Scene;
-use crate::sim::plan::Plan;
-use crate::timeline::player::Player;
-use crate::toolkit::given::{Answers, GivenAnswer, Mistake, Question};
-use crate::toolkit::past::Past;
-use crate::toolkit::{self as systems, ViewInput};
-use crate::view::problem::Problem;
-use crate::view::rows::RowContext;
-use crate::words::{self, Lang};
+use netsplit_base::RunSide;
+use netsplit_contract::pair::part;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::Scene;
+use netsplit_sim::plan::Plan;
+use netsplit_timeline::player::Player;
+use netsplit_toolkit::given::{Answers, GivenAnswer, Mistake, Question};
+use netsplit_toolkit::past::Past;
+use netsplit_toolkit::{self as systems, ViewInput};
+use netsplit_view::problem::Problem;
+use netsplit_view::rows::RowContext;
+use netsplit_words::{self as words, Lang};
 use serde::Serialize;
 
 /// The longest text that is read, in characters.
@@ -20,7 +20,7 @@ const TEXT_MAX: usize = 20_000;
 
 /// The form for a system's starting point: given logs, or a given diagram.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Given"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Given"))]
 #[non_exhaustive]
 pub struct GivenRow {
     /// The form's heading.
@@ -32,7 +32,7 @@ pub struct GivenRow {
     /// This run's starting point, if it has one.
     pub text: Option<String>,
     /// The view that shows the question.
-    #[cfg_attr(test, ts(type = "ViewName"))]
+    #[cfg_attr(feature = "ts", ts(type = "ViewName"))]
     pub view: &'static str,
     /// The time at which this run's whole question is in the picture.
     pub start_us: u64,

@@ -9,14 +9,14 @@ use super::challenge::ChallengeCache;
 use super::experiment::LastExperiment;
 use super::story::LastEnding;
 use super::{Playback, PlaygroundRow, ProgramRow};
-use crate::contract::run::Run;
-use crate::scenario::walkthrough::Route;
-use crate::scenario::{Compiled, Lesson, free_play};
-use crate::sim::plan::Plan;
-use crate::timeline::Predicate;
-use crate::toolkit::playground::Setup;
-use crate::toolkit::playground_setup;
-use crate::words;
+use netsplit_contract::run::Run;
+use netsplit_scenario::walkthrough::Route;
+use netsplit_scenario::{Compiled, Lesson, free_play};
+use netsplit_sim::plan::Plan;
+use netsplit_timeline::Predicate;
+use netsplit_toolkit::playground::Setup;
+use netsplit_toolkit::playground_setup;
+use netsplit_words as words;
 use serde::Serialize;
 use std::cell::OnceCell;
 
@@ -57,9 +57,9 @@ pub(super) struct Script {
 
 /// The kind of the open run, with those of its data that do not depend on the cursor.
 #[derive(Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "RunKind"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "RunKind"))]
 #[serde(tag = "name", rename_all = "lowercase")]
-pub(crate) enum KindRow {
+pub enum KindRow {
     Custom { introduction: Option<IntroductionRow> },
     Recording { program: ProgramRow },
     Playground { playground: PlaygroundRow, introduction: Option<IntroductionRow>, omitted: Vec<&'static str>, is_tall: bool },
@@ -71,9 +71,9 @@ pub(crate) enum KindRow {
 
 /// The first view, the description and the things to try of a built-in plan without a lesson.
 #[derive(Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Introduction"))]
-pub(crate) struct IntroductionRow {
-    #[cfg_attr(test, ts(type = "ViewName"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Introduction"))]
+pub struct IntroductionRow {
+    #[cfg_attr(feature = "ts", ts(type = "ViewName"))]
     view: String,
     about: String,
     suggestions: Vec<&'static str>,
@@ -180,9 +180,9 @@ fn is_only_playground(Compiled { plan, lesson }: &Compiled) -> bool {
     plan.is_playground() && lesson.steps.is_empty() && lesson.challenge.is_none() && lesson.exercise.is_none() && !has_goal
 }
 
-#[allow(dead_code, reason = "only the page asks")]
 impl Playback {
-    pub(crate) fn kind(&self) -> Option<KindRow> {
+    #[doc(hidden)]
+    pub fn kind(&self) -> Option<KindRow> {
         Some(match &self.kind {
             RunKind::Custom(_) => KindRow::Custom { introduction: self.introduction() },
             RunKind::Recording => KindRow::Recording { program: self.program()? },
@@ -199,7 +199,8 @@ impl Playback {
         })
     }
 
-    pub(crate) fn introduction(&self) -> Option<IntroductionRow> {
+    #[doc(hidden)]
+    pub fn introduction(&self) -> Option<IntroductionRow> {
         if self.kind.scenario().is_some() {
             return None;
         }

@@ -2,15 +2,15 @@
 
 use super::kind::RunKind;
 use super::{Goals, Playback};
-use crate::base::sorted::sort_few;
-use crate::base::{NodeId, RunSide};
-use crate::contract::inspect::{Status, Verdict};
-use crate::scenario::changes::{Change, Owner, changes};
-use crate::scenario::{Compiled, Lesson, When, free_play, library};
-use crate::sim::plan::{Action, Plan};
-use crate::timeline::steps::{End, Point};
-use crate::timeline::{Predicate, Session};
-use crate::words;
+use netsplit_base::sorted::sort_few;
+use netsplit_base::{NodeId, RunSide};
+use netsplit_contract::inspect::{Status, Verdict};
+use netsplit_scenario::changes::{Change, Owner, changes};
+use netsplit_scenario::{Compiled, Lesson, When, free_play, library};
+use netsplit_sim::plan::{Action, Plan};
+use netsplit_timeline::steps::{End, Point};
+use netsplit_timeline::{Predicate, Session};
+use netsplit_words as words;
 use serde::Serialize;
 
 /// Maximum number of nodes whose fields are reported as measured.
@@ -28,7 +28,7 @@ pub struct EndRow {
 
 /// A setting or rule in which a run differs from its scenario.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Change"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Change"))]
 #[non_exhaustive]
 pub struct ChangeRow {
     /// True for a broken or corrected rule, false for a setting.
@@ -73,8 +73,8 @@ impl Playback {
     }
 
     /// The scenario, if it is an exercise and this run has a program.
-    #[allow(dead_code, reason = "only the page asks")]
-    pub(crate) fn exercise(&self) -> Option<&Compiled> {
+    #[doc(hidden)]
+    pub fn exercise(&self) -> Option<&Compiled> {
         if let RunKind::Exercise(script) = &self.kind { Some(&script.scenario) } else { None }
     }
 

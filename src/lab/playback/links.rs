@@ -2,12 +2,12 @@
 
 use super::rows::ProvenanceRow;
 use super::{JobId, Playback};
-use crate::base::{Fingerprint, RunSide};
-use crate::share::{Link, Marks};
-use crate::sim::plan::{KEPT_BEHAVIOUR, Moment};
-use crate::timeline::{BranchId, BranchName};
-use crate::toolkit::{corrections, entry};
-use crate::words;
+use netsplit_base::{Fingerprint, RunSide};
+use netsplit_share::{Link, Marks};
+use netsplit_sim::plan::{KEPT_BEHAVIOUR, Moment};
+use netsplit_timeline::{BranchId, BranchName};
+use netsplit_toolkit::{corrections, entry};
+use netsplit_words as words;
 use std::cmp::Ordering;
 
 /// The run that the opened link describes.
@@ -40,7 +40,7 @@ impl Playback {
     }
 
     /// A shorter link. Its replay notices a difference from this run, but cannot say where that begins.
-    pub(in crate::lab) fn link_without_marks(&self, scenario: Option<&str>) -> Link {
+    pub(crate) fn link_without_marks(&self, scenario: Option<&str>) -> Link {
         let branches = self.session.branches();
         let is_original = branches.iter().any(|branch| branch.current && branch.name == BranchName::Original);
         Link {

@@ -15,7 +15,8 @@ mod controls;
 mod drawing;
 mod experiment;
 mod given;
-pub(crate) mod kind;
+#[doc(hidden)]
+pub mod kind;
 mod lesson;
 mod links;
 mod made_lesson;
@@ -45,12 +46,11 @@ mod time_bar;
 mod traitors;
 mod walkthrough;
 
-pub use crate::toolkit::service::ServiceState;
+pub use netsplit_toolkit::service::ServiceState;
 pub use still::{Still, StillCaption};
 // The rows are the data of the page's panels. `netsplit.d.ts` documents them.
 #[doc(hidden)]
 pub use {
-    crate::toolkit::given::GivenAnswer,
     board::{ActiveFault, FaultBoard, FaultSlider, FaultSwitch, FaultSwitchRow, Press, QuickAction, SliderStop},
     code::ProgramRow,
     controls::{BoardRow, FaultRow},
@@ -61,6 +61,7 @@ pub use {
     movable::MovableRow,
     moved_ending::SampleRow,
     moves::{MovedRow, PendingMove},
+    netsplit_toolkit::given::GivenAnswer,
     pacing::PacingRow,
     pair::{DifferenceRow, FigureRow, PairRow, RunRow},
     playground::{PlaygroundRow, SetupControlRow, SuggestionRow},
@@ -80,18 +81,18 @@ pub use {
 
 use super::diagram::LiveDiagram;
 use super::groups::Groups;
-use crate::base::{EventId, Level, NodeId, RunSide, sorted};
-use crate::contract::inspect::{NodeBefore, NodeStatus, RequestWay};
-use crate::contract::run::Run;
-use crate::scenario::Lesson;
-use crate::sim::plan::{Action, Intervention, Moment, Plan};
-use crate::timeline::steps::Steps;
-use crate::timeline::{Acted, BranchId, BranchInfo, BranchName, Predicate, Progress, Session, StepKind, Stop};
-use crate::toolkit::fault_log::FaultLog;
-use crate::toolkit::given::Answers;
-use crate::view::rows::{EventRow, RowContext};
-use crate::words::{self, Names};
 use kind::RunKind;
+use netsplit_base::{EventId, Level, NodeId, RunSide, sorted};
+use netsplit_contract::inspect::{NodeBefore, NodeStatus, RequestWay};
+use netsplit_contract::run::Run;
+use netsplit_scenario::Lesson;
+use netsplit_sim::plan::{Action, Intervention, Moment, Plan};
+use netsplit_timeline::steps::Steps;
+use netsplit_timeline::{Acted, BranchId, BranchInfo, BranchName, Predicate, Progress, Session, StepKind, Stop};
+use netsplit_toolkit::fault_log::FaultLog;
+use netsplit_toolkit::given::Answers;
+use netsplit_view::rows::{EventRow, RowContext};
+use netsplit_words::{self as words, Names};
 use serde::Serialize;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -115,7 +116,7 @@ pub enum JobState {
 
 /// The reason that playback paused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 pub enum PausedBy {
     /// A property was violated.
@@ -589,7 +590,7 @@ impl Playback {
     }
 
     /// Keeps a preview, finishes a job left by `set_out` and drops any other. Call this before moving the cursor directly.
-    pub(in crate::lab) fn halt(&mut self) {
+    pub(crate) fn halt(&mut self) {
         self.keep_move();
         self.settle();
         self.drop_job();
@@ -604,7 +605,7 @@ impl Playback {
     // ---- branches and acting
 
     /// Applies a user action at the cursor, on the current branch only.
-    pub fn act(&mut self, action: Action) -> Result<Acted, crate::timeline::Error> {
+    pub fn act(&mut self, action: Action) -> Result<Acted, netsplit_timeline::Error> {
         self.halt();
         let action = if action.reaches(RunSide::First) { action.in_run(self.focus()) } else { action };
         if !action.reaches(RunSide::First) {
@@ -685,7 +686,7 @@ impl Playback {
 
     /// Applies several actions at the cursor as a group that is undone together. Refused actions are skipped. If all are refused,
     /// the first refusal is the error and nothing changes.
-    pub fn act_all(&mut self, actions: Vec<Action>) -> Result<Vec<Acted>, crate::timeline::Error> {
+    pub fn act_all(&mut self, actions: Vec<Action>) -> Result<Vec<Acted>, netsplit_timeline::Error> {
         let mut done = Vec::new();
         let mut first_refusal = None;
         for action in actions {
@@ -706,7 +707,7 @@ impl Playback {
 
     /// Undoes the last user action or group on a new branch, and starts a seek to the cursor's time there. During a comparison it
     /// undoes on both branches. Undoing a traitor's message returns to that turn, and undoing a move to the branch before it.
-    pub fn undo(&mut self) -> Result<JobId, crate::timeline::Error> {
+    pub fn undo(&mut self) -> Result<JobId, netsplit_timeline::Error> {
         if self.undo_move() {
             return Ok(self.begin());
         }
@@ -730,7 +731,7 @@ impl Playback {
     }
 
     /// Makes a branch the current one.
-    pub fn switch_branch(&mut self, branch: u32) -> Result<(), crate::timeline::Error> {
+    pub fn switch_branch(&mut self, branch: u32) -> Result<(), netsplit_timeline::Error> {
         self.halt();
         let there = self.session.cursor().branch;
         self.session.switch_branch(BranchId(branch))?;
@@ -742,7 +743,7 @@ impl Playback {
     }
 
     /// Gives a branch a name.
-    pub fn rename_branch(&mut self, branch: u32, name: String) -> Result<(), crate::timeline::Error> {
+    pub fn rename_branch(&mut self, branch: u32, name: String) -> Result<(), netsplit_timeline::Error> {
         self.session.rename_branch(BranchId(branch), name)
     }
 

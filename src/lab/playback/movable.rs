@@ -1,16 +1,16 @@
 //! The reader's actions that can move to another time, and how far.
 
 use super::Playback;
-use crate::contract::program::unchangeable;
-use crate::contract::run::Run;
-use crate::scenario::Lesson;
-use crate::sim::plan::{Action, Intervention};
-use crate::timeline::BranchId;
-use crate::timeline::moving::{Press, is_movable, range_of};
-use crate::toolkit::controls::Change;
-use crate::view::problem::Problem;
-use crate::view::rows::lesson_text;
-use crate::words;
+use netsplit_contract::program::unchangeable;
+use netsplit_contract::run::Run;
+use netsplit_scenario::Lesson;
+use netsplit_sim::plan::{Action, Intervention};
+use netsplit_timeline::BranchId;
+use netsplit_timeline::moving::{Press, is_movable, range_of};
+use netsplit_toolkit::controls::Change;
+use netsplit_view::problem::Problem;
+use netsplit_view::rows::lesson_text;
+use netsplit_words as words;
 use serde::Serialize;
 use std::ops::{Range, RangeInclusive};
 
@@ -19,7 +19,7 @@ const NAMED_MAX: usize = 5;
 
 /// The actions of one press, which move together.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Movable"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Movable"))]
 #[non_exhaustive]
 pub struct MovableRow {
     /// The numbers of the interventions. Moves and links keep them.

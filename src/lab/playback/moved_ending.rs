@@ -1,19 +1,19 @@
 //! How a run with a moved action ends. A sweep's samples, a move and the lesson's ending all take their words from here.
 
 use super::Playback;
-use crate::base::RunSide;
-use crate::contract::inspect::{FieldValue, Status};
-use crate::contract::pair::part;
-use crate::scenario::Lesson;
-use crate::scenario::measure::{Reading, measures_in};
-use crate::sim::plan::Intervention;
-use crate::view::rows::{EndingRow, filled_text, lesson_text};
-use crate::words::{self, Lang, render};
+use netsplit_base::RunSide;
+use netsplit_contract::inspect::{FieldValue, Status};
+use netsplit_contract::pair::part;
+use netsplit_scenario::Lesson;
+use netsplit_scenario::measure::{Reading, measures_in};
+use netsplit_sim::plan::Intervention;
+use netsplit_view::rows::{EndingRow, filled_text, lesson_text};
+use netsplit_words::{self as words, Lang, render};
 use serde::Serialize;
 
 /// How the run ends for one time of an action.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Sample"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Sample"))]
 #[non_exhaustive]
 pub struct SampleRow {
     /// The action's time.

@@ -2,12 +2,12 @@
 
 use super::moved_ending::is_on_time;
 use super::{Playback, SLICE, SampleRow, Spent};
-use crate::sim::plan::{Intervention, Moment};
-use crate::timeline::moving::Press;
-use crate::timeline::session::{Place, Trial};
-use crate::timeline::{BranchId, BranchName};
-use crate::view::problem::Problem;
-use crate::words;
+use netsplit_sim::plan::{Intervention, Moment};
+use netsplit_timeline::moving::Press;
+use netsplit_timeline::session::{Place, Trial};
+use netsplit_timeline::{BranchId, BranchName};
+use netsplit_view::problem::Problem;
+use netsplit_words as words;
 use serde::Serialize;
 use std::sync::Arc;
 
@@ -16,7 +16,7 @@ const SCRIPTED_EVENTS_MAX: u64 = 200_000;
 
 /// The result of a move or its preview.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Moved"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Moved"))]
 #[non_exhaustive]
 pub struct MovedRow {
     /// The new time: the nearest allowed one.
@@ -290,7 +290,7 @@ impl Playback {
     }
 
     /// Makes the preview an ordinary branch. Every call that may add a branch does this first.
-    pub(in crate::lab) fn keep_move(&mut self) {
+    pub(crate) fn keep_move(&mut self) {
         self.moves.ticket = Arc::default();
         let Some(Preview { record, .. }) = self.moves.preview.take() else { return };
         let branch = self.session.cursor().branch;

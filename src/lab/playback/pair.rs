@@ -1,16 +1,16 @@
 //! Two runs with one cursor: the focus, their names, the words for their events, and their first difference.
 
 use super::Playback;
-use crate::base::{Level, RunSide};
-use crate::contract::inspect::{OperationView, SettingInfo};
-use crate::contract::pair::Difference;
-use crate::contract::run::Run;
-use crate::sim::plan::Action;
-use crate::sim::trace::Event;
-use crate::toolkit::no_effect::{self, Part};
-use crate::view::rows::{EventRow, RowContext, is_action, system_name};
-use crate::view::sentences;
-use crate::words;
+use netsplit_base::{Level, RunSide};
+use netsplit_contract::inspect::{OperationView, SettingInfo};
+use netsplit_contract::pair::Difference;
+use netsplit_contract::run::Run;
+use netsplit_sim::plan::Action;
+use netsplit_sim::trace::Event;
+use netsplit_toolkit::no_effect::{self, Part};
+use netsplit_view::rows::{EventRow, RowContext, is_action, system_name};
+use netsplit_view::sentences;
+use netsplit_words as words;
 use serde::Serialize;
 
 /// The maximum number of story events per tick that are searched for the end of a request.
@@ -29,7 +29,7 @@ pub struct PairRow {
 
 /// One run of a pair.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct RunRow {
     /// Such as `CP` or `Run 1`.
     pub name: String,
@@ -38,13 +38,13 @@ pub struct RunRow {
     /// The number of violated properties.
     pub violated: u32,
     /// The results of its requests.
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub tally: Vec<FigureRow>,
 }
 
-/// One figure of a [`Tally`](crate::contract::tally::Tally).
+/// One figure of a [`Tally`](netsplit_contract::tally::Tally).
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct FigureRow {
     /// `served`, `refused`, `unknown`, `stale-reads`, `conflicts`, `lost` or `median`; beside another system also `messages`, `all-messages`
     /// and `decision-time`.
@@ -59,7 +59,7 @@ pub struct FigureRow {
 
 /// The first request with different results in the two runs.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Difference"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Difference"))]
 pub struct DifferenceRow {
     /// The time of the later of the two results, microseconds.
     pub at_us: u64,
@@ -116,7 +116,7 @@ impl Playback {
     }
 
     /// The name of a run beside another system: the one that its system gives it, or else the system's.
-    pub(in crate::lab) fn own_name(&self, run: &dyn Run) -> String {
+    pub(crate) fn own_name(&self, run: &dyn Run) -> String {
         match run.label() {
             Some((name, _)) => name.to_owned(),
             None => system_name(self.row_context().lang, run.info().id).to_owned(),
@@ -284,7 +284,7 @@ impl Playback {
     }
 
     /// The names to describe an event with, and its action, if it has one, with the numbers that go with them.
-    pub(in crate::lab) fn wording(&self, event: &Event, action: Option<Action>) -> (&RowContext, Option<Action>) {
+    pub(crate) fn wording(&self, event: &Event, action: Option<Action>) -> (&RowContext, Option<Action>) {
         match action {
             Some(action @ (Action::Channel(_) | Action::Choose(_))) => {
                 let (context, action) = self.in_words_of(event.id.which(), action);
@@ -295,13 +295,13 @@ impl Playback {
     }
 
     /// An action in a few words.
-    pub(in crate::lab) fn action_title(&self, action: &Action) -> String {
+    pub(crate) fn action_title(&self, action: &Action) -> String {
         let (RowContext { lang, names }, action) = self.in_words_of(RunSide::First, action.clone());
         sentences::action_title(*lang, &action, names)
     }
 
     /// Prefixes an event's text with the name of its run in a pair, unless the event is an action that applied to both runs.
-    pub(in crate::lab) fn attributed(&self, event: &Event, key: &str, text: String) -> String {
+    pub(crate) fn attributed(&self, event: &Event, key: &str, text: String) -> String {
         if let Some(Action::Channel(rule)) = self.action_of(event)
             && let Some(only) = self.session.systems().only_run(&rule)
         {

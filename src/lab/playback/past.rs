@@ -2,14 +2,14 @@
 
 use super::Playback;
 use super::scale::LANES_LEAD_PERCENT;
-use crate::base::{EventId, NodeId, Note, RunSide};
-use crate::contract::verdict::Verdict;
-use crate::scenario::schema;
-use crate::sim::plan::{Action, ClockPlan, Cluster};
-use crate::sim::trace::Event;
-use crate::toolkit::attention::Attention;
-use crate::toolkit::fault_log::FaultLog;
-use crate::toolkit::past::{FindIdle, Trace};
+use netsplit_base::{EventId, NodeId, Note, RunSide};
+use netsplit_contract::verdict::Verdict;
+use netsplit_scenario::schema;
+use netsplit_sim::plan::{Action, ClockPlan, Cluster};
+use netsplit_sim::trace::Event;
+use netsplit_toolkit::attention::Attention;
+use netsplit_toolkit::fault_log::FaultLog;
+use netsplit_toolkit::past::{FindIdle, Trace};
 use std::cell::RefCell;
 use std::ops::Range;
 
@@ -68,8 +68,7 @@ impl Trace for Playback {
         let latest = self.session.faults_backward().take_while(|(position, _)| *position >= from);
         // An action reaches both runs of a pair, and has its event in the first.
         let mut faults = Vec::from_iter(latest.filter(|(_, event)| event.id.which() == RunSide::First).copied());
-        #[cfg(test)]
-        crate::base::visits::add(faults.len());
+        netsplit_base::visits::add_past(faults.len());
         faults.reverse();
         faults
     }
@@ -134,20 +133,20 @@ impl Trace for Playback {
 
 #[cfg(test)]
 mod tests {
-    use crate::base::time::SECOND;
-    use crate::base::{NodeId, visits};
-    use crate::drawing::layout::ViewOptions;
-    use crate::lab::playback::{Goals, Playback};
-    use crate::scenario::file;
-    use crate::sim::plan::Action;
-    use crate::timeline::{Config, Session};
-    use crate::toolkit::past::Past;
-    use crate::words::Lang;
+    use crate::playback::{Goals, Playback};
+    use netsplit_base::time::SECOND;
+    use netsplit_base::{NodeId, visits};
+    use netsplit_drawing::layout::ViewOptions;
+    use netsplit_scenario::file;
+    use netsplit_sim::plan::Action;
+    use netsplit_timeline::{Config, Session};
+    use netsplit_toolkit::past::Past;
+    use netsplit_words::Lang;
 
     fn open(system: &str, plan: &str, config: Config) -> Playback {
         let text = format!("system = '{system}'\n[plan]\nseed = 1\nend = '1000 s'\n{plan}");
         let plan = file::read("lanes.toml", &text).expect("it compiles").1.plan;
-        Playback::new(Session::open(plan, config, crate::toolkit::open).expect("it opens"), Lang::En, Goals::default(), 1.0)
+        Playback::new(Session::open(plan, config, netsplit_toolkit::open).expect("it opens"), Lang::En, Goals::default(), 1.0)
     }
 
     fn seek(lab: &mut Playback, at_us: u64) {
@@ -182,7 +181,7 @@ mod tests {
                 // The whole run, and its first second.
                 [now_us, SECOND].map(|to_us| {
                     let options = ViewOptions { span: Some((0.0, to_us as f64)), ..ViewOptions::sized(1026.0, 434.0) };
-                    visits::during(|| drop(lab.scene("lanes", &options)))
+                    visits::with_past(|| drop(lab.scene("lanes", &options)))
                 })
             });
             let is_bounded = early.iter().zip(late).all(|(early, late)| *early > 0 && late <= 2 * early);
@@ -218,7 +217,7 @@ mod tests {
             lab.scene("lanes", &ViewOptions::sized(1026.0, 434.0));
             [0, seconds - 2].map(|from| {
                 let span = Some(((from * SECOND) as f64, (seconds * SECOND) as f64));
-                visits::during(|| drop(lab.scene("lanes", &ViewOptions { span, ..ViewOptions::sized(1026.0, 434.0) })))
+                visits::with_past(|| drop(lab.scene("lanes", &ViewOptions { span, ..ViewOptions::sized(1026.0, 434.0) })))
             })
         });
         assert!(early.iter().zip(late).all(|(early, late)| *early > 0 && late <= 2 * early), "{early:?}, then {late:?}");

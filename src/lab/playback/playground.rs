@@ -2,20 +2,20 @@
 
 use super::Playback;
 use super::kind::{PlaygroundRun, RunKind};
-use crate::scenario::schema::{Scenario, Suggestion};
-use crate::scenario::suggestion::{suggestions, translated};
-use crate::scenario::{free_play, library};
-use crate::sim::plan::{Cluster, KEPT_BEHAVIOUR, Plan};
-use crate::sim::resize::resized;
-use crate::toolkit as systems;
-use crate::toolkit::given::Question;
-use crate::toolkit::playground::{CLOCK, Control, Options, TRAFFIC, setting_value};
-use crate::words::{self, Lang};
+use netsplit_scenario::schema::{Scenario, Suggestion};
+use netsplit_scenario::suggestion::{suggestions, translated};
+use netsplit_scenario::{free_play, library};
+use netsplit_sim::plan::{Cluster, KEPT_BEHAVIOUR, Plan};
+use netsplit_sim::resize::resized;
+use netsplit_toolkit as systems;
+use netsplit_toolkit::given::Question;
+use netsplit_toolkit::playground::{CLOCK, Control, Options, TRAFFIC, setting_value};
+use netsplit_words::{self as words, Lang};
 use serde::Serialize;
 
 /// A playground's texts, and the controls that start a new run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Playground"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Playground"))]
 #[non_exhaustive]
 pub struct PlaygroundRow {
     /// The system's id.
@@ -31,7 +31,7 @@ pub struct PlaygroundRow {
     /// Size, traffic and settings.
     pub controls: Vec<SetupControlRow>,
     /// The views that have a tab, in order. The others are under a menu. If it is empty, all have a tab.
-    #[cfg_attr(test, ts(type = "ViewName[]"))]
+    #[cfg_attr(feature = "ts", ts(type = "ViewName[]"))]
     pub tabs: &'static [&'static str],
     /// The index of the stop at which the reader took over a walkthrough. Such a run has no suggestions or controls.
     pub from_stop: Option<usize>,
@@ -41,7 +41,7 @@ pub struct PlaygroundRow {
 
 /// A failure that a playground can show with one press.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Suggestion"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Suggestion"))]
 #[non_exhaustive]
 pub struct SuggestionRow {
     /// The argument for `rehearse`.
@@ -58,7 +58,7 @@ pub struct SuggestionRow {
 
 /// A control that starts a new run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "SetupControl"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "SetupControl"))]
 #[non_exhaustive]
 pub struct SetupControlRow {
     /// `size`, `traffic`, or one of the system's own.
@@ -66,7 +66,7 @@ pub struct SetupControlRow {
     /// Its name.
     pub label: String,
     /// The form that suits its options.
-    #[cfg_attr(test, ts(type = "'stepper' | 'choice' | 'slider'"))]
+    #[cfg_attr(feature = "ts", ts(type = "'stepper' | 'choice' | 'slider'"))]
     pub kind: &'static str,
     /// The labels of its options, in order.
     pub options: Vec<String>,
@@ -161,8 +161,8 @@ impl Playback {
     }
 
     /// Gives another plan of this playground the reader's actions, without those on nodes that it lacks.
-    #[allow(dead_code, reason = "only the page asks")]
-    pub(crate) fn with_actions(&self, plan: Plan) -> Plan {
+    #[doc(hidden)]
+    pub fn with_actions(&self, plan: Plan) -> Plan {
         Plan { interventions: resized(&self.session.plan(), plan.cluster).interventions, ..plan }
     }
 }

@@ -1,14 +1,14 @@
 //! Rows for the output of a run's program: errors, log lines, shown fields and messages.
 
 use super::Playback;
-use crate::base::{EventId, Level, NodeId, RunSide};
-use crate::drawing::selectable::Selectable;
-use crate::sim::trace::{Event, EventKind};
-use crate::toolkit::program_facts;
-use crate::toolkit::programs::{Cause, CodePlace, Halt, ProgramFacts, SentMessage};
-use crate::view::rows::{EventRow, NoteRow, RowContext};
-use crate::view::sentences::message_sentence;
-use crate::words;
+use netsplit_base::{EventId, Level, NodeId, RunSide};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_sim::trace::{Event, EventKind};
+use netsplit_toolkit::program_facts;
+use netsplit_toolkit::programs::{Cause, CodePlace, Halt, ProgramFacts, SentMessage};
+use netsplit_view::rows::{EventRow, NoteRow, RowContext};
+use netsplit_view::sentences::message_sentence;
+use netsplit_words as words;
 use serde::Serialize;
 
 /// The most log lines that one call returns.
@@ -16,7 +16,7 @@ const LINES_MAX: usize = 200;
 
 /// An error that halted one or more servers.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct ProgramError {
     /// Virtual time of its first occurrence, microseconds.
     pub at_us: u64,
@@ -32,7 +32,7 @@ pub struct ProgramError {
 
 /// The line of the code that is closest to a failed check.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct FailedLine {
     /// The line of the code, from 1.
@@ -43,7 +43,7 @@ pub struct FailedLine {
 
 /// The end of the log.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct ProgramLog {
     /// At most 200 lines, oldest first.
     pub lines: Vec<ProgramLogLine>,
@@ -53,7 +53,7 @@ pub struct ProgramLog {
 
 /// A text that the code printed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct ProgramLogLine {
     /// Virtual time, microseconds.
     pub at_us: u64,
@@ -67,7 +67,7 @@ pub struct ProgramLogLine {
 
 /// A message of a run with a program.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct ProgramMessage {
     /// The id by which actions refer to the message.
     pub id: EventId,
@@ -89,7 +89,7 @@ pub struct ProgramMessage {
 
 /// The state of a server's program.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct ProgramNode {
     /// The shown fields, in the program's order.
     pub shown: Vec<ProgramField>,
@@ -101,7 +101,7 @@ pub struct ProgramNode {
 
 /// A field that a server shows.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct ProgramField {
     /// The name in the code.
     pub name: String,
@@ -111,7 +111,7 @@ pub struct ProgramField {
 
 /// A failed check of the user's Raft, with the steps that led to it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct ProgramFailure {
     /// The id of the violated property.
@@ -128,7 +128,7 @@ pub struct ProgramFailure {
 
 /// A decisive step of a server.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct ProgramStep {
     /// The server's action in words.
@@ -149,7 +149,7 @@ pub struct ProgramStep {
 
 /// The sending of the message that a step handled.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct ProgramSend {
     /// The server's action in words.
@@ -273,7 +273,7 @@ impl Playback {
     }
 
     /// The message that an event of this branch delivered or lost, if the run has a program.
-    pub(in crate::lab) fn message_of(&self, event: &Event) -> Option<&dyn SentMessage> {
+    pub(crate) fn message_of(&self, event: &Event) -> Option<&dyn SentMessage> {
         self.facts_after(event)?.sent(event.item)
     }
 

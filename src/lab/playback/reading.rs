@@ -1,27 +1,27 @@
 //! Queries at the cursor: rows for events, marks, nodes, messages, operations and verdicts.
 
 use super::{Census, LogPartRow, MarkRow, Playback, SLICE};
-use crate::base::ids::PlaceKind;
-use crate::base::{EventId, Level, NodeId, Note, RunSide};
-use crate::contract::inspect::{NodeBefore, NodeStatus, SystemInfo, Verdict};
-use crate::contract::mixed::Systems;
-use crate::contract::run::Run;
-use crate::drawing::layout::ViewOptions;
-use crate::sim::plan::{Action, Intervention, Operation};
-use crate::sim::trace::Event;
-use crate::timeline::{Before, Mark, MarkShape};
-use crate::toolkit::caption_facts;
-use crate::toolkit::past::Trace;
-use crate::toolkit::replicated::log_grid::{log_rows, log_window};
-use crate::toolkit::{Number, SPECIAL_VIEWS, entry, program_facts, topology_of, views_of};
-use crate::view::help::HelpText;
-use crate::view::rows::{
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::{EventId, Level, NodeId, Note, RunSide};
+use netsplit_contract::inspect::{NodeBefore, NodeStatus, SystemInfo, Verdict};
+use netsplit_contract::mixed::Systems;
+use netsplit_contract::run::Run;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_sim::plan::{Action, Intervention, Operation};
+use netsplit_sim::trace::Event;
+use netsplit_timeline::{Before, Mark, MarkShape};
+use netsplit_toolkit::caption_facts;
+use netsplit_toolkit::past::Trace;
+use netsplit_toolkit::replicated::log_grid::{log_rows, log_window};
+use netsplit_toolkit::{Number, SPECIAL_VIEWS, entry, program_facts, topology_of, views_of};
+use netsplit_view::help::HelpText;
+use netsplit_view::rows::{
     About, AskRow, CutRow, EnabledRow, EntryRow, EventRow, FateRow, GroupRow, LinkRow, MessageRow, NodeRow, NumberRow,
     OperationRow, RowContext, RulesText, SystemText, VerdictRow, is_action,
 };
-use crate::view::sentences;
-use crate::words;
-use crate::words::playground_sentence;
+use netsplit_view::sentences;
+use netsplit_words as words;
+use netsplit_words::playground_sentence;
 use std::ops::Range;
 
 /// Maximum number of rows that one call returns.
@@ -56,7 +56,7 @@ impl Playback {
             About { notes: &notes, action: action.as_ref(), before: self.before_action(&event), cause_n: self.session.cause(n) };
         let mut row = context.event(n, &event, about);
         // These sentences quote values from the picture, such as timestamps.
-        if !self.hides_answers() || crate::toolkit::question(context.names.system).is_none() {
+        if !self.hides_answers() || netsplit_toolkit::question(context.names.system).is_none() {
             self.word_for_playground(&event, &notes, &mut row);
             row.explain(&context.explanations(self.run_after(&event), &event));
         }
@@ -191,7 +191,7 @@ impl Playback {
     }
 
     /// The action that an event executed, on a branch with this script.
-    pub(in crate::lab) fn action_among(&self, script: &[Intervention], event: &Event) -> Option<Action> {
+    pub(crate) fn action_among(&self, script: &[Intervention], event: &Event) -> Option<Action> {
         if !is_action(event) {
             return None;
         }
@@ -357,7 +357,8 @@ impl Playback {
     }
 
     /// The state whose verdicts are shown. A recording has only one future, so it keeps a violation while one rewinds.
-    pub(crate) fn judged_run(&self) -> &dyn Run {
+    #[doc(hidden)]
+    pub fn judged_run(&self) -> &dyn Run {
         let furthest = self.session.furthest_run();
         if self.is_recording() && furthest.fallen() > 0 { furthest } else { self.session.run() }
     }
@@ -401,7 +402,8 @@ impl Playback {
     }
 
     /// The ids of the views that either run has.
-    pub(crate) fn views(&self) -> Vec<&'static str> {
+    #[doc(hidden)]
+    pub fn views(&self) -> Vec<&'static str> {
         Systems(self.systems_in_their_modes().each_ref()).views()
     }
 

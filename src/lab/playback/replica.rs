@@ -2,12 +2,12 @@
 
 use super::kind::RunKind;
 use super::{Goals, Playback, Spent};
-use crate::scenario::{Lesson, free_play, library};
-use crate::sim::plan::Moment;
-use crate::timeline::{Config, Session};
-use crate::toolkit as systems;
-use crate::toolkit::given::Question;
-use crate::view::problem::Problem;
+use netsplit_scenario::{Lesson, free_play, library};
+use netsplit_sim::plan::Moment;
+use netsplit_timeline::{Config, Session};
+use netsplit_toolkit as systems;
+use netsplit_toolkit::given::Question;
+use netsplit_view::problem::Problem;
 
 impl Playback {
     /// The current branch with all its actions, unplayed and at its usual speed. Kind, language and hidden answers are kept.

@@ -1,19 +1,19 @@
 //! A user's request: whether it can reach the chosen server, and what happens to it during playback.
 
 use super::Playback;
-use crate::base::{Level, NodeId};
-use crate::contract::inspect::{NodeStatus, OperationView};
-use crate::contract::keys;
-use crate::drawing::sides::sides_of;
-use crate::sim::history::PENDING;
-use crate::sim::links::Link;
-use crate::sim::plan::{Action, Cut, Operation, Plan};
-use crate::toolkit::controls::Prefill;
-use crate::toolkit::mode_of;
-use crate::toolkit::no_effect::{self, NoEffect};
-use crate::view::rows::{EventRow, RowContext};
-use crate::view::sentences;
-use crate::words;
+use netsplit_base::{Level, NodeId};
+use netsplit_contract::inspect::{NodeStatus, OperationView};
+use netsplit_contract::keys;
+use netsplit_drawing::sides::sides_of;
+use netsplit_sim::history::PENDING;
+use netsplit_sim::links::Link;
+use netsplit_sim::plan::{Action, Cut, Operation, Plan};
+use netsplit_toolkit::controls::Prefill;
+use netsplit_toolkit::mode_of;
+use netsplit_toolkit::no_effect::{self, NoEffect};
+use netsplit_view::rows::{EventRow, RowContext};
+use netsplit_view::sentences;
+use netsplit_words as words;
 use serde::Serialize;
 
 /// The maximum number of protocol events per tick that are searched for a request moving to another server.
@@ -21,7 +21,7 @@ const CHANGE_SEARCH_MAX: usize = 64;
 
 /// The route from a client to the server that a request names.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Route"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Route"))]
 #[non_exhaustive]
 pub struct RouteRow {
     /// Why the server will not respond now, and what the client does then. `None` if nothing is in the way.
@@ -34,7 +34,7 @@ pub struct RouteRow {
 
 /// The request form's contents for one operation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct RequestForm {
     /// A sentence on what the operation does; may be empty.

@@ -1,14 +1,14 @@
 //! The rows that a playback returns.
 
 use super::{PausedBy, Playback};
-use crate::sim::plan::Action;
-use crate::timeline::Stop;
-use crate::view::rows::EventRow;
+use netsplit_sim::plan::Action;
+use netsplit_timeline::Stop;
+use netsplit_view::rows::EventRow;
 use serde::Serialize;
 
 /// Node counts by status, and whether the network is partitioned.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Census {
     /// Number of running nodes.
     pub running: usize,
@@ -24,7 +24,7 @@ pub struct Census {
 
 /// The visible part of the log grid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "LogPart"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "LogPart"))]
 pub struct LogPartRow {
     /// The first visible log index.
     pub first: u64,
@@ -42,14 +42,14 @@ pub struct LogPartRow {
 
 /// The result of one tick.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "TickResult"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "TickResult"))]
 pub struct TickRow {
     /// True if the picture may have changed.
     pub moved: bool,
     /// Number of events executed.
     pub events: u64,
     /// The reason, if playback paused by itself.
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub paused_by: Option<PausedBy>,
     /// True if the reason for the pause is on the compared branch.
     pub paused_there: bool,
@@ -62,10 +62,10 @@ pub struct TickRow {
 
 /// How a step to the next story event ended.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "StoryStep"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "StoryStep"))]
 pub struct StoryStepRow {
     /// `reached`: at a story event; `quiet`: no more events are pending; `limit`: the time limit came first.
-    #[cfg_attr(test, ts(type = "'reached' | 'quiet' | 'limit'"))]
+    #[cfg_attr(feature = "ts", ts(type = "'reached' | 'quiet' | 'limit'"))]
     pub ended: &'static str,
     /// The event that was reached.
     pub event: Option<EventRow>,
@@ -85,7 +85,7 @@ impl StoryStepRow {
 
 /// The cursor's position.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Cursor"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Cursor"))]
 pub struct CursorRow {
     /// Virtual time, microseconds.
     pub at_us: u64,
@@ -113,7 +113,7 @@ pub struct CursorRow {
 
 /// A branch.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Branch"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Branch"))]
 pub struct BranchRow {
     /// Unique within the session; 0 is the original.
     pub id: u32,
@@ -132,13 +132,13 @@ pub struct BranchRow {
     /// True for the branch with the cursor.
     pub current: bool,
     /// The user's actions on the branch, in order.
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub interventions: Vec<InterventionRow>,
 }
 
 /// A user action.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct InterventionRow {
     /// Identifies the action on its branch.
     pub n: u32,
@@ -154,14 +154,14 @@ pub struct InterventionRow {
 
 /// A mark on the time bar.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Mark"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Mark"))]
 pub struct MarkRow {
     /// Virtual time, microseconds.
     pub at_us: u64,
     /// Index of its event.
     pub event: u64,
     /// `epoch`, `commit`, `fault`, `violation`, `intervention`, `difference`.
-    #[cfg_attr(test, ts(type = "'epoch' | 'commit' | 'fault' | 'violation' | 'intervention' | 'difference'"))]
+    #[cfg_attr(feature = "ts", ts(type = "'epoch' | 'commit' | 'fault' | 'violation' | 'intervention' | 'difference'"))]
     pub shape: &'static str,
     /// A description of what happened.
     pub label: String,
@@ -169,7 +169,7 @@ pub struct MarkRow {
 
 /// The comparison of a run with the link that it was opened from.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Provenance"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Provenance"))]
 pub struct ProvenanceRow {
     /// Version of the system's behavior with which the link was made.
     pub behaviour: u32,

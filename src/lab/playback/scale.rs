@@ -1,13 +1,13 @@
 //! A lesson's fixed time axis, from its scripted runs.
 
 use super::Playback;
-use crate::drawing::layout::ViewOptions;
-use crate::scenario::lesson::Lesson;
-use crate::scenario::schema::Action;
-use crate::scenario::verify::ending_within;
-use crate::scenario::{Compiled, library};
-use crate::toolkit::past::{FindIdle, Past};
-use crate::toolkit::{Axis, entry, is_close_up};
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_scenario::lesson::Lesson;
+use netsplit_scenario::schema::Action;
+use netsplit_scenario::verify::ending_within;
+use netsplit_scenario::{Compiled, library};
+use netsplit_toolkit::past::{FindIdle, Past};
+use netsplit_toolkit::{Axis, entry, is_close_up};
 
 /// The greatest number of events that are played ahead, for each of a lesson's runs, to find its ending.
 const EVENTS_MAX: u64 = 100_000;

@@ -1,9 +1,9 @@
 //! The moment from which a built-in lesson's second run differs from its first.
 
 use super::Playback;
-use crate::scenario::library;
-use crate::timeline::Session;
-use crate::toolkit as systems;
+use netsplit_scenario::library;
+use netsplit_timeline::Session;
+use netsplit_toolkit as systems;
 
 /// The real time for which a second run plays before the action that leads to its difference, milliseconds.
 const LEAD_MS: u64 = 1_500;

@@ -1,13 +1,13 @@
 //! What clients get at the cursor, and the outages of a playground or a made lesson, in words.
 
 use super::Playback;
-use crate::base::RunSide;
-use crate::base::sorted::sort_few;
-use crate::timeline::outages::{ServiceChange, lasting};
-use crate::toolkit as systems;
-use crate::toolkit::service::{Service, ServiceState};
-use crate::view::rows::RowContext;
-use crate::words::{self, Lang, Names};
+use netsplit_base::RunSide;
+use netsplit_base::sorted::sort_few;
+use netsplit_timeline::outages::{ServiceChange, lasting};
+use netsplit_toolkit as systems;
+use netsplit_toolkit::service::{Service, ServiceState};
+use netsplit_view::rows::RowContext;
+use netsplit_words::{self as words, Lang, Names};
 use serde::Serialize;
 
 /// The most outages that one call returns. A time bar has no room for more.
@@ -17,7 +17,7 @@ const NAMED_MAX: usize = 4;
 
 /// What the clients of one run get at the cursor.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Service"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Service"))]
 #[non_exhaustive]
 pub struct ServiceRow {
     /// Whether the service works.
@@ -32,7 +32,7 @@ pub struct ServiceRow {
 
 /// A period in which the service is `partial` or `down`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Outage"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Outage"))]
 #[non_exhaustive]
 pub struct OutageRow {
     /// Virtual time of the start.
@@ -48,7 +48,7 @@ pub struct OutageRow {
 }
 
 impl ServiceRow {
-    pub(in crate::lab) fn of(service: &Service, lang: Lang, names: &Names) -> ServiceRow {
+    pub(crate) fn of(service: &Service, lang: Lang, names: &Names) -> ServiceRow {
         let sentences: Vec<String> = service.reason.iter().map(|sentence| sentence.text(lang, names)).collect();
         ServiceRow {
             state: service.state,
@@ -138,7 +138,7 @@ impl Playback {
         OutageRow { from_us: start.at_us, to_us, state: start.state, harm: start.has_users, labels: vec![label, time] }
     }
 
-    pub(in crate::lab) fn with_run_name(&self, which: RunSide, text: String) -> String {
+    pub(crate) fn with_run_name(&self, which: RunSide, text: String) -> String {
         if self.is_pair() { format!("{}: {text}", self.run_name(which)) } else { text }
     }
 }

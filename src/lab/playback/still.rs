@@ -1,17 +1,17 @@
 //! The still of a view at the cursor, with what the page shows around that view: the card, failed checks and the caption.
 
 use super::Playback;
-use crate::base::{Level, RunSide};
-use crate::drawing::callout;
-use crate::drawing::layout::{Naming, ViewOptions};
-use crate::drawing::scene::Scene;
-pub use crate::drawing::still::Still;
-use crate::drawing::still::{StatusCard, stage_size};
-use crate::judge::Model;
-use crate::toolkit::own_cluster;
-use crate::view::history::Position;
-use crate::view::rows::VerdictRow;
-use crate::words;
+use netsplit_base::{Level, RunSide};
+use netsplit_drawing::callout;
+use netsplit_drawing::layout::{Naming, ViewOptions};
+use netsplit_drawing::scene::Scene;
+pub use netsplit_drawing::still::Still;
+use netsplit_drawing::still::{StatusCard, stage_size};
+use netsplit_judge::Model;
+use netsplit_toolkit::own_cluster;
+use netsplit_view::history::Position;
+use netsplit_view::rows::VerdictRow;
+use netsplit_words as words;
 
 /// The stage of a pair is at least as large as that of so many nodes, because each run gets only half of it.
 const PAIR_ROWS: usize = 11;
@@ -36,7 +36,8 @@ impl Playback {
     }
 
     /// The still of the History view for any model and position.
-    pub(crate) fn history_still(
+    #[doc(hidden)]
+    pub fn history_still(
         &mut self,
         model: Model,
         position: Position,
@@ -50,7 +51,8 @@ impl Playback {
     }
 
     /// Like [`still`](Self::still), for a view with options of its own.
-    pub(crate) fn still_by(&mut self, view: &str, options: &ViewOptions, caption: StillCaption, draw: Draw<'_>) -> Option<Still> {
+    #[doc(hidden)]
+    pub fn still_by(&mut self, view: &str, options: &ViewOptions, caption: StillCaption, draw: Draw<'_>) -> Option<Still> {
         let selected = options.selected.as_deref();
         let mut cards = self.status_cards(selected);
         let mut options = self.still_options(options);

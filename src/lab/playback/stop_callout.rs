@@ -1,12 +1,12 @@
 //! Adds a whole callout to a finished picture, where playback stops: in a walkthrough, and at a playground's decisive event.
 
 use super::annotation::{Obstacles, avoid_lines, find, obstacles};
-use crate::drawing::callout::{self, Callout};
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::layout::ViewOptions;
-use crate::drawing::scene::{Anchor, Form, Role, Scene, Shape};
-use crate::drawing::sheet::{Sheet, rounded};
+use netsplit_drawing::callout::{self, Callout};
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::{Anchor, Form, Role, Scene, Shape};
+use netsplit_drawing::sheet::{Sheet, rounded};
 
 /// The font sizes and the widths of the text beside a subject, best first.
 const FORMS: [(f64, f64); 5] = [(16.0, 300.0), (16.0, 230.0), (15.0, 420.0), (14.0, 250.0), (14.0, 180.0)];

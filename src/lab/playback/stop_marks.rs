@@ -2,9 +2,9 @@
 
 use super::annotation::{area_of, has_id_or_kind};
 use super::stop_callout::with_badges;
-use crate::drawing::geometry::Area;
-use crate::drawing::scene::{Form, Role, Scene, Shape};
-use crate::drawing::sheet::rounded;
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::scene::{Form, Role, Scene, Shape};
+use netsplit_drawing::sheet::rounded;
 
 /// The space between a subject and its frame, pixels.
 const PADDING: f64 = 5.0;

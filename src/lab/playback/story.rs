@@ -2,20 +2,20 @@
 
 use super::Playback;
 use super::kind::RunKind;
-use crate::drawing::selectable::Selectable;
-use crate::scenario::Compiled;
-use crate::scenario::lesson::node_named;
-use crate::scenario::measure::{Reading, split_run};
-use crate::scenario::story::Explanation;
-use crate::timeline::steps::Point;
-use crate::timeline::{BranchId, NextMove, Session, StepMark};
-use crate::view::rows::{EndingRow, filled_text, outcome};
-use crate::words::Lang;
+use netsplit_drawing::selectable::Selectable;
+use netsplit_scenario::Compiled;
+use netsplit_scenario::lesson::node_named;
+use netsplit_scenario::measure::{Reading, split_run};
+use netsplit_scenario::story::Explanation;
+use netsplit_timeline::steps::Point;
+use netsplit_timeline::{BranchId, NextMove, Session, StepMark};
+use netsplit_view::rows::{EndingRow, filled_text, outcome};
+use netsplit_words::Lang;
 use serde::Serialize;
 
 /// How far the reader has come in a lesson.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Story"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Story"))]
 #[non_exhaustive]
 pub struct StoryRow {
     /// The marks of the steps that are over. The next step is the open one.

@@ -4,11 +4,11 @@
 
 use super::moved_ending::is_on_time;
 use super::{Playback, SampleRow, Spent};
-use crate::timeline::BranchId;
-use crate::timeline::moving::Press;
-use crate::timeline::session::Trial;
-use crate::view::problem::Problem;
-use crate::words::{self, Lang, render};
+use netsplit_timeline::BranchId;
+use netsplit_timeline::moving::Press;
+use netsplit_timeline::session::Trial;
+use netsplit_view::problem::Problem;
+use netsplit_words::{self as words, Lang, render};
 use serde::Serialize;
 use std::sync::Arc;
 
@@ -37,7 +37,7 @@ pub struct SweepOptions {
 
 /// How a run ends for each time of an action, as far as that was sampled.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Sweep"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Sweep"))]
 #[non_exhaustive]
 pub struct SweepRow {
     /// The whole range in order. Each stretch ends where the next one begins.
@@ -56,7 +56,7 @@ pub struct SweepRow {
 
 /// Adjacent times whose samples have the same outcome.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Stretch"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Stretch"))]
 #[non_exhaustive]
 pub struct StretchRow {
     /// The time of the first sample.

@@ -1,10 +1,10 @@
 //! The figures below a run's stage: the results of its requests and, beside another system, their cost.
 
 use super::{FigureRow, Playback};
-use crate::base::RunSide;
-use crate::contract::cost::Cost;
-use crate::contract::run::Run;
-use crate::words::{self, Lang, render};
+use netsplit_base::RunSide;
+use netsplit_contract::cost::Cost;
+use netsplit_contract::run::Run;
+use netsplit_words::{self as words, Lang, render};
 
 /// The text of a figure that is not known.
 const DASH: &str = "–";

@@ -2,13 +2,13 @@
 
 use super::Playback;
 use super::reading::Marks;
-use crate::base::RunSide;
-use crate::sim::plan::Action;
-use crate::timeline::spans::{Condition, Span};
-use crate::timeline::{Mark, MarkShape};
-use crate::toolkit::controls::Overlay;
-use crate::view::rows::RowContext;
-use crate::words;
+use netsplit_base::RunSide;
+use netsplit_sim::plan::Action;
+use netsplit_timeline::spans::{Condition, Span};
+use netsplit_timeline::{Mark, MarkShape};
+use netsplit_toolkit::controls::Overlay;
+use netsplit_view::rows::RowContext;
+use netsplit_words as words;
 use serde::Serialize;
 
 /// The changes of a curve that are kept on either side of the cursor. The others are folded into as many again.
@@ -18,26 +18,26 @@ const HUES: u64 = 4;
 
 /// The time bar of the current branch, as far as it has been played.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "TimeBar"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "TimeBar"))]
 pub struct TimeBarRow {
     /// Leaders and lock holders, in the order of their starts.
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub roles: Vec<RoleSpanRow>,
     /// Start and end of each partition, microseconds. The last one may not have ended.
     pub partitions: Vec<(u64, Option<u64>)>,
     /// Times of commits.
     pub commits_us: Vec<u64>,
     /// Faults, user actions and violations, except for the starts and ends of partitions.
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub marks: Vec<ShortMarkRow>,
     /// The phases and the curve that the system adds, if any.
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub overlay: Option<Overlay>,
 }
 
 /// A period in which a node believes that it leads or holds a lock.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct RoleSpanRow {
     /// Virtual time of the start.
     pub from_us: u64,
@@ -51,12 +51,12 @@ pub struct RoleSpanRow {
 
 /// A mark with a label of a few words.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct ShortMarkRow {
     /// Virtual time of the event.
     pub at_us: u64,
     /// `fault`, `violation`, `intervention` or `difference`.
-    #[cfg_attr(test, ts(type = "'fault' | 'violation' | 'intervention' | 'difference'"))]
+    #[cfg_attr(feature = "ts", ts(type = "'fault' | 'violation' | 'intervention' | 'difference'"))]
     pub shape: &'static str,
     /// Such as `Crash S2`.
     pub label: String,

@@ -1,9 +1,9 @@
 //! The traitors at the cursor, and the turn of one whose messages the user writes.
 
 use super::Playback;
-use crate::base::EventId;
-use crate::sim::plan::Intervention;
-use crate::view::rows::{LieRow, TraitorRow, TurnRow};
+use netsplit_base::EventId;
+use netsplit_sim::plan::Intervention;
+use netsplit_view::rows::{LieRow, TraitorRow, TurnRow};
 
 impl Playback {
     /// The truth, the system's lies, and silence; `None` if it has no traitors.

@@ -3,27 +3,27 @@
 use super::kind::RunKind;
 use super::story::caption_key;
 use super::{Playback, stop_callout, stop_marks};
-use crate::drawing::callout::Callout;
-use crate::drawing::layout::{Naming, ViewOptions};
-use crate::drawing::scene::Scene;
-use crate::scenario::Compiled;
-use crate::scenario::measure::Reading;
-use crate::scenario::walkthrough::Route;
-use crate::sim::plan::{FROM_STOP, Moment, Plan};
-use crate::timeline::Error;
-use crate::toolkit::{playground, playground_setup};
-use crate::view::rows::{filled_text, lesson_text};
+use netsplit_drawing::callout::Callout;
+use netsplit_drawing::layout::{Naming, ViewOptions};
+use netsplit_drawing::scene::Scene;
+use netsplit_scenario::Compiled;
+use netsplit_scenario::measure::Reading;
+use netsplit_scenario::walkthrough::Route;
+use netsplit_sim::plan::{FROM_STOP, Moment, Plan};
+use netsplit_timeline::Error;
+use netsplit_toolkit::{playground, playground_setup};
+use netsplit_view::rows::{filled_text, lesson_text};
 use serde::Serialize;
 
 /// The reader's place in a walkthrough.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Walkthrough"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Walkthrough"))]
 #[non_exhaustive]
 pub struct WalkthroughRow {
     /// The time of each stop, microseconds.
     pub stops_us: Vec<u64>,
     /// The view of each stop.
-    #[cfg_attr(test, ts(type = "Array<ViewName>"))]
+    #[cfg_attr(feature = "ts", ts(type = "Array<ViewName>"))]
     pub views: Vec<String>,
     /// The index of the last stop that the run has passed as scripted, or 0.
     pub stop: usize,

@@ -1,35 +1,42 @@
 //! A test's options, and the plan that they make of a scenario.
 
 use super::{Failure, Tested};
-use crate::contract::validate::MAX_NODES;
-use crate::scenario::diagnostic::{did_you_mean, nearest};
-use crate::scenario::overrides::Overrides;
-use crate::scenario::{Compiled, library};
-use crate::sim::plan::Plan;
-use crate::toolkit as systems;
-use crate::view::notices::notices;
-use crate::view::problem::Problem;
-use crate::words::Lang;
+use netsplit_contract::validate::MAX_NODES;
+use netsplit_scenario::diagnostic::{did_you_mean, nearest};
+use netsplit_scenario::overrides::Overrides;
+use netsplit_scenario::{Compiled, library};
+use netsplit_sim::plan::Plan;
+use netsplit_toolkit as systems;
+use netsplit_view::notices::notices;
+use netsplit_view::problem::Problem;
+use netsplit_words::Lang;
 use std::cell::RefCell;
 use std::fmt::Display;
 use std::ops::RangeInclusive;
 
-/// The options of [`simulate`](crate::testing::simulate). Without any, it runs the scenario's plan with seed 1.
+/// The options of [`simulate`](root::testing::simulate). Without any, it runs the scenario's plan with seed 1.
 ///
 /// ```
-/// # use netsplit::testing::Options;
+/// # use netsplit_lab::testing::Options;
 /// let options = Options::new().seeds(10).size(3).setting("pre_vote", true);
 /// ```
 #[derive(Clone, Debug, Default)]
 #[must_use]
 pub struct Options {
-    pub(crate) seeds: Option<u64>,
-    pub(crate) seed: Option<u64>,
-    pub(crate) size: Option<u16>,
-    pub(crate) traffic: Option<bool>,
-    pub(crate) overrides: Overrides,
-    pub(crate) allow: Vec<String>,
-    pub(crate) base: Option<String>,
+    #[doc(hidden)]
+    pub seeds: Option<u64>,
+    #[doc(hidden)]
+    pub seed: Option<u64>,
+    #[doc(hidden)]
+    pub size: Option<u16>,
+    #[doc(hidden)]
+    pub traffic: Option<bool>,
+    #[doc(hidden)]
+    pub overrides: Overrides,
+    #[doc(hidden)]
+    pub allow: Vec<String>,
+    #[doc(hidden)]
+    pub base: Option<String>,
 }
 
 impl Options {
@@ -96,8 +103,8 @@ impl Options {
 
 /// A scenario with a test's options, all of which are valid.
 #[derive(Debug)]
-pub(crate) struct Case {
-    pub(crate) scenario: Compiled,
+pub struct Case {
+    pub scenario: Compiled,
     plan: Plan,
     pub(super) options: Options,
     print_warning: fn(&str),
@@ -106,7 +113,7 @@ pub(crate) struct Case {
 }
 
 impl Case {
-    pub(crate) fn new(id: &str, options: Options, print_warning: fn(&str)) -> Tested<Case> {
+    pub fn new(id: &str, options: Options, print_warning: fn(&str)) -> Tested<Case> {
         if options.seeds == Some(0) {
             return Err(Failure::mistake("With 0 seeds, the test would not run", "Set `seeds` to 1 or more"));
         }
@@ -146,14 +153,14 @@ impl Case {
         }
     }
 
-    pub(crate) fn seeds(&self) -> RangeInclusive<u64> {
+    pub fn seeds(&self) -> RangeInclusive<u64> {
         match self.options.seed {
             Some(seed) => seed..=seed,
             None => 1..=self.options.seeds.unwrap_or(1),
         }
     }
 
-    pub(crate) fn plan(&self, seed: u64) -> Plan {
+    pub fn plan(&self, seed: u64) -> Plan {
         Plan { seed, ..self.plan.clone() }
     }
 }

@@ -1,25 +1,25 @@
 //! Reads the condition of a test. It refuses one that would be true or false whatever the run does.
 
 use super::{Failure, Tested};
-use crate::base::{NodeId, RunSide};
-use crate::contract::inspect::{FieldValue, NodeStatus, NodeView};
-use crate::contract::pair::systems_of;
-use crate::contract::run::Run;
-use crate::contract::{byzantine, stored};
-use crate::scenario::Diagnostic;
-use crate::scenario::predicate::actual::{field_as_text, field_values, value_text, verdict_value};
-use crate::scenario::predicate::vacuous::is_comparable;
-use crate::scenario::predicate::{Meaning, OUTCOMES, Selection, parse_for_test};
-use crate::sim::plan::Plan;
-use crate::timeline::Session;
-use crate::timeline::predicate::{Compare, Count, Operand, Predicate, Test};
-use crate::timeline::text_values::{are_numbers, is_word, parts};
-use crate::timeline::watch::field_of;
-use crate::toolkit as systems;
+use netsplit_base::{NodeId, RunSide};
+use netsplit_contract::inspect::{FieldValue, NodeStatus, NodeView};
+use netsplit_contract::pair::systems_of;
+use netsplit_contract::run::Run;
+use netsplit_contract::{byzantine, stored};
+use netsplit_scenario::Diagnostic;
+use netsplit_scenario::predicate::actual::{field_as_text, field_values, value_text, verdict_value};
+use netsplit_scenario::predicate::vacuous::is_comparable;
+use netsplit_scenario::predicate::{Meaning, OUTCOMES, Selection, parse_for_test};
+use netsplit_sim::plan::Plan;
+use netsplit_timeline::Session;
+use netsplit_timeline::predicate::{Compare, Count, Operand, Predicate, Test};
+use netsplit_timeline::text_values::{are_numbers, is_word, parts};
+use netsplit_timeline::watch::field_of;
+use netsplit_toolkit as systems;
 
 /// What the conditions of one seed's test need to know besides the run at the cursor.
 #[derive(Debug, Default)]
-pub(crate) struct Conditions {
+pub struct Conditions {
     /// By run. There are none before [`Conditions::open`].
     runs: Vec<RunFacts>,
     /// The number of events before the test began.

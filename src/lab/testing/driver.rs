@@ -1,18 +1,18 @@
 //! The calls of a test that act or let time pass. Each ends by checking the run's properties.
 
 use super::{Case, Conditions, Failure, Tested, reading, report};
-use crate::base::time::SECOND;
-use crate::base::{NodeId, RunSide};
-use crate::contract::inspect::{OperationView, Status};
-use crate::lab::playback::{Playback, ServiceState};
-use crate::scenario::schema::{self, Time};
-use crate::scenario::{Diagnostic, written_action};
-use crate::sim::plan::{Action, Refusal};
-use crate::timeline::causal_graph::cone::Cones;
-use crate::timeline::predicate::SERVICE;
-use crate::timeline::{Error, Predicate, Stop};
-use crate::view::problem::Problem;
-use crate::words;
+use crate::playback::{Playback, ServiceState};
+use netsplit_base::time::SECOND;
+use netsplit_base::{NodeId, RunSide};
+use netsplit_contract::inspect::{OperationView, Status};
+use netsplit_scenario::schema::{self, Time};
+use netsplit_scenario::{Diagnostic, written_action};
+use netsplit_sim::plan::{Action, Refusal};
+use netsplit_timeline::causal_graph::cone::Cones;
+use netsplit_timeline::predicate::SERVICE;
+use netsplit_timeline::{Error, Predicate, Stop};
+use netsplit_view::problem::Problem;
+use netsplit_words as words;
 use serde_json::Value;
 
 /// How long `one` and `ask` wait.
@@ -20,18 +20,21 @@ const PATIENCE: Time = Time { us: 60 * SECOND };
 /// The longest time that one call simulates. A longer one is more likely a wrong unit than a test.
 const WAIT_US_MAX: u64 = 24 * 3_600 * SECOND;
 
-/// A request for [`Cluster::ask`](crate::testing::Cluster::ask), with its client and its first server.
+/// A request for [`Cluster::ask`](root::testing::Cluster::ask), with its client and its first server.
 ///
 /// ```
-/// # use netsplit::testing::Request;
+/// # use netsplit_lab::testing::Request;
 /// let request = Request::new("get x").client("client 2").of("S3");
 /// ```
 #[derive(Clone, Copy, Debug)]
 #[must_use]
 pub struct Request<'a> {
-    pub(crate) text: &'a str,
-    pub(crate) client: Option<&'a str>,
-    pub(crate) of: Option<&'a str>,
+    #[doc(hidden)]
+    pub text: &'a str,
+    #[doc(hidden)]
+    pub client: Option<&'a str>,
+    #[doc(hidden)]
+    pub of: Option<&'a str>,
 }
 
 impl<'a> Request<'a> {
@@ -65,21 +68,21 @@ impl From<String> for Request<'_> {
 }
 
 /// Reads a time such as `2 s`.
-pub(crate) fn duration_us(text: &str) -> Tested<u64> {
+pub fn duration_us(text: &str) -> Tested<u64> {
     let time: Time = text.parse().map_err(|why: String| Failure::mistake(&why, ""))?;
     Ok(time.us)
 }
 
 /// Drives the playback of one seed.
-pub(crate) struct Driver<'a> {
-    pub(crate) case: &'a Case,
-    pub(crate) playback: &'a mut Playback,
-    pub(crate) conditions: &'a mut Conditions,
+pub struct Driver<'a> {
+    pub case: &'a Case,
+    pub playback: &'a mut Playback,
+    pub conditions: &'a mut Conditions,
 }
 
 impl Driver<'_> {
     /// Goes to the moment at which the page opens the scenario.
-    pub(crate) fn start(&mut self) -> Tested<()> {
+    pub fn start(&mut self) -> Tested<()> {
         if self.playback.code_waits() {
             return Err(Failure::mistake(
                 "This scenario runs code, but there is no engine",
@@ -93,18 +96,18 @@ impl Driver<'_> {
     }
 
     /// The checks at the test's end. It may have used the lab itself, or caught a violation.
-    pub(crate) fn finish(&mut self) -> Tested<()> {
+    pub fn finish(&mut self) -> Tested<()> {
         self.check_properties()?;
         self.conditions.check_keys(&self.playback.session)
     }
 
-    pub(crate) fn run(&mut self, us: u64) -> Tested<()> {
+    pub fn run(&mut self, us: u64) -> Tested<()> {
         self.seek(self.time_after(us)?);
         self.check_properties()
     }
 
     /// Runs until a condition is true, and returns the microseconds that this took.
-    pub(crate) fn within(&mut self, us: u64, text: &str) -> Tested<u64> {
+    pub fn within(&mut self, us: u64, text: &str) -> Tested<u64> {
         let condition = self.condition(text)?;
         let from_us = self.now_us();
         if !self.reaches(&condition, us)? {
@@ -113,7 +116,7 @@ impl Driver<'_> {
         Ok(self.now_us() - from_us)
     }
 
-    pub(crate) fn throughout(&mut self, us: u64, text: &str) -> Tested<()> {
+    pub fn throughout(&mut self, us: u64, text: &str) -> Tested<()> {
         let opposite = Predicate::Not(Box::new(self.condition(text)?));
         let from_us = self.now_us();
         if self.reaches(&opposite, us)? {
@@ -124,7 +127,7 @@ impl Driver<'_> {
     }
 
     /// Waits for a running node with this role. Of several, it returns the one that the role names in an action.
-    pub(crate) fn one(&mut self, role: &str) -> Tested<NodeId> {
+    pub fn one(&mut self, role: &str) -> Tested<NodeId> {
         reading::all(self.playback, role)?;
         let condition = self.condition(&format!("1 node with role = {role}"))?.in_run(self.playback.focus());
         self.reaches(&condition, PATIENCE.us)?;
@@ -135,7 +138,7 @@ impl Driver<'_> {
     }
 
     /// Sends a request, and runs until its client has a result.
-    pub(crate) fn ask(&mut self, request: Request<'_>) -> Tested<OperationView> {
+    pub fn ask(&mut self, request: Request<'_>) -> Tested<OperationView> {
         let client = self.client(request.client)?;
         let earlier = self.playback.session.run().operation_count();
         let limit_us = self.time_after(PATIENCE.us)?;
@@ -180,37 +183,37 @@ impl Driver<'_> {
     }
 
     /// Performs an action in the form of scenario files, and returns the number of its event.
-    pub(crate) fn act(&mut self, written: &Value) -> Tested<u64> {
+    pub fn act(&mut self, written: &Value) -> Tested<u64> {
         let action = written_action::read(written, self.playback.session.whole());
         self.apply(action.map_err(|wrong| self.unresolved(wrong))?)
     }
 
     /// Performs an action that names only a node, such as [`schema::Action::Crash`].
-    pub(crate) fn act_on(&mut self, node: &str, action: fn(String) -> schema::Action) -> Tested<u64> {
+    pub fn act_on(&mut self, node: &str, action: fn(String) -> schema::Action) -> Tested<u64> {
         self.perform(&action(self.name_of(node)?))
     }
 
-    pub(crate) fn partition(&mut self, nodes: &[&str]) -> Tested<u64> {
+    pub fn partition(&mut self, nodes: &[&str]) -> Tested<u64> {
         let side = nodes.iter().map(|node| self.name_of(node)).collect::<Tested<_>>()?;
         self.perform(&schema::Action::Cut(schema::Cut::Islands(vec![side])))
     }
 
-    pub(crate) fn heal(&mut self) -> Tested<u64> {
+    pub fn heal(&mut self) -> Tested<u64> {
         self.apply(Action::Heal(Vec::new()))
     }
 
-    pub(crate) fn event(&mut self, process: &str) -> Tested<u64> {
+    pub fn event(&mut self, process: &str) -> Tested<u64> {
         self.act_in_system("event", process, Vec::new())
     }
 
-    pub(crate) fn send(&mut self, from: &str, to: &str) -> Tested<u64> {
+    pub fn send(&mut self, from: &str, to: &str) -> Tested<u64> {
         // The verb counts servers from 1.
         let receiver = u64::from(reading::node(self.playback, to)?.0) + 1;
         self.act_in_system("send", from, vec![receiver])
     }
 
     /// The true causal relation of event `a` to event `b`, from the run's messages.
-    pub(crate) fn order(&mut self, a: u64, b: u64) -> Tested<&'static str> {
+    pub fn order(&mut self, a: u64, b: u64) -> Tested<&'static str> {
         let [first, second] = [a, b].map(|event| u32::try_from(event).unwrap_or(u32::MAX));
         self.playback.read_space_time_through(first.max(second));
         let relation = self.playback.with_space_time(|graph, _, _, _| Cones::of(graph, second)?.relation(graph, first));

@@ -1,4 +1,4 @@
-//! The logic of headless tests. `crate::testing` offers it to Rust, and `web::testing` to JavaScript.
+//! The logic of headless tests. `root::testing` offers it to Rust, and `web::testing` to JavaScript.
 //!
 //! A [`Case`] is a scenario with a test's options. For each of its seeds, a [`Driver`] acts on a playback and waits, [`reading`]
 //! answers questions about it, and [`Case::report`] describes the moment of a failure. All messages are in English.
@@ -6,38 +6,38 @@
 mod case;
 mod conditions;
 mod driver;
-pub(crate) mod reading;
+pub mod reading;
 mod report;
 
-pub(crate) use case::Case;
+pub use case::Case;
 pub use case::Options;
-pub(crate) use conditions::Conditions;
+pub use conditions::Conditions;
 pub use driver::Request;
-pub(crate) use driver::{Driver, duration_us};
+pub use driver::{Driver, duration_us};
 
-use crate::scenario::Diagnostic;
-use crate::view::problem::Problem;
+use netsplit_scenario::Diagnostic;
+use netsplit_view::problem::Problem;
 
 /// Why a test fails.
 #[derive(Clone, Debug)]
-pub(crate) struct Failure {
+pub struct Failure {
     /// The first lines of the test's message.
-    pub(crate) message: String,
+    pub message: String,
     /// Whether the call itself is wrong, as with a misspelled name. That fails the test even if it catches the error.
-    pub(crate) is_mistake: bool,
+    pub is_mistake: bool,
 }
 
 /// The result of a test's call.
-pub(crate) type Tested<T> = Result<T, Failure>;
+pub type Tested<T> = Result<T, Failure>;
 
 impl Failure {
     /// The run did not do what the test asked for.
-    pub(crate) fn unmet(message: String) -> Failure {
+    pub fn unmet(message: String) -> Failure {
         Failure { message, is_mistake: false }
     }
 
     /// Makes sentences of a message and a hint, which may be empty.
-    pub(crate) fn mistake(message: &str, hint: &str) -> Failure {
+    pub fn mistake(message: &str, hint: &str) -> Failure {
         let message = if hint.is_empty() { sentence(message) } else { format!("{} {}", sentence(message), sentence(hint)) };
         Failure { message, is_mistake: true }
     }

@@ -1,15 +1,15 @@
 //! The calls of a test that only read the run at the cursor.
 
 use super::{Failure, Tested};
-use crate::base::NodeId;
-use crate::contract::inspect::FieldValue;
-use crate::contract::stored;
-use crate::lab::playback::{Playback, ServiceRow};
-use crate::scenario::diagnostic::{did_you_mean, nearest};
-use crate::scenario::lesson::roles;
-use crate::scenario::predicate::actual::{field_values, value_text};
-use crate::scenario::predicate::{names_of, tested_field};
-use crate::sim::naming::NodeNames;
+use crate::playback::{Playback, ServiceRow};
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::FieldValue;
+use netsplit_contract::stored;
+use netsplit_scenario::diagnostic::{did_you_mean, nearest};
+use netsplit_scenario::lesson::roles;
+use netsplit_scenario::predicate::actual::{field_values, value_text};
+use netsplit_scenario::predicate::{names_of, tested_field};
+use netsplit_sim::naming::NodeNames;
 use serde_json::Value;
 
 /// The node with this name, or else the first running node with this role.
@@ -36,7 +36,7 @@ pub(super) fn vacant(role: &str) -> Failure {
 }
 
 /// The running nodes with this role: servers first, then by falling term, then by number.
-pub(crate) fn all(playback: &Playback, role: &str) -> Tested<Vec<NodeId>> {
+pub fn all(playback: &Playback, role: &str) -> Tested<Vec<NodeId>> {
     let run = playback.session.run();
     let known = run.info().roles.iter().map(|known| known.name());
     if !known.clone().any(|known| known.eq_ignore_ascii_case(role)) {
@@ -48,7 +48,7 @@ pub(crate) fn all(playback: &Playback, role: &str) -> Tested<Vec<NodeId>> {
 
 /// A field as plain data. `duration` turns microseconds into the caller's form. A stored key without a value is null, and
 /// siblings are a list.
-pub(crate) fn field(playback: &Playback, node_name: &str, field: &str, duration: fn(u64) -> Value) -> Tested<Value> {
+pub fn field(playback: &Playback, node_name: &str, field: &str, duration: fn(u64) -> Value) -> Tested<Value> {
     let run = playback.session.run();
     let id = node(playback, node_name)?;
     tested_field(field, run.info())?;
@@ -61,7 +61,7 @@ pub(crate) fn field(playback: &Playback, node_name: &str, field: &str, duration:
     }
 }
 
-pub(crate) fn service(playback: &Playback) -> Tested<ServiceRow> {
+pub fn service(playback: &Playback) -> Tested<ServiceRow> {
     playback.service(playback.focus()).ok_or_else(|| Failure::mistake("This system does not say whether its service works", ""))
 }
 

@@ -1,13 +1,13 @@
 //! The text of a failure: what the test found, what the cluster was doing, and a link to that moment.
 
 use super::{Case, Failure, Tested};
-use crate::base::{Level, RunSide};
-use crate::lab::playback::Playback;
-use crate::scenario::predicate::actual::{actual_values, role_hint};
-use crate::share::link::{Link, NAME_MAX};
-use crate::share::link_text;
-use crate::timeline::{Predicate, Session};
-use crate::words::{self, Lang};
+use crate::playback::Playback;
+use netsplit_base::{Level, RunSide};
+use netsplit_scenario::predicate::actual::{actual_values, role_hint};
+use netsplit_share::link::{Link, NAME_MAX};
+use netsplit_share::link_text;
+use netsplit_timeline::{Predicate, Session};
+use netsplit_words::{self as words, Lang};
 
 /// Where `make run` and `netsplit-page serve` offer the lab.
 const LOCAL_LAB: &str = "http://127.0.0.1:8080/";
@@ -18,7 +18,7 @@ const FAILED: &str = "Test failed:";
 
 impl Case {
     /// Describes the moment at the cursor. It follows the message of a failure.
-    pub(crate) fn report(&self, playback: &Playback, message: &str) -> String {
+    pub fn report(&self, playback: &Playback, message: &str) -> String {
         let plan = playback.session.plan();
         let time = words::time(Lang::En, playback.cursor().at_us);
         let mut lines = vec![format!("Seed {} of {}, at {time}.", plan.seed, self.scenario.lesson.id)];
@@ -38,7 +38,7 @@ impl Case {
     }
 
     /// The address that opens the run at the cursor.
-    pub(crate) fn link(&self, playback: &Playback) -> Tested<String> {
+    pub fn link(&self, playback: &Playback) -> Tested<String> {
         self.address(&self.link_to(playback))
     }
 

@@ -1,10 +1,10 @@
 //! An event reduced to what the choice of elements needs: its arrays, and the fields that each of their elements has.
 
-use crate::pattern::field_set::FieldSet;
-use crate::pattern::matching::Found;
-use crate::pattern::number::Numeric;
-use crate::pattern::paths::Visitor;
-use crate::pattern::{Json, Pattern};
+use crate::field_set::FieldSet;
+use crate::matching::Found;
+use crate::number::Numeric;
+use crate::paths::Visitor;
+use crate::{Json, Pattern};
 use std::collections::BTreeSet;
 
 /// The whole event, or an element of an array.

@@ -5,8 +5,8 @@ use super::Value;
 use super::bounds::Bounds;
 use super::events::Event;
 use super::functions::Choices;
-use crate::base::sorted;
-use crate::pattern::{CHARACTERS_MAX, Decision, Json, Remark};
+use crate::{CHARACTERS_MAX, Decision, Json, Remark};
+use netsplit_base::sorted;
 
 /// The most pairs of a test and a value that are tried.
 const CANDIDATES_MAX: usize = 32;

@@ -6,8 +6,8 @@
 use super::events::Event;
 use super::functions::placeholder;
 use super::{Refused, Value};
-use crate::pattern::remark::clipped;
-use crate::pattern::{Cause, Decision, Json, Pattern, Reason, Refusal, decision};
+use crate::remark::clipped;
+use crate::{Cause, Decision, Json, Pattern, Reason, Refusal, decision};
 
 pub(super) struct Bounds {
     written: Value,

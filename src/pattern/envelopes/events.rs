@@ -1,7 +1,7 @@
 //! Finds the events in PutEvents requests, and in the records and messages of SQS, SNS and Lambda.
 
 use super::{Value, bus_name, embedded, is_quoted_object, join};
-use crate::pattern::{Cause, Json, Pattern, Refusal};
+use crate::{Cause, Json, Pattern, Refusal};
 
 /// The most envelopes around an event.
 const LAYERS_MAX: usize = 16;

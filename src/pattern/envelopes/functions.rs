@@ -1,9 +1,9 @@
 //! Evaluates CloudFormation's intrinsic functions as far as the template allows. What is left becomes a *placeholder*, `${…}`.
 
 use super::{Value, embedded};
-use crate::pattern::json::excerpt;
-use crate::pattern::remark::clipped;
-use crate::pattern::{BYTES_MAX, CHARACTERS_MAX, Cause, Json, Refusal, Remark};
+use crate::json::excerpt;
+use crate::remark::clipped;
+use crate::{BYTES_MAX, CHARACTERS_MAX, Cause, Json, Refusal, Remark};
 
 /// The budget of a whole template, in bytes copied and keys compared.
 const WORK_MAX: usize = 16 * BYTES_MAX;

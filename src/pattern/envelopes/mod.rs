@@ -22,35 +22,35 @@ const RULES_MAX: usize = 500;
 const PAIRS_MAX: usize = 10_000;
 
 /// A refusal, and which of the two texts it concerns.
-pub(crate) enum Refused {
+pub enum Refused {
     Pattern(Refusal),
     Event(Refusal),
 }
 
 /// The test of one rule against one event.
-pub(crate) struct Pair {
+pub struct Pair {
     /// The place of the pattern in its text. Empty for a bare pattern.
-    pub(crate) rule: String,
+    pub rule: String,
     /// The place of the event in its text. Empty for a bare event.
-    pub(crate) event: String,
-    pub(crate) outcome: Result<Decision, Refused>,
+    pub event: String,
+    pub outcome: Result<Decision, Refused>,
     /// Assumptions behind the outcome, and reasons why a matching event might not arrive.
-    pub(crate) caveats: Vec<Remark>,
+    pub caveats: Vec<Remark>,
 }
 
 /// The tests of all rules of one text against all events of another.
 #[derive(Default)]
-pub(crate) struct Report {
+pub struct Report {
     /// At least one, ordered by rule.
-    pub(crate) pairs: Vec<Pair>,
+    pub pairs: Vec<Pair>,
     /// Each with the place of its rule.
-    pub(crate) notices: Vec<(String, Remark)>,
+    pub notices: Vec<(String, Remark)>,
     /// The pattern as JSON, if an envelope held exactly one, and all its values are known.
-    pub(crate) pattern: Option<String>,
+    pub pattern: Option<String>,
 }
 
 impl Report {
-    pub(crate) fn of_texts(pattern: &str, event: &str) -> Result<Report, Refused> {
+    pub fn of_texts(pattern: &str, event: &str) -> Result<Report, Refused> {
         let event = source::read(event).map(Event::new);
         let mut report = Report::default();
         let whole = event.as_ref().ok().and_then(|event| event.value.as_ref().ok());

@@ -3,8 +3,8 @@
 use super::bounds::Bounds;
 use super::functions::{Choices, Resolver, has_function};
 use super::{RULES_MAX, Value, bus_name, embedded, is_quoted_object, join, source};
-use crate::pattern::remark::clipped;
-use crate::pattern::{Cause, Json, Pattern, Refusal, Remark, decision};
+use crate::remark::clipped;
+use crate::{Cause, Json, Pattern, Refusal, Remark, decision};
 
 /// The deepest level at which rules are looked for.
 const LEVELS_MAX: usize = 24;

@@ -1,7 +1,7 @@
 //! Reads a text as JSON, or names the language that it is written in.
 
 use super::Value;
-use crate::pattern::{Cause, Json, Place, Refusal, read};
+use crate::{Cause, Json, Place, Refusal, read};
 
 const TERRAFORM: &[&str] = &["aws_cloudwatch_event_", "jsonencode(", "resource \"", "module \"", "= <<"];
 const CDK: &[&str] =

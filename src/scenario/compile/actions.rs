@@ -1,13 +1,13 @@
 //! Compiles actions, and the references to messages, timers and writes in them.
 
 use super::Compiler;
-use crate::base::ids::PlaceKind;
-use crate::base::{EventId, NodeId, Place, sorted};
-use crate::scenario::diagnostic::did_you_mean;
-use crate::scenario::schema as text;
-use crate::sim::action::{check_verb, known_verbs};
-use crate::sim::plan::{Action, ClockAct, Cut, DiskAct, MessageAct};
-use crate::sim::traitor::TraitorAct;
+use crate::diagnostic::did_you_mean;
+use crate::schema as text;
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::{EventId, NodeId, Place, sorted};
+use netsplit_sim::action::{check_verb, known_verbs};
+use netsplit_sim::plan::{Action, ClockAct, Cut, DiskAct, MessageAct};
+use netsplit_sim::traitor::TraitorAct;
 
 impl Compiler<'_> {
     pub(super) fn action(&mut self, path: &str, action: &text::Action) -> Option<Action> {

@@ -1,13 +1,13 @@
 //! Compiles a challenge: its rules and its solution.
 
 use super::Compiler;
-use crate::scenario::challenge::{Challenge, Part, Solution};
-use crate::scenario::diagnostic::did_you_mean;
-use crate::scenario::schema as text;
-use crate::scenario::switch::Switch;
-use crate::scenario::toml::grammar;
-use crate::sim::plan::Plan;
-use crate::toolkit as systems;
+use crate::challenge::{Challenge, Part, Solution};
+use crate::diagnostic::did_you_mean;
+use crate::schema as text;
+use crate::switch::Switch;
+use crate::toml::grammar;
+use netsplit_sim::plan::Plan;
+use netsplit_toolkit as systems;
 
 impl Compiler<'_> {
     pub(super) fn challenge(&mut self, scenario: &text::Scenario, switches: &[Switch], plan: &Plan) -> Option<Challenge> {

@@ -2,15 +2,15 @@
 
 use super::Compiler;
 use super::plan::disk;
-use crate::base::NodeId;
-use crate::base::time::MS;
-use crate::contract::inspect::Scope;
-use crate::contract::program::{TestTerms, with_code};
-use crate::scenario::diagnostic::nearest;
-use crate::scenario::exercise::{Aim, Exercise, Origin, Test};
-use crate::scenario::{library, schema as text};
-use crate::sim::plan::{Action, Cluster, Plan, PlannedOperation};
-use crate::toolkit as systems;
+use crate::diagnostic::nearest;
+use crate::exercise::{Aim, Exercise, Origin, Test};
+use crate::{library, schema as text};
+use netsplit_base::NodeId;
+use netsplit_base::time::MS;
+use netsplit_contract::inspect::Scope;
+use netsplit_contract::program::{TestTerms, with_code};
+use netsplit_sim::plan::{Action, Cluster, Plan, PlannedOperation};
+use netsplit_toolkit as systems;
 use std::collections::BTreeMap;
 use std::ops::Range;
 

@@ -1,14 +1,14 @@
 //! Compiles a scenario's lesson: steps, goal, prediction and expectations.
 
 use super::Compiler;
-use crate::base::NodeId;
-use crate::scenario::diagnostic::{Diagnostic, did_you_mean};
-use crate::scenario::lesson::{Expectation, Lesson, LessonStep, Prediction, Twin, When};
-use crate::scenario::{predicate, schema as text};
-use crate::sim::plan::Plan;
-use crate::timeline::predicate::Predicate;
-use crate::toolkit as systems;
-use crate::toolkit::given::Question;
+use crate::diagnostic::{Diagnostic, did_you_mean};
+use crate::lesson::{Expectation, Lesson, LessonStep, Prediction, Twin, When};
+use crate::{predicate, schema as text};
+use netsplit_base::NodeId;
+use netsplit_sim::plan::Plan;
+use netsplit_timeline::predicate::Predicate;
+use netsplit_toolkit as systems;
+use netsplit_toolkit::given::Question;
 
 /// The first view and moment. A plan with a starting point opens at its question, unless the file says otherwise.
 fn opening<'a>(scenario: &'a text::Scenario, plan: &Plan) -> (&'a str, u64) {

@@ -15,13 +15,13 @@ use super::fix;
 use super::fix::{Fix, is_same_plan};
 use super::lesson::Lesson;
 use super::schema as text;
-use crate::base::{NodeId, RunSide};
-use crate::contract::inspect::SystemInfo;
-use crate::contract::mixed::Systems;
-use crate::contract::validate::MAX_NODES;
-use crate::sim::naming::NodeNames;
-use crate::sim::plan::{Action, Cluster, Operation, Plan};
-use crate::toolkit as systems;
+use netsplit_base::{NodeId, RunSide};
+use netsplit_contract::inspect::SystemInfo;
+use netsplit_contract::mixed::Systems;
+use netsplit_contract::validate::MAX_NODES;
+use netsplit_sim::naming::NodeNames;
+use netsplit_sim::plan::{Action, Cluster, Operation, Plan};
+use netsplit_toolkit as systems;
 
 /// Maximum number of servers in a scenario.
 pub const SERVERS_MAX: u16 = MAX_NODES as u16;

@@ -1,16 +1,16 @@
 //! Resolves the names of nodes and links.
 
 use super::Compiler;
-use crate::base::{NodeId, RunSide, sorted};
-use crate::contract::inspect::SettingInfo;
-use crate::contract::pair::part;
-use crate::contract::run::Run;
-use crate::scenario::predicate::names_of;
-use crate::scenario::{refusal, schema as text};
-use crate::sim::naming::NAME_MAX;
-use crate::sim::plan::{Plan, Setting};
-use crate::sim::traitor::all_lies;
-use crate::toolkit as systems;
+use crate::predicate::names_of;
+use crate::{refusal, schema as text};
+use netsplit_base::{NodeId, RunSide, sorted};
+use netsplit_contract::inspect::SettingInfo;
+use netsplit_contract::pair::part;
+use netsplit_contract::run::Run;
+use netsplit_sim::naming::NAME_MAX;
+use netsplit_sim::plan::{Plan, Setting};
+use netsplit_sim::traitor::all_lies;
+use netsplit_toolkit as systems;
 
 impl Compiler<'_> {
     /// Takes the nodes' names from the plan and its system. An invalid setting must not cause errors about valid names.

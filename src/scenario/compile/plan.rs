@@ -1,20 +1,20 @@
 //! Compiles a scenario's plan: cluster, settings, network, clocks, disks, workload and faults.
 
 use super::{Compiler, operation};
-use crate::base::{NodeId, RunSide};
-use crate::contract::design::NO_DESIGN;
-use crate::contract::inspect::Scope;
-use crate::node::Class;
-use crate::scenario::diagnostic::did_you_mean;
-use crate::scenario::predicate::names_of;
-use crate::scenario::schema as text;
-use crate::sim::naming::NAME_MAX;
-use crate::sim::pair::SecondRun;
-use crate::sim::plan::{
+use crate::diagnostic::did_you_mean;
+use crate::predicate::names_of;
+use crate::schema as text;
+use netsplit_base::{NodeId, RunSide};
+use netsplit_contract::design::NO_DESIGN;
+use netsplit_contract::inspect::Scope;
+use netsplit_node::Class;
+use netsplit_sim::naming::NAME_MAX;
+use netsplit_sim::pair::SecondRun;
+use netsplit_sim::plan::{
     COMMON_SWITCHES, Channel, ChannelPatch, ChannelRule, ClockPlan, Cluster, DiskSettings, Generator, KEPT_BEHAVIOUR, Network,
     NodePlan, Operation, PairPlan, Plan, PlannedAction, PlannedOperation, Selector, Setting, Workload,
 };
-use crate::toolkit as systems;
+use netsplit_toolkit as systems;
 use std::collections::BTreeMap;
 
 impl Compiler<'_> {

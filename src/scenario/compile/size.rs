@@ -1,11 +1,11 @@
 //! Decides the numbers of servers and clients, which a system may derive from its settings and design.
 
 use super::{CLIENTS_MAX, Compiler, SERVERS_MAX};
-use crate::contract::validate::MAX_NODES;
-use crate::scenario::schema as text;
-use crate::sim::plan::{Cluster, Plan};
-use crate::toolkit as systems;
-use crate::toolkit::size::servers_for;
+use crate::schema as text;
+use netsplit_contract::validate::MAX_NODES;
+use netsplit_sim::plan::{Cluster, Plan};
+use netsplit_toolkit as systems;
+use netsplit_toolkit::size::servers_for;
 
 impl Compiler<'_> {
     /// The cluster of a plan that has only its settings, design and second run so far. A number of servers that the system calls

@@ -1,15 +1,15 @@
 //! Compiles a lesson's story. Its conditions and measures stay text, because a switch may renumber the nodes that they name.
 
 use super::Compiler;
-use crate::base::RunSide;
-use crate::scenario::diagnostic::did_you_mean;
-use crate::scenario::lesson::LessonStep;
-use crate::scenario::measure::{LITERAL_BRACE, Measure, measures_in, split_run};
-use crate::scenario::predicate::names_of;
-use crate::scenario::schema as text;
-use crate::scenario::story::{Position, Story};
-use crate::scenario::switch::Switch;
-use crate::scenario::verify::PLAYED_PREFIX;
+use crate::diagnostic::did_you_mean;
+use crate::lesson::LessonStep;
+use crate::measure::{LITERAL_BRACE, Measure, measures_in, split_run};
+use crate::predicate::names_of;
+use crate::schema as text;
+use crate::story::{Position, Story};
+use crate::switch::Switch;
+use crate::verify::PLAYED_PREFIX;
+use netsplit_base::RunSide;
 
 impl Compiler<'_> {
     pub(super) fn story(&mut self, scenario: &text::Scenario, steps: &[LessonStep], switches: &[Switch]) -> Story {

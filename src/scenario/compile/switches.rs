@@ -1,12 +1,12 @@
 //! Compiles a lesson's switches.
 
 use super::{Compiler, SERVERS_MAX};
-use crate::base::RunSide;
-use crate::contract::inspect::Scope;
-use crate::scenario::diagnostic::did_you_mean;
-use crate::scenario::schema as text;
-use crate::scenario::switch::{Switch, SwitchOption};
-use crate::sim::plan::{Plan, Setting};
+use crate::diagnostic::did_you_mean;
+use crate::schema as text;
+use crate::switch::{Switch, SwitchOption};
+use netsplit_base::RunSide;
+use netsplit_contract::inspect::Scope;
+use netsplit_sim::plan::{Plan, Setting};
 
 /// The greatest number of options that fit beside the stage.
 const OPTIONS_MAX: usize = 6;

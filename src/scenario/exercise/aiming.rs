@@ -4,14 +4,14 @@
 //! all events of their microsecond, as a plan's do, so the recorded episodes replay the run.
 
 use super::faults::Series;
-use crate::base::random::{Purpose, Sequence};
-use crate::base::{NodeId, sorted};
-use crate::contract::run::Run;
-use crate::scenario::schema::{AimedFault, RandomFault, Trigger};
-use crate::search::{COMMIT, ELECTION, EventSignature, Tactic, WRITE, heals_all, sign_of};
-use crate::sim::fault::Episode;
-use crate::sim::plan::{Action, Plan, PlannedAction};
-use crate::sim::trace::NoTrace;
+use crate::schema::{AimedFault, RandomFault, Trigger};
+use netsplit_base::random::{Purpose, Sequence};
+use netsplit_base::{NodeId, sorted};
+use netsplit_contract::run::Run;
+use netsplit_search::{COMMIT, ELECTION, EventSignature, Tactic, WRITE, heals_all, sign_of};
+use netsplit_sim::fault::Episode;
+use netsplit_sim::plan::{Action, Plan, PlannedAction};
+use netsplit_sim::trace::NoTrace;
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
 
@@ -25,9 +25,9 @@ const DRAWS: u64 = 1 << 32;
 /// An aimed fault, ready to strike.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Aim {
-    pub(in crate::scenario) written: AimedFault,
+    pub(crate) written: AimedFault,
     /// Its actions for each server as the target, with their times since the strike.
-    pub(in crate::scenario) actions: Vec<Vec<PlannedAction>>,
+    pub(crate) actions: Vec<Vec<PlannedAction>>,
 }
 
 /// The aims of one run.
@@ -126,7 +126,7 @@ impl Aimer {
     fn episode(&self, Aim { written, actions }: &Aim, node: NodeId, start_us: u64) -> Episode {
         let (number, end_us) = (self.episodes.len() as u64, self.during_us.end);
         let drawn = written.fault.map(|fault| {
-            let random = RandomFault { fault, lasts: written.lasts, gap: None, chance: None, reorder_by: None };
+            let random = RandomFault::new(fault, written.lasts);
             Series::aimed(random, &self.plan, self.servers, DRAWS + 1 + number, node).episode(start_us, end_us)
         });
         let scripted = actions[node.index()].iter().cloned().map(|PlannedAction { at_us, mut action }| {

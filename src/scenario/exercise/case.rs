@@ -3,20 +3,20 @@
 use super::aiming::Aimer;
 use super::faults;
 use super::{Test, Untestable};
-use crate::base::{NodeId, sorted};
-use crate::contract::inspect::{FieldValue, Status, Verdict};
-use crate::contract::program::{EVENTS_MAX, TestTerms, with_code};
-use crate::contract::run::Run;
-use crate::scenario::Compiled;
-use crate::sim::fault::Episode;
-use crate::sim::plan::Plan;
-use crate::sim::trace::NoTrace;
-use crate::toolkit as systems;
-use crate::toolkit::programs::Blame;
+use crate::Compiled;
+use netsplit_base::{NodeId, sorted};
+use netsplit_contract::inspect::{FieldValue, Status, Verdict};
+use netsplit_contract::program::{EVENTS_MAX, TestTerms, with_code};
+use netsplit_contract::run::Run;
+use netsplit_sim::fault::Episode;
+use netsplit_sim::plan::Plan;
+use netsplit_sim::trace::NoTrace;
+use netsplit_toolkit as systems;
+use netsplit_toolkit::programs::Blame;
 use std::cmp::Reverse;
 
 /// The property that limits the messages per operation.
-pub(crate) const TOO_COSTLY: &str = "few-messages";
+pub const TOO_COSTLY: &str = "few-messages";
 
 /// The reason why a run fails its test.
 #[derive(Clone, Debug, PartialEq)]

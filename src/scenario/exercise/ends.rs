@@ -1,10 +1,10 @@
 //! Finds runs of an exercise that end before their final reads, so that no code could pass them.
 
 use super::faults;
-use crate::scenario::schema::Time;
-use crate::scenario::{Compiled, Diagnostic};
-use crate::sim::plan::Plan;
-use crate::toolkit as systems;
+use crate::schema::Time;
+use crate::{Compiled, Diagnostic};
+use netsplit_sim::plan::Plan;
+use netsplit_toolkit as systems;
 
 /// An error for the exercise's plan, and for each test, whose end is too early.
 pub fn early_ends(scenario: &Compiled) -> Vec<Diagnostic> {

@@ -1,12 +1,12 @@
 //! Draws a test's faults from a seed. They do not depend on the code, so all solutions meet the same ones.
 
 use super::Test;
-use crate::base::NodeId;
-use crate::base::random::{Purpose, Sequence};
-use crate::base::time::{MS, SECOND};
-use crate::scenario::schema::{FaultKind, RandomFault, Span};
-use crate::sim::fault::{Episode, Fault};
-use crate::sim::plan::{Action, Channel, ChannelPatch, ChannelRule, ClockAct, Plan, PlannedAction, Selector};
+use crate::schema::{FaultKind, RandomFault, Span};
+use netsplit_base::NodeId;
+use netsplit_base::random::{Purpose, Sequence};
+use netsplit_base::time::{MS, SECOND};
+use netsplit_sim::fault::{Episode, Fault};
+use netsplit_sim::plan::{Action, Channel, ChannelPatch, ChannelRule, ClockAct, Plan, PlannedAction, Selector};
 
 /// The defaults of a random fault.
 const LASTS_US: (u64, u64) = (500 * MS, 2 * SECOND);

@@ -2,10 +2,10 @@
 
 use super::case::{Case, Playing};
 use super::{Flaw, TOO_COSTLY, Untestable};
-use crate::scenario::Compiled;
-use crate::sim::naming::NodeNames;
-use crate::sim::plan::Cluster;
-use crate::toolkit::programs::Blame;
+use crate::Compiled;
+use netsplit_sim::naming::NodeNames;
+use netsplit_sim::plan::Cluster;
+use netsplit_toolkit::programs::Blame;
 
 /// The results of the finished runs.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -13,9 +13,9 @@ pub struct Grade {
     /// The result of each test, in the exercise's order.
     pub tests: Vec<TestGrade>,
     /// The number of messages between servers.
-    pub(crate) messages: u64,
-    pub(crate) operations: u64,
-    pub(crate) messages_limit: Option<u32>,
+    pub messages: u64,
+    pub operations: u64,
+    pub messages_limit: Option<u32>,
 }
 
 /// The results of one test's finished runs.
@@ -31,9 +31,9 @@ pub struct TestGrade {
     /// The first seed whose run fails.
     pub failure: Option<(u64, Flaw)>,
     /// The place of that failure in the code.
-    pub(crate) blame: Blame,
+    pub blame: Blame,
     /// The nodes of its runs, which may differ from the exercise's; `None` before the first run has ended.
-    pub(crate) nodes: Option<(Cluster, NodeNames)>,
+    pub nodes: Option<(Cluster, NodeNames)>,
 }
 
 impl TestGrade {

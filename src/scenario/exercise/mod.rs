@@ -15,41 +15,41 @@ mod shortener;
 
 pub(super) use aiming::Aim;
 pub use case::Flaw;
-pub(crate) use case::TOO_COSTLY;
+pub use case::TOO_COSTLY;
 pub use ends::early_ends;
 pub use grader::{Grade, Grader, TestGrade};
 pub use shortener::{FailingRun, Shortener};
 
 use super::schema::{RandomFault, TaskMessage};
-use crate::contract::program::{code_of, with_code};
-use crate::contract::validate::OpenError;
-use crate::sim::plan::{Cluster, DiskSettings, Network, Plan, PlannedAction, Setting, Workload};
+use netsplit_contract::program::{code_of, with_code};
+use netsplit_contract::validate::OpenError;
+use netsplit_sim::plan::{Cluster, DiskSettings, Network, Plan, PlannedAction, Setting, Workload};
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
 
 /// A task for the reader's code, with its tests.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Exercise {
-    pub(crate) goal: String,
-    pub(crate) hints: Vec<String>,
+    pub goal: String,
+    pub hints: Vec<String>,
     /// The id of the built-in lesson that explains the idea.
-    pub(crate) follows: Option<String>,
+    pub follows: Option<String>,
     /// The id of the exercise whose code the reader may go on with.
-    pub(crate) continues: Option<String>,
-    pub(crate) rules: Vec<String>,
-    pub(crate) messages: Vec<TaskMessage>,
+    pub continues: Option<String>,
+    pub rules: Vec<String>,
+    pub messages: Vec<TaskMessage>,
     /// The number of messages per operation that the code must stay below.
-    pub(crate) messages_limit: Option<u32>,
+    pub messages_limit: Option<u32>,
     /// The ids of the optional checks.
     pub(super) checks: Vec<String>,
-    pub(crate) tests: Vec<Test>,
+    pub tests: Vec<Test>,
 }
 
 /// A series of runs with consecutive seeds.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Test {
-    pub(crate) name: String,
-    pub(crate) seeds: u32,
+pub struct Test {
+    pub name: String,
+    pub seeds: u32,
     pub(super) random: Vec<RandomFault>,
     pub(super) aims: Vec<Aim>,
     /// The period of the random and the aimed faults.
@@ -66,18 +66,18 @@ pub(crate) struct Test {
     pub(super) disk: DiskSettings,
     /// `None` for one of the exercise's own tests.
     #[serde(default)]
-    pub(crate) origin: Option<Origin>,
+    pub origin: Option<Origin>,
 }
 
 /// The earlier stage from which a test comes. The test runs exactly as it does there.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Origin {
+pub struct Origin {
     /// The id of the built-in exercise.
-    pub(crate) id: String,
+    pub id: String,
     /// Its position among the stages, from 1.
-    pub(crate) stage: u32,
+    pub stage: u32,
     /// The test's index there.
-    pub(crate) index: usize,
+    pub index: usize,
     /// Its plan, without code.
     pub(super) plan: Plan,
     pub(super) checks: Vec<String>,
@@ -105,7 +105,6 @@ impl Test {
 
 /// The reason why code cannot be tested, or a run not be shortened.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub enum Untestable {
     /// The scenario is no exercise, or lacks the test.
     NoTest,

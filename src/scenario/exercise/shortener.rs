@@ -5,11 +5,11 @@
 
 use super::case::{Case, Playing};
 use super::{Flaw, Untestable};
-use crate::scenario::Compiled;
-use crate::search::generated;
-use crate::sim::plan::Plan;
-use crate::timeline::halving::Halving;
-use crate::toolkit::programs::Blame;
+use crate::Compiled;
+use netsplit_search::generated;
+use netsplit_sim::plan::Plan;
+use netsplit_timeline::halving::Halving;
+use netsplit_toolkit::programs::Blame;
 
 /// The work after which the shortest run so far is the result, in events: about three seconds of JavaScript.
 const EVENTS_MAX: u64 = 30_000;
@@ -36,7 +36,7 @@ pub struct FailingRun {
     pub at_us: u64,
     /// The reason why it fails.
     pub flaw: Flaw,
-    pub(crate) blame: Blame,
+    pub blame: Blame,
 }
 
 /// Shrinks one run in slices. The result does not depend on their sizes.

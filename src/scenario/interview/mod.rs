@@ -3,7 +3,7 @@
 #[cfg(test)]
 mod tests;
 
-use crate::words::{self, Lang};
+use netsplit_words::{self as words, Lang};
 use serde::Serialize;
 use toml_edit::{ImDocument, Item, Table};
 
@@ -11,8 +11,8 @@ const QUESTIONS: &str = include_str!("questions.toml");
 
 /// Interview questions of one kind.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub(crate) struct InterviewGroup {
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct InterviewGroup {
     /// The group's id, the same in every language.
     pub(crate) id: String,
     /// The heading.
@@ -25,7 +25,7 @@ pub(crate) struct InterviewGroup {
 
 /// An interview question with its model answer and its experiment.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub(crate) struct InterviewQuestion {
     /// The question's id, the same in every language.
     pub(crate) id: String,
@@ -48,7 +48,7 @@ pub(crate) struct InterviewQuestion {
 }
 
 /// All questions in their groups, in display order.
-pub(crate) fn groups(lang: Lang) -> Vec<InterviewGroup> {
+pub fn groups(lang: Lang) -> Vec<InterviewGroup> {
     // Tests read the file: at run time it cannot fail to parse.
     let Ok(file) = ImDocument::parse(QUESTIONS) else { return Vec::new() };
     tables(&file, "groups").map(|table| group(lang, table)).collect()
@@ -95,8 +95,7 @@ fn translation_key(table: &Table, key: &str) -> String {
 }
 
 /// The keys that every other language must translate.
-#[cfg(test)]
-pub(crate) fn translation_keys() -> Vec<String> {
+pub fn translation_keys() -> Vec<String> {
     let file = ImDocument::parse(QUESTIONS).expect("the questions are TOML");
     let all = tables(&file, "groups").flat_map(|group| tables(group, "questions").chain([group]));
     let keys = |table: &Table| {

@@ -1,8 +1,9 @@
 //! Checks every number in the questions against the run of their experiment, in every language.
 
 use super::*;
-use crate::scenario::{compile, library, schema::Expect, verify, verify_fix};
-use crate::toolkit as systems;
+use crate::schema::Expect;
+use crate::{compile, library, verify, verify_fix};
+use netsplit_toolkit as systems;
 use regex_lite::{Captures, Regex};
 use std::collections::BTreeSet;
 use toml_edit::{InlineTable, Value};

@@ -1,21 +1,21 @@
 //! Says what a run has where a condition looks, for the message of a failed wait or expectation.
 
-use crate::base::{NodeId, RunSide};
-use crate::contract::inspect::{FieldValue, NodeStatus};
-use crate::contract::run::Run;
-use crate::contract::{consistency, pair, stored};
-use crate::scenario::names;
-use crate::scenario::schema::Time;
-use crate::sim::naming::NodeNames;
-use crate::timeline::predicate::{Operand, Predicate, SERVICE, Test};
-use crate::timeline::watch::{Watch, field_of, passes};
-use crate::toolkit as systems;
+use crate::names;
+use crate::schema::Time;
+use netsplit_base::{NodeId, RunSide};
+use netsplit_contract::inspect::{FieldValue, NodeStatus};
+use netsplit_contract::run::Run;
+use netsplit_contract::{consistency, pair, stored};
+use netsplit_sim::naming::NodeNames;
+use netsplit_timeline::predicate::{Operand, Predicate, SERVICE, Test};
+use netsplit_timeline::watch::{Watch, field_of, passes};
+use netsplit_toolkit as systems;
 
 /// The most nodes that are listed for one condition.
 const NODES_MAX: usize = 12;
 
 /// The values that a condition tests, such as `S1 has term = 2`. It leaves out counts of events, which a run does not keep.
-pub(crate) fn actual_values(condition: &Predicate, whole: &dyn Run, now_us: u64) -> Vec<String> {
+pub fn actual_values(condition: &Predicate, whole: &dyn Run, now_us: u64) -> Vec<String> {
     let mut lines = Vec::new();
     for (which, atom) in condition.atoms() {
         let prefix = if which == RunSide::Second { "second " } else { "" };
@@ -49,7 +49,7 @@ fn add_event_counts(watch: &Watch, names: &NodeNames, lines: &mut Vec<String>) {
 }
 
 /// Warns of a condition on a role that overlooks a client, or that only a stopped node meets.
-pub(crate) fn role_hint(condition: &Predicate, whole: &dyn Run) -> Option<String> {
+pub fn role_hint(condition: &Predicate, whole: &dyn Run) -> Option<String> {
     for (which, atom) in condition.atoms() {
         let Predicate::Nodes { of, tests, .. } = atom else { continue };
         if !tests.iter().any(|test| test.field == "role") || !of.is_empty() {
@@ -74,7 +74,7 @@ pub(crate) fn role_hint(condition: &Predicate, whole: &dyn Run) -> Option<String
 }
 
 /// The values of a node's field, by its name in conditions. There is none if the node lacks it, and a stored key may have several.
-pub(crate) fn field_values(run: &dyn Run, id: NodeId, field: &str) -> Vec<FieldValue> {
+pub fn field_values(run: &dyn Run, id: NodeId, field: &str) -> Vec<FieldValue> {
     if let Some(key) = stored::key_in(field) {
         return run.stored(id).values_of(key).collect();
     }
@@ -94,7 +94,7 @@ fn values_of_atom(atom: &Predicate, run: &dyn Run, now_us: u64) -> Vec<String> {
     }
 }
 
-pub(crate) fn verdict_value(property: &str, run: &dyn Run, now_us: u64) -> Option<String> {
+pub fn verdict_value(property: &str, run: &dyn Run, now_us: u64) -> Option<String> {
     if property == SERVICE {
         return Some(format!("service = {}", systems::service_at(run, now_us)?.state.name()));
     }
@@ -120,7 +120,7 @@ fn values_of_nodes(of: &[NodeId], tests: &[Test], run: &dyn Run) -> Vec<String> 
 }
 
 /// Explains a test such as `S1.store = S2.store`, whose value only looks like a node's field.
-pub(crate) fn field_as_text(test: &Test, run: &dyn Run) -> Option<String> {
+pub fn field_as_text(test: &Test, run: &dyn Run) -> Option<String> {
     let Operand::Name(text) = &test.with else { return None };
     let (node, field) = text.rsplit_once('.')?;
     let is_field = run.naming().node(node).is_some() && names::field(field, run.info()).is_ok();
@@ -133,7 +133,7 @@ fn field_text(run: &dyn Run, node: NodeId, field: &str) -> String {
 }
 
 /// A value as a condition would write it.
-pub(crate) fn value_text(value: &FieldValue, names: &NodeNames) -> String {
+pub fn value_text(value: &FieldValue, names: &NodeNames) -> String {
     match value {
         FieldValue::Int(number) => number.to_string(),
         FieldValue::Node(Some(node)) => names.name(*node),

@@ -22,29 +22,34 @@
 //! Commas separate conditions on one node, and `and` joins predicates. `not` binds tighter than `and`, and `and` tighter than
 //! `or`.
 
-pub(crate) mod actual;
+#[doc(hidden)]
+pub mod actual;
 mod parser;
 mod printer;
 #[cfg(test)]
 mod tests;
 mod tokens;
-pub(crate) mod vacuous;
+#[doc(hidden)]
+pub mod vacuous;
 
 pub(super) use self::parser::parse_with;
-pub(crate) use self::parser::{AsWritten, Meaning, Selection, parse_for_test};
+#[doc(hidden)]
+pub use self::parser::{AsWritten, Meaning, Selection, parse_for_test};
 pub use self::printer::Shown;
-pub(crate) use self::printer::with_units;
-pub(crate) use super::names::tested_field;
+#[doc(hidden)]
+pub use self::printer::with_units;
+#[doc(hidden)]
+pub use super::names::tested_field;
 pub use super::names::{check, check_in};
 
 use super::diagnostic::Diagnostic;
-use crate::base::NodeId;
-use crate::contract::inspect::SystemInfo;
-use crate::contract::mixed::Systems;
-use crate::contract::pair::systems_of;
-use crate::contract::run::Run;
-use crate::sim::naming::NodeNames;
-use crate::timeline::predicate::{Compare, Predicate};
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::SystemInfo;
+use netsplit_contract::mixed::Systems;
+use netsplit_contract::pair::systems_of;
+use netsplit_contract::run::Run;
+use netsplit_sim::naming::NodeNames;
+use netsplit_timeline::predicate::{Compare, Predicate};
 
 /// Parses a predicate about this cluster, whatever it names. What is wrong is reported with its column (from 1).
 pub fn parse(text: &str, nodes: impl Into<NodeNames>) -> Result<Predicate, Diagnostic> {
@@ -67,7 +72,8 @@ pub const OUTCOMES: [&str; 4] = ["ok", "fail", "unknown", "pending"];
 pub const STATUSES: [&str; 3] = ["holds", "violated", "unknown"];
 
 /// "nodes are S1 to S5, client 1 and client 2"
-pub(crate) fn names_of(cluster: &NodeNames) -> String {
+#[doc(hidden)]
+pub fn names_of(cluster: &NodeNames) -> String {
     let all = (0..cluster.nodes() as u16).map(NodeId);
     if all.clone().any(|node| cluster.given(node).is_some()) {
         return format!("nodes are {}", all.map(|node| cluster.name(node)).collect::<Vec<_>>().join(", "));

@@ -4,17 +4,17 @@ mod values;
 
 use super::tokens::{Kind, Token, tokens};
 use super::{COMPARISONS, OUTCOMES, STATUSES, names_of};
-use crate::base::{NodeId, RunSide};
-use crate::contract::inspect::SystemInfo;
-use crate::contract::mixed::Systems;
-use crate::contract::pair::systems_of;
-use crate::contract::run::Run;
-use crate::scenario::diagnostic::{Diagnostic, did_you_mean, nearest};
-use crate::scenario::names;
-use crate::scenario::schema::Time;
-use crate::sim::naming::NodeNames;
-use crate::timeline::predicate::{Compare, Count, Operand, Predicate, SERVICE, Test};
-use crate::toolkit::service::ServiceState;
+use crate::diagnostic::{Diagnostic, did_you_mean, nearest};
+use crate::names;
+use crate::schema::Time;
+use netsplit_base::{NodeId, RunSide};
+use netsplit_contract::inspect::SystemInfo;
+use netsplit_contract::mixed::Systems;
+use netsplit_contract::pair::systems_of;
+use netsplit_contract::run::Run;
+use netsplit_sim::naming::NodeNames;
+use netsplit_timeline::predicate::{Compare, Count, Operand, Predicate, SERVICE, Test};
+use netsplit_toolkit::service::ServiceState;
 
 /// Deeper than any person nests; keeps the stack from running out.
 const DEPTH_MAX: u32 = 64;
@@ -29,7 +29,7 @@ pub(crate) fn parse_with(text: &str, cluster: NodeNames, systems: Option<Systems
 }
 
 /// Parses the condition of a headless test.
-pub(crate) fn parse_for_test(text: &str, run: &dyn Run, meaning: &mut dyn Meaning) -> Result<Predicate, Diagnostic> {
+pub fn parse_for_test(text: &str, run: &dyn Run, meaning: &mut dyn Meaning) -> Result<Predicate, Diagnostic> {
     parse_as(text, run.naming(), Some(systems_of(run)), Dialect::Test, meaning).map_err(|mut wrong| wrong.swap_remove(0))
 }
 
@@ -43,7 +43,8 @@ enum Dialect {
 }
 
 /// Checks and completes the parts of a condition whose meaning depends on the run.
-pub(crate) trait Meaning {
+#[doc(hidden)]
+pub trait Meaning {
     /// The condition on some nodes of a run.
     fn nodes(&mut self, which: RunSide, selection: Selection) -> Parsed<Predicate>;
     /// The condition for a count of events or operations, from now on if it has the word `new`.
@@ -51,7 +52,8 @@ pub(crate) trait Meaning {
 }
 
 /// The meaning in scenario files, which is the same at every moment.
-pub(crate) struct AsWritten;
+#[doc(hidden)]
+pub struct AsWritten;
 
 impl Meaning for AsWritten {
     fn nodes(&mut self, _: RunSide, Selection { nodes, count, tests, .. }: Selection) -> Parsed<Predicate> {
@@ -64,15 +66,16 @@ impl Meaning for AsWritten {
 }
 
 /// A condition on nodes, as it was written.
-pub(crate) struct Selection {
+#[doc(hidden)]
+pub struct Selection {
     /// Empty for all servers.
-    pub(crate) nodes: Vec<NodeId>,
+    pub nodes: Vec<NodeId>,
     /// Whether the text lists the nodes.
-    pub(crate) is_named: bool,
+    pub is_named: bool,
     /// Whether it has the word `running`.
-    pub(crate) only_running: bool,
-    pub(crate) count: Count,
-    pub(crate) tests: Vec<Test>,
+    pub only_running: bool,
+    pub count: Count,
+    pub tests: Vec<Test>,
 }
 
 fn parse_as(

@@ -1,14 +1,14 @@
 //! Writes a predicate as text.
 
 use super::COMPARISONS;
-use crate::base::NodeId;
-use crate::contract::mixed::Systems;
-use crate::scenario::names::is_time;
-use crate::scenario::schema::Time;
-use crate::sim::naming::NodeNames;
-use crate::sim::plan::Cluster;
-use crate::timeline::predicate::{Count, Operand, Predicate, SERVICE, Test};
-use crate::timeline::text_values::{OPENING, is_word};
+use crate::names::is_time;
+use crate::schema::Time;
+use netsplit_base::NodeId;
+use netsplit_contract::mixed::Systems;
+use netsplit_sim::naming::NodeNames;
+use netsplit_sim::plan::Cluster;
+use netsplit_timeline::predicate::{Count, Operand, Predicate, SERVICE, Test};
+use netsplit_timeline::text_values::{OPENING, is_word};
 use std::fmt;
 
 /// A predicate with the names of a cluster: parsing its text gives it back.
@@ -30,7 +30,7 @@ where
 }
 
 /// Like [`Shown`], but the value of a field that holds a time has a unit.
-pub(crate) fn with_units<'a>(predicate: &'a Predicate, cluster: NodeNames, systems: Systems<'a>) -> String {
+pub fn with_units<'a>(predicate: &'a Predicate, cluster: NodeNames, systems: Systems<'a>) -> String {
     Text { predicate, cluster, systems: Some(systems) }.to_string()
 }
 

@@ -1,6 +1,6 @@
 use super::*;
-use crate::sim::plan::Cluster;
-use crate::timeline::predicate::{Count, Operand, Test};
+use netsplit_sim::plan::Cluster;
+use netsplit_timeline::predicate::{Count, Operand, Test};
 use proptest::prelude::*;
 
 const CLUSTER: Cluster = Cluster { servers: 5, clients: 2 };

@@ -39,7 +39,7 @@ pub(super) fn tokens(text: &str, is_node: impl Fn(&str) -> bool) -> Vec<Token> {
         // A node's name may begin with a digit, and the name of a field may follow it.
         let starts_name = || {
             let word: String =
-                chars[at..].iter().take(2 * crate::sim::naming::NAME_MAX).take_while(|c| is_in_word(**c)).collect();
+                chars[at..].iter().take(2 * netsplit_sim::naming::NAME_MAX).take_while(|c| is_in_word(**c)).collect();
             is_node(&word) || word.rsplit_once('.').is_some_and(|(name, _)| is_node(name))
         };
         let kind = if first.is_whitespace() {
@@ -80,7 +80,7 @@ fn client_field(chars: &[char]) -> Option<String> {
 
 /// So is a field of any node whose name has spaces, such as `users in Paris.errors`.
 fn spaced_field(chars: &[char], is_node: impl Fn(&str) -> bool) -> Option<String> {
-    let dot = chars.iter().take(crate::sim::naming::NAME_MAX + 1).position(|c| *c == '.')?;
+    let dot = chars.iter().take(netsplit_sim::naming::NAME_MAX + 1).position(|c| *c == '.')?;
     let name: String = chars[..dot].iter().collect();
     let has_only_words = name.starts_with(char::is_alphanumeric) && name.chars().all(|c| c == ' ' || is_in_word(c));
     if !name.contains(' ') || !has_only_words || !is_node(&name) {

@@ -1,16 +1,16 @@
 //! Finds out whether a true condition has checked nothing, as `no server with lamport > 5` has while that clock is off.
 
 use super::actual::{field_as_text, field_values, value_text, verdict_value};
-use crate::base::{NodeId, RunSide};
-use crate::contract::inspect::FieldValue;
-use crate::contract::run::Run;
-use crate::contract::{pair, stored};
-use crate::scenario::diagnostic::Diagnostic;
-use crate::scenario::schema::Time;
-use crate::sim::naming::NodeNames;
-use crate::timeline::predicate::{Count, Operand, Predicate, Test};
-use crate::timeline::text_values::{are_numbers, parts, vector_parts};
-use crate::timeline::watch::{Watch, passes};
+use crate::diagnostic::Diagnostic;
+use crate::schema::Time;
+use netsplit_base::{NodeId, RunSide};
+use netsplit_contract::inspect::FieldValue;
+use netsplit_contract::run::Run;
+use netsplit_contract::{pair, stored};
+use netsplit_sim::naming::NodeNames;
+use netsplit_timeline::predicate::{Count, Operand, Predicate, Test};
+use netsplit_timeline::text_values::{are_numbers, parts, vector_parts};
+use netsplit_timeline::watch::{Watch, passes};
 
 /// A run at the moment at which a condition is judged.
 #[derive(Clone, Copy)]
@@ -147,7 +147,7 @@ impl Situation<'_> {
 }
 
 /// Whether a test's operand has the form of this value, and an order with it if the test needs one.
-pub(crate) fn is_comparable(value: &FieldValue, test: &Test, names: &NodeNames) -> bool {
+pub fn is_comparable(value: &FieldValue, test: &Test, names: &NodeNames) -> bool {
     let is_stored = stored::key_in(&test.field).is_some();
     match (value, &test.with) {
         (FieldValue::Int(_) | FieldValue::DurationUs(_) | FieldValue::Nodes(_), Operand::Int(_)) => true,

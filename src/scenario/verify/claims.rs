@@ -1,11 +1,11 @@
 //! Checks the claim of each caption at the moment at which the reader sees it.
 
 use super::{Check, Doubts};
-use crate::contract::validate::OpenError;
-use crate::scenario::Compiled;
-use crate::scenario::measure::{Reading, measures_in};
-use crate::timeline::Session;
-use crate::words::Lang;
+use crate::Compiled;
+use crate::measure::{Reading, measures_in};
+use netsplit_contract::validate::OpenError;
+use netsplit_timeline::Session;
+use netsplit_words::Lang;
 
 pub(super) fn checks(scenario: &Compiled, doubts: &mut Doubts) -> Result<Vec<Check>, OpenError> {
     let story = &scenario.lesson.story.written;

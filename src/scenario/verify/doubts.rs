@@ -1,33 +1,34 @@
 //! Collects a notice for each accepted condition that has checked nothing, and for a limit at which a node has stopped.
 
 use super::Reader;
-use crate::base::Note;
-use crate::contract::inspect::NodeStatus;
-use crate::contract::pair::part;
-use crate::contract::run::Run;
-use crate::scenario::Diagnostic;
-use crate::scenario::measure::Reading;
-use crate::scenario::predicate::vacuous::{self, Situation};
-use crate::sim::trace::Event;
-use crate::timeline::Watch;
-use crate::toolkit as systems;
-use crate::words::{self, Lang, Names};
+use crate::Diagnostic;
+use crate::measure::Reading;
+use crate::predicate::vacuous::{self, Situation};
+use netsplit_base::Note;
+use netsplit_contract::inspect::NodeStatus;
+use netsplit_contract::pair::part;
+use netsplit_contract::run::Run;
+use netsplit_sim::trace::Event;
+use netsplit_timeline::Watch;
+use netsplit_toolkit as systems;
+use netsplit_words::{self as words, Lang, Names};
 
 /// The default collects nothing.
 #[derive(Default)]
-pub(crate) struct Doubts {
+#[doc(hidden)]
+pub struct Doubts {
     /// A pointer, so that the page's small modules leave the function out.
     find: Option<fn(&Watch, Situation<'_>) -> Vec<Diagnostic>>,
     client_roles: Vec<&'static str>,
     /// The number of steps that have been examined.
     steps_done: usize,
     is_goal_done: bool,
-    pub(crate) notices: Vec<Diagnostic>,
+    pub notices: Vec<Diagnostic>,
 }
 
 impl Doubts {
     /// A collector for one run.
-    pub(crate) fn collecting() -> Doubts {
+    pub fn collecting() -> Doubts {
         Doubts { find: Some(vacuous::reasons), ..Doubts::default() }
     }
 

@@ -26,21 +26,23 @@ use super::lesson::{Expectation, When};
 use super::predicate::actual::found;
 use super::predicate::with_units;
 use super::search::{STATES_MAX, Searched};
-use crate::base::{Fingerprint, Note, RunSide};
-use crate::contract::consistency;
-use crate::contract::inspect::{Status, Verdict};
-use crate::contract::pair::{part, systems_of};
-use crate::contract::run::Run;
-use crate::contract::validate::OpenError;
-use crate::sim::plan::{Action, Intervention, Moment, Plan};
-use crate::sim::trace::{Event, Sink};
-use crate::timeline::steps::{Findings, Judge, Point, Steps};
-use crate::timeline::{Predicate, Watch};
-use crate::toolkit::{self as systems, open};
-use crate::words::{self, Lang, Names};
+use netsplit_base::{Fingerprint, Note, RunSide};
+use netsplit_contract::consistency;
+use netsplit_contract::inspect::{Status, Verdict};
+use netsplit_contract::pair::{part, systems_of};
+use netsplit_contract::run::Run;
+use netsplit_contract::validate::OpenError;
+use netsplit_sim::plan::{Action, Intervention, Moment, Plan};
+use netsplit_sim::trace::{Event, Sink};
+use netsplit_timeline::steps::{Findings, Judge, Point, Steps};
+use netsplit_timeline::{Predicate, Watch};
+use netsplit_toolkit::{self as systems, open};
+use netsplit_words::{self as words, Lang, Names};
 
-pub(crate) use doubts::Doubts;
-pub(crate) use skipped::skipped_steps;
+#[doc(hidden)]
+pub use doubts::Doubts;
+#[doc(hidden)]
+pub use skipped::skipped_steps;
 
 /// The beginning of a saved finding's id.
 pub const FINDING_PREFIX: &str = "finding/";
@@ -99,7 +101,8 @@ pub fn with_steps(scenario: &Compiled) -> Result<Plan, OpenError> {
 }
 
 /// Like [`with_steps`], for a scenario that has no solution and no search to replace its steps, such as a fix.
-pub(crate) fn with_own_steps(scenario: &Compiled) -> Result<Plan, OpenError> {
+#[doc(hidden)]
+pub fn with_own_steps(scenario: &Compiled) -> Result<Plan, OpenError> {
     let mut reader = Reader::new(scenario, &scenario.plan, &scenario.lesson.expect)?;
     reader.read();
     Ok(Plan { interventions: reader.interventions, ..scenario.plan.clone() })
@@ -117,7 +120,8 @@ pub fn ends_us(scenario: &Compiled) -> Result<u64, OpenError> {
 }
 
 /// Like [`ends_us`] for a lesson with steps of its own, but `None` if the ending does not come within this many events.
-pub(crate) fn ending_within(scenario: &Compiled, events: u64) -> Option<u64> {
+#[doc(hidden)]
+pub fn ending_within(scenario: &Compiled, events: u64) -> Option<u64> {
     let ending = |reader: &Reader<'_>| {
         (0..=scenario.lesson.steps.len()).rev().try_fold(0, |last, n| Some(reader.reached_us(n)?.max(last)))
     };
@@ -127,7 +131,8 @@ pub(crate) fn ending_within(scenario: &Compiled, events: u64) -> Option<u64> {
 }
 
 /// Whether a reader gets to the end of the plan within this many events.
-pub(crate) fn ends_within(scenario: &Compiled, events: u64) -> bool {
+#[doc(hidden)]
+pub fn ends_within(scenario: &Compiled, events: u64) -> bool {
     let Ok(mut reader) = Reader::new(scenario, &scenario.plan, &[]) else { return true };
     reader.read_until(&|reader| reader.run.executed() > events);
     reader.run.executed() <= events
@@ -138,7 +143,8 @@ pub fn verify(scenario: &Compiled) -> Result<Report, OpenError> {
     verify_with(scenario, &mut Doubts::default())
 }
 
-pub(crate) fn verify_with(scenario: &Compiled, doubts: &mut Doubts) -> Result<Report, OpenError> {
+#[doc(hidden)]
+pub fn verify_with(scenario: &Compiled, doubts: &mut Doubts) -> Result<Report, OpenError> {
     let lesson = &scenario.lesson;
     if lesson.challenge.is_some() {
         return verify_challenge(scenario, doubts);
@@ -247,7 +253,8 @@ pub fn verify_twin(scenario: &Compiled) -> Result<Option<Report>, OpenError> {
     verify_twin_with(scenario, &mut Doubts::default())
 }
 
-pub(crate) fn verify_twin_with(scenario: &Compiled, doubts: &mut Doubts) -> Result<Option<Report>, OpenError> {
+#[doc(hidden)]
+pub fn verify_twin_with(scenario: &Compiled, doubts: &mut Doubts) -> Result<Option<Report>, OpenError> {
     let Some(twin) = &scenario.lesson.twin else { return Ok(None) };
     let plan = twin.plan(&scenario.plan);
     let mut reader = Reader::new(scenario, &plan, &twin.expect)?;

@@ -1,11 +1,11 @@
 //! Checks that the parts of a challenge's goal agree with the goal.
 
 use super::{Check, Doubts};
-use crate::contract::validate::OpenError;
-use crate::scenario::Compiled;
-use crate::scenario::measure::Reading;
-use crate::sim::plan::Plan;
-use crate::words::Lang;
+use crate::Compiled;
+use crate::measure::Reading;
+use netsplit_contract::validate::OpenError;
+use netsplit_sim::plan::Plan;
+use netsplit_words::Lang;
 
 /// Checks the parts in a run of `plan`, which the report calls `run`. `None` if the goal has no parts.
 pub(super) fn check(scenario: &Compiled, plan: &Plan, run: &str, doubts: &mut Doubts) -> Result<Option<Check>, OpenError> {

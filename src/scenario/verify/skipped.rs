@@ -1,14 +1,15 @@
 //! The actions of a lesson's steps that are impossible in their turn. Such a step may still be completed.
 
 use super::{Compiled, Reader};
-use crate::sim::plan::Plan;
-use crate::sim::trace::NoTrace;
-use crate::words::{self, Lang, Names};
+use netsplit_sim::plan::Plan;
+use netsplit_sim::trace::NoTrace;
+use netsplit_words::{self as words, Lang, Names};
 
 /// A step that lacks one of its actions.
-pub(crate) struct SkippedStep {
-    pub(crate) index: usize,
-    pub(crate) reason: String,
+#[doc(hidden)]
+pub struct SkippedStep {
+    pub index: usize,
+    pub reason: String,
 }
 
 pub(super) struct Review {
@@ -19,7 +20,7 @@ pub(super) struct Review {
 }
 
 /// The plan with the actions of the steps, and the steps that lack one. Plays at most this many events.
-pub(crate) fn skipped_steps(scenario: &Compiled, events: u64, lang: Lang) -> Option<(Plan, Vec<SkippedStep>)> {
+pub fn skipped_steps(scenario: &Compiled, events: u64, lang: Lang) -> Option<(Plan, Vec<SkippedStep>)> {
     if !scenario.plan.interventions.is_empty() {
         return Some((scenario.plan.clone(), Vec::new()));
     }

@@ -1,14 +1,14 @@
 //! Checks a lesson's story: its explanation in its own run, and each result in the runs that it is written for.
 
 use super::{Check, Doubts};
-use crate::contract::validate::OpenError;
-use crate::scenario::changes::changes;
-use crate::scenario::measure::{Reading, measures_in};
-use crate::scenario::story::Explanation;
-use crate::scenario::{Compiled, Story};
-use crate::sim::plan::Plan;
-use crate::timeline::{Session, StepMark};
-use crate::words::Lang;
+use crate::changes::changes;
+use crate::measure::{Reading, measures_in};
+use crate::story::Explanation;
+use crate::{Compiled, Story};
+use netsplit_contract::validate::OpenError;
+use netsplit_sim::plan::Plan;
+use netsplit_timeline::{Session, StepMark};
+use netsplit_words::Lang;
 
 /// The greatest number of positions of the switches in a lesson with results.
 const POSITIONS_MAX: usize = 256;

@@ -1,14 +1,14 @@
 //! Checks the outcomes of the move that a lesson's ending invites, each at its example.
 
 use super::{Check, Doubts};
-use crate::contract::validate::OpenError;
-use crate::scenario::measure::Reading;
-use crate::scenario::{Compiled, Lesson};
-use crate::sim::plan::Plan;
-use crate::timeline::Session;
-use crate::timeline::moving::{Press, range_of};
-use crate::toolkit as systems;
-use crate::words::Lang;
+use crate::measure::Reading;
+use crate::{Compiled, Lesson};
+use netsplit_contract::validate::OpenError;
+use netsplit_sim::plan::Plan;
+use netsplit_timeline::Session;
+use netsplit_timeline::moving::{Press, range_of};
+use netsplit_toolkit as systems;
+use netsplit_words::Lang;
 
 /// A check for each outcome with an example. The examples are about the lesson's first run.
 pub(super) fn checks(scenario: &Compiled, doubts: &mut Doubts) -> Result<Vec<Check>, OpenError> {

@@ -1,7 +1,7 @@
 //! Lays out a design as a TOML table. All its values are inline, so that keys keep their order, and none is left out.
 
 use super::layout::quoted;
-use crate::scenario::schema::Design;
+use crate::schema::Design;
 use serde_json::{Map, Value};
 
 /// The table `[<owner>.design]`; empty without a design.

@@ -1,10 +1,10 @@
 //! Lays out a scenario as TOML: one line for each key, and for each step, fault or action.
 
 use super::design;
-use crate::base::json::to_json;
-use crate::scenario::recorded::Recorded;
-use crate::scenario::schema::{Scenario, Story};
-use crate::scenario::toml::grammar::PREDICTION_IN_STORY;
+use crate::recorded::Recorded;
+use crate::schema::{Scenario, Story};
+use crate::toml::grammar::PREDICTION_IN_STORY;
+use netsplit_base::json::to_json;
 use serde::Serialize;
 use serde_json::{Map, Value, json};
 

@@ -3,7 +3,8 @@
 mod design;
 mod layout;
 mod plan;
-pub(crate) mod played;
+#[doc(hidden)]
+pub mod played;
 
 use super::changes::changes;
 use super::diagnostic::Diagnostic;
@@ -12,12 +13,12 @@ use super::recorded::Recorded;
 use super::schema::{self, Scenario, Time};
 use super::suggestion::without_suggestions;
 use super::{compile, file, library};
-use crate::base::{Fingerprint, sorted};
-use crate::contract::inspect::SystemInfo;
-use crate::contract::program::with_code;
-use crate::sim::plan::Plan;
-use crate::timeline::Session;
-use crate::toolkit as systems;
+use netsplit_base::{Fingerprint, sorted};
+use netsplit_contract::inspect::SystemInfo;
+use netsplit_contract::program::with_code;
+use netsplit_sim::plan::Plan;
+use netsplit_timeline::Session;
+use netsplit_toolkit as systems;
 use plan::Writer;
 
 /// A scenario as TOML. Links and saved runs carry this text, so the author's comments and a challenge's solution stay private.

@@ -1,18 +1,18 @@
-//! Turns a plan back into the words of a scenario: the inverse of [`compile`](mod@crate::scenario::compile).
+//! Turns a plan back into the words of a scenario: the inverse of [`compile`](mod@crate::compile).
 
-use crate::base::ids::PlaceKind;
-use crate::base::{EventId, NodeId, RunSide};
-use crate::contract::inspect::SystemInfo;
-use crate::node::Class;
-use crate::scenario::recorded::Recorded;
-use crate::scenario::schema::{self as text, Chance, Shift, Span, Time};
-use crate::sim::naming::NodeNames;
-use crate::sim::pair::SecondRun;
-use crate::sim::plan::{
+use crate::recorded::Recorded;
+use crate::schema::{self as text, Chance, Shift, Span, Time};
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::{EventId, NodeId, RunSide};
+use netsplit_contract::inspect::SystemInfo;
+use netsplit_node::Class;
+use netsplit_sim::naming::NodeNames;
+use netsplit_sim::pair::SecondRun;
+use netsplit_sim::plan::{
     Action, ChannelRule, ClockAct, Cut, DiskAct, DiskSettings, FROM_STOP, Intervention, MessageAct, Operation, Plan, Setting,
 };
-use crate::sim::traitor::TraitorAct;
-use crate::toolkit as systems;
+use netsplit_sim::traitor::TraitorAct;
+use netsplit_toolkit as systems;
 use std::collections::BTreeMap;
 
 pub(super) struct Writer<'a> {

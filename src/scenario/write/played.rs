@@ -8,26 +8,26 @@
 
 use super::plan::Writer;
 use super::{design, last_us, layout, unwritable};
-use crate::base::{NodeId, RunSide};
-use crate::scenario::schema::{self as text, Pace, Scenario, Time};
-use crate::scenario::verify::PLAYED_PREFIX;
-use crate::scenario::{Compiled, Diagnostic, file, verify};
-use crate::sim::plan::{Intervention, Plan};
-use crate::sim::trace::{Event, NoTrace};
-use crate::timeline::player::Player;
-use crate::timeline::steps::Point;
-use crate::timeline::{Session, Stepped};
-use crate::toolkit as systems;
+use crate::schema::{self as text, Pace, Scenario, Time};
+use crate::verify::PLAYED_PREFIX;
+use crate::{Compiled, Diagnostic, file, verify};
+use netsplit_base::{NodeId, RunSide};
+use netsplit_sim::plan::{Intervention, Plan};
+use netsplit_sim::trace::{Event, NoTrace};
+use netsplit_timeline::player::Player;
+use netsplit_timeline::steps::Point;
+use netsplit_timeline::{Session, Stepped};
+use netsplit_toolkit as systems;
 
 /// The greatest number of events in a lesson. Making one replays them several times, in one call.
-pub(crate) const EVENTS_MAX: usize = 300_000;
+pub const EVENTS_MAX: usize = 300_000;
 /// The greatest number of steps with actions in a lesson.
-pub(crate) const STEPS_MAX: usize = 50;
+pub const STEPS_MAX: usize = 50;
 /// The longest real time of a step, milliseconds. The author may have talked for minutes between two actions.
 const STEP_MS_MAX: u64 = 20_000;
 
 /// Why a run cannot become a lesson.
-pub(crate) enum Obstacle {
+pub enum Obstacle {
     /// No time has passed.
     Empty,
     TooLong,
@@ -38,21 +38,21 @@ pub(crate) enum Obstacle {
 }
 
 /// A run up to the end of its lesson.
-pub(crate) struct PlayedRun {
+pub struct PlayedRun {
     plan: Plan,
     events: Vec<Trace>,
     /// There is at least one. In a step without actions, the reader only watches.
-    pub(crate) steps: Vec<PlayedStep>,
+    pub steps: Vec<PlayedStep>,
     /// The actions that the run refused.
-    pub(crate) refused: Vec<Intervention>,
-    pub(crate) end: Player,
+    pub refused: Vec<Intervention>,
+    pub end: Player,
 }
 
 /// The actions of one moment.
-pub(crate) struct PlayedStep {
-    pub(crate) actions: Vec<Intervention>,
+pub struct PlayedStep {
+    pub actions: Vec<Intervention>,
     /// The run just before them.
-    pub(crate) before: Player,
+    pub before: Player,
 }
 
 /// An event without its id, which depends on how the actions are numbered.
@@ -78,7 +78,7 @@ impl PlayedStep {
 
 impl PlayedRun {
     /// Replays a plan to `end_us`. A lesson without actions starts at `opening_us`, if that is earlier.
-    pub(crate) fn new(plan: Plan, opening_us: u64, end_us: u64) -> Result<PlayedRun, Obstacle> {
+    pub fn new(plan: Plan, opening_us: u64, end_us: u64) -> Result<PlayedRun, Obstacle> {
         if end_us == 0 {
             return Err(Obstacle::Empty);
         }
@@ -125,7 +125,7 @@ impl PlayedRun {
     }
 
     /// Splits a step at this position or time, whichever comes first. A stop that already shows that event is enough.
-    pub(crate) fn stop_at(&mut self, Point { position, at_us }: Point) {
+    pub fn stop_at(&mut self, Point { position, at_us }: Point) {
         if at_us >= self.end_us() || self.stops().any(|stop| stop.position() == position) {
             return;
         }
@@ -143,15 +143,15 @@ impl PlayedRun {
     }
 
     /// The run before each step, and at its end.
-    pub(crate) fn stops(&self) -> impl DoubleEndedIterator<Item = &Player> {
+    pub fn stops(&self) -> impl DoubleEndedIterator<Item = &Player> {
         self.steps.iter().map(|step| &step.before).chain([&self.end])
     }
 
-    pub(crate) fn start_us(&self) -> u64 {
+    pub fn start_us(&self) -> u64 {
         self.steps.first().map_or(0, PlayedStep::at_us)
     }
 
-    pub(crate) fn end_us(&self) -> u64 {
+    pub fn end_us(&self) -> u64 {
         self.end.moment().at_us
     }
 
@@ -160,7 +160,7 @@ impl PlayedRun {
     }
 
     /// The `when` of an expectation about the ending. One at a time is checked before the steps' actions of that time.
-    pub(crate) fn when_ended(&self) -> String {
+    pub fn when_ended(&self) -> String {
         if last_us(&self.plan) <= self.end_us() {
             return "end".to_owned();
         }
@@ -168,12 +168,12 @@ impl PlayedRun {
     }
 
     /// The run at the end of the step with this index.
-    pub(crate) fn after(&self, step: usize) -> &Player {
+    pub fn after(&self, step: usize) -> &Player {
         self.steps.get(step + 1).map_or(&self.end, |next| &next.before)
     }
 
     /// The lesson's plan, steps and goal, with a text for each step. The author's speed is in microseconds per real millisecond.
-    pub(crate) fn scenario(&self, texts: &[String], speed: u64) -> Result<Scenario, Obstacle> {
+    pub fn scenario(&self, texts: &[String], speed: u64) -> Result<Scenario, Obstacle> {
         if !self.plan.design.as_deref().is_none_or(design::is_writable) {
             return Err(refusal("its design has a value that TOML lacks, such as null"));
         }
@@ -225,7 +225,7 @@ impl PlayedRun {
     }
 
     /// The lesson as TOML, if a reader who follows its steps gets this run, and `verify` accepts it.
-    pub(crate) fn file(&self, scenario: &Scenario) -> Result<String, Obstacle> {
+    pub fn file(&self, scenario: &Scenario) -> Result<String, Obstacle> {
         let text = layout::document(scenario, &[]);
         let (_, compiled) = file::read("", &text).map_err(|errors| self.unreadable(errors))?;
         let events = PlayedRun::replay(followed(&compiled)?.plan(), self.end_us())?.events;
@@ -266,7 +266,7 @@ impl PlayedRun {
 }
 
 /// The session of a reader who has followed all steps.
-pub(crate) fn followed(lesson: &Compiled) -> Result<Session, Obstacle> {
+pub fn followed(lesson: &Compiled) -> Result<Session, Obstacle> {
     lesson.performed_within(&lesson.plan, usize::MAX, 2 * EVENTS_MAX as u64).map_err(|error| refusal(&error.message))
 }
 
@@ -295,6 +295,6 @@ fn is_settled(player: &Player) -> bool {
     player.run().next_due_us().is_none_or(|due_us| due_us > player.moment().at_us)
 }
 
-pub(crate) fn refusal(why: &str) -> Obstacle {
+pub fn refusal(why: &str) -> Obstacle {
     Obstacle::File(unwritable(why))
 }

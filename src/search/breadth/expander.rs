@@ -2,7 +2,7 @@
 
 use super::seen::scramble;
 use super::{Batch, Edge, Expansion, Model, Successor};
-use crate::search::work::Worker;
+use crate::work::Worker;
 
 const RECENT_BITS: u32 = 12;
 

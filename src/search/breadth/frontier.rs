@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use super::seen::Seen;
 use super::{Batch, Edge, Expansion, Model};
-use crate::search::work::{Coordinator, End};
+use crate::work::{Coordinator, End};
 
 /// A batch takes this fraction of the rest of its level, so that all workers get a part and finish at about the same time.
 const BATCH_DIVISOR: usize = 16;

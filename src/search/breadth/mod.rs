@@ -6,8 +6,8 @@
 //! This model has jugs of 3 and 5 liters, and looks for a way to measure 4 liters:
 //!
 //! ```
-//! use netsplit::search::breadth::{Expander, Frontier, Model, replay};
-//! use netsplit::search::{End, on_threads};
+//! use netsplit_search::breadth::{Expander, Frontier, Model, replay};
+//! use netsplit_search::{End, on_threads};
 //!
 //! struct Jugs;
 //!

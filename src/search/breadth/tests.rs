@@ -1,7 +1,7 @@
 use super::frontier::OPEN_BATCHES_MAX;
 use super::seen::{Seen, scramble};
 use super::*;
-use crate::search::{Coordinator, End, Worker, on_threads};
+use crate::{Coordinator, End, Worker, on_threads};
 use serde::de::DeserializeOwned;
 use std::collections::BTreeSet;
 
@@ -130,7 +130,7 @@ fn random_case(seed: u64) -> (Graph, u32, u64) {
 #[test]
 fn any_schedule_gives_the_result_of_a_naive_search() {
     let mut ends = Vec::new();
-    for (graph, depth_max, states_max) in (0..crate::sample_or_all(60, 300)).map(random_case) {
+    for (graph, depth_max, states_max) in (0..netsplit_base::sample_or_all(60, 300)).map(random_case) {
         let mut frontier = Frontier::new(&graph, depth_max, states_max);
         search_shuffled(graph, &mut frontier);
         let (shuffled, mut expected) = (summary(&frontier), naive(graph, depth_max, states_max));
@@ -149,7 +149,7 @@ fn any_schedule_gives_the_result_of_a_naive_search() {
     }
     for end in [End::Found, End::Exhausted, End::Depth, End::Memory] {
         assert!(
-            ends.iter().filter(|&&other| other == end).count() >= crate::sample_or_all(1, 20),
+            ends.iter().filter(|&&other| other == end).count() >= netsplit_base::sample_or_all(1, 20),
             "too few cases end with {end:?}"
         );
     }

@@ -1,8 +1,8 @@
 //! Keeps a search within what a property [tolerates](Tolerance). A violation beyond that is not the protocol's fault.
 
-use crate::contract::tolerance::{Strain, Tolerance};
-use crate::sim::plan::Plan;
-use crate::toolkit as systems;
+use netsplit_contract::tolerance::{Strain, Tolerance};
+use netsplit_sim::plan::Plan;
+use netsplit_toolkit as systems;
 
 /// The greatest drift that the search gives a clock, parts per million.
 const DRIFT_PPM_MAX: u64 = 200_000;

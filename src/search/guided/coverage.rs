@@ -1,26 +1,27 @@
 //! What the runs of a campaign have met: how often each kind of event occurred, and which protocol states were reached.
 
-use crate::base::note::NoteKind;
-use crate::base::random::{Purpose, mix};
-use crate::base::{Level, Milestone, Note};
-use crate::contract::inspect::{NodeStatus, NodeView};
-use crate::contract::run::Run;
-use crate::search::goal::GoalMonitor;
-use crate::sim::trace::{Event, EventKind, Sink};
+use crate::goal::GoalMonitor;
+use netsplit_base::note::NoteKind;
+use netsplit_base::random::{Purpose, mix};
+use netsplit_base::{Level, Milestone, Note};
+use netsplit_contract::inspect::{NodeStatus, NodeView};
+use netsplit_contract::run::Run;
+use netsplit_sim::trace::{Event, EventKind, Sink};
 use std::collections::BTreeMap;
 
 /// The sign of a write that has reached the disk.
-pub(crate) const WRITE: u64 = 1;
+pub const WRITE: u64 = 1;
 /// The sign of a new leader.
-pub(crate) const ELECTION: u64 = 2;
+pub const ELECTION: u64 = 2;
 /// The sign of a commit.
-pub(crate) const COMMIT: u64 = 3;
+pub const COMMIT: u64 = 3;
 
 /// An event, apart from its node, time and numbers.
 #[derive(Default)]
-pub(crate) struct EventSignature {
+#[doc(hidden)]
+pub struct EventSignature {
     /// Hashes of the event's own kind and of the kinds of its notes.
-    pub(crate) signs: Vec<u64>,
+    pub signs: Vec<u64>,
     /// Whether one of its notes belongs to the run's story.
     pub(super) is_story: bool,
     /// Whether the figure of a message is a hash of its type, as in a run of the user's code.
@@ -54,7 +55,7 @@ impl Sink for EventSignature {
 }
 
 /// The sign of an event with a note of this kind.
-pub(crate) fn sign_of(kind: &NoteKind) -> u64 {
+pub fn sign_of(kind: &NoteKind) -> u64 {
     match kind.mark {
         Some(Milestone::Epoch) => ELECTION,
         Some(Milestone::Commit) => COMMIT,

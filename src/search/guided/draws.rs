@@ -1,7 +1,7 @@
 //! The kinds of random draw that the search uses everywhere.
 
-use crate::base::NodeId;
-use crate::base::random::Sequence;
+use netsplit_base::NodeId;
+use netsplit_base::random::Sequence;
 
 /// Draws beyond those of a [`Sequence`].
 pub(super) trait Draws {

@@ -17,17 +17,20 @@ mod trial;
 mod workload;
 
 pub(crate) use assumptions::is_promised;
-pub(crate) use coverage::{COMMIT, ELECTION, EventSignature, WRITE, sign_of};
-pub(crate) use nemesis::heals_all;
-pub(crate) use tactics::Tactic;
+#[doc(hidden)]
+pub use coverage::{COMMIT, ELECTION, EventSignature, WRITE, sign_of};
+#[doc(hidden)]
+pub use nemesis::heals_all;
+#[doc(hidden)]
+pub use tactics::Tactic;
 
 use super::finding::Finding;
 use super::goal::{Goal, Reached};
 use super::origin::Origin;
-use crate::base::random::{Purpose, Sequence};
 use assumptions::covers;
 use coverage::Coverage;
 use draws::Draws;
+use netsplit_base::random::{Purpose, Sequence};
 use serde::{Deserialize, Serialize};
 use trial::{Step, Trial};
 

@@ -1,15 +1,15 @@
 //! The faults that strike a node just after one of its events.
 
 use super::draws::Draws;
-use crate::base::NodeId;
-use crate::base::random::Sequence;
-use crate::base::time::{MS, SECOND};
-use crate::contract::byzantine::Choice;
-use crate::contract::run::Run;
-use crate::contract::tolerance::{Strain, Tolerance};
-use crate::sim::plan::{Action, ChannelPatch, ChannelRule, ClockAct, Cut, DiskAct, MessageAct, Plan, Selector};
-use crate::sim::trace::EventKind;
-use crate::sim::traitor::{TRUTH, TraitorAct, all_lies};
+use netsplit_base::NodeId;
+use netsplit_base::random::Sequence;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_contract::byzantine::Choice;
+use netsplit_contract::run::Run;
+use netsplit_contract::tolerance::{Strain, Tolerance};
+use netsplit_sim::plan::{Action, ChannelPatch, ChannelRule, ClockAct, Cut, DiskAct, MessageAct, Plan, Selector};
+use netsplit_sim::trace::EventKind;
+use netsplit_sim::traitor::{TRUTH, TraitorAct, all_lies};
 
 /// The longest wait for a timer, microseconds.
 const WAIT_US_MAX: u64 = 600 * SECOND;
@@ -176,7 +176,7 @@ pub(super) fn until_a_timer_us(run: &dyn Run, draws: &mut Sequence) -> Option<u6
 }
 
 /// Whether an action ends all partitions.
-pub(crate) fn heals_all(action: &Action) -> bool {
+pub fn heals_all(action: &Action) -> bool {
     matches!(action, Action::Heal(links) if links.is_empty())
 }
 

@@ -2,16 +2,16 @@
 
 use super::assumptions::{bears, drift_ppm_max};
 use super::draws::Draws;
-use crate::base::NodeId;
-use crate::base::random::Sequence;
-use crate::base::time::{MS, SECOND};
-use crate::contract::inspect::{SettingInfo, SystemInfo};
-use crate::contract::requirements::{Condition, Subject};
-use crate::contract::run::Run;
-use crate::contract::tolerance::{Strain, Tolerance};
-use crate::search::origin::Origin;
-use crate::sim::plan::{Channel, ClockPlan, Cluster, DiskSettings, Moment, Plan, Setting};
-use crate::toolkit as systems;
+use crate::origin::Origin;
+use netsplit_base::NodeId;
+use netsplit_base::random::Sequence;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_contract::inspect::{SettingInfo, SystemInfo};
+use netsplit_contract::requirements::{Condition, Subject};
+use netsplit_contract::run::Run;
+use netsplit_contract::tolerance::{Strain, Tolerance};
+use netsplit_sim::plan::{Channel, ClockPlan, Cluster, DiskSettings, Moment, Plan, Setting};
+use netsplit_toolkit as systems;
 
 /// The numbers of servers to try, each as often as it is listed.
 const SERVERS: [u16; 12] = [2, 3, 3, 3, 3, 4, 4, 4, 5, 5, 6, 7];

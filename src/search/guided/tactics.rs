@@ -1,9 +1,9 @@
-//! When a run injects faults and makes requests. Each run has only a few tactics, as in [`crate::sim::nemesis`].
+//! When a run injects faults and makes requests. Each run has only a few tactics, as in [`netsplit_sim::nemesis`].
 
 use super::coverage::{COMMIT, ELECTION, WRITE};
 use super::draws::Draws;
 use super::nemesis::{FAULTS, Fault};
-use crate::base::random::Sequence;
+use netsplit_base::random::Sequence;
 
 /// Moments that matter in most protocols, each with an answer. Many runs wait for them.
 const USUAL: [(u64, Reaction); 5] = [
@@ -23,7 +23,8 @@ pub(super) enum Reaction {
 
 /// A habit of a run, such as "crash a node after a rare event" or "cut off each new leader".
 #[derive(Clone, Copy)]
-pub(crate) struct Tactic<A> {
+#[doc(hidden)]
+pub struct Tactic<A> {
     /// The sign of the events that it answers; `None` for all events.
     sign: Option<u64>,
     odds: Odds,
@@ -42,7 +43,7 @@ enum Odds {
 
 impl<A> Tactic<A> {
     /// A tactic that ignores the weights of events, as a test needs. Without a chance it answers each event with the sign.
-    pub(crate) fn fixed(sign: u64, chance_ppm: Option<u32>, answer: A) -> Tactic<A> {
+    pub fn fixed(sign: u64, chance_ppm: Option<u32>, answer: A) -> Tactic<A> {
         Tactic { sign: Some(sign), odds: chance_ppm.map_or(Odds::Certain, Odds::Fixed), answer }
     }
 
@@ -52,7 +53,7 @@ impl<A> Tactic<A> {
     }
 
     /// The answer to an event with these signs, if it gets one.
-    pub(crate) fn answer(&self, signs: &[u64], weight_ppm: u64, draws: &mut Sequence) -> Option<&A> {
+    pub fn answer(&self, signs: &[u64], weight_ppm: u64, draws: &mut Sequence) -> Option<&A> {
         let most_ppm = if self.sign.is_some() { 800_000 } else { 200_000 };
         let answers = self.sign.is_none_or(|sign| signs.contains(&sign))
             && match self.odds {

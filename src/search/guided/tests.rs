@@ -1,9 +1,9 @@
 use super::*;
-use crate::base::NodeId;
-use crate::scenario::library;
-use crate::sim::plan::{Action, ClockAct, Intervention, Moment, Plan, Setting};
-use crate::sim::traitor::TraitorAct;
-use crate::toolkit as systems;
+use netsplit_base::NodeId;
+use netsplit_scenario::library;
+use netsplit_sim::plan::{Action, ClockAct, Intervention, Moment, Plan, Setting};
+use netsplit_sim::traitor::TraitorAct;
+use netsplit_toolkit as systems;
 
 fn bare(system: &str, servers: u16, mutant: &str) -> Plan {
     let mut plan = Plan::new(system, servers, 1);
@@ -99,7 +99,7 @@ fn correct_cores_survive_a_campaign() {
     for info in cases {
         let plan = library::empty_cluster(info.id).expect("a system");
         let mut campaign = Campaign::new(&origin(&plan, 0, &Goal::AnyViolation), true, 1);
-        campaign.steps_max = crate::sample_or_all(STEPS / 8, STEPS);
+        campaign.steps_max = netsplit_base::sample_or_all(STEPS / 8, STEPS);
         let ended = campaign.work(&mut || false).expect("nothing interrupts it");
         assert_eq!(ended.finding, None, "{}", info.id);
         assert!(ended.faults > 100, "{}", info.id);

@@ -1,11 +1,11 @@
 //! The requests of clients and the system's own actions, such as a change of members. Each run uses only some verbs.
 
 use super::draws::Draws;
-use crate::base::NodeId;
-use crate::base::random::Sequence;
-use crate::contract::run::Run;
-use crate::sim::plan::{Action, Operation};
-use crate::toolkit::{self as systems, DefaultValue};
+use netsplit_base::NodeId;
+use netsplit_base::random::Sequence;
+use netsplit_contract::run::Run;
+use netsplit_sim::plan::{Action, Operation};
+use netsplit_toolkit::{self as systems, DefaultValue};
 
 /// How often a request or an action is drawn until the system understands it.
 const TRIES: usize = 12;

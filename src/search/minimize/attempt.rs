@@ -3,9 +3,9 @@
 use super::super::finding::Finding;
 use super::super::goal::{Goal, GoalMonitor, Reached};
 use super::super::origin::Origin;
-use crate::sim::plan::Plan;
-use crate::timeline::player::{Player, Stepped};
-use crate::toolkit as systems;
+use netsplit_sim::plan::Plan;
+use netsplit_timeline::player::{Player, Stepped};
+use netsplit_toolkit as systems;
 
 /// The number of steps between two looks at the clock: well under a millisecond.
 const STEPS_PER_SLICE: u64 = 200;

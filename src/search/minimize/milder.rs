@@ -1,7 +1,7 @@
 //! The simpler actions that may replace a fault.
 
-use crate::base::NodeId;
-use crate::sim::plan::{Action, ChannelPatch, ChannelRule, Cluster, Cut};
+use netsplit_base::NodeId;
+use netsplit_sim::plan::{Action, ChannelPatch, ChannelRule, Cluster, Cut};
 
 /// Maximum length of a list whose items are tried one by one.
 const SHORT: usize = 8;

@@ -10,15 +10,16 @@ mod simpler;
 #[cfg(test)]
 mod tests;
 
-pub(crate) use simpler::generated;
+#[doc(hidden)]
+pub use simpler::generated;
 
 use super::finding::Finding;
 use super::guided::is_promised;
 use super::origin::Origin;
-use crate::base::time::MS;
-use crate::sim::plan::{Moment, Plan};
-use crate::timeline::halving::Halving;
 use attempt::{Attempt, Checkpoint, Limit, Verdict};
+use netsplit_base::time::MS;
+use netsplit_sim::plan::{Moment, Plan};
+use netsplit_timeline::halving::Halving;
 use std::ops::Range;
 
 /// Maximum number of events across all attempts.

@@ -3,12 +3,12 @@
 use super::super::goal::Goal;
 use super::super::origin::Origin;
 use super::milder::{milder, patches};
-use crate::base::NodeId;
-use crate::contract::inspect::OperationView;
-use crate::contract::run::Run;
-use crate::sim::plan::{Action, Cluster, DiskSettings, Generator, Operation, Plan, PlannedOperation};
-use crate::sim::resize::renumbered;
-use crate::toolkit as systems;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::OperationView;
+use netsplit_contract::run::Run;
+use netsplit_sim::plan::{Action, Cluster, DiskSettings, Generator, Operation, Plan, PlannedOperation};
+use netsplit_sim::resize::renumbered;
+use netsplit_toolkit as systems;
 use std::cmp::Ordering;
 
 /// Maximum number of interventions among which all pairs are tried.
@@ -125,7 +125,7 @@ fn workloads(copies: &mut Copies<'_>, run: &dyn Run) {
 
 /// The requests that the generator has made so far, as a script that can replace it and be shortened one request at a time.
 /// `None` if there are too many, or if their texts do not parse.
-pub(crate) fn generated(plan: &Plan, run: &dyn Run) -> Option<Vec<PlannedOperation>> {
+pub fn generated(plan: &Plan, run: &dyn Run) -> Option<Vec<PlannedOperation>> {
     if run.operation_count() > SCRIPTED_MAX {
         return None;
     }

@@ -2,15 +2,15 @@
 
 use super::super::goal::{Goal, GoalMonitor};
 use super::*;
-use crate::base::NodeId;
-use crate::base::time::SECOND;
-use crate::sim::nemesis::{self, Spec};
-use crate::sim::plan::{
+use netsplit_base::NodeId;
+use netsplit_base::time::SECOND;
+use netsplit_sim::nemesis::{self, Spec};
+use netsplit_sim::plan::{
     Action, ChannelPatch, ChannelRule, ClockPlan, Cluster, Generator, Intervention, Moment, PlannedAction, Selector, Setting,
 };
-use crate::timeline::player::Player;
-use crate::timeline::predicate::{Count, Predicate};
-use crate::toolkit as systems;
+use netsplit_timeline::player::Player;
+use netsplit_timeline::predicate::{Count, Predicate};
+use netsplit_toolkit as systems;
 
 /// The finding of a plan, if it reaches the goal by this time.
 fn replay(plan: &Plan, goal: &Goal, until_us: u64) -> Option<Finding> {

@@ -1,7 +1,7 @@
 //! Two-phase commit, as in Gray and Lamport's "Consensus on Transaction Commit".
 
-use crate::base::sorted::sort_few;
-use crate::search::breadth::Model;
+use crate::breadth::Model;
+use netsplit_base::sorted::sort_few;
 use std::fmt;
 
 const MANAGERS_MAX: u8 = 15;

@@ -1,7 +1,7 @@
 //! Single-decree Paxos, as in Lamport's TLA+ specification.
 
-use crate::base::sorted::sort_few;
-use crate::search::breadth::Model;
+use crate::breadth::Model;
+use netsplit_base::sorted::sort_few;
 use std::fmt;
 
 const ACCEPTORS_MAX: u8 = 7;

@@ -1,6 +1,6 @@
 use super::*;
-use crate::search::breadth::{Expander, Frontier, Model, replay};
-use crate::search::{End, on_threads};
+use crate::breadth::{Expander, Frontier, Model, replay};
+use crate::{End, on_threads};
 use std::fmt::Display;
 
 fn search(model: impl Model + Copy + Sync) -> Frontier {
@@ -55,7 +55,7 @@ impl<M: Model> Model for Broken<M> {
 fn two_phase_commit_has_the_known_counts() {
     // TLC publishes the first row, and stateright the 8,832. "Generated" includes the start.
     let cases = [(3, 288, 1_146, 11), (5, 8_832, 58_146, 17), (7, 296_448, 2_744_706, 23)].into_iter();
-    for (size, states, generated, depth) in cases.take(crate::sample_or_all(2, 3)) {
+    for (size, states, generated, depth) in cases.take(netsplit_base::sample_or_all(2, 3)) {
         let frontier = search(TwoPhaseCommit::new(size, false).unwrap());
         assert_eq!(frontier.end(), Some(End::Exhausted));
         assert_eq!((frontier.states(), frontier.steps() + 1, frontier.complete_depth()), (states, generated, depth));

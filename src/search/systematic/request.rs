@@ -1,12 +1,12 @@
 //! The one request that a systematic search adds to a run in which nothing would happen otherwise.
 
-use crate::base::ids::PlaceKind;
-use crate::base::time::SECOND;
-use crate::contract::run::Run;
-use crate::sim::history::PENDING;
-use crate::sim::plan::{Action, Operation, Plan};
-use crate::sim::trace::NoTrace;
-use crate::toolkit::{self as systems, DefaultValue, Entry};
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::time::SECOND;
+use netsplit_contract::run::Run;
+use netsplit_sim::history::PENDING;
+use netsplit_sim::plan::{Action, Operation, Plan};
+use netsplit_sim::trace::NoTrace;
+use netsplit_toolkit::{self as systems, DefaultValue, Entry};
 
 /// The number of events within which an idle cluster must begin an election.
 const IDLE_EVENTS_MAX: u64 = 2_000;

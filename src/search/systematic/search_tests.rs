@@ -1,17 +1,17 @@
 //! The systematic search finds shortest runs, replays them, and raises no false alarm.
 
 use super::{Bounds, Continuations};
-use crate::base::time::SECOND;
-use crate::contract::inspect::Status;
-use crate::search::breadth::{Expander, Frontier, Model};
-use crate::search::origin::Origin;
-use crate::search::{End, Finding, Goal, first_plan, on_threads};
-use crate::sim::fault_counts::FaultKind;
-use crate::sim::plan::{Action, Moment, Plan, Setting};
-use crate::sim::trace::{EventKind, NoTrace};
-use crate::timeline::player::{Player, Stepped};
-use crate::timeline::predicate::{Count, Predicate};
-use crate::toolkit as systems;
+use crate::breadth::{Expander, Frontier, Model};
+use crate::origin::Origin;
+use crate::{End, Finding, Goal, first_plan, on_threads};
+use netsplit_base::time::SECOND;
+use netsplit_contract::inspect::Status;
+use netsplit_sim::fault_counts::FaultKind;
+use netsplit_sim::plan::{Action, Moment, Plan, Setting};
+use netsplit_sim::trace::{EventKind, NoTrace};
+use netsplit_timeline::player::{Player, Stepped};
+use netsplit_timeline::predicate::{Count, Predicate};
+use netsplit_toolkit as systems;
 
 fn plan(system: &str, mutants: &[&str]) -> Plan {
     let plan = first_plan(system).expect("a system");

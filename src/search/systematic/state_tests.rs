@@ -2,15 +2,15 @@
 //! steps and reach equal successors. The search expands only one of them, so it would miss whatever tells them apart.
 
 use super::{Bounds, Continuations, State, Step, is_message};
-use crate::base::NodeId;
-use crate::base::random::{Purpose, Sequence};
-use crate::base::time::{MS, SECOND};
-use crate::contract::inspect::Status;
-use crate::search::breadth::Model;
-use crate::search::goal::Goal;
-use crate::search::origin::Origin;
-use crate::sim::plan::{Moment, Operation, Plan, PlannedOperation, Setting};
-use crate::toolkit::systems;
+use crate::breadth::Model;
+use crate::goal::Goal;
+use crate::origin::Origin;
+use netsplit_base::NodeId;
+use netsplit_base::random::{Purpose, Sequence};
+use netsplit_base::time::{MS, SECOND};
+use netsplit_contract::inspect::Status;
+use netsplit_sim::plan::{Moment, Operation, Plan, PlannedOperation, Setting};
+use netsplit_toolkit::systems;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Raise it after changing what a system encodes. Some omissions show only in one walk of eight.
@@ -74,7 +74,7 @@ fn equal_states_have_equal_futures() {
     let walked: BTreeSet<&str> = CASES.iter().map(|case| case.0).collect();
     assert_eq!(
         walked,
-        systems().iter().map(|info| info.id).filter(|id| !crate::toolkit::runs_programs(id)).collect(),
+        systems().iter().map(|info| info.id).filter(|id| !netsplit_toolkit::runs_programs(id)).collect(),
         "every system needs a case"
     );
 }
@@ -86,7 +86,7 @@ fn a_fingerprint_that_ignores_a_timer_is_noticed() {
         let run = state.player.run();
         let nodes: Vec<_> = run.nodes().into_iter().map(|node| (node.role.name(), node.status, node.epoch, node.votes)).collect();
         let messages: BTreeSet<_> = run.messages().into_iter().map(|message| message.id).collect();
-        crate::base::digest(format!("{nodes:?} {messages:?} {}", state.crashes_left).as_bytes()).into()
+        netsplit_base::digest(format!("{nodes:?} {messages:?} {}", state.crashes_left).as_bytes()).into()
     };
     assert!(walk(&model, WALKS, &without_timers).is_err_and(|why| why.contains("differ")));
 }

@@ -2,13 +2,13 @@
 
 use super::state_tests::{Case, PUT, model, plan};
 use super::{Bounds, Continuations, State, Step, is_message};
-use crate::base::ids::PlaceKind;
-use crate::base::time::SECOND;
-use crate::base::{EventId, NodeId, Place};
-use crate::search::breadth::Model;
-use crate::search::goal::Goal;
-use crate::search::origin::Origin;
-use crate::sim::plan::{Action, Cut, DiskAct, Moment, Plan, PlannedAction};
+use crate::breadth::Model;
+use crate::goal::Goal;
+use crate::origin::Origin;
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::time::SECOND;
+use netsplit_base::{EventId, NodeId, Place};
+use netsplit_sim::plan::{Action, Cut, DiskAct, Moment, Plan, PlannedAction};
 use std::collections::{BTreeMap, BTreeSet};
 
 const ELECTION: Case = ("raft", 3, &[("pre_vote", 0)], &[]);

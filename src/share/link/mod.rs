@@ -12,15 +12,15 @@
 //! page encodes it in `www/app/link.ts`, the command line in [`link_text`](super::link_text).
 //!
 //! A link gives the same run in every later version, because it holds the whole plan and later corrections are
-//! [undone](crate::contract::corrections). The module `old` reads versions 1 and 2. A link with an unknown field is rejected.
+//! [undone](netsplit_contract::corrections). The module `old` reads versions 1 and 2. A link with an unknown field is rejected.
 
 use super::saved::SavedRun;
-use crate::base::Fingerprint;
-use crate::base::json::{DecodeError, SAFE_INTEGER_MAX, decode, missing_in, outside_strings, to_json, too_deep};
-use crate::scenario::diagnostic::Diagnostic;
-use crate::scenario::library;
-use crate::sim::plan::{Moment, Plan};
-use crate::toolkit::corrections::as_of;
+use netsplit_base::Fingerprint;
+use netsplit_base::json::{DecodeError, SAFE_INTEGER_MAX, decode, missing_in, outside_strings, to_json, too_deep};
+use netsplit_scenario::diagnostic::Diagnostic;
+use netsplit_scenario::library;
+use netsplit_sim::plan::{Moment, Plan};
+use netsplit_toolkit::corrections::as_of;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::fmt;
@@ -39,7 +39,8 @@ const DEPTH_MAX: usize = 32;
 /// Length of the header (the version and the length of the text), bytes.
 const HEAD: usize = 4;
 /// The maximum length of a branch name, in characters.
-pub(crate) const NAME_MAX: usize = 200;
+#[doc(hidden)]
+pub const NAME_MAX: usize = 200;
 const ASK_AGAIN: &str = "Ask for the link again, or open the scenario without the sender's actions.";
 
 /// A run and a position in it.
@@ -171,11 +172,12 @@ struct Content {
 
 /// The texts that accompany the plan in a link or saved run.
 #[derive(Default)]
-pub(crate) struct Attachments {
+#[doc(hidden)]
+pub struct Attachments {
     /// A lesson that is not built in, as TOML.
-    pub(crate) lesson: Option<String>,
+    pub lesson: Option<String>,
     /// The version of the engine that ran the plan's code.
-    pub(crate) engine: Option<String>,
+    pub engine: Option<String>,
 }
 
 impl Content {
@@ -193,12 +195,13 @@ impl Link {
         self.pack_with(None)
     }
 
-    /// Like [`pack`](Link::pack), with the [text of a lesson](crate::scenario::write::lesson) that is not built in.
+    /// Like [`pack`](Link::pack), with the [text of a lesson](netsplit_scenario::write::lesson) that is not built in.
     pub fn pack_with(&self, lesson: Option<&str>) -> Result<Vec<u8>, LinkError> {
         self.pack_all(Attachments { lesson: lesson.map(str::to_owned), engine: None })
     }
 
-    pub(crate) fn pack_all(&self, Attachments { lesson, engine }: Attachments) -> Result<Vec<u8>, LinkError> {
+    #[doc(hidden)]
+    pub fn pack_all(&self, Attachments { lesson, engine }: Attachments) -> Result<Vec<u8>, LinkError> {
         let place = Position {
             scenario: self.scenario.clone(),
             branch: self.branch.as_ref().map(|name| name.chars().take(NAME_MAX).collect()),
@@ -233,7 +236,8 @@ impl Link {
     }
 
     /// Reads versions 1 and 2 only if it is given their reader.
-    pub(crate) fn unpack_by(bytes: &[u8], old: Option<OldLinks>) -> Result<(Link, Attachments), LinkError> {
+    #[doc(hidden)]
+    pub fn unpack_by(bytes: &[u8], old: Option<OldLinks>) -> Result<(Link, Attachments), LinkError> {
         let Some(version) = bytes.first() else {
             return Err(LinkError::ask_again("link-empty", "byte 0", "This link is empty."));
         };
@@ -272,10 +276,12 @@ impl Link {
 }
 
 /// A reader of links of the given version, 1 or 2.
-pub(crate) type OldLinks = fn(u8, &[u8]) -> Result<Link, LinkError>;
+#[doc(hidden)]
+pub type OldLinks = fn(u8, &[u8]) -> Result<Link, LinkError>;
 
 /// That reader, which needs the plans of the first release.
-pub(crate) const OLD_LINKS: OldLinks = old::unpack;
+#[doc(hidden)]
+pub const OLD_LINKS: OldLinks = old::unpack;
 
 /// Reads a packed link of the current format version.
 fn unpack(bytes: &[u8]) -> Result<(Link, Attachments), LinkError> {

@@ -7,13 +7,15 @@
 //! scenario's id, oldest first. The file never changes, even if the scenarios do.
 
 use super::{HEAD, Link, LinkError, Marks};
-use crate::base::Fingerprint;
-use crate::scenario::diagnostic::nearest;
-use crate::share::saved::SavedRun;
-use crate::sim::plan::{ClockPlan, Cluster, DiskSettings, Intervention, Moment, Network, Plan, PlannedAction, Setting, Workload};
-use crate::timeline::{Config, Session};
-use crate::toolkit as systems;
-use crate::toolkit::corrections::{as_of, respell_keys};
+use crate::saved::SavedRun;
+use netsplit_base::Fingerprint;
+use netsplit_scenario::diagnostic::nearest;
+use netsplit_sim::plan::{
+    ClockPlan, Cluster, DiskSettings, Intervention, Moment, Network, Plan, PlannedAction, Setting, Workload,
+};
+use netsplit_timeline::{Config, Session};
+use netsplit_toolkit as systems;
+use netsplit_toolkit::corrections::{as_of, respell_keys};
 use serde::Deserialize;
 
 const RELEASED: &str = include_str!("released.jsonl");

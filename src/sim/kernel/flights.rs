@@ -1,15 +1,15 @@
 //! Messages in flight: sending, link faults, and actions on individual messages.
 
 use super::Kernel;
-use crate::base::ids::PlaceKind;
-use crate::base::random::{Purpose, Sequence, chance, in_range, mix};
-use crate::base::{EventId, NodeId, Place};
-use crate::node::Class;
-use crate::sim::fault_counts::FaultKind;
-use crate::sim::links::{Link, message_id};
-use crate::sim::plan::Channel;
-use crate::sim::trace::Loss;
-use crate::sim::traitor::Face;
+use crate::fault_counts::FaultKind;
+use crate::links::{Link, message_id};
+use crate::plan::Channel;
+use crate::trace::Loss;
+use crate::traitor::Face;
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::random::{Purpose, Sequence, chance, in_range, mix};
+use netsplit_base::{EventId, NodeId, Place};
+use netsplit_node::Class;
 
 /// The message metadata visible to the network.
 #[derive(Clone, Copy, Debug)]
@@ -54,10 +54,10 @@ pub struct Flight {
     /// Delivered by the user or a search, even across a partition.
     pub(super) forced: bool,
     /// The face that sends and receives a message between two traitors with two faces.
-    pub(in crate::sim) face: Option<Face>,
+    pub(crate) face: Option<Face>,
     /// Sent without draws on a channel that loses everything. The search drops it by an action, so recorded runs that deliver it
     /// still replay.
-    pub(in crate::sim) is_certain_loss: bool,
+    pub(crate) is_certain_loss: bool,
 }
 
 /// Slots beyond these are used last, and removed once all are free. So a backlog costs nothing after it has been delivered.
@@ -175,7 +175,7 @@ impl Kernel {
     }
 
     /// Addresses a message to one face of its receiver.
-    pub(in crate::sim) fn address_to_face(&mut self, slot: u32, face: Face) {
+    pub(crate) fn address_to_face(&mut self, slot: u32, face: Face) {
         if let Some(flight) = self.flights[slot as usize].as_mut() {
             flight.face = Some(face);
         }
@@ -191,8 +191,7 @@ impl Kernel {
     /// checker must not read them all after each event.
     pub fn flights(&self) -> impl DoubleEndedIterator<Item = (u32, &Flight)> + '_ {
         let slots = self.flights.iter().enumerate();
-        #[cfg(self_checks)]
-        let slots = slots.inspect(|_| crate::base::visits::add(1));
+        let slots = slots.inspect(|_| netsplit_base::visits::add(1));
         slots.filter_map(|(slot, flight)| Some((slot as u32, flight.as_ref()?)))
     }
 
@@ -227,13 +226,14 @@ impl Kernel {
     }
 
     /// Whether reading all messages in flight costs more than usual.
-    pub(crate) fn has_backlog(&self) -> bool {
+    #[doc(hidden)]
+    pub fn has_backlog(&self) -> bool {
         self.flights.len() > USUAL_SLOTS
     }
 
     /// The number of slots, free or not.
     #[inline]
-    pub(in crate::sim) fn slot_count(&self) -> usize {
+    pub(crate) fn slot_count(&self) -> usize {
         self.flights.len()
     }
 
@@ -303,7 +303,7 @@ impl Kernel {
     }
 
     /// Makes a message that has just been sent travel for at least this long. Unlike [`Kernel::delay`], this is no fault.
-    pub(in crate::sim) fn prolong(&mut self, slot: u32, delay_us: u64) {
+    pub(crate) fn prolong(&mut self, slot: u32, delay_us: u64) {
         let Some(flight) = self.flight(slot).copied() else { return };
         let travel_us = if flight.lost.is_some() { delay_us / 2 } else { delay_us };
         let base_due_us = flight.base_due_us.max(self.now_us + travel_us);

@@ -1,8 +1,8 @@
 //! Executable items and their ids.
 
-use crate::base::ids::PlaceKind;
-use crate::base::{EventId, NodeId, Place};
-use crate::sim::trace::Loss;
+use crate::trace::Loss;
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::{EventId, NodeId, Place};
 
 /// An item taken out of the queue, to be executed now.
 #[derive(Clone, Copy, Debug)]

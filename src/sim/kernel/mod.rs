@@ -16,8 +16,8 @@ use super::fault_counts::FaultCounts;
 use super::links::{Link, Links};
 use super::plan::Plan;
 use super::trace::{Event, EventKind, Loss};
-use crate::base::ids::PlaceKind;
-use crate::base::{EventId, NodeId, Place, RunHash, Sorted};
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::{EventId, NodeId, Place, RunHash, Sorted};
 use queue::Entry;
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
@@ -181,7 +181,8 @@ impl Kernel {
     }
 
     /// Whether an action has stopped the draws.
-    pub(crate) fn is_drawing_suspended(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_drawing_suspended(&self) -> bool {
         self.is_drawing_suspended
     }
 

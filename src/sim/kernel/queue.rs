@@ -2,11 +2,11 @@
 
 use super::items::{GENERATED, SCRIPTED};
 use super::{Armed, Item, Kernel, Process, timer_item};
-use crate::base::ids::PlaceKind;
-use crate::base::{EventId, NodeId, sorted};
-use crate::sim::fault_counts::FaultKind;
-use crate::sim::plan::Refusal;
-use crate::sim::trace::Loss;
+use crate::fault_counts::FaultKind;
+use crate::plan::Refusal;
+use crate::trace::Loss;
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::{EventId, NodeId, sorted};
 use std::cmp::Reverse;
 
 /// One entry of the heap. Ordered by due time, then id.
@@ -35,7 +35,7 @@ impl Kernel {
     }
 
     /// The id of the item that [`Kernel::pop`] would take.
-    pub(in crate::sim) fn next_item(&self) -> Option<EventId> {
+    pub(crate) fn next_item(&self) -> Option<EventId> {
         self.head().map(|head| head.id)
     }
 
@@ -150,7 +150,7 @@ impl Kernel {
     }
 
     /// Ends the run: no item is due any more.
-    pub(in crate::sim) fn clear_queue(&mut self) {
+    pub(crate) fn clear_queue(&mut self) {
         self.heap.clear();
     }
 
@@ -258,7 +258,8 @@ impl Kernel {
     }
 
     /// The first starts, planned actions and operations that are still to come, by id, each with its due time in microseconds.
-    pub(crate) fn scheduled(&self) -> Vec<(EventId, u64)> {
+    #[doc(hidden)]
+    pub fn scheduled(&self) -> Vec<(EventId, u64)> {
         let remains = |id: EventId| {
             let (place, node) = (id.place(), self.nodes.get(id.place().node().index()));
             match place.kind() {

@@ -1,10 +1,10 @@
 //! Timers: named, one setting at a time, on the node's monotonic clock.
 
 use super::{Kernel, timer_item};
-use crate::base::ids::PlaceKind;
-use crate::base::random::{Purpose, in_range, mix};
-use crate::base::{EventId, NodeId, Place};
-use crate::sim::plan::Refusal;
+use crate::plan::Refusal;
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::random::{Purpose, in_range, mix};
+use netsplit_base::{EventId, NodeId, Place};
 
 /// An armed timer.
 #[derive(Clone, Copy, Debug)]
@@ -90,7 +90,7 @@ impl Kernel {
     }
 
     /// Gives a node's second face a copy of each armed timer.
-    pub(in crate::sim) fn copy_timers_to_second_face(&mut self, node: NodeId) {
+    pub(crate) fn copy_timers_to_second_face(&mut self, node: NodeId) {
         self.nodes[node.index()].timers.resize(2 * usize::from(self.timers), TimerSlot::default());
         for timer in 0..self.timers {
             if let Some(armed) = self.timer(node, timer) {
@@ -100,7 +100,7 @@ impl Kernel {
     }
 
     /// Disarms the timers of a node's second face.
-    pub(in crate::sim) fn cancel_second_timers(&mut self, node: NodeId) {
+    pub(crate) fn cancel_second_timers(&mut self, node: NodeId) {
         self.nodes[node.index()].timers.iter_mut().skip(self.timers.into()).for_each(|slot| slot.armed = None);
     }
 

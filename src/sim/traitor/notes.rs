@@ -1,7 +1,7 @@
 //! The notes that the world makes at a traitor.
 
-use crate::base::encode::digest;
-use crate::base::{Note, note_kinds};
+use netsplit_base::encode::digest;
+use netsplit_base::{Note, note_kinds};
 
 note_kinds! {
     /// A receiver gets a changed message. `lie` is a digest of the lie's id.
@@ -19,12 +19,14 @@ note_kinds! {
 }
 
 /// The number that stands for a lie in [`LIES`].
-pub(crate) fn lie_number(id: &str) -> u64 {
+#[doc(hidden)]
+pub fn lie_number(id: &str) -> u64 {
     digest(id.as_bytes()).into()
 }
 
 /// A [`TELLS`] note; `None` if the labels do not fit. An empty label stands for silence.
-pub(crate) fn tells(message: u8, labels: &[&str]) -> Option<Note> {
+#[doc(hidden)]
+pub fn tells(message: u8, labels: &[&str]) -> Option<Note> {
     let text = labels.join("\n");
     let mut note = Note::new(&TELLS, [message.into(), 0, 0, 0, 0]);
     for (at, byte) in text.bytes().enumerate() {
@@ -34,17 +36,20 @@ pub(crate) fn tells(message: u8, labels: &[&str]) -> Option<Note> {
 }
 
 /// The labels in a [`TELLS`] note.
-pub(crate) fn told_labels(note: &Note) -> Vec<String> {
+#[doc(hidden)]
+pub fn told_labels(note: &Note) -> Vec<String> {
     let bytes: Vec<u8> = note.args[1..].iter().flat_map(|arg| arg.to_le_bytes()).take_while(|byte| *byte != 0).collect();
     String::from_utf8_lossy(&bytes).split('\n').map(str::to_owned).collect()
 }
 
 /// Whether a note is a [`TELLS`] note.
-pub(crate) fn is_tells(note: &Note) -> bool {
+#[doc(hidden)]
+pub fn is_tells(note: &Note) -> bool {
     std::ptr::eq(note.kind, &TELLS)
 }
 
 /// Whether a note says that the notes after it are those of a second face.
-pub(crate) fn is_second_face(note: &Note) -> bool {
+#[doc(hidden)]
+pub fn is_second_face(note: &Note) -> bool {
     std::ptr::eq(note.kind, &SECOND_FACE)
 }

@@ -1,14 +1,14 @@
 //! Applies planned faults and user actions to the world, or refuses them.
 
 use super::{Deployment, World};
-use crate::base::random::{Purpose, mix};
-use crate::base::{EventId, NodeId, OpId, Place};
-use crate::node::{Core, Input};
-use crate::sim::action::{check_verb, known_verbs};
-use crate::sim::fault_counts::FaultKind;
-use crate::sim::kernel::{EventPlace, Process};
-use crate::sim::plan::{Action, ClockAct, Cut, DiskAct, MessageAct, Refusal};
-use crate::sim::trace::{Boot, Event, EventKind, MissedItem, Sink};
+use crate::action::{check_verb, known_verbs};
+use crate::fault_counts::FaultKind;
+use crate::kernel::{EventPlace, Process};
+use crate::plan::{Action, ClockAct, Cut, DiskAct, MessageAct, Refusal};
+use crate::trace::{Boot, Event, EventKind, MissedItem, Sink};
+use netsplit_base::random::{Purpose, mix};
+use netsplit_base::{EventId, NodeId, OpId, Place};
+use netsplit_node::{Core, Input};
 
 type RequestOf<D> = <<D as Deployment>::Node as Core>::Request;
 
@@ -177,13 +177,8 @@ impl<D: Deployment> World<D> {
     }
 
     /// The node that handles one of the system's own actions, and its request. The result does not depend on the world's state.
-    pub(crate) fn translate(
-        &self,
-        verb: &str,
-        node: NodeId,
-        args: &[u64],
-        text: &str,
-    ) -> Result<(NodeId, RequestOf<D>), Refusal> {
+    #[doc(hidden)]
+    pub fn translate(&self, verb: &str, node: NodeId, args: &[u64], text: &str) -> Result<(NodeId, RequestOf<D>), Refusal> {
         check_verb(verb, args, text, D::ACTIONS)
             .map_err(|why| Refusal::BadOperation(format!("{why} ({})", known_verbs(D::ACTIONS))))?;
         self.node(node)?;
@@ -221,7 +216,7 @@ impl<D: Deployment> World<D> {
         self.cancel_pause(node);
     }
 
-    pub(in crate::sim) fn tear(&mut self, node: NodeId) {
+    pub(crate) fn tear(&mut self, node: NodeId) {
         self.kernel.fired.count(FaultKind::TornTail);
         self.hosts[node.index()].disk.tear();
     }

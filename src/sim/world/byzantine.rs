@@ -4,16 +4,16 @@
 //! peers. A run without a traitor keeps none of this state. Checkers judge only honest nodes.
 
 use super::{Deployment, MessageOf, RecordOf, World};
-use crate::base::{Encoder, EventId, NodeId, Note};
-use crate::node::{Core, Effect, Effects, Input, Message, Slot, TimerName};
-use crate::sim::fault_counts::FaultKind;
-use crate::sim::kernel::{EventPlace, Flight, Process};
-use crate::sim::plan::{Action, Refusal};
-use crate::sim::trace::{Event, EventKind, NoTrace, Sink};
-use crate::sim::traitor::{
+use crate::fault_counts::FaultKind;
+use crate::kernel::{EventPlace, Flight, Process};
+use crate::plan::{Action, Refusal};
+use crate::trace::{Event, EventKind, NoTrace, Sink};
+use crate::traitor::{
     Behavior, DRAFTS_MAX, Draft, Face, LieKind, SILENT, SecondFace, SentDraft, TRUTH, Traitor, TraitorAct, Version, find_lie,
     notes,
 };
+use netsplit_base::{Encoder, EventId, NodeId, Note};
+use netsplit_node::{Core, Effect, Effects, Input, Message, Slot, TimerName};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -25,18 +25,21 @@ impl<D: Deployment> World<D> {
     }
 
     #[inline]
-    pub(crate) fn traitor(&self, node: NodeId) -> Option<&Traitor<D::Node>> {
+    #[doc(hidden)]
+    pub fn traitor(&self, node: NodeId) -> Option<&Traitor<D::Node>> {
         D::LIES?;
         self.hosts.get(node.index())?.traitor.as_deref()
     }
 
     /// A node's core, then its second face if it has one.
-    pub(crate) fn faces(&self, node: NodeId) -> impl Iterator<Item = &D::Node> {
+    #[doc(hidden)]
+    pub fn faces(&self, node: NodeId) -> impl Iterator<Item = &D::Node> {
         [self.core(node)].into_iter().chain(self.second_face(node).map(|second| &second.core))
     }
 
     /// A copy of the world with a node's second face in place of its core, so that the system can describe that face.
-    pub(crate) fn showing_second_face(&self, node: NodeId) -> Option<World<D>> {
+    #[doc(hidden)]
+    pub fn showing_second_face(&self, node: NodeId) -> Option<World<D>> {
         let core = self.second_face(node)?.core.clone();
         let mut world = self.clone();
         world.hosts[node.index()].core = core;
@@ -44,13 +47,8 @@ impl<D: Deployment> World<D> {
     }
 
     /// What a receiver gets if a traitor tells this lie now; `None` if the lie does not apply to the message.
-    pub(crate) fn version(
-        &self,
-        node: NodeId,
-        lie: &'static str,
-        to: NodeId,
-        truth: &MessageOf<D>,
-    ) -> Option<Version<MessageOf<D>>> {
+    #[doc(hidden)]
+    pub fn version(&self, node: NodeId, lie: &'static str, to: NodeId, truth: &MessageOf<D>) -> Option<Version<MessageOf<D>>> {
         let message = match lie {
             TRUTH => Some(truth.clone()),
             SILENT => None,
@@ -64,7 +62,8 @@ impl<D: Deployment> World<D> {
     }
 
     /// The core of a traitor's second face.
-    pub(crate) fn second_core(&self, node: NodeId) -> Option<&D::Node> {
+    #[doc(hidden)]
+    pub fn second_core(&self, node: NodeId) -> Option<&D::Node> {
         self.second_face(node).map(|face| &face.core)
     }
 

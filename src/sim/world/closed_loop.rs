@@ -3,10 +3,10 @@
 //! A client has a generated request in the queue exactly while it is up and has no open request.
 
 use super::{Deployment, World};
-use crate::base::NodeId;
-use crate::base::random::{Purpose, Sequence};
-use crate::sim::kernel::generated_item;
-use crate::sim::trace::Event;
+use crate::kernel::generated_item;
+use crate::trace::Event;
+use netsplit_base::NodeId;
+use netsplit_base::random::{Purpose, Sequence};
 
 impl<D: Deployment> World<D> {
     /// Schedules a client's next request, unless it still has an open one.

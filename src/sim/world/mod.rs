@@ -19,9 +19,9 @@ use super::links::Distances;
 use super::naming::NodeNames;
 use super::plan::{Generator, Operation, Plan};
 use super::traitor::{Lie, Traitor};
-use crate::base::random::Sequence;
-use crate::base::{Encoder, EventId, Fingerprint, LocalTime, NodeId, Note, WriteId};
-use crate::node::{Core, Effects, TimerName};
+use netsplit_base::random::Sequence;
+use netsplit_base::{Encoder, EventId, Fingerprint, LocalTime, NodeId, Note, WriteId};
+use netsplit_node::{Core, Effects, TimerName};
 use std::sync::Arc;
 
 /// Connects a system's cores to a world: creates nodes and parses client operations.
@@ -146,7 +146,7 @@ pub trait Deployment: Clone {
     /// Translates one of the system's own actions into a request and the node that handles it, or says why it is impossible.
     ///
     /// `verb` is one of [`Deployment::ACTIONS`], and `node` exists. The handling node gets the request as an
-    /// [`Input::Request`](crate::node::Input::Request) in an [`Acted`](super::trace::EventKind::Acted) event at that node. The
+    /// [`Input::Request`](netsplit_node::Input::Request) in an [`Acted`](super::trace::EventKind::Acted) event at that node. The
     /// request is not in the history, and a reply to it is ignored.
     fn action(&self, verb: &str, _node: NodeId, _args: &[u64]) -> Result<(NodeId, <Self::Node as Core>::Request), String> {
         Err(format!("there is no action \"{verb}\""))
@@ -344,12 +344,14 @@ impl<D: Deployment> World<D> {
     }
 
     /// The slots of the messages that the last due item and the actions after it have sent, in order. A clone has none.
-    pub(crate) fn launched(&self) -> &[u32] {
+    #[doc(hidden)]
+    pub fn launched(&self) -> &[u32] {
         &self.scratch.launched
     }
 
     /// The messages that the event just executed has sent, with their receivers. It needs [`Deployment::LISTS_SENDS`].
-    pub(crate) fn sent_in(&self, event: EventId) -> impl Iterator<Item = (NodeId, &MessageOf<D>)> {
+    #[doc(hidden)]
+    pub fn sent_in(&self, event: EventId) -> impl Iterator<Item = (NodeId, &MessageOf<D>)> {
         self.launched().iter().filter_map(move |slot| {
             let flight = self.kernel.flight(*slot)?;
             (flight.cause == event).then_some((flight.envelope.to, self.payload(*slot)?))
@@ -396,4 +398,4 @@ impl<D: Deployment> World<D> {
     }
 }
 
-released_names!(world);
+netsplit_base::aliases! { type Seat<C> = crate::world::Host; }

@@ -1,9 +1,9 @@
 //! The items that can come next in a run that is stepped by hand, if no timer may be late or early.
 
 use super::{Deployment, World};
-use crate::base::ids::PlaceKind;
-use crate::base::{EventId, NodeId};
-use crate::sim::kernel::Process;
+use crate::kernel::Process;
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::{EventId, NodeId};
 
 impl<D: Deployment> World<D> {
     /// The items that can come next, by id, each with a time at which it can, microseconds.
@@ -41,18 +41,20 @@ impl<D: Deployment> World<D> {
             limit_us = limit_us.min(due_us);
         }
         items.retain(|(_, at_us)| *at_us <= limit_us.max(now_us));
-        crate::base::sorted::sort_few(&mut items, |a, b| a < b);
+        netsplit_base::sorted::sort_few(&mut items, |a, b| a < b);
         items
     }
 
     /// The messages that were sent without draws on a channel that loses everything, and are still in flight.
-    pub(crate) fn certain_losses(&self) -> Vec<EventId> {
+    #[doc(hidden)]
+    pub fn certain_losses(&self) -> Vec<EventId> {
         let flights = self.kernel.flights().filter(|(_, flight)| flight.is_certain_loss && flight.lost.is_none());
         flights.map(|(_, flight)| flight.id).collect()
     }
 
     /// Whether a crash of this node can lose its unsynced writes.
-    pub(crate) fn can_lose_writes(&self, node: NodeId) -> bool {
+    #[doc(hidden)]
+    pub fn can_lose_writes(&self, node: NodeId) -> bool {
         self.hosts.get(node.index()).is_some_and(|host| host.disk.settings().lose_unsynced_ppm > 0)
     }
 }

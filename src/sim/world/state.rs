@@ -1,11 +1,11 @@
 //! The world's state as a whole: its canonical encoding, its symmetry, and the memory that a checkpoint needs.
 
 use super::{Deployment, Host, MessageOf, World};
-use crate::base::ids::PlaceKind;
-use crate::base::{Encoder, EventId, LocalTime, NodeId};
-use crate::node::Core;
-use crate::sim::kernel::Flight;
-use crate::sim::plan::{Action, MessageAct};
+use crate::kernel::Flight;
+use crate::plan::{Action, MessageAct};
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::{Encoder, EventId, LocalTime, NodeId};
+use netsplit_node::Core;
 
 /// The bits that a node's signature has for counting the messages of one kind.
 const BITS_PER_KIND: u32 = 4;
@@ -43,7 +43,8 @@ impl<D: Deployment> World<D> {
 
     /// Appends a summary by which symmetry reduction can usually tell a node from its peers: its host's state, and how many
     /// messages of each kind are in flight from it and to it.
-    pub(crate) fn encode_signature(&self, node: NodeId, to: &mut Encoder) {
+    #[doc(hidden)]
+    pub fn encode_signature(&self, node: NodeId, to: &mut Encoder) {
         self.encode_host(node, to);
         let mut sent = 0u64;
         let mut awaited = 0u64;
@@ -65,7 +66,8 @@ impl<D: Deployment> World<D> {
 
     /// Whether all that a renaming leaves in place treats these nodes alike in a search: the links, the settings of disks and the
     /// rest of the plan, apart from its requests. Clocks, slowness and disk faults are part of a host and move with it.
-    pub(crate) fn treats_alike(&self, nodes: &[NodeId]) -> bool {
+    #[doc(hidden)]
+    pub fn treats_alike(&self, nodes: &[NodeId]) -> bool {
         let disk = |node: &NodeId| self.hosts.get(node.index()).map(|host| host.disk.settings());
         self.kernel.is_drawing_suspended()
             && self.kernel.links.are_only_held(self.kernel.now_us())
@@ -75,12 +77,14 @@ impl<D: Deployment> World<D> {
     }
 
     /// Whether the workload has requests that no client has made yet.
-    pub(crate) fn has_requests_to_come(&self) -> bool {
+    #[doc(hidden)]
+    pub fn has_requests_to_come(&self) -> bool {
         self.is_looping() || self.kernel.scheduled().iter().any(|(item, _)| item.place().kind() == PlaceKind::Workload)
     }
 
     /// Whether a node has handled one of the system's own actions.
-    pub(crate) fn has_had_system_actions(&self) -> bool {
+    #[doc(hidden)]
+    pub fn has_had_system_actions(&self) -> bool {
         self.has_had_system_actions
     }
 

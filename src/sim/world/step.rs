@@ -4,14 +4,14 @@
 //! current time, so all other items keep their times.
 
 use super::{Deployment, MessageOf, RecordOf, World};
-use crate::base::random::{Purpose, Sequence};
-use crate::base::{Encode, EventId, NodeId, Place};
-use crate::node::{Core, Effect, Input, Message, TimerName};
-use crate::sim::disk::{Disk, Pending};
-use crate::sim::kernel::{self, Envelope, EventPlace, Item, Process};
-use crate::sim::plan::Refusal;
-use crate::sim::trace::{Boot, Event, EventKind, Loss, MissedItem, Sink};
-use crate::sim::traitor::{Behavior, Face};
+use crate::disk::{Disk, Pending};
+use crate::kernel::{self, Envelope, EventPlace, Item, Process};
+use crate::plan::Refusal;
+use crate::trace::{Boot, Event, EventKind, Loss, MissedItem, Sink};
+use crate::traitor::{Behavior, Face};
+use netsplit_base::random::{Purpose, Sequence};
+use netsplit_base::{Encode, EventId, NodeId, Place};
+use netsplit_node::{Core, Effect, Input, Message, TimerName};
 
 impl<D: Deployment> World<D> {
     /// Lets time pass, at most until the next item is due.
@@ -40,7 +40,8 @@ impl<D: Deployment> World<D> {
     }
 
     /// Arms a timer of a node with a perfect clock from outside, unless it is armed.
-    pub(crate) fn ensure_timer(&mut self, node: NodeId, timer: u8, due_us: u64, cause: EventId) {
+    #[doc(hidden)]
+    pub fn ensure_timer(&mut self, node: NodeId, timer: u8, due_us: u64, cause: EventId) {
         if self.kernel.timer(node, timer).is_none() {
             let delay_us = due_us.saturating_sub(self.kernel.now_us());
             self.kernel.set_timer(node, timer, delay_us, delay_us, cause);
@@ -57,7 +58,7 @@ impl<D: Deployment> World<D> {
     }
 
     /// Executes this enabled item at its due time, or now if it is overdue.
-    pub(in crate::sim) fn choose_in_time(&mut self, id: EventId, sink: &mut (impl Sink + ?Sized)) -> Result<Event, Refusal> {
+    pub(crate) fn choose_in_time(&mut self, id: EventId, sink: &mut (impl Sink + ?Sized)) -> Result<Event, Refusal> {
         let due_us = self.kernel.due_us(id).filter(|_| self.kernel.is_enabled(id)).ok_or(Refusal::NotEnabled(id))?;
         self.kernel.reach(due_us);
         self.choose(id, sink)
@@ -141,7 +142,7 @@ impl<D: Deployment> World<D> {
         let host = &mut self.hosts[node.index()];
         host.core = self.deployment.reboot(node, &host.core);
         let disk = host.disk.read();
-        let item = EventId::new(Place::of_node(crate::base::ids::PlaceKind::Node, node), 0);
+        let item = EventId::new(Place::of_node(netsplit_base::ids::PlaceKind::Node, node), 0);
         let mut event = self.kernel.event(EventKind::Started, EventPlace::Node(node), item, cause);
         event.detail = boot as u32;
         self.report(&event, &event.detail, sink);
@@ -224,13 +225,14 @@ impl<D: Deployment> World<D> {
     }
 
     /// The key of the request, or the text of the action, that the latest event has carried out.
-    pub(crate) fn typed_text(&self, event: &Event) -> Option<&str> {
+    #[doc(hidden)]
+    pub fn typed_text(&self, event: &Event) -> Option<&str> {
         let (item, text) = self.scratch.typed.as_ref()?;
         (*item == event.item).then_some(text.as_str())
     }
 
     /// Loses a message in flight now, as one event.
-    pub(in crate::sim) fn lose_now(&mut self, message: EventId, sink: &mut (impl Sink + ?Sized)) -> Result<Event, Refusal> {
+    pub(crate) fn lose_now(&mut self, message: EventId, sink: &mut (impl Sink + ?Sized)) -> Result<Event, Refusal> {
         let slot = self.kernel.find(message).ok_or(Refusal::NoSuchMessage(message))?;
         self.scratch.launched.retain(|launched| *launched != slot);
         let event = self.lose(slot, Loss::Hand, sink);
@@ -349,7 +351,7 @@ impl<D: Deployment> World<D> {
     #[inline]
     pub(super) fn launch(&mut self, from: NodeId, to: NodeId, message: MessageOf<D>, cause: EventId, face: Option<Face>) {
         let kind = message.kind();
-        let class = <MessageOf<D> as Message>::KINDS.get(kind as usize).map_or(crate::node::Class::OneWay, |kind| kind.class);
+        let class = <MessageOf<D> as Message>::KINDS.get(kind as usize).map_or(netsplit_node::Class::OneWay, |kind| kind.class);
         let envelope = Envelope { from, to, kind, class, size_bytes: message.size_bytes(), count: message.count() };
         let (slot, copy) = self.kernel.send(envelope, cause);
         if let Some(delay_us) = self.deployment.least_delay_us(&message) {

@@ -7,15 +7,15 @@ use super::core::design::Design;
 use super::core::event::{Basket, BusinessEvent, BusinessId, Envelope, Kind, Lineage};
 use super::core::node::Role;
 use super::show::rule_name;
-use crate::base::NodeId;
-use crate::contract::inspect::NodeStatus;
-use crate::contract::keys;
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::sim::World;
-use crate::sim::plan::{Action, Operation};
-use crate::toolkit::controls::{Command, CommandGroup, Mode, Prefill};
-use crate::words::{self, Lang};
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::NodeStatus;
+use netsplit_contract::keys;
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_sim::World;
+use netsplit_sim::plan::{Action, Operation};
+use netsplit_toolkit::controls::{Command, CommandGroup, Mode, Prefill};
+use netsplit_words::{self as words, Lang};
 
 /// The item of a poison order and of the sample event.
 const ITEM: &str = "book";

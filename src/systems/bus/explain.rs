@@ -3,13 +3,13 @@
 use super::core::config::{BATCH_MAX, BUS};
 use super::core::notes;
 use super::{EventBus, setup};
-use crate::base::Level;
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::pattern::sentences::{pattern_notices, pattern_reason};
-use crate::sim::plan::Plan;
-use crate::sim::trace::Event;
-use crate::words::{self, Lang};
+use netsplit_base::Level;
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_pattern::sentences::{pattern_notices, pattern_reason};
+use netsplit_sim::plan::Plan;
+use netsplit_sim::trace::Event;
+use netsplit_words::{self as words, Lang};
 
 const RULE_MISSES: &str = "bus.rule-misses";
 

@@ -1,6 +1,6 @@
 //! The playground's controls.
 
-use crate::toolkit::playground::{Control, Options, Setup, TRAFFIC, Target};
+use netsplit_toolkit::playground::{Control, Options, Setup, TRAFFIC, Target};
 
 pub(super) static SETUP: Setup = Setup {
     tabs: &[],

@@ -5,11 +5,11 @@ use super::core::config::Config;
 use super::core::design::{Design, Part, RulePattern};
 use super::core::event::{Basket, Kind};
 use super::core::message::{Purchase, Request};
-use crate::base::NodeId;
-use crate::base::random::Sequence;
-use crate::contract::keys;
-use crate::pattern::Json;
-use crate::sim::plan::{Action, Generator, Operation, Plan};
+use netsplit_base::NodeId;
+use netsplit_base::random::Sequence;
+use netsplit_contract::keys;
+use netsplit_pattern::Json;
+use netsplit_sim::plan::{Action, Generator, Operation, Plan};
 
 pub(super) const VERBS: &[&str] = &["order", "download", "poison", "cancel", "publish"];
 pub(super) const ACTIONS: &[&str] = &["replay", "replay-to", "redrive", "fail", "decline", "repair", "edit-rule"];

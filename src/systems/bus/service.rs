@@ -3,8 +3,8 @@
 use super::EventBus;
 use super::core::config::{BUS, ORDERS, RELAY};
 use super::core::design::Design;
-use crate::contract::system::CheckedWorld;
-use crate::toolkit::service::{Expectation, Phrase, Probe, Service};
+use netsplit_contract::system::CheckedWorld;
+use netsplit_toolkit::service::{Expectation, Phrase, Probe, Service};
 
 pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<EventBus>) -> Service {
     // A refused cancellation is the shop's answer.

@@ -4,13 +4,13 @@ use super::core::config::{BATCH_MAX, Config, QueueType, Saga};
 use super::core::design::{Design, Part};
 use super::core::rules::Rules;
 use super::design;
-use crate::base::NodeId;
-use crate::base::time::SECOND;
-use crate::contract::inspect::Scope;
-use crate::contract::requirements::Fact;
-use crate::contract::settings::{self, HOUR_US, OneOf, SettingOf, setting};
-use crate::contract::validate::OpenError;
-use crate::sim::plan::Plan;
+use netsplit_base::NodeId;
+use netsplit_base::time::SECOND;
+use netsplit_contract::inspect::Scope;
+use netsplit_contract::requirements::Fact;
+use netsplit_contract::settings::{self, HOUR_US, OneOf, SettingOf, setting};
+use netsplit_contract::validate::OpenError;
+use netsplit_sim::plan::Plan;
 
 const SECOND_US: i64 = SECOND as i64;
 /// Order numbers take turns among the clients, so each one makes the tables of orders sparser.

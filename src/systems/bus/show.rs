@@ -9,11 +9,11 @@ use super::core::jobs::{Change, Job};
 use super::core::message::{Message, Timer};
 use super::core::node::Role;
 use super::requests;
-use crate::base::NodeId;
-use crate::contract::inspect::{Field, FieldKind, FieldValue, Fill, RoleView, field, int};
-use crate::contract::system::{Description, NodeDisplay};
-use crate::sim::World;
-use crate::words::{self, Lang};
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::{Field, FieldKind, FieldValue, Fill, RoleView, field, int};
+use netsplit_contract::system::{Description, NodeDisplay};
+use netsplit_sim::World;
+use netsplit_words::{self as words, Lang};
 
 const SERVICE: RoleView = RoleView { key: "bus.role.service", letter: 'O', fill: Fill::Outline };
 const RELAY: RoleView = RoleView { key: "bus.role.relay", letter: 'Y', fill: Fill::Outline };

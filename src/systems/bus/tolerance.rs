@@ -1,8 +1,8 @@
 //! What the properties of the event bus survive.
 
-use crate::base::time::SECOND;
-use crate::contract::promises::{Premise, Promises, Recovery};
-use crate::contract::tolerance::{Tolerance, first_nodes};
+use netsplit_base::time::SECOND;
+use netsplit_contract::promises::{Premise, Promises, Recovery};
+use netsplit_contract::tolerance::{Tolerance, first_nodes};
 
 pub(super) const PROMISES: Promises = Promises {
     survives_damaged_disks: false,

@@ -1,10 +1,10 @@
 //! This system's part of the board of faults and of the playground's buttons.
 
 use super::{Clocks, Mode};
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::toolkit::board::{BoardSpec, MainFault, QuickRequest};
-use crate::words::Lang;
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_toolkit::board::{BoardSpec, MainFault, QuickRequest};
+use netsplit_words::Lang;
 
 pub(super) fn spec(run: &dyn Run, _: Lang) -> Option<BoardSpec<'_>> {
     let mut spec = BoardSpec::usual::<Clocks>(run)?;

@@ -2,8 +2,8 @@
 
 use super::Clocks;
 use super::core::config::Mode;
-use crate::contract::system::CheckedWorld;
-use crate::toolkit::decisive::{Decisive, Occurrence, has_reader_acted};
+use netsplit_contract::system::CheckedWorld;
+use netsplit_toolkit::decisive::{Decisive, Occurrence, has_reader_acted};
 
 pub(super) static EVENTS: &[Decisive] = &[
     Decisive::new("clock.pulled-ahead", "clock.meaning.pulled").when(has_reader_acted),

@@ -1,8 +1,8 @@
 //! The playground's controls.
 
 use super::given;
-use crate::sim::plan::Plan;
-use crate::toolkit::playground::{CLOCK, Control, OTHER, Options, Setup, TRAFFIC, Target, set, setting_value};
+use netsplit_sim::plan::Plan;
+use netsplit_toolkit::playground::{CLOCK, Control, OTHER, Options, Setup, TRAFFIC, Target, set, setting_value};
 
 pub(super) static SETUP: Setup = Setup {
     tabs: &[],

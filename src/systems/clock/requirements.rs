@@ -1,10 +1,10 @@
 //! The conditions under which this system's settings, broken rules and faults take effect.
 
 use super::core::message::Message;
-use crate::contract::requirements::Condition::{Broken, Is};
-use crate::contract::requirements::Subject::{Disks, Rules, Settings, WallClocks};
-use crate::contract::requirements::{Requirement, Subject, servers};
-use crate::sim::plan::Cluster;
+use netsplit_contract::requirements::Condition::{Broken, Is};
+use netsplit_contract::requirements::Subject::{Disks, Rules, Settings, WallClocks};
+use netsplit_contract::requirements::{Requirement, Subject, servers};
+use netsplit_sim::plan::Cluster;
 
 /// The rules of plain processes, which run if no other mode is on.
 const PROCESSES: Subject = Rules(&["lamport_of_receive", "vector_of_send", "vector_of_receive", "actor", "kept_entries"]);

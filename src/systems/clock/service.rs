@@ -5,10 +5,10 @@ use super::core::config::Mode;
 use super::core::node::Node;
 use super::core::time_node::TIME_SERVER;
 use super::journal::event_log::EventLog;
-use crate::base::NodeId;
-use crate::contract::system::CheckedWorld;
-use crate::sim::World;
-use crate::toolkit::service::{Expectation, Phrase, Probe, Quorum, Service, ServiceState};
+use netsplit_base::NodeId;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_sim::World;
+use netsplit_toolkit::service::{Expectation, Phrase, Probe, Quorum, Service, ServiceState};
 
 /// A process is behind if it has heard nothing of another for this many rounds, in each of which everyone sends to everyone.
 const SILENT_ROUNDS: u64 = 2;

@@ -1,26 +1,26 @@
 //! How clock nodes are displayed. The `stamp` field is also drawn on the stage, below its node or beside its message.
 
 use super::core::script::MessageNumber;
-use crate::base::{LocalTime, NodeId};
-use crate::contract::inspect::{Field, FieldKind, FieldValue, Fill, RoleView, field, int};
-use crate::contract::keys;
-use crate::contract::stored::{Item, Stored};
-use crate::contract::system::{Description, NodeDisplay};
-use crate::sim::World;
-use crate::sim::plan::{Cluster, Operation};
-use crate::systems::clock::Clocks;
-use crate::systems::clock::core::broadcaster::Broadcaster;
-use crate::systems::clock::core::client::Client;
-use crate::systems::clock::core::message::{Act, Ask, ClockResponse, Context, Message, Object, Request, Timer};
-use crate::systems::clock::core::node::Node;
-use crate::systems::clock::core::process::Process;
-use crate::systems::clock::core::replica::Replica;
-use crate::systems::clock::core::stamp::{Actor, Stamp};
-use crate::systems::clock::core::time_node::{TIME_SERVER, TimeNode};
-use crate::systems::clock::core::truetime_server::TrueTimeServer;
-use crate::systems::clock::core::{Order, Vector};
-use crate::systems::clock::journal::event_log::EventLog;
-use crate::words::{self, Lang};
+use crate::Clocks;
+use crate::core::broadcaster::Broadcaster;
+use crate::core::client::Client;
+use crate::core::message::{Act, Ask, ClockResponse, Context, Message, Object, Request, Timer};
+use crate::core::node::Node;
+use crate::core::process::Process;
+use crate::core::replica::Replica;
+use crate::core::stamp::{Actor, Stamp};
+use crate::core::time_node::{TIME_SERVER, TimeNode};
+use crate::core::truetime_server::TrueTimeServer;
+use crate::core::{Order, Vector};
+use crate::journal::event_log::EventLog;
+use netsplit_base::{LocalTime, NodeId};
+use netsplit_contract::inspect::{Field, FieldKind, FieldValue, Fill, RoleView, field, int};
+use netsplit_contract::keys;
+use netsplit_contract::stored::{Item, Stored};
+use netsplit_contract::system::{Description, NodeDisplay};
+use netsplit_sim::World;
+use netsplit_sim::plan::{Cluster, Operation};
+use netsplit_words::{self as words, Lang};
 
 const PROCESS: RoleView = RoleView { key: "clock.role.process", letter: ' ', fill: Fill::Outline };
 const NEWCOMER: RoleView = RoleView { key: "clock.role.newcomer", letter: 'N', fill: Fill::Outline };
@@ -34,7 +34,7 @@ const CLIENT: RoleView = RoleView { key: "clock.role.client", letter: ' ', fill:
 /// All roles.
 pub(super) const ROLES: &[RoleView] = &[PROCESS, NEWCOMER, REPLICA, SERVER, WAITING, TIME, ASKER, CLIENT];
 
-/// Fields of nodes, see [`SystemInfo::fields`](crate::contract::inspect::SystemInfo::fields).
+/// Fields of nodes, see [`SystemInfo::fields`](netsplit_contract::inspect::SystemInfo::fields).
 pub(super) const FIELDS: &[(&str, FieldKind)] = &[
     ("clock.field.events", FieldKind::Int),
     ("clock.field.lamport", FieldKind::Int),

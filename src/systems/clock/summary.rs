@@ -3,11 +3,11 @@
 use super::Clocks;
 use super::core::message::Ask;
 use super::show::request_text;
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::sim::history::PENDING;
-use crate::toolkit::registry::Summary;
-use crate::words::{self, Lang, render};
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_sim::history::PENDING;
+use netsplit_toolkit::registry::Summary;
+use netsplit_words::{self as words, Lang, render};
 
 /// How many lost commands get a sentence each.
 const NAMED_MAX: usize = 3;

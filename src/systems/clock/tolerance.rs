@@ -1,8 +1,8 @@
 //! What the properties of clocks survive.
 
 use super::core::config::Config;
-use crate::contract::promises::{Premise, Promises};
-use crate::contract::tolerance::{Tolerance, first_nodes};
+use netsplit_contract::promises::{Premise, Promises};
+use netsplit_contract::tolerance::{Tolerance, first_nodes};
 
 pub(super) const PROMISES: Promises = Promises {
     survives_damaged_disks: false,

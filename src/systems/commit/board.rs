@@ -3,13 +3,13 @@
 use super::TwoPhaseCommit;
 use super::core::config::COORDINATOR;
 use super::core::message::Message;
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::sim::World;
-use crate::sim::kernel::Process;
-use crate::sim::plan::Action;
-use crate::toolkit::board::{BoardSpec, FaultEffect, MainFault};
-use crate::words::Lang;
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_sim::World;
+use netsplit_sim::kernel::Process;
+use netsplit_sim::plan::Action;
+use netsplit_toolkit::board::{BoardSpec, FaultEffect, MainFault};
+use netsplit_words::Lang;
 
 pub(super) fn spec(run: &dyn Run, _: Lang) -> Option<BoardSpec<'_>> {
     let mut spec = BoardSpec::usual::<TwoPhaseCommit>(run)?;

@@ -2,10 +2,10 @@
 
 use super::core::config::{COORDINATOR, Config};
 use super::core::message::Request;
-use crate::base::NodeId;
-use crate::base::random::Sequence;
-use crate::contract::keys;
-use crate::sim::plan::{Generator, Operation, Plan, Workload};
+use netsplit_base::NodeId;
+use netsplit_base::random::Sequence;
+use netsplit_contract::keys;
+use netsplit_sim::plan::{Generator, Operation, Plan, Workload};
 
 pub(super) const VERBS: &[&str] = &["put", "veto"];
 

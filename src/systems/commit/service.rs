@@ -2,8 +2,8 @@
 
 use super::TwoPhaseCommit;
 use super::core::config::COORDINATOR;
-use crate::contract::system::CheckedWorld;
-use crate::toolkit::service::{Expectation, Probe, Service};
+use netsplit_contract::system::CheckedWorld;
+use netsplit_toolkit::service::{Expectation, Probe, Service};
 
 pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<TwoPhaseCommit>) -> Service {
     let config = &live.world().deployment().config;

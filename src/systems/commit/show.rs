@@ -6,16 +6,16 @@ use super::core::config::COORDINATOR;
 use super::core::message::{Decision, Message, Timer};
 use super::core::node::{Node, Role};
 use super::requests;
-use crate::base::NodeId;
-use crate::contract::inspect::{Field, FieldKind, FieldValue, Fill, RoleView, field, int};
-use crate::contract::keys;
-use crate::contract::run::Run;
-use crate::contract::stored::{Item, Stored};
-use crate::contract::system::{CheckedWorld, Description, NodeDisplay};
-use crate::node::Message as _;
-use crate::sim::World;
-use crate::toolkit::controls::{Fault, Overlay, Phase};
-use crate::words::{self, Lang};
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::{Field, FieldKind, FieldValue, Fill, RoleView, field, int};
+use netsplit_contract::keys;
+use netsplit_contract::run::Run;
+use netsplit_contract::stored::{Item, Stored};
+use netsplit_contract::system::{CheckedWorld, Description, NodeDisplay};
+use netsplit_node::Message as _;
+use netsplit_sim::World;
+use netsplit_toolkit::controls::{Fault, Overlay, Phase};
+use netsplit_words::{self as words, Lang};
 
 const COORDINATING: RoleView = RoleView { key: "commit.role.coordinator", letter: 'C', fill: Fill::Outline };
 const PARTICIPANT: RoleView = RoleView { key: "commit.role.participant", letter: 'P', fill: Fill::Outline };
@@ -85,7 +85,7 @@ pub(super) fn stored(node: &Node) -> Stored {
     let committed = participant.values().iter().map(|(key, value)| Item::new(*key, [int(*value)]));
     let prepared = participant.in_doubt().map(|held| {
         let value = held.request.veto.is_none().then(|| int(held.request.value));
-        Item { pending: true, ..Item::new(held.request.key, value) }
+        Item::new(held.request.key, value).with_pending(true)
     });
     committed.take(ITEMS_MAX).chain(prepared.take(ITEMS_MAX)).collect()
 }

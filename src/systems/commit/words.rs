@@ -1,4 +1,4 @@
-//! The English sentences about two-phase commit. `build.rs` adds them to the catalog; `words/common.rs` says how they are written.
+//! The English sentences about two-phase commit. `words/common.rs` says how they are written.
 
 /// Keys and templates.
 pub(crate) static TEXTS: &[(&str, &str)] = &[

@@ -1,6 +1,6 @@
 //! The events at which the playground slows down.
 
-use crate::toolkit::decisive::{Decisive, has_reader_acted};
+use netsplit_toolkit::decisive::{Decisive, has_reader_acted};
 
 const TIMEOUT: &[&str] = &["hotstuff.meaning.timeout"];
 

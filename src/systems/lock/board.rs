@@ -1,17 +1,17 @@
 //! This system's part of the board of faults and of the playground's buttons.
 
 use super::Locks;
-use crate::base::NodeId;
-use crate::base::time::MS;
-use crate::contract::keys;
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::sim::World;
-use crate::sim::kernel::Process;
-use crate::sim::plan::{Action, Operation};
-use crate::toolkit::board::{BoardSpec, FaultEffect, MainFault, QuickRequest};
-use crate::toolkit::topology;
-use crate::words::Lang;
+use netsplit_base::NodeId;
+use netsplit_base::time::MS;
+use netsplit_contract::keys;
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_sim::World;
+use netsplit_sim::kernel::Process;
+use netsplit_sim::plan::{Action, Operation};
+use netsplit_toolkit::board::{BoardSpec, FaultEffect, MainFault, QuickRequest};
+use netsplit_toolkit::topology;
+use netsplit_words::Lang;
 
 /// The value that a holder writes if it has taken the lock without a job.
 const VALUE_WITHOUT_JOB: u64 = 1_000;

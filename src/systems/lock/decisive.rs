@@ -4,9 +4,9 @@ use super::Locks;
 use super::checks::clock;
 use super::core::message::Message;
 use super::core::role::Role;
-use crate::base::NodeId;
-use crate::contract::system::CheckedWorld;
-use crate::toolkit::decisive::{Decisive, Occurrence};
+use netsplit_base::NodeId;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_toolkit::decisive::{Decisive, Occurrence};
 
 pub(super) static EVENTS: &[Decisive] = &[
     Decisive::new("lock.asks", "lock.meaning.expired").when(have_keys_expired),

@@ -1,21 +1,21 @@
 //! What the Leases view shows of Redlock: beliefs of clients, keys of nodes, writes at the resource, all by true time.
 
-use crate::base::NodeId;
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::sim::World;
-use crate::sim::kernel::Process;
-use crate::systems::lock::Locks;
-use crate::systems::lock::checks::LockChecks;
-use crate::systems::lock::core::consensus::replica::Replica;
-use crate::systems::lock::core::node::LockNode;
-use crate::systems::lock::core::resource::Resource;
-use crate::systems::lock::core::role::Role;
-use crate::systems::lock::journal::leases::{Leases, Lost};
-use crate::toolkit::replicated::locks::command::Mode;
+use crate::Locks;
+use crate::checks::LockChecks;
+use crate::core::consensus::replica::Replica;
+use crate::core::node::LockNode;
+use crate::core::resource::Resource;
+use crate::core::role::Role;
+use crate::journal::leases::{Leases, Lost};
+use netsplit_base::NodeId;
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_sim::World;
+use netsplit_sim::kernel::Process;
+use netsplit_toolkit::replicated::locks::command::Mode;
 
 #[doc(inline)]
-pub use crate::contract::readings::{Lease, LeaseKind, LeaseRow, LeaseWrite, LeasesView};
+pub use netsplit_contract::readings::{Lease, LeaseKind, LeaseRow, LeaseWrite, LeasesView};
 
 /// The leases of a run; `None` if it is not one of locks.
 pub fn leases_of(run: &dyn Run) -> Option<LeasesView> {
@@ -27,7 +27,7 @@ fn leases(world: &World<Locks>, checks: &LockChecks) -> LeasesView {
     let cluster = world.plan().cluster;
     let clients = cluster.servers..cluster.nodes() as u16;
     let rows = clients.chain(0..cluster.servers).map(|node| row(world, checks.leases(), NodeId(node)));
-    let write = |write: &crate::systems::lock::journal::leases::Write| LeaseWrite {
+    let write = |write: &crate::journal::leases::Write| LeaseWrite {
         came_us: write.came_us,
         ruled_us: write.ruled_us,
         client: write.write.token.client,
@@ -93,7 +93,7 @@ fn keeps(world: &World<Locks>, known: &Leases, lock: &LockNode, node: NodeId) ->
     let now_us = world.kernel().now_us();
     let clock = world.kernel().node(node).map(|state| state.clock).unwrap_or_default();
     let now = clock.read(now_us);
-    let lease = |(key, entry): (u32, &crate::systems::lock::core::message::Entry)| {
+    let lease = |(key, entry): (u32, &crate::core::message::Entry)| {
         let (age_us, left_us) = (now.monotonic_us.saturating_sub(entry.since.monotonic_us), lock.left_us(entry, now));
         // A key that has expired is drawn no further than its time to live.
         let from_us = now_us.saturating_sub(clock.true_delay(age_us));

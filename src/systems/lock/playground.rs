@@ -1,9 +1,9 @@
 //! The playground's controls.
 
-use crate::base::time::MS;
-use crate::sim::plan::Plan;
-use crate::systems::raft::core as raft;
-use crate::toolkit::playground::{Control, Options, Setup, TRAFFIC, Target, is_broken, set, set_broken, setting_value};
+use netsplit_base::time::MS;
+use netsplit_raft::core as raft;
+use netsplit_sim::plan::Plan;
+use netsplit_toolkit::playground::{Control, Options, Setup, TRAFFIC, Target, is_broken, set, set_broken, setting_value};
 
 pub(super) static SETUP: Setup = Setup {
     tabs: &[],

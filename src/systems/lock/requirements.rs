@@ -1,10 +1,10 @@
 //! The conditions under which this system's settings, broken rules and faults take effect.
 
 use super::core::message::Message;
-use crate::contract::requirements::Condition::{Broken, Is};
-use crate::contract::requirements::Subject::{self, Disks, Rules, Settings, WallClocks};
-use crate::contract::requirements::{Condition, Requirement, servers};
-use crate::sim::plan::Cluster;
+use netsplit_contract::requirements::Condition::{Broken, Is};
+use netsplit_contract::requirements::Subject::{self, Disks, Rules, Settings, WallClocks};
+use netsplit_contract::requirements::{Condition, Requirement, servers};
+use netsplit_sim::plan::Cluster;
 
 const REDLOCK: &[Condition] = &[Is("raft", 0)];
 const ON_RAFT: &[Condition] = &[Is("raft", 1)];

@@ -8,11 +8,11 @@ use super::core::node::LockNode;
 use super::core::role::Role;
 use super::core::session::{Phase, Session};
 use super::journal::leases::Belief;
-use crate::base::{NodeId, sorted};
-use crate::contract::system::CheckedWorld;
-use crate::sim::World;
-use crate::systems::raft::service::Leadership;
-use crate::toolkit::service::{Expectation, Phrase, Probe, Quorum, Route, Service, ServiceState};
+use netsplit_base::{NodeId, sorted};
+use netsplit_contract::system::CheckedWorld;
+use netsplit_raft::service::Leadership;
+use netsplit_sim::World;
+use netsplit_toolkit::service::{Expectation, Phrase, Probe, Quorum, Route, Service, ServiceState};
 
 pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<Locks>) -> Service {
     let locking = Locking::of(probe, live);

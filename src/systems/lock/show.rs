@@ -1,26 +1,26 @@
 //! How lock nodes, the resource and clients are shown. A field named `stamp` stands beneath its node, or beside its message, on
 //! the stage too.
 
-use crate::base::{LocalTime, NodeId, sorted};
-use crate::contract::inspect::{Field, FieldKind, FieldValue, Fill, RoleView, field, int};
-use crate::contract::keys;
-use crate::contract::stored::{Item, Stored};
-use crate::contract::system::{Description, NodeDisplay, System};
-use crate::node::TimerName;
-use crate::sim::World;
-use crate::sim::kernel::Process;
-use crate::sim::naming::NodeNames;
-use crate::systems::lock::Locks;
-use crate::systems::lock::checks::LockChecks;
-use crate::systems::lock::core::consensus::replica::Replica;
-use crate::systems::lock::core::message::{Ask, LockResponse, Message, Request, Timer, Token};
-use crate::systems::lock::core::node::LockNode;
-use crate::systems::lock::core::resource::Resource;
-use crate::systems::lock::core::role::{Holder, Role};
-use crate::systems::lock::core::session::{Phase, Session};
-use crate::systems::raft::Raft;
-use crate::toolkit::replicated::locks::command::{DELAY, Mode};
-use crate::toolkit::replicated::locks::table::Waiter;
+use crate::Locks;
+use crate::checks::LockChecks;
+use crate::core::consensus::replica::Replica;
+use crate::core::message::{Ask, LockResponse, Message, Request, Timer, Token};
+use crate::core::node::LockNode;
+use crate::core::resource::Resource;
+use crate::core::role::{Holder, Role};
+use crate::core::session::{Phase, Session};
+use netsplit_base::{LocalTime, NodeId, sorted};
+use netsplit_contract::inspect::{Field, FieldKind, FieldValue, Fill, RoleView, field, int};
+use netsplit_contract::keys;
+use netsplit_contract::stored::{Item, Stored};
+use netsplit_contract::system::{Description, NodeDisplay, System};
+use netsplit_node::TimerName;
+use netsplit_raft::Raft;
+use netsplit_sim::World;
+use netsplit_sim::kernel::Process;
+use netsplit_sim::naming::NodeNames;
+use netsplit_toolkit::replicated::locks::command::{DELAY, Mode};
+use netsplit_toolkit::replicated::locks::table::Waiter;
 
 const NODE: RoleView = RoleView { key: "lock.role.node", letter: 'N', fill: Fill::Outline };
 const STORES: RoleView = RoleView { key: "lock.role.locked", letter: 'N', fill: Fill::Half };
@@ -33,7 +33,7 @@ const HOLDER: RoleView = RoleView { key: "lock.role.holder", letter: 'H', fill: 
 /// All roles.
 pub(super) const ROLES: &[RoleView] = &[NODE, STORES, AWAY, RESOURCE, IDLE, ASKING, HOLDER];
 
-/// Fields of nodes, see [`SystemInfo::fields`](crate::contract::inspect::SystemInfo::fields).
+/// Fields of nodes, see [`SystemInfo::fields`](netsplit_contract::inspect::SystemInfo::fields).
 pub(super) const FIELDS: &[(&str, FieldKind)] = &[
     ("lock.field.keys", FieldKind::Int),
     ("lock.field.stored", FieldKind::Data),
@@ -150,7 +150,7 @@ fn describe_resource(resource: &Resource, cluster: NodeNames) -> NodeDisplay {
 
 /// Raft's server, and its locks.
 fn describe_replica(replica: &Replica, now: LocalTime, cluster: NodeNames) -> NodeDisplay {
-    let mut display = crate::systems::raft::show::describe_server(replica.raft(), None);
+    let mut display = netsplit_raft::show::describe_server(replica.raft(), None);
     let main = if replica.raft().is_leader() { Timer::Heartbeat } else { Timer::Election };
     display.main_timer = Some(main.index());
     let Some(table) = replica.table() else { return display };
@@ -276,7 +276,7 @@ pub(super) fn stored(world: &World<Locks>, node: NodeId) -> Stored {
     match world.core(node) {
         Role::Node(lock) => {
             let expired = |key| lock.entry(key, world.local_time(node)).is_none();
-            items.extend(lock.keys().map(|(key, entry)| Item { deleted: expired(key), ..held(key, entry.token.client) }));
+            items.extend(lock.keys().map(|(key, entry)| held(key, entry.token.client).with_deleted(expired(key))));
         }
         Role::Resource(resource) => {
             for write in resource.last() {

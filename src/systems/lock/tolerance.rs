@@ -2,9 +2,9 @@
 
 use super::Locks;
 use super::core::config::Variant;
-use crate::contract::promises::{Premise, Promises, Recovery};
-use crate::contract::tolerance::{Tolerance, first_nodes};
-use crate::systems::raft;
+use netsplit_contract::promises::{Premise, Promises, Recovery};
+use netsplit_contract::tolerance::{Tolerance, first_nodes};
+use netsplit_raft as raft;
 
 pub(super) const PROMISES: Promises = Promises {
     survives_damaged_disks: false,

@@ -5,11 +5,11 @@ use super::checks::raft::failure::{Failure, Moment};
 use super::checks::{Operation, calls, has_numbered_rules};
 use super::journal::Journal;
 use super::observer::Observer;
-use crate::base::{EventId, Note};
-use crate::contract::verdict::Verdict;
-use crate::judge::Model;
-use crate::sim::World;
-use crate::toolkit::programs::Blame;
+use netsplit_base::{EventId, Note};
+use netsplit_contract::verdict::Verdict;
+use netsplit_judge::Model;
+use netsplit_sim::World;
+use netsplit_toolkit::programs::Blame;
 use std::rc::Rc;
 
 pub(super) fn blame(world: &World<Own>, observer: &Observer, verdict: &Verdict) -> Blame {

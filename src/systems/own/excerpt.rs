@@ -2,9 +2,9 @@
 
 use super::core::message::Message;
 use super::core::raw::parts;
-use crate::base::sorted;
-use crate::drawing::text::abridged;
-use crate::toolkit::programs::ShownField;
+use netsplit_base::sorted;
+use netsplit_drawing::text::abridged;
+use netsplit_toolkit::programs::ShownField;
 
 /// The members of a body that are no part of its content.
 const ENVELOPE: [&str; 3] = ["type", "msg_id", "in_reply_to"];

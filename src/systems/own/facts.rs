@@ -6,14 +6,16 @@ use super::excerpt::{self, lists, members};
 use super::journal::Journal;
 use super::recording::causes;
 use super::{Own, blame, listing, logs, show};
-use crate::base::{EventId, NodeId};
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::contract::verdict::Verdict;
-use crate::sim::World;
-use crate::sim::trace::Event;
-use crate::toolkit::programs::{Blame, Cause, FailureStory, Halt, Listed, Lost, Printed, ProgramFacts, SentMessage, ShownField};
-use crate::words::{Lang, Names};
+use netsplit_base::{EventId, NodeId};
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_contract::verdict::Verdict;
+use netsplit_sim::World;
+use netsplit_sim::trace::Event;
+use netsplit_toolkit::programs::{
+    Blame, Cause, FailureStory, Halt, Listed, Lost, Printed, ProgramFacts, SentMessage, ShownField,
+};
+use netsplit_words::{Lang, Names};
 use ref_cast::RefCast;
 use std::rc::Rc;
 

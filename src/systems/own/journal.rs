@@ -6,14 +6,14 @@ use super::core::message::{Message, Timer};
 use super::core::node::Node;
 use super::excerpt;
 use super::listing::FinalReads;
-use crate::base::chunked::Chunked;
-use crate::base::ids::PlaceKind;
-use crate::base::{EventId, NodeId, Place};
-use crate::contract::checker::Checker;
-use crate::sim::World;
-use crate::sim::trace::{Event, EventKind};
-use crate::toolkit::programs::{Halt, Lost, Printed, SentMessage};
 use litemap::LiteMap;
+use netsplit_base::chunked::Chunked;
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::{EventId, NodeId, Place};
+use netsplit_contract::checker::Checker;
+use netsplit_sim::World;
+use netsplit_sim::trace::{Event, EventKind};
+use netsplit_toolkit::programs::{Halt, Lost, Printed, SentMessage};
 use std::rc::Rc;
 
 /// The messages in a chunk. Each checkpoint copies one chunk of every busy link.

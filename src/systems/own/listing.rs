@@ -10,14 +10,14 @@ use super::core::workload::{Op, Request, Response};
 use super::excerpt;
 use super::journal::Journal;
 use super::requests::{plain, response_text};
-use crate::base::{EventId, NodeId, OpId};
-use crate::contract::verdict::{Status, Verdict};
-use crate::judge;
-use crate::node::Outcome;
-use crate::sim::World;
-use crate::sim::trace::Event;
-use crate::toolkit::programs::Listed;
-use crate::words::{self, Lang};
+use netsplit_base::{EventId, NodeId, OpId};
+use netsplit_contract::verdict::{Status, Verdict};
+use netsplit_judge as judge;
+use netsplit_node::Outcome;
+use netsplit_sim::World;
+use netsplit_sim::trace::Event;
+use netsplit_toolkit::programs::Listed;
+use netsplit_words::{self as words, Lang};
 
 /// The properties that all workloads have.
 const GENERAL: [&str; 3] = ["code-runs", "reply-shape", "requests-succeed"];

@@ -3,11 +3,11 @@
 use super::Own;
 use super::checks::Checks;
 use super::journal::Journal;
-use crate::base::{Encoder, Note};
-use crate::contract::checker::Checker;
-use crate::contract::verdict::{Status, Verdict};
-use crate::sim::trace::Event;
-use crate::sim::{Deployment, World};
+use netsplit_base::{Encoder, Note};
+use netsplit_contract::checker::Checker;
+use netsplit_contract::verdict::{Status, Verdict};
+use netsplit_sim::trace::Event;
+use netsplit_sim::{Deployment, World};
 
 /// The workload's checks, and the records for the views.
 #[derive(Clone)]

@@ -1,7 +1,7 @@
 //! Reads the keys of a design that shape the requests and their checks.
 
 use super::core::options::{ALL_PPM, Options};
-use crate::judge::Isolation;
+use netsplit_judge::Isolation;
 use serde_json::Value;
 
 /// A key with a bad value, and the values that it takes.

@@ -6,16 +6,16 @@ use super::core::kafka;
 use super::core::txn::{self, TxnStep};
 use super::core::workload::{Op, Request, Response};
 use super::{Own, logs};
-use crate::base::NodeId;
-use crate::base::random::Sequence;
-use crate::base::time::{MS, SECOND};
-use crate::contract::keys;
-use crate::contract::run::Run;
-use crate::contract::settings::{self, SettingOf, setting};
-use crate::contract::system::CheckedWorld;
-use crate::sim::plan::{Generator, Operation, Plan};
-use crate::toolkit::controls::{Mode, Prefill};
-use crate::toolkit::{DefaultValue, Number, VALUE};
+use netsplit_base::NodeId;
+use netsplit_base::random::Sequence;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_contract::keys;
+use netsplit_contract::run::Run;
+use netsplit_contract::settings::{self, SettingOf, setting};
+use netsplit_contract::system::CheckedWorld;
+use netsplit_sim::plan::{Generator, Operation, Plan};
+use netsplit_toolkit::controls::{Mode, Prefill};
+use netsplit_toolkit::{DefaultValue, Number, VALUE};
 
 /// The verbs of all workloads.
 pub(super) const VERBS: &[&str] =

@@ -1,9 +1,9 @@
 //! Whether clients are served. Nothing is known about the user's protocol, except that it needs a server.
 
 use super::Own;
-use crate::base::time::SECOND;
-use crate::contract::system::CheckedWorld;
-use crate::toolkit::service::{Expectation, Probe, Quorum, Service};
+use netsplit_base::time::SECOND;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_toolkit::service::{Expectation, Probe, Quorum, Service};
 
 pub(super) fn judge(probe: &Probe<'_>, _: &CheckedWorld<Own>) -> Service {
     let expectation = Expectation::within(probe, 12, SECOND);

@@ -3,10 +3,10 @@
 use super::core::design::{Design, ServiceKind, Topology, Workload};
 use super::core::policy::Policy;
 use super::{checks, driver, options};
-use crate::contract::program::{RECORDING, TEST, TestTerms, design_of, is_recording};
-use crate::contract::validate::OpenError;
-use crate::judge::Isolation;
-use crate::sim::plan::Plan;
+use netsplit_contract::program::{RECORDING, TEST, TestTerms, design_of, is_recording};
+use netsplit_contract::validate::OpenError;
+use netsplit_judge::Isolation;
+use netsplit_sim::plan::Plan;
 use serde_json::Value;
 
 /// The most servers that run the code.

@@ -1,8 +1,8 @@
 //! What the checks expect a program to survive: every fault but the loss of saved data.
 
 use super::core::design::Design;
-use crate::contract::promises::{Premise, Promises};
-use crate::contract::tolerance::{Tolerance, first_nodes};
+use netsplit_contract::promises::{Premise, Promises};
+use netsplit_contract::tolerance::{Tolerance, first_nodes};
 
 /// A program's intervals are written for the plan's times, so a search must not shorten those.
 pub(super) const PROMISES: Promises = Promises {

@@ -1,10 +1,10 @@
 //! This system's part of the board of faults and of the playground's buttons.
 
 use super::Paxos;
-use crate::contract::run::Run;
-use crate::toolkit::board::{BoardSpec, MainFault, QuickRequest};
-use crate::toolkit::mode_of;
-use crate::words::Lang;
+use netsplit_contract::run::Run;
+use netsplit_toolkit::board::{BoardSpec, MainFault, QuickRequest};
+use netsplit_toolkit::mode_of;
+use netsplit_words::Lang;
 
 pub(super) fn spec(run: &dyn Run, _: Lang) -> Option<BoardSpec<'_>> {
     let mut spec = BoardSpec::usual::<Paxos>(run)?;

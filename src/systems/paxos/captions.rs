@@ -4,12 +4,12 @@ use super::Paxos;
 use super::core::message::Request;
 use super::core::notes;
 use super::core::value::Value;
-use crate::base::Note;
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::sim::trace::Event;
-use crate::systems::raft::captions::{of_command, of_write, unanswered_request};
-use crate::words::{CaptionFacts, Lang};
+use netsplit_base::Note;
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_raft::captions::{of_command, of_write, unanswered_request};
+use netsplit_sim::trace::Event;
+use netsplit_words::{CaptionFacts, Lang};
 
 pub(super) fn facts(run: &dyn Run, event: &Event, note: &Note, _: Lang) -> Option<CaptionFacts> {
     let world = CheckedWorld::<Paxos>::of(run)?.world();

@@ -6,13 +6,13 @@ use super::core::node::NodeKind;
 use super::core::server::{Role, Server};
 use super::core::value::{DECREE, SlotNumber, Value, Vote};
 use super::show::label;
-use crate::base::{NodeId, OpId};
-use crate::contract::inspect::{EntryState, EntryView, FieldValue, LogSummary};
-use crate::contract::stored::{AcknowledgedWrite, Item, Stored};
-use crate::sim::World;
-use crate::sim::kernel::Process;
-use crate::systems::raft::stored::{SEARCHED, acknowledged_in, list_value, write};
-use crate::toolkit::replicated::command::Command;
+use netsplit_base::{NodeId, OpId};
+use netsplit_contract::inspect::{EntryState, EntryView, FieldValue, LogSummary};
+use netsplit_contract::stored::{AcknowledgedWrite, Item, Stored};
+use netsplit_raft::stored::{SEARCHED, acknowledged_in, list_value, write};
+use netsplit_sim::World;
+use netsplit_sim::kernel::Process;
+use netsplit_toolkit::replicated::command::Command;
 
 /// Only this many of the newest slots are read for a summary, so a long log costs no more than a short one.
 const RECENT: u64 = 32;
@@ -61,7 +61,7 @@ pub(super) fn entries(world: &World<Paxos>, node: NodeId, first: SlotNumber, las
 
 pub(super) fn stored(world: &World<Paxos>, node: NodeId) -> Stored {
     let word =
-        |key, value: Value, pending| Item { values: vec![FieldValue::Data(label(value))], pending, ..Item::number(key, 0) };
+        |key, value: Value, pending| Item::number(key, 0).with_values(vec![FieldValue::Data(label(value))]).with_pending(pending);
     let learned = |value| word("paxos.field.learned", value, false);
     match &world.core(node).kind {
         NodeKind::Acceptor(acceptor) => {
@@ -75,9 +75,9 @@ pub(super) fn stored(world: &World<Paxos>, node: NodeId) -> Stored {
         NodeKind::Server(server) => {
             let is_leader = matches!(server.role, Role::Leader(_));
             let acknowledged = is_leader.then(|| last_acknowledged(world, node, Some(server))).flatten();
-            Stored { acknowledged, ..stored_at_server(server, world.deployment().config.accept_quorum()) }
+            stored_at_server(server, world.deployment().config.accept_quorum()).with_acknowledged(acknowledged)
         }
-        NodeKind::Client(_) => Stored { acknowledged: last_acknowledged(world, node, None), ..Stored::default() },
+        NodeKind::Client(_) => Stored::default().with_acknowledged(last_acknowledged(world, node, None)),
     }
 }
 
@@ -106,7 +106,7 @@ fn stored_at_server(server: &Server, quorum: usize) -> Stored {
     for slot in server.executed.max(last.saturating_sub(RECENT)) + 1..=last {
         let Some(Value::Command(Command::Client { op, .. })) = cell(server, slot).map(|vote| vote.value) else { continue };
         let Some(item) = write(op, &server.store) else { continue };
-        stored.items.push(Item { pending: true, ..item });
+        stored.items.push(item.with_pending(true));
         if let Role::Leader(leader) = &server.role {
             let open = leader.open.iter().rev().take(RECENT as usize).find(|(proposal, _)| proposal.slot == slot);
             stored.copies = open.map(|(_, voters)| (voters.len(), quorum));

@@ -1,7 +1,7 @@
 //! The playground's controls.
 
-use crate::sim::plan::Plan;
-use crate::toolkit::playground::{Control, Options, Setup, TRAFFIC, Target, set, setting_value};
+use netsplit_sim::plan::Plan;
+use netsplit_toolkit::playground::{Control, Options, Setup, TRAFFIC, Target, set, setting_value};
 
 pub(super) static SETUP: Setup = Setup {
     tabs: &[],

@@ -2,13 +2,13 @@
 
 use super::core::config::Config;
 use super::core::message::{Request, Response};
-use crate::base::NodeId;
-use crate::base::random::Sequence;
-use crate::contract::keys;
-use crate::sim::plan::{Cluster, Generator, Operation};
-use crate::systems::raft::core as raft;
-use crate::toolkit::replicated::requests;
-use crate::toolkit::replicated::text::{answer_text, op_text};
+use netsplit_base::NodeId;
+use netsplit_base::random::Sequence;
+use netsplit_contract::keys;
+use netsplit_raft::core as raft;
+use netsplit_sim::plan::{Cluster, Generator, Operation};
+use netsplit_toolkit::replicated::requests;
+use netsplit_toolkit::replicated::text::{answer_text, op_text};
 
 const PROPOSE: &str = "propose";
 

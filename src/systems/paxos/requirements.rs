@@ -3,10 +3,10 @@
 use super::core::config::Mode;
 use super::core::message::Message;
 use super::setup::config;
-use crate::contract::requirements::Condition::{Above, Is, Own};
-use crate::contract::requirements::Subject::{self, Disks, Rules, Settings, WallClocks};
-use crate::contract::requirements::{Condition, Fact, Requirement, all_nodes};
-use crate::sim::plan::Cluster;
+use netsplit_contract::requirements::Condition::{Above, Is, Own};
+use netsplit_contract::requirements::Subject::{self, Disks, Rules, Settings, WallClocks};
+use netsplit_contract::requirements::{Condition, Fact, Requirement, all_nodes};
+use netsplit_sim::plan::Cluster;
 
 const SINGLE: Condition = Is("mode", Mode::Single as i64);
 const MULTI: Condition = Is("mode", Mode::Multi as i64);

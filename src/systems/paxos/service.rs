@@ -2,11 +2,11 @@
 
 use super::Paxos;
 use super::core::node::NodeKind;
-use crate::base::{NodeId, sorted};
-use crate::contract::system::CheckedWorld;
-use crate::sim::World;
-use crate::systems::raft::service::{FIRST_ELECTION_TIMEOUTS, search};
-use crate::toolkit::service::{Expectation, Phrase, Probe, Quorum, Route, Service};
+use netsplit_base::{NodeId, sorted};
+use netsplit_contract::system::CheckedWorld;
+use netsplit_raft::service::{FIRST_ELECTION_TIMEOUTS, search};
+use netsplit_sim::World;
+use netsplit_toolkit::service::{Expectation, Phrase, Probe, Quorum, Route, Service};
 
 pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<Paxos>) -> Service {
     let config = &live.world().deployment().config;

@@ -2,12 +2,12 @@
 
 use super::core::config::{Config, Mode, Settings};
 use super::core::rules::{Mutant, Rules};
-use crate::contract::inspect::SettingInfo;
-use crate::contract::settings::{self, HOUR_US, OneOf, SettingOf, setting};
-use crate::contract::validate::OpenError;
-use crate::sim::plan::Plan;
-use crate::systems::raft::core as raft;
-use crate::toolkit::replicated::quorum::majority;
+use netsplit_contract::inspect::SettingInfo;
+use netsplit_contract::settings::{self, HOUR_US, OneOf, SettingOf, setting};
+use netsplit_contract::validate::OpenError;
+use netsplit_raft::core as raft;
+use netsplit_sim::plan::Plan;
+use netsplit_toolkit::replicated::quorum::majority;
 use std::sync::Arc;
 
 /// The greatest quorum size that can be named. Larger clusters use majorities.

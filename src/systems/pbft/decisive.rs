@@ -1,6 +1,6 @@
 //! The events at which the playground slows down.
 
-use crate::toolkit::decisive::Decisive;
+use netsplit_toolkit::decisive::Decisive;
 
 pub(super) static EVENTS: &[Decisive] = &[
     Decisive::new("pbft.starts-view", "pbft.meaning.new-view"),

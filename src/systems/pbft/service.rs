@@ -1,8 +1,8 @@
 //! Whether clients are served: a request needs a primary and a quorum of replicas.
 
 use super::Pbft;
-use crate::contract::system::CheckedWorld;
-use crate::toolkit::service::{Expectation, Probe, Quorum, Service, ViewLeader};
+use netsplit_contract::system::CheckedWorld;
+use netsplit_toolkit::service::{Expectation, Probe, Quorum, Service, ViewLeader};
 
 pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<Pbft>) -> Service {
     let config = &live.world().deployment().config;

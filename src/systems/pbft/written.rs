@@ -2,11 +2,11 @@
 
 use super::Pbft;
 use super::core::message::Message;
-use crate::base::NodeId;
-use crate::contract::inspect::{Field, FieldKind, FieldValue, field};
-use crate::contract::keys;
-use crate::sim::World;
-use crate::sim::traitor::Behavior;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::{Field, FieldKind, FieldValue, field};
+use netsplit_contract::keys;
+use netsplit_sim::World;
+use netsplit_sim::traitor::Behavior;
 
 const PROPOSAL: &str = "pbft.field.told-proposal";
 const COMMIT: &str = "pbft.field.told-commit";

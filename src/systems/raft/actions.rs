@@ -3,9 +3,9 @@
 //! The action's node is the server that is asked: the leader, except for a snapshot. Its numbers name servers from 1, as in S1.
 
 use super::core::{Admin, Change, MAX_CHANGING_SERVERS};
-use crate::base::NodeId;
-use crate::sim::plan::Cluster;
-use crate::toolkit::replicated::quorum::NodeSet;
+use netsplit_base::NodeId;
+use netsplit_sim::plan::Cluster;
+use netsplit_toolkit::replicated::quorum::NodeSet;
 
 pub(super) const VERBS: &[&str] =
     &["add-server", "add-learner", "remove-server", "replace-server", "set-voters", "transfer-leadership", "take-snapshot"];

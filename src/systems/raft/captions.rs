@@ -3,15 +3,15 @@
 use super::Raft;
 use super::core::notes;
 use super::journal::decisions::Decision;
-use crate::base::{NodeId, Note, OpId};
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::sim::trace::Event;
-use crate::toolkit::replicated::command::Command;
-use crate::toolkit::replicated::machine::Op;
-use crate::toolkit::replicated::text::assignment;
-use crate::words::render::Arg;
-use crate::words::{CaptionFacts, Lang};
+use netsplit_base::{NodeId, Note, OpId};
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_sim::trace::Event;
+use netsplit_toolkit::replicated::command::Command;
+use netsplit_toolkit::replicated::machine::Op;
+use netsplit_toolkit::replicated::text::assignment;
+use netsplit_words::render::Arg;
+use netsplit_words::{CaptionFacts, Lang};
 
 pub(super) fn facts(run: &dyn Run, event: &Event, note: &Note, _: Lang) -> Option<CaptionFacts> {
     let live = CheckedWorld::<Raft>::of(run)?;
@@ -35,7 +35,7 @@ pub(super) fn facts(run: &dyn Run, event: &Event, note: &Note, _: Lang) -> Optio
 }
 
 /// The request that a client sends again or gives up in this note.
-pub(crate) fn unanswered_request(event: &Event, note: &Note) -> Option<OpId> {
+pub fn unanswered_request(event: &Event, note: &Note) -> Option<OpId> {
     if ![notes::CLIENT_RETRIES.key, notes::CLIENT_GIVES_UP.key].contains(&note.kind.key) {
         return None;
     }
@@ -43,11 +43,11 @@ pub(crate) fn unanswered_request(event: &Event, note: &Note) -> Option<OpId> {
     Some(OpId { client: event.node()?, n: note.args[seq] as u32 })
 }
 
-pub(crate) fn of_write(op: &Op) -> Option<CaptionFacts> {
+pub fn of_write(op: &Op) -> Option<CaptionFacts> {
     Some(CaptionFacts { form: "write", args: vec![("write", assignment(op)?.into())] })
 }
 
-pub(crate) fn of_command(command: Command) -> Option<CaptionFacts> {
+pub fn of_command(command: Command) -> Option<CaptionFacts> {
     if command == Command::Noop {
         return Some(CaptionFacts { form: "no-op", args: Vec::new() });
     }

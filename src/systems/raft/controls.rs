@@ -2,14 +2,14 @@
 
 use super::core::{Admin, Change, MAX_CHANGING_SERVERS, Objection, Server};
 use super::{Raft, actions, members};
-use crate::base::NodeId;
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::sim::plan::{Action, Cluster, Plan};
-use crate::sim::resize::{resized, with_idle_server};
-use crate::toolkit::controls::{Command, CommandGroup};
-use crate::toolkit::playground::{set_in, setting_value};
-use crate::words::{self, Lang};
+use netsplit_base::NodeId;
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_sim::plan::{Action, Cluster, Plan};
+use netsplit_sim::resize::{resized, with_idle_server};
+use netsplit_toolkit::controls::{Command, CommandGroup};
+use netsplit_toolkit::playground::{set_in, setting_value};
+use netsplit_words::{self as words, Lang};
 
 const SPARE_SERVERS: &str = "spare_servers";
 

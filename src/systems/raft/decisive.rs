@@ -1,8 +1,8 @@
 //! The events at which the playground slows down.
 
 use super::{Raft, members};
-use crate::contract::system::CheckedWorld;
-use crate::toolkit::decisive::{Decisive, Occurrence};
+use netsplit_contract::system::CheckedWorld;
+use netsplit_toolkit::decisive::{Decisive, Occurrence};
 
 /// The number of latest operations among which a newer write is searched.
 const OPERATIONS_MAX: usize = 16;

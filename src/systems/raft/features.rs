@@ -5,11 +5,11 @@
 use super::checks::RaftChecks;
 use super::core::{Reads, Server};
 use super::{Raft, members};
-use crate::base::NodeId;
-use crate::contract::inspect::{Field, FieldKind, FieldValue, Fill, RoleView, field, int};
-use crate::sim::World;
-use crate::toolkit::replicated::log_grid::Installation;
-use crate::toolkit::replicated::quorum::NodeSet;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::{Field, FieldKind, FieldValue, Fill, RoleView, field, int};
+use netsplit_sim::World;
+use netsplit_toolkit::replicated::log_grid::Installation;
+use netsplit_toolkit::replicated::quorum::NodeSet;
 
 const LEARNER: RoleView = RoleView { key: "raft.role.learner", letter: 'E', fill: Fill::Outline };
 const SPARE: RoleView = RoleView { key: "raft.role.spare", letter: 'N', fill: Fill::Outline };

@@ -3,10 +3,10 @@
 use super::Raft;
 use super::core::{MAX_CHANGING_SERVERS, Membership, Role, Server};
 use super::features::has_own_members;
-use crate::base::NodeId;
-use crate::contract::members::Members;
-use crate::sim::World;
-use crate::sim::kernel::Process;
+use netsplit_base::NodeId;
+use netsplit_contract::members::Members;
+use netsplit_sim::World;
+use netsplit_sim::kernel::Process;
 
 pub(super) fn servers(world: &World<Raft>) -> impl Iterator<Item = &Server> {
     world.hosts().iter().filter_map(|host| host.core.as_server())
@@ -44,7 +44,7 @@ pub(super) fn among(world: &World<Raft>, nodes: &[NodeId]) -> Option<Members> {
     let membership = (has_own_members(best) || newest(world).is_some()).then(|| best.membership())?;
     let [voters, old_voters, learners] =
         [membership.voters(), membership.outgoing(), membership.learners()].map(|set| set.iter().collect());
-    Some(Members { voters, old_voters, learners })
+    Some(Members::new(voters, old_voters, learners))
 }
 
 /// The running leader or candidate of the highest term.

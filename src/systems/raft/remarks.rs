@@ -4,9 +4,9 @@ use super::core::rules::Mutant;
 use super::core::{Membership, Reads, Server};
 use super::features::{installation, lease_left_us};
 use super::{Raft, members};
-use crate::contract::inspect::{FieldValue, int};
-use crate::contract::stored::Remark;
-use crate::sim::World;
+use netsplit_contract::inspect::{FieldValue, int};
+use netsplit_contract::stored::Remark;
+use netsplit_sim::World;
 
 pub(super) fn of(world: &World<Raft>, server: &Server) -> Vec<Remark> {
     let standing = members::newest(world).and_then(|newest| standing(server, newest)).map(|key| remark(key, []));

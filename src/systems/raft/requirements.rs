@@ -1,10 +1,10 @@
 //! The conditions under which this system's settings, broken rules and faults take effect.
 
 use super::core::Message;
-use crate::contract::requirements::Condition::{Above, Is};
-use crate::contract::requirements::Subject::{self, Disks, Rules, Settings, WallClocks};
-use crate::contract::requirements::{Requirement, all_nodes};
-use crate::sim::plan::Cluster;
+use netsplit_contract::requirements::Condition::{Above, Is};
+use netsplit_contract::requirements::Subject::{self, Disks, Rules, Settings, WallClocks};
+use netsplit_contract::requirements::{Requirement, all_nodes};
+use netsplit_sim::plan::Cluster;
 
 pub(super) const ALL: &[Requirement] = &[
     WallClocks(all_nodes).need(&[]),

@@ -2,14 +2,14 @@
 
 use super::core::{Client, Server};
 use super::{Raft, members};
-use crate::base::NodeId;
-use crate::contract::system::CheckedWorld;
-use crate::toolkit::replicated::quorum::NodeSet;
-use crate::toolkit::replicated::text::assignment;
-use crate::toolkit::service::{Expectation, Phrase, Probe, Quorum, Route, Service};
+use netsplit_base::NodeId;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_toolkit::replicated::quorum::NodeSet;
+use netsplit_toolkit::replicated::text::assignment;
+use netsplit_toolkit::service::{Expectation, Phrase, Probe, Quorum, Route, Service};
 
 /// The number of election timeouts for which a new cluster is not yet expected to have a leader.
-pub(crate) const FIRST_ELECTION_TIMEOUTS: u64 = 5;
+pub const FIRST_ELECTION_TIMEOUTS: u64 = 5;
 
 pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<Raft>) -> Service {
     let world = live.world();
@@ -30,7 +30,7 @@ pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<Raft>) -> Service {
 }
 
 /// A new leader does not end a client's outage while the client still turns to a server that cannot answer.
-pub(crate) fn search(probe: &Probe<'_>, client: &Client, leader: NodeId) -> Option<Phrase> {
+pub fn search(probe: &Probe<'_>, client: &Client, leader: NodeId) -> Option<Phrase> {
     let asked = match client.outstanding() {
         Some(request) => [Some(request.server), request.silent],
         None => [probe.pause_us().map(|_| client.leader_guess()), None],
@@ -47,16 +47,16 @@ fn retry(client: &Client, leader: NodeId) -> Option<Phrase> {
 }
 
 /// The leader of a group of Raft servers, as an onlooker sees it.
-pub(crate) struct Leadership<'a> {
+pub struct Leadership<'a> {
     /// By node.
     servers: Vec<&'a Server>,
     /// The running leader of the highest term that reaches a majority.
-    pub(crate) leader: Option<&'a Server>,
+    pub leader: Option<&'a Server>,
     quorum: Quorum,
 }
 
 impl<'a> Leadership<'a> {
-    pub(crate) fn of(probe: &Probe<'_>, servers: Vec<&'a Server>) -> Leadership<'a> {
+    pub fn of(probe: &Probe<'_>, servers: Vec<&'a Server>) -> Leadership<'a> {
         let leader = servers.iter().copied().filter(|server| can_commit(probe, server)).max_by_key(|server| server.term());
         let informed = servers.iter().copied().max_by_key(|server| (server.log().last_term(), server.log().last_index()));
         let voters = leader.or(informed).map(|server| server.voters().iter().collect());
@@ -67,7 +67,7 @@ impl<'a> Leadership<'a> {
         Leadership { servers, leader, quorum }
     }
 
-    pub(crate) fn shortage(&self, probe: &Probe<'_>) -> Option<Phrase> {
+    pub fn shortage(&self, probe: &Probe<'_>) -> Option<Phrase> {
         self.quorum.shortage(probe).or_else(|| self.vacancy(probe))
     }
 
@@ -78,7 +78,7 @@ impl<'a> Leadership<'a> {
     }
 
     /// Why a client's command cannot be committed now.
-    pub(crate) fn obstacle(&self, probe: &Probe<'_>, client: NodeId) -> Option<Phrase> {
+    pub fn obstacle(&self, probe: &Probe<'_>, client: NodeId) -> Option<Phrase> {
         if self.leader.is_some_and(|leader| probe.reaches(client, leader.id())) {
             return None;
         }

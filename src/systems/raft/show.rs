@@ -3,17 +3,17 @@
 use super::checks::RaftChecks;
 use super::core::{Client, Command, Log, Membership, Message, Node, Role, Server, Timer};
 use super::{Raft, features, remarks};
-use crate::base::NodeId;
-use crate::contract::inspect::{
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::{
     Detail, EntryState, EntryView, Field, FieldKind, FieldValue, Fill, LogSummary, PeerView, RoleView, field,
 };
-use crate::contract::stored::Stored;
-use crate::contract::system::{Description, NodeDisplay};
-use crate::node::TimerName;
-use crate::sim::kernel::Process;
-use crate::sim::{Deployment, World};
-use crate::toolkit::replicated::quorum::NodeSet;
-use crate::toolkit::replicated::text::{answer_text, label_of, op_text, store_text};
+use netsplit_contract::stored::Stored;
+use netsplit_contract::system::{Description, NodeDisplay};
+use netsplit_node::TimerName;
+use netsplit_sim::kernel::Process;
+use netsplit_sim::{Deployment, World};
+use netsplit_toolkit::replicated::quorum::NodeSet;
+use netsplit_toolkit::replicated::text::{answer_text, label_of, op_text, store_text};
 
 fn server(node: &Node) -> Option<&Server> {
     match node {
@@ -26,13 +26,13 @@ const FOLLOWER: RoleView = RoleView { key: "raft.role.follower", letter: 'F', fi
 const PRE_CANDIDATE: RoleView = RoleView { key: "raft.role.pre-candidate", letter: 'P', fill: Fill::Half };
 const CANDIDATE: RoleView = RoleView { key: "raft.role.candidate", letter: 'C', fill: Fill::Half };
 pub(super) const LEADER: RoleView = RoleView { key: "raft.role.leader", letter: 'L', fill: Fill::Solid };
-pub(crate) const CLIENT: RoleView = RoleView { key: "raft.role.client", letter: ' ', fill: Fill::Outline };
+pub const CLIENT: RoleView = RoleView { key: "raft.role.client", letter: ' ', fill: Fill::Outline };
 
 /// Roles of servers.
-pub(crate) const SERVER_ROLES: &[RoleView] = &[FOLLOWER, PRE_CANDIDATE, CANDIDATE, LEADER];
+pub const SERVER_ROLES: &[RoleView] = &[FOLLOWER, PRE_CANDIDATE, CANDIDATE, LEADER];
 
 /// Fields of servers, see [`SystemInfo::fields`].
-pub(crate) const SERVER_FIELDS: &[(&str, FieldKind)] = &[
+pub const SERVER_FIELDS: &[(&str, FieldKind)] = &[
     ("epoch", FieldKind::Int),
     ("last", FieldKind::Int),
     ("committed", FieldKind::Int),
@@ -52,7 +52,7 @@ pub(crate) const SERVER_FIELDS: &[(&str, FieldKind)] = &[
     ("raft.field.votes", FieldKind::Nodes),
 ];
 /// Fields of clients, and of servers that keep a store.
-pub(crate) const CLIENT_AND_STORE_FIELDS: &[(&str, FieldKind)] = &[
+pub const CLIENT_AND_STORE_FIELDS: &[(&str, FieldKind)] = &[
     ("raft.field.store", FieldKind::Data),
     ("raft.field.leader-guess", FieldKind::Node),
     ("raft.field.queue", FieldKind::Int),
@@ -90,7 +90,7 @@ fn sketch_server(server: &Server, conflict: Option<u64>) -> NodeDisplay {
     }
 }
 
-pub(crate) fn describe_server(server: &Server, conflict: Option<u64>) -> NodeDisplay {
+pub fn describe_server(server: &Server, conflict: Option<u64>) -> NodeDisplay {
     let int = |value: u64| FieldValue::Int(value as i64);
     let log = server.log();
     let mut fields = vec![
@@ -120,7 +120,7 @@ pub(crate) fn describe_server(server: &Server, conflict: Option<u64>) -> NodeDis
     NodeDisplay { fields, peers, ..sketch_server(server, conflict) }
 }
 
-pub(crate) fn describe_client(client: &Client) -> NodeDisplay {
+pub fn describe_client(client: &Client) -> NodeDisplay {
     let outstanding = client.outstanding();
     let mut fields = vec![
         field("raft.field.leader-guess", FieldValue::Node(Some(client.leader_guess()))),
@@ -146,7 +146,7 @@ pub(crate) fn describe_client(client: &Client) -> NodeDisplay {
 
 /// Whether a server's log has every entry that was ever committed, and so every acknowledged write. `None` if the checkers cannot
 /// tell.
-pub(crate) fn has_committed<D: Deployment>(world: &World<D>, checks: &RaftChecks, server: &Server) -> Option<Field> {
+pub fn has_committed<D: Deployment>(world: &World<D>, checks: &RaftChecks, server: &Server) -> Option<Field> {
     let has = checks.has_committed(world.kernel().executed(), server.log())?;
     Some(field("raft.field.has-committed", FieldValue::Bool(has)))
 }
@@ -199,7 +199,7 @@ fn first_difference(a: &Log, b: &Log) -> Option<u64> {
 }
 
 /// Entries `first..=last` of a server's log, as far as they exist, by themselves.
-pub(crate) fn entries_of(server: &Server, first: u64, last: u64) -> Vec<EntryView> {
+pub fn entries_of(server: &Server, first: u64, last: u64) -> Vec<EntryView> {
     let view = |index: u64| {
         let entry = server.log().get(index)?;
         Some(EntryView {
@@ -290,7 +290,10 @@ pub(super) fn stored(world: &World<Raft>, node: NodeId) -> Stored {
     let server = server(world.core(node));
     let acknowledged = super::stored::last_acknowledged(world, node, server);
     let remarks = server.map(|server| remarks::of(world, server)).unwrap_or_default();
-    Stored { acknowledged, remarks, ..server.map(super::stored::of).unwrap_or_default() }
+    let mut stored = server.map(super::stored::of).unwrap_or_default();
+    stored.acknowledged = acknowledged;
+    stored.remarks = remarks;
+    stored
 }
 
 pub(super) fn checked_fields(world: &World<Raft>, checks: &RaftChecks, node: NodeId) -> Vec<Field> {
@@ -298,7 +301,7 @@ pub(super) fn checked_fields(world: &World<Raft>, checks: &RaftChecks, node: Nod
     has_committed.into_iter().chain(features::write_pause(world, checks, node)).collect()
 }
 
-pub(crate) fn describe_sketch(message: &Message) -> Description {
+pub fn describe_sketch(message: &Message) -> Description {
     let (answer, faint) = match message {
         Message::RequestVoteResponse { granted, .. } => (Some(*granted), false),
         Message::AppendEntries { entries, .. } => (None, entries.is_empty()),
@@ -352,7 +355,7 @@ pub(super) fn last_write(world: &World<Raft>, node: NodeId) -> Option<Vec<NodeId
     Some(writer.membership().all_voters().iter().filter(|node| server(world.core(*node)).is_some_and(keeps)).collect())
 }
 
-pub(crate) fn describe(message: &Message) -> Description {
+pub fn describe(message: &Message) -> Description {
     let int = |value: u64| FieldValue::Int(value as i64);
     let mut described = describe_sketch(message);
     let mut add = |key, value| described.fields.push(field(key, value));

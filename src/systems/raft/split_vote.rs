@@ -4,15 +4,15 @@
 
 use super::core::{Role, Server, Timer};
 use super::{Raft, members};
-use crate::base::NodeId;
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::node::TimerName;
-use crate::sim::World;
-use crate::sim::kernel::{Process, timer_item};
-use crate::sim::plan::Action;
-use crate::sim::trace::{EventKind, NoTrace};
-use crate::toolkit::board::Demonstration;
+use netsplit_base::NodeId;
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_node::TimerName;
+use netsplit_sim::World;
+use netsplit_sim::kernel::{Process, timer_item};
+use netsplit_sim::plan::Action;
+use netsplit_sim::trace::{EventKind, NoTrace};
+use netsplit_toolkit::board::Demonstration;
 
 /// The number of actions can grow with the square of the number of servers.
 const SERVERS_MAX: u16 = 15;

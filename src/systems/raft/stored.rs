@@ -2,20 +2,20 @@
 
 use super::Raft;
 use super::core::{Command, Server};
-use crate::base::{NodeId, OpId};
-use crate::contract::inspect::{FieldValue, OperationView};
-use crate::contract::stored::{AcknowledgedWrite, Item, Stored};
-use crate::node::Outcome;
-use crate::sim::World;
-use crate::sim::history::History;
-use crate::toolkit::replicated::kv::{Op, Store};
-use crate::toolkit::replicated::machine;
-use crate::toolkit::replicated::text::op_text;
+use netsplit_base::{NodeId, OpId};
+use netsplit_contract::inspect::{FieldValue, OperationView};
+use netsplit_contract::stored::{AcknowledgedWrite, Item, Stored};
+use netsplit_node::Outcome;
+use netsplit_sim::World;
+use netsplit_sim::history::History;
+use netsplit_toolkit::replicated::kv::{Op, Store};
+use netsplit_toolkit::replicated::machine;
+use netsplit_toolkit::replicated::text::op_text;
 
 /// Only this many of the newest entries are read, so a long log costs no more than a short one.
 const RECENT: u64 = 32;
 /// The number of entries that are searched for an acknowledged write. Many clients can append more than [`RECENT`] after it.
-pub(crate) const SEARCHED: u64 = 256;
+pub const SEARCHED: u64 = 256;
 
 pub(super) fn of(server: &Server) -> Stored {
     let Some(store) = server.store() else { return Stored::default() };
@@ -32,7 +32,7 @@ pub(super) fn of(server: &Server) -> Stored {
         let Some(item) = write(op, store) else { continue };
         if pending {
             newest = Some(index);
-            stored.items.push(Item { pending, ..item });
+            stored.items.push(item.with_pending(pending));
         } else if !stored.items.contains(&item) {
             stored.items.push(item);
         }
@@ -52,7 +52,7 @@ pub(super) fn last_acknowledged(world: &World<Raft>, node: NodeId, server: Optio
 
 /// The last acknowledged write of a history whose requests carry the operations that `op_of` finds. A leader passes `has_request`,
 /// which searches its log.
-pub(crate) fn acknowledged_in<Q: Clone, A: Clone>(
+pub fn acknowledged_in<Q: Clone, A: Clone>(
     history: &History<Q, A>,
     node: NodeId,
     op_of: fn(&Q) -> Option<machine::Op>,
@@ -101,10 +101,10 @@ fn has_request(server: &Server, request: OpId) -> Option<bool> {
 }
 
 /// What an operation writes; `None` for a read.
-pub(crate) fn write(op: Op, store: &Store) -> Option<Item> {
+pub fn write(op: Op, store: &Store) -> Option<Item> {
     let text = match op {
         Op::Get(_) | Op::Sum(_) | Op::Members(_) => return None,
-        Op::Delete(key) => return Some(Item { deleted: true, ..Item::new(key.0, store.get(key).map(|list| list_value(&list))) }),
+        Op::Delete(key) => return Some(Item::new(key.0, store.get(key).map(|list| list_value(&list))).with_deleted(true)),
         Op::Put(_, value) | Op::CompareAndSwap { new: value, .. } => value.to_string(),
         Op::Append(_, value) | Op::Enqueue(_, value) | Op::Insert(_, value) => format!("+{value}"),
         Op::Add(_, amount) => format!("+{amount}"),
@@ -114,7 +114,7 @@ pub(crate) fn write(op: Op, store: &Store) -> Option<Item> {
 }
 
 /// A list of numbers; only the end of a long one.
-pub(crate) fn list_value(list: &[u64]) -> FieldValue {
+pub fn list_value(list: &[u64]) -> FieldValue {
     FieldValue::Data(match list {
         [_, _, _, .., last] => format!("… {last}"),
         _ => list.iter().map(u64::to_string).collect::<Vec<_>>().join(" "),

@@ -2,8 +2,8 @@
 
 use super::Raft;
 use super::core::Reads;
-use crate::contract::promises::{Promises, Recovery};
-use crate::contract::tolerance::{Tolerance, first_nodes};
+use netsplit_contract::promises::{Promises, Recovery};
+use netsplit_contract::tolerance::{Tolerance, first_nodes};
 
 pub(super) const PROMISES: Promises = Promises {
     survives_damaged_disks: true,
@@ -12,7 +12,7 @@ pub(super) const PROMISES: Promises = Promises {
 };
 
 /// What Raft loses with the votes and acknowledgments of one server, and the notes with which another server then halts.
-pub(crate) const ON_DISK: [&str; 7] = [
+pub const ON_DISK: [&str; 7] = [
     "election-safety",
     "log-matching",
     "leader-completeness",

@@ -2,15 +2,15 @@
 
 use super::core::config::{Config, Mode};
 use super::core::message::{ABSENT, Request};
-use crate::base::NodeId;
-use crate::base::random::Sequence;
-use crate::contract::consistency::Meaning;
-use crate::contract::keys;
-use crate::judge::{Call, Value};
-use crate::sim::plan::{Generator, Operation};
-use crate::systems::router::core::places::PLACES;
-use crate::toolkit::replicated::kv::{Key, KvResult, Op};
-use crate::toolkit::replicated::{calls, text};
+use netsplit_base::NodeId;
+use netsplit_base::random::Sequence;
+use netsplit_contract::consistency::Meaning;
+use netsplit_contract::keys;
+use netsplit_judge::{Call, Value};
+use netsplit_router::core::places::PLACES;
+use netsplit_sim::plan::{Generator, Operation};
+use netsplit_toolkit::replicated::kv::{Key, KvResult, Op};
+use netsplit_toolkit::replicated::{calls, text};
 
 /// The verbs. `book` writes a value only if the key has none.
 pub(super) const VERBS: &[&str] = &["get", "put", "delete", "book", "cas", "add", "sum"];

@@ -2,12 +2,12 @@
 
 use super::core::config::Mode;
 use super::core::message::Message;
-use crate::contract::keys;
-use crate::contract::requirements::Condition::Is;
-use crate::contract::requirements::Subject::{self, Disks, Requests, Rules, Settings, WallClocks};
-use crate::contract::requirements::{Condition, Requirement, all_nodes};
-use crate::sim::plan::Cluster;
-use crate::systems::store::core::ap::Conflicts;
+use netsplit_contract::keys;
+use netsplit_contract::requirements::Condition::Is;
+use netsplit_contract::requirements::Subject::{self, Disks, Requests, Rules, Settings, WallClocks};
+use netsplit_contract::requirements::{Condition, Requirement, all_nodes};
+use netsplit_sim::plan::Cluster;
+use netsplit_store::core::ap::Conflicts;
 
 const MULTI_ACTIVE: Condition = Is("mode", Mode::MultiActive as i64);
 const STRONG: Condition = Is("mode", Mode::Strong as i64);

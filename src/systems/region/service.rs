@@ -3,10 +3,10 @@
 use super::GlobalTable;
 use super::core::config::{Config, Mode, RESEND_US};
 use super::core::node::Node;
-use crate::base::NodeId;
-use crate::contract::system::CheckedWorld;
-use crate::sim::World;
-use crate::toolkit::service::{Expectation, Phrase, Probe, Quorum, Route, Service};
+use netsplit_base::NodeId;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_sim::World;
+use netsplit_toolkit::service::{Expectation, Phrase, Probe, Quorum, Route, Service};
 
 pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<GlobalTable>) -> Service {
     let world = live.world();

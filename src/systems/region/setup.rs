@@ -2,14 +2,14 @@
 
 use super::core::config::{Config, Mode, Settings};
 use super::core::rules::Rules;
-use crate::base::NodeId;
-use crate::contract::inspect::{Scope, SettingInfo};
-use crate::contract::settings::{self, HOUR_US, OneOf, SettingOf, setting};
-use crate::contract::validate::OpenError;
-use crate::sim::plan::{Plan, Setting};
-use crate::systems::router;
-use crate::systems::router::core::config::Config as Routing;
-use crate::systems::store::core::ap::Conflicts;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::{Scope, SettingInfo};
+use netsplit_contract::settings::{self, HOUR_US, OneOf, SettingOf, setting};
+use netsplit_contract::validate::OpenError;
+use netsplit_router as router;
+use netsplit_router::core::config::Config as Routing;
+use netsplit_sim::plan::{Plan, Setting};
+use netsplit_store::core::ap::Conflicts;
 use std::sync::Arc;
 
 const SETTINGS: &[SettingOf<Settings>] = &[

@@ -7,15 +7,15 @@ use super::core::message::{Message, Timer};
 use super::core::node::Node;
 use super::core::region::Region;
 use super::requests::op_text;
-use crate::base::{NodeId, Note};
-use crate::contract::inspect::{Field, FieldKind, FieldValue, Fill, RoleView, field, int};
-use crate::contract::stored::{Item, Stored};
-use crate::contract::system::{Description, NodeDisplay, System};
-use crate::sim::World;
-use crate::systems::raft::Raft;
-use crate::systems::router::core::role::Role;
-use crate::systems::router::show as router;
-use crate::systems::store::core::ap::{Conflicts, Object};
+use netsplit_base::{NodeId, Note};
+use netsplit_contract::inspect::{Field, FieldKind, FieldValue, Fill, RoleView, field, int};
+use netsplit_contract::stored::{Item, Stored};
+use netsplit_contract::system::{Description, NodeDisplay, System};
+use netsplit_raft::Raft;
+use netsplit_router::core::role::Role;
+use netsplit_router::show as router;
+use netsplit_sim::World;
+use netsplit_store::core::ap::{Conflicts, Object};
 use std::sync::Arc;
 
 const REPLICA: RoleView = RoleView { key: "region.role.replica", letter: 'R', fill: Fill::Outline };
@@ -51,7 +51,7 @@ pub(super) const FIELDS: &[(&str, FieldKind)] = &[
 /// The headings of runs.
 #[allow(unreachable_pub)]
 pub(super) mod labels {
-    crate::base::note_kinds! {
+    netsplit_base::note_kinds! {
         /// Every region writes, and the last writer wins by wall clocks.
         WALL_CLOCK = "region.label.wall-clock", [];
         /// Every region writes, and the last writer wins by hybrid clocks.
@@ -87,7 +87,7 @@ pub(super) fn label(config: &Config) -> (&'static str, Note) {
 pub(super) fn describe_node(world: &World<GlobalTable>, node: NodeId) -> NodeDisplay {
     let config = &world.deployment().config;
     let plain = |role, fields| NodeDisplay::plain(role, fields, None::<Timer>);
-    let healthy = |regions: crate::systems::router::core::config::Regions| {
+    let healthy = |regions: netsplit_router::core::config::Regions| {
         field("router.field.healthy", FieldValue::Nodes(regions.iter().map(|region| config.node(region)).collect()))
     };
     match world.core(node) {
@@ -152,9 +152,8 @@ pub(super) fn measured(world: &World<GlobalTable>, checks: &Checks, node: NodeId
 }
 
 pub(super) fn stored(node: &Node) -> Stored {
-    let item = |(key, object): (&u32, &Arc<Object>)| Item {
-        deleted: object.is_deleted(),
-        ..Item::new(*key, object.texts().into_iter().map(FieldValue::Data))
+    let item = |(key, object): (&u32, &Arc<Object>)| {
+        Item::new(*key, object.texts().into_iter().map(FieldValue::Data)).with_deleted(object.is_deleted())
     };
     node.region().map_or_else(Stored::default, |region| region.table().database().items().iter().take(16).map(item).collect())
 }

@@ -1,12 +1,12 @@
 //! Tests that look inside the cores.
 
 use super::GlobalTable;
-use crate::base::time::{MS, SECOND};
-use crate::base::{Encoder, Level, NodeId, Note};
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::sim::plan::{Action, Generator, Plan, PlannedAction, Setting};
-use crate::sim::trace::{Event, NoTrace, Sink};
+use netsplit_base::time::{MS, SECOND};
+use netsplit_base::{Encoder, Level, NodeId, Note};
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_sim::plan::{Action, Generator, Plan, PlannedAction, Setting};
+use netsplit_sim::trace::{Event, NoTrace, Sink};
 
 #[test]
 fn the_state_of_the_cores_grows_with_the_backlog_and_not_with_time() {

@@ -1,4 +1,4 @@
-//! The English sentences about data in many regions. `build.rs` adds them to the catalog; `words/common.rs` says how they are written.
+//! The English sentences about data in many regions. `words/common.rs` says how they are written.
 
 /// Keys and templates.
 pub(crate) static TEXTS: &[(&str, &str)] = &[

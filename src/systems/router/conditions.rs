@@ -2,7 +2,7 @@
 //! active faults.
 
 use super::traffic::{RegionTraffic, Traffic};
-use crate::words::{self, Lang, render};
+use netsplit_words::{self as words, Lang, render};
 
 /// A region's conditions as a word or two each: `failing`, `overloaded`.
 pub(super) fn labels(lang: Lang, region: &RegionTraffic) -> Vec<String> {

@@ -1,6 +1,6 @@
 //! The events at which the playground slows down.
 
-use crate::toolkit::decisive::{Decisive, Occurrence};
+use netsplit_toolkit::decisive::{Decisive, Occurrence};
 
 const CHANGED_ANSWER: &[&str] = &["router.meaning.taken-out", "router.meaning.put-back"];
 

@@ -5,12 +5,12 @@ use super::core::dns::Dns;
 use super::core::policy::{self, Records};
 use super::journal::seconds::fails_checks;
 use super::traffic::RegionTraffic;
-use crate::base::NodeId;
-use crate::base::time::SECOND;
+use netsplit_base::NodeId;
+use netsplit_base::time::SECOND;
 
 /// The hues, from 1, of health checks and of DNS caches, on the map and on the time bar.
-pub(crate) const CHECKS_HUE: u8 = 2;
-pub(crate) const CACHES_HUE: u8 = 3;
+pub const CHECKS_HUE: u8 = 2;
+pub const CACHES_HUE: u8 = 3;
 
 /// A failover, finished or in progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

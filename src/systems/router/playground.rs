@@ -1,8 +1,8 @@
 //! The playground's controls.
 
-use crate::sim::plan::{Cluster, Plan};
-use crate::sim::resize::resized;
-use crate::toolkit::playground::{Control, Options, Setup, Target, set, setting_value};
+use netsplit_sim::plan::{Cluster, Plan};
+use netsplit_sim::resize::resized;
+use netsplit_toolkit::playground::{Control, Options, Setup, Target, set, setting_value};
 
 pub(super) static SETUP: Setup = Setup {
     tabs: &["cluster", "map", "load"],

@@ -2,9 +2,9 @@
 
 use super::core::config::Config;
 use super::core::policy::Policy;
-use crate::contract::requirements::Condition::{Above, Is};
-use crate::contract::requirements::Subject::{Disks, Requests, Rules, Settings, WallClocks};
-use crate::contract::requirements::{Requirement, all_nodes};
+use netsplit_contract::requirements::Condition::{Above, Is};
+use netsplit_contract::requirements::Subject::{Disks, Requests, Rules, Settings, WallClocks};
+use netsplit_contract::requirements::{Requirement, all_nodes};
 
 pub(super) const ALL: &[Requirement] = &[
     WallClocks(all_nodes).need(&[]),

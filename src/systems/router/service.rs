@@ -2,10 +2,10 @@
 
 use super::Router;
 use super::traffic::{RegionTraffic, Traffic, slowest, traffic_of};
-use crate::base::NodeId;
-use crate::base::time::SECOND;
-use crate::contract::system::CheckedWorld;
-use crate::toolkit::service::{Phrase, Probe, Service, ServiceState};
+use netsplit_base::NodeId;
+use netsplit_base::time::SECOND;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_toolkit::service::{Phrase, Probe, Service, ServiceState};
 
 pub(super) fn judge(probe: &Probe<'_>, _: &CheckedWorld<Router>) -> Service {
     // The figures change with the first event of each second.

@@ -4,15 +4,15 @@ use super::core::config::{CheckerConfig, Config, REGIONS_MAX, RegionConfig, User
 use super::core::places::{COUNT, PLACES, round_trip_us};
 use super::core::policy::Policy;
 use super::core::rules::Rules;
-use crate::base::NodeId;
-use crate::base::random::{Purpose, mix};
-use crate::base::time::SECOND;
-use crate::contract::inspect::Scope;
-use crate::contract::settings::{self, HOUR_US, OneOf, SettingOf, setting};
-use crate::contract::validate::OpenError;
-use crate::sim::links::Distances;
-use crate::sim::plan::Plan;
-use crate::words::{Lang, exact_time};
+use netsplit_base::NodeId;
+use netsplit_base::random::{Purpose, mix};
+use netsplit_base::time::SECOND;
+use netsplit_contract::inspect::Scope;
+use netsplit_contract::settings::{self, HOUR_US, OneOf, SettingOf, setting};
+use netsplit_contract::validate::OpenError;
+use netsplit_sim::links::Distances;
+use netsplit_sim::plan::Plan;
+use netsplit_words::{Lang, exact_time};
 
 /// The figures of a plan, as they are at one node.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -128,7 +128,7 @@ pub(super) const SCOPES: &[(&str, Scope)] = &[
 pub(super) const CHOICES: &[(&str, &[&str])] = &[("place", &PLACE_NAMES), ("policy", Policy::NAMES)];
 
 /// The values of the setting `place`.
-pub(crate) const PLACE_NAMES: [&str; COUNT + 1] = {
+pub const PLACE_NAMES: [&str; COUNT + 1] = {
     let mut names = ["any"; COUNT + 1];
     let mut at = 0;
     while at < COUNT {
@@ -139,7 +139,7 @@ pub(crate) const PLACE_NAMES: [&str; COUNT + 1] = {
 };
 
 /// The AWS code of each place, with its name.
-pub(crate) const PLACE_CODES: [(&str, &str); COUNT] = {
+pub const PLACE_CODES: [(&str, &str); COUNT] = {
     let mut codes = [("", ""); COUNT];
     let mut at = 0;
     while at < COUNT {
@@ -157,7 +157,7 @@ const CHECKERS_AT: [u8; 8] = [0, 2, 3, 6, 13, 14, 15, 5];
 const USERS_AT: [u8; COUNT] = [18, 1, 12, 4, 16, 5, 7, 2, 13, 11, 9, 10, 20, 19, 8, 17, 3, 0, 6, 15, 14];
 
 /// The deployment of a plan. Name and payment service come first, then the regions; all other servers are checkers.
-pub(crate) fn config(plan: &Plan) -> Result<Config, OpenError> {
+pub fn config(plan: &Plan) -> Result<Config, OpenError> {
     let all: Figures = settings::config(SETTINGS, plan);
     let (regions, servers) = (all.regions, plan.cluster.servers);
     if servers < regions + 3 {
@@ -218,7 +218,7 @@ fn chosen(place: u32) -> Option<u8> {
 }
 
 /// A node's name: `DNS`, `Ireland`, `checker Tokyo`, `users in Paris`.
-pub(crate) fn name(config: &Config, node: NodeId) -> String {
+pub fn name(config: &Config, node: NodeId) -> String {
     let place = PLACES[usize::from(config.place(node))].name;
     if let Some(at) = config.checker_at(node) {
         return numbered("checker", place, config.checkers.iter().map(|checker| checker.place), at);
@@ -250,7 +250,7 @@ fn numbered(kind: &str, place: &str, places: impl Iterator<Item = u8>, at: usize
 }
 
 /// The delays between the nodes.
-pub(crate) fn distances(config: &Config) -> Distances {
+pub fn distances(config: &Config) -> Distances {
     // Name servers answer from near everybody.
     const NEAR: u16 = COUNT as u16;
     let nodes = (0..config.users(config.users.len()).0).map(NodeId);

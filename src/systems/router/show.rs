@@ -1,31 +1,31 @@
 //! How the nodes of global routing are shown.
 
-use crate::base::NodeId;
-use crate::base::time::SECOND;
-use crate::contract::inspect::{Field, FieldKind, FieldValue, Fill, RoleView, field, int};
-use crate::contract::keys;
-use crate::contract::system::{Description, NodeDisplay};
-use crate::sim::World;
-use crate::systems::router::Router;
-use crate::systems::router::checks::RouterChecks;
-use crate::systems::router::core::config::{Config, Regions};
-use crate::systems::router::core::message::{Message, Order, Payment, PaymentResult, Request, Response, Timer};
-use crate::systems::router::core::places::PLACES;
-use crate::systems::router::core::role::Role;
-use crate::systems::router::failover::Wait;
-use crate::systems::router::traffic::policy_key;
+use crate::Router;
+use crate::checks::RouterChecks;
+use crate::core::config::{Config, Regions};
+use crate::core::message::{Message, Order, Payment, PaymentResult, Request, Response, Timer};
+use crate::core::places::PLACES;
+use crate::core::role::Role;
+use crate::failover::Wait;
+use crate::traffic::policy_key;
+use netsplit_base::NodeId;
+use netsplit_base::time::SECOND;
+use netsplit_contract::inspect::{Field, FieldKind, FieldValue, Fill, RoleView, field, int};
+use netsplit_contract::keys;
+use netsplit_contract::system::{Description, NodeDisplay};
+use netsplit_sim::World;
 
-pub(crate) const DNS: RoleView = RoleView { key: "router.role.dns", letter: 'D', fill: Fill::Diamond };
+pub const DNS: RoleView = RoleView { key: "router.role.dns", letter: 'D', fill: Fill::Diamond };
 const PAYMENTS: RoleView = RoleView { key: "router.role.payments", letter: 'P', fill: Fill::Diamond };
 const REGION: RoleView = RoleView { key: "router.role.serving", letter: 'R', fill: Fill::Outline };
 const FULL: RoleView = RoleView { key: "router.role.full", letter: '!', fill: Fill::Solid };
-pub(crate) const CHECKER: RoleView = RoleView { key: "router.role.checker", letter: 'C', fill: Fill::Outline };
+pub const CHECKER: RoleView = RoleView { key: "router.role.checker", letter: 'C', fill: Fill::Outline };
 const USERS: RoleView = RoleView { key: "router.role.users", letter: ' ', fill: Fill::Outline };
 
 /// All roles.
 pub(super) const ROLES: &[RoleView] = &[DNS, PAYMENTS, REGION, FULL, CHECKER, USERS];
 
-/// Fields of nodes, see [`SystemInfo::fields`](crate::contract::inspect::SystemInfo::fields).
+/// Fields of nodes, see [`SystemInfo::fields`](netsplit_contract::inspect::SystemInfo::fields).
 pub(super) const FIELDS: &[(&str, FieldKind)] = &[
     ("router.field.policy", FieldKind::Word(POLICIES)),
     ("router.field.healthy", FieldKind::Nodes),
@@ -141,7 +141,7 @@ pub(super) fn checked(config: &Config, checks: &RouterChecks, node: NodeId) -> V
 }
 
 /// How a message is shown.
-pub(crate) fn describe(message: &Message) -> Description {
+pub fn describe(message: &Message) -> Description {
     let mut described = Description::default();
     let mut add = |key, value| described.fields.push(field(key, value));
     match message {

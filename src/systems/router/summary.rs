@@ -2,10 +2,10 @@
 
 use super::Router;
 use super::journal::seconds::Rate;
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::toolkit::registry::Summary;
-use crate::words::{self, Lang, render};
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_toolkit::registry::Summary;
+use netsplit_words::{self as words, Lang, render};
 
 /// The traffic of a whole run.
 #[derive(Default)]

@@ -1,7 +1,7 @@
 //! What the router's properties survive.
 
 use super::core::config::Config;
-use crate::contract::tolerance::Tolerance;
+use netsplit_contract::tolerance::Tolerance;
 
 pub(super) fn limit(property: &str, tolerance: &mut Tolerance) {
     match property {

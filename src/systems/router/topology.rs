@@ -2,10 +2,10 @@
 
 use super::Router;
 use super::core::config::Config;
-use crate::base::NodeId;
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::toolkit::topology::{Topology, clients};
+use netsplit_base::NodeId;
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_toolkit::topology::{Topology, clients};
 
 pub(super) fn of(run: &dyn Run) -> Option<Topology> {
     let config = CheckedWorld::<Router>::of(run)?.world().deployment().config();

@@ -3,22 +3,22 @@
 //!
 //! Numbers are those of the last second that is over. Places are positions in [`PLACES`].
 
-use crate::base::NodeId;
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::sim::kernel::Process;
-use crate::systems::router::Router;
-use crate::systems::router::core::config::{Config, Regions};
-use crate::systems::router::core::dns::Dns;
-pub use crate::systems::router::core::places::{Continent, MapPlace, PLACES, SOURCE};
-use crate::systems::router::core::policy::Policy;
-use crate::systems::router::core::role::Role;
-use crate::systems::router::core::rules::Rules;
-use crate::systems::router::failover::{self, Failover};
-pub use crate::systems::router::journal::seconds::{PlaceSecond, Rate, Trouble};
-use crate::words::{self, Lang};
+use crate::Router;
+use crate::core::config::{Config, Regions};
+use crate::core::dns::Dns;
+pub use crate::core::places::{Continent, MapPlace, PLACES, SOURCE};
+use crate::core::policy::Policy;
+use crate::core::role::Role;
+use crate::core::rules::Rules;
+use crate::failover::{self, Failover};
+pub use crate::journal::seconds::{PlaceSecond, Rate, Trouble};
+use netsplit_base::NodeId;
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_sim::kernel::Process;
+use netsplit_words::{self as words, Lang};
 
-released_names!(router_places);
+netsplit_base::aliases! { type Place = crate::core::places::MapPlace; }
 
 /// Everything that a map shows.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -258,7 +258,7 @@ pub fn seconds_of(run: &dyn Run, since: u64) -> Vec<Second> {
 }
 
 /// The name of a place in a language.
-pub(crate) fn place_name(lang: Lang, place: u8) -> &'static str {
+pub fn place_name(lang: Lang, place: u8) -> &'static str {
     let name = PLACES[usize::from(place)].name;
     words::text(lang, &format!("router.setting.place.{name}")).unwrap_or(name)
 }

@@ -1,6 +1,6 @@
 //! The playground's controls.
 
-use crate::toolkit::playground::{Control, Options, Setup, TRAFFIC, Target, is_broken, set_broken};
+use netsplit_toolkit::playground::{Control, Options, Setup, TRAFFIC, Target, is_broken, set_broken};
 
 pub(super) static SETUP: Setup = Setup {
     tabs: &[],

@@ -1,22 +1,22 @@
 //! Data for the request views: calls and attempts, the server's queue, outcomes, and demand, load and goodput per second. All
 //! times are remaining or elapsed durations by the node's own clock.
 
-use crate::base::NodeId;
-use crate::base::sorted;
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::sim::World;
-use crate::systems::rpc::Calls;
-use crate::systems::rpc::checks::RpcChecks;
-use crate::systems::rpc::core::breaker;
-use crate::systems::rpc::core::call::{CallOutcome, Phase};
-use crate::systems::rpc::core::client::Client;
-use crate::systems::rpc::core::queue::Job;
-use crate::systems::rpc::core::role::Role;
-use crate::systems::rpc::core::server::Server;
+use crate::Calls;
+use crate::checks::RpcChecks;
+use crate::core::breaker;
+use crate::core::call::{CallOutcome, Phase};
+use crate::core::client::Client;
+use crate::core::queue::Job;
+use crate::core::role::Role;
+use crate::core::server::Server;
+use netsplit_base::NodeId;
+use netsplit_base::sorted;
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_sim::World;
 
 #[doc(inline)]
-pub use crate::contract::readings::{
+pub use netsplit_contract::readings::{
     CallView, ClientView, EffectView, JobView, LoadSecond, RequestsView, ServerView, SetAsideView,
 };
 
@@ -47,25 +47,24 @@ fn requests(world: &World<Calls>, checks: &RpcChecks) -> RequestsView {
     // Clients first, then tier by tier.
     let cluster = world.plan().cluster;
     sorted::sort_by_key(&mut view.clients, |client| !cluster.is_client(client.node));
-    let effect =
-        |(id, known): (crate::systems::rpc::core::message::CallId, &crate::systems::rpc::checks::effects::Known)| EffectView {
-            client: id.client,
-            n: u64::from(id.seq) + 1,
-            times: known.times,
-            told: match known.told {
-                None => "pending",
-                Some(CallOutcome::Ok(_)) => "ok",
-                Some(CallOutcome::Fail) => "fail",
-                Some(CallOutcome::Unknown) => "unknown",
-            },
-        };
+    let effect = |(id, known): (crate::core::message::CallId, &crate::checks::effects::Known)| EffectView {
+        client: id.client,
+        n: u64::from(id.seq) + 1,
+        times: known.times,
+        told: match known.told {
+            None => "pending",
+            Some(CallOutcome::Ok(_)) => "ok",
+            Some(CallOutcome::Fail) => "fail",
+            Some(CallOutcome::Unknown) => "unknown",
+        },
+    };
     view.effects = checks.effects().newest().take(MOST).map(effect).collect();
     view
 }
 
 /// Demand, load and goodput by the second.
 fn load(checks: &RpcChecks) -> Vec<LoadSecond> {
-    let second = |(n, second): (u64, &crate::systems::rpc::checks::goodput::Second)| LoadSecond {
+    let second = |(n, second): (u64, &crate::checks::goodput::Second)| LoadSecond {
         n,
         demand: second.demand,
         offered: second.offered,

@@ -1,9 +1,9 @@
 //! The conditions under which this system's settings, broken rules and faults take effect.
 
-use crate::contract::requirements::Condition::{Above, Is};
-use crate::contract::requirements::Subject::{Disks, Rules, Settings, WallClocks};
-use crate::contract::requirements::{Requirement, all_nodes};
-use crate::sim::plan::Cluster;
+use netsplit_contract::requirements::Condition::{Above, Is};
+use netsplit_contract::requirements::Subject::{Disks, Rules, Settings, WallClocks};
+use netsplit_contract::requirements::{Requirement, all_nodes};
+use netsplit_sim::plan::Cluster;
 
 const BUDGET: &[&str] = &[
     "budget_retry_mtok",

@@ -1,12 +1,12 @@
 //! Whether calls succeed. They pass through every tier, and under load the share of failures counts instead of the last call.
 
 use super::Calls;
-use crate::base::NodeId;
-use crate::base::time::SECOND;
-use crate::contract::system::CheckedWorld;
-use crate::node::Outcome;
-use crate::sim::World;
-use crate::toolkit::service::{Expectation, Phrase, Probe, Service};
+use netsplit_base::NodeId;
+use netsplit_base::time::SECOND;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_node::Outcome;
+use netsplit_sim::World;
+use netsplit_toolkit::service::{Expectation, Phrase, Probe, Service};
 
 /// Clients that pause no longer than this between calls model a rate.
 const RATE_PAUSE_US: u64 = SECOND / 4;

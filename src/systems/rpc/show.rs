@@ -1,23 +1,23 @@
 //! How servers and clients are shown. A field named `stamp` stands beneath its node, or beside its message, on the stage too.
 
-use crate::base::{LocalTime, NodeId};
-use crate::contract::inspect::{Field, FieldKind, FieldValue, Fill, RoleView, field, int};
-use crate::contract::keys;
-use crate::contract::stored::{Item, Stored};
-use crate::contract::system::{Description, NodeDisplay};
-use crate::sim::World;
-use crate::sim::naming::NodeNames;
-use crate::systems::rpc::Calls;
-use crate::systems::rpc::checks::RpcChecks;
-use crate::systems::rpc::core::breaker::State;
-use crate::systems::rpc::core::call::Phase;
-use crate::systems::rpc::core::client::Client;
-use crate::systems::rpc::core::message::{Ask, Balance, Message, ReplyBody, Request, Timer};
-use crate::systems::rpc::core::queue::FOR_EVER;
-use crate::systems::rpc::core::relay::Relay;
-use crate::systems::rpc::core::role::Role;
-use crate::systems::rpc::core::rules::Refusal;
-use crate::systems::rpc::core::server::Server;
+use crate::Calls;
+use crate::checks::RpcChecks;
+use crate::core::breaker::State;
+use crate::core::call::Phase;
+use crate::core::client::Client;
+use crate::core::message::{Ask, Balance, Message, ReplyBody, Request, Timer};
+use crate::core::queue::FOR_EVER;
+use crate::core::relay::Relay;
+use crate::core::role::Role;
+use crate::core::rules::Refusal;
+use crate::core::server::Server;
+use netsplit_base::{LocalTime, NodeId};
+use netsplit_contract::inspect::{Field, FieldKind, FieldValue, Fill, RoleView, field, int};
+use netsplit_contract::keys;
+use netsplit_contract::stored::{Item, Stored};
+use netsplit_contract::system::{Description, NodeDisplay};
+use netsplit_sim::World;
+use netsplit_sim::naming::NodeNames;
 
 const IDLE: RoleView = RoleView { key: "rpc.role.idle", letter: 'S', fill: Fill::Outline };
 const WORKING: RoleView = RoleView { key: "rpc.role.working", letter: 'W', fill: Fill::Half };
@@ -31,7 +31,7 @@ const BACKING_OFF: RoleView = RoleView { key: "rpc.role.backing-off", letter: 'B
 /// All roles.
 pub(super) const ROLES: &[RoleView] = &[IDLE, WORKING, FULL, RELAY, PASSING_ON, CLIENT, WAITING, BACKING_OFF];
 
-/// Fields of nodes, see [`SystemInfo::fields`](crate::contract::inspect::SystemInfo::fields).
+/// Fields of nodes, see [`SystemInfo::fields`](netsplit_contract::inspect::SystemInfo::fields).
 pub(super) const FIELDS: &[(&str, FieldKind)] = &[
     ("rpc.field.queue", FieldKind::Int),
     ("rpc.field.oldest-waits", FieldKind::Duration),
@@ -241,7 +241,7 @@ pub(super) fn stored(world: &World<Calls>, node: NodeId) -> Stored {
         Ask::Charge { account, amount } => Some(Item::new(account, [FieldValue::Data(format!("+{amount}"))])),
         _ => None,
     });
-    [queue].into_iter().chain(balances).chain(charge.map(|item| Item { pending: true, ..item })).collect()
+    [queue].into_iter().chain(balances).chain(charge.map(|item| item.with_pending(true))).collect()
 }
 
 /// How a message is shown.

@@ -1,9 +1,9 @@
 //! What the properties of requests survive.
 
 use super::Calls;
-use crate::base::NodeId;
-use crate::contract::promises::{Premise, Promises, Recovery};
-use crate::contract::tolerance::{Tolerance, first_nodes};
+use netsplit_base::NodeId;
+use netsplit_contract::promises::{Premise, Promises, Recovery};
+use netsplit_contract::tolerance::{Tolerance, first_nodes};
 
 pub(super) const PROMISES: Promises = Promises {
     survives_damaged_disks: false,

@@ -1,8 +1,8 @@
 //! Delays between the AWS regions Virginia, Ireland and Tokyo.
 
 use super::core::config::Config;
-use crate::base::NodeId;
-use crate::sim::links::Distances;
+use netsplit_base::NodeId;
+use netsplit_sim::links::Distances;
 
 const COUNT: u16 = 3;
 const NAMES: [&str; COUNT as usize] = ["store.place.virginia", "store.place.ireland", "store.place.tokyo"];

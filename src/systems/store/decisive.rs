@@ -1,6 +1,6 @@
 //! The events at which the playground slows down.
 
-use crate::toolkit::decisive::{Decisive, has_reader_acted};
+use netsplit_toolkit::decisive::{Decisive, has_reader_acted};
 
 pub(super) static EVENTS: &[Decisive] = &[
     Decisive::new("store.cp.refused", "store.meaning.refused"),

@@ -1,7 +1,7 @@
 //! The heading of a store's run.
 
 use super::core::config::{Config, Mode};
-use crate::base::{Note, note_kinds};
+use netsplit_base::{Note, note_kinds};
 
 note_kinds! {
     /// The CP store's quorum.

@@ -1,8 +1,8 @@
 //! The playground's controls.
 
-use crate::base::RunSide;
-use crate::sim::plan::Plan;
-use crate::toolkit::playground::{Control, Options, Setup, TRAFFIC, Target, set_in, setting_value};
+use netsplit_base::RunSide;
+use netsplit_sim::plan::Plan;
+use netsplit_toolkit::playground::{Control, Options, Setup, TRAFFIC, Target, set_in, setting_value};
 
 pub(super) static SETUP: Setup = Setup {
     tabs: &["cluster", "lanes", "space-time", "history"],

@@ -2,12 +2,12 @@
 
 use super::core::config::{Config, Mode};
 use super::core::request::{Op, Request, Response};
-use crate::base::NodeId;
-use crate::base::random::Sequence;
-use crate::contract::consistency::Meaning;
-use crate::contract::keys;
-use crate::judge::{Call, Value};
-use crate::sim::plan::{Generator, Operation};
+use netsplit_base::NodeId;
+use netsplit_base::random::Sequence;
+use netsplit_contract::consistency::Meaning;
+use netsplit_contract::keys;
+use netsplit_judge::{Call, Value};
+use netsplit_sim::plan::{Generator, Operation};
 
 /// Leaves room for a counter's sum in an `i64`.
 const NUMBER_MAX: u64 = 1_000_000_000_000;

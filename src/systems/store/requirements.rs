@@ -4,10 +4,10 @@ use super::core::ap::Conflicts;
 use super::core::config::Mode;
 use super::core::node::Message;
 use super::requests::{data_type, has_quorum};
-use crate::contract::requirements::Condition::{Above, BelowServers, Broken, Is};
-use crate::contract::requirements::Subject::{self, Disks, Requests, Rules, Settings, WallClocks};
-use crate::contract::requirements::{Condition, Requirement, servers};
-use crate::sim::plan::Cluster;
+use netsplit_contract::requirements::Condition::{Above, BelowServers, Broken, Is};
+use netsplit_contract::requirements::Subject::{self, Disks, Requests, Rules, Settings, WallClocks};
+use netsplit_contract::requirements::{Condition, Requirement, servers};
+use netsplit_sim::plan::Cluster;
 
 const CP: Condition = Is("mode", Mode::Cp as i64);
 const AP: Condition = Is("mode", Mode::Ap as i64);

@@ -2,8 +2,8 @@
 
 use super::Store;
 use super::core::config::Mode;
-use crate::contract::system::CheckedWorld;
-use crate::toolkit::service::{Expectation, Probe, Quorum, Route, Service};
+use netsplit_contract::system::CheckedWorld;
+use netsplit_toolkit::service::{Expectation, Probe, Quorum, Route, Service};
 
 pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<Store>) -> Service {
     let config = live.world().deployment().config();

@@ -3,9 +3,9 @@
 use super::core::ap::Conflicts;
 use super::core::config::{Config, Mode};
 use super::core::rules::Rules;
-use crate::contract::settings::{self, HOUR_US, OneOf, SettingOf, setting, special_setting};
-use crate::contract::validate::OpenError;
-use crate::sim::plan::Plan;
+use netsplit_contract::settings::{self, HOUR_US, OneOf, SettingOf, setting, special_setting};
+use netsplit_contract::validate::OpenError;
+use netsplit_sim::plan::Plan;
 
 pub(super) const SETTINGS: &[SettingOf<Config>] = &[
     setting("mode", 0..=1, |config| &mut config.mode),

@@ -1,9 +1,9 @@
 //! What the properties of the stores survive.
 
 use super::core::config::Config;
-use crate::base::time::SECOND;
-use crate::contract::promises::{Promises, Recovery};
-use crate::contract::tolerance::{Tolerance, first_nodes};
+use netsplit_base::time::SECOND;
+use netsplit_contract::promises::{Promises, Recovery};
+use netsplit_contract::tolerance::{Tolerance, first_nodes};
 
 pub(super) const PROMISES: Promises = Promises {
     survives_damaged_disks: false,

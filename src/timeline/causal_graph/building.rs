@@ -8,7 +8,7 @@
 
 use super::build::{Cycle, Foreign, Origin};
 use super::{CausalGraph, Fate, Kind, Lane, LaneKind, NONE, NewEvent};
-use crate::base::Level;
+use netsplit_base::Level;
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 

@@ -32,7 +32,8 @@ pub enum Relation {
 
 impl Relation {
     /// Its name in tests and in JavaScript.
-    pub(crate) fn name(self) -> &'static str {
+    #[doc(hidden)]
+    pub fn name(self) -> &'static str {
         match self {
             Relation::Same => "same",
             Relation::Before => "before",

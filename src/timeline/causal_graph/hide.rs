@@ -119,4 +119,4 @@ fn learn(known: &mut BTreeMap<(u16, u16), u32>, to: u16, from: u16, event: u32) 
     *latest = (event + 1).max(*latest);
 }
 
-released_names!(graph_hide);
+netsplit_base::aliases! { type Through = crate::causal_graph::hide::HiddenPaths; }

@@ -27,8 +27,8 @@ pub use building::{Building, Built};
 pub use edges::{Edge, Edges, Fate};
 pub use run::{RoleNote, RunGraph};
 
-use crate::base::Level;
-use crate::contract::inspect::{Fill, NodeStatus};
+use netsplit_base::Level;
+use netsplit_contract::inspect::{Fill, NodeStatus};
 use std::ops::Range;
 
 /// No event.

@@ -8,7 +8,7 @@
 //! neighbors. Failed attempts are memoized, and a search has a step limit.
 
 use super::{CausalGraph, Fate};
-use crate::base::sorted::distinct;
+use netsplit_base::sorted::distinct;
 use std::collections::BTreeSet;
 
 /// Maximum number of events of a pattern.

@@ -1,12 +1,12 @@
 //! The graph of a session's branch, kept up to date as the run grows and as branches are changed.
 
 use super::{CausalGraph, Fate, Kind, LaneKind, LaneState, NO_LANE, NONE, NewEvent};
-use crate::base::ids::PlaceKind;
-use crate::base::{EventId, Level, NodeId, Note, RunSide};
-use crate::contract::inspect::{Fill, NodeStatus};
-use crate::sim::trace::{CrashCause, Event, EventKind};
-use crate::sim::traitor::notes::is_second_face;
-use crate::timeline::{BranchId, Session};
+use crate::{BranchId, Session};
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::{EventId, Level, NodeId, Note, RunSide};
+use netsplit_contract::inspect::{Fill, NodeStatus};
+use netsplit_sim::trace::{CrashCause, Event, EventKind};
+use netsplit_sim::traitor::notes::is_second_face;
 
 /// What a note says of its node's role: letter, fill, epoch; `None` if it says nothing of it.
 pub type RoleNote = fn(&Note) -> Option<(char, Fill, u64)>;
@@ -64,7 +64,8 @@ impl RunGraph {
     }
 
     /// Forgets all but the first events.
-    pub(crate) fn truncate(&mut self, events: u32) {
+    #[doc(hidden)]
+    pub fn truncate(&mut self, events: u32) {
         self.graph.truncate(events);
     }
 

@@ -1,13 +1,13 @@
 //! Changing a run: actions, undo and branches.
 
 use super::{Acted, BranchCursor, Error, Job, Session, Target, Undone};
-use crate::base::NodeId;
-use crate::contract::inspect::NodeStatus;
-use crate::contract::pair::part;
-use crate::sim::plan::{Action, Intervention, Moment};
-use crate::sim::trace::NoTrace;
-use crate::timeline::branch::{Branch, BranchId, BranchInfo, BranchName, Divergence};
-use crate::timeline::player::Player;
+use crate::branch::{Branch, BranchId, BranchInfo, BranchName, Divergence};
+use crate::player::Player;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::NodeStatus;
+use netsplit_contract::pair::part;
+use netsplit_sim::plan::{Action, Intervention, Moment};
+use netsplit_sim::trace::NoTrace;
 use std::ops::Range;
 
 impl Session {
@@ -35,7 +35,8 @@ impl Session {
     }
 
     /// Plays the nodes' first starts, if an action at the cursor needs them. If it would then be refused, nothing changes.
-    pub(crate) fn start_nodes_for(&mut self, action: &Action) -> Result<(), Error> {
+    #[doc(hidden)]
+    pub fn start_nodes_for(&mut self, action: &Action) -> Result<(), Error> {
         if self.here.player.moment().at_us > 0 || action.needs_start_of().is_none() {
             return Ok(());
         }
@@ -98,7 +99,7 @@ impl Session {
         self.undo_range(index..index + 1)
     }
 
-    pub(in crate::timeline) fn undo_range(&mut self, range: Range<usize>) -> Result<Undone, Error> {
+    pub(crate) fn undo_range(&mut self, range: Range<usize>) -> Result<Undone, Error> {
         // An earlier undo may still be on its way to the cursor's time.
         let cursor = match self.here.job {
             Some(Job::Seek { target: Target::Moment(moment), .. }) if moment.executed != u32::MAX => moment,
@@ -157,7 +158,7 @@ impl Session {
     }
 
     /// The cursor's moment on another branch, no later than a time: the same moment where both share their past.
-    pub(in crate::timeline) fn target_on(&self, branch: BranchId, latest_us: u64) -> Target {
+    pub(crate) fn target_on(&self, branch: BranchId, latest_us: u64) -> Target {
         let BranchCursor { player, .. } = &self.here;
         let moment = player.moment();
         let common = player.position() <= self.tree.shared(self.here.branch, branch) && moment.at_us <= latest_us;
@@ -165,7 +166,7 @@ impl Session {
     }
 
     /// A cursor on a branch, on its way to a target: [`finish`](Session::finish) takes it there.
-    pub(in crate::timeline) fn place_on(&self, branch: BranchId, target: Target) -> Result<BranchCursor, Error> {
+    pub(crate) fn place_on(&self, branch: BranchId, target: Target) -> Result<BranchCursor, Error> {
         let start = self.tree.checkpoint(branch, |player| target.is_ahead_of(player)).cloned();
         let start = start.ok_or(Error::NotPlayed(self.here.player.position()))?;
         Ok(BranchCursor {
@@ -219,7 +220,7 @@ impl Session {
     }
 
     /// Makes a branch the current one; the player stands on it.
-    pub(in crate::timeline) fn enter(&mut self, branch: BranchId) {
+    pub(crate) fn enter(&mut self, branch: BranchId) {
         self.here.recent.clear();
         self.here.fraction_ppm = 0;
         self.here.branch = branch;
@@ -227,7 +228,7 @@ impl Session {
 
     /// A player that stands before an intervention which is no longer in the script: the same world, found again from a
     /// checkpoint that had not passed it either.
-    pub(in crate::timeline) fn carry_less(&self, player: Player, index: usize) -> Player {
+    pub(crate) fn carry_less(&self, player: Player, index: usize) -> Player {
         if player.next_intervention() <= index {
             return player;
         }

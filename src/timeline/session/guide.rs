@@ -3,15 +3,15 @@
 //! The check marks and the next move are derived from the results of `timeline::steps`, so they survive seeking, undo and links.
 
 use super::{Error, Session, Stop, Undone};
-use crate::sim::plan::{Action, Intervention};
-use crate::timeline::branch::{BranchId, BranchName};
-use crate::timeline::player::Player;
-use crate::timeline::steps::{Findings, Judge, Outlook, Point, StepMark, after, is_equivalent};
+use crate::branch::{BranchId, BranchName};
+use crate::player::Player;
+use crate::steps::{Findings, Judge, Outlook, Point, StepMark, after, is_equivalent};
+use netsplit_sim::plan::{Action, Intervention};
 use serde::Serialize;
 
 /// What a lesson's main button does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 #[non_exhaustive]
 pub enum NextMove {
@@ -32,22 +32,26 @@ pub(super) type LastOutlook = Option<((BranchId, Option<Point>), bool)>;
 
 impl Session {
     /// The findings up to the lesson's ending or, until it has one, up to the cursor.
-    pub(crate) fn findings(&self) -> Findings {
+    #[doc(hidden)]
+    pub fn findings(&self) -> Findings {
         self.tree.branch(self.here.branch).findings.until(self.completed_at().unwrap_or(self.point()))
     }
 
     /// The cursor as a point of its branch.
-    pub(crate) fn point(&self) -> Point {
+    #[doc(hidden)]
+    pub fn point(&self) -> Point {
         self.here.player.point()
     }
 
     /// A copy of the player at the cursor.
-    pub(crate) fn player_here(&self) -> Player {
+    #[doc(hidden)]
+    pub fn player_here(&self) -> Player {
         self.here.player.clone()
     }
 
     /// The marks of the steps that are over.
-    pub(crate) fn step_marks(&self) -> Vec<StepMark> {
+    #[doc(hidden)]
+    pub fn step_marks(&self) -> Vec<StepMark> {
         let mut marks = self.findings().marks(&self.tree.steps);
         if self.retimed_end().is_some() {
             marks.resize(self.step_count(), StepMark::Different);
@@ -56,17 +60,20 @@ impl Session {
     }
 
     /// Whether the reader has only taken the steps' actions, each when it was due.
-    pub(crate) fn is_scripted(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_scripted(&self) -> bool {
         !self.is_mistimed() && !self.findings().is_improvised() && self.step_marks().iter().all(|mark| *mark == StepMark::Done)
     }
 
     /// Whether this branch has any action but those of the steps, also after the ending.
-    pub(crate) fn is_improvised(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_improvised(&self) -> bool {
         self.tree.branch(self.here.branch).findings.is_improvised()
     }
 
     /// The point of this branch at which all steps and the goal were over, wherever the cursor is.
-    pub(crate) fn completed_at(&self) -> Option<Point> {
+    #[doc(hidden)]
+    pub fn completed_at(&self) -> Option<Point> {
         self.steps_completed_at().filter(|end| !self.has_moved_action_after(*end)).or_else(|| self.retimed_end())
     }
 
@@ -78,7 +85,8 @@ impl Session {
     }
 
     /// The main button's move. The preview of a move does not look ahead: it keeps the outlook of the branch that it `replaces`.
-    pub(crate) fn next_move(&mut self, replaces: Option<BranchId>) -> NextMove {
+    #[doc(hidden)]
+    pub fn next_move(&mut self, replaces: Option<BranchId>) -> NextMove {
         if self.completed_at().is_some() {
             return NextMove::End;
         }
@@ -129,7 +137,8 @@ impl Session {
     }
 
     /// Whether the open step comes true if the reader only plays on, or first takes this action.
-    pub(crate) fn leads_on(&self, action: Option<Action>) -> bool {
+    #[doc(hidden)]
+    pub fn leads_on(&self, action: Option<Action>) -> bool {
         let (steps, player) = (&self.tree.steps, self.player_here());
         let mut judge = Judge::new(steps);
         judge.watches.iter_mut().for_each(|watch| self.tree.recount(self.here.branch, player.position(), watch));
@@ -139,7 +148,8 @@ impl Session {
 
     /// The reader's actions that belong to no step, up to the cursor or a later ending. If some came after the ending, only those
     /// count, and the flag is true.
-    pub(crate) fn extra_actions(&self) -> (Vec<Intervention>, bool) {
+    #[doc(hidden)]
+    pub fn extra_actions(&self) -> (Vec<Intervention>, bool) {
         let ((indexes, is_after_ending), script) = (self.extra_indexes(), &self.tree.branch(self.here.branch).script);
         (indexes.into_iter().map(|index| script[index].clone()).collect(), is_after_ending)
     }
@@ -161,13 +171,15 @@ impl Session {
     }
 
     /// Makes a branch without the first extra action and all later actions, and begins a seek to that one's moment.
-    pub(crate) fn undo_extra_actions(&mut self) -> Result<Undone, Error> {
+    #[doc(hidden)]
+    pub fn undo_extra_actions(&mut self) -> Result<Undone, Error> {
         let first = *self.extra_indexes().0.first().ok_or(Error::NothingToUndo)?;
         self.undo_from(first)
     }
 
     /// The same for the action with this index in the branch's script, which must have it.
-    pub(crate) fn undo_from(&mut self, first: usize) -> Result<Undone, Error> {
+    #[doc(hidden)]
+    pub fn undo_from(&mut self, first: usize) -> Result<Undone, Error> {
         let script = &self.tree.branch(self.here.branch).script;
         let (Intervention { at, action, .. }, count) = (script[first].clone(), script.len());
         let undone = self.undo_range(first..count)?;
@@ -177,7 +189,8 @@ impl Session {
     }
 
     /// Moves the cursor to where the action that the lesson lacks was due. Acting there keeps the later events on their own branch.
-    pub(crate) fn return_to_step(&mut self) {
+    #[doc(hidden)]
+    pub fn return_to_step(&mut self) {
         if let Some((_, due)) = self.findings().lacking_action(&self.tree.steps) {
             self.seek(due.position);
             self.let_time_pass(due.at_us);
@@ -185,7 +198,8 @@ impl Session {
     }
 
     /// Whether the cursor is at the moment of a step whose action only the reader can take.
-    pub(crate) fn waits_for_step(&self) -> bool {
+    #[doc(hidden)]
+    pub fn waits_for_step(&self) -> bool {
         let found = self.findings();
         let is_due = found.lacking_action(&self.tree.steps).is_some_and(|(_, due)| found.is_same_moment(due, self.point()));
         is_due && !self.tree.steps.is_untimed && !self.has_actions_ahead()
@@ -196,17 +210,20 @@ impl Session {
     }
 
     /// Sets whether playing and stepping stop when they arrive at the moment of a step.
-    pub(crate) fn stop_when_due(&mut self, on: bool) {
+    #[doc(hidden)]
+    pub fn stop_when_due(&mut self, on: bool) {
         self.tree.steps.stops_when_due = on && self.step_count() > 0;
     }
 
     /// Whether playback that has arrived at the cursor stops for a step.
-    pub(crate) fn is_held(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_held(&self) -> bool {
         self.tree.steps.stops_when_due && self.waits_for_step()
     }
 
     /// Lets time pass if a step that stops playback becomes due before the next event, and returns whether one does.
-    pub(crate) fn wait_until_due(&mut self, until_us: u64) -> bool {
+    #[doc(hidden)]
+    pub fn wait_until_due(&mut self, until_us: u64) -> bool {
         while self.tree.steps.stops_when_due && self.tree.wait(self.here.branch, &mut self.here.player, until_us).is_some() {
             self.let_time_pass(self.point().at_us);
             if self.waits_for_step() {
@@ -218,7 +235,8 @@ impl Session {
 
     /// Follows the main button from the lesson's start until this many steps are over, or the lesson is complete or stuck. It
     /// gives up after this many events.
-    pub(crate) fn perform_steps(&mut self, count: usize, events: u64) {
+    #[doc(hidden)]
+    pub fn perform_steps(&mut self, count: usize, events: u64) {
         self.stop_when_due(true);
         self.seek_time_begin(self.tree.steps.start_us);
         while self.point().position < events && self.slice(events).stop.is_none() {}

@@ -1,19 +1,19 @@
 //! A session's jobs, executed in slices: seeking, playing and running until a predicate holds.
 
 use super::{Job, Progress, RECENT, RECENT_GAP, Session, Stop, Target};
-use crate::base::{Level, NodeId};
-use crate::sim::plan::Action;
-use crate::sim::trace::NoTrace;
-use crate::sim::traitor::TraitorAct;
-use crate::timeline::player::{Player, Stepped};
-use crate::timeline::unprompted::Unprompted;
-use crate::timeline::watch::Watch;
+use crate::player::{Player, Stepped};
+use crate::unprompted::Unprompted;
+use crate::watch::Watch;
+use netsplit_base::{Level, NodeId};
+use netsplit_sim::plan::Action;
+use netsplit_sim::trace::NoTrace;
+use netsplit_sim::traitor::TraitorAct;
 
 /// How far a wait looks ahead for a change in a run without events: one day.
 const QUIET_US_MAX: u64 = 86_400_000_000;
 
 impl Session {
-    pub(in crate::timeline) fn begin_seek(&mut self, target: Target) {
+    pub(crate) fn begin_seek(&mut self, target: Target) {
         self.here.job = None;
         self.here.fraction_ppm = 0;
         let near = self.here.recent.iter().rev().chain([&self.here.player]).filter(|player| target.is_ahead_of(player));
@@ -75,7 +75,8 @@ impl Session {
     }
 
     /// The first traitor with a draft that only the user can send, because neither the script nor the plan deals with it later.
-    pub(crate) fn waiting_traitor(&self) -> Option<NodeId> {
+    #[doc(hidden)]
+    pub fn waiting_traitor(&self) -> Option<NodeId> {
         let (run, player) = (self.run(), &self.here.player);
         if !run.has_turn() {
             return None;
@@ -93,7 +94,7 @@ impl Session {
         writers.map(|traitor| traitor.node).find(|node| !later.clone().any(|action| settles(*node, action)))
     }
 
-    pub(in crate::timeline) fn play_slice(&mut self, until_us: u64, budget: u64, stops_for_turn: bool) -> Progress {
+    pub(crate) fn play_slice(&mut self, until_us: u64, budget: u64, stops_for_turn: bool) -> Progress {
         self.here.fraction_ppm = 0;
         let mut events = 0;
         loop {

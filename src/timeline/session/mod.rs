@@ -10,19 +10,20 @@ mod trial;
 
 pub use guide::NextMove;
 pub use reading::Before;
-pub(crate) use trial::{Place, Trial};
+#[doc(hidden)]
+pub use trial::{Place, Trial};
 
 use super::branch::{BranchId, Tree};
 use super::player::{Opened, Player, Stepped};
 use super::predicate::Predicate;
 use super::trace::Reading;
 use super::watch::Watch;
-use crate::base::{Fingerprint, Level, Note, RunSide};
-use crate::contract::mixed::Systems;
-use crate::contract::pair::{Pair, part, systems_of};
-use crate::contract::run::Run;
-use crate::sim::plan::{ClockPlan, Intervention, Moment, Plan, Refusal};
-use crate::sim::trace::Event;
+use netsplit_base::{Fingerprint, Level, Note, RunSide};
+use netsplit_contract::mixed::Systems;
+use netsplit_contract::pair::{Pair, part, systems_of};
+use netsplit_contract::run::Run;
+use netsplit_sim::plan::{ClockPlan, Intervention, Moment, Plan, Refusal};
+use netsplit_sim::trace::Event;
 use std::cell::Cell;
 use std::fmt;
 
@@ -268,7 +269,8 @@ impl Session {
     }
 
     /// Like [`Session::run`], but at the furthest point that the cursor has reached since it came to this branch.
-    pub(crate) fn furthest_run(&self) -> &dyn Run {
+    #[doc(hidden)]
+    pub fn furthest_run(&self) -> &dyn Run {
         part(self.furthest_player().run(), self.focus())
     }
 
@@ -289,7 +291,8 @@ impl Session {
         self.here.player.run()
     }
 
-    pub(crate) fn systems(&self) -> Systems<'static> {
+    #[doc(hidden)]
+    pub fn systems(&self) -> Systems<'static> {
         systems_of(self.whole())
     }
 
@@ -335,7 +338,8 @@ impl Session {
     }
 
     /// The clocks that start with skew or drift.
-    pub(crate) fn clocks(&self) -> &[ClockPlan] {
+    #[doc(hidden)]
+    pub fn clocks(&self) -> &[ClockPlan] {
         &self.plan.clocks
     }
 
@@ -531,7 +535,8 @@ impl Session {
     // ---- inside
 
     /// The player at the cursor.
-    pub(crate) fn player(&self) -> &Player {
+    #[doc(hidden)]
+    pub fn player(&self) -> &Player {
         &self.here.player
     }
 
@@ -547,7 +552,8 @@ impl Session {
     }
 
     /// The index of the event that violated a property in one run of a pair, or in the only run.
-    pub(crate) fn violating_event(&self, which: RunSide, property: &str) -> Option<u64> {
+    #[doc(hidden)]
+    pub fn violating_event(&self, which: RunSide, property: &str) -> Option<u64> {
         let branch = self.tree.branch(self.here.branch);
         let mut violations = branch.violations.iter().zip(&branch.violated_in);
         let ((_, event), _) = violations.find(|((violated, _), run)| *violated == property && **run == which)?;
@@ -555,7 +561,8 @@ impl Session {
     }
 
     /// The world just after an event of the current branch.
-    pub(crate) fn player_after(&mut self, index: u64) -> Option<Player> {
+    #[doc(hidden)]
+    pub fn player_after(&mut self, index: u64) -> Option<Player> {
         self.tree.player_at(self.here.branch, index + 1)
     }
 

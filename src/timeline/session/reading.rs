@@ -1,17 +1,17 @@
 //! Reading the past: the trace of the current branch, and of others.
 
 use super::Session;
-use crate::base::{EventId, Level, NodeId, Note, RunSide};
-use crate::contract::pair::{Difference, part};
-use crate::contract::run::Run;
-use crate::sim::plan::Intervention;
-use crate::sim::trace::{Event, NoTrace};
-use crate::timeline::branch::BranchId;
-use crate::timeline::outages::ServiceChange;
-use crate::timeline::player::{Player, Stepped};
-use crate::timeline::spans::Span;
-use crate::timeline::steps::Point;
-use crate::timeline::trace::{Mark, MarkShape};
+use crate::branch::BranchId;
+use crate::outages::ServiceChange;
+use crate::player::{Player, Stepped};
+use crate::spans::Span;
+use crate::steps::Point;
+use crate::trace::{Mark, MarkShape};
+use netsplit_base::{EventId, Level, NodeId, Note, RunSide};
+use netsplit_contract::pair::{Difference, part};
+use netsplit_contract::run::Run;
+use netsplit_sim::plan::Intervention;
+use netsplit_sim::trace::{Event, NoTrace};
 use std::ops::Range;
 
 /// A replay to the state just before an event.
@@ -36,7 +36,8 @@ impl Before {
 
 impl Session {
     /// The world at a point of the current branch; `None` if that has not been played.
-    pub(crate) fn player_at(&mut self, point: Point) -> Option<Player> {
+    #[doc(hidden)]
+    pub fn player_at(&mut self, point: Point) -> Option<Player> {
         if point == self.point() {
             return Some(self.here.player.clone());
         }
@@ -46,7 +47,8 @@ impl Session {
     }
 
     /// The number of events and notes with a key before a position.
-    pub(crate) fn count(&self, key: &str, node: Option<NodeId>, position: u64) -> u32 {
+    #[doc(hidden)]
+    pub fn count(&self, key: &str, node: Option<NodeId>, position: u64) -> u32 {
         self.tree.count(self.here.branch, key, node, position)
     }
 
@@ -113,7 +115,8 @@ impl Session {
     }
 
     /// Calls `visit` with each event of a range of indexes and its notes, except in dropped parts of the trace.
-    pub(crate) fn visit(&self, range: Range<u64>, mut visit: impl FnMut(&Event, &[Note])) {
+    #[doc(hidden)]
+    pub fn visit(&self, range: Range<u64>, mut visit: impl FnMut(&Event, &[Note])) {
         let mut notes = Vec::new();
         for index in range {
             let Some(event) = self.tree.event(self.here.branch, index) else { continue };
@@ -185,12 +188,14 @@ impl Session {
     }
 
     /// The marks before the cursor, newest first.
-    pub(crate) fn marks_backward(&self) -> impl Iterator<Item = &Mark> {
+    #[doc(hidden)]
+    pub fn marks_backward(&self) -> impl Iterator<Item = &Mark> {
         self.tree.marks_backward(self.here.branch, self.cursor().position)
     }
 
     /// The events of the faults, restarts and user actions before the cursor, each with its position, newest first.
-    pub(crate) fn faults_backward(&self) -> impl Iterator<Item = &(u64, Event)> {
+    #[doc(hidden)]
+    pub fn faults_backward(&self) -> impl Iterator<Item = &(u64, Event)> {
         self.tree.faults_backward(self.here.branch, self.cursor().position)
     }
 
@@ -204,17 +209,20 @@ impl Session {
         self.spans_of(self.focus())
     }
 
-    pub(crate) fn spans_of(&self, which: RunSide) -> &[Span] {
+    #[doc(hidden)]
+    pub fn spans_of(&self, which: RunSide) -> &[Span] {
         self.tree.branch(self.here.branch).spans[which.index()].all()
     }
 
     /// Sets whether new events record the state of the service, which takes time.
-    pub(crate) fn record_service(&mut self, on: bool) {
+    #[doc(hidden)]
+    pub fn record_service(&mut self, on: bool) {
         self.tree.records_service = on;
     }
 
     /// The recorded states of a run's service on the current branch. The last ones may lie after the played time.
-    pub(crate) fn service_changes(&self, which: RunSide) -> &[ServiceChange] {
+    #[doc(hidden)]
+    pub fn service_changes(&self, which: RunSide) -> &[ServiceChange] {
         self.tree.branch(self.here.branch).service[which.index()].changes()
     }
 

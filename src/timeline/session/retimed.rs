@@ -6,14 +6,15 @@
 //! Dragging, the samples of a sweep and `verify` all use `Session::approach_ending`, so they judge a run at the same moment.
 
 use super::{Session, Stop};
-use crate::sim::plan::Intervention;
-use crate::timeline::branch::BranchId;
-use crate::timeline::steps::Point;
+use crate::branch::BranchId;
+use crate::steps::Point;
+use netsplit_sim::plan::Intervention;
 
 /// The run in which a reader follows a lesson's steps.
-pub(crate) struct ScriptedRun {
-    pub(crate) actions: Vec<Intervention>,
-    pub(crate) end_us: u64,
+#[doc(hidden)]
+pub struct ScriptedRun {
+    pub actions: Vec<Intervention>,
+    pub end_us: u64,
 }
 
 impl ScriptedRun {
@@ -28,7 +29,7 @@ impl ScriptedRun {
     }
 
     /// Whether a script has exactly this run's actions, at any times.
-    pub(crate) fn has_actions_of(&self, script: &[Intervention]) -> bool {
+    pub fn has_actions_of(&self, script: &[Intervention]) -> bool {
         let count = |script: &[Intervention], done: &Intervention| script.iter().filter(|it| it.action == done.action).count();
         script.len() == self.actions.len() && script.iter().all(|done| count(script, done) == count(&self.actions, done))
     }
@@ -36,18 +37,21 @@ impl ScriptedRun {
 
 impl Session {
     /// The scripted run, if this session was given one to compare its branches with.
-    pub(crate) fn scripted_run(&self) -> Option<&ScriptedRun> {
+    #[doc(hidden)]
+    pub fn scripted_run(&self) -> Option<&ScriptedRun> {
         self.scripted_run.as_ref()
     }
 
     /// Compares branches with a completed session of the same lesson from now on.
-    pub(crate) fn set_scripted_run(&mut self, scripted: &Session) {
+    #[doc(hidden)]
+    pub fn set_scripted_run(&mut self, scripted: &Session) {
         let actions = scripted.script_on(scripted.here.branch).to_vec();
         self.scripted_run = scripted.completed_at().map(|end| ScriptedRun { actions, end_us: end.at_us });
     }
 
     /// The latest time of a branch's ending, microseconds; `None` unless it is retimed.
-    pub(crate) fn retimed_end_us(&self, branch: BranchId) -> Option<u64> {
+    #[doc(hidden)]
+    pub fn retimed_end_us(&self, branch: BranchId) -> Option<u64> {
         let scripted @ ScriptedRun { actions, .. } = self.scripted_run.as_ref()?;
         let (own, later) = self.script_on(branch).split_at_checked(actions.len())?;
         let end_us = scripted.end_us_of(own)?.max(self.tree.steps.retimed_end_us);
@@ -57,17 +61,20 @@ impl Session {
     }
 
     /// Whether the current branch is retimed.
-    pub(crate) fn is_retimed(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_retimed(&self) -> bool {
         self.retimed_end_us(self.here.branch).is_some()
     }
 
     /// Whether the current branch is retimed in a lesson whose steps each have their moment.
-    pub(crate) fn is_mistimed(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_mistimed(&self) -> bool {
         !self.tree.steps.is_untimed && self.is_retimed()
     }
 
     /// False if the findings rule out that the current branch is retimed, without a scripted run to compare it with.
-    pub(crate) fn may_be_retimed(&self) -> bool {
+    #[doc(hidden)]
+    pub fn may_be_retimed(&self) -> bool {
         let (found, steps) = (&self.tree.branch(self.here.branch).findings, &self.tree.steps);
         found.is_improvised() || !(0..steps.list.len()).all(|step| found.is_on_time(steps, step))
     }
@@ -82,7 +89,8 @@ impl Session {
 
     /// Moves the cursor toward the lesson's ending by about this many events, and returns whether it has arrived. A branch that
     /// does not have exactly the steps' actions goes to `otherwise_us` instead. Neither goes beyond `limit_us`.
-    pub(crate) fn approach_ending(&mut self, otherwise_us: u64, limit_us: u64, events: u64) -> bool {
+    #[doc(hidden)]
+    pub fn approach_ending(&mut self, otherwise_us: u64, limit_us: u64, events: u64) -> bool {
         let Some(due_us) = self.ending_due_us(self.script_on(self.here.branch)) else {
             if !self.busy() {
                 self.seek_time_begin(otherwise_us.min(limit_us));

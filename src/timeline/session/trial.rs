@@ -1,44 +1,47 @@
 //! Trials: branches that are in the tree only while they are played or shown, and leave nothing behind.
 
 use super::{BranchCursor, Session, Target};
-use crate::sim::plan::{Intervention, Moment};
-use crate::sim::trace::NoTrace;
-use crate::timeline::branch::{Branch, BranchId, BranchName, Detached};
-use crate::timeline::player::Player;
+use crate::branch::{Branch, BranchId, BranchName, Detached};
+use crate::player::Player;
+use netsplit_sim::plan::{Intervention, Moment};
+use netsplit_sim::trace::NoTrace;
 use std::mem::swap;
 
 /// A branch outside the tree, with a cursor of its own.
-pub(crate) struct Trial {
+#[doc(hidden)]
+pub struct Trial {
     detached: Detached,
     place: Place,
 }
 
 /// The place to which [`Session::leave`] returns. Dropping it keeps the trial as an ordinary branch.
-pub(crate) struct Place {
+#[doc(hidden)]
+pub struct Place {
     cursor: BranchCursor,
     furthest: Option<(BranchId, Player)>,
 }
 
 impl Trial {
     /// The number of events that it shares with its source.
-    pub(crate) fn shared(&self) -> u64 {
+    pub fn shared(&self) -> u64 {
         self.detached.branch.from
     }
 }
 
 impl Place {
-    pub(crate) fn branch(&self) -> BranchId {
+    pub fn branch(&self) -> BranchId {
         self.cursor.branch
     }
 
-    pub(crate) fn moment(&self) -> Moment {
+    pub fn moment(&self) -> Moment {
         self.cursor.player.moment()
     }
 }
 
 impl Session {
     /// A trial of a script. It forks from `source` where their scripts first differ, or at the end of what was played there.
-    pub(crate) fn trial(&mut self, source: BranchId, script: Vec<Intervention>, name: BranchName) -> Option<Trial> {
+    #[doc(hidden)]
+    pub fn trial(&mut self, source: BranchId, script: Vec<Intervention>, name: BranchName) -> Option<Trial> {
         let Branch { script: ours, end_us, .. } = self.tree.get(source)?;
         let common = ours.iter().zip(&script).take_while(|(a, b)| a == b).count();
         let parting = [ours.get(common), script.get(common)].into_iter().flatten().map(|done| done.at).min();
@@ -55,7 +58,8 @@ impl Session {
     }
 
     /// Makes a trial the last and current branch. No branch may be added until it is left or kept.
-    pub(crate) fn visit_trial(&mut self, Trial { detached, mut place }: Trial) -> Place {
+    #[doc(hidden)]
+    pub fn visit_trial(&mut self, Trial { detached, mut place }: Trial) -> Place {
         let id = self.tree.push(detached);
         place.cursor.branch = id;
         place.furthest.iter_mut().for_each(|(branch, _)| *branch = id);
@@ -64,7 +68,8 @@ impl Session {
     }
 
     /// Takes the visited trial out of the tree again.
-    pub(crate) fn leave(&mut self, mut place: Place) -> Option<Trial> {
+    #[doc(hidden)]
+    pub fn leave(&mut self, mut place: Place) -> Option<Trial> {
         self.change_place(&mut place);
         Some(Trial { detached: self.tree.pop()?, place })
     }
@@ -75,17 +80,20 @@ impl Session {
     }
 
     /// A branch's actions.
-    pub(crate) fn script_on(&self, branch: BranchId) -> &[Intervention] {
+    #[doc(hidden)]
+    pub fn script_on(&self, branch: BranchId) -> &[Intervention] {
         &self.tree.branch(branch).script
     }
 
     /// The furthest time played on a branch, microseconds.
-    pub(crate) fn end_us_on(&self, branch: BranchId) -> u64 {
+    #[doc(hidden)]
+    pub fn end_us_on(&self, branch: BranchId) -> u64 {
         self.tree.branch(branch).end_us
     }
 
     /// Whether the action with this number did not apply when its moment came on a branch.
-    pub(crate) fn is_missed_on(&self, branch: BranchId, n: u32) -> bool {
+    #[doc(hidden)]
+    pub fn is_missed_on(&self, branch: BranchId, n: u32) -> bool {
         self.tree.branch(branch).missed.iter().any(|missed| missed.n == n)
     }
 }

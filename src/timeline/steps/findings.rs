@@ -1,8 +1,8 @@
 //! The judge's findings on a branch, and the state of each step that follows from them.
 
 use super::{Point, Steps, is_equivalent};
-use crate::contract::run::Run;
-use crate::sim::plan::Action;
+use netsplit_contract::run::Run;
+use netsplit_sim::plan::Action;
 
 /// What the judge found out about the step, or the goal, with this index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,15 +40,15 @@ pub(crate) enum StepState {
 
 /// The end of a step or the goal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct End {
-    pub(crate) point: Point,
+pub struct End {
+    pub point: Point,
     /// False if the time limit ended it.
-    pub(crate) met: bool,
+    pub met: bool,
 }
 
 /// The step that an action belongs to.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct StepAction {
+pub struct StepAction {
     step: usize,
     /// False if the reader chose its details, such as a traitor's lies.
     is_verbatim: bool,
@@ -56,11 +56,11 @@ pub(crate) struct StepAction {
 
 /// The judge's findings on one branch, in order. A fork inherits a prefix.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Findings(pub(super) Vec<(Point, Fact)>);
+pub struct Findings(pub(super) Vec<(Point, Fact)>);
 
 impl Findings {
     /// The findings up to and at a point.
-    pub(crate) fn until(&self, point: Point) -> Findings {
+    pub fn until(&self, point: Point) -> Findings {
         Findings(self.0.iter().copied().take_while(|(found, _)| *found <= point).collect())
     }
 
@@ -70,12 +70,12 @@ impl Findings {
     }
 
     /// How the step or goal with this index ended.
-    pub(crate) fn end(&self, index: usize) -> Option<End> {
+    pub fn end(&self, index: usize) -> Option<End> {
         self.ends().find(|(ended, _)| *ended == index).map(|(_, end)| end)
     }
 
     /// The ends of steps and of the goal, with their indexes.
-    pub(crate) fn ends(&self) -> impl Iterator<Item = (usize, End)> + '_ {
+    pub fn ends(&self) -> impl Iterator<Item = (usize, End)> + '_ {
         self.0.iter().filter_map(|&(point, fact)| match fact {
             Fact::Met(index) => Some((index, End { point, met: true })),
             Fact::Missed(index) => Some((index, End { point, met: false })),
@@ -97,7 +97,7 @@ impl Findings {
     }
 
     /// The point at which a step's turn began.
-    pub(crate) fn turn(&self, step: usize) -> Option<Point> {
+    pub fn turn(&self, step: usize) -> Option<Point> {
         match step.checked_sub(1) {
             Some(previous) => self.end(previous).map(|end| end.point),
             None => self.point_of(Fact::Began),
@@ -111,12 +111,12 @@ impl Findings {
     }
 
     /// Whether the first step has had its turn.
-    pub(crate) fn has_begun(&self) -> bool {
+    pub fn has_begun(&self) -> bool {
         self.has(Fact::Began)
     }
 
     /// The index of the first step that has not ended.
-    pub(crate) fn open(&self, steps: &Steps) -> Option<usize> {
+    pub fn open(&self, steps: &Steps) -> Option<usize> {
         let ended = self.ends().filter(|(index, _)| *index < steps.list.len()).count();
         (ended < steps.list.len()).then_some(ended)
     }
@@ -133,12 +133,12 @@ impl Findings {
     }
 
     /// The time at which the open step's wait ends, if it has begun.
-    pub(crate) fn wait_ends_us(&self, steps: &Steps) -> Option<u64> {
+    pub fn wait_ends_us(&self, steps: &Steps) -> Option<u64> {
         if let StepState::Waiting { end_us } = self.state(steps, self.open(steps)?) { Some(end_us) } else { None }
     }
 
     /// The first step that still lacks this action, which is about to be applied to `run`.
-    pub(crate) fn step_of(&self, steps: &Steps, run: &dyn Run, action: &Action) -> Option<StepAction> {
+    pub fn step_of(&self, steps: &Steps, run: &dyn Run, action: &Action) -> Option<StepAction> {
         let open = self.open(steps)?;
         (open..steps.list.len()).find_map(|step| {
             let taken = if step == open { self.acted_in_turn(step) } else { self.acted_ever(step) };
@@ -149,7 +149,7 @@ impl Findings {
     }
 
     /// Notes that the event before `point` was an action of the reader.
-    pub(crate) fn acted(&mut self, action: Option<StepAction>, point: Point) {
+    pub fn acted(&mut self, action: Option<StepAction>, point: Point) {
         self.0.extend(action.map(|action| (point, Fact::Acted(action.step))));
         self.0.extend(action.is_none_or(|action| !action.is_verbatim).then_some((point, Fact::Improvised)));
     }
@@ -168,7 +168,7 @@ impl Findings {
     }
 
     /// The number of a step's actions that the reader has taken during its turn.
-    pub(crate) fn acted_in_turn(&self, step: usize) -> usize {
+    pub fn acted_in_turn(&self, step: usize) -> usize {
         let before_turn = |fact: &Fact| matches!(fact, Fact::Met(ended) | Fact::Missed(ended) if ended + 1 == step);
         let in_turn = self.0.iter().rev().map(|(_, fact)| fact).take_while(|fact| !before_turn(fact));
         in_turn.filter(|fact| **fact == Fact::Acted(step)).count()

@@ -2,17 +2,17 @@
 
 use super::findings::{Fact, Findings, StepState};
 use super::{Point, Steps, after};
-use crate::contract::run::Run;
-use crate::sim::plan::Action;
-use crate::timeline::watch::Watch;
+use crate::watch::Watch;
+use netsplit_contract::run::Run;
+use netsplit_sim::plan::Action;
 
 /// Number of events after which a waiting step's action is tried again. A trial copies the world.
 const TRIAL_GAP: u64 = 256;
 
 /// The watched conditions at the furthest point of a run.
-pub(crate) struct Judge {
+pub struct Judge {
     /// One for each step, then one for the goal. The caller tells them every event.
-    pub(crate) watches: Vec<Watch>,
+    pub watches: Vec<Watch>,
     /// The latest trial, if its action was possible.
     trial: Option<Trial>,
 }
@@ -28,13 +28,13 @@ struct Trial {
 
 impl Judge {
     /// A judge at the beginning of a run.
-    pub(crate) fn new(steps: &Steps) -> Judge {
+    pub fn new(steps: &Steps) -> Judge {
         let conditions = steps.list.iter().map(|step| &step.until).chain(&steps.goal);
         Judge { watches: conditions.cloned().map(Watch::new).collect(), trial: None }
     }
 
     /// Evaluates the steps for a run that is at `point`.
-    pub(crate) fn evaluate(&mut self, steps: &Steps, found: &mut Findings, run: &dyn Run, point: Point) {
+    pub fn evaluate(&mut self, steps: &Steps, found: &mut Findings, run: &dyn Run, point: Point) {
         let now = Now { steps, run, point };
         if !found.has_begun() && (now.is_past(steps.start_us) || found.has(Fact::Acted(0))) {
             found.0.push((point, Fact::Began));
@@ -99,7 +99,7 @@ impl Judge {
 
     /// The next time after `now_us` at which a lesson must be judged without an event: a timed condition changes, the lesson
     /// starts, or a deadline or a wait ends. `None` if there is no such time before the run's next event, which is judged anyway.
-    pub(crate) fn alarm_us(&self, steps: &Steps, found: &Findings, run: &dyn Run, now_us: u64) -> Option<u64> {
+    pub fn alarm_us(&self, steps: &Steps, found: &Findings, run: &dyn Run, now_us: u64) -> Option<u64> {
         // The goal's index follows those of the steps.
         let goal = steps.list.len();
         let is_goal_open = steps.goal.is_some() && found.end(goal).is_none();

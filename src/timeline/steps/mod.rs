@@ -18,61 +18,62 @@ mod judge;
 mod outlook;
 mod timing;
 
-pub(crate) use findings::{End, Findings, StepAction};
-pub(crate) use judge::Judge;
+pub(crate) use findings::StepAction;
+pub use findings::{End, Findings};
+pub use judge::Judge;
 pub(crate) use outlook::Outlook;
 pub use timing::StepMark;
 
 use super::predicate::Predicate;
-use crate::contract::run::Run;
-use crate::sim::plan::{Action, MessageAct, Operation};
-use crate::sim::trace::NoTrace;
+use netsplit_contract::run::Run;
+use netsplit_sim::plan::{Action, MessageAct, Operation};
+use netsplit_sim::trace::NoTrace;
 use std::sync::Arc;
 
 /// Resolves an action, by the indexes of its step and within that step, in the current state, where `leader` means the current leader.
-pub(crate) type ActionOf = Arc<dyn Fn(usize, usize, &dyn Run) -> Option<Action> + Send + Sync>;
+pub type ActionOf = Arc<dyn Fn(usize, usize, &dyn Run) -> Option<Action> + Send + Sync>;
 
 /// The number of a trial action, above those of recorded actions.
-pub(crate) const TRIAL_N: u32 = 3 << 29;
+pub const TRIAL_N: u32 = 3 << 29;
 
 /// One step of a lesson.
 #[derive(Clone)]
-pub(crate) struct Step {
-    pub(crate) until: Predicate,
+pub struct Step {
+    pub until: Predicate,
     /// The wait after the condition was met, microseconds.
-    pub(crate) wait_us: u64,
-    pub(crate) action_count: usize,
+    pub wait_us: u64,
+    pub action_count: usize,
 }
 
 /// The conditions and actions of a lesson.
 #[derive(Clone, Default)]
-pub(crate) struct Steps {
-    pub(crate) list: Vec<Step>,
+pub struct Steps {
+    pub list: Vec<Step>,
     /// Its index is the one after the last step.
-    pub(crate) goal: Option<Predicate>,
-    pub(crate) start_us: u64,
+    pub goal: Option<Predicate>,
+    pub start_us: u64,
     /// The longest wait after the latest met step or step action, microseconds.
-    pub(crate) limit_us: Option<u64>,
-    pub(crate) action_of: Option<ActionOf>,
+    pub limit_us: Option<u64>,
+    pub action_of: Option<ActionOf>,
     /// True if the lesson plays by itself, as a fix does.
-    pub(crate) is_automatic: bool,
+    pub is_automatic: bool,
     /// The length of the scenario after its start, microseconds.
-    pub(crate) length_us: u64,
+    pub length_us: u64,
     /// The earliest ending of a retimed run whose steps do not come true, microseconds.
-    pub(crate) retimed_end_us: u64,
+    pub retimed_end_us: u64,
     /// How long a reader watches the effect of an extra action before a step that cannot come true is given up, microseconds.
-    pub(crate) glance_us: u64,
+    pub glance_us: u64,
     /// True if the actions are right at any moment of their turn.
-    pub(crate) is_untimed: bool,
+    pub is_untimed: bool,
     /// True if only a step's own actions, taken when they are due, earn its tick.
-    pub(crate) is_strict: bool,
+    pub is_strict: bool,
     /// True if playback stops where an action is due.
-    pub(crate) stops_when_due: bool,
+    pub stops_when_due: bool,
 }
 
 impl Steps {
     /// Steps that have only a condition.
-    pub(crate) fn watching(conditions: Vec<Predicate>, goal: Option<Predicate>) -> Steps {
+    pub fn watching(conditions: Vec<Predicate>, goal: Option<Predicate>) -> Steps {
         let list = conditions.into_iter().map(|until| Step { until, wait_us: 0, action_count: 0 }).collect();
         Steps { list, goal, ..Steps::default() }
     }
@@ -88,14 +89,14 @@ impl Steps {
 
 /// A point of a branch. Time may pass between two events.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Point {
+pub struct Point {
     /// Number of events executed.
-    pub(crate) position: u64,
-    pub(crate) at_us: u64,
+    pub position: u64,
+    pub at_us: u64,
 }
 
 /// A copy of the run after an action; `None` if the world refuses it.
-pub(crate) fn after(run: &dyn Run, action: &Action) -> Option<Box<dyn Run>> {
+pub fn after(run: &dyn Run, action: &Action) -> Option<Box<dyn Run>> {
     let mut copy = run.boxed_clone();
     copy.act(TRIAL_N, action, &mut NoTrace).is_ok().then_some(copy)
 }

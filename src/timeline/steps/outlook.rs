@@ -2,10 +2,10 @@
 
 use super::findings::{Findings, StepState};
 use super::{Judge, Steps, TRIAL_N};
-use crate::base::Note;
-use crate::sim::plan::{Action, Intervention};
-use crate::sim::trace::{Event, Sink};
-use crate::timeline::player::{Player, Stepped};
+use crate::player::{Player, Stepped};
+use netsplit_base::Note;
+use netsplit_sim::plan::{Action, Intervention};
+use netsplit_sim::trace::{Event, Sink};
 
 /// The number of events after which a step gets the benefit of the doubt. The page waits for the result.
 const EVENTS_MAX: u64 = 200_000;

@@ -1,16 +1,16 @@
 //! The bodies with their ids, their status and the outline of the selection.
 
 use super::{Body, Content, Diagram};
-use crate::contract::inspect::{NodeStatus, NodeView};
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::layout::{Naming, Placement};
-use crate::drawing::marks::{crash_badge, crash_marks, pause_badge, skew_badge};
-use crate::drawing::scene::{Role, Shape};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::Sheet;
-use crate::drawing::text::joined;
-use crate::words;
+use netsplit_contract::inspect::{NodeStatus, NodeView};
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::layout::{Naming, Placement};
+use netsplit_drawing::marks::{crash_badge, crash_marks, pause_badge, skew_badge};
+use netsplit_drawing::scene::{Role, Shape};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::sheet::Sheet;
+use netsplit_drawing::text::joined;
+use netsplit_words as words;
 
 pub(super) fn draw(sheet: &mut Sheet, diagram: &Diagram<'_>, content: &dyn Content) {
     for body in &diagram.layout.bodies {

@@ -5,12 +5,12 @@
 
 use super::layout::Heading;
 use super::{DiagramInput, Layout};
-use crate::base::NodeId;
-use crate::drawing::arrangement::Panel;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::layout::NARROW;
-use crate::drawing::scene::{Anchor, Role};
+use netsplit_base::NodeId;
+use netsplit_drawing::arrangement::Panel;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::layout::NARROW;
+use netsplit_drawing::scene::{Anchor, Role};
 
 /// The height of a heading.
 const HEADING: f64 = 20.0;
@@ -23,29 +23,29 @@ const GAP: f64 = 12.0;
 
 /// One tier.
 #[derive(Clone, Debug)]
-pub(crate) struct Column {
+pub struct Column {
     /// The wordings of its heading, longest first.
-    pub(crate) headings: Vec<String>,
-    pub(crate) nodes: Vec<NodeId>,
+    pub headings: Vec<String>,
+    pub nodes: Vec<NodeId>,
     /// Its share of the stage, relative to the other tiers.
-    pub(crate) weight: f64,
+    pub weight: f64,
     /// The least width and height that a node's cell needs.
-    pub(crate) least: (f64, f64),
+    pub least: (f64, f64),
 }
 
 /// The room for a body, for what stands beside it, and for the lines to the next tier. Cells touch each other.
 #[derive(Clone, Debug)]
-pub(crate) struct Cell {
-    pub(crate) node: NodeId,
+pub struct Cell {
+    pub node: NodeId,
     /// The place of its column among those that were given.
-    pub(crate) column: usize,
-    pub(crate) area: Area,
+    pub column: usize,
+    pub area: Area,
 }
 
 /// The cells of all nodes. The system adds a body for each to the layout, which has the headings and panels.
-pub(crate) struct Grid {
-    pub(crate) cells: Vec<Cell>,
-    pub(crate) layout: Layout,
+pub struct Grid {
+    pub cells: Vec<Cell>,
+    pub layout: Layout,
     /// Whether the tiers are rows, from the top.
     pub(crate) has_rows: bool,
 }
@@ -71,7 +71,7 @@ pub(crate) fn grid(input: &DiagramInput<'_>, columns: &[Column]) -> Grid {
 }
 
 /// A grid whose tiers are columns on any stage.
-pub(crate) fn upright_grid(input: &DiagramInput<'_>, columns: &[Column]) -> Grid {
+pub fn upright_grid(input: &DiagramInput<'_>, columns: &[Column]) -> Grid {
     let all: Vec<NodeId> = columns.iter().flat_map(|column| column.nodes.iter().copied()).collect();
     let whole = Grid::new(input, columns, &[Band { side: None, nodes: all.clone() }], false);
     with_sides(input, columns, all, whole)

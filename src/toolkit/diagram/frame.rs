@@ -1,16 +1,16 @@
 //! The facts that all parts of a diagram share.
 
 use super::{Body, Content, DiagramInput, Layout, LineLook, routes};
-use crate::base::NodeId;
-use crate::contract::inspect::{MessageView, NodeView};
-use crate::drawing::actors::{Actors, DIMMED};
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::Area;
-use crate::drawing::links::{LinkFrame, Route};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::Sheet;
-use crate::toolkit::topology::{NodeSet, Topology};
-use crate::toolkit::topology_of;
+use crate::topology::{NodeSet, Topology};
+use crate::topology_of;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::{MessageView, NodeView};
+use netsplit_drawing::actors::{Actors, DIMMED};
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::links::{LinkFrame, Route};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::sheet::Sheet;
 use std::cell::OnceCell;
 
 /// In a cluster of more nodes, messages come without their content.
@@ -19,12 +19,12 @@ const LABELED_UP_TO: usize = 100;
 const FAINT: f64 = 0.55;
 
 /// A diagram at one moment, with the bodies where the user has put them.
-pub(crate) struct Diagram<'a> {
-    pub(crate) input: DiagramInput<'a>,
-    pub(crate) layout: Layout,
+pub struct Diagram<'a> {
+    pub input: DiagramInput<'a>,
+    pub layout: Layout,
     /// The sketches of all nodes, by number.
-    pub(crate) nodes: Vec<NodeView>,
-    pub(crate) sides: Vec<Vec<NodeId>>,
+    pub nodes: Vec<NodeView>,
+    pub sides: Vec<Vec<NodeId>>,
     pub(super) messages: Vec<MessageView>,
     pub(super) topology: Topology,
     content: &'a dyn Content,
@@ -68,13 +68,13 @@ impl<'a> Diagram<'a> {
         }
     }
 
-    pub(crate) fn body(&self, node: NodeId) -> Option<&Body> {
+    pub fn body(&self, node: NodeId) -> Option<&Body> {
         let place = (*self.body_of.get(node.index())?)?;
         Some(&self.layout.bodies[place])
     }
 
     /// Whether all nodes of a body are crashed, halted or not yet started.
-    pub(crate) fn is_down(&self, body: &Body) -> bool {
+    pub fn is_down(&self, body: &Body) -> bool {
         body.nodes.iter().all(|node| self.actors().is_down(&self.nodes[node.index()]))
     }
 
@@ -93,7 +93,7 @@ impl<'a> Diagram<'a> {
     }
 
     /// Makes a later callout prefer a place that covers no line and no edge of a side.
-    pub(crate) fn avoid_lines(&self, sheet: &mut Sheet) {
+    pub fn avoid_lines(&self, sheet: &mut Sheet) {
         for area in self.layout.panels.iter().map(|panel| panel.area) {
             let far = area.corner().by(area.width, area.height);
             for corner in [area.corner().by(area.width, 0.0), area.corner().by(0.0, area.height)] {
@@ -131,7 +131,7 @@ impl<'a> Diagram<'a> {
     }
 
     /// The way from one body to another, around the other bodies.
-    pub(crate) fn route_between(&self, from: &Body, to: &Body) -> Route {
+    pub fn route_between(&self, from: &Body, to: &Body) -> Route {
         if let Some(route) = self.content.route(self, from, to) {
             return route;
         }

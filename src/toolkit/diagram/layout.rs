@@ -1,46 +1,46 @@
 //! The places of a diagram's nodes, headings and sides.
 
 use super::DiagramInput;
-use crate::base::NodeId;
-use crate::drawing::arrangement::{Arrangement, Panel};
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::layout::{Placement, ViewOptions};
-use crate::drawing::scene::{Anchor, Shape};
-use crate::drawing::sheet::{Sheet, rounded};
+use netsplit_base::NodeId;
+use netsplit_drawing::arrangement::{Arrangement, Panel};
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::layout::{Placement, ViewOptions};
+use netsplit_drawing::scene::{Anchor, Shape};
+use netsplit_drawing::sheet::{Sheet, rounded};
 
 /// Where everything is. A node without a body is not drawn, and neither are its lines and messages.
 #[derive(Default)]
-pub(crate) struct Layout {
-    pub(crate) bodies: Vec<Body>,
-    pub(crate) headings: Vec<Heading>,
+pub struct Layout {
+    pub bodies: Vec<Body>,
+    pub headings: Vec<Heading>,
     /// The sides' areas, if the layout moves the sides apart. The top of each is for its name: see [`Panel::header`].
-    pub(crate) panels: Vec<Panel>,
+    pub panels: Vec<Panel>,
     /// Filled shapes that lie on the panels, and beneath all lines.
-    pub(crate) grounds: Vec<Shape>,
+    pub grounds: Vec<Shape>,
 }
 
 /// The circle or box of a node, or of several nodes that are drawn as one. Lines end at it, and a click on it selects its first node.
 #[derive(Clone, Debug)]
-pub(crate) struct Body {
+pub struct Body {
     /// Never empty.
-    pub(crate) nodes: Vec<NodeId>,
-    pub(crate) area: Area,
-    pub(crate) is_round: bool,
+    pub nodes: Vec<NodeId>,
+    pub area: Area,
+    pub is_round: bool,
     /// A box beside it, such as its value, that moves with it. A click on the box selects the body.
-    pub(crate) attachment: Option<Area>,
+    pub attachment: Option<Area>,
 }
 
 /// The name of a column or a row.
-pub(crate) struct Heading {
-    pub(crate) label: Label,
-    pub(crate) at: Point,
-    pub(crate) anchor: Anchor,
+pub struct Heading {
+    pub label: Label,
+    pub at: Point,
+    pub anchor: Anchor,
 }
 
 impl Layout {
     /// A layout without bodies, and with the panels that a ring would have. Without a partition, one panel has all nodes.
-    pub(crate) fn side_by_side(input: &DiagramInput<'_>) -> Layout {
+    pub fn side_by_side(input: &DiagramInput<'_>) -> Layout {
         let panels = Arrangement::new(input.look.run.cluster(), input.look.options, 0.0, &input.sides()).panels;
         Layout { panels, ..Layout::default() }
     }
@@ -50,7 +50,7 @@ impl Layout {
     }
 
     /// A body that the user moved stays on its side. A second call changes nothing.
-    pub(crate) fn apply_moves(&mut self, options: &ViewOptions) {
+    pub fn apply_moves(&mut self, options: &ViewOptions) {
         let stage = Area { left: 0.0, top: 0.0, width: options.width, height: options.height };
         for &(node, x, y) in &options.moved {
             let limits = self.panel_of(node).map_or(stage, |panel| panel.area);
@@ -71,16 +71,16 @@ impl Layout {
 }
 
 impl Body {
-    pub(crate) fn circle(node: NodeId, center: Point, radius: f64) -> Body {
+    pub fn circle(node: NodeId, center: Point, radius: f64) -> Body {
         Body { nodes: vec![node], area: Area::around(center, radius, radius), is_round: true, attachment: None }
     }
 
-    pub(crate) fn card(nodes: &[NodeId], area: Area) -> Body {
+    pub fn card(nodes: &[NodeId], area: Area) -> Body {
         Body { nodes: nodes.to_vec(), area, is_round: false, attachment: None }
     }
 
     /// Its first node.
-    pub(crate) fn node(&self) -> NodeId {
+    pub fn node(&self) -> NodeId {
         self.nodes[0]
     }
 
@@ -93,12 +93,12 @@ impl Body {
     }
 
     /// The largest circle in it.
-    pub(crate) fn placement(&self) -> Placement {
+    pub fn placement(&self) -> Placement {
         Placement { center: self.area.middle(), radius: self.area.width.min(self.area.height) / 2.0 }
     }
 
     /// Its form without fill and outline, larger by `margin` on every side.
-    pub(crate) fn shape(&self, margin: f64) -> Shape {
+    pub fn shape(&self, margin: f64) -> Shape {
         let Placement { center, radius } = self.placement();
         if self.is_round {
             return Shape::circle(center, radius + margin);
@@ -107,7 +107,7 @@ impl Body {
     }
 
     /// The point at which a line from its middle to `toward` leaves it.
-    pub(crate) fn edge(&self, toward: Point) -> Point {
+    pub fn edge(&self, toward: Point) -> Point {
         let Placement { center, radius } = self.placement();
         let way = center.direction(toward);
         if self.is_round {

@@ -1,16 +1,16 @@
 //! The lines between the bodies that talk, and the faults of their links.
 
 use super::{Body, Content, Diagram, LineLook};
-use crate::base::NodeId;
-use crate::contract::inspect::LinkView;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::Area;
-use crate::drawing::labels::Labels;
-use crate::drawing::links::{self, LinkFrame};
-use crate::drawing::scene::{Dash, Role, Scene};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::Sheet;
-use crate::words;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::LinkView;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::labels::Labels;
+use netsplit_drawing::links::{self, LinkFrame};
+use netsplit_drawing::scene::{Dash, Role, Scene};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::sheet::Sheet;
+use netsplit_words as words;
 
 /// Of more lines than this, the hairlines are left out.
 pub(super) const HAIRLINES_UP_TO: usize = 90;

@@ -1,18 +1,18 @@
 //! The messages in flight between the bodies of a diagram.
 
 use super::{Content, Diagram, MessageLook};
-use crate::contract::inspect::MessageView;
-use crate::drawing::actors::DIMMED;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::labels::Labels;
-use crate::drawing::links::{LinkFrame, Route};
-use crate::drawing::marks::Head;
-use crate::drawing::room::beside;
-use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::Sheet;
-use crate::words;
+use netsplit_contract::inspect::MessageView;
+use netsplit_drawing::actors::DIMMED;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::labels::Labels;
+use netsplit_drawing::links::{LinkFrame, Route};
+use netsplit_drawing::marks::Head;
+use netsplit_drawing::room::beside;
+use netsplit_drawing::scene::{Anchor, Dash, Role, Scene, Shape};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::sheet::Sheet;
+use netsplit_words as words;
 
 /// Half of a glyph's extent, and its distance from the line.
 const HALF: f64 = 7.0;

@@ -8,8 +8,8 @@
 //! The sides of a partition are gray panels if the layout has some. Otherwise the nodes stay in place and carry their side's letter.
 
 mod bodies;
-pub(crate) mod cards;
-pub(crate) mod columns;
+pub mod cards;
+pub mod columns;
 mod frame;
 mod layout;
 mod lines;
@@ -17,46 +17,46 @@ mod messages;
 mod routes;
 mod sides;
 
-pub(crate) use frame::Diagram;
-pub(crate) use layout::{Body, Heading, Layout};
+pub use frame::Diagram;
+pub use layout::{Body, Heading, Layout};
 
 use super::ViewInput;
 use super::past::Past;
-use crate::base::NodeId;
-use crate::contract::inspect::{LinkView, MessageView, ViolationEvidence};
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::labels::{Labels, remove_halos};
-use crate::drawing::layout::{Naming, ViewOptions};
-use crate::drawing::links::Route;
-use crate::drawing::scene::{Role, Scene};
-use crate::drawing::sheet::Sheet;
-use crate::words;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::{LinkView, MessageView, ViolationEvidence};
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::labels::{Labels, remove_halos};
+use netsplit_drawing::layout::{Naming, ViewOptions};
+use netsplit_drawing::links::Route;
+use netsplit_drawing::scene::{Role, Scene};
+use netsplit_drawing::sheet::Sheet;
+use netsplit_words as words;
 
 /// What a system's own cluster view is drawn from.
 #[derive(Clone, Copy)]
-pub(crate) struct DiagramInput<'a> {
-    pub(crate) look: ViewInput<'a>,
-    pub(crate) past: Past<'a>,
+pub struct DiagramInput<'a> {
+    pub look: ViewInput<'a>,
+    pub past: Past<'a>,
     /// The evidence that is shown. Other nodes are dimmed.
-    pub(crate) evidence: Option<&'a ViolationEvidence>,
+    pub evidence: Option<&'a ViolationEvidence>,
     /// True if the nodes outside the evidence are not dimmed.
-    pub(crate) shows_all: bool,
+    pub shows_all: bool,
     /// The faulty links, without a fault that all links share.
-    pub(crate) links: &'a [LinkView],
+    pub links: &'a [LinkView],
     /// The sides of the partition, or of the one that the user is drawing. A bridge is on none of them.
-    pub(crate) sides: &'a [Vec<NodeId>],
+    pub sides: &'a [Vec<NodeId>],
 }
 
 impl DiagramInput<'_> {
     /// The sides that have nodes.
-    pub(crate) fn sides(&self) -> Vec<Vec<NodeId>> {
+    pub fn sides(&self) -> Vec<Vec<NodeId>> {
         self.sides.iter().filter(|side| !side.is_empty()).cloned().collect()
     }
 }
 
 /// The look of the line between two bodies that talk.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum LineLook {
+pub enum LineLook {
     Hairline,
     /// A color and a width in pixels.
     Strong(Role, f64),
@@ -68,7 +68,7 @@ pub(crate) enum LineLook {
 
 /// The look of a message in flight.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum MessageLook {
+pub enum MessageLook {
     /// Steady traffic that the system shows in another way. It still appears while it is held or selected.
     Hidden,
     /// The usual glyph in this color, labeled with its kind while there are few.
@@ -80,7 +80,7 @@ pub(crate) enum MessageLook {
 }
 
 /// A system's part of its diagram, in the order of drawing. The user may move a body, so take positions from [`Diagram`].
-pub(crate) trait Content {
+pub trait Content {
     fn line(&self, _a: &Body, _b: &Body) -> LineLook {
         LineLook::Hairline
     }
@@ -134,7 +134,7 @@ pub(crate) trait Content {
 }
 
 /// Draws a system's diagram.
-pub(crate) fn draw(input: &DiagramInput<'_>, layout: Layout, content: &dyn Content) -> Scene {
+pub fn draw(input: &DiagramInput<'_>, layout: Layout, content: &dyn Content) -> Scene {
     let options = input.look.options;
     let diagram = &Diagram::new(*input, layout, content);
     let mut scene = Scene::new(options.width, options.height, "");
@@ -165,7 +165,7 @@ pub(crate) fn draw(input: &DiagramInput<'_>, layout: Layout, content: &dyn Conte
 
 /// Gives a detail the id `kind:n`, by which a text beside the picture can mark it. Without such a text it gets none, because
 /// clicks and keys should reach the node that it belongs to.
-pub(crate) fn name_detail(sheet: &mut Sheet, options: &ViewOptions, area: Area, kind: &str, n: usize, text: &str) {
+pub fn name_detail(sheet: &mut Sheet, options: &ViewOptions, area: Area, kind: &str, n: usize, text: &str) {
     if options.callout_elsewhere {
         sheet.describe(area, || format!("{kind}:{n}"), || text.to_owned());
     }

@@ -1,8 +1,8 @@
 //! The way of a line between two bodies. A line that passed beneath a third body would seem to end there.
 
 use super::Body;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::links::Route;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::links::Route;
 
 /// The distance that a line keeps from other bodies.
 const CLEARANCE: f64 = 2.0;

@@ -1,14 +1,14 @@
 //! The sides of a partition in a diagram: panels with a cut between them, or else a letter on each body.
 
 use super::{Body, Content, Diagram, bodies};
-use crate::drawing::chip::{Chip, Fill};
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::labels::Labels;
-use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape};
-use crate::drawing::sheet::Sheet;
-use crate::drawing::side_panel;
-use crate::words;
+use netsplit_drawing::chip::{Chip, Fill};
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::labels::Labels;
+use netsplit_drawing::scene::{Anchor, Dash, Role, Scene, Shape};
+use netsplit_drawing::sheet::Sheet;
+use netsplit_drawing::side_panel;
+use netsplit_words as words;
 
 /// Among more bodies than this, those of the largest side carry a letter only in a draft, and only from this height on.
 const LETTERED_UP_TO: usize = 8;

@@ -1,11 +1,11 @@
 //! The key-value store's operations as the judge's calls.
 
 use super::kv::{KvResult, Op};
-use crate::contract::consistency::Meaning;
-use crate::judge::{Call, Value};
+use netsplit_contract::consistency::Meaning;
+use netsplit_judge::{Call, Value};
 
 /// An operation with its result, if it has one yet.
-pub(crate) fn meaning(op: Op, result: Option<&KvResult>) -> Meaning {
+pub fn meaning(op: Op, result: Option<&KvResult>) -> Meaning {
     call(op, result).map_or(Meaning::Unsupported, |call| Meaning::Call(op.key().0, call))
 }
 

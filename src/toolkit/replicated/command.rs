@@ -3,7 +3,7 @@
 use super::kv;
 use super::locks::command;
 use super::machine::Op;
-use crate::base::{NodeId, encode_fields};
+use netsplit_base::{NodeId, encode_fields};
 
 /// An entry's command: a [state machine operation](Op), flattened so that supporting both kinds does not make entries larger.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -4,7 +4,7 @@
 //! to the end. Workloads write unique values, so that histories stay cheap to check. A key can also serve as a counter (a list of
 //! one), a queue (oldest first) or a set (in order of insertion).
 
-use crate::base::{Encode, Encoder, encode_fields};
+use netsplit_base::{Encode, Encoder, encode_fields};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
@@ -195,7 +195,8 @@ impl Store {
     }
 
     /// Gives a key the value that a snapshot has for it.
-    pub(crate) fn restore(&mut self, key: Key, value: Arc<Vec<u64>>) {
+    #[doc(hidden)]
+    pub fn restore(&mut self, key: Key, value: Arc<Vec<u64>>) {
         *self.value_mut(key) = value;
     }
 

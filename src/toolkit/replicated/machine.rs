@@ -2,8 +2,8 @@
 //! operations into results, in log order.
 
 use super::kv;
-use crate::base::encode_fields;
-use crate::toolkit::replicated::locks::{command, table};
+use crate::replicated::locks::{command, table};
+use netsplit_base::encode_fields;
 
 /// The operation in a log entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

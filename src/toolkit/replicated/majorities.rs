@@ -1,85 +1,85 @@
 //! One write in a replicated log and one election: the facts, their tally, and the callout that explains it.
 
-use crate::base::{EventId, NodeId};
-use crate::contract::inspect::OperationView;
-use crate::drawing::actors::Actors;
-use crate::drawing::callout::Callout;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::scene::Role;
-use crate::drawing::tally::{Count, Mark, Quorum, Tally};
-use crate::drawing::value::ValueState;
-use crate::words::{self, render};
+use netsplit_base::{EventId, NodeId};
+use netsplit_contract::inspect::OperationView;
+use netsplit_drawing::actors::Actors;
+use netsplit_drawing::callout::Callout;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::scene::Role;
+use netsplit_drawing::tally::{Count, Mark, Quorum, Tally};
+use netsplit_drawing::value::ValueState;
+use netsplit_words::{self as words, render};
 
 /// The facts about one write and one election.
 #[derive(Debug)]
-pub(crate) struct Majorities {
-    pub(crate) write: Option<Write>,
+pub struct Majorities {
+    pub write: Option<Write>,
     /// The election that follows the write or, until there is one, the copies that the leader counted.
-    pub(crate) group: Option<Group>,
+    pub group: Option<Group>,
     /// The voters of another leader of the group's epoch.
-    pub(crate) rival: Option<Group>,
+    pub rival: Option<Group>,
     /// The servers that count toward a majority.
-    pub(crate) voters: Vec<NodeId>,
+    pub voters: Vec<NodeId>,
     /// Each server's log around the write, by the server's number.
-    pub(crate) logs: Vec<Vec<Cell>>,
+    pub logs: Vec<Vec<Cell>>,
     /// The links whose messages were all dropped after their sender, which is still down, had crashed.
-    pub(crate) emptied: Vec<(NodeId, NodeId)>,
-    pub(crate) fact: Option<(NodeId, Fact)>,
+    pub emptied: Vec<(NodeId, NodeId)>,
+    pub fact: Option<(NodeId, Fact)>,
     /// True if further requests are planned.
-    pub(crate) is_busy: bool,
+    pub is_busy: bool,
     /// In a playground, a request of each client. In a lesson, only the reader's, while it waits.
-    pub(crate) requests: Vec<Request>,
+    pub requests: Vec<Request>,
     /// The running voters of a playground, if they are no majority.
-    pub(crate) too_few: Option<Vec<NodeId>>,
+    pub too_few: Option<Vec<NodeId>>,
 }
 
 /// The time from which an open request is overdue, microseconds.
-pub(crate) const OVERDUE_US: u64 = 300_000;
+pub const OVERDUE_US: u64 = 300_000;
 
 /// The request that stands beside a client.
 #[derive(Debug)]
-pub(crate) struct Request {
-    pub(crate) operation: OperationView,
+pub struct Request {
+    pub operation: OperationView,
     /// `x = 7`; `None` for a read.
-    pub(crate) write: Option<String>,
+    pub write: Option<String>,
     /// The epoch of its entry, if a log has one.
-    pub(crate) epoch: Option<u64>,
-    pub(crate) is_readers: bool,
+    pub epoch: Option<u64>,
+    pub is_readers: bool,
     /// True if a fault or a repair has followed its result.
-    pub(crate) is_outdated: bool,
+    pub is_outdated: bool,
 }
 
 /// The write that the picture follows: the last acknowledged one, or a newer one in a run without steady traffic.
 #[derive(Debug)]
-pub(crate) struct Write {
+pub struct Write {
     /// `x = 7`.
-    pub(crate) text: String,
-    pub(crate) client: NodeId,
-    pub(crate) epoch: u64,
-    pub(crate) is_committed: bool,
-    pub(crate) is_acknowledged: bool,
+    pub text: String,
+    pub client: NodeId,
+    pub epoch: u64,
+    pub is_committed: bool,
+    pub is_acknowledged: bool,
     /// The servers that have it.
-    pub(crate) holders: Vec<NodeId>,
+    pub holders: Vec<NodeId>,
     /// The messages in flight that carry it.
-    pub(crate) copies: Vec<EventId>,
+    pub copies: Vec<EventId>,
 }
 
 /// The servers that a leader or a candidate counted.
 #[derive(Debug)]
-pub(crate) struct Group {
-    pub(crate) stage: Stage,
-    pub(crate) leader: NodeId,
-    pub(crate) epoch: u64,
-    pub(crate) members: Vec<NodeId>,
+pub struct Group {
+    pub stage: Stage,
+    pub leader: NodeId,
+    pub epoch: u64,
+    pub members: Vec<NodeId>,
     /// The number of voters at the time of the count; 0 in a joint configuration, which has two majorities.
-    pub(crate) voters: usize,
+    pub voters: usize,
     /// The servers that refused their vote because the candidate's log is behind.
-    pub(crate) refusers: Vec<NodeId>,
+    pub refusers: Vec<NodeId>,
 }
 
 /// The subject of a count, and its progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Stage {
+pub enum Stage {
     PreVote,
     Election,
     /// The leader has won, and has committed nothing yet.
@@ -93,7 +93,7 @@ pub(crate) enum Stage {
 
 /// The most notable fact about one server.
 #[derive(Debug)]
-pub(crate) enum Fact {
+pub enum Fact {
     /// It voted for both leaders of an epoch.
     VotedTwice { has_crashed: bool },
     /// It has the write, and voted for a leader that lacks it.
@@ -110,32 +110,32 @@ pub(crate) enum Fact {
 
 /// One place in a server's log.
 #[derive(Debug)]
-pub(crate) struct Cell {
-    pub(crate) epoch: u64,
-    pub(crate) look: ValueState,
+pub struct Cell {
+    pub epoch: u64,
+    pub look: ValueState,
     /// The text of the one large cell. It is empty if the write is missing.
-    pub(crate) large: Option<String>,
+    pub large: Option<String>,
 }
 
 /// The number of positions in a [`LogEnd`].
-pub(crate) const END_POSITIONS: u64 = 4;
+pub const END_POSITIONS: u64 = 4;
 
 /// The last positions of a server's log.
 #[derive(Debug)]
-pub(crate) struct LogEnd {
-    pub(crate) server: NodeId,
+pub struct LogEnd {
+    pub server: NodeId,
     /// One row of cells, or two for a traitor with two faces.
-    pub(crate) faces: Vec<Vec<EndCell>>,
+    pub faces: Vec<Vec<EndCell>>,
 }
 
 /// One position of a [`LogEnd`].
 #[derive(Debug)]
-pub(crate) struct EndCell {
+pub struct EndCell {
     /// `None` if the entry is missing or in a snapshot.
-    pub(crate) epoch: Option<u64>,
+    pub epoch: Option<u64>,
     /// The traitor's face (1 or 2) that has the entry, if the other face lacks it.
-    pub(crate) face: Option<u8>,
-    pub(crate) look: ValueState,
+    pub face: Option<u8>,
+    pub look: ValueState,
 }
 
 /// The words of the tally and the callout.
@@ -161,12 +161,12 @@ impl Words<'_> {
 }
 
 impl Majorities {
-    pub(crate) fn stage(&self) -> Option<Stage> {
+    pub fn stage(&self) -> Option<Stage> {
         self.group.as_ref().map(|group| group.stage)
     }
 
     /// The write's holders above the group, or two leaders' voters. `None` before the first election.
-    pub(crate) fn tally(&self, actors: Actors<'_>) -> Option<Tally> {
+    pub fn tally(&self, actors: Actors<'_>) -> Option<Tally> {
         let words = Words(actors);
         let names = (0..self.logs.len() as u16).map(|server| words.name(NodeId(server))).collect();
         if let Some(running) = &self.too_few {
@@ -182,7 +182,7 @@ impl Majorities {
     }
 
     /// The callout, and the server that it is about.
-    pub(crate) fn callout(&self, actors: Actors<'_>) -> Option<(NodeId, Callout)> {
+    pub fn callout(&self, actors: Actors<'_>) -> Option<(NodeId, Callout)> {
         let (words, (server, fact)) = (Words(actors), self.fact.as_ref()?);
         let (title, reason, others) = match fact {
             Fact::VotedTwice { has_crashed: true } => ("twice", "twice.forgot", &[][..]),

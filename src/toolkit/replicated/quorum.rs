@@ -1,13 +1,14 @@
 //! Quorums: sets of nodes, such as votes and voters, and the size of a majority.
 
-use crate::base::encode::items;
-use crate::base::{Encode, Encoder, NodeId, NodesArg};
+use netsplit_base::encode::items;
+use netsplit_base::{Encode, Encoder, NodeId, NodesArg};
 use std::fmt;
 use std::sync::Arc;
 
 /// The size of the smallest majority, for checkers. A core decides this in its `rules.rs`, where the page shows the rule and a
 /// mutant can break it. A checker that shared the decision would miss the mistake.
-pub(crate) fn majority(voters: u16) -> usize {
+#[doc(hidden)]
+pub fn majority(voters: u16) -> usize {
     usize::from(voters) / 2 + 1
 }
 
@@ -125,29 +126,34 @@ impl NodeSet {
     }
 
     /// The members of either set.
-    pub(crate) fn union(&self, other: &NodeSet) -> NodeSet {
+    #[doc(hidden)]
+    pub fn union(&self, other: &NodeSet) -> NodeSet {
         let mut both = self.clone();
         other.iter().for_each(|node| _ = both.insert(node));
         both
     }
 
     /// The members of both sets.
-    pub(crate) fn intersection(&self, other: &NodeSet) -> NodeSet {
+    #[doc(hidden)]
+    pub fn intersection(&self, other: &NodeSet) -> NodeSet {
         self.iter().filter(|node| other.contains(*node)).collect()
     }
 
     /// The members that the other set lacks.
-    pub(crate) fn difference(&self, other: &NodeSet) -> NodeSet {
+    #[doc(hidden)]
+    pub fn difference(&self, other: &NodeSet) -> NodeSet {
         self.iter().filter(|node| !other.contains(*node)).collect()
     }
 
     /// The set whose members are the bits of a word.
-    pub(crate) fn from_word(bits: u32) -> NodeSet {
+    #[doc(hidden)]
+    pub fn from_word(bits: u32) -> NodeSet {
         NodeSet { low: bits.into(), high: None }
     }
 
     /// The members below 32, as the bits of a word.
-    pub(crate) fn first_word(&self) -> u32 {
+    #[doc(hidden)]
+    pub fn first_word(&self) -> u32 {
         self.low as u32
     }
 

@@ -1,20 +1,19 @@
 //! Reads and generates the requests to the key-value store.
 
 use super::kv::{Key, Op};
-use crate::base::NodeId;
-use crate::base::random::Sequence;
-use crate::contract::keys;
-use crate::sim::plan::{Cluster, Generator, Operation};
-use crate::toolkit::{DefaultValue, Number, VALUE};
+use crate::{DefaultValue, Number, VALUE};
+use netsplit_base::NodeId;
+use netsplit_base::random::Sequence;
+use netsplit_contract::keys;
+use netsplit_sim::plan::{Cluster, Generator, Operation};
 
-pub(crate) const VERBS: &[&str] =
-    &["get", "put", "delete", "cas", "append", "add", "sum", "enqueue", "dequeue", "insert", "members"];
+pub const VERBS: &[&str] = &["get", "put", "delete", "cas", "append", "add", "sum", "enqueue", "dequeue", "insert", "members"];
 
 const EXPECTED: Number = Number { key: "raft.ask.expected", usual: DefaultValue::Last };
 const NEW: Number = Number { key: "raft.ask.new", usual: DefaultValue::New };
 
 /// The request form's numbers, by verb.
-pub(crate) const NUMBERS: &[(&str, &[Number])] = &[
+pub const NUMBERS: &[(&str, &[Number])] = &[
     ("put", &[VALUE]),
     ("append", &[VALUE]),
     ("cas", &[EXPECTED, NEW]),
@@ -23,7 +22,7 @@ pub(crate) const NUMBERS: &[(&str, &[Number])] = &[
     ("insert", &[VALUE]),
 ];
 
-pub(crate) fn generate(cluster: Cluster, generator: &Generator, client: NodeId, n: u32, draws: &mut Sequence) -> Op {
+pub fn generate(cluster: Cluster, generator: &Generator, client: NodeId, n: u32, draws: &mut Sequence) -> Op {
     let verb = generator.verb(draws);
     let key = Key(draws.range(0, generator.keys.saturating_sub(1) as u64) as u32);
     // Unique among all generated operations, and small enough to read.
@@ -47,7 +46,7 @@ pub(crate) fn generate(cluster: Cluster, generator: &Generator, client: NodeId, 
     }
 }
 
-pub(crate) fn parse(cluster: Cluster, operation: &Operation) -> Result<Op, String> {
+pub fn parse(cluster: Cluster, operation: &Operation) -> Result<Op, String> {
     let key = keys::number(&operation.key, "key").map(Key)?;
     let numbers = |count: usize, words: &str| match operation.args.len() == count {
         true => Ok(()),

@@ -3,11 +3,11 @@
 use super::kv;
 use super::locks::command;
 use super::machine::{ApplyResult, Op};
-use crate::contract::keys;
+use netsplit_contract::keys;
 use std::fmt::Write;
 
 /// An operation in short: `put x 7`.
-pub(crate) fn op_text(op: &Op) -> String {
+pub fn op_text(op: &Op) -> String {
     let Op::Kv(op) = op else { return label_of(op) };
     let (verb, name) = (op.verb(), keys::name(op.key().0));
     match op {
@@ -21,18 +21,18 @@ pub(crate) fn op_text(op: &Op) -> String {
 }
 
 /// A command's label as the lessons write it: `x = 1`. A long label stays compact.
-pub(crate) fn spaced(label: &str) -> String {
+pub fn spaced(label: &str) -> String {
     if label.len() > 6 || label.contains('+') { label.to_owned() } else { label.replace('=', " = ") }
 }
 
 /// A `put` as sentences name it: `x = 7`. `None` for any other operation.
-pub(crate) fn assignment(op: &Op) -> Option<String> {
+pub fn assignment(op: &Op) -> Option<String> {
     let Op::Kv(kv::Op::Put(key, value)) = op else { return None };
     Some(format!("{} = {value}", keys::name(key.0)))
 }
 
 /// An operation in the width of a log cell: `x=7`.
-pub(crate) fn label_of(op: &Op) -> String {
+pub fn label_of(op: &Op) -> String {
     let name = op.key().map_or_else(String::new, |key| keys::name(key.0));
     match op {
         Op::Lock(command) => format!("{} {name}", command.verb()).trim_end().to_owned(),
@@ -49,7 +49,7 @@ pub(crate) fn label_of(op: &Op) -> String {
 }
 
 /// All keys of a store with their values: `x=7, y=1 2`.
-pub(crate) fn store_text(store: &kv::Store) -> String {
+pub fn store_text(store: &kv::Store) -> String {
     // One buffer, because a lesson's conditions describe a server after each of its events.
     let mut text = String::with_capacity(64);
     for (key, items) in store.iter() {
@@ -70,7 +70,7 @@ fn value_text(value: &kv::Value) -> String {
 }
 
 /// An answer in short: `7`.
-pub(crate) fn answer_text(answer: &ApplyResult) -> String {
+pub fn answer_text(answer: &ApplyResult) -> String {
     match answer {
         ApplyResult::Kv(kv::KvResult::Done) => "done".to_owned(),
         ApplyResult::Kv(kv::KvResult::Value(value)) => value_text(value),

@@ -4,9 +4,9 @@
 //! counts until the next one is due, so a pause between two requests changes nothing.
 
 use super::{Phrase, Probe, Service, ServiceState};
-use crate::base::NodeId;
-use crate::base::time::{MS, SECOND};
-use crate::contract::inspect::OperationView;
+use netsplit_base::NodeId;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_contract::inspect::OperationView;
 
 /// No answer is overdue sooner, however fast the network is.
 const PATIENCE_US_MIN: u64 = 250 * MS;
@@ -14,13 +14,13 @@ const PATIENCE_US_MIN: u64 = 250 * MS;
 const START_US: u64 = SECOND;
 
 /// The usual course of a system's requests.
-pub(crate) struct Expectation {
+pub struct Expectation {
     /// The wait after which an answer is overdue.
-    pub(crate) patience_us: u64,
+    pub patience_us: u64,
     /// A refusal that comes sooner is an answer of the application, such as an abort after a conflict.
-    pub(crate) refusal_us: u64,
+    pub refusal_us: u64,
     /// Clients rightly waited or were refused until this time, as for a lock that another one held.
-    pub(crate) excused_until_us: u64,
+    pub excused_until_us: u64,
 }
 
 /// The experience of one client.
@@ -36,19 +36,14 @@ enum ClientStatus {
 
 impl Expectation {
     /// An answer may take as long as this many messages in a row, and `extra_us` more.
-    pub(crate) fn within(probe: &Probe<'_>, hops: u64, extra_us: u64) -> Expectation {
+    pub fn within(probe: &Probe<'_>, hops: u64, extra_us: u64) -> Expectation {
         let patience_us = probe.hop_us().saturating_mul(hops).saturating_add(extra_us).max(PATIENCE_US_MIN);
         // A request that the client itself rejects takes no time.
         Expectation { patience_us, refusal_us: 1, excused_until_us: 0 }
     }
 
     /// Judges all running clients. `shortage` is an obstacle for every client, and `obstacle` finds that of one.
-    pub(crate) fn judge(
-        &self,
-        probe: &Probe<'_>,
-        shortage: Option<Phrase>,
-        obstacle: &dyn Fn(NodeId) -> Option<Phrase>,
-    ) -> Service {
+    pub fn judge(&self, probe: &Probe<'_>, shortage: Option<Phrase>, obstacle: &dyn Fn(NodeId) -> Option<Phrase>) -> Service {
         let mut statuses = Vec::new();
         for client in probe.running(&probe.clients()) {
             let status = self.status(probe, client);

@@ -2,17 +2,17 @@
 
 use super::clients::is_waiting;
 use super::{Expectation, Phrase, Probe, Quorum, Service};
-use crate::base::NodeId;
+use netsplit_base::NodeId;
 
 /// The leader of the latest view that has started.
-pub(crate) struct ViewLeader {
-    pub(crate) node: NodeId,
+pub struct ViewLeader {
+    pub node: NodeId,
     /// Whether the replicas have given up on a leader, and do not yet work under another one.
-    pub(crate) is_changing: bool,
+    pub is_changing: bool,
 }
 
 impl ViewLeader {
-    pub(crate) fn service(&self, probe: &Probe<'_>, quorum: &Quorum, expectation: &Expectation) -> Service {
+    pub fn service(&self, probe: &Probe<'_>, quorum: &Quorum, expectation: &Expectation) -> Service {
         let obstacle = |client| quorum.obstacle(probe, client).or_else(|| self.obstacle(probe, quorum, client));
         // Any event of a replica can change the view.
         Service { watched: 0..usize::MAX, ..expectation.judge(probe, quorum.shortage(probe), &obstacle) }

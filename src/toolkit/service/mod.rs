@@ -12,18 +12,18 @@ mod phrase;
 mod probe;
 mod quorum;
 
-pub(crate) use clients::Expectation;
-pub(crate) use leader::ViewLeader;
-pub(crate) use phrase::Phrase;
-pub(crate) use probe::Probe;
-pub(crate) use quorum::{Quorum, Route};
+pub use clients::Expectation;
+pub use leader::ViewLeader;
+pub use phrase::Phrase;
+pub use probe::Probe;
+pub use quorum::{Quorum, Route};
 
 use serde::Serialize;
 use std::ops::Range;
 
 /// Whether a service works.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 #[non_exhaustive]
 pub enum ServiceState {
@@ -39,46 +39,49 @@ pub enum ServiceState {
 
 impl ServiceState {
     /// The names that conditions use, in the order of the states.
-    pub(crate) const NAMES: [&'static str; 4] = ["up", "partial", "down", "idle"];
+    #[doc(hidden)]
+    pub const NAMES: [&'static str; 4] = ["up", "partial", "down", "idle"];
 
-    pub(crate) fn name(self) -> &'static str {
+    #[doc(hidden)]
+    pub fn name(self) -> &'static str {
         Self::NAMES[self as usize]
     }
 
-    pub(crate) fn is_outage(self) -> bool {
+    #[doc(hidden)]
+    pub fn is_outage(self) -> bool {
         matches!(self, ServiceState::Partial | ServiceState::Down)
     }
 }
 
 /// The state of a service, with its words.
-pub(crate) struct Service {
-    pub(crate) state: ServiceState,
-    pub(crate) headline: Phrase,
+pub struct Service {
+    pub state: ServiceState,
+    pub headline: Phrase,
     /// Full sentences.
-    pub(crate) reason: Vec<Phrase>,
+    pub reason: Vec<Phrase>,
     /// The key of the time bar's name for this state, if it is an outage.
-    pub(crate) label: &'static str,
+    pub label: &'static str,
     /// False for processes that only talk to each other.
-    pub(crate) has_users: bool,
+    pub has_users: bool,
     /// The nodes whose events can change the state. Faults and changes of leader always can.
-    pub(crate) watched: Range<usize>,
+    pub watched: Range<usize>,
     /// The next time at which the state can change without such an event.
-    pub(crate) alarm_us: u64,
+    pub alarm_us: u64,
 }
 
 impl Service {
-    pub(crate) fn new(state: ServiceState, headline: Phrase, reason: Phrase) -> Service {
+    pub fn new(state: ServiceState, headline: Phrase, reason: Phrase) -> Service {
         let label = if state == ServiceState::Down { "service.outage.down" } else { "service.outage.partial" };
         Service { state, headline, reason: vec![reason], label, has_users: true, watched: 0..usize::MAX, alarm_us: u64::MAX }
     }
 
     /// Whether this is an outage whose reason names no fault.
-    pub(crate) fn lacks_cause(&self) -> bool {
+    pub fn lacks_cause(&self) -> bool {
         self.state.is_outage() && self.reason.first().is_some_and(|reason| reason.is_symptom)
     }
 
     /// The service of a system that models a rate of requests. There must be at least one.
-    pub(crate) fn of_rate(failed: u64, requests: u64, reason: Phrase) -> Service {
+    pub fn of_rate(failed: u64, requests: u64, reason: Phrase) -> Service {
         if failed == 0 {
             return Service::new(ServiceState::Up, Phrase::new("service.rate.up"), reason);
         }
@@ -90,7 +93,7 @@ impl Service {
     }
 
     /// A service that answers its clients, but cannot do a part of its work.
-    pub(crate) fn impaired(headline: &'static str, label: &'static str, reason: Phrase) -> Service {
+    pub fn impaired(headline: &'static str, label: &'static str, reason: Phrase) -> Service {
         Service { label, ..Service::new(ServiceState::Partial, Phrase::new(headline), reason) }
     }
 }

@@ -1,11 +1,11 @@
 //! A text that is put into words only when it is shown. The time bar judges far more moments than anyone reads.
 
-use crate::base::NodeId;
-use crate::words::{self, Lang, Names, render};
+use netsplit_base::NodeId;
+use netsplit_words::{self as words, Lang, Names, render};
 
 /// A key of the catalog with its arguments. A system can reword `service.up` as `raft.service.up`.
 #[derive(Clone)]
-pub(crate) struct Phrase {
+pub struct Phrase {
     pub(crate) key: &'static str,
     /// Whether it says what clients experience, and leaves the cause open.
     pub(super) is_symptom: bool,
@@ -22,35 +22,35 @@ enum Value {
 }
 
 impl Phrase {
-    pub(crate) fn new(key: &'static str) -> Phrase {
+    pub fn new(key: &'static str) -> Phrase {
         Phrase { key, is_symptom: false, args: Vec::new() }
     }
 
     /// A reason that does not name a fault, such as a long wait.
-    pub(crate) fn symptom(key: &'static str) -> Phrase {
+    pub fn symptom(key: &'static str) -> Phrase {
         Phrase { is_symptom: true, ..Phrase::new(key) }
     }
 
-    pub(crate) fn number(self, name: &'static str, number: u64) -> Phrase {
+    pub fn number(self, name: &'static str, number: u64) -> Phrase {
         self.with(name, Value::Number(number))
     }
 
-    pub(crate) fn node(self, name: &'static str, node: NodeId) -> Phrase {
+    pub fn node(self, name: &'static str, node: NodeId) -> Phrase {
         self.with(name, Value::Nodes(vec![node]))
     }
 
     /// Fills `{nodes}`, and `{count}` for the verb.
-    pub(crate) fn nodes(self, nodes: &[NodeId]) -> Phrase {
+    pub fn nodes(self, nodes: &[NodeId]) -> Phrase {
         self.with("nodes", Value::Nodes(nodes.to_vec())).number("count", nodes.len() as u64)
     }
 
     /// Fills `{n}` and `{all}`.
-    pub(crate) fn share(self, n: usize, all: usize) -> Phrase {
+    pub fn share(self, n: usize, all: usize) -> Phrase {
         self.number("n", n as u64).number("all", all as u64)
     }
 
     /// Fills `{time}`.
-    pub(crate) fn time(self, duration_us: u64) -> Phrase {
+    pub fn time(self, duration_us: u64) -> Phrase {
         self.with("time", Value::DurationUs(duration_us))
     }
 
@@ -60,7 +60,7 @@ impl Phrase {
     }
 
     /// Fills a placeholder with a text that is the same in all languages.
-    pub(crate) fn literal(self, name: &'static str, text: String) -> Phrase {
+    pub fn literal(self, name: &'static str, text: String) -> Phrase {
         self.with(name, Value::Text(text))
     }
 
@@ -69,7 +69,7 @@ impl Phrase {
     }
 
     /// The node that fills `{client}`.
-    pub(crate) fn client(&self) -> Option<NodeId> {
+    pub fn client(&self) -> Option<NodeId> {
         match self.args.iter().find(|(name, _)| *name == "client")? {
             (_, Value::Nodes(nodes)) => nodes.first().copied(),
             _ => None,
@@ -81,7 +81,7 @@ impl Phrase {
         self
     }
 
-    pub(crate) fn text(&self, lang: Lang, names: &Names) -> String {
+    pub fn text(&self, lang: Lang, names: &Names) -> String {
         let mut args = Vec::new();
         for (name, value) in &self.args {
             let arg = match value {

@@ -1,13 +1,13 @@
 //! The processes and links of a run, as far as they decide whether a request can succeed.
 
 use super::{Phrase, Service};
-use crate::base::{LocalTime, NodeId};
-use crate::contract::inspect::NodeStatus;
-use crate::contract::run::Run;
-use crate::contract::system::{CheckedWorld, System};
-use crate::node::Class;
-use crate::sim::kernel::Kernel;
-use crate::sim::plan::{Plan, Selector};
+use netsplit_base::{LocalTime, NodeId};
+use netsplit_contract::inspect::NodeStatus;
+use netsplit_contract::run::Run;
+use netsplit_contract::system::{CheckedWorld, System};
+use netsplit_node::Class;
+use netsplit_sim::kernel::Kernel;
+use netsplit_sim::plan::{Plan, Selector};
 use std::cell::Cell;
 
 /// The most nodes whose links [`Probe::side_of`] follows. A clean partition needs only one, whatever the size of the cluster.
@@ -18,26 +18,22 @@ const NAMED_MAX: usize = 3;
 const QUORUM_RULES: [&str; 4] = ["quorum", "prepare_quorum", "majority", "majority_of"];
 
 /// A run at a time between its last event and its next one.
-pub(crate) struct Probe<'a> {
-    pub(crate) run: &'a dyn Run,
-    pub(crate) plan: &'a Plan,
-    pub(crate) now_us: u64,
+pub struct Probe<'a> {
+    pub run: &'a dyn Run,
+    pub plan: &'a Plan,
+    pub now_us: u64,
     kernel: &'a Kernel,
     alarm_us: Cell<u64>,
 }
 
 impl Probe<'_> {
-    pub(crate) fn new<'a, S: System>(run: &'a dyn Run, live: &'a CheckedWorld<S>, now_us: u64) -> Probe<'a> {
+    pub fn new<'a, S: System>(run: &'a dyn Run, live: &'a CheckedWorld<S>, now_us: u64) -> Probe<'a> {
         let world = live.world();
         Probe { run, plan: world.plan(), now_us, kernel: world.kernel(), alarm_us: Cell::new(u64::MAX) }
     }
 
     /// Lets a system judge a run; `None` if the run is of another system.
-    pub(crate) fn judge<S: System>(
-        run: &dyn Run,
-        now_us: u64,
-        judge: fn(&Probe<'_>, &CheckedWorld<S>) -> Service,
-    ) -> Option<Service> {
+    pub fn judge<S: System>(run: &dyn Run, now_us: u64, judge: fn(&Probe<'_>, &CheckedWorld<S>) -> Service) -> Option<Service> {
         let live = CheckedWorld::<S>::of(run)?;
         let probe = Probe::new(run, live, now_us);
         let mut service = judge(&probe, live);
@@ -62,27 +58,27 @@ impl Probe<'_> {
     }
 
     /// Whether a time has come. If not, the service is judged again then.
-    pub(crate) fn has_passed(&self, at_us: u64) -> bool {
+    pub fn has_passed(&self, at_us: u64) -> bool {
         self.judge_again_at(at_us);
         at_us <= self.now_us
     }
 
-    pub(crate) fn judge_again_at(&self, at_us: u64) {
+    pub fn judge_again_at(&self, at_us: u64) {
         if at_us > self.now_us {
             self.alarm_us.set(self.alarm_us.get().min(at_us));
         }
     }
 
-    pub(crate) fn servers(&self) -> Vec<NodeId> {
+    pub fn servers(&self) -> Vec<NodeId> {
         (0..self.plan.cluster.servers).map(NodeId).collect()
     }
 
-    pub(crate) fn clients(&self) -> Vec<NodeId> {
+    pub fn clients(&self) -> Vec<NodeId> {
         (self.plan.cluster.servers..self.plan.cluster.nodes() as u16).map(NodeId).collect()
     }
 
     /// The key of the headline for a run in which no client is running.
-    pub(crate) fn lack_of_clients(&self) -> Option<&'static str> {
+    pub fn lack_of_clients(&self) -> Option<&'static str> {
         if self.plan.cluster.clients == 0 {
             return Some("service.without-clients");
         }
@@ -90,7 +86,7 @@ impl Probe<'_> {
     }
 
     /// Whether a node runs, or is about to at the start of the run.
-    pub(crate) fn runs(&self, node: NodeId) -> bool {
+    pub fn runs(&self, node: NodeId) -> bool {
         match self.run.status(node) {
             Some(NodeStatus::Running) => true,
             Some(NodeStatus::NotStarted) => self.now_us == 0,
@@ -98,24 +94,24 @@ impl Probe<'_> {
         }
     }
 
-    pub(crate) fn is_paused(&self, node: NodeId) -> bool {
+    pub fn is_paused(&self, node: NodeId) -> bool {
         self.run.status(node) == Some(NodeStatus::Paused)
     }
 
-    pub(crate) fn is_down(&self, node: NodeId) -> bool {
+    pub fn is_down(&self, node: NodeId) -> bool {
         !self.runs(node) && !self.is_paused(node)
     }
 
-    pub(crate) fn running(&self, nodes: &[NodeId]) -> Vec<NodeId> {
+    pub fn running(&self, nodes: &[NodeId]) -> Vec<NodeId> {
         nodes.iter().copied().filter(|node| self.runs(*node)).collect()
     }
 
-    pub(crate) fn stopped(&self, nodes: &[NodeId]) -> Vec<NodeId> {
+    pub fn stopped(&self, nodes: &[NodeId]) -> Vec<NodeId> {
         nodes.iter().copied().filter(|node| !self.runs(*node)).collect()
     }
 
     /// Whether `to` runs, and a request and its reply can pass between the two.
-    pub(crate) fn reaches(&self, from: NodeId, to: NodeId) -> bool {
+    pub fn reaches(&self, from: NodeId, to: NodeId) -> bool {
         self.runs(to) && (from == to || self.passes(from, to, Class::Request) && self.passes(to, from, Class::Reply))
     }
 
@@ -125,12 +121,12 @@ impl Probe<'_> {
     }
 
     /// The nodes of a list that a node reaches directly.
-    pub(crate) fn reached(&self, from: NodeId, nodes: &[NodeId]) -> Vec<NodeId> {
+    pub fn reached(&self, from: NodeId, nodes: &[NodeId]) -> Vec<NodeId> {
         nodes.iter().copied().filter(|node| self.reaches(from, *node)).collect()
     }
 
     /// The nodes of a list that a node reaches directly or through others of the list.
-    pub(crate) fn side_of(&self, start: NodeId, nodes: &[NodeId]) -> Vec<NodeId> {
+    pub fn side_of(&self, start: NodeId, nodes: &[NodeId]) -> Vec<NodeId> {
         let mut side = Vec::new();
         let mut rest = nodes.to_vec();
         let mut from = start;
@@ -144,7 +140,7 @@ impl Probe<'_> {
     }
 
     /// Why one node cannot call another; `None` if it can.
-    pub(crate) fn obstacle(&self, from: NodeId, to: NodeId) -> Option<Phrase> {
+    pub fn obstacle(&self, from: NodeId, to: NodeId) -> Option<Phrase> {
         if let Some(stopped) = self.stoppage(&[to]) {
             return Some(stopped);
         }
@@ -152,7 +148,7 @@ impl Probe<'_> {
     }
 
     /// Says which of these nodes do not run; `None` if all do.
-    pub(crate) fn stoppage(&self, nodes: &[NodeId]) -> Option<Phrase> {
+    pub fn stoppage(&self, nodes: &[NodeId]) -> Option<Phrase> {
         let stopped = self.stopped(nodes);
         let paused = stopped.iter().filter(|node| self.is_paused(**node)).count();
         let key = match stopped.len() {
@@ -173,43 +169,43 @@ impl Probe<'_> {
     }
 
     /// The running nodes of a list whose clocks run fast.
-    pub(crate) fn with_fast_clocks(&self, nodes: &[NodeId]) -> Vec<NodeId> {
+    pub fn with_fast_clocks(&self, nodes: &[NodeId]) -> Vec<NodeId> {
         let mut fast = self.running(nodes);
         fast.retain(|node| self.kernel.node(*node).is_some_and(|state| state.clock.rate_ppm() > 0));
         fast
     }
 
     /// The members that reach another one, and whose fast clocks end an election timeout before a new leader can be heard.
-    pub(crate) fn disruptors(&self, members: &[NodeId], timeout_us: &dyn Fn(NodeId) -> u64) -> Vec<NodeId> {
+    pub fn disruptors(&self, members: &[NodeId], timeout_us: &dyn Fn(NodeId) -> u64) -> Vec<NodeId> {
         let mut fast = self.with_fast_clocks(members);
         fast.retain(|node| self.true_us(*node, timeout_us(*node)) < 2 * self.hop_us() && self.reached(*node, members).len() > 1);
         fast
     }
 
     /// The longest time that a message and the write which it causes take with the present delays.
-    pub(crate) fn hop_us(&self) -> u64 {
+    pub fn hop_us(&self) -> u64 {
         self.kernel.links.longest_delay_us().saturating_add(self.plan.disk.fsync_us_max)
     }
 
     /// The shortest time that a request and its reply take between two nodes.
-    pub(crate) fn round_trip_us(&self, from: NodeId, to: NodeId) -> u64 {
+    pub fn round_trip_us(&self, from: NodeId, to: NodeId) -> u64 {
         let there = self.kernel.links.channel_now((from, to), Class::Request);
         let back = self.kernel.links.channel_now((to, from), Class::Reply);
         there.delay_us_min.saturating_add(back.delay_us_min)
     }
 
     /// The longest pause between a client's generated requests; `None` without such traffic.
-    pub(crate) fn pause_us(&self) -> Option<u64> {
+    pub fn pause_us(&self) -> Option<u64> {
         let generator = self.plan.workload.generator.as_ref()?;
         (!self.has_passed(generator.end_us)).then_some(generator.every_us_max)
     }
 
-    pub(crate) fn local_time(&self, node: NodeId) -> LocalTime {
+    pub fn local_time(&self, node: NodeId) -> LocalTime {
         self.kernel.node(node).map_or(LocalTime::default(), |state| state.clock.read(self.now_us))
     }
 
     /// The true length of a duration on a node's clock.
-    pub(crate) fn true_us(&self, node: NodeId, local_us: u64) -> u64 {
+    pub fn true_us(&self, node: NodeId, local_us: u64) -> u64 {
         self.kernel.node(node).map_or(local_us, |state| state.clock.true_delay(local_us))
     }
 }

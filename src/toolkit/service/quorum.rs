@@ -1,17 +1,17 @@
 //! The servers that a request needs. Without them a service is down, even if no client asks.
 
 use super::{Expectation, Phrase, Probe, Service};
-use crate::base::NodeId;
+use netsplit_base::NodeId;
 
-pub(crate) struct Quorum {
-    pub(crate) members: Vec<NodeId>,
-    pub(crate) needed: usize,
-    pub(crate) route: Route,
+pub struct Quorum {
+    pub members: Vec<NodeId>,
+    pub needed: usize,
+    pub route: Route,
 }
 
 /// How a request gets to the members of a quorum.
 #[derive(Clone, Copy)]
-pub(crate) enum Route {
+pub enum Route {
     /// The client asks each of them.
     Direct,
     /// They pass it on to each other.
@@ -19,22 +19,22 @@ pub(crate) enum Route {
 }
 
 impl Quorum {
-    pub(crate) fn majority(members: Vec<NodeId>, route: Route) -> Quorum {
+    pub fn majority(members: Vec<NodeId>, route: Route) -> Quorum {
         Quorum { needed: members.len() / 2 + 1, members, route }
     }
 
     /// Any `needed` of the run's servers.
-    pub(crate) fn of_servers(probe: &Probe<'_>, needed: usize) -> Quorum {
+    pub fn of_servers(probe: &Probe<'_>, needed: usize) -> Quorum {
         Quorum { members: probe.servers(), needed, route: Route::Relayed }
     }
 
     /// The service of a system that needs nothing but this quorum.
-    pub(crate) fn service(&self, probe: &Probe<'_>, expectation: &Expectation) -> Service {
+    pub fn service(&self, probe: &Probe<'_>, expectation: &Expectation) -> Service {
         expectation.judge(probe, self.shortage(probe), &|client| self.obstacle(probe, client))
     }
 
     /// Why no client can get a quorum, wherever it is.
-    pub(crate) fn shortage(&self, probe: &Probe<'_>) -> Option<Phrase> {
+    pub fn shortage(&self, probe: &Probe<'_>) -> Option<Phrase> {
         let running = probe.running(&self.members);
         if running.is_empty() {
             return Some(Phrase::new("service.none-running"));
@@ -43,7 +43,7 @@ impl Quorum {
     }
 
     /// Why this client cannot get a quorum.
-    pub(crate) fn obstacle(&self, probe: &Probe<'_>, client: NodeId) -> Option<Phrase> {
+    pub fn obstacle(&self, probe: &Probe<'_>, client: NodeId) -> Option<Phrase> {
         let mut reached = probe.reached(client, &self.members);
         let direct = voting(probe, &reached);
         if let Route::Direct = self.route {

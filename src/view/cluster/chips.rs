@@ -1,11 +1,11 @@
 //! The row of chips at the top of a stage, for broken rules and violated properties.
 
 use super::Chip;
-use crate::drawing::geometry::Point;
-use crate::drawing::label::Label;
-use crate::drawing::layout::{self, ViewOptions};
-use crate::drawing::scene::{Anchor, Role, Shape, Text};
-use crate::drawing::sheet::{Sheet, rounded};
+use netsplit_drawing::geometry::Point;
+use netsplit_drawing::label::Label;
+use netsplit_drawing::layout::{self, ViewOptions};
+use netsplit_drawing::scene::{Anchor, Role, Shape, Text};
+use netsplit_drawing::sheet::{Sheet, rounded};
 
 const DRAWN_MAX: usize = 3;
 /// The width of a chip that shows only its sign, pixels.
@@ -19,14 +19,14 @@ const RIGHT_MARGIN: f64 = 4.0;
 
 /// Chips with their short texts. The released type [`Chip`] cannot get a field for those.
 #[derive(Default)]
-pub(crate) struct ChipRow {
-    pub(crate) chips: Vec<Chip>,
+pub struct ChipRow {
+    pub chips: Vec<Chip>,
     /// For each chip, the text on a narrow stage, such as the bare name of a broken rule. It is empty if the chip has none.
-    pub(crate) short_texts: Vec<String>,
+    pub short_texts: Vec<String>,
 }
 
 impl ChipRow {
-    pub(crate) fn push(&mut self, chip: Chip, short_text: &str) {
+    pub fn push(&mut self, chip: Chip, short_text: &str) {
         self.chips.push(chip);
         self.short_texts.push(short_text.to_owned());
     }
@@ -34,7 +34,7 @@ impl ChipRow {
 
 /// Draws the badges of broken rules and violated properties in a row from `at`, on a stage of this `width`. A chip without room
 /// for its text uses its entry in `short_texts`. Returns the x at which another one would begin.
-pub(crate) fn draw_chips(shapes: &mut Vec<Shape>, chips: &[Chip], short_texts: &[String], mut at: Point, width: f64) -> f64 {
+pub fn draw_chips(shapes: &mut Vec<Shape>, chips: &[Chip], short_texts: &[String], mut at: Point, width: f64) -> f64 {
     let chips = &chips[..chips.len().min(DRAWN_MAX)];
     let mut sheet = Sheet::new(&ViewOptions::default());
     for (index, chip) in chips.iter().enumerate() {

@@ -1,17 +1,17 @@
 //! The cost of a decision beside a rival protocol: the number of messages, their kinds, and the links that carried them.
 
 use super::frame::Frame;
-use crate::base::NodeId;
-use crate::contract::cost::Cost;
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::labels::Labels;
-use crate::drawing::layout::ViewOptions;
-use crate::drawing::scene::{Anchor, Role, Shape};
-use crate::drawing::sheet::{Sheet, rounded};
-use crate::words::render;
+use netsplit_base::NodeId;
+use netsplit_contract::cost::Cost;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::labels::Labels;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::{Anchor, Role, Shape};
+use netsplit_drawing::sheet::{Sheet, rounded};
+use netsplit_words::render;
 
 /// The number of message kinds that get a bar.
 const BARS: usize = 3;

@@ -2,21 +2,21 @@
 
 use super::frame::Frame;
 use super::{link, node, traitor};
-use crate::base::NodeId;
-use crate::contract::inspect::{Fill as RoleFill, NodeStatus};
-use crate::contract::run::Run;
-use crate::contract::stored::{Item, Stored};
-use crate::drawing::arrangement::Notes;
-use crate::drawing::card::Card;
-use crate::drawing::chip::{Chip, Fill};
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::labels::Labels;
-use crate::drawing::marks::Head;
-use crate::drawing::scene::{Anchor, Role, Shape};
-use crate::drawing::sheet::Sheet;
-use crate::words::{self, render};
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::{Fill as RoleFill, NodeStatus};
+use netsplit_contract::run::Run;
+use netsplit_contract::stored::{Item, Stored};
+use netsplit_drawing::arrangement::Notes;
+use netsplit_drawing::card::Card;
+use netsplit_drawing::chip::{Chip, Fill};
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::labels::Labels;
+use netsplit_drawing::marks::Head;
+use netsplit_drawing::scene::{Anchor, Role, Shape};
+use netsplit_drawing::sheet::Sheet;
+use netsplit_words::{self as words, render};
 
 /// The font sizes of a value, best first.
 const SIZES: [f64; 5] = [36.0, 28.0, MEDIUM, 17.0, SMALLEST];

@@ -2,24 +2,24 @@
 
 use super::votes::Election;
 use super::{ClusterInput, DIMMED, FEW, inscription};
-use crate::base::NodeId;
-use crate::contract::byzantine::TraitorView;
-use crate::contract::inspect::{Fill, NodeView};
-use crate::contract::members::Members;
-use crate::contract::run::Run;
-use crate::drawing::actors::Actors;
-use crate::drawing::arrangement::{Arrangement, Notes, Panel, Subject};
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point, segment_distance};
-use crate::drawing::layout::Placement;
-use crate::drawing::scene::Shape;
-use crate::drawing::selectable::Selectable;
-use crate::toolkit::attention::Attention;
-use crate::toolkit::program_facts;
-use crate::toolkit::programs::{ProgramFacts, ShownField};
-use crate::toolkit::replicated::log_grid::live::LiveLogs;
-use crate::toolkit::replicated::log_grid::table::Table;
-use crate::toolkit::replicated::majorities::{Majorities, Stage, Write};
+use netsplit_base::NodeId;
+use netsplit_contract::byzantine::TraitorView;
+use netsplit_contract::inspect::{Fill, NodeView};
+use netsplit_contract::members::Members;
+use netsplit_contract::run::Run;
+use netsplit_drawing::actors::Actors;
+use netsplit_drawing::arrangement::{Arrangement, Notes, Panel, Subject};
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point, segment_distance};
+use netsplit_drawing::layout::Placement;
+use netsplit_drawing::scene::Shape;
+use netsplit_drawing::selectable::Selectable;
+use netsplit_toolkit::attention::Attention;
+use netsplit_toolkit::program_facts;
+use netsplit_toolkit::programs::{ProgramFacts, ShownField};
+use netsplit_toolkit::replicated::log_grid::live::LiveLogs;
+use netsplit_toolkit::replicated::log_grid::table::Table;
+use netsplit_toolkit::replicated::majorities::{Majorities, Stage, Write};
 use std::ops::Deref;
 
 /// One picture: its input, where nodes stand, and what is pointed at.

@@ -5,16 +5,16 @@
 
 use super::frame::Frame;
 use super::{inscription, node};
-use crate::base::NodeId;
-use crate::contract::inspect::NodeView;
-use crate::drawing::arrangement::Notes;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::Area;
-use crate::drawing::labels::Labels;
-use crate::drawing::layout::Naming;
-use crate::drawing::scene::{Anchor, Role, Scene, Shape};
-use crate::drawing::selectable::Selectable;
 use litemap::LiteMap;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::NodeView;
+use netsplit_drawing::arrangement::Notes;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::labels::Labels;
+use netsplit_drawing::layout::Naming;
+use netsplit_drawing::scene::{Anchor, Role, Scene, Shape};
+use netsplit_drawing::selectable::Selectable;
 
 /// Draws a collapsed group of clients as one stack at the place of its first member, with its size and its members' roles as a
 /// caption.

@@ -1,37 +1,37 @@
 //! The number that sums up a run, on a card in a free corner.
 
 use super::frame::Frame;
-use crate::contract::cost::Cost;
-use crate::contract::inspect::Fill as RoleFill;
-use crate::contract::run::Run;
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::labels::Labels;
-use crate::drawing::scene::{Anchor, Role};
-use crate::words;
+use netsplit_contract::cost::Cost;
+use netsplit_contract::inspect::Fill as RoleFill;
+use netsplit_contract::run::Run;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::labels::Labels;
+use netsplit_drawing::scene::{Anchor, Role};
+use netsplit_words as words;
 
 /// A number and the words that follow it.
 pub(crate) type Headline = (String, String);
 
 /// The facts that a run does not know about itself.
 #[derive(Default)]
-pub(crate) struct Context<'a> {
+pub struct Context<'a> {
     /// The costs of this run and of a rival protocol beside it. They replace `cost`.
-    pub(crate) rival_costs: Option<[&'a Cost; 2]>,
+    pub rival_costs: Option<[&'a Cost; 2]>,
     /// The cost of a decision, if another protocol runs beside it. It is empty until the first decision.
-    pub(crate) cost: Option<Headline>,
+    pub cost: Option<Headline>,
     /// True in a second run whose figure is compared with the first run's, so that a zero is a result.
-    pub(crate) is_compared: bool,
+    pub is_compared: bool,
     /// True during playback, when marks for single lost messages would flicker.
-    pub(crate) is_playing: bool,
+    pub is_playing: bool,
     /// True while playback rests at a lesson's ending.
-    pub(crate) is_ending: bool,
+    pub is_ending: bool,
     /// True if the nodes outside the evidence are not dimmed.
-    pub(crate) shows_all: bool,
+    pub shows_all: bool,
     /// True if the logs are to be a grid beside the ring, where the system has one and the stage has room.
-    pub(crate) prefers_grid: bool,
+    pub prefers_grid: bool,
 }
 
 /// The number that sums up a run, with its caption: the cost of a decision beside a rival protocol, or else an unusual number of

@@ -2,15 +2,15 @@
 
 use super::frame::Frame;
 use super::node::{hue, is_down, is_filled, role_ink};
-use crate::contract::inspect::{Fill, NodeStatus, NodeView};
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::labels::two_lines;
-use crate::drawing::layout::Placement;
-use crate::drawing::scene::{Role, Shape, Text};
-use crate::drawing::sheet::{Sheet, rounded};
-use crate::words;
-use crate::words::render::capital;
+use netsplit_contract::inspect::{Fill, NodeStatus, NodeView};
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::labels::two_lines;
+use netsplit_drawing::layout::Placement;
+use netsplit_drawing::scene::{Role, Shape, Text};
+use netsplit_drawing::sheet::{Sheet, rounded};
+use netsplit_words as words;
+use netsplit_words::render::capital;
 
 /// The width of a title with a margin to the outline, in radii.
 const WIDTH_WITH_MARGIN: f64 = 1.6;

@@ -1,10 +1,10 @@
 //! One stored item: committed solid, pending pale and dashed, conflicting values side by side, deleted struck through.
 
-use crate::contract::inspect::FieldValue;
-use crate::contract::stored::Item;
-use crate::drawing::geometry::Point;
-use crate::drawing::scene::{Anchor, Dash, Role, Shape};
-use crate::words::{self, Lang, Names};
+use netsplit_contract::inspect::FieldValue;
+use netsplit_contract::stored::Item;
+use netsplit_drawing::geometry::Point;
+use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
+use netsplit_words::{self as words, Lang, Names};
 
 /// More conflicting values than this are counted.
 const SIDE_BY_SIDE: usize = 3;
@@ -15,7 +15,7 @@ pub(super) const TICK: &str = "✓ ";
 /// The shapes of an item that holds the last acknowledged write: ticked, with a heavy outline.
 pub(super) fn ticked(item: &Item, size: (f64, f64), lang: Lang, names: &Names) -> Vec<Shape> {
     let tick = |value| FieldValue::Data(format!("{TICK}{}", words::field_value(lang, value, names)));
-    let mut shapes = shapes(&Item { values: item.values.iter().map(tick).collect(), ..item.clone() }, size, lang, names);
+    let mut shapes = shapes(&item.clone().with_values(item.values.iter().map(tick).collect()), size, lang, names);
     let area = shapes[0].area();
     shapes.push(Shape::rect(area.corner(), area.width, area.height, 4.0).outlined(Role::Ink, 2.0));
     shapes
@@ -69,9 +69,9 @@ fn value_texts(item: &Item, lang: Lang, names: &Names) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::contract::inspect::{SystemInfo, int};
-    use crate::drawing::scene::Form;
-    use crate::sim::plan::Cluster;
+    use netsplit_contract::inspect::{SystemInfo, int};
+    use netsplit_drawing::scene::Form;
+    use netsplit_sim::plan::Cluster;
 
     #[test]
     fn every_state_has_its_own_mark() {
@@ -85,8 +85,8 @@ mod tests {
         };
         let item = || Item::new(0, [int(1)]);
         assert_eq!(marks(item()), [false, false, false]);
-        assert_eq!(marks(Item { pending: true, ..item() }), [true, false, false]);
+        assert_eq!(marks(item().with_pending(true)), [true, false, false]);
         assert_eq!(marks(Item::new(0, [int(1), int(2)])), [false, true, false]);
-        assert_eq!(marks(Item { deleted: true, ..item() }), [false, false, true]);
+        assert_eq!(marks(item().with_deleted(true)), [false, false, true]);
     }
 }

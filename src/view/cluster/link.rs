@@ -2,18 +2,18 @@
 
 use super::frame::Frame;
 use super::logs;
-use crate::base::{NodeId, sorted};
-use crate::contract::inspect::LinkView;
-use crate::drawing::arrangement::Notes;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::Point;
-use crate::drawing::labels::Labels;
-use crate::drawing::links::{self, LinkFrame, Route};
-use crate::drawing::scene::{Role, Scene, Shape};
-use crate::drawing::selectable::Selectable;
-use crate::toolkit::topology::Topology;
-use crate::toolkit::topology_of;
-use crate::words;
+use netsplit_base::{NodeId, sorted};
+use netsplit_contract::inspect::LinkView;
+use netsplit_drawing::arrangement::Notes;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::Point;
+use netsplit_drawing::labels::Labels;
+use netsplit_drawing::links::{self, LinkFrame, Route};
+use netsplit_drawing::scene::{Role, Scene, Shape};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_toolkit::topology::Topology;
+use netsplit_toolkit::topology_of;
+use netsplit_words as words;
 
 /// Healthy links are drawn in clusters of up to this many servers.
 const DRAWN_UP_TO: usize = 9;

@@ -2,14 +2,14 @@
 
 use super::frame::Frame;
 use super::{faded, traitor};
-use crate::contract::inspect::NodeView;
-use crate::drawing::arrangement::Notes;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::labels::Labels;
-use crate::drawing::layout::Placement;
-use crate::drawing::scene::Role;
-use crate::drawing::value::Value;
-use crate::toolkit::replicated::majorities::{EndCell, LogEnd};
+use netsplit_contract::inspect::NodeView;
+use netsplit_drawing::arrangement::Notes;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::labels::Labels;
+use netsplit_drawing::layout::Placement;
+use netsplit_drawing::scene::Role;
+use netsplit_drawing::value::Value;
+use netsplit_toolkit::replicated::majorities::{EndCell, LogEnd};
 
 /// The least radius of a server with a log. A crowd shows logs only when zoomed in, which saves painting hundreds of cells.
 const RADIUS_MIN: f64 = 5.0;
@@ -33,7 +33,7 @@ pub(super) fn draw(labels: &mut Labels, frame: &Frame<'_>, nodes: &[&NodeView]) 
     if servers.is_empty() {
         return;
     }
-    for log in &crate::toolkit::log_ends(run, &servers) {
+    for log in &netsplit_toolkit::log_ends(run, &servers) {
         draw_log(labels, frame, log);
     }
 }

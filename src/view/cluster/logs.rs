@@ -2,22 +2,22 @@
 
 use super::frame::Frame;
 use super::{DIMMED, faded, item, link};
-use crate::base::NodeId;
-use crate::contract::inspect::{Fill, NodeView};
-use crate::contract::stored::AcknowledgedWrite;
-use crate::drawing::arrangement::{self, Notes, Subject};
-use crate::drawing::callout::Callout;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::labels::Labels;
-use crate::drawing::layout::Placement;
-use crate::drawing::scene::{Anchor, Role, Shape};
-use crate::drawing::sheet::Sheet;
-use crate::drawing::value::{Value, ValueState};
-use crate::toolkit::replicated::log_grid::live::{self, LiveGrid};
-use crate::toolkit::replicated::majorities::{Cell, Fact, Stage};
-use crate::words;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::{Fill, NodeView};
+use netsplit_contract::stored::AcknowledgedWrite;
+use netsplit_drawing::arrangement::{self, Notes, Subject};
+use netsplit_drawing::callout::Callout;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::labels::Labels;
+use netsplit_drawing::layout::Placement;
+use netsplit_drawing::scene::{Anchor, Role, Shape};
+use netsplit_drawing::sheet::Sheet;
+use netsplit_drawing::value::{Value, ValueState};
+use netsplit_toolkit::replicated::log_grid::live::{self, LiveGrid};
+use netsplit_toolkit::replicated::majorities::{Cell, Fact, Stage};
+use netsplit_words as words;
 
 /// The gap between a node and a log or a write below it, pixels.
 const GAP_BELOW: f64 = 2.0;

@@ -6,20 +6,20 @@
 use super::frame::Frame;
 use super::travel::{BAND_FROM, HALF, Placed};
 use super::{DIMMED, faded, votes};
-use crate::contract::inspect::MessageView;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::glyph::glyph;
-use crate::drawing::labels::Labels;
-use crate::drawing::layout::{NARROW, Placement};
-use crate::drawing::room::beside;
-use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::Sheet;
-use crate::drawing::value::{Value, ValueState};
-use crate::node::{Class, Shape as Glyph};
-use crate::toolkit::replicated::log_grid::live::Refusal;
-use crate::words;
+use netsplit_contract::inspect::MessageView;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::glyph::glyph;
+use netsplit_drawing::labels::Labels;
+use netsplit_drawing::layout::{NARROW, Placement};
+use netsplit_drawing::room::beside;
+use netsplit_drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::sheet::Sheet;
+use netsplit_drawing::value::{Value, ValueState};
+use netsplit_node::{Class, Shape as Glyph};
+use netsplit_toolkit::replicated::log_grid::live::Refusal;
+use netsplit_words as words;
 
 /// Kinds are written while no more than this many messages that are not routine are in view.
 const WRITTEN_UP_TO: usize = 12;

@@ -3,7 +3,7 @@
 //! Drawn from below: sides, links, votes, bands and tails, nodes, messages, notes and labels, chips. Notes and labels look for a free place;
 //! one that finds none is left out unless something points at its owner.
 //!
-//! Large clusters show less of each node and of each message ([`crate::drawing::layout::Placement`], `message`), and what is out of view is not
+//! Large clusters show less of each node and of each message ([`netsplit_drawing::layout::Placement`], `message`), and what is out of view is not
 //! drawn at all.
 //!
 //! Labels never overlap. Positions depend on the cluster, its sides and the display options, never on the data.
@@ -33,28 +33,28 @@ mod traitor;
 mod travel;
 mod votes;
 
-use crate::base::NodeId;
-use crate::contract::inspect::{LinkView, MessageView, NodeView, ViolationEvidence};
-use crate::contract::run::Run;
-use crate::drawing::actors::DIMMED;
-use crate::drawing::arrangement::{Arrangement, SharedStage, Subject};
-use crate::drawing::layout::{self, ViewOptions};
-use crate::drawing::scene::Scene;
-use crate::drawing::sheet::Sheet;
-use crate::drawing::sides::sides_of_links;
-use crate::node::MessageKind;
-use crate::sim::plan::{Cluster, Cut};
-use crate::toolkit::past::Past;
-use crate::toolkit::programs::ProgramFacts;
-use crate::toolkit::replicated::log_grid;
-use crate::toolkit::replicated::log_grid::live::{self, LiveLogs};
-use crate::toolkit::replicated::majorities::Majorities;
-use crate::toolkit::{ViewInput, program_facts};
-use crate::words::Names;
-pub(crate) use chips::{ChipRow, draw_chips};
+pub use chips::{ChipRow, draw_chips};
 use faces::Faces;
 use frame::Frame;
-pub(crate) use headline::Context;
+pub use headline::Context;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::{LinkView, MessageView, NodeView, ViolationEvidence};
+use netsplit_contract::run::Run;
+use netsplit_drawing::actors::DIMMED;
+use netsplit_drawing::arrangement::{Arrangement, SharedStage, Subject};
+use netsplit_drawing::layout::{self, ViewOptions};
+use netsplit_drawing::scene::Scene;
+use netsplit_drawing::sheet::Sheet;
+use netsplit_drawing::sides::sides_of_links;
+use netsplit_node::MessageKind;
+use netsplit_sim::plan::{Cluster, Cut};
+use netsplit_toolkit::past::Past;
+use netsplit_toolkit::programs::ProgramFacts;
+use netsplit_toolkit::replicated::log_grid;
+use netsplit_toolkit::replicated::log_grid::live::{self, LiveLogs};
+use netsplit_toolkit::replicated::majorities::Majorities;
+use netsplit_toolkit::{ViewInput, program_facts};
+use netsplit_words::Names;
 use picture::Picture;
 use program::banner::Banner;
 
@@ -122,7 +122,7 @@ pub fn cluster_scene(input: &ClusterInput<'_>) -> Scene {
 }
 
 /// Draws the cluster with the data and results of its run. `short_chips` are the short texts of the input's chips.
-pub(crate) fn run_scene(
+pub fn run_scene(
     input: &ClusterInput<'_>,
     short_chips: &[String],
     run: Option<&dyn Run>,
@@ -164,7 +164,7 @@ fn followed_majorities(run: &dyn Run, past: Past<'_>) -> Option<Majorities> {
     if run.traitors().iter().any(|traitor| traitor.second_face.is_some()) {
         return None;
     }
-    crate::toolkit::majorities(run, past)
+    netsplit_toolkit::majorities(run, past)
 }
 
 /// The facts for a grid of logs beside the ring. `None` if the picture has no grid, which also cannot show a traitor's two logs.
@@ -178,7 +178,7 @@ fn live_logs(input: &ClusterInput<'_>, run: &dyn Run, past: Past<'_>, context: &
         Subject::Table => log_grid::table::COLUMNS,
         _ => live::Layout::new(stage.grid, input.cluster().servers, options.height).columns,
     };
-    crate::toolkit::live_logs(&ViewInput { run, names, now_us, options }, past, nodes, columns)
+    netsplit_toolkit::live_logs(&ViewInput { run, names, now_us, options }, past, nodes, columns)
 }
 
 /// A playground has the full grid, and a walkthrough its simpler table.

@@ -2,15 +2,15 @@
 
 use super::frame::Frame;
 use super::{inscription, program, traitor};
-use crate::contract::inspect::{Fill, NodeStatus, NodeView};
-use crate::contract::run::Run;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{direction_at, octagon};
-use crate::drawing::layout::Placement;
-use crate::drawing::marks::{crash_marks, draw_pause, pause_badge, skew_badge};
-use crate::drawing::scene::{Dash, Role, Scene, Shape};
-use crate::drawing::selectable::Selectable;
-use crate::words;
+use netsplit_contract::inspect::{Fill, NodeStatus, NodeView};
+use netsplit_contract::run::Run;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{direction_at, octagon};
+use netsplit_drawing::layout::Placement;
+use netsplit_drawing::marks::{crash_marks, draw_pause, pause_badge, skew_badge};
+use netsplit_drawing::scene::{Dash, Role, Scene, Shape};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_words as words;
 
 const ONE_O_CLOCK: f64 = 1.0 / 12.0;
 const ELEVEN_O_CLOCK: f64 = 11.0 / 12.0;

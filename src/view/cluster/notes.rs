@@ -4,16 +4,16 @@ use super::faces::Faces;
 use super::frame::Frame;
 use super::remarks::{self, Remark};
 use super::{inscription, item, logs, requests};
-use crate::base::sorted;
-use crate::contract::inspect::{FieldValue, NodeStatus, NodeView};
-use crate::contract::stored::{Item, Stored};
-use crate::drawing::arrangement::{Notes, log_size};
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::labels::{Labels, two_lines};
-use crate::drawing::layout::Placement;
-use crate::drawing::scene::{Anchor, Role, Shape, Text};
-use crate::drawing::selectable::Selectable;
-use crate::words;
+use netsplit_base::sorted;
+use netsplit_contract::inspect::{FieldValue, NodeStatus, NodeView};
+use netsplit_contract::stored::{Item, Stored};
+use netsplit_drawing::arrangement::{Notes, log_size};
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::labels::{Labels, two_lines};
+use netsplit_drawing::layout::Placement;
+use netsplit_drawing::scene::{Anchor, Role, Shape, Text};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_words as words;
 
 /// Texts of up to this many bytes stay on one line.
 const UNBROKEN: usize = 12;

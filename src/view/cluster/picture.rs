@@ -8,17 +8,17 @@ use super::{
     DETAILED, chips_height, cost, draw_chips, group, inscription, link, log_ends, logs, message, node, notes, program, requests,
     sides, tokens, traitor, travel, votes,
 };
-use crate::base::{NodeId, sorted};
-use crate::contract::cost::Cost;
-use crate::contract::inspect::NodeView;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::labels::{Labels, remove_halos};
-use crate::drawing::layout::{self, Naming, Placement, ViewOptions};
-use crate::drawing::legend::Legend;
-use crate::drawing::scene::{Form, Role, Scene, Shape};
-use crate::drawing::sheet::Sheet;
-use crate::toolkit::past::Past;
-use crate::words;
+use netsplit_base::{NodeId, sorted};
+use netsplit_contract::cost::Cost;
+use netsplit_contract::inspect::NodeView;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::labels::{Labels, remove_halos};
+use netsplit_drawing::layout::{self, Naming, Placement, ViewOptions};
+use netsplit_drawing::legend::Legend;
+use netsplit_drawing::scene::{Form, Role, Scene, Shape};
+use netsplit_drawing::sheet::Sheet;
+use netsplit_toolkit::past::Past;
+use netsplit_words as words;
 
 /// A frame, with the facts that only one part of the picture needs.
 pub(super) struct Picture<'a> {

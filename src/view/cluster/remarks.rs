@@ -2,11 +2,11 @@
 
 use super::frame::Frame;
 use super::{inscription, results};
-use crate::contract::inspect::{FieldValue, Fill, NodeStatus, NodeView};
-use crate::contract::stored::Stored;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::scene::Role;
-use crate::words;
+use netsplit_contract::inspect::{FieldValue, Fill, NodeStatus, NodeView};
+use netsplit_contract::stored::Stored;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::scene::Role;
+use netsplit_words as words;
 
 /// One text.
 pub(super) struct Remark {

@@ -2,14 +2,14 @@
 
 use super::frame::Frame;
 use super::{item, logs};
-use crate::base::NodeId;
-use crate::contract::inspect::NodeView;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::Area;
-use crate::drawing::labels::Labels;
-use crate::drawing::scene::Role;
-use crate::toolkit::replicated::majorities::{OVERDUE_US, Request};
-use crate::words::{self, render};
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::NodeView;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::labels::Labels;
+use netsplit_drawing::scene::Role;
+use netsplit_toolkit::replicated::majorities::{OVERDUE_US, Request};
+use netsplit_words::{self as words, render};
 
 pub(super) fn of<'a>(frame: &'a Frame<'_>, client: NodeId) -> Option<&'a Request> {
     frame.majorities.as_ref()?.requests.iter().find(|request| request.operation.client == client)
@@ -50,7 +50,7 @@ pub(super) fn sentences(frame: &Frame<'_>) -> String {
 fn has_outage(frame: &Frame<'_>) -> bool {
     frame
         .run
-        .and_then(|run| crate::toolkit::service_at(run, frame.now_us as u64))
+        .and_then(|run| netsplit_toolkit::service_at(run, frame.now_us as u64))
         .is_some_and(|service| service.state.is_outage())
 }
 

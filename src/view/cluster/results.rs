@@ -3,14 +3,14 @@
 use super::frame::Frame;
 use super::remarks::Remark;
 use super::{item, requests};
-use crate::contract::inspect::{NodeView, OperationView};
-use crate::contract::run::Run;
-use crate::contract::stored::Stored;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::layout::Placement;
-use crate::drawing::scene::Role;
-use crate::toolkit::replicated::majorities::{OVERDUE_US, Stage};
-use crate::words;
+use netsplit_contract::inspect::{NodeView, OperationView};
+use netsplit_contract::run::Run;
+use netsplit_contract::stored::Stored;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::layout::Placement;
+use netsplit_drawing::scene::Role;
+use netsplit_toolkit::replicated::majorities::{OVERDUE_US, Stage};
+use netsplit_words as words;
 
 /// The remarks beside a client, from top to bottom: its last acknowledged write, its last other result and its open request. If
 /// `shows_write`, its request or last write already stands above them in large type.

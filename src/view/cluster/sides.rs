@@ -2,17 +2,17 @@
 
 use super::FEW;
 use super::frame::Frame;
-use crate::base::NodeId;
-use crate::contract::inspect::{Fill, NodeView};
-use crate::drawing::arrangement::Panel;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::labels::Labels;
-use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape};
-use crate::drawing::sheet::Sheet;
-use crate::drawing::side_panel;
-use crate::sim::trace::Loss;
-use crate::toolkit::past::Past;
-use crate::words;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::{Fill, NodeView};
+use netsplit_drawing::arrangement::Panel;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::labels::Labels;
+use netsplit_drawing::scene::{Anchor, Dash, Role, Scene, Shape};
+use netsplit_drawing::sheet::Sheet;
+use netsplit_drawing::side_panel;
+use netsplit_sim::trace::Loss;
+use netsplit_toolkit::past::Past;
+use netsplit_words as words;
 
 /// The time for which a loss at the cut stays marked, microseconds. It spans several heartbeats, so the mark does not blink.
 const LOSS_SHOWN_US: u64 = 300_000;

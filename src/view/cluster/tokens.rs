@@ -3,19 +3,19 @@
 use super::frame::Frame;
 use super::travel::Placed;
 use super::{link, message};
-use crate::contract::inspect::MessageView;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::labels::Labels;
-use crate::drawing::marks::Head;
-use crate::drawing::room::beside;
-use crate::drawing::scene::{Anchor, Role, Shape, Text};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::Sheet;
-use crate::drawing::value::{Value, ValueState};
-use crate::toolkit::replicated::log_grid::table::Token;
-use crate::words;
+use netsplit_contract::inspect::MessageView;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::labels::Labels;
+use netsplit_drawing::marks::Head;
+use netsplit_drawing::room::beside;
+use netsplit_drawing::scene::{Anchor, Role, Shape, Text};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::sheet::Sheet;
+use netsplit_drawing::value::{Value, ValueState};
+use netsplit_toolkit::replicated::log_grid::table::Token;
+use netsplit_words as words;
 
 /// A message appears after this time, so that a stop at an event shows it without the messages that it causes. Microseconds.
 const UNSEEN_US: f64 = 100.0;

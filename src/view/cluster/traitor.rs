@@ -1,17 +1,17 @@
 //! The marks of traitors: a pill on each, two discs behind one with two faces, and on other nodes the face that they hear.
 
 use super::frame::Frame;
-use crate::base::NodeId;
-use crate::contract::byzantine::TraitorView;
-use crate::contract::inspect::{NodeStatus, NodeView};
-use crate::drawing::geometry::Point;
-use crate::drawing::layout::Placement;
-use crate::drawing::scene::{Role, Shape};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::Sheet;
-use crate::sim::traitor::Behavior;
-use crate::view::rows::RowContext;
-use crate::words;
+use crate::rows::RowContext;
+use netsplit_base::NodeId;
+use netsplit_contract::byzantine::TraitorView;
+use netsplit_contract::inspect::{NodeStatus, NodeView};
+use netsplit_drawing::geometry::Point;
+use netsplit_drawing::layout::Placement;
+use netsplit_drawing::scene::{Role, Shape};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::sheet::Sheet;
+use netsplit_sim::traitor::Behavior;
+use netsplit_words as words;
 
 /// The widest text of a pill, in radii of its node.
 const PILL_RADII: f64 = 2.2;

@@ -2,12 +2,12 @@
 
 use super::frame::Frame;
 use super::{link, logs};
-use crate::base::NodeId;
-use crate::contract::inspect::MessageView;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::Point;
-use crate::drawing::layout::Placement;
-use crate::drawing::selectable::Selectable;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::MessageView;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::Point;
+use netsplit_drawing::layout::Placement;
+use netsplit_drawing::selectable::Selectable;
 use std::collections::BTreeMap;
 
 /// More messages than this on one way from node to node are a band.

@@ -2,21 +2,21 @@
 
 use super::frame::Frame;
 use super::{ClusterInput, faded, link, node};
-use crate::base::{ArgType, Milestone, NodeId, NodesArg, Note};
-use crate::contract::inspect::{Fill, NodeStatus, ViolationEvidence};
-use crate::drawing::arrangement::Subject;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::labels::Labels;
-use crate::drawing::links::label_places;
-use crate::drawing::marks::Head;
-use crate::drawing::scene::{Role, Shape};
-use crate::drawing::sheet::Sheet;
-use crate::toolkit::past::Past;
-use crate::toolkit::replicated::log_grid::live::Refusal;
-use crate::toolkit::replicated::majorities::{Majorities, Stage};
-use crate::words::{self, render};
+use netsplit_base::{ArgType, Milestone, NodeId, NodesArg, Note};
+use netsplit_contract::inspect::{Fill, NodeStatus, ViolationEvidence};
+use netsplit_drawing::arrangement::Subject;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::labels::Labels;
+use netsplit_drawing::links::label_places;
+use netsplit_drawing::marks::Head;
+use netsplit_drawing::scene::{Role, Shape};
+use netsplit_drawing::sheet::Sheet;
+use netsplit_toolkit::past::Past;
+use netsplit_toolkit::replicated::log_grid::live::Refusal;
+use netsplit_toolkit::replicated::majorities::{Majorities, Stage};
+use netsplit_words::{self as words, render};
 
 /// Votes are arrows in clusters of up to this many servers.
 const DRAWN_UP_TO: usize = 7;

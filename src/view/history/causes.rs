@@ -1,7 +1,7 @@
 //! Likely causes of a violation that lie in the test or its record, and not in the system.
 
-use crate::import::traces::Finding;
-use crate::judge::{Call, Evidence, History, Labels, Operation, Outcome, Value};
+use netsplit_import::traces::Finding;
+use netsplit_judge::{Call, Evidence, History, Labels, Operation, Outcome, Value};
 use rustc_hash::{FxHashMap, FxHashSet};
 
 /// Values are compared for this many operations, the last ones of the evidence.

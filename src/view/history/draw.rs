@@ -2,12 +2,12 @@
 
 use super::layout::{AXIS, BOLD, Bar, LEADING, Layout, MARGIN, PADDING, SIZE, TAIL};
 use super::{HistoryView, Mark, Position};
-use crate::drawing::geometry::Point;
-use crate::drawing::layout::{Naming, ViewOptions};
-use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
-use crate::drawing::text::{abridged_within, wrap};
-use crate::judge::Outcome;
-use crate::words::render::capital;
+use netsplit_drawing::geometry::Point;
+use netsplit_drawing::layout::{Naming, ViewOptions};
+use netsplit_drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
+use netsplit_drawing::text::{abridged_within, wrap};
+use netsplit_judge::Outcome;
+use netsplit_words::render::capital;
 
 const HEADING: f64 = 14.0;
 const LINE: f64 = 20.0;

@@ -3,9 +3,9 @@
 
 use super::HistoryView;
 use super::causes::stored;
-use crate::base::sorted::{distinct, set_of};
-use crate::judge::{Call, Evidence, Model, Operation, Outcome, Value};
-use crate::words::{self, render};
+use netsplit_base::sorted::{distinct, set_of};
+use netsplit_judge::{Call, Evidence, Model, Operation, Outcome, Value};
+use netsplit_words::{self as words, render};
 use std::collections::BTreeSet;
 
 /// A sentence names this many operations or clients and counts the rest.

@@ -2,13 +2,13 @@
 
 use super::causes::Violation;
 use super::{Finding, HistoryView, Position, Report, Source, explain, transactions};
-use crate::drawing::layout::ViewOptions;
-use crate::drawing::scene::Scene;
-use crate::import::traces;
-use crate::judge::{Assessment, Budget, Convergence, History, Isolation, Judgment, Labels, Model, Operation, Statement, Value};
-use crate::judge::{Call, Evidence, by_weak_level, converges, isolated, judge, kafka, obstacle};
-use crate::toolkit::given::Answers;
-use crate::words::{self, Lang};
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::Scene;
+use netsplit_import::traces;
+use netsplit_judge::{Assessment, Budget, Convergence, History, Isolation, Judgment, Labels, Model, Operation, Statement, Value};
+use netsplit_judge::{Call, Evidence, by_weak_level, converges, isolated, judge, kafka, obstacle};
+use netsplit_toolkit::given::Answers;
+use netsplit_words::{self as words, Lang};
 
 /// The maximum height of a picture that is sized to fit its content, in logical pixels.
 const HEIGHT_MAX: f64 = 1_600.0;

@@ -1,11 +1,11 @@
 //! Chooses the operations that fit a rectangle, and places them.
 
 use super::HistoryView;
-use crate::base::sorted;
-use crate::drawing::geometry::Area;
-use crate::drawing::scene::Text;
-use crate::drawing::text::wrap;
-use crate::judge::{Evidence, Operation, Outcome};
+use netsplit_base::sorted;
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::scene::Text;
+use netsplit_drawing::text::wrap;
+use netsplit_judge::{Evidence, Operation, Outcome};
 
 pub(super) const SIZE: f64 = Text::LEAST;
 /// The font size at which a plain text is as wide as a bold label.

@@ -3,13 +3,13 @@
 use super::file::Ranks;
 use super::workload::WorkloadSource;
 use super::{Finding, HistoryView, Judged, Position, Source, StandingRow, workload_check};
-use crate::contract::consistency::Consistency;
-use crate::contract::keys;
-use crate::contract::run::Run;
-use crate::judge::{History, Judgment, Labels, Model, ModelStatus, Operation};
-use crate::sim::naming::NodeNames;
-use crate::toolkit::given::Answers;
-use crate::words::{self, Lang};
+use netsplit_contract::consistency::Consistency;
+use netsplit_contract::keys;
+use netsplit_contract::run::Run;
+use netsplit_judge::{History, Judgment, Labels, Model, ModelStatus, Operation};
+use netsplit_sim::naming::NodeNames;
+use netsplit_toolkit::given::Answers;
+use netsplit_words::{self as words, Lang};
 use std::cell::OnceCell;
 use std::sync::LazyLock;
 
@@ -32,7 +32,7 @@ struct RunSource<'a> {
 
 /// How a run stands with each model, strongest first. Empty if no models judge it.
 pub fn standings(run: &dyn Run, lang: Lang) -> Vec<StandingRow> {
-    let has_models = crate::toolkit::views_of(run).contains(&"history") && workload_check(run, lang).is_none();
+    let has_models = netsplit_toolkit::views_of(run).contains(&"history") && workload_check(run, lang).is_none();
     let models = Model::ALL.into_iter().filter(|_| has_models);
     models.map(|model| HistoryView::of_run(run, model, false, lang).standing()).collect()
 }
@@ -77,7 +77,7 @@ impl<'a> HistoryView<'a> {
     }
 
     /// This view as one of a pair.
-    pub(crate) fn beside(self, other: HistoryView<'a>, is_first: bool) -> HistoryView<'a> {
+    pub fn beside(self, other: HistoryView<'a>, is_first: bool) -> HistoryView<'a> {
         HistoryView { other: Some(Box::new(HistoryView { is_first: !is_first, ..other })), is_first, ..self }
     }
 }

@@ -19,14 +19,14 @@ mod workload;
 pub use file::Judged;
 pub use layout::Position;
 pub use live::standings;
-pub(crate) use report::CheckRow;
+pub use report::CheckRow;
 pub use report::{OperationRow, Page, Report, StandingRow};
-pub(crate) use workload::workload_check;
+pub use workload::workload_check;
 
-use crate::import::traces;
-use crate::judge::{Assessment, Convergence, Evidence, Model, Operation, Reason, Value};
-use crate::toolkit::given::Answers;
-use crate::words::{self, Lang};
+use netsplit_import::traces;
+use netsplit_judge::{Assessment, Convergence, Evidence, Model, Operation, Reason, Value};
+use netsplit_toolkit::given::Answers;
+use netsplit_words::{self as words, Lang};
 
 /// The operations of a file or a live run, with their names, times and places.
 trait Source {

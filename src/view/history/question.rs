@@ -1,12 +1,12 @@
 //! A history as a problem for the reader: the operations and their results, without anything that the judge found.
 
 use super::{Finding, HistoryView};
-use crate::toolkit::given::Answers;
-use crate::words;
+use netsplit_toolkit::given::Answers;
+use netsplit_words as words;
 
 impl HistoryView<'_> {
     /// With hidden answers, pictures and pages depend only on the operations.
-    pub(crate) fn with_answers(self, answers: Answers) -> Self {
+    pub fn with_answers(self, answers: Answers) -> Self {
         match answers {
             Answers::Shown => self,
             Answers::Hidden => HistoryView { answers, finding: Finding::Unjudged, ..self },

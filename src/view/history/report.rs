@@ -1,11 +1,11 @@
 //! A judgment in words and rows, for the page and the command line.
 
 use super::{Finding, HistoryView, Position};
-use crate::drawing::layout::ViewOptions;
-use crate::judge::{Call, Model, Operation, Outcome, Reason, Statement};
-use crate::view::trace_report::FindingRow;
-use crate::words;
-use crate::words::render::capital;
+use crate::trace_report::FindingRow;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_judge::{Call, Model, Operation, Outcome, Reason, Statement};
+use netsplit_words as words;
+use netsplit_words::render::capital;
 use serde::Serialize;
 
 /// A report lists this many operations of the evidence, and as many sources.
@@ -13,14 +13,14 @@ const LISTED: usize = 50;
 
 /// A history's verdict for one consistency model.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct StandingRow {
     /// The [name](Model::name) of the consistency model. In the summary of a run that its workload judges, the id of a property.
-    #[cfg_attr(test, ts(type = "ConsistencyModel"))]
+    #[cfg_attr(feature = "ts", ts(type = "ConsistencyModel"))]
     pub model: &'static str,
     /// `passes`, `violated` or `unknown`.
-    #[cfg_attr(test, ts(type = "'passes' | 'violated' | 'unknown'"))]
+    #[cfg_attr(feature = "ts", ts(type = "'passes' | 'violated' | 'unknown'"))]
     pub status: &'static str,
     /// Whether the system promises this model or one that implies it. Otherwise it is only measured.
     pub promised: bool,
@@ -32,12 +32,12 @@ pub struct StandingRow {
 
 /// The verdict of a workload's check on a history.
 #[derive(Clone, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "HistoryCheck"))]
-pub(crate) struct CheckRow {
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "HistoryCheck"))]
+pub struct CheckRow {
     /// The id of the property.
     pub(super) property: &'static str,
     /// `passes`, `violated` or `unknown`.
-    #[cfg_attr(test, ts(type = "'passes' | 'violated' | 'unknown'"))]
+    #[cfg_attr(feature = "ts", ts(type = "'passes' | 'violated' | 'unknown'"))]
     pub(super) status: &'static str,
     /// Whether the view marks any operation.
     pub(super) has_evidence: bool,
@@ -49,14 +49,14 @@ pub(crate) struct CheckRow {
 
 /// A verdict with its evidence.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "HistoryReport"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "HistoryReport"))]
 #[non_exhaustive]
 pub struct Report {
     /// The [name](Model::name) of the consistency model or isolation level, `eventual` or `kafka`.
-    #[cfg_attr(test, ts(type = r#"ConsistencyModel | "eventual" | "kafka" | IsolationLevel"#))]
+    #[cfg_attr(feature = "ts", ts(type = r#"ConsistencyModel | "eventual" | "kafka" | IsolationLevel"#))]
     pub model: &'static str,
     /// `passes`, `violated` or `unknown`.
-    #[cfg_attr(test, ts(type = "'passes' | 'violated' | 'unknown'"))]
+    #[cfg_attr(feature = "ts", ts(type = "'passes' | 'violated' | 'unknown'"))]
     pub status: &'static str,
     /// `not linearizable`.
     pub verdict: String,
@@ -80,7 +80,7 @@ pub struct Report {
 
 /// An operation of a history.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "HistoryOperation"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "HistoryOperation"))]
 #[non_exhaustive]
 pub struct OperationRow {
     /// Its place in the order of calls, from 0.
@@ -90,7 +90,7 @@ pub struct OperationRow {
     /// `write x = 1`.
     pub label: String,
     /// `ok`, `fail` or `unknown`.
-    #[cfg_attr(test, ts(type = "'ok' | 'fail' | 'unknown'"))]
+    #[cfg_attr(feature = "ts", ts(type = "'ok' | 'fail' | 'unknown'"))]
     pub outcome: &'static str,
     /// The line of the call in the file.
     pub line: Option<u32>,
@@ -100,7 +100,7 @@ pub struct OperationRow {
 
 /// The content of one picture of the lanes.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "HistoryPage"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "HistoryPage"))]
 #[non_exhaustive]
 pub struct Page {
     /// The length of the history.

@@ -2,8 +2,8 @@
 //! those facts alone are a contradiction.
 
 use super::{HistoryView, explain};
-use crate::judge::{Call, Evidence, Operation, Outcome, Value};
-use crate::words::render::capital;
+use netsplit_judge::{Call, Evidence, Operation, Outcome, Value};
+use netsplit_words::render::capital;
 use rustc_hash::FxHashMap;
 
 /// Patterns are tried on this many steps of the evidence and its sources.

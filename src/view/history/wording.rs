@@ -1,10 +1,10 @@
 //! Values and operations as text.
 
 use super::{Finding, HistoryView, Mark};
-use crate::drawing::text::abridged;
-use crate::judge::{Call, Operation, Outcome, Value};
-use crate::words;
-use crate::words::render::{Arg, fill};
+use netsplit_drawing::text::abridged;
+use netsplit_judge::{Call, Operation, Outcome, Value};
+use netsplit_words as words;
+use netsplit_words::render::{Arg, fill};
 
 /// Longer names and strings lose their middle.
 const CHARACTERS_MAX: usize = 28;

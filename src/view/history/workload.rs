@@ -1,13 +1,13 @@
 //! The history of a run that its workload's checks judge instead of a consistency model.
 
 use super::{CheckRow, Source};
-use crate::base::{NodeId, sorted};
-use crate::contract::run::Run;
-use crate::contract::verdict::{Status, Verdict};
-use crate::judge::{Call, Evidence, Operation, Value};
-use crate::toolkit::program_facts;
-use crate::toolkit::programs::{Listed, ProgramFacts};
-use crate::words::{self, Lang, Names};
+use netsplit_base::{NodeId, sorted};
+use netsplit_contract::run::Run;
+use netsplit_contract::verdict::{Status, Verdict};
+use netsplit_judge::{Call, Evidence, Operation, Value};
+use netsplit_toolkit::program_facts;
+use netsplit_toolkit::programs::{Listed, ProgramFacts};
+use netsplit_words::{self as words, Lang, Names};
 
 pub(super) struct WorkloadSource<'a> {
     run: &'a dyn Run,
@@ -20,7 +20,7 @@ pub(super) struct WorkloadSource<'a> {
 }
 
 /// The verdict above the History view, unless consistency models judge the run.
-pub(crate) fn workload_check(run: &dyn Run, lang: Lang) -> Option<CheckRow> {
+pub fn workload_check(run: &dyn Run, lang: Lang) -> Option<CheckRow> {
     let verdict = verdict_of(run)?;
     let status = if verdict.status == Status::Holds { "passes" } else { verdict.status.name() };
     Some(CheckRow {

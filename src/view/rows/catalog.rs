@@ -3,15 +3,15 @@
 use super::lesson::lesson_text;
 use super::prose;
 use super::system::system_name;
-use crate::base::sorted;
-use crate::scenario::{Card, Lesson, Prediction, library, schema};
-use crate::toolkit::{Category, entries, entry};
-use crate::words::{self, Lang};
+use netsplit_base::sorted;
+use netsplit_scenario::{Card, Lesson, Prediction, library, schema};
+use netsplit_toolkit::{Category, entries, entry};
+use netsplit_words::{self as words, Lang};
 use serde::Serialize;
 
 /// A scenario's texts and presentation settings.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct ScenarioText {
     /// The scenario's id, as used in URLs; empty for a lesson from a file.
     pub id: String,
@@ -30,7 +30,7 @@ pub struct ScenarioText {
     /// The instructions for the reader, in order.
     pub steps: Vec<String>,
     /// A question that the reader answers before the run.
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub prediction: Option<Prediction>,
     /// The explanation of what happened, as plain text. A blank line separates paragraphs.
     pub happened: String,
@@ -39,12 +39,12 @@ pub struct ScenarioText {
     /// The cited sources.
     pub sources: Vec<String>,
     /// The difficulty: beginner, intermediate or advanced.
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub level: schema::Level,
     /// The minutes that a newcomer needs.
     pub minutes: u32,
     /// The view that the stage opens with.
-    #[cfg_attr(test, ts(type = "ViewName"))]
+    #[cfg_attr(feature = "ts", ts(type = "ViewName"))]
     pub view: String,
     /// Speed of playback: virtual microseconds for each real millisecond.
     pub pace: u64,
@@ -76,7 +76,7 @@ pub fn cards(lang: Lang) -> Vec<Card> {
 
 /// A category of the catalog.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Shelf"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Shelf"))]
 pub struct CategoryRow {
     /// The category's id, as used in URLs.
     pub id: &'static str,

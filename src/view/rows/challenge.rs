@@ -2,20 +2,19 @@
 
 use super::ending::filled_text;
 use super::lesson::lesson_text;
-use crate::scenario::challenge::{Attempt, AttemptStatus, PartMark};
-use crate::scenario::measure::Reading;
-use crate::scenario::schema::GoalPart;
-use crate::scenario::{Challenge, Lesson};
-use crate::words::{self, Lang};
+use netsplit_scenario::challenge::{Attempt, AttemptStatus, PartMark};
+use netsplit_scenario::measure::Reading;
+use netsplit_scenario::schema::GoalPart;
+use netsplit_scenario::{Challenge, Lesson};
+use netsplit_words::{self as words, Lang};
 use serde::Serialize;
 
 /// A challenge, and its result at the cursor.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Challenge"))]
-#[non_exhaustive]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Challenge"))]
 pub struct ChallengeRow {
     /// `solved`; `open` while there is time; `missed` after the time limit; `forbidden` if the run breaks the challenge's rules.
-    #[cfg_attr(test, ts(type = "'open' | 'solved' | 'missed' | 'forbidden'"))]
+    #[cfg_attr(feature = "ts", ts(type = "'open' | 'solved' | 'missed' | 'forbidden'"))]
     pub status: &'static str,
     /// The result as a sentence.
     pub sentence: String,
@@ -26,7 +25,7 @@ pub struct ChallengeRow {
     /// The names of the allowed actions.
     pub may: Vec<String>,
     /// The actions to offer at the cursor.
-    pub(crate) offers: ChallengeOffers,
+    pub offers: ChallengeOffers,
     /// The number of actions that count.
     pub actions: u32,
     /// The limit on actions.
@@ -38,24 +37,24 @@ pub struct ChallengeRow {
     /// The hints, from the slightest to the strongest.
     pub hints: Vec<String>,
     /// How the attempt on this branch ended, once it was played to the goal or the time limit. It stays while the cursor is earlier.
-    pub(crate) result: Option<ChallengeResult>,
+    pub result: Option<ChallengeResult>,
     /// The parts of the goal at the moment of `result`, or else at the cursor. Empty if the run breaks the rules.
-    pub(crate) parts: Vec<ChallengePart>,
+    pub parts: Vec<ChallengePart>,
 }
 
 /// The end of an attempt at a challenge.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub(crate) struct ChallengeResult {
-    #[cfg_attr(test, ts(type = "'solved' | 'missed' | 'forbidden'"))]
-    pub(crate) status: &'static str,
-    pub(crate) sentence: String,
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct ChallengeResult {
+    #[cfg_attr(feature = "ts", ts(type = "'solved' | 'missed' | 'forbidden'"))]
+    pub status: &'static str,
+    pub sentence: String,
 }
 
 /// A part of a challenge's goal.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub(crate) struct ChallengePart {
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct ChallengePart {
     text: String,
     /// Unknown until the attempt has ended.
     met: Option<bool>,
@@ -69,7 +68,7 @@ pub(crate) struct ChallengePart {
 
 impl ChallengePart {
     /// The part with this index. It has a mark once the attempt has ended.
-    pub(crate) fn new(reading: &Reading<'_>, lesson: &Lesson, index: usize, part: &GoalPart, mark: Option<PartMark>) -> Self {
+    pub fn new(reading: &Reading<'_>, lesson: &Lesson, index: usize, part: &GoalPart, mark: Option<PartMark>) -> Self {
         let key = format!("parts.{}", index + 1);
         let reason = mark.and_then(|mark| mark.reason).map(|n| (format!("{key}.reasons.{}", n + 1), &part.reasons[n]));
         let (owner, measure, label) = match &reason {
@@ -90,8 +89,8 @@ impl ChallengePart {
 
 /// The actions that a challenge still allows, by their names in scenario files.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub(crate) struct ChallengeOffers {
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct ChallengeOffers {
     /// Includes those in `once`. Empty at the limit on actions.
     names: Vec<String>,
     /// The actions that are allowed one more time.
@@ -101,7 +100,7 @@ pub(crate) struct ChallengeOffers {
 }
 
 impl ChallengeRow {
-    pub(crate) fn new(lang: Lang, lesson: &Lesson, challenge: &Challenge, attempt: Attempt) -> ChallengeRow {
+    pub fn new(lang: Lang, lesson: &Lesson, challenge: &Challenge, attempt: Attempt) -> ChallengeRow {
         let Attempt { actions, changes, status, unused, cut_heals } = attempt;
         let say = |key: &str, args: &[(&str, &str)]| words::format(lang, &format!("challenge.{key}"), args);
         let over = |key, n: u32, most: Option<u32>| say(key, &[("n", &n.to_string()), ("most", &most.unwrap_or(0).to_string())]);

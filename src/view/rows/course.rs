@@ -1,14 +1,14 @@
 //! Rows for the course: its tracks and the playgrounds.
 
 use super::system::system_name;
-use crate::scenario::{course, library};
-use crate::toolkit::{FEATURED, entries};
-use crate::words::{self, Lang};
+use netsplit_scenario::{course, library};
+use netsplit_toolkit::{FEATURED, entries};
+use netsplit_words::{self as words, Lang};
 use serde::Serialize;
 
 /// The built-in lessons in teaching order.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Course"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Course"))]
 #[non_exhaustive]
 pub struct CourseRow {
     /// The ids of a few lessons across the tracks, for a short introduction. The page does not list them.
@@ -25,7 +25,7 @@ pub struct CourseRow {
 
 /// A playground in a list.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct PlaygroundEntry {
     /// The id of its scenario.
@@ -42,7 +42,7 @@ pub struct PlaygroundEntry {
 
 /// A few lessons on one subject, and a challenge.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Track"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Track"))]
 #[non_exhaustive]
 pub struct TrackRow {
     /// The track's id, as used in URLs.

@@ -3,19 +3,19 @@
 use super::lesson::lesson_text;
 use super::prose::{Phrase, paragraphs};
 use super::takeaway::Conclusion;
-use crate::base::RunSide;
-use crate::contract::inspect::{FieldValue, Status, Verdict};
-use crate::contract::pair::part;
-use crate::scenario::Lesson;
-use crate::scenario::measure::{Reading, measures_in, split_run};
-use crate::scenario::story::Explanation;
-use crate::timeline::steps::Point;
-use crate::words::{self, Names, render};
+use netsplit_base::RunSide;
+use netsplit_contract::inspect::{FieldValue, Status, Verdict};
+use netsplit_contract::pair::part;
+use netsplit_scenario::Lesson;
+use netsplit_scenario::measure::{Reading, measures_in, split_run};
+use netsplit_scenario::story::Explanation;
+use netsplit_timeline::steps::Point;
+use netsplit_words::{self as words, Names, render};
 use serde::Serialize;
 
 /// What a completed lesson says about its run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Ending"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Ending"))]
 #[non_exhaustive]
 pub struct EndingRow {
     /// The number of events before the ending.
@@ -47,7 +47,7 @@ pub struct EndingRow {
 
 /// A lesson's decisive number.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 struct EndingFigure {
     text: String,
     /// The words that follow it.
@@ -60,7 +60,7 @@ struct EndingFigure {
 
 /// A part of a lesson's decisive number.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 struct EndingBar {
     text: String,
     /// A count, or microseconds.
@@ -69,16 +69,16 @@ struct EndingBar {
 }
 
 /// What was measured in a run, whatever the reader did.
-pub(crate) struct Outcome {
+pub struct Outcome {
     verdict: String,
     harm: bool,
-    pub(crate) measured: String,
+    pub measured: String,
     /// True if a written verdict does not quote the lesson's number. That number is then beside the point, or still grows.
     ignores_figure: bool,
 }
 
 impl EndingRow {
-    pub(crate) fn new(
+    pub fn new(
         reading: &Reading<'_>,
         lesson: &Lesson,
         end: Point,
@@ -115,7 +115,7 @@ impl EndingRow {
     }
 
     /// The shortest explanation that is true of the run, or else what was measured. A blank line separates paragraphs.
-    pub(crate) fn plain_explanation(&self, lang: words::Lang, lesson: &Lesson) -> String {
+    pub fn plain_explanation(&self, lang: words::Lang, lesson: &Lesson) -> String {
         let in_full = paragraphs(Conclusion::of(lang, lesson).explanation);
         let written = if self.summary.is_empty() && self.as_written { &in_full } else { &self.summary };
         let mut text = String::new();
@@ -128,12 +128,12 @@ impl EndingRow {
 }
 
 /// A text of a lesson with the run's values; `None` if it is empty or the run lacks one of them.
-pub(crate) fn filled_text(reading: &Reading<'_>, lesson: &Lesson, part: &str, own: &str) -> Option<String> {
+pub fn filled_text(reading: &Reading<'_>, lesson: &Lesson, part: &str, own: &str) -> Option<String> {
     reading.fill(lesson_text(reading.lang, lesson, part, own)).filter(|_| !own.is_empty())
 }
 
 /// The first of the lesson's outcomes that holds, or else the result of the checks.
-pub(crate) fn outcome(reading: &Reading<'_>, lesson: &Lesson) -> Outcome {
+pub fn outcome(reading: &Reading<'_>, lesson: &Lesson) -> Outcome {
     let figure = &lesson.story.written.figure;
     let mut holding = (1..).zip(&lesson.story.written.outcomes).filter(|(_, outcome)| reading.holds(&outcome.condition));
     let written = holding.find_map(|(n, outcome)| {

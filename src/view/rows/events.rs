@@ -1,20 +1,20 @@
 //! Rows for what happens in a run: executed and pending events, client operations and verdicts.
 
 use super::RowContext;
-use crate::base::ids::PlaceKind;
-use crate::base::{EventId, Level, NodeId, Note};
-use crate::contract::inspect::{Enabled, MessageView, NodeBefore, OperationView, Verdict};
-use crate::contract::run::Run;
-use crate::sim::plan::Action;
-use crate::sim::trace::{Event, EventKind};
-use crate::toolkit as systems;
-use crate::view::sentences::{self, Context};
-use crate::words;
+use crate::sentences::{self, Context};
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::{EventId, Level, NodeId, Note};
+use netsplit_contract::inspect::{Enabled, MessageView, NodeBefore, OperationView, Verdict};
+use netsplit_contract::run::Run;
+use netsplit_sim::plan::Action;
+use netsplit_sim::trace::{Event, EventKind};
+use netsplit_toolkit as systems;
+use netsplit_words as words;
 use serde::Serialize;
 
 /// An executed event.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct EventRow {
     /// The event's index on the branch, from 0.
     pub n: u64,
@@ -27,7 +27,7 @@ pub struct EventRow {
     /// The node at which the event happened, if any.
     pub node: Option<NodeId>,
     /// The kind of event, e.g. `delivered`.
-    #[cfg_attr(test, ts(type = "EventKind"))]
+    #[cfg_attr(feature = "ts", ts(type = "EventKind"))]
     pub kind: &'static str,
     /// Key of the headline in the catalog, e.g. `raft.becomes-leader`.
     pub key: &'static str,
@@ -42,7 +42,7 @@ pub struct EventRow {
     /// Whether the event is part of a leader election.
     pub elects: bool,
     /// The notes made during the event.
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub notes: Vec<NoteRow>,
     /// Index of the event that caused it, where that is known.
     pub cause_n: Option<u64>,
@@ -50,7 +50,7 @@ pub struct EventRow {
 
 /// The outcome of a message that is no longer in flight.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Fate"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Fate"))]
 pub struct FateRow {
     /// A sentence that says where and when the message was delivered or lost.
     pub text: String,
@@ -60,7 +60,7 @@ pub struct FateRow {
 
 /// A note that a core or checker made during an event.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct NoteRow {
     /// Key in the catalog.
     pub key: &'static str,
@@ -74,7 +74,7 @@ pub struct NoteRow {
 
 /// An operation of the history.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct OperationRow {
     /// The client.
     pub client: NodeId,
@@ -91,7 +91,7 @@ pub struct OperationRow {
     /// The operation's return time in microseconds.
     pub returned_us: Option<u64>,
     /// `ok`, `fail`, `unknown`, `pending`.
-    #[cfg_attr(test, ts(type = "'ok' | 'fail' | 'unknown' | 'pending'"))]
+    #[cfg_attr(feature = "ts", ts(type = "'ok' | 'fail' | 'unknown' | 'pending'"))]
     pub outcome: &'static str,
     /// The response as text, if there is one.
     pub response: Option<String>,
@@ -99,25 +99,25 @@ pub struct OperationRow {
 
 /// A property and its verdict at the cursor.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct VerdictRow {
     /// Id of the property.
     pub property: &'static str,
     /// The property's display name.
     pub name: String,
     /// `holds`, `violated`, `unknown`.
-    #[cfg_attr(test, ts(type = "'holds' | 'violated' | 'unknown'"))]
+    #[cfg_attr(feature = "ts", ts(type = "'holds' | 'violated' | 'unknown'"))]
     pub status: &'static str,
     /// The rendered, translated sentence.
     pub text: String,
     /// The evidence, if the property is violated.
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub witness: Option<WitnessRow>,
 }
 
 /// The evidence for a violation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct WitnessRow {
     /// Time of the violation, microseconds.
     pub at_us: u64,
@@ -133,14 +133,14 @@ pub struct WitnessRow {
 
 /// A pending event that can be triggered now.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct EnabledRow {
     /// The id to pass in the action `{choose: item}`.
     pub item: EventId,
     /// The time at which it is due, microseconds.
     pub due_us: u64,
     /// The kind of event it will be.
-    #[cfg_attr(test, ts(type = "EventKind"))]
+    #[cfg_attr(feature = "ts", ts(type = "EventKind"))]
     pub kind: &'static str,
     /// The node at which it happens.
     pub node: NodeId,
@@ -216,7 +216,7 @@ impl EventRow {
     }
 
     /// Whether a note is told beside the row's text. A failure and its reasons are told at every level.
-    pub(crate) fn has_own_line(&self, at: usize, level: Level) -> bool {
+    pub fn has_own_line(&self, at: usize, level: Level) -> bool {
         let note = &self.notes[at];
         let leads_to_failure = self.notes[at..].iter().any(|later| systems::is_failure(later.key));
         (leads_to_failure && note.level <= Level::Protocol) || (note.level <= level && systems::is_always_told(note.key))

@@ -2,13 +2,13 @@
 
 use super::RowContext;
 use super::lesson::lesson_text;
-use crate::contract::inspect::Status;
-use crate::contract::program::code_of;
-use crate::scenario::exercise::{Flaw, Grade, TOO_COSTLY, Test, TestGrade};
-use crate::scenario::schema::TaskMessage;
-use crate::scenario::{Compiled, Lesson};
-use crate::toolkit::programs::Blame;
-use crate::words::{self, Lang, Names};
+use netsplit_contract::inspect::Status;
+use netsplit_contract::program::code_of;
+use netsplit_scenario::exercise::{Flaw, Grade, TOO_COSTLY, Test, TestGrade};
+use netsplit_scenario::schema::TaskMessage;
+use netsplit_scenario::{Compiled, Lesson};
+use netsplit_toolkit::programs::Blame;
+use netsplit_words::{self as words, Lang, Names};
 use serde::Serialize;
 
 /// The length in bytes below which a first sentence, such as "n0 halts", is no reason by itself.
@@ -18,8 +18,8 @@ const WHOLE_RUN: [&str; 2] = ["enough-succeed", TOO_COSTLY];
 
 /// A task for the reader's code. In its texts, backticks enclose code.
 #[derive(Clone, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Exercise"))]
-pub(crate) struct ExerciseRow {
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Exercise"))]
+pub struct ExerciseRow {
     goal: String,
     hints: Vec<String>,
     messages: Vec<TaskMessage>,
@@ -39,8 +39,8 @@ pub(crate) struct ExerciseRow {
 
 /// The results of an exercise's tests so far.
 #[derive(Clone, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub(crate) struct TestReport {
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct TestReport {
     /// True if all runs have passed, within the limit of messages.
     passed: bool,
     /// The number of finished runs.
@@ -56,7 +56,7 @@ pub(crate) struct TestReport {
 
 /// A test, with the numbers of all its runs, the finished ones and the passed ones.
 #[derive(Clone, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 struct TestResult {
     name: String,
     seeds: u32,
@@ -67,7 +67,7 @@ struct TestResult {
 
 /// The first run of a test that failed.
 #[derive(Clone, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 struct TestFailure {
     seed: u64,
     /// The id of the violated property; `None` if a check is undecided.
@@ -92,10 +92,13 @@ fn test_name(lang: Lang, lesson: &Lesson, index: usize, test: &Test) -> String {
 
 impl RowContext {
     /// A scenario's exercise, if it has one.
-    pub(crate) fn exercise(&self, Compiled { plan, lesson }: &Compiled) -> Option<ExerciseRow> {
+    pub fn exercise(&self, Compiled { plan, lesson }: &Compiled) -> Option<ExerciseRow> {
         let (lang, exercise) = (self.lang, lesson.exercise.as_ref()?);
-        let message =
-            |(n, own): (_, &TaskMessage)| TaskMessage { text: text(lang, lesson, "messages", n, &own.text), ..own.clone() };
+        let message = |(n, own): (_, &TaskMessage)| {
+            let mut message = own.clone();
+            message.text = text(lang, lesson, "messages", n, &own.text);
+            message
+        };
         Some(ExerciseRow {
             goal: lesson_text(lang, lesson, "exercise.goal", &exercise.goal).to_owned(),
             hints: exercise.hints.iter().enumerate().map(|(n, own)| text(lang, lesson, "hints", n, own)).collect(),
@@ -109,7 +112,7 @@ impl RowContext {
         })
     }
 
-    pub(crate) fn test_report(&self, lesson: &Lesson, grade: &Grade) -> TestReport {
+    pub fn test_report(&self, lesson: &Lesson, grade: &Grade) -> TestReport {
         let tenths = (grade.messages * 10).checked_div(grade.operations);
         let cost = tenths.zip(grade.messages_limit).map(|(tenths, limit)| {
             let n = words::render::thousandths(self.lang, tenths * 100);
@@ -145,7 +148,7 @@ impl RowContext {
     }
 
     /// The reason why a run fails. A shorter run may differ in the details, so of most violations it is only the first sentence.
-    pub(crate) fn flaw(&self, flaw: &Flaw, blame: &Blame) -> String {
+    pub fn flaw(&self, flaw: &Flaw, blame: &Blame) -> String {
         let Flaw::Check(verdict) = flaw else { return String::new() };
         let text = match &blame.cause {
             Some(cause) => words::sentence(self.lang, cause, None, &self.names),

@@ -2,18 +2,18 @@
 
 use super::prose::{Phrase, paragraphs};
 use super::takeaway::Conclusion;
-use crate::scenario::Lesson;
-use crate::scenario::predicate::Shown;
-use crate::scenario::schema::{Incident, Search};
-use crate::search::Goal;
-use crate::sim::plan::Plan;
-use crate::toolkit as systems;
-use crate::words::{self, Lang};
+use netsplit_scenario::Lesson;
+use netsplit_scenario::predicate::Shown;
+use netsplit_scenario::schema::{Incident, Search};
+use netsplit_search::Goal;
+use netsplit_sim::plan::Plan;
+use netsplit_toolkit as systems;
+use netsplit_words::{self as words, Lang};
 use serde::Serialize;
 
 /// A lesson's explanation, fix and switches.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct LessonParts {
     /// The explanation of what happened.
@@ -47,7 +47,7 @@ pub struct LessonParts {
 
 /// The goal and the bounds of a lesson's search.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 struct LessonSearch {
     /// The id of the property to violate; `None` if the goal is another condition.
     property: Option<String>,
@@ -61,7 +61,7 @@ struct LessonSearch {
 
 impl LessonSearch {
     fn new(lesson: &Lesson, plan: &Plan) -> Option<LessonSearch> {
-        let Search { depth, crashes, losses, terms } = lesson.search?;
+        let Search { depth, crashes, losses, terms, .. } = lesson.search?;
         let property = if let Goal::Violation(id) = lesson.search_goal() { Some(id) } else { None };
         let until = Shown { predicate: &lesson.goal, cluster: &systems::naming(plan).0 }.to_string();
         Some(LessonSearch { property, until, depth, crashes, losses, terms })
@@ -70,7 +70,7 @@ impl LessonSearch {
 
 /// A choice that the page offers beside the stage.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 struct LessonSwitch {
     label: String,
     options: Vec<String>,
@@ -79,7 +79,7 @@ struct LessonSwitch {
 }
 
 /// A part of a lesson in a language; `own` is its text in the file. A fix has the lesson's translation unless it has its own.
-pub(crate) fn lesson_text<'a>(lang: Lang, lesson: &Lesson, part: &str, own: &'a str) -> &'a str {
+pub fn lesson_text<'a>(lang: Lang, lesson: &Lesson, part: &str, own: &'a str) -> &'a str {
     let text = |part: &str| words::scenario_text(lang, &lesson.id, part);
     let step_of_result =
         || text(&format!("results.{}.{part}", lesson.story.position.filter(|_| part.starts_with("steps."))? + 1));
@@ -109,10 +109,10 @@ impl LessonParts {
             violates: lesson.violates().map(str::to_owned),
             incidental: lesson.incidental(),
             switches: switches.collect(),
-            incident: lesson.incident.clone().map(|incident| Incident {
-                report: text("incident.report", &incident.report),
-                leaves_out: text("incident.leaves_out", &incident.leaves_out),
-                ..incident
+            incident: lesson.incident.clone().map(|mut incident| {
+                incident.report = text("incident.report", &incident.report);
+                incident.leaves_out = text("incident.leaves_out", &incident.leaves_out);
+                incident
             }),
             search: LessonSearch::new(lesson, plan),
         }

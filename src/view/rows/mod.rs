@@ -2,15 +2,14 @@
 //!
 //! The Lab handle gives these rows to the page and the command line prints them as JSON, so both describe a moment in the same
 //! words. Times are virtual microseconds. Nodes are numbers; a row about one node also has its name. Ids of events and messages
-//! are serialized as text (see [`EventId`](crate::base::EventId)).
+//! are serialized as text (see [`EventId`](netsplit_base::EventId)).
 
 mod catalog;
 mod challenge;
 mod course;
 mod ending;
 mod events;
-#[allow(dead_code, reason = "only the Lab handle shows exercises")]
-pub(crate) mod exercise;
+pub mod exercise;
 mod lesson;
 mod nodes;
 mod prose;
@@ -20,20 +19,19 @@ mod traitors;
 
 pub use catalog::*;
 pub use challenge::ChallengeRow;
-pub(crate) use challenge::{ChallengePart, ChallengeResult};
+pub use challenge::{ChallengePart, ChallengeResult};
 pub use course::*;
 pub use ending::EndingRow;
-pub(crate) use ending::{filled_text, outcome};
+pub use ending::{filled_text, outcome};
 pub use events::*;
 pub use lesson::LessonParts;
-pub(crate) use lesson::lesson_text;
+pub use lesson::lesson_text;
 pub use nodes::*;
-#[cfg(feature = "cli")]
-pub(crate) use prose::plain as plain_prose;
+pub use prose::plain as plain_prose;
 pub use system::*;
 pub use traitors::*;
 
-use crate::words::{Lang, Names};
+use netsplit_words::{Lang, Names};
 
 /// The language and names used to render rows.
 #[derive(Clone, Copy, Debug)]
@@ -44,4 +42,7 @@ pub struct RowContext {
     pub names: Names,
 }
 
-released_names!(rows);
+netsplit_base::aliases! {
+    type ShelfRow = crate::rows::CategoryRow;
+    type TestimonyRow = crate::rows::SignedMessageRow;
+}

@@ -1,16 +1,18 @@
 //! Rows for the cluster at the cursor: nodes, their logs, messages in flight, links and partitions.
 
 use super::RowContext;
-use crate::base::{EventId, NodeId};
-use crate::contract::inspect::{EntryState, EntryView, Field, LinkView, LogSummary, MessageView, NodeView, PeerView, TimerView};
-use crate::sim::plan::Cut;
-use crate::view::sentences;
-use crate::words;
+use crate::sentences;
+use netsplit_base::{EventId, NodeId};
+use netsplit_contract::inspect::{
+    EntryState, EntryView, Field, LinkView, LogSummary, MessageView, NodeView, PeerView, TimerView,
+};
+use netsplit_sim::plan::Cut;
+use netsplit_words as words;
 use serde::Serialize;
 
 /// A node at the cursor.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct NodeRow {
     /// Node number, from 0.
     pub id: NodeId,
@@ -19,12 +21,12 @@ pub struct NodeRow {
     /// True for clients.
     pub client: bool,
     /// A node's role in the protocol.
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub role: RoleRow,
     /// The node's term, ballot or view number, if the system has one.
     pub epoch: Option<u64>,
     /// `running`, `crashed`, `paused`, `halted` or `not-started`.
-    #[cfg_attr(test, ts(type = "'running' | 'crashed' | 'paused' | 'halted' | 'not-started'"))]
+    #[cfg_attr(feature = "ts", ts(type = "'running' | 'crashed' | 'paused' | 'halted' | 'not-started'"))]
     pub status: &'static str,
     /// A slow node's queue length and capacity; `None` if the node is not slow.
     pub queue: Option<(u32, u32)>,
@@ -35,18 +37,18 @@ pub struct NodeRow {
     /// Protocol state, as panels show it.
     pub fields: Vec<FieldRow>,
     /// The node's armed timers.
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub timers: Vec<TimerRow>,
     /// A summary of the node's log, if it keeps one.
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub log: Option<LogRow>,
     /// A leader's replication progress for each follower; empty for other nodes.
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub peers: Vec<PeerRow>,
     /// The nodes that voted for it while it is a candidate.
     pub votes: Vec<NodeId>,
     /// Counts of the records on its disk.
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub disk: DiskRow,
     /// The accessible label.
     pub spoken: String,
@@ -54,7 +56,7 @@ pub struct NodeRow {
 
 /// A node's role in the protocol.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct RoleRow {
     /// Key in the catalog.
     pub key: &'static str,
@@ -66,7 +68,7 @@ pub struct RoleRow {
 
 /// A labeled value of a node or a message.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Field"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Field"))]
 pub struct FieldRow {
     /// Key in the catalog.
     pub key: &'static str,
@@ -78,7 +80,7 @@ pub struct FieldRow {
 
 /// An armed timer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct TimerRow {
     /// The display name.
     pub name: &'static str,
@@ -94,7 +96,7 @@ pub struct TimerRow {
 
 /// Summary of a log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct LogRow {
     /// The index of the first entry.
     pub first: u64,
@@ -110,7 +112,7 @@ pub struct LogRow {
 
 /// A leader's replication progress for one follower.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct PeerRow {
     /// The follower.
     pub node: NodeId,
@@ -124,7 +126,7 @@ pub struct PeerRow {
 
 /// Summary of a disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct DiskRow {
     /// The number of undamaged records.
     pub intact: u32,
@@ -136,7 +138,7 @@ pub struct DiskRow {
 
 /// A message in flight.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct MessageRow {
     /// The id by which actions refer to the message.
     pub id: EventId,
@@ -178,7 +180,7 @@ pub struct MessageRow {
 
 /// A directed link with an active fault.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct LinkRow {
     /// Sender.
     pub from: NodeId,
@@ -204,7 +206,7 @@ pub struct LinkRow {
 
 /// An active partition.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct CutRow {
     /// The partition in the form that actions take.
     pub cut: Cut,
@@ -214,7 +216,7 @@ pub struct CutRow {
 
 /// An entry of a log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct EntryRow {
     /// The log index, from 1.
     pub index: u64,
@@ -223,7 +225,7 @@ pub struct EntryRow {
     /// A short form of the command.
     pub label: String,
     /// `appended`, `committed`, `applied`.
-    #[cfg_attr(test, ts(type = "'appended' | 'committed' | 'applied'"))]
+    #[cfg_attr(feature = "ts", ts(type = "'appended' | 'committed' | 'applied'"))]
     pub state: &'static str,
     /// True if another running node holds a different entry at this index.
     pub conflict: bool,

@@ -4,7 +4,7 @@ use serde::Serialize;
 
 /// A part of a paragraph in one color.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub(crate) struct Phrase {
     pub(crate) text: String,
     /// One of the picture's four hues, from 1; `None` for ink.
@@ -17,7 +17,7 @@ pub(crate) fn paragraphs(text: &str) -> Vec<Vec<Phrase>> {
 }
 
 /// The text without its hues, and with its line breaks.
-pub(crate) fn plain(text: &str) -> String {
+pub fn plain(text: &str) -> String {
     phrases(text).into_iter().map(|phrase| phrase.text).collect()
 }
 

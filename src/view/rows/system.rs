@@ -1,19 +1,19 @@
 //! Rows that describe a system: its messages, views, properties, broken rules, settings and requests.
 
 use super::RowContext;
-use crate::base::NodeId;
-use crate::contract::inspect::{SettingInfo, SystemInfo};
-use crate::contract::mixed::Systems;
-use crate::node::{Class, Shape};
-use crate::scenario::library;
-use crate::toolkit::{Axis, DefaultValue, entry};
-use crate::view::sentences;
-use crate::words::{self, Lang};
+use crate::sentences;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::{SettingInfo, SystemInfo};
+use netsplit_contract::mixed::Systems;
+use netsplit_node::{Class, Shape};
+use netsplit_scenario::library;
+use netsplit_toolkit::{Axis, DefaultValue, entry};
+use netsplit_words::{self as words, Lang};
 use serde::Serialize;
 
 /// The system's description.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct SystemText {
     /// The system's id in plans.
     pub id: &'static str,
@@ -26,7 +26,7 @@ pub struct SystemText {
     /// The version of the system's behavior.
     pub behaviour: u32,
     /// Message kinds by number.
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub messages: Vec<MessageKindRow>,
     /// Timer names by number.
     pub timers: &'static [&'static str],
@@ -35,27 +35,27 @@ pub struct SystemText {
     /// The operations that its clients accept, such as `put`.
     pub verbs: &'static [&'static str],
     /// Views of the stage, by id.
-    #[cfg_attr(test, ts(type = "Array<ViewName>"))]
+    #[cfg_attr(feature = "ts", ts(type = "Array<ViewName>"))]
     pub views: &'static [&'static str],
     /// Descriptions of those views, in the same order.
     pub view_texts: Vec<ViewText>,
     /// The nodes of this run.
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub nodes: Vec<NameRow>,
 }
 
 /// A view of the stage.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct ViewText {
     /// Such as `cluster` or `log`.
-    #[cfg_attr(test, ts(type = "ViewName"))]
+    #[cfg_attr(feature = "ts", ts(type = "ViewName"))]
     pub id: &'static str,
     /// The display name.
     pub name: &'static str,
     /// The axis along which the view pans and zooms: `stage`, `positions` (log indexes), `time`, or `ahead` (time, by default the
     /// span after the cursor). `None` if the whole view is always visible.
-    #[cfg_attr(test, ts(type = "'stage' | 'positions' | 'time' | 'ahead' | null"))]
+    #[cfg_attr(feature = "ts", ts(type = "'stage' | 'positions' | 'time' | 'ahead' | null"))]
     pub axis: Option<&'static str>,
     /// The minimum time span that the view shows, microseconds.
     pub least_us: u64,
@@ -63,37 +63,37 @@ pub struct ViewText {
 
 /// The system's broken rules, settings and properties.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct RulesText {
     /// The properties checked for this system.
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub properties: Vec<PropertyRow>,
     /// The rules that can be broken.
     pub mutants: Vec<MutantRow>,
     /// The settings that the system accepts.
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub settings: Vec<SettingRow>,
 }
 
 /// A kind of message.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct MessageKindRow {
     /// Its number in a channel rule.
     pub number: u8,
     /// The protocol's name for this kind of message.
     pub name: &'static str,
     /// `request`, `reply`, `oneway`.
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub class: Class,
     /// `data`, `control`, `election`.
-    #[cfg_attr(test, ts(type = "'data' | 'control' | 'election'"))]
+    #[cfg_attr(feature = "ts", ts(type = "'data' | 'control' | 'election'"))]
     pub shape: &'static str,
 }
 
 /// A property of a system.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct PropertyRow {
     /// The id that predicates and verdicts use.
     pub id: &'static str,
@@ -105,7 +105,7 @@ pub struct PropertyRow {
 
 /// A broken rule (mutant).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct MutantRow {
     /// The id that plans use to enable it.
     pub id: &'static str,
@@ -127,7 +127,7 @@ pub struct MutantRow {
 
 /// A setting of a system.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct SettingRow {
     /// The setting's name, ending in its unit.
     pub name: &'static str,
@@ -142,7 +142,7 @@ pub struct SettingRow {
     /// An explanation; empty if the label is enough.
     pub about: &'static str,
     /// The scope: `all`, or overridable per `node` or per `pair` of nodes.
-    #[cfg_attr(test, ts(type = "'all' | 'node' | 'pair'"))]
+    #[cfg_attr(feature = "ts", ts(type = "'all' | 'node' | 'pair'"))]
     pub scope: &'static str,
     /// The names of the values 0, 1, …; empty for a numeric setting.
     pub choices: Vec<&'static str>,
@@ -150,7 +150,7 @@ pub struct SettingRow {
 
 /// A kind of request that clients accept.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Ask"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Ask"))]
 pub struct AskRow {
     /// The operation, such as `put`.
     pub verb: &'static str,
@@ -170,19 +170,18 @@ pub struct AskRow {
 
 /// A numeric argument of a request.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "AskedNumber"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "AskedNumber"))]
 pub struct NumberRow {
     /// The label in the request form.
     pub name: String,
     /// The initial value: a number, `new` (a value that no request has written yet) or `last` (the last value sent).
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub usual: DefaultValue,
 }
 
 /// Nodes with the same job.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-#[non_exhaustive]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct GroupRow {
     /// The display name, such as `Clients`.
     pub name: &'static str,
@@ -192,7 +191,7 @@ pub struct GroupRow {
 
 /// A node's name.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct NameRow {
     /// Node number, from 0.
     pub id: NodeId,
@@ -211,7 +210,7 @@ impl RowContext {
     }
 
     /// Like [`RowContext::system`], with the kinds of messages and the view texts of both systems of a pair.
-    pub(crate) fn system_among(&self, info: &SystemInfo, both: Systems<'_>, mutants_on: &[String]) -> SystemText {
+    pub fn system_among(&self, info: &SystemInfo, both: Systems<'_>, mutants_on: &[String]) -> SystemText {
         let owner = |view| [info].into_iter().chain(both.0).find(|info| info.views.contains(&view)).unwrap_or(info).id;
         let broken = if mutants_on.is_empty() { Vec::new() } else { self.mutants(info, mutants_on) };
         SystemText {
@@ -273,7 +272,7 @@ impl RowContext {
         }
     }
 
-    pub(crate) fn setting(&self, info: &SystemInfo, setting: &SettingInfo) -> SettingRow {
+    pub fn setting(&self, info: &SystemInfo, setting: &SettingInfo) -> SettingRow {
         let SettingInfo { name, default, min, max } = *setting;
         let text = |part: &str| words::text(self.lang, &format!("{}.setting.{name}{part}", info.id));
         SettingRow {
@@ -289,7 +288,7 @@ impl RowContext {
     }
 
     /// A setting's value as text, with its unit.
-    pub(crate) fn setting_value(&self, row: &SettingRow, value: i64) -> String {
+    pub fn setting_value(&self, row: &SettingRow, value: i64) -> String {
         match row.choices.get(value as usize) {
             Some(choice) => (*choice).to_owned(),
             None if row.name.split('_').any(|part| part == "us") && value >= 0 => words::duration(self.lang, value as u64),
@@ -319,7 +318,7 @@ impl RowContext {
     }
 }
 
-pub(crate) fn system_name(lang: Lang, id: &str) -> &str {
+pub fn system_name(lang: Lang, id: &str) -> &str {
     words::name(lang, &format!("system.{id}"), id)
 }
 

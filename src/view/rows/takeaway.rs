@@ -1,8 +1,8 @@
 //! A scenario's explanation and takeaway. A built-in variant has no written takeaway, but often ends with its rule.
 
 use super::lesson::lesson_text;
-use crate::scenario::{Lesson, library};
-use crate::words::Lang;
+use netsplit_scenario::{Lesson, library};
+use netsplit_words::Lang;
 
 /// The words with which an English sentence states a rule.
 const RULE_WORDS: &str = "must should may need needs only Only cannot belong whenever";

@@ -1,16 +1,16 @@
 //! Rows for traitors: the lies on offer, each traitor's behavior and proof of misbehavior, and the choices of a turn.
 
 use super::{FieldRow, RowContext};
-use crate::base::{EventId, NodeId};
-use crate::contract::byzantine::{Choice, SignedMessage, TraitorView};
-use crate::contract::inspect::NodeView;
-use crate::sim::traitor::{Behavior, Lie, LieKind, SILENT, TRUTH, all_lies};
-use crate::words::{self, render};
+use netsplit_base::{EventId, NodeId};
+use netsplit_contract::byzantine::{Choice, SignedMessage, TraitorView};
+use netsplit_contract::inspect::NodeView;
+use netsplit_sim::traitor::{Behavior, Lie, LieKind, SILENT, TRUTH, all_lies};
+use netsplit_words::{self as words, render};
 use serde::Serialize;
 
 /// One thing that a traitor can do to a message.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Lie"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Lie"))]
 #[non_exhaustive]
 pub struct LieRow {
     /// The id that actions take.
@@ -25,7 +25,7 @@ pub struct LieRow {
 
 /// A traitor at the cursor.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Traitor"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Traitor"))]
 #[non_exhaustive]
 pub struct TraitorRow {
     /// Node number, from 0.
@@ -33,7 +33,7 @@ pub struct TraitorRow {
     /// Display name, such as `S1`.
     pub name: String,
     /// `behave`: it tells a standing lie; `split`: it has two faces; `write`: it holds its messages as drafts.
-    #[cfg_attr(test, ts(type = "'behave' | 'split' | 'write'"))]
+    #[cfg_attr(feature = "ts", ts(type = "'behave' | 'split' | 'write'"))]
     pub conduct: &'static str,
     /// The id of the standing lie.
     pub lie: Option<&'static str>,
@@ -51,7 +51,7 @@ pub struct TraitorRow {
 
 /// A signed message that an honest node has received.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Testimony"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Testimony"))]
 #[non_exhaustive]
 pub struct SignedMessageRow {
     /// The subject of the message.
@@ -70,7 +70,7 @@ pub struct SignedMessageRow {
 
 /// A traitor's oldest draft.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Turn"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Turn"))]
 #[non_exhaustive]
 pub struct TurnRow {
     /// The traitor.
@@ -84,13 +84,13 @@ pub struct TurnRow {
     /// The sender and the subject of the message.
     pub about: String,
     /// The receivers of the true message.
-    #[cfg_attr(test, ts(inline))]
+    #[cfg_attr(feature = "ts", ts(inline))]
     pub receivers: Vec<ReceiverRow>,
 }
 
 /// A receiver of a draft.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct ReceiverRow {
     /// Node number, from 0.
@@ -103,7 +103,7 @@ pub struct ReceiverRow {
 
 /// One thing that a traitor can tell a receiver.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Choice"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Choice"))]
 #[non_exhaustive]
 pub struct ChoiceRow {
     /// The id of the lie.
@@ -120,7 +120,7 @@ pub struct ChoiceRow {
 
 impl RowContext {
     /// The rows of the truth, a system's lies, and silence.
-    pub(crate) fn lies(&self, lies: &[Lie]) -> Vec<LieRow> {
+    pub fn lies(&self, lies: &[Lie]) -> Vec<LieRow> {
         let row = |Lie { id, kind }| LieRow {
             id,
             name: self.lie_text(id, "name"),
@@ -131,7 +131,7 @@ impl RowContext {
     }
 
     /// The row of a traitor. `position` finds the index of an event.
-    pub(crate) fn traitor(&self, traitor: &TraitorView, position: &dyn Fn(EventId) -> Option<u64>) -> TraitorRow {
+    pub fn traitor(&self, traitor: &TraitorView, position: &dyn Fn(EventId) -> Option<u64>) -> TraitorRow {
         let (conduct, lie, audience) = match &traitor.conduct {
             Behavior::Behave { lie, to } => ("behave", Some(*lie), to.clone()),
             Behavior::Split(audience) => ("split", None, audience.clone()),
@@ -175,7 +175,7 @@ impl RowContext {
     }
 
     /// The row of a traitor's oldest draft, if it has one.
-    pub(crate) fn turn(&self, traitor: &TraitorView, waits: bool) -> Option<TurnRow> {
+    pub fn turn(&self, traitor: &TraitorView, waits: bool) -> Option<TurnRow> {
         let turn = traitor.turn.as_ref()?;
         let question = match &turn.receivers[..] {
             [(only, _)] => words::format(self.lang, "turn.question.one", &[("node", &self.name_of(*only))]),
@@ -200,7 +200,7 @@ impl RowContext {
         })
     }
 
-    fn choice(&self, Choice { lie, kind, claim }: &Choice) -> ChoiceRow {
+    fn choice(&self, Choice { lie, kind, claim, .. }: &Choice) -> ChoiceRow {
         let name = self.lie_text(lie, "name");
         let labeled = claim.as_ref().filter(|claim| !claim.label.is_empty());
         // A lie about a detail keeps the true label, which would not tell it from the truth.

@@ -4,18 +4,19 @@ mod finding;
 mod routine_events;
 mod world;
 
-use crate::base::{Level, NodeId, Note, NoteKind};
-use crate::contract::inspect::NodeBefore;
-use crate::contract::run::Run;
-use crate::sim::plan::Action;
-use crate::sim::trace::{Event, EventClass, EventKind};
-use crate::sim::traitor::notes::{is_second_face, is_tells};
-use crate::toolkit::{entry, explanations, is_always_told};
-use crate::words::{Lang, Names, fill_note, format, sentence, text};
+use netsplit_base::{Level, NodeId, Note, NoteKind};
+use netsplit_contract::inspect::NodeBefore;
+use netsplit_contract::run::Run;
+use netsplit_sim::plan::Action;
+use netsplit_sim::trace::{Event, EventClass, EventKind};
+use netsplit_sim::traitor::notes::{is_second_face, is_tells};
+use netsplit_toolkit::{entry, explanations, is_always_told};
+use netsplit_words::{Lang, Names, fill_note, format, sentence, text};
 
 pub use finding::{FindingRow, FindingStep, finding_rows};
-pub(crate) use routine_events::{message_sentence, plain};
-pub(crate) use world::extra_actions_sentence;
+pub use routine_events::message_sentence;
+pub(crate) use routine_events::plain;
+pub use world::extra_actions_sentence;
 pub use world::{action_sentence, action_title, cut_label, event_sentence};
 
 /// Optional facts about an event that make its sentence more specific.
@@ -43,7 +44,7 @@ pub struct Headline {
 }
 
 /// The sentence about a client's work on the user's request: that of the last note with a `.you` template.
-pub(crate) fn for_user(lang: Lang, notes: &[Note], node: Option<NodeId>, names: &Names) -> Option<String> {
+pub fn for_user(lang: Lang, notes: &[Note], node: Option<NodeId>, names: &Names) -> Option<String> {
     notes.iter().rev().find_map(|note| Some(fill_note(lang, text(lang, &format!("{}.you", note.kind.key))?, note, node, names)))
 }
 

@@ -3,11 +3,11 @@
 //! Each kind has its own template, such as `raft.hears.Heartbeat`, filled from the event's numbers. Some message kinds have a
 //! second template ending in `.none`, used when the message's figure is 0: a rejection or an empty reply.
 
-use crate::contract::keys;
-use crate::sim::trace::{Event, EventKind, Loss};
-use crate::toolkit::entry;
-use crate::words::render::{Arg, capital, capital_unless_name, fill, node};
-use crate::words::{self, Lang, Names, text};
+use netsplit_contract::keys;
+use netsplit_sim::trace::{Event, EventKind, Loss};
+use netsplit_toolkit::entry;
+use netsplit_words::render::{Arg, capital, capital_unless_name, fill, node};
+use netsplit_words::{self as words, Lang, Names, text};
 
 /// The sentence for a routine event.
 pub(super) fn sentence(lang: Lang, event: &Event, names: &Names) -> String {
@@ -79,7 +79,7 @@ fn lost(lang: Lang, event: &Event, names: &Names) -> String {
 }
 
 /// The sentence for the delivery or loss of a program's message, whose text keeps its case.
-pub(crate) fn message_sentence(lang: Lang, event: &Event, message: &str, names: &Names) -> String {
+pub fn message_sentence(lang: Lang, event: &Event, message: &str, names: &Names) -> String {
     let sentence = fill_message_template(lang, event, message, names);
     let begins_with_message = message_template(lang, event).starts_with("{message}");
     if begins_with_message { sentence } else { capital(sentence) }

@@ -5,16 +5,16 @@
 //! (`world.crashed.itself`, `world.crashed.you`).
 
 use super::{Context, routine_events};
-use crate::base::ids::PlaceKind;
-use crate::base::{EventId, NodeId, RunSide};
-use crate::contract::inspect::{Fill, NodeBefore, NodeStatus, NodeView, RequestWay};
-use crate::node::Class;
-use crate::sim::plan::{Action, ChannelRule, ClockAct, Cut, DiskAct, MessageAct, Operation, Refusal};
-use crate::sim::trace::{Boot, CrashCause, Event, EventKind};
-use crate::sim::traitor::{SILENT, TRUTH, TraitorAct};
-use crate::toolkit::entry;
-use crate::words::render::{Arg, capital_unless_name, duration, fill, listed, node, nodes, per_cent, signed_duration};
-use crate::words::{self, Lang, Names, text};
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::{EventId, NodeId, RunSide};
+use netsplit_contract::inspect::{Fill, NodeBefore, NodeStatus, NodeView, RequestWay};
+use netsplit_node::Class;
+use netsplit_sim::plan::{Action, ChannelRule, ClockAct, Cut, DiskAct, MessageAct, Operation, Refusal};
+use netsplit_sim::trace::{Boot, CrashCause, Event, EventKind};
+use netsplit_sim::traitor::{SILENT, TRUTH, TraitorAct};
+use netsplit_toolkit::entry;
+use netsplit_words::render::{Arg, capital_unless_name, duration, fill, listed, node, nodes, per_cent, signed_duration};
+use netsplit_words::{self as words, Lang, Names, text};
 
 /// The greatest number of phrases in the sentence on a reader's extra actions.
 const EXTRA_NAMED_MAX: usize = 3;
@@ -373,7 +373,7 @@ fn request_way(
 fn last_write(lang: Lang, before: &NodeBefore, names: &Names) -> Option<String> {
     let leads = before.node.role.fill == Fill::Solid && names.cluster.servers > 1;
     let last_write = before.last_write.as_ref().filter(|_| leads)?;
-    let (copies, servers) = (last_write.len() as u64, crate::words::voter_count(&before.node, names));
+    let (copies, servers) = (last_write.len() as u64, netsplit_words::voter_count(&before.node, names));
     let key = match copies {
         0 => "world.last-write.none",
         _ if copies == servers => "world.last-write.all",
@@ -409,7 +409,7 @@ pub fn action_title(lang: Lang, action: &Action, names: &Names) -> String {
 }
 
 /// Names the actions that a reader took besides a lesson's steps: `You also crashed A1 and paused A2.`
-pub(crate) fn extra_actions_sentence(lang: Lang, actions: &[Action], names: &Names) -> String {
+pub fn extra_actions_sentence(lang: Lang, actions: &[Action], names: &Names) -> String {
     let phrase = |action: &Action| {
         let (key, mut args) = action_words(lang, action, None, names);
         args.push(("title", action_title(lang, action, names).into()));

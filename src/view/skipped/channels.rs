@@ -1,10 +1,10 @@
 //! Finds the network rules that no message matches, and the `channel` actions that another one overrides.
 
-use crate::base::NodeId;
-use crate::contract::run::Run;
-use crate::sim::links::{Link, merge, selects};
-use crate::sim::plan::{Action, ChannelPatch, ChannelRule, Plan, Selector};
-use crate::toolkit::no_effect;
+use netsplit_base::NodeId;
+use netsplit_contract::run::Run;
+use netsplit_sim::links::{Link, merge, selects};
+use netsplit_sim::plan::{Action, ChannelPatch, ChannelRule, Plan, Selector};
+use netsplit_toolkit::no_effect;
 
 /// The plan's rules for certain messages that none has matched yet, each with its path below `plan`.
 pub(super) struct UnusedRules<'a>(pub(super) Vec<(String, &'a ChannelRule)>);

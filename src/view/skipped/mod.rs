@@ -7,11 +7,11 @@ mod rehearsal;
 
 use super::notices::NoticeRow;
 use super::sentences::action_title;
-use crate::scenario::Compiled;
-use crate::scenario::verify::skipped_steps;
-use crate::sim::plan::{Action, Plan};
-use crate::toolkit as systems;
-use crate::words::{self, Lang, Names};
+use netsplit_scenario::Compiled;
+use netsplit_scenario::verify::skipped_steps;
+use netsplit_sim::plan::{Action, Plan};
+use netsplit_toolkit as systems;
+use netsplit_words::{self as words, Lang, Names};
 
 /// How far a plan is played.
 #[derive(Clone, Copy, Debug)]

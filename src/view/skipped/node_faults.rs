@@ -1,8 +1,8 @@
 //! Follows the faults of single nodes, to find the repairs that come without their fault.
 
-use crate::base::NodeId;
-use crate::sim::plan::{Action, ClockAct, DiskAct, Plan};
-use crate::sim::traitor::{TRUTH, TraitorAct};
+use netsplit_base::NodeId;
+use netsplit_sim::plan::{Action, ClockAct, DiskAct, Plan};
+use netsplit_sim::traitor::{TRUTH, TraitorAct};
 
 /// A fault that one kind of action both starts and ends.
 #[derive(Clone, Copy, PartialEq, Eq)]

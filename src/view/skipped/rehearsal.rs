@@ -3,18 +3,18 @@
 use super::channels::{Changes, UnusedRules};
 use super::node_faults::NodeFaults;
 use super::{Extent, Item, NoticeRow};
-use crate::base::ids::PlaceKind;
-use crate::base::{EventId, Note, RunSide};
-use crate::contract::pair::part;
-use crate::contract::run::Run;
-use crate::sim::fault_counts::FaultKind;
-use crate::sim::kernel::scripted_item;
-use crate::sim::plan::{Action, DiskAct, Plan, Refusal};
-use crate::sim::trace::{Event, EventKind, NoTrace, Sink};
-use crate::sim::traitor::{SILENT, TRUTH, TraitorAct};
-use crate::timeline::player::{Player, Stepped};
-use crate::toolkit as systems;
-use crate::words::{self, Lang, Names};
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::{EventId, Note, RunSide};
+use netsplit_contract::pair::part;
+use netsplit_contract::run::Run;
+use netsplit_sim::fault_counts::FaultKind;
+use netsplit_sim::kernel::scripted_item;
+use netsplit_sim::plan::{Action, DiskAct, Plan, Refusal};
+use netsplit_sim::trace::{Event, EventKind, NoTrace, Sink};
+use netsplit_sim::traitor::{SILENT, TRUTH, TraitorAct};
+use netsplit_timeline::player::{Player, Stepped};
+use netsplit_toolkit as systems;
+use netsplit_words::{self as words, Lang, Names};
 
 /// The number of events after the last item in which its node may still refuse it.
 const EVENTS_AFTER_LAST: u64 = 2_000;

@@ -1,7 +1,7 @@
 //! From events to places along the diagram, and back.
 
 use super::DiagramOptions;
-use crate::timeline::causal_graph::{Axis, CausalGraph};
+use netsplit_timeline::causal_graph::{Axis, CausalGraph};
 
 /// Where events stand along the diagram, in units of its axis: microseconds, or places in the order. Never decreases with an
 /// event's number.
@@ -85,7 +85,7 @@ impl Projection {
 
 /// True if an event exchanges no message with another lane and is not a story event.
 pub(super) fn is_local(graph: &CausalGraph, event: u32) -> bool {
-    graph.level_of(event) != crate::base::Level::Story && !graph.communicates(event)
+    graph.level_of(event) != netsplit_base::Level::Story && !graph.communicates(event)
 }
 
 /// The first number from `from` on for which `before` is false; `to` if there is none.

@@ -6,11 +6,11 @@
 
 use super::foreign::NoGraph;
 use super::{Beside, Texts};
-use crate::import::traces::Trace;
-use crate::import::traces::compare::{Comparison, Difference, Mark, Order, Side};
-use crate::timeline::causal_graph::{Building, Built, CausalGraph, Foreign, NONE};
-use crate::view::trace_diff::Sentences;
-use crate::words;
+use crate::trace_diff::Sentences;
+use netsplit_import::traces::Trace;
+use netsplit_import::traces::compare::{Comparison, Difference, Mark, Order, Side};
+use netsplit_timeline::causal_graph::{Building, Built, CausalGraph, Foreign, NONE};
+use netsplit_words as words;
 use std::ops::Range;
 
 /// Event labels, which say how an event relates to the other execution.
@@ -288,7 +288,7 @@ impl Texts for BesideTexts<'_> {
 }
 
 /// The picture of two whole traces beside each other, as [`picture`](super::foreign::picture).
-pub fn picture(traces: [&Trace; 2], sentences: Sentences<'_>) -> Option<crate::drawing::scene::Scene> {
+pub fn picture(traces: [&Trace; 2], sentences: Sentences<'_>) -> Option<netsplit_drawing::scene::Scene> {
     use super::{Diagram, DiagramOptions, foreign};
     let graph = BesideGraph::new(traces, sentences).ok()?;
     let drawn = graph.graph()?;

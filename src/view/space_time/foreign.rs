@@ -1,12 +1,12 @@
 //! The causal graph of an imported trace, and pictures of its whole space-time diagram.
 
 use super::{Diagram, DiagramOptions, Texts};
-use crate::base::Fill;
-use crate::drawing::scene::Scene;
-use crate::import::traces::{Event, Host, Trace, raft_log};
-use crate::timeline::causal_graph::{Axis, Building, Built, CausalGraph, Foreign, LaneKind, LaneState, NONE};
-use crate::view::findings::isolated;
-use crate::words::{self, Lang};
+use crate::findings::isolated;
+use netsplit_base::Fill;
+use netsplit_drawing::scene::Scene;
+use netsplit_import::traces::{Event, Host, Trace, raft_log};
+use netsplit_timeline::causal_graph::{Axis, Building, Built, CausalGraph, Foreign, LaneKind, LaneState, NONE};
+use netsplit_words::{self as words, Lang};
 
 /// The graph of a trace: a lane for each host that has events. It is built in slices: see [`work`](TraceGraph::work).
 #[derive(Clone, Debug)]

@@ -1,7 +1,7 @@
 //! Keeps the edges that pass through hidden lanes up to date, either in one call or in slices.
 
-use crate::timeline::causal_graph::hide::HiddenPaths;
-use crate::timeline::causal_graph::{CausalGraph, Edges};
+use netsplit_timeline::causal_graph::hide::HiddenPaths;
+use netsplit_timeline::causal_graph::{CausalGraph, Edges};
 
 /// Number of events between checks of the time budget.
 const SLICE: u32 = 512;
@@ -67,8 +67,8 @@ impl Hiding {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::timeline::causal_graph::Foreign;
-    use crate::timeline::causal_graph::hide::through;
+    use netsplit_timeline::causal_graph::Foreign;
+    use netsplit_timeline::causal_graph::hide::through;
 
     fn all(edges: &Edges) -> Vec<(u32, u32)> {
         (0..edges.len()).filter_map(|number| edges.get(number)).map(|edge| (edge.from, edge.to)).collect()

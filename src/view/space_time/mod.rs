@@ -22,17 +22,17 @@ pub use roles::role_of;
 pub use search::{Found, SearchState};
 
 use super::cluster::Chip;
-use crate::base::Level;
-use crate::drawing::geometry::Point;
-use crate::drawing::layout::{STRIP, ViewOptions};
-use crate::drawing::scene::{Scene, Text};
-use crate::timeline::causal_graph::chain::{self, Link};
-use crate::timeline::causal_graph::cone::Cones;
-use crate::timeline::causal_graph::diff::Differences;
-use crate::timeline::causal_graph::{Axis, CausalGraph};
-use crate::words::Lang;
 use axis::Projection;
 use hiding::Hiding;
+use netsplit_base::Level;
+use netsplit_drawing::geometry::Point;
+use netsplit_drawing::layout::{STRIP, ViewOptions};
+use netsplit_drawing::scene::{Scene, Text};
+use netsplit_timeline::causal_graph::chain::{self, Link};
+use netsplit_timeline::causal_graph::cone::Cones;
+use netsplit_timeline::causal_graph::diff::Differences;
+use netsplit_timeline::causal_graph::{Axis, CausalGraph};
+use netsplit_words::Lang;
 
 /// How the viewer looks at the diagram.
 #[derive(Clone, Debug, PartialEq)]
@@ -191,7 +191,7 @@ pub struct Diagram {
     /// Two executions stand beside each other in it.
     pub beside: Option<Beside>,
     /// A strip above the axis has the run's chips.
-    pub(crate) strip: bool,
+    pub strip: bool,
 }
 
 /// What is marked where two executions stand beside each other.
@@ -415,4 +415,7 @@ impl Diagram {
     }
 }
 
-released_names!(space_time);
+netsplit_base::aliases! {
+    type Sought = crate::space_time::SearchState;
+    type Look = crate::space_time::DiagramOptions;
+}

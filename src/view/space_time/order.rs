@@ -1,11 +1,11 @@
 //! Before, after or concurrent: the order of two events in words.
 
 use super::{Diagram, Texts};
-use crate::timeline::causal_graph::CausalGraph;
-use crate::timeline::causal_graph::cone::{Cones, Relation};
-use crate::view::findings::with_foreign_names;
-use crate::view::trace_diff::shortened;
-use crate::words::{self, Lang};
+use crate::findings::with_foreign_names;
+use crate::trace_diff::shortened;
+use netsplit_timeline::causal_graph::CausalGraph;
+use netsplit_timeline::causal_graph::cone::{Cones, Relation};
+use netsplit_words::{self as words, Lang};
 
 impl Diagram {
     /// Says how event `a` is ordered relative to event `b`. Empty unless both are on a lane.

@@ -2,8 +2,8 @@
 
 use super::axis::partition;
 use super::{Detail, Diagram, DiagramOptions, Metrics, draw};
-use crate::drawing::geometry::{self, Point};
-use crate::timeline::causal_graph::CausalGraph;
+use netsplit_drawing::geometry::{self, Point};
+use netsplit_timeline::causal_graph::CausalGraph;
 
 /// What is at a point of the diagram.
 #[derive(Clone, Copy, Debug, PartialEq)]

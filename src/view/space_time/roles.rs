@@ -1,6 +1,6 @@
 //! What notes say of their node's role, for the bands on the lanes.
 
-use crate::base::{Fill, Note};
+use netsplit_base::{Fill, Note};
 
 /// Letter, fill and epoch of the role that a node has from this note on.
 pub fn role_of(note: &Note) -> Option<(char, Fill, u64)> {
@@ -13,8 +13,8 @@ pub fn role_of(note: &Note) -> Option<(char, Fill, u64)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::systems::raft::core as raft;
-    use crate::systems::rpc::core as rpc;
+    use netsplit_raft::core as raft;
+    use netsplit_rpc::core as rpc;
 
     #[test]
     fn only_a_server_that_awaits_a_leader_is_shown_as_a_candidate() {

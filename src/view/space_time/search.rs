@@ -1,8 +1,8 @@
 //! Searching a diagram: for words in the events' sentences, or for a pattern.
 
 use super::Texts;
-use crate::timeline::causal_graph::CausalGraph;
-use crate::timeline::causal_graph::motif::{Motif, STEPS_MAX};
+use netsplit_timeline::causal_graph::CausalGraph;
+use netsplit_timeline::causal_graph::motif::{Motif, STEPS_MAX};
 
 /// What is searched for, and what was found so far.
 #[derive(Clone, Debug, Default)]
@@ -135,4 +135,4 @@ impl SearchState {
     }
 }
 
-released_names!(space_time_search);
+netsplit_base::aliases! { type Sought = crate::space_time::search::SearchState; }

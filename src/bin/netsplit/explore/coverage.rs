@@ -2,7 +2,7 @@
 
 use super::monitor::{Outcome, Stop};
 use super::values::NO_END;
-use crate::cli::json_line;
+use crate::json_line;
 use netsplit::search::{Bounds, End, Gap, Method, Progress, Seeds};
 use netsplit::words::Lang;
 use serde::Serialize;

@@ -1,7 +1,7 @@
 //! The run that a search has found: as numbered sentences, as a link, and as a scenario file.
 
 use super::Arguments;
-use crate::cli::{Done, Failure, input, json_line, link, seconds};
+use crate::{Done, Failure, input, json_line, link, seconds};
 use netsplit::lab::playback::{Goals, Playback};
 use netsplit::scenario::verify::FINDING_PREFIX;
 use netsplit::scenario::{Diagnostic, write};

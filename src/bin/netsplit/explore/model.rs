@@ -3,7 +3,7 @@
 use super::Arguments;
 use super::coverage::{Coverage, Levels, Summary};
 use super::monitor::Monitor;
-use crate::cli::{Done, Failure, json_line};
+use crate::{Done, Failure, json_line};
 use netsplit::scenario::Diagnostic;
 use netsplit::search::breadth::{Expander, Frontier, Model, replay};
 use netsplit::search::models::{Paxos, TwoPhaseCommit};

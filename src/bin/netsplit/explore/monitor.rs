@@ -1,7 +1,7 @@
 //! Stops a search at its time budget or when memory runs low, and shows its progress on a terminal.
 
 use super::coverage::Coverage;
-use crate::cli::memory::Gauge;
+use crate::memory::Gauge;
 use std::io::{self, IsTerminal, Write};
 use std::time::{Duration, Instant};
 

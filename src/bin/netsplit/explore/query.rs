@@ -1,8 +1,8 @@
 //! Turns the arguments of `netsplit explore` into a query, or says what is wrong with them.
 
 use super::{Arguments, values};
-use crate::cli::overrides::number_hint;
-use crate::cli::{Failure, input, link, load, programs, system_named};
+use crate::overrides::number_hint;
+use crate::{Failure, input, link, load, programs, system_named};
 use netsplit::contract::inspect::SystemInfo;
 use netsplit::contract::run::Run;
 use netsplit::scenario::diagnostic::did_you_mean;

@@ -1,6 +1,6 @@
 //! Parsers for the values of `netsplit explore`'s options.
 
-use crate::cli::duration;
+use crate::duration;
 use std::ops::Range;
 use std::time::Duration;
 

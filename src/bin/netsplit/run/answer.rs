@@ -1,6 +1,6 @@
 use super::{Arguments, finish_seek, write_labeled};
-use crate::cli::selection::shape_id;
-use crate::cli::{Done, json_line};
+use crate::selection::shape_id;
+use crate::{Done, json_line};
 use netsplit::lab::playback::Playback;
 use netsplit::scenario::Diagnostic;
 use netsplit::sim::plan::Plan;

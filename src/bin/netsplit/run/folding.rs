@@ -1,6 +1,6 @@
 //! Shortens a story to a number of lines. The commonest kinds of sentences lose their later lines, so that rare ones stay.
 
-use crate::cli::seconds;
+use crate::seconds;
 use netsplit::words::{self, Lang};
 use std::collections::BTreeMap;
 

@@ -17,7 +17,7 @@ pub(super) fn folded(run: &dyn Run, lang: Lang) -> Vec<String> {
 }
 
 /// Leaves out the models that a passing stronger one implies, and all unknown ones but the first. Locks get only linearizability.
-pub(in crate::cli) fn informative(run: &dyn Run, lang: Lang) -> Vec<StandingRow> {
+pub(crate) fn informative(run: &dyn Run, lang: Lang) -> Vec<StandingRow> {
     let mut rows: Vec<StandingRow> = Vec::new();
     for (model, row) in Model::ALL.into_iter().zip(standings(run, lang)) {
         let implies_rest = model <= Model::Causal && row.status == "passes";

@@ -2,7 +2,7 @@
 
 use super::folding::{Folding, Kind, LINES_MAX};
 use super::write_labeled;
-use crate::cli::{seconds, warn};
+use crate::{seconds, warn};
 use netsplit::base::{NodeId, Note};
 use netsplit::contract::run::Run;
 use netsplit::lab::narration;

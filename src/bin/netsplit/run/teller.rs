@@ -1,7 +1,7 @@
 //! Puts a run's events into words while it plays, without keeping them.
 
 use super::narrator::Narrator;
-use crate::cli::json_line;
+use crate::json_line;
 use netsplit::base::{EventId, Level, Note};
 use netsplit::contract::inspect::NodeBefore;
 use netsplit::contract::run::Run;

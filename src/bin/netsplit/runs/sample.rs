@@ -1,6 +1,6 @@
 //! The figures and findings of a run with one seed.
 
-use crate::cli::run::measured;
+use crate::run::measured;
 use netsplit::base::NodeId;
 use netsplit::contract::inspect::{self, FieldValue};
 use netsplit::contract::run::Run;

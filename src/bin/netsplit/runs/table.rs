@@ -1,8 +1,8 @@
 //! The means and the counted findings of all seeds, as text or as JSON.
 
 use super::sample::{Figure, Finding, Kind, Sample};
-use crate::cli::json_line;
-use crate::cli::output::counted;
+use crate::json_line;
+use crate::output::counted;
 use netsplit::base::RunSide;
 use serde_json::json;
 use std::io::{self, Write};

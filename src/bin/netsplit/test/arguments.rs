@@ -1,7 +1,7 @@
 //! Maelstrom's flags with their defaults, and a few of our own.
 
 use super::nemesis::Kind;
-use crate::cli::{duration, warn};
+use crate::{duration, warn};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Arg, ArgAction, ValueEnum, value_parser};
 use netsplit::scenario::Diagnostic;
@@ -14,7 +14,7 @@ use std::path::PathBuf;
 #[command(args_override_self = true, args = refused_flags())]
 #[command(after_help = "Each node's folder is named in NETSPLIT_DATA, and survives a kill.\n\
     Exit status: 0 passes, 1 violated, 2 cannot run, 3 unknown.")]
-pub(in crate::cli) struct Arguments {
+pub(crate) struct Arguments {
     /// The requests to send and check
     #[arg(short, long, value_name = "NAME", default_value = "lin-kv", value_parser = PossibleValuesParser::new(WORKLOADS))]
     pub(super) workload: String,

@@ -4,7 +4,7 @@ use super::flood::{Volume, WINDOW_US};
 use super::lag::Lag;
 use super::nodes::Node;
 use super::plan::SERVICES;
-use crate::cli::seconds;
+use crate::seconds;
 use netsplit::scenario::Diagnostic;
 use netsplit::systems::own::driver::{Problem, ProblemKind};
 use std::process::ExitStatus;

@@ -1,7 +1,7 @@
 //! A line on the terminal that shows how far the test has come. Dropping it erases the line.
 
 use super::Arguments;
-use crate::cli::output::counted;
+use crate::output::counted;
 use netsplit::systems::own::driver::Driver;
 use netsplit::systems::own::maelstrom::final_reads_us;
 use std::io::{self, IsTerminal, Write};

@@ -1,6 +1,6 @@
 //! Reads the runs that `netsplit test --save` has recorded.
 
-use crate::cli::{Failure, compile, input, programs, run};
+use crate::{Failure, compile, input, programs, run};
 use netsplit::contract::program::unchangeable;
 use netsplit::lab::playback::{Goals, Playback};
 use netsplit::lab::recorder::Recorder;
@@ -18,7 +18,7 @@ use std::path::Path;
 const SAMPLE_BYTES: u64 = 4_096;
 
 /// Whether a file begins like a saved run of the system `own`, in any encoding and layout. A pipe is left unread.
-pub(in crate::cli) fn is_in(path: &Path) -> bool {
+pub(crate) fn is_in(path: &Path) -> bool {
     let mut sample = Vec::new();
     if !path.is_file() || File::open(path).and_then(|file| file.take(SAMPLE_BYTES).read_to_end(&mut sample)).is_err() {
         return false;
@@ -30,7 +30,7 @@ pub(in crate::cli) fn is_in(path: &Path) -> bool {
 }
 
 /// A recording as a scenario that opens at its end. Fails if `change` changes a scenario.
-pub(in crate::cli) fn load(path: &Path, change: impl FnOnce(&mut Scenario)) -> Result<Compiled, Failure> {
+pub(crate) fn load(path: &Path, change: impl FnOnce(&mut Scenario)) -> Result<Compiled, Failure> {
     let blank = library::find("own/blank").expect("a built-in scenario");
     let mut changed = blank.clone();
     change(&mut changed);
@@ -49,7 +49,7 @@ pub(in crate::cli) fn load(path: &Path, change: impl FnOnce(&mut Scenario)) -> R
 }
 
 /// All events of a recording.
-pub(in crate::cli) fn events(path: &Path, lang: Lang) -> Result<Recorder, Failure> {
+pub(crate) fn events(path: &Path, lang: Lang) -> Result<Recorder, Failure> {
     let scenario = load(path, |_| ())?;
     let session = Session::open(scenario.plan, Default::default(), netsplit::systems::open)?;
     let mut playback = Playback::new(session, lang, Goals::default(), 1.0);
@@ -58,7 +58,7 @@ pub(in crate::cli) fn events(path: &Path, lang: Lang) -> Result<Recorder, Failur
 }
 
 /// The error of a command that needs a scenario.
-pub(in crate::cli) fn refusal(path: &Path) -> Diagnostic {
+pub(crate) fn refusal(path: &Path) -> Diagnostic {
     let hint = "open it in the page, or with `netsplit run`, `svg` or `convert`";
     Diagnostic::at(input::name(path), "this is a saved run of your own nodes, which can only be replayed", hint)
 }

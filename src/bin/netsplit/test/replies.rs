@@ -1,8 +1,8 @@
 //! `netsplit check` for the histories of `echo` and `unique-ids` that `netsplit test` saves. No order of their operations
 //! matters, so each reply is judged by itself.
 
-use crate::cli::output::one_line;
-use crate::cli::{Done, Failure, json_line};
+use crate::output::one_line;
+use crate::{Done, Failure, json_line};
 use netsplit::import::json::Json;
 use netsplit::scenario::Diagnostic;
 use netsplit::systems::own::maelstrom::canonical;
@@ -13,14 +13,14 @@ use std::io::{self, Write};
 use std::rc::Rc;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(in crate::cli) enum Workload {
+pub(crate) enum Workload {
     Echo,
     UniqueIds,
 }
 
 impl Workload {
     /// The workload of the first operation in the start of a file, if it is one of the two.
-    pub(in crate::cli) fn of(start: &[u8]) -> Option<Workload> {
+    pub(crate) fn of(start: &[u8]) -> Option<Workload> {
         for line in start.split(|byte| *byte == b'\n') {
             let record = Record::read(std::str::from_utf8(line).ok()?)?;
             if !record.is_fault() {
@@ -30,7 +30,7 @@ impl Workload {
         None
     }
 
-    pub(in crate::cli) fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Workload::Echo => "echo",
             Workload::UniqueIds => "unique-ids",
@@ -158,7 +158,7 @@ fn say(lang: Lang, key: &str, args: &[(&str, &str)]) -> String {
     findings::of_trace(lang, &format!("trace.check-{key}"), args)
 }
 
-pub(in crate::cli) fn run(workload: Workload, file: &str, text: &str, json: bool, lang: Lang, out: &mut impl Write) -> Done {
+pub(crate) fn run(workload: Workload, file: &str, text: &str, json: bool, lang: Lang, out: &mut impl Write) -> Done {
     let mut replies = Replies::default();
     for (line, text) in (1..).zip(text.lines()).filter(|(_, text)| !text.trim().is_empty()) {
         if replies.add(workload, text, line).is_none() {

@@ -1,6 +1,6 @@
 //! The result of a test: one screen, or one line of JSON.
 
-use crate::cli::output::{counted, json_line, one_line};
+use crate::output::{counted, json_line, one_line};
 use netsplit::contract::run::Run;
 use netsplit::contract::verdict::Status;
 use netsplit::systems::own::maelstrom::{Causes, Check, ErrorCount, Exchange, FaultSpan, Operations, Summary};

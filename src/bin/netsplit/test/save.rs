@@ -3,7 +3,7 @@
 use super::Arguments;
 use super::folder::{Folder, HISTORY, PICTURE, RUN};
 use super::nodes::Node;
-use crate::cli::{Done, warn};
+use crate::{Done, warn};
 use netsplit::contract::verdict::ViolationEvidence;
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::palette::Theme;

@@ -1,13 +1,13 @@
 //! The copies between lanes.
 
 use super::{Painter, in_two_lines, shape_id};
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::lanes::chart::{Arrow, ArrowEnd, ArrowKind, HatchPlace};
-use crate::drawing::layout::Naming;
-use crate::drawing::marks::Head;
-use crate::drawing::scene::{Dash, Role, Shape};
-use crate::drawing::sheet::Sheet;
+use crate::geometry::{Area, Point};
+use crate::label::Label;
+use crate::lanes::chart::{Arrow, ArrowEnd, ArrowKind, HatchPlace};
+use crate::layout::Naming;
+use crate::marks::Head;
+use crate::scene::{Dash, Role, Shape};
+use crate::sheet::Sheet;
 
 /// The distance between arrows with the same ends, pixels.
 const PARALLEL: f64 = 5.0;

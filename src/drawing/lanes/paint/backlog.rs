@@ -1,11 +1,11 @@
 //! The writes that wait for a lane, as an area or as stripes.
 
 use super::{Painter, bands, in_two_lines};
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::lanes::chart::{Backlog, Band, CONTEXT};
-use crate::drawing::scene::{Role, Shape};
-use crate::drawing::sheet::Sheet;
+use crate::geometry::{Area, Point};
+use crate::label::Label;
+use crate::lanes::chart::{Backlog, Band, CONTEXT};
+use crate::scene::{Role, Shape};
+use crate::sheet::Sheet;
 
 /// The greatest height of a stripe with its gap, pixels.
 const STRIPE_MAX: f64 = 14.0;

@@ -1,12 +1,12 @@
 //! The values that a lane holds.
 
 use super::{Painter, shape_id};
-use crate::drawing::chip::Fill;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::lanes::chart::{Band, BandState, CONTEXT, HatchPlace};
-use crate::drawing::scene::{Anchor, Dash, Role, Shape};
-use crate::drawing::sheet::{Sheet, rounded};
+use crate::chip::Fill;
+use crate::geometry::{Area, Point};
+use crate::label::Label;
+use crate::lanes::chart::{Band, BandState, CONTEXT, HatchPlace};
+use crate::scene::{Anchor, Dash, Role, Shape};
+use crate::sheet::{Sheet, rounded};
 
 /// The least height of a band with a text in it, pixels.
 const TEXT_HEIGHT_MIN: f64 = 13.0;

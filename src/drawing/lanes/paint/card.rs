@@ -1,11 +1,11 @@
 //! The decisive figure and the verdict: a card beside the lanes or, on a narrow stage, a strip below them.
 
 use super::Painter;
-use crate::drawing::figure::Figure;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Role, Shape};
-use crate::drawing::sheet::{Sheet, rounded};
+use crate::figure::Figure;
+use crate::geometry::{Area, Point};
+use crate::label::Label;
+use crate::scene::{Anchor, Role, Shape};
+use crate::sheet::{Sheet, rounded};
 
 /// The room for the sign of a violation, pixels.
 const SIGN: f64 = 22.0;

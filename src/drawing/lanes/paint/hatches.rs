@@ -1,11 +1,11 @@
 //! The periods with faults.
 
 use super::Painter;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::lanes::chart::{Hatch, HatchPlace};
-use crate::drawing::scene::{Anchor, Role};
-use crate::drawing::sheet::{Sheet, rounded};
+use crate::geometry::{Area, Point};
+use crate::label::Label;
+use crate::lanes::chart::{Hatch, HatchPlace};
+use crate::scene::{Anchor, Role};
+use crate::sheet::{Sheet, rounded};
 
 impl<'a> Painter<'a> {
     /// Draws the visible hatches without their texts, and returns their areas.

@@ -1,10 +1,10 @@
 //! The places of the lanes, their names and the card.
 
-use crate::drawing::geometry::Area;
-use crate::drawing::label::Label;
-use crate::drawing::lanes::chart::{Chart, HatchPlace, Lane, PinKind};
-use crate::drawing::layout::{NARROW, ViewOptions};
-use crate::drawing::scene::Role;
+use crate::geometry::Area;
+use crate::label::Label;
+use crate::lanes::chart::{Chart, HatchPlace, Lane, PinKind};
+use crate::layout::{NARROW, ViewOptions};
+use crate::scene::Role;
 
 /// The height of the axis with its labels, pixels.
 const TICKS: f64 = 21.0;

@@ -1,16 +1,16 @@
 //! The parts around the lanes: their names, the axis and the bracket.
 
 use super::Painter;
-use crate::contract::run::Run;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::lanes::chart::Lane;
-use crate::drawing::marks::Head;
-use crate::drawing::scene::{Anchor, Dash, Role, Shape};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::Sheet;
-use crate::words::{self, render};
+use crate::frame::ViewFrame;
+use crate::geometry::{Area, Point};
+use crate::label::Label;
+use crate::lanes::chart::Lane;
+use crate::marks::Head;
+use crate::scene::{Anchor, Dash, Role, Shape};
+use crate::selectable::Selectable;
+use crate::sheet::Sheet;
+use netsplit_contract::run::Run;
+use netsplit_words::{self as words, render};
 
 impl Painter<'_> {
     pub(super) fn draw_margins(&self, sheet: &mut Sheet, run: &dyn Run) {

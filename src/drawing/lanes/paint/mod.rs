@@ -15,16 +15,16 @@ mod story;
 use self::layout::Layout;
 use super::TimeAxis;
 use super::chart::Chart;
-use crate::base::EventId;
-use crate::contract::run::Run;
-use crate::drawing::actors::Actors;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::layout::Naming;
-use crate::drawing::scene::{Role, Scene, Shape};
-use crate::drawing::sheet::Sheet;
-use crate::words;
+use crate::actors::Actors;
+use crate::frame::ViewFrame;
+use crate::geometry::{Area, Point};
+use crate::label::Label;
+use crate::layout::Naming;
+use crate::scene::{Role, Scene, Shape};
+use crate::sheet::Sheet;
+use netsplit_base::EventId;
+use netsplit_contract::run::Run;
+use netsplit_words as words;
 use std::fmt;
 
 /// The distance by which a lasting band or hatch passes the cursor, pixels.
@@ -34,7 +34,7 @@ const COMPRESSION_MAX: f64 = 200.0;
 
 impl Chart {
     /// Paints the chart at the cursor. The scene's summary tells its contents in the order of time.
-    pub(crate) fn draw(&self, actors: Actors<'_>, run: &dyn Run) -> Scene {
+    pub fn draw(&self, actors: Actors<'_>, run: &dyn Run) -> Scene {
         let layout = Layout::new(self, actors.options);
         let axis = self.axis(layout.axis());
         let painter = Painter { chart: self, actors, layout, axis, now_us: actors.now_us as u64 };
@@ -44,7 +44,7 @@ impl Chart {
     }
 
     /// The stretch that the axis compresses.
-    pub(crate) fn idle_us(&self) -> Option<(u64, u64)> {
+    pub fn idle_us(&self) -> Option<(u64, u64)> {
         self.axis(Area::around(Point::default(), 1.0, 1.0)).idle_us()
     }
 

@@ -1,12 +1,12 @@
 //! The operations at a lane.
 
 use super::{Painter, shape_id};
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::lanes::chart::{Pin, PinKind};
-use crate::drawing::marks::Head;
-use crate::drawing::scene::{Anchor, Role, Shape};
-use crate::drawing::sheet::{Sheet, rounded};
+use crate::geometry::{Area, Point};
+use crate::label::Label;
+use crate::lanes::chart::{Pin, PinKind};
+use crate::marks::Head;
+use crate::scene::{Anchor, Role, Shape};
+use crate::sheet::{Sheet, rounded};
 
 /// Only this many of a lane's newest pins can get a box.
 const BOXES_MAX: usize = 8;

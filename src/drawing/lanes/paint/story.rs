@@ -1,10 +1,10 @@
 //! A chart in words, for screen readers and for Inspect.
 
 use super::Painter;
-use crate::base::sorted;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::lanes::chart::{Arrow, ArrowEnd, Band, BandState, Hatch, HatchPlace, Pin, PinKind};
-use crate::drawing::text::joined;
+use crate::frame::ViewFrame;
+use crate::lanes::chart::{Arrow, ArrowEnd, Band, BandState, Hatch, HatchPlace, Pin, PinKind};
+use crate::text::joined;
+use netsplit_base::sorted;
 
 /// The summary tells at most this many of the newest things.
 const TOLD_MAX: usize = 30;

@@ -199,7 +199,7 @@ mod tests {
 
     #[test]
     fn lists_that_have_nothing_in_common_end_in_time() {
-        let length = crate::sample_or_all(6_000, 60_000);
+        let length = netsplit_base::sample_or_all(6_000, 60_000);
         let (a, b) = (vec![1; length], vec![2; length]);
         assert_eq!(aligned(&a, &b), (vec![], true));
     }

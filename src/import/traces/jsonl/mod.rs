@@ -6,9 +6,9 @@ pub(super) use record::names_host;
 
 use super::format::{FormatReader, SLICE, Skipped};
 use super::trace::{Draft, Executions};
-use crate::base::json_reader::{Json, Unexpected};
-use crate::import::finding::Finding;
-use crate::import::text::{File, Text};
+use crate::finding::Finding;
+use crate::text::{File, Text};
+use netsplit_base::json_reader::{Json, Unexpected};
 use record::{Assumed, Record};
 
 /// An incremental reader for JSON events.

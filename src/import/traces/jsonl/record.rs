@@ -1,11 +1,11 @@
 //! Turns one JSON object into an event.
 
-use crate::base::json_reader::{Json, Unexpected};
-use crate::import::finding::Finding;
-use crate::import::text::Text;
-use crate::import::time::{self, Days, Unit};
-use crate::import::traces::clock;
-use crate::import::traces::trace::{Draft, Entry, Executions, Span, Texts};
+use crate::finding::Finding;
+use crate::text::Text;
+use crate::time::{self, Days, Unit};
+use crate::traces::clock;
+use crate::traces::trace::{Draft, Entry, Executions, Span, Texts};
+use netsplit_base::json_reader::{Json, Unexpected};
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
@@ -94,7 +94,7 @@ fn letters(key: &str) -> impl Iterator<Item = u8> {
     key.bytes().filter(|byte| !b"_-@ ".contains(byte)).map(|byte| byte.to_ascii_lowercase())
 }
 
-pub(in crate::import::traces) fn names_host(key: &str) -> bool {
+pub(in crate::traces) fn names_host(key: &str) -> bool {
     HOST.iter().any(|name| letters(key).eq(letters(name)))
 }
 

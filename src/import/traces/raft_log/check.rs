@@ -6,10 +6,10 @@ use super::{
     APPENDED, APPLIED, COMMAND, COMMIT, LAST_INDEX, LEADER, LIBRARY, MAYBE_LEADER, MAYBE_VOTE, RESTART, ROLE, TERM, VOTE, VOTER,
 };
 use super::{order, unread};
-use crate::import::traces::Trace;
+use crate::traces::Trace;
 use std::collections::BTreeMap;
 
-pub(crate) const ELECTION_SAFETY: &str = "election-safety";
+pub const ELECTION_SAFETY: &str = "election-safety";
 /// Activity in term 0 or 1 at least this long after the first election may belong to the next test. In microseconds.
 const FIRST_ELECTION_US: u64 = 1_000_000;
 /// The maximum number of lines cited as not understood.
@@ -17,7 +17,7 @@ const CITED_MAX: usize = 5;
 
 /// The result of checking a property, from least to most serious.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Outcome {
+pub enum Outcome {
     /// No line has the facts that the property needs.
     #[default]
     Untold,
@@ -34,12 +34,12 @@ pub(crate) enum Outcome {
 }
 
 #[derive(Debug, Default)]
-pub(crate) struct Verdict {
-    pub(crate) outcome: Outcome,
+pub struct Verdict {
+    pub outcome: Outcome,
     /// Number of lines that were checked.
-    pub(crate) lines: u64,
+    pub lines: u64,
     /// The events that first produced this outcome, as indexes into the trace.
-    pub(crate) evidence: Vec<u32>,
+    pub evidence: Vec<u32>,
 }
 
 impl Verdict {
@@ -176,7 +176,7 @@ struct Checker<'a> {
 }
 
 /// Checks a trace. Returns each property's id with its verdict.
-pub(crate) fn check(reading: &Reading<'_>) -> [(&'static str, Verdict); 7] {
+pub fn check(reading: &Reading<'_>) -> [(&'static str, Verdict); 7] {
     let trace = reading.trace;
     let names_shard = |text: &str| text.contains("shard") || text.contains("Shard") || text.contains("region_id");
     let sharded = ["5A", "5B", "5C"].iter().any(|lab| trace.name.contains(lab))

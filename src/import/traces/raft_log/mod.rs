@@ -2,7 +2,7 @@
 //!
 //! The facts parsed from a line become fields of its event, so the user can see how the line was interpreted.
 
-pub(crate) mod check;
+pub mod check;
 pub(super) mod libraries;
 mod messages;
 mod order;
@@ -11,23 +11,23 @@ mod prefix;
 mod test_output;
 mod tokens;
 mod unclear;
-pub(crate) mod unread;
-pub(crate) mod wording;
+pub mod unread;
+pub mod wording;
 
 use super::format::{FormatReader, Skipped};
 use super::trace::{Entry, Executions};
 use super::{Event, Finding, Trace};
-use crate::base::sorted;
-use crate::import::text::Text;
+use crate::text::Text;
 use messages::{End, Pending};
+use netsplit_base::sorted;
 use phrases::Facts;
 use prefix::{Line, is_topic};
 use std::collections::{BTreeMap, VecDeque};
 use test_output::{heading, is_result, without_colors};
 
-pub(crate) const TERM: &str = "raft_term";
-pub(crate) const ROLE: &str = "raft_role";
-pub(crate) const VOTE: &str = "raft_vote";
+pub const TERM: &str = "raft_term";
+pub const ROLE: &str = "raft_role";
+pub const VOTE: &str = "raft_vote";
 /// The server that a line in unknown words may announce as the leader.
 const MAYBE_LEADER: &str = "raft_maybe_leader";
 /// The candidate to which a line in unknown words may grant a vote; `?` if the line does not name one.
@@ -39,7 +39,7 @@ const APPLIED: &str = "raft_applied";
 const COMMAND: &str = "raft_command";
 const LAST_INDEX: &str = "raft_last_index";
 /// The library that wrote a line. Its wording is known, so its facts are exact.
-pub(crate) const LIBRARY: &str = "raft_library";
+pub const LIBRARY: &str = "raft_library";
 /// A server that has voted for the one that logs the line.
 const VOTER: &str = "raft_voter";
 /// The leader that a server has heard from.
@@ -56,11 +56,11 @@ const DISORDER_US: u64 = 50_000;
 /// The distance between two lines without times, in microseconds. It serves to order and match them and is never shown.
 const LINE_US: u64 = 1_000;
 
-pub(crate) fn has_facts(trace: &Trace) -> bool {
+pub fn has_facts(trace: &Trace) -> bool {
     trace.fields.iter().any(|name| name.starts_with("raft_") && name != "raft_id")
 }
 
-pub(crate) fn field<'a>(trace: &'a Trace, event: &Event, name: &str) -> Option<&'a str> {
+pub fn field<'a>(trace: &'a Trace, event: &Event, name: &str) -> Option<&'a str> {
     trace.details(event).find(|(field, _)| *field == name).map(|(_, value)| value)
 }
 

@@ -1,8 +1,8 @@
 //! The order in which the checks read a log's events.
 
 use super::{TERM, field};
-use crate::base::sorted;
-use crate::import::traces::{Event, Trace};
+use crate::traces::{Event, Trace};
+use netsplit_base::sorted;
 use std::collections::BTreeMap;
 
 fn spans_files(trace: &Trace) -> bool {

@@ -1,7 +1,7 @@
 //! Parses the prefix of a log line: time, tags, term and server, in any order.
 
-use crate::import::time;
-use crate::import::traces::prefix_words::{is_among, is_component, is_level, is_level_and_date, is_level_letter, is_source};
+use crate::time;
+use crate::traces::prefix_words::{is_among, is_component, is_level, is_level_and_date, is_level_letter, is_source};
 
 /// Words that mark the following number as a server id.
 pub(super) const SERVER: [&str; 9] = ["s", "server", "node", "peer", "raft", "replica", "leader", "candidate", "follower"];

@@ -5,7 +5,7 @@
 use super::phrases::{AGREE, ASK, BECOME, GRANT, INTENT, NEGATION, Phrase, RECEIVE, REFUSAL, SEND, lower_start, only};
 use super::tokens::Token::{self, Break, Number, Peer, Word};
 use super::{TOPIC, field};
-use crate::import::traces::Trace;
+use crate::traces::Trace;
 
 /// The value of a field whose line names no server, or several.
 pub(super) const UNNAMED: &str = "?";

@@ -3,10 +3,10 @@
 use super::phrases::Facts;
 use super::unclear::UNNAMED;
 use super::{MAYBE_LEADER, MAYBE_VOTE, ROLE, TERM, VOTE};
-use crate::import::text::Text;
-use crate::import::traces::prefix_words::is_among;
-use crate::import::traces::trace::Draft;
-use crate::import::traces::{Finding, Trace};
+use crate::text::Text;
+use crate::traces::prefix_words::is_among;
+use crate::traces::trace::Draft;
+use crate::traces::{Finding, Trace};
 
 const CODE: &str = "raft-unread";
 
@@ -37,6 +37,6 @@ pub(super) fn report(lines: &[u32], text: &Text, drafts: &mut [Draft]) {
 }
 
 /// The notice about a trace's unread lines, if it has any.
-pub(crate) fn finding(trace: &Trace) -> Option<&Finding> {
+pub fn finding(trace: &Trace) -> Option<&Finding> {
     trace.findings.listed.iter().find(|finding| finding.code == CODE)
 }

@@ -5,8 +5,8 @@ use super::phrases::{Facts, Phrase, lower_start};
 use super::prefix::SERVER;
 use super::tokens::{in_english, tokens};
 use super::{MAYBE_LEADER, MAYBE_VOTE, ROLE, TERM, VOTE, field, has_facts, unclear};
-use crate::import::regex::{Outcome, Program, Search};
-use crate::import::traces::{Event, Finding, Trace};
+use crate::regex::{Outcome, Program, Search};
+use crate::traces::{Event, Finding, Trace};
 use std::collections::BTreeMap;
 
 /// The server that a line is about, if that is not the server that logs it.
@@ -169,7 +169,7 @@ fn add_known_phrases(trace: &Trace, event: &Event, fields: &mut Fields) {
 }
 
 /// A trace with the fields that the checks use.
-pub(crate) struct Reading<'a> {
+pub struct Reading<'a> {
     pub(super) trace: &'a Trace,
     /// Fields that take precedence over an event's own, by its index.
     added: BTreeMap<u32, Fields>,
@@ -180,7 +180,7 @@ pub(crate) struct Reading<'a> {
 impl<'a> Reading<'a> {
     /// Derives Raft fields for each event from the user's patterns, and from the built-in phrases if the trace has no such fields
     /// yet. Also indexes the hosts by number, so that `2` in a line can be resolved to the host `S2`.
-    pub(crate) fn new(trace: &'a Trace, wordings: &[Wording]) -> Reading<'a> {
+    pub fn new(trace: &'a Trace, wordings: &[Wording]) -> Reading<'a> {
         let lacks_facts = !has_facts(trace);
         let mut added = BTreeMap::new();
         for (n, event) in (0..).zip(&trace.events) {

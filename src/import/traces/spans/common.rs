@@ -6,8 +6,8 @@ use super::Span;
 use super::fields::{Read, array, context, id, object, plain, significant, value};
 use super::otlp::service;
 use super::times::{DURATION, END, START, Written};
-use crate::base::json_reader::Json;
-use crate::import::time::Unit;
+use crate::time::Unit;
+use netsplit_base::json_reader::Json;
 
 /// Reads a field that only one format has, given its key in [`plain`] spelling. Returns false for any other field.
 type Own<'a> = &'a mut dyn FnMut(&mut Span, &mut Json<'_>, &str) -> Read<bool>;

@@ -6,11 +6,11 @@
 use super::family::Family;
 use super::fields::significant;
 use super::{SLICE, Span};
-use crate::base::sorted;
-use crate::import::finding::Finding;
-use crate::import::text::Text;
-use crate::import::traces::format::FormatReader;
-use crate::import::traces::trace::{Draft, Entry, Executions, Texts};
+use crate::finding::Finding;
+use crate::text::Text;
+use crate::traces::format::FormatReader;
+use crate::traces::trace::{Draft, Entry, Executions, Texts};
+use netsplit_base::sorted;
 use std::cmp::Reverse;
 use std::collections::{BinaryHeap, HashMap, VecDeque};
 
@@ -19,7 +19,7 @@ pub(super) const UNKNOWN_SERVICE: &str = "unknown_service";
 
 /// Turns the spans of all files into executions, because each service may have written its part of a trace to its own file.
 #[derive(Debug, Default)]
-pub(in crate::import::traces) struct Events {
+pub(in crate::traces) struct Events {
     ungrouped: std::vec::IntoIter<Span>,
     waiting: VecDeque<Family>,
     /// Indexes into `waiting` by trace id.
@@ -28,7 +28,7 @@ pub(in crate::import::traces) struct Events {
 }
 
 impl Events {
-    pub(in crate::import::traces) fn of(spans: Vec<Span>) -> Events {
+    pub(in crate::traces) fn of(spans: Vec<Span>) -> Events {
         Events { ungrouped: spans.into_iter(), ..Events::default() }
     }
 

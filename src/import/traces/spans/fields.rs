@@ -1,8 +1,8 @@
 //! Reads the values in a span. A value of another type than expected, such as Go's `null` for an empty array, counts as absent.
 
-use crate::base::json_reader::{Json, Unexpected};
 use base64::engine::general_purpose::{GeneralPurpose, NO_PAD};
 use base64::{Engine, alphabet};
+use netsplit_base::json_reader::{Json, Unexpected};
 
 pub(super) type Read<T> = Result<T, Unexpected>;
 

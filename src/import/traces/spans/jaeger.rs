@@ -3,8 +3,8 @@
 use super::fields::{Read, array, object, plain, skip, value};
 use super::otlp::service;
 use super::{Span, Tags, common};
-use crate::base::json_reader::Json;
-use crate::import::time::Unit;
+use crate::time::Unit;
+use netsplit_base::json_reader::Json;
 use std::collections::HashMap;
 
 /// Reads a span; `None` for a store's other documents.

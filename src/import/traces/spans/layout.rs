@@ -2,8 +2,8 @@
 
 use super::fields::plain;
 use super::times::{DURATION, END, START};
-use crate::base::json_reader::Json;
-use crate::import::traces::jsonl;
+use crate::traces::jsonl;
+use netsplit_base::json_reader::Json;
 
 /// The number of bytes, and of objects in them, that are searched for a span.
 const HEAD: usize = 1 << 14;
@@ -66,7 +66,7 @@ impl Format {
 
 /// The format of a file's spans, and where they are.
 #[derive(Debug)]
-pub(in crate::import) struct Layout {
+pub(crate) struct Layout {
     pub(super) format: Format,
     /// The key whose values hold the spans; `None` if no object is around them.
     pub(super) list: Option<String>,
@@ -74,7 +74,7 @@ pub(in crate::import) struct Layout {
 
 impl Layout {
     /// The layout of a text that begins with JSON; `None` if it has no spans, or has events that only mention spans.
-    pub(in crate::import) fn of(text: &str) -> Option<Layout> {
+    pub(crate) fn of(text: &str) -> Option<Layout> {
         let head = &text[..text.floor_char_boundary(HEAD)];
         let first = text.trim_start_matches(['[', ' ', '\t', '\r', '\n']);
         // A batch has one `process` beside its spans.

@@ -14,14 +14,14 @@ mod times;
 mod zipkin;
 
 pub(super) use events::Events;
-pub(in crate::import) use layout::Layout;
+pub(crate) use layout::Layout;
 
 use super::format::{FormatReader, Skipped};
 use super::trace::Executions;
-use crate::base::json_reader::{Json, Unexpected};
-use crate::import::finding::Finding;
-use crate::import::text::{File, Text};
+use crate::finding::Finding;
+use crate::text::{File, Text};
 use layout::Format;
+use netsplit_base::json_reader::{Json, Unexpected};
 use std::collections::HashMap;
 
 /// The number of spans or tokens handled between checks of the time budget.

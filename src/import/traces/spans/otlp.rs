@@ -2,8 +2,8 @@
 
 use super::fields::{Read, array, context, object, plain, rows, skip, value, values};
 use super::{Span, Tags, common};
-use crate::base::json_reader::Json;
-use crate::import::time::Unit;
+use crate::time::Unit;
+use netsplit_base::json_reader::Json;
 
 /// The kinds of span, which are numbered from 1.
 const KINDS: [&str; 5] = ["internal", "server", "client", "producer", "consumer"];

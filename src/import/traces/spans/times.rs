@@ -1,8 +1,8 @@
 //! Reads the start and the duration of a span, in the units and forms of all exporters.
 
 use super::fields::{array, object, plain, value};
-use crate::base::json_reader::Json;
-use crate::import::time::{self, Unit};
+use crate::time::{self, Unit};
+use netsplit_base::json_reader::Json;
 
 /// The keys of the three times, in [`plain`] spelling.
 pub(super) const START: [&str; 5] = ["starttimeunixnano", "starttime", "starttimestamp", "start", "timestamp"];

@@ -2,8 +2,8 @@
 
 use super::fields::{Read, array, object, skip, value, values};
 use super::{Span, common};
-use crate::base::json_reader::Json;
-use crate::import::time::Unit;
+use crate::time::Unit;
+use netsplit_base::json_reader::Json;
 
 /// The kinds of span in version 1, with the annotations for their start and end.
 const SIDES: [(&str, &str, &str); 4] =

@@ -1,8 +1,8 @@
 //! The events of one execution, as they are read.
 
 use super::{Span, entry};
-use crate::import::finding::{Finding, Findings, Weight};
-use crate::import::text::Text;
+use crate::finding::{Finding, Findings, Weight};
+use crate::text::Text;
 use std::collections::HashMap;
 
 /// Maximum number of field names in an execution. Showing or exporting events visits every name.

@@ -1,13 +1,13 @@
 //! The drafts that the files of one import add their events to.
 
 use super::{Draft, Texts};
-use crate::import::finding::Finding;
-use crate::import::time::Days;
-use crate::import::traces::spans::Span;
+use crate::finding::Finding;
+use crate::time::Days;
+use crate::traces::spans::Span;
 use std::collections::HashMap;
 
 /// The maximum number of executions in a file. Even an empty one takes a few hundred bytes.
-pub(in crate::import::traces) const EXECUTIONS_MAX: u32 = 10_000;
+pub(in crate::traces) const EXECUTIONS_MAX: u32 = 10_000;
 
 /// The drafts of one import. Executions with the same name in different files share a draft.
 #[derive(Debug, Default)]
@@ -16,9 +16,9 @@ pub(crate) struct Executions {
     pub(crate) texts: Texts,
     /// Findings about whole files.
     pub(crate) findings: Vec<Finding>,
-    pub(in crate::import::traces) days: Days,
+    pub(in crate::traces) days: Days,
     /// The spans of all files so far. They become events after the last file.
-    pub(in crate::import::traces) spans: Vec<Span>,
+    pub(in crate::traces) spans: Vec<Span>,
     /// Indexes into `drafts`, keyed by name and by the number of earlier uses of that name in the same file.
     numbers: HashMap<(String, u32), usize>,
 }

@@ -24,8 +24,8 @@ pub use build::Build;
 pub use draft::{Draft, Entry, FIELDS_MAX};
 pub(super) use executions::{EXECUTIONS_MAX, Executions};
 
-use crate::import::finding::Findings;
-use crate::import::text::Text;
+use crate::finding::Findings;
+use crate::text::Text;
 use std::sync::Arc;
 
 /// The strings that a file's traces refer to: the file itself, plus unescaped and generated text.

@@ -5,7 +5,7 @@ mod names;
 mod parser;
 
 use super::trace::{Event, Trace};
-use crate::base::json_reader::quote;
+use netsplit_base::json_reader::quote;
 use parser::Parser;
 use std::io::{self, Write};
 

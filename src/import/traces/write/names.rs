@@ -1,7 +1,7 @@
 //! Makes names valid and unique for an output format.
 
-use crate::import::regex::spaces;
-use crate::import::traces::trace::Trace;
+use crate::regex::spaces;
+use crate::traces::trace::Trace;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Makes names unique. Each candidate is a name and whether it was valid unchanged; those have priority. Duplicates get

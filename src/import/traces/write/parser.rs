@@ -2,9 +2,9 @@
 
 use super::names::{all_fields, of_groups};
 use super::{TIMESTAMP, is_time, one_cell, one_line};
-use crate::base::json_reader::quote;
-use crate::import::traces::shiviz::{PARSER_GO, PARSER_TIMES};
-use crate::import::traces::trace::{Event, Trace};
+use crate::traces::shiviz::{PARSER_GO, PARSER_TIMES};
+use crate::traces::trace::{Event, Trace};
+use netsplit_base::json_reader::quote;
 use std::io::{self, Write};
 
 /// The parser pattern of an exported log, and the layout of its fields.

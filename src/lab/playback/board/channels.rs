@@ -3,10 +3,10 @@
 //! The plan's delays are the healthy ones. Its chances of loss, duplication and reordering are faults like any others.
 
 use super::{ActiveFault, Board, FaultSlider, Press, SliderStop};
-use crate::base::json::to_json;
-use crate::base::time::MS;
-use crate::sim::plan::{Action, ChannelPatch, ChannelRule, Selector};
-use crate::words::{self, render};
+use netsplit_base::json::to_json;
+use netsplit_base::time::MS;
+use netsplit_sim::plan::{Action, ChannelPatch, ChannelRule, Selector};
+use netsplit_words::{self as words, render};
 
 const DELAYS_MS: [u64; 13] = [10, 20, 50, 75, 100, 150, 200, 300, 500, 750, 1_000, 2_000, 5_000];
 const DELAY_FACTOR_MAX: u64 = 15;

@@ -13,12 +13,12 @@ mod switches;
 pub use rows::{ActiveFault, FaultBoard, FaultSlider, FaultSwitch, FaultSwitchRow, Press, QuickAction, SliderStop};
 
 use super::Playback;
-use crate::base::{NodeId, RunSide, sorted};
-use crate::sim::plan::Action;
-use crate::toolkit::board::BoardSpec;
-use crate::toolkit::board_spec;
-use crate::words::{self, Lang, render};
 use channels::Channels;
+use netsplit_base::{NodeId, RunSide, sorted};
+use netsplit_sim::plan::Action;
+use netsplit_toolkit::board::BoardSpec;
+use netsplit_toolkit::board_spec;
+use netsplit_words::{self as words, Lang, render};
 use partition::Partition;
 
 /// The greatest number of faults that a board lists.

@@ -1,14 +1,14 @@
 //! The faults of single nodes: their processes, clocks and disks, traitors, and those that only their system knows.
 
 use super::{ActiveFault, Board, Press};
-use crate::base::NodeId;
-use crate::contract::inspect::NodeStatus;
-use crate::sim::links::Link;
-use crate::sim::plan::{Action, ClockAct, DiskAct};
-use crate::sim::trace::NoTrace;
-use crate::sim::traitor::{Behavior, TRUTH, TraitorAct};
-use crate::toolkit::no_effect::{Part, missing_for};
-use crate::words::render;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::NodeStatus;
+use netsplit_sim::links::Link;
+use netsplit_sim::plan::{Action, ClockAct, DiskAct};
+use netsplit_sim::trace::NoTrace;
+use netsplit_sim::traitor::{Behavior, TRUTH, TraitorAct};
+use netsplit_toolkit::no_effect::{Part, missing_for};
+use netsplit_words::render;
 
 /// The drift of a skewed clock: five times the true speed, which no margin of a timeout or a lease absorbs.
 const DRIFT_PPM: i64 = 4_000_000;

@@ -3,14 +3,14 @@
 //! A cut only adds to earlier ones, and a heal also ends holds and stalls. So a change heals first, and renews what should stay.
 
 use super::{ActiveFault, Board, Press};
-use crate::base::NodeId;
-use crate::base::json::to_json;
-use crate::drawing::sides::sides_of;
-use crate::lab::playback::controls::is_cut_individually;
-use crate::sim::links::{Link, Links};
-use crate::sim::plan::{Action, Cut};
-use crate::toolkit::board::LinkSwitch;
-use crate::words;
+use crate::playback::controls::is_cut_individually;
+use netsplit_base::NodeId;
+use netsplit_base::json::to_json;
+use netsplit_drawing::sides::sides_of;
+use netsplit_sim::links::{Link, Links};
+use netsplit_sim::plan::{Action, Cut};
+use netsplit_toolkit::board::LinkSwitch;
+use netsplit_words as words;
 
 /// The cut links, divided into those between sides and all others.
 pub(super) struct Partition<'a> {

@@ -1,12 +1,12 @@
 //! The playground's buttons, which choose their own targets and values.
 
 use super::{Board, Playback, Press, QuickAction};
-use crate::base::NodeId;
-use crate::contract::inspect::{NodeStatus, NodeView};
-use crate::sim::plan::{Action, Operation};
-use crate::toolkit::DefaultValue;
-use crate::toolkit::board::{FaultEffect, MainFault, QuickRequest};
-use crate::words;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::{NodeStatus, NodeView};
+use netsplit_sim::plan::{Action, Operation};
+use netsplit_toolkit::DefaultValue;
+use netsplit_toolkit::board::{FaultEffect, MainFault, QuickRequest};
+use netsplit_words as words;
 
 /// The reader's values start after a multiple of this, so that they stand out from the workload's.
 const ROUND_VALUE: u64 = 1_000;

@@ -1,12 +1,12 @@
 //! The board's rows, as the page gets them.
 
-use crate::base::NodeId;
-use crate::sim::plan::Action;
+use netsplit_base::NodeId;
+use netsplit_sim::plan::Action;
 use serde::Serialize;
 
 /// What one press of a control does.
 #[derive(Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Press {
     /// The actions for `actAll`; empty if the control cannot be used at the cursor.
@@ -27,7 +27,7 @@ impl Press {
 
 /// The faults at the cursor, and the controls that start and end them.
 #[derive(Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct FaultBoard {
     /// The switches.
@@ -46,7 +46,7 @@ pub struct FaultBoard {
 
 /// The switches of one node, or of one kind of fault.
 #[derive(Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct FaultSwitchRow {
     /// The row's heading.
@@ -57,7 +57,7 @@ pub struct FaultSwitchRow {
 
 /// One fault of one node.
 #[derive(Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct FaultSwitch {
     /// `down`, `paused`, `cut-off`, `skewed`, or a name that the system gives.
@@ -78,7 +78,7 @@ pub struct FaultSwitch {
 
 /// A quantity of all links.
 #[derive(Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct FaultSlider {
     /// Its name: `Delay`.
@@ -91,7 +91,7 @@ pub struct FaultSlider {
 
 /// One value of a slider.
 #[derive(Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct SliderStop {
     /// The value with its unit.
@@ -102,7 +102,7 @@ pub struct SliderStop {
 
 /// A fault at the cursor.
 #[derive(Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct ActiveFault {
     /// Tells it from the other faults while it lasts, in any language.
@@ -117,11 +117,11 @@ pub struct ActiveFault {
 
 /// A button of the playground's toolbar.
 #[derive(Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct QuickAction {
     /// The argument for `quickPress`.
-    #[cfg_attr(test, ts(type = "'fault' | 'request' | 'demonstration' | 'repair'"))]
+    #[cfg_attr(feature = "ts", ts(type = "'fault' | 'request' | 'demonstration' | 'repair'"))]
     pub id: &'static str,
     /// Its text, which stays the same throughout a run.
     pub label: String,

@@ -1,10 +1,10 @@
 //! The switches of the nodes. Short names fit on a switch, so each kind of fault is a row. Otherwise each node is one.
 
 use super::{Board, FaultSwitch, FaultSwitchRow, Partition, Press};
-use crate::base::NodeId;
-use crate::contract::inspect::NodeStatus;
-use crate::sim::plan::{Action, ClockAct};
-use crate::words::render;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::NodeStatus;
+use netsplit_sim::plan::{Action, ClockAct};
+use netsplit_words::render;
 
 /// The greatest number of nodes that all have switches.
 const NODES_MAX: usize = 12;

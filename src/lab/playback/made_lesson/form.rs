@@ -1,9 +1,9 @@
 //! The author's texts, on their way into a scenario and back out of it.
 
-use crate::scenario::measure::{as_template, as_typed, measures_in};
-use crate::scenario::schema::{Prediction, Scenario};
-use crate::timeline::steps::Point;
-use crate::words::{self, Lang};
+use netsplit_scenario::measure::{as_template, as_typed, measures_in};
+use netsplit_scenario::schema::{Prediction, Scenario};
+use netsplit_timeline::steps::Point;
+use netsplit_words::{self as words, Lang};
 use serde::{Deserialize, Serialize};
 
 /// Separates the author's explanation from the lab's account, which is the last paragraph of `happened`.
@@ -36,7 +36,7 @@ pub struct LessonForm {
 
 /// A lesson that replays a run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct MadeLesson {
     /// The verified scenario file (TOML).
@@ -63,7 +63,7 @@ pub struct MadeLesson {
 
 /// A step of a lesson that replays a run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct MadeStep {
     /// Its instruction.
@@ -74,7 +74,7 @@ pub struct MadeStep {
 
 /// A moment at which a made lesson waits for the reader.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct MadeStop {
     /// The sentence below the picture.

@@ -10,19 +10,19 @@ mod stops;
 pub use form::{LessonForm, MadeLesson, MadeStep, MadeStop};
 
 use super::Playback;
-use crate::base::RunSide;
-use crate::contract::inspect::Status;
-use crate::contract::pair::part;
-use crate::scenario::schema::{Expect, Scenario, Story};
-use crate::scenario::write::played::{EVENTS_MAX, Obstacle, PlayedRun, PlayedStep, STEPS_MAX, followed, refusal};
-use crate::scenario::{file, write};
-use crate::sim::plan::{Action, Intervention};
-use crate::timeline::player::Player;
-use crate::timeline::steps::Point;
-use crate::toolkit as systems;
-use crate::toolkit::given::{Answers, GivenAnswer};
-use crate::view::problem::Problem;
-use crate::words::{self, render};
+use netsplit_base::RunSide;
+use netsplit_contract::inspect::Status;
+use netsplit_contract::pair::part;
+use netsplit_scenario::schema::{Expect, Scenario, Story};
+use netsplit_scenario::write::played::{EVENTS_MAX, Obstacle, PlayedRun, PlayedStep, STEPS_MAX, followed, refusal};
+use netsplit_scenario::{file, write};
+use netsplit_sim::plan::{Action, Intervention};
+use netsplit_timeline::player::Player;
+use netsplit_timeline::steps::Point;
+use netsplit_toolkit as systems;
+use netsplit_toolkit::given::{Answers, GivenAnswer};
+use netsplit_view::problem::Problem;
+use netsplit_words::{self as words, render};
 
 impl Playback {
     /// A lesson whose steps are the user's actions, and which ends at the cursor's time.
@@ -74,11 +74,13 @@ impl Playback {
         recorded.add_stops(&mut played, &decisive);
 
         let first = played.steps.iter().find(|step| !step.actions.is_empty()).unwrap_or(&played.steps[0]);
+        let mut story = Story::default();
+        story.captions = self.stop_captions(&played, &decisive);
         let mut scenario = Scenario {
             title: self.instruction(first),
             question: self.own_question(&played),
             lanes,
-            story: Some(Story { captions: self.stop_captions(&played, &decisive), ..Story::default() }),
+            story: Some(story),
             ..played.scenario(&self.step_labels(&played), self.speed as u64)?
         };
         recorded.describe_ending(&played, &mut scenario);

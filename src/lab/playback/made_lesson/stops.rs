@@ -1,18 +1,18 @@
 //! Where a made lesson stops between its actions, and what its captions say.
 
-use crate::base::RunSide;
-use crate::base::sorted::sort_few;
-use crate::contract::pair::part;
-use crate::lab::playback::pacing::{KeyKind, KeyMomentSearch};
-use crate::lab::playback::{OutageRow, Playback, ServiceRow};
-use crate::scenario::measure::as_template;
-use crate::scenario::write::played::PlayedRun;
-use crate::timeline::player::Player;
-use crate::timeline::steps::Point;
-use crate::toolkit as systems;
-use crate::toolkit::given::Answers;
-use crate::view::problem::Problem;
-use crate::view::rows::RowContext;
+use crate::playback::pacing::{KeyKind, KeyMomentSearch};
+use crate::playback::{OutageRow, Playback, ServiceRow};
+use netsplit_base::RunSide;
+use netsplit_base::sorted::sort_few;
+use netsplit_contract::pair::part;
+use netsplit_scenario::measure::as_template;
+use netsplit_scenario::write::played::PlayedRun;
+use netsplit_timeline::player::Player;
+use netsplit_timeline::steps::Point;
+use netsplit_toolkit as systems;
+use netsplit_toolkit::given::Answers;
+use netsplit_view::problem::Problem;
+use netsplit_view::rows::RowContext;
 
 /// The most stops for decisive events, and likewise for a run's outages. A longer run keeps a sample, and its longest outages.
 const STOPS_MAX: usize = 50;

@@ -4,27 +4,27 @@
 
 use super::key_words::reverses;
 use super::scout::{Highlight, Scout};
-use crate::base::RunSide;
-use crate::lab::playback::{Playback, SLICE, Spent};
-use crate::sim::plan::{Action, Moment};
-use crate::sim::trace::{Boot, Event};
-use crate::timeline::MarkShape;
-use crate::timeline::moving::is_movable;
-use crate::timeline::outages::lasting;
-use crate::toolkit::decisive_events;
-use crate::view::problem::Problem;
+use crate::playback::{Playback, SLICE, Spent};
+use netsplit_base::RunSide;
+use netsplit_sim::plan::{Action, Moment};
+use netsplit_sim::trace::{Boot, Event};
+use netsplit_timeline::MarkShape;
+use netsplit_timeline::moving::is_movable;
+use netsplit_timeline::outages::lasting;
+use netsplit_toolkit::decisive_events;
+use netsplit_view::problem::Problem;
 
 /// A place on a branch at which a teller of the run stops.
 #[derive(Clone)]
-pub(in crate::lab::playback) struct KeyMoment {
+pub(in crate::playback) struct KeyMoment {
     /// The number of events up to and including it.
-    pub(in crate::lab::playback) position: u64,
-    pub(in crate::lab::playback) at_us: u64,
-    pub(in crate::lab::playback) kind: KeyKind,
+    pub(in crate::playback) position: u64,
+    pub(in crate::playback) at_us: u64,
+    pub(in crate::playback) kind: KeyKind,
 }
 
 #[derive(Clone)]
-pub(in crate::lab::playback) enum KeyKind {
+pub(in crate::playback) enum KeyKind {
     /// The actions of one press, or the faults of one instant. There is at least one.
     Actions(Vec<TakenAction>),
     Decisive(Box<Highlight>),
@@ -36,17 +36,17 @@ pub(in crate::lab::playback) enum KeyKind {
 
 /// An action of the reader or of the plan.
 #[derive(Clone)]
-pub(in crate::lab::playback) struct TakenAction {
+pub(in crate::playback) struct TakenAction {
     /// The index of its event.
-    pub(in crate::lab::playback) index: u64,
-    pub(in crate::lab::playback) event: Event,
-    pub(in crate::lab::playback) action: Action,
+    pub(in crate::playback) index: u64,
+    pub(in crate::playback) event: Event,
+    pub(in crate::playback) action: Action,
     /// The intervention's number, if the reader took it.
     number: Option<u32>,
 }
 
 /// Finds the key moments on a replica, in slices. They do not depend on the speed that the reader has chosen.
-pub(in crate::lab::playback) struct KeyMomentSearch {
+pub(in crate::playback) struct KeyMomentSearch {
     replica: Playback,
     from: Moment,
     to_us: u64,
@@ -56,7 +56,7 @@ pub(in crate::lab::playback) struct KeyMomentSearch {
 
 impl KeyMomentSearch {
     /// A search of the current branch after `from`, which is usually [`Playback::opening`], up to and at `to_us`.
-    pub(in crate::lab::playback) fn new(open: &Playback, from: Moment, to_us: u64) -> Result<KeyMomentSearch, Problem> {
+    pub(in crate::playback) fn new(open: &Playback, from: Moment, to_us: u64) -> Result<KeyMomentSearch, Problem> {
         let mut replica = open.replica()?;
         replica.session.record_service(true);
         replica.seek_moment(from);
@@ -64,7 +64,7 @@ impl KeyMomentSearch {
     }
 
     /// The key moments in order, or `None` if the time budget ran out first.
-    pub(in crate::lab::playback) fn work(&mut self, spent: Spent<'_>) -> Option<Vec<KeyMoment>> {
+    pub(in crate::playback) fn work(&mut self, spent: Spent<'_>) -> Option<Vec<KeyMoment>> {
         if self.begun.is_none() {
             self.replica.finish_seek(spent)?;
             self.begun = Some((self.replica.session.cursor().position, Scout::new(&self.replica.session)));

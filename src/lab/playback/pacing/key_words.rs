@@ -3,14 +3,14 @@
 use super::Pacer;
 use super::key_moments::{KeyKind, KeyMoment, TakenAction};
 use super::scout::Highlight;
-use crate::base::{NodeId, RunSide};
-use crate::contract::inspect::NodeBefore;
-use crate::contract::pair::part;
-use crate::lab::playback::Playback;
-use crate::sim::plan::Action;
-use crate::view::rows::RowContext;
-use crate::view::sentences::action_sentence;
-use crate::words::{self, render};
+use crate::playback::Playback;
+use netsplit_base::{NodeId, RunSide};
+use netsplit_contract::inspect::NodeBefore;
+use netsplit_contract::pair::part;
+use netsplit_sim::plan::Action;
+use netsplit_view::rows::RowContext;
+use netsplit_view::sentences::action_sentence;
+use netsplit_words::{self as words, render};
 
 /// The most characters of a title that is made from a sentence.
 const TITLE_MAX: usize = 64;
@@ -19,16 +19,16 @@ const TOLD_MAX: usize = 4;
 
 /// The words of a key moment. A decisive event's callout is `Playback::pacing().callout`.
 #[derive(Default)]
-pub(in crate::lab::playback) struct KeyWords {
+pub(in crate::playback) struct KeyWords {
     /// One line, without a full stop.
-    pub(in crate::lab::playback) title: String,
+    pub(in crate::playback) title: String,
     /// What happened, in full sentences. It is empty if the title says it all.
-    pub(in crate::lab::playback) sentence: String,
+    pub(in crate::playback) sentence: String,
 }
 
 impl KeyMoment {
     /// The key of the sentence that says what a common fault or repair means.
-    pub(in crate::lab::playback) fn consequence(&self) -> Option<&'static str> {
+    pub(in crate::playback) fn consequence(&self) -> Option<&'static str> {
         let KeyKind::Actions(press) = &self.kind else { return None };
         match main_action(without_replaced_partition(press)).action {
             Action::Crash(_) => Some("slides.crash"),
@@ -44,7 +44,7 @@ impl KeyMoment {
 
 impl Playback {
     /// Begins the seek to a key moment, for a caller that works in slices.
-    pub(in crate::lab::playback) fn seek_key_moment(&mut self, moment: &KeyMoment) {
+    pub(in crate::playback) fn seek_key_moment(&mut self, moment: &KeyMoment) {
         match moment.kind {
             KeyKind::Service(_) => self.seek_time(moment.at_us),
             _ => self.seek_event(moment.position),
@@ -52,7 +52,7 @@ impl Playback {
     }
 
     /// Moves the cursor and the focus to a key moment of this branch. Pictures then have its callout, until the cursor moves.
-    pub(in crate::lab::playback) fn show_key_moment(&mut self, moment: &KeyMoment) -> KeyWords {
+    pub(in crate::playback) fn show_key_moment(&mut self, moment: &KeyMoment) -> KeyWords {
         self.seek_key_moment(moment);
         self.work(&mut |_| false);
         self.pacer = None;

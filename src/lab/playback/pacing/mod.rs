@@ -17,9 +17,9 @@ pub(super) use key_words::KeyWords;
 
 use super::kind::RunKind;
 use super::{Playback, Spent, Stride, TickRow};
-use crate::sim::plan::Action;
-use crate::timeline::{BranchId, Session};
-use crate::view::rows::EventRow;
+use netsplit_sim::plan::Action;
+use netsplit_timeline::{BranchId, Session};
+use netsplit_view::rows::EventRow;
 use scout::{Highlight, Scout};
 use serde::Serialize;
 use telling::PlacedCallouts;
@@ -42,7 +42,7 @@ const NODES_MAX: usize = 100;
 
 /// How playback departs from the chosen speed at the cursor.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Pacing"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Pacing"))]
 #[non_exhaustive]
 pub struct PacingRow {
     /// The multiple of the chosen speed at which the latest frame played.

@@ -1,14 +1,14 @@
 //! Finds the next decisive event by playing a copy of the run ahead of the cursor, up to the next recorded action.
 
-use crate::base::{NodeId, Note, RunSide};
-use crate::contract::pair::part;
-use crate::sim::plan::Intervention;
-use crate::sim::trace::{Event, Sink};
-use crate::timeline::player::Player;
-use crate::timeline::{Session, Stepped};
-use crate::toolkit::decisive::{Decisive, Occurrence};
-use crate::toolkit::decisive_events;
-use crate::view::rows::is_action;
+use netsplit_base::{NodeId, Note, RunSide};
+use netsplit_contract::pair::part;
+use netsplit_sim::plan::Intervention;
+use netsplit_sim::trace::{Event, Sink};
+use netsplit_timeline::player::Player;
+use netsplit_timeline::{Session, Stepped};
+use netsplit_toolkit::decisive::{Decisive, Occurrence};
+use netsplit_toolkit::decisive_events;
+use netsplit_view::rows::is_action;
 
 // These times are on screen, at the chosen speed, in milliseconds.
 /// How far the scout looks ahead.
@@ -23,7 +23,7 @@ const FRAME_EVENTS: usize = 200;
 
 /// A decisive event, or several equal ones. The fields describe the last of them, after which their sentence is true.
 #[derive(Clone)]
-pub(in crate::lab::playback) struct Highlight {
+pub(in crate::playback) struct Highlight {
     pub(super) kind: &'static Decisive,
     pub(super) note: Note,
     pub(super) event: Event,

@@ -1,14 +1,14 @@
 //! The words of a decisive event. Its caption says what happened, and its callout what that means.
 
 use super::scout::Highlight;
-use crate::drawing::callout::Callout;
-use crate::drawing::geometry::Area;
-use crate::drawing::layout::{Naming, ViewOptions};
-use crate::drawing::scene::{Scene, Shape};
-use crate::lab::playback::{Playback, stop_callout};
-use crate::view::rows::{EventRow, RowContext};
-use crate::words::render::{self, Arg};
-use crate::words::{self, Lang};
+use crate::playback::{Playback, stop_callout};
+use netsplit_drawing::callout::Callout;
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::layout::{Naming, ViewOptions};
+use netsplit_drawing::scene::{Scene, Shape};
+use netsplit_view::rows::{EventRow, RowContext};
+use netsplit_words::render::{self, Arg};
+use netsplit_words::{self as words, Lang};
 use std::cell::RefCell;
 
 /// The real time for reading a callout: per character, at least and at most, in milliseconds.
@@ -69,13 +69,13 @@ impl Playback {
     }
 
     /// The callout of the event on which playback dwells, unless a picture has had room for it.
-    pub(in crate::lab::playback) fn undrawn_callout(&self) -> Option<String> {
+    pub(in crate::playback) fn undrawn_callout(&self) -> Option<String> {
         let is_drawn = self.pacer()?.callouts.0.borrow().iter().any(|placed| !placed.shapes.is_empty());
         if is_drawn { None } else { self.pacing().callout }
     }
 
     /// The picture with the callout of the event on which playback dwells; `None` if the focused run has no such callout.
-    pub(in crate::lab::playback) fn dwelling_scene(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
+    pub(in crate::playback) fn dwelling_scene(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
         let pacer = self.pacer()?;
         let highlight = pacer.dwells_on.as_ref()?;
         if highlight.run() != self.focus() || options.draft.is_some() {

@@ -5,14 +5,14 @@
 use super::recap::recap;
 use super::scripted::{Performance, ScriptedDeck, Shot, fits_title};
 use super::{Playback, Storyboard};
-use crate::base::RunSide;
-use crate::lab::playback::kind::RunKind;
-use crate::lab::playback::pacing::KeyMomentSearch;
-use crate::scenario::{Compiled, Lesson, library};
-use crate::sim::plan::Plan;
-use crate::view::problem::Problem;
-use crate::view::rows::{EndingRow, ScenarioText, lesson_text};
-use crate::words::{self, Lang};
+use crate::playback::kind::RunKind;
+use crate::playback::pacing::KeyMomentSearch;
+use netsplit_base::RunSide;
+use netsplit_scenario::{Compiled, Lesson, library};
+use netsplit_sim::plan::Plan;
+use netsplit_view::problem::Problem;
+use netsplit_view::rows::{EndingRow, ScenarioText, lesson_text};
+use netsplit_words::{self as words, Lang};
 
 /// The number of events after which a lesson counts as endless.
 const EVENTS_MAX: u64 = 1_000_000;

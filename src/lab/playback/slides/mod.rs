@@ -12,11 +12,11 @@ mod suggested;
 mod walkthrough;
 
 use super::{Playback, Spent, Still, StillCaption};
-use crate::drawing::layout::ViewOptions;
-use crate::judge::Model;
-use crate::share::link::Attachments;
-use crate::view::history::Position;
-use crate::view::problem::Problem;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_judge::Model;
+use netsplit_share::link::Attachments;
+use netsplit_view::history::Position;
+use netsplit_view::problem::Problem;
 use serde::Serialize;
 use std::ops::RangeInclusive;
 
@@ -25,7 +25,7 @@ const SLIDES_MAX: usize = 60;
 
 /// The slides of a run.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Deck {
     /// The title of the whole deck.
@@ -46,7 +46,7 @@ pub struct Deck {
 
 /// One moment of a run.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Slide {
     /// One line.
@@ -58,12 +58,12 @@ pub struct Slide {
     /// The view at that moment.
     pub picture: Still,
     /// The view's id.
-    #[cfg_attr(test, ts(type = "ViewName"))]
+    #[cfg_attr(feature = "ts", ts(type = "ViewName"))]
     pub view: String,
     /// Virtual time, microseconds.
     pub at_us: u64,
     /// A packed link that opens this moment, unless the run is too large for one.
-    #[cfg_attr(test, ts(type = "Uint8Array | null"))]
+    #[cfg_attr(feature = "ts", ts(type = "Uint8Array | null"))]
     pub link: Option<Vec<u8>>,
 }
 

@@ -2,18 +2,18 @@
 
 use super::suggested::{Candidates, Suggested};
 use super::{DeckOptions, Draft, Outline, Storyboard};
-use crate::base::RunSide;
-use crate::contract::inspect::Status;
-use crate::drawing::layout::ViewOptions;
-use crate::lab::playback::kind::RunKind;
-use crate::lab::playback::pacing::{KeyKind, KeyMoment, KeyMomentSearch, KeyWords};
-use crate::lab::playback::{Playback, Spent};
-use crate::sim::plan::Moment;
-use crate::timeline::outages::lasting;
-use crate::toolkit::playground::TRAFFIC;
-use crate::view::problem::Problem;
-use crate::view::rows::{RowContext, lesson_text, system_name};
-use crate::words::{self, render};
+use crate::playback::kind::RunKind;
+use crate::playback::pacing::{KeyKind, KeyMoment, KeyMomentSearch, KeyWords};
+use crate::playback::{Playback, Spent};
+use netsplit_base::RunSide;
+use netsplit_contract::inspect::Status;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_sim::plan::Moment;
+use netsplit_timeline::outages::lasting;
+use netsplit_toolkit::playground::TRAFFIC;
+use netsplit_view::problem::Problem;
+use netsplit_view::rows::{RowContext, lesson_text, system_name};
+use netsplit_words::{self as words, render};
 
 /// How long a run that nobody has played goes on after its last action, in milliseconds on screen.
 const UNPLAYED_MS: f64 = 15_000.0;

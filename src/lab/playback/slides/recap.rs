@@ -1,11 +1,11 @@
 //! Tells a lesson's step that has no caption, in the sentences of a few of its events.
 
-use crate::base::{Level, RunSide, sorted};
-use crate::lab::playback::Playback;
-use crate::lab::request_results;
-use crate::timeline::Predicate;
-use crate::view::rows::EventRow;
-use crate::view::sentences::action_sentence;
+use crate::playback::Playback;
+use crate::request_results;
+use netsplit_base::{Level, RunSide, sorted};
+use netsplit_timeline::Predicate;
+use netsplit_view::rows::EventRow;
+use netsplit_view::sentences::action_sentence;
 
 /// The number of a step's last story events from which the sentences are chosen.
 const EVENTS_MAX: usize = 200;

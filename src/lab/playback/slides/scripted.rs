@@ -1,15 +1,15 @@
 //! A deck whose moments and words come from a scenario. Walkthroughs and lessons write theirs into it.
 
 use super::{Draft, Outline, Storyboard};
-use crate::drawing::layout::ViewOptions;
-use crate::lab::playback::{Playback, Spent};
-use crate::scenario::{Compiled, Lesson};
-use crate::sim::plan::{Intervention, Moment, Plan};
-use crate::timeline::{Config, Session};
-use crate::toolkit as systems;
-use crate::view::problem::Problem;
-use crate::view::rows::lesson_text;
-use crate::words::{self, Lang};
+use crate::playback::{Playback, Spent};
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_scenario::{Compiled, Lesson};
+use netsplit_sim::plan::{Intervention, Moment, Plan};
+use netsplit_timeline::{Config, Session};
+use netsplit_toolkit as systems;
+use netsplit_view::problem::Problem;
+use netsplit_view::rows::lesson_text;
+use netsplit_words::{self as words, Lang};
 
 /// The most characters of a title, if a shorter one can take its place.
 const TITLE_MAX: usize = 80;

@@ -1,9 +1,9 @@
 //! Recognizes the run of a playground's suggestion by its plan, so that its slides get the author's words.
 
-use crate::lab::playback::{Playback, Spent};
-use crate::scenario::library;
-use crate::scenario::schema::{Scenario, Suggestion};
-use crate::scenario::suggestion::{Rehearsal, first_step_us, rehearse, suggestions, translated};
+use crate::playback::{Playback, Spent};
+use netsplit_scenario::library;
+use netsplit_scenario::schema::{Scenario, Suggestion};
+use netsplit_scenario::suggestion::{Rehearsal, first_step_us, rehearse, suggestions, translated};
 
 /// The suggestions that a run may show. Each takes a rehearsal to rule out.
 pub(super) struct Candidates(Vec<Candidate>);

@@ -2,9 +2,9 @@
 
 use super::scripted::{Performance, ScriptedDeck, Shot};
 use super::{Playback, Storyboard};
-use crate::sim::plan::Plan;
-use crate::view::problem::Problem;
-use crate::view::rows::{ScenarioText, lesson_text};
+use netsplit_sim::plan::Plan;
+use netsplit_view::problem::Problem;
+use netsplit_view::rows::{ScenarioText, lesson_text};
 
 /// `None` if the run is no walkthrough, has another plan or other actions, or hides its answers. It is then told as a played run.
 pub(super) fn storyboard(open: &Playback) -> Result<Option<Box<dyn Storyboard>>, Problem> {

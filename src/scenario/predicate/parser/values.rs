@@ -1,13 +1,13 @@
 //! Reads a value as the lab prints it: a vector, a list of nodes, several words, or any text in quotes.
 
 use super::{KEYWORDS, NAME_WORDS_MAX, Parsed, Parser};
-use crate::contract::inspect::FieldKind;
-use crate::contract::stored;
-use crate::scenario::names;
-use crate::scenario::predicate::tokens::{Kind, Token};
-use crate::scenario::schema::Time;
-use crate::timeline::predicate::Operand;
-use crate::timeline::text_values::{CLOSING, OPENING, set_text, without_brackets};
+use crate::names;
+use crate::predicate::tokens::{Kind, Token};
+use crate::schema::Time;
+use netsplit_contract::inspect::FieldKind;
+use netsplit_contract::stored;
+use netsplit_timeline::predicate::Operand;
+use netsplit_timeline::text_values::{CLOSING, OPENING, set_text, without_brackets};
 
 const QUOTES: [(&str, &str); 3] = [("\"", "\""), ("'", "'"), ("“", "”")];
 

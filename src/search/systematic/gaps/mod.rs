@@ -5,17 +5,17 @@ mod own_run;
 mod tests;
 
 use super::Continuations;
-use crate::contract::run::Run;
-use crate::sim::plan::{Action, ChannelRule, DiskAct, Plan};
-use crate::sim::traitor::{Behavior, TraitorAct};
-use crate::words::{self, Lang};
+use netsplit_contract::run::Run;
+use netsplit_sim::plan::{Action, ChannelRule, DiskAct, Plan};
+use netsplit_sim::traitor::{Behavior, TraitorAct};
+use netsplit_words::{self as words, Lang};
 use own_run::Retraced;
 use serde::Serialize;
 
 /// A reason why a systematic search of one plan may miss a run. A search with a gap is not complete, and its finding may not be
 /// the shortest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "SearchGap"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "SearchGap"))]
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum Gap {

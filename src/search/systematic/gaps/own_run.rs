@@ -3,14 +3,14 @@
 //! The two must have the same deliveries, timeouts, requests and faults, in the same order and with the same content. Times may
 //! differ. Writes complete within their steps, and a message that the run loses waits forever.
 
-use crate::base::ids::PlaceKind;
-use crate::base::{EventId, Note};
-use crate::search::breadth::Model;
-use crate::search::goal::GoalMonitor;
-use crate::search::systematic::{Continuations, State, Step};
-use crate::sim::plan::Action;
-use crate::sim::trace::{Event, EventKind, Sink};
-use crate::timeline::player::Stepped;
+use crate::breadth::Model;
+use crate::goal::GoalMonitor;
+use crate::systematic::{Continuations, State, Step};
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::{EventId, Note};
+use netsplit_sim::plan::Action;
+use netsplit_sim::trace::{Event, EventKind, Sink};
+use netsplit_timeline::player::Stepped;
 
 /// The greatest number of steps to retrace.
 const STEPS_MAX: usize = 1_000;

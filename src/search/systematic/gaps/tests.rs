@@ -1,26 +1,26 @@
 //! The search does what a plan's own run does or names a gap, and it does nothing that the plan rules out.
 
 use super::Gap;
-use crate::base::NodeId;
-use crate::base::time::{MS, SECOND};
-use crate::contract::inspect::Status;
-use crate::scenario::library;
-use crate::search::breadth::{Expander, Frontier, Model, replay};
-use crate::search::origin::Origin;
-use crate::search::systematic::state_tests::{Case, PUT, plan};
-use crate::search::systematic::{Bounds, Continuations, State, Step, all_links, equally_marked, is_message};
-use crate::search::{Finding, Goal, on_threads};
-use crate::sim::fault_counts::FaultKind;
-use crate::sim::links::message_id;
-use crate::sim::plan::{
+use crate::breadth::{Expander, Frontier, Model, replay};
+use crate::origin::Origin;
+use crate::systematic::state_tests::{Case, PUT, plan};
+use crate::systematic::{Bounds, Continuations, State, Step, all_links, equally_marked, is_message};
+use crate::{Finding, Goal, on_threads};
+use netsplit_base::NodeId;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_contract::inspect::Status;
+use netsplit_scenario::library;
+use netsplit_sim::fault_counts::FaultKind;
+use netsplit_sim::links::message_id;
+use netsplit_sim::plan::{
     Action, ChannelPatch, ChannelRule, Cut, DiskAct, Intervention, MessageAct, Moment, Plan, PlannedAction, Selector,
 };
-use crate::sim::trace::{EventKind, NoTrace};
-use crate::sim::traitor::TraitorAct;
-use crate::timeline::player::{Player, Stepped};
-use crate::timeline::predicate::{Compare, Count, Operand, Predicate, Test};
-use crate::toolkit as systems;
-use crate::words::Lang;
+use netsplit_sim::trace::{EventKind, NoTrace};
+use netsplit_sim::traitor::TraitorAct;
+use netsplit_timeline::player::{Player, Stepped};
+use netsplit_timeline::predicate::{Compare, Count, Operand, Predicate, Test};
+use netsplit_toolkit as systems;
+use netsplit_words::Lang;
 use std::collections::{BTreeMap, BTreeSet};
 
 const ELECTION: Case = ("raft", 3, &[("pre_vote", 0)], &[]);
@@ -226,7 +226,7 @@ fn the_run_of_each_scenario_is_retraced_or_a_gap_is_named() {
     for (index, scenario) in scenarios.enumerate() {
         // A sample also tries each broken rule, until it has retraced one violation.
         let is_needed = violations == 0 && !scenario.plan.mutants.is_empty();
-        if !is_needed && !index.is_multiple_of(crate::sample_or_all(20, 1)) {
+        if !is_needed && !index.is_multiple_of(netsplit_base::sample_or_all(20, 1)) {
             continue;
         }
         let compiled = library::compiled(&scenario.id).unwrap().unwrap();
@@ -253,5 +253,5 @@ fn the_run_of_each_scenario_is_retraced_or_a_gap_is_named() {
     println!("{all} runs: {retraced} retraced, {without_gaps} without gaps, {violations} of those violate; {named:?}");
     // Naming a gap for every plan would pass the checks above.
     let covers_the_course = 2 * retraced > all && 5 * without_gaps > all && violations >= 10;
-    assert!(crate::sample_or_all(violations > 0, covers_the_course));
+    assert!(netsplit_base::sample_or_all(violations > 0, covers_the_course));
 }

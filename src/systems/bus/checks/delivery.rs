@@ -3,16 +3,16 @@
 
 use super::ledger::{IncidentKind, Ledger};
 use super::{Case, PropertyId, notes};
-use crate::base::encode::items;
-use crate::base::time::SECOND;
-use crate::base::{NodeId, encode_fields};
-use crate::sim::kernel::Process;
-use crate::sim::trace::EventKind;
-use crate::systems::bus::core::config::BUS;
-use crate::systems::bus::core::design::{Design, RulePattern};
-use crate::systems::bus::core::event::{BusinessId, Delivery};
-use crate::systems::bus::core::node::Role;
-use crate::systems::bus::core::record::{Fate, Record, Routed};
+use crate::core::config::BUS;
+use crate::core::design::{Design, RulePattern};
+use crate::core::event::{BusinessId, Delivery};
+use crate::core::node::Role;
+use crate::core::record::{Fate, Record, Routed};
+use netsplit_base::encode::items;
+use netsplit_base::time::SECOND;
+use netsplit_base::{NodeId, encode_fields};
+use netsplit_sim::kernel::Process;
+use netsplit_sim::trace::EventKind;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

@@ -3,14 +3,14 @@
 
 use super::ledger::{IncidentKind, Ledger};
 use super::{Case, PropertyId, notes};
-use crate::base::{NodeId, encode_fields};
-use crate::systems::bus::core::config::QueueType;
-use crate::systems::bus::core::design::{Design, Part};
-use crate::systems::bus::core::event::{BusinessEvent, BusinessId, Queued};
-use crate::systems::bus::core::jobs::Change;
-use crate::systems::bus::core::node::Role;
-use crate::systems::bus::core::record::{Handled, Handling, Record};
-use crate::systems::bus::core::table::Table;
+use crate::core::config::QueueType;
+use crate::core::design::{Design, Part};
+use crate::core::event::{BusinessEvent, BusinessId, Queued};
+use crate::core::jobs::Change;
+use crate::core::node::Role;
+use crate::core::record::{Handled, Handling, Record};
+use crate::core::table::Table;
+use netsplit_base::{NodeId, encode_fields};
 use std::collections::{BTreeMap, VecDeque};
 
 #[derive(Clone, Debug)]

@@ -1,14 +1,14 @@
 //! The ledger: the path of each business event, from its service's disk to each consumer's.
 
 use super::{Case, PropertyId, notes};
-use crate::base::{Chunked, EventId, NodeId, encode_fields};
-use crate::sim::trace::{Event, EventKind};
-use crate::systems::bus::core::design::{Design, Part};
-use crate::systems::bus::core::event::{BusinessEvent, BusinessId};
-use crate::systems::bus::core::jobs::{Change, Step};
-use crate::systems::bus::core::node::Role;
-use crate::systems::bus::core::record::{Handled, Handling, Record};
-use crate::systems::bus::core::table::Table;
+use crate::core::design::{Design, Part};
+use crate::core::event::{BusinessEvent, BusinessId};
+use crate::core::jobs::{Change, Step};
+use crate::core::node::Role;
+use crate::core::record::{Handled, Handling, Record};
+use crate::core::table::Table;
+use netsplit_base::{Chunked, EventId, NodeId, encode_fields};
+use netsplit_sim::trace::{Event, EventKind};
 
 /// The number of newer orders after which the featured order is replaced, even if it is still on its way.
 const FEATURED_FOR: usize = 20;

@@ -4,11 +4,11 @@ use super::Case;
 use super::handling::is_in_progress;
 use super::ledger::Ledger;
 use super::publishing::may_be_published;
-use crate::base::NodeId;
-use crate::systems::bus::core::design::Part;
-use crate::systems::bus::core::event::{BusinessId, Delivery};
-use crate::systems::bus::core::message::Message;
-use crate::systems::bus::core::record::Record;
+use crate::core::design::Part;
+use crate::core::event::{BusinessId, Delivery};
+use crate::core::message::Message;
+use crate::core::record::Record;
+use netsplit_base::NodeId;
 
 /// Marks the endangered events of which no copy is left as lost, and returns their orders.
 pub(super) fn find(case: &Case<'_>, ledger: &mut Ledger) -> Vec<u32> {

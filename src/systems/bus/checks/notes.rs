@@ -1,6 +1,6 @@
 //! The sentences of verdicts.
 
-crate::base::note_kinds! {
+netsplit_base::note_kinds! {
     /// No event is lost or invented.
     PUBLISHED_HOLDS = "bus.saved-is-published.holds", [];
     /// Saved events are on their way.

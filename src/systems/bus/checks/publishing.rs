@@ -4,12 +4,12 @@
 
 use super::ledger::{EventTrace, Ledger};
 use super::{Case, PropertyId, notes};
-use crate::base::encode_fields;
-use crate::systems::bus::core::config::{BUS, ORDERS, RELAY};
-use crate::systems::bus::core::event::{BusinessEvent, BusinessId};
-use crate::systems::bus::core::message::Message;
-use crate::systems::bus::core::node::Role;
-use crate::systems::bus::core::record::Record;
+use crate::core::config::{BUS, ORDERS, RELAY};
+use crate::core::event::{BusinessEvent, BusinessId};
+use crate::core::message::Message;
+use crate::core::node::Role;
+use crate::core::record::Record;
+use netsplit_base::encode_fields;
 use std::collections::VecDeque;
 
 /// The events that only volatile state can still complete, oldest first. With an outbox both lists stay empty.

@@ -3,14 +3,14 @@
 
 use super::ledger::{EventTrace, Ledger};
 use super::{Case, PropertyId, notes};
-use crate::base::{NodeId, encode_fields};
-use crate::sim::trace::Boot;
-use crate::systems::bus::core::design::{Design, Part};
-use crate::systems::bus::core::jobs::{Change, Job, Phase, Step};
-use crate::systems::bus::core::node::Role;
-use crate::systems::bus::core::record::{Handled, Record};
-use crate::systems::bus::core::table::Table;
-use crate::systems::bus::journal::sagas::Journal;
+use crate::core::design::{Design, Part};
+use crate::core::jobs::{Change, Job, Phase, Step};
+use crate::core::node::Role;
+use crate::core::record::{Handled, Record};
+use crate::core::table::Table;
+use crate::journal::sagas::Journal;
+use netsplit_base::{NodeId, encode_fields};
+use netsplit_sim::trace::Boot;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Sagas {

@@ -1,15 +1,15 @@
 //! The violations that no broken rule causes. Here the checker and the bus are given different designs.
 
 use super::Checks;
-use crate::base::NodeId;
-use crate::base::time::SECOND;
-use crate::contract::checker::Checker;
-use crate::contract::system::System;
-use crate::contract::verdict::Status;
-use crate::sim::World;
-use crate::sim::plan::{Action, Operation, Plan, PlannedAction, PlannedOperation};
-use crate::sim::trace::NoTrace;
-use crate::systems::bus::EventBus;
+use crate::EventBus;
+use netsplit_base::NodeId;
+use netsplit_base::time::SECOND;
+use netsplit_contract::checker::Checker;
+use netsplit_contract::system::System;
+use netsplit_contract::verdict::Status;
+use netsplit_sim::World;
+use netsplit_sim::plan::{Action, Operation, Plan, PlannedAction, PlannedOperation};
+use netsplit_sim::trace::NoTrace;
 use std::sync::Arc;
 
 /// One order for a queue that is down.

@@ -4,8 +4,8 @@ use super::config::{Config, ORDERS};
 use super::message::{Message, Purchase, Request, Timer};
 use super::node::{Node, wake_at};
 use super::notes::{self, note};
-use crate::base::{LocalTime, OpId, encode_fields};
-use crate::node::{Effects, Input, Outcome};
+use netsplit_base::{LocalTime, OpId, encode_fields};
+use netsplit_node::{Effects, Input, Outcome};
 use std::collections::VecDeque;
 
 #[derive(Clone, Debug)]

@@ -1,8 +1,8 @@
 //! The settings of a node, and the fixed places and limits.
 
 use super::rules::Rules;
-use crate::base::NodeId;
-use crate::base::time::{MS, SECOND};
+use netsplit_base::NodeId;
+use netsplit_base::time::{MS, SECOND};
 
 pub(crate) const ORDERS: NodeId = NodeId(0);
 pub(crate) const RELAY: NodeId = NodeId(1);

@@ -11,8 +11,8 @@ use super::notes::{self, note};
 use super::outbox::Outbox;
 use super::record::{Handled, Handling, Record};
 use super::relay::Relay;
-use crate::base::{LocalTime, NodeId, WriteId, encode_fields};
-use crate::node::{Effects, Input, Slot};
+use netsplit_base::{LocalTime, NodeId, WriteId, encode_fields};
+use netsplit_node::{Effects, Input, Slot};
 use std::collections::VecDeque;
 use std::sync::Arc;
 

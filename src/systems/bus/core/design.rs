@@ -3,9 +3,9 @@
 use super::config::{BUS, ORDERS, RELAY};
 use super::event::Kind;
 use super::jobs::Job;
-use crate::base::names::plain;
-use crate::base::{Encode, Encoder, NodeId};
-use crate::pattern::{Json, Pattern, Refusal};
+use netsplit_base::names::plain;
+use netsplit_base::{Encode, Encoder, NodeId};
+use netsplit_pattern::{Json, Pattern, Refusal};
 use std::borrow::Cow;
 use std::sync::Arc;
 

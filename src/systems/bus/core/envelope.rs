@@ -2,8 +2,8 @@
 
 use super::design::Design;
 use super::event::Envelope;
-use crate::base::key_names;
-use crate::pattern::Json;
+use netsplit_base::key_names;
+use netsplit_pattern::Json;
 use std::borrow::Cow;
 
 /// A short item is packed into its number, and a long one is hashed.

@@ -1,6 +1,6 @@
 //! Business events, and the envelope in which the bus carries a copy of one.
 
-use crate::base::{NodeId, encode_fields};
+use netsplit_base::{NodeId, encode_fields};
 
 /// The identity of a business event: its publisher and that one's number for it. All copies of the event share it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

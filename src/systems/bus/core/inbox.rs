@@ -1,7 +1,7 @@
 //! The inbox: the ids of the events that a consumer has handled.
 
 use super::table::Table;
-use crate::base::{NodeId, encode_fields};
+use netsplit_base::{NodeId, encode_fields};
 
 /// The id under which an inbox lists an event: the node that gave the number, and the number.
 pub(crate) type InboxKey = (NodeId, u32);

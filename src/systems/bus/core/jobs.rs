@@ -5,7 +5,7 @@ use super::event::{BusinessEvent, Kind};
 use super::notes::{self, note};
 use super::rules::Rules;
 use super::table::Table;
-use crate::base::{Note, NoteKind, encode_fields};
+use netsplit_base::{Note, NoteKind, encode_fields};
 
 /// A consumer's job. The first four are plain effects that differ only in their words.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

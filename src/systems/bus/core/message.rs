@@ -2,8 +2,8 @@
 
 use super::design::RulePattern;
 use super::event::{Basket, BusinessEvent, BusinessId, Delivery, Kind, Queued};
-use crate::base::encode_fields;
-use crate::node::{self, messages, timers};
+use netsplit_base::encode_fields;
+use netsplit_node::{self as node, messages, timers};
 use std::sync::Arc;
 
 /// A client's change to the shop's database.

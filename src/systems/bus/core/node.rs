@@ -11,8 +11,8 @@ use super::orders::Orders;
 use super::queue::Queue;
 use super::record::Record;
 use super::relay::Relay;
-use crate::base::{LocalTime, NodeId, encode_fields};
-use crate::node::{Core, Effects, Input, RecordSummary};
+use netsplit_base::{LocalTime, NodeId, encode_fields};
+use netsplit_node::{Core, Effects, Input, RecordSummary};
 use std::sync::Arc;
 
 #[derive(Clone, Debug)]

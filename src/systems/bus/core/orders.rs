@@ -10,8 +10,8 @@ use super::record::Record;
 use super::relay::Relay;
 use super::rules::Publishing;
 use super::table::Table;
-use crate::base::{NodeId, WriteId, encode_fields};
-use crate::node::{Effects, Input, Slot};
+use netsplit_base::{NodeId, WriteId, encode_fields};
+use netsplit_node::{Effects, Input, Slot};
 
 #[derive(Clone, Debug)]
 pub(crate) struct Orders {

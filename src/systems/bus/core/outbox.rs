@@ -7,8 +7,8 @@ use super::node::Node;
 use super::notes::{self, note};
 use super::record::Record;
 use super::relay::Relay;
-use crate::base::{WriteId, encode_fields};
-use crate::node::{Effects, Input};
+use netsplit_base::{WriteId, encode_fields};
+use netsplit_node::{Effects, Input};
 use std::collections::VecDeque;
 
 /// The number of times that the wait for a mark doubles.

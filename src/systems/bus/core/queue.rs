@@ -6,8 +6,8 @@ use super::message::{Message, Request, Timer};
 use super::node::{Node, wake_at};
 use super::notes::{self, note};
 use super::record::Record;
-use crate::base::{Chunked, LocalTime, NodeId, Note, WriteId, encode_fields};
-use crate::node::{Effects, Input, Slot};
+use netsplit_base::{Chunked, LocalTime, NodeId, Note, WriteId, encode_fields};
+use netsplit_node::{Effects, Input, Slot};
 use std::collections::{BTreeMap, VecDeque};
 
 #[derive(Clone, Debug)]

@@ -4,8 +4,8 @@ use super::design::RulePattern;
 use super::event::{BusinessEvent, BusinessId, Delivery, Envelope, Queued};
 use super::inbox::InboxKey;
 use super::jobs::Change;
-use crate::base::encode_fields;
-use crate::node::RecordSummary;
+use netsplit_base::encode_fields;
+use netsplit_node::RecordSummary;
 use std::sync::Arc;
 
 /// A `wall_us` is the writer's wall clock.

@@ -6,8 +6,8 @@ use super::message::{Message, Timer};
 use super::node::Node;
 use super::notes::{self, note};
 use super::rules::Rules;
-use crate::base::encode_fields;
-use crate::node::{Effects, Input};
+use netsplit_base::encode_fields;
+use netsplit_node::{Effects, Input};
 
 #[derive(Clone, Debug)]
 pub(crate) struct Relay {

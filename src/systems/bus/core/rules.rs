@@ -6,8 +6,8 @@ use super::config::{BACKOFF_MAX_US, BUS, DEDUPLICATION_US};
 use super::event::Envelope;
 use super::inbox::InboxKey;
 use super::record::Fate;
-use crate::base::random::in_range;
-use crate::node::mutants::mutants;
+use netsplit_base::random::in_range;
+use netsplit_node::mutants::mutants;
 
 mutants! {
     CommitThenPublish, "commit_then_publish", "publishing", "saved-is-published", "the service publishes from memory after its commit";

@@ -1,6 +1,6 @@
 //! A table whose keys are small numbers, such as order numbers. Checkpoints share its chunks.
 
-use crate::base::{Chunked, Encode, Encoder};
+use netsplit_base::{Chunked, Encode, Encoder};
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Table<T>(Chunked<T>);

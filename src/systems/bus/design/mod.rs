@@ -1,15 +1,15 @@
 //! Reads a design from its JSON text. Each refusal names its place, such as `design.rules[1].pattern`.
 
 use super::core::design::{ConsumerPlan, Declared, Design, FIXED, Rule, RulePattern, Target};
-use crate::base::NodeId;
-use crate::base::time::SECOND;
-use crate::contract::validate::OpenError;
-use crate::pattern::Json;
-use crate::sim::naming::{NAME_MAX, NodeNames};
-use crate::sim::plan::Plan;
-use crate::systems::bus::core::config::{Config, Saga};
-use crate::systems::bus::core::event::Kind;
-use crate::systems::bus::core::jobs::Job;
+use crate::core::config::{Config, Saga};
+use crate::core::event::Kind;
+use crate::core::jobs::Job;
+use netsplit_base::NodeId;
+use netsplit_base::time::SECOND;
+use netsplit_contract::validate::OpenError;
+use netsplit_pattern::Json;
+use netsplit_sim::naming::{NAME_MAX, NodeNames};
+use netsplit_sim::plan::Plan;
 use serde_json::Value;
 use std::ops::RangeInclusive;
 

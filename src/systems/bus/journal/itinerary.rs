@@ -1,20 +1,20 @@
 //! The itineraries of the latest orders: the places that have held their events, and the messages that have carried them.
 //! No verdict depends on them.
 
-use crate::base::{Chunked, EventId, NodeId};
-use crate::node::Slot;
-use crate::sim::trace::EventKind;
-use crate::systems::bus::checks::Case;
-use crate::systems::bus::checks::ledger::Ledger;
-use crate::systems::bus::core::config::{BATCH_MAX, BUS, ORDERS, RELAY};
-use crate::systems::bus::core::design::Part;
-use crate::systems::bus::core::event::{BusinessEvent, BusinessId, Envelope, Queued};
-use crate::systems::bus::core::jobs::Change;
-use crate::systems::bus::core::message::Message;
-use crate::systems::bus::core::node::Role;
-use crate::systems::bus::core::record::{Fate, Handled, Handling, Record, Routed};
-use crate::systems::bus::core::rules::Publishing;
-use crate::systems::bus::core::table::Table;
+use crate::checks::Case;
+use crate::checks::ledger::Ledger;
+use crate::core::config::{BATCH_MAX, BUS, ORDERS, RELAY};
+use crate::core::design::Part;
+use crate::core::event::{BusinessEvent, BusinessId, Envelope, Queued};
+use crate::core::jobs::Change;
+use crate::core::message::Message;
+use crate::core::node::Role;
+use crate::core::record::{Fate, Handled, Handling, Record, Routed};
+use crate::core::rules::Publishing;
+use crate::core::table::Table;
+use netsplit_base::{Chunked, EventId, NodeId};
+use netsplit_node::Slot;
+use netsplit_sim::trace::EventKind;
 use std::collections::BTreeMap;
 
 /// The number of entries that a log keeps at least.

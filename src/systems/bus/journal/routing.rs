@@ -1,11 +1,11 @@
 //! The events that the bus of a declared design has routed, with its patterns at that moment. No verdict depends on them.
 
-use crate::base::{Chunked, EventId};
-use crate::systems::bus::checks::Case;
-use crate::systems::bus::core::config::BUS;
-use crate::systems::bus::core::design::RulePattern;
-use crate::systems::bus::core::node::Role;
-use crate::systems::bus::core::record::{Record, Routed};
+use crate::checks::Case;
+use crate::core::config::BUS;
+use crate::core::design::RulePattern;
+use crate::core::node::Role;
+use crate::core::record::{Record, Routed};
+use netsplit_base::{Chunked, EventId};
 use std::sync::Arc;
 
 /// An entry for each step of the bus, by the number in its id.

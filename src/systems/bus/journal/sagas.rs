@@ -1,8 +1,8 @@
 //! The committed steps of all sagas, with their times. No verdict depends on it.
 
-use crate::base::Chunked;
-use crate::systems::bus::core::jobs::{Job, Step};
-use crate::systems::bus::core::table::Table;
+use crate::core::jobs::{Job, Step};
+use crate::core::table::Table;
+use netsplit_base::Chunked;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Journal {

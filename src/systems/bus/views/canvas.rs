@@ -2,17 +2,17 @@
 
 use super::followed;
 use super::frame::Frame;
-use crate::base::{NodeId, sorted};
-use crate::contract::inspect::NodeStatus;
-use crate::drawing::chip::{Chip, Fill};
-use crate::drawing::frame::{SHORT_NAME_MAX, ViewFrame};
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::{Sheet, rounded};
-use crate::drawing::text::abridged_within;
-use crate::drawing::text::joined;
+use netsplit_base::{NodeId, sorted};
+use netsplit_contract::inspect::NodeStatus;
+use netsplit_drawing::chip::{Chip, Fill};
+use netsplit_drawing::frame::{SHORT_NAME_MAX, ViewFrame};
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::sheet::{Sheet, rounded};
+use netsplit_drawing::text::abridged_within;
+use netsplit_drawing::text::joined;
 
 /// The color of the followed order.
 pub(super) const HUE: Role = Role::Epoch(0);

@@ -1,22 +1,22 @@
 //! The cluster view of the bus: the nodes in the order in which an event passes them.
 
-use crate::base::NodeId;
-use crate::contract::inspect::NodeView;
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::drawing::scene::{Role, Scene};
-use crate::drawing::value::ValueState;
-use crate::systems::bus::EventBus;
-use crate::systems::bus::core::config::{BUS, ORDERS, RELAY};
-use crate::systems::bus::core::jobs::Job;
-use crate::systems::bus::core::node::Role as Core;
-use crate::systems::bus::core::rules::Publishing;
-use crate::toolkit::diagram::DiagramInput;
-use crate::toolkit::diagram::cards::{self, CardValue, NodeCard, Tier};
-use crate::toolkit::registry::DrawCluster;
-use crate::toolkit::topology::{Topology, clients};
-use crate::toolkit::{ViewInput, topology_of};
-use crate::words;
+use crate::EventBus;
+use crate::core::config::{BUS, ORDERS, RELAY};
+use crate::core::jobs::Job;
+use crate::core::node::Role as Core;
+use crate::core::rules::Publishing;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::NodeView;
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_drawing::scene::{Role, Scene};
+use netsplit_drawing::value::ValueState;
+use netsplit_toolkit::diagram::DiagramInput;
+use netsplit_toolkit::diagram::cards::{self, CardValue, NodeCard, Tier};
+use netsplit_toolkit::registry::DrawCluster;
+use netsplit_toolkit::topology::{Topology, clients};
+use netsplit_toolkit::{ViewInput, topology_of};
+use netsplit_words as words;
 
 /// Without an outbox, the order service publishes by itself. So does every consumer that has events of its own.
 pub(crate) fn topology(run: &dyn Run) -> Option<Topology> {

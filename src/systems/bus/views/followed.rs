@@ -1,13 +1,13 @@
 //! The choice of the order that the views follow.
 
-use crate::contract::run::Run;
-use crate::contract::verdict::Verdict;
-use crate::sim::World;
-use crate::sim::history::Operation;
-use crate::systems::bus::EventBus;
-use crate::systems::bus::checks::ledger::{Incident, IncidentKind, Ledger};
-use crate::systems::bus::core::client::request_number;
-use crate::systems::bus::core::message::{Purchase, Request};
+use crate::EventBus;
+use crate::checks::ledger::{Incident, IncidentKind, Ledger};
+use crate::core::client::request_number;
+use crate::core::message::{Purchase, Request};
+use netsplit_contract::run::Run;
+use netsplit_contract::verdict::Verdict;
+use netsplit_sim::World;
+use netsplit_sim::history::Operation;
 use std::cmp::Reverse;
 
 /// The number of latest incidents, and of latest requests, that are read.

@@ -1,26 +1,26 @@
 //! The run at the cursor, as all views read it.
 
 use super::followed::{self, order_of};
-use crate::base::NodeId;
-use crate::contract::inspect::NodeStatus;
-use crate::contract::system::CheckedWorld;
-use crate::contract::verdict::Verdict;
-use crate::drawing::actors::Actors;
-use crate::drawing::frame::ViewFrame;
-use crate::sim::World;
-use crate::systems::bus::EventBus;
-use crate::systems::bus::checks::Checks;
-use crate::systems::bus::checks::ledger::{EventTrace, Ledger};
-use crate::systems::bus::core::bus::{Bus, Pending};
-use crate::systems::bus::core::config::{BUS, Config, ORDERS, RELAY};
-use crate::systems::bus::core::consumer::Consumer;
-use crate::systems::bus::core::design::{Design, Target};
-use crate::systems::bus::core::event::BusinessEvent;
-use crate::systems::bus::core::node::Role;
-use crate::systems::bus::core::queue::Queue;
-use crate::systems::bus::core::rules::Publishing;
-use crate::toolkit::ViewInput;
-use crate::words;
+use crate::EventBus;
+use crate::checks::Checks;
+use crate::checks::ledger::{EventTrace, Ledger};
+use crate::core::bus::{Bus, Pending};
+use crate::core::config::{BUS, Config, ORDERS, RELAY};
+use crate::core::consumer::Consumer;
+use crate::core::design::{Design, Target};
+use crate::core::event::BusinessEvent;
+use crate::core::node::Role;
+use crate::core::queue::Queue;
+use crate::core::rules::Publishing;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::NodeStatus;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_contract::verdict::Verdict;
+use netsplit_drawing::actors::Actors;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_sim::World;
+use netsplit_toolkit::ViewInput;
+use netsplit_words as words;
 
 /// The most entries of a list that a frame reads.
 pub(super) const READ_MAX: usize = 256;
@@ -196,7 +196,7 @@ impl Frame<'_> {
     }
 
     pub(super) fn rule_name(&self, rule: usize) -> String {
-        crate::systems::bus::show::rule_name(self.world, self.input.options.lang, rule).to_owned()
+        crate::show::rule_name(self.world, self.input.options.lang, rule).to_owned()
     }
 
     /// A node's side while the reader draws a partition, or else its status unless it is running.

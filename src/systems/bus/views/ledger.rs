@@ -3,13 +3,13 @@
 use super::canvas::{Canvas, HUE, LINE, Phrase, Ticket, Tone};
 use super::frame::Frame;
 use super::outcome::{self, Outcome};
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::Area;
-use crate::drawing::layout::{NARROW, ViewOptions};
-use crate::drawing::scene::{Anchor, Role, Scene, Shape};
-use crate::drawing::sheet::rounded;
-use crate::systems::bus::checks::ledger::EventTrace;
-use crate::toolkit::{Axis, View, ViewInput};
+use crate::checks::ledger::EventTrace;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::layout::{NARROW, ViewOptions};
+use netsplit_drawing::scene::{Anchor, Role, Scene, Shape};
+use netsplit_drawing::sheet::rounded;
+use netsplit_toolkit::{Axis, View, ViewInput};
 use std::ops::Range;
 
 /// The view.

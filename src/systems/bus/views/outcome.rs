@@ -3,14 +3,14 @@
 use super::canvas::{Phrase, Tone};
 use super::followed::incidents;
 use super::frame::Frame;
-use crate::base::{NodeId, sorted};
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::text::joined;
-use crate::systems::bus::checks::ledger::{ConsumerDeliveries, EventTrace, IncidentKind};
-use crate::systems::bus::core::config::ORDERS;
-use crate::systems::bus::core::design::Part;
-use crate::systems::bus::core::event::{BusinessEvent, Kind};
-use crate::systems::bus::core::jobs::{Change, Job, Phase, Step};
+use crate::checks::ledger::{ConsumerDeliveries, EventTrace, IncidentKind};
+use crate::core::config::ORDERS;
+use crate::core::design::Part;
+use crate::core::event::{BusinessEvent, Kind};
+use crate::core::jobs::{Change, Job, Phase, Step};
+use netsplit_base::{NodeId, sorted};
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::text::joined;
 
 /// An order at one consumer.
 #[derive(Default)]

@@ -2,18 +2,18 @@
 
 use super::followed;
 use super::frame::READ_MAX;
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::systems::bus::EventBus;
-use crate::systems::bus::checks::ledger::{Incident, IncidentKind};
-use crate::toolkit::controls::{Overlay, Phase};
-use crate::words::{self, Lang};
+use crate::EventBus;
+use crate::checks::ledger::{Incident, IncidentKind};
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_toolkit::controls::{Overlay, Phase};
+use netsplit_words::{self as words, Lang};
 
 /// The most incidents that get a mark.
 const MARKS_MAX: usize = 24;
 
 /// The band is that of the order that the views follow unless another is selected.
-pub(in crate::systems::bus) fn overlay(run: &dyn Run, lang: Lang) -> Option<Overlay> {
+pub(crate) fn overlay(run: &dyn Run, lang: Lang) -> Option<Overlay> {
     let live = CheckedWorld::<EventBus>::of(run)?;
     let ledger = &live.checks().ledger;
     let text = |name: &str, order: u32| words::format(lang, &format!("bus.view.{name}"), &[("n", &order.to_string())]);

@@ -12,10 +12,10 @@
 
 use super::notes;
 use super::{PropertyId, Violations};
-use crate::base::encode::{items, list};
-use crate::base::{Chunked, EventId, NodeId, Note, encode_fields};
-use crate::sim::trace::{Event, EventKind};
-use crate::systems::clock::core::broadcaster::{Broadcaster, Delivered};
+use crate::core::broadcaster::{Broadcaster, Delivered};
+use netsplit_base::encode::{items, list};
+use netsplit_base::{Chunked, EventId, NodeId, Note, encode_fields};
+use netsplit_sim::trace::{Event, EventKind};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -261,11 +261,12 @@ impl Broadcasts {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::{LocalTime, Place, WriteId, ids::PlaceKind};
-    use crate::node::{Core, Effects, Input, Slot};
-    use crate::systems::clock::core::config::{Config, Mode};
-    use crate::systems::clock::core::message::{Act, Message, Record};
-    use crate::systems::clock::core::node::Node;
+    use crate::core::config::{Config, Mode};
+    use crate::core::message::{Act, Message, Record};
+    use crate::core::node::Node;
+    use netsplit_base::ids::PlaceKind;
+    use netsplit_base::{LocalTime, Place, WriteId};
+    use netsplit_node::{Core, Effects, Input, Slot};
 
     /// Two processes, their checker, and the next event number.
     struct Two(Vec<Node>, Broadcasts, Violations, u32);

@@ -10,8 +10,8 @@
 //!
 //! Once the limits leave the past of any event unknown, comparing stops.
 
-use crate::base::{EventId, NodeId, encode_fields};
-use crate::systems::clock::core::stamp::Stamp;
+use crate::core::stamp::Stamp;
+use netsplit_base::{EventId, NodeId, encode_fields};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -236,8 +236,8 @@ impl HappensBefore {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::Place;
-    use crate::base::ids::PlaceKind;
+    use netsplit_base::Place;
+    use netsplit_base::ids::PlaceKind;
     use proptest::prelude::*;
     use std::collections::BTreeSet;
 

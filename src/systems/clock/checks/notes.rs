@@ -4,7 +4,7 @@
 //! share one sentence for unchecked events. Where a note compares two events, `since` is the time of the earlier one, at `a`.
 
 pub use super::unchecked::*;
-use crate::base::note_kinds;
+use netsplit_base::note_kinds;
 
 note_kinds! {
     /// Numbers grow along causality.

@@ -6,8 +6,8 @@
 
 use super::notes;
 use super::{PropertyId, Violations};
-use crate::base::{LocalTime, NodeId, Note, encode_fields};
-use crate::sim::trace::Event;
+use netsplit_base::{LocalTime, NodeId, Note, encode_fields};
+use netsplit_sim::trace::Event;
 
 /// State of the error bound check.
 #[derive(Clone, Debug, Default)]

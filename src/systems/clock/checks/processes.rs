@@ -17,15 +17,15 @@
 use super::happens_before::{Around, HappensBefore, Seen};
 use super::notes;
 use super::{PropertyId, Violations};
-use crate::base::encode::{items, list};
-use crate::base::{EventId, NodeId, Note, NoteKind, encode_fields};
-use crate::sim::trace::{Event, EventKind};
-use crate::systems::clock::core::Order;
-use crate::systems::clock::core::hlc::Hlc;
-use crate::systems::clock::core::itc::Id;
-use crate::systems::clock::core::process::Process;
-use crate::systems::clock::core::rules::Rules;
-use crate::systems::clock::core::stamp::{Actor, Stamp};
+use crate::core::Order;
+use crate::core::hlc::Hlc;
+use crate::core::itc::Id;
+use crate::core::process::Process;
+use crate::core::rules::Rules;
+use crate::core::stamp::{Actor, Stamp};
+use netsplit_base::encode::{items, list};
+use netsplit_base::{EventId, NodeId, Note, NoteKind, encode_fields};
+use netsplit_sim::trace::{Event, EventKind};
 use std::collections::BTreeMap;
 
 /// State of the timestamp checks.
@@ -265,11 +265,12 @@ fn violated(event: &Event, property: PropertyId, kind: &'static NoteKind, a: &Se
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::{LocalTime, Place, ids::PlaceKind};
-    use crate::node::{Core, Effects, Input};
-    use crate::systems::clock::core::config::{Config, Mode};
-    use crate::systems::clock::core::node::Node;
-    use crate::systems::clock::core::stamp::Carried;
+    use crate::core::config::{Config, Mode};
+    use crate::core::node::Node;
+    use crate::core::stamp::Carried;
+    use netsplit_base::ids::PlaceKind;
+    use netsplit_base::{LocalTime, Place};
+    use netsplit_node::{Core, Effects, Input};
     use std::sync::Arc;
 
     /// Whether `identities` is violated when each process starts with the given member count.

@@ -6,12 +6,12 @@
 
 use super::notes;
 use super::{PropertyId, Violations};
-use crate::base::encode::items;
-use crate::base::{EventId, NodeId, NodeMap, Note, OpId, encode_fields};
-use crate::sim::trace::Event;
-use crate::systems::clock::core::client::Client;
-use crate::systems::clock::core::message::ClockResponse;
-use crate::systems::clock::core::truetime::Interval;
+use crate::core::client::Client;
+use crate::core::message::ClockResponse;
+use crate::core::truetime::Interval;
+use netsplit_base::encode::items;
+use netsplit_base::{EventId, NodeId, NodeMap, Note, OpId, encode_fields};
+use netsplit_sim::trace::Event;
 
 /// A commit timestamp, the event that acknowledged it, and the client.
 type Acknowledged = (i64, EventId, NodeId);

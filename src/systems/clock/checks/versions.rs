@@ -9,12 +9,12 @@
 
 use super::notes;
 use super::{PropertyId, Violations};
-use crate::base::encode::items;
-use crate::base::{EventId, NodeId, NodeMap, Note, NoteKind, OpId, encode_fields};
-use crate::sim::trace::{Event, EventKind};
-use crate::systems::clock::core::client::Client;
-use crate::systems::clock::core::message::{Ask, ClockResponse, Object};
-use crate::systems::clock::core::replica::Replica;
+use crate::core::client::Client;
+use crate::core::message::{Ask, ClockResponse, Object};
+use crate::core::replica::Replica;
+use netsplit_base::encode::items;
+use netsplit_base::{EventId, NodeId, NodeMap, Note, NoteKind, OpId, encode_fields};
+use netsplit_sim::trace::{Event, EventKind};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -214,11 +214,12 @@ impl Versions {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::{LocalTime, Place, ids::PlaceKind};
-    use crate::node::{Core, Effects, Input, Slot};
-    use crate::systems::clock::core::config::{Config, Mode};
-    use crate::systems::clock::core::message::Record;
-    use crate::systems::clock::core::node::Node;
+    use crate::core::config::{Config, Mode};
+    use crate::core::message::Record;
+    use crate::core::node::Node;
+    use netsplit_base::ids::PlaceKind;
+    use netsplit_base::{LocalTime, Place};
+    use netsplit_node::{Core, Effects, Input, Slot};
 
     #[test]
     fn losing_an_acknowledged_write_in_a_restart_is_a_violation() {
@@ -229,8 +230,8 @@ mod tests {
             let config = Arc::new(Config { mode: Mode::Versions, servers: 1, ..Config::default() });
             let mut core = Node::server(NodeId(0), &config);
             let mut object = Object::default();
-            let dot = crate::systems::clock::core::dvv::Dot { server: NodeId(0), n: 1 };
-            object.add(crate::systems::clock::core::dvv::Dotted { dot, context: Default::default() }, 7, |_| false);
+            let dot = crate::core::dvv::Dot { server: NodeId(0), n: 1 };
+            object.add(crate::core::dvv::Dotted { dot, context: Default::default() }, 7, |_| false);
             let record = Slot::Intact(Record::Object { key: 0, object: Arc::new(object), by: None });
             let disk = if kept { vec![record] } else { Vec::new() };
             core.handle(LocalTime::default(), Input::Started { disk }, &mut Effects::default());

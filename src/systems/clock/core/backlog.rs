@@ -7,8 +7,7 @@ use std::sync::Arc;
 
 /// Counts a look at one broadcast of such a list, for the test of a run's cost.
 pub(super) fn count_visit() {
-    #[cfg(self_checks)]
-    crate::base::visits::add(1);
+    netsplit_base::visits::add(1);
 }
 
 /// A kept copy of a broadcast. Every look at it counts as a visit.

@@ -14,9 +14,9 @@ use super::matrix::Matrix;
 use super::message::{Act, Message, Record, Timer};
 use super::node::Node;
 use super::notes;
-use crate::base::encode::list;
-use crate::base::{Chunked, NodeId, Note, WriteId, encode_fields, sorted};
-use crate::node::{Effects, Input, Slot};
+use netsplit_base::encode::list;
+use netsplit_base::{Chunked, NodeId, Note, WriteId, encode_fields, sorted};
+use netsplit_node::{Effects, Input, Slot};
 use std::collections::{BTreeSet, VecDeque};
 use std::sync::Arc;
 

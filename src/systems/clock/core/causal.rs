@@ -3,7 +3,7 @@
 //! A message carries its sender's delivery count for each process. A message that arrives too early is held back.
 
 use super::backlog::{BacklogIndex, count_visit};
-use crate::base::encode_fields;
+use netsplit_base::encode_fields;
 
 /// A broadcast message, numbered from 1 by its sender.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -5,9 +5,9 @@ use super::config::Config;
 use super::message::{Ask, ClockResponse, Context, Message, Request, Timer};
 use super::node::Node;
 use super::notes;
-use crate::base::encode::list;
-use crate::base::{NodeId, Note, OpId, encode_fields};
-use crate::node::{Effects, Input, Outcome};
+use netsplit_base::encode::list;
+use netsplit_base::{NodeId, Note, OpId, encode_fields};
+use netsplit_node::{Effects, Input, Outcome};
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 

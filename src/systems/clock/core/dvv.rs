@@ -6,7 +6,7 @@
 
 use super::order::Order;
 use super::version::VersionVector;
-use crate::base::encode_fields;
+use netsplit_base::encode_fields;
 use std::collections::BTreeMap;
 
 /// One write: the n-th (from 1) that a server has coordinated.
@@ -248,7 +248,7 @@ fn merge_entry<V: Clone>(a: &(u64, Vec<V>), b: &(u64, Vec<V>)) -> (u64, Vec<V>) 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::systems::clock::core::vector::Vector;
+    use crate::core::vector::Vector;
     use proptest::prelude::*;
 
     type Set = DvvSet<char, &'static str>;

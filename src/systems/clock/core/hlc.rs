@@ -4,7 +4,7 @@
 //! `l` is the highest physical time seen, and `c` counts events while `l` is unchanged. A process is never behind its physical
 //! clock or ahead of the fastest clock it has heard from, which is why it limits the timestamps it accepts.
 
-use crate::base::encode_fields;
+use netsplit_base::encode_fields;
 use std::fmt;
 
 /// A hybrid timestamp, ordered by `l`, then `c`.

@@ -7,7 +7,7 @@
 //! Both are trees over halves of the interval, kept in normal form: equal functions are equal trees.
 
 use super::order::Order;
-use crate::base::encode_fields;
+use netsplit_base::encode_fields;
 use std::fmt;
 use std::sync::Arc;
 

@@ -3,7 +3,7 @@
 //! They satisfy the Clock Condition: if a happened before b, then C(a) < C(b). The converse is false: an event with a lower
 //! timestamp may be earlier or concurrent. Breaking ties by process gives a total order.
 
-use crate::base::encode_fields;
+use netsplit_base::encode_fields;
 
 /// A logical clock.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -5,8 +5,8 @@ use super::dvv::Siblings;
 use super::matrix::Matrix;
 use super::stamp::{Actor, Stamp};
 use super::version::VersionVector;
-use crate::base::{Encode, Encoder, NodeId, encode_fields};
-use crate::node::{RecordSummary, kind_enum, messages, timers};
+use netsplit_base::{Encode, Encoder, NodeId, encode_fields};
+use netsplit_node::{RecordSummary, kind_enum, messages, timers};
 use std::sync::Arc;
 
 /// A client's command to a process.
@@ -143,7 +143,7 @@ pub enum Message {
     },
 }
 
-encode_fields!(enum Message by crate::node::Message::kind {
+encode_fields!(enum Message by netsplit_node::Message::kind {
     Command(act),
     Event { n, stamp },
     Join { actor, stamp },
@@ -162,7 +162,7 @@ encode_fields!(enum Message by crate::node::Message::kind {
     TimeReply { t1_us, t2_us, t3_us },
 });
 
-impl crate::node::Message for Message {
+impl netsplit_node::Message for Message {
     messages! {
         Message::Command(_) => Command, Request, Control;
         Message::Event { .. } => Message, OneWay, Data;

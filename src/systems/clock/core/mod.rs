@@ -15,7 +15,7 @@
 //! Two events are concurrent until a message links their processes.
 //!
 //! ```
-//! use netsplit::systems::clock::core::{Order, Vector};
+//! use netsplit_clock::core::{Order, Vector};
 //!
 //! let sent = Vector::new().ticked("Ann");
 //! let mut bob = Vector::new().ticked("Bob");

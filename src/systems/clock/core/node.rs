@@ -8,8 +8,8 @@ use super::process::Process;
 use super::replica::Replica;
 use super::time_node::TimeNode;
 use super::truetime_server::TrueTimeServer;
-use crate::base::{LocalTime, NodeId, encode_fields};
-use crate::node::{Core, Effects, Input, RecordSummary};
+use netsplit_base::{LocalTime, NodeId, encode_fields};
+use netsplit_node::{Core, Effects, Input, RecordSummary};
 use std::sync::Arc;
 
 /// A server of one kind, or a client.

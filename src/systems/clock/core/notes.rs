@@ -1,6 +1,6 @@
 //! The notes that nodes emit. Their sentences are in `words.rs`, under these keys.
 
-use crate::base::{Milestone, note_kinds};
+use netsplit_base::{Milestone, note_kinds};
 
 note_kinds! {
     // Processes

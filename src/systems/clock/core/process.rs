@@ -13,9 +13,9 @@ use super::notes;
 use super::script::{MessageNumber, Script, ScriptedEvent};
 use super::stamp::{Actor, Carried, Stamp};
 use super::vector::Vector;
-use crate::base::encode::items;
-use crate::base::{LocalTime, NodeId, Note, NoteKind, WriteId, encode_fields};
-use crate::node::{Effects, Input, Slot};
+use netsplit_base::encode::items;
+use netsplit_base::{LocalTime, NodeId, Note, NoteKind, WriteId, encode_fields};
+use netsplit_node::{Effects, Input, Slot};
 use std::sync::Arc;
 
 /// A process.

@@ -12,8 +12,8 @@ use super::node::Node;
 use super::notes;
 use super::order::Order;
 use super::rules::Rules;
-use crate::base::{NodeId, NodeMap, Note, WriteId, encode_fields};
-use crate::node::{Effects, Input, Slot};
+use netsplit_base::{NodeId, NodeMap, Note, WriteId, encode_fields};
+use netsplit_node::{Effects, Input, Slot};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

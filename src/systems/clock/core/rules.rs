@@ -16,8 +16,8 @@ use super::stamp::Actor;
 use super::truetime::Interval;
 use super::vector::Vector;
 use super::version::VersionVector;
-use crate::base::NodeId;
-use crate::node::mutants::mutants;
+use netsplit_base::NodeId;
+use netsplit_node::mutants::mutants;
 
 mutants! {
     LamportIgnoresMessage, "lamport_ignores_message", "lamport_of_receive", "clock-condition", "a receive only increments";

@@ -1,6 +1,6 @@
 //! The events that the processes of a given diagram perform, and their times.
 
-use crate::base::NodeId;
+use netsplit_base::NodeId;
 
 /// The least time between a cause and its effect.
 pub(crate) const STEP_US: u64 = 100_000;

@@ -4,7 +4,7 @@ use super::hlc::Hlc;
 use super::itc;
 use super::lamport::Lamport;
 use super::vector::Vector;
-use crate::base::{NodeId, encode_fields};
+use netsplit_base::{NodeId, encode_fields};
 use std::fmt;
 use std::sync::Arc;
 

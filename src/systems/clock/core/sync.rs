@@ -4,7 +4,7 @@
 //! Offset ((t2-t1)+(t3-t4))/2, round trip (t4-t1)-(t3-t2). The true offset is within half the round trip of it: if one way takes
 //! longer than the other, the estimate is wrong by half the difference, and no exchange can tell.
 
-use crate::base::encode_fields;
+use netsplit_base::encode_fields;
 
 /// The outcome of one exchange, microseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -102,7 +102,7 @@ mod tests {
     #[test]
     fn samples_of_different_ages_are_different_states() {
         let state = |taken_us| {
-            let mut to = crate::base::Encoder::for_state();
+            let mut to = netsplit_base::Encoder::for_state();
             to.put(&Sample { offset_us: 40, round_trip_us: 100, taken_us });
             to.fingerprint()
         };

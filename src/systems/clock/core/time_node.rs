@@ -7,8 +7,8 @@ use super::message::{Message, Timer};
 use super::node::Node;
 use super::notes;
 use super::sync::{Filter, Sample};
-use crate::base::{LocalTime, NodeId, Note, encode_fields};
-use crate::node::{Effects, Input};
+use netsplit_base::{LocalTime, NodeId, Note, encode_fields};
+use netsplit_node::{Effects, Input};
 use std::sync::Arc;
 
 /// The node that has the time.

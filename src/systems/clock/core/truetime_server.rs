@@ -8,8 +8,8 @@ use super::message::{Message, Timer};
 use super::node::Node;
 use super::notes;
 use super::truetime::Interval;
-use crate::base::{LocalTime, NodeId, Note, encode_fields};
-use crate::node::{Effects, Input};
+use netsplit_base::{LocalTime, NodeId, Note, encode_fields};
+use netsplit_node::{Effects, Input};
 use std::sync::Arc;
 
 /// A transaction that waits for its timestamp to pass.

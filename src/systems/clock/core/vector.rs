@@ -5,7 +5,7 @@
 //! it attaches its vector. A receiver merges, then ticks.
 
 use super::order::Order;
-use crate::base::encode_fields;
+use netsplit_base::encode_fields;
 use std::cmp::Ordering;
 use std::fmt;
 
@@ -194,7 +194,7 @@ pub(super) mod tests {
     }
 
     /// Vectors of up to four processes with small counters: collisions are likely.
-    pub(in crate::systems::clock::core) fn vectors() -> impl Strategy<Value = Vector<u8>> {
+    pub(in crate::core) fn vectors() -> impl Strategy<Value = Vector<u8>> {
         proptest::collection::vec((0..4u8, 0..4u64), 0..5).prop_map(|entries| entries.into_iter().collect())
     }
 

@@ -3,7 +3,7 @@
 
 use super::order::Order;
 use super::vector::Vector;
-use crate::base::encode_fields;
+use netsplit_base::encode_fields;
 
 /// Which updates of an object a version contains: how many of each replica's.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -2,15 +2,15 @@
 
 use super::events::{Events, NamedEvent};
 use super::story;
-use crate::base::sorted;
-use crate::contract::system::CheckedWorld;
-use crate::drawing::text::joined;
-use crate::systems::clock::Clocks;
-use crate::systems::clock::core::Order;
-use crate::systems::clock::core::script::Script;
-use crate::toolkit::ViewInput;
-use crate::toolkit::given::{Answers, GivenAnswer};
-use crate::words::{self, Lang, render};
+use crate::Clocks;
+use crate::core::Order;
+use crate::core::script::Script;
+use netsplit_base::sorted;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_drawing::text::joined;
+use netsplit_toolkit::ViewInput;
+use netsplit_toolkit::given::{Answers, GivenAnswer};
+use netsplit_words::{self as words, Lang, render};
 
 /// A run with more events has left its diagram behind.
 const EVENTS_MAX: usize = 80;
@@ -35,7 +35,7 @@ pub(super) fn of(input: &ViewInput<'_>, answers: Answers) -> Option<GivenAnswer>
     let so_far = (!events.outstanding().is_empty()).then(|| say(lang, "so-far", &[]));
     let no_messages = events.script.is_some_and(lacks_messages).then(|| say(lang, "no-messages", &[]));
     let reason = joined([no_messages, deviation(&events, input).or(so_far), Some(reason)].into_iter().flatten(), " ");
-    Some(GivenAnswer { headline: headline(&events, selected, answers, lang), reason, caption, trial: None })
+    Some(GivenAnswer::new(headline(&events, selected, answers, lang), reason, caption, None))
 }
 
 pub(crate) fn headline(events: &Events<'_>, selected: Option<&NamedEvent<'_>>, answers: Answers, lang: Lang) -> String {

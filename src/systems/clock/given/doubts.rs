@@ -2,7 +2,7 @@
 
 use super::syntax::{Diagram, HEADINGS, Row, SEPARATORS, TITLES, has_remark, is_number, words_of};
 use super::{Line, pairs};
-use crate::toolkit::given::{Mistake, NameStyle, excerpt, is_among};
+use netsplit_toolkit::given::{Mistake, NameStyle, excerpt, is_among};
 
 /// The words that begin a remark, besides those of titles.
 const LABELS: &str = "note hint task step part topic answer solution homework quiz legend concurrent lecture week setup \

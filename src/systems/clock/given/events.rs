@@ -1,10 +1,10 @@
 //! The events of a run by name, and their true order.
 
-use crate::contract::system::CheckedWorld;
-use crate::systems::clock::Clocks;
-use crate::systems::clock::core::Order;
-use crate::systems::clock::core::script::{Script, ScriptedEvent};
-use crate::systems::clock::journal::event_log::{EventLog, LogEntry};
+use crate::Clocks;
+use crate::core::Order;
+use crate::core::script::{Script, ScriptedEvent};
+use crate::journal::event_log::{EventLog, LogEntry};
+use netsplit_contract::system::CheckedWorld;
 
 pub(crate) struct NamedEvent<'a> {
     /// Its index in the log.

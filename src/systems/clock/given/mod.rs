@@ -18,12 +18,12 @@ pub(super) use syntax::{NAME_MAX, is_name};
 
 use super::core::script::Script;
 use super::views;
-use crate::base::NodeId;
-use crate::contract::validate::OpenError;
-use crate::sim::plan::{PLAYGROUND, Plan};
-use crate::toolkit::given::{Mistake, Question, excerpt};
-use crate::toolkit::playground::set_in;
-use crate::words::{self, Lang};
+use netsplit_base::NodeId;
+use netsplit_contract::validate::OpenError;
+use netsplit_sim::plan::{PLAYGROUND, Plan};
+use netsplit_toolkit::given::{Mistake, Question, excerpt};
+use netsplit_toolkit::playground::set_in;
+use netsplit_words::{self as words, Lang};
 use serde_json::{Value, json};
 
 pub(super) static QUESTION: Question = Question {

@@ -1,7 +1,7 @@
 //! Finds messages in the names of events: `s1` sends what `r1` receives.
 
 use super::syntax::{Arrow, Diagram, Row};
-use crate::toolkit::given::{Mistake, NameStyle, is_among};
+use netsplit_toolkit::given::{Mistake, NameStyle, is_among};
 
 const SENDS: &str = "s snd send sent sende senden";
 const RECEIPTS: &str = "r rec rcv recv receive received empf empfang empfange empfangen";

@@ -2,13 +2,13 @@
 
 use super::node_name;
 use super::syntax::{Arrow, Diagram, Row};
-use crate::base::NodeId;
-use crate::drawing::text::joined;
-use crate::sim::naming::NodeNames;
-use crate::sim::plan::Plan;
-use crate::systems::clock::core::script::{STEP_US, Script, ScriptedEvent};
-use crate::toolkit::given::Mistake;
-use crate::words::{self, Lang};
+use crate::core::script::{STEP_US, Script, ScriptedEvent};
+use netsplit_base::NodeId;
+use netsplit_drawing::text::joined;
+use netsplit_sim::naming::NodeNames;
+use netsplit_sim::plan::Plan;
+use netsplit_toolkit::given::Mistake;
+use netsplit_words::{self as words, Lang};
 
 pub(super) fn script(diagram: &Diagram<'_>, lang: Lang) -> Result<Script, Mistake> {
     let plan = Plan::new("clock", diagram.rows.len() as u16, 1);

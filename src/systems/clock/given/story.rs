@@ -1,15 +1,15 @@
 //! The sentences about named events, which replace those with the events' numbers.
 
 use super::events::{are_named, name_of};
-use crate::base::{Level, NodeId, RunSide};
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::sim::trace::Event;
-use crate::systems::clock::Clocks;
-use crate::systems::clock::core::notes;
-use crate::systems::clock::journal::event_log::{Activity, EventLog, LogEntry};
-use crate::systems::clock::views::cluster::captions::stamp_text;
-use crate::words::{self, Lang, render};
+use crate::Clocks;
+use crate::core::notes;
+use crate::journal::event_log::{Activity, EventLog, LogEntry};
+use crate::views::cluster::captions::stamp_text;
+use netsplit_base::{Level, NodeId, RunSide};
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_sim::trace::Event;
+use netsplit_words::{self as words, Lang, render};
 
 pub(crate) fn explanations(run: &dyn Run, step: &Event, lang: Lang) -> Vec<(&'static str, Level, String)> {
     Vec::from_iter(explanation(run, step, lang))

@@ -1,11 +1,11 @@
 //! Finds the rows and the arrows in typed or pasted text.
 
 use super::{Line, doubts};
-use crate::toolkit::given::{Mistake, excerpt, is_among};
-use crate::words::Lang;
+use netsplit_toolkit::given::{Mistake, excerpt, is_among};
+use netsplit_words::Lang;
 
 /// The most characters in the name of an event or a process.
-pub(in crate::systems::clock) const NAME_MAX: usize = 12;
+pub(crate) const NAME_MAX: usize = 12;
 const PROCESSES_MAX: usize = 6;
 const EVENTS_MAX: usize = 40;
 
@@ -125,7 +125,7 @@ impl<'a> Diagram<'a> {
     }
 }
 
-pub(in crate::systems::clock) fn is_name(word: &str) -> bool {
+pub(crate) fn is_name(word: &str) -> bool {
     let is_allowed = |letter: char| letter.is_alphanumeric() || matches!(letter, '_' | '\'' | '.' | '\u{300}'..='\u{36f}');
     word.starts_with(char::is_alphanumeric) && word.chars().all(is_allowed) && word.chars().count() <= NAME_MAX
 }

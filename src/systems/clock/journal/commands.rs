@@ -1,12 +1,12 @@
 //! What has happened to the clients' commands. They get no reply, so the history has each as `ok` from its start. No verdict
 //! rests on this record.
 
-use crate::base::EventId;
-use crate::sim::history::PENDING;
-use crate::sim::trace::{Event, EventKind};
-use crate::sim::{Deployment, World};
-use crate::systems::clock::core::message::Ask;
-use crate::systems::clock::core::node::Node;
+use crate::core::message::Ask;
+use crate::core::node::Node;
+use netsplit_base::EventId;
+use netsplit_sim::history::PENDING;
+use netsplit_sim::trace::{Event, EventKind};
+use netsplit_sim::{Deployment, World};
 use std::collections::BTreeSet;
 
 /// The commands that have not arrived, by the events that sent them.

@@ -4,18 +4,18 @@
 //! come from the simulator and not from any clock, so they give true happens-before.
 
 use super::names::EventNames;
-use crate::base::{Chunked, EventId, NodeId};
-use crate::sim::trace::{Event, EventKind};
-use crate::sim::{Deployment, World};
-use crate::systems::clock::core::broadcaster::Broadcaster;
-use crate::systems::clock::core::causal::Broadcast;
-use crate::systems::clock::core::dvv::Dotted;
-use crate::systems::clock::core::hlc::Hlc;
-use crate::systems::clock::core::message::{Ask, Kind, Object};
-use crate::systems::clock::core::node::Node;
-use crate::systems::clock::core::process::Process;
-use crate::systems::clock::core::replica::Replica;
-use crate::systems::clock::core::stamp::{Actor, Carried, Stamp};
+use crate::core::broadcaster::Broadcaster;
+use crate::core::causal::Broadcast;
+use crate::core::dvv::Dotted;
+use crate::core::hlc::Hlc;
+use crate::core::message::{Ask, Kind, Object};
+use crate::core::node::Node;
+use crate::core::process::Process;
+use crate::core::replica::Replica;
+use crate::core::stamp::{Actor, Carried, Stamp};
+use netsplit_base::{Chunked, EventId, NodeId};
+use netsplit_sim::trace::{Event, EventKind};
+use netsplit_sim::{Deployment, World};
 use std::ops::Range;
 use std::sync::Arc;
 

@@ -1,11 +1,11 @@
 //! The names that requests and actions give to events. They are no part of any message, so they change no run.
 
-use crate::base::EventId;
-use crate::sim::plan::Plan;
-use crate::sim::trace::{Event, EventKind};
-use crate::sim::{Deployment, World};
-use crate::systems::clock::core::message::{Act, Ask};
-use crate::systems::clock::core::node::Node;
+use crate::core::message::{Act, Ask};
+use crate::core::node::Node;
+use netsplit_base::EventId;
+use netsplit_sim::plan::Plan;
+use netsplit_sim::trace::{Event, EventKind};
+use netsplit_sim::{Deployment, World};
 use std::sync::Arc;
 
 /// Every request needs a key, and this one stands for none, unless the plan names other events.

@@ -7,9 +7,9 @@ pub(super) mod intervals;
 use super::Clocks;
 use super::core::config;
 use super::core::stamp::Carried;
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::toolkit::controls::Mode;
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_toolkit::controls::Mode;
 
 static USUAL: Mode = Mode { id: "clock", views: &["cluster", "clocks", "intervals", "space-time"], client_keys: &[] };
 

@@ -4,10 +4,10 @@
 //! It reads no core, and a lost disk does not make it forget.
 
 use super::{PropertyId, Violations, notes};
-use crate::base::encode::per_node;
-use crate::base::{Chunked, EventId, NodeId, Note, encode_fields};
-use crate::sim::trace::Event;
-use crate::systems::commit::core::message::{Decision, Record, Transaction};
+use crate::core::message::{Decision, Record, Transaction};
+use netsplit_base::encode::per_node;
+use netsplit_base::{Chunked, EventId, NodeId, Note, encode_fields};
+use netsplit_sim::trace::Event;
 use std::collections::BTreeSet;
 
 /// A fact, with the event that established it.
@@ -186,10 +186,10 @@ fn opposite(decision: Decision) -> Decision {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::OpId;
-    use crate::sim::trace::EventKind;
-    use crate::systems::commit::core::message::Request;
+    use crate::core::message::Request;
     use Decision::{Abort, Commit};
+    use netsplit_base::OpId;
+    use netsplit_sim::trace::EventKind;
 
     const T1: Transaction =
         Transaction { number: 1, op: OpId { client: NodeId(3), n: 0 }, request: Request { key: 0, value: 7, veto: None } };

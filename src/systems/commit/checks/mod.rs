@@ -8,13 +8,13 @@ use self::ledger::Ledger;
 use self::progress::Progress;
 use super::TwoPhaseCommit;
 use super::core::message::{Decision, Kind, Record};
-use crate::base::{Encoder, NodeId};
-use crate::contract::checker::{Checker, EventsSeen};
-use crate::contract::verdict::Verdict;
-use crate::contract::violation::properties;
-use crate::node::{Outcome, Slot};
-use crate::sim::World;
-use crate::sim::trace::{Event, EventKind};
+use netsplit_base::{Encoder, NodeId};
+use netsplit_contract::checker::{Checker, EventsSeen};
+use netsplit_contract::verdict::Verdict;
+use netsplit_contract::violation::properties;
+use netsplit_node::{Outcome, Slot};
+use netsplit_sim::World;
+use netsplit_sim::trace::{Event, EventKind};
 
 properties! {
     "commit";

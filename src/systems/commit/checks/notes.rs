@@ -1,6 +1,6 @@
 //! The sentences of verdicts. `n` numbers a transaction.
 
-crate::base::note_kinds! {
+netsplit_base::note_kinds! {
     /// All decisions agree.
     ATOMIC_HOLDS = "commit.atomic-commit.holds", [];
     /// One node saved a commit and another, or the same one, an abort.

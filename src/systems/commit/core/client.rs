@@ -5,8 +5,8 @@ use super::message::{Decision, Message, Request, Timer};
 use super::node::Node;
 use super::notes::{self, note};
 use super::waiting::Waiting;
-use crate::base::{OpId, encode_fields};
-use crate::node::{Effects, Input, Outcome};
+use netsplit_base::{OpId, encode_fields};
+use netsplit_node::{Effects, Input, Outcome};
 
 #[derive(Clone, Debug)]
 pub(crate) struct Client {

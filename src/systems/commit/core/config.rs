@@ -1,8 +1,8 @@
 //! The nodes and settings of a deployment.
 
 use super::rules::Rules;
-use crate::base::NodeId;
-use crate::base::time::SECOND;
+use netsplit_base::NodeId;
+use netsplit_base::time::SECOND;
 
 /// The first server. All other servers are participants.
 pub(crate) const COORDINATOR: NodeId = NodeId(0);

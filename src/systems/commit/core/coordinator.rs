@@ -5,9 +5,9 @@ use super::message::{Decision, Message, Record, Request, Timer, Transaction};
 use super::node::Node;
 use super::notes::{self, note};
 use super::waiting::Waiting;
-use crate::base::{NodeId, NodeMap, OpId, WriteId, encode_fields};
-use crate::node::{Effects, Input};
-use crate::toolkit::replicated::quorum::NodeSet;
+use netsplit_base::{NodeId, NodeMap, OpId, WriteId, encode_fields};
+use netsplit_node::{Effects, Input};
+use netsplit_toolkit::replicated::quorum::NodeSet;
 
 #[derive(Clone, Debug)]
 pub(crate) struct Coordinator {

@@ -1,7 +1,7 @@
 //! Messages, records and timers. A `u32` in a message or a record is the number of a transaction.
 
-use crate::base::{NodeId, OpId, encode_fields};
-use crate::node::{self, RecordSummary, kind_enum, messages, timers};
+use netsplit_base::{NodeId, OpId, encode_fields};
+use netsplit_node::{self as node, RecordSummary, kind_enum, messages, timers};
 
 /// A client's request to write a key at every participant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -6,8 +6,8 @@ use super::coordinator::Coordinator;
 use super::message::{Message, Record, Request, Timer};
 use super::notes::{self, note};
 use super::participant::Participant;
-use crate::base::{LocalTime, NodeId, encode_fields};
-use crate::node::{Core, Effects, Input, RecordSummary, Slot};
+use netsplit_base::{LocalTime, NodeId, encode_fields};
+use netsplit_node::{Core, Effects, Input, RecordSummary, Slot};
 
 #[derive(Clone, Debug)]
 pub(crate) enum Role {

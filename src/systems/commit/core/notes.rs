@@ -1,6 +1,6 @@
 //! Notes that nodes emit to explain a run. Their sentences are in the catalog, under these keys. `n` numbers a transaction.
 
-use crate::base::{Milestone, Note, NoteKind, note_kinds};
+use netsplit_base::{Milestone, Note, NoteKind, note_kinds};
 
 note_kinds! {
     // Clients

@@ -6,8 +6,8 @@ use super::node::Node;
 use super::notes::{self, note};
 use super::rules::InDoubt;
 use super::waiting::Waiting;
-use crate::base::{Chunked, NodeId, WriteId, encode_fields};
-use crate::node::{Effects, Input};
+use netsplit_base::{Chunked, NodeId, WriteId, encode_fields};
+use netsplit_node::{Effects, Input};
 use std::collections::BTreeMap;
 
 #[derive(Clone, Debug)]

@@ -3,8 +3,8 @@
 //! The page shows these functions as they stand. A mutant is an `if` of its own that returns, and what follows is the right rule.
 
 use super::message::Decision;
-use crate::base::WriteId;
-use crate::node::mutants::mutants;
+use netsplit_base::WriteId;
+use netsplit_node::mutants::mutants;
 
 mutants! {
     VoteBeforeSave, "vote_before_save", "vote_after", "atomic-commit", "a yes vote is sent before it is on disk";

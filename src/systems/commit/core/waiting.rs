@@ -2,8 +2,8 @@
 
 use super::message::Timer;
 use super::node::Node;
-use crate::base::encode_fields;
-use crate::node::Effects;
+use netsplit_base::encode_fields;
+use netsplit_node::Effects;
 use std::collections::BTreeMap;
 
 /// Values by number. A value that waits alone is overdue after exactly one timeout. One that joins a running timer skips its

@@ -1,26 +1,26 @@
 //! The cluster view of two-phase commit: clients, the coordinator and the participants. A hue stands for a transaction.
 
-use crate::base::NodeId;
-use crate::contract::inspect::{NodeStatus, NodeView};
-use crate::contract::keys;
-use crate::contract::run::Run;
-use crate::contract::stored::Item;
-use crate::contract::system::CheckedWorld;
-use crate::drawing::scene::{Role, Scene};
-use crate::drawing::value::ValueState;
-use crate::systems::commit::TwoPhaseCommit;
-use crate::systems::commit::core::config::COORDINATOR;
-use crate::systems::commit::core::coordinator::Coordinator;
-use crate::systems::commit::core::message::{Decision, Record};
-use crate::systems::commit::core::node::Role as Core;
-use crate::systems::commit::core::participant::Participant;
-use crate::systems::commit::show::decision_word;
-use crate::toolkit::diagram::DiagramInput;
-use crate::toolkit::diagram::cards::{self, CardValue, NodeCard, Tier};
-use crate::toolkit::registry::DrawCluster;
-use crate::toolkit::topology::{Topology, clients};
-use crate::toolkit::{ViewInput, topology_of};
-use crate::words;
+use crate::TwoPhaseCommit;
+use crate::core::config::COORDINATOR;
+use crate::core::coordinator::Coordinator;
+use crate::core::message::{Decision, Record};
+use crate::core::node::Role as Core;
+use crate::core::participant::Participant;
+use crate::show::decision_word;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::{NodeStatus, NodeView};
+use netsplit_contract::keys;
+use netsplit_contract::run::Run;
+use netsplit_contract::stored::Item;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_drawing::scene::{Role, Scene};
+use netsplit_drawing::value::ValueState;
+use netsplit_toolkit::diagram::DiagramInput;
+use netsplit_toolkit::diagram::cards::{self, CardValue, NodeCard, Tier};
+use netsplit_toolkit::registry::DrawCluster;
+use netsplit_toolkit::topology::{Topology, clients};
+use netsplit_toolkit::{ViewInput, topology_of};
+use netsplit_words as words;
 
 /// Participants talk to each other only if they ask their peers for the decision.
 pub(crate) fn topology(run: &dyn Run) -> Option<Topology> {

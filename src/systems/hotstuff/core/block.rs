@@ -1,9 +1,9 @@
 //! A block, and the certificates that link blocks.
 
 use super::config::Config;
-use crate::base::encode_fields;
-use crate::systems::pbft::byzantine::core::request::SignedRequest;
-use crate::systems::pbft::byzantine::core::signature::{Certificate, Digest, Key, Kind, Signature, Statement};
+use netsplit_base::encode_fields;
+use netsplit_pbft::byzantine::core::request::SignedRequest;
+use netsplit_pbft::byzantine::core::signature::{Certificate, Digest, Key, Kind, Signature, Statement};
 use std::sync::Arc;
 
 /// The name of a block: the statement that a vote for it signs, with its view and digest.

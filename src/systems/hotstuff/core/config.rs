@@ -1,9 +1,9 @@
 //! The settings of a cluster, and the schedule of its leaders.
 
 use super::rules::Rules;
-use crate::base::NodeId;
-use crate::systems::pbft::byzantine::core::config::{self as shared, Group};
-use crate::systems::pbft::byzantine::core::signature::Signature;
+use netsplit_base::NodeId;
+use netsplit_pbft::byzantine::core::config::{self as shared, Group};
+use netsplit_pbft::byzantine::core::signature::Signature;
 
 /// The settings that a plan can change.
 #[derive(Clone, Debug)]

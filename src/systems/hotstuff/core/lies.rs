@@ -4,9 +4,9 @@ use super::block::{Block, genesis};
 use super::message::{Message, Position};
 use super::replica::Replica;
 use super::timeouts;
-use crate::base::NodeId;
-use crate::systems::pbft::byzantine::core::request::SignedRequest;
-use crate::systems::pbft::byzantine::core::signature::Certificate;
+use netsplit_base::NodeId;
+use netsplit_pbft::byzantine::core::request::SignedRequest;
+use netsplit_pbft::byzantine::core::signature::Certificate;
 
 /// The message that `to` gets in place of `truth`; `None` if the lie does not apply to it.
 pub(crate) fn tell(lie: &str, traitor: &Replica, to: NodeId, truth: &Message) -> Option<Message> {

@@ -2,10 +2,10 @@
 
 use super::block::{Block, BlockId};
 use super::timeouts::Timeouts;
-use crate::base::encode_fields;
-use crate::node::{self, RecordSummary, messages};
-use crate::systems::pbft::byzantine::core::request::{Reply, SignedRequest};
-use crate::systems::pbft::byzantine::core::signature::{Certificate, Signature, Statement};
+use netsplit_base::encode_fields;
+use netsplit_node::{self as node, RecordSummary, messages};
+use netsplit_pbft::byzantine::core::request::{Reply, SignedRequest};
+use netsplit_pbft::byzantine::core::signature::{Certificate, Signature, Statement};
 use std::sync::Arc;
 
 /// The proof of how far a replica has come.

@@ -1,6 +1,6 @@
 //! Notes that replicas emit to explain a run. Their sentences are in the catalog, under these keys.
 
-use crate::base::{Fill, Milestone, note_kinds};
+use netsplit_base::{Fill, Milestone, note_kinds};
 
 note_kinds! {
     // Blocks and votes

@@ -2,8 +2,8 @@
 //!
 //! The page shows these functions as they stand. A mutant is an `if` of its own that returns, and what follows is the right rule.
 
-use crate::node::mutants::mutants;
-use crate::systems::pbft::byzantine::core::config::DOUBLINGS_MAX;
+use netsplit_node::mutants::mutants;
+use netsplit_pbft::byzantine::core::config::DOUBLINGS_MAX;
 
 mutants! {
     ShortQuorum, "short_quorum", "quorum", "same-order", "a certificate needs one vote less";

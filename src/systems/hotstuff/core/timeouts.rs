@@ -1,7 +1,7 @@
 //! The timeouts that ask for one view. Each also signs the view of its sender's highest certificate, so their statements differ.
 
-use crate::base::{Encode, Encoder};
-use crate::systems::pbft::byzantine::core::signature::{Certificate, Digest, Kind, Signers, Statement, Tally};
+use netsplit_base::{Encode, Encoder};
+use netsplit_pbft::byzantine::core::signature::{Certificate, Digest, Kind, Signers, Statement, Tally};
 use std::sync::Arc;
 
 /// The statement of a timeout that asks for `view` and reports a certificate of view `highest`.

@@ -1,8 +1,8 @@
 //! The blocks that a replica knows: a committed chain, and a tree of open blocks on top of it.
 
 use super::block::{Block, BlockId, genesis};
-use crate::base::chunked::Chunked;
-use crate::base::encode_fields;
+use netsplit_base::chunked::Chunked;
+use netsplit_base::encode_fields;
 use std::sync::Arc;
 
 #[derive(Clone, Debug, Default)]

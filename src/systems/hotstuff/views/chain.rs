@@ -5,17 +5,17 @@
 use super::frame::Frame;
 use super::layout::{Layout, Placed};
 use super::tree;
-use crate::drawing::chip::Fill;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::{Label, fitting};
-use crate::drawing::layout::{Naming, ViewOptions};
-use crate::drawing::scene::{Anchor, Role, Scene, Shape};
-use crate::drawing::sheet::Sheet;
-use crate::systems::hotstuff::core::block::BlockId;
-use crate::toolkit::ViewInput;
-use crate::toolkit::replicated::text::op_text;
+use crate::core::block::BlockId;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::{Label, fitting};
+use netsplit_drawing::layout::{Naming, ViewOptions};
+use netsplit_drawing::scene::{Anchor, Role, Scene, Shape};
+use netsplit_drawing::sheet::Sheet;
+use netsplit_toolkit::ViewInput;
+use netsplit_toolkit::replicated::text::op_text;
 
-pub(in crate::systems::hotstuff) fn draw(input: &ViewInput<'_>) -> Option<Scene> {
+pub(crate) fn draw(input: &ViewInput<'_>) -> Option<Scene> {
     let options = input.options;
     let height = strip_height(options)?;
     let frame = Frame::new(input)?;

@@ -1,21 +1,21 @@
 //! The run at the cursor: which blocks are committed, dead or in conflict, and the words for them.
 
-use crate::base::{NodeId, sorted};
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::drawing::actors::Actors;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::layout::ViewOptions;
-use crate::drawing::scene::Role;
-use crate::sim::World;
-use crate::systems::hotstuff::HotStuff;
-use crate::systems::hotstuff::core::block::{BlockId, genesis};
-use crate::systems::hotstuff::core::config::Config;
-use crate::systems::hotstuff::core::replica::Replica;
-use crate::systems::pbft::byzantine::journal::blocks::{SeenBlock, SeenBlocks};
-use crate::systems::pbft::byzantine::show;
-use crate::toolkit::ViewInput;
-use crate::words::Names;
+use crate::HotStuff;
+use crate::core::block::{BlockId, genesis};
+use crate::core::config::Config;
+use crate::core::replica::Replica;
+use netsplit_base::{NodeId, sorted};
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_drawing::actors::Actors;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::Role;
+use netsplit_pbft::byzantine::journal::blocks::{SeenBlock, SeenBlocks};
+use netsplit_pbft::byzantine::show;
+use netsplit_sim::World;
+use netsplit_toolkit::ViewInput;
+use netsplit_words::Names;
 
 pub(super) struct Frame<'a> {
     pub(super) run: &'a dyn Run,

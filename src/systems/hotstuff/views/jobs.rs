@@ -1,9 +1,9 @@
 //! What each block has done for a request, while the chain holds only that request.
 
 use super::frame::{Frame, hue};
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::scene::Role;
-use crate::systems::hotstuff::core::block::BlockId;
+use crate::core::block::BlockId;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::scene::Role;
 
 /// The jobs of the request's own block and of the three after it.
 const KEYS: [&str; 4] = ["job.proposes", "job.locks", "job.commits", "job.announces"];

@@ -2,12 +2,12 @@
 
 use super::frame::{Frame, has_committed};
 use super::reasons::Reason;
-use crate::base::sorted;
-use crate::drawing::geometry::Area;
-use crate::drawing::layout::ViewOptions;
-use crate::systems::hotstuff::core::block::{BlockId, genesis};
-use crate::systems::pbft::byzantine::core::signature::Signers;
-use crate::systems::pbft::byzantine::journal::blocks::SeenBlock;
+use crate::core::block::{BlockId, genesis};
+use netsplit_base::sorted;
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_pbft::byzantine::core::signature::Signers;
+use netsplit_pbft::byzantine::journal::blocks::SeenBlock;
 use std::collections::BTreeSet;
 
 const MARGIN: f64 = 6.0;

@@ -14,10 +14,10 @@ mod tree;
 
 use self::frame::Frame;
 use self::layout::Layout;
-use crate::drawing::layout::Naming;
-use crate::drawing::scene::Scene;
-use crate::drawing::sheet::Sheet;
-use crate::toolkit::{Axis, View, ViewInput};
+use netsplit_drawing::layout::Naming;
+use netsplit_drawing::scene::Scene;
+use netsplit_drawing::sheet::Sheet;
+use netsplit_toolkit::{Axis, View, ViewInput};
 
 /// The view.
 pub(super) const BLOCKS: View = View { id: "blocks", axis: Axis::None, draw };

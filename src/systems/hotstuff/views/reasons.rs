@@ -2,14 +2,14 @@
 
 use super::frame::Frame;
 use super::layout::Layout;
-use crate::base::sorted;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Dash, Role, Shape};
-use crate::drawing::sheet::Sheet;
-use crate::systems::hotstuff::core::block::BlockId;
-use crate::systems::pbft::byzantine::journal::blocks::SeenBlock;
+use crate::core::block::BlockId;
+use netsplit_base::sorted;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
+use netsplit_drawing::sheet::Sheet;
+use netsplit_pbft::byzantine::journal::blocks::SeenBlock;
 
 /// The factor by which a long bold line can be wider than its estimate.
 const SLACK: f64 = 1.04;

@@ -2,21 +2,21 @@
 
 use super::frame::{Frame, hue};
 use super::layout::{LETTERED, Layout, index_of};
-use crate::base::{NodeId, sorted};
-use crate::contract::inspect::{NodeStatus, RoleView};
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::{Label, fitting};
-use crate::drawing::scene::{Anchor, Dash, Role, Shape};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::{Sheet, rounded};
-use crate::sim::fault_counts::FaultKind;
-use crate::systems::hotstuff::core::block::BlockId;
-use crate::systems::hotstuff::core::replica::Replica;
-use crate::systems::hotstuff::{FOLLOWER, role};
-use crate::systems::pbft::byzantine::show::RETIRED;
-use crate::words;
+use crate::core::block::BlockId;
+use crate::core::replica::Replica;
+use crate::{FOLLOWER, role};
+use netsplit_base::{NodeId, sorted};
+use netsplit_contract::inspect::{NodeStatus, RoleView};
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::{Label, fitting};
+use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::sheet::{Sheet, rounded};
+use netsplit_pbft::byzantine::show::RETIRED;
+use netsplit_sim::fault_counts::FaultKind;
+use netsplit_words as words;
 
 /// The room above a replica's name for its progress, pixels.
 const PROGRESS_HEIGHT: f64 = 38.0;

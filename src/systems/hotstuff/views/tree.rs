@@ -3,15 +3,15 @@
 use super::frame::{Frame, hue};
 use super::jobs::Job;
 use super::layout::{Column, Layout, Placed};
-use crate::base::sorted;
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::{Label, fitting};
-use crate::drawing::marks::Head;
-use crate::drawing::scene::{Anchor, Dash, Role, Shape};
-use crate::drawing::sheet::{Sheet, rounded};
-use crate::words;
+use netsplit_base::sorted;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::{Label, fitting};
+use netsplit_drawing::marks::Head;
+use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
+use netsplit_drawing::sheet::{Sheet, rounded};
+use netsplit_words as words;
 
 /// The least height of a block that shows its certificate below its job, pixels.
 const CERTIFIED_HEIGHT: f64 = 60.0;

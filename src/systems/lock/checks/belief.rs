@@ -5,12 +5,12 @@
 
 use super::notes;
 use super::{PropertyId, Violations};
-use crate::base::{EventId, LocalTime, NodeId, Note};
-use crate::sim::trace::Event;
-use crate::systems::lock::core::config::Config;
-use crate::systems::lock::core::message::Token;
-use crate::systems::lock::core::role::Holder;
-use crate::systems::lock::core::session::{Session, SessionEvent};
+use crate::core::config::Config;
+use crate::core::message::Token;
+use crate::core::role::Holder;
+use crate::core::session::{Session, SessionEvent};
+use netsplit_base::{EventId, LocalTime, NodeId, Note};
+use netsplit_sim::trace::Event;
 use std::collections::BTreeMap;
 
 /// How many others may hold a lock at the same time.

@@ -3,12 +3,12 @@
 
 use super::notes;
 use super::{PropertyId, Violations};
-use crate::base::{LocalTime, NodeId, Note};
-use crate::sim::trace::Event;
-use crate::systems::lock::core::config::{Config, Variant};
-use crate::systems::lock::core::node::LockNode;
-use crate::systems::lock::core::role::Holder;
-use crate::toolkit::replicated::quorum::majority;
+use crate::core::config::{Config, Variant};
+use crate::core::node::LockNode;
+use crate::core::role::Holder;
+use netsplit_base::{LocalTime, NodeId, Note};
+use netsplit_sim::trace::Event;
+use netsplit_toolkit::replicated::quorum::majority;
 
 /// Runs the check after any event. Only Redlock has nodes that vote.
 pub(super) fn step<'a, C, N>(

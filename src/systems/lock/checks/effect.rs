@@ -6,13 +6,13 @@
 
 use super::notes;
 use super::{PropertyId, Violations};
-use crate::base::encode::{items, list};
-use crate::base::{EventId, NodeId, Note, encode_fields};
-use crate::sim::trace::{Event, EventKind};
-use crate::systems::lock::core::message::{Accepted, Token};
-use crate::systems::lock::core::resource::{Resource, WriteDecision};
-use crate::systems::lock::core::role::Holder;
-use crate::systems::lock::core::session::SessionEvent;
+use crate::core::message::{Accepted, Token};
+use crate::core::resource::{Resource, WriteDecision};
+use crate::core::role::Holder;
+use crate::core::session::SessionEvent;
+use netsplit_base::encode::{items, list};
+use netsplit_base::{EventId, NodeId, Note, encode_fields};
+use netsplit_sim::trace::{Event, EventKind};
 use std::collections::{BTreeMap, VecDeque};
 
 /// How many grants are remembered. The order of two forgotten grants is unknown.
@@ -112,7 +112,8 @@ impl Effects {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::{Place, ids::PlaceKind};
+    use netsplit_base::Place;
+    use netsplit_base::ids::PlaceKind;
 
     /// Clients 1 and 2 have had locks, and then client 3 had thousands.
     #[test]

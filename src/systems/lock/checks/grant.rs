@@ -6,17 +6,17 @@
 
 use super::notes;
 use super::{PropertyId, Violations};
-use crate::base::{LocalTime, NodeId, Note, encode_fields};
-use crate::sim::trace::Event;
-use crate::sim::{Deployment, World};
-use crate::systems::lock::core::config::Variant;
-use crate::systems::lock::core::message::{Message, Token};
-use crate::systems::lock::core::node::{LockNode, NodeEvent};
-use crate::systems::lock::core::role::{Holder, Role};
-use crate::systems::lock::core::session::SessionEvent;
-use crate::systems::raft::core as raft;
-use crate::toolkit::replicated::locks::command::Command;
-use crate::toolkit::replicated::machine::Op;
+use crate::core::config::Variant;
+use crate::core::message::{Message, Token};
+use crate::core::node::{LockNode, NodeEvent};
+use crate::core::role::{Holder, Role};
+use crate::core::session::SessionEvent;
+use netsplit_base::{LocalTime, NodeId, Note, encode_fields};
+use netsplit_raft::core as raft;
+use netsplit_sim::trace::Event;
+use netsplit_sim::{Deployment, World};
+use netsplit_toolkit::replicated::locks::command::Command;
+use netsplit_toolkit::replicated::machine::Op;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The checker's record of each token that a client has asked for.
@@ -143,8 +143,8 @@ impl Grants {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::systems::lock::checks::test_event;
-    use crate::systems::lock::core::config::Config;
+    use crate::checks::test_event;
+    use crate::core::config::Config;
 
     /// The client reports each renewal as its first one, and as one in time.
     #[test]

@@ -8,14 +8,14 @@
 
 use super::notes;
 use super::{PropertyId, Violations, clock};
-use crate::base::{Encoder, EventId, LocalTime, NodeId, Note, sorted};
-use crate::sim::kernel::Process;
-use crate::sim::trace::{Event, EventKind};
-use crate::sim::{Deployment, World};
-use crate::systems::lock::core::message::{Entry, Message, Token};
-use crate::systems::lock::core::node::LockNode;
-use crate::systems::lock::core::role::{Holder, Role};
-use crate::systems::lock::core::session::SessionEvent;
+use crate::core::message::{Entry, Message, Token};
+use crate::core::node::LockNode;
+use crate::core::role::{Holder, Role};
+use crate::core::session::SessionEvent;
+use netsplit_base::{Encoder, EventId, LocalTime, NodeId, Note, sorted};
+use netsplit_sim::kernel::Process;
+use netsplit_sim::trace::{Event, EventKind};
+use netsplit_sim::{Deployment, World};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Nothing is pruned below this size.

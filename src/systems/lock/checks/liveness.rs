@@ -6,16 +6,16 @@
 
 use super::notes;
 use super::{PropertyId, Violations};
-use crate::base::encode::{items, list};
-use crate::base::{LocalTime, NodeId, Note, encode_fields};
-use crate::contract::pauses::Pauses;
-use crate::sim::trace::Event;
-use crate::systems::lock::core::config::{Config, Variant};
-use crate::systems::lock::core::node::{LockNode, NodeEvent};
-use crate::systems::lock::core::resource::{WriteDecision, WriteEvent};
-use crate::systems::lock::core::role::Holder;
-use crate::systems::lock::core::session::{Phase, SessionEvent};
-use crate::toolkit::replicated::quorum::majority;
+use crate::core::config::{Config, Variant};
+use crate::core::node::{LockNode, NodeEvent};
+use crate::core::resource::{WriteDecision, WriteEvent};
+use crate::core::role::Holder;
+use crate::core::session::{Phase, SessionEvent};
+use netsplit_base::encode::{items, list};
+use netsplit_base::{LocalTime, NodeId, Note, encode_fields};
+use netsplit_contract::pauses::Pauses;
+use netsplit_sim::trace::Event;
+use netsplit_toolkit::replicated::quorum::majority;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The maximum number of split votes in a row.
@@ -148,8 +148,8 @@ pub(super) fn node(event: &Event, node: NodeId, lock: &LockNode, now: LocalTime,
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::systems::lock::checks::test_event;
-    use crate::systems::lock::core::message::{Accepted, Token};
+    use crate::checks::test_event;
+    use crate::core::message::{Accepted, Token};
 
     #[test]
     fn a_resource_that_claims_a_token_it_never_accepted_denies_the_holder() {

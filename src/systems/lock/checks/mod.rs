@@ -21,23 +21,23 @@ mod release;
 mod shown;
 mod tokens;
 
-use crate::base::{Encoder, LocalTime, NodeId, Note};
-use crate::contract::checker::{Checker, EventsSeen};
-use crate::contract::verdict::Verdict;
-use crate::contract::violation::properties;
-use crate::sim::kernel::Process;
-use crate::sim::plan::Cluster;
-use crate::sim::trace::{Event, EventKind};
-use crate::sim::{Deployment, World};
-use crate::systems::lock::core::config::{Config, Variant};
-use crate::systems::lock::core::message::Entry;
-use crate::systems::lock::core::node::LockNode;
-use crate::systems::lock::core::role::{Holder, Role};
-use crate::systems::lock::core::session::{Phase, Session};
-use crate::systems::lock::journal::history;
-use crate::systems::lock::journal::leases::Leases;
-use crate::systems::raft::checks::{RaftChecks, RunsRaft};
-use crate::systems::raft::core::Server;
+use crate::core::config::{Config, Variant};
+use crate::core::message::Entry;
+use crate::core::node::LockNode;
+use crate::core::role::{Holder, Role};
+use crate::core::session::{Phase, Session};
+use crate::journal::history;
+use crate::journal::leases::Leases;
+use netsplit_base::{Encoder, LocalTime, NodeId, Note};
+use netsplit_contract::checker::{Checker, EventsSeen};
+use netsplit_contract::verdict::Verdict;
+use netsplit_contract::violation::properties;
+use netsplit_raft::checks::{RaftChecks, RunsRaft};
+use netsplit_raft::core::Server;
+use netsplit_sim::kernel::Process;
+use netsplit_sim::plan::Cluster;
+use netsplit_sim::trace::{Event, EventKind};
+use netsplit_sim::{Deployment, World};
 use std::sync::Arc;
 
 properties! {
@@ -267,8 +267,8 @@ fn is_leased<D: Deployment<Node = Role>>(world: &World<D>, config: &Config, key:
 /// An event for the unit tests of the checkers.
 #[cfg(test)]
 fn test_event() -> Event {
-    let none = crate::base::EventId::NONE;
+    let none = netsplit_base::EventId::NONE;
     Event { id: none, at_us: 1, cause: none, item: none, kind: EventKind::Delivered, sub: 0, peer: NodeId(0), detail: 0 }
 }
 
-released_names!(lock_checks);
+netsplit_base::aliases! { mod leases = crate::journal::leases {} }

@@ -4,7 +4,7 @@
 //! That events were not checked is said in the same words of every property.
 
 pub use super::unchecked::*;
-use crate::base::note_kinds;
+use netsplit_base::note_kinds;
 
 note_kinds! {
     /// At most one client believes it holds a lock.

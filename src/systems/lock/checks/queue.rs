@@ -7,15 +7,15 @@
 
 use super::notes;
 use super::{PropertyId, Violations};
-use crate::base::encode::items;
-use crate::base::{Chunked, Encode, Encoder, EventId, NodeId, NodeMap, Note};
-use crate::sim::trace::Event;
-use crate::systems::lock::core::consensus::replica::Replica;
-use crate::systems::lock::core::role::Holder;
-use crate::systems::lock::core::session::SessionEvent;
-use crate::systems::raft::core::entry;
-use crate::toolkit::replicated::locks::command::{Command, Mode, Revision};
-use crate::toolkit::replicated::locks::table::{Table, Waiter};
+use crate::core::consensus::replica::Replica;
+use crate::core::role::Holder;
+use crate::core::session::SessionEvent;
+use netsplit_base::encode::items;
+use netsplit_base::{Chunked, Encode, Encoder, EventId, NodeId, NodeMap, Note};
+use netsplit_raft::core::entry;
+use netsplit_sim::trace::Event;
+use netsplit_toolkit::replicated::locks::command::{Command, Mode, Revision};
+use netsplit_toolkit::replicated::locks::table::{Table, Waiter};
 use std::collections::BTreeMap;
 
 /// Optional values by log index. Clones share the storage.
@@ -209,7 +209,7 @@ fn orphans(event: &Event, node: NodeId, table: &Table, violations: &mut Violatio
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::toolkit::replicated::locks::command::Lease;
+    use netsplit_toolkit::replicated::locks::command::Lease;
 
     #[test]
     fn removed_waiters_are_tracked_in_a_log_of_any_length() {

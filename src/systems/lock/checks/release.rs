@@ -2,11 +2,11 @@
 
 use super::notes;
 use super::{PropertyId, Violations};
-use crate::base::{NodeId, Note};
-use crate::sim::trace::Event;
-use crate::systems::lock::core::node::{LockNode, NodeEvent};
-use crate::systems::lock::core::role::Holder;
-use crate::systems::lock::core::session::SessionEvent;
+use crate::core::node::{LockNode, NodeEvent};
+use crate::core::role::Holder;
+use crate::core::session::SessionEvent;
+use netsplit_base::{NodeId, Note};
+use netsplit_sim::trace::Event;
 
 /// Checks a client's last step.
 pub(super) fn client(event: &Event, node: NodeId, client: Holder<'_>, violations: &mut Violations) {

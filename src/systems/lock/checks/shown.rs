@@ -4,10 +4,10 @@
 use super::notes;
 use super::queue::Queues;
 use super::{PropertyId, Violations};
-use crate::base::encode::items;
-use crate::base::{EventId, NodeId, Note, encode_fields};
-use crate::sim::trace::Event;
-use crate::systems::lock::core::resource::{Resource, WriteDecision};
+use crate::core::resource::{Resource, WriteDecision};
+use netsplit_base::encode::items;
+use netsplit_base::{EventId, NodeId, Note, encode_fields};
+use netsplit_sim::trace::Event;
 use std::collections::BTreeMap;
 
 /// The checker's record of writes that the resource asks about.

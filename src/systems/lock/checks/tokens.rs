@@ -2,12 +2,12 @@
 
 use super::notes;
 use super::{PropertyId, Violations};
-use crate::base::{Encode, Encoder, EventId, NodeId, NodeMap, Note};
-use crate::sim::trace::Event;
-use crate::systems::lock::core::config::Variant;
-use crate::systems::lock::core::message::Token;
-use crate::systems::lock::core::role::Holder;
-use crate::systems::lock::core::session::SessionEvent;
+use crate::core::config::Variant;
+use crate::core::message::Token;
+use crate::core::role::Holder;
+use crate::core::session::SessionEvent;
+use netsplit_base::{Encode, Encoder, EventId, NodeId, NodeMap, Note};
+use netsplit_sim::trace::Event;
 use std::collections::{BTreeMap, VecDeque};
 
 /// How many tokens are remembered per client. Tokens increase, so one above all forgotten tokens is new.
@@ -53,7 +53,7 @@ impl Tokens {
                     let second = client
                         .sessions
                         .iter()
-                        .any(|s| s.token == *token && matches!(s.phase, crate::systems::lock::core::session::Phase::Raising(_)));
+                        .any(|s| s.token == *token && matches!(s.phase, crate::core::session::Phase::Raising(_)));
                     if !second && raising != Some(*token) {
                         self.use_token(event, node, *token, violations);
                     }
@@ -98,12 +98,13 @@ impl Tokens {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::{Place, ids::PlaceKind};
-    use crate::sim::trace::EventKind;
+    use netsplit_base::Place;
+    use netsplit_base::ids::PlaceKind;
+    use netsplit_sim::trace::EventKind;
 
     #[test]
     fn a_lease_that_is_granted_twice_reuses_its_token() {
-        use crate::systems::lock::core::config::Config;
+        use crate::core::config::Config;
         let (config, client) = (Config { variant: Variant::Raft, ..Config::default() }, NodeId(6));
         for (ops, is_violated) in [([1, 2], false), ([1, 1], true)] {
             let (mut tokens, mut violations) = (Tokens::default(), Violations::default());

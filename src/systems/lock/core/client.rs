@@ -14,9 +14,9 @@ use super::role::Role;
 use super::session::{Alarm, Phase, Round, Session, SessionEvent, held_by};
 use super::timers;
 use super::writes::{Write, Writes};
-use crate::base::encode::when;
-use crate::base::{LocalTime, NodeId, Note, OpId, encode_fields};
-use crate::node::{Effects, Input, Outcome};
+use netsplit_base::encode::when;
+use netsplit_base::{LocalTime, NodeId, Note, OpId, encode_fields};
+use netsplit_node::{Effects, Input, Outcome};
 use std::sync::Arc;
 
 /// The maximum number of locks per client.

@@ -2,10 +2,10 @@
 
 use super::message::Token;
 use super::rules::Rules;
-use crate::base::NodeId;
-use crate::base::random::{Purpose, in_range, mix};
-use crate::base::time::MS;
-use crate::systems::raft::core as raft;
+use netsplit_base::NodeId;
+use netsplit_base::random::{Purpose, in_range, mix};
+use netsplit_base::time::MS;
+use netsplit_raft::core as raft;
 use std::fmt;
 use std::sync::Arc;
 

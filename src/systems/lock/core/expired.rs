@@ -9,8 +9,8 @@ use super::notes;
 use super::role::Role;
 use super::session::{Session, SessionEvent, refuse};
 use super::writes::{Write, Writes};
-use crate::base::{LocalTime, Note, OpId, encode_fields};
-use crate::node::{Effects, Outcome};
+use netsplit_base::{LocalTime, Note, OpId, encode_fields};
+use netsplit_node::{Effects, Outcome};
 
 /// Beyond this many locks, the oldest one without a job is forgotten.
 const REMEMBERED_MAX: usize = 100;

@@ -1,11 +1,11 @@
 //! The lock system's messages, disk records, timers and client requests.
 
 use super::consensus::watches::Watch;
-use crate::base::encode::{items, when};
-use crate::base::{NodeId, encode_fields};
-use crate::node::{RecordSummary, kind_enum, messages, timers};
-use crate::systems::raft::core as raft;
-use crate::toolkit::replicated::locks::command::{Lease, Mode, Revision, Sequencer};
+use netsplit_base::encode::{items, when};
+use netsplit_base::{NodeId, encode_fields};
+use netsplit_node::{RecordSummary, kind_enum, messages, timers};
+use netsplit_raft::core as raft;
+use netsplit_toolkit::replicated::locks::command::{Lease, Mode, Revision, Sequencer};
 
 /// A lock value, unique across all clients and attempts. Real clients draw 20 random bytes. Here it consists of the client, the
 /// operation number (never reused, even after a restart) and the attempt.
@@ -139,7 +139,7 @@ pub enum Message {
     },
 }
 
-encode_fields!(enum Message by crate::node::Message::kind {
+encode_fields!(enum Message by netsplit_node::Message::kind {
     Set { key, token, ttl_us, until_wall_us, nth },
     SetReply { key, token, ok, fence },
     Raise { key, token, fence },
@@ -162,7 +162,7 @@ pub const RAFT: u8 = 10;
 /// Number of the kind `Watch`.
 pub const WATCH: u8 = RAFT + raft::Message::BASIC_KINDS;
 
-impl crate::node::Message for Message {
+impl netsplit_node::Message for Message {
     messages! {
         Message::Set { .. } => Set, Request, Election;
         Message::SetReply { .. } => SetReply, Reply, Election;
@@ -225,7 +225,7 @@ pub struct Entry {
     /// The lock value, which identifies the acquiring attempt.
     pub token: Token,
     /// What the node's clocks showed when it was stored, or renewed.
-    pub since: crate::base::LocalTime,
+    pub since: netsplit_base::LocalTime,
     /// The new time to live, microseconds.
     pub ttl_us: u64,
     /// When that ends by the client's wall clock, microseconds.
@@ -393,7 +393,7 @@ encode_fields!(enum LockResponse { 0 => Acquired { fence, for_us }, 1 => Release
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::node::Message as _;
+    use netsplit_node::Message as _;
 
     #[test]
     fn the_constants_and_rafts_kinds_match_the_table() {

@@ -23,9 +23,9 @@
 //! Two clients ask a lock server for the same key, and only the first gets it.
 //!
 //! ```
-//! use netsplit::systems::lock::core::message::{Message, Token};
-//! use netsplit::systems::lock::core::{config::Config, role::Role};
-//! use netsplit::{Core, Effect, Effects, Input, LocalTime, NodeId};
+//! use netsplit_lock::core::message::{Message, Token};
+//! use netsplit_lock::core::{config::Config, role::Role};
+//! use netsplit_lock::prelude::*;
 //!
 //! let mut server = Role::server(NodeId(0), &Config::default().into());
 //! let mut effects = Effects::default();

@@ -11,8 +11,8 @@ use super::config::Config;
 use super::message::{Entry, Message, Record, Timer, Token};
 use super::notes;
 use super::role::Role;
-use crate::base::{LocalTime, NodeId, Note, WriteId, encode_fields};
-use crate::node::{Effects, Input, Slot};
+use netsplit_base::{LocalTime, NodeId, Note, WriteId, encode_fields};
+use netsplit_node::{Effects, Input, Slot};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

@@ -1,6 +1,6 @@
 //! The events that nodes report. Their sentences are in `words.rs`, under these keys.
 
-use crate::base::{Fill, Level, NoteKind, note_kinds};
+use netsplit_base::{Fill, Level, NoteKind, note_kinds};
 
 const HOLDER: Option<(char, Fill)> = Some(('H', Fill::Solid));
 const CLIENT: Option<(char, Fill)> = Some(('C', Fill::Outline));

@@ -13,12 +13,12 @@ use super::message::{Accepted, Message, Record, Timer};
 use super::notes;
 use super::role::Role;
 use super::timers;
-use crate::base::encode::{list, when};
-use crate::base::{LocalTime, NodeId, Note, WriteId, encode_fields};
-use crate::node::{Effects, Input, Slot};
-use crate::systems::raft::core as raft;
-use crate::toolkit::replicated::locks::command::{Command, CommandResult, Sequencer};
-use crate::toolkit::replicated::machine;
+use netsplit_base::encode::{list, when};
+use netsplit_base::{LocalTime, NodeId, Note, WriteId, encode_fields};
+use netsplit_node::{Effects, Input, Slot};
+use netsplit_raft::core as raft;
+use netsplit_toolkit::replicated::locks::command::{Command, CommandResult, Sequencer};
+use netsplit_toolkit::replicated::machine;
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
@@ -358,15 +358,15 @@ fn number(started_us: u64, nth: u64) -> u32 {
     started_us.wrapping_add(nth) as u32
 }
 
-released_names!(lock_resource);
+netsplit_base::aliases! { use Ruling = crate::core::resource::WriteDecision; }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::node::Effect;
-    use crate::systems::lock::core::config::{Consensus, Variant};
-    use crate::systems::lock::core::message::Token;
-    use crate::toolkit::replicated::locks::command::Mode;
+    use crate::core::config::{Consensus, Variant};
+    use crate::core::message::Token;
+    use netsplit_node::Effect;
+    use netsplit_toolkit::replicated::locks::command::Mode;
 
     const CLIENT: NodeId = NodeId(6);
 

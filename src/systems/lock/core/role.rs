@@ -8,8 +8,8 @@ use super::message::{LockResponse, Message, Record, Request, Timer};
 use super::node::LockNode;
 use super::resource::Resource;
 use super::session::{Session, SessionEvent};
-use crate::base::{LocalTime, NodeId, encode_fields};
-use crate::node::{Core, Effects, Input, RecordSummary};
+use netsplit_base::{LocalTime, NodeId, encode_fields};
+use netsplit_node::{Core, Effects, Input, RecordSummary};
 use std::sync::Arc;
 
 /// A read-only view of a client of either variant.

@@ -10,10 +10,10 @@
 use super::config::drift_us;
 use super::message::{Entry, Token};
 use super::session::Alarm;
-use crate::base::LocalTime;
-use crate::base::time::MS;
-use crate::node::mutants::mutants;
-use crate::toolkit::replicated::locks::command::Revision;
+use netsplit_base::LocalTime;
+use netsplit_base::time::MS;
+use netsplit_node::mutants::mutants;
+use netsplit_toolkit::replicated::locks::command::Revision;
 
 mutants! {
     ReleaseByResource, "release_by_resource", "token_to_release", "exclusion-by-belief", "a failed attempt releases any lock of that name on the client";
@@ -359,8 +359,8 @@ pub fn validity_of(ttl_us: u64, elapsed_us: u64) -> u64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::NodeId;
-    use crate::base::time::SECOND;
+    use netsplit_base::NodeId;
+    use netsplit_base::time::SECOND;
 
     #[test]
     fn validity_is_what_the_redis_page_says() {

@@ -5,10 +5,10 @@ use super::consensus::queueing::Queueing;
 use super::message::{LockResponse, Request, Token};
 use super::notes;
 use super::role::Role;
-use crate::base::encode::items;
-use crate::base::{LocalTime, NodeId, Note, OpId, encode_fields};
-use crate::node::{Effects, Outcome};
-use crate::toolkit::replicated::locks::command::Mode;
+use netsplit_base::encode::items;
+use netsplit_base::{LocalTime, NodeId, Note, OpId, encode_fields};
+use netsplit_node::{Effects, Outcome};
+use netsplit_toolkit::replicated::locks::command::Mode;
 
 /// One round of requests to all nodes.
 #[derive(Clone, Debug, PartialEq, Eq)]

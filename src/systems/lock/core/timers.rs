@@ -2,8 +2,8 @@
 
 use super::message::Timer;
 use super::role::Role;
-use crate::base::LocalTime;
-use crate::node::Effects;
+use netsplit_base::LocalTime;
+use netsplit_node::Effects;
 
 /// Sets a timer to a moment of the node's monotonic clock, microseconds, or cancels it; `armed`: what it is set to.
 pub(super) fn arm(timer: Timer, armed: &mut Option<u64>, at_us: Option<u64>, now: LocalTime, out: &mut Effects<Role>) {

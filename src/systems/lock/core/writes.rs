@@ -5,9 +5,9 @@ use super::message::{Message, Token};
 use super::notes;
 use super::role::Role;
 use super::session::{Session, SessionEvent};
-use crate::base::{LocalTime, Note, OpId, encode_fields};
-use crate::node::{Effects, Outcome};
-use crate::toolkit::replicated::locks::command::Sequencer;
+use netsplit_base::{LocalTime, Note, OpId, encode_fields};
+use netsplit_node::{Effects, Outcome};
+use netsplit_toolkit::replicated::locks::command::Sequencer;
 
 /// What a holder is to write.
 #[derive(Clone, Copy, Debug)]

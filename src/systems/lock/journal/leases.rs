@@ -1,16 +1,16 @@
 //! The history behind the Leases view: when clients believed they held locks, in true time, and which writes arrived. It is not
 //! a property, but is saved in every checkpoint like the verdicts.
 
-use crate::base::NodeId;
-use crate::sim::trace::Event;
-use crate::sim::{Deployment, World};
-use crate::systems::lock::checks::clock;
-use crate::systems::lock::core::message::{Accepted, Token};
-use crate::systems::lock::core::node::LockNode;
-use crate::systems::lock::core::resource::{Resource, WriteDecision};
-use crate::systems::lock::core::role::{Holder, Role};
-use crate::systems::lock::core::session::{Phase, SessionEvent};
-use crate::toolkit::replicated::locks::command::Revision;
+use crate::checks::clock;
+use crate::core::message::{Accepted, Token};
+use crate::core::node::LockNode;
+use crate::core::resource::{Resource, WriteDecision};
+use crate::core::role::{Holder, Role};
+use crate::core::session::{Phase, SessionEvent};
+use netsplit_base::NodeId;
+use netsplit_sim::trace::Event;
+use netsplit_sim::{Deployment, World};
+use netsplit_toolkit::replicated::locks::command::Revision;
 use std::collections::VecDeque;
 
 /// The maximum length of each history.

@@ -1,13 +1,13 @@
 //! The workloads' operations as the judge's calls.
 
 use super::{Operation, Own};
-use crate::contract::consistency::Meaning;
-use crate::judge::{self, Batch, Call, History, Value};
-use crate::node::Outcome;
-use crate::sim::world::HistoryOf;
-use crate::systems::own::core::kafka::find;
-use crate::systems::own::core::txn::TxnStep;
-use crate::systems::own::core::workload::{Op, Response};
+use crate::core::kafka::find;
+use crate::core::txn::TxnStep;
+use crate::core::workload::{Op, Response};
+use netsplit_contract::consistency::Meaning;
+use netsplit_judge::{self as judge, Batch, Call, History, Value};
+use netsplit_node::Outcome;
+use netsplit_sim::world::HistoryOf;
 
 /// An operation with its result, if it has one yet.
 pub(crate) fn meaning(op: &Op, response: Option<&Response>) -> Meaning {

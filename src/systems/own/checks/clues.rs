@@ -1,12 +1,12 @@
 //! Facts that may explain a verdict, but decide none: the servers' errors and the services' stale answers.
 
 use super::Own;
-use crate::base::{Chunked, EventId};
-use crate::sim::World;
-use crate::sim::trace::{Event, EventKind};
-use crate::systems::own::core::message::Message;
-use crate::systems::own::core::node::Node;
-use crate::systems::own::core::service::StaleRead;
+use crate::core::message::Message;
+use crate::core::node::Node;
+use crate::core::service::StaleRead;
+use netsplit_base::{Chunked, EventId};
+use netsplit_sim::World;
+use netsplit_sim::trace::{Event, EventKind};
 
 #[derive(Clone, Default)]
 pub(crate) struct Clues {

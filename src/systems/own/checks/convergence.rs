@@ -3,11 +3,11 @@
 use super::final_reads::{Finding, Missing, Round};
 use super::quiet::{Quiet, hop_us};
 use super::{Operation, Own, PropertyId, Step, node_set, notes, servers};
-use crate::base::{EventId, NodeId, Note, encode_fields};
-use crate::sim::World;
-use crate::sim::trace::{Event, EventKind};
-use crate::systems::own::core::design::Workload;
-use crate::systems::own::core::workload::{Op, Response};
+use crate::core::design::Workload;
+use crate::core::workload::{Op, Response};
+use netsplit_base::{EventId, NodeId, Note, encode_fields};
+use netsplit_sim::World;
+use netsplit_sim::trace::{Event, EventKind};
 
 /// The number of messages in a row that a server may need for a read.
 const HOPS_PER_READ: u64 = 6;

@@ -2,11 +2,11 @@
 
 use super::exchanges::{Exchange, Exchanges};
 use super::{Operation, Own, PropertyId, Step, calls, notes};
-use crate::base::Note;
-use crate::contract::program::{EVENTS_MAX, TestTerms};
-use crate::sim::World;
-use crate::sim::trace::Event;
-use crate::systems::own::core::options::ALL_PPM;
+use crate::core::options::ALL_PPM;
+use netsplit_base::Note;
+use netsplit_contract::program::{EVENTS_MAX, TestTerms};
+use netsplit_sim::World;
+use netsplit_sim::trace::Event;
 
 /// The properties that are judged at the end of a test with these terms.
 pub(super) fn properties(terms: &TestTerms) -> impl Iterator<Item = PropertyId> + use<> {

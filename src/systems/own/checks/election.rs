@@ -2,10 +2,10 @@
 
 use super::quiet::{Quiet, hop_us};
 use super::{Own, PropertyId, Step, node_set, notes, servers};
-use crate::base::{Chunked, EventId, NodeId, Note, encode_fields};
-use crate::sim::World;
-use crate::sim::kernel::Process;
-use crate::systems::own::core::answer::Role;
+use crate::core::answer::Role;
+use netsplit_base::{Chunked, EventId, NodeId, Note, encode_fields};
+use netsplit_sim::World;
+use netsplit_sim::kernel::Process;
 
 /// The number of messages in a row that must fit into the quiet time. Split votes may take several rounds.
 const HOPS: u64 = 30;

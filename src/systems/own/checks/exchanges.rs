@@ -2,13 +2,13 @@
 
 use super::election::connected_majority;
 use super::{Operation, Own, calls};
-use crate::base::{Chunked, Encoder, EventId, NodeId, OpId};
-use crate::sim::World;
-use crate::sim::trace::{Event, EventKind};
-use crate::systems::own::core::client::op_number;
-use crate::systems::own::core::design::Workload;
-use crate::systems::own::core::message::Message;
-use crate::systems::own::core::workload::Op;
+use crate::core::client::op_number;
+use crate::core::design::Workload;
+use crate::core::message::Message;
+use crate::core::workload::Op;
+use netsplit_base::{Chunked, Encoder, EventId, NodeId, OpId};
+use netsplit_sim::World;
+use netsplit_sim::trace::{Event, EventKind};
 
 /// A request and its first reply.
 #[derive(Clone)]

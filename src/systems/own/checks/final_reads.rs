@@ -2,12 +2,12 @@
 
 use super::calls::meaning;
 use super::{Operation, Own, node_set, notes};
-use crate::base::{EventId, NodeId, Note, sorted};
-use crate::contract::consistency::Meaning;
-use crate::judge::{self, Budget, History, Judgment, converges};
-use crate::node::Outcome;
-use crate::sim::World;
-use crate::systems::own::core::workload::{Op, Response};
+use crate::core::workload::{Op, Response};
+use netsplit_base::{EventId, NodeId, Note, sorted};
+use netsplit_contract::consistency::Meaning;
+use netsplit_judge::{self as judge, Budget, History, Judgment, converges};
+use netsplit_node::Outcome;
+use netsplit_sim::World;
 
 /// An acknowledged value that some servers lack in the end.
 #[derive(Clone, Debug)]

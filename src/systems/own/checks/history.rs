@@ -2,15 +2,15 @@
 
 use super::quiet::Quiet;
 use super::{Operation, Own, PropertyId, Step, calls, notes};
-use crate::base::ids::PlaceKind;
-use crate::base::{EventId, NodeId, Note, sorted};
-use crate::judge::{self, Budget, Evidence, Judgment};
-use crate::node::Outcome;
-use crate::sim::World;
-use crate::sim::history::PENDING;
-use crate::sim::trace::Event;
-use crate::systems::own::core::design::Workload;
-use crate::systems::own::core::options::ALL_PPM;
+use crate::core::design::Workload;
+use crate::core::options::ALL_PPM;
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::{EventId, NodeId, Note, sorted};
+use netsplit_judge::{self as judge, Budget, Evidence, Judgment};
+use netsplit_node::Outcome;
+use netsplit_sim::World;
+use netsplit_sim::history::PENDING;
+use netsplit_sim::trace::Event;
 
 /// The number of outcomes up to which code in the page is judged at each one. Later it is judged whenever they have doubled.
 const SHORT: usize = 64;

@@ -1,10 +1,10 @@
 //! The checks of a lock. A client holds it from the reply to `acquire` until it sends `release` or crashes.
 
 use super::{Operation, PropertyId, Step, calls, notes};
-use crate::base::{EventId, NodeId, Note, encode_fields};
-use crate::node::Outcome;
-use crate::sim::trace::{Event, EventKind};
-use crate::systems::own::core::workload::{Op, Response};
+use crate::core::workload::{Op, Response};
+use netsplit_base::{EventId, NodeId, Note, encode_fields};
+use netsplit_node::Outcome;
+use netsplit_sim::trace::{Event, EventKind};
 
 /// A reply to `acquire`, as its client received it.
 #[derive(Clone, Copy)]

@@ -26,16 +26,16 @@ use super::core::design::Workload;
 use super::core::message::Message;
 use super::core::node::Node;
 use super::core::workload::{Request, Response};
-use crate::base::ids::PlaceKind;
-use crate::base::note::NodesArg;
-use crate::base::{Encoder, EventId, NodeId, Note};
-use crate::contract::checker::{Checker, EventsSeen};
-use crate::contract::inspect::{Field, FieldKind, Verdict, field, int};
-use crate::contract::program::TestTerms;
-use crate::contract::verdict::Status;
-use crate::contract::violation::properties;
-use crate::sim::trace::{Event, EventKind};
-use crate::sim::{self, World};
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::note::NodesArg;
+use netsplit_base::{Encoder, EventId, NodeId, Note};
+use netsplit_contract::checker::{Checker, EventsSeen};
+use netsplit_contract::inspect::{Field, FieldKind, Verdict, field, int};
+use netsplit_contract::program::TestTerms;
+use netsplit_contract::verdict::Status;
+use netsplit_contract::violation::properties;
+use netsplit_sim::trace::{Event, EventKind};
+use netsplit_sim::{self as sim, World};
 
 properties! {
     "own";

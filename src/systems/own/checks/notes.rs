@@ -1,11 +1,11 @@
 //! The notes of the verdicts.
 
-pub(super) use crate::systems::raft::checks::notes::{
+pub(super) use netsplit_raft::checks::notes::{
     ELECTION_SAFETY_HOLDS, LEADER_APPEND_ONLY_HOLDS, LEADER_COMPLETENESS_HOLDS, LOG_MATCHING_HOLDS, MONOTONIC_TERM_HOLDS,
     STATE_MACHINE_SAFETY_HOLDS,
 };
 
-crate::base::note_kinds! {
+netsplit_base::note_kinds! {
     /// The code has not been run.
     WAITS = "own.waits", [];
     /// No server has halted.

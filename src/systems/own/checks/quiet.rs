@@ -1,10 +1,10 @@
 //! The time since a fault last hindered the servers. No check demands progress before that has reached the setting `quiet_us`.
 
 use super::{Own, is_between_servers};
-use crate::base::{NodeId, encode_fields};
-use crate::sim::World;
-use crate::sim::kernel::{NodeState, Process};
-use crate::sim::trace::{Event, EventKind, Loss};
+use netsplit_base::{NodeId, encode_fields};
+use netsplit_sim::World;
+use netsplit_sim::kernel::{NodeState, Process};
+use netsplit_sim::trace::{Event, EventKind, Loss};
 
 /// The number of messages in a row, each followed by a write, that must fit into the quiet time.
 const HOPS: u64 = 10;

@@ -1,11 +1,11 @@
 //! The checks on single replies: their shape, echoes, ids, and that requests succeed at all.
 
 use super::{Operation, PropertyId, Step, notes};
-use crate::base::{EventId, NodeId, Note, encode_fields};
-use crate::sim::trace::EventKind;
-use crate::systems::own::core::message::Message;
-use crate::systems::own::core::table::{Table, canonical};
-use crate::systems::own::core::workload::{Flaw, Op, Response};
+use crate::core::message::Message;
+use crate::core::table::{Table, canonical};
+use crate::core::workload::{Flaw, Op, Response};
+use netsplit_base::{EventId, NodeId, Note, encode_fields};
+use netsplit_sim::trace::EventKind;
 use std::rc::Rc;
 
 /// The reply in which a client first received an id.

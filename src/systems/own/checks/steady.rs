@@ -4,7 +4,7 @@ use super::election::{prompt_majority, single_leader};
 use super::exchanges::Exchange;
 use super::quiet::{Quiet, hop_us};
 use super::{Operation, PropertyId, Step, calls, node_set, notes};
-use crate::base::{EventId, NodeId, Note, encode_fields};
+use netsplit_base::{EventId, NodeId, Note, encode_fields};
 
 /// The number of messages in a row that a request may need: forwarding, and two rounds.
 const HOPS_PER_REQUEST: u64 = 8;

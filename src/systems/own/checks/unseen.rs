@@ -1,13 +1,13 @@
 //! The reasons why a run with successful requests has not shown that its data survived.
 
 use super::{Operation, Own, calls, notes};
-use crate::base::Note;
-use crate::sim::World;
-use crate::sim::plan::Action;
-use crate::systems::own::core::client::final_read;
-use crate::systems::own::core::txn::TxnStep;
-use crate::systems::own::core::workload::Op;
+use crate::core::client::final_read;
+use crate::core::txn::TxnStep;
+use crate::core::workload::Op;
 use litemap::LiteMap;
+use netsplit_base::Note;
+use netsplit_sim::World;
+use netsplit_sim::plan::Action;
 
 /// The reason why `requests-succeed` does not pass, in a run whose plan has all faults.
 pub(super) fn open(world: &World<Own>) -> Option<Note> {

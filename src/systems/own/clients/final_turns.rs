@@ -1,15 +1,15 @@
 //! The turns after the last fault, in which the clients of each server share out all keys and read them again.
 
 use super::turns::clients;
-use crate::base::NodeId;
-use crate::base::time::SECOND;
-use crate::judge::Isolation;
-use crate::sim::World;
-use crate::systems::own::Own;
-use crate::systems::own::core::client::Client;
-use crate::systems::own::core::design::Workload;
-use crate::systems::own::core::node::Node;
-use crate::systems::own::core::workload::Op;
+use crate::Own;
+use crate::core::client::Client;
+use crate::core::design::Workload;
+use crate::core::node::Node;
+use crate::core::workload::Op;
+use netsplit_base::NodeId;
+use netsplit_base::time::SECOND;
+use netsplit_judge::Isolation;
+use netsplit_sim::World;
 
 /// The time that a client gets for its final turns. A poll with new messages starts it again.
 const PATIENCE_US: u64 = 10 * SECOND;

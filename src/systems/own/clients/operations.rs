@@ -1,10 +1,10 @@
 //! The operations of a workload in Maelstrom's proportions. They depend only on the seed, so all branches of a run share them.
 
-use crate::base::random::{Purpose, Sequence};
-use crate::contract::keys;
-use crate::systems::own::core::design::{Design, Workload};
-use crate::systems::own::core::txn::TxnStep;
-use crate::systems::own::core::workload::Op;
+use crate::core::design::{Design, Workload};
+use crate::core::txn::TxnStep;
+use crate::core::workload::Op;
+use netsplit_base::random::{Purpose, Sequence};
+use netsplit_contract::keys;
 
 /// The number of operations after which `lin-kv` takes a new key. It bounds the judge's search.
 const OPERATIONS_PER_KEY: usize = 50;

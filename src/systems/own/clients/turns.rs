@@ -1,13 +1,13 @@
 //! The generator's turns for clients that send one request at a time: Maelstrom's, and the consumers of `kafka`.
 
 use super::final_turns;
-use crate::base::NodeId;
-use crate::sim::World;
-use crate::sim::kernel::Process;
-use crate::systems::own::Own;
-use crate::systems::own::core::client::Client;
-use crate::systems::own::core::node::Node;
-use crate::systems::own::core::workload::{Op, Request};
+use crate::Own;
+use crate::core::client::Client;
+use crate::core::node::Node;
+use crate::core::workload::{Op, Request};
+use netsplit_base::NodeId;
+use netsplit_sim::World;
+use netsplit_sim::kernel::Process;
 
 /// The running clients, beginning with `first`.
 pub(crate) fn clients(world: &World<Own>, first: NodeId) -> impl Iterator<Item = (NodeId, &Client)> {

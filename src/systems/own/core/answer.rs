@@ -4,7 +4,7 @@ use super::design::Design;
 use super::message::{Message, Record};
 use super::raw::Members;
 use super::server_notes as notes;
-use crate::base::{NodeId, Note, NoteKind};
+use netsplit_base::{NodeId, Note, NoteKind};
 use serde::de::IgnoredAny;
 use std::rc::Rc;
 

@@ -11,9 +11,9 @@ use super::node::Node;
 use super::notes;
 use super::policy::Policy;
 use super::workload::{Flaw, Op, Response};
-use crate::base::time::{MS, SECOND};
-use crate::base::{LocalTime, NodeId, Note, OpId, encode_fields};
-use crate::node::{Effects, Input, Outcome};
+use netsplit_base::time::{MS, SECOND};
+use netsplit_base::{LocalTime, NodeId, Note, OpId, encode_fields};
+use netsplit_node::{Effects, Input, Outcome};
 
 /// The ids of final reads start here, above those of operations.
 const FIRST_FINAL_ID: u64 = 1_000_000_000;

@@ -2,7 +2,7 @@
 
 use super::options::Options;
 use super::policy::Policy;
-use crate::base::NodeId;
+use netsplit_base::NodeId;
 
 /// Declares an enum whose variants have names in a design.
 macro_rules! named {

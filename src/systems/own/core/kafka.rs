@@ -1,8 +1,8 @@
 //! A client's positions in the logs of the workload `kafka`, and that workload's maps. In messages, a key is a string.
 
 use super::workload::{Op, Response, integer, items};
-use crate::base::encode::when;
-use crate::base::{encode_fields, key_names};
+use netsplit_base::encode::when;
+use netsplit_base::{encode_fields, key_names};
 use serde_json::{Value, json};
 use std::sync::Arc;
 

@@ -4,7 +4,7 @@
 use super::answer::Failure;
 use super::server_notes as notes;
 use super::step::Step;
-use crate::base::time::SECOND;
+use netsplit_base::time::SECOND;
 
 /// The memory for the steps of one branch, in equal shares for its servers.
 pub const RECORDING_BYTES: u64 = 64 << 20;

@@ -1,8 +1,8 @@
 //! Maelstrom's messages, the record on a server's disk, and the timers.
 
 use super::raw::Members;
-use crate::base::{Encode, Encoder, NodeId, digest};
-use crate::node::{self, Class, messages, timers};
+use netsplit_base::{Encode, Encoder, NodeId, digest};
+use netsplit_node::{self as node, Class, messages, timers};
 use serde_json::Value;
 use std::rc::Rc;
 

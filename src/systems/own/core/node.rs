@@ -5,8 +5,8 @@ use super::message::{Message, Record, Timer};
 use super::server::Server;
 use super::service::Service;
 use super::workload::{Request, Response};
-use crate::base::{LocalTime, encode_fields};
-use crate::node::{Core, Effects, Input};
+use netsplit_base::{LocalTime, encode_fields};
+use netsplit_node::{Core, Effects, Input};
 
 #[derive(Clone, Debug)]
 pub enum Node {

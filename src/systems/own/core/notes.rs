@@ -1,6 +1,6 @@
 //! The notes of clients and services.
 
-crate::base::note_kinds! {
+netsplit_base::note_kinds! {
     /// The first client reads every server.
     FINAL_READS = "own.final-reads", Protocol, None, [];
     /// A request times out.

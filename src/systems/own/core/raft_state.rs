@@ -3,7 +3,7 @@
 use super::answer::{Shown, VOTE_FIELDS};
 use super::raw::{Members, parts};
 use super::table::canonical;
-use crate::base::{Chunked, key_names};
+use netsplit_base::{Chunked, key_names};
 use serde_json::Value;
 use std::rc::Rc;
 use xxhash_rust::xxh3::xxh3_64_with_seed;

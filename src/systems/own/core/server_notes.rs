@@ -1,6 +1,6 @@
 //! The notes of servers.
 
-use crate::base::{Fill, Milestone, note_kinds};
+use netsplit_base::{Fill, Milestone, note_kinds};
 
 note_kinds! {
     /// The code shows the role `leader`, or a new term in that role.

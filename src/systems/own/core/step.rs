@@ -1,7 +1,7 @@
 //! A server's state is the list of its inputs since its start. The lists of all branches of a run form a tree of steps.
 
 use super::answer::StepResult;
-use crate::base::{Fingerprint, NodeId};
+use netsplit_base::{Fingerprint, NodeId};
 use std::fmt;
 use std::rc::Rc;
 

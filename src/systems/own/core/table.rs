@@ -1,7 +1,7 @@
 //! A hash table for JSON keys whose clones share their memory, so that a checkpoint costs only what has changed.
 
 use super::raw::parts;
-use crate::base::{Chunked, digest, sorted};
+use netsplit_base::{Chunked, digest, sorted};
 use serde_json::Value;
 use std::rc::Rc;
 

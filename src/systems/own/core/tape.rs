@@ -3,8 +3,8 @@
 
 use super::message::{Message, Timer};
 use super::node::Node;
-use crate::base::NodeId;
-use crate::node::{Effects, Input};
+use netsplit_base::NodeId;
+use netsplit_node::{Effects, Input};
 use serde::{Deserialize, Serialize};
 use std::cell::RefCell;
 use std::rc::Rc;

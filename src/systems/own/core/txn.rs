@@ -1,7 +1,7 @@
 //! The steps of a transaction, in requests and replies.
 
 use super::workload::{integer, items, key_json};
-use crate::base::encode_fields;
+use netsplit_base::encode_fields;
 use serde_json::{Value, json};
 use std::sync::Arc;
 

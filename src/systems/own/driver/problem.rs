@@ -1,7 +1,7 @@
 //! The reasons why a run of programs cannot go on, or cannot be saved.
 
 use super::super::recording::TAPE_BYTES_MAX;
-use crate::base::NodeId;
+use netsplit_base::NodeId;
 use std::fmt;
 
 /// A program's breach of the protocol.

@@ -3,8 +3,8 @@
 use super::super::core::design::{Design, Workload};
 use super::super::core::raw::Members;
 use super::{Command, Problem, ProblemKind};
-use crate::base::NodeId;
-use crate::base::time::SECOND;
+use netsplit_base::NodeId;
+use netsplit_base::time::SECOND;
 use serde::de::IgnoredAny;
 use serde_json::{Value, json};
 use std::rc::Rc;

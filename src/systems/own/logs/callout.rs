@@ -2,11 +2,11 @@
 //! the steps below the picture instead.
 
 use super::story::Story;
-use crate::drawing::callout::{BRIEF_ID, ID};
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Role, Shape};
-use crate::drawing::sheet::{Sheet, rounded};
+use netsplit_drawing::callout::{BRIEF_ID, ID};
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::{Anchor, Role, Shape};
+use netsplit_drawing::sheet::{Sheet, rounded};
 
 /// The least width that a step's text keeps beside its link.
 const TEXT_MIN: f64 = 240.0;

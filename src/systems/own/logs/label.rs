@@ -1,8 +1,8 @@
 //! The short label of an entry. Entries have any shape, but most hold a client's request somewhere.
 
-use crate::contract::keys;
-use crate::drawing::text::abridged;
-use crate::systems::own::core::raft_state::ShownEntry;
+use crate::core::raft_state::ShownEntry;
+use netsplit_contract::keys;
+use netsplit_drawing::text::abridged;
 use serde_json::Value;
 
 /// The label of an entry without a request, as in the lab's own Raft.

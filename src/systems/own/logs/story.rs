@@ -1,18 +1,18 @@
 //! A failure in words, with the moments and lines of its decisive steps.
 
 use super::{label, states};
-use crate::base::NodeId;
-use crate::contract::keys;
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::systems::own::checks::calls;
-use crate::systems::own::checks::raft::failure::{Failure, Moment, Phrase};
-use crate::systems::own::core::raft_state::ShownEntry;
-use crate::systems::own::core::workload::Op;
-use crate::systems::own::{Own, blame};
-use crate::toolkit::programs::{CodePlace, SentMessage, StoryStep};
-use crate::toolkit::replicated::text::spaced;
-use crate::words::{self, Lang, Names};
+use crate::checks::calls;
+use crate::checks::raft::failure::{Failure, Moment, Phrase};
+use crate::core::raft_state::ShownEntry;
+use crate::core::workload::Op;
+use crate::{Own, blame};
+use netsplit_base::NodeId;
+use netsplit_contract::keys;
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_toolkit::programs::{CodePlace, SentMessage, StoryStep};
+use netsplit_toolkit::replicated::text::spaced;
+use netsplit_words::{self as words, Lang, Names};
 use std::rc::Rc;
 
 pub(crate) struct Story {
@@ -37,7 +37,7 @@ impl Story {
 }
 
 /// The failure of a Raft that the pictures tell.
-pub(in crate::systems::own) fn told(run: &CheckedWorld<Own>) -> Option<Rc<Failure>> {
+pub(crate) fn told(run: &CheckedWorld<Own>) -> Option<Rc<Failure>> {
     if let Some(failure) = run.checks().checks.raft.failure() {
         return Some(failure.clone());
     }
@@ -45,7 +45,7 @@ pub(in crate::systems::own) fn told(run: &CheckedWorld<Own>) -> Option<Rc<Failur
 }
 
 /// The story of a failed check of Raft.
-pub(in crate::systems::own) fn of_failure(run: &CheckedWorld<Own>, lang: Lang, names: &Names) -> Option<Story> {
+pub(crate) fn of_failure(run: &CheckedWorld<Own>, lang: Lang, names: &Names) -> Option<Story> {
     let (failure, journal) = (told(run)?, &run.checks().journal);
     let name = |node: NodeId| words::node_name(lang, node, names.nodes);
     let entry = failure.entry.as_ref().map(|(index, entry)| entry_name(lang, *index, entry)).unwrap_or_default();

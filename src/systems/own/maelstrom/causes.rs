@@ -1,14 +1,14 @@
 //! The facts that may explain a result: faults, errors, lost values and stale answers.
 
 use super::{FaultSpan, Own, faults, final_reads};
-use crate::base::EventId;
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::drawing::text::abridged;
-use crate::systems::own::checks::{Operation, calls};
-use crate::systems::own::core::raw::Members;
-use crate::systems::own::core::workload::{Op, Response};
-use crate::words::{self, Lang};
+use crate::checks::{Operation, calls};
+use crate::core::raw::Members;
+use crate::core::workload::{Op, Response};
+use netsplit_base::EventId;
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_drawing::text::abridged;
+use netsplit_words::{self as words, Lang};
 use serde::Serialize;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;

@@ -2,14 +2,14 @@
 
 use super::causes::{Errors, errors};
 use super::{Own, final_reads};
-use crate::base::NodeId;
-use crate::contract::system::CheckedWorld;
-use crate::contract::verdict::Verdict;
-use crate::node::Outcome;
-use crate::systems::own::checks::Operation;
-use crate::systems::own::core::workload::{Op, Request, Response};
-use crate::systems::own::requests::{request_text, response_text};
-use crate::words::{Lang, operations};
+use crate::checks::Operation;
+use crate::core::workload::{Op, Request, Response};
+use crate::requests::{request_text, response_text};
+use netsplit_base::NodeId;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_contract::verdict::Verdict;
+use netsplit_node::Outcome;
+use netsplit_words::{Lang, operations};
 use serde::Serialize;
 use std::collections::BTreeSet;
 

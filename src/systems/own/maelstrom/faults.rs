@@ -1,9 +1,9 @@
 //! The faults that have struck a run, each with its times.
 
 use super::Own;
-use crate::base::NodeId;
-use crate::sim::World;
-use crate::sim::plan::{Action, Cut, PlannedAction};
+use netsplit_base::NodeId;
+use netsplit_sim::World;
+use netsplit_sim::plan::{Action, Cut, PlannedAction};
 use serde::Serialize;
 use std::collections::BTreeSet;
 use std::mem::discriminant;

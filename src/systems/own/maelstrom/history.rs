@@ -1,12 +1,12 @@
 //! A run's history as Jepsen's records, one JSON object per line, which `netsplit check` reads.
 
 use super::{FaultSpan, Own, causes, faults, final_reads};
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::node::Outcome;
-use crate::systems::own::checks::{Operation, calls};
-use crate::systems::own::core::workload::{Op, Response, key_json};
-use crate::systems::own::core::{kafka, txn};
+use crate::checks::{Operation, calls};
+use crate::core::workload::{Op, Response, key_json};
+use crate::core::{kafka, txn};
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_node::Outcome;
 use serde_json::{Value, json};
 use std::io::{self, Write};
 

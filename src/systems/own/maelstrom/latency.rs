@@ -1,9 +1,9 @@
 //! The latencies of requests, and the time until a value is stable.
 
 use super::{Own, final_reads};
-use crate::contract::system::CheckedWorld;
-use crate::node::Outcome;
-use crate::systems::own::core::workload::{Op, Response};
+use crate::core::workload::{Op, Response};
+use netsplit_contract::system::CheckedWorld;
+use netsplit_node::Outcome;
 use rustc_hash::FxHashMap;
 use serde::Serialize;
 

@@ -1,10 +1,10 @@
 //! Maelstrom's flags for a workload, as parts of a plan.
 
-use crate::base::time::SECOND;
-use crate::sim::plan::{Action, Generator, Plan, Setting};
-use crate::systems::own::core::design::Workload;
-use crate::systems::own::options;
-use crate::systems::own::requests;
+use crate::core::design::Workload;
+use crate::options;
+use crate::requests;
+use netsplit_base::time::SECOND;
+use netsplit_sim::plan::{Action, Generator, Plan, Setting};
 use serde_json::{Value, json};
 
 /// The requests of a test, and the demands on the replies. The defaults are Maelstrom's.

@@ -22,9 +22,9 @@ use super::clients::{final_turns, turns};
 use super::core::client::final_read;
 use super::core::design::{Topology, Workload};
 use super::core::workload::{Op, Response};
-use crate::base::{EventId, NodeId};
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
+use netsplit_base::{EventId, NodeId};
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
 
 /// The workloads that a program can run. The last one, `election`, needs shown fields.
 pub const WORKLOADS: &[&str] = Workload::NAMES.split_at(Workload::Election as usize).0;

@@ -1,11 +1,11 @@
 //! The verdicts and figures of a run.
 
 use super::{Exchange, Latencies, Own, evidence, final_reads, latency};
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::contract::verdict::{Status, Verdict};
-use crate::node::Outcome;
-use crate::words::{Lang, Names, final_verdict_sentence, property_name};
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_contract::verdict::{Status, Verdict};
+use netsplit_node::Outcome;
+use netsplit_words::{Lang, Names, final_verdict_sentence, property_name};
 use serde::{Serialize, Serializer};
 
 /// The violations that only say that something had not arrived in the end.

@@ -1,11 +1,11 @@
 //! The causes of a program's messages. From outside, only `in_reply_to` proves one.
 
-use crate::base::{EventId, NodeId};
-use crate::sim::trace::{Event, EventKind};
-use crate::systems::own::Own;
-use crate::systems::own::core::raw::Members;
-use crate::systems::own::journal::{Journal, Sent};
-use crate::toolkit::programs::Cause;
+use crate::Own;
+use crate::core::raw::Members;
+use crate::journal::{Journal, Sent};
+use netsplit_base::{EventId, NodeId};
+use netsplit_sim::trace::{Event, EventKind};
+use netsplit_toolkit::programs::Cause;
 
 /// The number of a link's latest messages that are searched for a request.
 const SEARCHED_MAX: usize = 200;

@@ -1,7 +1,7 @@
 //! The part of the programs' standard error that a recording keeps.
 
 use super::{LOG_BYTES_MAX, Logged, size};
-use crate::base::NodeId;
+use netsplit_base::NodeId;
 
 /// The characters that are kept of a line.
 const LINE_MAX: usize = 1_000;

@@ -22,16 +22,16 @@ use super::core::message::Response;
 use super::core::node::Node;
 use super::core::output::Observation;
 use super::core::value::{DECREE, Proposal, Value};
-use crate::base::{Encoder, EventId, NodeId, Note, NoteKind};
-use crate::contract::checker::{Checker, EventsSeen};
-use crate::contract::verdict::Verdict;
-use crate::contract::violation::properties;
-use crate::node::Outcome;
-use crate::sim::trace::{Boot, Event, EventKind};
-use crate::sim::{Deployment, World};
-use crate::systems::paxos::journal::ballots::Ballots;
-use crate::systems::paxos::journal::states::Journal;
-use crate::toolkit::replicated::quorum::majority;
+use crate::journal::ballots::Ballots;
+use crate::journal::states::Journal;
+use netsplit_base::{Encoder, EventId, NodeId, Note, NoteKind};
+use netsplit_contract::checker::{Checker, EventsSeen};
+use netsplit_contract::verdict::Verdict;
+use netsplit_contract::violation::properties;
+use netsplit_node::Outcome;
+use netsplit_sim::trace::{Boot, Event, EventKind};
+use netsplit_sim::{Deployment, World};
+use netsplit_toolkit::replicated::quorum::majority;
 use std::sync::Arc;
 
 properties! {
@@ -78,7 +78,7 @@ struct ViolationSink<'a> {
 impl ViolationSink<'_> {
     /// A note whose first argument is the event's time.
     fn note<const K: usize>(&self, kind: &'static NoteKind, rest: [u64; K]) -> Note {
-        if cfg!(self_checks) {
+        if netsplit_base::SELF_CHECKS {
             assert_eq!(K + 1, kind.args.len(), "{}", kind.key);
         }
         let mut args = [0; Note::MAX_ARGS];

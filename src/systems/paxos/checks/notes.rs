@@ -1,6 +1,6 @@
 //! The sentences of verdicts. Those of the single mode name values, and those of the multi mode name slots.
 
-use crate::base::note_kinds;
+use netsplit_base::note_kinds;
 
 note_kinds! {
     /// At most one value is chosen in each slot, and nodes have learned only chosen values.

@@ -1,9 +1,9 @@
 //! The check that all servers execute the same values in the same order.
 
 use super::{PropertyId, ViolationSink, notes};
-use crate::base::encode::items;
-use crate::base::{Chunked, EventId, NodeId, encode_fields};
-use crate::systems::paxos::core::value::{Proposal, SlotNumber, Value};
+use crate::core::value::{Proposal, SlotNumber, Value};
+use netsplit_base::encode::items;
+use netsplit_base::{Chunked, EventId, NodeId, encode_fields};
 
 /// The executed slots.
 #[derive(Clone, Debug)]

@@ -5,13 +5,13 @@
 
 use super::promises::Promises;
 use super::{AnyPaxos, notes, quorum};
-use crate::base::time::SECOND;
-use crate::base::{NodeId, Note};
-use crate::sim::World;
-use crate::sim::kernel::{NodeState, Process};
-use crate::sim::trace::{Event, EventKind, Loss};
-use crate::systems::paxos::core::config::Config;
-use crate::systems::paxos::core::rules::Mutant;
+use crate::core::config::Config;
+use crate::core::rules::Mutant;
+use netsplit_base::time::SECOND;
+use netsplit_base::{NodeId, Note};
+use netsplit_sim::World;
+use netsplit_sim::kernel::{NodeState, Process};
+use netsplit_sim::trace::{Event, EventKind, Loss};
 
 /// The number of ballots that each proposer may lose in a row. Its backoff has then grown 32-fold.
 const BALLOTS_PER_PROPOSER: u64 = 6;

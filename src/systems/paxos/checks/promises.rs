@@ -1,11 +1,11 @@
 //! The check that acceptors keep their promises, also across restarts. A vote counts as a promise of its ballot.
 
 use super::{PropertyId, ViolationSink, notes};
-use crate::base::encode::{list, per_node};
-use crate::base::{EventId, NodeId, encode_fields};
-use crate::systems::paxos::core::acceptor::Acceptor;
-use crate::systems::paxos::core::output::Observation;
-use crate::systems::paxos::core::value::{Ballot, Proposal};
+use crate::core::acceptor::Acceptor;
+use crate::core::output::Observation;
+use crate::core::value::{Ballot, Proposal};
+use netsplit_base::encode::{list, per_node};
+use netsplit_base::{EventId, NodeId, encode_fields};
 use std::collections::VecDeque;
 
 /// The checker's own record of each acceptor. The loss of a disk does not change it.

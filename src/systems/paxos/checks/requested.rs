@@ -1,9 +1,9 @@
 //! The values that the workload has requested, for the check of validity.
 
-use crate::base::{Chunked, NodeMap, OpId, encode_fields};
-use crate::systems::paxos::core::message::Request;
-use crate::systems::paxos::core::value::Value;
-use crate::toolkit::replicated::machine::Op;
+use crate::core::message::Request;
+use crate::core::value::Value;
+use netsplit_base::{Chunked, NodeMap, OpId, encode_fields};
+use netsplit_toolkit::replicated::machine::Op;
 
 /// All requests so far.
 #[derive(Clone, Debug, Default)]

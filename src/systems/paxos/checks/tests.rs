@@ -1,14 +1,14 @@
 //! Violations that no broken rule causes. The scenarios show the others.
 
 use super::{Checks, PropertyId, ViolationSink};
-use crate::base::{EventId, NodeId};
-use crate::contract::checker::Checker;
-use crate::contract::system::System;
-use crate::sim::World;
-use crate::sim::plan::{Operation, Plan, PlannedOperation, Setting};
-use crate::sim::trace::{Event, EventKind, NoTrace};
-use crate::systems::paxos::Paxos;
-use crate::systems::paxos::core::value::{Proposal, Value};
+use crate::Paxos;
+use crate::core::value::{Proposal, Value};
+use netsplit_base::{EventId, NodeId};
+use netsplit_contract::checker::Checker;
+use netsplit_contract::system::System;
+use netsplit_sim::World;
+use netsplit_sim::plan::{Operation, Plan, PlannedOperation, Setting};
+use netsplit_sim::trace::{Event, EventKind, NoTrace};
 use std::sync::Arc;
 
 fn plan(mode: i64, verb: &str, args: &[u64]) -> Plan {

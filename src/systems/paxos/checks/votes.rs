@@ -2,11 +2,11 @@
 
 use super::promises::Promises;
 use super::{PropertyId, ViolationSink, notes};
-use crate::base::{Chunked, Encode, Encoder, EventId, NodeId};
-use crate::systems::paxos::core::acceptor::Acceptor;
-use crate::systems::paxos::core::value::{Ballot, Proposal, SlotNumber, Value};
-use crate::systems::paxos::journal::holes::Holes;
-use crate::toolkit::replicated::quorum::NodeSet;
+use crate::core::acceptor::Acceptor;
+use crate::core::value::{Ballot, Proposal, SlotNumber, Value};
+use crate::journal::holes::Holes;
+use netsplit_base::{Chunked, Encode, Encoder, EventId, NodeId};
+use netsplit_toolkit::replicated::quorum::NodeSet;
 
 /// A value that was proposed for a slot in a ballot, with its votes.
 #[derive(Clone, Debug)]

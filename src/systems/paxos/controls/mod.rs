@@ -2,10 +2,10 @@
 
 use super::requests::CITIES;
 use super::{Paxos, views};
-use crate::base::NodeId;
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::toolkit::controls::{Controls, Mode};
+use netsplit_base::NodeId;
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_toolkit::controls::{Controls, Mode};
 
 pub(super) const CONTROLS: Controls =
     Controls { mode, uses_setting, overlay: views::overlay, delivers_by_hand: true, ..Controls::NONE };

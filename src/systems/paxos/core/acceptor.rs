@@ -5,8 +5,8 @@ use super::message::{Message, Record};
 use super::notes;
 use super::output::{Observation, Output};
 use super::value::{Ballot, DECREE, Proposal, SlotNumber, Slots, Vote};
-use crate::base::{NodeId, WriteId, encode_fields};
-use crate::node::Slot;
+use netsplit_base::{NodeId, WriteId, encode_fields};
+use netsplit_node::Slot;
 use std::sync::Arc;
 
 /// An acceptor by itself, or the acceptor in a server.

@@ -2,9 +2,9 @@
 
 use super::message::{Message, Request, Response, Timer};
 use super::node::Node;
-use crate::base::{LocalTime, NoteKind};
-use crate::node::{Core, Effect, Effects, Input, Outcome};
-use crate::systems::raft::core::{self as raft, notes};
+use netsplit_base::{LocalTime, NoteKind};
+use netsplit_node::{Core, Effect, Effects, Input, Outcome};
+use netsplit_raft::core::{self as raft, notes};
 
 /// The notes that the client emits.
 pub(crate) static NOTES: &[&NoteKind] = &[

@@ -1,10 +1,10 @@
 //! The settings of a cluster, and which node has which role.
 
 use super::rules::Rules;
-use crate::base::NodeId;
-use crate::base::time::{MS, SECOND};
-use crate::systems::raft::core as raft;
-use crate::toolkit::replicated::quorum::NodeSet;
+use netsplit_base::NodeId;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_raft::core as raft;
+use netsplit_toolkit::replicated::quorum::NodeSet;
 use std::sync::Arc;
 
 /// The variant of the protocol.

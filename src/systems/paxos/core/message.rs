@@ -1,10 +1,10 @@
 //! Messages, records, timers and requests.
 
 use super::value::{Ballot, Proposal, SlotNumber, Vote};
-use crate::base::encode_fields;
-use crate::node::{self, RecordSummary, kind_enum, messages, timers};
-use crate::systems::raft::core as raft;
-use crate::toolkit::replicated::machine::ApplyResult;
+use netsplit_base::encode_fields;
+use netsplit_node::{self as node, RecordSummary, kind_enum, messages, timers};
+use netsplit_raft::core as raft;
+use netsplit_toolkit::replicated::machine::ApplyResult;
 use std::sync::Arc;
 
 /// A message. Every reply names the ballot that it answers, so a late reply cannot be mistaken for a newer one.

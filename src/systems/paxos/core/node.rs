@@ -8,10 +8,10 @@ use super::proposer::Proposer;
 use super::server::Server;
 use super::value::{DECREE, Value};
 use super::{client, notes};
-use crate::base::{LocalTime, NodeId, Note, encode_fields};
-use crate::node::{Core, Effects, Input, RecordSummary};
-use crate::systems::raft::core as raft;
-use crate::toolkit::replicated::quorum::NodeSet;
+use netsplit_base::{LocalTime, NodeId, Note, encode_fields};
+use netsplit_node::{Core, Effects, Input, RecordSummary};
+use netsplit_raft::core as raft;
+use netsplit_toolkit::replicated::quorum::NodeSet;
 use std::sync::Arc;
 
 /// A node of either mode.

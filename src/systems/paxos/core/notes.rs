@@ -1,6 +1,6 @@
 //! Notes that nodes emit to explain a run. Their sentences are in the catalog, under these keys.
 
-use crate::base::{Fill, Milestone, note_kinds};
+use netsplit_base::{Fill, Milestone, note_kinds};
 
 const FOLLOWER: Option<(char, Fill)> = Some(('F', Fill::Outline));
 const CANDIDATE: Option<(char, Fill)> = Some(('C', Fill::Half));

@@ -2,8 +2,8 @@
 
 use super::node::Node;
 use super::value::{Ballot, Proposal, SlotNumber, Vote};
-use crate::base::{NodeId, Note, NoteKind};
-use crate::node::Effects;
+use netsplit_base::{NodeId, Note, NoteKind};
+use netsplit_node::Effects;
 use std::ops::{Deref, DerefMut};
 
 /// A fact about a node's last step. It says what the node did, never whether that was right.

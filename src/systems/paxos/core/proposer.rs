@@ -8,10 +8,10 @@ use super::node::Node;
 use super::notes;
 use super::output::{Observation, Output};
 use super::value::{Ballot, DECREE, Proposal, Value, Vote};
-use crate::base::encode::list;
-use crate::base::{NodeId, NodeMap, OpId, encode_fields};
-use crate::node::{Input, Outcome, Slot};
-use crate::toolkit::replicated::quorum::NodeSet;
+use netsplit_base::encode::list;
+use netsplit_base::{NodeId, NodeMap, OpId, encode_fields};
+use netsplit_node::{Input, Outcome, Slot};
+use netsplit_toolkit::replicated::quorum::NodeSet;
 use std::sync::Arc;
 
 /// The greatest number of requests that wait for one result.

@@ -3,7 +3,7 @@
 //! The page shows these functions as they stand. A mutant is an `if` of its own that returns, and what follows is the right rule.
 
 use super::value::{Ballot, Value, Vote};
-use crate::node::mutants::mutants;
+use netsplit_node::mutants::mutants;
 
 mutants! {
     SharedBallots, "shared_ballots", "next_ballot", "one-value-per-ballot", "two proposers can use the same ballot";

@@ -2,18 +2,18 @@
 //!
 //! A message belongs to the attempt in whose step it was sent. Its ballot would not tell, since broken rules use a ballot twice.
 
-use crate::base::{Chunked, EventId, NodeId};
-use crate::sim::World;
-use crate::sim::kernel::Process;
-use crate::sim::trace::{Event, EventKind};
-use crate::systems::paxos::checks::AnyPaxos;
-use crate::systems::paxos::core::message::Kind;
-use crate::systems::paxos::core::node::{Node, NodeKind};
-use crate::systems::paxos::core::output::Observation;
-use crate::systems::paxos::core::proposer::Phase;
-use crate::systems::paxos::core::value::{Ballot, Value, Vote};
+use crate::checks::AnyPaxos;
+use crate::core::message::Kind;
+use crate::core::node::{Node, NodeKind};
+use crate::core::output::Observation;
+use crate::core::proposer::Phase;
+use crate::core::value::{Ballot, Value, Vote};
+use netsplit_base::{Chunked, EventId, NodeId};
+use netsplit_sim::World;
+use netsplit_sim::kernel::Process;
+use netsplit_sim::trace::{Event, EventKind};
 
-/// One proposer's use of a ballot. Its votes are in the [`Round`](crate::systems::paxos::checks::votes::Round) with the same
+/// One proposer's use of a ballot. Its votes are in the [`Round`](crate::checks::votes::Round) with the same
 /// ballot and value.
 #[derive(Clone, Debug)]
 pub(crate) struct Attempt {

@@ -1,6 +1,6 @@
 //! The record of holes: slots without a chosen value before a chosen slot. It serves pictures and lessons, and no verdict.
 
-use crate::systems::paxos::core::value::SlotNumber;
+use crate::core::value::SlotNumber;
 
 /// The period from the choice of a slot until all earlier slots are chosen.
 #[derive(Clone, Copy, Debug)]

@@ -1,11 +1,11 @@
 //! The changes of each acceptor's and proposer's state in the single mode, for the lane view. No verdict depends on them.
 
-use crate::base::{Chunked, EventId, NodeId};
-use crate::sim::trace::{Event, EventKind};
-use crate::systems::paxos::core::node::{Node, NodeKind};
-use crate::systems::paxos::core::output::Observation;
-use crate::systems::paxos::core::proposer::Phase;
-use crate::systems::paxos::core::value::{Ballot, DECREE, Vote};
+use crate::core::node::{Node, NodeKind};
+use crate::core::output::Observation;
+use crate::core::proposer::Phase;
+use crate::core::value::{Ballot, DECREE, Vote};
+use netsplit_base::{Chunked, EventId, NodeId};
+use netsplit_sim::trace::{Event, EventKind};
 
 /// The state of a node in its memory.
 #[derive(Clone, Copy, Debug, PartialEq)]

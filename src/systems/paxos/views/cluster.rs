@@ -1,17 +1,17 @@
 //! The cluster view of a single decree: the proposers between the learners and the acceptors. The servers of Multi-Paxos are peers.
 
-use crate::base::NodeId;
-use crate::contract::inspect::NodeView;
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::drawing::scene::{Role, Scene};
-use crate::systems::paxos::Paxos;
-use crate::toolkit::diagram::DiagramInput;
-use crate::toolkit::diagram::cards::{self, NodeCard, Tier};
-use crate::toolkit::registry::DrawCluster;
-use crate::toolkit::topology::{Topology, clients};
-use crate::toolkit::{ViewInput, topology_of};
-use crate::words;
+use crate::Paxos;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::NodeView;
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_drawing::scene::{Role, Scene};
+use netsplit_toolkit::diagram::DiagramInput;
+use netsplit_toolkit::diagram::cards::{self, NodeCard, Tier};
+use netsplit_toolkit::registry::DrawCluster;
+use netsplit_toolkit::topology::{Topology, clients};
+use netsplit_toolkit::{ViewInput, topology_of};
+use netsplit_words as words;
 
 /// Only proposers talk to the other nodes.
 pub(crate) fn topology(run: &dyn Run) -> Option<Topology> {

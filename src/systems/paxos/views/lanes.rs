@@ -1,23 +1,23 @@
 //! The lane view of the single mode: the ballots of two proposers, and between them the promises and votes of the first acceptor.
 
 use super::ballots::decisions;
-use crate::base::{EventId, NodeId};
-use crate::contract::system::CheckedWorld;
-use crate::drawing::actors::Actors;
-use crate::drawing::figure::Figure;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::lanes::chart::{Arrow, ArrowEnd, Band, BandState, Bracket, CONTEXT, Chart, Lane};
-use crate::drawing::scene::{Role, Scene};
-use crate::systems::paxos::checks::Checks;
-use crate::systems::paxos::core::message::Kind;
-use crate::systems::paxos::core::notes;
-use crate::systems::paxos::core::value::{Ballot, Vote};
-use crate::systems::paxos::journal::states::{Change, State};
-use crate::systems::paxos::{Paxos, show};
-use crate::toolkit::lanes::{self, Interest};
-use crate::toolkit::past::{Flight, Past};
-use crate::toolkit::{Axis, PastView, ViewInput};
-use crate::words;
+use crate::checks::Checks;
+use crate::core::message::Kind;
+use crate::core::notes;
+use crate::core::value::{Ballot, Vote};
+use crate::journal::states::{Change, State};
+use crate::{Paxos, show};
+use netsplit_base::{EventId, NodeId};
+use netsplit_contract::system::CheckedWorld;
+use netsplit_drawing::actors::Actors;
+use netsplit_drawing::figure::Figure;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::lanes::chart::{Arrow, ArrowEnd, Band, BandState, Bracket, CONTEXT, Chart, Lane};
+use netsplit_drawing::scene::{Role, Scene};
+use netsplit_toolkit::lanes::{self, Interest};
+use netsplit_toolkit::past::{Flight, Past};
+use netsplit_toolkit::{Axis, PastView, ViewInput};
+use netsplit_words as words;
 
 pub(crate) const VIEW: PastView = PastView { id: "lanes", axis: Axis::Ahead, draw };
 

@@ -1,13 +1,13 @@
 //! The single mode's part of the time bar: a phase for each attempt, and the moments at which values are chosen.
 
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::systems::paxos::checks::votes::Round;
-use crate::systems::paxos::journal::ballots::Attempt;
-use crate::systems::paxos::views::ballots::decisions;
-use crate::systems::paxos::{Paxos, show};
-use crate::toolkit::controls::{Overlay, Phase};
-use crate::words::{self, Lang};
+use crate::checks::votes::Round;
+use crate::journal::ballots::Attempt;
+use crate::views::ballots::decisions;
+use crate::{Paxos, show};
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_toolkit::controls::{Overlay, Phase};
+use netsplit_words::{self as words, Lang};
 
 /// The number of latest attempts that are shown.
 const ATTEMPTS_MAX: usize = 500;

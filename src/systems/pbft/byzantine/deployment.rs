@@ -5,28 +5,28 @@ use super::core::config::{Group, Settings};
 use super::core::node::{Node, NodeKind, Protocol};
 use super::core::signature::{Signers, Statement};
 use super::{show, tolerance};
-use crate::base::NodeId;
-use crate::base::random::Sequence;
-use crate::contract::byzantine::{Claim, MisbehaviorProof, SignedMessage};
-use crate::contract::consistency::Meaning;
-use crate::contract::inspect::{Detail, Field, SystemInfo};
-use crate::contract::requirements::Requirement;
-use crate::contract::requirements::Subject::{Disks, WallClocks};
-use crate::contract::requirements::all_nodes;
-use crate::contract::stored::Stored;
-use crate::contract::system::{Description, NodeDisplay, System};
-use crate::contract::tolerance::Tolerance;
-use crate::contract::validate::{OpenError, check_operations};
-use crate::judge::Model;
-use crate::sim::plan::{Cluster, Generator, Operation, Plan};
-use crate::sim::traitor::Lie;
-use crate::sim::{Deployment, World};
-use crate::systems::raft::Raft;
-use crate::systems::raft::core::Request;
-use crate::toolkit::replicated::kv::KvResult;
-use crate::toolkit::replicated::machine::ApplyResult;
-use crate::toolkit::replicated::requests;
-use crate::toolkit::replicated::text::{answer_text, op_text};
+use netsplit_base::NodeId;
+use netsplit_base::random::Sequence;
+use netsplit_contract::byzantine::{Claim, MisbehaviorProof, SignedMessage};
+use netsplit_contract::consistency::Meaning;
+use netsplit_contract::inspect::{Detail, Field, SystemInfo};
+use netsplit_contract::requirements::Requirement;
+use netsplit_contract::requirements::Subject::{Disks, WallClocks};
+use netsplit_contract::requirements::all_nodes;
+use netsplit_contract::stored::Stored;
+use netsplit_contract::system::{Description, NodeDisplay, System};
+use netsplit_contract::tolerance::Tolerance;
+use netsplit_contract::validate::{OpenError, check_operations};
+use netsplit_judge::Model;
+use netsplit_raft::Raft;
+use netsplit_raft::core::Request;
+use netsplit_sim::plan::{Cluster, Generator, Operation, Plan};
+use netsplit_sim::traitor::Lie;
+use netsplit_sim::{Deployment, World};
+use netsplit_toolkit::replicated::kv::KvResult;
+use netsplit_toolkit::replicated::machine::ApplyResult;
+use netsplit_toolkit::replicated::requests;
+use netsplit_toolkit::replicated::text::{answer_text, op_text};
 use std::sync::Arc;
 
 /// The parts of a system that depend on its protocol, apart from the replica itself.
@@ -57,14 +57,14 @@ pub trait ProtocolAdapter: Protocol {
 /// The deployment of a protocol.
 #[derive(Clone, Debug)]
 pub struct Replicas<P: Protocol> {
-    pub(crate) config: Arc<P::Config>,
+    pub config: Arc<P::Config>,
     cluster: Cluster,
     /// Whether the request of an action goes before generated ones, as in Raft.
     actions_are_urgent: bool,
 }
 
 /// The group of a plan. It refuses sizes that cannot work.
-pub(crate) fn group(plan: &Plan, settings: Settings) -> Result<Group, OpenError> {
+pub fn group(plan: &Plan, settings: Settings) -> Result<Group, OpenError> {
     let replicas = plan.cluster.servers;
     if replicas > Signers::MAX {
         let message = format!("{replicas} replicas are too many, because each one may send to all others");

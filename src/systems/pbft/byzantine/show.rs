@@ -5,22 +5,22 @@ use super::core::node::{Node, Protocol, Timer};
 use super::core::request::{Reply, RequestId};
 use super::core::service::Service;
 use super::core::signature::{Kind, Statement};
-use crate::base::{NodeId, Note, OpId};
-use crate::contract::byzantine::Claim;
-use crate::contract::inspect::{Field, FieldKind, FieldValue, Fill, RoleView, field, int};
-use crate::contract::keys;
-use crate::contract::stored::{Item, Stored};
-use crate::contract::system::NodeDisplay;
-use crate::sim::{Deployment, World};
-use crate::systems::raft::show::CLIENT;
-use crate::systems::raft::stored::{acknowledged_in, list_value};
-use crate::toolkit::replicated::machine::ApplyResult;
-use crate::toolkit::replicated::text::{answer_text, op_text, store_text};
+use netsplit_base::{NodeId, Note, OpId};
+use netsplit_contract::byzantine::Claim;
+use netsplit_contract::inspect::{Field, FieldKind, FieldValue, Fill, RoleView, field, int};
+use netsplit_contract::keys;
+use netsplit_contract::stored::{Item, Stored};
+use netsplit_contract::system::NodeDisplay;
+use netsplit_raft::show::CLIENT;
+use netsplit_raft::stored::{acknowledged_in, list_value};
+use netsplit_sim::{Deployment, World};
+use netsplit_toolkit::replicated::machine::ApplyResult;
+use netsplit_toolkit::replicated::text::{answer_text, op_text, store_text};
 
 /// The subjects of signed messages.
 #[allow(unreachable_pub, dead_code)] // They are headings, not sentences, so no system lists them.
 mod claims {
-    crate::base::note_kinds! {
+    netsplit_base::note_kinds! {
         /// A client's request.
         REQUEST = "pbft.claim.request", [];
         /// A PRE-PREPARE.
@@ -46,10 +46,10 @@ mod claims {
     }
 }
 
-pub(crate) const RETIRED: RoleView = RoleView { key: "pbft.role.retired", letter: 'N', fill: Fill::Outline };
+pub const RETIRED: RoleView = RoleView { key: "pbft.role.retired", letter: 'N', fill: Fill::Outline };
 
 /// The fields of clients, and those that the replicas of both protocols have.
-pub(crate) const FIELDS: &[(&str, FieldKind)] = &[
+pub const FIELDS: &[(&str, FieldKind)] = &[
     ("epoch", FieldKind::Int),
     ("pbft.field.executed", FieldKind::Int),
     ("pbft.field.last-request", FieldKind::Data),
@@ -62,12 +62,12 @@ pub(crate) const FIELDS: &[(&str, FieldKind)] = &[
 ];
 
 /// A request's label: A, B, A2.
-pub(crate) fn label(id: RequestId) -> String {
+pub fn label(id: RequestId) -> String {
     keys::name(id.word())
 }
 
 /// A request's hue in the palette, which is that of its client.
-pub(crate) fn hue(id: RequestId) -> u8 {
+pub fn hue(id: RequestId) -> u8 {
     (id.client % 4) as u8 + 1
 }
 
@@ -84,7 +84,7 @@ pub(super) fn client(client: &Client) -> NodeDisplay {
     NodeDisplay::plain(CLIENT, fields, client.open.map(|_| Timer::Retry))
 }
 
-pub(crate) fn service_fields(service: &Service) -> Vec<Field> {
+pub fn service_fields(service: &Service) -> Vec<Field> {
     let order: Vec<String> = service.state.recent.iter().copied().map(label).collect();
     let mut fields = vec![field("pbft.field.executed", int(service.state.executed))];
     if let Some(last) = order.last() {
@@ -99,7 +99,7 @@ pub(crate) fn service_fields(service: &Service) -> Vec<Field> {
 pub(super) fn stored<P: Protocol>(world: &World<impl Deployment<Node = Node<P>>>, node: NodeId) -> Stored {
     let Some(replica) = world.core(node).replica() else {
         let acknowledged = acknowledged_in(world.history(), node, |request| Some(request.op), None::<fn(OpId) -> Option<bool>>);
-        return Stored { acknowledged, ..Stored::default() };
+        return Stored::default().with_acknowledged(acknowledged);
     };
     replica.service().state.store.iter().map(|(key, list)| Item::new(key.0, [list_value(list)])).collect()
 }

@@ -1,7 +1,7 @@
 //! What the properties of PBFT and HotStuff survive.
 
 use super::core::config::Group;
-use crate::contract::tolerance::Tolerance;
+use netsplit_contract::tolerance::Tolerance;
 
 /// The limit of every property: f traitors among at least 3f + 1 replicas.
 pub(super) fn limit(group: &Group, tolerance: &mut Tolerance) {

@@ -1,8 +1,8 @@
 //! The settings of a cluster.
 
 use super::rules::Rules;
-use crate::base::NodeId;
-use crate::systems::pbft::byzantine::core::config::{self as shared, Group};
+use crate::byzantine::core::config::{self as shared, Group};
+use netsplit_base::NodeId;
 
 /// The settings that a plan can change.
 #[derive(Clone, Debug)]

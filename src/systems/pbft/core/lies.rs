@@ -3,9 +3,9 @@
 use super::message::Message;
 use super::proofs::{NewView, Proposal, ViewChange, digest_of};
 use super::replica::Replica;
-use crate::base::NodeId;
-use crate::systems::pbft::byzantine::core::request::SignedRequest;
-use crate::systems::pbft::byzantine::core::signature::{Kind, Signature, Statement};
+use crate::byzantine::core::request::SignedRequest;
+use crate::byzantine::core::signature::{Kind, Signature, Statement};
+use netsplit_base::NodeId;
 use std::sync::Arc;
 
 /// The message that `to` gets in place of `truth`; `None` if the lie does not apply to it.

@@ -1,11 +1,11 @@
 //! The messages and the disk records.
 
 use super::proofs::{Certified, NewView, Proposal, ViewChange};
-use crate::base::encode_fields;
-use crate::node::{self, RecordSummary, messages};
-use crate::systems::pbft::byzantine::core::request::{Reply, SignedRequest};
-use crate::systems::pbft::byzantine::core::service::State;
-use crate::systems::pbft::byzantine::core::signature::{Certificate, Signature, Statement};
+use crate::byzantine::core::request::{Reply, SignedRequest};
+use crate::byzantine::core::service::State;
+use crate::byzantine::core::signature::{Certificate, Signature, Statement};
+use netsplit_base::encode_fields;
+use netsplit_node::{self as node, RecordSummary, messages};
 use std::sync::Arc;
 
 #[derive(Clone, Debug)]

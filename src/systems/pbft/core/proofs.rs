@@ -1,9 +1,9 @@
 //! The signed parts of messages, and how a receiver verifies them.
 
 use super::config::Config;
-use crate::base::encode_fields;
-use crate::systems::pbft::byzantine::core::request::SignedRequest;
-use crate::systems::pbft::byzantine::core::signature::{Certificate, Digest, Key, Kind, Signature, Signers, Statement};
+use crate::byzantine::core::request::SignedRequest;
+use crate::byzantine::core::signature::{Certificate, Digest, Key, Kind, Signature, Signers, Statement};
+use netsplit_base::encode_fields;
 use std::sync::Arc;
 
 pub(crate) fn digest_of(request: Option<SignedRequest>) -> Digest {

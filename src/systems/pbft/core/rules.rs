@@ -2,9 +2,9 @@
 //!
 //! The page shows these functions as they stand. A mutant is an `if` of its own that returns, and what follows is the right rule.
 
-use crate::node::mutants::mutants;
-use crate::systems::pbft::byzantine::core::config::DOUBLINGS_MAX;
-use crate::systems::pbft::byzantine::core::signature::Digest;
+use crate::byzantine::core::config::DOUBLINGS_MAX;
+use crate::byzantine::core::signature::Digest;
+use netsplit_node::mutants::mutants;
 
 mutants! {
     SmallQuorum, "small_quorum", "quorum", "same-order", "f + 1 replicas count as a quorum";

@@ -1,24 +1,24 @@
 //! The run at the cursor as both pictures read it, and their words.
 
-use crate::base::NodeId;
-use crate::contract::inspect::NodeView;
-use crate::contract::keys;
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::drawing::actors::Actors;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::layout::ViewOptions;
-use crate::drawing::scene::Role;
-use crate::sim::World;
-use crate::sim::traitor::Behavior;
-use crate::systems::pbft::Pbft;
-use crate::systems::pbft::byzantine::checks::Checks;
-use crate::systems::pbft::byzantine::core::signature::{Digest, Signers};
-use crate::systems::pbft::byzantine::show;
-use crate::systems::pbft::core::config::Config;
-use crate::systems::pbft::core::replica::Replica;
-use crate::toolkit::ViewInput;
-use crate::words;
+use crate::Pbft;
+use crate::byzantine::checks::Checks;
+use crate::byzantine::core::signature::{Digest, Signers};
+use crate::byzantine::show;
+use crate::core::config::Config;
+use crate::core::replica::Replica;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::NodeView;
+use netsplit_contract::keys;
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_drawing::actors::Actors;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::Role;
+use netsplit_sim::World;
+use netsplit_sim::traitor::Behavior;
+use netsplit_toolkit::ViewInput;
+use netsplit_words as words;
 
 pub(super) struct Frame<'a> {
     pub(super) run: &'a dyn Run,

@@ -2,17 +2,17 @@
 
 use super::frame::{Frame, hue_of, name_of};
 use super::standing::{SlotStatus, Stage};
-use crate::base::NodeId;
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::{Label, fitting};
-use crate::drawing::layout::Naming;
-use crate::drawing::scene::{Anchor, Role, Scene, Shape};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::{Sheet, rounded};
-use crate::toolkit::{Axis, View, ViewInput};
-use crate::words;
+use netsplit_base::NodeId;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::{Label, fitting};
+use netsplit_drawing::layout::Naming;
+use netsplit_drawing::scene::{Anchor, Role, Scene, Shape};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::sheet::{Sheet, rounded};
+use netsplit_toolkit::{Axis, View, ViewInput};
+use netsplit_words as words;
 use std::ops::RangeInclusive;
 
 /// The view.

@@ -1,11 +1,11 @@
 //! How far one replica has come with one sequence number.
 
 use super::frame::Frame;
-use crate::base::NodeId;
-use crate::drawing::chip::Fill;
-use crate::drawing::scene::Role;
-use crate::systems::pbft::byzantine::core::signature::Digest;
-use crate::systems::pbft::core::replica::{Replica, Slot};
+use crate::byzantine::core::signature::Digest;
+use crate::core::replica::{Replica, Slot};
+use netsplit_base::NodeId;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::scene::Role;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Stage {

@@ -7,16 +7,16 @@
 
 use super::notes;
 use super::server_change::{CheckedLog, ServerChange};
-use crate::base::{Chunked, Encoder, EventId, NodeId, Note, encode_fields};
-use crate::contract::violation::FirstViolation;
-use crate::systems::raft::core::Term;
+use crate::core::Term;
+use netsplit_base::{Chunked, Encoder, EventId, NodeId, Note, encode_fields};
+use netsplit_contract::violation::FirstViolation;
 
 /// The checker of Election Safety.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct ElectionSafety {
+pub struct ElectionSafety {
     /// The first leader of each term, by term.
     leaders: Chunked<Elected>,
-    pub(crate) violation: FirstViolation,
+    pub violation: FirstViolation,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -29,7 +29,7 @@ struct Elected {
 encode_fields!(Elected { term, node; skip event });
 
 impl ElectionSafety {
-    pub(crate) fn step(&mut self, change: &ServerChange<'_, impl CheckedLog>) {
+    pub fn step(&mut self, change: &ServerChange<'_, impl CheckedLog>) {
         if !change.is_elected() || self.violation.has_happened() {
             return;
         }
@@ -48,7 +48,7 @@ impl ElectionSafety {
     }
 
     /// Encodes the leader of each term.
-    pub(crate) fn encode_state(&self, to: &mut Encoder) {
+    pub fn encode_state(&self, to: &mut Encoder) {
         let ElectionSafety { leaders, violation } = self;
         violation.encode_with(to, |to| to.put(leaders));
     }

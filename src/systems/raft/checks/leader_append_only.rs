@@ -8,17 +8,17 @@
 
 use super::notes;
 use super::server_change::{CheckedLog, ServerChange};
-use crate::base::{Encoder, Note};
-use crate::contract::violation::FirstViolation;
+use netsplit_base::{Encoder, Note};
+use netsplit_contract::violation::FirstViolation;
 
 /// The checker of Leader Append-Only.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct LeaderAppendOnly {
-    pub(crate) violation: FirstViolation,
+pub struct LeaderAppendOnly {
+    pub violation: FirstViolation,
 }
 
 impl LeaderAppendOnly {
-    pub(crate) fn step(&mut self, change: &ServerChange<'_, impl CheckedLog>) {
+    pub fn step(&mut self, change: &ServerChange<'_, impl CheckedLog>) {
         let (Some(before), after) = (change.before, change.after) else { return };
         if !before.leads || !after.leads || before.term != after.term {
             return;
@@ -34,7 +34,7 @@ impl LeaderAppendOnly {
     }
 
     /// Encodes only whether the property is violated; the check needs no history beyond the server's previous state.
-    pub(crate) fn encode_state(&self, to: &mut Encoder) {
+    pub fn encode_state(&self, to: &mut Encoder) {
         let LeaderAppendOnly { violation } = self;
         violation.encode_with(to, |_| ());
     }

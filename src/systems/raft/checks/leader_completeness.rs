@@ -20,10 +20,10 @@
 
 use super::notes;
 use super::server_change::{CheckedLog, ServerChange, differ, first_difference, recorded};
-use crate::base::{Chunked, Encode, Encoder, EventId, NodeId, Note, encode_fields};
-use crate::contract::violation::FirstViolation;
-use crate::sim::trace::Event;
-use crate::systems::raft::core::{Index, Log, Term};
+use crate::core::{Index, Log, Term};
+use netsplit_base::{Chunked, Encode, Encoder, EventId, NodeId, Note, encode_fields};
+use netsplit_contract::violation::FirstViolation;
+use netsplit_sim::trace::Event;
 use std::sync::Arc;
 
 /// How many elections are remembered with their logs.
@@ -31,7 +31,7 @@ const REMEMBERED: usize = 64;
 
 /// The checker of Leader Completeness.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct LeaderCompleteness<L = Log> {
+pub struct LeaderCompleteness<L = Log> {
     /// The first commit of each entry, starting at index 1.
     committed: Chunked<Committed, 256>,
     elections: Arc<Vec<Election<L>>>,
@@ -40,8 +40,8 @@ pub(crate) struct LeaderCompleteness<L = Log> {
     /// The highest term of an election that is forgotten.
     forgotten_term: Term,
     /// Set when a commit could not be checked because the relevant election is no longer remembered.
-    pub(crate) lost: bool,
-    pub(crate) violation: FirstViolation,
+    pub lost: bool,
+    pub violation: FirstViolation,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -72,7 +72,7 @@ impl<L: Encode> Encode for Election<L> {
 }
 
 impl<L: CheckedLog> LeaderCompleteness<L> {
-    pub(crate) fn step(&mut self, change: &ServerChange<'_, L>) {
+    pub fn step(&mut self, change: &ServerChange<'_, L>) {
         if self.violation.has_happened() {
             return;
         }
@@ -101,7 +101,7 @@ impl<L: CheckedLog> LeaderCompleteness<L> {
 
     /// Encodes the commits with their terms and the elections with their logs. The order of elections matters only when one is
     /// about to be evicted.
-    pub(crate) fn encode_state(&self, to: &mut Encoder) {
+    pub fn encode_state(&self, to: &mut Encoder) {
         let Self { committed, elections, highest_term, forgotten_term, lost, violation } = self;
         violation.encode_with(to, |to| {
             to.put(committed);

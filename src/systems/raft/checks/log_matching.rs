@@ -12,18 +12,18 @@
 
 use super::notes;
 use super::server_change::{CheckedLog, ServerChange};
-use crate::base::{Chunked, Encoder, EventId, NodeId, Note};
-use crate::contract::violation::FirstViolation;
-use crate::systems::raft::core::{Index, Term};
+use crate::core::{Index, Term};
+use netsplit_base::{Chunked, Encoder, EventId, NodeId, Note};
+use netsplit_contract::violation::FirstViolation;
 
 /// The checker of Log Matching.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct LogMatching {
+pub struct LogMatching {
     /// By index, from 1 on: the first entry seen there.
     first: Chunked<Seen, 256>,
     /// Entries of other terms at an index that has one already.
     others: Chunked<Seen>,
-    pub(crate) violation: FirstViolation,
+    pub violation: FirstViolation,
 }
 
 /// The first occurrence of an entry.
@@ -38,7 +38,7 @@ struct Seen {
 }
 
 impl LogMatching {
-    pub(crate) fn step(&mut self, change: &ServerChange<'_, impl CheckedLog>) {
+    pub fn step(&mut self, change: &ServerChange<'_, impl CheckedLog>) {
         if change.has_new_snapshot()
             && let Some((index, term, hash)) = change.log.snapshot_end()
         {
@@ -65,7 +65,7 @@ impl LogMatching {
     }
 
     /// Encodes the entries seen at each index. The order in which they appeared cannot affect the verdict.
-    pub(crate) fn encode_state(&self, to: &mut Encoder) {
+    pub fn encode_state(&self, to: &mut Encoder) {
         self.violation.encode_with(to, |to| {
             to.len(self.first.len());
             for first in self.first.iter() {

@@ -16,39 +16,39 @@
 //! acknowledgments; any resulting violation is real, but not the protocol's fault. Raft also assumes that no server lies.
 //! Traitors are not judged, and a violation that follows a second face names the traitor.
 
-pub(crate) mod election_safety;
-pub(crate) mod leader_append_only;
-pub(crate) mod leader_completeness;
-pub(crate) mod log_matching;
+pub mod election_safety;
+pub mod leader_append_only;
+pub mod leader_completeness;
+pub mod log_matching;
 mod monotonic_index;
-pub(crate) mod monotonic_term;
+pub mod monotonic_term;
 pub mod notes;
-pub(crate) mod server_change;
-pub(crate) mod state_machine_safety;
+pub mod server_change;
+pub mod state_machine_safety;
 #[cfg(test)]
 mod tests;
 
-use crate::base::{Encoder, NodeId, Note, WriteId};
-use crate::contract::checker::{Checker, EventsSeen};
-use crate::contract::verdict::Verdict;
-use crate::contract::violation::{FirstViolation, Property, property_table};
-use crate::sim::fault_counts::FaultKind;
-use crate::sim::kernel::Process;
-use crate::sim::plan::Cluster;
-use crate::sim::trace::{Boot, Event, EventKind};
-use crate::sim::{Deployment, World};
-use crate::systems::raft::core::{Log, Node, Server, notes as core_notes};
-use crate::systems::raft::journal::changes::ChangeRecord;
-use crate::systems::raft::journal::decisions::Decisions;
-use crate::systems::raft::journal::entries::{EntryRecord, EntryRecords};
-use crate::systems::raft::journal::roles::{Periods, Roles};
-use crate::systems::raft::journal::{changes, entries};
+use crate::core::{Log, Node, Server, notes as core_notes};
+use crate::journal::changes::ChangeRecord;
+use crate::journal::decisions::Decisions;
+use crate::journal::entries::{EntryRecord, EntryRecords};
+use crate::journal::roles::{Periods, Roles};
+use crate::journal::{changes, entries};
 use election_safety::ElectionSafety;
 use leader_append_only::LeaderAppendOnly;
 use leader_completeness::LeaderCompleteness;
 use log_matching::LogMatching;
 use monotonic_index::MonotonicIndex;
 use monotonic_term::{DiskState, MonotonicTerm};
+use netsplit_base::{Encoder, NodeId, Note, WriteId};
+use netsplit_contract::checker::{Checker, EventsSeen};
+use netsplit_contract::verdict::Verdict;
+use netsplit_contract::violation::{FirstViolation, Property, property_table};
+use netsplit_sim::fault_counts::FaultKind;
+use netsplit_sim::kernel::Process;
+use netsplit_sim::plan::Cluster;
+use netsplit_sim::trace::{Boot, Event, EventKind};
+use netsplit_sim::{Deployment, World};
 use server_change::{Digest, ServerChange};
 use state_machine_safety::StateMachineSafety;
 use std::sync::Arc;

@@ -7,9 +7,9 @@
 
 use super::notes;
 use super::server_change::{Digest, ServerChange};
-use crate::base::{Encoder, Note, NoteKind};
-use crate::contract::violation::FirstViolation;
-use crate::systems::raft::core::Index;
+use crate::core::Index;
+use netsplit_base::{Encoder, Note, NoteKind};
+use netsplit_contract::violation::FirstViolation;
 
 /// Checks that one index (commit or applied) never decreases on any server.
 #[derive(Clone, Debug)]

@@ -17,11 +17,11 @@
 
 use super::notes;
 use super::server_change::ServerChange;
-use crate::base::encode::list;
-use crate::base::{Encoder, EventId, NodeId, Note, WriteId};
-use crate::contract::violation::FirstViolation;
-use crate::sim::trace::Event;
-use crate::systems::raft::core::{HardState, Term};
+use crate::core::{HardState, Term};
+use netsplit_base::encode::list;
+use netsplit_base::{Encoder, EventId, NodeId, Note, WriteId};
+use netsplit_contract::violation::FirstViolation;
+use netsplit_sim::trace::Event;
 use std::collections::VecDeque;
 
 /// The checker of terms and votes.
@@ -124,7 +124,7 @@ impl MonotonicTerm {
 }
 
 /// Checks that `after` neither lowers the term nor withdraws the vote of `before`.
-pub(crate) fn check(
+pub fn check(
     violation: &mut FirstViolation,
     event: &Event,
     node: NodeId,

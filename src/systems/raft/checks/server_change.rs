@@ -1,12 +1,12 @@
 //! The checkers' input: the state of one server before and after an event.
 
-use crate::base::{Encode, EventId, NodeId};
-use crate::sim::trace::Event;
-use crate::systems::raft::core::{Index, Log, Server, Term};
-use crate::toolkit::replicated::kv::Store;
+use crate::core::{Index, Log, Server, Term};
+use netsplit_base::{Encode, EventId, NodeId};
+use netsplit_sim::trace::Event;
+use netsplit_toolkit::replicated::kv::Store;
 
 /// A log as the checkers read it. The methods mean the same as those of [`Log`].
-pub(crate) trait CheckedLog: Clone + Encode {
+pub trait CheckedLog: Clone + Encode {
     fn last_index(&self) -> Index;
 
     fn prefix_hash(&self, index: Index) -> Option<u64>;
@@ -63,19 +63,19 @@ impl CheckedLog for Log {
 
 /// The part of a server's state that the checkers keep from one event to the next.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Digest {
-    pub(crate) term: Term,
-    pub(crate) voted_for: Option<NodeId>,
-    pub(crate) leads: bool,
-    pub(crate) commit_index: Index,
-    pub(crate) last_applied: Index,
-    pub(crate) last_index: Index,
+pub struct Digest {
+    pub term: Term,
+    pub voted_for: Option<NodeId>,
+    pub leads: bool,
+    pub commit_index: Index,
+    pub last_applied: Index,
+    pub last_index: Index,
     /// Index of the last entry in the snapshot; 0 without one.
-    pub(crate) snapshot_index: Index,
+    pub snapshot_index: Index,
     /// The number of log truncations since the last start. With the last index, it shows whether the log has changed.
-    pub(crate) truncations: u32,
+    pub truncations: u32,
     /// Prefix hash of the last entry.
-    pub(crate) last_hash: u64,
+    pub last_hash: u64,
 }
 
 impl Digest {
@@ -110,14 +110,14 @@ impl Digest {
 }
 
 /// A running server that an event has changed.
-pub(crate) struct ServerChange<'a, L = Log> {
-    pub(crate) event: &'a Event,
-    pub(crate) node: NodeId,
+pub struct ServerChange<'a, L = Log> {
+    pub event: &'a Event,
+    pub node: NodeId,
     /// The state before the event; `None` if the server starts in this event.
-    pub(crate) before: Option<Digest>,
-    pub(crate) after: Digest,
-    pub(crate) log: &'a L,
-    pub(crate) store: Option<&'a Store>,
+    pub before: Option<Digest>,
+    pub after: Digest,
+    pub log: &'a L,
+    pub store: Option<&'a Store>,
 }
 
 impl<L: CheckedLog> ServerChange<'_, L> {
@@ -158,7 +158,7 @@ pub(super) fn recorded(hash: u64) -> Option<u64> {
 
 /// The first index at which two logs differ, given that they differ at `last`. `agree` compares prefix hashes, so a binary
 /// search works.
-pub(crate) fn first_difference(last: Index, agree: impl Fn(Index) -> bool) -> Index {
+pub fn first_difference(last: Index, agree: impl Fn(Index) -> bool) -> Index {
     let (mut low, mut high) = (0, last);
     while high - low > 1 {
         let middle = low + (high - low) / 2;

@@ -16,20 +16,20 @@
 
 use super::notes;
 use super::server_change::{CheckedLog, ServerChange, differ, first_difference, recorded};
-use crate::base::{Chunked, Encoder, EventId, NodeId, Note, encode_fields};
-use crate::contract::violation::FirstViolation;
-use crate::sim::trace::Event;
-use crate::systems::raft::core::Index;
-use crate::toolkit::replicated::kv::Store;
+use crate::core::Index;
+use netsplit_base::{Chunked, Encoder, EventId, NodeId, Note, encode_fields};
+use netsplit_contract::violation::FirstViolation;
+use netsplit_sim::trace::Event;
+use netsplit_toolkit::replicated::kv::Store;
 
 /// The checker of State Machine Safety.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct StateMachineSafety {
+pub struct StateMachineSafety {
     /// The first application of each entry, starting at index 1.
     applied: Chunked<Applied, 256>,
     /// The first store that was recorded after each entry, starting at index 1. Empty in a run without snapshots.
     stores: Chunked<Option<Applied>, 256>,
-    pub(crate) violation: FirstViolation,
+    pub violation: FirstViolation,
 }
 
 /// The hash of a log's prefix or of a store, and where it first appeared.
@@ -44,12 +44,7 @@ encode_fields!(Applied { hash; skip event, node });
 
 impl StateMachineSafety {
     /// A snapshot is due after `snapshot_entries` applied entries, or never if that is 0.
-    pub(crate) fn step(
-        &mut self,
-        change: &ServerChange<'_, impl CheckedLog>,
-        snapshot_entries: Index,
-        has_traitor: impl Fn() -> bool,
-    ) {
+    pub fn step(&mut self, change: &ServerChange<'_, impl CheckedLog>, snapshot_entries: Index, has_traitor: impl Fn() -> bool) {
         if self.violation.has_happened() {
             return;
         }
@@ -119,7 +114,7 @@ impl StateMachineSafety {
     }
 
     /// What was applied at each index. Prefix hashes are a chain, but entries are kept as each was first applied, one by one.
-    pub(crate) fn encode_state(&self, to: &mut Encoder) {
+    pub fn encode_state(&self, to: &mut Encoder) {
         let StateMachineSafety { applied, stores, violation } = self;
         violation.encode_with(to, |to| {
             to.put(applied);

@@ -5,8 +5,8 @@ use super::node::Node;
 use super::notes;
 use super::role::Role;
 use super::server::Server;
-use crate::base::{NodeId, Note, NoteKind, encode_fields};
-use crate::node::Effects;
+use netsplit_base::{NodeId, Note, NoteKind, encode_fields};
+use netsplit_node::Effects;
 
 /// An operator's request to a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -8,10 +8,10 @@ use super::rules::Rules;
 use super::server::Server;
 use super::sessions::Session;
 use super::{notes, quorum};
-use crate::base::{NodeId, Note, OpId};
-use crate::node::Effects;
-use crate::toolkit::replicated::machine::Op;
-use crate::toolkit::replicated::quorum::NodeSet;
+use netsplit_base::{NodeId, Note, OpId};
+use netsplit_node::Effects;
+use netsplit_toolkit::replicated::machine::Op;
+use netsplit_toolkit::replicated::quorum::NodeSet;
 
 /// In a cluster with more voters than this, a leader counts copies only when enough acknowledgments have arrived.
 const FEW: usize = 64;
@@ -115,12 +115,14 @@ impl Server {
 
     /// Frees applied entries before `index`, up to which every server must have the committed log on disk. No snapshot is needed
     /// then, since a restart reads the whole log from the disk again.
-    pub(crate) fn forget_before(&mut self, index: Index) {
+    #[doc(hidden)]
+    pub fn forget_before(&mut self, index: Index) {
         self.log.forget_before(index.min(self.last_applied));
     }
 
     /// Applies an operation locally, bypassing the log. Only broken rules do this.
-    pub(crate) fn apply_alone(&mut self, op: &Op) {
+    #[doc(hidden)]
+    pub fn apply_alone(&mut self, op: &Op) {
         self.machine.apply(self.last_applied, op);
     }
 
@@ -185,12 +187,14 @@ impl Server {
 
     /// If this server is the leader, appends an operation on behalf of its state machine. The operation gets no response and
     /// has no session to detect duplicates.
-    pub(crate) fn propose(&mut self, op: Op, out: &mut Effects<Node>) {
+    #[doc(hidden)]
+    pub fn propose(&mut self, op: Op, out: &mut Effects<Node>) {
         self.propose_for(OpId { client: self.id, n: 0 }, op, out);
     }
 
     /// If this server is the leader, appends a request without looking for an earlier copy of it.
-    pub(crate) fn propose_for(&mut self, id: OpId, op: Op, out: &mut Effects<Node>) {
+    #[doc(hidden)]
+    pub fn propose_for(&mut self, id: OpId, op: Op, out: &mut Effects<Node>) {
         if self.is_leader() {
             self.append_command(Command::of(id.client, id.n, op), out);
         }

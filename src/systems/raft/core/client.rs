@@ -5,11 +5,11 @@ use super::config::{Config, Reads};
 use super::message::Message;
 use super::node::{Node, Request, Timer};
 use super::notes;
-use crate::base::encode::list;
-use crate::base::{NodeId, Note, OpId, encode_fields};
-use crate::node::{Effects, Input, Outcome};
-use crate::toolkit::replicated::machine::ApplyResult;
-use crate::toolkit::replicated::quorum::NodeSet;
+use netsplit_base::encode::list;
+use netsplit_base::{NodeId, Note, OpId, encode_fields};
+use netsplit_node::{Effects, Input, Outcome};
+use netsplit_toolkit::replicated::machine::ApplyResult;
+use netsplit_toolkit::replicated::quorum::NodeSet;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -100,7 +100,8 @@ impl Client {
     }
 
     /// The server asked first and the one that answered, if this operation was the last to take such a detour.
-    pub(crate) fn detour(&self, op: OpId) -> Option<[NodeId; 2]> {
+    #[doc(hidden)]
+    pub fn detour(&self, op: OpId) -> Option<[NodeId; 2]> {
         self.detour.filter(|(own, _)| *own == op).map(|(_, servers)| servers)
     }
 }

@@ -3,7 +3,7 @@
 use super::entry::{Entry, Index};
 use super::log::Log;
 use super::membership::Membership;
-use crate::base::encode_fields;
+use netsplit_base::encode_fields;
 
 /// A configuration with the index of its entry; 0 for a cluster's first configuration.
 #[derive(Clone, Debug, PartialEq, Eq)]

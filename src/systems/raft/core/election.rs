@@ -7,8 +7,8 @@ use super::role::{Leader, Role, Votes};
 use super::rules::{LogEnd, Refusal};
 use super::server::Server;
 use super::{notes, quorum};
-use crate::base::{NodeId, Note};
-use crate::node::Effects;
+use netsplit_base::{NodeId, Note};
+use netsplit_node::Effects;
 
 /// The kind of vote that a candidate asks for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

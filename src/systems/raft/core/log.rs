@@ -2,7 +2,7 @@
 
 use super::entry::{Command, Entries, Entry, Index, Term};
 use super::snapshot::Snapshot;
-use crate::base::{Chunked, encode_fields};
+use netsplit_base::{Chunked, encode_fields};
 use std::sync::Arc;
 use xxhash_rust::xxh3::xxh3_64_with_seed;
 
@@ -65,7 +65,8 @@ impl Log {
     }
 
     /// Index of the last entry that the snapshot replaces; 0 without a snapshot.
-    pub(crate) fn snapshot_index(&self) -> Index {
+    #[doc(hidden)]
+    pub fn snapshot_index(&self) -> Index {
         self.start.index
     }
 

@@ -5,9 +5,9 @@
 
 use super::entry::{Entries, Index, Term};
 use super::snapshot::Chunk;
-use crate::base::{NodeId, encode_fields};
-use crate::node::messages;
-use crate::toolkit::replicated::machine;
+use netsplit_base::{NodeId, encode_fields};
+use netsplit_node::messages;
+use netsplit_toolkit::replicated::machine;
 use std::sync::Arc;
 
 /// A message of a Raft cluster. The sender is known from the network.
@@ -149,7 +149,7 @@ pub enum Message {
 }
 
 // The kind already tells a pre-vote from a vote.
-encode_fields!(enum Message by crate::node::Message::kind {
+encode_fields!(enum Message by netsplit_node::Message::kind {
     RequestVote { term, last_index, last_term; skip pre },
     RequestVoteResponse { term, granted; skip pre },
     AppendEntries { term, prev_index, prev_term, commit, entries },
@@ -170,7 +170,8 @@ encode_fields!(enum Message by crate::node::Message::kind {
 
 impl Message {
     /// The number of kinds, from the first, that a cluster without snapshots, transfers and fast reads sends.
-    pub(crate) const BASIC_KINDS: u8 = 11;
+    #[doc(hidden)]
+    pub const BASIC_KINDS: u8 = 11;
 
     /// The sender's term; `None` for a message on behalf of a client.
     pub fn term(&self) -> Option<Term> {
@@ -192,7 +193,7 @@ impl Message {
     }
 }
 
-impl crate::node::Message for Message {
+impl netsplit_node::Message for Message {
     messages! {
         Message::RequestVote { pre: true, .. } => PreVote, Request, Election;
         Message::RequestVoteResponse { pre: true, .. } => PreVoteResponse, Reply, Election;

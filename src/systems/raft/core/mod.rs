@@ -27,8 +27,8 @@
 //! writes and fire the timers.
 //!
 //! ```
-//! use netsplit::systems::raft::core::{Config, Node, Server, Timer};
-//! use netsplit::{Core, Effect, Effects, Input, LocalTime, NodeId};
+//! use netsplit_raft::core::{Config, Node, Server, Timer};
+//! use netsplit_raft::prelude::*;
 //!
 //! let members = (0..3).map(NodeId).collect();
 //! let mut node = Node::Server(Server::new(NodeId(0), members, Config::default().into()));
@@ -82,7 +82,8 @@ pub use client::{Client, Outstanding};
 pub use config::{Config, ConfigError, Reads};
 pub use entry::{Command, Entries, Entry, Index, Term};
 pub use log::Log;
-pub(crate) use membership::MAX_CHANGING_SERVERS;
+#[doc(hidden)]
+pub use membership::MAX_CHANGING_SERVERS;
 pub use membership::{Change, Membership};
 pub use message::Message;
 pub use node::{Node, Request, Timer};
@@ -95,4 +96,7 @@ pub use sessions::{Session, Sessions};
 pub(crate) use snapshot::Item;
 pub use snapshot::{Chunk, Snapshot};
 
-released_names!(raft_core);
+netsplit_base::aliases! {
+    mod node_set = netsplit_toolkit::replicated::quorum {}
+    type NodeSet = netsplit_toolkit::replicated::quorum::NodeSet;
+}

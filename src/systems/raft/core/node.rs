@@ -5,10 +5,10 @@ use super::client::Client;
 use super::message::Message;
 use super::record::Record;
 use super::server::Server;
-use crate::base::encode::items;
-use crate::base::{LocalTime, NodeId, encode_fields};
-use crate::node::{Core, Effects, Input, RecordSummary, timers};
-use crate::toolkit::replicated::{kv, machine};
+use netsplit_base::encode::items;
+use netsplit_base::{LocalTime, NodeId, encode_fields};
+use netsplit_node::{Core, Effects, Input, RecordSummary, timers};
+use netsplit_toolkit::replicated::{kv, machine};
 
 /// A server or a client.
 #[derive(Clone, Debug)]
@@ -46,7 +46,8 @@ impl Request {
     }
 
     /// A request that goes to `target` first, if there is one.
-    pub(crate) fn with_target(op: kv::Op, target: Option<NodeId>) -> Request {
+    #[doc(hidden)]
+    pub fn with_target(op: kv::Op, target: Option<NodeId>) -> Request {
         Request { target, ..Request::new(op) }
     }
 

@@ -2,7 +2,7 @@
 //!
 //! In a joint configuration the counts `voters` and `needed` are 0, which selects the sentence with the ending `.joint`.
 
-use crate::base::{Fill, Milestone, NoteKind, note_kinds};
+use netsplit_base::{Fill, Milestone, NoteKind, note_kinds};
 
 const LEADER: Option<(char, Fill)> = Some(('L', Fill::Solid));
 const CANDIDATE: Option<(char, Fill)> = Some(('C', Fill::Half));
@@ -288,7 +288,8 @@ note_kinds! {
 }
 
 /// The notes of a cluster without batches, snapshots, changes of members, transfers and fast reads, which other systems embed.
-pub(crate) fn basic() -> &'static [&'static NoteKind] {
+#[doc(hidden)]
+pub fn basic() -> &'static [&'static NoteKind] {
     ALL.split(|kind| kind.key == BATCHES.key).next().unwrap_or(ALL)
 }
 

@@ -5,9 +5,9 @@ use super::node::Node;
 use super::record::{HardState, Record};
 use super::role::Role;
 use super::server::Server;
-use crate::base::encode::list;
-use crate::base::{WriteId, encode_fields};
-use crate::node::Effects;
+use netsplit_base::encode::list;
+use netsplit_base::{WriteId, encode_fields};
+use netsplit_node::Effects;
 use std::collections::VecDeque;
 
 /// What a server has written, and what of that is on disk. Writes complete in order.

@@ -1,7 +1,7 @@
 //! A leader's view of one follower's log (paper figure 2: nextIndex, matchIndex; thesis 10.2.2 for the pipeline).
 
 use super::entry::Index;
-use crate::base::encode_fields;
+use netsplit_base::encode_fields;
 
 /// How a leader sends to a follower.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -10,10 +10,10 @@ use super::node::Node;
 use super::role::Role;
 use super::server::Server;
 use super::{notes, quorum};
-use crate::base::encode::{list, per_node};
-use crate::base::{NodeId, Note, encode_fields};
-use crate::node::Effects;
-use crate::toolkit::replicated::machine::Op;
+use netsplit_base::encode::{list, per_node};
+use netsplit_base::{NodeId, Note, encode_fields};
+use netsplit_node::Effects;
+use netsplit_toolkit::replicated::machine::Op;
 use std::collections::VecDeque;
 
 /// A read at the server that its client asked. A client has at most one.

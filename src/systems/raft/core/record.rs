@@ -3,8 +3,8 @@
 use super::entry::{Entries, Index, Term};
 use super::log::Log;
 use super::snapshot::Snapshot;
-use crate::base::{NodeId, encode_fields};
-use crate::node::{RecordSummary, Slot};
+use netsplit_base::{NodeId, encode_fields};
+use netsplit_node::{RecordSummary, Slot};
 use std::sync::Arc;
 
 /// Term and vote. One record, so that no crash can come between the two.
@@ -49,7 +49,8 @@ impl Record {
     pub const KINDS: &'static [&'static str] = &["vote", "term", "entries", "snapshot"];
 
     /// A summary of the record for display.
-    pub(crate) fn summary(&self) -> RecordSummary {
+    #[doc(hidden)]
+    pub fn summary(&self) -> RecordSummary {
         match self {
             Record::HardState(HardState { term, voted_for: Some(node) }) => {
                 RecordSummary { kind: 0, node: *node, figure: *term as u32 }

@@ -7,8 +7,8 @@ use super::notes;
 use super::progress::{Progress, ProgressState, Rejected};
 use super::role::Role;
 use super::server::Server;
-use crate::base::{NodeId, Note};
-use crate::node::Effects;
+use netsplit_base::{NodeId, Note};
+use netsplit_node::Effects;
 
 /// The fields of an AppendEntries (paper figure 2).
 pub(super) struct Append {

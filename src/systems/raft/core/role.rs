@@ -7,9 +7,9 @@ use super::reads::Rounds;
 use super::reconfiguration::CatchUp;
 use super::sessions;
 use super::transfer::Transfer;
-use crate::base::encode::per_node;
-use crate::base::{Encode, Encoder, NodeId, encode_fields};
-use crate::toolkit::replicated::quorum::NodeSet;
+use netsplit_base::encode::per_node;
+use netsplit_base::{Encode, Encoder, NodeId, encode_fields};
+use netsplit_toolkit::replicated::quorum::NodeSet;
 
 /// A server's current role.
 #[derive(Clone, Debug, PartialEq, Eq)]

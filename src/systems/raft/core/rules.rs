@@ -9,10 +9,10 @@
 use super::entry::{Index, Term};
 use super::membership::Membership;
 use super::role::Votes;
-use crate::base::NodeId;
-use crate::node::mutants::mutants;
-use crate::toolkit::replicated::machine::Op;
-use crate::toolkit::replicated::quorum::NodeSet;
+use netsplit_base::NodeId;
+use netsplit_node::mutants::mutants;
+use netsplit_toolkit::replicated::machine::Op;
+use netsplit_toolkit::replicated::quorum::NodeSet;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 

@@ -17,12 +17,12 @@ use super::role::{Leader, Role};
 use super::rules::LogEnd;
 use super::sessions::Sessions;
 use super::snapshot::Snapshot;
-use crate::base::encode::{items, list, when};
-use crate::base::{LocalTime, NodeId, Note, encode_fields};
-use crate::node::{Effects, Input};
-use crate::toolkit::replicated::kv;
-use crate::toolkit::replicated::machine::Machine;
-use crate::toolkit::replicated::quorum::NodeSet;
+use netsplit_base::encode::{items, list, when};
+use netsplit_base::{LocalTime, NodeId, Note, encode_fields};
+use netsplit_node::{Effects, Input};
+use netsplit_toolkit::replicated::kv;
+use netsplit_toolkit::replicated::machine::Machine;
+use netsplit_toolkit::replicated::quorum::NodeSet;
 use std::sync::Arc;
 
 /// A server of the cluster (paper figure 2).
@@ -123,7 +123,8 @@ impl Server {
     }
 
     /// A server that executes nothing. Its host reads the entries up to [`Server::last_applied`] from the log.
-    pub(crate) fn without_machine(id: NodeId, voters: NodeSet, config: Arc<Config>) -> Server {
+    #[doc(hidden)]
+    pub fn without_machine(id: NodeId, voters: NodeSet, config: Arc<Config>) -> Server {
         Server { uses_machine: false, ..Server::new(id, voters, config) }
     }
 
@@ -282,7 +283,8 @@ impl Server {
 /// Input handling.
 impl Server {
     /// Handles one input.
-    pub(crate) fn handle(&mut self, now: LocalTime, input: Input<Node>, out: &mut Effects<Node>) {
+    #[doc(hidden)]
+    pub fn handle(&mut self, now: LocalTime, input: Input<Node>, out: &mut Effects<Node>) {
         self.log.begin_event();
         self.now_us = now.monotonic_us;
         // A snapshot replaces only entries that earlier inputs applied, so that checkers have seen each of them.
@@ -311,7 +313,7 @@ impl Server {
         self.write_hard_state(out);
     }
 
-    fn start(&mut self, disk: &[crate::node::Slot<super::record::Record>], out: &mut Effects<Node>) {
+    fn start(&mut self, disk: &[netsplit_node::Slot<super::record::Record>], out: &mut Effects<Node>) {
         let Server { now_us, uses_machine, own_timeout_us_min, has_given_disk, .. } = *self;
         let (servers, config) = (self.servers.clone(), self.config.clone());
         *self = Server {

@@ -1,7 +1,7 @@
 //! Client sessions, which make a retried request take effect only once (thesis 6.3).
 
-use crate::base::{NodeId, encode_fields};
-use crate::toolkit::replicated::machine::ApplyResult;
+use netsplit_base::{NodeId, encode_fields};
+use netsplit_toolkit::replicated::machine::ApplyResult;
 
 /// What the state machine remembers of one client.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -47,7 +47,8 @@ impl Sessions {
     }
 
     /// A request was applied, with this answer.
-    pub(crate) fn record(&mut self, client: NodeId, session: Session) {
+    #[doc(hidden)]
+    pub fn record(&mut self, client: NodeId, session: Session) {
         match self.position(client) {
             Ok(at) => self.by_client[at].1 = session,
             Err(at) => self.by_client.insert(at, (client, session)),

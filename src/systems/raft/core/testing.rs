@@ -2,10 +2,10 @@
 //! unless a test cuts a link, and with disks that write at once, unless a test holds one.
 
 use super::*;
-use crate::base::{LocalTime, NoteKind, OpId, WriteId};
-use crate::node::{Core, Effect, Effects, Input, Outcome, Slot, TimerName};
-use crate::toolkit::replicated::quorum::NodeSet;
-use crate::toolkit::replicated::{kv, machine};
+use netsplit_base::{LocalTime, NoteKind, OpId, WriteId};
+use netsplit_node::{Core, Effect, Effects, Input, Outcome, Slot, TimerName};
+use netsplit_toolkit::replicated::quorum::NodeSet;
+use netsplit_toolkit::replicated::{kv, machine};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -18,7 +18,7 @@ pub(super) const S4: NodeId = NodeId(4);
 pub(super) const CALLER: NodeId = NodeId(50);
 pub(super) const X: kv::Key = kv::Key(0);
 
-pub(super) use crate::base::NodeId;
+pub(super) use netsplit_base::NodeId;
 
 /// A node and what surrounds it.
 pub(super) struct Host {
@@ -30,7 +30,7 @@ pub(super) struct Host {
     pub(super) holds_writes: bool,
     /// Armed timers with their ranges, by number.
     pub(super) timers: [Option<(u64, u64)>; Timer::NAMES.len()],
-    pub(super) notes: Vec<crate::base::Note>,
+    pub(super) notes: Vec<netsplit_base::Note>,
     waiting: Vec<(NodeId, Message, WriteId)>,
     next_write: u32,
 }
@@ -400,7 +400,7 @@ impl Cluster {
 
     /// The fingerprint of a server's encoding.
     pub(super) fn fingerprint(&self, id: NodeId) -> impl PartialEq + std::fmt::Debug + use<> {
-        let mut to = crate::base::Encoder::new();
+        let mut to = netsplit_base::Encoder::new();
         to.put(self.server(id));
         to.fingerprint()
     }

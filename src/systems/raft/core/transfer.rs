@@ -6,8 +6,8 @@ use super::node::Node;
 use super::notes;
 use super::role::Role;
 use super::server::Server;
-use crate::base::{NodeId, Note, encode_fields};
-use crate::node::Effects;
+use netsplit_base::{NodeId, Note, encode_fields};
+use netsplit_node::Effects;
 
 /// A transfer in progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

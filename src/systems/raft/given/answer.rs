@@ -2,15 +2,15 @@
 
 use super::facts::{Facts, longest};
 use super::forecast::{Survivors, shared};
-use crate::base::NodeId;
-use crate::drawing::frame::ViewFrame;
-use crate::node::TimerName;
-use crate::sim::kernel::timer_item;
-use crate::sim::plan::Action;
-use crate::systems::raft::core::{Reads, Role, Timer};
-use crate::toolkit::ViewInput;
-use crate::toolkit::given::{Answers, GivenAnswer};
-use crate::words::render::{capital, listed};
+use crate::core::{Reads, Role, Timer};
+use netsplit_base::NodeId;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_node::TimerName;
+use netsplit_sim::kernel::timer_item;
+use netsplit_sim::plan::Action;
+use netsplit_toolkit::ViewInput;
+use netsplit_toolkit::given::{Answers, GivenAnswer};
+use netsplit_words::render::{capital, listed};
 
 /// With more logs to repair than this, the caption names only their servers.
 const DETAILED_MAX: usize = 4;
@@ -19,10 +19,10 @@ pub(super) fn of(look: &ViewInput<'_>, answers: Answers) -> Option<GivenAnswer> 
     let facts = Facts::of(look).filter(Facts::is_open)?;
     let [headline, reason] = summary(&facts, answers);
     if answers == Answers::Hidden || facts.is_busy() {
-        return Some(GivenAnswer { headline, reason, caption: String::new(), trial: None });
+        return Some(GivenAnswer::new(headline, reason, String::new(), None));
     }
     let candidate = facts.selected();
-    Some(GivenAnswer { headline, reason, caption: caption(&facts, candidate), trial: trial(&facts, candidate) })
+    Some(GivenAnswer::new(headline, reason, caption(&facts, candidate), trial(&facts, candidate)))
 }
 
 /// Says or asks who can win, and which entries survive.

@@ -2,9 +2,9 @@
 
 use super::facts::Facts;
 use super::forecast::Vote;
-use crate::base::NodeId;
-use crate::drawing::frame::ViewFrame;
-use crate::systems::raft::members;
+use crate::members;
+use netsplit_base::NodeId;
+use netsplit_drawing::frame::ViewFrame;
 
 pub(super) struct Ballots {
     pub(super) candidate: NodeId,

@@ -2,16 +2,16 @@
 
 use super::forecast::Vote;
 use super::logs::GivenLogs;
-use crate::base::NodeId;
-use crate::contract::system::CheckedWorld;
-use crate::drawing::actors::Actors;
-use crate::drawing::frame::ViewFrame;
-use crate::node::Class;
-use crate::sim::World;
-use crate::sim::kernel::Process;
-use crate::systems::raft::core::{Server, Term};
-use crate::systems::raft::{Raft, members};
-use crate::toolkit::ViewInput;
+use crate::core::{Server, Term};
+use crate::{Raft, members};
+use netsplit_base::NodeId;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_drawing::actors::Actors;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_node::Class;
+use netsplit_sim::World;
+use netsplit_sim::kernel::Process;
+use netsplit_toolkit::ViewInput;
 
 /// The size of the largest cluster whose question is answered.
 pub(super) const SERVERS_MAX: usize = 11;

@@ -1,6 +1,6 @@
 //! What follows from logs alone (paper 5.4). It shares no decision with the core, so tests can compare the two.
 
-use crate::systems::raft::core::Term;
+use crate::core::Term;
 use std::cmp::Ordering;
 
 /// A server's reply to a candidate, by its reason.

@@ -2,9 +2,9 @@
 
 use super::rows::{Row, is_blank, is_number, is_rule, refusal, tokens};
 use super::terms::{self, counts_up};
-use crate::base::names::plain;
-use crate::toolkit::given::{Mistake, NameStyle, is_among};
-use crate::words::Lang;
+use netsplit_base::names::plain;
+use netsplit_toolkit::given::{Mistake, NameStyle, is_among};
+use netsplit_words::Lang;
 
 /// The first words of a title.
 const TITLES: &str =

@@ -1,11 +1,11 @@
 //! The places of the picture's rows and columns: name, entries, vote and count.
 
 use super::facts::{Facts, longest};
-use crate::base::NodeId;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::Area;
-use crate::drawing::scene::Text;
-use crate::toolkit::given::Answers;
+use netsplit_base::NodeId;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::scene::Text;
+use netsplit_toolkit::given::Answers;
 
 /// The heights of the headings and of the bracket below the rows, pixels.
 pub(super) const HEAD: f64 = 24.0;

@@ -1,10 +1,10 @@
 //! The logs that are on the disks before the first start. A plan has them as its design: `{"logs":{"S1":[5,6,7]}}`.
 
-use crate::base::NodeId;
-use crate::base::json::to_json;
-use crate::contract::validate::OpenError;
-use crate::sim::plan::Plan;
-use crate::systems::raft::core::{Command, Entry, HardState, Record, Term};
+use crate::core::{Command, Entry, HardState, Record, Term};
+use netsplit_base::NodeId;
+use netsplit_base::json::to_json;
+use netsplit_contract::validate::OpenError;
+use netsplit_sim::plan::Plan;
 use serde_json::Value;
 
 pub(super) const ENTRIES_MAX: usize = 60;

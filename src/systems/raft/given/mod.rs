@@ -14,11 +14,20 @@ mod picture;
 mod rows;
 mod terms;
 mod typed;
+mod words;
 
-use crate::base::linked::replaceable;
-use crate::toolkit::given::Question;
+use netsplit_base::linked::{self, Linked};
+use netsplit_toolkit::given::Question;
+use netsplit_words::index::Texts;
 
-static QUESTION: Question = Question {
+/// The question as a row of the linked table.
+pub struct LogsQuestion(Question);
+
+impl Linked for LogsQuestion {}
+
+pub static ENGLISH: Texts = Texts(words::TEXTS);
+
+pub static QUESTION: LogsQuestion = LogsQuestion(Question {
     view: "log",
     example: "S1: 1 1 2 2 2\nS2: 1 1 3\nS3: 1 1 2\nS4: 1\nS5: 1 1",
     read: typed::read,
@@ -26,8 +35,8 @@ static QUESTION: Question = Question {
     start_us: |_| 0,
     answer: answer::of,
     draw: picture::draw,
-};
+});
 
-replaceable! {
-    pub(super) fn question() -> Option<&'static Question> { NETSPLIT_GIVEN_LOGS = Some(&QUESTION) }
+pub(super) fn question() -> Option<&'static Question> {
+    linked::all::<LogsQuestion>().next().map(|row| &row.0)
 }

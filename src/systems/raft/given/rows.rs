@@ -3,11 +3,11 @@
 use super::facts::SERVERS_MAX;
 use super::logs::TERM_MAX;
 use super::{headings, terms};
-use crate::base::names::plain;
-use crate::drawing::text::joined;
-use crate::systems::raft::core::Term;
-use crate::toolkit::given::{Mistake, excerpt, is_among};
-use crate::words::{self, Lang};
+use crate::core::Term;
+use netsplit_base::names::plain;
+use netsplit_drawing::text::joined;
+use netsplit_toolkit::given::{Mistake, excerpt, is_among};
+use netsplit_words::{self as words, Lang};
 
 /// The words after which a number belongs to the name.
 const NUMBERED: &str = "server node peer replica follower knoten";

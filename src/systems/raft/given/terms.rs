@@ -2,10 +2,10 @@
 
 use super::logs::TERM_MAX;
 use super::rows::{Row, is_blank, is_punctuation, refusal, tokens, words_of};
-use crate::drawing::text::joined;
-use crate::systems::raft::core::Term;
-use crate::toolkit::given::Mistake;
-use crate::words::Lang;
+use crate::core::Term;
+use netsplit_drawing::text::joined;
+use netsplit_toolkit::given::Mistake;
+use netsplit_words::Lang;
 
 pub(super) fn read(rows: &mut [Row], lang: Lang) -> Result<(), Mistake> {
     if rows.iter().any(|row| has_pairs(&row.log)) {

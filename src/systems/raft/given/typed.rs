@@ -3,15 +3,15 @@
 use super::logs::{ENTRIES_MAX, Flaw, GivenLogs};
 use super::rows::{self, Row, mistake};
 use super::terms;
-use crate::base::json::to_json;
-use crate::base::names::plain;
-use crate::base::{NodeId, sorted};
-use crate::drawing::text::joined;
-use crate::sim::naming::NodeNames;
-use crate::sim::plan::{NodePlan, PLAYGROUND, Plan};
-use crate::toolkit::given::Mistake;
-use crate::toolkit::playground::set_in;
-use crate::words::{self, Lang};
+use netsplit_base::json::to_json;
+use netsplit_base::names::plain;
+use netsplit_base::{NodeId, sorted};
+use netsplit_drawing::text::joined;
+use netsplit_sim::naming::NodeNames;
+use netsplit_sim::plan::{NodePlan, PLAYGROUND, Plan};
+use netsplit_toolkit::given::Mistake;
+use netsplit_toolkit::playground::set_in;
+use netsplit_words::{self as words, Lang};
 use serde_json::{Map, Value, json};
 
 /// The timeouts are twice the usual ones, so that a lost election is over well before the next one begins.

@@ -1,4 +1,4 @@
-//! The English texts about given logs. `build.rs` adds them to the catalog, and the small modules leave them out.
+//! The English texts about given logs. The small modules leave them out.
 
 /// Keys and templates.
 pub(crate) static TEXTS: &[(&str, &str)] = &[

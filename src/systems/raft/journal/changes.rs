@@ -1,12 +1,12 @@
 //! The course of the latest change of members, for the Members view and the field `write-pause`. No verdict depends on it.
 
-use crate::base::NodeId;
-use crate::sim::kernel::Process;
-use crate::sim::trace::{Event, EventKind};
-use crate::sim::{Deployment, World};
-use crate::systems::raft::checks::RunsRaft;
-use crate::systems::raft::core::{Index, Membership, Server, Term};
-use crate::toolkit::replicated::quorum::NodeSet;
+use crate::checks::RunsRaft;
+use crate::core::{Index, Membership, Server, Term};
+use netsplit_base::NodeId;
+use netsplit_sim::kernel::Process;
+use netsplit_sim::trace::{Event, EventKind};
+use netsplit_sim::{Deployment, World};
+use netsplit_toolkit::replicated::quorum::NodeSet;
 use std::cmp::Reverse;
 use std::sync::Arc;
 

@@ -1,8 +1,8 @@
 //! The entries that a playground's leaders have committed and its followers have deleted. Notes have only their indexes.
 
-use crate::base::{Chunked, EventId};
-use crate::sim::trace::Event;
-use crate::systems::raft::core::{Entry, Index, Server, Term};
+use crate::core::{Entry, Index, Server, Term};
+use netsplit_base::{Chunked, EventId};
+use netsplit_sim::trace::Event;
 
 /// The last entry that an event has committed, or the first one that it has deleted.
 #[derive(Clone, Copy, Debug)]

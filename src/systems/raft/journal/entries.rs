@@ -1,8 +1,8 @@
 //! All entries that the servers have held while their logs were short, for the Log view. No verdict depends on them.
 
-use crate::base::NodeId;
-use crate::systems::raft::core::{Entry, Index, Server, Term};
-use crate::toolkit::replicated::quorum::NodeSet;
+use crate::core::{Entry, Index, Server, Term};
+use netsplit_base::NodeId;
+use netsplit_toolkit::replicated::quorum::NodeSet;
 use std::sync::Arc;
 
 /// The size of the largest cluster that is recorded.

@@ -1,9 +1,9 @@
 //! Each server's latest roles and terms, for the Lanes and Members views. No verdict depends on them.
 
-use crate::base::{Chunked, NodeId};
-use crate::sim::kernel::Process;
-use crate::sim::trace::{Event, EventKind};
-use crate::systems::raft::core::{MAX_CHANGING_SERVERS, Role, Server, Term};
+use crate::core::{MAX_CHANGING_SERVERS, Role, Server, Term};
+use netsplit_base::{Chunked, NodeId};
+use netsplit_sim::kernel::Process;
+use netsplit_sim::trace::{Event, EventKind};
 use std::sync::Arc;
 
 /// The number of a server's latest periods that are kept.

@@ -1,10 +1,10 @@
 //! The latest election, from the servers' state and their notes.
 
 use super::{Cluster, voters_of};
-use crate::base::{Milestone, NodeId, NodesArg, Note, NoteKind};
-use crate::systems::raft::core::{Role, Server, notes};
-use crate::systems::raft::members;
-use crate::toolkit::replicated::majorities::{Group, Stage};
+use crate::core::{Role, Server, notes};
+use crate::members;
+use netsplit_base::{Milestone, NodeId, NodesArg, Note, NoteKind};
+use netsplit_toolkit::replicated::majorities::{Group, Stage};
 
 /// The time for which refusals are searched, microseconds. A campaign rarely lasts longer.
 const CAMPAIGN_US: u64 = 10_000_000;

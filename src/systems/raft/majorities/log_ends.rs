@@ -1,15 +1,15 @@
 //! The last entries of each server's log, for pictures without room for a followed write.
 
-use crate::base::NodeId;
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::drawing::value::ValueState;
-use crate::systems::raft::Raft;
-use crate::systems::raft::core::Server;
-use crate::toolkit::replicated::majorities::{END_POSITIONS, EndCell, LogEnd};
+use crate::Raft;
+use crate::core::Server;
+use netsplit_base::NodeId;
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_drawing::value::ValueState;
+use netsplit_toolkit::replicated::majorities::{END_POSITIONS, EndCell, LogEnd};
 
 /// The logs of these servers at the last positions that any server has; empty if the run is not Raft's.
-pub(in crate::systems::raft) fn of(run: &dyn Run, shown: &[NodeId]) -> Vec<LogEnd> {
+pub(crate) fn of(run: &dyn Run, shown: &[NodeId]) -> Vec<LogEnd> {
     let Some(world) = CheckedWorld::<Raft>::of(run).map(CheckedWorld::world) else { return Vec::new() };
     let faces = |id: NodeId| [world.core(id).as_server(), world.second_core(id).and_then(|core| core.as_server())];
     let all = Vec::from_iter((0..run.cluster().servers).map(|id| faces(NodeId(id))));

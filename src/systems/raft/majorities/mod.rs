@@ -8,17 +8,17 @@ mod write;
 use self::elections::Elections;
 use super::core::{Mutant, Server};
 use super::{Raft, members};
-use crate::base::NodeId;
-use crate::contract::inspect::NodeStatus;
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::sim::World;
-use crate::sim::fault_counts::FaultKind;
-use crate::sim::kernel::Process;
-use crate::sim::plan::Action;
-use crate::toolkit::attention::Attention;
-use crate::toolkit::past::Past;
-use crate::toolkit::replicated::majorities::{Fact, Group, Majorities, Request, Stage, Write};
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::NodeStatus;
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_sim::World;
+use netsplit_sim::fault_counts::FaultKind;
+use netsplit_sim::kernel::Process;
+use netsplit_sim::plan::Action;
+use netsplit_toolkit::attention::Attention;
+use netsplit_toolkit::past::Past;
+use netsplit_toolkit::replicated::majorities::{Fact, Group, Majorities, Request, Stage, Write};
 
 /// The largest cluster in which a write is followed. A larger one has no room beside its servers, and shows only [`log_ends`].
 const SERVERS_MAX: u16 = 15;

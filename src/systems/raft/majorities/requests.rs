@@ -2,13 +2,13 @@
 
 use super::Cluster;
 use super::write::{is_entry_of, writes};
-use crate::base::OpId;
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::systems::raft::Raft;
-use crate::systems::raft::core::Entry;
-use crate::toolkit::replicated::majorities::{OVERDUE_US, Request};
-use crate::toolkit::replicated::text::{label_of, spaced};
+use crate::Raft;
+use crate::core::Entry;
+use netsplit_base::OpId;
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_toolkit::replicated::majorities::{OVERDUE_US, Request};
+use netsplit_toolkit::replicated::text::{label_of, spaced};
 
 /// With more clients, only the reader's request has room.
 const CLIENTS_MAX: u16 = 8;

@@ -1,14 +1,14 @@
 //! The followed write, and each server's log around it.
 
 use super::{Cluster, voters_of};
-use crate::base::{Milestone, NodeId, OpId};
-use crate::drawing::value::ValueState;
-use crate::node::Outcome;
-use crate::systems::raft::core::{Entry, Message, Server};
-use crate::systems::raft::members;
-use crate::systems::raft::stored::{SEARCHED, has_confirmed};
-use crate::toolkit::replicated::majorities::{Cell, Group, Stage, Write};
-use crate::toolkit::replicated::text::{label_of, spaced};
+use crate::core::{Entry, Message, Server};
+use crate::members;
+use crate::stored::{SEARCHED, has_confirmed};
+use netsplit_base::{Milestone, NodeId, OpId};
+use netsplit_drawing::value::ValueState;
+use netsplit_node::Outcome;
+use netsplit_toolkit::replicated::majorities::{Cell, Group, Stage, Write};
+use netsplit_toolkit::replicated::text::{label_of, spaced};
 
 /// The number of cells on either side of a log's large one.
 const NEARBY: u64 = 3;

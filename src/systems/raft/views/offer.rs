@@ -1,18 +1,18 @@
 //! The views that a run offers. They depend only on its settings and planned actions, so no tab comes or goes with the cursor.
 
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::sim::plan::Action;
-use crate::systems::raft::core::{Admin, MAX_CHANGING_SERVERS};
-use crate::systems::raft::{Raft, actions};
-use crate::toolkit::controls::Mode;
+use crate::core::{Admin, MAX_CHANGING_SERVERS};
+use crate::{Raft, actions};
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_sim::plan::Action;
+use netsplit_toolkit::controls::Mode;
 
-pub(in crate::systems::raft) const ALL: &[&str] = &["cluster", "members", "snapshot", "log", "lanes", "space-time", "history"];
+pub(crate) const ALL: &[&str] = &["cluster", "members", "snapshot", "log", "lanes", "space-time", "history"];
 
 const PLAIN: Mode = Mode { id: "raft", views: &["cluster", "log", "lanes", "space-time", "history"], client_keys: &[] };
 
 /// A setting counts if the plan names it, even as 0: a lesson keeps its view when its switch turns the feature off.
-pub(in crate::systems::raft) fn mode(run: &dyn Run) -> Option<&'static Mode> {
+pub(crate) fn mode(run: &dyn Run) -> Option<&'static Mode> {
     let plan = CheckedWorld::<Raft>::of(run)?.world().plan();
     let names = |name: &str| plan.settings.iter().any(|setting| setting.name == name);
     let requests = || {

@@ -3,16 +3,16 @@
 use super::disks::Unsaved;
 use super::ledger::{Fate, Write, dots_between};
 use super::{AnyRegions, Checks, PropertyId, notes};
-use crate::base::{Note, NoteKind};
-use crate::sim::World;
-use crate::sim::trace::{Event, EventKind};
-use crate::systems::raft::core::Command;
-use crate::systems::region::core::config::Mode;
-use crate::systems::region::core::database::Items;
-use crate::systems::region::core::region::{Change, Region};
-use crate::systems::region::journal::changes::KeyChange;
-use crate::systems::router::core::config::Regions;
-use crate::systems::store::core::ap::{Conflicts, Object, Version};
+use crate::core::config::Mode;
+use crate::core::database::Items;
+use crate::core::region::{Change, Region};
+use crate::journal::changes::KeyChange;
+use netsplit_base::{Note, NoteKind};
+use netsplit_raft::core::Command;
+use netsplit_router::core::config::Regions;
+use netsplit_sim::World;
+use netsplit_sim::trace::{Event, EventKind};
+use netsplit_store::core::ap::{Conflicts, Object, Version};
 use std::sync::Arc;
 
 /// Following a region.
@@ -274,7 +274,7 @@ impl Checks {
 }
 
 /// Whether a region has saved the log entry of a version, whose timestamp is its index.
-fn has_in_log(world: &World<impl AnyRegions>, node: crate::base::NodeId, version: &Version) -> bool {
+fn has_in_log(world: &World<impl AnyRegions>, node: netsplit_base::NodeId, version: &Version) -> bool {
     let Some(region) = world.core(node).region() else { return false };
     let index = version.stamp.wall_us.cast_unsigned();
     let entry = region.raft().filter(|raft| raft.persisted_index() >= index).and_then(|raft| raft.log().get(index));

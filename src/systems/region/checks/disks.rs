@@ -1,10 +1,10 @@
 //! The copies that each region has on disk. A change counts when all disk writes up to its own step are complete.
 
-use crate::base::encode::items;
-use crate::base::{EventId, encode_fields};
-use crate::systems::region::core::database::{Database, Items};
-use crate::systems::region::core::region::Change;
-use crate::systems::store::core::ap::Object;
+use crate::core::database::{Database, Items};
+use crate::core::region::Change;
+use netsplit_base::encode::items;
+use netsplit_base::{EventId, encode_fields};
+use netsplit_store::core::ap::Object;
 use std::collections::VecDeque;
 use std::sync::Arc;
 

@@ -17,14 +17,14 @@ use self::users::Users;
 use super::core::config::{Config, Mode, RESEND_US};
 use super::core::database::Items;
 use super::core::node::Node;
-use crate::base::{Encoder, Note};
-use crate::contract::checker::{Checker, EventsSeen};
-use crate::contract::verdict::Verdict;
-use crate::contract::violation::properties;
-use crate::sim::trace::{Event, EventKind};
-use crate::sim::{Deployment, World};
-use crate::systems::region::journal::changes::Journal;
-use crate::systems::region::journal::latency::Latencies;
+use crate::journal::changes::Journal;
+use crate::journal::latency::Latencies;
+use netsplit_base::{Encoder, Note};
+use netsplit_contract::checker::{Checker, EventsSeen};
+use netsplit_contract::verdict::Verdict;
+use netsplit_contract::violation::properties;
+use netsplit_sim::trace::{Event, EventKind};
+use netsplit_sim::{Deployment, World};
 use std::sync::Arc;
 
 properties! {

@@ -1,6 +1,6 @@
 //! The sentences of verdicts.
 
-use crate::base::note_kinds;
+use netsplit_base::note_kinds;
 
 note_kinds! {
     /// Every acknowledged write is on disk.

@@ -2,14 +2,14 @@
 
 use super::ledger::Fate;
 use super::{AnyRegions, Checks, PropertyId, notes};
-use crate::base::encode::list;
-use crate::base::{Encoder, NodeId, Note, OpId, encode_fields};
-use crate::sim::World;
-use crate::sim::trace::{Event, EventKind};
-use crate::systems::region::core::config::Mode;
-use crate::systems::region::core::user::User;
-use crate::systems::store::core::ap::Object;
-use crate::toolkit::replicated::kv::KvResult;
+use crate::core::config::Mode;
+use crate::core::user::User;
+use netsplit_base::encode::list;
+use netsplit_base::{Encoder, NodeId, Note, OpId, encode_fields};
+use netsplit_sim::World;
+use netsplit_sim::trace::{Event, EventKind};
+use netsplit_store::core::ap::Object;
+use netsplit_toolkit::replicated::kv::KvResult;
 use std::collections::BTreeMap;
 
 /// The records about users' requests.

@@ -1,12 +1,12 @@
 //! The board of faults: a row for each region, which is cut off together with its users.
 
 use super::{outages, regions};
-use crate::contract::run::Run;
-use crate::systems::region::GlobalTable;
-use crate::toolkit::board::{BoardSpec, MainFault, OwnFault};
-use crate::words::Lang;
+use crate::GlobalTable;
+use netsplit_contract::run::Run;
+use netsplit_toolkit::board::{BoardSpec, MainFault, OwnFault};
+use netsplit_words::Lang;
 
-pub(in crate::systems::region) fn spec(run: &dyn Run, lang: Lang) -> Option<BoardSpec<'_>> {
+pub(crate) fn spec(run: &dyn Run, lang: Lang) -> Option<BoardSpec<'_>> {
     let mut spec = BoardSpec::usual::<GlobalTable>(run)?;
     spec.nodes.clear();
     for region in regions(run, lang) {

@@ -1,11 +1,11 @@
 //! Switches that set a region's wall clock ahead or behind.
 
 use super::{RegionAt, regions};
-use crate::base::time::MS;
-use crate::contract::run::Run;
-use crate::sim::plan::{Action, ClockAct, Plan};
-use crate::toolkit::controls::{Change, Switch, SwitchGroup};
-use crate::words::{self, Lang, render};
+use netsplit_base::time::MS;
+use netsplit_contract::run::Run;
+use netsplit_sim::plan::{Action, ClockAct, Plan};
+use netsplit_toolkit::controls::{Change, Switch, SwitchGroup};
+use netsplit_words::{self as words, Lang, render};
 
 /// The offsets to choose from, microseconds. The last one is also in the region's menu.
 const OFFSETS_US: [i64; 3] = [-5_000_000, 500_000, 5_000_000];

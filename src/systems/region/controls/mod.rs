@@ -8,15 +8,15 @@ mod writer;
 
 use super::core::config::{Config, Mode};
 use super::{GlobalTable, setup, views};
-use crate::base::NodeId;
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::sim::World;
-use crate::sim::plan::Plan;
-use crate::systems::router::controls::serving;
-use crate::systems::router::core::config::Config as Routing;
-use crate::toolkit::controls::{Board, Controls, Fault, SwitchGroup};
-use crate::words::{self, Lang};
+use netsplit_base::NodeId;
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_router::controls::serving;
+use netsplit_router::core::config::Config as Routing;
+use netsplit_sim::World;
+use netsplit_sim::plan::Plan;
+use netsplit_toolkit::controls::{Board, Controls, Fault, SwitchGroup};
+use netsplit_words::{self as words, Lang};
 
 pub(super) const CONTROLS: Controls = Controls {
     boards: &[

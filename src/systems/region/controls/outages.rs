@@ -1,12 +1,12 @@
 //! Switches that take a region down, or cut it off together with its users.
 
 use super::{RegionAt, regions};
-use crate::base::NodeId;
-use crate::contract::inspect::NodeStatus;
-use crate::contract::run::Run;
-use crate::sim::plan::{Action, Cut, Plan};
-use crate::toolkit::controls::{Change, Switch, SwitchGroup};
-use crate::words::{self, Lang, render};
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::NodeStatus;
+use netsplit_contract::run::Run;
+use netsplit_sim::plan::{Action, Cut, Plan};
+use netsplit_toolkit::controls::{Change, Switch, SwitchGroup};
+use netsplit_words::{self as words, Lang, render};
 
 pub(super) fn switches(run: &dyn Run, _: &Plan, lang: Lang) -> Vec<SwitchGroup> {
     let cut_off: Vec<NodeId> = regions(run, lang).filter(is_cut_off).flat_map(|region| side(&region)).collect();

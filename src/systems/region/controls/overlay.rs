@@ -1,15 +1,15 @@
 //! The system's part of the time bar: the replication lag, and the phases of outages.
 
-use crate::base::time::MS;
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::systems::region::GlobalTable;
-use crate::systems::region::checks::ledger::whole_ms;
-use crate::systems::region::checks::outages::{Outage, Part};
-use crate::systems::region::core::config::Config;
-use crate::systems::router::failover::{CACHES_HUE, CHECKS_HUE};
-use crate::toolkit::controls::{Overlay, Phase};
-use crate::words::{self, Lang};
+use crate::GlobalTable;
+use crate::checks::ledger::whole_ms;
+use crate::checks::outages::{Outage, Part};
+use crate::core::config::Config;
+use netsplit_base::time::MS;
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_router::failover::{CACHES_HUE, CHECKS_HUE};
+use netsplit_toolkit::controls::{Overlay, Phase};
+use netsplit_words::{self as words, Lang};
 use std::ops::Range;
 
 const PROMOTION_HUE: u8 = 4;

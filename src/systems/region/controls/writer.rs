@@ -1,13 +1,13 @@
 //! Switches that make another region the writer.
 
 use super::{RegionAt, regions};
-use crate::contract::inspect::NodeStatus;
-use crate::contract::run::Run;
-use crate::sim::plan::{Action, Plan};
-use crate::systems::region::core::config::{Config, Mode};
-use crate::systems::region::core::node::Node;
-use crate::toolkit::controls::{Change, Switch, SwitchGroup};
-use crate::words::Lang;
+use crate::core::config::{Config, Mode};
+use crate::core::node::Node;
+use netsplit_contract::inspect::NodeStatus;
+use netsplit_contract::run::Run;
+use netsplit_sim::plan::{Action, Plan};
+use netsplit_toolkit::controls::{Change, Switch, SwitchGroup};
+use netsplit_words::Lang;
 
 /// For each region: a switchover and a failover to it. Other modes than that with one writer have neither.
 pub(super) fn switches(run: &dyn Run, _: &Plan, lang: Lang) -> Vec<SwitchGroup> {

@@ -1,10 +1,10 @@
 //! The settings of a deployment.
 
 use super::rules::Rules;
-use crate::base::NodeId;
-use crate::base::time::{MS, SECOND};
-use crate::systems::router::core::config::{Config as Routing, Regions};
-use crate::systems::store::core::ap::Conflicts;
+use netsplit_base::NodeId;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_router::core::config::{Config as Routing, Regions};
+use netsplit_store::core::ap::Conflicts;
 use std::sync::Arc;
 
 /// The time after which an unanswered message is sent again, microseconds. It is twice the longest round trip on the map.

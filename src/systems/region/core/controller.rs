@@ -7,11 +7,11 @@ use super::config::{Config, RESEND_US};
 use super::message::{Assignment, Message, Record, Request, Timer};
 use super::node::Node;
 use super::notes;
-use crate::base::time::SECOND;
-use crate::base::{NodeId, Note, WriteId, encode_fields};
-use crate::node::{Effects, Input};
-use crate::systems::router::core::config::{CheckerConfig, Regions};
-use crate::systems::router::core::places::round_trip_us;
+use netsplit_base::time::SECOND;
+use netsplit_base::{NodeId, Note, WriteId, encode_fields};
+use netsplit_node::{Effects, Input};
+use netsplit_router::core::config::{CheckerConfig, Regions};
+use netsplit_router::core::places::round_trip_us;
 use std::sync::Arc;
 
 /// The time that a switchover may take beyond the collection of the last batch, microseconds. The figure is the lab's own.

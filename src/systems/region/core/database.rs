@@ -1,11 +1,11 @@
 //! A region's database: a copy of each key, and the writes that it has executed lately.
 
 use super::message::ABSENT;
-use crate::base::{NodeMap, OpId, encode_fields};
-use crate::systems::store::core::ap::{Actor, Conflicts, Context, Dependencies, Dot, Object, Stamp, Update, Version};
-use crate::systems::store::core::request::Op as StoreOp;
-use crate::systems::store::core::rules::Rules as StoreRules;
-use crate::toolkit::replicated::kv::{KvResult, Op};
+use netsplit_base::{NodeMap, OpId, encode_fields};
+use netsplit_store::core::ap::{Actor, Conflicts, Context, Dependencies, Dot, Object, Stamp, Update, Version};
+use netsplit_store::core::request::Op as StoreOp;
+use netsplit_store::core::rules::Rules as StoreRules;
+use netsplit_toolkit::replicated::kv::{KvResult, Op};
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 

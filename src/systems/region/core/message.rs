@@ -1,13 +1,13 @@
 //! Messages, timers, disk records and requests.
 
 use super::database::Database;
-use crate::base::{NodeId, OpId, encode_fields};
-use crate::node::{RecordSummary, Slot, kind_enum, messages, timers};
-use crate::systems::raft::core as raft;
-use crate::systems::router::core::config::Regions;
-use crate::systems::router::core::message as routing;
-use crate::systems::store::core::ap::{Actor, Dot, Object, Vector};
-use crate::toolkit::replicated::kv::{KvResult, Op};
+use netsplit_base::{NodeId, OpId, encode_fields};
+use netsplit_node::{RecordSummary, Slot, kind_enum, messages, timers};
+use netsplit_raft::core as raft;
+use netsplit_router::core::config::Regions;
+use netsplit_router::core::message as routing;
+use netsplit_store::core::ap::{Actor, Dot, Object, Vector};
+use netsplit_toolkit::replicated::kv::{KvResult, Op};
 use std::sync::Arc;
 
 /// The expected value with which a conditional write demands that the key has no value.
@@ -134,7 +134,7 @@ pub enum Message {
     Raft(raft::Message),
 }
 
-encode_fields!(enum Message by crate::node::Message::kind {
+encode_fields!(enum Message by netsplit_node::Message::kind {
     Call(call),
     Reply(reply),
     Forward(call),
@@ -150,7 +150,7 @@ encode_fields!(enum Message by crate::node::Message::kind {
     Raft(message),
 });
 
-impl crate::node::Message for Message {
+impl netsplit_node::Message for Message {
     messages! {
         Message::Call(_) => Call, Request, Data;
         Message::Reply(_) => Reply, Reply, Data;

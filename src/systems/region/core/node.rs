@@ -6,11 +6,11 @@ use super::message::{Message, Record, Request, Timer};
 use super::region::Region;
 use super::routing;
 use super::user::User;
-use crate::base::{LocalTime, NodeId, Note, encode_fields};
-use crate::node::{Core, Effects, Input, RecordSummary};
-use crate::systems::router::core::notes::CANNOT_WRITE;
-use crate::systems::router::core::role::Role;
-use crate::toolkit::replicated::kv::KvResult;
+use netsplit_base::{LocalTime, NodeId, Note, encode_fields};
+use netsplit_node::{Core, Effects, Input, RecordSummary};
+use netsplit_router::core::notes::CANNOT_WRITE;
+use netsplit_router::core::role::Role;
+use netsplit_toolkit::replicated::kv::KvResult;
 use std::sync::Arc;
 
 /// A node of the system.

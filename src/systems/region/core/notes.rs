@@ -1,6 +1,6 @@
 //! Notes that nodes emit to explain a run. Their sentences are in the catalog, under these keys.
 
-use crate::base::{Level, Milestone, Note, NoteKind, note_kinds};
+use netsplit_base::{Level, Milestone, Note, NoteKind, note_kinds};
 
 note_kinds! {
     // Users

@@ -3,11 +3,11 @@
 use super::config::{Config, Mode};
 use super::message::{Message, Record, Timer};
 use super::node::Node;
-use crate::base::{LocalTime, NoteKind};
-use crate::node::{Core, Effects, Input, Slot};
-use crate::systems::router::core::message as routing;
-use crate::systems::router::core::notes;
-use crate::systems::router::core::role::Role;
+use netsplit_base::{LocalTime, NoteKind};
+use netsplit_node::{Core, Effects, Input, Slot};
+use netsplit_router::core::message as routing;
+use netsplit_router::core::notes;
+use netsplit_router::core::role::Role;
 
 /// The router's notes that can occur here.
 pub(crate) static ROUTER_NOTES: &[&NoteKind] = &[

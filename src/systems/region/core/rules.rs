@@ -2,10 +2,10 @@
 //!
 //! The page shows these functions as they stand. A mutant is an `if` of its own that returns, and what follows is the right rule.
 
-use crate::base::WriteId;
-use crate::node::mutants::mutants;
-use crate::systems::store::core::ap::{Conflicts, Object, Stamp};
-use crate::systems::store::core::rules::{Mutant as StoreMutant, Rules as StoreRules};
+use netsplit_base::WriteId;
+use netsplit_node::mutants::mutants;
+use netsplit_store::core::ap::{Conflicts, Object, Stamp};
+use netsplit_store::core::rules::{Mutant as StoreMutant, Rules as StoreRules};
 use std::sync::Arc;
 
 mutants! {

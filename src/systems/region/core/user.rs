@@ -7,12 +7,12 @@ use super::config::{Config, RESEND_US};
 use super::message::{Call, Message, Reply, Request, Timer};
 use super::node::Node;
 use super::notes;
-use crate::base::{NodeId, Note, OpId, encode_fields};
-use crate::node::{Effects, Input, Outcome};
-use crate::systems::router::core::config::Config as Routing;
-use crate::systems::router::core::message as routing;
-use crate::systems::store::core::ap::{Actor, Dot, Vector};
-use crate::toolkit::replicated::kv::{KvResult, Op};
+use netsplit_base::{NodeId, Note, OpId, encode_fields};
+use netsplit_node::{Effects, Input, Outcome};
+use netsplit_router::core::config::Config as Routing;
+use netsplit_router::core::message as routing;
+use netsplit_store::core::ap::{Actor, Dot, Vector};
+use netsplit_toolkit::replicated::kv::{KvResult, Op};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

@@ -2,18 +2,18 @@
 //!
 //! A run with steady traffic records each region's state and backlog. Any other run records the latest changes of single keys.
 
-use crate::base::time::MS;
-use crate::base::{Chunked, EventId, OpId};
-use crate::sim::World;
-use crate::sim::trace::{Event, EventKind};
-use crate::systems::raft::core::{Command, Server};
-use crate::systems::region::checks::ledger::Ledger;
-use crate::systems::region::checks::{AnyRegions, Checks};
-use crate::systems::region::core::config::{Mode, RESEND_US};
-use crate::systems::region::core::database::Items;
-use crate::systems::region::core::message::Request as Order;
-use crate::systems::region::core::user::User;
-use crate::systems::store::core::ap::Object;
+use crate::checks::ledger::Ledger;
+use crate::checks::{AnyRegions, Checks};
+use crate::core::config::{Mode, RESEND_US};
+use crate::core::database::Items;
+use crate::core::message::Request as Order;
+use crate::core::user::User;
+use netsplit_base::time::MS;
+use netsplit_base::{Chunked, EventId, OpId};
+use netsplit_raft::core::{Command, Server};
+use netsplit_sim::World;
+use netsplit_sim::trace::{Event, EventKind};
+use netsplit_store::core::ap::Object;
 use std::sync::Arc;
 
 /// The least number of changes that are kept.

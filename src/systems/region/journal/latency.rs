@@ -1,6 +1,6 @@
 //! The latency of acknowledged writes.
 
-use crate::base::sorted;
+use netsplit_base::sorted;
 use std::collections::VecDeque;
 
 /// The median covers this many of the latest writes.

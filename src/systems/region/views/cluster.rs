@@ -1,21 +1,21 @@
 //! The cluster view of regions: the users, the nodes that they ask, and the nodes that watch those.
 
-use crate::base::NodeId;
-use crate::contract::inspect::{Fill, NodeView};
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::drawing::scene::{Role, Scene};
-use crate::systems::region::GlobalTable;
-use crate::systems::region::core::config::{Config, Mode};
-use crate::systems::region::core::node::Node;
-use crate::systems::router::core::config::{Config as Routing, Regions};
-use crate::systems::router::core::role::Role as RoutingRole;
-use crate::toolkit::diagram::DiagramInput;
-use crate::toolkit::diagram::cards::{self, NodeCard, Tier, count};
-use crate::toolkit::registry::DrawCluster;
-use crate::toolkit::topology::{Topology, clients};
-use crate::toolkit::{ViewInput, topology_of};
-use crate::words;
+use crate::GlobalTable;
+use crate::core::config::{Config, Mode};
+use crate::core::node::Node;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::{Fill, NodeView};
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_drawing::scene::{Role, Scene};
+use netsplit_router::core::config::{Config as Routing, Regions};
+use netsplit_router::core::role::Role as RoutingRole;
+use netsplit_toolkit::diagram::DiagramInput;
+use netsplit_toolkit::diagram::cards::{self, NodeCard, Tier, count};
+use netsplit_toolkit::registry::DrawCluster;
+use netsplit_toolkit::topology::{Topology, clients};
+use netsplit_toolkit::{ViewInput, topology_of};
+use netsplit_words as words;
 
 const USERS: &str = "region.group.users";
 const DNS: &str = "region.group.dns";

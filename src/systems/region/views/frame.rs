@@ -1,28 +1,28 @@
 //! The run at the cursor, as the map and the lane view read it.
 
-use crate::base::NodeId;
-use crate::base::time::MS;
-use crate::contract::inspect::NodeStatus;
-use crate::contract::keys;
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::drawing::actors::Actors;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::layout::ViewOptions;
-use crate::drawing::selectable::Selectable;
-use crate::sim::World;
-use crate::systems::region::GlobalTable;
-use crate::systems::region::checks::ledger::Write;
-use crate::systems::region::checks::{Checks, outages};
-use crate::systems::region::core::config::{Config, Mode};
-use crate::systems::region::core::message::Request;
-use crate::systems::region::core::node::Node;
-use crate::systems::region::core::region::Region;
-use crate::systems::router::core::places::round_trip_us;
-use crate::systems::router::traffic::place_name;
-use crate::systems::store::core::ap::{Content, Object, Version};
-use crate::toolkit::ViewInput;
-use crate::words::Names;
+use crate::GlobalTable;
+use crate::checks::ledger::Write;
+use crate::checks::{Checks, outages};
+use crate::core::config::{Config, Mode};
+use crate::core::message::Request;
+use crate::core::node::Node;
+use crate::core::region::Region;
+use netsplit_base::NodeId;
+use netsplit_base::time::MS;
+use netsplit_contract::inspect::NodeStatus;
+use netsplit_contract::keys;
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_drawing::actors::Actors;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::selectable::Selectable;
+use netsplit_router::core::places::round_trip_us;
+use netsplit_router::traffic::place_name;
+use netsplit_sim::World;
+use netsplit_store::core::ap::{Content, Object, Version};
+use netsplit_toolkit::ViewInput;
+use netsplit_words::Names;
 
 /// The number of writes that one search reads.
 const SEARCHED: usize = 64;

@@ -1,16 +1,16 @@
 //! The Replicas view: under each key, the copy of every region, in the store's table.
 
 use super::frame::Frame;
-use crate::base::sorted;
-use crate::contract::keys;
-use crate::drawing::frame::ViewFrame;
-use crate::systems::region::checks::ledger::{Fate, Write};
-use crate::systems::router::core::config::Regions;
-use crate::systems::store::core::ap::{Content, Object, Version};
-use crate::systems::store::views::replicas;
-use crate::systems::store::views::table::{Holder, Key, Value};
-use crate::toolkit::{Axis, View, ViewInput};
-use crate::words;
+use crate::checks::ledger::{Fate, Write};
+use netsplit_base::sorted;
+use netsplit_contract::keys;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_router::core::config::Regions;
+use netsplit_store::core::ap::{Content, Object, Version};
+use netsplit_store::views::replicas;
+use netsplit_store::views::table::{Holder, Key, Value};
+use netsplit_toolkit::{Axis, View, ViewInput};
+use netsplit_words as words;
 use std::ops::Range;
 
 /// The view.

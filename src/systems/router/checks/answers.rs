@@ -5,15 +5,15 @@
 
 use super::notes;
 use super::{PropertyId, Violations};
-use crate::base::encode::items;
-use crate::base::{NodeId, Note, encode_fields};
-use crate::node::RecordSummary;
-use crate::sim::trace::Event;
-use crate::systems::router::core::config::{Config, Regions};
-use crate::systems::router::core::dns::Answered;
-use crate::systems::router::core::message::{Kind, Record};
-use crate::systems::router::core::places::{PLACES, distance_km, round_trip_us};
-use crate::systems::router::core::policy::{ANSWERS_MAX, Policy};
+use crate::core::config::{Config, Regions};
+use crate::core::dns::Answered;
+use crate::core::message::{Kind, Record};
+use crate::core::places::{PLACES, distance_km, round_trip_us};
+use crate::core::policy::{ANSWERS_MAX, Policy};
+use netsplit_base::encode::items;
+use netsplit_base::{NodeId, Note, encode_fields};
+use netsplit_node::RecordSummary;
+use netsplit_sim::trace::Event;
 
 /// The saved records, and where answers have sent users.
 #[derive(Clone, Debug)]

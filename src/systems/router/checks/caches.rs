@@ -2,11 +2,11 @@
 
 use super::notes;
 use super::{PropertyId, Violations};
-use crate::base::encode::items;
-use crate::base::{NodeId, Note, encode_fields};
-use crate::sim::trace::{Event, EventKind};
-use crate::systems::router::core::config::Config;
-use crate::systems::router::core::users::{Step, Users};
+use crate::core::config::Config;
+use crate::core::users::{Step, Users};
+use netsplit_base::encode::items;
+use netsplit_base::{NodeId, Note, encode_fields};
+use netsplit_sim::trace::{Event, EventKind};
 
 /// The last DNS answer that each resolver received.
 #[derive(Clone, Debug)]

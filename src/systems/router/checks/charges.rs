@@ -4,11 +4,11 @@
 
 use super::notes;
 use super::{PropertyId, Violations};
-use crate::base::{EventId, NodeId, Note, encode_fields};
-use crate::node::{Outcome, RecordSummary};
-use crate::sim::history::History;
-use crate::sim::trace::Event;
-use crate::systems::router::core::message::{Request, Response};
+use crate::core::message::{Request, Response};
+use netsplit_base::{EventId, NodeId, Note, encode_fields};
+use netsplit_node::{Outcome, RecordSummary};
+use netsplit_sim::history::History;
+use netsplit_sim::trace::Event;
 use std::sync::Arc;
 
 /// The payments that were charged or have failed.

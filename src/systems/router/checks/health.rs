@@ -5,12 +5,12 @@
 
 use super::notes;
 use super::{PropertyId, Violations};
-use crate::base::encode::items;
-use crate::base::{NodeId, Note, encode_fields};
-use crate::sim::trace::{Event, EventKind};
-use crate::systems::router::core::checker::Checker;
-use crate::systems::router::core::config::Config;
-use crate::systems::router::core::message::Kind;
+use crate::core::checker::Checker;
+use crate::core::config::Config;
+use crate::core::message::Kind;
+use netsplit_base::encode::items;
+use netsplit_base::{NodeId, Note, encode_fields};
+use netsplit_sim::trace::{Event, EventKind};
 
 /// The vote that each health checker should have on each region.
 #[derive(Clone, Debug)]

@@ -15,17 +15,17 @@ pub mod notes;
 mod votes;
 mod writes;
 
-use crate::base::{Encoder, encode_fields};
-use crate::contract::checker::{Checker, EventsSeen};
-use crate::contract::verdict::Verdict;
-use crate::contract::violation::properties;
-use crate::sim::kernel::Process;
-use crate::sim::trace::Event;
-use crate::sim::{Deployment, World};
-use crate::systems::router::core::config::Config;
-use crate::systems::router::core::message::Kind;
-use crate::systems::router::core::role::Role;
-use crate::systems::router::journal::seconds::Seconds;
+use crate::core::config::Config;
+use crate::core::message::Kind;
+use crate::core::role::Role;
+use crate::journal::seconds::Seconds;
+use netsplit_base::{Encoder, encode_fields};
+use netsplit_contract::checker::{Checker, EventsSeen};
+use netsplit_contract::verdict::Verdict;
+use netsplit_contract::violation::properties;
+use netsplit_sim::kernel::Process;
+use netsplit_sim::trace::Event;
+use netsplit_sim::{Deployment, World};
 use std::sync::Arc;
 
 properties! {
@@ -153,4 +153,4 @@ impl<D: Deployment<Node = Role>> Checker<D> for RouterChecks {
     }
 }
 
-released_names!(router_checks);
+netsplit_base::aliases! { mod seconds = crate::journal::seconds {} }

@@ -6,12 +6,12 @@
 
 use super::notes;
 use super::{PropertyId, Violations};
-use crate::base::encode::items;
-use crate::base::{Note, encode_fields};
-use crate::sim::trace::{Event, EventKind};
-use crate::systems::router::core::config::{Config, Regions};
-use crate::systems::router::core::dns::Dns;
-use crate::systems::router::core::message::Kind;
+use crate::core::config::{Config, Regions};
+use crate::core::dns::Dns;
+use crate::core::message::Kind;
+use netsplit_base::encode::items;
+use netsplit_base::{Note, encode_fields};
+use netsplit_sim::trace::{Event, EventKind};
 
 /// The number of its own intervals after which a silent checker stops counting.
 const SILENT_INTERVALS: u64 = 3;

@@ -1,10 +1,10 @@
 //! The records that reach a node's disk, including those that survive a crash and so have no event of their own.
 
-use crate::base::NodeId;
-use crate::node::{RecordSummary, Slot};
-use crate::sim::trace::{Event, EventKind};
-use crate::sim::{Deployment, World};
-use crate::systems::router::core::role::Role;
+use crate::core::role::Role;
+use netsplit_base::NodeId;
+use netsplit_node::{RecordSummary, Slot};
+use netsplit_sim::trace::{Event, EventKind};
+use netsplit_sim::{Deployment, World};
 
 /// How many slots of one node's disk have been seen.
 #[derive(Clone, Copy, Debug, Default)]

@@ -2,11 +2,11 @@
 
 use super::faults::{between, is_cut, linked_places, probes, probes_of};
 use super::{config_of, place_name};
-use crate::contract::run::Run;
-use crate::systems::router::conditions;
-use crate::systems::router::traffic::traffic_of;
-use crate::toolkit::controls::Fault;
-use crate::words::{self, Lang};
+use crate::conditions;
+use crate::traffic::traffic_of;
+use netsplit_contract::run::Run;
+use netsplit_toolkit::controls::Fault;
+use netsplit_words::{self as words, Lang};
 
 /// The conditions of regions, then broken links, then blind checkers, then regions that no checker reaches.
 pub(super) fn faults(run: &dyn Run, lang: Lang) -> Vec<Fault> {

@@ -2,17 +2,17 @@
 
 use super::faults::{Order, orders, probes_of};
 use super::place_name;
-use crate::base::NodeId;
-use crate::contract::inspect::NodeStatus;
-use crate::contract::run::Run;
-use crate::sim::plan::Action;
-use crate::systems::router::traffic::{RegionTraffic, Traffic, traffic_of};
-use crate::systems::router::views::cluster::eastward;
-use crate::systems::router::{Router, conditions};
-use crate::toolkit::board::{BoardSpec, LinkSwitch, MainFault, OwnFault, QuickRequest};
-use crate::words::{self, Lang};
+use crate::traffic::{RegionTraffic, Traffic, traffic_of};
+use crate::views::cluster::eastward;
+use crate::{Router, conditions};
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::NodeStatus;
+use netsplit_contract::run::Run;
+use netsplit_sim::plan::Action;
+use netsplit_toolkit::board::{BoardSpec, LinkSwitch, MainFault, OwnFault, QuickRequest};
+use netsplit_words::{self as words, Lang};
 
-pub(in crate::systems::router) fn spec(run: &dyn Run, lang: Lang) -> Option<BoardSpec<'_>> {
+pub(crate) fn spec(run: &dyn Run, lang: Lang) -> Option<BoardSpec<'_>> {
     let mut spec = BoardSpec::usual::<Router>(run)?;
     let traffic = traffic_of(run)?;
     for region in &traffic.regions {

@@ -1,19 +1,19 @@
 //! Switches that break and repair regions, links and health checkers.
 
 use super::{command, config_of, nodes_at, place_name};
-use crate::base::NodeId;
-use crate::contract::inspect::NodeStatus;
-use crate::contract::run::Run;
-use crate::contract::system::{CheckedWorld, System};
-use crate::sim::Deployment;
-use crate::sim::history::PENDING;
-use crate::sim::plan::{Action, Cut, Operation, Plan};
-use crate::systems::router::core::config::{Config, REGIONS_MAX};
-use crate::systems::router::traffic::{CheckerTraffic, PLACES, RegionTraffic, Traffic, traffic_of};
-use crate::systems::router::{Router, conditions};
-use crate::toolkit::controls::{Change, Switch, SwitchGroup};
-use crate::words::render::count;
-use crate::words::{self, Lang};
+use crate::core::config::{Config, REGIONS_MAX};
+use crate::traffic::{CheckerTraffic, PLACES, RegionTraffic, Traffic, traffic_of};
+use crate::{Router, conditions};
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::NodeStatus;
+use netsplit_contract::run::Run;
+use netsplit_contract::system::{CheckedWorld, System};
+use netsplit_sim::Deployment;
+use netsplit_sim::history::PENDING;
+use netsplit_sim::plan::{Action, Cut, Operation, Plan};
+use netsplit_toolkit::controls::{Change, Switch, SwitchGroup};
+use netsplit_words::render::count;
+use netsplit_words::{self as words, Lang};
 
 type Link = (NodeId, NodeId);
 

@@ -5,16 +5,16 @@ pub(super) mod board;
 mod faults;
 mod orders;
 mod overlay;
-pub(crate) mod serving;
+pub mod serving;
 
 use super::Router;
 use super::core::config::Config;
 use super::traffic::place_name;
-use crate::base::NodeId;
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::toolkit::controls::{Board, Controls};
-use crate::words::{self, Lang};
+use netsplit_base::NodeId;
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_toolkit::controls::{Board, Controls};
+use netsplit_words::{self as words, Lang};
 
 pub(super) const CONTROLS: Controls = Controls {
     boards: &[

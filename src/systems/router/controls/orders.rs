@@ -1,9 +1,9 @@
 //! Words for the requests that break and repair a region. A client sends them, but they are an operator's actions, not a user's.
 
 use super::place_name;
-use crate::sim::plan::Operation;
-use crate::systems::router::core::places::named;
-use crate::words::{self, Lang};
+use crate::core::places::named;
+use netsplit_sim::plan::Operation;
+use netsplit_words::{self as words, Lang};
 
 pub(super) fn words(operation: &Operation, lang: Lang, suffix: &str) -> Option<String> {
     let (kind, n) = match (operation.verb.as_str(), &operation.args[..]) {

@@ -1,15 +1,15 @@
 //! The router's part of the time bar: the phases of outages, and the failed requests.
 
 use super::place_name;
-use crate::base::time::SECOND;
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::systems::router::Router;
-use crate::systems::router::failover::{CACHES_HUE, CHECKS_HUE, rounded_s};
-use crate::systems::router::journal::outages::{Detection, Period};
-use crate::toolkit::controls::{Overlay, Phase};
-use crate::words::render::count;
-use crate::words::{self, Lang};
+use crate::Router;
+use crate::failover::{CACHES_HUE, CHECKS_HUE, rounded_s};
+use crate::journal::outages::{Detection, Period};
+use netsplit_base::time::SECOND;
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_toolkit::controls::{Overlay, Phase};
+use netsplit_words::render::count;
+use netsplit_words::{self as words, Lang};
 
 pub(super) fn overlay(run: &dyn Run, lang: Lang) -> Option<Overlay> {
     let live = CheckedWorld::<Router>::of(run)?;

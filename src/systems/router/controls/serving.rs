@@ -1,23 +1,23 @@
 //! Switches that add and remove regions. All other nodes keep their places, settings and faults.
 
 use super::{command, config_of, nodes_at, place_name};
-use crate::base::NodeId;
-use crate::base::sorted;
-use crate::contract::run::Run;
-use crate::sim::naming::NodeNames;
-use crate::sim::plan::{Action, Cluster, NodePlan, Operation, Plan, Setting};
-use crate::sim::resize::renumbered;
-use crate::systems::router::core::config::{Config, REGIONS_MAX};
-use crate::systems::router::core::places::named;
-use crate::toolkit::controls::{Change, Switch, SwitchGroup};
-use crate::words::{self, Lang};
+use crate::core::config::{Config, REGIONS_MAX};
+use crate::core::places::named;
+use netsplit_base::NodeId;
+use netsplit_base::sorted;
+use netsplit_contract::run::Run;
+use netsplit_sim::naming::NodeNames;
+use netsplit_sim::plan::{Action, Cluster, NodePlan, Operation, Plan, Setting};
+use netsplit_sim::resize::renumbered;
+use netsplit_toolkit::controls::{Change, Switch, SwitchGroup};
+use netsplit_words::{self as words, Lang};
 
 pub(super) fn places(run: &dyn Run, plan: &Plan, lang: Lang) -> Vec<SwitchGroup> {
     config_of(run).map_or_else(Vec::new, |config| switches(config, plan.clone(), lang))
 }
 
 /// For each place: whether a region serves from there. The last region cannot be removed.
-pub(crate) fn switches(config: &Config, mut plan: Plan, lang: Lang) -> Vec<SwitchGroup> {
+pub fn switches(config: &Config, mut plan: Plan, lang: Lang) -> Vec<SwitchGroup> {
     // Default places follow from a region's number, which is about to change.
     for node in config.all_regions().iter().map(|region| config.region(region)) {
         locate(&mut plan, node, config.place(node));
@@ -65,7 +65,7 @@ fn without_region(plan: &Plan, config: &Config, gone: NodeId) -> Plan {
     plan
 }
 
-pub(crate) fn locate(plan: &mut Plan, node: NodeId, place: u8) {
+pub fn locate(plan: &mut Plan, node: NodeId, place: u8) {
     if !plan.nodes.iter().any(|own| own.node == node) {
         plan.nodes.push(NodePlan { node, ..NodePlan::default() });
     }

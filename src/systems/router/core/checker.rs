@@ -10,9 +10,9 @@ use super::config::{CheckerConfig, Config, Regions};
 use super::message::{Message, Timer};
 use super::notes;
 use super::role::Role;
-use crate::base::encode::items;
-use crate::base::{LocalTime, NodeId, Note, encode_fields};
-use crate::node::{Effects, Input};
+use netsplit_base::encode::items;
+use netsplit_base::{LocalTime, NodeId, Note, encode_fields};
+use netsplit_node::{Effects, Input};
 use std::sync::Arc;
 
 /// A checker.

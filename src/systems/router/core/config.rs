@@ -3,8 +3,8 @@
 use super::places::PLACES;
 use super::policy::Policy;
 use super::rules::Rules;
-use crate::base::time::{MS, SECOND};
-use crate::base::{NodeId, encode_fields};
+use netsplit_base::time::{MS, SECOND};
+use netsplit_base::{NodeId, encode_fields};
 
 /// The greatest number of regions: one for each place.
 pub const REGIONS_MAX: u8 = PLACES.len() as u8;
@@ -202,12 +202,14 @@ impl Regions {
     }
 
     /// Those that are not in the other set.
-    pub(crate) fn without(self, other: Regions) -> Regions {
+    #[doc(hidden)]
+    pub fn without(self, other: Regions) -> Regions {
         Regions(self.0 & !other.0)
     }
 
     /// Those that meet a condition.
-    pub(crate) fn filter(self, keeps: impl Fn(u8) -> bool) -> Regions {
+    #[doc(hidden)]
+    pub fn filter(self, keeps: impl Fn(u8) -> bool) -> Regions {
         self.iter().fold(self, |set, region| set.set(region, keeps(region)))
     }
 

@@ -7,10 +7,10 @@ use super::message::{Message, Order, Record, Timer};
 use super::notes;
 use super::policy::{self, Policy, Records};
 use super::role::Role;
-use crate::base::encode::{items, list};
-use crate::base::random::{Purpose, mix};
-use crate::base::{LocalTime, NodeId, Note, OpId, WriteId, encode_fields};
-use crate::node::{Effects, Input, Slot};
+use netsplit_base::encode::{items, list};
+use netsplit_base::random::{Purpose, mix};
+use netsplit_base::{LocalTime, NodeId, Note, OpId, WriteId, encode_fields};
+use netsplit_node::{Effects, Input, Slot};
 use std::sync::Arc;
 
 /// A report counts for this many of its checker's intervals, so one or two lost reports change nothing. The figure is the lab's own.

@@ -1,8 +1,8 @@
 //! Messages, timers, disk records and client requests.
 
 use super::config::{Config, Regions};
-use crate::base::{Encode, Encoder, NodeId, encode_fields};
-use crate::node::{RecordSummary, kind_enum, messages, timers};
+use netsplit_base::{Encode, Encoder, NodeId, encode_fields};
+use netsplit_node::{RecordSummary, kind_enum, messages, timers};
 
 /// A payment: the same in every region where it is tried.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -175,7 +175,7 @@ pub enum Message {
     },
 }
 
-encode_fields!(enum Message by crate::node::Message::kind {
+encode_fields!(enum Message by netsplit_node::Message::kind {
     Query { resolver },
     Answer { resolver, regions, ttl_us },
     Requests { n, count },
@@ -195,7 +195,7 @@ encode_fields!(enum Message by crate::node::Message::kind {
     AnswerOther { n, regions },
 });
 
-impl crate::node::Message for Message {
+impl netsplit_node::Message for Message {
     messages! {
         Message::Query { .. } => Query, Request, Control;
         Message::Answer { .. } => Answer, Reply, Control;
@@ -350,4 +350,4 @@ pub struct Response(pub u64);
 
 encode_fields!(Response(value));
 
-released_names!(router_message);
+netsplit_base::aliases! { use Says = crate::core::message::PaymentResult; }

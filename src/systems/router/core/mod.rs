@@ -17,8 +17,8 @@
 //! A resolver gets the nearest region, or the other one while the nearest is unhealthy.
 //!
 //! ```
-//! use netsplit::systems::router::core::config::{Config, RegionConfig, Regions};
-//! use netsplit::systems::router::core::policy::{Records, answer};
+//! use netsplit_router::core::config::{Config, RegionConfig, Regions};
+//! use netsplit_router::core::policy::{Records, answer};
 //!
 //! // These are indexes into `places::PLACES`.
 //! let (near, far) = (0, 6);

@@ -4,8 +4,8 @@ use super::config::Config;
 use super::message::{Key, Message, Payment, Record};
 use super::notes;
 use super::role::Role;
-use crate::base::{NodeId, Note, WriteId, encode_fields};
-use crate::node::{Effects, Input, Slot};
+use netsplit_base::{NodeId, Note, WriteId, encode_fields};
+use netsplit_node::{Effects, Input, Slot};
 use std::collections::VecDeque;
 
 /// The payment service. What it knows is on its disk, too.

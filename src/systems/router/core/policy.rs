@@ -2,7 +2,7 @@
 
 use super::config::{Config, Regions};
 use super::places::{PLACES, distance_km, round_trip_us};
-use crate::base::random::in_range;
+use netsplit_base::random::in_range;
 
 /// How queries are answered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -149,9 +149,9 @@ fn some(eligible: Regions, draw: u64) -> Regions {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::systems::router::core::config::RegionConfig;
-    use crate::systems::router::core::places::named;
-    use crate::systems::router::core::rules::Rules;
+    use crate::core::config::RegionConfig;
+    use crate::core::places::named;
+    use crate::core::rules::Rules;
 
     const REGION: RegionConfig =
         RegionConfig { place: 0, weight: 100, bias: 0, capacity: 1, queue: 0, service_us: 0, deep_check: false };

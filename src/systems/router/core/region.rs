@@ -7,10 +7,10 @@ use super::config::{Config, RegionConfig};
 use super::message::{Key, Message, Order, Payment, PaymentResult, Timer};
 use super::notes;
 use super::role::Role;
-use crate::base::random::{Purpose, in_range, mix};
-use crate::base::time::SECOND;
-use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, OpId, encode_fields};
-use crate::node::{Effects, Input};
+use netsplit_base::random::{Purpose, in_range, mix};
+use netsplit_base::time::SECOND;
+use netsplit_base::{Encode, Encoder, LocalTime, NodeId, Note, OpId, encode_fields};
+use netsplit_node::{Effects, Input};
 use std::collections::VecDeque;
 use std::sync::Arc;
 

@@ -7,8 +7,8 @@ use super::message::{Message, Record, Request, Response, Timer};
 use super::payments::Payments;
 use super::region::Region;
 use super::users::Users;
-use crate::base::{LocalTime, NodeId, encode_fields};
-use crate::node::{Core, Effects, Input, RecordSummary};
+use netsplit_base::{LocalTime, NodeId, encode_fields};
+use netsplit_node::{Core, Effects, Input, RecordSummary};
 use std::sync::Arc;
 
 /// A node of the system.

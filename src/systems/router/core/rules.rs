@@ -9,7 +9,7 @@
 
 use super::config::Regions;
 use super::message::Key;
-use crate::node::mutants::mutants;
+use netsplit_node::mutants::mutants;
 
 mutants! {
     WeightZeroAsOne, "weight_zero_as_one", "share", "answers-by-policy", "weight 0 counts as 1";

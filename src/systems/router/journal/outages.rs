@@ -1,7 +1,7 @@
 //! The history of each region's outages, phase by phase. It is shown, and no verdict rests on it.
 
-use crate::base::chunked::Chunked;
-use crate::systems::router::core::config::Regions;
+use crate::core::config::Regions;
+use netsplit_base::chunked::Chunked;
 
 /// How a region's state and its health in DNS relate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -4,16 +4,16 @@
 //! Requests count in the second in which they are sent, errors and latencies in that in which users learn of them. The exception is
 //! [`Seconds::flow`], whose two figures are read as a part and its whole.
 
-use crate::base::NodeId;
-use crate::base::chunked::Chunked;
-use crate::base::sorted;
-use crate::base::time::SECOND;
-use crate::sim::trace::Event;
-use crate::systems::router::core::checker::Checker;
-use crate::systems::router::core::config::{Config, Regions};
-use crate::systems::router::core::role::Role;
-use crate::systems::router::core::users::{Step, Users};
-use crate::systems::router::journal::outages::Outages;
+use crate::core::checker::Checker;
+use crate::core::config::{Config, Regions};
+use crate::core::role::Role;
+use crate::core::users::{Step, Users};
+use crate::journal::outages::Outages;
+use netsplit_base::NodeId;
+use netsplit_base::chunked::Chunked;
+use netsplit_base::sorted;
+use netsplit_base::time::SECOND;
+use netsplit_sim::trace::Event;
 
 /// For so many seconds, the outcome of a flow's last requests stands for its next ones. Under a multivalue answer, a single user
 /// returns to a region only every eighth second.

@@ -1,7 +1,7 @@
 //! Where users go while all regions are healthy.
 
-use crate::systems::router::core::config::{Config, UsersConfig};
-use crate::systems::router::core::policy::{self, Policy, Records};
+use crate::core::config::{Config, UsersConfig};
+use crate::core::policy::{self, Policy, Records};
 
 /// The usual region of the users at a place. They have none if the policy spreads them over all regions.
 pub(super) fn home(config: &Config, place: u8) -> Option<u8> {

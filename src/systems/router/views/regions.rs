@@ -1,17 +1,17 @@
 //! How traffic moves between regions: each region's share of requests, failed requests, and each location's latency over time.
 //! Wide pictures also show the latency percentiles of the last second.
 
-use crate::base::NodeId;
-use crate::base::sorted;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::layout::{NARROW, ViewOptions};
-use crate::drawing::scale::{mark_text, nice_step};
-use crate::drawing::scene::{Anchor, Role, Scene, Shape};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::Sheet;
-use crate::systems::router::traffic::{Second, Traffic, place_name, seconds_of, traffic_of};
-use crate::toolkit::{Axis, View, ViewInput};
-use crate::words::{self, Names};
+use crate::traffic::{Second, Traffic, place_name, seconds_of, traffic_of};
+use netsplit_base::NodeId;
+use netsplit_base::sorted;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::layout::{NARROW, ViewOptions};
+use netsplit_drawing::scale::{mark_text, nice_step};
+use netsplit_drawing::scene::{Anchor, Role, Scene, Shape};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::sheet::Sheet;
+use netsplit_toolkit::{Axis, View, ViewInput};
+use netsplit_words::{self as words, Names};
 
 /// The view.
 pub(crate) const VIEW: View = View { id: "regions", axis: Axis::Time(20_000_000), draw };

@@ -1,8 +1,8 @@
 //! The signs that the views of load and of health checks share.
 
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::scene::{Role, Shape};
-use crate::drawing::sheet::Sheet;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::scene::{Role, Shape};
+use netsplit_drawing::sheet::Sheet;
 
 /// Draws a disc in ink with a cross if something fails, and else with a tick.
 pub(super) fn draw_result(sheet: &mut Sheet, at: Point, radius: f64, fails: bool) {

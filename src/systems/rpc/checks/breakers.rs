@@ -4,13 +4,13 @@
 
 use super::notes;
 use super::{PropertyId, Violations, whose};
-use crate::base::{NodeId, NodeMap, Note, encode_fields};
-use crate::sim::trace::Event;
-use crate::systems::rpc::core::breaker::{SLICES, Settings};
-use crate::systems::rpc::core::call::{CallEvent, CallOutcome, Failure};
-use crate::systems::rpc::core::client::Client;
-use crate::systems::rpc::core::message::CallId;
-use crate::systems::rpc::core::rules::Refusal;
+use crate::core::breaker::{SLICES, Settings};
+use crate::core::call::{CallEvent, CallOutcome, Failure};
+use crate::core::client::Client;
+use crate::core::message::CallId;
+use crate::core::rules::Refusal;
+use netsplit_base::{NodeId, NodeMap, Note, encode_fields};
+use netsplit_sim::trace::Event;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The expected state of one breaker.

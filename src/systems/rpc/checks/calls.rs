@@ -6,16 +6,16 @@
 
 use super::notes;
 use super::{PropertyId, Violations, clock, whose};
-use crate::base::{Note, encode_fields};
-use crate::contract::pauses::Pauses;
-use crate::sim::kernel::Process;
-use crate::sim::trace::{Event, EventKind};
-use crate::sim::{Deployment, World};
-use crate::systems::rpc::core::call::{CallEvent, CallOutcome, Failure};
-use crate::systems::rpc::core::client::Client;
-use crate::systems::rpc::core::config::Config;
-use crate::systems::rpc::core::message::{Ask, Attempt, CallId};
-use crate::systems::rpc::core::rules::Refusal;
+use crate::core::call::{CallEvent, CallOutcome, Failure};
+use crate::core::client::Client;
+use crate::core::config::Config;
+use crate::core::message::{Ask, Attempt, CallId};
+use crate::core::rules::Refusal;
+use netsplit_base::{Note, encode_fields};
+use netsplit_contract::pauses::Pauses;
+use netsplit_sim::kernel::Process;
+use netsplit_sim::trace::{Event, EventKind};
+use netsplit_sim::{Deployment, World};
 use std::collections::BTreeMap;
 
 /// The state of an open call.

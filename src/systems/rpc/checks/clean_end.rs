@@ -5,12 +5,12 @@
 
 use super::notes;
 use super::{PropertyId, Violations, whose};
-use crate::base::encode::list;
-use crate::base::{EventId, NodeId, Note, encode_fields};
-use crate::sim::trace::{Event, EventKind};
-use crate::systems::rpc::core::call::CallEvent;
-use crate::systems::rpc::core::message::CallId;
-use crate::systems::rpc::core::server::Server;
+use crate::core::call::CallEvent;
+use crate::core::message::CallId;
+use crate::core::server::Server;
+use netsplit_base::encode::list;
+use netsplit_base::{EventId, NodeId, Note, encode_fields};
+use netsplit_sim::trace::{Event, EventKind};
 use std::collections::BTreeMap;
 
 /// Calls that were abandoned without a cancellation.
@@ -86,8 +86,8 @@ impl CleanEnd {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::systems::rpc::checks::{test_attempt, test_event};
-    use crate::systems::rpc::core::call::CallOutcome;
+    use crate::checks::{test_attempt, test_event};
+    use crate::core::call::CallOutcome;
 
     #[test]
     fn a_client_that_claims_to_have_all_replies_still_abandons_its_call() {

@@ -6,13 +6,13 @@
 
 use super::notes;
 use super::{PropertyId, Violations, whose};
-use crate::base::chunked::Chunked;
-use crate::base::{Encode, Encoder, EventId, NodeId, NodeMap, Note};
-use crate::sim::trace::Event;
-use crate::systems::rpc::core::call::{CallEvent, CallOutcome};
-use crate::systems::rpc::core::client::Client;
-use crate::systems::rpc::core::message::{Ask, Attempt, CallId};
-use crate::systems::rpc::core::server::{Server, ServerEvent};
+use crate::core::call::{CallEvent, CallOutcome};
+use crate::core::client::Client;
+use crate::core::message::{Ask, Attempt, CallId};
+use crate::core::server::{Server, ServerEvent};
+use netsplit_base::chunked::Chunked;
+use netsplit_base::{Encode, Encoder, EventId, NodeId, NodeMap, Note};
+use netsplit_sim::trace::Event;
 use std::collections::BTreeMap;
 
 /// The effects and reported outcome of one charge.

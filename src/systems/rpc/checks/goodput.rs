@@ -8,14 +8,14 @@
 
 use super::notes;
 use super::{PropertyId, Violations};
-use crate::base::time::SECOND;
-use crate::base::{Note, encode_fields};
-use crate::sim::trace::{Event, EventKind};
-use crate::systems::rpc::core::call::{CallEvent, CallOutcome};
-use crate::systems::rpc::core::client::Client;
-use crate::systems::rpc::core::config::Config;
-use crate::systems::rpc::core::server::{Server, ServerEvent};
-use crate::systems::rpc::journal::latency::{CLASSES, class_of, percentiles};
+use crate::core::call::{CallEvent, CallOutcome};
+use crate::core::client::Client;
+use crate::core::config::Config;
+use crate::core::server::{Server, ServerEvent};
+use crate::journal::latency::{CLASSES, class_of, percentiles};
+use netsplit_base::time::SECOND;
+use netsplit_base::{Note, encode_fields};
+use netsplit_sim::trace::{Event, EventKind};
 use std::collections::VecDeque;
 use std::sync::Arc;
 

@@ -24,19 +24,19 @@ mod retries;
 mod tiers;
 mod work;
 
-use crate::base::time::SECOND;
-use crate::base::{Encoder, EventId, LocalTime, NodeId, Note, encode_fields};
-use crate::contract::checker::{Checker, EventsSeen};
-use crate::contract::verdict::{Status, Verdict};
-use crate::contract::violation::properties;
-use crate::sim::kernel::Process;
-use crate::sim::plan::Channel;
-use crate::sim::trace::{Event, EventKind};
-use crate::sim::{Deployment, World};
-use crate::systems::rpc::core::config::Config;
-use crate::systems::rpc::core::message::{CallId, Message};
-use crate::systems::rpc::core::role::Role;
-use crate::systems::rpc::journal::load;
+use crate::core::config::Config;
+use crate::core::message::{CallId, Message};
+use crate::core::role::Role;
+use crate::journal::load;
+use netsplit_base::time::SECOND;
+use netsplit_base::{Encoder, EventId, LocalTime, NodeId, Note, encode_fields};
+use netsplit_contract::checker::{Checker, EventsSeen};
+use netsplit_contract::verdict::{Status, Verdict};
+use netsplit_contract::violation::properties;
+use netsplit_sim::kernel::Process;
+use netsplit_sim::plan::Channel;
+use netsplit_sim::trace::{Event, EventKind};
+use netsplit_sim::{Deployment, World};
 use std::sync::Arc;
 
 properties! {
@@ -313,4 +313,4 @@ fn test_attempt() -> super::core::message::Attempt {
     Attempt { id, origin: id, retries: 0, attempt: 1, key: None, ask, work_us: 0, left_us: 0, call_left_us: 0 }
 }
 
-released_names!(rpc_checks);
+netsplit_base::aliases! { mod latency = crate::journal::latency {} }

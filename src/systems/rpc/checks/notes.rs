@@ -4,7 +4,7 @@
 //! time. All properties share one sentence for unchecked events.
 
 pub use super::unchecked::*;
-use crate::base::note_kinds;
+use netsplit_base::note_kinds;
 
 note_kinds! {
     /// No call has an effect twice.

@@ -3,13 +3,13 @@
 
 use super::notes;
 use super::{PropertyId, Violations, whose};
-use crate::base::encode::list;
-use crate::base::{EventId, NodeId, Note, encode_fields};
-use crate::sim::trace::Event;
-use crate::systems::rpc::core::call::{CallEvent, CallOutcome};
-use crate::systems::rpc::core::client::Client;
-use crate::systems::rpc::core::message::{Ask, CallId};
-use crate::systems::rpc::core::server::Server;
+use crate::core::call::{CallEvent, CallOutcome};
+use crate::core::client::Client;
+use crate::core::message::{Ask, CallId};
+use crate::core::server::Server;
+use netsplit_base::encode::list;
+use netsplit_base::{EventId, NodeId, Note, encode_fields};
+use netsplit_sim::trace::Event;
 use std::collections::BTreeMap;
 
 /// The lowest balance a client may read, and the event in which it learned it.

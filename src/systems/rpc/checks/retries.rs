@@ -5,15 +5,15 @@
 
 use super::notes;
 use super::{PropertyId, Violations, whose};
-use crate::base::{EventId, NodeId, NodeMap, Note, encode_fields};
-use crate::contract::pauses::ROUNDING_US;
-use crate::sim::trace::Event;
-use crate::systems::rpc::core::backoff::Backoff;
-use crate::systems::rpc::core::call::{CallEvent, CallOutcome, Failure};
-use crate::systems::rpc::core::client::Client;
-use crate::systems::rpc::core::config::Config;
-use crate::systems::rpc::core::message::{Ask, Attempt, CallId};
-use crate::systems::rpc::core::rules::Refusal;
+use crate::core::backoff::Backoff;
+use crate::core::call::{CallEvent, CallOutcome, Failure};
+use crate::core::client::Client;
+use crate::core::config::Config;
+use crate::core::message::{Ask, Attempt, CallId};
+use crate::core::rules::Refusal;
+use netsplit_base::{EventId, NodeId, NodeMap, Note, encode_fields};
+use netsplit_contract::pauses::ROUNDING_US;
+use netsplit_sim::trace::Event;
 use std::collections::BTreeMap;
 
 /// The expected state of one client.
@@ -201,7 +201,7 @@ fn range_us(config: &Config, base_us: u64, nth: u32, slept_us: u64) -> (u64, u64
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::trace::EventKind;
+    use netsplit_sim::trace::EventKind;
 
     /// A client says how long it will wait; what counts is when the next attempt leaves.
     #[test]

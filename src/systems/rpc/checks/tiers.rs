@@ -3,12 +3,12 @@
 
 use super::notes;
 use super::{PropertyId, Violations};
-use crate::base::{Encode, Encoder, NodeId, NodeMap, Note, encode_fields};
-use crate::sim::trace::Event;
-use crate::systems::rpc::core::call::CallEvent;
-use crate::systems::rpc::core::client::Client;
-use crate::systems::rpc::core::message::CallId;
-use crate::systems::rpc::core::server::{Server, ServerEvent};
+use crate::core::call::CallEvent;
+use crate::core::client::Client;
+use crate::core::message::CallId;
+use crate::core::server::{Server, ServerEvent};
+use netsplit_base::{Encode, Encoder, NodeId, NodeMap, Note, encode_fields};
+use netsplit_sim::trace::Event;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// Number of finished calls whose counts are kept for late attempts.

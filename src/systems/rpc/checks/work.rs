@@ -6,11 +6,11 @@
 
 use super::notes;
 use super::{PropertyId, Violations};
-use crate::base::{LocalTime, NodeId, Note, encode_fields};
-use crate::sim::trace::Event;
-use crate::systems::rpc::core::message::{Ask, Attempt, CallId};
-use crate::systems::rpc::core::queue::FOR_EVER;
-use crate::systems::rpc::core::server::ServerEvent;
+use crate::core::message::{Ask, Attempt, CallId};
+use crate::core::queue::FOR_EVER;
+use crate::core::server::ServerEvent;
+use netsplit_base::{LocalTime, NodeId, Note, encode_fields};
+use netsplit_sim::trace::Event;
 use std::collections::BTreeMap;
 
 /// Nothing is pruned below this size.
@@ -95,8 +95,8 @@ impl Work {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::trace::EventKind;
-    use crate::systems::rpc::checks::{test_attempt, test_event};
+    use crate::checks::{test_attempt, test_event};
+    use netsplit_sim::trace::EventKind;
 
     const S1: NodeId = NodeId(0);
     const CALL: CallId = CallId { client: NodeId(1), seq: 0 };

@@ -5,8 +5,8 @@
 //! trials; it closes if all succeed and reopens on the first failure.
 
 use super::rules::{BreakerAdmission, Rules};
-use crate::base::encode::{items, when};
-use crate::base::{Encode, Encoder, encode_fields};
+use netsplit_base::encode::{items, when};
+use netsplit_base::{Encode, Encoder, encode_fields};
 
 /// Thresholds and timing of a breaker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -5,7 +5,7 @@
 
 use super::call::Failure;
 use super::rules::Refusal;
-use crate::base::encode_fields;
+use netsplit_base::encode_fields;
 
 /// The capacity, costs and gains of a retry budget.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

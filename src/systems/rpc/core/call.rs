@@ -3,8 +3,8 @@
 use super::budget::Bucket;
 use super::message::{Ask, Attempt, CallId, Request};
 use super::rules::Refusal;
-use crate::base::encode::when;
-use crate::base::{Encode, Encoder, OpId, encode_fields};
+use netsplit_base::encode::when;
+use netsplit_base::{Encode, Encoder, OpId, encode_fields};
 
 /// An open call.
 #[derive(Clone, Debug)]
@@ -199,13 +199,13 @@ pub enum CallOutcome {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::systems::rpc::core::config::Config;
+    use crate::core::config::Config;
 
     #[test]
     fn a_duplicated_rejection_counts_once() {
         let mut call = Call {
-            op: OpId { client: crate::base::NodeId(1), n: 0 },
-            request: Request::new(crate::systems::rpc::core::message::Ask::Read { account: 0 }, 0),
+            op: OpId { client: netsplit_base::NodeId(1), n: 0 },
+            request: Request::new(crate::core::message::Ask::Read { account: 0 }, 0),
             since_us: 0,
             attempt_since_us: 0,
             within_us: 1_000,

@@ -21,9 +21,9 @@ use super::message::{Ask, Balance, CallId, Message, ReplyBody, Request, Timer};
 use super::notes;
 use super::role::Role;
 use super::rules::Refusal;
-use crate::base::encode::when;
-use crate::base::{LocalTime, NodeId, Note, OpId, encode_fields};
-use crate::node::{Effects, Input, Outcome};
+use netsplit_base::encode::when;
+use netsplit_base::{LocalTime, NodeId, Note, OpId, encode_fields};
+use netsplit_node::{Effects, Input, Outcome};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

@@ -5,7 +5,7 @@
 //! and another after each `interval / sqrt(count)`, until the wait is below the target. Here shedding sends a rejection, so the
 //! caller finds out immediately.
 
-use crate::base::encode_fields;
+use netsplit_base::encode_fields;
 
 /// The two parameters of CoDel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -7,7 +7,7 @@ use super::call::Failure;
 use super::codel::Limits;
 use super::queue::Order;
 use super::rules::{Refusal, Rules};
-use crate::base::NodeId;
+use netsplit_base::NodeId;
 use std::fmt;
 
 /// All settings.
@@ -110,7 +110,7 @@ impl Work {
     pub fn time_us(self, mean_us: u64, draw: u64) -> u64 {
         match self {
             Work::Constant => mean_us,
-            Work::Uniform => crate::base::random::in_range(draw, 0, mean_us.saturating_mul(2)),
+            Work::Uniform => netsplit_base::random::in_range(draw, 0, mean_us.saturating_mul(2)),
             Work::Exponential => exponential_us(mean_us, draw),
         }
     }
@@ -288,7 +288,7 @@ impl Config {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::random::{Purpose, Sequence};
+    use netsplit_base::random::{Purpose, Sequence};
 
     #[test]
     fn exponential_times_have_their_mean_and_their_tail() {

@@ -2,8 +2,8 @@
 //! a redrive succeeds (Amazon SQS, *Using dead-letter queues*).
 
 use super::message::{Ask, Attempt, CallId, Key};
-use crate::base::encode::list;
-use crate::base::encode_fields;
+use netsplit_base::encode::list;
+use netsplit_base::encode_fields;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -74,8 +74,8 @@ impl DeadLetters {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::NodeId;
-    use crate::systems::rpc::core::message::Ask;
+    use crate::core::message::Ask;
+    use netsplit_base::NodeId;
 
     #[test]
     fn clones_share_dead_letters_until_one_changes() {

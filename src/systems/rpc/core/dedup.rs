@@ -2,7 +2,7 @@
 
 use super::message::{Ask, Key};
 use super::rules::{Recognised, Rules};
-use crate::base::{WriteId, encode_fields};
+use netsplit_base::{WriteId, encode_fields};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Whether the request is in progress or finished.
@@ -120,8 +120,8 @@ impl Dedup {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::NodeId;
-    use crate::systems::rpc::core::message::CallId;
+    use crate::core::message::CallId;
+    use netsplit_base::NodeId;
 
     #[test]
     fn completed_requests_expire_and_pending_ones_are_kept() {

@@ -1,6 +1,6 @@
 //! A client's recent latencies, used for the hedging delay and for display.
 
-use crate::base::encode_fields;
+use netsplit_base::encode_fields;
 use std::collections::VecDeque;
 
 /// Number of samples kept.

@@ -5,7 +5,7 @@
 //!
 //! Whole numbers only: rates are millionths of an attempt a second.
 
-use crate::base::encode_fields;
+use netsplit_base::encode_fields;
 
 const MILLION: u64 = 1_000_000;
 /// A token: rates times microseconds.

@@ -2,9 +2,9 @@
 
 use super::dead_letters::DeadLetter;
 use super::rules::Refusal;
-use crate::base::encode::{items, when};
-use crate::base::{NodeId, encode_fields};
-use crate::node::{RecordSummary, messages, timers};
+use netsplit_base::encode::{items, when};
+use netsplit_base::{NodeId, encode_fields};
+use netsplit_node::{RecordSummary, messages, timers};
 
 /// Uniquely identifies a call; all its attempts share it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -126,7 +126,7 @@ pub enum Message {
     },
 }
 
-encode_fields!(enum Message by crate::node::Message::kind { Call(attempt), Reply { id, attempt, says }, Cancel { id } });
+encode_fields!(enum Message by netsplit_node::Message::kind { Call(attempt), Reply { id, attempt, says }, Cancel { id } });
 
 /// One attempt of a call, as it is sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -190,7 +190,7 @@ impl ReplyBody {
     }
 }
 
-impl crate::node::Message for Message {
+impl netsplit_node::Message for Message {
     messages! {
         Message::Call(_) => Call, Request, Data;
         Message::Reply { .. } => Reply, Reply, Data;
@@ -311,4 +311,4 @@ timers! {
     }
 }
 
-released_names!(rpc_message);
+netsplit_base::aliases! { use Says = crate::core::message::ReplyBody; }

@@ -2,8 +2,8 @@
 
 use super::codel::{Codel, Limits};
 use super::message::{Attempt, CallId, Key};
-use crate::base::encode::{list, when};
-use crate::base::{NodeId, encode_fields};
+use netsplit_base::encode::{list, when};
+use netsplit_base::{NodeId, encode_fields};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Which waiting request is next.
@@ -181,8 +181,8 @@ impl Queue {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::random::{Purpose, Sequence};
-    use crate::systems::rpc::core::message::Ask;
+    use crate::core::message::Ask;
+    use netsplit_base::random::{Purpose, Sequence};
     use std::collections::VecDeque;
 
     fn job(draws: &mut Sequence, n: u64) -> Job {

@@ -13,8 +13,8 @@ use super::notes;
 use super::role::Role;
 use super::rules::{Refusal, Rules};
 use super::turned_away::TurnedAway;
-use crate::base::{LocalTime, NodeId, Note, OpId, WriteId, encode_fields};
-use crate::node::{Effect, Effects, Input, Outcome, Slot};
+use netsplit_base::{LocalTime, NodeId, Note, OpId, WriteId, encode_fields};
+use netsplit_node::{Effect, Effects, Input, Outcome, Slot};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

@@ -5,8 +5,8 @@ use super::config::Config;
 use super::message::{Balance, Message, Record, Request, Timer};
 use super::relay::Relay;
 use super::server::Server;
-use crate::base::{LocalTime, NodeId, encode_fields};
-use crate::node::{Core, Effects, Input, RecordSummary};
+use netsplit_base::{LocalTime, NodeId, encode_fields};
+use netsplit_node::{Core, Effects, Input, RecordSummary};
 use std::sync::Arc;
 
 /// A node of the system.

@@ -11,7 +11,7 @@
 use super::call::{CallOutcome, Failure};
 use super::dedup::State;
 use super::message::{Ask, CallId, Key};
-use crate::node::mutants::mutants;
+use netsplit_node::mutants::mutants;
 
 /// Why a server rejects a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -399,4 +399,4 @@ impl Rules {
     }
 }
 
-released_names!(rpc_rules);
+netsplit_base::aliases! { use Door = crate::core::rules::BreakerAdmission; }

@@ -12,9 +12,9 @@ use super::queue::{FOR_EVER, Job, Queue};
 use super::role::Role;
 use super::rules::{Recognised, Refusal};
 use super::turned_away::TurnedAway;
-use crate::base::encode::list;
-use crate::base::{LocalTime, NodeId, Note, NoteKind, WriteId, encode_fields};
-use crate::node::{Effects, Input, Slot};
+use netsplit_base::encode::list;
+use netsplit_base::{LocalTime, NodeId, Note, NoteKind, WriteId, encode_fields};
+use netsplit_node::{Effects, Input, Slot};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

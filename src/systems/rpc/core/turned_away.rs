@@ -7,7 +7,7 @@
 //! server more than the work it rejects.
 
 use super::message::{Attempt, CallId};
-use crate::base::{NodeMap, encode_fields};
+use netsplit_base::{NodeMap, encode_fields};
 use std::collections::{BTreeMap, VecDeque};
 
 /// Number of calls tracked individually.
@@ -59,8 +59,8 @@ impl TurnedAway {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::NodeId;
-    use crate::systems::rpc::core::message::Ask;
+    use crate::core::message::Ask;
+    use netsplit_base::NodeId;
 
     fn attempt(client: u16, seq: u32, attempt: u32) -> Attempt {
         Attempt {

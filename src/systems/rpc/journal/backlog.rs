@@ -1,9 +1,9 @@
 //! Counts the calls that have reached a paused or slow server, but not yet its queue.
 
-use crate::base::{EventId, NodeId, sorted};
-use crate::sim::{Deployment, World};
-use crate::systems::rpc::core::message::Message;
-use crate::systems::rpc::core::role::Role;
+use crate::core::message::Message;
+use crate::core::role::Role;
+use netsplit_base::{EventId, NodeId, sorted};
+use netsplit_sim::{Deployment, World};
 
 /// A count that can be kept up without reading the waiting calls again, until the server takes a step or an action interferes.
 #[derive(Clone, Debug, Default)]

@@ -1,6 +1,6 @@
 //! Latency percentiles and histograms for one second of calls.
 
-pub use crate::contract::readings::{CLASSES, class_us};
+pub use netsplit_contract::readings::{CLASSES, class_us};
 
 /// The class of a time.
 pub(crate) fn class_of(us: u64) -> usize {

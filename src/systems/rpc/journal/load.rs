@@ -2,23 +2,23 @@
 //! and no fingerprint depends on these records.
 
 use super::backlog::Backlog;
-use crate::base::NodeId;
-use crate::base::sorted::NodeMap;
-use crate::base::time::SECOND;
-use crate::sim::kernel::Process;
-use crate::sim::trace::{Event, EventKind};
-use crate::sim::{Deployment, World};
-use crate::systems::rpc::core::breaker::State;
-use crate::systems::rpc::core::call::CallEvent;
-use crate::systems::rpc::core::client::Client;
-use crate::systems::rpc::core::message::Ask;
-use crate::systems::rpc::core::role::Role;
-use crate::systems::rpc::core::server::{Server, ServerEvent};
+use crate::core::breaker::State;
+use crate::core::call::CallEvent;
+use crate::core::client::Client;
+use crate::core::message::Ask;
+use crate::core::role::Role;
+use crate::core::server::{Server, ServerEvent};
+use netsplit_base::NodeId;
+use netsplit_base::sorted::NodeMap;
+use netsplit_base::time::SECOND;
+use netsplit_sim::kernel::Process;
+use netsplit_sim::trace::{Event, EventKind};
+use netsplit_sim::{Deployment, World};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
 /// The number of seconds kept, as many as for goodput.
-const SECONDS_MAX: usize = crate::systems::rpc::checks::goodput::MOST;
+const SECONDS_MAX: usize = crate::checks::goodput::MOST;
 const FAULTS_MAX: usize = 64;
 const BREAKER_CHANGES_MAX: usize = 2_048;
 

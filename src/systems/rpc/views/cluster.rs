@@ -1,23 +1,23 @@
 //! The cluster view of calls: the clients, and then each tier in the order in which a call passes them.
 
-use crate::base::NodeId;
-use crate::contract::inspect::{FieldValue, NodeView};
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::drawing::scene::{Role, Scene};
-use crate::systems::rpc::Calls;
-use crate::systems::rpc::core::breaker::State;
-use crate::systems::rpc::core::call::Phase;
-use crate::systems::rpc::core::client::Client;
-use crate::systems::rpc::core::role::Role as Core;
-use crate::systems::rpc::core::server::Server;
-use crate::toolkit::diagram::DiagramInput;
-use crate::toolkit::diagram::cards::{self, NodeCard, Tier};
-use crate::toolkit::registry::DrawCluster;
-use crate::toolkit::topology::{Group, servers};
-use crate::toolkit::topology::{Topology, clients};
-use crate::toolkit::{ViewInput, topology_of};
-use crate::words;
+use crate::Calls;
+use crate::core::breaker::State;
+use crate::core::call::Phase;
+use crate::core::client::Client;
+use crate::core::role::Role as Core;
+use crate::core::server::Server;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::{FieldValue, NodeView};
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_drawing::scene::{Role, Scene};
+use netsplit_toolkit::diagram::DiagramInput;
+use netsplit_toolkit::diagram::cards::{self, NodeCard, Tier};
+use netsplit_toolkit::registry::DrawCluster;
+use netsplit_toolkit::topology::{Group, servers};
+use netsplit_toolkit::topology::{Topology, clients};
+use netsplit_toolkit::{ViewInput, topology_of};
+use netsplit_words as words;
 
 /// Clients call the first tier, and each tier calls the next one.
 pub(crate) fn topology(run: &dyn Run) -> Option<Topology> {

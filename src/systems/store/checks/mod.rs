@@ -5,16 +5,16 @@ pub mod cp;
 
 use super::core::config::{Config, Mode};
 use super::core::node::{Either, Node};
-use crate::base::Encoder;
-use crate::contract::checker::Checker;
-use crate::contract::verdict::Verdict;
-use crate::sim::trace::Event;
-use crate::sim::{Deployment, World};
-use crate::systems::store::journal::conflict::Merge;
-use crate::systems::store::journal::copies::Journal;
-use crate::systems::store::journal::losses::Losses;
-use crate::systems::store::journal::quorums::Quorums;
-use crate::systems::store::journal::reads::Reads;
+use crate::journal::conflict::Merge;
+use crate::journal::copies::Journal;
+use crate::journal::losses::Losses;
+use crate::journal::quorums::Quorums;
+use crate::journal::reads::Reads;
+use netsplit_base::Encoder;
+use netsplit_contract::checker::Checker;
+use netsplit_contract::verdict::Verdict;
+use netsplit_sim::trace::Event;
+use netsplit_sim::{Deployment, World};
 use std::sync::Arc;
 
 /// What the checks need of a deployment.
@@ -100,4 +100,4 @@ impl<D: AnyStore> Checker<D> for StoreChecks {
     }
 }
 
-released_names!(store_checks);
+netsplit_base::aliases! { mod reads = crate::journal::reads {} }

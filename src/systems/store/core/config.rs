@@ -2,7 +2,7 @@
 
 use super::ap;
 use super::rules::Rules;
-use crate::base::time::SECOND;
+use netsplit_base::time::SECOND;
 
 /// What the store gives up during a partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,6 +1,6 @@
 //! A request's progress toward its quorum. Nodes report it for the views, and decide nothing by it.
 
-use crate::base::{NodeId, OpId};
+use netsplit_base::{NodeId, OpId};
 
 /// The number of replicas that a count can name.
 pub(crate) const NAMED: usize = u32::BITS as usize;

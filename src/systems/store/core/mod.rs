@@ -21,7 +21,7 @@ pub(super) const fn joined<T: Copy, const N: usize>(first: &[T], second: &[T]) -
 macro_rules! join {
     ($only:expr) => { $only };
     ($first:expr, $($rest:expr),+) => {
-        &$crate::systems::store::core::joined::<_, { $first.len() $(+ $rest.len())+ }>($first, join!($($rest),+))
+        &$crate::core::joined::<_, { $first.len() $(+ $rest.len())+ }>($first, join!($($rest),+))
     };
 }
 pub(super) use join;

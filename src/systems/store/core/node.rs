@@ -4,8 +4,8 @@ use super::config::{Config, Mode};
 use super::count::Count;
 use super::request::{Request, Response};
 use super::{ap, cp, join};
-use crate::base::{LocalTime, NodeId, encode_fields};
-use crate::node::{self, Core, Effect, Effects, Input, MessageKind, RecordSummary, Slot, TimerName, kind_enum};
+use netsplit_base::{LocalTime, NodeId, encode_fields};
+use netsplit_node::{self as node, Core, Effect, Effects, Input, MessageKind, RecordSummary, Slot, TimerName, kind_enum};
 use std::sync::Arc;
 
 /// A part of one store or of the other. A run has only one kind.

@@ -1,7 +1,7 @@
 //! What clients ask and what they are answered. Both stores take the same requests.
 
-use crate::base::encode::items;
-use crate::base::{Encode, Encoder, NodeId, encode_fields};
+use netsplit_base::encode::items;
+use netsplit_base::{Encode, Encoder, NodeId, encode_fields};
 
 /// A client's request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -5,9 +5,9 @@
 use super::ap::{Conflicts, Content, Object, Repair, Version};
 use super::cp::{Phase, Tag};
 use super::request::Response;
-use crate::base::{Encoder, OpId, WriteId};
-use crate::node::Outcome;
-use crate::node::mutants::mutants;
+use netsplit_base::{Encoder, OpId, WriteId};
+use netsplit_node::Outcome;
+use netsplit_node::mutants::mutants;
 use std::sync::Arc;
 
 mutants! {

@@ -1,8 +1,8 @@
 //! Remembers the latest conflict that a replica has resolved. It is shown, and decides no verdict.
 
-use crate::contract::conflict::{Conflict, ConflictingCopy, Resolution};
-use crate::systems::store::core::ap::{Change, Dot, Object, Version};
-use crate::systems::store::core::config::Config;
+use crate::core::ap::{Change, Dot, Object, Version};
+use crate::core::config::Config;
+use netsplit_contract::conflict::{Conflict, ConflictingCopy, Resolution};
 use std::sync::Arc;
 
 /// Two copies that each had a write which the other lacked, and the result of their merge.

@@ -1,13 +1,13 @@
 //! The recent past of the replicas' copies and of the messages that carry them, for the views.
 
-use crate::base::{Chunked, EventId, NodeId, OpId};
-use crate::sim::World;
-use crate::sim::kernel::Flight;
-use crate::sim::trace::{Event, EventKind};
-use crate::systems::store::checks::AnyStore;
-use crate::systems::store::core::ap::{self, Object};
-use crate::systems::store::core::cp::{self, Tagged};
-use crate::systems::store::core::node::{Either, Message, Node};
+use crate::checks::AnyStore;
+use crate::core::ap::{self, Object};
+use crate::core::cp::{self, Tagged};
+use crate::core::node::{Either, Message, Node};
+use netsplit_base::{Chunked, EventId, NodeId, OpId};
+use netsplit_sim::World;
+use netsplit_sim::kernel::Flight;
+use netsplit_sim::trace::{Event, EventKind};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

@@ -1,10 +1,10 @@
 //! Counts the writes that merges have removed from all replicas, although no other write replaced them.
 
-use crate::base::{NodeMap, OpId};
-use crate::sim::World;
-use crate::systems::store::checks::AnyStore;
-use crate::systems::store::checks::ap::replicas;
-use crate::systems::store::core::ap::{Dot, Version};
+use crate::checks::AnyStore;
+use crate::checks::ap::replicas;
+use crate::core::ap::{Dot, Version};
+use netsplit_base::{NodeMap, OpId};
+use netsplit_sim::World;
 
 /// The number of dropped writes that are remembered.
 const RECENT: usize = 16;

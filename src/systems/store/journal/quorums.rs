@@ -1,12 +1,12 @@
 //! Remembers which replies each client's latest requests counted. They are shown, and decide no verdict.
 
-use crate::base::{NodeId, NodeMap, OpId};
-use crate::node::Outcome;
-use crate::sim::World;
-use crate::sim::trace::{Event, Loss};
-use crate::systems::store::checks::AnyStore;
-use crate::systems::store::core::count::{Count, NAMED};
-use crate::systems::store::core::node::Kind;
+use crate::checks::AnyStore;
+use crate::core::count::{Count, NAMED};
+use crate::core::node::Kind;
+use netsplit_base::{NodeId, NodeMap, OpId};
+use netsplit_node::Outcome;
+use netsplit_sim::World;
+use netsplit_sim::trace::{Event, Loss};
 
 /// The number of counts that are kept for one client's open requests.
 const OPEN_MAX: usize = 8;

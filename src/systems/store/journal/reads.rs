@@ -1,10 +1,10 @@
 //! What the clients have read, and which of their reads were stale.
 
 use super::stale::Staleness;
-use crate::base::{Chunked, NodeId, NodeMap, OpId};
-use crate::node::Outcome;
-use crate::sim::history::History;
-use crate::systems::store::core::request::{Request, Response};
+use crate::core::request::{Request, Response};
+use netsplit_base::{Chunked, NodeId, NodeMap, OpId};
+use netsplit_node::Outcome;
+use netsplit_sim::history::History;
 
 /// The reads of a run.
 #[derive(Clone, Debug, Default)]

@@ -5,8 +5,8 @@
 //!
 //! Moments are places in the history: at moment `n`, the operations at places below `n` have begun.
 
-use crate::node::Outcome;
-use crate::systems::store::core::request::{Op, Request, Response};
+use crate::core::request::{Op, Request, Response};
+use netsplit_node::Outcome;
 use std::collections::{BTreeMap, VecDeque};
 
 /// The part of a key that one write replaces.

@@ -1,11 +1,11 @@
 //! How the AP store's nodes and messages are shown.
 
 use super::{VALUE, request_text};
-use crate::contract::inspect::{Field, FieldKind, FieldValue, field, int};
-use crate::contract::keys;
-use crate::contract::stored::{Item, Stored};
-use crate::contract::system::Description;
-use crate::systems::store::core::ap::{Body, Content, Message, Node, Object};
+use crate::core::ap::{Body, Content, Message, Node, Object};
+use netsplit_contract::inspect::{Field, FieldKind, FieldValue, field, int};
+use netsplit_contract::keys;
+use netsplit_contract::stored::{Item, Stored};
+use netsplit_contract::system::Description;
 
 const SIBLINGS: &str = "store.field.siblings";
 const HINTS: &str = "store.field.hints";
@@ -45,14 +45,16 @@ pub(super) fn stored(node: &Node) -> Stored {
     const CART_KEY: u32 = 0;
     let Some(replica) = node.replica() else { return Stored::default() };
     let item = |key, object: &Object, pending| {
-        let plain = Item::new(key, object.sibling_texts().into_iter().map(FieldValue::Data));
+        let mut plain = Item::new(key, object.sibling_texts().into_iter().map(FieldValue::Data));
         let is_cart = key == CART_KEY && object.is_set();
         let key = if is_cart { FieldValue::Word("store.stored.cart") } else { plain.key };
-        Item { key, pending, deleted: object.is_deleted(), ..plain }
+        plain.key = key;
+        plain.with_pending(pending).with_deleted(object.is_deleted())
     };
     let hints = replica.hints().map(|(_, key, object)| item(key, object, true));
-    let stored = replica.objects().map(|(key, object)| item(key, object, false)).chain(hints).collect();
-    Stored { pending_kind: replica.hints().next().map(|_| "store.stored.hint"), ..stored }
+    let mut stored: Stored = replica.objects().map(|(key, object)| item(key, object, false)).chain(hints).collect();
+    stored.pending_kind = replica.hints().next().map(|_| "store.stored.hint");
+    stored
 }
 
 pub(super) fn describe(Message(body): &Message) -> Description {

@@ -1,11 +1,11 @@
 //! How the CP store's nodes and messages are shown.
 
 use super::VALUE;
-use crate::contract::inspect::{Field, FieldKind, FieldValue, field, int};
-use crate::contract::keys;
-use crate::contract::stored::{Item, Stored};
-use crate::contract::system::Description;
-use crate::systems::store::core::cp::{Message, Node, Tagged};
+use crate::core::cp::{Message, Node, Tagged};
+use netsplit_contract::inspect::{Field, FieldKind, FieldValue, field, int};
+use netsplit_contract::keys;
+use netsplit_contract::stored::{Item, Stored};
+use netsplit_contract::system::Description;
 
 const SERVING: &str = "store.cp.field.serving";
 const PHASE: &str = "store.cp.field.phase";
@@ -29,10 +29,8 @@ pub(super) fn fields(node: &Node) -> Vec<Field> {
 /// A value is pending until it is on disk.
 pub(super) fn stored(node: &Node) -> Stored {
     let Node::Replica(replica) = node else { return Stored::default() };
-    let item = |(key, newest): (u32, Tagged)| Item {
-        pending: newest != replica.saved(key),
-        deleted: newest.value.is_none(),
-        ..Item::new(key, newest.value.map(int))
+    let item = |(key, newest): (u32, Tagged)| {
+        Item::new(key, newest.value.map(int)).with_pending(newest != replica.saved(key)).with_deleted(newest.value.is_none())
     };
     replica.entries().map(item).collect()
 }

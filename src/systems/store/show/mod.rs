@@ -7,12 +7,12 @@ use super::core::join;
 use super::core::node::{Message, Node, Timer};
 use super::core::request::{Request, Response};
 use super::{Store, StoreChecks};
-use crate::base::NodeId;
-use crate::contract::inspect::{Field, FieldKind, FieldValue, Fill, RoleView, field, int};
-use crate::contract::keys;
-use crate::contract::stored::Stored;
-use crate::contract::system::{Description, NodeDisplay, System};
-use crate::sim::World;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::{Field, FieldKind, FieldValue, Fill, RoleView, field, int};
+use netsplit_contract::keys;
+use netsplit_contract::stored::Stored;
+use netsplit_contract::system::{Description, NodeDisplay, System};
+use netsplit_sim::World;
 
 pub(super) const ROLES: &[RoleView] = &[
     RoleView { key: "store.role.replica", letter: ' ', fill: Fill::Outline },

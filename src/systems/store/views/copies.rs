@@ -1,17 +1,17 @@
 //! The replicas in a row with their copies of the followed key, at the top of the Quorums and Order views.
 
 use super::frame::Frame;
-use crate::base::NodeId;
-use crate::contract::inspect::NodeStatus;
-use crate::contract::keys;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Dash, Role, Shape};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::Sheet;
-use crate::drawing::value::{Value, ValueState};
-use crate::words;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::NodeStatus;
+use netsplit_contract::keys;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::sheet::Sheet;
+use netsplit_drawing::value::{Value, ValueState};
+use netsplit_words as words;
 
 /// The least width of a replica's column, pixels.
 const COLUMN_MIN: f64 = 36.0;

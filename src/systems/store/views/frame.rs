@@ -1,22 +1,22 @@
 //! The run at the cursor as the pictures read it: the followed key, its copies, and each client's last request.
 
-use crate::base::{NodeId, OpId};
-use crate::contract::keys;
-use crate::contract::system::CheckedWorld;
-use crate::drawing::actors::Actors;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::scene::Role;
-use crate::drawing::value::ValueState;
-use crate::node::Outcome;
-use crate::sim::history::Operation;
-use crate::systems::store::Store;
-use crate::systems::store::core::ap::{self, Content, Object, Ring};
-use crate::systems::store::core::config::{Config, Mode};
-use crate::systems::store::core::cp::Tagged;
-use crate::systems::store::core::request::{self, Op, Response};
-use crate::toolkit::ViewInput;
-use crate::toolkit::attention::Attention;
-use crate::words;
+use crate::Store;
+use crate::core::ap::{self, Content, Object, Ring};
+use crate::core::config::{Config, Mode};
+use crate::core::cp::Tagged;
+use crate::core::request::{self, Op, Response};
+use netsplit_base::{NodeId, OpId};
+use netsplit_contract::keys;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_drawing::actors::Actors;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::scene::Role;
+use netsplit_drawing::value::ValueState;
+use netsplit_node::Outcome;
+use netsplit_sim::history::Operation;
+use netsplit_toolkit::ViewInput;
+use netsplit_toolkit::attention::Attention;
+use netsplit_words as words;
 
 /// The writes among this many of the latest operations have a hue. Older values are gray.
 const REMEMBERED: usize = 64;

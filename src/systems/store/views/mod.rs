@@ -6,15 +6,15 @@ mod frame;
 pub(super) mod lanes;
 pub(super) mod order;
 pub(super) mod quorums;
-pub(crate) mod replicas;
-pub(crate) mod table;
+pub mod replicas;
+pub mod table;
 mod wording;
 
-use crate::drawing::geometry::Point;
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Role, Scene};
-use crate::drawing::sheet::Sheet;
-use crate::toolkit::ViewInput;
+use netsplit_drawing::geometry::Point;
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::{Anchor, Role, Scene};
+use netsplit_drawing::sheet::Sheet;
+use netsplit_toolkit::ViewInput;
 
 /// A picture that only says why a view cannot show the run.
 fn notice(look: &ViewInput<'_>, text: String) -> Scene {

@@ -2,18 +2,18 @@
 
 use super::frame::{Frame, Request};
 use super::{copies, notice, wording};
-use crate::contract::consistency::Consistency;
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::layout::NARROW;
-use crate::drawing::marks::Head;
-use crate::drawing::scene::{Anchor, Role, Scene, Text};
-use crate::drawing::sheet::Sheet;
-use crate::judge::{Budget, History, Judgment, Model, ModelStatus, judge};
-use crate::toolkit::past::Past;
-use crate::toolkit::{Axis, PastView, ViewInput};
+use netsplit_contract::consistency::Consistency;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::layout::NARROW;
+use netsplit_drawing::marks::Head;
+use netsplit_drawing::scene::{Anchor, Role, Scene, Text};
+use netsplit_drawing::sheet::Sheet;
+use netsplit_judge::{Budget, History, Judgment, Model, ModelStatus, judge};
+use netsplit_toolkit::past::Past;
+use netsplit_toolkit::{Axis, PastView, ViewInput};
 
 pub(crate) const VIEW: PastView = PastView { id: "sequence", axis: Axis::None, draw };
 

@@ -3,13 +3,13 @@
 //! Values that do not fit side by side continue in the next row, and the rows scroll.
 
 use super::table::{self, Holder, Key, Value};
-use crate::contract::inspect::NodeStatus;
-use crate::drawing::geometry::Point;
-use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::text::shortened;
-use crate::toolkit::{Axis, View, ViewInput};
-use crate::words;
+use netsplit_contract::inspect::NodeStatus;
+use netsplit_drawing::geometry::Point;
+use netsplit_drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::text::shortened;
+use netsplit_toolkit::{Axis, View, ViewInput};
+use netsplit_words as words;
 use std::ops::Range;
 
 /// The view.
@@ -85,12 +85,12 @@ pub(crate) fn rows(look: &ViewInput<'_>) -> Option<(Range<usize>, usize)> {
     Some(visible_rows(look, &table::keys(look)?))
 }
 
-pub(crate) fn visible_rows(look: &ViewInput<'_>, keys: &[Key]) -> (Range<usize>, usize) {
+pub fn visible_rows(look: &ViewInput<'_>, keys: &[Key]) -> (Range<usize>, usize) {
     let layout = Layout::new(look, keys);
     (layout.visible, layout.rows.len())
 }
 
-pub(crate) fn draw(look: &ViewInput<'_>, keys: &[Key]) -> Scene {
+pub fn draw(look: &ViewInput<'_>, keys: &[Key]) -> Scene {
     let options = look.options;
     let [all, differ] = [keys.len(), keys.iter().filter(|key| !key.agreed).count()].map(|n| n.to_string());
     let label = words::format_sentence(options.lang, "store.replicas.says", &[("keys", &all), ("differ", &differ)]);

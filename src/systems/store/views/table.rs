@@ -1,39 +1,39 @@
 //! What all replicas store, by key and in words. Both stores fill the same table.
 
-use crate::base::NodeId;
-use crate::contract::keys;
-use crate::contract::system::CheckedWorld;
-use crate::sim::World;
-use crate::systems::store::Store;
-use crate::systems::store::core::ap::{self, Content, Object, Version};
-use crate::systems::store::core::config::Config;
-use crate::systems::store::core::cp::Tagged;
-use crate::toolkit::ViewInput;
-use crate::words;
+use crate::Store;
+use crate::core::ap::{self, Content, Object, Version};
+use crate::core::config::Config;
+use crate::core::cp::Tagged;
+use netsplit_base::NodeId;
+use netsplit_contract::keys;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_sim::World;
+use netsplit_toolkit::ViewInput;
+use netsplit_words as words;
 use std::collections::BTreeMap;
 
-pub(crate) struct Key {
-    pub(crate) name: String,
+pub struct Key {
+    pub name: String,
     /// Whether all replicas that the key belongs on have the same versions and have seen the same writes, and no stand-in has any.
-    pub(crate) agreed: bool,
-    pub(crate) holders: Vec<Holder>,
+    pub agreed: bool,
+    pub holders: Vec<Holder>,
 }
 
 /// A server that the key belongs on, or that keeps a copy for another.
-pub(crate) struct Holder {
-    pub(crate) node: NodeId,
-    pub(crate) values: Vec<Value>,
+pub struct Holder {
+    pub node: NodeId,
+    pub values: Vec<Value>,
 }
 
 #[derive(Default, PartialEq)]
-pub(crate) struct Value {
-    pub(crate) text: String,
+pub struct Value {
+    pub text: String,
     /// Its version, and whether it is a sibling or a hint.
-    pub(crate) about: String,
+    pub about: String,
     /// Whether it is struck through.
-    pub(crate) deleted: bool,
-    pub(crate) sibling: bool,
-    pub(crate) hint: bool,
+    pub deleted: bool,
+    pub sibling: bool,
+    pub hint: bool,
 }
 
 /// The rows of the table of replicas: each stored key with every replica's values and hints, and whether they agree. `None` if

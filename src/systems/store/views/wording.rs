@@ -1,14 +1,14 @@
 //! A request and its result in words.
 
 use super::frame::{Frame, Request};
-use crate::contract::keys;
-use crate::contract::system::System;
-use crate::drawing::frame::ViewFrame;
-use crate::node::Outcome;
-use crate::systems::store::Store;
-use crate::systems::store::core::request::{Op, Response};
-use crate::systems::store::requests::as_heeded;
-use crate::words::{self, render};
+use crate::Store;
+use crate::core::request::{Op, Response};
+use crate::requests::as_heeded;
+use netsplit_contract::keys;
+use netsplit_contract::system::System;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_node::Outcome;
+use netsplit_words::{self as words, render};
 
 /// The request in words, longest first: `write x = 2`.
 pub(super) fn request(frame: &Frame<'_>, request: &Request<'_>) -> Vec<String> {

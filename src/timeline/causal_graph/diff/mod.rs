@@ -9,9 +9,9 @@ mod tests;
 mod waiting;
 
 use super::{Kind, NO_LANE};
-use crate::base::ids::PlaceKind;
-use crate::base::{Chunked, NodeId};
-use crate::sim::trace::{Event, EventKind};
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::{Chunked, NodeId};
+use netsplit_sim::trace::{Event, EventKind};
 use std::collections::{BTreeMap, VecDeque};
 use waiting::Waiting;
 
@@ -271,4 +271,4 @@ impl UniqueEvents<'_> {
     }
 }
 
-released_names!(graph_diff);
+netsplit_base::aliases! { type Onlies<'a> = crate::causal_graph::diff::UniqueEvents; }

@@ -1,40 +1,40 @@
 //! What a card says about a node, or about a stack of nodes.
 
 use super::Complete;
-use crate::base::NodeId;
-use crate::contract::inspect::{FieldValue, Fill, NodeStatus, NodeView};
-use crate::contract::stored::Item;
-use crate::drawing::scene::Role;
-use crate::drawing::text::joined;
-use crate::drawing::value::ValueState;
-use crate::toolkit::ViewInput;
-use crate::toolkit::topology::Group;
-use crate::words;
+use crate::ViewInput;
+use crate::topology::Group;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::{FieldValue, Fill, NodeStatus, NodeView};
+use netsplit_contract::stored::Item;
+use netsplit_drawing::scene::Role;
+use netsplit_drawing::text::joined;
+use netsplit_drawing::value::ValueState;
+use netsplit_words as words;
 
 /// The contents of a card. Without room, the last values and lines are left out.
 #[derive(Default)]
-pub(crate) struct NodeCard {
+pub struct NodeCard {
     pub(super) name: String,
-    pub(crate) values: Vec<CardValue>,
+    pub values: Vec<CardValue>,
     /// The node's status, speed and clock, unless they are as usual.
     pub(super) faults: Vec<Line>,
     /// A client's request and its outcome.
-    pub(crate) request: Vec<Line>,
+    pub request: Vec<Line>,
     /// The same for a card with a single line.
     pub(super) brief_request: Option<Line>,
     pub(super) lines: Vec<Line>,
     /// The color of a heavy outline, for a node that leads or is busy.
-    pub(crate) accent: Option<Role>,
+    pub accent: Option<Role>,
     /// Whether it has a padlock.
-    pub(crate) is_locked: bool,
+    pub is_locked: bool,
     /// Whether its messages are boxes with their kind, instead of glyphs.
-    pub(crate) spells_messages: bool,
+    pub spells_messages: bool,
     /// The node that it sends its requests to. Their line is heavy.
-    pub(crate) uses: Option<NodeId>,
+    pub uses: Option<NodeId>,
 }
 
 /// A large value on a card.
-pub(crate) struct CardValue {
+pub struct CardValue {
     pub(crate) text: String,
     pub(crate) hue: Role,
     pub(crate) state: ValueState,
@@ -42,14 +42,14 @@ pub(crate) struct CardValue {
     spoken: String,
 }
 
-pub(crate) struct Line {
+pub struct Line {
     /// Longest first.
     pub(super) wordings: Vec<String>,
     pub(super) role: Role,
 }
 
 impl CardValue {
-    pub(crate) fn new(text: String, hue: Role, state: ValueState) -> CardValue {
+    pub fn new(text: String, hue: Role, state: ValueState) -> CardValue {
         CardValue { spoken: text.clone(), text, hue, state }
     }
 
@@ -119,23 +119,23 @@ impl NodeCard {
         }
     }
 
-    pub(crate) fn say(&mut self, role: Role, text: String) {
+    pub fn say(&mut self, role: Role, text: String) {
         self.lines.push(Line { wordings: vec![text], role });
     }
 
     /// Adds a line with a number, unless that is zero.
-    pub(crate) fn say_count(&mut self, look: &ViewInput<'_>, key: &str, n: i64) {
+    pub fn say_count(&mut self, look: &ViewInput<'_>, key: &str, n: i64) {
         if n != 0 {
             self.say(Role::Ink, words::format(look.options.lang, key, &[("n", &n.to_string())]));
         }
     }
 
-    pub(crate) fn show_items(&mut self, look: &ViewInput<'_>, items: &[Item], hue: Role) {
+    pub fn show_items(&mut self, look: &ViewInput<'_>, items: &[Item], hue: Role) {
         self.values.extend(items.iter().map(|item| CardValue::of_item(look, item, hue)));
     }
 
     /// Marks the place of the values, if there are none.
-    pub(crate) fn show_gap(&mut self, look: &ViewInput<'_>) {
+    pub fn show_gap(&mut self, look: &ViewInput<'_>) {
         if self.values.is_empty() {
             let text = words::word(look.options.lang, "card.no-value").to_owned();
             self.values.push(CardValue::new(text, Role::Muted, ValueState::Missing));
@@ -171,7 +171,7 @@ impl NodeCard {
 }
 
 /// The number in one of a node's fields, or 0 if it has no such field.
-pub(crate) fn count(node: &NodeView, key: &str) -> i64 {
+pub fn count(node: &NodeView, key: &str) -> i64 {
     match node.fields.iter().find(|field| field.key == key).map(|field| &field.value) {
         Some(FieldValue::Int(n)) => *n,
         _ => 0,

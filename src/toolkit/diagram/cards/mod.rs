@@ -4,53 +4,53 @@ mod facts;
 mod paint;
 mod places;
 
-pub(crate) use facts::{CardValue, NodeCard, count};
+pub use facts::{CardValue, NodeCard, count};
 
 use super::columns::Grid;
 use super::{Body, Content, Diagram, DiagramInput, LineLook, MessageLook, routes};
-use crate::base::NodeId;
-use crate::contract::inspect::{MessageView, NodeView};
-use crate::drawing::chip::{Chip, Fill};
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::layout::LayoutKind;
-use crate::drawing::scene::{Anchor, Role, Scene};
-use crate::drawing::sheet::Sheet;
-use crate::drawing::side_panel;
-use crate::toolkit::ViewInput;
-use crate::toolkit::topology::{Group, Topology};
-use crate::words::{self, Lang};
+use crate::ViewInput;
+use crate::topology::{Group, Topology};
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::{MessageView, NodeView};
+use netsplit_drawing::chip::{Chip, Fill};
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::layout::LayoutKind;
+use netsplit_drawing::scene::{Anchor, Role, Scene};
+use netsplit_drawing::sheet::Sheet;
+use netsplit_drawing::side_panel;
+use netsplit_words::{self as words, Lang};
 
 /// A column of cards.
-pub(crate) struct Tier {
-    pub(crate) heading: String,
+pub struct Tier {
+    pub heading: String,
     /// A group without room for all its cards becomes one stack.
-    pub(crate) groups: Vec<Group>,
+    pub groups: Vec<Group>,
     /// The key of a group that is always a stack.
-    pub(crate) stacked: Option<&'static str>,
+    pub stacked: Option<&'static str>,
 }
 
 impl Tier {
-    pub(crate) fn of(lang: Lang, group: Group) -> Tier {
+    pub fn of(lang: Lang, group: Group) -> Tier {
         Tier { heading: words::word(lang, group.key).to_owned(), groups: vec![group], stacked: None }
     }
 
     /// A tier of several groups. The heading and the groups are given by their keys.
-    pub(crate) fn joining(lang: Lang, heading: &str, topology: &Topology, keys: &[&str]) -> Tier {
+    pub fn joining(lang: Lang, heading: &str, topology: &Topology, keys: &[&str]) -> Tier {
         let groups = topology.groups.iter().filter(|group| keys.contains(&group.key)).cloned().collect();
         Tier { heading: words::word(lang, heading).to_owned(), groups, stacked: None }
     }
 }
 
 /// Adds a system's own facts to a node's card.
-pub(crate) type Complete = fn(&ViewInput<'_>, &NodeView, &mut NodeCard);
+pub type Complete = fn(&ViewInput<'_>, &NodeView, &mut NodeCard);
 
 /// Whether the viewer leaves the layout to the system. In a row or at two sites, all nodes are circles.
-pub(crate) fn are_wanted(look: &ViewInput<'_>) -> bool {
+pub fn are_wanted(look: &ViewInput<'_>) -> bool {
     look.options.layout == LayoutKind::Ring
 }
 
 /// Draws the tiers from left to right.
-pub(crate) fn draw(input: &DiagramInput<'_>, tiers: &[Tier], complete: Complete) -> Scene {
+pub fn draw(input: &DiagramInput<'_>, tiers: &[Tier], complete: Complete) -> Scene {
     let Grid { layout, has_rows, .. } = places::grid(input, tiers);
     let nodes = input.look.run.node_sketches();
     let mut content = Cards { input: *input, tiers, has_rows, complete, nodes, cards: Vec::new() };

@@ -1,13 +1,13 @@
 //! Draws a card: its name, below or beside it the values, and then as many lines as fit.
 
 use super::facts::{CardValue, Line, NodeCard};
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::{Label, fitting};
-use crate::drawing::scene::{Anchor, Role, Text};
-use crate::drawing::sheet::{Sheet, rounded};
-use crate::drawing::text::abridged_within;
-use crate::drawing::value::{Value, ValueState};
-use crate::toolkit::diagram::Body;
+use crate::diagram::Body;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::{Label, fitting};
+use netsplit_drawing::scene::{Anchor, Role, Text};
+use netsplit_drawing::sheet::{Sheet, rounded};
+use netsplit_drawing::text::abridged_within;
+use netsplit_drawing::value::{Value, ValueState};
 
 /// The room around a value.
 const GAP: f64 = 4.0;

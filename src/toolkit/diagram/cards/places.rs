@@ -1,14 +1,14 @@
 //! The places of cards. Groups become stacks, the largest first, until all cards have room.
 
 use super::Tier;
-use crate::base::NodeId;
-use crate::drawing::geometry::Area;
-use crate::drawing::scene::{Anchor, Text};
-use crate::drawing::text::phrases;
-use crate::toolkit::ViewInput;
-use crate::toolkit::diagram::columns::{self, Column, Grid};
-use crate::toolkit::diagram::{Body, DiagramInput};
-use crate::words;
+use crate::ViewInput;
+use crate::diagram::columns::{self, Column, Grid};
+use crate::diagram::{Body, DiagramInput};
+use netsplit_base::NodeId;
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::scene::{Anchor, Text};
+use netsplit_drawing::text::phrases;
+use netsplit_words as words;
 
 const WIDTH_MAX: f64 = 200.0;
 const HEIGHT_MAX: f64 = 96.0;

@@ -3,7 +3,7 @@
 //! Every command is idempotent, except that a repeated keep-alive renews the lease again, so none needs a session. Retries,
 //! delayed messages and proposals repeated by a new leader are harmless.
 
-use crate::base::{Encode, Encoder, NodeId, encode_fields};
+use netsplit_base::{Encode, Encoder, NodeId, encode_fields};
 
 /// The log index of a change; unique and increasing.
 pub type Revision = u64;
@@ -221,4 +221,4 @@ encode_fields!(QueuePosition { created, exists, before });
 /// The blocker reported to all waiters during a lock-delay. No entry has this revision.
 pub const DELAY: Revision = 0;
 
-released_names!(lock_command);
+netsplit_base::aliases! { type Place = crate::replicated::locks::command::QueuePosition; }

@@ -7,9 +7,9 @@
 //! 2.4).
 
 use super::command::{Command, CommandResult, DELAY, Lease, Mode, QueuePosition, Revision, Sequencer};
-use crate::base::encode::list;
-use crate::base::{NodeMap, encode_fields};
 use litemap::LiteMap;
+use netsplit_base::encode::list;
+use netsplit_base::{NodeMap, encode_fields};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// An entry in a lock's queue.
@@ -268,13 +268,14 @@ impl Table {
     }
 }
 
-released_names!(lock_table);
+netsplit_base::aliases! { type Life = crate::replicated::locks::table::LeaseState; }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::NodeId;
+    use netsplit_base::NodeId;
     use proptest::prelude::*;
+    use proptest::test_runner::FileFailurePersistence;
 
     const NAME: u32 = 0;
 
@@ -467,6 +468,8 @@ mod tests {
     }
 
     proptest! {
+        #![proptest_config(ProptestConfig::with_failure_persistence(FileFailurePersistence::WithSource("seeds")))]
+
         /// The holders are either writers, up to the permit count, or only readers. They acquire in revision order and are
         /// never displaced. A waiter that becomes a holder is woken by its watch. One ended lease wakes one writer, as long as
         /// no readers wait and no client queues twice.

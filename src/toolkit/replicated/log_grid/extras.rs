@@ -3,69 +3,69 @@
 //! Each thing carries its own label, so a run without them looks as if they did not exist.
 
 use super::{LogGridInput, Metrics, draw_rings};
-use crate::contract::inspect::{NodeStatus, NodeView, PeerView};
-use crate::drawing::geometry::Point;
-use crate::drawing::label::Label;
-use crate::drawing::legend::Item;
-use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
-use crate::words::{self, Lang};
+use netsplit_contract::inspect::{NodeStatus, NodeView, PeerView};
+use netsplit_drawing::geometry::Point;
+use netsplit_drawing::label::Label;
+use netsplit_drawing::legend::Item;
+use netsplit_drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
+use netsplit_words::{self as words, Lang};
 
 /// The width of the line beneath entries in flight. It must not look like the bar beneath applied ones.
 const FLIGHT: f64 = 4.0;
 
 /// The parts of a row that a node's view does not have.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Extras {
+pub struct Extras {
     /// The last index up to which the log equals a new leader's. These entries get no mark for a conflict.
-    pub(crate) agreed: u64,
-    pub(crate) repair: Option<Repair>,
+    pub agreed: u64,
+    pub repair: Option<Repair>,
     /// The last position that the node's snapshot replaces.
-    pub(crate) snapshot: Option<u64>,
+    pub snapshot: Option<u64>,
     /// The keys and values in that snapshot: `x=7, y=1`.
-    pub(crate) snapshot_data: String,
+    pub snapshot_data: String,
     /// True if the row leaves out the leader's match index, next index and entries in flight.
-    pub(crate) hides_progress: bool,
+    pub hides_progress: bool,
     /// True if the node does not say which entries it has applied.
-    pub(crate) hides_applied: bool,
+    pub hides_applied: bool,
     /// The key of a text that stands in the row, and replaces the column numbers, while no node has an entry.
-    pub(crate) placeholder: Option<&'static str>,
-    pub(crate) installation: Option<Installation>,
+    pub placeholder: Option<&'static str>,
+    pub installation: Option<Installation>,
     /// The configuration entries in view.
-    pub(crate) configurations: Vec<Configuration>,
+    pub configurations: Vec<Configuration>,
     /// The most entries that a leader may have in flight to this node.
-    pub(crate) send_window: Option<u64>,
+    pub send_window: Option<u64>,
     /// The read indexes of the reads that wait at this node.
-    pub(crate) read_indexes: Vec<u64>,
+    pub read_indexes: Vec<u64>,
 }
 
 /// The entries at the end of a log that came from a new leader.
 #[derive(Clone, Debug)]
-pub(crate) struct Repair {
-    pub(crate) first: u64,
-    pub(crate) last: u64,
+pub struct Repair {
+    pub first: u64,
+    pub last: u64,
     /// The counts of deleted and copied entries, in words and in short.
-    pub(crate) texts: [String; 2],
+    pub texts: [String; 2],
 }
 
 /// A snapshot on its way to a node.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Installation {
+pub struct Installation {
     /// The last position that it replaces.
-    pub(crate) index: u64,
-    pub(crate) received: u32,
-    pub(crate) items: u32,
+    pub index: u64,
+    pub received: u32,
+    pub items: u32,
 }
 
 /// The texts of a configuration entry.
 #[derive(Clone, Debug)]
-pub(crate) struct Configuration {
-    pub(crate) index: u64,
+pub struct Configuration {
+    pub index: u64,
     /// Its difference from the previous configuration: `+S6`.
-    pub(crate) change: String,
+    pub change: String,
     /// A word for the kind of step, which a low cell leaves out.
-    pub(crate) step: &'static str,
+    pub step: &'static str,
     /// Its voters and learners, for screen readers.
-    pub(crate) spoken: String,
+    pub spoken: String,
 }
 
 /// One row, with its place in the grid.

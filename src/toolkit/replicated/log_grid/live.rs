@@ -6,15 +6,15 @@
 use super::extras::Row;
 use super::table::Table;
 use super::{Extras, LogGridInput, Metrics, Window, entry_box, triangle};
-use crate::base::{EventId, NodeId, sorted};
-use crate::contract::inspect::{EntryState, EntryView, Fill, NodeStatus, NodeView};
-use crate::drawing::actors::Actors;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::{Label, fitting};
-use crate::drawing::scene::{Anchor, Dash, Role, Shape, Text};
-use crate::drawing::sheet::{Sheet, rounded};
-use crate::words;
+use netsplit_base::{EventId, NodeId, sorted};
+use netsplit_contract::inspect::{EntryState, EntryView, Fill, NodeStatus, NodeView};
+use netsplit_drawing::actors::Actors;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::{Label, fitting};
+use netsplit_drawing::scene::{Anchor, Dash, Role, Shape, Text};
+use netsplit_drawing::sheet::{Sheet, rounded};
+use netsplit_words as words;
 
 /// The heights of the line of indexes and of the legend, pixels.
 const LINE: f64 = 20.0;
@@ -25,43 +25,43 @@ const CALLOUT_BAND: f64 = 96.0;
 pub(super) const DOWN_STRENGTH: f64 = 0.75;
 
 /// What a ring and the grid beside it show of a replicated log.
-pub(crate) struct LiveLogs {
+pub struct LiveLogs {
     /// The indexes in view, in runs without a gap.
-    pub(crate) windows: Vec<Window>,
+    pub windows: Vec<Window>,
     /// By the server's number.
-    pub(crate) logs: Vec<LiveLog>,
-    pub(crate) refusals: Vec<Refusal>,
+    pub logs: Vec<LiveLog>,
+    pub refusals: Vec<Refusal>,
     /// The messages in flight that carry entries or a request, with those in short.
-    pub(crate) payloads: Vec<(EventId, String)>,
+    pub payloads: Vec<(EventId, String)>,
     /// The keys of the remarks on a server that its row makes needless.
-    pub(crate) covered_remarks: &'static [&'static str],
+    pub covered_remarks: &'static [&'static str],
     /// The facts that a walkthrough adds. `None` in a playground.
-    pub(crate) table: Option<Table>,
+    pub table: Option<Table>,
 }
 
 /// One server's row.
-pub(crate) struct LiveLog {
+pub struct LiveLog {
     /// The entries in view, labeled for their cells.
-    pub(crate) entries: Vec<EntryView>,
+    pub entries: Vec<EntryView>,
     /// The entries in view that it has just deleted.
-    pub(crate) deleted: Vec<EntryView>,
+    pub deleted: Vec<EntryView>,
     /// The key that it has written last with its value, and the color of that entry.
-    pub(crate) applied: Option<(String, Role)>,
+    pub applied: Option<(String, Role)>,
     /// The newest leader's match index for it.
-    pub(crate) confirmed: Option<u64>,
-    pub(crate) extras: Extras,
+    pub confirmed: Option<u64>,
+    pub extras: Extras,
 }
 
 /// A vote that a candidate did not get in its present campaign.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Refusal {
-    pub(crate) voter: NodeId,
-    pub(crate) candidate: NodeId,
+pub struct Refusal {
+    pub voter: NodeId,
+    pub candidate: NodeId,
 }
 
 /// The indexes for this many columns: the newest ones, after those of `kept` that would be out of view. `kept` has the most
 /// important first.
-pub(crate) fn windows(columns: u64, newest: u64, kept: &[u64]) -> Vec<Window> {
+pub fn windows(columns: u64, newest: u64, kept: &[u64]) -> Vec<Window> {
     const NEWEST_MIN: u64 = 2;
     let last = newest.max(columns);
     let mut indexes = Vec::new();
@@ -78,18 +78,18 @@ pub(crate) fn windows(columns: u64, newest: u64, kept: &[u64]) -> Vec<Window> {
 }
 
 /// The places of rows and columns. They depend only on the stage and the number of servers.
-pub(crate) struct Layout {
+pub struct Layout {
     /// All rows, with the names and the applied values.
     pub(super) body: Area,
     pub(super) row: f64,
     pub(super) name_width: f64,
     pub(super) column: f64,
-    pub(crate) columns: u64,
+    pub columns: u64,
     pub(super) has_legend: bool,
 }
 
 impl Layout {
-    pub(crate) fn new(area: Area, servers: u16, stage_height: f64) -> Layout {
+    pub fn new(area: Area, servers: u16, stage_height: f64) -> Layout {
         let rows = f64::from(servers);
         let has_legend = area.height > stage_height * 0.7;
         let foot = if has_legend { 2.0 * LINE } else { LINE };
@@ -147,13 +147,13 @@ impl Layout {
 }
 
 /// The grid at the cursor.
-pub(crate) struct LiveGrid<'a> {
-    pub(crate) actors: Actors<'a>,
-    pub(crate) nodes: &'a [NodeView],
+pub struct LiveGrid<'a> {
+    pub actors: Actors<'a>,
+    pub nodes: &'a [NodeView],
     /// The sides of the partition; empty without one.
-    pub(crate) sides: &'a [Vec<NodeId>],
-    pub(crate) facts: &'a LiveLogs,
-    pub(crate) layout: Layout,
+    pub sides: &'a [Vec<NodeId>],
+    pub facts: &'a LiveLogs,
+    pub layout: Layout,
 }
 
 impl ViewFrame for LiveGrid<'_> {
@@ -166,7 +166,7 @@ impl ViewFrame for LiveGrid<'_> {
 
 impl LiveGrid<'_> {
     /// Ids: `log:0` for a server's row, `entry:0:5`, `snapshot:0`, `applied:0`, and `deleted:0` for its first deleted entry.
-    pub(crate) fn shapes(&self) -> Vec<Shape> {
+    pub fn shapes(&self) -> Vec<Shape> {
         let mut sheet = Sheet::new(self.actors.options);
         for (node, log) in self.nodes.iter().zip(&self.facts.logs) {
             self.draw_name(&mut sheet, node);

@@ -4,31 +4,31 @@
 //! one of twenty, and a thousand servers as much as fifteen.
 
 mod extras;
-pub(crate) mod live;
+pub mod live;
 mod slots;
-pub(crate) mod table;
+pub mod table;
 
-pub(crate) use extras::{Configuration, Extras, Installation, Repair};
+pub use extras::{Configuration, Extras, Installation, Repair};
 
 use self::extras::Row;
-use crate::base::NodeId;
-use crate::contract::inspect::{EntryState, EntryView, Fill, NodeStatus, NodeView, PeerView};
-use crate::drawing::actors::Actors;
-use crate::drawing::geometry::Point;
-use crate::drawing::label::{Label, fitting};
-use crate::drawing::layout::{NARROW, ViewOptions};
-use crate::drawing::legend::Legend;
-use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
-use crate::toolkit::{Axis, View, ViewInput};
-use crate::words;
-use crate::words::Names;
+use crate::{Axis, View, ViewInput};
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::{EntryState, EntryView, Fill, NodeStatus, NodeView, PeerView};
+use netsplit_drawing::actors::Actors;
+use netsplit_drawing::geometry::Point;
+use netsplit_drawing::label::{Label, fitting};
+use netsplit_drawing::layout::{NARROW, ViewOptions};
+use netsplit_drawing::legend::Legend;
+use netsplit_drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
+use netsplit_words as words;
+use netsplit_words::Names;
 use std::ops::Range;
 
 /// The log grid's entry in the list of views.
-pub(crate) const VIEW: View = View { id: "log", axis: Axis::Positions, draw: |look| draw_with(look, &|_, _| Extras::default()) };
+pub const VIEW: View = View { id: "log", axis: Axis::Positions, draw: |look| draw_with(look, &|_, _| Extras::default()) };
 
 /// The same for a log whose positions are decided one by one.
-pub(crate) const SLOTS_VIEW: View = View { draw: |look| draw(look, Kind::Slots, &|_, _| Extras::default()), ..VIEW };
+pub const SLOTS_VIEW: View = View { draw: |look| draw(look, Kind::Slots, &|_, _| Extras::default()), ..VIEW };
 
 /// The kind of log in the grid.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -43,7 +43,7 @@ enum Kind {
 type ExtrasOf<'a> = &'a dyn Fn(NodeId, Window) -> Extras;
 
 /// Draws a log of entries with a system's extras.
-pub(crate) fn draw_with(look: &ViewInput<'_>, extras: ExtrasOf<'_>) -> Scene {
+pub fn draw_with(look: &ViewInput<'_>, extras: ExtrasOf<'_>) -> Scene {
     draw(look, Kind::Entries, extras)
 }
 
@@ -407,7 +407,7 @@ fn draw_peer(scene: &mut Scene, input: &LogGridInput<'_>, peer: &PeerView, metri
     }
 }
 
-pub(crate) fn triangle(base: Point, fill: Role) -> Shape {
+pub fn triangle(base: Point, fill: Role) -> Shape {
     Shape::polygon(vec![base.by(0.0, -7.0), base.by(4.5, 0.0), base.by(-4.5, 0.0)]).filled(fill).outlined(Role::Ink, 1.0)
 }
 

@@ -1,12 +1,12 @@
 //! What the grid adds for a log of slots: holes, slots chosen out of order, and the words of Paxos.
 
 use super::{DIFFERS, LogGridInput, Metrics, draw_rings, name_mark, unequal};
-use crate::contract::inspect::{EntryState, EntryView, NodeView};
-use crate::drawing::geometry::Point;
-use crate::drawing::layout::ViewOptions;
-use crate::drawing::legend::Legend;
-use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape};
-use crate::words;
+use netsplit_contract::inspect::{EntryState, EntryView, NodeView};
+use netsplit_drawing::geometry::Point;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::legend::Legend;
+use netsplit_drawing::scene::{Anchor, Dash, Role, Scene, Shape};
+use netsplit_words as words;
 
 /// The accessible label of the whole grid.
 pub(super) fn label(input: &LogGridInput<'_>, rows: usize) -> String {

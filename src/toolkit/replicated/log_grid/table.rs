@@ -1,40 +1,40 @@
 //! A walkthrough's form of the grid beside the ring: a few large entries, each server's vote or confirmation, and its data.
 
 use super::live::{DOWN_STRENGTH, Layout, LiveGrid};
-use crate::base::{EventId, NodeId};
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Dash, Role, Shape};
-use crate::drawing::sheet::Sheet;
-use crate::words;
+use netsplit_base::{EventId, NodeId};
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
+use netsplit_drawing::sheet::Sheet;
+use netsplit_words as words;
 
 /// The greatest number of entries in a row.
-pub(crate) const COLUMNS: u64 = 4;
+pub const COLUMNS: u64 = 4;
 /// The height of the headings, pixels.
 const HEAD: f64 = 20.0;
 
 /// The facts that only a walkthrough's picture shows.
-pub(crate) struct Table {
-    pub(crate) count: Option<Count>,
+pub struct Table {
+    pub count: Option<Count>,
     /// The messages in flight that have a plain form.
-    pub(crate) tokens: Vec<(EventId, Token)>,
+    pub tokens: Vec<(EventId, Token)>,
     /// The clients that wait, with their requests.
-    pub(crate) waiting: Vec<(NodeId, String)>,
+    pub waiting: Vec<(NodeId, String)>,
 }
 
 /// The votes that a candidate has received, or the confirmations of a leader's last entry.
-pub(crate) struct Count {
-    pub(crate) is_election: bool,
+pub struct Count {
+    pub is_election: bool,
     /// Longest first.
-    pub(crate) headings: [String; 2],
-    pub(crate) hue: Role,
-    pub(crate) agreed: Vec<NodeId>,
-    pub(crate) refused: Vec<NodeId>,
+    pub headings: [String; 2],
+    pub hue: Role,
+    pub agreed: Vec<NodeId>,
+    pub refused: Vec<NodeId>,
 }
 
 /// The plain form of a message, with its words.
-pub(crate) enum Token {
+pub enum Token {
     /// The message tells its receiver nothing new.
     Hidden,
     Question(String),
@@ -47,7 +47,7 @@ pub(crate) enum Token {
 
 impl Layout {
     /// A table for logs of up to `newest` entries. It widens with them, so that the last columns stay close to the entries.
-    pub(crate) fn of_table(area: Area, servers: u16, newest: u64) -> Layout {
+    pub fn of_table(area: Area, servers: u16, newest: u64) -> Layout {
         const ROW_MAX: f64 = 68.0;
         const COLUMN_MAX: f64 = 108.0;
         const COUNT_MIN: f64 = 72.0;
@@ -72,7 +72,7 @@ impl Layout {
 
 impl LiveGrid<'_> {
     /// Has the ids of the grid, and also `column:2` for all entries at an index and `mark:0` for a vote or a confirmation.
-    pub(crate) fn table_shapes(&self, table: &Table, newest: u64) -> Vec<Shape> {
+    pub fn table_shapes(&self, table: &Table, newest: u64) -> Vec<Shape> {
         let layout = &self.layout;
         let mut sheet = Sheet::new(self.actors.options);
         let applied = layout.table_column(layout.body.right() - layout.column);

@@ -1,17 +1,17 @@
 //! The first violation, across the top of the picture.
 
 use super::super::ClusterInput;
-use crate::contract::run::Run;
-use crate::contract::verdict::Verdict;
-use crate::drawing::chip::Fill;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::labels::Labels;
-use crate::drawing::scene::{Anchor, Role, Text};
-use crate::drawing::text::abridged;
-use crate::toolkit::program_facts;
-use crate::toolkit::programs::{Halt, ProgramFacts};
-use crate::words::{self, Report, render};
+use netsplit_contract::run::Run;
+use netsplit_contract::verdict::Verdict;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::labels::Labels;
+use netsplit_drawing::scene::{Anchor, Role, Text};
+use netsplit_drawing::text::abridged;
+use netsplit_toolkit::program_facts;
+use netsplit_toolkit::programs::{Halt, ProgramFacts};
+use netsplit_words::{self as words, Report, render};
 
 const MARGIN: f64 = 4.0;
 /// The room for the sign, left of the text.
@@ -19,15 +19,15 @@ const INDENT: f64 = 34.0;
 /// A lower picture leaves the details to the caption.
 const DETAILED_FROM: f64 = 340.0;
 
-pub(in crate::view::cluster) struct Banner {
+pub(in crate::cluster) struct Banner {
     label: Label,
     /// The whole text, for screen readers.
-    pub(in crate::view::cluster) sentences: String,
+    pub(in crate::cluster) sentences: String,
 }
 
 impl Banner {
     /// `None` while no property is violated.
-    pub(in crate::view::cluster) fn of(input: &ClusterInput<'_>, run: &dyn Run, backdated: Option<Verdict>) -> Option<Banner> {
+    pub(in crate::cluster) fn of(input: &ClusterInput<'_>, run: &dyn Run, backdated: Option<Verdict>) -> Option<Banner> {
         let facts = program_facts(run)?;
         if run.fallen() == 0 && backdated.is_none() {
             return None;
@@ -48,11 +48,11 @@ impl Banner {
         Some(Banner { label, sentences: format!(" {headline}. {details}") })
     }
 
-    pub(in crate::view::cluster) fn height(&self) -> f64 {
+    pub(in crate::cluster) fn height(&self) -> f64 {
         (self.label.height() + 8.0).max(26.0) + MARGIN
     }
 
-    pub(in crate::view::cluster) fn draw(&self, labels: &mut Labels, top: f64, width: f64) {
+    pub(in crate::cluster) fn draw(&self, labels: &mut Labels, top: f64, width: f64) {
         let area = Area { left: MARGIN, top: top + MARGIN, width: width - 2.0 * MARGIN, height: self.height() - MARGIN };
         let start = Point::new(area.left, area.middle().y);
         labels.sheet.panel(area, Fill::Hollow(Role::Violated));

@@ -2,18 +2,18 @@
 
 use super::super::frame::Frame;
 use super::super::{faded, inscription};
-use crate::contract::inspect::{NodeStatus, NodeView};
-use crate::drawing::arrangement::Panel;
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::labels::Labels;
-use crate::drawing::layout::Naming;
-use crate::drawing::scene::{Anchor, Role, Text};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::Sheet;
-use crate::toolkit::programs::{ProgramFacts, ShownField};
+use netsplit_contract::inspect::{NodeStatus, NodeView};
+use netsplit_drawing::arrangement::Panel;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::labels::Labels;
+use netsplit_drawing::layout::Naming;
+use netsplit_drawing::scene::{Anchor, Role, Text};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::sheet::Sheet;
+use netsplit_toolkit::programs::{ProgramFacts, ShownField};
 
 /// The greatest width and number of rows, best first.
 const FORMS: [(f64, usize); 13] = [
@@ -64,7 +64,7 @@ struct Form {
 type Places<'a> = Vec<(&'a Card<'a>, Area)>;
 
 /// Draws the cards. Those with a fault choose their places first.
-pub(in crate::view::cluster) fn draw(labels: &mut Labels, frame: &Frame<'_>, facts: &dyn ProgramFacts) {
+pub(in crate::cluster) fn draw(labels: &mut Labels, frame: &Frame<'_>, facts: &dyn ProgramFacts) {
     const WIDTH_STEP: f64 = 24.0;
     let mut cards = Vec::new();
     let mut faultless = Vec::new();
@@ -94,7 +94,7 @@ pub(in crate::view::cluster) fn draw(labels: &mut Labels, frame: &Frame<'_>, fac
 }
 
 /// A node's fields and fault, for screen readers.
-pub(in crate::view::cluster) fn phrases(frame: &Frame<'_>, facts: &dyn ProgramFacts, node: &NodeView) -> Vec<String> {
+pub(in crate::cluster) fn phrases(frame: &Frame<'_>, facts: &dyn ProgramFacts, node: &NodeView) -> Vec<String> {
     let mut phrases = Vec::new();
     for field in frame.shown.get(node.id.index()).into_iter().flatten() {
         if let Some(value) = field.wordings().next() {

@@ -2,14 +2,14 @@
 
 use super::super::frame::Frame;
 use super::super::{link, travel};
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::labels::Labels;
-use crate::drawing::scene::{Anchor, Dash, Role, Shape};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::{Sheet, rounded};
-use crate::toolkit::programs::{Lost, ProgramFacts, SentMessage};
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::labels::Labels;
+use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::sheet::{Sheet, rounded};
+use netsplit_toolkit::programs::{Lost, ProgramFacts, SentMessage};
 
 /// The time for which a paused picture shows a loss, microseconds.
 const SHOWN_US: u64 = 1_000_000;
@@ -18,12 +18,7 @@ const RECENT_MAX: usize = 24;
 const ARM: f64 = 6.0;
 
 /// Draws the losses, with a label for the one that the reader points at or else the first. Returns whether there are any.
-pub(in crate::view::cluster) fn draw(
-    sheet: &mut Sheet,
-    labels: &mut Labels,
-    frame: &Frame<'_>,
-    facts: &dyn ProgramFacts,
-) -> bool {
+pub(in crate::cluster) fn draw(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_>, facts: &dyn ProgramFacts) -> bool {
     let mut labeled = None;
     for lost in losses_to_draw(frame, facts) {
         let Some(sent) = facts.sent(lost.id) else { continue };

@@ -5,9 +5,9 @@ pub(super) mod cards;
 pub(super) mod losses;
 
 use super::ClusterInput;
-use crate::base::NodeId;
-use crate::contract::run::Run;
-use crate::drawing::sides::sides_of_links;
+use netsplit_base::NodeId;
+use netsplit_contract::run::Run;
+use netsplit_drawing::sides::sides_of_links;
 
 /// The sides of a partition that spares the clients, as Maelstrom's do, and perhaps the services.
 pub(super) fn sides(input: &ClusterInput<'_>, run: &dyn Run) -> Option<Vec<Vec<NodeId>>> {

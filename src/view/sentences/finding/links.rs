@@ -1,8 +1,8 @@
 //! Names the links of a fault. The page can show them on the stage, but a finding is also read on its own.
 
-use crate::base::NodeId;
-use crate::sim::plan::{Action, Cut};
-use crate::words::{self, Lang, Names, render};
+use netsplit_base::NodeId;
+use netsplit_sim::plan::{Action, Cut};
+use netsplit_words::{self as words, Lang, Names, render};
 
 /// Maximum number of links that are listed one by one.
 const LISTED_MAX: usize = 4;

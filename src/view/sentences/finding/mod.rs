@@ -8,16 +8,16 @@ mod telling;
 #[cfg(test)]
 mod tests;
 
-use crate::base::NodeId;
-use crate::search::Finding;
-use crate::words::{self, Lang};
+use netsplit_base::NodeId;
+use netsplit_search::Finding;
+use netsplit_words::{self as words, Lang};
 use record::Record;
 use serde::Serialize;
 use telling::Teller;
 
 /// A finding in words.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Counterexample"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Counterexample"))]
 pub struct FindingRow {
     /// The id of the violated property; `None` if the goal is a condition.
     pub property: Option<String>,
@@ -33,7 +33,7 @@ pub struct FindingRow {
 
 /// One numbered sentence of a finding.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct FindingStep {
     /// The sentence.
     pub text: String,

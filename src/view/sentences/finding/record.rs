@@ -1,16 +1,16 @@
 //! The replay of a finding, with everything that its sentences need.
 
-use crate::base::ids::PlaceKind;
-use crate::base::{EventId, Note};
-use crate::contract::inspect::{Mutant, NodeBefore, SystemInfo, Verdict};
-use crate::contract::run::Run;
-use crate::search::Finding;
-use crate::sim::plan::{Action, MessageAct};
-use crate::sim::trace::{Event, EventKind, Loss, Sink};
-use crate::timeline::player::{Player, Stepped};
-use crate::toolkit as systems;
-use crate::toolkit::program_facts;
-use crate::words::{self, Names};
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::{EventId, Note};
+use netsplit_contract::inspect::{Mutant, NodeBefore, SystemInfo, Verdict};
+use netsplit_contract::run::Run;
+use netsplit_search::Finding;
+use netsplit_sim::plan::{Action, MessageAct};
+use netsplit_sim::trace::{Event, EventKind, Loss, Sink};
+use netsplit_timeline::player::{Player, Stepped};
+use netsplit_toolkit as systems;
+use netsplit_toolkit::program_facts;
+use netsplit_words::{self as words, Names};
 
 /// One event of the run.
 pub(super) struct Entry {

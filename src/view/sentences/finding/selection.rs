@@ -4,9 +4,9 @@
 //! events in its causal past. A story that ends with an election leaves out what every election has.
 
 use super::record::{Entry, Record};
-use crate::base::{EventId, Level, Note};
-use crate::sim::plan::Action;
-use crate::sim::trace::{Boot, Event, EventKind, Loss};
+use netsplit_base::{EventId, Level, Note};
+use netsplit_sim::plan::Action;
+use netsplit_sim::trace::{Boot, Event, EventKind, Loss};
 use std::collections::BTreeMap;
 
 /// The number of lines that a story should not exceed.

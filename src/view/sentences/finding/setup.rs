@@ -2,10 +2,10 @@
 
 use super::super::world::action_title;
 use super::record::Record;
-use crate::contract::inspect::SettingInfo;
-use crate::sim::plan::{Action, Channel, ChannelPatch, ChannelRule, ClockAct, DiskSettings, Plan, Selector, Setting};
-use crate::view::rows::RowContext;
-use crate::words::{self, Lang, render};
+use crate::rows::RowContext;
+use netsplit_contract::inspect::SettingInfo;
+use netsplit_sim::plan::{Action, Channel, ChannelPatch, ChannelRule, ClockAct, DiskSettings, Plan, Selector, Setting};
+use netsplit_words::{self as words, Lang, render};
 
 /// The phrases that tell the setup of a finding: the cluster's size, the broken rules, and the settings, network, clocks and
 /// disks that differ from the defaults. Faults and requests are left to the story.

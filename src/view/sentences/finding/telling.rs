@@ -5,11 +5,11 @@ use super::super::{Context, message_sentence};
 use super::FindingStep;
 use super::links::with_named_links;
 use super::record::{Entry, Record};
-use crate::base::ids::PlaceKind;
-use crate::base::{Level, Note};
-use crate::sim::trace::EventKind;
-use crate::sim::traitor::notes::is_second_face;
-use crate::words::{self, Lang};
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::{Level, Note};
+use netsplit_sim::trace::EventKind;
+use netsplit_sim::traitor::notes::is_second_face;
+use netsplit_words::{self as words, Lang};
 use std::cmp::Reverse;
 use std::ops::Range;
 

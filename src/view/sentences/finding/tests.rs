@@ -1,19 +1,21 @@
 //! Tests of the sentences of findings.
 
 use super::*;
-use crate::base::time::{MS, SECOND};
-use crate::contract::inspect::Status;
-use crate::scenario;
-use crate::share::Link;
-use crate::sim::plan::{Action, Cluster, Generator, Intervention, MessageAct, Moment, Plan, PlannedAction, Setting};
-use crate::sim::trace::NoTrace;
-use crate::timeline::player::Player;
-use crate::toolkit as systems;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_contract::inspect::Status;
+use netsplit_scenario as scenario;
+use netsplit_share::Link;
+use netsplit_sim::plan::{Action, Cluster, Generator, Intervention, MessageAct, Moment, Plan, PlannedAction, Setting};
+use netsplit_sim::trace::NoTrace;
+use netsplit_timeline::player::Player;
+use netsplit_toolkit as systems;
 
 fn finding_at(plan: Plan, player: &Player, steps: Vec<std::ops::Range<u64>>) -> Finding {
     let violated = player.run().verdicts().into_iter().find(|verdict| verdict.status == Status::Violated);
-    let property = violated.map(|verdict| verdict.property.to_owned());
-    Finding { plan, property, position: player.position(), moment: player.moment(), first: 0, steps, is_minimal: false }
+    let mut finding = Finding::at(plan, 0, player);
+    finding.property = violated.map(|verdict| verdict.property.to_owned());
+    finding.steps = steps;
+    finding
 }
 
 /// The finding that ends with the first event after which `is_over` is true.
@@ -46,7 +48,7 @@ impl Chosen {
 
     /// Carries out an action, and the starts and writes that follow.
     fn step(&mut self, action: Action) {
-        use crate::sim::trace::EventKind::{Persisted, Started};
+        use netsplit_sim::trace::EventKind::{Persisted, Started};
         let (start, mut next) = (self.player.position(), Some(action));
         while let Some(action) = next {
             let done = Intervention { at: self.player.moment(), n: self.plan.interventions.len() as u32, action };
@@ -63,7 +65,7 @@ impl Chosen {
         self.step(Action::Choose(timer));
     }
 
-    fn message(&self, from: u16, to: u16) -> crate::base::EventId {
+    fn message(&self, from: u16, to: u16) -> netsplit_base::EventId {
         self.player.run().messages().iter().find(|message| (message.from.0, message.to.0) == (from, to)).unwrap().id
     }
 
@@ -146,16 +148,16 @@ fn a_guided_finding_tells_its_faults_in_the_third_person_and_ends_with_the_viola
     assert!(texts(&row).iter().all(|text| !text.contains("You")), "{row:?}");
     assert!(row.verdict.contains("S2 forgets"), "{row:?}");
     assert_eq!(row.setup.last().unwrap(), "Not fully shrunk");
-    assert!(
-        !finding_rows(&Finding { is_minimal: true, ..finding.clone() }, Lang::En).setup.contains(&"Not fully shrunk".to_owned())
-    );
+    let mut minimal = finding.clone();
+    minimal.is_minimal = true;
+    assert!(!finding_rows(&minimal, Lang::En).setup.contains(&"Not fully shrunk".to_owned()));
     let last = row.steps.last().unwrap();
     assert_eq!((last.event, last.at_us, last.node), (finding.position, finding.moment.at_us, Some(NodeId(1))));
 }
 
 #[test]
 fn a_chosen_timeout_is_described_once_even_if_it_is_no_cause_of_the_result() {
-    let action = Action::Choose(crate::sim::kernel::timer_item(NodeId(2), 0));
+    let action = Action::Choose(netsplit_sim::kernel::timer_item(NodeId(2), 0));
     let planned = Plan { faults: vec![PlannedAction { at_us: MS, action: action.clone() }], ..raft("no_self_vote") };
     let done = Intervention { at: Moment { at_us: MS, executed: 0 }, n: 0, action };
     for plan in [Plan { interventions: vec![done], ..raft("no_self_vote") }, planned] {

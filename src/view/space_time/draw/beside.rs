@@ -6,9 +6,9 @@
 use super::super::Detail;
 use super::super::beside::{ONLY, OTHERWISE};
 use super::Drawing;
-use crate::drawing::geometry::Point;
-use crate::drawing::scene::{Anchor, Role, Shape};
-use crate::words;
+use netsplit_drawing::geometry::Point;
+use netsplit_drawing::scene::{Anchor, Role, Shape};
+use netsplit_words as words;
 
 /// Maximum number of letters in one picture, and of difference marks above the lanes.
 const LETTERS_MAX: usize = 200;

@@ -3,10 +3,10 @@
 use super::super::LOW;
 use super::super::axis::partition;
 use super::Drawing;
-use crate::drawing::geometry::Point;
-use crate::drawing::scene::{Anchor, Role, Shape};
-use crate::timeline::causal_graph::diff::{Only, Side, UniqueEvents};
-use crate::words;
+use netsplit_drawing::geometry::Point;
+use netsplit_drawing::scene::{Anchor, Role, Shape};
+use netsplit_timeline::causal_graph::diff::{Only, Side, UniqueEvents};
+use netsplit_words as words;
 use std::ops::Range;
 
 /// Maximum number of marks of either branch in one picture.

@@ -2,8 +2,8 @@
 
 use super::super::axis::partition;
 use super::Drawing;
-use crate::drawing::geometry::Point;
-use crate::drawing::scene::Role;
+use netsplit_drawing::geometry::Point;
+use netsplit_drawing::scene::Role;
 
 /// Maximum number of bars of one picture.
 const BARS_MAX: f64 = 9_000.0;

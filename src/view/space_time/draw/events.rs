@@ -3,11 +3,11 @@
 use super::super::Detail;
 use super::super::axis::is_local;
 use super::{DIM, Drawing, STORY_MAX};
-use crate::base::Level;
-use crate::drawing::geometry::Point;
-use crate::drawing::scene::{Role, Shape};
-use crate::timeline::causal_graph::Kind;
-use crate::words;
+use netsplit_base::Level;
+use netsplit_drawing::geometry::Point;
+use netsplit_drawing::scene::{Role, Shape};
+use netsplit_timeline::causal_graph::Kind;
+use netsplit_words as words;
 
 impl Drawing<'_> {
     pub(super) fn events(&mut self) {

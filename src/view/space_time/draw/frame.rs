@@ -2,12 +2,12 @@
 
 use super::super::{Detail, MINIMAP, Now, has_minimap};
 use super::Drawing;
-use crate::drawing::geometry::Point;
-use crate::drawing::layout::STRIP;
-use crate::drawing::scene::{Anchor, Role, Shape, Text};
-use crate::timeline::causal_graph::LaneKind;
-use crate::view::cluster::draw_chips;
-use crate::words;
+use crate::cluster::draw_chips;
+use netsplit_drawing::geometry::Point;
+use netsplit_drawing::layout::STRIP;
+use netsplit_drawing::scene::{Anchor, Role, Shape, Text};
+use netsplit_timeline::causal_graph::LaneKind;
+use netsplit_words as words;
 
 /// Units above the second, in microseconds.
 const LONG_UNITS: [(f64, &str); 3] = [(86_400e6, "d"), (3_600e6, "h"), (60e6, "min")];

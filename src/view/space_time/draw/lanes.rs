@@ -3,11 +3,11 @@
 use super::super::axis::partition;
 use super::super::{is_narrow, name_size};
 use super::Drawing;
-use crate::contract::inspect::{Fill, NodeStatus};
-use crate::drawing::geometry::Point;
-use crate::drawing::scene::{Anchor, Dash, Role, Shape, Text};
-use crate::drawing::text::shortened;
-use crate::timeline::causal_graph::LaneState;
+use netsplit_contract::inspect::{Fill, NodeStatus};
+use netsplit_drawing::geometry::Point;
+use netsplit_drawing::scene::{Anchor, Dash, Role, Shape, Text};
+use netsplit_drawing::text::shortened;
+use netsplit_timeline::causal_graph::LaneState;
 
 impl Drawing<'_> {
     /// Status and role of each node along its lane.

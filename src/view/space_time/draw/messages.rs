@@ -2,13 +2,13 @@
 
 use super::super::Detail;
 use super::{Drawing, STORY_MAX, ends};
-use crate::base::sorted;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::room::Room;
-use crate::drawing::scene::{Dash, Role, Shape};
-use crate::timeline::causal_graph::cone::Cones;
-use crate::timeline::causal_graph::{CausalGraph, Edge, Fate, Kind};
-use crate::words;
+use netsplit_base::sorted;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::room::Room;
+use netsplit_drawing::scene::{Dash, Role, Shape};
+use netsplit_timeline::causal_graph::cone::Cones;
+use netsplit_timeline::causal_graph::{CausalGraph, Edge, Fate, Kind};
+use netsplit_words as words;
 
 /// More arrows than this have no heads.
 const HEADS_MAX: usize = 300;

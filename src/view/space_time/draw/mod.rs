@@ -10,10 +10,10 @@ mod messages;
 mod selection;
 
 use super::{Detail, Diagram, DiagramOptions, Metrics, Now, Texts};
-use crate::drawing::geometry::Point;
-use crate::drawing::scene::{Form, Scene, Shape};
-use crate::timeline::causal_graph::{CausalGraph, Edge, Fate};
-use crate::words;
+use netsplit_drawing::geometry::Point;
+use netsplit_drawing::scene::{Form, Scene, Shape};
+use netsplit_timeline::causal_graph::{CausalGraph, Edge, Fate};
+use netsplit_words as words;
 
 /// Maximum number of marks of the story in one picture.
 const STORY_MAX: usize = 160;
@@ -116,7 +116,7 @@ impl Drawing<'_> {
     }
 
     fn concurrent(&self, event: u32) -> bool {
-        use crate::timeline::causal_graph::cone::Relation;
+        use netsplit_timeline::causal_graph::cone::Relation;
         self.diagram.cones().is_some_and(|cones| cones.relation(self.graph, event) == Some(Relation::Concurrent))
     }
 

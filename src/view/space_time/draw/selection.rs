@@ -1,9 +1,9 @@
 //! Highlights for selection, hover and search: cones, chain and matches.
 
 use super::Drawing;
-use crate::drawing::geometry::Point;
-use crate::drawing::scene::{Dash, Role, Shape};
-use crate::timeline::causal_graph::NONE;
+use netsplit_drawing::geometry::Point;
+use netsplit_drawing::scene::{Dash, Role, Shape};
+use netsplit_timeline::causal_graph::NONE;
 
 /// The stroke of a cone's stripe, and of the marks of a search.
 const MARK_STROKE: f64 = 2.0;

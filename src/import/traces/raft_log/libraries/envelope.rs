@@ -1,8 +1,8 @@
 //! Unwraps a library's message from what loggers and log collectors put around it: text prefixes, JSON or logfmt.
 
-use crate::base::json_reader::Json;
-use crate::import::time::{self, Unit};
-use crate::import::traces::prefix_words::{is_component, is_level, is_level_and_date, is_level_letter, is_source};
+use crate::time::{self, Unit};
+use crate::traces::prefix_words::{is_component, is_level, is_level_and_date, is_level_letter, is_source};
+use netsplit_base::json_reader::Json;
 use std::borrow::Cow;
 
 /// The maximum number of parts of a prefix.

@@ -12,12 +12,12 @@ pub(super) mod slog;
 
 use super::test_output::{heading, without_colors};
 use super::{LEADER, LIBRARY, RESTART, ROLE, TERM, VOTE, VOTER, unread};
-use crate::base::sorted;
-use crate::import::finding::Finding;
-use crate::import::text::{File, Text};
-use crate::import::traces::format::{FormatReader, Lines, SLICE, Skipped, host_of_file};
-use crate::import::traces::trace::{Entry, Executions, Span};
+use crate::finding::Finding;
+use crate::text::{File, Text};
+use crate::traces::format::{FormatReader, Lines, SLICE, Skipped, host_of_file};
+use crate::traces::trace::{Entry, Executions, Span};
 use envelope::{Envelope, MESSAGE_KEYS};
+use netsplit_base::sorted;
 use std::collections::BTreeMap;
 
 /// Detection searches this many bytes, because a server may log for hours between two elections.
@@ -95,7 +95,7 @@ struct Stream {
 
 /// Collects the lines of all files, finds their servers, and then adds them server by server.
 #[derive(Debug)]
-pub(in crate::import::traces) struct Reader {
+pub(in crate::traces) struct Reader {
     library: Library,
     lines: Lines,
     /// The number of each stream, by its file and its origin.
@@ -113,7 +113,7 @@ pub(in crate::import::traces) struct Reader {
 }
 
 /// Whether a file starts with a logger's JSON lines, which the reader of JSON events would take otherwise.
-pub(in crate::import::traces) fn is_logger_json(text: &Text, file: File) -> bool {
+pub(in crate::traces) fn is_logger_json(text: &Text, file: File) -> bool {
     text.head(file).take(HEAD).find(|(_, line)| line.starts_with('{')).is_some_and(|(_, line)| {
         let has = |key: &str| line[..line.floor_char_boundary(SLICE)].contains(&format!("\"{key}\""));
         MESSAGE_KEYS.into_iter().any(has) && !has("clock") && !has("event")
@@ -121,7 +121,7 @@ pub(in crate::import::traces) fn is_logger_json(text: &Text, file: File) -> bool
 }
 
 /// Whether a file is a JSON array with the records of a Raft library.
-pub(in crate::import::traces) fn is_record_array(text: &Text, file: File) -> bool {
+pub(in crate::traces) fn is_record_array(text: &Text, file: File) -> bool {
     let all = text.slice((file.from, file.to)).trim_start();
     let start = &all[..all.floor_char_boundary(SEARCH_MAX)];
     start.starts_with('[')
@@ -131,7 +131,7 @@ pub(in crate::import::traces) fn is_record_array(text: &Text, file: File) -> boo
 
 impl Reader {
     /// A reader for all files, if they have a line of a known library. `everywhere` lifts the limit of the search.
-    pub(in crate::import::traces) fn detect(text: &Text, only_file: &str, everywhere: bool) -> Option<Reader> {
+    pub(in crate::traces) fn detect(text: &Text, only_file: &str, everywhere: bool) -> Option<Reader> {
         let all = text.as_str();
         let searched = if everywhere { all } else { &all[..all.floor_char_boundary(SEARCH_MAX)] };
         let has_tests = text.head(text.all()).any(|(_, line)| heading(line).is_some());

@@ -7,7 +7,7 @@ const HEADING_MAX: usize = 200;
 const DEPTH_MAX: usize = 16;
 
 /// The value of a key that is written as `key: 1`, `key=1`, `[key=1]` or `"key":1`, also inside a JSON string.
-pub(in crate::import::traces::raft_log) fn value<'a>(line: &'a str, key: &str) -> Option<&'a str> {
+pub(in crate::traces::raft_log) fn value<'a>(line: &'a str, key: &str) -> Option<&'a str> {
     line.match_indices(key).find_map(|(at, _)| {
         let before = &line[..at];
         // The library has a key `last term`.

@@ -1,10 +1,10 @@
 //! The strict check: each event's vector clock must dominate the clocks of its predecessors.
 
 use super::{Build, NOWHERE, SLICE_COST, Stage};
-use crate::base::time::{MS, SECOND};
-use crate::import::finding::Finding;
-use crate::import::traces::trace::draft::Raw;
-use crate::import::traces::trace::range;
+use crate::finding::Finding;
+use crate::traces::trace::draft::Raw;
+use crate::traces::trace::range;
+use netsplit_base::time::{MS, SECOND};
 use std::cmp::Reverse;
 
 /// A summary of the events' timestamps.

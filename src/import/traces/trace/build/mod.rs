@@ -6,7 +6,7 @@ mod check;
 use super::draft::{Draft, Raw};
 use super::walk::{Ordering, Vector};
 use super::{Event, Host, Texts, Trace, range};
-use crate::import::finding::{Finding, Findings};
+use crate::finding::{Finding, Findings};
 use check::Times;
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;

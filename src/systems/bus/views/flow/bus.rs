@@ -2,17 +2,17 @@
 
 use super::layout::Layout;
 use super::panel::sizes;
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::Area;
-use crate::drawing::label::fitting;
-use crate::drawing::scene::{Anchor, Role, Text};
-use crate::drawing::text::joined;
-use crate::systems::bus::core::config::BUS;
-use crate::systems::bus::core::event::{BusinessEvent, Envelope};
-use crate::systems::bus::views::canvas::{Canvas, HUE, LINE, Phrase, Ticket, Tone, code_lines, padded, spread};
-use crate::systems::bus::views::frame::{Frame, READ_MAX};
-use crate::systems::bus::views::outcome::is_matched_by;
+use crate::core::config::BUS;
+use crate::core::event::{BusinessEvent, Envelope};
+use crate::views::canvas::{Canvas, HUE, LINE, Phrase, Ticket, Tone, code_lines, padded, spread};
+use crate::views::frame::{Frame, READ_MAX};
+use crate::views::outcome::is_matched_by;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::label::fitting;
+use netsplit_drawing::scene::{Anchor, Role, Text};
+use netsplit_drawing::text::joined;
 
 /// The most characters of a pattern that are read.
 const PATTERN_MAX: usize = 600;

@@ -2,16 +2,16 @@
 
 use super::layout::Layout;
 use super::panel::Panel;
-use crate::drawing::chip::Fill;
-use crate::drawing::figure::Figure;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::Area;
-use crate::drawing::scene::Role;
-use crate::systems::bus::core::jobs::Job;
-use crate::systems::bus::views::canvas::{Canvas, HUE, LINE, Phrase, Tone};
-use crate::systems::bus::views::followed::dead_letters;
-use crate::systems::bus::views::frame::{DeadLetter, Frame};
-use crate::systems::bus::views::outcome;
+use crate::core::jobs::Job;
+use crate::views::canvas::{Canvas, HUE, LINE, Phrase, Tone};
+use crate::views::followed::dead_letters;
+use crate::views::frame::{DeadLetter, Frame};
+use crate::views::outcome;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::figure::Figure;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::scene::Role;
 
 /// The height that a panel needs for its title and two facts.
 const TWO_FACTS_HEIGHT: f64 = 3.0 * LINE;

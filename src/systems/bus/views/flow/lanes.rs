@@ -2,17 +2,17 @@
 
 use super::layout::Layout;
 use super::panel::{Panel, fact_size, sizes};
-use crate::base::NodeId;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::Area;
-use crate::drawing::scene::{Anchor, Role, Text};
-use crate::drawing::text::joined;
-use crate::systems::bus::core::config::QueueType;
-use crate::systems::bus::core::event::Queued;
-use crate::systems::bus::core::queue::Queue;
-use crate::systems::bus::views::canvas::{Canvas, LINE, Ticket, Tone, fitting, padded, spread};
-use crate::systems::bus::views::frame::{Frame, READ_MAX};
-use crate::systems::bus::views::outcome::Outcome;
+use crate::core::config::QueueType;
+use crate::core::event::Queued;
+use crate::core::queue::Queue;
+use crate::views::canvas::{Canvas, LINE, Ticket, Tone, fitting, padded, spread};
+use crate::views::frame::{Frame, READ_MAX};
+use crate::views::outcome::Outcome;
+use netsplit_base::NodeId;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::scene::{Anchor, Role, Text};
+use netsplit_drawing::text::joined;
 
 /// The most chips of other orders that are considered for a row.
 const CHIPS_MAX: usize = 10;

@@ -1,12 +1,12 @@
 //! The places of the Flow view. If not all rules and queues fit, those on the followed order's path are shown.
 
 use super::foot::has_dead_letters;
-use crate::base::sorted;
-use crate::drawing::geometry::Area;
-use crate::drawing::layout::ViewOptions;
-use crate::drawing::selectable::Selectable;
-use crate::systems::bus::core::jobs::Job;
-use crate::systems::bus::views::frame::Frame;
+use crate::core::jobs::Job;
+use crate::views::frame::Frame;
+use netsplit_base::sorted;
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::selectable::Selectable;
 
 /// The least distance from one rule or queue to the next.
 const PITCH_MIN: f64 = 34.0;

@@ -12,9 +12,9 @@ use self::layout::Layout;
 use super::canvas::{Canvas, Tone};
 use super::frame::Frame;
 use super::outcome;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::scene::{Anchor, Scene};
-use crate::toolkit::{Axis, View, ViewInput};
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::scene::{Anchor, Scene};
+use netsplit_toolkit::{Axis, View, ViewInput};
 
 /// The view.
 pub(crate) const VIEW: View = View { id: "flow", axis: Axis::None, draw };

@@ -1,9 +1,9 @@
 //! The contents of a box, of which as much is drawn as its height allows.
 
-use crate::drawing::geometry::Area;
-use crate::drawing::scene::{Anchor, Text};
-use crate::drawing::text::joined;
-use crate::systems::bus::views::canvas::{Canvas, LINE, Phrase, Tone, padded, spread};
+use crate::views::canvas::{Canvas, LINE, Phrase, Tone, padded, spread};
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::scene::{Anchor, Text};
+use netsplit_drawing::text::joined;
 
 pub(super) struct Panel {
     pub(super) title: String,

@@ -3,15 +3,15 @@
 use super::lanes::draw_messages;
 use super::layout::Layout;
 use super::panel::{Panel, fact_size};
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::Area;
-use crate::drawing::scene::{Anchor, Role};
-use crate::systems::bus::core::config::{ORDERS, RELAY};
-use crate::systems::bus::core::node::Role as Core;
-use crate::systems::bus::views::canvas::{Canvas, Phrase, Ticket, Tone, padded};
-use crate::systems::bus::views::frame::Frame;
-use crate::systems::bus::views::outcome;
+use crate::core::config::{ORDERS, RELAY};
+use crate::core::node::Role as Core;
+use crate::views::canvas::{Canvas, Phrase, Ticket, Tone, padded};
+use crate::views::frame::Frame;
+use crate::views::outcome;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::scene::{Anchor, Role};
 
 /// The most events of the outbox that may get a chip.
 const CHIPS_MAX: usize = 10;

@@ -2,21 +2,21 @@
 
 use super::bus::has_matched;
 use super::layout::{Lane, Layout, publishes};
-use crate::base::NodeId;
-use crate::contract::inspect::MessageView;
-use crate::drawing::chip::{Chip, Fill};
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::marks::Head;
-use crate::drawing::scene::{Anchor, Dash, Role, Shape};
-use crate::drawing::selectable::Selectable;
-use crate::systems::bus::core::config::{BUS, ORDERS};
-use crate::systems::bus::core::design::Part;
-use crate::systems::bus::core::message::{Message, Purchase};
-use crate::systems::bus::views::canvas::{Canvas, HUE, Ticket};
-use crate::systems::bus::views::frame::Frame;
-use crate::systems::bus::views::outcome::{self, changes};
-use crate::words;
+use crate::core::config::{BUS, ORDERS};
+use crate::core::design::Part;
+use crate::core::message::{Message, Purchase};
+use crate::views::canvas::{Canvas, HUE, Ticket};
+use crate::views::frame::Frame;
+use crate::views::outcome::{self, changes};
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::MessageView;
+use netsplit_drawing::chip::{Chip, Fill};
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::marks::Head;
+use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_words as words;
 
 /// The most messages that are drawn.
 const MESSAGES_MAX: usize = 60;

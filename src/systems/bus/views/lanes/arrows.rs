@@ -2,12 +2,12 @@
 
 use super::route::Station;
 use super::{Order, Reader};
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::lanes::chart::{Arrow, ArrowEnd, ArrowKind};
-use crate::drawing::scene::Role;
-use crate::systems::bus::core::config::{BUS, ORDERS};
-use crate::systems::bus::core::record::Handled;
-use crate::systems::bus::journal::itinerary::{Hop, Leg};
+use crate::core::config::{BUS, ORDERS};
+use crate::core::record::Handled;
+use crate::journal::itinerary::{Hop, Leg};
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::lanes::chart::{Arrow, ArrowEnd, ArrowKind};
+use netsplit_drawing::scene::Role;
 
 /// A station that has a lane.
 #[derive(Clone, Copy)]

@@ -2,13 +2,13 @@
 
 use super::route::Station;
 use super::{Order, Reader};
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::lanes::chart::{Band, BandState, Lane};
-use crate::systems::bus::core::config::{BUS, ORDERS, QueueType};
-use crate::systems::bus::core::jobs::Job;
-use crate::systems::bus::core::record::Handled;
-use crate::systems::bus::journal::itinerary::{Place, Stay};
-use crate::systems::bus::views::outcome::{is_charge, status_word, verb};
+use crate::core::config::{BUS, ORDERS, QueueType};
+use crate::core::jobs::Job;
+use crate::core::record::Handled;
+use crate::journal::itinerary::{Place, Stay};
+use crate::views::outcome::{is_charge, status_word, verb};
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::lanes::chart::{Band, BandState, Lane};
 
 /// The most rows of a lane.
 const ROWS_MAX: usize = 4;

@@ -2,11 +2,11 @@
 
 use super::route::Station;
 use super::{Order, Reader};
-use crate::drawing::lanes::chart::Bracket;
-use crate::systems::bus::core::config::ORDERS;
-use crate::systems::bus::core::record::Handled;
-use crate::systems::bus::journal::itinerary::{Hop, Place};
-use crate::toolkit::lanes;
+use crate::core::config::ORDERS;
+use crate::core::record::Handled;
+use crate::journal::itinerary::{Hop, Place};
+use netsplit_drawing::lanes::chart::Bracket;
+use netsplit_toolkit::lanes;
 
 /// Two hops that take the same event to the same station.
 struct Repeat<'a> {

@@ -2,17 +2,17 @@
 
 use super::route::Station;
 use super::{Order, Reader};
-use crate::base::NodeId;
-use crate::drawing::figure::Figure;
-use crate::drawing::frame::ViewFrame;
-use crate::sim::fault_counts::FaultKind;
-use crate::systems::bus::core::config::{BUS, ORDERS};
-use crate::systems::bus::core::event::{BusinessEvent, Kind};
-use crate::systems::bus::core::jobs::Job;
-use crate::systems::bus::core::record::Handled;
-use crate::systems::bus::journal::itinerary::Place;
-use crate::systems::bus::views::outcome::{self, Outcome, is_charge, status_word, verb};
-use crate::words::render;
+use crate::core::config::{BUS, ORDERS};
+use crate::core::event::{BusinessEvent, Kind};
+use crate::core::jobs::Job;
+use crate::core::record::Handled;
+use crate::journal::itinerary::Place;
+use crate::views::outcome::{self, Outcome, is_charge, status_word, verb};
+use netsplit_base::NodeId;
+use netsplit_drawing::figure::Figure;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_sim::fault_counts::FaultKind;
+use netsplit_words::render;
 
 impl Reader<'_> {
     /// The card beside the lanes, with the followed order's result at the route's consumer; `None` without an event or a

@@ -2,12 +2,12 @@
 
 use super::route::Station;
 use super::{Order, Reader};
-use crate::base::{EventId, NodeId};
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::lanes::chart::{Arrow, ArrowKind};
-use crate::systems::bus::core::config::{BUS, ORDERS};
-use crate::systems::bus::core::record::Handled;
-use crate::systems::bus::journal::itinerary::{Hop, Place, Stay};
+use crate::core::config::{BUS, ORDERS};
+use crate::core::record::Handled;
+use crate::journal::itinerary::{Hop, Place, Stay};
+use netsplit_base::{EventId, NodeId};
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::lanes::chart::{Arrow, ArrowKind};
 
 /// A publication that never happened has no duration, so its arrow spans the visible time divided by this.
 const UNSENT_SPAN_DIVISOR: u64 = 25;

@@ -10,19 +10,19 @@ mod route;
 
 use self::route::{Route, Station};
 use super::frame::Frame;
-use crate::base::NodeId;
-use crate::base::time::SECOND;
-use crate::drawing::actors::Actors;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::lanes::chart::{CONTEXT, Chart};
-use crate::drawing::scene::{Role, Scene};
-use crate::systems::bus::checks::ledger::EventTrace;
-use crate::systems::bus::core::config::{BUS, ORDERS};
-use crate::systems::bus::core::jobs::{Change, Job};
-use crate::systems::bus::core::record::Handled;
-use crate::systems::bus::journal::itinerary::{Hop, Item, Leg, Place, Stay};
-use crate::toolkit::past::{Outage, Past};
-use crate::toolkit::{Axis, PastView, ViewInput, lanes};
+use crate::checks::ledger::EventTrace;
+use crate::core::config::{BUS, ORDERS};
+use crate::core::jobs::{Change, Job};
+use crate::core::record::Handled;
+use crate::journal::itinerary::{Hop, Item, Leg, Place, Stay};
+use netsplit_base::NodeId;
+use netsplit_base::time::SECOND;
+use netsplit_drawing::actors::Actors;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::lanes::chart::{CONTEXT, Chart};
+use netsplit_drawing::scene::{Role, Scene};
+use netsplit_toolkit::past::{Outage, Past};
+use netsplit_toolkit::{Axis, PastView, ViewInput, lanes};
 
 /// The view.
 pub(crate) const VIEW: PastView = PastView { id: "lanes", axis: Axis::Ahead, draw };

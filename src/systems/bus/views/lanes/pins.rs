@@ -1,12 +1,12 @@
 //! The requests that place or cancel an order, as pins on the database's lane.
 
 use super::Reader;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::lanes::chart::{CONTEXT, Pin, PinKind};
-use crate::node::Outcome;
-use crate::sim::history::Operation;
-use crate::systems::bus::core::message::{Purchase, Request};
-use crate::systems::bus::views::followed::{is_readers, requests};
+use crate::core::message::{Purchase, Request};
+use crate::views::followed::{is_readers, requests};
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::lanes::chart::{CONTEXT, Pin, PinKind};
+use netsplit_node::Outcome;
+use netsplit_sim::history::Operation;
 
 /// The most requests that get a pin.
 const PINS_MAX: usize = 6;

@@ -1,16 +1,16 @@
 //! The choice of the consumer, and of the stations on the way to it that get a lane.
 
-use crate::base::NodeId;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::selectable::Selectable;
-use crate::systems::bus::checks::ledger::EventTrace;
-use crate::systems::bus::core::config::{BUS, ORDERS, RELAY};
-use crate::systems::bus::core::event::Envelope;
-use crate::systems::bus::views::followed::{dead_letters, incidents};
-use crate::systems::bus::views::frame::Frame;
-use crate::systems::bus::views::outcome::{self, is_matched_by};
-use crate::toolkit::lanes::{self, Interest, LANES_MAX};
-use crate::toolkit::past::Outage;
+use crate::checks::ledger::EventTrace;
+use crate::core::config::{BUS, ORDERS, RELAY};
+use crate::core::event::Envelope;
+use crate::views::followed::{dead_letters, incidents};
+use crate::views::frame::Frame;
+use crate::views::outcome::{self, is_matched_by};
+use netsplit_base::NodeId;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::selectable::Selectable;
+use netsplit_toolkit::lanes::{self, Interest, LANES_MAX};
+use netsplit_toolkit::past::Outage;
 use std::cmp::Reverse;
 
 /// A part that holds events. All but the last are in the order of an event's way.

@@ -3,15 +3,15 @@
 use super::facts::{PAYMENT, STOCK, Saga, Work};
 use super::layout::Layout;
 use super::{half_done, steps};
-use crate::base::sorted;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Dash, Role, Shape};
-use crate::systems::bus::core::jobs::Step;
-use crate::systems::bus::journal::sagas::Totals;
-use crate::systems::bus::views::canvas::{Canvas, HUE};
-use crate::systems::bus::views::frame::Frame;
+use crate::core::jobs::Step;
+use crate::journal::sagas::Totals;
+use crate::views::canvas::{Canvas, HUE};
+use crate::views::frame::Frame;
+use netsplit_base::sorted;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
 
 /// The number of moments at which a curve is read, besides those of the followed order's tasks.
 const SAMPLES: u64 = 200;

@@ -1,10 +1,10 @@
 //! The saga of the followed order: its tasks in order, and its state.
 
-use crate::base::{NodeId, sorted};
-use crate::systems::bus::core::jobs::{Job, Step};
-use crate::systems::bus::journal::sagas::{Commit, Progress};
-use crate::systems::bus::views::frame::Frame;
-use crate::systems::bus::views::outcome::deliveries_at;
+use crate::core::jobs::{Job, Step};
+use crate::journal::sagas::{Commit, Progress};
+use crate::views::frame::Frame;
+use crate::views::outcome::deliveries_at;
+use netsplit_base::{NodeId, sorted};
 
 /// The indexes of the first two steps.
 pub(super) const STOCK: usize = 0;

@@ -2,14 +2,14 @@
 
 use super::facts::Saga;
 use super::layout::Layout;
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::marks::Head;
-use crate::drawing::scene::{Anchor, Role, Shape};
-use crate::systems::bus::views::canvas::{Canvas, anchored};
-use crate::systems::bus::views::frame::Frame;
+use crate::views::canvas::{Canvas, anchored};
+use crate::views::frame::Frame;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::marks::Head;
+use netsplit_drawing::scene::{Anchor, Role, Shape};
 
 const FILL: Fill = Fill::Solid(Role::Ink);
 /// The height of the figure's box, as a share of its row.

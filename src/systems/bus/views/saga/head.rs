@@ -3,17 +3,17 @@
 use super::facts::{Saga, Status};
 use super::layout::Layout;
 use super::{UNDO, steps};
-use crate::base::{NodeId, sorted};
-use crate::drawing::chip::{Chip, Fill};
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::Area;
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Role};
-use crate::drawing::text::joined;
-use crate::systems::bus::core::jobs::{Job, Step};
-use crate::systems::bus::views::canvas::{Canvas, HUE, Ticket, Tone, anchored};
-use crate::systems::bus::views::frame::Frame;
-use crate::systems::bus::views::outcome;
+use crate::core::jobs::{Job, Step};
+use crate::views::canvas::{Canvas, HUE, Ticket, Tone, anchored};
+use crate::views::frame::Frame;
+use crate::views::outcome;
+use netsplit_base::{NodeId, sorted};
+use netsplit_drawing::chip::{Chip, Fill};
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::{Anchor, Role};
+use netsplit_drawing::text::joined;
 
 /// The number of latest orders that can be selected.
 const ORDERS_MAX: usize = 8;

@@ -1,10 +1,10 @@
 //! The places of the Saga view, and its time axis.
 
 use super::facts::{STOCK, Saga};
-use crate::drawing::geometry::Area;
-use crate::drawing::lanes::TimeAxis;
-use crate::drawing::layout::ViewOptions;
-use crate::systems::bus::views::frame::Frame;
+use crate::views::frame::Frame;
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::lanes::TimeAxis;
+use netsplit_drawing::layout::ViewOptions;
 
 /// The rows, from the top.
 pub(super) struct Layout {

@@ -12,9 +12,9 @@ use self::layout::Layout;
 use super::canvas::Canvas;
 use super::frame::Frame;
 use super::outcome;
-use crate::drawing::scene::{Role, Scene};
-use crate::toolkit::past::Past;
-use crate::toolkit::{Axis, PastView, ViewInput};
+use netsplit_drawing::scene::{Role, Scene};
+use netsplit_toolkit::past::Past;
+use netsplit_toolkit::{Axis, PastView, ViewInput};
 
 /// The view. Its time axis spans one order, however long the run is, or else its lesson.
 pub(crate) const VIEW: PastView = PastView { id: "saga", axis: Axis::None, draw };

@@ -3,17 +3,17 @@
 use super::UNDO;
 use super::facts::{PAYMENT, Saga, Status, Task, Work};
 use super::layout::Layout;
-use crate::drawing::chip::{Chip, Fill};
-use crate::drawing::curve::Curve;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::marks::Head;
-use crate::drawing::scene::{Anchor, Role, Shape, Text};
-use crate::drawing::text::joined;
-use crate::systems::bus::views::canvas::{Canvas, HUE, anchored, spread};
-use crate::systems::bus::views::frame::Frame;
-use crate::systems::bus::views::outcome;
+use crate::views::canvas::{Canvas, HUE, anchored, spread};
+use crate::views::frame::Frame;
+use crate::views::outcome;
+use netsplit_drawing::chip::{Chip, Fill};
+use netsplit_drawing::curve::Curve;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::marks::Head;
+use netsplit_drawing::scene::{Anchor, Role, Shape, Text};
+use netsplit_drawing::text::joined;
 
 pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout, saga: &Saga) {
     let (frame, areas) = (canvas.frame, places(canvas.frame, layout, saga));

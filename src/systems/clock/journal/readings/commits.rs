@@ -1,11 +1,11 @@
 //! The open and the latest commits of a TrueTime run.
 
-use crate::base::{EventId, LocalTime, NodeId, OpId};
-use crate::sim::trace::{Event, EventKind};
-use crate::systems::clock::core::client::Client;
-use crate::systems::clock::core::message::ClockResponse;
-use crate::systems::clock::core::truetime::Interval;
-use crate::systems::clock::core::truetime_server::TrueTimeServer;
+use crate::core::client::Client;
+use crate::core::message::ClockResponse;
+use crate::core::truetime::Interval;
+use crate::core::truetime_server::TrueTimeServer;
+use netsplit_base::{EventId, LocalTime, NodeId, OpId};
+use netsplit_sim::trace::{Event, EventKind};
 
 /// One commit. Its times are true times in microseconds.
 #[derive(Clone, Copy, Debug)]

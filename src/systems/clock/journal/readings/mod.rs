@@ -7,15 +7,15 @@ mod commits;
 
 pub(crate) use commits::{Commit, Commits, Timestamp};
 
-use crate::base::{EventId, NodeId, NodeMap};
-use crate::sim::trace::{Event, EventKind};
-use crate::sim::{Deployment, World};
-use crate::systems::clock::core::config::Mode;
-use crate::systems::clock::core::hlc::Hlc;
-use crate::systems::clock::core::message::Kind;
-use crate::systems::clock::core::node::Node;
-use crate::systems::clock::core::process::Process;
-use crate::systems::clock::core::time_node::{TIME_SERVER, TimeNode};
+use crate::core::config::Mode;
+use crate::core::hlc::Hlc;
+use crate::core::message::Kind;
+use crate::core::node::Node;
+use crate::core::process::Process;
+use crate::core::time_node::{TIME_SERVER, TimeNode};
+use netsplit_base::{EventId, NodeId, NodeMap};
+use netsplit_sim::trace::{Event, EventKind};
+use netsplit_sim::{Deployment, World};
 use std::collections::VecDeque;
 
 /// The number of recent hybrid timestamps that are kept.

@@ -2,17 +2,17 @@
 
 use super::diagram::{Diagram, Mark};
 use super::{Frame, hue};
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point, direction_at};
-use crate::drawing::label::Label;
-use crate::drawing::marks::Head;
-use crate::drawing::scene::{Dash, Role, Shape};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::Sheet;
-use crate::sim::trace::{Event, EventKind, Loss};
-use crate::systems::clock::core::message::Kind;
-use crate::systems::clock::journal::event_log::{Activity, Subject};
-use crate::toolkit::past::{Fate, Flight, Past};
+use crate::core::message::Kind;
+use crate::journal::event_log::{Activity, Subject};
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point, direction_at};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::marks::Head;
+use netsplit_drawing::scene::{Dash, Role, Shape};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::sheet::Sheet;
+use netsplit_sim::trace::{Event, EventKind, Loss};
+use netsplit_toolkit::past::{Fate, Flight, Past};
 
 /// The greatest number of messages that are drawn.
 const ARROWS_MAX: usize = 200;

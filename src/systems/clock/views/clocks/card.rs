@@ -2,14 +2,14 @@
 
 use super::comparison::{Column, Comparison};
 use super::{Frame, hue};
-use crate::base::sorted;
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Role, Shape, Text};
-use crate::drawing::sheet::Sheet;
-use crate::toolkit::diagram::name_detail;
+use netsplit_base::sorted;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::{Anchor, Role, Shape, Text};
+use netsplit_drawing::sheet::Sheet;
+use netsplit_toolkit::diagram::name_detail;
 use std::cmp::Ordering;
 
 /// The card's height at which its type has the full size, pixels.

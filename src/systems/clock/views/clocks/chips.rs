@@ -1,16 +1,16 @@
 //! The clock at an event, as a row of cells. A matrix clock has several rows.
 
 use super::{ClockKind, Frame, hue, selection};
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Role, Shape, Text};
-use crate::drawing::sheet::Sheet;
-use crate::systems::clock::core::itc;
-use crate::systems::clock::core::stamp::{Actor, Stamp};
-use crate::systems::clock::journal::event_log::{LogEntry, Subject};
-use crate::words;
+use crate::core::itc;
+use crate::core::stamp::{Actor, Stamp};
+use crate::journal::event_log::{LogEntry, Subject};
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::{Anchor, Role, Shape, Text};
+use netsplit_drawing::sheet::Sheet;
+use netsplit_words as words;
 
 /// The greatest number of rows of a matrix that is drawn.
 const ROWS_MAX: usize = 4;

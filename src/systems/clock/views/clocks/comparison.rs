@@ -3,16 +3,16 @@
 use super::chips::parts;
 use super::selection::has_same_subject;
 use super::{ClockKind, Frame, rule};
-use crate::base::NodeId;
-use crate::drawing::frame::ViewFrame;
-use crate::systems::clock::core::Order;
-use crate::systems::clock::core::causal::Broadcast;
-use crate::systems::clock::core::dvv::Dotted;
-use crate::systems::clock::core::itc;
-use crate::systems::clock::core::node::Node;
-use crate::systems::clock::core::stamp::{Actor, Stamp};
-use crate::systems::clock::journal::event_log::{Activity, LogEntry, Subject};
-use crate::words::{self, render};
+use crate::core::Order;
+use crate::core::causal::Broadcast;
+use crate::core::dvv::Dotted;
+use crate::core::itc;
+use crate::core::node::Node;
+use crate::core::stamp::{Actor, Stamp};
+use crate::journal::event_log::{Activity, LogEntry, Subject};
+use netsplit_base::NodeId;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_words::{self as words, render};
 use std::cmp::Ordering;
 
 /// One entry of the compared clocks.

@@ -3,8 +3,8 @@
 //! The distance between two events grows with the square root of their time apart, so long waits stay short. In a lesson,
 //! each event keeps its place instead, as long as all of them fit. A span that the viewer asks for is linear.
 
-use crate::drawing::geometry::Area;
-use crate::drawing::sheet::Sheet;
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::sheet::Sheet;
 
 /// The part of the plot that a fixed span takes. The rest is for events that others push to the right.
 const FIXED_SHARE: f64 = 0.95;

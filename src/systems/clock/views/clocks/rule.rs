@@ -2,12 +2,12 @@
 
 use super::comparison::Comparison;
 use super::{ClockKind, Frame};
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::text::joined;
-use crate::systems::clock::core::rules::Rules;
-use crate::systems::clock::core::stamp::Stamp;
-use crate::systems::clock::journal::event_log::{LogEntry, Subject};
-use crate::words;
+use crate::core::rules::Rules;
+use crate::core::stamp::Stamp;
+use crate::journal::event_log::{LogEntry, Subject};
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::text::joined;
+use netsplit_words as words;
 
 pub(super) fn card(frame: &Frame<'_>, kind: ClockKind) -> Comparison {
     let latest = frame.log.since(0).next_back().map(|(_, entry)| entry);

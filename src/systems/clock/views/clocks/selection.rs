@@ -1,10 +1,10 @@
 //! The choice of A and B: the reader's, or else a telling pair.
 
-use crate::base::{EventId, NodeId, sorted};
-use crate::contract::verdict::ViolationEvidence;
-use crate::drawing::selectable::PICK;
-use crate::systems::clock::core::dvv::Dotted;
-use crate::systems::clock::journal::event_log::{Activity, EventLog, LogEntry, Subject};
+use crate::core::dvv::Dotted;
+use crate::journal::event_log::{Activity, EventLog, LogEntry, Subject};
+use netsplit_base::{EventId, NodeId, sorted};
+use netsplit_contract::verdict::ViolationEvidence;
+use netsplit_drawing::selectable::PICK;
 
 /// The number of latest entries among which a violation decides the default pair.
 const RECENT: usize = 24;

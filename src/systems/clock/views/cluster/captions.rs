@@ -1,21 +1,21 @@
 //! The timestamps in the playground's captions. They are those of the clock that the picture shows in its cells.
 
 use super::logical::{entry_text, newest_actor, stamp_of};
-use crate::base::{NodeId, Note};
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::sim::trace::Event;
-use crate::systems::clock::Clocks;
-use crate::systems::clock::core::notes;
-use crate::systems::clock::core::stamp::{Actor, Stamp};
-use crate::systems::clock::journal::event_log::{Activity, EventLog, LogEntry, Subject};
-use crate::words::render::Arg;
-use crate::words::{self, CaptionFacts, Lang};
+use crate::Clocks;
+use crate::core::notes;
+use crate::core::stamp::{Actor, Stamp};
+use crate::journal::event_log::{Activity, EventLog, LogEntry, Subject};
+use netsplit_base::{NodeId, Note};
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_sim::trace::Event;
+use netsplit_words::render::Arg;
+use netsplit_words::{self as words, CaptionFacts, Lang};
 
 /// The longest vector that fits into a sentence.
 const ENTRIES_MAX: u16 = 6;
 
-pub(in crate::systems::clock) fn facts(run: &dyn Run, event: &Event, note: &Note, lang: Lang) -> Option<CaptionFacts> {
+pub(crate) fn facts(run: &dyn Run, event: &Event, note: &Note, lang: Lang) -> Option<CaptionFacts> {
     let live = CheckedWorld::<Clocks>::of(run)?;
     let log = live.checks().event_log();
     let entry = log.entry_of(event.id)?;
@@ -63,7 +63,7 @@ fn rule_of_receipt(actor: Actor, before: &Stamp, message: &Stamp, after: &Stamp)
 }
 
 /// `None` for a stamp that is too long for a sentence, such as an interval tree.
-pub(in crate::systems::clock) fn stamp_text(stamp: &Stamp, servers: u16, lang: Lang) -> Option<String> {
+pub(crate) fn stamp_text(stamp: &Stamp, servers: u16, lang: Lang) -> Option<String> {
     if let Some(vector) = &stamp.vector {
         if servers > ENTRIES_MAX {
             return None;

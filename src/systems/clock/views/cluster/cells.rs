@@ -2,11 +2,11 @@
 
 use super::layout::{Direction, Position};
 use super::reading::{Cell, Reading};
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Role, Shape, Text};
-use crate::drawing::sheet::{Sheet, rounded};
-use crate::drawing::value::{Value, ValueState};
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::{Anchor, Role, Shape, Text};
+use netsplit_drawing::sheet::{Sheet, rounded};
+use netsplit_drawing::value::{Value, ValueState};
 
 /// The height of a line of notes or remarks.
 const LINE: f64 = 17.0;

@@ -2,16 +2,16 @@
 
 use super::reading::Reader;
 use super::wall;
-use crate::base::NodeId;
-use crate::drawing::callout::Callout;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::selectable::Selectable;
-use crate::systems::clock::core::config::Mode;
-use crate::systems::clock::core::node::Node;
-use crate::systems::clock::core::rules::Rules;
-use crate::systems::clock::core::stamp::Carried;
-use crate::systems::clock::journal::event_log::Activity;
-use crate::words;
+use crate::core::config::Mode;
+use crate::core::node::Node;
+use crate::core::rules::Rules;
+use crate::core::stamp::Carried;
+use crate::journal::event_log::Activity;
+use netsplit_base::NodeId;
+use netsplit_drawing::callout::Callout;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::selectable::Selectable;
+use netsplit_words as words;
 
 /// A callout names this many processes, and counts more.
 const NAMED_MAX: usize = 3;

@@ -1,13 +1,13 @@
 //! The positions of the servers. Clocks stand outside the ring, so that no line crosses one. Nothing here depends on their values.
 
-use crate::base::{NodeId, sorted};
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::scene::Anchor;
-use crate::systems::clock::core::config::Mode;
-use crate::toolkit::diagram::columns::{self, Column};
-use crate::toolkit::diagram::{Body, DiagramInput, Layout};
-use crate::toolkit::{ViewInput, topology, topology_of};
-use crate::words;
+use crate::core::config::Mode;
+use netsplit_base::{NodeId, sorted};
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::scene::Anchor;
+use netsplit_toolkit::diagram::columns::{self, Column};
+use netsplit_toolkit::diagram::{Body, DiagramInput, Layout};
+use netsplit_toolkit::{ViewInput, topology, topology_of};
+use netsplit_words as words;
 
 const SERVERS_MAX: u16 = 12;
 const CLIENTS_MAX: u16 = 6;

@@ -1,15 +1,15 @@
 //! Reads the clocks of processes. Of several clocks, the most telling one is large and the others are remarks.
 
 use super::reading::{Cell, Reader, Reading};
-use crate::base::NodeId;
-use crate::base::time::MS;
-use crate::drawing::frame::ViewFrame;
-use crate::systems::clock::core::Vector;
-use crate::systems::clock::core::node::Node;
-use crate::systems::clock::core::process::Process;
-use crate::systems::clock::core::stamp::{Actor, Stamp};
-use crate::systems::clock::journal::event_log::{LogEntry, Subject};
-use crate::systems::clock::views::clocks::chips::parts;
+use crate::core::Vector;
+use crate::core::node::Node;
+use crate::core::process::Process;
+use crate::core::stamp::{Actor, Stamp};
+use crate::journal::event_log::{LogEntry, Subject};
+use crate::views::clocks::chips::parts;
+use netsplit_base::NodeId;
+use netsplit_base::time::MS;
+use netsplit_drawing::frame::ViewFrame;
 
 /// A raised entry stays marked until its process's next event, and for at least this long.
 const MARKED_US: u64 = 60 * MS;

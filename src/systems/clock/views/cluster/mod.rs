@@ -3,7 +3,7 @@
 //! `logical`, `wall` and `other_modes` read a run into a `Reading` per server and message. `layout` gives each server a position,
 //! `cells` draws a reading, and `insight` is the callout. Each server has a hue.
 
-pub(in crate::systems::clock) mod captions;
+pub(crate) mod captions;
 mod cells;
 mod insight;
 mod layout;
@@ -15,24 +15,24 @@ mod wall;
 use self::insight::Insight;
 use self::layout::Position;
 use self::reading::{Cell, Reader, Reading, hue};
-use crate::base::{EventId, NodeId};
-use crate::contract::inspect::{LinkView, MessageView};
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::layout::{LayoutKind, NARROW};
-use crate::drawing::scene::{Anchor, Role, Scene};
-use crate::drawing::sheet::Sheet;
-use crate::systems::clock::Clocks;
-use crate::systems::clock::core::config::Mode;
-use crate::systems::clock::core::time_node::TIME_SERVER;
-use crate::toolkit::ViewInput;
-use crate::toolkit::diagram::{self, Body, Content, Diagram, DiagramInput, LineLook, MessageLook};
-use crate::toolkit::registry::DrawCluster;
-use crate::toolkit::topology::{self, Topology};
-use crate::words;
+use crate::Clocks;
+use crate::core::config::Mode;
+use crate::core::time_node::TIME_SERVER;
+use netsplit_base::{EventId, NodeId};
+use netsplit_contract::inspect::{LinkView, MessageView};
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::layout::{LayoutKind, NARROW};
+use netsplit_drawing::scene::{Anchor, Role, Scene};
+use netsplit_drawing::sheet::Sheet;
+use netsplit_toolkit::ViewInput;
+use netsplit_toolkit::diagram::{self, Body, Content, Diagram, DiagramInput, LineLook, MessageLook};
+use netsplit_toolkit::registry::DrawCluster;
+use netsplit_toolkit::topology::{self, Topology};
+use netsplit_words as words;
 
 /// TrueTime's servers talk only to clients, and servers that synchronize talk only to the time server. All others are peers.
 pub(crate) fn topology(run: &dyn Run) -> Option<Topology> {

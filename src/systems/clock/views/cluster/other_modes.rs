@@ -1,17 +1,17 @@
 //! Reads the servers and messages of causal broadcast, version vectors, TrueTime and clock synchronization.
 
 use super::reading::{Cell, Reader, Reading};
-use crate::base::NodeId;
-use crate::contract::keys;
-use crate::drawing::frame::ViewFrame;
-use crate::systems::clock::core::broadcaster::Broadcaster;
-use crate::systems::clock::core::message::{Message, Object};
-use crate::systems::clock::core::node::Node;
-use crate::systems::clock::core::replica::Replica;
-use crate::systems::clock::core::time_node::{TIME_SERVER, TimeNode};
-use crate::systems::clock::core::truetime_server::TrueTimeServer;
-use crate::systems::clock::journal::event_log::{Activity, Subject};
-use crate::words;
+use crate::core::broadcaster::Broadcaster;
+use crate::core::message::{Message, Object};
+use crate::core::node::Node;
+use crate::core::replica::Replica;
+use crate::core::time_node::{TIME_SERVER, TimeNode};
+use crate::core::truetime_server::TrueTimeServer;
+use crate::journal::event_log::{Activity, Subject};
+use netsplit_base::NodeId;
+use netsplit_contract::keys;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_words as words;
 
 /// The number of delivered messages of each sender.
 pub(super) fn broadcaster(reader: &Reader<'_>, id: NodeId, process: &Broadcaster) -> Reading {

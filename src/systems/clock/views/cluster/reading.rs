@@ -1,20 +1,20 @@
 //! A clock as a row of cells, and the run that it is read from.
 
 use super::{logical, other_modes, wall};
-use crate::base::{EventId, LocalTime, NodeId};
-use crate::contract::inspect::NodeStatus;
-use crate::contract::system::CheckedWorld;
-use crate::drawing::actors::Actors;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::scene::Role;
-use crate::drawing::text::joined;
-use crate::sim::World;
-use crate::systems::clock::Clocks;
-use crate::systems::clock::core::config::Config;
-use crate::systems::clock::core::message::Message;
-use crate::systems::clock::core::node::Node;
-use crate::systems::clock::journal::event_log::EventLog;
-use crate::toolkit::ViewInput;
+use crate::Clocks;
+use crate::core::config::Config;
+use crate::core::message::Message;
+use crate::core::node::Node;
+use crate::journal::event_log::EventLog;
+use netsplit_base::{EventId, LocalTime, NodeId};
+use netsplit_contract::inspect::NodeStatus;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_drawing::actors::Actors;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::scene::Role;
+use netsplit_drawing::text::joined;
+use netsplit_sim::World;
+use netsplit_toolkit::ViewInput;
 
 /// The most messages that show their stamps. More would hide each other.
 const STAMPS_MAX: usize = 24;

@@ -2,10 +2,10 @@
 
 use super::insight::Insight;
 use super::reading::{Cell, Reader, Reading};
-use crate::base::{EventId, NodeId};
-use crate::drawing::callout::Callout;
-use crate::drawing::frame::ViewFrame;
-use crate::systems::clock::journal::event_log::LogEntry;
+use crate::journal::event_log::LogEntry;
+use netsplit_base::{EventId, NodeId};
+use netsplit_drawing::callout::Callout;
+use netsplit_drawing::frame::ViewFrame;
 
 /// The timestamp of a process's latest event, and how many of its receipts seem to come before their send.
 pub(super) fn process(reader: &Reader<'_>, id: NodeId) -> Reading {

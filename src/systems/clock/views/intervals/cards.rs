@@ -1,14 +1,14 @@
 //! The row above the axis: up to two clock readings on large cards, and the figure beside them.
 
 use super::picture::Picture;
-use crate::drawing::card::Card;
-use crate::drawing::chip::Fill;
-use crate::drawing::figure::Figure;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::marks::Head;
-use crate::drawing::scene::{Anchor, Role, Shape};
+use netsplit_drawing::card::Card;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::figure::Figure;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::marks::Head;
+use netsplit_drawing::scene::{Anchor, Role, Shape};
 
 /// A clock reading, which hangs by a stem from its place in a lane.
 pub(super) struct Reading {

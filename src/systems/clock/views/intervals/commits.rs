@@ -3,17 +3,17 @@
 use super::Moment;
 use super::cards::Reading;
 use super::picture::{Picture, Side};
-use crate::base::NodeId;
-use crate::drawing::chip::Fill;
-use crate::drawing::figure::Figure;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::Area;
-use crate::drawing::label::Label;
-use crate::drawing::marks::Head;
-use crate::drawing::scene::{Anchor, Role, Scene, Shape};
-use crate::systems::clock::core::truetime::Interval;
-use crate::systems::clock::journal::readings::{Commit, Commits, Timestamp};
-use crate::words::render::capital;
+use crate::core::truetime::Interval;
+use crate::journal::readings::{Commit, Commits, Timestamp};
+use netsplit_base::NodeId;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::figure::Figure;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::label::Label;
+use netsplit_drawing::marks::Head;
+use netsplit_drawing::scene::{Anchor, Role, Scene, Shape};
+use netsplit_words::render::capital;
 
 /// The longest fixed axis, in multiples of epsilon. On a longer one, an interval would be too short to read.
 const FIXED_EPSILONS_MAX: f64 = 10.0;

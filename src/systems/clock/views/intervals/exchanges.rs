@@ -3,17 +3,17 @@
 use super::cards::Reading;
 use super::picture::{Picture, Side};
 use super::{Moment, hue};
-use crate::base::{NodeId, NodeMap, sorted};
-use crate::drawing::chip::Fill;
-use crate::drawing::figure::Figure;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::Area;
-use crate::drawing::label::Label;
-use crate::drawing::marks::Head;
-use crate::drawing::scene::{Anchor, Role, Scene};
-use crate::systems::clock::core::time_node::TIME_SERVER;
-use crate::systems::clock::journal::readings::Estimate;
-use crate::toolkit::past::{Fate, Flight};
+use crate::core::time_node::TIME_SERVER;
+use crate::journal::readings::Estimate;
+use netsplit_base::{NodeId, NodeMap, sorted};
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::figure::Figure;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::label::Label;
+use netsplit_drawing::marks::Head;
+use netsplit_drawing::scene::{Anchor, Role, Scene};
+use netsplit_toolkit::past::{Fate, Flight};
 use std::cmp::Reverse;
 
 /// A time client's latest complete exchange or, before the first, its attempts within the last poll interval.

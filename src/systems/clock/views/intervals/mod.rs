@@ -11,22 +11,22 @@ mod hybrid;
 mod picture;
 mod wall_clocks;
 
-use crate::base::NodeId;
-use crate::contract::inspect::Status;
-use crate::contract::system::CheckedWorld;
-use crate::drawing::actors::Actors;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::scene::{Role, Scene};
-use crate::sim::World;
-use crate::sim::kernel::Process;
-use crate::systems::clock::Clocks;
-use crate::systems::clock::core::config::Config;
-use crate::systems::clock::journal::readings::Readings;
-use crate::toolkit::ViewInput;
-use crate::toolkit::partitions::{self, Partition};
-use crate::toolkit::past::{Flight, Past};
-use crate::toolkit::{Axis, PastView};
-use crate::words;
+use crate::Clocks;
+use crate::core::config::Config;
+use crate::journal::readings::Readings;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::Status;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_drawing::actors::Actors;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::scene::{Role, Scene};
+use netsplit_sim::World;
+use netsplit_sim::kernel::Process;
+use netsplit_toolkit::ViewInput;
+use netsplit_toolkit::partitions::{self, Partition};
+use netsplit_toolkit::past::{Flight, Past};
+use netsplit_toolkit::{Axis, PastView};
+use netsplit_words as words;
 
 pub(crate) const VIEW: PastView = PastView { id: "intervals", axis: Axis::None, draw };
 

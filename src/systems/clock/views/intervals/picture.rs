@@ -1,21 +1,21 @@
 //! The parts that all pictures of the view share: rows, the axis of true time, lanes, bars and messages.
 
 use super::Moment;
-use crate::base::{NodeId, sorted};
-use crate::contract::inspect::NodeStatus;
-use crate::drawing::chip::Fill;
-use crate::drawing::figure::Figure;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::lanes::{Columns, TimeAxis};
-use crate::drawing::layout::{NARROW, ViewOptions};
-use crate::drawing::marks::Head;
-use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::Sheet;
-use crate::toolkit::past::{Fate, Flight};
-use crate::words;
+use netsplit_base::{NodeId, sorted};
+use netsplit_contract::inspect::NodeStatus;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::figure::Figure;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::lanes::{Columns, TimeAxis};
+use netsplit_drawing::layout::{NARROW, ViewOptions};
+use netsplit_drawing::marks::Head;
+use netsplit_drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::sheet::Sheet;
+use netsplit_toolkit::past::{Fate, Flight};
+use netsplit_words as words;
 
 /// The space on each side of the content, as a fraction of its length.
 const PADDING: f64 = 0.07;

@@ -2,12 +2,12 @@
 
 use super::picture::Picture;
 use super::{Moment, hue};
-use crate::base::{NodeId, sorted};
-use crate::drawing::chip::Fill;
-use crate::drawing::figure::Figure;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::Area;
-use crate::drawing::scene::Scene;
+use netsplit_base::{NodeId, sorted};
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::figure::Figure;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::scene::Scene;
 use std::cmp::Reverse;
 
 /// The least height of a lane, pixels.

@@ -1,9 +1,9 @@
 //! The places of the Votes view. They depend only on the stage and the number of participants.
 
-use crate::base::NodeId;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::layout::{NARROW, ViewOptions};
-use crate::systems::commit::core::config::COORDINATOR;
+use crate::core::config::COORDINATOR;
+use netsplit_base::NodeId;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::layout::{NARROW, ViewOptions};
 
 /// The rows of the table: vote, decision and lock.
 pub(super) const ROWS: usize = 3;

@@ -9,12 +9,12 @@ mod table;
 
 use self::layout::Layout;
 use self::state::{Fact, Frame};
-use crate::drawing::geometry::Area;
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Role, Scene};
-use crate::drawing::sheet::Sheet;
-use crate::toolkit::past::Past;
-use crate::toolkit::{Axis, PastView, ViewInput};
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::{Anchor, Role, Scene};
+use netsplit_drawing::sheet::Sheet;
+use netsplit_toolkit::past::Past;
+use netsplit_toolkit::{Axis, PastView, ViewInput};
 
 /// The view.
 pub(crate) const VIEW: PastView = PastView { id: "votes", axis: Axis::None, draw };

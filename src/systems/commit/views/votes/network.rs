@@ -3,22 +3,22 @@
 use super::layout::Layout;
 use super::state::Frame;
 use super::table;
-use crate::base::NodeId;
-use crate::contract::inspect::{MessageView, NodeStatus, NodeView};
-use crate::drawing::actors::Disc;
-use crate::drawing::card::Card;
-use crate::drawing::chip::Fill;
-use crate::drawing::curve::Curve;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::layout::Placement;
-use crate::drawing::scene::{Anchor, Dash, Role, Shape, Text};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::Sheet;
-use crate::systems::commit::core::config::COORDINATOR;
-use crate::systems::commit::core::message::Decision;
-use crate::words;
+use crate::core::config::COORDINATOR;
+use crate::core::message::Decision;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::{MessageView, NodeStatus, NodeView};
+use netsplit_drawing::actors::Disc;
+use netsplit_drawing::card::Card;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::curve::Curve;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::layout::Placement;
+use netsplit_drawing::scene::{Anchor, Dash, Role, Shape, Text};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::sheet::Sheet;
+use netsplit_words as words;
 
 /// The most messages that are drawn.
 const MESSAGES_MAX: usize = 200;

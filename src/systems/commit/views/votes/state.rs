@@ -1,24 +1,24 @@
 //! What the Votes view says about a transaction: the large figure, the coordinator's disk, and the cells of the table.
 
-use crate::base::NodeId;
-use crate::base::time::MS;
-use crate::contract::keys;
-use crate::contract::system::CheckedWorld;
-use crate::drawing::actors::Actors;
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::scene::Role;
-use crate::sim::World;
-use crate::sim::kernel::Process;
-use crate::systems::commit::TwoPhaseCommit;
-use crate::systems::commit::checks::ledger::{Entry, Part};
-use crate::systems::commit::core::config::COORDINATOR;
-use crate::systems::commit::core::message::{Decision, Record};
-use crate::systems::commit::core::node::Role as NodeRole;
-use crate::systems::commit::show::decision_word;
-use crate::toolkit::ViewInput;
-use crate::toolkit::attention::Attention;
-use crate::words;
+use crate::TwoPhaseCommit;
+use crate::checks::ledger::{Entry, Part};
+use crate::core::config::COORDINATOR;
+use crate::core::message::{Decision, Record};
+use crate::core::node::Role as NodeRole;
+use crate::show::decision_word;
+use netsplit_base::NodeId;
+use netsplit_base::time::MS;
+use netsplit_contract::keys;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_drawing::actors::Actors;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::scene::Role;
+use netsplit_sim::World;
+use netsplit_sim::kernel::Process;
+use netsplit_toolkit::ViewInput;
+use netsplit_toolkit::attention::Attention;
+use netsplit_words as words;
 
 /// The number of latest transactions among which the reader's is searched.
 const RECENT: usize = 16;

@@ -2,12 +2,12 @@
 
 use super::layout::{Layout, ROWS};
 use super::state::{Fact, Frame, Style};
-use crate::base::NodeId;
-use crate::drawing::card::{Card, PADDING};
-use crate::drawing::geometry::Area;
-use crate::drawing::label::{Label, fitting};
-use crate::drawing::scene::{Anchor, Role, Text};
-use crate::drawing::sheet::Sheet;
+use netsplit_base::NodeId;
+use netsplit_drawing::card::{Card, PADDING};
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::label::{Label, fitting};
+use netsplit_drawing::scene::{Anchor, Role, Text};
+use netsplit_drawing::sheet::Sheet;
 
 const HEADINGS: [&str; ROWS] = ["row.vote", "row.decision", "row.lock"];
 

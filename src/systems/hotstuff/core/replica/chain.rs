@@ -1,12 +1,12 @@
 //! The effects of a certificate: it raises the view, moves the lock and commits (Yin et al. 2019, section 5).
 
 use super::{Output, Replica};
-use crate::systems::hotstuff::core::block::{Block, BlockId};
-use crate::systems::hotstuff::core::message::{Position, Record};
-use crate::systems::hotstuff::core::notes;
-use crate::systems::pbft::byzantine::core::node::Timer;
-use crate::systems::pbft::byzantine::core::output::Observation;
-use crate::systems::pbft::byzantine::core::signature::Certificate;
+use crate::core::block::{Block, BlockId};
+use crate::core::message::{Position, Record};
+use crate::core::notes;
+use netsplit_pbft::byzantine::core::node::Timer;
+use netsplit_pbft::byzantine::core::output::Observation;
+use netsplit_pbft::byzantine::core::signature::Certificate;
 use std::sync::Arc;
 
 impl Replica {

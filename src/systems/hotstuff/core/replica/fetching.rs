@@ -1,10 +1,10 @@
 //! Fetches missing ancestors. A message that rests on an unknown block waits until that block is there.
 
 use super::{Output, Replica};
-use crate::base::NodeId;
-use crate::systems::hotstuff::core::block::BlockId;
-use crate::systems::hotstuff::core::message::Message;
-use crate::systems::hotstuff::core::notes;
+use crate::core::block::BlockId;
+use crate::core::message::Message;
+use crate::core::notes;
+use netsplit_base::NodeId;
 
 /// The greatest number of waiting messages. The oldest is dropped, as if the network had lost it.
 const DEFERRED_MAX: usize = 8;

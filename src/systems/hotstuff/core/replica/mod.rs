@@ -9,14 +9,14 @@ use super::block::{BlockId, genesis};
 use super::config::Config;
 use super::message::{Message, Position, Record};
 use super::tree::Tree;
-use crate::base::{NodeId, Note, WriteId, encode_fields};
-use crate::node::RecordSummary;
-use crate::systems::pbft::byzantine::core::config::Group;
-use crate::systems::pbft::byzantine::core::node::{Protocol, Running, Timer};
-use crate::systems::pbft::byzantine::core::request::{Reply, SignedRequest};
-use crate::systems::pbft::byzantine::core::service::Service;
-use crate::systems::pbft::byzantine::core::signature::{Certificate, Key, Kind, Signature, Tally};
-use crate::systems::pbft::byzantine::core::{notes as shared_notes, output};
+use netsplit_base::{NodeId, Note, WriteId, encode_fields};
+use netsplit_node::RecordSummary;
+use netsplit_pbft::byzantine::core::config::Group;
+use netsplit_pbft::byzantine::core::node::{Protocol, Running, Timer};
+use netsplit_pbft::byzantine::core::request::{Reply, SignedRequest};
+use netsplit_pbft::byzantine::core::service::Service;
+use netsplit_pbft::byzantine::core::signature::{Certificate, Key, Kind, Signature, Tally};
+use netsplit_pbft::byzantine::core::{notes as shared_notes, output};
 use std::sync::Arc;
 
 type Output<'a> = output::Output<'a, Replica>;
@@ -52,7 +52,7 @@ pub struct Replica {
 
 encode_fields!(Replica {
     tree, service, position, lock, commit_proof, last_voted, asked_for, tally, deferred, has_news, failed_leaders, running,
-    own_votes => crate::base::encode::list(own_votes.iter().map(|(_, vote)| vote));
+    own_votes => netsplit_base::encode::list(own_votes.iter().map(|(_, vote)| vote));
     skip key, config
 });
 

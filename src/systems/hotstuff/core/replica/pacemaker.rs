@@ -3,12 +3,12 @@
 //! A timeout asks for the first view of the next leader. Safety does not depend on anything in this file.
 
 use super::{Output, Replica};
-use crate::base::NodeId;
-use crate::systems::hotstuff::core::message::{Message, Position, Record};
-use crate::systems::hotstuff::core::notes;
-use crate::systems::hotstuff::core::timeouts::{self, Timeouts};
-use crate::systems::pbft::byzantine::core::node::Timer;
-use crate::systems::pbft::byzantine::core::signature::{Kind, Signature};
+use crate::core::message::{Message, Position, Record};
+use crate::core::notes;
+use crate::core::timeouts::{self, Timeouts};
+use netsplit_base::NodeId;
+use netsplit_pbft::byzantine::core::node::Timer;
+use netsplit_pbft::byzantine::core::signature::{Kind, Signature};
 
 impl Replica {
     pub(super) fn view_timeout_us(&self) -> u64 {

@@ -1,14 +1,14 @@
 //! One view: the leader proposes a block, replicas vote, and the leader of the next view makes a certificate of the votes.
 
 use super::{Output, Replica};
-use crate::base::NodeId;
-use crate::systems::hotstuff::core::block::Block;
-use crate::systems::hotstuff::core::message::{Message, Position, Record};
-use crate::systems::hotstuff::core::notes;
-use crate::systems::hotstuff::core::timeouts::Timeouts;
-use crate::systems::pbft::byzantine::core::output::Observation;
-use crate::systems::pbft::byzantine::core::request::SignedRequest;
-use crate::systems::pbft::byzantine::core::signature::Signature;
+use crate::core::block::Block;
+use crate::core::message::{Message, Position, Record};
+use crate::core::notes;
+use crate::core::timeouts::Timeouts;
+use netsplit_base::NodeId;
+use netsplit_pbft::byzantine::core::output::Observation;
+use netsplit_pbft::byzantine::core::request::SignedRequest;
+use netsplit_pbft::byzantine::core::signature::Signature;
 use std::sync::Arc;
 
 impl Replica {

@@ -5,8 +5,8 @@ use super::super::notes;
 use super::super::role::Role;
 use super::super::session::{Alarm, Job, Phase, Round, Session, SessionEvent};
 use super::{Client, SESSIONS_MAX};
-use crate::base::{LocalTime, NodeId, Note, OpId};
-use crate::node::{Effects, Outcome};
+use netsplit_base::{LocalTime, NodeId, Note, OpId};
+use netsplit_node::{Effects, Outcome};
 
 impl Client {
     pub(super) fn acquire(

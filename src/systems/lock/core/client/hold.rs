@@ -6,8 +6,8 @@ use super::super::role::Role;
 use super::super::session::{Alarm, Job, Phase, Round, Session, SessionEvent, held_by};
 use super::super::writes::{Open, Write};
 use super::Client;
-use crate::base::{LocalTime, NodeId, Note, OpId};
-use crate::node::{Effects, Outcome};
+use netsplit_base::{LocalTime, NodeId, Note, OpId};
+use netsplit_node::{Effects, Outcome};
 
 impl Client {
     pub(super) fn extend(&mut self, op: OpId, request: Request, now: LocalTime, out: &mut Effects<Role>) {

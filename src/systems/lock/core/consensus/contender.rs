@@ -7,21 +7,21 @@
 use super::finder::LeaderFinder;
 use super::queueing::{Queueing, Step};
 use super::watches::Watch;
-use crate::base::encode::when;
-use crate::base::{LocalTime, NodeId, Note, OpId, encode_fields};
-use crate::node::{Effects, Input, Outcome};
-use crate::systems::lock::core::config::Config;
-use crate::systems::lock::core::expired::{Expired, writes_late};
-use crate::systems::lock::core::message::{Ask, LockResponse, Message, Request, Timer, Token};
-use crate::systems::lock::core::notes;
-use crate::systems::lock::core::role::Role;
-use crate::systems::lock::core::session::{Job, Phase, Session, SessionEvent, held_by, refuse};
-use crate::systems::lock::core::timers;
-use crate::systems::lock::core::writes::{Open, Write, Writes};
-use crate::systems::raft::core as raft;
-use crate::toolkit::replicated::locks::command;
-use crate::toolkit::replicated::locks::command::{Command, DELAY, Lease, QueuePosition};
-use crate::toolkit::replicated::machine;
+use crate::core::config::Config;
+use crate::core::expired::{Expired, writes_late};
+use crate::core::message::{Ask, LockResponse, Message, Request, Timer, Token};
+use crate::core::notes;
+use crate::core::role::Role;
+use crate::core::session::{Job, Phase, Session, SessionEvent, held_by, refuse};
+use crate::core::timers;
+use crate::core::writes::{Open, Write, Writes};
+use netsplit_base::encode::when;
+use netsplit_base::{LocalTime, NodeId, Note, OpId, encode_fields};
+use netsplit_node::{Effects, Input, Outcome};
+use netsplit_raft::core as raft;
+use netsplit_toolkit::replicated::locks::command;
+use netsplit_toolkit::replicated::locks::command::{Command, DELAY, Lease, QueuePosition};
+use netsplit_toolkit::replicated::machine;
 use std::sync::Arc;
 
 /// The maximum number of locks per client.
@@ -33,8 +33,8 @@ pub struct Contender {
     id: NodeId,
     config: Arc<Config>,
     sessions: Vec<Session>,
-    pub(in crate::systems::lock::core) writes: Writes,
-    pub(in crate::systems::lock::core) expired: Expired,
+    pub(in crate::core) writes: Writes,
+    pub(in crate::core) expired: Expired,
     finder: LeaderFinder,
     /// The timer deadlines: validity, reply, work, keep-alive.
     armed: [Option<u64>; 4],
@@ -93,7 +93,7 @@ impl Contender {
 /// Input handling.
 impl Contender {
     /// Handles one input.
-    pub(in crate::systems::lock::core) fn handle(&mut self, now: LocalTime, input: Input<Role>, out: &mut Effects<Role>) {
+    pub(in crate::core) fn handle(&mut self, now: LocalTime, input: Input<Role>, out: &mut Effects<Role>) {
         self.observations.clear();
         match input {
             Input::Started { .. } => *self = Contender::new(self.id, self.config.clone()),

@@ -1,6 +1,6 @@
 //! Leader discovery: a client keeps using one server until that server redirects it or times out.
 
-use crate::base::{NodeId, encode_fields};
+use netsplit_base::{NodeId, encode_fields};
 
 /// A client's current guess at the leader.
 #[derive(Clone, Debug)]
@@ -47,4 +47,4 @@ impl LeaderFinder {
     }
 }
 
-released_names!(lock_finder);
+netsplit_base::aliases! { type Finder = crate::core::consensus::finder::LeaderFinder; }

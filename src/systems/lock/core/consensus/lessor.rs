@@ -1,13 +1,13 @@
 //! How a leader measures leases and delays: from the moment at which it applied the last keep-alive, or began to lead, by its
 //! own clock. Followers measure nothing.
 
-use crate::base::encode::list;
-use crate::base::{LocalTime, encode_fields};
-use crate::systems::lock::core::config::Config;
-use crate::systems::lock::core::message::{Entry, Token};
-use crate::toolkit::replicated::locks::command::{Lease, Revision};
-use crate::toolkit::replicated::locks::table::{LeaseState, Table};
+use crate::core::config::Config;
+use crate::core::message::{Entry, Token};
 use litemap::LiteMap;
+use netsplit_base::encode::list;
+use netsplit_base::{LocalTime, encode_fields};
+use netsplit_toolkit::replicated::locks::command::{Lease, Revision};
+use netsplit_toolkit::replicated::locks::table::{LeaseState, Table};
 use std::collections::BTreeMap;
 
 #[derive(Clone, Copy, Debug)]
@@ -117,8 +117,8 @@ fn end_us(measured: &Measured, lock_delay_us: u64) -> u64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::NodeId;
-    use crate::toolkit::replicated::locks::command::Command;
+    use netsplit_base::NodeId;
+    use netsplit_toolkit::replicated::locks::command::Command;
 
     /// One lease ends and another begins in the same step, so the table has as many leases as before.
     #[test]

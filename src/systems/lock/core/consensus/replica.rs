@@ -2,20 +2,20 @@
 
 use super::lessor::Lessor;
 use super::watches::{Watch, Watches};
-use crate::base::{Encode, Encoder, LocalTime, NodeId, Note};
-use crate::node::{Effects, Input, Slot};
-use crate::systems::lock::core::config::Config;
-use crate::systems::lock::core::message::{Message, Record, Timer};
-use crate::systems::lock::core::notes;
-use crate::systems::lock::core::role::Role;
-use crate::systems::lock::core::timers;
-use crate::systems::raft::core as raft;
-use crate::systems::raft::core::Server;
-use crate::toolkit::replicated::locks::command::{Command, CommandResult, Lease, Mode};
-use crate::toolkit::replicated::locks::table::Table;
-use crate::toolkit::replicated::machine;
-use crate::toolkit::replicated::machine::{Machine, Op};
-use crate::toolkit::replicated::quorum::NodeSet;
+use crate::core::config::Config;
+use crate::core::message::{Message, Record, Timer};
+use crate::core::notes;
+use crate::core::role::Role;
+use crate::core::timers;
+use netsplit_base::{Encode, Encoder, LocalTime, NodeId, Note};
+use netsplit_node::{Effects, Input, Slot};
+use netsplit_raft::core as raft;
+use netsplit_raft::core::Server;
+use netsplit_toolkit::replicated::locks::command::{Command, CommandResult, Lease, Mode};
+use netsplit_toolkit::replicated::locks::table::Table;
+use netsplit_toolkit::replicated::machine;
+use netsplit_toolkit::replicated::machine::{Machine, Op};
+use netsplit_toolkit::replicated::quorum::NodeSet;
 use std::sync::Arc;
 
 /// An observation from a leader's last step, for the checkers.
@@ -100,7 +100,7 @@ impl Replica {
 /// Input handling.
 impl Replica {
     /// Handles one input.
-    pub(in crate::systems::lock::core) fn handle(&mut self, now: LocalTime, input: Input<Role>, out: &mut Effects<Role>) {
+    pub(in crate::core) fn handle(&mut self, now: LocalTime, input: Input<Role>, out: &mut Effects<Role>) {
         self.observation = LeaderEvent::default();
         let mut inner = out.inside::<raft::Node>();
         let started = matches!(input, Input::Started { .. });

@@ -1,9 +1,9 @@
 //! Watches on queue entries. Only the leader keeps them, so clients register again with a new leader.
 
-use crate::base::{NodeId, encode_fields};
-use crate::systems::lock::core::rules::Rules;
-use crate::toolkit::replicated::locks::command::{Lease, Mode, Revision};
-use crate::toolkit::replicated::locks::table::Table;
+use crate::core::rules::Rules;
+use netsplit_base::{NodeId, encode_fields};
+use netsplit_toolkit::replicated::locks::command::{Lease, Mode, Revision};
+use netsplit_toolkit::replicated::locks::table::Table;
 
 /// A client's request to be notified when an entry is removed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -12,7 +12,7 @@ pub struct Watch {
     pub name: u32,
     /// The lease that the queue entry belongs to.
     pub lease: Lease,
-    /// For which entry to go; [`crate::toolkit::replicated::locks::command::DELAY`] for the delay.
+    /// For which entry to go; [`netsplit_toolkit::replicated::locks::command::DELAY`] for the delay.
     pub watched: Revision,
     /// The revision of the waiting client's own entry.
     pub created: Revision,

@@ -4,13 +4,13 @@
 
 use super::service::{Grant, true_time};
 use super::{MOST, OPEN, Period, Periods};
-use crate::base::NodeId;
-use crate::sim::kernel::Process;
-use crate::sim::{Deployment, World};
-use crate::systems::lock::checks::clock;
-use crate::systems::lock::core::consensus::replica::Replica;
-use crate::systems::lock::core::message::Token;
-use crate::systems::lock::core::role::Role;
+use crate::checks::clock;
+use crate::core::consensus::replica::Replica;
+use crate::core::message::Token;
+use crate::core::role::Role;
+use netsplit_base::NodeId;
+use netsplit_sim::kernel::Process;
+use netsplit_sim::{Deployment, World};
 use std::collections::VecDeque;
 
 /// The time after a renewal within which a server's copy of it counts as made at once.

@@ -9,14 +9,14 @@ pub(crate) use failover::{Cause, Countdown, Logged};
 pub(crate) use service::{Delay, End, Grant, Leader, Service};
 
 use super::leases::MOST;
-use crate::base::NodeId;
-use crate::sim::kernel::Process;
-use crate::sim::trace::{Event, EventKind};
-use crate::sim::{Deployment, World};
-use crate::systems::lock::core::message::{Accepted, Token};
-use crate::systems::lock::core::resource::Resource;
-use crate::systems::lock::core::role::{Holder, Role};
-use crate::systems::lock::core::session::{Phase, SessionEvent};
+use crate::core::message::{Accepted, Token};
+use crate::core::resource::Resource;
+use crate::core::role::{Holder, Role};
+use crate::core::session::{Phase, SessionEvent};
+use netsplit_base::NodeId;
+use netsplit_sim::kernel::Process;
+use netsplit_sim::trace::{Event, EventKind};
+use netsplit_sim::{Deployment, World};
 use std::collections::VecDeque;
 
 /// The end of a period that has not ended.

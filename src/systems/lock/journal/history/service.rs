@@ -2,16 +2,16 @@
 
 use super::failover::Failover;
 use super::{OPEN, Period, Periods};
-use crate::base::NodeId;
-use crate::sim::kernel::Process;
-use crate::sim::trace::{Event, EventKind};
-use crate::sim::{Deployment, World};
-use crate::systems::lock::checks::clock;
-use crate::systems::lock::core::consensus::replica::{Replica, lock_command};
-use crate::systems::lock::core::message::Token;
-use crate::systems::lock::core::node::NodeEvent;
-use crate::systems::lock::core::role::Role;
-use crate::toolkit::replicated::locks::command::{Command, Lease};
+use crate::checks::clock;
+use crate::core::consensus::replica::{Replica, lock_command};
+use crate::core::message::Token;
+use crate::core::node::NodeEvent;
+use crate::core::role::Role;
+use netsplit_base::NodeId;
+use netsplit_sim::kernel::Process;
+use netsplit_sim::trace::{Event, EventKind};
+use netsplit_sim::{Deployment, World};
+use netsplit_toolkit::replicated::locks::command::{Command, Lease};
 
 /// A period in which a Redlock node, or Raft's lock table, reserves a lock for a client.
 #[derive(Clone, Copy, Debug)]

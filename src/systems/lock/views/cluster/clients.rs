@@ -2,15 +2,15 @@
 
 use super::Picture;
 use super::facts::{Claim, Client, Stage, Support};
-use crate::contract::keys;
-use crate::drawing::chip::{Chip, Fill};
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Dash, Role};
-use crate::drawing::sheet::Sheet;
-use crate::drawing::text::joined;
-use crate::toolkit::diagram::{Body, name_detail};
+use netsplit_contract::keys;
+use netsplit_drawing::chip::{Chip, Fill};
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::{Anchor, Dash, Role};
+use netsplit_drawing::sheet::Sheet;
+use netsplit_drawing::text::joined;
+use netsplit_toolkit::diagram::{Body, name_detail};
 
 /// The heights from which a box has two lines of text, and three.
 const TWO_LINES: f64 = 32.0;

@@ -1,7 +1,7 @@
 //! What the picture shows, without words or positions.
 
-use crate::base::{EventId, NodeId};
-use crate::systems::lock::core::message::Accepted;
+use crate::core::message::Accepted;
+use netsplit_base::{EventId, NodeId};
 
 /// The locks of a run at the cursor.
 pub(super) struct Facts {

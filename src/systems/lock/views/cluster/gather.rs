@@ -1,21 +1,21 @@
 //! Reads a run into the picture's facts. Leases expire without an event, so all clocks are read at the cursor.
 
 use super::facts::{Claim, Client, Duty, Entry, Facts, Incident, Node, Stage, StoredValue, Support};
-use crate::base::{EventId, LocalTime, NodeId, sorted};
-use crate::contract::inspect::NodeStatus;
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::sim::World;
-use crate::systems::lock::Locks;
-use crate::systems::lock::core::config::{Config, Variant};
-use crate::systems::lock::core::consensus::replica::Replica;
-use crate::systems::lock::core::message::{Accepted, Message, Token};
-use crate::systems::lock::core::node::LockNode;
-use crate::systems::lock::core::role::Role;
-use crate::systems::lock::core::session::{Phase, Session};
-use crate::systems::lock::journal::leases::Leases;
-use crate::toolkit::replicated::locks::command::Lease;
-use crate::toolkit::{ViewInput, topology};
+use crate::Locks;
+use crate::core::config::{Config, Variant};
+use crate::core::consensus::replica::Replica;
+use crate::core::message::{Accepted, Message, Token};
+use crate::core::node::LockNode;
+use crate::core::role::Role;
+use crate::core::session::{Phase, Session};
+use crate::journal::leases::Leases;
+use netsplit_base::{EventId, LocalTime, NodeId, sorted};
+use netsplit_contract::inspect::NodeStatus;
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_sim::World;
+use netsplit_toolkit::replicated::locks::command::Lease;
+use netsplit_toolkit::{ViewInput, topology};
 
 pub(super) fn facts(look: &ViewInput<'_>, live: &CheckedWorld<Locks>) -> Facts {
     let world = live.world();

@@ -2,17 +2,17 @@
 
 use super::Picture;
 use super::facts::Incident;
-use crate::base::NodeId;
-use crate::contract::keys;
-use crate::drawing::callout::Callout;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::Area;
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Role};
-use crate::drawing::sheet::Sheet;
-use crate::drawing::value::{Value, ValueState};
-use crate::systems::lock::core::message::Accepted;
-use crate::toolkit::diagram::{Diagram, name_detail};
+use crate::core::message::Accepted;
+use netsplit_base::NodeId;
+use netsplit_contract::keys;
+use netsplit_drawing::callout::Callout;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::{Anchor, Role};
+use netsplit_drawing::sheet::Sheet;
+use netsplit_drawing::value::{Value, ValueState};
+use netsplit_toolkit::diagram::{Diagram, name_detail};
 
 /// The room for the sign of a violation, left of a holder.
 const SIGN: f64 = 15.0;

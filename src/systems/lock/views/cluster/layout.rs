@@ -1,17 +1,17 @@
 //! The places of the nodes. They depend on the cluster, its sides and the stage, and never on who holds a lock.
 
 use super::facts::{Duty, Facts};
-use crate::base::sorted;
-use crate::contract::keys;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::layout::{NARROW, ViewOptions};
-use crate::drawing::scene::{Anchor, Text};
-use crate::drawing::selectable::Selectable;
-use crate::toolkit::ViewInput;
-use crate::toolkit::diagram::columns::{self, Cell, Column};
-use crate::toolkit::diagram::{Body, DiagramInput, Layout};
-use crate::toolkit::topology::Topology;
-use crate::words;
+use netsplit_base::sorted;
+use netsplit_contract::keys;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::layout::{NARROW, ViewOptions};
+use netsplit_drawing::scene::{Anchor, Text};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_toolkit::ViewInput;
+use netsplit_toolkit::diagram::columns::{self, Cell, Column};
+use netsplit_toolkit::diagram::{Body, DiagramInput, Layout};
+use netsplit_toolkit::topology::Topology;
+use netsplit_words as words;
 
 const STORAGE: usize = 0;
 const CLIENTS: usize = 1;

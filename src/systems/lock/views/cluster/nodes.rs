@@ -2,17 +2,17 @@
 
 use super::Picture;
 use super::facts::{Duty, Entry, Node};
-use crate::contract::keys;
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::{Label, fitting};
-use crate::drawing::layout::Placement;
-use crate::drawing::scene::{Anchor, Role, Shape, Text};
-use crate::drawing::sheet::Sheet;
-use crate::drawing::value::{Value, ValueState};
-use crate::toolkit::diagram::{Body, name_detail};
-use crate::words;
+use netsplit_contract::keys;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::{Label, fitting};
+use netsplit_drawing::layout::Placement;
+use netsplit_drawing::scene::{Anchor, Role, Shape, Text};
+use netsplit_drawing::sheet::Sheet;
+use netsplit_drawing::value::{Value, ValueState};
+use netsplit_toolkit::diagram::{Body, name_detail};
+use netsplit_words as words;
 
 /// The distance between two boxes.
 const GAP: f64 = 4.0;

@@ -2,14 +2,14 @@
 
 use super::Picture;
 use super::facts::StoredValue;
-use crate::contract::keys;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::Area;
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Role};
-use crate::drawing::sheet::Sheet;
-use crate::drawing::value::{Value, ValueState};
-use crate::toolkit::diagram::{Body, Diagram};
+use netsplit_contract::keys;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::{Anchor, Role};
+use netsplit_drawing::sheet::Sheet;
+use netsplit_drawing::value::{Value, ValueState};
+use netsplit_toolkit::diagram::{Body, Diagram};
 
 /// The least height of a value's row.
 const ROW_MIN: f64 = 18.0;

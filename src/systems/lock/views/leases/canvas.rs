@@ -3,18 +3,18 @@
 use super::chart::Chart;
 use super::layout::{Lane, Layout, Subject};
 use super::{failover, state};
-use crate::base::{NodeId, sorted};
-use crate::drawing::actors::Actors;
-use crate::drawing::callout::Callout;
-use crate::drawing::chip::Fill;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::layout::{Naming, ViewOptions};
-use crate::drawing::room::beside;
-use crate::drawing::scene::{Anchor, Role, Scene, Shape, Text};
-use crate::drawing::sheet::Sheet;
-use crate::systems::lock::journal::history::OPEN;
-use crate::words::{self, render};
+use crate::journal::history::OPEN;
+use netsplit_base::{NodeId, sorted};
+use netsplit_drawing::actors::Actors;
+use netsplit_drawing::callout::Callout;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::layout::{Naming, ViewOptions};
+use netsplit_drawing::room::beside;
+use netsplit_drawing::scene::{Anchor, Role, Scene, Shape, Text};
+use netsplit_drawing::sheet::Sheet;
+use netsplit_words::{self as words, render};
 
 /// A period in a lane.
 #[derive(Clone, Debug)]

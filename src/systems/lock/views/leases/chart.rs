@@ -1,12 +1,12 @@
 //! The facts that the view shows, and the questions that its parts ask about them. All times are microseconds of true time.
 
-use crate::base::{NodeId, sorted};
-use crate::drawing::scene::Role;
-use crate::systems::lock::core::message::{Accepted, Token};
-use crate::systems::lock::journal::history::{Countdown, Delay, End, Grant, Leader, Logged, OPEN, Value, Wait};
-use crate::toolkit::partitions::Partition;
-use crate::toolkit::past::Outage;
-use crate::words::{self, Lang, Names, render};
+use crate::core::message::{Accepted, Token};
+use crate::journal::history::{Countdown, Delay, End, Grant, Leader, Logged, OPEN, Value, Wait};
+use netsplit_base::{NodeId, sorted};
+use netsplit_drawing::scene::Role;
+use netsplit_toolkit::partitions::Partition;
+use netsplit_toolkit::past::Outage;
+use netsplit_words::{self as words, Lang, Names, render};
 
 /// A period in which a client believes that it holds a lock.
 #[derive(Clone, Copy, Debug)]

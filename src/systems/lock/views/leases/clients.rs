@@ -3,15 +3,15 @@
 use super::canvas::{Bar, BarKind, Canvas};
 use super::chart::{Chart, Hold};
 use super::layout::{Lane, Subject};
-use crate::base::NodeId;
-use crate::drawing::chip::Fill;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::marks::Head;
-use crate::drawing::room::beside;
-use crate::drawing::scene::{Anchor, Role};
-use crate::systems::lock::journal::history::{Grant, OPEN};
-use crate::words;
+use crate::journal::history::{Grant, OPEN};
+use netsplit_base::NodeId;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::marks::Head;
+use netsplit_drawing::room::beside;
+use netsplit_drawing::scene::{Anchor, Role};
+use netsplit_words as words;
 
 /// The width of the mark for a brief hold, pixels.
 const BRIEF: f64 = 8.0;

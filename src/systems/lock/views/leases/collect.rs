@@ -3,22 +3,22 @@
 use super::LeasesInput;
 use super::chart::{Chart, Hold, Outcome, Write};
 use super::layout::sliding_us;
-use crate::base::{NodeId, sorted};
-use crate::contract::inspect::NodeStatus;
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::sim::plan::{Action, ClockAct, Plan};
-use crate::systems::lock::Locks;
-use crate::systems::lock::checks::LockChecks;
-use crate::systems::lock::core::config::{Config, Variant};
-use crate::systems::lock::core::message::{Accepted, Kind, Token};
-use crate::systems::lock::journal::history::{End, Grant, OPEN, Sent, Value};
-use crate::systems::lock::journal::leases::{self, Belief, MOST};
-use crate::systems::lock::leases::{Lease, LeaseKind};
-use crate::toolkit::ViewInput;
-use crate::toolkit::partitions;
-use crate::toolkit::past::{Outage, Past};
-use crate::words::{Lang, Names};
+use crate::Locks;
+use crate::checks::LockChecks;
+use crate::core::config::{Config, Variant};
+use crate::core::message::{Accepted, Kind, Token};
+use crate::journal::history::{End, Grant, OPEN, Sent, Value};
+use crate::journal::leases::{self, Belief, MOST};
+use crate::leases::{Lease, LeaseKind};
+use netsplit_base::{NodeId, sorted};
+use netsplit_contract::inspect::NodeStatus;
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_sim::plan::{Action, ClockAct, Plan};
+use netsplit_toolkit::ViewInput;
+use netsplit_toolkit::partitions;
+use netsplit_toolkit::past::{Outage, Past};
+use netsplit_words::{Lang, Names};
 
 fn empty(lang: Lang, names: Names, now_us: f64, config: &Config) -> Chart {
     Chart {
@@ -59,14 +59,14 @@ pub(super) fn of_run(input: &ViewInput<'_>, past: Past<'_>) -> Option<Chart> {
     let live = CheckedWorld::<Locks>::of(input.run)?;
     let (checks, history) = (live.checks(), &live.checks().history);
     let (actions, failover) = (past.actions(), &history.service.failover);
-    let jump = |(event, action): &(crate::sim::trace::Event, Action)| match *action {
+    let jump = |(event, action): &(netsplit_sim::trace::Event, Action)| match *action {
         Action::Clock { node, act: ClockAct::Jump(by_us) } => Some((node, event.at_us, by_us)),
         _ => None,
     };
     let mut chart = Chart {
         complete_from_us: complete_from_us(checks),
         expects_writes: !history.sent.is_empty() || plans_writes(live.world().plan()),
-        first_key: crate::contract::keys::first_of(live.world().plan()),
+        first_key: netsplit_contract::keys::first_of(live.world().plan()),
         is_playground: past.attention().is_playground,
         link_fault: link_fault(input.run),
         waits: history.waits.all(),

@@ -3,16 +3,16 @@
 use super::canvas::{Bar, BarKind, Canvas};
 use super::chart::Chart;
 use super::layout::{Lane, Layout, Subject};
-use crate::base::NodeId;
-use crate::drawing::callout::Callout;
-use crate::drawing::chip::{Chip, Fill};
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::marks::Head;
-use crate::drawing::scene::{Anchor, Role, Shape};
-use crate::drawing::sheet::{Sheet, rounded};
-use crate::systems::lock::journal::history::{Cause, Countdown, End, OPEN};
-use crate::words::render;
+use crate::journal::history::{Cause, Countdown, End, OPEN};
+use netsplit_base::NodeId;
+use netsplit_drawing::callout::Callout;
+use netsplit_drawing::chip::{Chip, Fill};
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::marks::Head;
+use netsplit_drawing::scene::{Anchor, Role, Shape};
+use netsplit_drawing::sheet::{Sheet, rounded};
+use netsplit_words::render;
 
 /// The least distance between two renewals that both get their marks, pixels.
 const RENEWAL_GAP: f64 = 14.0;

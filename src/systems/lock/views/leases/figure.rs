@@ -2,10 +2,10 @@
 
 use super::chart::{Chart, Hold, Outcome};
 use super::state;
-use crate::base::NodeId;
-use crate::drawing::figure::Figure;
-use crate::systems::lock::journal::history::OPEN;
-use crate::words::{self, render};
+use crate::journal::history::OPEN;
+use netsplit_base::NodeId;
+use netsplit_drawing::figure::Figure;
+use netsplit_words::{self as words, render};
 
 /// The figure for the cursor's moment. Violations come first.
 pub(super) fn of(chart: &Chart) -> Figure {

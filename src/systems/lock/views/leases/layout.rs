@@ -1,11 +1,11 @@
 //! Chooses the visible times and the lanes, and divides the stage among them.
 
 use super::chart::{Chart, Hold};
-use crate::base::{NodeId, sorted};
-use crate::drawing::geometry::Area;
-use crate::drawing::lanes::{Columns, TimeAxis};
-use crate::drawing::layout::{NARROW, ViewOptions};
-use crate::systems::lock::journal::history::OPEN;
+use crate::journal::history::OPEN;
+use netsplit_base::{NodeId, sorted};
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::lanes::{Columns, TimeAxis};
+use netsplit_drawing::layout::{NARROW, ViewOptions};
 
 /// The least height of a bar with a text, pixels.
 const BAR_MIN: f64 = 16.0;

@@ -18,13 +18,13 @@ mod storage;
 use self::canvas::Canvas;
 use self::chart::Chart;
 use self::layout::{Layout, Subject};
-use crate::contract::inspect::NodeView;
-use crate::drawing::layout::ViewOptions;
-use crate::drawing::scene::Scene;
-use crate::systems::lock::leases::LeasesView;
-use crate::toolkit::past::Past;
-use crate::toolkit::{Axis, PastView, ViewInput};
-use crate::words::Names;
+use crate::leases::LeasesView;
+use netsplit_contract::inspect::NodeView;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::Scene;
+use netsplit_toolkit::past::Past;
+use netsplit_toolkit::{Axis, PastView, ViewInput};
+use netsplit_words::Names;
 
 /// The view.
 pub(crate) const VIEW: PastView = PastView { id: "leases", axis: Axis::Ahead, draw: draw_past };

@@ -2,10 +2,10 @@
 
 use super::canvas::{Bar, BarKind, Canvas};
 use super::layout::{Lane, Subject};
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Role};
-use crate::toolkit::partitions::Partition;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::{Anchor, Role};
+use netsplit_toolkit::partitions::Partition;
 
 /// The height of the thin strip, pixels.
 const STRIP: f64 = 6.0;

@@ -3,12 +3,12 @@
 use super::canvas::{Bar, BarKind, Canvas};
 use super::chart::Chart;
 use super::layout::{Lane, Subject};
-use crate::base::NodeId;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Role, Shape};
-use crate::systems::lock::journal::history::{End, Grant, OPEN};
-use crate::words;
+use crate::journal::history::{End, Grant, OPEN};
+use netsplit_base::NodeId;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::{Anchor, Role, Shape};
+use netsplit_words as words;
 
 pub(super) fn draw_service(canvas: &mut Canvas<'_>, lane: &Lane) {
     let chart = canvas.chart;

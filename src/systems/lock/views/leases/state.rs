@@ -3,12 +3,12 @@
 use super::canvas::Canvas;
 use super::chart::{Chart, Hold, Outcome};
 use super::layout::{Lane, Layout, Subject};
-use crate::base::NodeId;
-use crate::drawing::geometry::Area;
-use crate::drawing::label::Label;
-use crate::drawing::scene::Role;
-use crate::systems::lock::journal::history::{End, Grant, OPEN};
-use crate::words::{self, render};
+use crate::journal::history::{End, Grant, OPEN};
+use netsplit_base::NodeId;
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::Role;
+use netsplit_words::{self as words, render};
 
 /// A heading, its color, and a remark that may be empty.
 type Caption = (String, Role, String);

@@ -3,12 +3,12 @@
 use super::canvas::{Bar, BarKind, Canvas};
 use super::chart::{Outcome, Write};
 use super::layout::{Lane, Subject};
-use crate::drawing::chip::{Chip, Fill};
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::marks::Head;
-use crate::drawing::scene::{Anchor, Dash, Role, Shape};
-use crate::systems::lock::journal::history::OPEN;
+use crate::journal::history::OPEN;
+use netsplit_drawing::chip::{Chip, Fill};
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::marks::Head;
+use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
 
 /// The least headroom for a tag of two lines, pixels.
 const TALL_TAG_FROM: f64 = 100.0;

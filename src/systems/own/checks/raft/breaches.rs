@@ -7,9 +7,9 @@ use super::commits::Commits;
 use super::failure::{Failure, Moment, Phrase};
 use super::observed::{Change, Observed};
 use super::{Inspection, PropertyId, notes, rule};
-use crate::base::time::MS;
-use crate::base::{NodeId, Note};
-use crate::sim::trace::{Event, EventKind};
+use netsplit_base::time::MS;
+use netsplit_base::{NodeId, Note};
+use netsplit_sim::trace::{Event, EventKind};
 
 /// The least time in which an election timer can run out: 150 ms, less one tick of code that counts ticks.
 const TIMEOUT_US_MIN: u64 = 100 * MS;

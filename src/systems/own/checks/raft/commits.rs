@@ -6,10 +6,10 @@ use super::failure::{Failure, Moment, Phrase};
 use super::observed::{Change, Observed};
 use super::rule::{self, Rule};
 use super::{Inspection, PropertyId, notes};
-use crate::base::{Chunked, NodeId, Note, encode_fields};
-use crate::systems::own::core::raft_state::{ShownEntry, ShownLog};
-use crate::systems::own::core::workload::{Op, Response};
-use crate::systems::raft::checks::server_change::first_difference;
+use crate::core::raft_state::{ShownEntry, ShownLog};
+use crate::core::workload::{Op, Response};
+use netsplit_base::{Chunked, NodeId, Note, encode_fields};
+use netsplit_raft::checks::server_change::first_difference;
 use std::rc::Rc;
 
 #[derive(Clone, Default)]

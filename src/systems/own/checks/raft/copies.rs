@@ -5,14 +5,14 @@
 //! after it accepted another in the same term.
 
 use super::super::{Operation, Own};
-use crate::base::ids::PlaceKind;
-use crate::base::{Chunked, Encoder, NodeId, OpId};
-use crate::node::Outcome;
-use crate::sim::World;
-use crate::sim::trace::{Event, EventKind};
-use crate::systems::own::core::answer::Role;
-use crate::systems::own::core::client::op_number;
-use crate::systems::own::core::message::Message;
+use crate::core::answer::Role;
+use crate::core::client::op_number;
+use crate::core::message::Message;
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::{Chunked, Encoder, NodeId, OpId};
+use netsplit_node::Outcome;
+use netsplit_sim::World;
+use netsplit_sim::trace::{Event, EventKind};
 
 #[derive(Clone, Default)]
 pub(super) struct Copies {

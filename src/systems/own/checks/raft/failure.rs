@@ -1,10 +1,10 @@
 //! The decisive steps of a violation, for the Log view and the editor. No verdict depends on them.
 
 use super::rule::Rule;
-use crate::base::{EventId, NodeId, Note, sorted};
-use crate::sim::trace::{Event, EventKind};
-use crate::systems::own::core::raft_state::ShownEntry;
-use crate::systems::own::core::server::Server;
+use crate::core::raft_state::ShownEntry;
+use crate::core::server::Server;
+use netsplit_base::{EventId, NodeId, Note, sorted};
+use netsplit_sim::trace::{Event, EventKind};
 
 /// A step of a node.
 #[derive(Clone, Copy)]

@@ -4,17 +4,17 @@ use super::commits::{Commits, deletion, rule_of_commit};
 use super::failure::{Failure, Phrase};
 use super::observed::{Change, Observed, shared_prefix};
 use super::{Inspection, PropertyId, rule};
-use crate::base::{Encode, Encoder, Note};
-use crate::contract::verdict::ViolationEvidence;
-use crate::contract::violation::FirstViolation;
-use crate::systems::own::core::raft_state::ShownLog;
-use crate::systems::raft::checks::election_safety::ElectionSafety;
-use crate::systems::raft::checks::leader_append_only::LeaderAppendOnly;
-use crate::systems::raft::checks::leader_completeness::LeaderCompleteness;
-use crate::systems::raft::checks::log_matching::LogMatching;
-use crate::systems::raft::checks::notes::LEADER_COMPLETENESS_UNKNOWN_FAR;
-use crate::systems::raft::checks::server_change::{CheckedLog, ServerChange};
-use crate::systems::raft::checks::state_machine_safety::StateMachineSafety;
+use crate::core::raft_state::ShownLog;
+use netsplit_base::{Encode, Encoder, Note};
+use netsplit_contract::verdict::ViolationEvidence;
+use netsplit_contract::violation::FirstViolation;
+use netsplit_raft::checks::election_safety::ElectionSafety;
+use netsplit_raft::checks::leader_append_only::LeaderAppendOnly;
+use netsplit_raft::checks::leader_completeness::LeaderCompleteness;
+use netsplit_raft::checks::log_matching::LogMatching;
+use netsplit_raft::checks::notes::LEADER_COMPLETENESS_UNKNOWN_FAR;
+use netsplit_raft::checks::server_change::{CheckedLog, ServerChange};
+use netsplit_raft::checks::state_machine_safety::StateMachineSafety;
 
 #[derive(Clone, Default)]
 pub(super) struct Figure3 {

@@ -3,12 +3,12 @@
 use super::failure::Moment;
 use super::receipt::Receipt;
 use super::votes::Votes;
-use crate::base::{Chunked, NodeId, encode_fields};
-use crate::sim::trace::{Event, EventKind};
-use crate::systems::own::core::answer::Role;
-use crate::systems::own::core::raft_state::ShownLog;
-use crate::systems::own::core::server::Server;
-use crate::systems::raft::checks::server_change::{Digest, first_difference};
+use crate::core::answer::Role;
+use crate::core::raft_state::ShownLog;
+use crate::core::server::Server;
+use netsplit_base::{Chunked, NodeId, encode_fields};
+use netsplit_raft::checks::server_change::{Digest, first_difference};
+use netsplit_sim::trace::{Event, EventKind};
 
 #[derive(Clone, Default)]
 pub(super) struct Observed {

@@ -7,8 +7,8 @@ use super::failure::Failure;
 use super::observed::Observed;
 use super::stalls::Stall;
 use super::{Inspection, PropertyId, notes};
-use crate::base::{NodeId, Note, encode_fields};
-use crate::sim::trace::{Event, EventKind};
+use netsplit_base::{NodeId, Note, encode_fields};
+use netsplit_sim::trace::{Event, EventKind};
 
 #[derive(Clone, Default)]
 pub(super) struct Progress {

@@ -4,10 +4,10 @@
 //! its leader long after its last entry and its last save has nothing left to save.
 
 use super::observed::Change;
-use crate::base::time::MS;
-use crate::base::{NodeId, encode_fields};
-use crate::sim::trace::{Event, EventKind};
-use crate::systems::own::core::server::Server;
+use crate::core::server::Server;
+use netsplit_base::time::MS;
+use netsplit_base::{NodeId, encode_fields};
+use netsplit_sim::trace::{Event, EventKind};
 
 /// The longest time for which code may collect changes before it saves them.
 const BATCH_US_MAX: u64 = 250 * MS;

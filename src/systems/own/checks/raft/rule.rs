@@ -1,7 +1,7 @@
 //! The numbers of the rules in the tasks of the four stages, `scenarios/raft-*.toml`.
 
 use super::notes;
-use crate::base::Note;
+use netsplit_base::Note;
 
 /// A numbered rule of a stage's task.
 #[derive(Clone, Copy)]

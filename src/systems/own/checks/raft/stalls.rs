@@ -9,10 +9,10 @@ use super::observed::{Observed, shared_prefix};
 use super::rule::Rule;
 use super::store::{Replies, reply_to};
 use super::{notes, rule};
-use crate::base::time::MS;
-use crate::base::{NodeId, Note, NoteKind};
-use crate::sim::World;
-use crate::systems::own::core::workload::Op;
+use crate::core::workload::Op;
+use netsplit_base::time::MS;
+use netsplit_base::{NodeId, Note, NoteKind};
+use netsplit_sim::World;
 
 /// The age from which an election or a request has had the time to succeed.
 const ROUND_US: u64 = 200 * MS;

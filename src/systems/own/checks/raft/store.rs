@@ -6,10 +6,10 @@ use super::commits::{Commit, Commits};
 use super::copies::Copies;
 use super::failure::{Failure, Moment, Phrase};
 use super::{notes, rule};
-use crate::base::{Chunked, EventId, NodeId, Note};
-use crate::node::Outcome;
-use crate::sim::World;
-use crate::systems::own::core::workload::{Op, Response};
+use crate::core::workload::{Op, Response};
+use netsplit_base::{Chunked, EventId, NodeId, Note};
+use netsplit_node::Outcome;
+use netsplit_sim::World;
 
 /// The arrival of a server's reply at a client.
 #[derive(Clone, Copy)]

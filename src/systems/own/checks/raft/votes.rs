@@ -8,15 +8,15 @@
 use super::failure::{Failure, Moment, Phrase};
 use super::observed::{Change, Observed};
 use super::{Inspection, PropertyId, notes, rule};
-use crate::base::{Chunked, NodeId, Note, encode_fields};
-use crate::contract::violation::FirstViolation;
-use crate::sim::trace::{Event, EventKind};
-use crate::systems::own::core::message::Message;
-use crate::systems::own::core::raw::Members;
-use crate::systems::own::core::server::Server;
-use crate::systems::raft::checks::monotonic_term;
-use crate::systems::raft::checks::server_change::Digest;
-use crate::systems::raft::core::HardState;
+use crate::core::message::Message;
+use crate::core::raw::Members;
+use crate::core::server::Server;
+use netsplit_base::{Chunked, NodeId, Note, encode_fields};
+use netsplit_contract::violation::FirstViolation;
+use netsplit_raft::checks::monotonic_term;
+use netsplit_raft::checks::server_change::Digest;
+use netsplit_raft::core::HardState;
+use netsplit_sim::trace::{Event, EventKind};
 use std::rc::Rc;
 
 /// The votes of one server.

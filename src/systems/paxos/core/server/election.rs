@@ -2,12 +2,12 @@
 //! tell it what it must propose.
 
 use super::{Leader, Role, Server};
-use crate::base::{NodeId, NodeMap};
-use crate::systems::paxos::core::message::{Message, Timer};
-use crate::systems::paxos::core::notes;
-use crate::systems::paxos::core::output::{Observation, Output};
-use crate::systems::paxos::core::value::{Ballot, Proposal, SlotNumber, Slots, Vote};
-use crate::toolkit::replicated::quorum::NodeSet;
+use crate::core::message::{Message, Timer};
+use crate::core::notes;
+use crate::core::output::{Observation, Output};
+use crate::core::value::{Ballot, Proposal, SlotNumber, Slots, Vote};
+use netsplit_base::{NodeId, NodeMap};
+use netsplit_toolkit::replicated::quorum::NodeSet;
 use std::collections::VecDeque;
 
 impl Server {

@@ -1,14 +1,14 @@
 //! The clients' requests, and the execution of chosen commands in slot order. Reads go through the log as well.
 
 use super::{Role, Server};
-use crate::base::NodeId;
-use crate::systems::paxos::core::message::Message;
-use crate::systems::paxos::core::notes;
-use crate::systems::paxos::core::output::{Observation, Output};
-use crate::systems::paxos::core::value::{Proposal, SlotNumber, Value, Vote};
-use crate::systems::raft::core::{self as raft, Session};
-use crate::toolkit::replicated::command::Command;
-use crate::toolkit::replicated::{kv, machine};
+use crate::core::message::Message;
+use crate::core::notes;
+use crate::core::output::{Observation, Output};
+use crate::core::value::{Proposal, SlotNumber, Value, Vote};
+use netsplit_base::NodeId;
+use netsplit_raft::core::{self as raft, Session};
+use netsplit_toolkit::replicated::command::Command;
+use netsplit_toolkit::replicated::{kv, machine};
 use std::sync::Arc;
 
 impl Server {

@@ -4,11 +4,11 @@
 //! ballot has decided meanwhile.
 
 use super::{Role, Server};
-use crate::base::NodeId;
-use crate::systems::paxos::core::message::Message;
-use crate::systems::paxos::core::notes;
-use crate::systems::paxos::core::output::Output;
-use crate::systems::paxos::core::value::{Ballot, SlotNumber, Vote};
+use crate::core::message::Message;
+use crate::core::notes;
+use crate::core::output::Output;
+use crate::core::value::{Ballot, SlotNumber, Vote};
+use netsplit_base::NodeId;
 
 /// The greatest number of values in the reply to a Fetch.
 const FETCH_MAX: u64 = 256;

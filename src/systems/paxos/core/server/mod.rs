@@ -16,12 +16,12 @@ use super::message::{Message, Timer};
 use super::node::Node;
 use super::output::Output;
 use super::value::{Ballot, Proposal, SlotNumber, Slots};
-use crate::base::encode::list;
-use crate::base::{NodeId, NodeMap, WriteId, encode_fields};
-use crate::node::Input;
-use crate::systems::raft::core::{self as raft, Sessions};
-use crate::toolkit::replicated::kv::Store;
-use crate::toolkit::replicated::quorum::NodeSet;
+use netsplit_base::encode::list;
+use netsplit_base::{NodeId, NodeMap, WriteId, encode_fields};
+use netsplit_node::Input;
+use netsplit_raft::core::{self as raft, Sessions};
+use netsplit_toolkit::replicated::kv::Store;
+use netsplit_toolkit::replicated::quorum::NodeSet;
 use std::collections::VecDeque;
 use std::sync::Arc;
 

@@ -1,12 +1,12 @@
 //! Phase 2 at the leader. Each slot is chosen by itself, so a later slot can be chosen before an earlier one.
 
 use super::{Role, Server};
-use crate::base::NodeId;
-use crate::systems::paxos::core::message::{Message, Timer};
-use crate::systems::paxos::core::notes;
-use crate::systems::paxos::core::output::{Observation, Output};
-use crate::systems::paxos::core::value::{Ballot, Proposal, Vote};
-use crate::toolkit::replicated::quorum::NodeSet;
+use crate::core::message::{Message, Timer};
+use crate::core::notes;
+use crate::core::output::{Observation, Output};
+use crate::core::value::{Ballot, Proposal, Vote};
+use netsplit_base::NodeId;
+use netsplit_toolkit::replicated::quorum::NodeSet;
 use std::sync::Arc;
 
 impl Server {

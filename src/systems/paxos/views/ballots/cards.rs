@@ -2,19 +2,19 @@
 
 use super::layout::Layout;
 use super::{Frame, hue};
-use crate::base::NodeId;
-use crate::drawing::card::{Card, PADDING};
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Role, Shape};
-use crate::drawing::sheet::Sheet;
-use crate::systems::paxos::checks::votes::Round;
-use crate::systems::paxos::core::node::NodeKind;
-use crate::systems::paxos::core::proposer::{Phase, Proposer};
-use crate::systems::paxos::core::value::{DECREE, Value};
-use crate::systems::paxos::show;
+use crate::checks::votes::Round;
+use crate::core::node::NodeKind;
+use crate::core::proposer::{Phase, Proposer};
+use crate::core::value::{DECREE, Value};
+use crate::show;
+use netsplit_base::NodeId;
+use netsplit_drawing::card::{Card, PADDING};
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::{Anchor, Role, Shape};
+use netsplit_drawing::sheet::Sheet;
 
 /// The height of a line without a box, pixels.
 const PLAIN: f64 = 15.0;

@@ -2,17 +2,17 @@
 
 use super::story::{Row, Story};
 use super::{Frame, hue};
-use crate::base::NodeId;
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::Area;
-use crate::drawing::label::{Label, fitting};
-use crate::drawing::scene::{Anchor, Role};
-use crate::drawing::sheet::{Sheet, rounded};
-use crate::systems::paxos::core::message::Kind;
-use crate::systems::paxos::core::value::{Ballot, Value};
-use crate::systems::paxos::journal::ballots::Promise;
-use crate::systems::paxos::show;
+use crate::core::message::Kind;
+use crate::core::value::{Ballot, Value};
+use crate::journal::ballots::Promise;
+use crate::show;
+use netsplit_base::NodeId;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::label::{Label, fitting};
+use netsplit_drawing::scene::{Anchor, Role};
+use netsplit_drawing::sheet::{Sheet, rounded};
 
 /// The least width of a cell that can be selected, pixels.
 const WIDTH_MIN: f64 = 6.0;

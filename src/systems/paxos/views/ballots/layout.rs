@@ -2,9 +2,9 @@
 
 use super::Frame;
 use super::story::Story;
-use crate::base::NodeId;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::layout::{NARROW, Placement};
+use netsplit_base::NodeId;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::layout::{NARROW, Placement};
 
 /// The height of a line of small text outside the rows, pixels.
 pub(super) const LINE: f64 = 17.0;

@@ -3,17 +3,17 @@
 use super::layout::Layout;
 use super::story::Story;
 use super::{FEW, Frame, runs};
-use crate::base::NodeId;
-use crate::contract::holds::faulty_links;
-use crate::contract::inspect::LinkView;
-use crate::contract::shared_fault;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Dash, Role, Shape};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::Sheet;
-use crate::words;
+use netsplit_base::NodeId;
+use netsplit_contract::holds::faulty_links;
+use netsplit_contract::inspect::LinkView;
+use netsplit_contract::shared_fault;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::sheet::Sheet;
+use netsplit_words as words;
 
 /// The greatest number of links in use that are drawn.
 const LINKS_MAX: usize = 40;

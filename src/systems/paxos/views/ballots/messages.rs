@@ -2,14 +2,14 @@
 
 use super::layout::Layout;
 use super::{Frame, hue};
-use crate::base::sorted;
-use crate::contract::inspect::{FieldValue, MessageView};
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::Point;
-use crate::drawing::layout::Placement;
-use crate::drawing::scene::{Role, Shape};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::Sheet;
+use netsplit_base::sorted;
+use netsplit_contract::inspect::{FieldValue, MessageView};
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::Point;
+use netsplit_drawing::layout::Placement;
+use netsplit_drawing::scene::{Role, Shape};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::sheet::Sheet;
 
 /// The greatest number of messages that are drawn in full. More become dots.
 const GLYPHS_MAX: usize = 150;

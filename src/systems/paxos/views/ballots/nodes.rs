@@ -2,18 +2,18 @@
 
 use super::layout::Layout;
 use super::{Frame, hue};
-use crate::base::NodeId;
-use crate::contract::inspect::NodeStatus;
-use crate::drawing::actors::Disc;
-use crate::drawing::chip::{Chip, Fill};
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::layout::Placement;
-use crate::drawing::scene::{Anchor, Role};
-use crate::drawing::sheet::Sheet;
-use crate::systems::paxos::core::node::NodeKind;
-use crate::systems::paxos::core::proposer::Phase;
-use crate::systems::paxos::show;
-use crate::words;
+use crate::core::node::NodeKind;
+use crate::core::proposer::Phase;
+use crate::show;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::NodeStatus;
+use netsplit_drawing::actors::Disc;
+use netsplit_drawing::chip::{Chip, Fill};
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::layout::Placement;
+use netsplit_drawing::scene::{Anchor, Role};
+use netsplit_drawing::sheet::Sheet;
+use netsplit_words as words;
 
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
     for node in frame.proposers().chain((0..frame.config.servers()).map(NodeId)) {

@@ -3,18 +3,18 @@
 use super::layout::{LINE, Layout};
 use super::story::{Forcing, Story};
 use super::{Frame, runs};
-use crate::base::NodeId;
-use crate::contract::inspect::FieldValue;
-use crate::drawing::chip::{Chip, Fill};
-use crate::drawing::curve::Curve;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::{Label, fitting};
-use crate::drawing::layout::Placement;
-use crate::drawing::marks::Head;
-use crate::drawing::scene::{Anchor, Role, Shape};
-use crate::drawing::sheet::{Sheet, rounded};
-use crate::words;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::FieldValue;
+use netsplit_drawing::chip::{Chip, Fill};
+use netsplit_drawing::curve::Curve;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::{Label, fitting};
+use netsplit_drawing::layout::Placement;
+use netsplit_drawing::marks::Head;
+use netsplit_drawing::scene::{Anchor, Role, Shape};
+use netsplit_drawing::sheet::{Sheet, rounded};
+use netsplit_words as words;
 
 /// Shades the columns that are in both quorums, or says that there are none.
 pub(super) fn draw_overlap(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) {

@@ -1,11 +1,11 @@
 //! The rows of the table, and the two that explain a later proposal.
 
 use super::Frame;
-use crate::base::{NodeId, sorted};
-use crate::systems::paxos::checks::votes::{Round, Votes};
-use crate::systems::paxos::core::value::{DECREE, Vote};
-use crate::systems::paxos::journal::ballots::Attempt;
-use crate::toolkit::replicated::quorum::NodeSet;
+use crate::checks::votes::{Round, Votes};
+use crate::core::value::{DECREE, Vote};
+use crate::journal::ballots::Attempt;
+use netsplit_base::{NodeId, sorted};
+use netsplit_toolkit::replicated::quorum::NodeSet;
 
 /// The greatest number of rows on any stage.
 const ROWS_MAX: usize = 40;

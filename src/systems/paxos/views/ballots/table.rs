@@ -4,13 +4,13 @@ use super::cells::Cell;
 use super::layout::{LINE, Layout};
 use super::story::{Row, Story};
 use super::{Frame, hue, runs};
-use crate::base::{NodeId, sorted};
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::Point;
-use crate::drawing::label::{Label, fitting};
-use crate::drawing::scene::{Anchor, Role};
-use crate::drawing::sheet::{Sheet, rounded};
-use crate::systems::paxos::show;
+use crate::show;
+use netsplit_base::{NodeId, sorted};
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::Point;
+use netsplit_drawing::label::{Label, fitting};
+use netsplit_drawing::scene::{Anchor, Role};
+use netsplit_drawing::sheet::{Sheet, rounded};
 
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) {
     for (position, row) in story.rows.iter().enumerate() {

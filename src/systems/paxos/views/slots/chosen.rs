@@ -3,13 +3,13 @@
 use super::facts::Facts;
 use super::layout::Layout;
 use super::{Frame, command, write_left, write_remarked};
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Dash, Role, Shape};
-use crate::drawing::sheet::{Sheet, rounded};
-use crate::systems::paxos::core::value::SlotNumber;
+use crate::core::value::SlotNumber;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::{Dash, Role, Shape};
+use netsplit_drawing::sheet::{Sheet, rounded};
 
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, facts: &Facts<'_>, layout: &Layout) {
     for (key, row) in [("execution", layout.execution), ("log", layout.chosen), ("votes", layout.heading)] {

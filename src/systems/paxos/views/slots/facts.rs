@@ -1,14 +1,14 @@
 //! The facts of the picture, from the servers and from the checker's record of votes.
 
 use super::is_leader;
-use crate::base::NodeId;
-use crate::contract::inspect::{NodeStatus, NodeView};
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::systems::paxos::Paxos;
-use crate::systems::paxos::checks::votes::{Round, Votes};
-use crate::systems::paxos::core::server::Server;
-use crate::systems::paxos::core::value::{SlotNumber, Value};
+use crate::Paxos;
+use crate::checks::votes::{Round, Votes};
+use crate::core::server::Server;
+use crate::core::value::{SlotNumber, Value};
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::{NodeStatus, NodeView};
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
 use std::ops::Range;
 
 /// A server's row.

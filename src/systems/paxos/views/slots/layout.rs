@@ -1,9 +1,9 @@
 //! The places in the picture. All heights grow with one scale.
 
 use super::facts::Facts;
-use crate::drawing::geometry::Area;
-use crate::drawing::layout::ViewOptions;
-use crate::systems::paxos::core::value::SlotNumber;
+use crate::core::value::SlotNumber;
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::layout::ViewOptions;
 use std::ops::Range;
 
 /// The least height of a row with a text, pixels.

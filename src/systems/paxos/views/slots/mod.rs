@@ -13,21 +13,21 @@ pub(crate) use self::raft::draw as draw_raft;
 
 use self::facts::{Facts, Reason};
 use self::layout::{Layout, Page};
-use crate::contract::inspect::NodeView;
-use crate::drawing::actors::{Actors, Disc};
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::{Label, fitting};
-use crate::drawing::layout::Placement;
-use crate::drawing::scene::{Anchor, Role, Scene};
-use crate::drawing::sheet::Sheet;
-use crate::systems::paxos::core::value::Value;
-use crate::systems::paxos::show;
-use crate::systems::paxos::show::LEADER;
-use crate::toolkit::replicated::text::spaced;
-use crate::toolkit::{Axis, View, ViewInput};
-use crate::words;
+use crate::core::value::Value;
+use crate::show;
+use crate::show::LEADER;
+use netsplit_contract::inspect::NodeView;
+use netsplit_drawing::actors::{Actors, Disc};
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::{Label, fitting};
+use netsplit_drawing::layout::Placement;
+use netsplit_drawing::scene::{Anchor, Role, Scene};
+use netsplit_drawing::sheet::Sheet;
+use netsplit_toolkit::replicated::text::spaced;
+use netsplit_toolkit::{Axis, View, ViewInput};
+use netsplit_words as words;
 
 /// The view.
 pub(crate) const VIEW: View = View { id: "slots", axis: Axis::None, draw };

@@ -2,21 +2,21 @@
 
 use super::layout::{Page, ROW_MIN};
 use super::{Frame, finish, is_leader, write_left};
-use crate::contract::inspect::{EntryView, NodeView};
-use crate::contract::system::CheckedWorld;
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::layout::Placement;
-use crate::drawing::scene::{Anchor, Role, Scene};
-use crate::drawing::sheet::Sheet;
-use crate::systems::raft::Raft;
-use crate::systems::raft::core::{Server, notes};
-use crate::toolkit::ViewInput;
-use crate::toolkit::past::Past;
-use crate::toolkit::replicated::command::Command;
-use crate::toolkit::replicated::text::spaced;
+use netsplit_contract::inspect::{EntryView, NodeView};
+use netsplit_contract::system::CheckedWorld;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::layout::Placement;
+use netsplit_drawing::scene::{Anchor, Role, Scene};
+use netsplit_drawing::sheet::Sheet;
+use netsplit_raft::Raft;
+use netsplit_raft::core::{Server, notes};
+use netsplit_toolkit::ViewInput;
+use netsplit_toolkit::past::Past;
+use netsplit_toolkit::replicated::command::Command;
+use netsplit_toolkit::replicated::text::spaced;
 
 /// The time for which a follower's refusal is mentioned, microseconds.
 const RECENT_US: u64 = 1_000_000;

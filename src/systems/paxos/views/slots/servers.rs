@@ -3,17 +3,17 @@
 use super::facts::{Facts, Row};
 use super::layout::{Layout, ROW_MIN};
 use super::{Frame, command, is_leader, write_left, write_remarked};
-use crate::contract::inspect::NodeStatus;
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::{Label, fitting};
-use crate::drawing::layout::Placement;
-use crate::drawing::scene::{Dash, Role, Shape};
-use crate::drawing::sheet::Sheet;
-use crate::systems::paxos::core::value::{SlotNumber, Value, Vote};
-use crate::systems::paxos::show;
-use crate::words;
+use crate::core::value::{SlotNumber, Value, Vote};
+use crate::show;
+use netsplit_contract::inspect::NodeStatus;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::{Label, fitting};
+use netsplit_drawing::layout::Placement;
+use netsplit_drawing::scene::{Dash, Role, Shape};
+use netsplit_drawing::sheet::Sheet;
+use netsplit_words as words;
 
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, facts: &Facts<'_>, layout: &Layout) {
     let (all, area) = (facts.rows.len(), layout.servers);

@@ -1,12 +1,12 @@
 //! The order in which honest replicas execute, compared with each other and with what clients asked and accepted.
 
 use super::{PropertyId, ViolationSink, notes};
-use crate::base::chunked::Chunked;
-use crate::base::{EventId, NodeId, Note, OpId, encode_fields};
-use crate::systems::pbft::byzantine::core::request::{RequestId, SignedRequest};
-use crate::systems::pbft::byzantine::core::signature::Digest;
-use crate::toolkit::replicated::kv::KvResult;
-use crate::toolkit::replicated::machine::Op;
+use crate::byzantine::core::request::{RequestId, SignedRequest};
+use crate::byzantine::core::signature::Digest;
+use netsplit_base::chunked::Chunked;
+use netsplit_base::{EventId, NodeId, Note, OpId, encode_fields};
+use netsplit_toolkit::replicated::kv::KvResult;
+use netsplit_toolkit::replicated::machine::Op;
 
 /// A digest with the honest replica that had it first, and the event.
 #[derive(Clone, Copy, Debug)]

@@ -1,10 +1,10 @@
 //! The record of which replica has received which signature. It shows stolen signatures, double votes and rival certificates.
 
 use super::{PropertyId, ViolationSink, notes};
-use crate::base::chunked::Chunked;
-use crate::base::encode::list;
-use crate::base::{EventId, NodeId, NodeMap, encode_fields};
-use crate::systems::pbft::byzantine::core::signature::{Certificate, Kind, Signers, Statement};
+use crate::byzantine::core::signature::{Certificate, Kind, Signers, Statement};
+use netsplit_base::chunked::Chunked;
+use netsplit_base::encode::list;
+use netsplit_base::{EventId, NodeId, NodeMap, encode_fields};
 use std::sync::Arc;
 
 /// The first arrival of a signature at an honest replica.

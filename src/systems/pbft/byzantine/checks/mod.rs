@@ -3,7 +3,7 @@
 mod execution;
 pub(crate) mod ledger;
 #[allow(unreachable_pub)]
-pub(crate) mod notes;
+pub mod notes;
 mod progress;
 #[cfg(test)]
 mod tests;
@@ -14,16 +14,16 @@ use self::progress::Progress;
 use super::core::config::Group;
 use super::core::node::{Node, NodeKind, Protocol};
 use super::core::output::Observation;
-use crate::base::{Encoder, EventId, NodeId, Note, NoteKind};
-use crate::contract::checker::{Checker, EventsSeen};
-use crate::contract::verdict::Verdict;
-use crate::contract::violation::properties;
-use crate::node::Outcome;
-use crate::sim::kernel::Process;
-use crate::sim::trace::{Event, EventKind};
-use crate::sim::{Deployment, World};
-use crate::systems::pbft::byzantine::journal::blocks::SeenBlocks;
-use crate::systems::pbft::byzantine::journal::decision_log::DecisionLog;
+use crate::byzantine::journal::blocks::SeenBlocks;
+use crate::byzantine::journal::decision_log::DecisionLog;
+use netsplit_base::{Encoder, EventId, NodeId, Note, NoteKind};
+use netsplit_contract::checker::{Checker, EventsSeen};
+use netsplit_contract::verdict::Verdict;
+use netsplit_contract::violation::properties;
+use netsplit_node::Outcome;
+use netsplit_sim::kernel::Process;
+use netsplit_sim::trace::{Event, EventKind};
+use netsplit_sim::{Deployment, World};
 
 properties! {
     "pbft";
@@ -47,7 +47,7 @@ pub struct Checks {
     pub(crate) decision_log: DecisionLog,
     pub(crate) execution: Execution,
     progress: Progress,
-    pub(crate) blocks: SeenBlocks,
+    pub blocks: SeenBlocks,
     violations: Violations,
 }
 
@@ -67,7 +67,7 @@ impl ViolationSink<'_> {
         rest: [u64; K],
         earlier: Option<(NodeId, EventId)>,
     ) {
-        if cfg!(self_checks) {
+        if netsplit_base::SELF_CHECKS {
             assert_eq!(K + 1, kind.args.len(), "{}", kind.key);
         }
         let mut args = [0; Note::MAX_ARGS];

@@ -1,6 +1,6 @@
 //! The sentences of verdicts, for both protocols.
 
-use crate::base::note_kinds;
+use netsplit_base::note_kinds;
 
 note_kinds! {
     /// All honest replicas have executed the same requests in the same order.

@@ -3,12 +3,12 @@
 //! The traitors among those replicas may go on lying. If progress cannot be demanded, the verdict is *unknown*, with the reason.
 
 use super::notes;
-use crate::base::{NodeId, Note};
-use crate::sim::kernel::{Flight, NodeState, Process};
-use crate::sim::links::Links;
-use crate::sim::trace::{Event, EventKind, Loss};
-use crate::sim::{Deployment, World};
-use crate::systems::pbft::byzantine::core::config::Group;
+use crate::byzantine::core::config::Group;
+use netsplit_base::{NodeId, Note};
+use netsplit_sim::kernel::{Flight, NodeState, Process};
+use netsplit_sim::links::Links;
+use netsplit_sim::trace::{Event, EventKind, Loss};
+use netsplit_sim::{Deployment, World};
 
 /// The length of the longest view timeout, in multiples of the setting.
 const LONGEST_TIMEOUT: u64 = 16;

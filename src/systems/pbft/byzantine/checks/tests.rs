@@ -2,14 +2,14 @@
 
 use super::ledger::Ledger;
 use super::{Checks, PropertyId, ViolationSink};
-use crate::base::NodeId;
-use crate::contract::checker::Checker;
-use crate::contract::system::System;
-use crate::sim::World;
-use crate::sim::plan::{Operation, Plan, PlannedOperation};
-use crate::sim::trace::{Event, NoTrace};
-use crate::systems::pbft::Pbft;
-use crate::systems::pbft::byzantine::core::output::Observation;
+use crate::Pbft;
+use crate::byzantine::core::output::Observation;
+use netsplit_base::NodeId;
+use netsplit_contract::checker::Checker;
+use netsplit_contract::system::System;
+use netsplit_sim::World;
+use netsplit_sim::plan::{Operation, Plan, PlannedOperation};
+use netsplit_sim::trace::{Event, NoTrace};
 use std::sync::Arc;
 
 /// Runs one request on four replicas, and lets `tamper` change the checks after each event.

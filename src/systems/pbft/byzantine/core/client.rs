@@ -5,11 +5,11 @@ use super::notes;
 use super::output::Output;
 use super::request::{Reply, RequestId, SignedRequest};
 use super::signature::{Key, Signers};
-use crate::base::{NodeId, OpId, encode_fields};
-use crate::node::{Input, Outcome};
-use crate::systems::raft::core::Request;
-use crate::toolkit::replicated::kv::KvResult;
-use crate::toolkit::replicated::machine::Op;
+use netsplit_base::{NodeId, OpId, encode_fields};
+use netsplit_node::{Input, Outcome};
+use netsplit_raft::core::Request;
+use netsplit_toolkit::replicated::kv::KvResult;
+use netsplit_toolkit::replicated::machine::Op;
 use std::collections::VecDeque;
 
 /// The greatest number of requests that wait behind the open one.

@@ -1,26 +1,26 @@
 //! The settings that both protocols have.
 
-use crate::base::NodeId;
-use crate::base::time::{MS, SECOND};
+use netsplit_base::NodeId;
+use netsplit_base::time::{MS, SECOND};
 
 /// The greatest number of times that the view timeout doubles.
-pub(crate) const DOUBLINGS_MAX: u32 = 4;
+pub const DOUBLINGS_MAX: u32 = 4;
 
 /// The shared settings of a plan. Durations are microseconds of a node's own clock.
 #[derive(Clone, Debug)]
-pub(crate) struct Settings {
+pub struct Settings {
     /// The number f of faulty replicas to prepare for; 0 for the most that the cluster can tolerate.
-    pub(crate) tolerated: u16,
+    pub tolerated: u16,
     /// The time that a replica waits for progress before it asks for another leader.
-    pub(crate) view_timeout_us: u64,
+    pub view_timeout_us: u64,
     /// The time without progress after which a replica repeats its messages.
-    pub(crate) resend_us: u64,
+    pub resend_us: u64,
     /// The time for which an idle leader holds a new request.
-    pub(crate) propose_delay_us: u64,
+    pub propose_delay_us: u64,
     /// The time after which a client sends its request again, to all replicas.
-    pub(crate) client_retry_us: u64,
+    pub client_retry_us: u64,
     /// The time after which a client gives up.
-    pub(crate) client_deadline_us: u64,
+    pub client_deadline_us: u64,
 }
 
 impl Default for Settings {
@@ -38,23 +38,23 @@ impl Default for Settings {
 
 /// The size and the shared settings of a cluster.
 #[derive(Clone, Debug)]
-pub(crate) struct Group {
+pub struct Group {
     /// The number n of replicas, which are the first nodes.
-    pub(crate) replicas: u16,
+    pub replicas: u16,
     /// The number f.
-    pub(crate) tolerated: u16,
-    pub(crate) settings: Settings,
+    pub tolerated: u16,
+    pub settings: Settings,
     /// Whether the run keeps the rules of version 1, for an old link.
-    pub(crate) is_version_1: bool,
+    pub is_version_1: bool,
 }
 
 impl Group {
-    pub(crate) fn ids(&self) -> impl Iterator<Item = NodeId> + use<> {
+    pub fn ids(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.replicas).map(NodeId)
     }
 
     /// The replica whose turn has this number.
-    pub(crate) fn in_turn(&self, turn: u64) -> NodeId {
+    pub fn in_turn(&self, turn: u64) -> NodeId {
         NodeId((turn % u64::from(self.replicas)) as u16)
     }
 }

@@ -1,10 +1,10 @@
 //! The parts around a Byzantine ordering protocol: signatures, clients, the store and the node type.
 
 pub(crate) mod client;
-pub(crate) mod config;
-pub(crate) mod node;
-pub(crate) mod notes;
-pub(crate) mod output;
-pub(crate) mod request;
-pub(crate) mod service;
-pub(crate) mod signature;
+pub mod config;
+pub mod node;
+pub mod notes;
+pub mod output;
+pub mod request;
+pub mod service;
+pub mod signature;

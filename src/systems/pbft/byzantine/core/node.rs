@@ -7,10 +7,10 @@ use super::output::{Observation, Output};
 use super::request::{Reply, SignedRequest};
 use super::service::Service;
 use super::signature::{Certificate, Key};
-use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, WriteId, encode_fields};
-use crate::node::{Core, Effects, Input, Message, RecordSummary, Slot, timers};
-use crate::systems::raft::core::Request;
-use crate::toolkit::replicated::kv::KvResult;
+use netsplit_base::{Encode, Encoder, LocalTime, NodeId, Note, WriteId, encode_fields};
+use netsplit_node::{Core, Effects, Input, Message, RecordSummary, Slot, timers};
+use netsplit_raft::core::Request;
+use netsplit_toolkit::replicated::kv::KvResult;
 use std::fmt::Debug;
 use std::sync::Arc;
 
@@ -32,10 +32,10 @@ timers! {
 
 /// The timers of a replica that are running.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Running {
-    pub(crate) view: bool,
-    pub(crate) resend: bool,
-    pub(crate) propose: bool,
+pub struct Running {
+    pub view: bool,
+    pub resend: bool,
+    pub propose: bool,
 }
 
 encode_fields!(Running { view, resend, propose });
@@ -109,7 +109,8 @@ impl<P: Protocol> Node<P> {
         Node { id, config, kind, observed: Vec::new(), received: (id, Vec::new()), last_write: None }
     }
 
-    pub(crate) fn replica(&self) -> Option<&P> {
+    #[doc(hidden)]
+    pub fn replica(&self) -> Option<&P> {
         if let NodeKind::Replica(replica) = &self.kind { Some(replica) } else { None }
     }
 }

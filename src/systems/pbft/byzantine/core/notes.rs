@@ -1,6 +1,6 @@
 //! Notes that the nodes of both protocols emit. Their sentences are in the catalog, under these keys.
 
-use crate::base::note_kinds;
+use netsplit_base::note_kinds;
 
 note_kinds! {
     /// A client sends a request to one replica.

@@ -3,13 +3,13 @@
 use super::node::{Node, Protocol, Timer};
 use super::request::SignedRequest;
 use super::signature::{Certificate, Digest, Statement};
-use crate::base::{NodeId, Note, NoteKind, WriteId};
-use crate::node::Effects;
-use crate::toolkit::replicated::kv::KvResult;
+use netsplit_base::{NodeId, Note, NoteKind, WriteId};
+use netsplit_node::Effects;
+use netsplit_toolkit::replicated::kv::KvResult;
 
 /// A fact about a replica's last step. It says what the replica did, never whether that was right.
 #[derive(Clone, Debug)]
-pub(crate) enum Observation {
+pub enum Observation {
     /// The replica holds enough votes for a proposal.
     Certified(Statement),
     /// The replica has decided a sequence number, on these COMMITs.
@@ -34,7 +34,7 @@ impl Observation {
 }
 
 /// The effects of a step. No message leaves before all earlier writes are on disk.
-pub(crate) struct Output<'a, P: Protocol> {
+pub struct Output<'a, P: Protocol> {
     pub(super) me: NodeId,
     pub(super) replicas: u16,
     pub(super) effects: &'a mut Effects<Node<P>>,
@@ -43,16 +43,16 @@ pub(crate) struct Output<'a, P: Protocol> {
 }
 
 impl<P: Protocol> Output<'_, P> {
-    pub(crate) fn save(&mut self, record: P::Record) -> WriteId {
+    pub fn save(&mut self, record: P::Record) -> WriteId {
         *self.last_write.insert(self.effects.persist(Some(record)))
     }
 
-    pub(crate) fn send(&mut self, to: NodeId, message: P::Message) {
+    pub fn send(&mut self, to: NodeId, message: P::Message) {
         self.effects.send_after(to, message, *self.last_write);
     }
 
     /// Sends a message to all other replicas.
-    pub(crate) fn broadcast(&mut self, message: &P::Message) {
+    pub fn broadcast(&mut self, message: &P::Message) {
         let me = self.me;
         (0..self.replicas).map(NodeId).filter(|to| *to != me).for_each(|to| self.send(to, message.clone()));
     }
@@ -66,7 +66,7 @@ impl<P: Protocol> Output<'_, P> {
     }
 
     /// Starts or stops a timer so that it runs exactly if it is wanted. A running timer keeps its time.
-    pub(crate) fn keep_timer(&mut self, timer: Timer, is_running: &mut bool, wanted_us: Option<u64>) {
+    pub fn keep_timer(&mut self, timer: Timer, is_running: &mut bool, wanted_us: Option<u64>) {
         match (std::mem::replace(is_running, wanted_us.is_some()), wanted_us) {
             (false, Some(delay_us)) => self.set_timer(timer, delay_us),
             (true, None) => self.cancel_timer(timer),
@@ -74,21 +74,21 @@ impl<P: Protocol> Output<'_, P> {
         }
     }
 
-    pub(crate) fn observe(&mut self, observation: Observation) {
+    pub fn observe(&mut self, observation: Observation) {
         self.observed.push(observation);
     }
 
-    pub(crate) fn note(&mut self, note: Note) {
+    pub fn note(&mut self, note: Note) {
         self.effects.note(note);
     }
 
     /// Adds a note of this kind.
-    pub(crate) fn say<const K: usize>(&mut self, kind: &'static NoteKind, args: [u64; K]) {
+    pub fn say<const K: usize>(&mut self, kind: &'static NoteKind, args: [u64; K]) {
         self.effects.note(Note::new(kind, args));
     }
 
     /// Runs a part of a step and discards its output, to rebuild a state from the disk.
-    pub(crate) fn muted(&self, replay: impl FnOnce(&mut Output<'_, P>)) {
+    pub fn muted(&self, replay: impl FnOnce(&mut Output<'_, P>)) {
         let (effects, observed) = (&mut Effects::default(), &mut Vec::new());
         replay(&mut Output { me: self.me, replicas: self.replicas, effects, observed, last_write: &mut None });
     }

@@ -1,8 +1,8 @@
 //! The requests that clients sign, and the replies to them.
 
 use super::signature::{Digest, Key, Kind, Signature, Statement};
-use crate::base::{NodeId, encode_fields};
-use crate::toolkit::replicated::kv::{self, KvResult};
+use netsplit_base::{NodeId, encode_fields};
+use netsplit_toolkit::replicated::kv::{self, KvResult};
 use std::sync::Arc;
 
 /// The value in every lie: in a wrong reply, a wrong state and an invented request.
@@ -10,7 +10,7 @@ pub(crate) const FALSE_VALUE: u64 = 999;
 
 /// The id of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct RequestId {
+pub struct RequestId {
     /// The client's position among the clients, from 0.
     pub(crate) client: u16,
     /// The number of the request at its client, from 0. It is the paper's timestamp.
@@ -24,7 +24,7 @@ impl RequestId {
     const INVENTED: RequestId = RequestId { client: 0, n: u32::MAX };
 
     /// The label on screen as a note's argument. The first client's requests are A, A2, A3, and the second one's B, B2, B3.
-    pub(crate) fn word(self) -> u64 {
+    pub fn word(self) -> u64 {
         if self == RequestId::INVENTED {
             return u64::from_be_bytes(*b"fake\0\0\0\0");
         }
@@ -44,7 +44,7 @@ impl RequestId {
 
 /// An operation with its client's signature. The fields are private, so the operation cannot change under the signature.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct SignedRequest {
+pub struct SignedRequest {
     id: RequestId,
     op: kv::Op,
     signature: Signature,
@@ -60,26 +60,26 @@ impl SignedRequest {
     }
 
     /// A write that a traitor makes up in the first client's name.
-    pub(crate) fn invented(key: Key, replicas: u16) -> SignedRequest {
+    pub fn invented(key: Key, replicas: u16) -> SignedRequest {
         SignedRequest::new(key, replicas, RequestId::INVENTED, kv::Op::Put(kv::Key(0), FALSE_VALUE))
     }
 
-    pub(crate) fn id(&self) -> RequestId {
+    pub fn id(&self) -> RequestId {
         self.id
     }
 
-    pub(crate) fn op(&self) -> kv::Op {
+    pub fn op(&self) -> kv::Op {
         self.op
     }
 
-    pub(crate) fn signature(&self) -> Signature {
+    pub fn signature(&self) -> Signature {
         self.signature
     }
 }
 
 /// A replica's reply. It is never passed on, so the network's word for its sender replaces a signature.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Reply {
+pub struct Reply {
     pub(crate) view: u64,
     pub(crate) request: RequestId,
     pub(crate) result: KvResult,
@@ -89,7 +89,7 @@ encode_fields!(Reply { view, request, result });
 
 impl Reply {
     /// The reply with a wrong result; `None` for a plain write, which has only one result.
-    pub(crate) fn falsified(&self) -> Option<Reply> {
+    pub fn falsified(&self) -> Option<Reply> {
         let value = |number| KvResult::Value(Some(Arc::new(vec![number])));
         let result = match &self.result {
             KvResult::Done => return None,

@@ -6,8 +6,8 @@ use super::notes;
 use super::output::{Observation, Output};
 use super::request::{FALSE_VALUE, Reply, RequestId, SignedRequest};
 use super::signature::Digest;
-use crate::base::{NodeId, encode_fields};
-use crate::toolkit::replicated::kv::{self, KvResult, Store};
+use netsplit_base::{NodeId, encode_fields};
+use netsplit_toolkit::replicated::kv::{self, KvResult, Store};
 use std::sync::Arc;
 
 /// The number of latest requests that a state remembers.
@@ -15,7 +15,7 @@ const RECENT: usize = 8;
 
 /// The result of executing a prefix of the order.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct State {
+pub struct State {
     /// The length of the prefix.
     pub(crate) executed: u64,
     pub(crate) store: Store,
@@ -60,17 +60,17 @@ impl State {
 }
 
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Service {
-    pub(crate) state: State,
+pub struct Service {
+    pub state: State,
     /// The latest unexecuted request of each client, longest waiting first.
-    pub(crate) pending: Vec<SignedRequest>,
+    pub pending: Vec<SignedRequest>,
 }
 
 encode_fields!(Service { state, pending });
 
 impl Service {
     /// Adds a request to the pending ones, and says whether it waits there now.
-    pub(crate) fn hold(&mut self, request: SignedRequest) -> bool {
+    pub fn hold(&mut self, request: SignedRequest) -> bool {
         let id = request.id();
         match self.pending.iter_mut().find(|known| known.id().client == id.client) {
             _ if self.state.covers(id) => return false,
@@ -82,14 +82,14 @@ impl Service {
     }
 
     /// Sends the longest waiting request to all replicas. Its client may be gone, and one replica cannot replace a leader.
-    pub(crate) fn share_oldest<P: Protocol>(&self, group: &Group, out: &mut Output<'_, P>) {
+    pub fn share_oldest<P: Protocol>(&self, group: &Group, out: &mut Output<'_, P>) {
         if let Some(request) = self.pending.first().filter(|_| !group.is_version_1) {
             out.broadcast(&(*request).into());
         }
     }
 
     /// Sends the saved reply again, if `from` is a client that repeats its last executed request.
-    pub(crate) fn repeat_reply<P: Protocol>(&self, from: NodeId, id: RequestId, view: u64, out: &mut Output<'_, P>) {
+    pub fn repeat_reply<P: Protocol>(&self, from: NodeId, id: RequestId, view: u64, out: &mut Output<'_, P>) {
         if let Some((_, result)) = self.state.last_reply(id.client).filter(|(n, _)| *n == id.n && from.0 >= out.replicas) {
             out.say(&notes::REPEATS_REPLY, [id.word()]);
             out.send(from, Reply { view, request: id, result: result.clone() }.into());
@@ -97,7 +97,7 @@ impl Service {
     }
 
     /// Executes the next position, and says whether its request took effect.
-    pub(crate) fn execute<P: Protocol>(
+    pub fn execute<P: Protocol>(
         &mut self,
         digest: Digest,
         request: Option<SignedRequest>,
@@ -116,7 +116,7 @@ impl Service {
     }
 
     /// Continues from a state that the disk or a peer has provided.
-    pub(crate) fn install<P: Protocol>(&mut self, state: State, out: &mut Output<'_, P>) {
+    pub fn install<P: Protocol>(&mut self, state: State, out: &mut Output<'_, P>) {
         out.observe(Observation::Reached { number: state.executed, state: state.digest() });
         self.state = state;
         self.drop_executed();
@@ -127,7 +127,7 @@ impl Service {
     }
 
     /// The request that an equivocating traitor puts in place of `truth`: another pending one, or else the null request.
-    pub(crate) fn alternative_to(&self, truth: Option<RequestId>) -> Option<Option<SignedRequest>> {
+    pub fn alternative_to(&self, truth: Option<RequestId>) -> Option<Option<SignedRequest>> {
         let other = self.pending.iter().find(|request| Some(request.id()) != truth).copied();
         (other.is_some() || truth.is_some()).then_some(other)
     }

@@ -3,13 +3,13 @@
 //! The fields of [`Signature`] and [`Certificate`] are private, so no code can move a signature to another statement or signer.
 
 use super::request::RequestId;
-use crate::base::{Encode, Encoder, NodeId, encode_fields};
+use netsplit_base::{Encode, Encoder, NodeId, encode_fields};
 
 /// The name of a request, a block or a state. Equal digests mean equal content.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Digest {
+pub struct Digest {
     /// The request in the content, if there is one.
-    pub(crate) request: Option<RequestId>,
+    pub request: Option<RequestId>,
     /// The 128-bit hash of a content that is more than a request; otherwise 0.
     hash: u128,
 }
@@ -22,21 +22,21 @@ impl Digest {
         Digest { request, hash: 0 }
     }
 
-    pub(crate) fn of_content(request: Option<RequestId>, content: &impl Encode) -> Digest {
+    pub fn of_content(request: Option<RequestId>, content: &impl Encode) -> Digest {
         let mut bytes = Encoder::new();
         bytes.put(content);
         Digest { request, hash: bytes.fingerprint().0 }
     }
 
     /// The label of its request as a note's argument.
-    pub(crate) fn word(self) -> u64 {
+    pub fn word(self) -> u64 {
         self.request.map_or(u64::from_be_bytes(*b"no-op\0\0\0"), RequestId::word)
     }
 }
 
 /// The kind of a signed message, in either protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Kind {
+pub enum Kind {
     Request,
     PrePrepare,
     Prepare,
@@ -52,25 +52,25 @@ pub(crate) enum Kind {
 /// The text that a signature covers. A kind without a view or a sequence number has 0 there. The number of a timeout
 /// is the view of its signer's highest certificate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Statement {
-    pub(crate) kind: Kind,
-    pub(crate) view: u64,
-    pub(crate) number: u64,
-    pub(crate) digest: Digest,
+pub struct Statement {
+    pub kind: Kind,
+    pub view: u64,
+    pub number: u64,
+    pub digest: Digest,
 }
 
 encode_fields!(Statement { kind => *kind as u8, view, number, digest });
 
 impl Statement {
     /// The same statement as another kind of message.
-    pub(crate) fn as_kind(self, kind: Kind) -> Statement {
+    pub fn as_kind(self, kind: Kind) -> Statement {
         Statement { kind, ..self }
     }
 }
 
 /// A node's private key.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Key(NodeId);
+pub struct Key(NodeId);
 
 impl Key {
     /// The key that a node gets when it boots.
@@ -78,23 +78,23 @@ impl Key {
         Key(node)
     }
 
-    pub(crate) fn owner(self) -> NodeId {
+    pub fn owner(self) -> NodeId {
         self.0
     }
 
-    pub(crate) fn sign(self, statement: Statement) -> Signature {
+    pub fn sign(self, statement: Statement) -> Signature {
         self.sign_as(self.0, statement)
     }
 
     /// A signature in the name of `signer`. Unless that is the key's owner, it does not verify.
-    pub(crate) fn sign_as(self, signer: NodeId, statement: Statement) -> Signature {
+    pub fn sign_as(self, signer: NodeId, statement: Statement) -> Signature {
         Signature { statement, signer, is_forged: signer != self.0 }
     }
 }
 
 /// A statement with one signature.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Signature {
+pub struct Signature {
     statement: Statement,
     signer: NodeId,
     is_forged: bool,
@@ -103,24 +103,24 @@ pub(crate) struct Signature {
 encode_fields!(Signature { statement, signer, is_forged });
 
 impl Signature {
-    pub(crate) fn statement(&self) -> Statement {
+    pub fn statement(&self) -> Statement {
         self.statement
     }
 
     /// The node whose name the signature bears.
-    pub(crate) fn signer(&self) -> NodeId {
+    pub fn signer(&self) -> NodeId {
         self.signer
     }
 
     /// Whether the signer's key made it.
-    pub(crate) fn verifies(&self) -> bool {
+    pub fn verifies(&self) -> bool {
         !self.is_forged
     }
 }
 
 /// A set of replicas. A client's request has one signer, so there a client's bit may coincide with a replica's.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Signers(pub(crate) u64);
+pub struct Signers(pub u64);
 
 impl Signers {
     /// The greatest number of replicas.
@@ -130,7 +130,7 @@ impl Signers {
         Signers(1 << (node.0 % Signers::MAX))
     }
 
-    pub(crate) fn with(self, others: Signers) -> Signers {
+    pub fn with(self, others: Signers) -> Signers {
         Signers(self.0 | others.0)
     }
 
@@ -138,11 +138,11 @@ impl Signers {
         Signers(self.0 & !others.0)
     }
 
-    pub(crate) fn contains(self, node: NodeId) -> bool {
+    pub fn contains(self, node: NodeId) -> bool {
         self.0 & Signers::only(node).0 != 0
     }
 
-    pub(crate) fn count(self) -> usize {
+    pub fn count(self) -> usize {
         self.0.count_ones() as usize
     }
 
@@ -154,7 +154,7 @@ impl Signers {
 
 /// The signatures of distinct nodes on one statement. It proves something only if they are enough.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Certificate {
+pub struct Certificate {
     statement: Statement,
     signers: Signers,
     forged: Signers,
@@ -163,21 +163,21 @@ pub(crate) struct Certificate {
 encode_fields!(Certificate { statement, signers => signers.0, forged => forged.0 });
 
 impl Certificate {
-    pub(crate) fn unsigned(statement: Statement) -> Certificate {
+    pub fn unsigned(statement: Statement) -> Certificate {
         Certificate { statement, signers: Signers::default(), forged: Signers::default() }
     }
 
-    pub(crate) fn statement(&self) -> Statement {
+    pub fn statement(&self) -> Statement {
         self.statement
     }
 
     /// The nodes whose names its signatures bear.
-    pub(crate) fn signers(&self) -> Signers {
+    pub fn signers(&self) -> Signers {
         self.signers
     }
 
     /// The signers whose signatures verify.
-    pub(crate) fn verified(&self) -> Signers {
+    pub fn verified(&self) -> Signers {
         self.signers.without(self.forged)
     }
 }
@@ -191,13 +191,13 @@ impl From<Signature> for Certificate {
 
 /// The votes that a replica has collected, grouped by statement.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Tally(Vec<Certificate>);
+pub struct Tally(Vec<Certificate>);
 
 encode_fields!(Tally(certificates));
 
 impl Tally {
     /// Adds a vote, and says whether it is new.
-    pub(crate) fn add(&mut self, vote: Signature) -> bool {
+    pub fn add(&mut self, vote: Signature) -> bool {
         let added = Certificate::from(vote);
         match self.0.iter_mut().find(|known| known.statement == vote.statement) {
             Some(known) if known.signers.contains(vote.signer) => return false,
@@ -208,15 +208,15 @@ impl Tally {
     }
 
     /// All signatures on a statement; possibly none.
-    pub(crate) fn of(&self, statement: Statement) -> Certificate {
+    pub fn of(&self, statement: Statement) -> Certificate {
         self.iter().find(|known| known.statement == statement).copied().unwrap_or(Certificate::unsigned(statement))
     }
 
-    pub(crate) fn iter(&self) -> impl Iterator<Item = &Certificate> {
+    pub fn iter(&self) -> impl Iterator<Item = &Certificate> {
         self.0.iter()
     }
 
-    pub(crate) fn retain(&mut self, keep: impl Fn(Statement) -> bool) {
+    pub fn retain(&mut self, keep: impl Fn(Statement) -> bool) {
         self.0.retain(|certificate| keep(certificate.statement));
     }
 }

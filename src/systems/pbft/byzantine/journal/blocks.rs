@@ -1,26 +1,26 @@
 //! All blocks that HotStuff's replicas have seen, including the branches that a commit drops. Only pictures read it.
 
-use crate::base::NodeId;
-use crate::base::chunked::Chunked;
-use crate::systems::pbft::byzantine::core::output::Observation;
-use crate::systems::pbft::byzantine::core::signature::{Kind, Signers, Statement};
+use crate::byzantine::core::output::Observation;
+use crate::byzantine::core::signature::{Kind, Signers, Statement};
+use netsplit_base::NodeId;
+use netsplit_base::chunked::Chunked;
 
 /// A block, named by the statement of a vote for it.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct SeenBlock {
-    pub(crate) id: Statement,
-    pub(crate) parent: Statement,
+pub struct SeenBlock {
+    pub id: Statement,
+    pub parent: Statement,
     /// The letter that tells it from the other blocks of its view. It is the parent's if that is free.
-    pub(crate) letter: char,
+    pub letter: char,
     /// The replicas whose cores have voted for it, whether or not the vote has arrived.
-    pub(crate) voters: Signers,
+    pub voters: Signers,
     /// Whether any replica has held its certificate.
-    pub(crate) is_certified: bool,
+    pub is_certified: bool,
 }
 
 /// The blocks by view, each view's in the order in which they appeared. The genesis block is not among them.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct SeenBlocks(Chunked<Vec<SeenBlock>>);
+pub struct SeenBlocks(Chunked<Vec<SeenBlock>>);
 
 impl SeenBlocks {
     /// Records an observation of any face of a replica. A repetition changes nothing.
@@ -45,21 +45,21 @@ impl SeenBlocks {
         self.0.get_mut(id.view as usize).into_iter().flatten().filter(|block| block.id == id).for_each(change);
     }
 
-    pub(crate) fn of_view(&self, view: u64) -> &[SeenBlock] {
+    pub fn of_view(&self, view: u64) -> &[SeenBlock] {
         self.0.get(view as usize).map_or(&[], Vec::as_slice)
     }
 
-    pub(crate) fn get(&self, id: Statement) -> Option<&SeenBlock> {
+    pub fn get(&self, id: Statement) -> Option<&SeenBlock> {
         self.of_view(id.view).iter().find(|block| block.id == id)
     }
 
     /// The views below `end` that have a block, newest first.
-    pub(crate) fn views_before(&self, end: u64) -> impl Iterator<Item = u64> {
+    pub fn views_before(&self, end: u64) -> impl Iterator<Item = u64> {
         (0..end.min(self.0.len() as u64)).rev().filter(|view| !self.of_view(*view).is_empty())
     }
 
     /// A block and its ancestors, newest first.
-    pub(crate) fn chain(&self, id: Statement) -> impl Iterator<Item = &SeenBlock> {
+    pub fn chain(&self, id: Statement) -> impl Iterator<Item = &SeenBlock> {
         std::iter::successors(self.get(id), |block| self.get(block.parent))
     }
 }

@@ -1,8 +1,8 @@
 //! The decisions and views of PBFT's honest replicas, which checkpoints and restarts erase from their logs. Only pictures read it.
 
-use crate::base::NodeId;
-use crate::base::chunked::Chunked;
-use crate::systems::pbft::byzantine::core::signature::{Certificate, Digest, Signers};
+use crate::byzantine::core::signature::{Certificate, Digest, Signers};
+use netsplit_base::NodeId;
+use netsplit_base::chunked::Chunked;
 
 /// One request that was decided for a sequence number.
 #[derive(Clone, Copy, Debug)]

@@ -2,5 +2,5 @@
 //!
 //! The checker feeds it, so every checkpoint has it. No verdict and no fingerprint depends on it.
 
-pub(crate) mod blocks;
+pub mod blocks;
 pub(crate) mod decision_log;

@@ -1,12 +1,12 @@
 //! Checkpoints, which move the watermarks, and state transfer (Castro and Liskov 1999, section 4.3).
 
 use super::{Output, Replica, shared_notes};
-use crate::base::NodeId;
-use crate::systems::pbft::byzantine::core::output::Observation;
-use crate::systems::pbft::byzantine::core::service::State;
-use crate::systems::pbft::byzantine::core::signature::{Certificate, Kind, Signature, Statement};
-use crate::systems::pbft::core::message::{Message, Record};
-use crate::systems::pbft::core::notes;
+use crate::byzantine::core::output::Observation;
+use crate::byzantine::core::service::State;
+use crate::byzantine::core::signature::{Certificate, Kind, Signature, Statement};
+use crate::core::message::{Message, Record};
+use crate::core::notes;
+use netsplit_base::NodeId;
 use std::sync::Arc;
 
 impl Replica {

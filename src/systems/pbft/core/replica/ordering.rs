@@ -1,14 +1,14 @@
 //! The normal case: PRE-PREPARE, PREPARE, COMMIT and execution (Castro and Liskov 1999, section 4.2).
 
 use super::{Output, Replica, Slot, shared_notes};
-use crate::base::NodeId;
-use crate::systems::pbft::byzantine::core::node::Timer;
-use crate::systems::pbft::byzantine::core::output::Observation;
-use crate::systems::pbft::byzantine::core::request::SignedRequest;
-use crate::systems::pbft::byzantine::core::signature::{Kind, Signature, Signers, Statement};
-use crate::systems::pbft::core::message::{Message, Record};
-use crate::systems::pbft::core::notes;
-use crate::systems::pbft::core::proofs::{Certified, Proposal};
+use crate::byzantine::core::node::Timer;
+use crate::byzantine::core::output::Observation;
+use crate::byzantine::core::request::SignedRequest;
+use crate::byzantine::core::signature::{Kind, Signature, Signers, Statement};
+use crate::core::message::{Message, Record};
+use crate::core::notes;
+use crate::core::proofs::{Certified, Proposal};
+use netsplit_base::NodeId;
 use std::sync::Arc;
 
 impl Replica {

@@ -1,9 +1,9 @@
 //! Rebuilds a replica from its disk. Decisions after its last snapshot are not saved, so it learns them again from its peers.
 
 use super::{Output, Replica, Running};
-use crate::systems::pbft::byzantine::core::service::State;
-use crate::systems::pbft::core::message::Record;
-use crate::systems::pbft::core::notes;
+use crate::byzantine::core::service::State;
+use crate::core::message::Record;
+use crate::core::notes;
 
 impl Replica {
     pub(super) fn replay(&mut self, records: Vec<Record>, out: &mut Output<'_>) {

@@ -1,11 +1,11 @@
 //! Repairs the loss of messages: a replica that is stuck says where it is, and its peers send what it lacks.
 
 use super::{Output, Replica, Slot, shared_notes};
-use crate::base::NodeId;
-use crate::systems::pbft::byzantine::core::signature::{Certificate, Kind, Statement};
-use crate::systems::pbft::core::message::{Message, Status};
-use crate::systems::pbft::core::notes;
-use crate::systems::pbft::core::proofs::Certified;
+use crate::byzantine::core::signature::{Certificate, Kind, Statement};
+use crate::core::message::{Message, Status};
+use crate::core::notes;
+use crate::core::proofs::Certified;
+use netsplit_base::NodeId;
 use std::sync::Arc;
 
 impl Replica {

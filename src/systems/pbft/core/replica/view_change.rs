@@ -1,14 +1,14 @@
 //! Replaces a primary, and carries every request that may have been executed into the new view (Castro and Liskov 1999, 4.4).
 
 use super::{Output, Replica, shared_notes};
-use crate::base::NodeId;
-use crate::systems::pbft::byzantine::core::node::Timer;
-use crate::systems::pbft::byzantine::core::output::Observation;
-use crate::systems::pbft::byzantine::core::request::{RequestId, SignedRequest};
-use crate::systems::pbft::byzantine::core::signature::Signers;
-use crate::systems::pbft::core::message::{Message, Record};
-use crate::systems::pbft::core::notes;
-use crate::systems::pbft::core::proofs::{NewView, Proposal, ViewChange, newest_checkpoint, reissued};
+use crate::byzantine::core::node::Timer;
+use crate::byzantine::core::output::Observation;
+use crate::byzantine::core::request::{RequestId, SignedRequest};
+use crate::byzantine::core::signature::Signers;
+use crate::core::message::{Message, Record};
+use crate::core::notes;
+use crate::core::proofs::{NewView, Proposal, ViewChange, newest_checkpoint, reissued};
+use netsplit_base::NodeId;
 use std::sync::Arc;
 
 impl Replica {

@@ -3,17 +3,17 @@
 use super::layout::{Layout, Row};
 use super::story::Story;
 use super::told::{self, Content};
-use crate::drawing::chip::{Chip, Fill};
-use crate::drawing::curve::Curve;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::Point;
-use crate::drawing::label::Label;
-use crate::drawing::layout::Placement;
-use crate::drawing::marks::Head;
-use crate::drawing::scene::{Anchor, Dash, Role, Shape};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::Sheet;
-use crate::systems::pbft::views::frame::{Frame, hue_of};
+use crate::views::frame::{Frame, hue_of};
+use netsplit_drawing::chip::{Chip, Fill};
+use netsplit_drawing::curve::Curve;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::Point;
+use netsplit_drawing::label::Label;
+use netsplit_drawing::layout::Placement;
+use netsplit_drawing::marks::Head;
+use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::sheet::Sheet;
 
 /// An arrow: a curve, and then a straight line to the tip.
 pub(super) struct Arrow {

@@ -2,17 +2,17 @@
 
 use super::nodes;
 use super::votes::{self, Votes};
-use crate::drawing::chip::{Chip, Fill, LETTERED};
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::{Label, fitting};
-use crate::drawing::scene::{Anchor, Role, Shape};
-use crate::drawing::sheet::{Sheet, rounded};
-use crate::systems::pbft::byzantine::core::signature::{Digest, Kind};
-use crate::systems::pbft::views::frame::{Frame, hue_of, name_of};
-use crate::systems::pbft::views::standing::{SlotStatus, Stage};
-use crate::toolkit::replicated::text::op_text;
-use crate::words::operations;
+use crate::byzantine::core::signature::{Digest, Kind};
+use crate::views::frame::{Frame, hue_of, name_of};
+use crate::views::standing::{SlotStatus, Stage};
+use netsplit_drawing::chip::{Chip, Fill, LETTERED};
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::{Label, fitting};
+use netsplit_drawing::scene::{Anchor, Role, Shape};
+use netsplit_drawing::sheet::{Sheet, rounded};
+use netsplit_toolkit::replicated::text::op_text;
+use netsplit_words::operations;
 
 /// The least heights of a card with a heading, with a sentence, and with two lines of votes.
 const HEADED: f64 = 104.0;

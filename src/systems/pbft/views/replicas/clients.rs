@@ -2,22 +2,22 @@
 
 use super::cards;
 use super::story::Story;
-use crate::base::NodeId;
-use crate::contract::inspect::OperationView;
-use crate::drawing::chip::{Chip, Fill, LETTERED};
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::{Label, fitting};
-use crate::drawing::scene::{Anchor, Dash, Role};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::{Sheet, rounded};
-use crate::systems::pbft::byzantine::core::node::NodeKind;
-use crate::systems::pbft::byzantine::core::request::{Reply, RequestId};
-use crate::systems::pbft::byzantine::core::signature::Digest;
-use crate::systems::pbft::byzantine::show;
-use crate::systems::pbft::views::frame::{Frame, hue_of, name_of};
-use crate::toolkit::replicated::kv::KvResult;
-use crate::words;
+use crate::byzantine::core::node::NodeKind;
+use crate::byzantine::core::request::{Reply, RequestId};
+use crate::byzantine::core::signature::Digest;
+use crate::byzantine::show;
+use crate::views::frame::{Frame, hue_of, name_of};
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::OperationView;
+use netsplit_drawing::chip::{Chip, Fill, LETTERED};
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::{Label, fitting};
+use netsplit_drawing::scene::{Anchor, Dash, Role};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::sheet::{Sheet, rounded};
+use netsplit_toolkit::replicated::kv::KvResult;
+use netsplit_words as words;
 
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, heading: Area, tiles: &[Area]) {
     if heading.height > 0.0 && !tiles.is_empty() {

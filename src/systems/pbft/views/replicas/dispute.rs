@@ -1,15 +1,15 @@
 //! Two requests that honest replicas have executed for one number, the COMMITs for each, and the reason why both succeeded.
 
-use crate::base::NodeId;
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::{Label, fitting};
-use crate::drawing::scene::{Anchor, Role};
-use crate::drawing::sheet::{Sheet, rounded};
-use crate::systems::pbft::byzantine::core::signature::Signers;
-use crate::systems::pbft::byzantine::journal::decision_log::Decision;
-use crate::systems::pbft::views::frame::{Frame, hue_of, name_of};
+use crate::byzantine::core::signature::Signers;
+use crate::byzantine::journal::decision_log::Decision;
+use crate::views::frame::{Frame, hue_of, name_of};
+use netsplit_base::NodeId;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::{Label, fitting};
+use netsplit_drawing::scene::{Anchor, Role};
+use netsplit_drawing::sheet::{Sheet, rounded};
 
 pub(super) struct Dispute<'a> {
     number: u64,

@@ -2,10 +2,10 @@
 //! one has them below the speaker, and a strip at the bottom for a dispute or a view change.
 
 use super::story::Story;
-use crate::base::NodeId;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::layout::Placement;
-use crate::systems::pbft::views::frame::Frame;
+use crate::views::frame::Frame;
+use netsplit_base::NodeId;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::layout::Placement;
 
 /// The least size of a stage with two columns.
 const WIDE: (f64, f64) = (760.0, 290.0);

@@ -3,16 +3,16 @@
 use super::arrows::Arrow;
 use super::layout::Layout;
 use super::story::Story;
-use crate::base::NodeId;
-use crate::drawing::actors::Caption;
-use crate::drawing::curve::Curve;
-use crate::drawing::geometry::Point;
-use crate::drawing::scene::{Role, Shape};
-use crate::drawing::sheet::Sheet;
-use crate::systems::pbft::byzantine::core::signature::Digest;
-use crate::systems::pbft::core::message::Message;
-use crate::systems::pbft::views::frame::{Frame, hue_of, name_of};
-use crate::words::render;
+use crate::byzantine::core::signature::Digest;
+use crate::core::message::Message;
+use crate::views::frame::{Frame, hue_of, name_of};
+use netsplit_base::NodeId;
+use netsplit_drawing::actors::Caption;
+use netsplit_drawing::curve::Curve;
+use netsplit_drawing::geometry::Point;
+use netsplit_drawing::scene::{Role, Shape};
+use netsplit_drawing::sheet::Sheet;
+use netsplit_words::render;
 
 /// The greatest number of messages that are drawn in full. More become dots.
 const GLYPHS_MAX: usize = 60;

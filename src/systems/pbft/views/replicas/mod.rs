@@ -20,14 +20,14 @@ use self::layout::{Layout, Panel};
 use self::story::Story;
 use super::frame::Frame;
 use super::numbers::Table;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::Area;
-use crate::drawing::label::{Label, fitting};
-use crate::drawing::layout::Naming;
-use crate::drawing::scene::{Anchor, Role, Scene};
-use crate::drawing::sheet::Sheet;
-use crate::toolkit::{Axis, View, ViewInput};
-use crate::words;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::label::{Label, fitting};
+use netsplit_drawing::layout::Naming;
+use netsplit_drawing::scene::{Anchor, Role, Scene};
+use netsplit_drawing::sheet::Sheet;
+use netsplit_toolkit::{Axis, View, ViewInput};
+use netsplit_words as words;
 
 /// The view.
 pub(crate) const VIEW: View = View { id: "replicas", axis: Axis::None, draw };

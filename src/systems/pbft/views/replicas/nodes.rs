@@ -3,18 +3,18 @@
 use super::layout::Layout;
 use super::story::Story;
 use super::votes;
-use crate::base::NodeId;
-use crate::drawing::actors::Disc;
-use crate::drawing::chip::{Chip, Fill};
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::layout::Placement;
-use crate::drawing::scene::{Anchor, Dash, Role, Shape};
-use crate::drawing::sheet::Sheet;
-use crate::systems::pbft::views::frame::{Frame, hue_of};
-use crate::systems::pbft::views::standing::{SlotStatus, Stage};
-use crate::words;
+use crate::views::frame::{Frame, hue_of};
+use crate::views::standing::{SlotStatus, Stage};
+use netsplit_base::NodeId;
+use netsplit_drawing::actors::Disc;
+use netsplit_drawing::chip::{Chip, Fill};
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::layout::Placement;
+use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
+use netsplit_drawing::sheet::Sheet;
+use netsplit_words as words;
 
 /// The least radius at which the speaker has a pill, pixels.
 const SPEAKER_PILL_RADIUS: f64 = 16.0;

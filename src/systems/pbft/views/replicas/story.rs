@@ -3,10 +3,10 @@
 use super::dispute::Dispute;
 use super::told;
 use super::view_change::Change;
-use crate::base::NodeId;
-use crate::systems::pbft::core::replica::Replica;
-use crate::systems::pbft::views::frame::Frame;
-use crate::systems::pbft::views::standing::{SlotStatus, Stage};
+use crate::core::replica::Replica;
+use crate::views::frame::Frame;
+use crate::views::standing::{SlotStatus, Stage};
+use netsplit_base::NodeId;
 
 /// The greatest number of replicas among which a traitor takes an honest primary's place in the picture.
 const FEW: u16 = 13;

@@ -2,19 +2,19 @@
 
 use super::layout::{Layout, TABLE_HEAD};
 use super::story::Story;
-use crate::base::NodeId;
-use crate::drawing::card::Card;
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Role};
-use crate::drawing::sheet::Sheet;
-use crate::sim::traitor::{Behavior, SILENT, TRUTH, Version, find_lie};
-use crate::systems::pbft::byzantine::core::signature::{Digest, Kind, Statement};
-use crate::systems::pbft::core::message::Message;
-use crate::systems::pbft::views::frame::{Frame, hue_of, name_of};
-use crate::words;
+use crate::byzantine::core::signature::{Digest, Kind, Statement};
+use crate::core::message::Message;
+use crate::views::frame::{Frame, hue_of, name_of};
+use netsplit_base::NodeId;
+use netsplit_drawing::card::Card;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::{Anchor, Role};
+use netsplit_drawing::sheet::Sheet;
+use netsplit_sim::traitor::{Behavior, SILENT, TRUTH, Version, find_lie};
+use netsplit_words as words;
 
 const PHASES: [(Kind, &str); 3] = [(Kind::PrePrepare, "PRE-PREPARE"), (Kind::Prepare, "PREPARE"), (Kind::Commit, "COMMIT")];
 

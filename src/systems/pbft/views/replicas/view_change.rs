@@ -1,19 +1,19 @@
 //! A view change: each replica's report with its certificates, and below them what the NEW-VIEW makes of them.
 
-use crate::base::NodeId;
-use crate::drawing::chip::{Chip, Fill};
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::{Label, fitting};
-use crate::drawing::marks::Head;
-use crate::drawing::scene::{Anchor, Dash, Role, Shape};
-use crate::drawing::sheet::{Sheet, rounded};
-use crate::drawing::text::wrap;
-use crate::systems::pbft::byzantine::core::signature::Statement;
-use crate::systems::pbft::core::proofs::{NewView, ViewChange, newest_checkpoint};
-use crate::systems::pbft::core::replica::Replica;
-use crate::systems::pbft::views::frame::{Frame, hue_of, name_of};
-use crate::words;
+use crate::byzantine::core::signature::Statement;
+use crate::core::proofs::{NewView, ViewChange, newest_checkpoint};
+use crate::core::replica::Replica;
+use crate::views::frame::{Frame, hue_of, name_of};
+use netsplit_base::NodeId;
+use netsplit_drawing::chip::{Chip, Fill};
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::{Label, fitting};
+use netsplit_drawing::marks::Head;
+use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
+use netsplit_drawing::sheet::{Sheet, rounded};
+use netsplit_drawing::text::wrap;
+use netsplit_words as words;
 use std::sync::Arc;
 
 pub(super) struct Change<'a> {

@@ -1,11 +1,11 @@
 //! The votes that count at a replica, and the sentence that says what it still needs.
 
-use crate::base::NodeId;
-use crate::drawing::frame::ViewFrame;
-use crate::systems::pbft::byzantine::core::signature::{Certificate, Digest, Kind, Signers};
-use crate::systems::pbft::core::proofs::Certified;
-use crate::systems::pbft::views::frame::{Frame, name_of};
-use crate::systems::pbft::views::standing::{SlotStatus, Stage};
+use crate::byzantine::core::signature::{Certificate, Digest, Kind, Signers};
+use crate::core::proofs::Certified;
+use crate::views::frame::{Frame, name_of};
+use crate::views::standing::{SlotStatus, Stage};
+use netsplit_base::NodeId;
+use netsplit_drawing::frame::ViewFrame;
 
 /// The votes of one phase that count.
 pub(super) struct Votes {

@@ -10,13 +10,13 @@ use super::monotonic_index::MonotonicIndex;
 use super::monotonic_term::{DiskState, MonotonicTerm};
 use super::server_change::{Digest, ServerChange, first_difference};
 use super::{PROPERTIES, TABLE, notes};
-use crate::base::ids::PlaceKind;
-use crate::base::{EventId, NodeId, Place, WriteId};
-use crate::contract::verdict::{Status, Verdict};
-use crate::contract::violation::FirstViolation;
-use crate::node::Slot;
-use crate::sim::trace::{Event, EventKind};
-use crate::systems::raft::core::{Command, Entry, Index, Log, Record, Term};
+use crate::core::{Command, Entry, Index, Log, Record, Term};
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::{EventId, NodeId, Place, WriteId};
+use netsplit_contract::verdict::{Status, Verdict};
+use netsplit_contract::violation::FirstViolation;
+use netsplit_node::Slot;
+use netsplit_sim::trace::{Event, EventKind};
 
 const S1: NodeId = NodeId(0);
 const S2: NodeId = NodeId(1);
@@ -29,7 +29,7 @@ fn log(runs: &[(Index, &[Term])]) -> Log {
         Slot::Intact(Record::Append { from: *from, entries })
     };
     let disk: Vec<_> = runs.iter().map(record).collect();
-    crate::systems::raft::core::record::replay(&disk).unwrap().log
+    crate::core::record::replay(&disk).unwrap().log
 }
 
 fn event(node: NodeId, n: u32) -> Event {

@@ -2,8 +2,8 @@
 
 use super::super::state_machine_safety::StateMachineSafety;
 use super::*;
-use crate::systems::raft::core::{HardState, Snapshot, record};
-use crate::toolkit::replicated::kv::{Key, Op, Store};
+use crate::core::{HardState, Snapshot, record};
+use netsplit_toolkit::replicated::kv::{Key, Op, Store};
 use std::sync::Arc;
 
 fn log_of(terms: &[Term]) -> Log {

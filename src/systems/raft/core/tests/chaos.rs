@@ -3,9 +3,9 @@
 
 use super::super::testing::*;
 use super::super::*;
-use crate::base::random::{Purpose, Sequence};
-use crate::toolkit::replicated::kv;
-use crate::toolkit::replicated::quorum::NodeSet;
+use netsplit_base::random::{Purpose, Sequence};
+use netsplit_toolkit::replicated::kv;
+use netsplit_toolkit::replicated::quorum::NodeSet;
 use std::collections::BTreeMap;
 
 const SEEDS: u64 = 600;
@@ -179,7 +179,7 @@ fn run_with(seed: u64, rules: Rules) -> Result<u64, &'static str> {
 #[test]
 fn the_properties_hold_in_random_schedules() {
     let mut committed = 0;
-    let seeds = crate::sample_or_all(60, SEEDS);
+    let seeds = netsplit_base::sample_or_all(60, SEEDS);
     for seed in 0..seeds {
         match run_with(seed, Rules::RIGHT) {
             Ok(entries) => committed += entries,
@@ -280,7 +280,7 @@ fn the_properties_hold_with_all_features() {
         &notes::APPENDS_BATCH,
     ]
     .map(|kind| (kind, 0));
-    let seeds = crate::sample_or_all(30, FEATURED_SEEDS);
+    let seeds = netsplit_base::sample_or_all(30, FEATURED_SEEDS);
     for seed in 0..seeds {
         let cluster = run_featured(seed, Rules::RIGHT).unwrap_or_else(|violation| panic!("seed {seed}: {violation}"));
         for (kind, count) in &mut counts {
@@ -301,7 +301,7 @@ fn random_schedules_detect_the_mutants_of_each_feature() {
 
 #[test]
 fn no_mix_of_broken_rules_makes_a_server_panic() {
-    for seed in 0..crate::sample_or_all(30, FEATURED_SEEDS) {
+    for seed in 0..netsplit_base::sample_or_all(30, FEATURED_SEEDS) {
         let mut draw = Sequence::new(seed, Purpose::Nemesis, 0);
         let rules = MUTANTS.iter().filter(|_| draw.range(0, 4) == 0).map(|info| info.mutant).collect();
         let (mut cluster, mut floors) = (featured(&mut draw, rules), Vec::new());

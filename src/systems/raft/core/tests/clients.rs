@@ -2,12 +2,12 @@
 
 use super::super::testing::*;
 use super::super::*;
-use crate::base::OpId;
-use crate::node::{Input, Outcome};
-use crate::toolkit::replicated::kv;
+use netsplit_base::OpId;
+use netsplit_node::{Input, Outcome};
+use netsplit_toolkit::replicated::kv;
 use std::sync::Arc;
 
-fn value(items: &[u64]) -> Outcome<crate::toolkit::replicated::machine::ApplyResult> {
+fn value(items: &[u64]) -> Outcome<netsplit_toolkit::replicated::machine::ApplyResult> {
     Outcome::Ok(kv::KvResult::Value(Some(Arc::new(items.to_vec()))).into())
 }
 

@@ -3,8 +3,8 @@
 use super::super::record::{ReplayError, replay};
 use super::super::testing::*;
 use super::super::*;
-use crate::node::{Input, Slot};
-use crate::toolkit::replicated::kv;
+use netsplit_node::{Input, Slot};
+use netsplit_toolkit::replicated::kv;
 
 fn hard(term: Term, voted_for: Option<NodeId>) -> Slot<Record> {
     Slot::Intact(Record::HardState(HardState { term, voted_for }))

@@ -2,8 +2,8 @@
 
 use super::super::testing::*;
 use super::super::*;
-use crate::node::TimerName;
-use crate::toolkit::replicated::quorum::NodeSet;
+use netsplit_node::TimerName;
+use netsplit_toolkit::replicated::quorum::NodeSet;
 
 fn role(cluster: &Cluster, id: NodeId) -> &'static str {
     cluster.server(id).role().name()
@@ -195,7 +195,7 @@ fn a_leader_sends_heartbeats_and_steps_down_for_a_higher_term_in_a_response() {
     cluster.fire(S0, Timer::Heartbeat);
     let beats = cluster.sent();
     assert_eq!(beats.iter().map(|sent| sent.to).collect::<Vec<_>>(), [S1, S2]);
-    assert!(beats.iter().all(|sent| crate::node::Message::kind(&sent.message) == 5), "{beats:?}");
+    assert!(beats.iter().all(|sent| netsplit_node::Message::kind(&sent.message) == 5), "{beats:?}");
     cluster.hand(S1, S0, Message::AppendEntriesRejected { term: 9, prev_index: 1, hint_index: 0, hint_term: 0 });
     assert_eq!((role(&cluster, S0), cluster.server(S0).term()), ("follower", 9));
     assert!(!cluster.fire(S0, Timer::Heartbeat) && cluster.fire(S0, Timer::Election));

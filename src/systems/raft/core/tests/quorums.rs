@@ -4,8 +4,8 @@
 use super::super::quorum::{is_quorum, reached};
 use super::super::testing::*;
 use super::super::*;
-use crate::base::random::{Purpose, Sequence};
-use crate::toolkit::replicated::quorum::NodeSet;
+use netsplit_base::random::{Purpose, Sequence};
+use netsplit_toolkit::replicated::quorum::NodeSet;
 
 const SETS: u32 = 1 << 7;
 

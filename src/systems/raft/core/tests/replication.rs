@@ -2,7 +2,7 @@
 
 use super::super::testing::*;
 use super::super::*;
-use crate::toolkit::replicated::kv;
+use netsplit_toolkit::replicated::kv;
 
 fn logs_equal(cluster: &Cluster) -> bool {
     cluster.server_ids().all(|id| cluster.server(id).log() == cluster.server(S0).log())
@@ -100,7 +100,7 @@ fn a_completed_write_does_not_vouch_for_entries_that_replaced_its_own() {
     // The writes of term 1, its vote and the three entries, but nothing of term 2.
     for _ in 0..2 {
         let (write, _) = cluster.host(S0).writing.pop_front().unwrap();
-        cluster.input(S0, crate::node::Input::Persisted(write));
+        cluster.input(S0, netsplit_node::Input::Persisted(write));
     }
     assert_eq!(cluster.server(S0).persisted_index(), 1);
 }

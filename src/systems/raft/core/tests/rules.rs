@@ -3,8 +3,8 @@
 use super::super::rules::{LogEnd, Refusal};
 use super::super::testing::*;
 use super::super::*;
-use crate::toolkit::replicated::kv;
-use crate::toolkit::replicated::quorum::NodeSet;
+use netsplit_toolkit::replicated::kv;
+use netsplit_toolkit::replicated::quorum::NodeSet;
 
 const RIGHT: Rules = Rules::RIGHT;
 
@@ -28,7 +28,7 @@ fn the_table_of_mutants_is_in_order_and_its_rules_exist() {
         if let Some(rule) = note.rule {
             assert!(source.contains(&format!(" fn {rule}(")), "{} names {rule}", note.key);
         }
-        assert!(note.args.len() <= crate::base::Note::MAX_ARGS && note.key.starts_with("raft."), "{}", note.key);
+        assert!(note.args.len() <= netsplit_base::Note::MAX_ARGS && note.key.starts_with("raft."), "{}", note.key);
     }
     let mut keys: Vec<_> = notes::ALL.iter().map(|note| note.key).collect();
     keys.sort_unstable();

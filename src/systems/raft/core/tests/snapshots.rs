@@ -2,8 +2,8 @@
 
 use super::super::testing::*;
 use super::super::*;
-use crate::node::Slot;
-use crate::toolkit::replicated::kv;
+use netsplit_node::Slot;
+use netsplit_toolkit::replicated::kv;
 
 fn chunked() -> Config {
     Config { snapshot_chunk_items: 1, ..paper() }

@@ -8,26 +8,26 @@ mod terms;
 mod voters;
 mod writes;
 
-use crate::contract::system::CheckedWorld;
-use crate::drawing::actors::Actors;
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::lanes::TimeAxis;
-use crate::drawing::layout::NARROW;
-use crate::drawing::scene::{Anchor, Role, Scene};
-use crate::drawing::sheet::Sheet;
-use crate::sim::World;
-use crate::systems::raft::Raft;
-use crate::systems::raft::journal::changes::ChangeRecord;
-use crate::systems::raft::journal::roles::Periods;
-use crate::toolkit::past::Past;
-use crate::toolkit::{Axis, PastView, ViewInput, lanes, partitions};
-use crate::words;
+use crate::Raft;
+use crate::journal::changes::ChangeRecord;
+use crate::journal::roles::Periods;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_drawing::actors::Actors;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::lanes::TimeAxis;
+use netsplit_drawing::layout::NARROW;
+use netsplit_drawing::scene::{Anchor, Role, Scene};
+use netsplit_drawing::sheet::Sheet;
+use netsplit_sim::World;
+use netsplit_toolkit::past::Past;
+use netsplit_toolkit::{Axis, PastView, ViewInput, lanes, partitions};
+use netsplit_words as words;
 
-pub(in crate::systems::raft) const LANES: PastView = PastView { id: "lanes", axis: Axis::Ahead, draw: draw_lanes };
-pub(in crate::systems::raft) const MEMBERS: PastView = PastView { id: "members", axis: Axis::Ahead, draw: draw_members };
+pub(crate) const LANES: PastView = PastView { id: "lanes", axis: Axis::Ahead, draw: draw_lanes };
+pub(crate) const MEMBERS: PastView = PastView { id: "members", axis: Axis::Ahead, draw: draw_members };
 
 const USUAL_SPAN_US: u64 = 3_000_000;
 /// The hue of learners and of new voters.

@@ -1,17 +1,17 @@
 //! The servers' lanes, with a band for each role.
 
 use super::{Band, Frame, NEW, Subject};
-use crate::contract::inspect::{NodeStatus, NodeView};
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Dash, Role, Shape};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::Sheet;
-use crate::systems::raft::journal::roles::{Activity, Period, Periods};
-use crate::systems::raft::show::LEADER;
-use crate::words;
+use crate::journal::roles::{Activity, Period, Periods};
+use crate::show::LEADER;
+use netsplit_contract::inspect::{NodeStatus, NodeView};
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::sheet::Sheet;
+use netsplit_words as words;
 
 /// The greatest height of a band.
 const HEIGHT_MAX: f64 = 46.0;

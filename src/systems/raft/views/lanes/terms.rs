@@ -1,14 +1,14 @@
 //! The top lane of the Lanes view: the highest term over time, and its leader.
 
 use super::{Band, Frame};
-use crate::base::NodeId;
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::scene::Role;
-use crate::drawing::sheet::Sheet;
-use crate::systems::raft::core::Term;
-use crate::systems::raft::journal::roles::Activity;
-use crate::words::render;
+use crate::core::Term;
+use crate::journal::roles::Activity;
+use netsplit_base::NodeId;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::scene::Role;
+use netsplit_drawing::sheet::Sheet;
+use netsplit_words::render;
 
 struct Election {
     term: Term,

@@ -1,14 +1,14 @@
 //! The top lane of the Members view: the voters in the leader's configuration during the latest change.
 
 use super::{Band, Frame, NEW};
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::scene::Role;
-use crate::drawing::sheet::Sheet;
-use crate::systems::raft::journal::changes::ChangeRecord;
-use crate::systems::raft::members;
-use crate::toolkit::replicated::quorum::NodeSet;
-use crate::words::render;
+use crate::journal::changes::ChangeRecord;
+use crate::members;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::scene::Role;
+use netsplit_drawing::sheet::Sheet;
+use netsplit_toolkit::replicated::quorum::NodeSet;
+use netsplit_words::render;
 
 impl Frame<'_> {
     /// Draws the lane, and returns the headline.

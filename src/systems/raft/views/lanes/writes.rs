@@ -1,14 +1,14 @@
 //! The clients' writes, and the pauses in which no leader committed any during a change of members.
 
 use super::{Frame, Subject};
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Role};
-use crate::drawing::sheet::{Sheet, rounded};
-use crate::node::Outcome;
-use crate::systems::raft::journal::changes::Pause;
+use crate::journal::changes::Pause;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::{Anchor, Role};
+use netsplit_drawing::sheet::{Sheet, rounded};
+use netsplit_node::Outcome;
 
 /// The greatest number of operations that a frame reads.
 const OPERATIONS_MAX: usize = 200;

@@ -2,16 +2,16 @@
 
 use super::Frame;
 use super::facts::{has, text_of};
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::{Label, fitting};
-use crate::drawing::marks::Head;
-use crate::drawing::scene::{Anchor, Role, Shape};
-use crate::drawing::sheet::{Sheet, rounded};
-use crate::drawing::value::{NOTED, Value, ValueState};
-use crate::systems::raft::core::Server;
-use crate::words;
+use crate::core::Server;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::{Label, fitting};
+use netsplit_drawing::marks::Head;
+use netsplit_drawing::scene::{Anchor, Role, Shape};
+use netsplit_drawing::sheet::{Sheet, rounded};
+use netsplit_drawing::value::{NOTED, Value, ValueState};
+use netsplit_words as words;
 
 impl Frame<'_> {
     /// Numbers the columns, and shades those with several slots.

@@ -1,20 +1,20 @@
 //! The facts behind the rows: each server's entries, the followed write, a repeated request and the latest election.
 
 use super::grid::MISLEADING;
-use crate::base::NodeId;
-use crate::contract::system::CheckedWorld;
-use crate::drawing::callout::Callout;
-use crate::drawing::tally::Tally;
-use crate::node::Outcome;
-use crate::sim::World;
-use crate::systems::raft::core::{Mutant, Reads, Role, Server};
-use crate::systems::raft::journal::entries::EntryRecord;
-use crate::systems::raft::{Raft, majorities, members};
-use crate::toolkit::ViewInput;
-use crate::toolkit::past::Past;
-use crate::toolkit::replicated::machine::ApplyResult;
-use crate::toolkit::replicated::majorities::{Stage, Write};
-use crate::toolkit::replicated::text::{label_of, spaced};
+use crate::core::{Mutant, Reads, Role, Server};
+use crate::journal::entries::EntryRecord;
+use crate::{Raft, majorities, members};
+use netsplit_base::NodeId;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_drawing::callout::Callout;
+use netsplit_drawing::tally::Tally;
+use netsplit_node::Outcome;
+use netsplit_sim::World;
+use netsplit_toolkit::ViewInput;
+use netsplit_toolkit::past::Past;
+use netsplit_toolkit::replicated::machine::ApplyResult;
+use netsplit_toolkit::replicated::majorities::{Stage, Write};
+use netsplit_toolkit::replicated::text::{label_of, spaced};
 
 /// The broken rules that concern a follower's own commit index, which only the grid shows.
 const OF_COMMIT_INDEX: [Mutant; 3] = [Mutant::CommitToLastIndex, Mutant::HeartbeatCommitUnclipped, Mutant::CommitRegress];

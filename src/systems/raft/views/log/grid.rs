@@ -1,19 +1,19 @@
 //! The shared grid, with Raft's snapshots, configurations, pipelines and reads.
 
 use super::takeover::Takeover;
-use crate::base::NodeId;
-use crate::contract::system::CheckedWorld;
-use crate::drawing::scene::Scene;
-use crate::drawing::selectable::Selectable;
-use crate::sim::World;
-use crate::systems::raft::core::{Membership, Mutant, Server};
-use crate::systems::raft::{Raft, features, members};
-use crate::toolkit::ViewInput;
-use crate::toolkit::past::Past;
-use crate::toolkit::replicated::log_grid::{self, Configuration, Extras, Window};
-use crate::toolkit::replicated::quorum::NodeSet;
-use crate::toolkit::replicated::text::store_text;
-use crate::words::{self, render};
+use crate::core::{Membership, Mutant, Server};
+use crate::{Raft, features, members};
+use netsplit_base::NodeId;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_drawing::scene::Scene;
+use netsplit_drawing::selectable::Selectable;
+use netsplit_sim::World;
+use netsplit_toolkit::ViewInput;
+use netsplit_toolkit::past::Past;
+use netsplit_toolkit::replicated::log_grid::{self, Configuration, Extras, Window};
+use netsplit_toolkit::replicated::quorum::NodeSet;
+use netsplit_toolkit::replicated::text::store_text;
+use netsplit_words::{self as words, render};
 
 /// The broken rules that mislead a leader about its followers' logs.
 pub(super) const MISLEADING: [Mutant; 3] = [Mutant::AckLastIndex, Mutant::StaleAckOtherLeadership, Mutant::SnapshotOffByOne];

@@ -3,10 +3,10 @@
 //! The entries of one index share a column. An entry that a server has deleted moves to a slot of its own beside the others.
 
 use super::facts::Facts;
-use crate::base::NodeId;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::layout::{NARROW, Placement, ViewOptions};
-use crate::drawing::tally::STRIP;
+use netsplit_base::NodeId;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::layout::{NARROW, Placement, ViewOptions};
+use netsplit_drawing::tally::STRIP;
 
 /// The heights of the column numbers, of the arrow above them, and of the captions below the rows.
 pub(super) const HEAD: f64 = 22.0;

@@ -1,20 +1,20 @@
 //! The facts for the ring and the grid beside it. Only the entries in view and the latest events are read.
 
 use super::{grid, table};
-use crate::base::{EventId, NodeId, Note};
-use crate::contract::inspect::{EntryState, EntryView, NodeStatus, NodeView};
-use crate::contract::keys;
-use crate::contract::system::CheckedWorld;
-use crate::drawing::scene::Role as Hue;
-use crate::sim::World;
-use crate::systems::raft::core::{Command, Entry, Index, Message, Role, Server, notes};
-use crate::systems::raft::{Raft, members, show, stored};
-use crate::toolkit::ViewInput;
-use crate::toolkit::past::Past;
-use crate::toolkit::replicated::log_grid::Window;
-use crate::toolkit::replicated::log_grid::live::{self, LiveLog, LiveLogs, Refusal};
-use crate::toolkit::replicated::text::{label_of, spaced};
-use crate::words::{self, Lang};
+use crate::core::{Command, Entry, Index, Message, Role, Server, notes};
+use crate::{Raft, members, show, stored};
+use netsplit_base::{EventId, NodeId, Note};
+use netsplit_contract::inspect::{EntryState, EntryView, NodeStatus, NodeView};
+use netsplit_contract::keys;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_drawing::scene::Role as Hue;
+use netsplit_sim::World;
+use netsplit_toolkit::ViewInput;
+use netsplit_toolkit::past::Past;
+use netsplit_toolkit::replicated::log_grid::Window;
+use netsplit_toolkit::replicated::log_grid::live::{self, LiveLog, LiveLogs, Refusal};
+use netsplit_toolkit::replicated::text::{label_of, spaced};
+use netsplit_words::{self as words, Lang};
 
 /// The time for which a deleted entry or a refused vote stays in the picture, microseconds.
 const SHOWN_US: u64 = 300_000;
@@ -22,7 +22,7 @@ const SHOWN_US: u64 = 300_000;
 const SEARCHED: usize = 32;
 
 /// The logs in a grid of this many columns. `None` if the run is not Raft's.
-pub(in crate::systems::raft) fn of(look: &ViewInput<'_>, past: Past<'_>, nodes: &[NodeView], columns: u64) -> Option<LiveLogs> {
+pub(crate) fn of(look: &ViewInput<'_>, past: Past<'_>, nodes: &[NodeView], columns: u64) -> Option<LiveLogs> {
     let world = CheckedWorld::<Raft>::of(look.run)?.world();
     let recent = Recent::read(past, look.now_us as u64);
     let newest = members::servers(world).map(|server| server.log().last_index()).max()?;

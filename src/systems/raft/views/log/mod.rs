@@ -5,7 +5,7 @@ mod cells;
 mod facts;
 mod grid;
 mod layout;
-pub(in crate::systems::raft) mod live;
+pub(crate) mod live;
 mod nodes;
 mod remarks;
 mod table;
@@ -14,18 +14,18 @@ mod terms;
 
 use self::facts::Facts;
 use self::layout::Layout;
-use crate::base::NodeId;
-use crate::contract::inspect::NodeView;
-use crate::drawing::actors::Actors;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::scene::Scene;
-use crate::drawing::sheet::Sheet;
-use crate::toolkit::past::Past;
-use crate::toolkit::replicated::log_grid::{self, log_rows, log_window};
-use crate::toolkit::{PastView, ViewInput};
-use crate::words;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::NodeView;
+use netsplit_drawing::actors::Actors;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::scene::Scene;
+use netsplit_drawing::sheet::Sheet;
+use netsplit_toolkit::past::Past;
+use netsplit_toolkit::replicated::log_grid::{self, log_rows, log_window};
+use netsplit_toolkit::{PastView, ViewInput};
+use netsplit_words as words;
 
-pub(in crate::systems::raft) const VIEW: PastView = PastView { id: log_grid::VIEW.id, axis: log_grid::VIEW.axis, draw };
+pub(crate) const VIEW: PastView = PastView { id: log_grid::VIEW.id, axis: log_grid::VIEW.axis, draw };
 
 /// The run at the cursor, as the rows show it.
 struct Frame<'a> {

@@ -1,23 +1,23 @@
 //! The servers and clients left of the rows, with the sides of a partition, votes and messages.
 
 use super::Frame;
-use crate::base::NodeId;
-use crate::contract::inspect::{self, MessageView, NodeStatus, NodeView};
-use crate::drawing::actors::Disc;
-use crate::drawing::chip::Fill;
-use crate::drawing::curve::Curve;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::{Label, fitting};
-use crate::drawing::layout::Placement;
-use crate::drawing::marks::Head;
-use crate::drawing::scene::{Anchor, Dash, Role, Shape};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::{Sheet, rounded};
-use crate::systems::raft::core::{Message, Role as ServerRole};
-use crate::systems::raft::show;
-use crate::toolkit::replicated::text::spaced;
-use crate::words::{self, render};
+use crate::core::{Message, Role as ServerRole};
+use crate::show;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::{self, MessageView, NodeStatus, NodeView};
+use netsplit_drawing::actors::Disc;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::curve::Curve;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::{Label, fitting};
+use netsplit_drawing::layout::Placement;
+use netsplit_drawing::marks::Head;
+use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::sheet::{Sheet, rounded};
+use netsplit_toolkit::replicated::text::spaced;
+use netsplit_words::{self as words, render};
 
 /// The height that a client needs.
 const CLIENT: f64 = 30.0;

@@ -3,20 +3,20 @@
 use super::Frame;
 use super::facts::{has, text_of};
 use super::layout::FOOT;
-use crate::base::NodeId;
-use crate::drawing::callout::Callout;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::layout::NARROW;
-use crate::drawing::scene::{Anchor, Role};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::Sheet;
-use crate::node::Outcome;
-use crate::systems::raft::core::Mutant;
-use crate::systems::raft::journal::entries::EntryRecord;
-use crate::systems::raft::members;
-use crate::words;
+use crate::core::Mutant;
+use crate::journal::entries::EntryRecord;
+use crate::members;
+use netsplit_base::NodeId;
+use netsplit_drawing::callout::Callout;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::layout::NARROW;
+use netsplit_drawing::scene::{Anchor, Role};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::sheet::Sheet;
+use netsplit_node::Outcome;
+use netsplit_words as words;
 
 impl Frame<'_> {
     /// Returns the remarks as sentences for screen readers.

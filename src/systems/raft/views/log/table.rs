@@ -1,18 +1,18 @@
 //! The facts for a walkthrough's picture: the votes or confirmations that a server counts, and messages in plain words.
 
 use super::live::payload_text;
-use crate::base::{Milestone, NodesArg};
-use crate::drawing::scene::Role as Hue;
-use crate::sim::World;
-use crate::sim::kernel::Flight;
-use crate::systems::raft::core::{Message, Server};
-use crate::systems::raft::{Raft, members};
-use crate::toolkit::ViewInput;
-use crate::toolkit::past::Past;
-use crate::toolkit::replicated::log_grid::live::Refusal;
-use crate::toolkit::replicated::log_grid::table::{Count, Table, Token};
-use crate::toolkit::replicated::text::{label_of, spaced};
-use crate::words::{self, Lang};
+use crate::core::{Message, Server};
+use crate::{Raft, members};
+use netsplit_base::{Milestone, NodesArg};
+use netsplit_drawing::scene::Role as Hue;
+use netsplit_sim::World;
+use netsplit_sim::kernel::Flight;
+use netsplit_toolkit::ViewInput;
+use netsplit_toolkit::past::Past;
+use netsplit_toolkit::replicated::log_grid::live::Refusal;
+use netsplit_toolkit::replicated::log_grid::table::{Count, Table, Token};
+use netsplit_toolkit::replicated::text::{label_of, spaced};
+use netsplit_words::{self as words, Lang};
 
 pub(super) fn of(look: &ViewInput<'_>, world: &World<Raft>, past: Past<'_>, refusals: &[Refusal]) -> Table {
     let mut tokens = Vec::new();

@@ -1,12 +1,12 @@
 //! A new leader's repair of the other logs. The grid shows it until that leader appends its first request.
 
-use crate::base::Milestone;
-use crate::sim::World;
-use crate::systems::raft::core::{Index, Server, notes};
-use crate::systems::raft::{Raft, members};
-use crate::toolkit::past::Past;
-use crate::toolkit::replicated::log_grid::Repair;
-use crate::words::{self, Lang};
+use crate::core::{Index, Server, notes};
+use crate::{Raft, members};
+use netsplit_base::Milestone;
+use netsplit_sim::World;
+use netsplit_toolkit::past::Past;
+use netsplit_toolkit::replicated::log_grid::Repair;
+use netsplit_words::{self as words, Lang};
 
 /// The time after an election for which the repair is shown.
 const RECALLED_US: u64 = 2_000_000;

@@ -4,23 +4,23 @@
 
 use super::facts::needs_grid;
 use super::takeover::Takeover;
-use crate::contract::inspect::{NodeStatus, NodeView};
-use crate::contract::system::CheckedWorld;
-use crate::drawing::actors::Actors;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::{Label, fitting};
-use crate::drawing::layout::NARROW;
-use crate::drawing::scene::{Anchor, Role, Scene, Shape};
-use crate::drawing::sheet::{Sheet, rounded};
-use crate::drawing::value::{Value, ValueState};
-use crate::sim::World;
-use crate::systems::raft::core::{Index, Message, Server};
-use crate::systems::raft::{Raft, members};
-use crate::toolkit::ViewInput;
-use crate::toolkit::past::Past;
-use crate::toolkit::replicated::log_grid::triangle;
-use crate::words;
+use crate::core::{Index, Message, Server};
+use crate::{Raft, members};
+use netsplit_contract::inspect::{NodeStatus, NodeView};
+use netsplit_contract::system::CheckedWorld;
+use netsplit_drawing::actors::Actors;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::{Label, fitting};
+use netsplit_drawing::layout::NARROW;
+use netsplit_drawing::scene::{Anchor, Role, Scene, Shape};
+use netsplit_drawing::sheet::{Sheet, rounded};
+use netsplit_drawing::value::{Value, ValueState};
+use netsplit_sim::World;
+use netsplit_toolkit::ViewInput;
+use netsplit_toolkit::past::Past;
+use netsplit_toolkit::replicated::log_grid::triangle;
+use netsplit_words as words;
 
 /// The number of hues for terms.
 const HUES: u64 = 4;

@@ -1,13 +1,13 @@
 //! The facts of the picture: two servers, the entries behind a snapshot, and the transfer between the servers.
 
-use crate::base::{NodeId, Note, OpId};
-use crate::sim::World;
-use crate::sim::kernel::Process;
-use crate::systems::raft::core::{Index, Server, notes};
-use crate::systems::raft::{Raft, features, members};
-use crate::toolkit::past::Past;
-use crate::toolkit::replicated::log_grid::Installation;
-use crate::toolkit::replicated::{kv, machine};
+use crate::core::{Index, Server, notes};
+use crate::{Raft, features, members};
+use netsplit_base::{NodeId, Note, OpId};
+use netsplit_sim::World;
+use netsplit_sim::kernel::Process;
+use netsplit_toolkit::past::Past;
+use netsplit_toolkit::replicated::log_grid::Installation;
+use netsplit_toolkit::replicated::{kv, machine};
 
 /// The greatest number of discarded entries that are looked up, and of recent operations among which they are sought.
 const FOLDED_MAX: Index = 16;

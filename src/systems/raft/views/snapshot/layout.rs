@@ -1,10 +1,10 @@
 //! The places of the picture's rows, of the logs' columns and of a snapshot's items.
 
 use super::facts::Facts;
-use crate::drawing::geometry::Area;
-use crate::drawing::layout::ViewOptions;
-use crate::drawing::scene::Text;
-use crate::systems::raft::core::Index;
+use crate::core::Index;
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::Text;
 use std::ops::Range;
 
 /// The height of the headings and numbers above the source's log.

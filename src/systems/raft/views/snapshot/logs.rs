@@ -3,18 +3,18 @@
 use super::facts::Follower;
 use super::layout::{HEAD, Panel, slots};
 use super::{Frame, bottom_of, titled, top_of, write};
-use crate::drawing::chip::Fill;
-use crate::drawing::curve::Curve;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Dash, Role, Shape};
-use crate::drawing::sheet::{Sheet, rounded};
-use crate::systems::raft::core::{Command, Index, Item, Server};
-use crate::systems::raft::show;
-use crate::toolkit::replicated::machine::Op;
-use crate::toolkit::replicated::text::label_of;
-use crate::words;
+use crate::core::{Command, Index, Item, Server};
+use crate::show;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::curve::Curve;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
+use netsplit_drawing::sheet::{Sheet, rounded};
+use netsplit_toolkit::replicated::machine::Op;
+use netsplit_toolkit::replicated::text::label_of;
+use netsplit_words as words;
 
 /// The text of a cell that stands for several entries, or whose command has no room.
 const ELIDED: &str = "…";

@@ -7,22 +7,22 @@ mod transfer;
 
 use self::facts::Facts;
 use self::layout::Layout;
-use crate::base::NodeId;
-use crate::contract::inspect::{NodeStatus, NodeView};
-use crate::contract::system::CheckedWorld;
-use crate::drawing::actors::{Actors, Disc};
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::{Label, fitting};
-use crate::drawing::layout::Placement;
-use crate::drawing::scene::{Anchor, Role, Scene};
-use crate::drawing::sheet::{Sheet, rounded};
-use crate::systems::raft::core::{Index, Server};
-use crate::systems::raft::{Raft, members};
-use crate::toolkit::past::Past;
-use crate::toolkit::{Axis, PastView, ViewInput};
-use crate::words::{self, render};
+use crate::core::{Index, Server};
+use crate::{Raft, members};
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::{NodeStatus, NodeView};
+use netsplit_contract::system::CheckedWorld;
+use netsplit_drawing::actors::{Actors, Disc};
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::{Label, fitting};
+use netsplit_drawing::layout::Placement;
+use netsplit_drawing::scene::{Anchor, Role, Scene};
+use netsplit_drawing::sheet::{Sheet, rounded};
+use netsplit_toolkit::past::Past;
+use netsplit_toolkit::{Axis, PastView, ViewInput};
+use netsplit_words::{self as words, render};
 
 pub(crate) const VIEW: PastView = PastView { id: "snapshot", axis: Axis::None, draw };
 

@@ -3,22 +3,22 @@
 use super::facts::{Delivery, Follower};
 use super::layout::slots;
 use super::{Frame, bottom_of, titled, top_of, write};
-use crate::base::NodeId;
-use crate::contract::inspect::MessageView;
-use crate::contract::keys;
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::marks::Head;
-use crate::drawing::scene::{Anchor, Role};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::Sheet;
-use crate::systems::raft::core::{Chunk, Item, Message, Server};
-use crate::systems::raft::members;
-use crate::toolkit::replicated::log_grid::Installation;
-use crate::toolkit::replicated::text::store_text;
-use crate::words;
+use crate::core::{Chunk, Item, Message, Server};
+use crate::members;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::MessageView;
+use netsplit_contract::keys;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::marks::Head;
+use netsplit_drawing::scene::{Anchor, Role};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::sheet::Sheet;
+use netsplit_toolkit::replicated::log_grid::Installation;
+use netsplit_toolkit::replicated::text::store_text;
+use netsplit_words as words;
 
 impl Frame<'_> {
     /// Draws a server's snapshot, if it has one. Id: `snapshot:0`, as in the Log view.

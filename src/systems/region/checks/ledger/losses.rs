@@ -1,9 +1,9 @@
 //! The fates of writes, and the counts of those that are lost.
 
 use super::{Fate, Lag, Ledger, Rpo, Write};
-use crate::base::Chunked;
-use crate::systems::region::checks::outages::Outages;
-use crate::systems::region::core::database::Items;
+use crate::checks::outages::Outages;
+use crate::core::database::Items;
+use netsplit_base::Chunked;
 
 impl Ledger {
     /// The acknowledged writes that were lost with the latest old writer or lost disk, and the span from the first of them until

@@ -2,11 +2,11 @@
 
 mod losses;
 
-use crate::base::encode::items;
-use crate::base::time::{MS, SECOND};
-use crate::base::{Chunked, Encode, Encoder, EventId};
-use crate::systems::router::core::config::Regions;
-use crate::systems::store::core::ap::{Actor, Dot, Object, Version};
+use netsplit_base::encode::items;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_base::{Chunked, Encode, Encoder, EventId};
+use netsplit_router::core::config::Regions;
+use netsplit_store::core::ap::{Actor, Dot, Object, Version};
 use std::collections::BTreeMap;
 
 /// A write that a region has executed and saved.

@@ -12,14 +12,14 @@ pub(crate) use self::reach::is_cut_off;
 
 use self::stalls::{Stall, Waiting};
 use super::AnyRegions;
-use crate::base::{Chunked, NodeId};
-use crate::sim::World;
-use crate::sim::trace::{Event, EventKind};
-use crate::systems::region::core::config::Config;
-use crate::systems::region::core::message::Assignment;
-use crate::systems::region::core::node::Node;
-use crate::systems::router::core::config::{Config as Routing, Regions};
-use crate::systems::router::core::role::Role;
+use crate::core::config::Config;
+use crate::core::message::Assignment;
+use crate::core::node::Node;
+use netsplit_base::{Chunked, NodeId};
+use netsplit_router::core::config::{Config as Routing, Regions};
+use netsplit_router::core::role::Role;
+use netsplit_sim::World;
+use netsplit_sim::trace::{Event, EventKind};
 use std::collections::BTreeMap;
 
 /// The end of a span that is still going on.

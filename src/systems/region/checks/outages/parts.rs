@@ -1,7 +1,7 @@
 //! The parts of an outage's RTO, for the map and the time bar.
 
 use super::{NOT_YET, Outage, Recovery};
-use crate::systems::region::core::config::Config;
+use crate::core::config::Config;
 use std::ops::Range;
 
 /// The thing that stalled users are waiting for.

@@ -1,12 +1,12 @@
 //! The regions that work, and the nodes that they reach.
 
-use crate::base::NodeId;
-use crate::sim::World;
-use crate::sim::kernel::Process;
-use crate::systems::region::checks::AnyRegions;
-use crate::systems::region::core::config::Config;
-use crate::systems::region::core::region::Region;
-use crate::systems::router::core::config::Config as Routing;
+use crate::checks::AnyRegions;
+use crate::core::config::Config;
+use crate::core::region::Region;
+use netsplit_base::NodeId;
+use netsplit_router::core::config::Config as Routing;
+use netsplit_sim::World;
+use netsplit_sim::kernel::Process;
 
 /// Whether neither direction between two nodes is cut.
 pub(super) fn are_linked(one: NodeId, other: NodeId, world: &World<impl AnyRegions>) -> bool {

@@ -2,15 +2,15 @@
 
 use super::reach::are_linked;
 use super::{NOT_YET, Outages, Part, Recovery};
-use crate::base::NodeId;
-use crate::node::Outcome;
-use crate::sim::World;
-use crate::sim::trace::{Event, EventKind};
-use crate::systems::region::checks::AnyRegions;
-use crate::systems::region::core::config::{Config, Mode, RESEND_US};
-use crate::systems::region::core::message::Request;
-use crate::systems::region::core::node::Node;
-use crate::systems::router::core::config::{Config as Routing, Regions};
+use crate::checks::AnyRegions;
+use crate::core::config::{Config, Mode, RESEND_US};
+use crate::core::message::Request;
+use crate::core::node::Node;
+use netsplit_base::NodeId;
+use netsplit_node::Outcome;
+use netsplit_router::core::config::{Config as Routing, Regions};
+use netsplit_sim::World;
+use netsplit_sim::trace::{Event, EventKind};
 
 /// The time after an outage in which new writes may still fail because of it, microseconds: regions have yet to hear of a new
 /// writer or leader.

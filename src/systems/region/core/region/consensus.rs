@@ -3,16 +3,16 @@
 //! A witness is a full member of the log, and may lead it. It only gets no calls from users.
 
 use super::{ReplyTo, Table};
-use crate::base::time::MS;
-use crate::base::{LocalTime, NodeId, OpId, encode_fields};
-use crate::node::{Effects, Input, Slot};
-use crate::systems::raft::core::{self as raft, Command, Server};
-use crate::systems::region::core::config::Config;
-use crate::systems::region::core::database::{Execution, Write, result};
-use crate::systems::region::core::message::{Call, Message, Record, Reply, Timer};
-use crate::systems::region::core::node::Node;
-use crate::systems::store::core::ap::{Actor, Conflicts, Stamp};
-use crate::toolkit::replicated::kv::Op;
+use crate::core::config::Config;
+use crate::core::database::{Execution, Write, result};
+use crate::core::message::{Call, Message, Record, Reply, Timer};
+use crate::core::node::Node;
+use netsplit_base::time::MS;
+use netsplit_base::{LocalTime, NodeId, OpId, encode_fields};
+use netsplit_node::{Effects, Input, Slot};
+use netsplit_raft::core::{self as raft, Command, Server};
+use netsplit_store::core::ap::{Actor, Conflicts, Stamp};
+use netsplit_toolkit::replicated::kv::Op;
 use std::sync::Arc;
 
 const TIMERS: [(Timer, raft::Timer); 3] = [

@@ -1,11 +1,11 @@
 //! A region's replication log. Each peer gets the entries in order, and an entry stays until every peer has acknowledged it.
 
-use crate::base::{Note, encode_fields};
-use crate::node::Effects;
-use crate::systems::region::core::config::{Config, RESEND_US};
-use crate::systems::region::core::message::{Batch, Entry};
-use crate::systems::region::core::node::Node;
-use crate::systems::region::core::notes;
+use crate::core::config::{Config, RESEND_US};
+use crate::core::message::{Batch, Entry};
+use crate::core::node::Node;
+use crate::core::notes;
+use netsplit_base::{Note, encode_fields};
+use netsplit_node::Effects;
 use std::collections::VecDeque;
 
 /// A log. Positions count entries from the start of the epoch, and times are microseconds on the region's clock.

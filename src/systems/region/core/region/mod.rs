@@ -13,10 +13,10 @@ use super::config::{Config, Mode};
 use super::message::{Assignment, Call, Message, Record, Reply};
 use super::node::Node;
 use super::notes;
-use crate::base::{LocalTime, NodeId, Note, WriteId, encode_fields};
-use crate::node::{Effects, Input};
-use crate::systems::raft::core::Server;
-use crate::systems::router::core::message as routing;
+use netsplit_base::{LocalTime, NodeId, Note, WriteId, encode_fields};
+use netsplit_node::{Effects, Input};
+use netsplit_raft::core::Server;
+use netsplit_router::core::message as routing;
 use std::sync::Arc;
 
 /// A region.

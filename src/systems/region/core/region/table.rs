@@ -1,10 +1,10 @@
 //! A region's database with the cache in front of it.
 
-use crate::base::encode::list;
-use crate::base::{OpId, WriteId, encode_fields};
-use crate::systems::region::core::config::Config;
-use crate::systems::region::core::database::{Database, Items};
-use crate::systems::store::core::ap::{Object, Stamp, Version};
+use crate::core::config::Config;
+use crate::core::database::{Database, Items};
+use netsplit_base::encode::list;
+use netsplit_base::{OpId, WriteId, encode_fields};
+use netsplit_store::core::ap::{Object, Stamp, Version};
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 

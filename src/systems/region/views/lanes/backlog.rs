@@ -1,12 +1,12 @@
 //! The lane of the writes that a region still lacks: a curve, or a stripe for each write if only a few are stuck.
 
 use super::Reader;
-use crate::base::time::SECOND;
-use crate::base::{Chunked, sorted};
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::lanes::chart::{Backlog, Band, CONTEXT};
-use crate::drawing::scene::Role;
-use crate::systems::region::core::config::RESEND_US;
+use crate::core::config::RESEND_US;
+use netsplit_base::time::SECOND;
+use netsplit_base::{Chunked, sorted};
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::lanes::chart::{Backlog, Band, CONTEXT};
+use netsplit_drawing::scene::Role;
 use std::ops::Range;
 
 /// The most samples of a backlog that are drawn.

@@ -1,16 +1,16 @@
 //! The card beside the lanes: the first of the findings in [`Reader::card`] that the run has.
 
 use super::Reader;
-use crate::base::NodeId;
-use crate::contract::keys;
-use crate::drawing::figure::Figure;
-use crate::drawing::frame::ViewFrame;
-use crate::systems::region::checks::ledger::{Fate, Write};
-use crate::systems::region::checks::outages::Recovery;
-use crate::systems::region::core::config::Mode;
-use crate::systems::router::core::config::Regions;
-use crate::systems::store::core::ap::Content;
-use crate::words::render;
+use crate::checks::ledger::{Fate, Write};
+use crate::checks::outages::Recovery;
+use crate::core::config::Mode;
+use netsplit_base::NodeId;
+use netsplit_contract::keys;
+use netsplit_drawing::figure::Figure;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_router::core::config::Regions;
+use netsplit_store::core::ap::Content;
+use netsplit_words::render;
 
 /// The most distinct values that a card lists. Of more, it gives the number.
 const LISTED_VALUES_MAX: usize = 2;

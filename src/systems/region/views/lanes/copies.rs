@@ -1,16 +1,16 @@
 //! The copies of asynchronous replication, as arrows from the write to the disk of another region.
 
 use super::Reader;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::lanes::chart::{Arrow, ArrowEnd, Bracket, Chart};
-use crate::drawing::scene::Role;
-use crate::systems::region::checks::ledger::{Fate, Write};
-use crate::systems::region::core::config::{Mode, RESEND_US};
-use crate::systems::region::core::message::Kind;
-use crate::systems::region::journal::changes::KeyChange;
-use crate::systems::router::core::places::round_trip_us;
-use crate::toolkit::lanes;
-use crate::toolkit::past::{self, Flight};
+use crate::checks::ledger::{Fate, Write};
+use crate::core::config::{Mode, RESEND_US};
+use crate::core::message::Kind;
+use crate::journal::changes::KeyChange;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::lanes::chart::{Arrow, ArrowEnd, Bracket, Chart};
+use netsplit_drawing::scene::Role;
+use netsplit_router::core::places::round_trip_us;
+use netsplit_toolkit::lanes;
+use netsplit_toolkit::past::{self, Flight};
 
 /// The number of latest writes whose copies are drawn.
 const WRITES_MAX: usize = 24;

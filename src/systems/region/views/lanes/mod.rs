@@ -12,15 +12,15 @@ mod values;
 
 use self::requests::Request;
 use super::frame::Frame;
-use crate::base::time::SECOND;
-use crate::base::{NodeId, OpId, sorted};
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::lanes::chart::{Bracket, Chart, Lane};
-use crate::drawing::scene::{Role, Scene};
-use crate::systems::region::core::config::Mode;
-use crate::toolkit::lanes::{self, Interest, LANES_MAX};
-use crate::toolkit::past::Past;
-use crate::toolkit::{Axis, PastView, ViewInput};
+use crate::core::config::Mode;
+use netsplit_base::time::SECOND;
+use netsplit_base::{NodeId, OpId, sorted};
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::lanes::chart::{Bracket, Chart, Lane};
+use netsplit_drawing::scene::{Role, Scene};
+use netsplit_toolkit::lanes::{self, Interest, LANES_MAX};
+use netsplit_toolkit::past::Past;
+use netsplit_toolkit::{Axis, PastView, ViewInput};
 
 /// The view.
 pub(crate) const VIEW: PastView = PastView { id: "lanes", axis: Axis::Ahead, draw: draw_past };

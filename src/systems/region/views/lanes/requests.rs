@@ -1,16 +1,16 @@
 //! The single requests of users, as pins.
 
 use super::{Frame, Reader};
-use crate::base::{EventId, NodeId, OpId};
-use crate::contract::keys;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::lanes::chart::{Pin, PinKind};
-use crate::node::Outcome;
-use crate::systems::region::checks::ledger::{Fate, Write};
-use crate::systems::region::core::message::{self, ABSENT};
-use crate::systems::store::core::ap::Object;
-use crate::toolkit::replicated::kv::{KvResult, Op};
-use crate::words::render;
+use crate::checks::ledger::{Fate, Write};
+use crate::core::message::{self, ABSENT};
+use netsplit_base::{EventId, NodeId, OpId};
+use netsplit_contract::keys;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::lanes::chart::{Pin, PinKind};
+use netsplit_node::Outcome;
+use netsplit_store::core::ap::Object;
+use netsplit_toolkit::replicated::kv::{KvResult, Op};
+use netsplit_words::render;
 
 /// A request that is not part of the steady traffic. Times are microseconds.
 pub(super) struct Request<'a> {

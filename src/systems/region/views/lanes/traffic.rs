@@ -1,16 +1,16 @@
 //! Steady traffic: the number of writes in each region, the changes of the writer, and the time to recover.
 
 use super::Reader;
-use crate::base::sorted;
-use crate::base::time::MS;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::lanes::chart::{Arrow, Band, Bracket, CONTEXT, Chart, Lane, Pin, PinKind};
-use crate::drawing::scene::Role;
-use crate::systems::region::core::config::Mode;
-use crate::systems::region::journal::changes::Period;
-use crate::systems::router::core::places::round_trip_us;
-use crate::toolkit::lanes::{self, Interest, LANES_MAX};
-use crate::words::render;
+use crate::core::config::Mode;
+use crate::journal::changes::Period;
+use netsplit_base::sorted;
+use netsplit_base::time::MS;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::lanes::chart::{Arrow, Band, Bracket, CONTEXT, Chart, Lane, Pin, PinKind};
+use netsplit_drawing::scene::Role;
+use netsplit_router::core::places::round_trip_us;
+use netsplit_toolkit::lanes::{self, Interest, LANES_MAX};
+use netsplit_words::render;
 
 /// The lane of the backlog. It stands between its source and the region that it waits for.
 const BACKLOG: usize = 1;

@@ -2,14 +2,14 @@
 
 use super::Reader;
 use super::requests::Request;
-use crate::base::NodeId;
-use crate::contract::keys;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::lanes::chart::{Arrow, ArrowKind, Bracket, Chart};
-use crate::drawing::scene::Role;
-use crate::systems::region::core::message::Kind;
-use crate::toolkit::lanes;
-use crate::toolkit::past::{Fate, Flight};
+use crate::core::message::Kind;
+use netsplit_base::NodeId;
+use netsplit_contract::keys;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::lanes::chart::{Arrow, ArrowKind, Bracket, Chart};
+use netsplit_drawing::scene::Role;
+use netsplit_toolkit::lanes;
+use netsplit_toolkit::past::{Fate, Flight};
 
 /// The messages that have been sent for a request so far.
 #[derive(Default)]

@@ -1,18 +1,18 @@
 //! The values of one key on each region's disk, as bands.
 
 use super::Reader;
-use crate::base::EventId;
-use crate::base::time::MS;
-use crate::contract::keys;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::lanes::chart::{Band, BandState, Bracket, Chart};
-use crate::systems::region::checks::ledger::Write;
-use crate::systems::region::core::config::{Mode, RESEND_US};
-use crate::systems::region::journal::changes::KeyChange;
-use crate::systems::store::core::ap::{Conflicts, Object, Version};
-use crate::toolkit::lanes;
-use crate::toolkit::past::Past;
-use crate::words;
+use crate::checks::ledger::Write;
+use crate::core::config::{Mode, RESEND_US};
+use crate::journal::changes::KeyChange;
+use netsplit_base::EventId;
+use netsplit_base::time::MS;
+use netsplit_contract::keys;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::lanes::chart::{Band, BandState, Bracket, Chart};
+use netsplit_store::core::ap::{Conflicts, Object, Version};
+use netsplit_toolkit::lanes;
+use netsplit_toolkit::past::Past;
+use netsplit_words as words;
 
 /// The most siblings that get a row each.
 const ROWS_MAX: usize = 3;

@@ -1,24 +1,24 @@
 //! The replication links with their lag, and the ways of users who are served in another place than their own.
 
 use super::{DATA, FEW, Frame, Stage, regions};
-use crate::base::sorted;
-use crate::contract::inspect::LinkView;
-use crate::contract::shared_fault;
-use crate::drawing::chip::{Chip, Fill};
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::layout::NARROW;
-use crate::drawing::marks::Head;
-use crate::drawing::scene::{Anchor, Dash, Role, Shape};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::Sheet;
-use crate::systems::region::checks::ledger::Lag;
-use crate::systems::region::core::config::Mode;
-use crate::systems::region::core::node::Node;
-use crate::systems::router::core::places::round_trip_us;
-use crate::systems::router::views::map::way::curve;
-use crate::words;
+use crate::checks::ledger::Lag;
+use crate::core::config::Mode;
+use crate::core::node::Node;
+use netsplit_base::sorted;
+use netsplit_contract::inspect::LinkView;
+use netsplit_contract::shared_fault;
+use netsplit_drawing::chip::{Chip, Fill};
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::layout::NARROW;
+use netsplit_drawing::marks::Head;
+use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::sheet::Sheet;
+use netsplit_router::core::places::round_trip_us;
+use netsplit_router::views::map::way::curve;
+use netsplit_words as words;
 
 /// The color of users.
 const USERS: Role = Role::Epoch(2);

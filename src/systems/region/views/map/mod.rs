@@ -4,15 +4,15 @@ mod links;
 mod regions;
 
 use super::frame::Frame;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::layout::Placement;
-use crate::drawing::scene::{Anchor, Role, Scene};
-use crate::drawing::sheet::Sheet;
-use crate::systems::router::views::map::atlas::Atlas;
-use crate::systems::router::views::map::land;
-use crate::toolkit::{Axis, View, ViewInput};
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::layout::Placement;
+use netsplit_drawing::scene::{Anchor, Role, Scene};
+use netsplit_drawing::sheet::Sheet;
+use netsplit_router::views::map::atlas::Atlas;
+use netsplit_router::views::map::land;
+use netsplit_toolkit::{Axis, View, ViewInput};
 
 /// The view.
 pub(crate) const VIEW: View = View { id: "world", axis: Axis::None, draw };

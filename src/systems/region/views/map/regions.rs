@@ -1,19 +1,19 @@
 //! The regions as squares, each with its name and its state in words.
 
 use super::{DATA, FEW, Frame, Stage};
-use crate::base::{NodeId, sorted};
-use crate::contract::inspect::NodeStatus;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::Area;
-use crate::drawing::label::Label;
-use crate::drawing::layout::{NARROW, Placement};
-use crate::drawing::room::beside;
-use crate::drawing::scene::{Anchor, Role};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::Sheet;
-use crate::drawing::text::joined;
-use crate::systems::router::views::map::nodes::{draw_highlight, draw_status, square};
-use crate::words::{self, render};
+use netsplit_base::{NodeId, sorted};
+use netsplit_contract::inspect::NodeStatus;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::label::Label;
+use netsplit_drawing::layout::{NARROW, Placement};
+use netsplit_drawing::room::beside;
+use netsplit_drawing::scene::{Anchor, Role};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::sheet::Sheet;
+use netsplit_drawing::text::joined;
+use netsplit_router::views::map::nodes::{draw_highlight, draw_status, square};
+use netsplit_words::{self as words, render};
 
 pub(super) fn is_troubled(frame: &Frame<'_>, region: u8) -> bool {
     !frame.works(region) || frame.is_cut_off(region) || frame.skew_us(region).is_some()

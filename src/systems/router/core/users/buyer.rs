@@ -2,13 +2,13 @@
 
 use super::resolver::Reach;
 use super::{Role, Users};
-use crate::base::encode::list;
-use crate::base::{NodeId, Note, OpId, encode_fields};
-use crate::node::{Effects, Outcome};
-use crate::systems::router::core::config::{Config, Regions};
-use crate::systems::router::core::message::{Key, Message, Order, Payment, PaymentResult, Request, Response};
-use crate::systems::router::core::notes;
-use crate::systems::router::core::places::round_trip_us;
+use crate::core::config::{Config, Regions};
+use crate::core::message::{Key, Message, Order, Payment, PaymentResult, Request, Response};
+use crate::core::notes;
+use crate::core::places::round_trip_us;
+use netsplit_base::encode::list;
+use netsplit_base::{NodeId, Note, OpId, encode_fields};
+use netsplit_node::{Effects, Outcome};
 
 /// Handles the requests of individual users.
 #[derive(Clone, Debug, Default)]

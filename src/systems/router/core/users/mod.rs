@@ -11,12 +11,12 @@ use super::message::{Message, Timer};
 use super::notes;
 use super::policy::Policy;
 use super::role::Role;
-use crate::base::encode::items;
-use crate::base::random::{Purpose, in_range, mix};
-use crate::base::time::SECOND;
-use crate::base::{LocalTime, NodeId, Note, encode_fields};
-use crate::node::{Effects, Input};
 use buyer::Buyer;
+use netsplit_base::encode::items;
+use netsplit_base::random::{Purpose, in_range, mix};
+use netsplit_base::time::SECOND;
+use netsplit_base::{LocalTime, NodeId, Note, encode_fields};
+use netsplit_node::{Effects, Input};
 use resolver::{Reach, Resolver};
 use std::sync::Arc;
 

@@ -1,7 +1,7 @@
 //! A resolver and the users behind it: its cached DNS answer, and the connections that its users have open.
 
-use crate::base::encode_fields;
-use crate::systems::router::core::config::Regions;
+use crate::core::config::Regions;
+use netsplit_base::encode_fields;
 
 /// A resolver.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -2,17 +2,17 @@
 
 use super::layout::area_of;
 use super::{Picture, wires};
-use crate::base::NodeId;
-use crate::drawing::curve::Curve;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::Point;
-use crate::drawing::links::LinkFrame;
-use crate::drawing::scene::{Dash, Role, Shape};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::Sheet;
-use crate::systems::router::traffic::Rate;
-use crate::systems::router::views::map::TRAFFIC;
-use crate::toolkit::diagram::Diagram;
+use crate::traffic::Rate;
+use crate::views::map::TRAFFIC;
+use netsplit_base::NodeId;
+use netsplit_drawing::curve::Curve;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::Point;
+use netsplit_drawing::links::LinkFrame;
+use netsplit_drawing::scene::{Dash, Role, Shape};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::sheet::Sheet;
+use netsplit_toolkit::diagram::Diagram;
 
 /// The width of the thinnest band.
 const WIDTH_MIN: f64 = 2.0;

@@ -2,15 +2,15 @@
 
 use super::Picture;
 use super::texts::Line;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Dash, Role, Text};
-use crate::drawing::sheet::{Sheet, rounded};
-use crate::systems::router::conditions;
-use crate::systems::router::traffic::RegionTraffic;
-use crate::systems::router::views::map::TRAFFIC;
-use crate::toolkit::diagram::{Body, Diagram};
+use crate::conditions;
+use crate::traffic::RegionTraffic;
+use crate::views::map::TRAFFIC;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::{Anchor, Dash, Role, Text};
+use netsplit_drawing::sheet::{Sheet, rounded};
+use netsplit_toolkit::diagram::{Body, Diagram};
 
 /// The least height of two lines of text.
 const TWO_LINES: f64 = 30.0;

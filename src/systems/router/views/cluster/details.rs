@@ -5,17 +5,17 @@ use super::facts::Vote;
 use super::layout::area_of;
 use super::texts::Line;
 use super::{CACHES, CHECKS, Picture, wires};
-use crate::base::time::{MS, SECOND};
-use crate::drawing::chip::{Chip, Fill};
-use crate::drawing::curve::Curve;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::Area;
-use crate::drawing::scene::{Anchor, Dash, Role, Shape};
-use crate::drawing::sheet::{Sheet, rounded};
-use crate::systems::router::core::places::round_trip_us;
-use crate::systems::router::core::policy::Policy;
-use crate::systems::router::views::map::TRAFFIC;
-use crate::toolkit::diagram::{Body, Diagram, name_detail};
+use crate::core::places::round_trip_us;
+use crate::core::policy::Policy;
+use crate::views::map::TRAFFIC;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_drawing::chip::{Chip, Fill};
+use netsplit_drawing::curve::Curve;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
+use netsplit_drawing::sheet::{Sheet, rounded};
+use netsplit_toolkit::diagram::{Body, Diagram, name_detail};
 
 /// The parts of a route at which its latency may stand, the best one first.
 const LATENCY_AT: [f64; 5] = [0.33, 0.38, 0.42, 0.46, 0.5];

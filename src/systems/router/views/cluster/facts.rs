@@ -1,16 +1,16 @@
 //! The state of checks, DNS and caches at the cursor. Nothing here reads the run's history.
 
-use crate::base::NodeId;
-use crate::base::time::SECOND;
-use crate::contract::run::Run;
-use crate::contract::system::CheckedWorld;
-use crate::sim::World;
-use crate::systems::router::core::config::{Config, REGIONS_MAX, Regions};
-use crate::systems::router::core::policy;
-use crate::systems::router::core::role::Role;
-use crate::systems::router::traffic::{Rate, Traffic, UsersTraffic};
-use crate::systems::router::{Router, service};
-use crate::toolkit::service::Probe;
+use crate::core::config::{Config, REGIONS_MAX, Regions};
+use crate::core::policy;
+use crate::core::role::Role;
+use crate::traffic::{Rate, Traffic, UsersTraffic};
+use crate::{Router, service};
+use netsplit_base::NodeId;
+use netsplit_base::time::SECOND;
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_sim::World;
+use netsplit_toolkit::service::Probe;
 
 pub(super) struct Facts<'a> {
     pub(super) config: &'a Config,

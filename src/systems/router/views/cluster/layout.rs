@@ -3,12 +3,12 @@
 //! Users and regions are ordered from west to east, so that few bands cross. Many users share a card for each part of the world.
 //! Regions that have no room in one column share rows, and the bands end at those.
 
-use crate::base::{NodeId, sorted};
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::layout::ViewOptions;
-use crate::drawing::scene::Anchor;
-use crate::systems::router::traffic::{Continent, PLACES, Traffic};
-use crate::toolkit::diagram::{Body, Diagram, Layout};
+use crate::traffic::{Continent, PLACES, Traffic};
+use netsplit_base::{NodeId, sorted};
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::Anchor;
+use netsplit_toolkit::diagram::{Body, Diagram, Layout};
 
 /// The least height of a row with one line of text, and with two.
 const ONE_LINE: f64 = 18.5;
@@ -190,7 +190,7 @@ fn user_groups(traffic: &Traffic, height: f64) -> Vec<Vec<NodeId>> {
 /// A node and its place.
 type Located = (NodeId, u8);
 
-pub(in crate::systems::router) fn eastward(mut nodes: Vec<Located>) -> Vec<Located> {
+pub(crate) fn eastward(mut nodes: Vec<Located>) -> Vec<Located> {
     let rank = |&(node, place): &Located| (world_part(place), PLACES[usize::from(place)].longitude, node);
     sorted::sort_few(&mut nodes, |a, b| rank(a) < rank(b));
     nodes

@@ -16,24 +16,24 @@ mod votes;
 mod wires;
 
 use super::map::{MapInput, TRAFFIC};
-use crate::base::NodeId;
-use crate::contract::inspect::MessageView;
-use crate::contract::system::CheckedWorld;
-use crate::drawing::actors::Actors;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::links::Route;
-use crate::drawing::scene::{Role, Scene};
-use crate::drawing::sheet::Sheet;
-use crate::systems::router::Router;
-use crate::systems::router::core::config::Config;
-use crate::systems::router::core::message::Kind;
-use crate::systems::router::failover::{CACHES_HUE, CHECKS_HUE};
-use crate::toolkit::ViewInput;
-use crate::toolkit::diagram::{self, Body, Content, Diagram, DiagramInput, LineLook, MessageLook};
-use crate::toolkit::registry::DrawCluster;
+use crate::Router;
+use crate::core::config::Config;
+use crate::core::message::Kind;
+use crate::failover::{CACHES_HUE, CHECKS_HUE};
 use facts::Facts;
 use layout::Grid;
-pub(in crate::systems::router) use layout::eastward;
+pub(crate) use layout::eastward;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::MessageView;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_drawing::actors::Actors;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::links::Route;
+use netsplit_drawing::scene::{Role, Scene};
+use netsplit_drawing::sheet::Sheet;
+use netsplit_toolkit::ViewInput;
+use netsplit_toolkit::diagram::{self, Body, Content, Diagram, DiagramInput, LineLook, MessageLook};
+use netsplit_toolkit::registry::DrawCluster;
 
 const CHECKS: Role = Role::Epoch(CHECKS_HUE - 1);
 const CACHES: Role = Role::Epoch(CACHES_HUE - 1);
@@ -60,7 +60,7 @@ enum Card {
     Checkers,
 }
 
-pub(in crate::systems::router) fn of(look: &ViewInput<'_>) -> Option<DrawCluster> {
+pub(crate) fn of(look: &ViewInput<'_>) -> Option<DrawCluster> {
     CheckedWorld::<Router>::of(look.run)?;
     diagram::cards::are_wanted(look).then_some(draw as DrawCluster)
 }

@@ -2,17 +2,17 @@
 
 use super::facts::{Cache, DnsNews, Links};
 use super::{CACHES, CHECKS, Card, Picture};
-use crate::base::NodeId;
-use crate::contract::inspect::NodeStatus;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Role, Text};
-use crate::drawing::text::joined;
-use crate::systems::router::conditions;
-use crate::systems::router::core::config::Config;
-use crate::systems::router::traffic::{Continent, PLACES, Rate, RegionTraffic, place_name};
-use crate::systems::router::views::map::{TRAFFIC, says};
-use crate::words::{self, render};
+use crate::conditions;
+use crate::core::config::Config;
+use crate::traffic::{Continent, PLACES, Rate, RegionTraffic, place_name};
+use crate::views::map::{TRAFFIC, says};
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::NodeStatus;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::{Role, Text};
+use netsplit_drawing::text::joined;
+use netsplit_words::{self as words, render};
 
 /// A line of text in several wordings, longest first.
 pub(super) struct Line {

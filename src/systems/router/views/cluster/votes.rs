@@ -5,10 +5,10 @@
 use super::cards::write_lines;
 use super::facts::Vote;
 use super::{CHECKS, Picture};
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::scene::{Role, Shape};
-use crate::drawing::sheet::{Sheet, rounded};
-use crate::toolkit::diagram::name_detail;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::scene::{Role, Shape};
+use netsplit_drawing::sheet::{Sheet, rounded};
+use netsplit_toolkit::diagram::name_detail;
 
 /// The least distance between the centers of two dots.
 const PITCH_MIN: f64 = 5.0;

@@ -3,17 +3,17 @@
 use super::facts::Links;
 use super::layout::area_of;
 use super::{CACHES, CHECKS, Card, Picture};
-use crate::base::NodeId;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::links::{LinkFrame, Route};
-use crate::drawing::marks::Head;
-use crate::drawing::scene::{Anchor, Dash, Role, Shape};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::Sheet;
-use crate::systems::router::core::config::Config;
-use crate::toolkit::diagram::{Body, Diagram};
+use crate::core::config::Config;
+use netsplit_base::NodeId;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::links::{LinkFrame, Route};
+use netsplit_drawing::marks::Head;
+use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::sheet::Sheet;
+use netsplit_toolkit::diagram::{Body, Diagram};
 
 /// The least x of a message's route, so that its glyph stays on the stage.
 const ROUTE_X_MIN: f64 = 16.0;

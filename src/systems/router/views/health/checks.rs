@@ -1,20 +1,20 @@
 //! The health checkers with their votes, the path of a check, and DNS.
 
 use super::Frame;
-use crate::drawing::callout::Callout;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point, direction_at};
-use crate::drawing::label::Label;
-use crate::drawing::layout::Placement;
-use crate::drawing::marks::Head;
-use crate::drawing::scene::{Anchor, Dash, Role, Shape};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::Sheet;
-use crate::systems::router::failover::CHECKS_HUE;
-use crate::systems::router::journal::seconds::fails_checks;
-use crate::systems::router::views::map::nodes::{draw_highlight, draw_status};
-use crate::systems::router::views::map::says;
-use crate::systems::router::views::signs::draw_result;
+use crate::failover::CHECKS_HUE;
+use crate::journal::seconds::fails_checks;
+use crate::views::map::nodes::{draw_highlight, draw_status};
+use crate::views::map::says;
+use crate::views::signs::draw_result;
+use netsplit_drawing::callout::Callout;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point, direction_at};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::layout::Placement;
+use netsplit_drawing::marks::Head;
+use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::sheet::Sheet;
 
 const HUE: Role = Role::Epoch(CHECKS_HUE - 1);
 

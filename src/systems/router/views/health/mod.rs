@@ -6,22 +6,22 @@ mod users;
 
 use super::homes::home;
 use super::map::{MapInput, says, with_input};
-use crate::base::NodeId;
-use crate::contract::system::CheckedWorld;
-use crate::drawing::actors::Actors;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::layout::{NARROW, Naming, ViewOptions};
-use crate::drawing::scene::{Anchor, Role, Scene};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::{Sheet, rounded};
-use crate::systems::router::Router;
-use crate::systems::router::core::config::Config;
-use crate::systems::router::journal::seconds::Tally;
-use crate::systems::router::traffic::RegionTraffic;
-use crate::toolkit::{Axis, View, ViewInput};
-use crate::words::{self, render};
+use crate::Router;
+use crate::core::config::Config;
+use crate::journal::seconds::Tally;
+use crate::traffic::RegionTraffic;
+use netsplit_base::NodeId;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_drawing::actors::Actors;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::layout::{NARROW, Naming, ViewOptions};
+use netsplit_drawing::scene::{Anchor, Role, Scene};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::sheet::{Sheet, rounded};
+use netsplit_toolkit::{Axis, View, ViewInput};
+use netsplit_words::{self as words, render};
 
 /// The view.
 pub(crate) const VIEW: View = View { id: "health", axis: Axis::None, draw: |look| with_input(look, |input| draw(look, input)) };

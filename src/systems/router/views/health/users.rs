@@ -1,15 +1,15 @@
 //! The users, their requests as a band that is as thick as its rate, and what the code does with them.
 
 use super::Frame;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::{Label, fitting};
-use crate::drawing::scene::{Anchor, Dash, Role, Shape};
-use crate::drawing::sheet::Sheet;
-use crate::systems::router::traffic::{UsersTraffic, place_name};
-use crate::systems::router::views::homes::{home, usual_requests};
-use crate::systems::router::views::map::{TRAFFIC, says};
-use crate::systems::router::views::signs::draw_result;
+use crate::traffic::{UsersTraffic, place_name};
+use crate::views::homes::{home, usual_requests};
+use crate::views::map::{TRAFFIC, says};
+use crate::views::signs::draw_result;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::{Label, fitting};
+use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
+use netsplit_drawing::sheet::Sheet;
 
 /// The most lines below the heading of the users.
 const LINES: usize = 3;

@@ -1,16 +1,16 @@
 //! The small map in the corner: all regions, and the routes of all users.
 
 use super::{Frame, hue};
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::layout::Placement;
-use crate::drawing::scene::{Role, Shape};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::{Sheet, rounded};
-use crate::systems::router::views::map::atlas::Atlas;
-use crate::systems::router::views::map::nodes::{draw_highlight, draw_status, square};
-use crate::systems::router::views::map::says;
-use crate::systems::router::views::map::way::curve;
-use crate::systems::router::views::signs::draw_result;
+use crate::views::map::atlas::Atlas;
+use crate::views::map::nodes::{draw_highlight, draw_status, square};
+use crate::views::map::says;
+use crate::views::map::way::curve;
+use crate::views::signs::draw_result;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::layout::Placement;
+use netsplit_drawing::scene::{Role, Shape};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::sheet::{Sheet, rounded};
 
 /// Draws the map. `homes` has the home of each group of users.
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, homes: &[Option<u8>]) {

@@ -8,20 +8,20 @@ mod tank;
 
 use super::homes::home;
 use super::map::{MapInput, says, with_input};
-use crate::base::sorted;
-use crate::contract::system::CheckedWorld;
-use crate::drawing::actors::Actors;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::Area;
-use crate::drawing::layout::{NARROW, Naming, ViewOptions};
-use crate::drawing::scene::{Role, Scene};
-use crate::drawing::sheet::Sheet;
-use crate::systems::router::Router;
-use crate::systems::router::core::config::Config;
-use crate::systems::router::core::role::Role as Core;
-use crate::systems::router::traffic::{Rate, RegionTraffic};
-use crate::toolkit::{Axis, View, ViewInput};
-use crate::words::render;
+use crate::Router;
+use crate::core::config::Config;
+use crate::core::role::Role as Core;
+use crate::traffic::{Rate, RegionTraffic};
+use netsplit_base::sorted;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_drawing::actors::Actors;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::layout::{NARROW, Naming, ViewOptions};
+use netsplit_drawing::scene::{Role, Scene};
+use netsplit_drawing::sheet::Sheet;
+use netsplit_toolkit::{Axis, View, ViewInput};
+use netsplit_words::render;
 use std::cmp::Reverse;
 
 /// The view.

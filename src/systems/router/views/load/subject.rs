@@ -1,16 +1,16 @@
 //! What happens to the last tank: the users that flow in, the requests that spill out, and the finding.
 
 use super::{Frame, Tank, hue};
-use crate::drawing::callout::Callout;
-use crate::drawing::curve::Curve;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point, direction_at};
-use crate::drawing::label::Label;
-use crate::drawing::marks::Head;
-use crate::drawing::scene::{Anchor, Role, Shape};
-use crate::drawing::sheet::Sheet;
-use crate::systems::router::traffic::Rate;
-use crate::systems::router::views::signs::draw_result;
+use crate::traffic::Rate;
+use crate::views::signs::draw_result;
+use netsplit_drawing::callout::Callout;
+use netsplit_drawing::curve::Curve;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point, direction_at};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::marks::Head;
+use netsplit_drawing::scene::{Anchor, Role, Shape};
+use netsplit_drawing::sheet::Sheet;
 
 /// The size of the large figure, as a multiple of the frame's font.
 const LARGE: f64 = 3.0;

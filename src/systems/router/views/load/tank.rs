@@ -1,19 +1,19 @@
 //! One tank: its walls, its requests in layers, and their sum above it.
 
 use super::{Frame, Tank, hue};
-use crate::drawing::chip::{Chip, Fill};
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::{Label, fitting};
-use crate::drawing::scene::{Anchor, Dash, Role, Shape};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::{Sheet, rounded};
-use crate::systems::router::conditions;
-use crate::systems::router::traffic::{Rate, RegionTraffic};
-use crate::systems::router::views::homes::usual_requests;
-use crate::systems::router::views::map::says;
-use crate::systems::router::views::signs::draw_result;
-use crate::words;
+use crate::conditions;
+use crate::traffic::{Rate, RegionTraffic};
+use crate::views::homes::usual_requests;
+use crate::views::map::says;
+use crate::views::signs::draw_result;
+use netsplit_drawing::chip::{Chip, Fill};
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::{Label, fitting};
+use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::sheet::{Sheet, rounded};
+use netsplit_words as words;
 
 /// Draws a tank that has `after` tanks to its right.
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, tank: &Tank<'_>, after: usize) {

@@ -1,11 +1,11 @@
 //! The part of the world that a map shows: the places in use, as large as they fit.
 
 use super::land::{LAND, project};
-use crate::drawing::geometry::{Area, Point, bounds};
-use crate::drawing::layout::{Placement, ViewOptions};
-use crate::drawing::scene::{Role, Shape};
-use crate::drawing::sheet::Sheet;
-use crate::systems::router::traffic::PLACES;
+use crate::traffic::PLACES;
+use netsplit_drawing::geometry::{Area, Point, bounds};
+use netsplit_drawing::layout::{Placement, ViewOptions};
+use netsplit_drawing::scene::{Role, Shape};
+use netsplit_drawing::sheet::Sheet;
 
 /// The least width of the cropped part, in units of the projection. A smaller part would not be recognized.
 const LEAST_SPAN: f64 = 1.5;
@@ -14,7 +14,7 @@ const GAP: f64 = 9.0;
 
 /// The position and the scale of the world in a picture.
 #[derive(Clone, Copy)]
-pub(crate) struct Atlas {
+pub struct Atlas {
     /// The point of longitude 0 on the equator.
     origin: Point,
     /// Pixels per unit of the projection, across and down.
@@ -28,7 +28,7 @@ fn projected(place: u8) -> Point {
 
 impl Atlas {
     /// Fits places, given by their index in [`PLACES`], into an area. `flattening` is the most that the world is widened for it.
-    pub(crate) fn cropped(places: impl Iterator<Item = u8>, area: Area, flattening: f64) -> Atlas {
+    pub fn cropped(places: impl Iterator<Item = u8>, area: Area, flattening: f64) -> Atlas {
         let (left, top, right, bottom) = bounds(places.map(projected));
         let across = area.width.max(1.0) / (right - left).max(LEAST_SPAN);
         let down = across.min(area.height.max(1.0) / (bottom - top).max(0.01));
@@ -47,18 +47,18 @@ impl Atlas {
         self.origin.by(projected.x * self.scale.x, projected.y * self.scale.y)
     }
 
-    pub(crate) fn place(&self, place: u8) -> Point {
+    pub fn place(&self, place: u8) -> Point {
         self.at(projected(place))
     }
 
     /// The positions of nodes, each given by its place and radius. Nodes that would touch stand beside each other.
-    pub(crate) fn spots(&self, nodes: impl Iterator<Item = (u8, f64)>, view: Area) -> Vec<Placement> {
+    pub fn spots(&self, nodes: impl Iterator<Item = (u8, f64)>, view: Area) -> Vec<Placement> {
         let mut spots: Vec<_> = nodes.map(|(place, radius)| Placement { center: self.place(place), radius }).collect();
         part(&mut spots, view);
         spots
     }
 
-    pub(crate) fn draw_land(&self, sheet: &mut Sheet, area: Area) {
+    pub fn draw_land(&self, sheet: &mut Sheet, area: Area) {
         for ring in LAND {
             let corner = |(east, north): &(i16, i16)| area.nearest(self.at(project((*east).into(), (*north).into())));
             let mut corners: Vec<Point> = ring.iter().map(corner).collect();

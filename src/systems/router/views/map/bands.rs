@@ -2,14 +2,14 @@
 
 use super::way::Way;
 use super::{Frame, TRAFFIC, says};
-use crate::base::NodeId;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::Point;
-use crate::drawing::scene::{Dash, Role, Shape};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::Sheet;
-use crate::systems::router::core::places::round_trip_us;
-use crate::systems::router::traffic::{Rate, RegionTraffic, UsersTraffic};
+use crate::core::places::round_trip_us;
+use crate::traffic::{Rate, RegionTraffic, UsersTraffic};
+use netsplit_base::NodeId;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::Point;
+use netsplit_drawing::scene::{Dash, Role, Shape};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::sheet::Sheet;
 
 /// The bows that a band tries, in this order, to pass no other node and stay in the picture.
 const BOWS: [f64; 6] = [0.1, 0.2, -0.1, 0.3, -0.2, 0.0];

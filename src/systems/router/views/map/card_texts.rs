@@ -1,16 +1,16 @@
 //! The contents of the cards beside nodes.
 
 use super::{Frame, TRAFFIC, says};
-use crate::base::NodeId;
-use crate::drawing::card::Card;
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Role, Text};
-use crate::drawing::selectable::Selectable;
-use crate::systems::router::conditions;
-use crate::systems::router::traffic::{PLACES, Rate, RegionTraffic, UsersTraffic};
-use crate::words::{self, render};
+use crate::conditions;
+use crate::traffic::{PLACES, Rate, RegionTraffic, UsersTraffic};
+use netsplit_base::NodeId;
+use netsplit_drawing::card::Card;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::{Role, Text};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_words::{self as words, render};
 
 /// With more regions than this, a card says less, and stands right beside its region or is left out.
 pub(super) const FEW_REGIONS: usize = 8;

@@ -4,17 +4,17 @@ use super::Frame;
 use super::bands::Band;
 use super::card_texts::{FEW_REGIONS, pointed_card, region_card, users_card};
 use super::links::LinkName;
-use crate::base::{NodeId, sorted};
-use crate::drawing::card::Card;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::layout::Placement;
-use crate::drawing::scene::{Anchor, Role, Shape, Text};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::Sheet;
-use crate::systems::router::failover::CHECKS_HUE;
-use crate::systems::router::traffic::{RegionTraffic, UsersTraffic, place_name};
+use crate::failover::CHECKS_HUE;
+use crate::traffic::{RegionTraffic, UsersTraffic, place_name};
+use netsplit_base::{NodeId, sorted};
+use netsplit_drawing::card::Card;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::layout::Placement;
+use netsplit_drawing::scene::{Anchor, Role, Shape, Text};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::sheet::Sheet;
 use std::cmp::Reverse;
 
 /// The most groups of users that are all named on a stage that is not large.

@@ -1,9 +1,9 @@
 //! The choice of how the map shows each faulty link: as a line between two places, or as a mark on its nodes.
 
 use super::MapInput;
-use crate::base::NodeId;
-use crate::contract::inspect::LinkView;
-use crate::drawing::sides::sides_of_links;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::LinkView;
+use netsplit_drawing::sides::sides_of_links;
 
 /// The most lines that are drawn. More would hide the map.
 pub(super) const LINES_UP_TO: usize = 12;

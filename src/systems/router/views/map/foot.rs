@@ -2,17 +2,17 @@
 
 use super::nodes::{draw_highlight, draw_status};
 use super::{Frame, MapInput, land, says};
-use crate::base::NodeId;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::layout::{NARROW, Placement, ViewOptions};
-use crate::drawing::scene::{Anchor, Role, Shape, Text};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::{Sheet, rounded};
-use crate::systems::router::failover::CHECKS_HUE;
-use crate::systems::router::traffic::SOURCE;
-use crate::words;
+use crate::failover::CHECKS_HUE;
+use crate::traffic::SOURCE;
+use netsplit_base::NodeId;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::layout::{NARROW, Placement, ViewOptions};
+use netsplit_drawing::scene::{Anchor, Role, Shape, Text};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::sheet::{Sheet, rounded};
+use netsplit_words as words;
 
 pub(super) const HEIGHT: f64 = 18.0;
 const RADIUS: f64 = 4.5;

@@ -1,9 +1,9 @@
 //! The world as the map draws it: coastlines and a projection.
 
-use crate::drawing::geometry::Point;
+use netsplit_drawing::geometry::Point;
 
 /// The coastline credit shown on the map.
-pub(crate) const SOURCE: &str = "Natural Earth";
+pub const SOURCE: &str = "Natural Earth";
 
 /// Where a place is, by tenths of a degree to the east and north: radians to the right and down of longitude 0 on the equator.
 ///

@@ -5,14 +5,14 @@ use super::Frame;
 use super::bands::Band;
 use super::faults::{FaultLine, LINES_UP_TO, separated_nodes};
 use super::way::{End, Way};
-use crate::base::NodeId;
-use crate::contract::inspect::LinkView;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::Point;
-use crate::drawing::scene::{Dash, Role, Shape};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::Sheet;
-use crate::words;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::LinkView;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::Point;
+use netsplit_drawing::scene::{Dash, Role, Shape};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::sheet::Sheet;
+use netsplit_words as words;
 
 /// The bow of a line, which sets it apart from a band between the same places.
 const BOW: f64 = -0.06;

@@ -4,38 +4,38 @@
 //! Drawn from below: land, bands, faulty links, nodes, figure and foot, cards. A card looks for a free place and says less where there
 //! is little room; the card of a node that is pointed at is always there.
 
-pub(crate) mod atlas;
+pub mod atlas;
 mod bands;
 mod card_texts;
 mod cards;
 mod faults;
 mod foot;
 mod headline;
-pub(crate) mod land;
+pub mod land;
 mod links;
-pub(crate) mod nodes;
+pub mod nodes;
 mod routes;
 pub(super) mod says;
 mod stage;
-pub(crate) mod way;
+pub mod way;
 
-use crate::base::NodeId;
-use crate::contract::inspect::{LinkView, NodeStatus};
-use crate::contract::run::Run;
-use crate::contract::shared_fault;
-use crate::drawing::actors::Actors;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::layout::{Naming, Placement, ViewOptions};
-use crate::drawing::scene::{Role, Scene};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::Sheet;
-use crate::systems::router::conditions;
-use crate::systems::router::traffic::{Rate, RegionTraffic, Traffic, traffic_of};
-use crate::toolkit::{Axis, View, ViewInput};
-use crate::words::Names;
+use crate::conditions;
+use crate::traffic::{Rate, RegionTraffic, Traffic, traffic_of};
 use faults::Faults;
 use foot::Foot;
 use headline::Headline;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::{LinkView, NodeStatus};
+use netsplit_contract::run::Run;
+use netsplit_contract::shared_fault;
+use netsplit_drawing::actors::Actors;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::layout::{Naming, Placement, ViewOptions};
+use netsplit_drawing::scene::{Role, Scene};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::sheet::Sheet;
+use netsplit_toolkit::{Axis, View, ViewInput};
+use netsplit_words::Names;
 use stage::Stage;
 
 /// The view.

@@ -1,18 +1,18 @@
 //! Regions, users, and the marks that all nodes can have.
 
 use super::{Frame, TRAFFIC, says};
-use crate::base::NodeId;
-use crate::contract::inspect::NodeStatus;
-use crate::drawing::actors::Actors;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::Area;
-use crate::drawing::layout::Placement;
-use crate::drawing::scene::{Dash, Role, Shape};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::Sheet;
-use crate::systems::router::traffic::{RegionTraffic, UsersTraffic};
+use crate::traffic::{RegionTraffic, UsersTraffic};
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::NodeStatus;
+use netsplit_drawing::actors::Actors;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::layout::Placement;
+use netsplit_drawing::scene::{Dash, Role, Shape};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::sheet::Sheet;
 
-pub(crate) fn square(Placement { center, radius }: Placement, corners: f64) -> Shape {
+pub fn square(Placement { center, radius }: Placement, corners: f64) -> Shape {
     Shape::rect(center.by(-radius, -radius), radius * 2.0, radius * 2.0, corners)
 }
 
@@ -58,7 +58,7 @@ pub(super) fn draw_users(sheet: &mut Sheet, frame: &Frame<'_>, users: &UsersTraf
 }
 
 /// Crosses out a node that is down, and draws two bars on a paused one.
-pub(crate) fn draw_status(sheet: &mut Sheet, status: NodeStatus, Placement { center, radius }: Placement) {
+pub fn draw_status(sheet: &mut Sheet, status: NodeStatus, Placement { center, radius }: Placement) {
     let half = radius * 0.55;
     let bar = |side: f64| (center.by(side * half, -half), center.by(side * half, half));
     match status {
@@ -69,13 +69,7 @@ pub(crate) fn draw_status(sheet: &mut Sheet, status: NodeStatus, Placement { cen
 }
 
 /// Keeps labels off a node, and outlines it if it is pointed at.
-pub(crate) fn draw_highlight(
-    sheet: &mut Sheet,
-    actors: Actors<'_>,
-    node: NodeId,
-    spot: Placement,
-    body: &dyn Fn(Placement) -> Shape,
-) {
+pub fn draw_highlight(sheet: &mut Sheet, actors: Actors<'_>, node: NodeId, spot: Placement, body: &dyn Fn(Placement) -> Shape) {
     sheet.reserve(Area::around(spot.center, spot.radius + 2.0, spot.radius + 2.0));
     if let Some((role, width)) = actors.node_highlight(node) {
         sheet.push(body(Placement { radius: spot.radius + 5.0, ..spot }).filled(Role::Paper).outlined(role, width));

@@ -1,13 +1,13 @@
 //! Two routes of the same users as pairs of bars: how far each one leads, and how long a request takes on it.
 
 use super::{MapInput, TRAFFIC};
-use crate::base::NodeId;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Role};
-use crate::drawing::sheet::{Sheet, rounded};
-use crate::words::render;
+use netsplit_base::NodeId;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::{Anchor, Role};
+use netsplit_drawing::sheet::{Sheet, rounded};
+use netsplit_words::render;
 
 /// The least height that holds the headings and two rows, pixels.
 pub(super) const HEIGHT_MIN: f64 = 76.0;

@@ -1,14 +1,14 @@
 //! Text descriptions of the map and its elements.
 
 use super::{MapInput, sum};
-use crate::base::NodeId;
-use crate::contract::inspect::NodeStatus;
-use crate::drawing::frame::ViewFrame;
-use crate::systems::router::conditions;
-use crate::systems::router::failover::Wait;
-use crate::systems::router::traffic::{PLACES, Rate, RegionTraffic, UsersTraffic};
-use crate::words;
-use crate::words::render::count;
+use crate::conditions;
+use crate::failover::Wait;
+use crate::traffic::{PLACES, Rate, RegionTraffic, UsersTraffic};
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::NodeStatus;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_words as words;
+use netsplit_words::render::count;
 
 /// The sentence with this key, after what has been said.
 fn add(input: &MapInput<'_>, said: &mut String, key: &str, args: &[(&str, &str)]) {

@@ -3,8 +3,8 @@
 use super::MapInput;
 use super::atlas::Atlas;
 use super::foot::{self, Foot};
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::layout::{NARROW, Placement, ViewOptions};
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::layout::{NARROW, Placement, ViewOptions};
 
 // The least sizes of a large and of a medium picture, in pixels.
 const LARGE_WIDTH: f64 = 900.0;

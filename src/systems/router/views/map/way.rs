@@ -1,9 +1,9 @@
 //! Curves between two places on the map.
 
 use super::stage::Stage;
-use crate::drawing::geometry::{Point, segment_distance};
-use crate::drawing::layout::Placement;
-use crate::systems::router::traffic::PLACES;
+use crate::traffic::PLACES;
+use netsplit_drawing::geometry::{Point, segment_distance};
+use netsplit_drawing::layout::Placement;
 
 /// The length of a curve's straight pieces, pixels.
 const PIECE: f64 = 16.0;
@@ -56,7 +56,7 @@ impl Way {
 }
 
 /// An odd number of points on a parabola.
-pub(crate) fn curve(from: Point, to: Point, bow: f64) -> Vec<Point> {
+pub fn curve(from: Point, to: Point, bow: f64) -> Vec<Point> {
     let length = from.distance(to);
     let right = from.direction(to).right();
     let north = if right.y < 0.0 || (right.y == 0.0 && right.x > 0.0) { 1.0 } else { -1.0 };

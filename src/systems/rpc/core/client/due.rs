@@ -70,7 +70,7 @@ impl Client {
             self.due.put(seq, moments, call.is_some_and(|call| call.phase == Phase::Held));
         }
         // The comparison visits every call, so it would make a retry storm quadratic.
-        if cfg!(self_checks) {
+        if netsplit_base::SELF_CHECKS {
             assert!(self.calls.len() > 32 || self.is_indexed(), "a call changed without an update of the index");
         }
     }

@@ -6,8 +6,8 @@ use super::super::message::CallId;
 use super::super::notes;
 use super::super::role::Role;
 use super::Client;
-use crate::base::Note;
-use crate::node::Effects;
+use netsplit_base::Note;
+use netsplit_node::Effects;
 
 impl Client {
     /// Joins a call to an identical one, if the rules allow it.

@@ -6,9 +6,9 @@ use super::super::notes;
 use super::super::role::Role;
 use super::super::rules::Refusal;
 use super::Client;
-use crate::base::Note;
-use crate::base::random::{Purpose, in_range, mix};
-use crate::node::Effects;
+use netsplit_base::Note;
+use netsplit_base::random::{Purpose, in_range, mix};
+use netsplit_node::Effects;
 
 impl Client {
     /// Handles a rejection, with the server's Retry-After in microseconds or 0. If another attempt of the same round is in

@@ -7,8 +7,8 @@ use super::super::notes;
 use super::super::role::Role;
 use super::super::rules::Refusal;
 use super::{Change, Client};
-use crate::base::Note;
-use crate::node::Effects;
+use netsplit_base::Note;
+use netsplit_node::Effects;
 
 impl Client {
     /// Makes an attempt, or keeps it back; it need not count against the limit of attempts.

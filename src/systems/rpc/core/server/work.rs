@@ -7,8 +7,8 @@ use super::super::queue::{FOR_EVER, Job};
 use super::super::role::Role;
 use super::super::rules::Refusal;
 use super::{RESTART_US, Server, ServerEvent, Unsynced, answer, of};
-use crate::base::{Note, WriteId};
-use crate::node::Effects;
+use netsplit_base::{Note, WriteId};
+use netsplit_node::Effects;
 
 impl Server {
     /// Rejects a queued request. A redriven one returns to the dead-letter queue.

@@ -3,10 +3,10 @@
 use super::panel::{Curve, Place};
 use super::readings::{Content, Reading};
 use super::{BREAKERS, Plot};
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::scene::{Anchor, Dash, Role, Shape};
-use crate::drawing::sheet::Sheet;
-use crate::systems::rpc::journal::load::BreakerChange;
+use crate::journal::load::BreakerChange;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
+use netsplit_drawing::sheet::Sheet;
 
 /// Half the width of a trial's mark, pixels.
 const MARK: f64 = 5.0;

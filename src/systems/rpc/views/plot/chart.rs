@@ -1,16 +1,16 @@
 //! The data of the plot, gathered from a run.
 
-use crate::base::time::SECOND;
-use crate::contract::system::CheckedWorld;
-use crate::sim::World;
-use crate::systems::rpc::Calls;
-use crate::systems::rpc::checks::goodput;
-use crate::systems::rpc::core::config::Config;
-use crate::systems::rpc::core::queue::Order;
-use crate::systems::rpc::journal::load::{BreakerChange, Fault, FaultKind, Sample};
-use crate::systems::rpc::requests::{LoadSecond, load_of};
-use crate::toolkit::ViewInput;
-use crate::words;
+use crate::Calls;
+use crate::checks::goodput;
+use crate::core::config::Config;
+use crate::core::queue::Order;
+use crate::journal::load::{BreakerChange, Fault, FaultKind, Sample};
+use crate::requests::{LoadSecond, load_of};
+use netsplit_base::time::SECOND;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_sim::World;
+use netsplit_toolkit::ViewInput;
+use netsplit_words as words;
 use std::ops::Range;
 
 /// The most idle seconds that are drawn after the latest event.

@@ -2,12 +2,12 @@
 
 use super::Plot;
 use super::panel::Panel;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Role, Shape};
-use crate::drawing::sheet::Sheet;
-use crate::systems::rpc::journal::load::{Fault, FaultKind};
-use crate::words;
+use crate::journal::load::{Fault, FaultKind};
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::{Anchor, Role, Shape};
+use netsplit_drawing::sheet::Sheet;
+use netsplit_words as words;
 
 /// A fault in view.
 pub(super) struct Band {

@@ -5,13 +5,13 @@ use super::chart::Second;
 use super::panel::{Curve, Place};
 use super::readings::{Content, Reading};
 use super::{LATENCY, Plot};
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Dash, Role, Shape};
-use crate::drawing::sheet::Sheet;
-use crate::systems::rpc::journal::latency::CLASSES;
-use crate::systems::rpc::requests::LoadSecond;
-use crate::words;
+use crate::journal::latency::CLASSES;
+use crate::requests::LoadSecond;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
+use netsplit_drawing::sheet::Sheet;
+use netsplit_words as words;
 
 /// The number of seconds that the histogram covers.
 const RECENT: usize = 10;

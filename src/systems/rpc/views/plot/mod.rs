@@ -10,16 +10,16 @@ mod queue;
 mod rates;
 mod readings;
 
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::lanes::{Columns, TimeAxis};
-use crate::drawing::layout::ViewOptions;
-use crate::drawing::scene::{Anchor, Role, Scene, Shape};
-use crate::drawing::sheet::Sheet;
-use crate::systems::rpc::requests::LoadSecond;
-use crate::toolkit::{Axis, View, ViewInput};
-use crate::words::{self, Lang};
+use crate::requests::LoadSecond;
 use chart::{Chart, Second, Subject};
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::lanes::{Columns, TimeAxis};
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::{Anchor, Role, Scene, Shape};
+use netsplit_drawing::sheet::Sheet;
+use netsplit_toolkit::{Axis, View, ViewInput};
+use netsplit_words::{self as words, Lang};
 use panel::{Curve, Panel};
 use readings::Content;
 

@@ -1,9 +1,9 @@
 //! A panel with curves, and labels that stand beside them without crossing any.
 
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Dash, Role, Shape};
-use crate::drawing::sheet::Sheet;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
+use netsplit_drawing::sheet::Sheet;
 
 /// The distance of a label from its curve, pixels.
 const GAP: f64 = 3.0;

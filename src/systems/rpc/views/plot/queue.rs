@@ -4,12 +4,12 @@ use super::Plot;
 use super::chart::Second;
 use super::panel::Place;
 use super::readings::{Content, Reading};
-use crate::drawing::geometry::Area;
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Dash, Role};
-use crate::drawing::sheet::Sheet;
-use crate::systems::rpc::core::queue::Order;
-use crate::words;
+use crate::core::queue::Order;
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::{Dash, Role};
+use netsplit_drawing::sheet::Sheet;
+use netsplit_words as words;
 
 /// The least length of a backlog, and of the scale unless the queue is shorter.
 const BACKLOG: u32 = 50;

@@ -5,15 +5,15 @@ use super::faults::{self, Band};
 use super::panel::{Curve, Panel, Place};
 use super::readings::{Content, Reading};
 use super::{GOODPUT, OFFERED, Plot};
-use crate::base::sorted;
-use crate::base::time::SECOND;
-use crate::drawing::figure::Figure;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::scale::nice_step;
-use crate::drawing::scene::{Dash, Role};
-use crate::drawing::sheet::Sheet;
-use crate::systems::rpc::checks::goodput::{is_failing, outage_end_us};
+use crate::checks::goodput::{is_failing, outage_end_us};
+use netsplit_base::sorted;
+use netsplit_base::time::SECOND;
+use netsplit_drawing::figure::Figure;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scale::nice_step;
+use netsplit_drawing::scene::{Dash, Role};
+use netsplit_drawing::sheet::Sheet;
 
 /// A capacity of more than this multiple of the highest rate is off the scale, which it would flatten.
 const CAPACITY_RANGE: f64 = 6.0;

@@ -1,11 +1,11 @@
 //! The values at the cursor: beside it, each near its curve, or on a narrow stage in a strip above the plot.
 
 use super::{OFFERED, Plot};
-use crate::drawing::figure::Figure;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Role, Shape};
-use crate::drawing::sheet::Sheet;
+use netsplit_drawing::figure::Figure;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::{Anchor, Role, Shape};
+use netsplit_drawing::sheet::Sheet;
 
 /// The space between two readings, pixels.
 const GAP: f64 = 6.0;

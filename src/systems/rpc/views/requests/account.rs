@@ -3,12 +3,12 @@
 use super::calls::{Charge, Episode};
 use super::diagram::Layout;
 use super::stage::Stage;
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Dash, Role, Shape};
-use crate::words;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
+use netsplit_words as words;
 
 /// The share of the lane's height that the highest balance takes.
 const FILL: f64 = 0.54;

@@ -4,17 +4,17 @@ use super::calls::{Arrow, Content, Episode};
 use super::diagram::Layout;
 use super::request_ids;
 use super::stage::Stage;
-use crate::base::NodeId;
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::marks::Head;
-use crate::drawing::room::beside;
-use crate::drawing::scene::{Anchor, Dash, Role, Shape};
-use crate::sim::trace::Loss;
-use crate::toolkit::past::Fate;
-use crate::words;
+use netsplit_base::NodeId;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::marks::Head;
+use netsplit_drawing::room::beside;
+use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
+use netsplit_sim::trace::Loss;
+use netsplit_toolkit::past::Fate;
+use netsplit_words as words;
 
 /// The least room per message for a bold arrow with a label, pixels.
 const ROOMY: f64 = 36.0;

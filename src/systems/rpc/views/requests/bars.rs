@@ -2,12 +2,12 @@
 
 use super::stage::Stage;
 use super::tally::Tally;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::lanes::TimeAxis;
-use crate::drawing::scale::nice_step;
-use crate::drawing::scene::{Anchor, Role, Shape};
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::lanes::TimeAxis;
+use netsplit_drawing::scale::nice_step;
+use netsplit_drawing::scene::{Anchor, Role, Shape};
 
 /// The least width of a time slice, pixels.
 const SLICE: f64 = 7.0;

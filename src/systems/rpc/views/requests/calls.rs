@@ -1,11 +1,11 @@
 //! A few calls with their attempts, messages, work and charges. All times are microseconds of the run.
 
-use crate::base::NodeId;
-use crate::base::ids::PlaceKind;
-use crate::drawing::scene::Role;
-use crate::node::Outcome;
-use crate::systems::rpc::core::message::{Balance, Key, Request};
-use crate::toolkit::past::Flight;
+use crate::core::message::{Balance, Key, Request};
+use netsplit_base::NodeId;
+use netsplit_base::ids::PlaceKind;
+use netsplit_drawing::scene::Role;
+use netsplit_node::Outcome;
+use netsplit_toolkit::past::Flight;
 
 /// Everything that happened since the first call shown.
 #[derive(Debug, Default)]

@@ -3,14 +3,14 @@
 use super::calls::{AttemptEnd, Call, Episode, Origin, PhaseKind};
 use super::diagram::{CallPlace, Layout};
 use super::stage::Stage;
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Role, Shape};
-use crate::node::Outcome;
-use crate::systems::rpc::core::message::{Ask, Balance};
-use crate::words;
+use crate::core::message::{Ask, Balance};
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::{Anchor, Role, Shape};
+use netsplit_node::Outcome;
+use netsplit_words as words;
 
 /// A call's start and its end, which is the cursor while it is open.
 fn period(stage: &Stage<'_>, call: &Call) -> (f64, f64) {

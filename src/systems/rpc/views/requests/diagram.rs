@@ -3,15 +3,15 @@
 use super::calls::{Episode, Job, JobResult, Origin, Remark};
 use super::stage::Stage;
 use super::{account, arrows, clients, figures, request_ids};
-use crate::base::{NodeId, sorted};
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::lanes::TimeAxis;
-use crate::drawing::room::beside;
-use crate::drawing::scene::{Anchor, Role, Scene, Shape};
-use crate::toolkit::past::Fate;
+use netsplit_base::{NodeId, sorted};
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::lanes::TimeAxis;
+use netsplit_drawing::room::beside;
+use netsplit_drawing::scene::{Anchor, Role, Scene, Shape};
+use netsplit_toolkit::past::Fate;
 
 /// The heights of the parts, relative to each other.
 const CALL_ROW: f64 = 1.0;

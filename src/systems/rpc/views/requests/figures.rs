@@ -4,14 +4,14 @@ use super::calls::{AttemptEnd, Episode, PhaseKind};
 use super::diagram::Layout;
 use super::stage::Stage;
 use super::tally::{Counts, Tally};
-use crate::base::NodeId;
-use crate::drawing::figure::Figure;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Role};
-use crate::node::Outcome;
-use crate::words;
+use netsplit_base::NodeId;
+use netsplit_drawing::figure::Figure;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::{Anchor, Role};
+use netsplit_node::Outcome;
+use netsplit_words as words;
 
 /// The least and greatest height of the card on a wide stage, pixels.
 const CARD: (f64, f64) = (122.0, 180.0);

@@ -2,13 +2,13 @@
 
 use super::calls::{Arrow, AttemptEnd, Call, Charge, Content, Episode, Job, JobResult, Origin, Phase, PhaseKind, Remark};
 use super::{Source, request_ids};
-use crate::base::{NodeId, Note, sorted};
-use crate::node::{Class, Message as _};
-use crate::sim::kernel::Process;
-use crate::sim::trace::{Event, EventKind};
-use crate::systems::rpc::core::message::{Ask, CallId, Message};
-use crate::systems::rpc::core::role::Role;
-use crate::toolkit::past::{Fate, Flight};
+use crate::core::message::{Ask, CallId, Message};
+use crate::core::role::Role;
+use netsplit_base::{NodeId, Note, sorted};
+use netsplit_node::{Class, Message as _};
+use netsplit_sim::kernel::Process;
+use netsplit_sim::trace::{Event, EventKind};
+use netsplit_toolkit::past::{Fate, Flight};
 
 /// The notes that become remarks, and the keys of the remarks.
 const REMARKS: &[(&str, &str)] = &[

@@ -4,13 +4,13 @@ use super::Source;
 use super::calls::{Arrow, Call, Episode};
 use super::diagram::{Layout, write_remark};
 use super::stage::Stage;
-use crate::drawing::chip::{Chip, Fill};
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::Point;
-use crate::drawing::scene::Anchor;
-use crate::sim::kernel::Process;
-use crate::systems::rpc::core::message::{Ask, CallId, Key};
-use crate::systems::rpc::core::role::Role;
+use crate::core::message::{Ask, CallId, Key};
+use crate::core::role::Role;
+use netsplit_drawing::chip::{Chip, Fill};
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::Point;
+use netsplit_drawing::scene::Anchor;
+use netsplit_sim::kernel::Process;
 
 /// The least and greatest height of an id's chip, pixels.
 const CHIP_HEIGHT: (f64, f64) = (16.0, 26.0);

@@ -1,21 +1,21 @@
 //! What the diagram and the summary share: texts, the time axis, the lanes' names, faults and violations.
 
 use super::{Circumstances, RequestsInput};
-use crate::base::NodeId;
-use crate::contract::inspect::{NodeStatus, Verdict};
-use crate::drawing::actors::Actors;
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::lanes::{Columns, TimeAxis};
-use crate::drawing::scene::{Anchor, Role, Scene};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::Sheet;
-use crate::systems::rpc::core::message::Request;
-use crate::systems::rpc::requests::ServerView;
-use crate::systems::rpc::show::request_text;
-use crate::words;
+use crate::core::message::Request;
+use crate::requests::ServerView;
+use crate::show::request_text;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::{NodeStatus, Verdict};
+use netsplit_drawing::actors::Actors;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::lanes::{Columns, TimeAxis};
+use netsplit_drawing::scene::{Anchor, Role, Scene};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::sheet::Sheet;
+use netsplit_words as words;
 
 /// The room right of the time axis for the outcome of a call that has just ended, pixels.
 const TAIL: f64 = 26.0;

@@ -4,13 +4,13 @@ use super::bars::{Bar, Series, Slices, draw_bars, draw_floor, label_part, unit};
 use super::figures;
 use super::stage::Stage;
 use super::tally::{Attempt, AttemptFate, Counts, Tally};
-use crate::base::{NodeId, sorted};
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::room::beside;
-use crate::drawing::scene::{Anchor, Role, Scene, Shape};
+use netsplit_base::{NodeId, sorted};
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::room::beside;
+use netsplit_drawing::scene::{Anchor, Role, Scene, Shape};
 
 /// The most bars of a lane that get a number.
 const PEAKS: usize = 4;

@@ -1,10 +1,10 @@
 //! Many calls, reduced to times and outcomes. All times are microseconds of the run.
 
 use super::Source;
-use crate::base::{NodeId, Note};
-use crate::node::{Class, Message as _, Outcome};
-use crate::sim::trace::{Event, EventKind};
-use crate::systems::rpc::core::message::Message;
+use crate::core::message::Message;
+use netsplit_base::{NodeId, Note};
+use netsplit_node::{Class, Message as _, Outcome};
+use netsplit_sim::trace::{Event, EventKind};
 
 /// The calls and attempts since `from_us`.
 #[derive(Debug, Default)]

@@ -1,12 +1,12 @@
 //! Without writes and faults, copies agree and hints are delivered within a bounded number of rounds.
 
 use super::{PropertyId, Step, Violations, notes, replica, replicas};
-use crate::base::{NodeId, Note, encode_fields};
-use crate::contract::verdict::{Status, Verdict};
-use crate::sim::World;
-use crate::sim::kernel::Process;
-use crate::systems::store::checks::AnyStore;
-use crate::systems::store::core::ap::Ring;
+use crate::checks::AnyStore;
+use crate::core::ap::Ring;
+use netsplit_base::{NodeId, Note, encode_fields};
+use netsplit_contract::verdict::{Status, Verdict};
+use netsplit_sim::World;
+use netsplit_sim::kernel::Process;
 
 /// Rounds allowed on top of one for each partner. A handoff and a descent of the tree take about eight messages in a row, and
 /// a message counts as a fault once it is seen to take longer than a round.

@@ -1,10 +1,10 @@
 //! Every acknowledged write is reflected in some copy or hint.
 
 use super::{PropertyId, Step, Violations, notes, replicas};
-use crate::base::encode::list;
-use crate::base::{Note, encode_fields};
-use crate::systems::store::checks::AnyStore;
-use crate::systems::store::core::ap::{Actor, Dot, Vector};
+use crate::checks::AnyStore;
+use crate::core::ap::{Actor, Dot, Vector};
+use netsplit_base::encode::list;
+use netsplit_base::{Note, encode_fields};
 use std::collections::BTreeMap;
 
 /// The acknowledged writes, by key.

@@ -3,8 +3,8 @@
 //! No rule can prevent that return, so it leaves `no-resurrection` unknown instead of violating it.
 
 use super::notes;
-use crate::base::{Encode, Encoder, NodeId, NodeMap, Note};
-use crate::systems::store::core::ap::{Change, Object, Replica};
+use crate::core::ap::{Change, Object, Replica};
+use netsplit_base::{Encode, Encoder, NodeId, NodeMap, Note};
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 

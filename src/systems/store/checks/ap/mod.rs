@@ -7,19 +7,19 @@ pub mod notes;
 mod sessions;
 mod versions;
 
-use crate::systems::store::journal::conflict::Merge;
-use crate::systems::store::journal::losses::Losses;
+use crate::journal::conflict::Merge;
+use crate::journal::losses::Losses;
 pub(crate) use sessions::reconcile;
 
-use crate::base::{Encoder, NodeId, encode_fields};
-use crate::contract::checker::{Checker, EventsSeen};
-use crate::contract::verdict::{Status, Verdict};
-use crate::contract::violation::properties;
-use crate::node::Outcome;
-use crate::sim::World;
-use crate::sim::trace::{Event, EventKind};
-use crate::systems::store::checks::AnyStore;
-use crate::systems::store::core::ap::{Cause, Client, Node, Record, Replica, Timer};
+use crate::checks::AnyStore;
+use crate::core::ap::{Cause, Client, Node, Record, Replica, Timer};
+use netsplit_base::{Encoder, NodeId, encode_fields};
+use netsplit_contract::checker::{Checker, EventsSeen};
+use netsplit_contract::verdict::{Status, Verdict};
+use netsplit_contract::violation::properties;
+use netsplit_node::Outcome;
+use netsplit_sim::World;
+use netsplit_sim::trace::{Event, EventKind};
 
 properties! {
     "store";

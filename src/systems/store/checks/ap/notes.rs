@@ -1,6 +1,6 @@
 //! The notes of the AP store's verdicts. Their sentences are in `words.rs`.
 
-use crate::base::note_kinds;
+use netsplit_base::note_kinds;
 
 note_kinds! {
     /// No version has returned, but one request has two.

@@ -3,13 +3,13 @@
 //! The check keeps its own record of what each client has written and read, and ignores the dependencies that nodes exchange.
 
 use super::{PropertyId, Step, Violations, notes};
-use crate::base::encode::{items, list};
-use crate::base::{Chunked, Encode, Encoder, NodeId, NodeMap, Note, OpId, encode_fields};
-use crate::contract::consistency::Consistency;
-use crate::contract::verdict::{Status, Verdict};
-use crate::judge::Model;
-use crate::systems::store::checks::AnyStore;
-use crate::systems::store::core::ap::{Actor, Dependencies, Dot, Object};
+use crate::checks::AnyStore;
+use crate::core::ap::{Actor, Dependencies, Dot, Object};
+use netsplit_base::encode::{items, list};
+use netsplit_base::{Chunked, Encode, Encoder, NodeId, NodeMap, Note, OpId, encode_fields};
+use netsplit_contract::consistency::Consistency;
+use netsplit_contract::verdict::{Status, Verdict};
+use netsplit_judge::Model;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

@@ -1,15 +1,15 @@
 //! Compares each change of a copy with what the writers intended, as far as they knew what they replaced.
 
 use super::{PropertyId, Step, Violations, notes, replicas};
-use crate::base::encode::list;
-use crate::base::{EventId, NodeId, Note, OpId, encode_fields};
-use crate::sim::kernel::Process;
-use crate::sim::trace::Event;
-use crate::systems::store::checks::AnyStore;
-use crate::systems::store::core::ap::{Actor, Cause, Change, Conflicts, Dot, Object, Replica, Vector, Version};
-use crate::systems::store::core::request::Op;
-use crate::systems::store::journal::conflict::Merge;
-use crate::systems::store::journal::losses::Losses;
+use crate::checks::AnyStore;
+use crate::core::ap::{Actor, Cause, Change, Conflicts, Dot, Object, Replica, Vector, Version};
+use crate::core::request::Op;
+use crate::journal::conflict::Merge;
+use crate::journal::losses::Losses;
+use netsplit_base::encode::list;
+use netsplit_base::{EventId, NodeId, Note, OpId, encode_fields};
+use netsplit_sim::kernel::Process;
+use netsplit_sim::trace::Event;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

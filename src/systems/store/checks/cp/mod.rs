@@ -4,16 +4,16 @@ pub mod notes;
 mod reach;
 mod tags;
 
-use crate::base::{Encoder, NodeId};
-use crate::contract::checker::{Checker, EventsSeen};
-use crate::contract::verdict::Verdict;
-use crate::contract::violation::properties;
-use crate::node::Outcome;
-use crate::sim::trace::{Event, EventKind};
-use crate::sim::{World, history};
-use crate::systems::store::checks::AnyStore;
-use crate::systems::store::core::cp::{Node, Replica};
-use crate::systems::store::core::request::{Request, Response};
+use crate::checks::AnyStore;
+use crate::core::cp::{Node, Replica};
+use crate::core::request::{Request, Response};
+use netsplit_base::{Encoder, NodeId};
+use netsplit_contract::checker::{Checker, EventsSeen};
+use netsplit_contract::verdict::Verdict;
+use netsplit_contract::violation::properties;
+use netsplit_node::Outcome;
+use netsplit_sim::trace::{Event, EventKind};
+use netsplit_sim::{World, history};
 
 properties! {
     "store";

@@ -1,6 +1,6 @@
 //! The verdict notes of the CP store. Their sentences are in `words.rs`.
 
-use crate::base::note_kinds;
+use netsplit_base::note_kinds;
 
 note_kinds! {
     /// Every acknowledged write was saved by a majority.

@@ -1,12 +1,12 @@
 //! A client is served if it reaches a majority, and only then. Both checks watch the network, not the client's own count.
 
 use super::{Operation, PropertyId, Violations, notes, replicas};
-use crate::base::{Encoder, NodeId, NodeMap, Note, OpId};
-use crate::sim::World;
-use crate::sim::kernel::Process;
-use crate::sim::trace::{Boot, Event, EventKind};
-use crate::systems::store::checks::AnyStore;
-use crate::toolkit::replicated::quorum::majority;
+use crate::checks::AnyStore;
+use netsplit_base::{Encoder, NodeId, NodeMap, Note, OpId};
+use netsplit_sim::World;
+use netsplit_sim::kernel::Process;
+use netsplit_sim::trace::{Boot, Event, EventKind};
+use netsplit_toolkit::replicated::quorum::majority;
 use std::collections::BTreeSet;
 
 /// A client's connection to a replica. Moments are counted in the client's requests: those with lower ids had begun.

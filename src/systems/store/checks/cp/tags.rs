@@ -1,13 +1,13 @@
 //! What the replicas' disks must hold: tags grow, a tag names one value, and what a client was told stays on a majority.
 
 use super::{Operation, PropertyId, Violations, notes, replicas};
-use crate::base::encode::list;
-use crate::base::{EventId, NodeId, Note, encode_fields};
-use crate::sim::World;
-use crate::sim::trace::Event;
-use crate::systems::store::checks::AnyStore;
-use crate::systems::store::core::cp::{Replica, Tag, Tagged};
-use crate::toolkit::replicated::quorum::majority;
+use crate::checks::AnyStore;
+use crate::core::cp::{Replica, Tag, Tagged};
+use netsplit_base::encode::list;
+use netsplit_base::{EventId, NodeId, Note, encode_fields};
+use netsplit_sim::World;
+use netsplit_sim::trace::Event;
+use netsplit_toolkit::replicated::quorum::majority;
 use std::collections::BTreeMap;
 
 #[derive(Clone, Debug, Default)]

@@ -5,10 +5,10 @@ use super::message::Call;
 use super::update::Context;
 use super::vector::{Dependencies, Dot, Stamp};
 use super::{Body, Conflicts, Message, Node, Object, Request, Response, Ring, StoreConfig, notes};
-use crate::base::encode::list;
-use crate::base::{LocalTime, NodeId, Note, OpId, encode_fields};
-use crate::node::{Effects, Input, Outcome};
-use crate::systems::store::core::request::Op;
+use crate::core::request::Op;
+use netsplit_base::encode::list;
+use netsplit_base::{LocalTime, NodeId, Note, OpId, encode_fields};
+use netsplit_node::{Effects, Input, Outcome};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 

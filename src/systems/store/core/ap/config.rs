@@ -1,7 +1,7 @@
 //! The AP store's settings, and where they place a key.
 
 use super::StoreConfig;
-use crate::base::NodeId;
+use netsplit_base::NodeId;
 
 /// The settings that only the AP store has.
 #[derive(Clone, Debug, PartialEq, Eq)]

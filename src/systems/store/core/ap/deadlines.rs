@@ -1,9 +1,9 @@
 //! Many deadlines on one timer.
 
 use super::{Node, Timer};
-use crate::base::encode::list;
-use crate::base::encode_fields;
-use crate::node::Effects;
+use netsplit_base::encode::list;
+use netsplit_base::encode_fields;
+use netsplit_node::Effects;
 use std::collections::VecDeque;
 
 /// Items that each wait equally long, so they are due in the order in which they were added.

@@ -1,7 +1,7 @@
 //! A Merkle tree for each key range. A branch's hash is the sum of its keys' hashes, so a write updates one path.
 
 use super::Ring;
-use crate::base::encode_fields;
+use netsplit_base::encode_fields;
 use std::collections::BTreeMap;
 
 /// Each level splits the keys by this many further bits of their index.

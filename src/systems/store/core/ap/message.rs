@@ -4,8 +4,8 @@ use super::merkle::Branch;
 use super::update::Context;
 use super::vector::{Dependencies, Dot, Stamp};
 use super::{Object, Request};
-use crate::base::{Encode, Encoder, NodeId, OpId, encode_fields};
-use crate::node::{self, RecordSummary, messages, timers};
+use netsplit_base::{Encode, Encoder, NodeId, OpId, encode_fields};
+use netsplit_node::{self as node, RecordSummary, messages, timers};
 use std::sync::Arc;
 
 /// A message of the AP store.

@@ -25,13 +25,15 @@ pub use message::{Message, Record, Timer};
 pub use object::{Content, Object, Version};
 pub use replica::Replica;
 pub(crate) use replica::{Cause, Change};
-pub(crate) use update::{Context, Update};
-pub(crate) use vector::{Actor, Dependencies, Dot, Stamp, Vector};
+#[doc(hidden)]
+pub use update::{Context, Update};
+#[doc(hidden)]
+pub use vector::{Actor, Dependencies, Dot, Stamp, Vector};
 
 use super::config::Config as StoreConfig;
 use super::request::{Request, Response};
-use crate::base::{LocalTime, NodeId, encode_fields};
-use crate::node::{Core, Effects, Input, RecordSummary};
+use netsplit_base::{LocalTime, NodeId, encode_fields};
+use netsplit_node::{Core, Effects, Input, RecordSummary};
 use std::sync::Arc;
 
 /// A node of the AP store.

@@ -4,8 +4,8 @@
 //! for each actor's share, and a set or map one for each insertion that was not removed.
 
 use super::vector::{Actor, Dependencies, Dot, Stamp, Vector};
-use crate::base::{Encode, Encoder, OpId, encode_fields, sorted};
-use crate::systems::store::core::request::{Op, Response};
+use crate::core::request::{Op, Response};
+use netsplit_base::{Encode, Encoder, OpId, encode_fields, sorted};
 use std::fmt;
 use std::sync::Arc;
 
@@ -43,17 +43,22 @@ impl Encode for Content {
 /// A write that has not been replaced.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Version {
-    pub(crate) dot: Dot,
-    pub(crate) stamp: Stamp,
+    #[doc(hidden)]
+    pub dot: Dot,
+    #[doc(hidden)]
+    pub stamp: Stamp,
     /// After a failover, one request can have two versions.
-    pub(crate) op: OpId,
-    pub(crate) content: Content,
+    #[doc(hidden)]
+    pub op: OpId,
+    #[doc(hidden)]
+    pub content: Content,
 }
 
 encode_fields!(Version { dot, stamp, op, content });
 
 impl Version {
-    pub(crate) fn is_register(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_register(&self) -> bool {
         matches!(self.content, Content::Value(_) | Content::Deleted)
     }
 
@@ -74,9 +79,11 @@ impl Version {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Object {
     /// Sorted by dot.
-    pub(crate) versions: Vec<Version>,
+    #[doc(hidden)]
+    pub versions: Vec<Version>,
     /// All writes that this copy reflects. Those without a version were replaced.
-    pub(crate) seen: Vector<Actor>,
+    #[doc(hidden)]
+    pub seen: Vector<Actor>,
     /// With session guarantees: what the writers had read and written, on any key.
     pub(crate) dependencies: Dependencies,
 }
@@ -89,7 +96,8 @@ impl Object {
         self.versions.binary_search_by_key(&dot, |version| version.dot)
     }
 
-    pub(crate) fn has(&self, dot: Dot) -> bool {
+    #[doc(hidden)]
+    pub fn has(&self, dot: Dot) -> bool {
         self.find(dot).is_ok()
     }
 
@@ -174,12 +182,14 @@ impl Object {
         reads.clone().next().is_some() && reads.all(|other| other != read)
     }
 
-    pub(crate) fn values(&self) -> Vec<u64> {
+    #[doc(hidden)]
+    pub fn values(&self) -> Vec<u64> {
         let value = |version: &Version| if let Content::Value(value) = version.content { Some(value) } else { None };
         distinct(self.versions.iter().filter_map(value).collect())
     }
 
-    pub(crate) fn sum(&self) -> i64 {
+    #[doc(hidden)]
+    pub fn sum(&self) -> i64 {
         self.versions.iter().filter_map(Version::share).fold(0, i64::saturating_add)
     }
 
@@ -198,7 +208,8 @@ impl Object {
         fields
     }
 
-    pub(crate) fn latest(&self) -> Stamp {
+    #[doc(hidden)]
+    pub fn latest(&self) -> Stamp {
         self.versions.iter().map(|version| version.stamp).max().unwrap_or(Stamp::MIN)
     }
 

@@ -2,10 +2,10 @@ use super::merkle::{Branch, Merkle};
 use super::update::{Context, Update};
 use super::vector::Stamp;
 use super::*;
-use crate::base::OpId;
-use crate::base::random::{Purpose, Sequence};
-use crate::systems::store::core::request::Op;
-use crate::systems::store::core::rules::Rules;
+use crate::core::request::Op;
+use crate::core::rules::Rules;
+use netsplit_base::OpId;
+use netsplit_base::random::{Purpose, Sequence};
 
 /// Every state that three replicas pass through while they write and merge at random, and the operations.
 fn states(seed: u64, conflicts: Conflicts, verbs: &[&str]) -> (Vec<Arc<Object>>, Vec<Op>) {

@@ -2,14 +2,15 @@
 
 use super::vector::{Dependencies, Dot, Stamp};
 use super::{Conflicts, Content, Object, Version};
-use crate::base::{OpId, encode_fields};
-use crate::systems::store::core::request::Op;
-use crate::systems::store::core::rules::Rules;
+use crate::core::request::Op;
+use crate::core::rules::Rules;
+use netsplit_base::{OpId, encode_fields};
 use std::sync::Arc;
 
 /// What a client knows of a key, and sends with a write.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Context {
+#[doc(hidden)]
+pub struct Context {
     /// The merge of all its answers. The coordinator merges it first, so a vector never has gaps.
     pub(super) known: Arc<Object>,
     /// The versions in `known` that a read has returned.
@@ -20,24 +21,25 @@ encode_fields!(Context { known, read });
 
 impl Context {
     /// The context of a client that has read these versions.
-    pub(crate) fn of_read(read: Vec<Dot>) -> Context {
+    pub fn of_read(read: Vec<Dot>) -> Context {
         Context { known: Arc::default(), read }
     }
 }
 
 /// A write at its coordinator.
-pub(crate) struct Update<'a> {
-    pub(crate) id: OpId,
-    pub(crate) op: Op,
-    pub(crate) dot: Dot,
-    pub(crate) stamp: Stamp,
-    pub(crate) context: &'a Context,
-    pub(crate) dependencies: &'a Dependencies,
+#[doc(hidden)]
+pub struct Update<'a> {
+    pub id: OpId,
+    pub op: Op,
+    pub dot: Dot,
+    pub stamp: Stamp,
+    pub context: &'a Context,
+    pub dependencies: &'a Dependencies,
 }
 
 impl Update<'_> {
     /// The object that the writer intends: with the new version, and without those that it replaces.
-    pub(crate) fn intended(&self, before: &Object, conflicts: Conflicts, rules: Rules) -> Object {
+    pub fn intended(&self, before: &Object, conflicts: Conflicts, rules: Rules) -> Object {
         let mut after = before.clone();
         after.versions.retain(|version| !self.replaces(version, conflicts));
         after.seen.raise(self.dot.actor, self.dot.n);

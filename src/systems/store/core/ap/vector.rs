@@ -1,51 +1,56 @@
 //! Dots, version vectors and timestamps.
 
-use crate::base::{NodeId, encode_fields};
+use netsplit_base::{NodeId, encode_fields};
 
 /// A replica as a writer. After losing records it takes a new epoch, so that it reuses no dot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Actor {
-    pub(crate) node: NodeId,
-    pub(crate) epoch: u64,
+#[doc(hidden)]
+pub struct Actor {
+    pub node: NodeId,
+    pub epoch: u64,
 }
 
 encode_fields!(Actor { node, epoch });
 
 /// An actor's `n`-th write to a key, from 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Dot {
-    pub(crate) actor: Actor,
-    pub(crate) n: u32,
+#[doc(hidden)]
+pub struct Dot {
+    pub actor: Actor,
+    pub n: u32,
 }
 
 encode_fields!(Dot { actor, n });
 
 /// A wall clock reading. Only hybrid clocks use the count (Kulkarni et al. 2014).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Stamp {
-    pub(crate) wall_us: i64,
-    pub(crate) count: u32,
+#[doc(hidden)]
+pub struct Stamp {
+    pub wall_us: i64,
+    pub count: u32,
 }
 
 encode_fields!(Stamp { wall_us, count });
 
 impl Stamp {
-    pub(crate) const MIN: Stamp = Stamp { wall_us: i64::MIN, count: 0 };
+    pub const MIN: Stamp = Stamp { wall_us: i64::MIN, count: 0 };
 
     /// The next hybrid timestamp.
-    pub(crate) fn next(self, wall_us: i64) -> Stamp {
+    pub fn next(self, wall_us: i64) -> Stamp {
         Stamp { wall_us, count: 0 }.max(Stamp { count: self.count.saturating_add(1), ..self })
     }
 }
 
 /// Positive counters, sorted by `K`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Vector<K>(Vec<(K, u32)>);
+#[doc(hidden)]
+pub struct Vector<K>(Vec<(K, u32)>);
 
 encode_fields!(Vector<K>(counters));
 
 /// A version vector for each key.
-pub(crate) type Dependencies = Vector<(u32, Actor)>;
+#[doc(hidden)]
+pub type Dependencies = Vector<(u32, Actor)>;
 
 impl<K> Default for Vector<K> {
     fn default() -> Self {
@@ -54,11 +59,11 @@ impl<K> Default for Vector<K> {
 }
 
 impl<K: Copy + Ord> Vector<K> {
-    pub(crate) fn iter(&self) -> impl Iterator<Item = (K, u32)> + '_ {
+    pub fn iter(&self) -> impl Iterator<Item = (K, u32)> + '_ {
         self.0.iter().copied()
     }
 
-    pub(crate) fn get(&self, of: K) -> u32 {
+    pub fn get(&self, of: K) -> u32 {
         self.0.binary_search_by_key(&of, |entry| entry.0).map_or(0, |at| self.0[at].1)
     }
 
@@ -69,17 +74,17 @@ impl<K: Copy + Ord> Vector<K> {
         }
     }
 
-    pub(crate) fn join(&mut self, other: &Self) {
+    pub fn join(&mut self, other: &Self) {
         other.iter().for_each(|(of, n)| self.raise(of, n));
     }
 
-    pub(crate) fn includes(&self, other: &Self) -> bool {
+    pub fn includes(&self, other: &Self) -> bool {
         other.iter().all(|(of, n)| self.get(of) >= n)
     }
 }
 
 impl Vector<Actor> {
-    pub(crate) fn covers(&self, dot: Dot) -> bool {
+    pub fn covers(&self, dot: Dot) -> bool {
         self.get(dot.actor) >= dot.n
     }
 }

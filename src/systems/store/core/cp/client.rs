@@ -1,12 +1,12 @@
 //! A client: runs the two phases of each request. Its requests may overlap, and are independent of each other.
 
 use super::{Body, Message, Node, Phase, Tagged, notes};
-use crate::base::encode::items;
-use crate::base::{LocalTime, NodeId, Note, OpId, encode_fields};
-use crate::node::{Effects, Input, Outcome, TimerName};
-use crate::systems::store::core::config::Config;
-use crate::systems::store::core::count::Count;
-use crate::systems::store::core::request::{Op, Request, Response};
+use crate::core::config::Config;
+use crate::core::count::Count;
+use crate::core::request::{Op, Request, Response};
+use netsplit_base::encode::items;
+use netsplit_base::{LocalTime, NodeId, Note, OpId, encode_fields};
+use netsplit_node::{Effects, Input, Outcome, TimerName};
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 

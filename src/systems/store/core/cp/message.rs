@@ -1,7 +1,7 @@
 //! Tags, and the messages of the two phases.
 
-use crate::base::{Encode, Encoder, NodeId, encode_fields};
-use crate::node::{self, messages};
+use netsplit_base::{Encode, Encoder, NodeId, encode_fields};
+use netsplit_node::{self as node, messages};
 
 /// The version of a value, ordered field by field. A key that was never written has the default.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]

@@ -14,8 +14,8 @@ pub use replica::{Record, Replica};
 
 use super::config::Config;
 use super::request::{Request, Response};
-use crate::base::{LocalTime, NodeId, encode_fields};
-use crate::node::{Core, Effects, Input, RecordSummary};
+use netsplit_base::{LocalTime, NodeId, encode_fields};
+use netsplit_node::{Core, Effects, Input, RecordSummary};
 use std::sync::Arc;
 
 /// A node of the CP store.

@@ -1,6 +1,6 @@
 //! The notes of the CP store's nodes. Their sentences are in `words.rs`.
 
-use crate::base::note_kinds;
+use netsplit_base::note_kinds;
 
 note_kinds! {
     /// A replica answers a query.

@@ -1,10 +1,10 @@
 //! A replica: keeps each key's value with the highest tag, and replies only with what is on its disk.
 
 use super::{Body, Message, Node, Tag, Tagged, notes};
-use crate::base::encode::list;
-use crate::base::{NodeId, Note, WriteId, encode_fields};
-use crate::node::{Effects, Input, Slot};
-use crate::systems::store::core::rules::Rules;
+use crate::core::rules::Rules;
+use netsplit_base::encode::list;
+use netsplit_base::{NodeId, Note, WriteId, encode_fields};
+use netsplit_node::{Effects, Input, Slot};
 use std::collections::{BTreeMap, VecDeque};
 
 /// A record on a replica's disk.

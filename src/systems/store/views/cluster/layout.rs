@@ -1,20 +1,20 @@
 //! The places of replicas and clients. They depend on the cluster, its sides and the options, never on the data.
 
-use crate::base::{NodeId, sorted};
-use crate::contract::system::CheckedWorld;
-use crate::drawing::arrangement::Panel;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::layout::{NARROW, Placement};
-use crate::drawing::links::Route;
-use crate::drawing::scene::{Anchor, Role};
-use crate::drawing::sheet::rounded;
-use crate::drawing::tally::STRIP;
-use crate::systems::store::Store;
-use crate::systems::store::core::config::Mode;
-use crate::toolkit::ViewInput;
-use crate::toolkit::diagram::{self, Body, Heading};
-use crate::words;
+use crate::Store;
+use crate::core::config::Mode;
+use netsplit_base::{NodeId, sorted};
+use netsplit_contract::system::CheckedWorld;
+use netsplit_drawing::arrangement::Panel;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::layout::{NARROW, Placement};
+use netsplit_drawing::links::Route;
+use netsplit_drawing::scene::{Anchor, Role};
+use netsplit_drawing::sheet::rounded;
+use netsplit_drawing::tally::STRIP;
+use netsplit_toolkit::ViewInput;
+use netsplit_toolkit::diagram::{self, Body, Heading};
+use netsplit_words as words;
 
 const REPLICAS_MAX: u16 = 12;
 const CLIENTS_MAX: u16 = 6;

@@ -1,19 +1,19 @@
 //! Replicas with their values, and clients.
 
 use super::layout::Layout;
-use crate::base::NodeId;
-use crate::contract::inspect::{FieldValue, NodeView};
-use crate::contract::keys;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::{Label, fitting};
-use crate::drawing::layout::Placement;
-use crate::drawing::scene::{Anchor, Dash, Role, Shape, Text};
-use crate::drawing::sheet::{Sheet, rounded};
-use crate::drawing::value::{Value, ValueState};
-use crate::systems::store::views::frame::{Frame, Shown};
-use crate::toolkit::diagram::Body;
-use crate::words;
+use crate::views::frame::{Frame, Shown};
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::{FieldValue, NodeView};
+use netsplit_contract::keys;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::{Label, fitting};
+use netsplit_drawing::layout::Placement;
+use netsplit_drawing::scene::{Anchor, Dash, Role, Shape, Text};
+use netsplit_drawing::sheet::{Sheet, rounded};
+use netsplit_drawing::value::{Value, ValueState};
+use netsplit_toolkit::diagram::Body;
+use netsplit_words as words;
 
 /// The least width of each of several values side by side, pixels.
 const SIBLING: f64 = 24.0;

@@ -1,21 +1,21 @@
 //! A message of the CP store as a box with its value and version.
 
-use crate::contract::inspect::MessageView;
-use crate::contract::keys;
-use crate::contract::run::Run;
-use crate::drawing::card::Card;
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::label::Label;
-use crate::drawing::links::LinkFrame;
-use crate::drawing::marks::Head;
-use crate::drawing::scene::Role;
-use crate::drawing::sheet::Sheet;
-use crate::systems::store::core::cp::Body;
-use crate::systems::store::journal::copies::Content;
-use crate::systems::store::views::frame::Frame;
-use crate::toolkit::diagram::Diagram;
-use crate::words;
+use crate::core::cp::Body;
+use crate::journal::copies::Content;
+use crate::views::frame::Frame;
+use netsplit_contract::inspect::MessageView;
+use netsplit_contract::keys;
+use netsplit_contract::run::Run;
+use netsplit_drawing::card::Card;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::label::Label;
+use netsplit_drawing::links::LinkFrame;
+use netsplit_drawing::marks::Head;
+use netsplit_drawing::scene::Role;
+use netsplit_drawing::sheet::Sheet;
+use netsplit_toolkit::diagram::Diagram;
+use netsplit_words as words;
 
 /// The stage's width from which a value and its version share a line, and from which they are large, pixels.
 const ONE_LINE_FROM: f64 = 600.0;

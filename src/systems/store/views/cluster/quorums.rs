@@ -2,18 +2,18 @@
 
 use super::layout::Layout;
 use super::requests;
-use crate::base::NodeId;
-use crate::contract::conflict::Resolution;
-use crate::contract::keys;
-use crate::drawing::callout::Callout;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Role, Shape};
-use crate::drawing::sheet::{Sheet, rounded};
-use crate::drawing::tally::{Count, Mark, Quorum, STRIP, Tally};
-use crate::systems::store::views::frame::{Frame, Request};
-use crate::words;
+use crate::views::frame::{Frame, Request};
+use netsplit_base::NodeId;
+use netsplit_contract::conflict::Resolution;
+use netsplit_contract::keys;
+use netsplit_drawing::callout::Callout;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::{Anchor, Role, Shape};
+use netsplit_drawing::sheet::{Sheet, rounded};
+use netsplit_drawing::tally::{Count, Mark, Quorum, STRIP, Tally};
+use netsplit_words as words;
 
 /// A length in pixels that grows with the layout's scale.
 struct Scaled {

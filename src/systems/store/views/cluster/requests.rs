@@ -2,17 +2,17 @@
 
 use super::layout::Layout;
 use super::nodes;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::marks::Head;
-use crate::drawing::scene::{Anchor, Role, Shape, Text};
-use crate::drawing::sheet::Sheet;
-use crate::node::Outcome;
-use crate::systems::store::core::request::Response;
-use crate::systems::store::views::frame::{Frame, Request};
-use crate::systems::store::views::wording;
-use crate::toolkit::diagram::name_detail;
+use crate::core::request::Response;
+use crate::views::frame::{Frame, Request};
+use crate::views::wording;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::marks::Head;
+use netsplit_drawing::scene::{Anchor, Role, Shape, Text};
+use netsplit_drawing::sheet::Sheet;
+use netsplit_node::Outcome;
+use netsplit_toolkit::diagram::name_detail;
 
 /// The age from which a served request no longer needs its arrows.
 const SETTLED_AFTER_US: u64 = 4_000_000;

@@ -3,14 +3,14 @@
 use super::Frame;
 use super::bands::{Writers, is_set};
 use super::record::{Request, Transfer, is_same, writes};
-use crate::base::NodeId;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::lanes::chart::{Arrow, ArrowEnd, ArrowKind};
-use crate::drawing::scene::Role;
-use crate::systems::store::core::ap::Object;
-use crate::systems::store::core::config::Mode;
-use crate::systems::store::core::cp::Body;
-use crate::systems::store::journal::copies::{Content, Value};
+use crate::core::ap::Object;
+use crate::core::config::Mode;
+use crate::core::cp::Body;
+use crate::journal::copies::{Content, Value};
+use netsplit_base::NodeId;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::lanes::chart::{Arrow, ArrowEnd, ArrowKind};
+use netsplit_drawing::scene::Role;
 use std::sync::Arc;
 
 /// Only this many of the newest copies are drawn.

@@ -2,16 +2,16 @@
 
 use super::Frame;
 use super::record::{Request, is_same, writes};
-use crate::base::{NodeId, OpId};
-use crate::contract::keys;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::lanes::chart::{Band, BandState, CONTEXT};
-use crate::drawing::scene::Role;
-use crate::systems::store::core::ap::{Content, Object};
-use crate::systems::store::core::request::Response;
-use crate::systems::store::journal::copies::{Held, Value};
-use crate::toolkit::lanes::rank_of_sole_writer;
-use crate::words::{self, operations};
+use crate::core::ap::{Content, Object};
+use crate::core::request::Response;
+use crate::journal::copies::{Held, Value};
+use netsplit_base::{NodeId, OpId};
+use netsplit_contract::keys;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::lanes::chart::{Band, BandState, CONTEXT};
+use netsplit_drawing::scene::Role;
+use netsplit_toolkit::lanes::rank_of_sole_writer;
+use netsplit_words::{self as words, operations};
 use std::sync::Arc;
 
 /// More siblings than this share one band.

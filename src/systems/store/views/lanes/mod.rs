@@ -9,20 +9,20 @@ mod record;
 mod result;
 
 use self::record::{Record, Request};
-use crate::base::{NodeId, OpId, sorted};
-use crate::contract::system::CheckedWorld;
-use crate::drawing::actors::Actors;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::lanes::chart::{Chart, Lane};
-use crate::drawing::scene::{Role, Scene};
-use crate::systems::store::Store;
-use crate::systems::store::core::config::{Config, Mode};
-use crate::systems::store::core::request::Op;
-use crate::systems::store::core::rules::Rules;
-use crate::toolkit::lanes::{self, Interest, LANES_MAX};
-use crate::toolkit::past::Past;
-use crate::toolkit::{Axis, PastView, ViewInput};
-use crate::words;
+use crate::Store;
+use crate::core::config::{Config, Mode};
+use crate::core::request::Op;
+use crate::core::rules::Rules;
+use netsplit_base::{NodeId, OpId, sorted};
+use netsplit_contract::system::CheckedWorld;
+use netsplit_drawing::actors::Actors;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::lanes::chart::{Chart, Lane};
+use netsplit_drawing::scene::{Role, Scene};
+use netsplit_toolkit::lanes::{self, Interest, LANES_MAX};
+use netsplit_toolkit::past::Past;
+use netsplit_toolkit::{Axis, PastView, ViewInput};
+use netsplit_words as words;
 
 pub(crate) const VIEW: PastView = PastView { id: "lanes", axis: Axis::Ahead, draw };
 

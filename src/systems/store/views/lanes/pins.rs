@@ -3,18 +3,18 @@
 use super::Frame;
 use super::bands::LaneBands;
 use super::record::{Request, Transfer, writes};
-use crate::base::NodeId;
-use crate::contract::keys;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::lanes::chart::{CONTEXT, Pin, PinKind};
-use crate::drawing::scene::Role;
-use crate::node::Outcome;
-use crate::systems::store::core::config::Mode;
-use crate::systems::store::core::cp::Body;
-use crate::systems::store::core::request::{Op, Response};
-use crate::systems::store::journal::copies::Content;
-use crate::systems::store::show::response_text;
-use crate::words::{self, operations, render};
+use crate::core::config::Mode;
+use crate::core::cp::Body;
+use crate::core::request::{Op, Response};
+use crate::journal::copies::Content;
+use crate::show::response_text;
+use netsplit_base::NodeId;
+use netsplit_contract::keys;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::lanes::chart::{CONTEXT, Pin, PinKind};
+use netsplit_drawing::scene::Role;
+use netsplit_node::Outcome;
+use netsplit_words::{self as words, operations, render};
 
 impl Frame<'_> {
     pub(super) fn pins(&self, replica: NodeId, bands: &LaneBands) -> Vec<Pin> {

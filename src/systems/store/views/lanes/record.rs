@@ -1,14 +1,14 @@
 //! The past of one key: what each replica held, the messages about it, and the requests for it.
 
-use crate::base::{EventId, NodeId, OpId};
-use crate::contract::keys;
-use crate::contract::system::CheckedWorld;
-use crate::node::Outcome;
-use crate::sim::history::Operation;
-use crate::systems::store::Store;
-use crate::systems::store::core::cp::Body;
-use crate::systems::store::core::request::{Request as Asked, Response};
-use crate::systems::store::journal::copies::{Content, Fact, Held, Value, held};
+use crate::Store;
+use crate::core::cp::Body;
+use crate::core::request::{Request as Asked, Response};
+use crate::journal::copies::{Content, Fact, Held, Value, held};
+use netsplit_base::{EventId, NodeId, OpId};
+use netsplit_contract::keys;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_node::Outcome;
+use netsplit_sim::history::Operation;
 use std::collections::BTreeMap;
 
 /// Only this many of the latest requests are read.

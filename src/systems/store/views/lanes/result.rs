@@ -3,17 +3,17 @@
 use super::Frame;
 use super::bands::{Writers, is_set};
 use super::record::{Request, is_same, writes};
-use crate::base::NodeId;
-use crate::contract::inspect::Status;
-use crate::contract::keys;
-use crate::drawing::figure::Figure;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::lanes::chart::Bracket;
-use crate::systems::store::core::ap::{Content, Ring};
-use crate::systems::store::core::config::Mode;
-use crate::systems::store::journal::copies::{Value, held};
-use crate::toolkit::lanes;
-use crate::words;
+use crate::core::ap::{Content, Ring};
+use crate::core::config::Mode;
+use crate::journal::copies::{Value, held};
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::Status;
+use netsplit_contract::keys;
+use netsplit_drawing::figure::Figure;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::lanes::chart::Bracket;
+use netsplit_toolkit::lanes;
+use netsplit_words as words;
 
 impl Frame<'_> {
     pub(super) fn bracket(&self) -> Option<Bracket> {

@@ -1,9 +1,9 @@
 //! Each replica's part in a request.
 
-use crate::base::NodeId;
-use crate::systems::store::core::cp::{Body, Tagged};
-use crate::systems::store::journal::copies::{Content, Fact};
-use crate::systems::store::views::frame::{Frame, Request};
+use crate::core::cp::{Body, Tagged};
+use crate::journal::copies::{Content, Fact};
+use crate::views::frame::{Frame, Request};
+use netsplit_base::NodeId;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Reply {

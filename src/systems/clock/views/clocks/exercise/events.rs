@@ -4,14 +4,14 @@ use super::super::Frame;
 use super::super::diagram::{Diagram, Mark, activity};
 use super::layout::{Form, Layout, Style};
 use super::{Item, hue};
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::Area;
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Role};
-use crate::drawing::sheet::{Sheet, rounded};
-use crate::systems::clock::core::Order;
-use crate::systems::clock::given::events::name_of;
+use crate::core::Order;
+use crate::given::events::name_of;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::{Anchor, Role};
+use netsplit_drawing::sheet::{Sheet, rounded};
 
 pub(super) fn disc(mark: &Mark<'_>, item: &Item<'_>, style: Style) -> Area {
     Area::around(mark.at, style.disc_width(&item.event.name) / 2.0, style.radius)

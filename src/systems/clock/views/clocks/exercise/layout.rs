@@ -4,13 +4,13 @@ use super::super::diagram::{Diagram, Mark};
 use super::super::order_axis::{OrderAxis, Stop};
 use super::super::{EVENTS_MAX, Frame};
 use super::{Item, hue, table};
-use crate::base::{NodeId, sorted};
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::scene::Text;
-use crate::systems::clock::core::script::{STEP_US, ScriptedEvent};
-use crate::systems::clock::given::events::Events;
+use crate::core::script::{STEP_US, ScriptedEvent};
+use crate::given::events::Events;
+use netsplit_base::{NodeId, sorted};
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::Text;
 
 /// The way in which an event is drawn.
 #[derive(Clone, Copy, PartialEq)]

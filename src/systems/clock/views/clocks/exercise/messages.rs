@@ -4,10 +4,10 @@ use super::super::diagram::Diagram;
 use super::events::disc;
 use super::layout::Layout;
 use super::{Item, hue};
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::marks::Head;
-use crate::drawing::scene::{Role, Shape};
-use crate::drawing::sheet::Sheet;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::marks::Head;
+use netsplit_drawing::scene::{Role, Shape};
+use netsplit_drawing::sheet::Sheet;
 
 /// The number of straight pieces in an arrow.
 const PIECES: u32 = 48;

@@ -10,19 +10,19 @@ mod table;
 use super::chips::Cells;
 use super::diagram::Diagram;
 use super::{Frame, arrows};
-use crate::base::NodeId;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Role, Scene, Shape};
-use crate::drawing::selectable::Selectable;
-use crate::drawing::sheet::Sheet;
-use crate::systems::clock::core::Order;
-use crate::systems::clock::given::answer;
-use crate::systems::clock::given::events::{Events, NamedEvent};
-use crate::toolkit::past::Past;
-use crate::words;
+use crate::core::Order;
+use crate::given::answer;
+use crate::given::events::{Events, NamedEvent};
 use layout::Layout;
+use netsplit_base::NodeId;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::{Anchor, Role, Scene, Shape};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_drawing::sheet::Sheet;
+use netsplit_toolkit::past::Past;
+use netsplit_words as words;
 
 /// An event with its timestamps as texts.
 struct Item<'a> {

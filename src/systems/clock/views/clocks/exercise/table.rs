@@ -1,13 +1,13 @@
 //! The timestamps of a dense diagram, in columns below it and sorted by process.
 
 use super::{Item, hue};
-use crate::base::sorted;
-use crate::drawing::chip::Fill;
-use crate::drawing::geometry::Area;
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Role, Text};
-use crate::drawing::sheet::Sheet;
-use crate::systems::clock::core::Order;
+use crate::core::Order;
+use netsplit_base::sorted;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::{Anchor, Role, Text};
+use netsplit_drawing::sheet::Sheet;
 
 const ROW_HEIGHT: f64 = 16.0;
 const PADDING: f64 = 4.0;

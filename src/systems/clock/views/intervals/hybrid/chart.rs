@@ -3,12 +3,12 @@
 //! All times and readings are in microseconds.
 
 use super::super::Moment;
-use crate::base::{NodeId, sorted};
-use crate::drawing::selectable::Selectable;
-use crate::sim::clock::Clock;
-use crate::sim::plan::{Action, ClockAct};
-use crate::systems::clock::core::notes::REFUSES_TIME;
-use crate::systems::clock::journal::readings::{HybridEvent, HybridEvents};
+use crate::core::notes::REFUSES_TIME;
+use crate::journal::readings::{HybridEvent, HybridEvents};
+use netsplit_base::{NodeId, sorted};
+use netsplit_drawing::selectable::Selectable;
+use netsplit_sim::clock::Clock;
+use netsplit_sim::plan::{Action, ClockAct};
 
 /// The least visible time, unless events come so quickly that earlier ones are forgotten.
 const SPAN_MIN_US: u64 = 660_000;

@@ -4,13 +4,13 @@ use super::super::hue;
 use super::chart::{Mark, Stamping, Stretch};
 use super::plot::Plot;
 use super::{radius, role};
-use crate::base::NodeId;
-use crate::drawing::callout::Callout;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::scene::{Anchor, Dash, Role, Shape};
-use crate::drawing::selectable::Selectable;
+use netsplit_base::NodeId;
+use netsplit_drawing::callout::Callout;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
+use netsplit_drawing::selectable::Selectable;
 
 /// The places along a line at which a label is tried, best first.
 const ALONG: [f64; 9] = [0.6, 0.5, 0.7, 0.4, 0.8, 0.3, 0.9, 0.2, 0.1];

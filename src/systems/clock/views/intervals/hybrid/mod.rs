@@ -8,15 +8,15 @@ mod labels;
 mod plot;
 
 use super::{Moment, hue, wall_clocks};
-use crate::base::NodeId;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::Area;
-use crate::drawing::label::Label;
-use crate::drawing::marks::Head;
-use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape};
-use crate::systems::clock::journal::readings::HybridEvents;
-use crate::toolkit::past::Fate;
+use crate::journal::readings::HybridEvents;
 use chart::{Chart, Mark, Stamping};
+use netsplit_base::NodeId;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::label::Label;
+use netsplit_drawing::marks::Head;
+use netsplit_drawing::scene::{Anchor, Dash, Role, Scene, Shape};
+use netsplit_toolkit::past::Fate;
 use plot::Plot;
 
 /// The greatest number of clocks with a hue and a name on their line.

@@ -2,16 +2,16 @@
 
 use super::super::Moment;
 use super::chart::{Chart, Mark, Sample};
-use crate::base::{NodeId, sorted};
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::{Area, Point};
-use crate::drawing::label::Label;
-use crate::drawing::layout::NARROW;
-use crate::drawing::scale::nice_step;
-use crate::drawing::scene::{Anchor, Dash, Role, Shape};
-use crate::drawing::sheet::Sheet;
-use crate::words;
+use netsplit_base::{NodeId, sorted};
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::label::Label;
+use netsplit_drawing::layout::NARROW;
+use netsplit_drawing::scale::nice_step;
+use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
+use netsplit_drawing::sheet::Sheet;
+use netsplit_words as words;
 
 /// The height of a fault's row, pixels.
 const FAULT_ROW: f64 = 19.0;

@@ -2,12 +2,12 @@
 //!
 //! Its tally shows why a smaller quorum is no way out: the votes for the two requests share only traitors.
 
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::tally::{Count, Mark, Quorum, Tally};
-use crate::systems::pbft::byzantine::core::signature::{Digest, Kind, Signers};
-use crate::systems::pbft::views::frame::{Frame, hue_of, name_of};
-use crate::systems::pbft::views::replicas::story::Story;
-use crate::systems::pbft::views::standing::{SlotStatus, Stage};
+use crate::byzantine::core::signature::{Digest, Kind, Signers};
+use crate::views::frame::{Frame, hue_of, name_of};
+use crate::views::replicas::story::Story;
+use crate::views::standing::{SlotStatus, Stage};
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::tally::{Count, Mark, Quorum, Tally};
 
 /// The votes that one honest replica counts for the request that it has accepted, including the primary's proposal.
 struct Support {

@@ -1,17 +1,17 @@
 //! The three phases of a sequence number or of a view change: who has heard from whom, and how far each replica has come.
 
-use crate::base::NodeId;
-use crate::base::time::SECOND;
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::scene::Role;
-use crate::systems::pbft::byzantine::core::signature::{Digest, Kind};
-use crate::systems::pbft::core::notes;
-use crate::systems::pbft::views::frame::{Frame, hue_of, name_of};
-use crate::systems::pbft::views::replicas::story::Story;
-use crate::systems::pbft::views::replicas::view_change::Change;
-use crate::systems::pbft::views::standing::{SlotStatus, Stage};
-use crate::toolkit::past::Past;
+use crate::byzantine::core::signature::{Digest, Kind};
+use crate::core::notes;
+use crate::views::frame::{Frame, hue_of, name_of};
+use crate::views::replicas::story::Story;
+use crate::views::replicas::view_change::Change;
+use crate::views::standing::{SlotStatus, Stage};
+use netsplit_base::NodeId;
+use netsplit_base::time::SECOND;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::scene::Role;
+use netsplit_toolkit::past::Past;
 
 /// A view change shows the forgotten proposals of this last span of time, microseconds.
 const RECALLED_US: u64 = 2 * SECOND;

@@ -1,17 +1,17 @@
 //! Why a quorum has its size: the arithmetic of 3f + 1, and the replicas that two quorums share.
 
 use super::NARROW;
-use crate::base::NodeId;
-use crate::drawing::chip::Fill;
-use crate::drawing::frame::ViewFrame;
-use crate::drawing::geometry::Area;
-use crate::drawing::label::{Label, fitting};
-use crate::drawing::scene::{Anchor, Role};
-use crate::drawing::sheet::Sheet;
-use crate::systems::pbft::byzantine::core::signature::{Kind, Signers};
-use crate::systems::pbft::views::frame::Frame;
-use crate::systems::pbft::views::replicas::story::Story;
-use crate::systems::pbft::views::standing::SlotStatus;
+use crate::byzantine::core::signature::{Kind, Signers};
+use crate::views::frame::Frame;
+use crate::views::replicas::story::Story;
+use crate::views::standing::SlotStatus;
+use netsplit_base::NodeId;
+use netsplit_drawing::chip::Fill;
+use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::label::{Label, fitting};
+use netsplit_drawing::scene::{Anchor, Role};
+use netsplit_drawing::sheet::Sheet;
 
 /// The greatest height of a formula's box, pixels.
 const BOX_HEIGHT: f64 = 84.0;

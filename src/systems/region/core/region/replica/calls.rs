@@ -1,17 +1,17 @@
 //! The reads and writes of users.
 
 use super::Replica;
-use crate::base::time::MS;
-use crate::base::{LocalTime, Note};
-use crate::node::Effects;
-use crate::systems::region::core::config::Mode;
-use crate::systems::region::core::database::{Execution, Write, result};
-use crate::systems::region::core::message::{Call, Entry, Record, Reply};
-use crate::systems::region::core::node::Node;
-use crate::systems::region::core::notes;
-use crate::systems::region::core::region::{ReplyTo, Table};
-use crate::systems::store::core::ap::{Actor, Object, Version};
-use crate::toolkit::replicated::kv::Op;
+use crate::core::config::Mode;
+use crate::core::database::{Execution, Write, result};
+use crate::core::message::{Call, Entry, Record, Reply};
+use crate::core::node::Node;
+use crate::core::notes;
+use crate::core::region::{ReplyTo, Table};
+use netsplit_base::time::MS;
+use netsplit_base::{LocalTime, Note};
+use netsplit_node::Effects;
+use netsplit_store::core::ap::{Actor, Object, Version};
+use netsplit_toolkit::replicated::kv::Op;
 use std::sync::Arc;
 
 impl Replica {

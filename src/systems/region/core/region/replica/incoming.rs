@@ -1,14 +1,14 @@
 //! The entries that arrive from the logs of peers.
 
 use super::Replica;
-use crate::base::Note;
-use crate::node::Effects;
-use crate::systems::region::core::config::Mode;
-use crate::systems::region::core::message::{Batch, Entry, Message, Record};
-use crate::systems::region::core::node::Node;
-use crate::systems::region::core::notes;
-use crate::systems::region::core::region::Table;
-use crate::systems::store::core::ap::{Object, Version};
+use crate::core::config::Mode;
+use crate::core::message::{Batch, Entry, Message, Record};
+use crate::core::node::Node;
+use crate::core::notes;
+use crate::core::region::Table;
+use netsplit_base::Note;
+use netsplit_node::Effects;
+use netsplit_store::core::ap::{Object, Version};
 use std::sync::Arc;
 
 impl Replica {

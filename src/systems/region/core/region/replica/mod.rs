@@ -8,13 +8,13 @@ mod writer;
 
 use super::log::{Log, Shipment};
 use super::table::Table;
-use crate::base::encode::items;
-use crate::base::{LocalTime, NodeId, Note, WriteId, encode_fields};
-use crate::node::{Effects, Input};
-use crate::systems::region::core::config::{Config, Mode};
-use crate::systems::region::core::message::{Assignment, Message, Record, Snapshot, Timer};
-use crate::systems::region::core::node::Node;
-use crate::systems::region::core::notes;
+use crate::core::config::{Config, Mode};
+use crate::core::message::{Assignment, Message, Record, Snapshot, Timer};
+use crate::core::node::Node;
+use crate::core::notes;
+use netsplit_base::encode::items;
+use netsplit_base::{LocalTime, NodeId, Note, WriteId, encode_fields};
+use netsplit_node::{Effects, Input};
 use std::sync::Arc;
 
 /// The start of the log is saved whenever it has moved by this many entries. A restart sends at most as many again.

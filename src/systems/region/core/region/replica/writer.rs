@@ -1,14 +1,14 @@
 //! A change of the writer region. The new writer goes on from its own database, and every other region is rebuilt from that.
 
 use super::Replica;
-use crate::base::Note;
-use crate::node::Effects;
-use crate::systems::region::core::config::Config;
-use crate::systems::region::core::message::{Assignment, Message, Record, Snapshot, Timer};
-use crate::systems::region::core::node::Node;
-use crate::systems::region::core::notes;
-use crate::systems::region::core::region::Table;
-use crate::systems::region::core::region::log::Log;
+use crate::core::config::Config;
+use crate::core::message::{Assignment, Message, Record, Snapshot, Timer};
+use crate::core::node::Node;
+use crate::core::notes;
+use crate::core::region::Table;
+use crate::core::region::log::Log;
+use netsplit_base::Note;
+use netsplit_node::Effects;
 use std::sync::Arc;
 
 impl Replica {

@@ -5,10 +5,10 @@ use super::super::update::Update;
 use super::super::vector::{Actor, Dot, Stamp, Vector};
 use super::super::{Body, Conflicts, Node, Object, Repair, notes};
 use super::{Cause, Change, Replica};
-use crate::base::encode::{items, list};
-use crate::base::{NodeId, Note, OpId, encode_fields};
-use crate::node::Effects;
-use crate::systems::store::core::count::Count;
+use crate::core::count::Count;
+use netsplit_base::encode::{items, list};
+use netsplit_base::{NodeId, Note, OpId, encode_fields};
+use netsplit_node::Effects;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

@@ -7,8 +7,8 @@ use super::super::message::Call;
 use super::super::{Body, Node, Record, notes};
 use super::Replica;
 use super::coordinator::Handled;
-use crate::base::{NodeId, Note, OpId};
-use crate::node::Effects;
+use netsplit_base::{NodeId, Note, OpId};
+use netsplit_node::Effects;
 use std::sync::Arc;
 
 impl Replica {

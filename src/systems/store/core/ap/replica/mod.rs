@@ -10,11 +10,11 @@ use super::merkle::Merkle;
 use super::message::Call;
 use super::vector::{Actor, Dot, Stamp};
 use super::{Body, Message, Node, Object, Record, Ring, StoreConfig, Timer, notes};
-use crate::base::encode::{items, list};
-use crate::base::{Encoder, LocalTime, NodeId, NodeMap, Note, OpId, WriteId, encode_fields};
-use crate::node::{Effects, Input, Slot};
-use crate::systems::store::core::count::Count;
+use crate::core::count::Count;
 use coordinator::{Applied, PARTS, Round};
+use netsplit_base::encode::{items, list};
+use netsplit_base::{Encoder, LocalTime, NodeId, NodeMap, Note, OpId, WriteId, encode_fields};
+use netsplit_node::{Effects, Input, Slot};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 

@@ -3,8 +3,8 @@
 use super::super::{Body, Node};
 use super::Replica;
 use super::coordinator::{Asked, Round};
-use crate::base::{NodeId, OpId};
-use crate::node::Effects;
+use netsplit_base::{NodeId, OpId};
+use netsplit_node::Effects;
 
 impl Replica {
     /// Every silent home gets a stand-in. A read begins with only as many as its quorum lacks, because an empty stand-in could

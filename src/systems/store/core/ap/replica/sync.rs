@@ -3,8 +3,8 @@
 use super::super::merkle::Branch;
 use super::super::{Body, Node, Object, Repair, Timer, notes};
 use super::{Cause, Change, Replica};
-use crate::base::{NodeId, Note};
-use crate::node::Effects;
+use netsplit_base::{NodeId, Note};
+use netsplit_node::Effects;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 

@@ -1,3 +1,0 @@
-#![no_main]
-
-netsplit_modules::module!(systems: [pbft], texts: [raft]);

@@ -1,0 +1,85 @@
+//! Drawing primitives shared by all views.
+//!
+//! A [`Scene`](scene::Scene) is a flat list of shapes in logical pixels whose colors are *roles*; a [`Palette`](palette::Palette)
+//! turns roles into colors when a painter needs them. There are two painters: [`svg`] here, and the canvas painter of the page.
+//! Hit-testing is on the scene, never on pixels.
+//!
+//! | Parts | Job |
+//! |---|---|
+//! | `sheet`, `room` | A scene under construction, and its free places. What is placed first gets the best place; what finds none is left out |
+//! | `label`, `text` | Lines of text. To fit, they shrink to 12 px, wrap or take a shorter wording. An ellipsis is the last resort |
+//! | `value`, `chip`, `card` | A stored value as a large box, a box with a word, and a box with a title and lines |
+//! | `figure`, `tally`, `callout` | The decisive number, two quorums as two rows, and a speech bubble. A picture has at most one of each |
+//! | `marks`, `curve`, `actors` | Arrows and signs; nodes, messages in flight and the outline of the selection |
+//! | `labels`, `links`, `side_panel` | The parts that all cluster views share: their top layer, faulty links, and the sides of a partition |
+//! | `still` | A finished view as a picture that stands alone: cropped, on white, with its cards and its caption |
+//! | `frame` | `ViewFrame`, which gives a view its words |
+//! | `lanes` | Lanes on a time axis. `paint` draws any `Chart` of bands, pins and arrows; a system only reads its run into one, with `systems::lanes` |
+//!
+//! `lab::playback` adds a caption's callout and a first run's result to the finished scene (`annotation`), and takes a lesson's time axis
+//! from its scripted run (`scale`). When `ViewOptions::is_short`, a view drops legends, codes and counters at zero.
+//!
+//! Floats are allowed only here and in the views, and only with operations that are bit-exact everywhere: `+ - * /`, `sqrt`,
+//! rounding. A picture is therefore identical natively and in wasm.
+
+#[doc(hidden)]
+pub mod actors;
+#[doc(hidden)]
+pub mod arrangement;
+#[doc(hidden)]
+pub mod callout;
+#[doc(hidden)]
+pub mod card;
+#[doc(hidden)]
+pub mod chip;
+mod crowd;
+#[doc(hidden)]
+pub mod curve;
+#[doc(hidden)]
+pub mod figure;
+#[doc(hidden)]
+pub mod frame;
+pub mod geometry;
+#[doc(hidden)]
+pub mod glyph;
+#[doc(hidden)]
+pub mod illustration;
+#[doc(hidden)]
+pub mod label;
+#[doc(hidden)]
+pub mod labels;
+#[doc(hidden)]
+pub mod lanes;
+pub mod layout;
+pub mod legend;
+#[doc(hidden)]
+pub mod links;
+#[doc(hidden)]
+pub mod marks;
+pub mod palette;
+#[doc(hidden)]
+pub mod room;
+#[doc(hidden)]
+pub mod scale;
+pub mod scene;
+#[doc(hidden)]
+pub mod selectable;
+#[doc(hidden)]
+pub mod sheet;
+#[doc(hidden)]
+pub mod side_panel;
+#[doc(hidden)]
+pub mod sides;
+#[doc(hidden)]
+pub mod still;
+pub mod svg;
+#[doc(hidden)]
+pub mod tally;
+#[doc(hidden)]
+pub mod text;
+pub mod thumbnail;
+#[doc(hidden)]
+pub mod value;
+
+#[cfg(test)]
+netsplit_base::link![netsplit_words::lang::TRANSLATIONS];

@@ -1,6 +1,0 @@
-//! The syntax of scenario files. It knows no system, so a system's build script can use it.
-
-pub mod diagnostic;
-pub mod schema;
-pub mod toml;
-mod units;

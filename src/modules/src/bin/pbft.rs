@@ -1,0 +1,5 @@
+#![no_main]
+
+use netsplit_web as _;
+
+netsplit_base::link![netsplit_pbft::rows::PACKAGE, netsplit_pbft::rows::ENGLISH, netsplit_raft::rows::ENGLISH];

@@ -1,0 +1,72 @@
+//! The text form of a run: scenarios.
+//!
+//! - [`schema`]: what is written down, as plain data;
+//! - [`toml`]: reads it, and says where it is wrong;
+//! - [`predicate`]: the text of predicates;
+//! - [`compile`](mod@compile): resolves all names and produces a [`Plan`](netsplit_sim::plan::Plan) and a [`Lesson`];
+//! - [`file`](mod@file): reads and compiles a file, and reports all its errors together;
+//! - [`verify`](mod@verify): runs a scenario and checks that it behaves as expected;
+//! - [`library`]: the scenarios that come with the laboratory;
+//! - `interview`: questions whose answers point to those scenarios;
+//! - `exercise`: tests the reader's code, and shrinks a run that fails;
+//! - `free_play`: each system's run without a lesson;
+//! - `overrides` and `written_action`: a program's changes to a plan, and its actions, in the words of scenario files;
+//! - [`write`](mod@write): a run as a scenario file.
+//!
+//! An error is a [`Diagnostic`] with a location, a message and a hint. No input makes this module panic.
+
+#[doc(hidden)]
+pub mod challenge;
+#[doc(hidden)]
+pub mod changes;
+pub mod compile;
+#[doc(hidden)]
+pub mod course;
+#[doc(hidden)] // Public only for tests with programs in Rust.
+pub mod exercise;
+pub mod file;
+mod fix;
+#[doc(hidden)]
+pub mod free_play;
+#[doc(hidden)]
+pub mod interview;
+pub mod lesson;
+pub mod library;
+#[doc(hidden)]
+pub mod measure;
+mod names;
+#[doc(hidden)]
+pub mod overrides;
+pub mod predicate;
+mod prediction;
+mod recorded;
+mod refusal;
+mod search;
+#[doc(hidden)]
+pub mod story;
+#[doc(hidden)] // Public only for the test that tries other seeds.
+pub mod suggestion;
+mod switch;
+pub mod verify;
+#[doc(hidden)]
+pub mod walkthrough;
+mod what_if;
+pub mod write;
+#[doc(hidden)]
+pub mod written_action;
+
+pub use challenge::Challenge;
+pub use compile::{Compiled, compile};
+pub use diagnostic::{Diagnostic, Location};
+pub use exercise::Exercise;
+pub use fix::Fix;
+pub use lesson::{Expectation, Lesson, LessonStep, Prediction, Twin, When};
+pub use library::Card;
+#[doc(inline)]
+pub use netsplit_format::{diagnostic, schema, toml};
+pub use story::Story;
+pub use switch::Switch;
+pub use verify::{Check, Report, verify, verify_fix, verify_twin};
+
+#[cfg(test)]
+use netsplit_registry as _;

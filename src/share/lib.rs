@@ -1,0 +1,14 @@
+//! The formats for sharing a run: a [`link`] of a few hundred bytes, and a [`saved`] run in JSON.
+//!
+//! [`link_text`] compresses a link into its text; the page uses the browser's compression.
+
+pub mod link;
+pub mod link_text;
+mod released;
+pub mod saved;
+
+pub use link::{Link, LinkError, Marks};
+pub use saved::SavedRun;
+
+#[cfg(test)]
+use netsplit_registry as _;

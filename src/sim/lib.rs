@@ -1,0 +1,38 @@
+//! The world in which nodes run: deterministic, breakable, cloneable.
+//!
+//! [`kernel`] knows what is due when and is compiled once; [`world`] puts a system's nodes around it. [`links`], [`disk`] and
+//! [`clock`] are what nodes run on, and everything in them can be broken. [`plan`] is the whole input of a run, [`trace`] and
+//! [`history`] what comes out of it. This module does not depend on any checker.
+
+#[doc(hidden)]
+pub mod action;
+#[doc(hidden)]
+pub mod action_facts;
+pub mod choices;
+pub mod clock;
+pub mod disk;
+#[doc(hidden)]
+pub mod fault;
+pub mod fault_counts;
+pub mod history;
+pub mod kernel;
+pub mod links;
+pub mod naming;
+pub mod nemesis;
+pub mod pair;
+pub mod plan;
+mod released;
+#[doc(hidden)]
+pub mod repartition;
+pub mod resize;
+pub mod trace;
+pub mod traitor;
+pub mod world;
+
+pub use world::{Deployment, World};
+
+netsplit_base::aliases! {
+    mod fired = crate::fault_counts { type Fired = crate::fault_counts::FaultCounts; }
+    mod search = crate::choices {}
+    mod second = crate::pair {}
+}

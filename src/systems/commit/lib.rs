@@ -1,0 +1,211 @@
+//! Two-phase commit: all participants commit or none does, and a crash of the coordinator can block them.
+
+mod board;
+#[allow(unreachable_pub)]
+mod checks;
+#[allow(private_interfaces, unreachable_pub)] // The traits expose its node and message types, which stay opaque.
+mod core;
+mod decisive;
+mod playground;
+mod requests;
+mod service;
+mod show;
+mod views;
+mod words;
+
+use self::checks::Checks;
+use self::core::config::{COORDINATOR, Config};
+use self::core::message::{Message, Record, Request, Timer};
+use self::core::node::Node;
+use self::core::rules::{MUTANTS, Rules};
+use netsplit_base::NodeId;
+use netsplit_base::random::Sequence;
+use netsplit_base::time::SECOND;
+use netsplit_contract::inspect::{Field, Mutant, Scope, SystemInfo};
+use netsplit_contract::promises::{Promises, Recovery};
+use netsplit_contract::requirements::{Condition, Requirement, Subject, all_nodes};
+use netsplit_contract::settings::{self, HOUR_US, SettingOf, setting};
+use netsplit_contract::stored::Stored;
+use netsplit_contract::system::{Description, NodeDisplay, System};
+use netsplit_contract::validate::{OpenError, check_operations};
+use netsplit_node::{Message as _, TimerName};
+use netsplit_sim::plan::{Cluster, Generator, Operation, Plan};
+use netsplit_sim::{Deployment, World};
+use netsplit_toolkit::controls::Controls;
+use netsplit_toolkit::node_kinds::NodeKinds;
+use netsplit_toolkit::registry::Hooks;
+use netsplit_toolkit::service::Probe;
+use netsplit_toolkit::{Category, DefaultValue, Entry, Number, VALUE, live};
+use std::sync::OnceLock;
+
+pub use netsplit_node::prelude;
+
+netsplit_toolkit::rows!();
+#[cfg(test)]
+netsplit_base::link![rows::ENGLISH];
+
+const HOOKS: Hooks = Hooks {
+    topology: views::cluster::topology,
+    cluster: views::cluster::of,
+    playground: Some(&playground::SETUP),
+    decisive: decisive::EVENTS,
+    board: board::spec,
+    service: |run, at_us| Probe::judge(run, at_us, service::judge),
+    node_kinds: &NODE_KINDS,
+    ..Hooks::NONE
+};
+
+const NODE_KINDS: NodeKinds =
+    NodeKinds { kinds: &[("participant in-doubt", "stored.*")], unprompted: "decision", ..NodeKinds::NONE };
+
+/// This system's registry entry.
+pub static ENTRY: Entry = Entry {
+    records: Record::KINDS,
+    rules: include_str!("core/rules.rs"),
+    says: checks::notes::ALL,
+    words: words::TEXTS,
+    controls: Controls {
+        faults: show::faults,
+        overlay: show::overlay,
+        uses_setting: |run, node, _| node != COORDINATOR && !run.cluster().is_client(node),
+        ..Controls::NONE
+    },
+    shelf: Category { id: "paxos", broken_rules: true },
+    template: "commit/no-vote",
+    usual_verb: "put",
+    numbers: &[("put", &[VALUE]), ("veto", &[Number { key: "commit.ask.participant", usual: DefaultValue::Is(1) }])],
+    ..Entry::new("commit", info, live::<TwoPhaseCommit>)
+}
+.with_views(netsplit_toolkit::view_list![views::votes::VIEW]);
+
+/// Version of the behavior: bumped whenever a pinned fingerprint changes.
+const BEHAVIOUR: u32 = 1;
+
+/// The greatest number of participants. Each one in doubt asks all others, and each has a column in the picture.
+const PARTICIPANTS_MAX: u16 = 12;
+
+const SETTINGS: &[SettingOf<Config>] = &[
+    setting("ask_peers", 0..=1, |config| &mut config.asks_peers),
+    setting("vote_timeout_us", 1_000..=HOUR_US, |config| &mut config.vote_timeout_us),
+    setting("doubt_timeout_us", 1_000..=HOUR_US, |config| &mut config.doubt_timeout_us),
+    setting("client_timeout_us", 1_000..=HOUR_US, |config| &mut config.client_timeout_us),
+];
+
+/// A coordinator, its participants, and clients that ask for transactions.
+#[derive(Clone, Debug)]
+pub struct TwoPhaseCommit {
+    config: Config,
+    /// By server.
+    doubt_timeouts_us: Vec<u64>,
+    values: requests::Values,
+}
+
+impl Deployment for TwoPhaseCommit {
+    type Node = Node;
+
+    fn boot(&self, node: NodeId) -> Node {
+        let doubt_timeout_us = self.doubt_timeouts_us.get(node.index()).copied().unwrap_or(self.config.doubt_timeout_us);
+        Node::new(node, Config { doubt_timeout_us, ..self.config })
+    }
+
+    fn installed(&self, node: NodeId) -> Option<Record> {
+        (node.0 <= self.config.participants).then_some(Record::Installed)
+    }
+
+    fn node_name(&self, node: NodeId) -> Option<String> {
+        (node.0 <= self.config.participants).then(|| if node == COORDINATOR { "C".to_owned() } else { format!("P{}", node.0) })
+    }
+
+    fn generate(&self, generator: &Generator, client: NodeId, n: u32, draws: &mut Sequence) -> Request {
+        requests::generate(&self.config, self.values, generator, client, n, draws)
+    }
+
+    fn parse(&self, operation: &Operation) -> Result<Request, String> {
+        requests::parse(&self.config, operation)
+    }
+}
+
+impl System for TwoPhaseCommit {
+    type Checks = Checks;
+
+    const REQUIREMENTS: &[Requirement] = &[
+        Subject::WallClocks(all_nodes).need(&[]),
+        Subject::Disks(Cluster::is_client).need(&[]),
+        Subject::messages::<Message>(&["InDoubt"]).need(&[Condition::Is("ask_peers", 1)]),
+    ];
+
+    fn info() -> &'static SystemInfo {
+        info()
+    }
+
+    fn deploy(plan: &Plan) -> Result<TwoPhaseCommit, OpenError> {
+        let participants = plan.cluster.servers.saturating_sub(1);
+        if !(1..=PARTICIPANTS_MAX).contains(&participants) {
+            let message = format!("two-phase commit cannot run with {participants} participants");
+            let hint = format!("use 2 to {} servers: the first is the coordinator", PARTICIPANTS_MAX + 1);
+            return Err(OpenError::new("cluster.servers", "bad-value", message, hint));
+        }
+        let config = Config { participants, rules: Rules::named(&plan.mutants), ..settings::config(SETTINGS, plan) };
+        check_operations(plan, requests::VERBS, |operation| requests::parse(&config, operation))?;
+        let servers = (0..plan.cluster.servers).map(NodeId);
+        let doubt_timeouts_us = servers.map(|node| settings::config_at(SETTINGS, plan, node).doubt_timeout_us).collect();
+        Ok(TwoPhaseCommit { config, doubt_timeouts_us, values: requests::Values::of(plan) })
+    }
+
+    fn checks(&self, cluster: Cluster) -> Checks {
+        Checks::new(cluster.servers)
+    }
+
+    fn portray(world: &World<TwoPhaseCommit>, node: NodeId) -> NodeDisplay {
+        show::describe_node(world, node)
+    }
+
+    fn checked_fields(world: &World<TwoPhaseCommit>, checks: &Checks, node: NodeId) -> Vec<Field> {
+        show::measured(world, checks, node)
+    }
+
+    fn stored(world: &World<TwoPhaseCommit>, node: NodeId) -> Stored {
+        show::stored(world.core(node))
+    }
+
+    fn describe(message: &Message) -> Description {
+        show::describe(message)
+    }
+
+    fn interchangeable(world: &World<TwoPhaseCommit>) -> Vec<NodeId> {
+        let (config, workload) = (&world.deployment().config, &world.plan().workload);
+        let is_singled_out = |node| world.has_requests_to_come() && requests::may_veto(config, workload, node);
+        let has_usual_timeout = |node: &NodeId| world.deployment().doubt_timeouts_us[node.index()] == config.doubt_timeout_us;
+        config.participants().filter(|node| has_usual_timeout(node) && !is_singled_out(*node)).collect()
+    }
+
+    fn request_text(request: &Request) -> String {
+        requests::text(request)
+    }
+
+    /// The word is that of other systems' writes, so that a pair sees no difference.
+    fn response_text((): &()) -> String {
+        "done".to_owned()
+    }
+}
+
+fn info() -> &'static SystemInfo {
+    static INFO: OnceLock<SystemInfo> = OnceLock::new();
+    INFO.get_or_init(|| SystemInfo {
+        id: "commit",
+        behaviour: BEHAVIOUR,
+        messages: Message::KINDS,
+        timers: Timer::NAMES,
+        properties: checks::PROPERTIES,
+        mutants: Mutant::catalog(MUTANTS),
+        settings: settings::catalog(SETTINGS),
+        scopes: &[("doubt_timeout_us", Scope::Node)],
+        verbs: requests::VERBS,
+        views: &["votes", "cluster", "space-time"],
+        promises: Promises { recovery: Some(Recovery { verb: "put", args: &[1], after_us: 3 * SECOND }), ..Promises::default() },
+        notes: core::notes::ALL,
+        roles: show::ROLES,
+        fields: show::FIELDS,
+        ..SystemInfo::default()
+    })
+}

@@ -1,0 +1,63 @@
+//! What a system says about its nodes' roles and fields, beyond what they show at one moment. Conditions need it: a test must not
+//! ask for something that a node can never have, and a wait must know what can change while nothing happens at the node.
+//!
+//! Each text is a list of names as conditions write them, with spaces between them.
+
+use netsplit_contract::inspect::{FieldKind, SystemInfo};
+use netsplit_contract::requirements::{Condition, Subject};
+use netsplit_sim::plan::Plan;
+
+/// Stands for all fields such as `stored.x`.
+pub const STORED: &str = "stored.*";
+
+/// The declaration of one system.
+#[derive(Debug)]
+pub struct NodeKinds {
+    /// For each kind of node, the roles that it can change between, and the fields that it lacks at its start but can gain.
+    pub kinds: &'static [(&'static str, &'static str)],
+    /// Those of these roles and fields that occur only if one of the conditions holds.
+    pub needs: &'static [(&'static str, &'static [Condition])],
+    /// The fields that can change as time passes, or through an event at another node. Those that hold a time always count.
+    pub unprompted: &'static str,
+    /// The fields that hold a vector with an entry for each server.
+    pub vectors: &'static str,
+}
+
+impl NodeKinds {
+    pub const NONE: NodeKinds = NodeKinds { kinds: &[], needs: &[], unprompted: "", vectors: "" };
+
+    /// Whether a node with this role can take another, in the single run of this plan.
+    pub fn can_become(&self, role: &str, other: &str, plan: &Plan, info: &SystemInfo) -> bool {
+        self.kinds.iter().any(|(roles, _)| lists(roles, role) && lists(roles, other)) && self.allows(other, plan, info)
+    }
+
+    /// Whether nodes take and leave this role, as opposed to keeping it for good.
+    pub fn is_passing(&self, role: &str) -> bool {
+        self.kinds.iter().any(|(roles, _)| roles.contains(' ') && lists(roles, role))
+    }
+
+    /// Whether a node with this role can gain a field, in the single run of this plan.
+    pub fn can_gain(&self, role: &str, field: &str, plan: &Plan, info: &SystemInfo) -> bool {
+        self.kinds.iter().any(|(roles, fields)| lists(roles, role) && lists(fields, field)) && self.allows(field, plan, info)
+    }
+
+    /// Whether a field can change without an event at its node.
+    pub fn is_unprompted(&self, field: &str, info: &SystemInfo) -> bool {
+        let is_time = |(key, kind): &(&str, FieldKind)| *kind == FieldKind::Duration && key.rsplit('.').next() == Some(field);
+        lists(self.unprompted, field) || info.fields.iter().any(is_time)
+    }
+
+    pub fn is_vector(&self, field: &str) -> bool {
+        lists(self.vectors, field)
+    }
+
+    fn allows(&self, name: &str, plan: &Plan, info: &SystemInfo) -> bool {
+        let mut own = self.needs.iter().filter(|(names, _)| lists(names, name));
+        own.all(|(_, any_of)| Subject::Settings(&[]).need(any_of).is_met(plan, info))
+    }
+}
+
+fn lists(names: &str, name: &str) -> bool {
+    let name = if name.starts_with("stored.") { STORED } else { name };
+    names.split(' ').any(|listed| listed.eq_ignore_ascii_case(name))
+}

@@ -1,0 +1,27 @@
+//! The views common to all systems, and the rows, sentences and pictures that the page and the command line show.
+//!
+//! A view is a pure function from plain data to a scene (see [`drawing`](netsplit_drawing)) and knows no protocol. System-specific
+//! views live in that system's folder.
+
+#![doc(hidden)]
+
+pub mod cluster;
+pub mod findings;
+pub mod help;
+pub mod history;
+pub mod notices;
+pub mod pattern_match;
+pub mod problem;
+pub mod rows;
+pub mod sentences;
+#[doc(hidden)] // Public only for the command line.
+pub mod skipped;
+pub mod space_time;
+pub mod trace_checks;
+pub mod trace_diff;
+pub mod trace_report;
+
+pub use cluster::{Chip, ClusterInput, cluster_scene};
+
+#[cfg(test)]
+use netsplit_registry as _;

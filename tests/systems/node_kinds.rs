@@ -1,0 +1,118 @@
+//! Compares each system's declaration with what its nodes do in the built-in scenarios, with and without random faults.
+
+use netsplit::base::NodeId;
+use netsplit::base::sample_or_all;
+use netsplit::base::time::SECOND;
+use netsplit::contract::byzantine;
+use netsplit::contract::inspect::FieldValue;
+use netsplit::contract::run::Run;
+use netsplit::scenario::library;
+use netsplit::sim::nemesis::{Spec, generate, system_actions};
+use netsplit::sim::plan::Plan;
+use netsplit::sim::trace::{EventKind, NoTrace};
+use netsplit::systems::node_kinds::STORED;
+use netsplit::systems::{self as systems, node_kinds};
+use netsplit::timeline::watch::field_of;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// All that conditions can read of a node, by name.
+type Fields = BTreeMap<&'static str, String>;
+
+fn fields_of(run: &dyn Run, id: NodeId) -> Fields {
+    let node = run.node(id).expect("a node");
+    let mut fields = Fields::from([("role", node.role.name().to_owned())]);
+    for (key, _) in run.info().fields {
+        let name = key.rsplit('.').next().expect("a name");
+        if let Some(value) = field_of(&node, name).filter(|_| !byzantine::is_field(name)) {
+            fields.insert(name, format!("{value:?}"));
+        }
+    }
+    let mut items = run.stored(id).items;
+    items.retain(|item| matches!(item.key, FieldValue::Data(_)) && !item.pending && !item.deleted);
+    if !items.is_empty() {
+        fields.insert(STORED, format!("{items:?}"));
+    }
+    fields
+}
+
+fn all_fields(run: &dyn Run) -> Vec<Fields> {
+    (0..run.cluster().nodes() as u16).map(|node| fields_of(run, NodeId(node))).collect()
+}
+
+/// Adds all that the plan's run does although its system's declaration rules it out.
+fn add_surprises(plan: &Plan, events: u64, surprises: &mut BTreeSet<String>) {
+    let mut run = systems::open(plan).expect("the plan opens");
+    let (info, kinds) = (run.info(), node_kinds(&plan.system));
+    let first = all_fields(&*run);
+    let mut before = first.clone();
+    while run.executed() < events
+        && let Some(due_us) = run.next_due_us()
+    {
+        let event = if run.now_us() + 1 < due_us {
+            run.advance_to(due_us - 1);
+            None
+        } else {
+            run.step(&mut NoTrace)
+        };
+        let now = all_fields(&*run);
+        for (index, fields) in now.iter().enumerate().filter(|(index, fields)| **fields != before[*index]) {
+            let (first_role, role) = (&first[index]["role"], &fields["role"]);
+            if role != first_role && !kinds.can_become(first_role, role, plan, info) {
+                surprises.insert(format!("{}: {first_role} becomes {role}", info.id));
+            }
+            let is_prompted = event.is_some_and(|event| match event.node() {
+                Some(node) => node.index() == index,
+                None => event.kind == EventKind::Acted,
+            });
+            for name in fields.keys().chain(before[index].keys()) {
+                if !first[index].contains_key(name) && !kinds.can_gain(first_role, name, plan, info) {
+                    surprises.insert(format!("{}: {first_role} gains {name}", info.id));
+                }
+                if !is_prompted && fields.get(name) != before[index].get(name) && !kinds.is_unprompted(name, info) {
+                    surprises.insert(format!("{}: {name} changes unprompted", info.id));
+                }
+            }
+        }
+        before = now;
+    }
+}
+
+fn with_random_faults(plan: &Plan, seed: u64) -> Plan {
+    let mut rough = Plan { seed, ..plan.clone() };
+    let run = systems::open(plan).expect("the plan opens");
+    let spec = Spec { start_us: SECOND / 10, end_us: 5 * SECOND, damaged_disks_max: 1, amnesia: true };
+    let mut faults = generate(&rough, &spec);
+    faults.extend(system_actions(&rough, &spec, run.action_verbs(), |action| run.accepts(action).is_ok()));
+    rough.faults.extend(faults);
+    rough
+}
+
+#[test]
+fn nodes_do_only_what_their_system_declares() {
+    let mut surprises = BTreeSet::new();
+    let scenarios = library::all().iter().step_by(sample_or_all(5, 1)).chain(library::playgrounds());
+    for (scenario, seed) in scenarios.zip(1..) {
+        let compiled = library::compiled(&scenario.id).expect("built in").expect("it compiles");
+        let plan = compiled.plan.alone(netsplit::base::RunSide::First);
+        if plan.cluster.nodes() > 40 {
+            continue;
+        }
+        add_surprises(&plan, sample_or_all(300, 600), &mut surprises);
+        add_surprises(&with_random_faults(&plan, seed), sample_or_all(300, 600), &mut surprises);
+    }
+    assert!(surprises.is_empty(), "{surprises:#?}");
+}
+
+#[test]
+fn declarations_name_only_roles_and_fields_that_exist() {
+    for entry in systems::entries() {
+        let (info, kinds) = ((entry.info)(), node_kinds(entry.id));
+        let fields = info.fields.iter().filter_map(|(key, _)| key.rsplit('.').next());
+        let known: Vec<&str> = info.roles.iter().map(|role| role.name()).chain(fields).chain(["", "role", STORED]).collect();
+        let mut lists = vec![kinds.unprompted, kinds.vectors];
+        lists.extend(kinds.kinds.iter().flat_map(|(roles, fields)| [*roles, *fields]));
+        lists.extend(kinds.needs.iter().map(|(names, _)| *names));
+        let unknown: Vec<&str> = lists.iter().flat_map(|list| list.split(' ')).filter(|name| !known.contains(name)).collect();
+        assert!(unknown.is_empty(), "{}: {unknown:?}", entry.id);
+    }
+}
