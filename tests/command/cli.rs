@@ -120,7 +120,7 @@ fn a_run_is_described_in_sentences() {
     assert!(text.lines().last().unwrap().starts_with("fingerprint "), "{text}");
 }
 
-/// A cell of the table of jitter: ten clients, full jitter, 473 ms and 39 calls (tests/systems/jitter.rs has all of them).
+/// A cell of the table of jitter: ten clients, full jitter, 473 ms and 39 calls (tests/systems/rpc/jitter.rs has all of them).
 #[test]
 fn many_runs_are_summarized_by_their_means() {
     let contended = ["run", "rpc/contended-row", "--twin", "--clients", "10", "--set", "backoff=3", "--runs", "50"];

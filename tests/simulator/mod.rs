@@ -4,3 +4,4 @@ mod determinism;
 mod faults;
 mod system_actions;
 mod traitor;
+mod world;

@@ -1,6 +1,10 @@
 //! Raft's properties: a correct cluster keeps them under any faults, and a broken rule causes a violation with evidence. The
 //! same run without the broken rule passes.
 
+mod elections;
+mod large_clusters;
+mod operator;
+
 use crate::support::cases::case_count;
 use crate::support::lab::session_of;
 use crate::support::runs::{verdict_of, violated};

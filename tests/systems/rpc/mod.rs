@@ -1,5 +1,13 @@
 //! Every RPC mutant violates its property, and the correct rules pass all checks under faults.
 
+mod callers;
+mod jitter;
+mod metastable;
+mod plot;
+mod requests;
+mod requests_view;
+mod tiers;
+
 use crate::support::cases::case_count;
 use crate::support::runs::{
     self, Planned, assert_unknown_after_a_gap, assert_violates, at, others, rough, run, trouble, workload,

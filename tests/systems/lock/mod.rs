@@ -1,5 +1,8 @@
 //! Every lock mutant violates its property, and the correct rules violate none, even under faults.
 
+mod leases;
+mod on_raft;
+
 use crate::support::cases::case_count;
 use crate::support::runs::{
     self, Planned, assert_unknown_after_a_gap, assert_violates, at, drifting, field, others, rough, run, trouble, workload,

@@ -1,5 +1,8 @@
 //! Data in many regions: what each mode promises and costs, what a failover loses, and which plans are refused.
 
+mod controls;
+mod map;
+
 use crate::support::cases::{case_count, one_in};
 use crate::support::runs::{at, field, others, restart, run, trouble};
 use netsplit::base::NodeId;

@@ -1,5 +1,7 @@
 //! Every mutant violates its property, and the correct rules violate none, even under faults.
 
+mod given_diagram;
+
 use crate::support::runs::{assert_unknown_after_a_gap, assert_violates, at, damage, field, others, quiet, rough, run, trouble};
 use netsplit::base::NodeId;
 use netsplit::base::time::{MS, SECOND};

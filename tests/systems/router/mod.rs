@@ -1,6 +1,12 @@
 //! Global routing as figures: how long users need to leave a region, that a crowd and single users see the same, and what comes of
 //! plans in which nothing can work.
 
+mod cluster;
+mod controls;
+mod faults;
+mod map;
+mod words;
+
 use crate::support::runs::{at, field, others, run};
 use netsplit::base::NodeId;
 use netsplit::base::time::SECOND;

@@ -1,0 +1,6 @@
+//! The AP store and the CP store.
+
+mod ap;
+mod checks;
+mod cp;
+mod ring;
