@@ -22,14 +22,14 @@
 //! # Use a core alone
 //!
 //! A [`Core`] is a state machine without a clock, randomness or I/O. It takes an [`Input`] and appends each [`Effect`] to a list.
-//! Each of these modules has an example that runs without the simulator:
+//! Each system's front page has an example that runs without the simulator. Start with one of these:
 //!
 //! | Core | Example |
 //! |---|---|
-//! | [Raft](systems::raft::core#example) | A server times out and asks for votes |
-//! | [Locks](systems::lock::core#example) | A lock server grants a key once |
-//! | [Clocks](systems::clock::core#example) | Vector clocks order two events |
-//! | [DNS routing](systems::router::core#example) | A policy passes over an unhealthy region |
+//! | [Raft](systems::raft) | A server times out and asks for votes |
+//! | [Locks](systems::lock) | A lock server grants a key once |
+//! | [Clocks](systems::clock) | Vector clocks order two events |
+//! | [DNS routing](systems::router) | A policy passes over an unhealthy region |
 //!
 //! # Go further
 //!

@@ -404,6 +404,6 @@ impl<C: Core> Effects<C> {
 
 /// The names that a program needs to drive a core. Each system's crate re-exports this module.
 pub mod prelude {
-    pub use crate::{Core, Effect, Effects, Input, Outcome};
+    pub use crate::{Core, Effect, Effects, Input, Outcome, Slot};
     pub use netsplit_base::{LocalTime, NodeId, OpId};
 }

@@ -1,11 +1,12 @@
-//! An event bus: services publish through an outbox, rules route to queues, and consumers cope with duplicates and failures.
+#![doc = include_str!("README.md")]
 
 mod board;
 #[allow(unreachable_pub)]
 mod checks;
 mod controls;
-#[allow(private_interfaces, unreachable_pub)] // The traits expose its node and message types, which stay opaque.
-mod core;
+#[doc(hidden)]
+#[allow(private_interfaces, unreachable_pub)] // The types inside its nodes and messages stay opaque.
+pub mod core;
 mod decisive;
 mod design;
 mod explain;

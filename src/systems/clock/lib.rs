@@ -1,4 +1,6 @@
-//! The clock system: one catalog entry whose settings select the algorithm.
+#![doc = include_str!("README.md")]
+//!
+//! The catalog has one entry, whose settings select the algorithm.
 //!
 //! Switches: `lamport`, `vector`, `hybrid`, `itc` let processes carry these clocks, any of them together; `broadcast`,
 //! `versions`, `truetime`, `sync` let the nodes do something else, one at a time. With none, processes carry Lamport's clock and

@@ -1,10 +1,11 @@
-//! Two-phase commit: all participants commit or none does, and a crash of the coordinator can block them.
+#![doc = include_str!("README.md")]
 
 mod board;
 #[allow(unreachable_pub)]
 mod checks;
-#[allow(private_interfaces, unreachable_pub)] // The traits expose its node and message types, which stay opaque.
-mod core;
+#[doc(hidden)]
+#[allow(private_interfaces, unreachable_pub)] // The types inside its nodes and messages stay opaque.
+pub mod core;
 mod decisive;
 mod playground;
 mod requests;

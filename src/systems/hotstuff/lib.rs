@@ -1,8 +1,9 @@
-//! Chained HotStuff: Byzantine agreement on a chain of blocks, with a linear number of messages per block.
+#![doc = include_str!("README.md")]
 
 mod board;
-#[allow(unreachable_pub, private_interfaces, private_bounds)] // The traits expose its types, which stay opaque.
-mod core;
+#[doc(hidden)]
+#[allow(private_interfaces)] // The types inside its nodes and messages stay opaque.
+pub mod core;
 mod decisive;
 mod playground;
 mod service;

@@ -1,5 +1,6 @@
-//! Locks as the catalog offers them: lock nodes, or servers of a replicated log, a resource (the last server), and the clients
-//! that compete for it. The setting `raft` chooses the variant.
+#![doc = include_str!("README.md")]
+//!
+//! In the catalog, the setting `raft` chooses the variant, and the resource is the last server.
 
 mod board;
 #[doc(hidden)]

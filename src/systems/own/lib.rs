@@ -1,7 +1,7 @@
-//! The user's own nodes: servers that run a [program], under the workloads of Maelstrom.
+#![doc = include_str!("README.md")]
 //!
-//! A program takes one JSON input and gives one JSON answer. `web` registers the page's or the package's `Engine`, and the tests one for
-//! Rust programs. If no engine accepts a plan's code, its run *waits* at its start.
+//! A [program] takes one JSON input and gives one JSON answer. `web` registers the page's or the package's `Engine`, and the
+//! tests one for Rust programs. If no engine accepts a plan's code, its run *waits* at its start.
 //!
 //! | Modules | Job |
 //! |---|---|
@@ -19,8 +19,9 @@ mod board;
 #[allow(unreachable_pub)]
 mod checks;
 mod clients;
-#[allow(private_interfaces, unreachable_pub)] // The traits expose its node and message types, which stay opaque.
-mod core;
+#[doc(hidden)]
+#[allow(private_interfaces)] // The types inside its nodes and messages stay opaque.
+pub mod core;
 #[doc(hidden)]
 pub mod driver;
 mod excerpt;

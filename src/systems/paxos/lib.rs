@@ -1,12 +1,13 @@
-//! Paxos: agreement on one value, and Multi-Paxos with Raft's clients and key-value store.
+#![doc = include_str!("README.md")]
 
 mod board;
 mod captions;
 #[allow(unreachable_pub)]
 mod checks;
 mod controls;
-#[allow(private_interfaces)] // The traits expose its node and message types, which stay opaque.
-mod core;
+#[doc(hidden)]
+#[allow(private_interfaces)] // The types inside its nodes and messages stay opaque.
+pub mod core;
 mod decisive;
 mod journal;
 mod log;

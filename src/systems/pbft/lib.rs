@@ -1,10 +1,11 @@
-//! PBFT: a key-value store whose replicas agree although some of them lie.
+#![doc = include_str!("README.md")]
 
 mod board;
 #[doc(hidden)]
 pub mod byzantine;
-#[allow(unreachable_pub, private_interfaces, private_bounds)] // The traits expose its types, which stay opaque.
-pub(crate) mod core;
+#[doc(hidden)]
+#[allow(private_interfaces)] // The types inside its nodes and messages stay opaque.
+pub mod core;
 mod decisive;
 mod playground;
 mod service;

@@ -1,4 +1,4 @@
-//! Raft with its replicated key-value store, as the catalog offers it.
+#![doc = include_str!("README.md")]
 
 mod actions;
 mod board;

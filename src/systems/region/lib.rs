@@ -1,10 +1,11 @@
-//! Data in many regions: global tables, replication between regions, and what a failover loses.
+#![doc = include_str!("README.md")]
 
 #[allow(unreachable_pub)]
 mod checks;
 mod controls;
-#[allow(private_interfaces)] // The traits expose its node and message types, which stay opaque.
-mod core;
+#[doc(hidden)]
+#[allow(private_interfaces)] // The types inside its nodes and messages stay opaque.
+pub mod core;
 mod decisive;
 mod journal;
 mod playground;

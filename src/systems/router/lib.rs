@@ -1,5 +1,4 @@
-//! Global routing as the catalog offers it: users all over the world, regions that serve them, name servers that send them there,
-//! and health checkers that probe the regions.
+#![doc = include_str!("README.md")]
 
 #[doc(hidden)]
 pub mod checks;

@@ -1,4 +1,4 @@
-//! The RPC system: clients that call one server, or a chain of tiers whose last server does the work.
+#![doc = include_str!("README.md")]
 
 mod board;
 #[doc(hidden)]

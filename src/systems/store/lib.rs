@@ -1,4 +1,6 @@
-//! Replicated key-value stores. The setting `mode` chooses a CP or an AP store; both have the same replicas, clients and requests.
+#![doc = include_str!("README.md")]
+//!
+//! In the catalog, the setting `mode` chooses the store.
 
 mod board;
 #[doc(hidden)]

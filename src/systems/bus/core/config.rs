@@ -47,7 +47,7 @@ impl QueueType {
 
 /// The settings as one node has them. `words.rs` explains each.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Config {
+pub struct Config {
     pub(crate) rules: Rules,
     /// In version 1 the backoff is also the timeout of an attempt, and a message becomes a dead letter without a further receive.
     pub(crate) is_version_1: bool,

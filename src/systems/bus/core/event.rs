@@ -13,14 +13,14 @@ encode_fields!(BusinessId { source, serial });
 
 /// A detail type, as an index into the design's list. The built-in ones come first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Kind(pub(crate) u8);
+pub struct Kind(pub(crate) u8);
 
 encode_fields!(Kind(index));
 
 macro_rules! built_in_kinds {
     ($($index:literal $constant:ident $name:literal,)*) => {
         impl Kind {
-            $(pub(crate) const $constant: Kind = Kind($index);)*
+            $(pub const $constant: Kind = Kind($index);)*
             pub(crate) const BUILT_IN: &[&str] = &[$($name),*];
         }
     };
@@ -46,16 +46,16 @@ built_in_kinds! {
 
 /// The contents of an order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Basket {
+pub struct Basket {
     /// The UTF-8 bytes of a short word, the first one highest, padded with zeros.
-    pub(crate) item: u64,
+    pub item: u64,
     /// The price in dollars.
-    pub(crate) total: u32,
-    pub(crate) ship: bool,
+    pub total: u32,
+    pub ship: bool,
     /// Whether the order has a field that makes some consumers fail.
-    pub(crate) poison: bool,
+    pub poison: bool,
     /// The index of the declared event that the order carries.
-    pub(crate) sample: Option<u8>,
+    pub sample: Option<u8>,
 }
 
 encode_fields!(Basket { item, total, ship, poison, sample });

@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 /// A client's change to the shop's database.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Purchase {
+pub enum Purchase {
     /// A new order, whose event has this type.
     Place(Kind, Basket),
     /// The cancellation of the order with this number.

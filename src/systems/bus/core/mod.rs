@@ -22,3 +22,9 @@ pub(crate) mod relay;
 #[allow(dead_code)] // `mutants!` declares more than this system needs.
 pub(crate) mod rules;
 pub(crate) mod table;
+
+pub use config::Config;
+pub use event::{Basket, Kind};
+pub use message::{Message, Purchase};
+pub use node::{Node, Role};
+pub use orders::Orders;

@@ -16,7 +16,7 @@ use netsplit_node::{Core, Effects, Input, RecordSummary};
 use std::sync::Arc;
 
 #[derive(Clone, Debug)]
-pub(crate) enum Role {
+pub enum Role {
     Orders(Orders),
     Relay(Relay),
     Bus(Bus),
@@ -31,7 +31,7 @@ encode_fields!(enum Role {
 
 /// The core of every node.
 #[derive(Clone, Debug)]
-pub struct Node(pub(crate) Role);
+pub struct Node(pub Role);
 
 encode_fields!(Node(role));
 

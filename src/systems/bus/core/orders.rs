@@ -14,7 +14,7 @@ use netsplit_base::{NodeId, WriteId, encode_fields};
 use netsplit_node::{Effects, Input, Slot};
 
 #[derive(Clone, Debug)]
-pub(crate) struct Orders {
+pub struct Orders {
     pub(crate) publishing: Publishing,
     takes_cancellations: bool,
     /// The latest change of each order, by its number.
@@ -28,7 +28,7 @@ pub(crate) struct Orders {
 encode_fields!(Orders { orders, senders, outbox; skip publishing, takes_cancellations });
 
 impl Orders {
-    pub(super) fn new(config: Config) -> Orders {
+    pub fn new(config: Config) -> Orders {
         let publishing = config.rules.publishing();
         let own_relay = (publishing != Publishing::Outbox).then(|| Relay::new(config));
         Orders {

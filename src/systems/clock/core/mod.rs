@@ -9,22 +9,6 @@
 //! The nodes use them: [`process`] timestamps its events, [`broadcaster`] delivers messages and drops copies, [`replica`] keeps
 //! siblings, [`truetime_server`] commits, [`time_node`] serves or requests the time, and [`client`] drives them. The rules from
 //! the papers are in [`rules`], with their broken versions.
-//!
-//! # Example
-//!
-//! Two events are concurrent until a message links their processes.
-//!
-//! ```
-//! use netsplit_clock::core::{Order, Vector};
-//!
-//! let sent = Vector::new().ticked("Ann");
-//! let mut bob = Vector::new().ticked("Bob");
-//! assert_eq!(sent.compare(&bob), Order::Concurrent);
-//!
-//! bob.merge(&sent);
-//! bob.tick("Bob");
-//! assert_eq!(sent.compare(&bob), Order::Before);
-//! ```
 
 mod backlog;
 pub mod broadcaster;

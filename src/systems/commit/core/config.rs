@@ -8,7 +8,7 @@ use netsplit_base::time::SECOND;
 pub(crate) const COORDINATOR: NodeId = NodeId(0);
 
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Config {
+pub struct Config {
     pub(crate) participants: u16,
     /// The coordinator's wait for votes, and for acknowledgments before it resends Commit.
     pub(crate) vote_timeout_us: u64,

@@ -6,10 +6,10 @@ use netsplit_node::{self as node, RecordSummary, kind_enum, messages, timers};
 /// A client's request to write a key at every participant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Request {
-    pub(crate) key: u32,
-    pub(crate) value: u64,
+    pub key: u32,
+    pub value: u64,
     /// A participant that cannot do its part, as when a constraint fails there.
-    pub(crate) veto: Option<NodeId>,
+    pub veto: Option<NodeId>,
 }
 
 encode_fields!(Request { key, value, veto });
@@ -26,7 +26,7 @@ pub(crate) struct Transaction {
 encode_fields!(Transaction { number, op, request });
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Decision {
+pub enum Decision {
     Commit,
     Abort,
 }

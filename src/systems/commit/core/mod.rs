@@ -13,3 +13,7 @@ pub(crate) mod participant;
 #[allow(dead_code)] // `mutants!` declares more than this system needs.
 pub(crate) mod rules;
 mod waiting;
+
+pub use config::Config;
+pub use message::{Decision, Message, Record, Request};
+pub use node::Node;

@@ -27,7 +27,7 @@ pub struct Node(pub(crate) Role);
 encode_fields!(Node(role));
 
 impl Node {
-    pub(crate) fn new(id: NodeId, config: Config) -> Node {
+    pub fn new(id: NodeId, config: Config) -> Node {
         Node(match id {
             COORDINATOR => Role::Coordinator(Coordinator::new(config)),
             _ if id.0 <= config.participants => Role::Participant(Participant::new(id, config)),

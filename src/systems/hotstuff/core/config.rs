@@ -22,9 +22,9 @@ impl Default for Settings {
 /// Everything that the nodes of a cluster share.
 #[derive(Clone, Debug)]
 pub struct Config {
-    pub(crate) group: Group,
-    pub(crate) rules: Rules,
-    pub(crate) views_per_leader: u64,
+    pub group: Group,
+    pub rules: Rules,
+    pub views_per_leader: u64,
 }
 
 impl Config {

@@ -9,3 +9,9 @@ pub(crate) mod replica;
 pub(crate) mod rules;
 mod timeouts;
 pub(crate) mod tree;
+
+pub use config::Config;
+pub use message::Message;
+pub use netsplit_pbft::byzantine::core::{Request, config::Group, kv, node::Node};
+pub use replica::Replica;
+pub use rules::Rules;

@@ -17,33 +17,6 @@
 //! lost its memory or disk notices at startup and waits. With fencing tokens they guarantee it as the resource sees it, whatever
 //! clocks do. For that, a node with a wiped or damaged disk stops voting; two of five may be lost this way. Not covered: a disk
 //! that silently reverts to an older state, and writes lost by the resource's own disk.
-//!
-//! # Example
-//!
-//! Two clients ask a lock server for the same key, and only the first gets it.
-//!
-//! ```
-//! use netsplit_lock::core::message::{Message, Token};
-//! use netsplit_lock::core::{config::Config, role::Role};
-//! use netsplit_lock::prelude::*;
-//!
-//! let mut server = Role::server(NodeId(0), &Config::default().into());
-//! let mut effects = Effects::default();
-//! server.handle(LocalTime::default(), Input::Started { disk: Vec::new() }, &mut effects);
-//! for client in [NodeId(6), NodeId(7)] {
-//!     let token = Token { client, op: 0, attempt: 0 };
-//!     let message = Message::Set { key: 0, token, ttl_us: 1_000_000, until_wall_us: 0, nth: 0 };
-//!     server.handle(LocalTime::default(), Input::Message { from: client, message }, &mut effects);
-//! }
-//!
-//! let mut granted = Vec::new();
-//! for effect in effects.drain() {
-//!     if let Effect::Send { message: Message::SetReply { ok, .. }, .. } = effect {
-//!         granted.push(ok);
-//!     }
-//! }
-//! assert_eq!(granted, [true, false]);
-//! ```
 
 pub mod client;
 pub mod config;

@@ -22,7 +22,7 @@ const ATTEMPTS_PER_KEY: u32 = 3;
 
 /// The times that clients and checks go by, microseconds.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Timing {
+pub struct Timing {
     /// A client's wait for a reply.
     pub(crate) timeout_us: u64,
     /// The time without faults in which servers must spread a value or elect a leader.

@@ -21,3 +21,11 @@ pub mod table;
 pub mod tape;
 pub mod txn;
 pub mod workload;
+
+pub use client::Timing;
+pub use design::{Design, ServiceKind, Topology, Workload};
+pub use message::Message;
+pub use node::Node;
+pub use options::Options;
+pub use policy::Policy;
+pub use service::Service;

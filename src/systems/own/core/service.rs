@@ -71,7 +71,7 @@ impl Encode for Service {
 }
 
 impl Service {
-    pub(crate) fn new(kind: ServiceKind, design: &Design, timing: Timing) -> Service {
+    pub fn new(kind: ServiceKind, design: &Design, timing: Timing) -> Service {
         let provokes = design.policy.provokes_bugs && kind == ServiceKind::SeqKv && final_read(design.workload).is_some();
         Service {
             kind,

@@ -18,7 +18,7 @@ pub(crate) enum Mode {
 
 /// The settings that a plan can change. Durations are microseconds of a node's own clock.
 #[derive(Clone, Debug)]
-pub(crate) struct Settings {
+pub struct Settings {
     pub(crate) mode: Mode,
     /// The promises that phase 1 needs; 0 for a majority.
     pub(crate) prepare_quorum: u16,
@@ -68,15 +68,15 @@ impl Default for Settings {
 
 /// Everything that the nodes of a cluster share.
 #[derive(Debug)]
-pub(crate) struct Config {
-    pub(crate) settings: Settings,
-    pub(crate) rules: Rules,
+pub struct Config {
+    pub settings: Settings,
+    pub rules: Rules,
     /// The number of acceptors, which are the first nodes.
-    pub(crate) acceptors: u16,
+    pub acceptors: u16,
     /// The number of the plan's clients.
-    pub(crate) clients: u16,
+    pub clients: u16,
     /// The settings of Raft's client.
-    pub(crate) client: Arc<raft::Config>,
+    pub client: Arc<raft::Config>,
 }
 
 impl Config {

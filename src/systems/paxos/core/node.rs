@@ -40,7 +40,7 @@ encode_fields!(enum NodeKind {
 });
 
 impl Node {
-    pub(crate) fn new(id: NodeId, config: &Arc<Config>) -> Node {
+    pub fn new(id: NodeId, config: &Arc<Config>) -> Node {
         let kind = match (config.is_single(), id.0 < config.servers()) {
             (true, true) if id.0 < config.acceptors => NodeKind::Acceptor(Acceptor::new(config.clone())),
             (true, true) => NodeKind::Learner(None),

@@ -23,12 +23,12 @@ impl Default for Settings {
 /// Everything that the nodes of a cluster share.
 #[derive(Clone, Debug)]
 pub struct Config {
-    pub(crate) group: Group,
-    pub(crate) rules: Rules,
-    pub(crate) checkpoint_period: u64,
-    pub(crate) in_flight: u64,
+    pub group: Group,
+    pub rules: Rules,
+    pub checkpoint_period: u64,
+    pub in_flight: u64,
     /// Whether a traitor can follow up a false proposal. False for a link from before version 3.
-    pub(crate) follows_up: bool,
+    pub follows_up: bool,
 }
 
 impl Config {

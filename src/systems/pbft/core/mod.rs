@@ -7,3 +7,9 @@ pub(crate) mod notes;
 pub(crate) mod proofs;
 pub(crate) mod replica;
 pub(crate) mod rules;
+
+pub use crate::byzantine::core::{Request, config::Group, kv, node::Node};
+pub use config::Config;
+pub use message::Message;
+pub use replica::Replica;
+pub use rules::Rules;

@@ -20,30 +20,6 @@
 //! - the client that finds the leader and repeats its request (paper 8, thesis 6.2) in [`client`].
 //!
 //! Each decision named in the papers is one function in [`rules`], and each broken version of it is a [`rules::Mutant`].
-//!
-//! # Example
-//!
-//! One of three servers times out, and asks the other two for their votes. The caller would deliver the messages, complete the
-//! writes and fire the timers.
-//!
-//! ```
-//! use netsplit_raft::core::{Config, Node, Server, Timer};
-//! use netsplit_raft::prelude::*;
-//!
-//! let members = (0..3).map(NodeId).collect();
-//! let mut node = Node::Server(Server::new(NodeId(0), members, Config::default().into()));
-//! let mut effects = Effects::default();
-//! node.handle(LocalTime::default(), Input::Started { disk: Vec::new() }, &mut effects);
-//! node.handle(LocalTime::default(), Input::Timer(Timer::Election), &mut effects);
-//!
-//! let mut asked = Vec::new();
-//! for effect in effects.drain() {
-//!     if let Effect::Send { to, .. } = effect {
-//!         asked.push(to);
-//!     }
-//! }
-//! assert_eq!(asked, [NodeId(1), NodeId(2)]);
-//! ```
 
 mod admin;
 pub mod apply;

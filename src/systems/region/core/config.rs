@@ -12,7 +12,7 @@ pub(crate) const RESEND_US: u64 = SECOND;
 
 /// The rule that says which regions accept writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Mode {
+pub enum Mode {
     /// Every region acknowledges writes by itself, and replicates them later.
     MultiActive,
     /// A write is acknowledged when two of three regions have it. Reads take the same way.
@@ -25,26 +25,26 @@ pub(crate) enum Mode {
 
 /// The settings that concern data. Durations are microseconds.
 #[derive(Clone, Debug)]
-pub(crate) struct Settings {
-    pub(crate) mode: Mode,
+pub struct Settings {
+    pub mode: Mode,
     /// The conflict rule. Modes without conflicts order their writes by hybrid clocks.
-    pub(crate) conflicts: Conflicts,
+    pub conflicts: Conflicts,
     /// Whether the third region of the strong mode serves no users.
-    pub(crate) has_witness: bool,
+    pub has_witness: bool,
     /// The time for which a region collects writes before it sends them.
-    pub(crate) batch_us: u64,
+    pub batch_us: u64,
     /// The greatest number of writes in flight to one peer.
-    pub(crate) window: u64,
+    pub window: u64,
     /// The lifetime of a cache entry.
-    pub(crate) cache_us: u64,
+    pub cache_us: u64,
     /// Whether reads carry a session token.
-    pub(crate) has_sessions: bool,
+    pub has_sessions: bool,
     /// Whether the controller starts a failover when DNS finds the writer unhealthy.
-    pub(crate) fails_over: bool,
+    pub fails_over: bool,
     /// The time from a failover's start until the new writer accepts writes.
-    pub(crate) promotion_us: u64,
+    pub promotion_us: u64,
     /// The time after which a user gives up a request.
-    pub(crate) timeout_us: u64,
+    pub timeout_us: u64,
 }
 
 impl Default for Settings {
@@ -66,17 +66,17 @@ impl Default for Settings {
 
 /// The whole deployment. Nodes are numbered as in the router, with the controller in the place of its payment service.
 #[derive(Clone, Debug)]
-pub(crate) struct Config {
-    pub(crate) settings: Settings,
+pub struct Config {
+    pub settings: Settings,
     /// The nodes and their places, and the settings of DNS and the health checkers.
-    pub(crate) routing: Arc<Routing>,
-    pub(crate) rules: Rules,
+    pub routing: Arc<Routing>,
+    pub rules: Rules,
     /// Whether the plan generates more requests than can be shown one by one. Only the views depend on it.
-    pub(crate) has_steady_traffic: bool,
+    pub has_steady_traffic: bool,
 }
 
 impl Config {
-    pub(crate) const CONTROLLER: NodeId = Routing::PAYMENTS;
+    pub const CONTROLLER: NodeId = Routing::PAYMENTS;
 
     pub(crate) fn regions(&self) -> Regions {
         self.routing.all_regions()

@@ -77,12 +77,12 @@ encode_fields!(Batch { epoch, acknowledged, after, entries });
 
 /// The controller's decision on the writer region.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Assignment {
+pub struct Assignment {
     /// The number of the decision. A region follows the highest that it has seen.
     pub(crate) revision: u32,
     /// The number of the writer, from 1. Each epoch starts from the database that its writer has then.
-    pub(crate) epoch: u64,
-    pub(crate) writer: u8,
+    pub epoch: u64,
+    pub writer: u8,
     /// The target of a switchover in progress, during which the writer is read-only.
     pub(crate) successor: Option<u8>,
     /// Whether a failover began the epoch.

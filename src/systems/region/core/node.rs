@@ -26,7 +26,7 @@ pub enum Node {
 encode_fields! { enum Node { Region(region), User(user), Controller(controller), Routing(role, _config => ()) } }
 
 impl Node {
-    pub(crate) fn new(id: NodeId, config: &Arc<Config>) -> Node {
+    pub fn new(id: NodeId, config: &Arc<Config>) -> Node {
         match config.routing.region_at(id) {
             Some(at) => Node::Region(Box::new(Region::new(at, config))),
             None if config.routing.users_at(id).is_some() => Node::User(Box::new(User::new(config.clone()))),

@@ -11,27 +11,6 @@
 //!
 //! Requests that a place sends within one second travel as one message with a count. [`places`] has the map, [`rules`] every
 //! decision with its broken versions. Data that is replicated between regions is left out.
-//!
-//! # Example
-//!
-//! A resolver gets the nearest region, or the other one while the nearest is unhealthy.
-//!
-//! ```
-//! use netsplit_router::core::config::{Config, RegionConfig, Regions};
-//! use netsplit_router::core::policy::{Records, answer};
-//!
-//! // These are indexes into `places::PLACES`.
-//! let (near, far) = (0, 6);
-//! let regions = [near, far].map(|place| RegionConfig { place, ..RegionConfig::default() });
-//! let config = Config { regions: regions.into(), ..Config::default() };
-//!
-//! let both = config.all_regions();
-//! let mut records = Records { listed: both, healthy: both, weights: &[100, 100] };
-//! assert_eq!(answer(&config, &records, near, 0), Regions::only(0));
-//!
-//! records.healthy = Regions::only(1);
-//! assert_eq!(answer(&config, &records, near, 0), Regions::only(1));
-//! ```
 
 pub mod checker;
 pub mod config;

@@ -8,3 +8,6 @@ pub mod output;
 pub mod request;
 pub mod service;
 pub mod signature;
+
+pub use netsplit_raft::core::Request;
+pub use netsplit_toolkit::replicated::kv;

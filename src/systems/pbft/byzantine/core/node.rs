@@ -101,7 +101,7 @@ impl<P: Protocol> Encode for Node<P> {
 }
 
 impl<P: Protocol> Node<P> {
-    pub(crate) fn new(id: NodeId, config: Arc<P::Config>) -> Node<P> {
+    pub fn new(id: NodeId, config: Arc<P::Config>) -> Node<P> {
         let kind = match id.0 < P::group(&config).replicas {
             true => NodeKind::Replica(Box::new(P::new(Key::issue(id), config.clone()))),
             false => NodeKind::Client(Client::new(Key::issue(id))),
