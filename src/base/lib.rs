@@ -3,6 +3,9 @@
 //! Ids, virtual time, stateless random draws, the canonical encoding behind fingerprints, cheaply cloned lists, JSON, and the
 //! notes with which cores explain events. Nothing here depends on protocols, worlds or screens.
 
+// The unit tests need crates that are only built natively.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 pub mod chunked;
 mod deprecated;
 pub mod encode;

@@ -9,7 +9,7 @@ use std::any::Any;
 pub trait Linked: Any + Sync {}
 
 // The table is a function, because wasm would take a missing static for address 0. A missing function is an import that fails by name.
-// The version in the name lets two versions of Netsplit share a program.
+// The name has the version, so that two versions that Cargo keeps apart, such as 0.1 and 0.2, can share a program.
 #[allow(unsafe_code, reason = "only `link!` defines the symbol, with this signature")]
 unsafe extern "Rust" {
     safe fn netsplit_linked_table_0_1() -> &'static [&'static dyn Linked];

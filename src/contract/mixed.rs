@@ -1,6 +1,6 @@
 //! Message kinds and timers in a pair of two different systems, each of which numbers its own.
 //!
-//! A plan uses the first system's numbers. A message kind that only the second system has is [`SECOND_KINDS`] plus its number there.
+//! A plan uses the first system's numbers. A message kind that only the second system has is `SECOND_KINDS` plus its number there.
 //! The second run gets the kind or timer of the same name, or a number that matches nothing.
 //!
 //! No other module translates these numbers. An event is described with the names of the run that it belongs to, and everything

@@ -59,6 +59,7 @@ pub fn engine() -> Option<Rc<dyn Engine>> {
 
 /// The code of a run, and its task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct ProgramInfo<'a> {
     /// The source text.
     pub code: &'a str,
@@ -75,6 +76,14 @@ pub struct ProgramInfo<'a> {
     /// The time of the first final reads, if the workload has any, microseconds.
     #[doc(hidden)]
     pub final_reads_us: Option<u64>,
+}
+
+impl<'a> ProgramInfo<'a> {
+    /// Code that runs, under a workload without final reads.
+    #[doc(hidden)]
+    pub fn new(code: &'a str, workload: &'static str, workloads: &'static [&'static str], servers: u16) -> ProgramInfo<'a> {
+        ProgramInfo { code, workload, workloads, waits: false, servers, recorded_until_us: None, final_reads_us: None }
+    }
 }
 
 /// The key of a recording in a design.

@@ -1,8 +1,6 @@
 //! A system's guarantees under faults, and their assumptions. Random fault injection uses them to check a property only where it
 //! is promised.
 
-use netsplit_sim::plan::{Action, ClockAct, Plan};
-
 /// The system's guarantees under faults.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Promises {
@@ -44,27 +42,5 @@ impl Promises {
     #[doc(hidden)]
     pub fn assumes(&self, property: &str, premise: Premise) -> bool {
         self.premises.iter().any(|(of, other)| *of == property && *other == premise)
-    }
-
-    /// Whether the premises of a property hold in a plan.
-    #[deprecated(note = "use `Run::tolerance`, which also knows the faults that a property survives")]
-    pub fn include(&self, property: &str, plan: &Plan) -> bool {
-        self.premises.iter().filter(|(of, _)| *of == property).all(|(_, premise)| premise.is_met(plan))
-    }
-}
-
-impl Premise {
-    fn is_met(self, plan: &Plan) -> bool {
-        let clock_acts = plan.faults.iter().filter_map(|fault| match fault.action {
-            Action::Clock { act, .. } => Some(act),
-            _ => None,
-        });
-        let mut rates = clock_acts.clone().filter(|act| matches!(act, ClockAct::Rate(rate) if *rate != 0));
-        match self {
-            Premise::EqualRates => rates.next().is_none() && plan.clocks.iter().all(|clock| clock.rate_ppm == 0),
-            Premise::TrueClocks => clock_acts.count() == 0 && plan.clocks.is_empty(),
-            Premise::Default(name) => plan.setting(name).is_none(),
-            Premise::Defaults => plan.settings.is_empty(),
-        }
     }
 }

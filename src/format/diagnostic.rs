@@ -1,6 +1,4 @@
 //! Error reports with a location, a message and a hint.
-//!
-//! Knows nothing of the rest of the crate, so that the build script can use it too.
 
 use std::fmt;
 

@@ -1,6 +1,5 @@
 //! The text form of a scenario: plain data, as its author writes it.
 //!
-//! The build script includes this file to read every `src/systems/*/scenarios/*.toml`, so it uses only `units` from the crate.
 //! Names are plain strings here; `scenario::compile` resolves them.
 //!
 //! Every struct refuses unknown keys, and every enum is written as `{ name = value }`. A new key also needs a line in

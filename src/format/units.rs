@@ -1,6 +1,4 @@
 //! The quantities in a scenario, each written as text with its unit: times, probabilities and playback speeds.
-//!
-//! The build script includes this file, so it uses nothing else from the crate.
 
 use serde::{Deserialize, Serialize, de};
 use std::fmt;

@@ -3,6 +3,9 @@
 //! [`traces`] reads logs and traces of events, and [`histories`] reads client operations for the judge. The other modules are
 //! their tools. No input makes a reader panic.
 
+// The unit tests need crates that are only built natively.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 pub mod finding;
 pub mod histories;
 pub mod regex;

@@ -1,7 +1,7 @@
 //! Turns the failures from searching and shrinking into rows and branches.
 
 use super::playback::{Playback, Spent};
-use netsplit_search::{Failure, RandomSearch, Shrinker};
+use netsplit_search::{Failure, Shrinker};
 use netsplit_sim::plan::Intervention;
 use netsplit_timeline::random_search::Tried;
 use netsplit_timeline::{BranchName, Error, Graft};
@@ -63,21 +63,6 @@ pub struct Arriving {
 }
 
 impl Playback {
-    /// Starts a random search from the cursor.
-    #[deprecated(note = "use `search::Explorer`")]
-    #[allow(deprecated)]
-    pub fn random_search(&self) -> RandomSearch {
-        self.session.random_search()
-    }
-
-    /// Starts shrinking the violation of a property on the current branch; `None` if it is not violated there.
-    #[deprecated(note = "use `search::Explorer`")]
-    #[allow(deprecated)]
-    pub fn shortest(&mut self, property: &str) -> Option<Shrinker> {
-        self.halt();
-        self.session.shortest(property)
-    }
-
     /// Starts a branch for a failure that a search found.
     pub fn found(&mut self, failure: Failure) -> Result<Arriving, Error> {
         let (property, at_us) = (failure.property, failure.at_us);

@@ -33,7 +33,7 @@ impl Origin {
         for path in scenario::toml::set_twice(text) {
             let name = path.rsplit('.').next().unwrap_or_default();
             let text = format!("`{name}` in `choices` has no effect: its value in `settings` replaces it.");
-            rows.push(NoticeRow { path, name: None, text, hint: "keep one".to_owned() });
+            rows.push(NoticeRow::new(path, text, "keep one".to_owned()));
         }
         rows
     }
@@ -102,7 +102,7 @@ pub fn harmless_rules(scenario: &Compiled, report: &Report) -> Vec<NoticeRow> {
                 } else {
                     format!("if that is intended, expect `verdict {property} = holds`")
                 };
-                rows.push(NoticeRow { path: format!("plan.mutants[{i}]"), name: None, text, hint });
+                rows.push(NoticeRow::new(format!("plan.mutants[{i}]"), text, hint));
             }
         }
     }

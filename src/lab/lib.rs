@@ -3,6 +3,9 @@
 //! A [`Playback`](playback::Playback) owns a session, plays it, and returns the rows and pictures at the cursor. Each other module
 //! adds one feature to it.
 
+// The unit tests need crates that are only built natively.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 #[doc(hidden)]
 pub mod call_rows;
 mod cards;

@@ -61,7 +61,7 @@ impl VerifiedRuns {
 
     fn add_notice(&mut self, path: String, text: String, hint: String) {
         if self.notices.iter().all(|known| known.path != path || known.hint != hint) {
-            self.notices.push(NoticeRow { path, name: None, text, hint });
+            self.notices.push(NoticeRow::new(path, text, hint));
         }
     }
 

@@ -108,7 +108,7 @@ impl<R> Slot<R> {
     }
 }
 
-/// A named timer: a small enum with a fixed table of names. [`timers!`](root::timers) declares one.
+/// A named timer: a small enum with a fixed table of names. `timers!` declares one.
 pub trait TimerName: Copy + Debug + PartialEq {
     /// The display names of the timers, by number.
     const NAMES: &'static [&'static str];
@@ -167,7 +167,7 @@ pub struct MessageKind {
     pub shape: Shape,
 }
 
-/// A message of a system. [`messages!`](root::messages) writes `KINDS` and `kind`.
+/// A message of a system. `messages!` writes `KINDS` and `kind`.
 pub trait Message: Clone + Debug + Encode {
     /// The kinds, by number.
     const KINDS: &'static [MessageKind];

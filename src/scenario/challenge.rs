@@ -73,7 +73,7 @@ pub struct Attempt {
     pub status: AttemptStatus,
     /// The actions that are allowed a single time and are still unused.
     pub unused: Vec<String>,
-    /// See [`Challenge::cut_heals`].
+    /// Whether `cut` includes the heal that makes way for it.
     pub cut_heals: bool,
 }
 

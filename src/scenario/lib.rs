@@ -15,6 +15,9 @@
 //!
 //! An error is a [`Diagnostic`] with a location, a message and a hint. No input makes this module panic.
 
+// The unit tests need crates that are only built natively.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 #[doc(hidden)]
 pub mod challenge;
 #[doc(hidden)]

@@ -18,6 +18,9 @@
 //! [`random`], [`shrink`] and `sim::choices` are deprecated, and the explorer does not use them. They keep their released results for
 //! `Lab.searchFailure` and `Lab.shortest`.
 
+// The unit tests need crates that are only built natively.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 pub mod breadth;
 mod explorer;
 mod finding;

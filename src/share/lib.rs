@@ -2,6 +2,9 @@
 //!
 //! [`link_text`] compresses a link into its text; the page uses the browser's compression.
 
+// The unit tests need crates that are only built natively.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 pub mod link;
 pub mod link_text;
 mod released;

@@ -4,6 +4,9 @@
 //! [`clock`] are what nodes run on, and everything in them can be broken. [`plan`] is the whole input of a run, [`trace`] and
 //! [`history`] what comes out of it. This module does not depend on any checker.
 
+// The unit tests need crates that are only built natively.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 #[doc(hidden)]
 pub mod action;
 #[doc(hidden)]

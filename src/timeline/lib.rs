@@ -14,6 +14,9 @@
 //!
 //! This module knows nothing about protocols, wall clocks or screens. It never panics, whatever the order of calls.
 
+// The unit tests need crates that are only built natively.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 pub mod branch;
 pub mod causal_graph;
 pub mod compare;

@@ -1,6 +1,6 @@
 //! Predicates on a run: what *run until*, a scenario's steps, its goal and its assertions are made of.
 //!
-//! Data only: `scenario` parses them from text, [`crate`] evaluates them.
+//! Data only: `scenario` parses them from text, and this crate evaluates them.
 
 use netsplit_base::{NodeId, RunSide};
 use serde::{Deserialize, Serialize};

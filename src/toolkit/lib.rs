@@ -2,6 +2,9 @@
 //!
 //! A system describes itself in an [`Entry`]. The lab finds it by name with [`entry`], and runs its plans with [`open`].
 
+// The unit tests need crates that are only built natively.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 #[doc(hidden)]
 pub mod attention;
 #[doc(hidden)]

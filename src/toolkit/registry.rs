@@ -28,7 +28,7 @@ use std::sync::LazyLock;
 pub struct Package {
     #[doc(hidden)]
     pub entry: &'static Entry,
-    /// Its scenarios, as `build.rs` encoded them.
+    /// Its scenarios, as its build script encoded them.
     #[doc(hidden)]
     pub scenarios: &'static [u8],
     /// Its free play and its playground, in the same form.

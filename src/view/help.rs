@@ -7,6 +7,7 @@ use serde::Serialize;
 /// What Help explains about a system.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+#[non_exhaustive]
 pub struct HelpText {
     /// The symbols of all views except a ring of nodes, whose legend depends on the run.
     pub legend: Vec<LegendRow>,
@@ -38,6 +39,11 @@ pub struct GlossaryRow {
 }
 
 impl HelpText {
+    #[doc(hidden)]
+    pub fn of_rows(legend: Vec<LegendRow>, glossary: Vec<GlossaryRow>) -> HelpText {
+        HelpText { legend, glossary }
+    }
+
     /// Collects a system's help from the catalog of sentences.
     pub fn new(lang: Lang, info: &SystemInfo) -> HelpText {
         let legend = info.views.iter().flat_map(|&view| {

@@ -3,6 +3,8 @@
 //! A view is a pure function from plain data to a scene (see [`drawing`](netsplit_drawing)) and knows no protocol. System-specific
 //! views live in that system's folder.
 
+// The unit tests need crates that are only built natively.
+#![cfg(not(all(test, target_arch = "wasm32")))]
 #![doc(hidden)]
 
 pub mod cluster;

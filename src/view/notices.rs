@@ -16,6 +16,7 @@ use serde::Serialize;
 /// A part of a plan that has no effect, or its setting `behaviour`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+#[non_exhaustive]
 pub struct NoticeRow {
     /// Its path in a scenario file, such as `plan.faults[2]`.
     pub path: String,
@@ -25,6 +26,14 @@ pub struct NoticeRow {
     pub text: String,
     /// The change that it would need in a scenario file, in English; empty if none would help.
     pub hint: String,
+}
+
+impl NoticeRow {
+    /// A notice without a name.
+    #[doc(hidden)]
+    pub fn new(path: String, text: String, hint: String) -> NoticeRow {
+        NoticeRow { path, name: None, text, hint }
+    }
 }
 
 /// The parts of a plan that have no effect in any run that has them. Empty if the plan does not open.

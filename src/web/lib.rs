@@ -1,12 +1,12 @@
 //! The public JavaScript API, and the only place that knows wasm-bindgen, web-sys, js-sys and getrandom.
 //!
-//! [`lab::Lab`] is the handle. Its logic is in [`lab::playback`](netsplit_lab::playback), which is tested natively; this module
+//! `lab::Lab` is the handle. Its logic is in `netsplit_lab::playback`, which is tested natively; this module
 //! only converts values. `rows.d.ts` (generated) declares the results for TypeScript, and `types.d.ts` the options.
 //!
-//! - **Every call is total.** Arguments arrive as bare JavaScript values and are read by [`arguments`] before the lab is
+//! - **Every call is total.** Arguments arrive as bare JavaScript values and are read by `arguments` before the lab is
 //!   touched. A bad argument gives an error value and changes nothing.
-//! - **Reads are synchronous.** Long work is a promise that runs in slices of at most 8 ms ([`promises`]).
-//! - **A panic ends the instance, not the page.** [`panic`] reports the scenario, seed, event and plan before the trap;
+//! - **Reads are synchronous.** Long work is a promise that runs in slices of at most 8 ms (`promises`).
+//! - **A panic ends the instance, not the page.** `panic` reports the scenario, seed, event and plan before the trap;
 //!   afterward each call on the old instance returns `stopped`. A page starts over by importing the glue again with
 //!   another query (`netsplit.js?again=1`), which makes a fresh instance.
 

@@ -74,6 +74,9 @@ const CORES: &[&str] =
 /// Exceptions to `FORBIDDEN`. `on_threads` starts a search's threads and polls them; no result depends on either.
 const ALLOWED: [(&str, &str); 2] = [("search::work", "std::thread"), ("search::work", "std::time")];
 
+/// Leaves a crate's unit tests out in wasm.
+const NATIVE_TESTS: &str = r#"#![cfg(not(all(test, target_arch = "wasm32")))]"#;
+
 fn sources(folder: &Path) -> Vec<PathBuf> {
     let mut files = Vec::new();
     for entry in fs::read_dir(folder).expect("a folder of sources") {
@@ -147,7 +150,7 @@ fn forbidden_uses(module: &str, source: &str) -> Vec<String> {
         found.extend(said.map(|word| format!("says {word}: {why}")));
     }
     // The front end for tests catches a panic in one way natively, and through `web` in wasm.
-    if code.contains("target_arch") && !is_in(module, "web") && !is_in(module, "testing") {
+    if code.replace(NATIVE_TESTS, "").contains("target_arch") && !is_in(module, "web") && !is_in(module, "testing") {
         found.push("says target_arch: only web and testing may".to_owned());
     }
     found
@@ -183,7 +186,8 @@ fn the_systems_and_the_application_stand_beside_each_other() {
         manifest.split("dev-dependencies]").next().unwrap_or("").contains(&format!("\nnetsplit-{other}"))
     };
     assert!(uses("lab", "view") && uses("systems/lock", "raft"));
-    for part in APPLICATION {
+    // The importers name the systems whose logs they read, but use none of their code.
+    for part in APPLICATION.into_iter().chain(["import"]) {
         assert!(!uses(part, "registry"), "{part}");
         for entry in SYSTEMS {
             assert!(!uses(part, entry.id) && !uses(&format!("systems/{}", entry.id), part), "{part} and {}", entry.id);

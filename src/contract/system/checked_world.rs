@@ -22,7 +22,6 @@ use netsplit_base::renaming::{self, Renaming};
 use netsplit_base::{Encoder, EventId, Fingerprint, NodeId, Note, OpId, sorted};
 use netsplit_node::{Class, Core, Outcome, TimerName};
 use netsplit_sim::World;
-use netsplit_sim::choices::{Budgets, Choice};
 use netsplit_sim::fault_counts::FaultCounts;
 use netsplit_sim::history::{self, PENDING};
 use netsplit_sim::kernel::{Flight, Process, timer_item};
@@ -47,7 +46,7 @@ pub struct CheckedWorld<S: System> {
 }
 
 impl<S: System> CheckedWorld<S> {
-    /// Opens a plan with concrete types, for benchmarks and searches. Unlike [`open`](netsplit_toolkit::open), it does not validate the
+    /// Opens a plan with concrete types, for benchmarks and searches. Unlike `systems::open`, it does not validate the
     /// parts that all systems share.
     pub fn open(plan: &Plan) -> Result<CheckedWorld<S>, OpenError> {
         let deployment = S::deploy(plan)?;
@@ -82,22 +81,6 @@ impl<S: System> CheckedWorld<S> {
         &mut self.world
     }
 
-    /// Switches to search mode: nothing is random from now on, and faults become choices within `budgets`.
-    #[deprecated(note = "use `search::Explorer`")]
-    #[allow(deprecated)]
-    pub fn begin_search(&mut self, budgets: Budgets) {
-        self.world.begin_search(budgets);
-    }
-
-    /// Executes a choice and checks the result.
-    #[deprecated(note = "use `search::Explorer`")]
-    #[allow(deprecated)]
-    pub fn take(&mut self, choice: Choice, sink: &mut (impl Sink + ?Sized)) -> Result<Event, Refusal> {
-        let event = self.world.take(choice, sink)?;
-        self.finish(&event, sink);
-        Ok(event)
-    }
-
     /// Executes the earliest due item without dynamic dispatch.
     #[inline]
     pub fn step_with(&mut self, sink: &mut (impl Sink + ?Sized)) -> Option<Event> {
@@ -108,7 +91,7 @@ impl<S: System> CheckedWorld<S> {
 
     /// Follows every event.
     #[inline]
-    fn finish(&mut self, event: &Event, sink: &mut (impl Sink + ?Sized)) {
+    pub(crate) fn finish(&mut self, event: &Event, sink: &mut (impl Sink + ?Sized)) {
         if S::LIES.is_some() && event.is_traitor_act() && event.sub == TraitorAct::TELL {
             event.node().and_then(|node| traitors::told(&self.world, node)).inspect(|note| sink.note(note));
         }

@@ -54,6 +54,7 @@ fn by_strict_serializability(history: &History, model: &'static str, budget: Bud
 
 impl Assessment {
     /// Whether the judgment is that of [`Model::Linearizable`], which the History view explains in more detail.
+    #[doc(hidden)]
     pub fn is_strict(&self) -> bool {
         let of_search = [&notes::STRICT, &notes::NOT_STRICT, &notes::EXHAUSTED];
         self.model == STRICT && of_search.iter().any(|kind| kind.key == self.statement.kind.key)

@@ -44,7 +44,7 @@ impl Playback {
         let challenge = scenario.lesson.challenge.as_ref()?;
         let attempt = scenario.attempt(&mut self.session, &mut cache.replay)?;
         let is_allowed = keeps_rules(&attempt);
-        let row = ChallengeRow::new(lang, &scenario.lesson, challenge, attempt);
+        let mut row = ChallengeRow::new(lang, &scenario.lesson, challenge, attempt);
 
         let end = self.session.completed_at();
         let point = end.unwrap_or(self.session.point());
@@ -54,7 +54,9 @@ impl Playback {
             cache.last = cache.find_result(scenario, &mut self.session, inputs, is_allowed);
         }
         let last = cache.last.as_ref()?;
-        Some(ChallengeRow { result: last.result.clone(), parts: last.parts.clone(), ..row })
+        row.result.clone_from(&last.result);
+        row.parts.clone_from(&last.parts);
+        Some(row)
     }
 }
 

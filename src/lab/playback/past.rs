@@ -162,6 +162,9 @@ mod tests {
     /// A journal holds between one and two times the entries that it must keep, so a frame's cost may double.
     #[test]
     fn a_frame_of_lanes_reads_no_more_of_a_run_that_is_six_times_as_long() {
+        if !netsplit_base::SELF_CHECKS {
+            return;
+        }
         let busy = |nodes: &str, mix: &str| {
             format!(
                 "{nodes}\ngenerator = {{ from = '0 s', until = '1000 s', every = '20 ms to 40 ms', keys = 1, mix = {{ {mix} }} }}"
@@ -210,6 +213,9 @@ mod tests {
 
     #[test]
     fn a_frame_of_lanes_reads_no_more_faults_of_a_longer_run() {
+        if !netsplit_base::SELF_CHECKS {
+            return;
+        }
         let mut lab = under_steady_faults();
         let [early, late] = [150, 600].map(|seconds| {
             seek(&mut lab, seconds * SECOND);

@@ -325,7 +325,7 @@ impl Playback {
     /// The groups of nodes with the same job. Every node is in one of them.
     pub fn groups(&self) -> Vec<GroupRow> {
         let groups = topology_of(self.session.run()).groups.into_iter();
-        groups.map(|group| GroupRow { name: words::word(self.row_context().lang, group.key), nodes: group.nodes }).collect()
+        groups.map(|group| GroupRow::new(words::word(self.row_context().lang, group.key), group.nodes)).collect()
     }
 
     /// Whether the system declares that one of two nodes may send a message to the other.
@@ -426,7 +426,7 @@ impl Playback {
         let lang = self.row_context().lang;
         let legend = systems.union(|info| HelpText::new(lang, info).legend);
         let glossary = systems.union(|info| HelpText::new(lang, info).glossary);
-        HelpText { legend, glossary }
+        HelpText::of_rows(legend, glossary)
     }
 
     /// The requests that this run's clients accept, in the system's order. Found by offering the system every form of operation.

@@ -14,7 +14,7 @@ use std::cell::RefCell;
 use std::fmt::Display;
 use std::ops::RangeInclusive;
 
-/// The options of [`simulate`](root::testing::simulate). Without any, it runs the scenario's plan with seed 1.
+/// The options of `simulate`. Without any, it runs the scenario's plan with seed 1.
 ///
 /// ```
 /// # use netsplit_lab::testing::Options;

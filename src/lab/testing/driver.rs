@@ -20,7 +20,7 @@ const PATIENCE: Time = Time { us: 60 * SECOND };
 /// The longest time that one call simulates. A longer one is more likely a wrong unit than a test.
 const WAIT_US_MAX: u64 = 24 * 3_600 * SECOND;
 
-/// A request for [`Cluster::ask`](root::testing::Cluster::ask), with its client and its first server.
+/// A request for `Cluster::ask`, with its client and its first server.
 ///
 /// ```
 /// # use netsplit_lab::testing::Request;

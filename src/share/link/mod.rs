@@ -12,7 +12,7 @@
 //! page encodes it in `www/app/link.ts`, the command line in [`link_text`](super::link_text).
 //!
 //! A link gives the same run in every later version, because it holds the whole plan and later corrections are
-//! [undone](netsplit_contract::corrections). The module `old` reads versions 1 and 2. A link with an unknown field is rejected.
+//! undone. The module `old` reads versions 1 and 2. A link with an unknown field is rejected.
 
 use super::saved::SavedRun;
 use netsplit_base::Fingerprint;

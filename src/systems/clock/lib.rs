@@ -6,6 +6,9 @@
 //! `versions`, `truetime`, `sync` let the nodes do something else, one at a time. With none, processes carry Lamport's clock and
 //! a vector. `wall` takes the logical part out of `hybrid`: the journal then has the only timestamps, the wall clocks' readings.
 
+// The unit tests need crates that are only built natively.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 mod board;
 #[doc(hidden)]
 pub mod checks;

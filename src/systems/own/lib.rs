@@ -289,15 +289,12 @@ impl System for Own {
 
     fn program(&self) -> Option<ProgramInfo<'_>> {
         let Design { workload, servers, .. } = *self.design;
-        Some(ProgramInfo {
-            code: &self.code,
-            workload: workload.name(),
-            workloads: Workload::NAMES,
-            waits: self.waits(),
-            recorded_until_us: self.recorded_until_us(),
-            final_reads_us: (final_read(workload).is_some() || workload == Workload::Kafka).then_some(self.timing.final_reads_us),
-            servers,
-        })
+        let mut info = ProgramInfo::new(&self.code, workload.name(), Workload::NAMES, servers);
+        info.waits = self.waits();
+        info.recorded_until_us = self.recorded_until_us();
+        info.final_reads_us =
+            (final_read(workload).is_some() || workload == Workload::Kafka).then_some(self.timing.final_reads_us);
+        Some(info)
     }
 
     fn portray(world: &World<Own>, node: NodeId) -> NodeDisplay {

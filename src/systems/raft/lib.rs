@@ -1,4 +1,6 @@
 #![doc = include_str!("README.md")]
+// The unit tests need crates that are only built natively.
+#![cfg(not(all(test, target_arch = "wasm32")))]
 
 mod actions;
 mod board;

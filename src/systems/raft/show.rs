@@ -31,7 +31,7 @@ pub const CLIENT: RoleView = RoleView { key: "raft.role.client", letter: ' ', fi
 /// Roles of servers.
 pub const SERVER_ROLES: &[RoleView] = &[FOLLOWER, PRE_CANDIDATE, CANDIDATE, LEADER];
 
-/// Fields of servers, see [`SystemInfo::fields`].
+/// Fields of servers, see `SystemInfo::fields`.
 pub const SERVER_FIELDS: &[(&str, FieldKind)] = &[
     ("epoch", FieldKind::Int),
     ("last", FieldKind::Int),

@@ -14,7 +14,7 @@ use netsplit_toolkit::replicated::text::op_text;
 
 /// Only this many of the newest entries are read, so a long log costs no more than a short one.
 const RECENT: u64 = 32;
-/// The number of entries that are searched for an acknowledged write. Many clients can append more than [`RECENT`] after it.
+/// The number of entries that are searched for an acknowledged write. Many clients can append more than `RECENT` after it.
 pub const SEARCHED: u64 = 256;
 
 pub(super) fn of(server: &Server) -> Stored {

@@ -1,7 +1,7 @@
 //! The cluster view of a system that is more than a ring of equal circles.
 //!
 //! The system's `cluster` hook gathers its facts, makes a [`Layout`], and calls [`draw`] with its [`Content`]. It lays out with
-//! [`columns::grid`], within [`Layout::side_by_side`], or on its own. This module adds what is the same everywhere: sides, lines,
+//! `columns::grid`, within [`Layout::side_by_side`], or on its own. This module adds what is the same everywhere: sides, lines,
 //! faulty links, crashes, pauses, skew, selection, moved nodes, messages, evidence and ids. The caller of the hook adds chips and
 //! zoom, so the whole stage of the options is free.
 //!

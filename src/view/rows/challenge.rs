@@ -12,6 +12,7 @@ use serde::Serialize;
 /// A challenge, and its result at the cursor.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Challenge"))]
+#[non_exhaustive]
 pub struct ChallengeRow {
     /// `solved`; `open` while there is time; `missed` after the time limit; `forbidden` if the run breaks the challenge's rules.
     #[cfg_attr(feature = "ts", ts(type = "'open' | 'solved' | 'missed' | 'forbidden'"))]

@@ -182,11 +182,19 @@ pub struct NumberRow {
 /// Nodes with the same job.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+#[non_exhaustive]
 pub struct GroupRow {
     /// The display name, such as `Clients`.
     pub name: &'static str,
     /// Its members.
     pub nodes: Vec<NodeId>,
+}
+
+impl GroupRow {
+    #[doc(hidden)]
+    pub fn new(name: &'static str, nodes: Vec<NodeId>) -> GroupRow {
+        GroupRow { name, nodes }
+    }
 }
 
 /// A node's name.

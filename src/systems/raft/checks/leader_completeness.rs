@@ -6,7 +6,7 @@
 //! claim so, rightly or not, because clients rely on that claim.
 //!
 //! The check runs in both directions. A new leader is compared with all entries committed in earlier terms. A newly committed
-//! entry is compared with the logs that leaders of later terms had when elected. Only the last [`REMEMBERED`] elections are
+//! entry is compared with the logs that leaders of later terms had when elected. Only the last `REMEMBERED` elections are
 //! kept; if the check needs an older one, the verdict becomes unknown.
 //!
 //! A log has the entries in its snapshot if the snapshot's prefix hash is the one that was committed there. A snapshot with
