@@ -88,6 +88,7 @@ impl Assessment {
 }
 
 /// Why no consistency model and no isolation level can judge a history, if that is so.
+#[doc(hidden)]
 pub fn obstacle(history: &History) -> Option<&'static NoteKind> {
     if history.has_success() { history.is_kafka().then_some(&notes::ONLY_KAFKA) } else { Some(&notes::NO_SUCCESS) }
 }

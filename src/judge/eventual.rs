@@ -22,6 +22,7 @@ pub struct Convergence {
 }
 
 /// Judges a history. `marked` lists its final reads in rising order; if it is empty, each client's last call on a key counts.
+#[doc(hidden)]
 pub fn converges(history: &History, marked: &[u32], budget: Budget) -> Convergence {
     let History { operations, initial } = history;
     let unknown = |reason, lacks_read| Convergence { judgment: Judgment::Unknown(reason), reads: 0, lacks_read };

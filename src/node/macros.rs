@@ -35,7 +35,6 @@ macro_rules! messages {
 
         fn kind(&self) -> u8 {
             #[repr(u8)]
-        #[doc(hidden)]
             enum Row { $($name),+ }
             match self { $($pattern $(if $guard)? => Row::$name as u8),+ }
         }
@@ -76,6 +75,7 @@ macro_rules! kind_enum {
 }
 
 /// The position of the kind called `name`. It runs at compile time, where iterators and `==` on strings are not available.
+#[doc(hidden)]
 pub const fn kind_number(kinds: &[super::MessageKind], name: &str) -> u8 {
     let mut number = 0;
     while number < kinds.len() {
@@ -119,7 +119,6 @@ macro_rules! timers {
         $(#[$attribute])*
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         #[repr(u8)]
-        #[doc(hidden)]
         $visibility enum $type { $($(#[$doc])* $timer),+ }
 
         impl $crate::TimerName for $type {

@@ -146,12 +146,14 @@ macro_rules! rows {
 }
 
 /// The systems of this program or module.
+#[doc(hidden)]
 pub fn linked() -> &'static [&'static Package] {
     static PACKAGES: LazyLock<Vec<&Package>> = LazyLock::new(|| linked::all().collect());
     &PACKAGES
 }
 
 /// The entries of the linked systems.
+#[doc(hidden)]
 pub fn entries() -> impl Iterator<Item = &'static Entry> {
     linked().iter().map(|package| package.entry)
 }
@@ -169,56 +171,67 @@ fn hooks() -> impl Iterator<Item = &'static Hooks> {
 }
 
 /// The logs and majorities for the cluster view, if the run's system reports them.
+#[doc(hidden)]
 pub fn majorities(run: &dyn Run, past: Past<'_>) -> Option<Majorities> {
     (hooks_of(run.info().id).majorities)(run, past)
 }
 
 /// A single run's state and its system's choices for the board of faults.
+#[doc(hidden)]
 pub fn board_spec(run: &dyn Run, lang: Lang) -> Option<BoardSpec<'_>> {
     (hooks_of(run.info().id).board)(run, lang)
 }
 
 /// The logs for a grid of this many columns beside the ring, if the run's system has such a picture.
+#[doc(hidden)]
 pub fn live_logs(look: &ViewInput<'_>, past: Past<'_>, nodes: &[NodeView], columns: u64) -> Option<LiveLogs> {
     (hooks_of(look.run.info().id).live_logs)(look, past, nodes, columns)
 }
 
 /// Reverses what [`Controls::plan_for_command`](super::controls::Controls::plan_for_command) did to a plan for these actions.
+#[doc(hidden)]
 pub fn remove_added_servers(plan: &mut Plan, actions: &[&Action]) {
     (hooks_of(&plan.system).remove_added_servers)(plan, actions);
 }
 
 /// The ends of these servers' logs, if the run's system reports them.
+#[doc(hidden)]
 pub fn log_ends(run: &dyn Run, servers: &[NodeId]) -> Vec<LogEnd> {
     (hooks_of(run.info().id).log_ends)(run, servers)
 }
 
 /// The groups of a single run's nodes, and which nodes talk.
+#[doc(hidden)]
 pub fn topology_of(run: &dyn Run) -> Topology {
     (hooks_of(run.info().id).topology)(run).unwrap_or_else(|| Topology::peers(run.cluster()))
 }
 
 /// The view that replaces the shared cluster view for this run on this stage, if its system has one.
+#[doc(hidden)]
 pub fn own_cluster(look: &ViewInput<'_>) -> Option<DrawCluster> {
     (hooks_of(look.run.info().id).cluster)(look)
 }
 
 /// The strip that a playground shows below the shared cluster view, if its system has one and this stage has room.
+#[doc(hidden)]
 pub fn below_ring(look: &ViewInput<'_>) -> Option<Scene> {
     (hooks_of(look.run.info().id).below_ring)(look)
 }
 
 /// The output and state of a run's program; `None` if it has none.
+#[doc(hidden)]
 pub fn program_facts(run: &dyn Run) -> Option<&dyn ProgramFacts> {
     (hooks_of(run.info().id).program_facts)(run)
 }
 
 /// The notes on a step whose words depend on the run. `run` has executed the step.
+#[doc(hidden)]
 pub fn explanations(run: &dyn Run, step: &Event, lang: Lang) -> Vec<Explanation> {
     (hooks_of(run.info().id).explanations)(run, step, lang)
 }
 
 /// The values that a playground's caption adds to a note; `None` unless `run` has executed the step and still knows them.
+#[doc(hidden)]
 pub fn caption_facts(run: &dyn Run, step: &Event, note: &Note, lang: Lang) -> Option<CaptionFacts> {
     // A run does not know that it is in a pair, so its journal always has the ids of a first run.
     let step = Event { id: step.id.in_run(RunSide::First), ..*step };
@@ -226,56 +239,67 @@ pub fn caption_facts(run: &dyn Run, step: &Event, note: &Note, lang: Lang) -> Op
 }
 
 /// Whether a note with this key gets a line even if another note gives its step the main sentence.
+#[doc(hidden)]
 pub fn is_always_told(key: &str) -> bool {
     hooks().any(|hooks| (hooks.is_always_told)(key))
 }
 
 /// Whether a note with this key reports a failure that the earlier notes of its event explain.
+#[doc(hidden)]
 pub fn is_failure(key: &str) -> bool {
     hooks().any(|hooks| hooks.failures.contains(&key))
 }
 
 /// The system's own account of a run's requests, if it has one.
+#[doc(hidden)]
 pub fn summary(run: &dyn Run, lang: Lang) -> Option<Summary> {
     (hooks_of(run.info().id).summary)(run, lang)
 }
 
 /// Whether a view fits its time axis to the latest events.
+#[doc(hidden)]
 pub fn is_close_up(view: &str) -> bool {
     hooks().any(|hooks| hooks.close_ups.contains(&view))
 }
 
 /// Whether a note with this key, on an action or a client's command, says that the node does not carry it out.
+#[doc(hidden)]
 pub fn is_refusal(key: &str) -> bool {
     hooks().any(|hooks| (hooks.is_refusal)(key))
 }
 
 /// The notices about a plan's design, each with its path in a scenario file.
+#[doc(hidden)]
 pub fn design_notices(plan: &Plan, lang: Lang) -> Vec<(String, String)> {
     (hooks_of(&plan.system).design_notices)(plan, lang)
 }
 
 /// The controls of a system's playground, if it has one.
+#[doc(hidden)]
 pub fn playground_setup(system: &str) -> Option<&'static Setup> {
     hooks_of(system).playground
 }
 
 /// A system's starting point, if it has one in this module.
+#[doc(hidden)]
 pub fn question(system: &str) -> Option<&'static Question> {
     (hooks_of(system).question)()
 }
 
 /// What a system's nodes can come to have, and what changes without an event at them.
+#[doc(hidden)]
 pub fn node_kinds(system: &str) -> &'static NodeKinds {
     hooks_of(system).node_kinds
 }
 
 /// The kinds of events at which a system's playground slows down.
+#[doc(hidden)]
 pub fn decisive_events(system: &str) -> &'static [Decisive] {
     hooks_of(system).decisive
 }
 
 /// What a run's clients get at a time between its last event and its next one.
+#[doc(hidden)]
 pub fn service_at(run: &dyn Run, at_us: u64) -> Option<Service> {
     (hooks_of(run.info().id).service)(run, at_us)
 }

@@ -13,6 +13,7 @@ use levels::{COMMITTED, STRICT, UNCOMMITTED, implies};
 use reads::Reads;
 
 /// Judges a history of transactions against isolation levels.
+#[doc(hidden)]
 pub fn isolated(history: &History, isolation: Isolation, budget: Budget) -> Assessment {
     let model = isolation.levels().next().unwrap_or(STRICT);
     if let Some(reason) = obstacle(history) {
@@ -22,6 +23,7 @@ pub fn isolated(history: &History, isolation: Isolation, budget: Budget) -> Asse
 }
 
 /// The verdict, if read committed or read uncommitted decides it. Their anomalies are the simplest, so they come first.
+#[doc(hidden)]
 pub fn by_weak_level(history: &History, isolation: Isolation) -> Option<Assessment> {
     let weakest_above = |weak| Some((weak, isolation.levels().filter(|level| implies(level, weak)).last()?));
     let (weak, level) = [COMMITTED, UNCOMMITTED].into_iter().find_map(weakest_above)?;

@@ -30,18 +30,26 @@ use std::ops::Range;
 /// A task for the reader's code, with its tests.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Exercise {
+    #[doc(hidden)]
     pub goal: String,
+    #[doc(hidden)]
     pub hints: Vec<String>,
     /// The id of the built-in lesson that explains the idea.
+    #[doc(hidden)]
     pub follows: Option<String>,
     /// The id of the exercise whose code the reader may go on with.
+    #[doc(hidden)]
     pub continues: Option<String>,
+    #[doc(hidden)]
     pub rules: Vec<String>,
+    #[doc(hidden)]
     pub messages: Vec<TaskMessage>,
     /// The number of messages per operation that the code must stay below.
+    #[doc(hidden)]
     pub messages_limit: Option<u32>,
     /// The ids of the optional checks.
     pub(super) checks: Vec<String>,
+    #[doc(hidden)]
     pub tests: Vec<Test>,
 }
 

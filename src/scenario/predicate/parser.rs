@@ -29,6 +29,7 @@ pub(crate) fn parse_with(text: &str, cluster: NodeNames, systems: Option<Systems
 }
 
 /// Parses the condition of a headless test.
+#[doc(hidden)]
 pub fn parse_for_test(text: &str, run: &dyn Run, meaning: &mut dyn Meaning) -> Result<Predicate, Diagnostic> {
     parse_as(text, run.naming(), Some(systems_of(run)), Dialect::Test, meaning).map_err(|mut wrong| wrong.swap_remove(0))
 }

@@ -20,6 +20,7 @@ pub(super) struct Review {
 }
 
 /// The plan with the actions of the steps, and the steps that lack one. Plays at most this many events.
+#[doc(hidden)]
 pub fn skipped_steps(scenario: &Compiled, events: u64, lang: Lang) -> Option<(Plan, Vec<SkippedStep>)> {
     if !scenario.plan.interventions.is_empty() {
         return Some((scenario.plan.clone(), Vec::new()));
