@@ -1,6 +1,6 @@
 //! The table of the systems, texts and pictures that a program links.
 //!
-//! It is declared here, and defined once by whoever links: `netsplit-registry`, a small module, or a crate's unit tests. So the lab
+//! It is declared here, and defined once in each program: by `netsplit-registry`, a small module, or a crate's unit tests. So the lab
 //! and the systems do not depend on each other, and the linker drops whatever a table does not reach. A core never reads the table.
 
 use std::any::Any;

@@ -38,6 +38,7 @@ const PARTS: [(&str, &[&str]); 3] = [
             "systems::*::core",
             "systems::*::checks",
             "systems::*::journal",
+            "toolkit::programs",
             "toolkit::replicated",
         ],
     ),

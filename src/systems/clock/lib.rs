@@ -61,7 +61,7 @@ pub use netsplit_node::prelude;
 
 netsplit_toolkit::rows!();
 #[cfg(test)]
-netsplit_base::link![rows::ENGLISH];
+netsplit_base::link![rows::PACKAGE, rows::ENGLISH];
 
 const HOOKS: Hooks = Hooks {
     is_refusal: |key| {

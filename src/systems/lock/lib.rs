@@ -59,7 +59,7 @@ pub use netsplit_node::prelude;
 
 netsplit_toolkit::rows!();
 #[cfg(test)]
-netsplit_base::link![rows::ENGLISH];
+netsplit_base::link![rows::PACKAGE, rows::ENGLISH];
 
 /// The name of the resource.
 const STORAGE: &str = "Storage";

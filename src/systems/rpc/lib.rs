@@ -52,7 +52,7 @@ pub use netsplit_node::prelude;
 
 netsplit_toolkit::rows!();
 #[cfg(test)]
-netsplit_base::link![rows::ENGLISH];
+netsplit_base::link![rows::PACKAGE, rows::ENGLISH];
 
 const AMOUNT: Number = Number { key: "rpc.ask.amount", usual: DefaultValue::Is(5) };
 const CALL: Number = Number { key: "rpc.ask.call", usual: DefaultValue::Is(1) };

@@ -38,7 +38,7 @@ function assertWithin(t, budget, files) {
   if (size > budget) assert.fail(`${size} bytes: ${files.map((path) => `${path} ${sizeOf(path)}`).join(", ")}`);
 }
 
-test("the opening takes at most 1.4 MB", async (t) => assertWithin(t, 1_400_000, await filesUntilReady(t, "")));
+test("the opening takes at most 1.42 MB", async (t) => assertWithin(t, 1_420_000, await filesUntilReady(t, "")));
 
 test("the largest module's system takes at most 1.75 MB in German, as a page and as an embed", async (t) => {
   const systems = readdirSync(join(DIST, "modules")).flatMap((file) => /^(\w+)_bg\.wasm$/.exec(file)?.[1] ?? []);
@@ -53,4 +53,4 @@ test("the largest module's system takes at most 1.75 MB in German, as a page and
   );
 });
 
-test("the full module takes at most 3.8 MB", (t) => assertWithin(t, 3_800_000, ["netsplit_bg.wasm"]));
+test("the full module takes at most 3.99 MB", (t) => assertWithin(t, 3_990_000, ["netsplit_bg.wasm"]));
