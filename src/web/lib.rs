@@ -1,4 +1,4 @@
-//! The public JavaScript API, and the only place that knows wasm-bindgen, web-sys, js-sys and getrandom.
+//! The public JavaScript API, and the only crate that exports anything to JavaScript.
 //!
 //! `lab::Lab` is the handle. Its logic is in `netsplit_lab::playback`, which is tested natively; this module
 //! only converts values. `rows.d.ts` (generated) declares the results for TypeScript, and `types.d.ts` the options.
@@ -15,7 +15,6 @@
 
 mod answers;
 mod arguments;
-pub mod canvas;
 mod diagram_calls;
 pub mod engine;
 mod entropy;
@@ -69,3 +68,6 @@ pub mod testing;
 #[doc(hidden)]
 pub mod tools;
 mod types;
+
+#[doc(inline)]
+pub use netsplit_canvas as canvas;

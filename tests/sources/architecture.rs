@@ -150,9 +150,9 @@ fn forbidden_uses(module: &str, source: &str) -> Vec<String> {
         let said = words.iter().filter(|word| code.contains(*word) && !ALLOWED.contains(&(module, **word)));
         found.extend(said.map(|word| format!("says {word}: {why}")));
     }
-    // The front end for tests catches a panic in one way natively, and through `web` in wasm.
-    if code.replace(NATIVE_TESTS, "").contains("target_arch") && !is_in(module, "web") && !is_in(module, "testing") {
-        found.push("says target_arch: only web and testing may".to_owned());
+    let knows_the_browser = ["web", "canvas", "testing"].iter().any(|name| is_in(module, name));
+    if code.replace(NATIVE_TESTS, "").contains("target_arch") && !knows_the_browser {
+        found.push("says target_arch: only web, canvas and testing may".to_owned());
     }
     found
 }

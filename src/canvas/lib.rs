@@ -1,5 +1,7 @@
 //! The Canvas 2D painter: the same look as the SVG painter, from the same scene.
 
+#![cfg(target_arch = "wasm32")]
+
 use netsplit_drawing::geometry::Point;
 use netsplit_drawing::palette::Palette;
 use netsplit_drawing::scene::{Anchor, Dash, Form, Scene, Shape, Stroke, Text};
