@@ -41,7 +41,6 @@
 mod adding_a_system {}
 
 mod released;
-pub mod testing;
 
 /// The systems of the lab, and the parts that they share. Each system is also a crate of its own, such as `netsplit-raft`.
 pub mod systems {
@@ -57,7 +56,7 @@ pub use released::*;
 pub use {
     netsplit_base as base, netsplit_contract as contract, netsplit_import as import, netsplit_judge as judge,
     netsplit_lab as lab, netsplit_node as node, netsplit_pattern as pattern, netsplit_search as search, netsplit_share as share,
-    netsplit_sim as sim,
+    netsplit_sim as sim, netsplit_testing as testing,
 };
 
 #[doc(inline)]

@@ -1,57 +1,65 @@
-//! The list of all systems. A program that uses this crate links them all, because it defines the table of `netsplit_base::linked`.
+//! The list of systems, with a feature for each. A program that uses this crate links those whose features are on, because the
+//! crate defines the table of `netsplit_base::linked`.
 
-use netsplit_contract::released::Readers;
 use netsplit_toolkit::Entry;
 
-/// Declares the lists of systems from their ids and crates.
+/// Declares the lists of systems from their ids, features and crates.
 macro_rules! register {
-    ($($system:ident = $krate:ident,)+) => {
-        $(#[doc(inline)] pub use $krate as $system;)+
+    ($($system:ident if $feature:literal = $krate:ident,)+) => {
+        $(#[cfg(feature = $feature)] #[doc(inline)] pub use $krate as $system;)+
 
         /// All systems, in catalog order.
-        pub static SYSTEMS: &[&Entry] = &[$(&$system::ENTRY),+];
+        pub static SYSTEMS: &[&Entry] = &[$(#[cfg(feature = $feature)] &$system::ENTRY),+];
 
         /// The id of each system and the text of its `template.toml`, which may be empty.
         #[doc(hidden)]
-        pub static TEMPLATES: &[(&str, &str)] = &[$((stringify!($system), $system::rows::TEMPLATE)),+];
+        pub static TEMPLATES: &[(&str, &str)] = &[$(#[cfg(feature = $feature)] ($feature, $system::rows::TEMPLATE)),+];
 
         /// Released paths.
         #[doc(hidden)]
         pub mod packages {
             pub use netsplit_toolkit::{given::Question, registry::Package};
-            $(pub use $krate::rows::PACKAGE as $system;)+
+            $(#[cfg(feature = $feature)] pub use $krate::rows::PACKAGE as $system;)+
         }
 
         netsplit_base::link![
-            $($system::rows::PACKAGE, $system::rows::ENGLISH, $system::rows::CARDS,)+
-            $(#[cfg(feature = "translations")] $system::rows::TRANSLATIONS,)+
+            $(
+                #[cfg(feature = $feature)] $system::rows::PACKAGE,
+                #[cfg(feature = $feature)] $system::rows::ENGLISH,
+                #[cfg(feature = $feature)] $system::rows::CARDS,
+            )+
+            $(#[cfg(all(feature = $feature, feature = "translations"))] $system::rows::TRANSLATIONS,)+
             #[cfg(feature = "translations")] netsplit_words::lang::TRANSLATIONS,
-            raft::given::QUESTION,
-            raft::given::ENGLISH,
-            netsplit_pattern::ENGLISH,
-            READERS,
+            #[cfg(feature = "raft")] raft::given::QUESTION,
+            #[cfg(feature = "raft")] raft::given::ENGLISH,
+            #[cfg(feature = "bus")] netsplit_pattern::ENGLISH,
+            #[cfg(all(feature = "lock", feature = "rpc"))] READERS,
         ];
     };
 }
 
 register! {
-    raft = netsplit_raft,
-    clock = netsplit_clock,
-    lock = netsplit_lock,
-    rpc = netsplit_rpc,
-    router = netsplit_router,
-    store = netsplit_store,
-    region = netsplit_region,
-    paxos = netsplit_paxos,
-    commit = netsplit_commit,
-    pbft = netsplit_pbft,
-    hotstuff = netsplit_hotstuff,
-    bus = netsplit_bus,
-    own = netsplit_own,
+    raft if "raft" = netsplit_raft,
+    clock if "clock" = netsplit_clock,
+    lock if "lock" = netsplit_lock,
+    rpc if "rpc" = netsplit_rpc,
+    router if "router" = netsplit_router,
+    store if "store" = netsplit_store,
+    region if "region" = netsplit_region,
+    paxos if "paxos" = netsplit_paxos,
+    commit if "commit" = netsplit_commit,
+    pbft if "pbft" = netsplit_pbft,
+    hotstuff if "hotstuff" = netsplit_hotstuff,
+    bus if "bus" = netsplit_bus,
+    own if "own" = netsplit_own,
 }
 
-static READERS: Readers =
-    Readers { leases: lock::leases::leases_of, requests: rpc::requests::requests_of, load: rpc::requests::load_of };
+#[cfg(all(feature = "lock", feature = "rpc"))]
+static READERS: netsplit_contract::released::Readers = netsplit_contract::released::Readers {
+    leases: lock::leases::leases_of,
+    requests: rpc::requests::requests_of,
+    load: rpc::requests::load_of,
+};
 
 #[test]
 fn the_toolkit_has_the_id_of_every_system() {

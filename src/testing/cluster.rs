@@ -294,8 +294,8 @@ impl Cluster<'_> {
     /// Paints the cluster diagram at the canvas's size, in the light theme.
     #[cfg(target_arch = "wasm32")]
     #[track_caller]
-    pub fn paint(&self, canvas: &netsplit_web::testing::HtmlCanvasElement) {
-        self.expect(netsplit_web::testing::paint(&self.lab(), canvas));
+    pub fn paint(&self, canvas: &web_sys::HtmlCanvasElement) {
+        self.expect(crate::platform::paint(&self.lab(), canvas));
     }
 }
 

@@ -1,9 +1,9 @@
-//! The panic report: what the page needs to know before a panic ends the instance. Also catches the panic of a test.
+//! The panic report: what the page needs to know before a panic ends the instance.
 
 use super::answers::set;
-use js_sys::{Array, Function, Object, WebAssembly};
+use js_sys::{Function, Object};
 use std::cell::{Cell, RefCell};
-use std::panic::{AssertUnwindSafe, PanicHookInfo};
+use std::panic::PanicHookInfo;
 use std::rc::Rc;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
@@ -33,28 +33,6 @@ thread_local! {
 extern "C" {
     #[wasm_bindgen(js_namespace = console, js_name = error)]
     fn console_error(text: &str);
-
-    #[wasm_bindgen(catch, js_namespace = Reflect, js_name = apply)]
-    fn call_from_javascript(work: &mut dyn FnMut(), this: &JsValue, arguments: &Array) -> Result<(), JsValue>;
-}
-
-/// Catches the panic of a test. In wasm a panic does not unwind, but JavaScript can catch the trap that follows it.
-#[doc(hidden)]
-pub fn catch(work: &mut dyn FnMut()) -> Result<(), JsValue> {
-    let mut work = AssertUnwindSafe(work);
-    call_from_javascript(&mut move || (*work)(), &JsValue::UNDEFINED, &Array::new())
-}
-
-/// The message of an exception from JavaScript. A panic's trap has none, because only the panic hook gets that message.
-#[doc(hidden)]
-pub fn message_of(caught: &JsValue) -> Option<String> {
-    if caught.is_instance_of::<WebAssembly::RuntimeError>() { None } else { Some(format!("{caught:?}")) }
-}
-
-/// Passes on what [`catch`] has caught.
-#[doc(hidden)]
-pub fn resume(caught: JsValue) -> ! {
-    wasm_bindgen::throw_val(caught)
 }
 
 /// Makes a panic stop all labs, and report itself to the callback of `onPanic` or to the console.

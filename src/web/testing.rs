@@ -1,14 +1,10 @@
-//! The calls behind `npm/testing.js`, and the canvas of a Rust test. The logic is in [`netsplit_lab::testing`].
+//! The calls behind `npm/testing.js`. The logic is in [`netsplit_lab::testing`].
 
 use super::answers::{Fallible, answer, row};
 use super::arguments::{Arguments, is_absent};
-use super::canvas;
 use super::lab::{Lab, OpenLab};
 use super::lab_source::{console_warn, read_overrides};
 use netsplit_base::NodeId;
-use netsplit_drawing::layout::ViewOptions;
-use netsplit_drawing::palette::Theme;
-use netsplit_lab::playback::Playback;
 use netsplit_lab::testing::{Case, Conditions, Driver, Failure, Options, Request, Tested, duration_us, reading};
 use netsplit_scenario::diagnostic::did_you_mean;
 use netsplit_scenario::schema::Action;
@@ -18,9 +14,8 @@ use serde::Deserialize;
 use serde_json::Value;
 use std::cell::RefCell;
 use std::ops::RangeInclusive;
+use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
-use wasm_bindgen::{JsCast, JsValue};
-pub use web_sys::HtmlCanvasElement;
 
 const READ: Arguments = Arguments { lang: Lang::En };
 const OPTIONS: [&str; 10] = ["seeds", "seed", "size", "servers", "clients", "traffic", "settings", "broken", "allow", "base"];
@@ -81,7 +76,7 @@ impl Simulation {
     }
 
     fn new(scenario: &JsValue, options: &JsValue) -> Fallible<Simulation> {
-        let case = Case::new(&READ.text(scenario, "scenario")?, read_options(options)?, warn).map_err(problem)?;
+        let case = Case::new(&READ.text(scenario, "scenario")?, read_options(options)?, console_warn).map_err(problem)?;
         Ok(Simulation { seeds_left: case.seeds(), case, conditions: RefCell::default() })
     }
 
@@ -163,18 +158,4 @@ fn seconds(us: u64) -> Value {
 fn problem(Failure { message, is_mistake }: Failure) -> Problem {
     let code = if is_mistake { "test-mistake" } else { "test-failed" };
     Problem { code, place: String::new(), message, hint: String::new() }
-}
-
-/// Prints a warning of a test.
-pub fn warn(text: &str) {
-    console_warn(text);
-}
-
-/// Paints the cluster diagram at the canvas's size.
-pub fn paint(playback: &Playback, target: &HtmlCanvasElement) -> Tested<()> {
-    let options = ViewOptions { width: target.width().into(), height: target.height().into(), ..ViewOptions::default() };
-    let scene = playback.scene("cluster", &options).ok_or_else(|| Failure::mistake("This run has no cluster diagram", ""))?;
-    let Ok(Some(context)) = target.get_context("2d") else { return Err(Failure::mistake("This canvas has no 2D context", "")) };
-    let painted = canvas::paint(context.unchecked_ref(), &scene, Theme::default().palette(), 1.0);
-    painted.map_err(|thrown| Failure::unmet(format!("Painting failed: {thrown:?}")))
 }

@@ -1,6 +1,6 @@
 //! The shortest test. It runs in Node, so it needs no browser.
 
-use netsplit::testing::{Options, simulate};
+use netsplit_testing::{Options, simulate};
 
 #[wasm_bindgen_test::wasm_bindgen_test]
 fn a_write_survives_its_leader() {

@@ -2,7 +2,7 @@
 
 mod picture;
 
-use netsplit::testing::{Cluster, Options, Request, simulate};
+use netsplit_testing::{Cluster, Options, Request, simulate};
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 
 wasm_bindgen_test_configure!(run_in_browser);

@@ -1,4 +1,4 @@
-//! The logic of headless tests. `netsplit::testing` offers it to Rust, and `web::testing` to JavaScript.
+//! The logic of headless tests. `netsplit-testing` offers it to Rust, and `web::testing` to JavaScript.
 //!
 //! A [`Case`] is a scenario with a test's options. For each of its seeds, a [`Driver`] acts on a playback and waits, [`reading`]
 //! answers questions about it, and [`Case::report`] describes the moment of a failure. All messages are in English.

@@ -1,7 +1,6 @@
 //! Paints a cluster on a real canvas, and reads its pixels.
 
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::testing::Cluster;
+use netsplit_testing::{Cluster, ViewOptions};
 use wasm_bindgen::prelude::wasm_bindgen;
 use web_sys::HtmlCanvasElement;
 

@@ -1,0 +1,24 @@
+//! What a test needs from its platform, natively. `wasm.rs` has the same functions.
+
+use std::any::Any;
+use std::io::{Write, stderr};
+pub(crate) use std::panic::resume_unwind as resume;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+
+type Caught = Box<dyn Any + Send>;
+
+pub(crate) fn catch(work: &mut dyn FnMut()) -> Result<(), Caught> {
+    catch_unwind(AssertUnwindSafe(work))
+}
+
+pub(crate) fn message_of(caught: &Caught) -> Option<String> {
+    match caught.downcast_ref::<String>() {
+        Some(message) => Some(message.clone()),
+        None => caught.downcast_ref::<&str>().map(|message| (*message).to_owned()),
+    }
+}
+
+/// The test harness would hide the output of `eprintln!` for a test that passes.
+pub(crate) fn warn(text: &str) {
+    let _ = writeln!(stderr(), "{text}");
+}
