@@ -26,6 +26,8 @@ pub struct Tolerance {
     pub skew_us_max: u64,
     /// The greatest delay of a message, microseconds.
     pub delay_us_max: u64,
+    /// The longest time that an action may give the writes of a disk, microseconds.
+    pub write_us_max: u64,
     /// The number of servers that may lie.
     pub traitors_max: usize,
     /// Whether a request may be made at this time in microseconds.
@@ -54,6 +56,8 @@ pub enum Strain<'a> {
     Traitor(NodeId),
     /// A request with its time in microseconds.
     Request(u64, &'a Operation),
+    /// The longest time of a write on a slowed disk, microseconds.
+    SlowDisk(u64),
 }
 
 impl Tolerance {
@@ -70,6 +74,7 @@ impl Tolerance {
             drift_ppm_max: if assumes(Premise::TrueClocks) || assumes(Premise::EqualRates) { 0 } else { u64::MAX },
             skew_us_max: if assumes(Premise::TrueClocks) { 0 } else { u64::MAX },
             delay_us_max: u64::MAX,
+            write_us_max: u64::MAX,
             traitors_max: 0,
             admits: |_, _, _| true,
         }
@@ -92,6 +97,7 @@ impl Tolerance {
             Strain::Drift(ppm) => ppm <= self.drift_ppm_max,
             Strain::Skew(us) => us <= self.skew_us_max,
             Strain::Delay(us) => us <= self.delay_us_max,
+            Strain::SlowDisk(us) => us <= self.write_us_max,
             Strain::Traitor(node) => count(&mut traitors, node) <= self.traitors_max,
             Strain::Request(at_us, operation) => (self.admits)(self, at_us, operation),
         })
@@ -132,14 +138,20 @@ impl<'a> Strain<'a> {
             Action::Clock { act: ClockAct::Rate(rate_ppm), .. } => Strain::Drift(rate_ppm.unsigned_abs()),
             Action::Clock { act: ClockAct::Jump(_), .. } => Strain::Skew(u64::MAX),
             Action::Message { act: MessageAct::Delay(by_us), .. } => Strain::Delay(*by_us),
-            Action::Channel(rule) => Strain::Delay(rule.set.delay_us?.1),
+            Action::Channel(rule) => match (rule.set.delay_us, rule.set.reorder_us_max) {
+                (None, None) => return None,
+                (delay_us, reorder_us) => {
+                    Strain::Delay(delay_us.map_or(0, |(_, us_max)| us_max).saturating_add(reorder_us.unwrap_or(0)))
+                }
+            },
             Action::Pause(_) | Action::Hold(_) | Action::Slow { .. } => Strain::Delay(u64::MAX),
+            Action::Disk { act: DiskAct::Fsync(_, us_max), .. } => Strain::SlowDisk(*us_max),
             Action::Traitor { node, .. } => Strain::Traitor(*node),
             Action::Request { operation, .. } => Strain::Request(at_us, operation),
             // No tolerance limits the other actions.
             Action::Restart { empty: false, .. } | Action::Resume(_) | Action::Release(_) | Action::ResetChannels => return None,
             Action::Cut(_) | Action::Heal(_) | Action::Clog { .. } | Action::SwizzleClog { .. } => return None,
-            Action::Disk { act: DiskAct::Full(_) | DiskAct::Fsync(..), .. } => return None,
+            Action::Disk { act: DiskAct::Full(_), .. } => return None,
             Action::Disk { act: DiskAct::LoseUnsynced(_) | DiskAct::TornTail(_), .. } => return None,
             Action::Message { act: MessageAct::Deliver | MessageAct::Drop, .. } => return None,
             Action::Message { act: MessageAct::Duplicate | MessageAct::Swap(_), .. } => return None,

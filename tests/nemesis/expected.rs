@@ -34,6 +34,8 @@ pub(crate) fn is_expected(run: &dyn Run, plan: &Plan, name: &str, at_us: u64, ea
     let (tolerance, mut strains) = (run.tolerance(name), Strain::of_plan(plan, at_us));
     strains.retain(|strain| match strain {
         Strain::Restart(_) | Strain::LostDisk(_) | Strain::DamagedDisk(_) | Strain::Delay(_) => false,
+        // The swarm's disks are never slow enough to excuse anything.
+        Strain::SlowDisk(_) => false,
         Strain::Request(at_us, _) => *at_us > tolerance.delay_us_max,
         Strain::Drift(_) if plan.system == "raft" => outruns_lease(plan, at_us),
         _ => true,

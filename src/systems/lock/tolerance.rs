@@ -30,6 +30,10 @@ pub(super) fn limit(Locks { config, .. }: &Locks, property: &str, tolerance: &mu
         // The resource keeps the highest fencing token on its disk only.
         tolerance.disks.push(config.resource());
     }
+    if property == "no-livelock" {
+        // A node saves its vote before it replies. If that outlasts an attempt, late votes keep blocking the next ones.
+        tolerance.write_us_max = config.node_timeout_us / 2;
+    }
     if PROMISES.assumes(property, Premise::EqualRates) {
         // The allowance is for the drift between two clocks.
         tolerance.drift_ppm_max = config.drift_ppm * 49 / 100;
