@@ -39,7 +39,7 @@ pub use explorer::{Explorer, Progress};
 pub use finding::Finding;
 pub use goal::Goal;
 #[doc(hidden)]
-pub use guided::{COMMIT, ELECTION, EventSignature, Tactic, WRITE, heals_all, sign_of};
+pub use guided::{COMMIT, ELECTION, EventSignature, Tactic, WRITE, heals_all, random_faults, sign_of};
 #[doc(hidden)]
 pub use minimize::generated;
 pub use netsplit_timeline::{random_search as random, shrink};

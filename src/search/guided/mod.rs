@@ -3,12 +3,14 @@
 //!
 //! [`setup`] draws the plan of a run, [`trial`] plays it, and [`coverage`] recognizes rare events and new states. The
 //! run's [`tactics`] choose the moments at which [`nemesis`] and [`workload`] act, and [`assumptions`] keeps them to what the
-//! system claims to survive.
+//! system claims to survive. [`random_faults`] lends the same faults and tactics to a headless test.
 
 mod assumptions;
 mod coverage;
 mod draws;
 mod nemesis;
+#[doc(hidden)]
+pub mod random_faults;
 mod setup;
 mod tactics;
 #[cfg(test)]

@@ -1,12 +1,13 @@
 //! The faults that strike a node just after one of its events.
 
 use super::draws::Draws;
+use super::setup::is_duration;
 use netsplit_base::NodeId;
 use netsplit_base::random::Sequence;
 use netsplit_base::time::{MS, SECOND};
 use netsplit_contract::byzantine::Choice;
 use netsplit_contract::run::Run;
-use netsplit_contract::tolerance::{Strain, Tolerance};
+use netsplit_contract::tolerance::Strain;
 use netsplit_sim::plan::{Action, ChannelPatch, ChannelRule, ClockAct, Cut, DiskAct, MessageAct, Plan, Selector};
 use netsplit_sim::trace::EventKind;
 use netsplit_sim::traitor::{TRUTH, TraitorAct, all_lies};
@@ -15,7 +16,7 @@ use netsplit_sim::traitor::{TRUTH, TraitorAct, all_lies};
 const WAIT_US_MAX: u64 = 600 * SECOND;
 
 /// A kind of fault.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Fault {
     /// A crash with an immediate restart.
     Reboot,
@@ -41,6 +42,16 @@ pub(super) enum Fault {
     SlowDisk,
     ClockJump,
     Traitor,
+    /// Several servers crash at once. Only tests have this kind, and the following ones.
+    CrashMany,
+    /// The disks of all servers are slow for a while.
+    SlowDisks,
+    /// All links lose some messages for a while.
+    Flaky,
+    /// All links reorder some messages for a while.
+    Jitter,
+    /// All servers' messages arrive twice for a while.
+    Echo,
 }
 
 /// The kinds of fault, each as often as it should strike.
@@ -51,6 +62,9 @@ pub(super) const FAULTS: [Fault; 21] = {
         Drop, Delay, Duplicate, SlowDisk, ClockJump, Traitor,
     ]
 };
+
+/// The faults that affect a whole cluster. The search does without them, because it draws the network and the disks of each run.
+pub(super) const BACKGROUND: [Fault; 4] = [Fault::SlowDisks, Fault::Flaky, Fault::Jitter, Fault::Echo];
 
 /// Actions, each with the time from now until it happens, microseconds.
 type Actions = Vec<(u64, Action)>;
@@ -68,7 +82,7 @@ pub(super) struct Nemesis {
 }
 
 impl Nemesis {
-    pub(super) fn new(plan: &Plan, tolerance: &Tolerance, pace_us: u64, draws: &mut Sequence) -> Nemesis {
+    pub(super) fn new(plan: &Plan, traitors_max: usize, pace_us: u64, draws: &mut Sequence) -> Nemesis {
         let mut traitors = Vec::new();
         for strain in Strain::of_plan(plan, u64::MAX) {
             if let Strain::Traitor(node) = strain
@@ -77,7 +91,7 @@ impl Nemesis {
                 traitors.push(node);
             }
         }
-        for _ in traitors.len()..tolerance.traitors_max {
+        for _ in traitors.len()..traitors_max {
             // The first servers are the first leaders.
             let among = draws.one_of([traitors.len() + 1, plan.cluster.servers.into()]);
             traitors.push(draws.node(among));
@@ -86,22 +100,32 @@ impl Nemesis {
         Nemesis { fsync_us: (disk.fsync_us_min, disk.fsync_us_max), pace_us, traitors, truth_ppm }
     }
 
-    /// A fault and its end.
-    pub(super) fn strike(&self, fault: Fault, run: &dyn Run, node: NodeId, draws: &mut Sequence) -> Actions {
+    /// A fault and its end. The messages and writes that it delays are done within `left_us`.
+    pub(super) fn strike(&self, fault: Fault, run: &dyn Run, node: NodeId, left_us: u64, draws: &mut Sequence) -> Actions {
         let node = if draws.one_in(8) { draws.node(run.cluster().nodes()) } else { node };
-        let lasts_us = self.duration_us(run, draws);
+        let mut lasts_us = self.duration_us(run, draws);
+        if matches!(fault, Fault::Lag | Fault::Delay | Fault::Duplicate | Fault::Jitter | Fault::SlowDisk | Fault::SlowDisks) {
+            lasts_us = lasts_us.min(left_us / 2).max(1);
+        }
+        let servers = (0..run.cluster().servers).map(NodeId);
         let span = |begin, end| vec![(0, begin), (lasts_us, end)];
-        let crash = |after_us, empty| vec![(0, Action::Crash(node)), (after_us, Action::Restart { node, empty })];
-        let fsync = |us_min, us_max| Action::Disk { node, act: DiskAct::Fsync(us_min, us_max) };
+        let crash = |node, after_us, empty| vec![(0, Action::Crash(node)), (after_us, Action::Restart { node, empty })];
+        let fsync = |node, (us_min, us_max)| Action::Disk { node, act: DiskAct::Fsync(us_min, us_max) };
+        let slow_disk = |node| span(fsync(node, (lasts_us / 4, lasts_us)), fsync(node, self.fsync_us));
+        let channel = |select, set| span(Action::Channel(ChannelRule { select, set }), Action::ResetChannels);
         match fault {
-            Fault::Reboot => crash(draws.magnitude(50, MS), false),
-            Fault::Crash => crash(lasts_us, false),
-            Fault::Wipe => crash(draws.one_of([MS, lasts_us]), true),
-            Fault::Pause => span(Action::Pause(node), Action::Resume(node)),
-            Fault::PauseMany => {
-                let servers = (0..run.cluster().servers).map(NodeId).filter(|_| !draws.one_in(3));
-                servers.flat_map(|server| span(Action::Pause(server), Action::Resume(server))).collect()
+            Fault::Reboot => crash(node, draws.magnitude(50, MS), false),
+            Fault::Crash => crash(node, lasts_us, false),
+            Fault::Wipe => crash(node, draws.one_of([MS, lasts_us]), true),
+            Fault::CrashMany => {
+                let after_us = draws.one_of([MS, lasts_us]);
+                servers.filter(|_| !draws.one_in(4)).flat_map(|server| crash(server, after_us, false)).collect()
             }
+            Fault::Pause => span(Action::Pause(node), Action::Resume(node)),
+            Fault::PauseMany => servers
+                .filter(|_| !draws.one_in(3))
+                .flat_map(|server| span(Action::Pause(server), Action::Resume(server)))
+                .collect(),
             Fault::Isolate => partition(run, Cut::Isolate(node), lasts_us, draws),
             Fault::Partition => partition(run, split(run, node, draws), lasts_us, draws),
             Fault::OneWay => partition(run, Cut::Links(one_way(run, node, draws)), lasts_us, draws),
@@ -111,19 +135,35 @@ impl Nemesis {
             }
             Fault::Mute => {
                 let set = ChannelPatch { loss_ppm: Some(1_000_000), ..ChannelPatch::default() };
-                span(Action::Channel(ChannelRule { select: one_kind(run, node, draws), set }), Action::ResetChannels)
+                channel(one_kind(run, node, draws), set)
             }
             Fault::Lag => {
                 let delay_us = draws.magnitude(lasts_us / 30, lasts_us);
                 let set = ChannelPatch { delay_us: Some((delay_us, delay_us)), ..ChannelPatch::default() };
-                span(Action::Channel(ChannelRule { select: one_kind(run, node, draws), set }), Action::ResetChannels)
+                channel(one_kind(run, node, draws), set)
+            }
+            Fault::Flaky => {
+                let loss_ppm = Some(draws.one_of([100_000, 300_000, 500_000]));
+                channel(Selector::default(), ChannelPatch { loss_ppm, ..ChannelPatch::default() })
+            }
+            Fault::Jitter => {
+                let reorder_us_max = Some(draws.magnitude(lasts_us / 10, lasts_us));
+                channel(
+                    Selector::default(),
+                    ChannelPatch { reorder_ppm: Some(300_000), reorder_us_max, ..ChannelPatch::default() },
+                )
+            }
+            Fault::Echo => {
+                let from_servers = Selector { from: servers.collect(), ..Selector::default() };
+                channel(from_servers, ChannelPatch { duplicate_ppm: Some(1_000_000), ..ChannelPatch::default() })
             }
             Fault::Drop => on_messages(run, node, &[MessageAct::Drop], draws),
             Fault::Delay => on_messages(run, node, &[MessageAct::Delay(lasts_us)], draws),
             Fault::Duplicate => {
                 on_messages(run, node, &[MessageAct::Duplicate, MessageAct::Delay(draws.one_of([MS, lasts_us]))], draws)
             }
-            Fault::SlowDisk => span(fsync(lasts_us / 4, lasts_us), fsync(self.fsync_us.0, self.fsync_us.1)),
+            Fault::SlowDisk => slow_disk(node),
+            Fault::SlowDisks => servers.flat_map(slow_disk).collect(),
             Fault::ClockJump => vec![(0, Action::Clock { node, act: ClockAct::Jump(draws.one_of([-1, 1]) * lasts_us as i64) })],
             Fault::Traitor => self.traitor_acts(run, draws).into_iter().map(|action| (0, action)).collect(),
         }
@@ -166,6 +206,14 @@ impl Nemesis {
         };
         Some(Action::Traitor { node, act: TraitorAct::Tell(turn.receivers.iter().filter_map(lie).collect()) })
     }
+}
+
+/// The time scale of a run's faults and requests: one of the durations in its settings, such as a timeout or a lease.
+pub(super) fn pace_us(run: &dyn Run, plan: &Plan, draws: &mut Sequence) -> u64 {
+    let durations = run.info().settings.iter().filter(|setting| is_duration(setting));
+    let durations = durations.map(|setting| plan.setting(setting.name).unwrap_or(setting.default).unsigned_abs());
+    let durations: Vec<u64> = durations.filter(|us| (10 * MS..=100 * SECOND).contains(us)).collect();
+    draws.pick(&durations).copied().unwrap_or(SECOND)
 }
 
 /// The time until one of the armed timers fires, microseconds.

@@ -2,7 +2,7 @@
 
 use super::coverage::{COMMIT, ELECTION, WRITE};
 use super::draws::Draws;
-use super::nemesis::{FAULTS, Fault};
+use super::nemesis::Fault;
 use netsplit_base::random::Sequence;
 
 /// Moments that matter in most protocols, each with an answer. Many runs wait for them.
@@ -65,11 +65,11 @@ impl<A> Tactic<A> {
     }
 }
 
-/// The tactics of a run. Some answer any event, and others wait for one of the known signs.
-pub(super) fn draw(known_signs: &[u64], is_tight: bool, draws: &mut Sequence) -> Vec<Tactic<Reaction>> {
+/// The tactics of a run. Some answer any event, and others wait for one of the known signs. `faults` is not empty.
+pub(super) fn draw(faults: &[Fault], known_signs: &[u64], is_tight: bool, draws: &mut Sequence) -> Vec<Tactic<Reaction>> {
     let (kinds, rate) = (draws.one_of([0, 1, 1, 2, 3, 5, 8]), draws.magnitude(8, 250));
     let mut tactics = vec![Tactic::weighted(None, draws.magnitude(2, 125), Reaction::Requests)];
-    tactics.extend((0..kinds).map(|_| Tactic::weighted(None, rate / kinds, Reaction::Fault(draws.one_of(FAULTS)))));
+    tactics.extend((0..kinds).map(|_| Tactic::weighted(None, rate / kinds, Reaction::Fault(faults[draws.index(faults.len())]))));
     for (sign, answer) in USUAL {
         if draws.one_in(if is_tight { 2 } else { 4 }) {
             tactics.push(Tactic::weighted(Some(sign), draws.one_of([500, 4_000, 4_000]), answer));
@@ -77,7 +77,7 @@ pub(super) fn draw(known_signs: &[u64], is_tight: bool, draws: &mut Sequence) ->
     }
     for _ in 0..draws.range(0, 3) {
         let Some(&sign) = draws.pick(known_signs) else { break };
-        let answer = if draws.one_in(4) { Reaction::Requests } else { Reaction::Fault(draws.one_of(FAULTS)) };
+        let answer = if draws.one_in(4) { Reaction::Requests } else { Reaction::Fault(faults[draws.index(faults.len())]) };
         tactics.push(Tactic::weighted(Some(sign), draws.one_of([125, 500, 1_000]), answer));
     }
     tactics

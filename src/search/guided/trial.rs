@@ -4,8 +4,7 @@ use super::Ended;
 use super::assumptions::bears;
 use super::coverage::{self, Coverage, EventSignature, Observer};
 use super::draws::Draws;
-use super::nemesis::{self, Fault, Nemesis};
-use super::setup::is_duration;
+use super::nemesis::{self, FAULTS, Fault, Nemesis};
 use super::tactics::{self, Reaction, Tactic};
 use super::workload::Workload;
 use crate::finding::Finding;
@@ -13,7 +12,7 @@ use crate::goal::{GoalMonitor, Reached};
 use crate::origin::Origin;
 use netsplit_base::NodeId;
 use netsplit_base::random::Sequence;
-use netsplit_base::time::{MS, SECOND};
+use netsplit_base::time::MS;
 use netsplit_contract::inspect::Status;
 use netsplit_contract::run::Run;
 use netsplit_contract::tolerance::{Strain, Tolerance};
@@ -65,9 +64,9 @@ pub(super) struct Trial {
 impl Trial {
     pub(super) fn new(origin: Origin, tolerance: Tolerance, draws: &mut Sequence) -> Trial {
         let (run, next_number) = (origin.player.run(), origin.next_number());
-        let pace_us = pace_us(&origin, draws);
+        let pace_us = nemesis::pace_us(run, &origin.plan, draws);
         Trial {
-            nemesis: Nemesis::new(&origin.plan, &tolerance, pace_us, draws),
+            nemesis: Nemesis::new(&origin.plan, tolerance.traitors_max, pace_us, draws),
             workload: Workload::new(run, pace_us, draws),
             last_kinds: vec![0; origin.plan.cluster.nodes()],
             plan: Rc::new(origin.plan),
@@ -102,7 +101,7 @@ impl Trial {
             }
         }
         if self.tactics.is_empty() || draws.one_in(2) {
-            self.tactics = tactics::draw(&coverage.known_signs, is_tight, draws);
+            self.tactics = tactics::draw(&FAULTS, &coverage.known_signs, is_tight, draws);
             for action in self.nemesis.traitor_acts(self.player.run(), draws) {
                 self.schedule(0, action);
             }
@@ -214,7 +213,7 @@ impl Trial {
     /// Schedules a fault, unless it is beyond the tolerance or has no effect.
     fn strike(&mut self, fault: Fault, node: NodeId, draws: &mut Sequence) -> bool {
         let now_us = self.player.moment().at_us;
-        let actions = self.nemesis.strike(fault, self.player.run(), node, draws);
+        let actions = self.nemesis.strike(fault, self.player.run(), node, u64::MAX, draws);
         if actions.is_empty() || !actions.iter().all(|(_, action)| self.allows(now_us, action)) {
             return false;
         }
@@ -251,12 +250,4 @@ impl Trial {
         let at_us = self.player.moment().at_us.saturating_add(after_us);
         self.agenda.insert(self.agenda.partition_point(|(other_us, _)| *other_us > at_us), (at_us, action));
     }
-}
-
-/// The time scale of a run's faults and requests: one of the durations in its settings, such as a timeout or a lease.
-fn pace_us(origin: &Origin, draws: &mut Sequence) -> u64 {
-    let durations = origin.player.run().info().settings.iter().filter(|setting| is_duration(setting));
-    let durations = durations.map(|setting| origin.plan.setting(setting.name).unwrap_or(setting.default).unsigned_abs());
-    let durations: Vec<u64> = durations.filter(|us| (10 * MS..=100 * SECOND).contains(us)).collect();
-    draws.pick(&durations).copied().unwrap_or(SECOND)
 }

@@ -1,0 +1,385 @@
+//! The random faults of a headless test. A copy of the test's run is played under them, so that they can follow its events. The
+//! test then repeats their actions.
+//!
+//! The time is divided into rounds. Each has its own tactics and a few faults, so that a report stays readable.
+
+use super::assumptions::bears;
+use super::coverage::Coverage;
+use super::draws::Draws;
+use super::nemesis::{self, BACKGROUND, FAULTS, Fault, Nemesis};
+use super::tactics::{self, Reaction, Tactic};
+use netsplit_base::NodeId;
+use netsplit_base::random::{Purpose, Sequence};
+use netsplit_base::time::MS;
+use netsplit_contract::pair::part;
+use netsplit_contract::run::Run;
+use netsplit_contract::tolerance::{Strain, Tolerance};
+use netsplit_sim::fault_counts::FaultKind;
+use netsplit_sim::plan::{Action, Intervention, Plan};
+use netsplit_sim::trace::NoTrace;
+use netsplit_sim::traitor::TraitorAct;
+use netsplit_timeline::player::{Player, Stepped};
+
+const ROUNDS_MAX: u64 = 6;
+/// The greatest number of events that a round answers with a fault.
+const REACTIONS_MAX: u64 = 4;
+/// A typical fault lasts for at least this fraction of the whole time, however short the system's timeouts are.
+const PACES_MAX: u64 = 30;
+/// The faults that take a node out just after a key event of its own.
+const OUTAGES: [Fault; 4] = [Fault::Pause, Fault::Pause, Fault::Crash, Fault::Isolate];
+
+/// A kind of fault, as a test names it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    Crash,
+    Wipe,
+    Pause,
+    Partition,
+    Loss,
+    Delay,
+    Duplicate,
+    Disk,
+    Skew,
+    Traitor,
+}
+
+impl Kind {
+    pub const ALL: [Kind; 10] = {
+        use Kind::*;
+        [Crash, Wipe, Pause, Partition, Loss, Delay, Duplicate, Disk, Skew, Traitor]
+    };
+
+    pub fn name(self) -> &'static str {
+        ["crash", "wipe", "pause", "partition", "loss", "delay", "duplicate", "disk", "skew", "traitor"][self as usize]
+    }
+
+    fn of(fault: Fault) -> Kind {
+        match fault {
+            Fault::Reboot | Fault::Crash | Fault::CrashMany => Kind::Crash,
+            Fault::Wipe => Kind::Wipe,
+            Fault::Pause | Fault::PauseMany => Kind::Pause,
+            Fault::Isolate | Fault::Partition | Fault::OneWay => Kind::Partition,
+            Fault::Mute | Fault::Drop | Fault::Flaky => Kind::Loss,
+            Fault::Hold | Fault::Lag | Fault::Delay | Fault::Jitter => Kind::Delay,
+            Fault::Duplicate | Fault::Echo => Kind::Duplicate,
+            Fault::SlowDisk | Fault::SlowDisks => Kind::Disk,
+            Fault::ClockJump => Kind::Skew,
+            Fault::Traitor => Kind::Traitor,
+        }
+    }
+
+    /// What it asks of a system at the least.
+    fn strain(self, node: NodeId) -> Option<Strain<'static>> {
+        match self {
+            Kind::Crash => Some(Strain::Restart(node)),
+            Kind::Wipe => Some(Strain::LostDisk(node)),
+            Kind::Pause => Some(Strain::Delay(u64::MAX)),
+            Kind::Skew => Some(Strain::Skew(u64::MAX)),
+            Kind::Traitor => Some(Strain::Traitor(node)),
+            Kind::Partition | Kind::Loss | Kind::Delay | Kind::Duplicate | Kind::Disk => None,
+        }
+    }
+}
+
+/// The faults of one stretch of time.
+pub struct RandomFaults {
+    /// The actions in order. Their numbers follow those of the plan.
+    pub actions: Vec<Intervention>,
+    /// The number of faults that took effect, in the order of [`Kind::ALL`].
+    pub counts: [u32; Kind::ALL.len()],
+}
+
+/// The kinds of fault that all properties of a run survive at one of its servers.
+pub fn tolerated_kinds(run: &dyn Run, plan: &Plan) -> Vec<Kind> {
+    let limits = Limits::of(run, plan);
+    let mut kinds = Kind::ALL.to_vec();
+    kinds.retain(|kind| (0..plan.cluster.servers).any(|server| limits.allow(kind.strain(NodeId(server)))));
+    kinds
+}
+
+/// Draws faults of these kinds, from the player's moment up to a time. They depend only on the run so far, and so on its seed.
+/// Each ends by that time, except for wrong clocks and traitors.
+pub fn draw(player: &Player, plan: &Plan, kinds: &[Kind], until_us: u64) -> RandomFaults {
+    let mut rehearsal = Rehearsal::new(player, plan, kinds, until_us);
+    let from_us = player.moment().at_us;
+    if from_us < until_us && !kinds.is_empty() {
+        let rounds = rehearsal.draws.range(ROUNDS_MAX / 2, ROUNDS_MAX);
+        for round in 1..=rounds {
+            rehearsal.play_round(from_us + (until_us - from_us) * round / rounds);
+        }
+    }
+    rehearsal.faults
+}
+
+/// What all properties of a run survive together.
+struct Limits {
+    tolerances: Vec<Tolerance>,
+    /// The lost and damaged disks so far, which count against the next one.
+    disks: Vec<Strain<'static>>,
+    traitors: Vec<Strain<'static>>,
+}
+
+impl Limits {
+    fn of(run: &dyn Run, plan: &Plan) -> Limits {
+        let mut limits = Limits { tolerances: Vec::new(), disks: Vec::new(), traitors: Vec::new() };
+        for which in plan.runs() {
+            let run = part(run, *which);
+            limits.tolerances.extend(run.verdicts().iter().map(|verdict| run.tolerance(verdict.property)));
+        }
+        for strain in Strain::of_plan(plan, u64::MAX) {
+            limits.record(strain);
+        }
+        limits
+    }
+
+    fn record(&mut self, strain: Strain<'_>) {
+        match strain {
+            Strain::LostDisk(node) => self.disks.push(Strain::LostDisk(node)),
+            Strain::DamagedDisk(node) => self.disks.push(Strain::DamagedDisk(node)),
+            Strain::Traitor(node) => self.traitors.push(Strain::Traitor(node)),
+            _ => {}
+        }
+    }
+
+    fn allow(&self, strain: Option<Strain<'_>>) -> bool {
+        let Some(strain) = strain else { return true };
+        let earlier = match strain {
+            Strain::LostDisk(_) => &self.disks[..],
+            Strain::Traitor(_) => &self.traitors,
+            _ => &[],
+        };
+        self.tolerances.iter().all(|tolerance| bears(tolerance, earlier.iter().copied().chain([strain])))
+    }
+
+    fn traitors_max(&self) -> usize {
+        self.tolerances.iter().map(|tolerance| tolerance.traitors_max).min().unwrap_or(0)
+    }
+}
+
+/// Something that is planned for a later time.
+enum Due {
+    Strike(Fault, NodeId),
+    /// The end of a fault.
+    Action(Action),
+}
+
+/// A fault that counts once it has met a message.
+struct Unproven {
+    fault: Fault,
+    met_before: u32,
+    until_us: u64,
+}
+
+/// The copy of the run, and the faults that are still to come.
+struct Rehearsal<'a> {
+    plan: &'a Plan,
+    player: Player,
+    until_us: u64,
+    allowed: Vec<Fault>,
+    limits: Limits,
+    nemesis: Nemesis,
+    draws: Sequence,
+    coverage: Coverage,
+    /// A sign of each kind of event that the run's story has told, such as the grant of a lock.
+    story_signs: Vec<u64>,
+    /// With their times, the earliest last.
+    agenda: Vec<(u64, Due)>,
+    unproven: Vec<Unproven>,
+    next_number: u32,
+    faults: RandomFaults,
+}
+
+impl<'a> Rehearsal<'a> {
+    fn new(player: &Player, plan: &'a Plan, kinds: &[Kind], until_us: u64) -> Rehearsal<'a> {
+        let run = player.run();
+        let mut draws = Sequence::new(plan.seed, Purpose::Nemesis, player.position() ^ until_us);
+        let limits = Limits::of(run, plan);
+        let pace_us = nemesis::pace_us(run, plan, &mut draws).max((until_us - player.moment().at_us) / PACES_MAX);
+        let faults = FAULTS.into_iter().chain([Fault::CrashMany]).chain(BACKGROUND);
+        let mut rehearsal = Rehearsal {
+            plan,
+            player: player.clone(),
+            until_us,
+            allowed: faults.filter(|fault| kinds.contains(&Kind::of(*fault))).collect(),
+            nemesis: Nemesis::new(plan, limits.traitors_max(), pace_us, &mut draws),
+            limits,
+            draws,
+            coverage: Coverage::new(run.program().is_some()),
+            story_signs: Vec::new(),
+            agenda: Vec::new(),
+            unproven: Vec::new(),
+            next_number: plan.interventions.iter().map(|done| done.n.saturating_add(1)).max().unwrap_or(0),
+            faults: RandomFaults { actions: Vec::new(), counts: Default::default() },
+        };
+        rehearsal.player.set_checking(false);
+        rehearsal
+    }
+
+    /// A round begins with a bad network or slow disks. Besides its tactics, it waits for one key event with an outage. It also has
+    /// a fault at a random time, for a run without events to answer.
+    fn play_round(&mut self, end_us: u64) {
+        if let Some(fault) = self.pick_allowed(&BACKGROUND) {
+            self.schedule(0, Due::Strike(fault, NodeId(0)));
+        }
+        let fault = self.allowed[self.draws.index(self.allowed.len())];
+        let node = self.draws.node(self.plan.cluster.servers.into());
+        let wait_us = self.draws.range(0, end_us.saturating_sub(self.now_us()) / 2);
+        self.schedule(wait_us, Due::Strike(fault, node));
+
+        let tactics = tactics::draw(&self.allowed, &self.coverage.known_signs, true, &mut self.draws);
+        let mut ambush = self.draws.pick(&self.story_signs).copied().zip(self.pick_allowed(&OUTAGES));
+        let mut strikes_left = self.draws.range(2, REACTIONS_MAX);
+        while let Some(at_us) = self.next_us().filter(|at_us| *at_us <= end_us) {
+            if let Some((_, due)) = self.agenda.pop_if(|(due_us, _)| *due_us <= at_us) {
+                self.player.advance_to(at_us, &[]);
+                self.carry_out(due);
+            } else if let Some(node) = self.step() {
+                if let Some((_, fault)) = ambush.take_if(|(sign, _)| self.coverage.latest.signs.contains(sign)) {
+                    self.strike(fault, node);
+                }
+                self.react(&tactics, node, &mut strikes_left);
+            }
+            self.count_proven();
+        }
+        self.player.advance_to(end_us, &[]);
+    }
+
+    fn pick_allowed(&mut self, faults: &[Fault]) -> Option<Fault> {
+        let allowed = Vec::from_iter(faults.iter().copied().filter(|fault| self.allowed.contains(fault)));
+        self.draws.pick(&allowed).copied()
+    }
+
+    fn now_us(&self) -> u64 {
+        self.player.moment().at_us
+    }
+
+    fn next_us(&self) -> Option<u64> {
+        let planned_us = self.agenda.last().map(|(at_us, _)| *at_us);
+        planned_us.into_iter().chain(self.player.next_us(&[])).min()
+    }
+
+    /// Executes the next event, and returns its node.
+    fn step(&mut self) -> Option<NodeId> {
+        let Stepped::Event(event) = self.player.step(&[], &mut self.coverage.latest) else { return None };
+        let latest = &self.coverage.latest;
+        if let Some(sign) = latest.signs.last().filter(|sign| latest.is_story && !self.story_signs.contains(sign)) {
+            self.story_signs.push(*sign);
+        }
+        event.node()
+    }
+
+    /// Lets the tactics answer the latest event. The test makes the requests, so it ignores those.
+    fn react(&mut self, tactics: &[Tactic<Reaction>], node: NodeId, strikes_left: &mut u64) {
+        let weight_ppm = self.coverage.weigh(self.coverage.latest.kind());
+        for tactic in tactics {
+            if *strikes_left > 0
+                && let Some(&Reaction::Fault(fault)) = tactic.answer(&self.coverage.latest.signs, weight_ppm, &mut self.draws)
+                && self.allowed.contains(&fault)
+            {
+                *strikes_left -= 1;
+                // A short wait lets the node finish its write and reply.
+                let wait_us = if self.draws.one_in(4) { self.draws.magnitude(MS, 30 * MS) } else { 0 };
+                self.schedule(wait_us, Due::Strike(fault, node));
+            }
+        }
+    }
+
+    fn carry_out(&mut self, due: Due) {
+        match due {
+            Due::Strike(fault, node) => self.strike(fault, node),
+            Due::Action(action) => _ = self.act(action),
+        }
+    }
+
+    /// Begins a fault and plans its end, unless it is beyond the limits.
+    fn strike(&mut self, fault: Fault, node: NodeId) {
+        let now_us = self.now_us();
+        if now_us >= self.until_us {
+            return;
+        }
+        // The simulator does not count the messages that a slow link meets, so this fault waits for traffic.
+        if fault == Fault::Lag && self.player.run().message_sketches().is_empty() {
+            return;
+        }
+        let actions = self.nemesis.strike(fault, self.player.run(), node, self.until_us - now_us, &mut self.draws);
+        for (_, action) in &actions {
+            // A traitor who writes each message would stop the run until it is told what to write.
+            let would_wait = matches!(action, Action::Traitor { act: TraitorAct::Write, .. });
+            if would_wait || !self.limits.allow(Strain::of_action(now_us, action)) {
+                return;
+            }
+        }
+        let (beginning, ending): (Vec<_>, Vec<_>) = actions.into_iter().partition(|(after_us, _)| *after_us == 0);
+        let mut has_begun = false;
+        for (_, action) in beginning {
+            has_begun |= self.act(action);
+        }
+        if !has_begun {
+            return;
+        }
+        let lasts_us = ending.first().map_or(u64::MAX, |(after_us, _)| *after_us);
+        for (after_us, action) in ending {
+            self.plan_end(after_us, action);
+        }
+        match messages_met(fault, self.player.run()) {
+            Some(met_before) => self.unproven.push(Unproven { fault, met_before, until_us: now_us.saturating_add(lasts_us) }),
+            None => self.faults.counts[Kind::of(fault) as usize] += 1,
+        }
+    }
+
+    fn plan_end(&mut self, after_us: u64, action: Action) {
+        if let Some(strain) = Strain::of_action(0, &action) {
+            self.limits.record(strain);
+        }
+        // One heal ends all partitions, so only the latest one stays.
+        if nemesis::heals_all(&action) {
+            self.agenda.retain(|(_, due)| !matches!(due, Due::Action(other) if nemesis::heals_all(other)));
+        }
+        self.schedule(after_us, Due::Action(action));
+    }
+
+    fn schedule(&mut self, after_us: u64, due: Due) {
+        let at_us = self.now_us().saturating_add(after_us).min(self.until_us);
+        self.agenda.insert(self.agenda.partition_point(|(other_us, _)| *other_us > at_us), (at_us, due));
+    }
+
+    /// Returns false if the run refuses the action, as it does a second crash of one node.
+    fn act(&mut self, action: Action) -> bool {
+        let intervention = Intervention { at: self.player.moment(), n: self.next_number, action };
+        if self.player.act(&intervention, &mut NoTrace).is_err() {
+            return false;
+        }
+        self.next_number = self.next_number.saturating_add(1);
+        self.faults.actions.push(intervention);
+        true
+    }
+
+    fn count_proven(&mut self) {
+        let now_us = self.now_us();
+        for unproven in std::mem::take(&mut self.unproven) {
+            if now_us > unproven.until_us {
+                continue;
+            }
+            if messages_met(unproven.fault, self.player.run()) == Some(unproven.met_before) {
+                self.unproven.push(unproven);
+            } else {
+                self.faults.counts[Kind::of(unproven.fault) as usize] += 1;
+            }
+        }
+    }
+}
+
+/// The number of messages that faults like this one have met so far; `None` for a fault that takes effect by itself.
+fn messages_met(fault: Fault, run: &dyn Run) -> Option<u32> {
+    let counters: &[FaultKind] = match fault {
+        Fault::Isolate | Fault::Partition | Fault::OneWay => &[FaultKind::LostInCut],
+        Fault::Mute | Fault::Flaky => &[FaultKind::LossOfRequest, FaultKind::LossOfReply, FaultKind::LossOfOneWay],
+        Fault::Jitter => &[FaultKind::Reordering],
+        Fault::Echo => &[FaultKind::Duplication],
+        Fault::Hold => &[FaultKind::Hold],
+        Fault::Traitor => &[FaultKind::Lie, FaultKind::Silence, FaultKind::SecondFace],
+        _ => return None,
+    };
+    let fired = run.fired();
+    Some(counters.iter().map(|kind| fired.of(*kind)).sum())
+}
