@@ -4,6 +4,7 @@
 //! and the systems do not depend on each other, and the linker drops whatever a table does not reach. A core never reads the table.
 
 use std::any::Any;
+use std::sync::{Mutex, PoisonError};
 
 /// A type of the table's rows. The crate that reads such rows declares it.
 pub trait Linked: Any + Sync {}
@@ -31,6 +32,20 @@ macro_rules! link {
 /// The rows of one type, in the table's order.
 pub fn all<T: Linked>() -> impl Iterator<Item = &'static T> {
     netsplit_linked_table_0_1().iter().filter_map(|row| (*row as &dyn Any).downcast_ref())
+}
+
+/// The rows of systems from a user's crates, which no table names.
+static ADDED: Mutex<Vec<&'static dyn Linked>> = Mutex::new(Vec::new());
+
+/// Adds a row for the rest of the process. Only [`find_added`] sees it, because readers of the table keep indexes.
+pub fn add(row: impl Linked) {
+    ADDED.lock().unwrap_or_else(PoisonError::into_inner).push(Box::leak(Box::new(row)));
+}
+
+/// The first result of a search in the added rows of one type.
+pub fn find_added<T: Linked, Found>(search: impl FnMut(&'static T) -> Option<Found>) -> Option<Found> {
+    let rows = ADDED.lock().unwrap_or_else(PoisonError::into_inner);
+    rows.iter().filter_map(|row| (*row as &dyn Any).downcast_ref()).find_map(search)
 }
 
 #[test]

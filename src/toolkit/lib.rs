@@ -20,6 +20,8 @@ pub mod fault_log;
 #[doc(hidden)]
 pub mod given;
 #[doc(hidden)]
+pub mod guest;
+#[doc(hidden)]
 pub mod lanes;
 #[doc(hidden)]
 pub mod no_effect;
@@ -283,7 +285,7 @@ pub fn live<S: System>(plan: &Plan) -> Result<Box<dyn Run>, OpenError> {
 
 /// Looks up a system's registry entry by name.
 pub fn entry(name: &str) -> Option<&'static Entry> {
-    entries().find(|entry| entry.id == name)
+    registry::package(name).map(|package| package.entry)
 }
 
 /// Whether the named system exists, but is not linked into this module.

@@ -25,6 +25,8 @@ pub struct NodeKinds {
 
 impl NodeKinds {
     pub const NONE: NodeKinds = NodeKinds { kinds: &[], needs: &[], unprompted: "", vectors: "" };
+    /// For a system that has declared nothing: each node can take every role, and gain every field.
+    pub(crate) const ANY: NodeKinds = NodeKinds { kinds: &[("*", "*")], ..NodeKinds::NONE };
 
     /// Whether a node with this role can take another, in the single run of this plan.
     pub fn can_become(&self, role: &str, other: &str, plan: &Plan, info: &SystemInfo) -> bool {
@@ -59,5 +61,5 @@ impl NodeKinds {
 
 fn lists(names: &str, name: &str) -> bool {
     let name = if name.starts_with("stored.") { STORED } else { name };
-    names.split(' ').any(|listed| listed.eq_ignore_ascii_case(name))
+    names == "*" || names.split(' ').any(|listed| listed.eq_ignore_ascii_case(name))
 }

@@ -158,11 +158,14 @@ pub fn entries() -> impl Iterator<Item = &'static Entry> {
     linked().iter().map(|package| package.entry)
 }
 
+/// A linked system, or a [guest](super::guest).
+pub(crate) fn package(system: &str) -> Option<&'static Package> {
+    let if_named = |package: &'static Package| (package.entry.id == system).then_some(package);
+    linked().iter().copied().find_map(if_named).or_else(|| linked::find_added(if_named))
+}
+
 fn hooks_of(system: &str) -> &'static Hooks {
-    match linked().iter().find(|package| package.entry.id == system) {
-        Some(package) => &package.hooks,
-        None => &Hooks::NONE,
-    }
+    package(system).map_or(&Hooks::NONE, |package| &package.hooks)
 }
 
 /// For questions about a key or a name. Systems that reuse a core share its notes, so those questions go to all.

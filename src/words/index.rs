@@ -19,7 +19,8 @@ pub fn text(key: &str) -> Option<&'static str> {
         texts.extend(all());
         texts
     });
-    INDEX.get(key).copied()
+    let added = |texts: &Texts| texts.0.iter().find(|(known, _)| *known == key).map(|(_, text)| *text);
+    INDEX.get(key).copied().or_else(|| linked::find_added(added))
 }
 
 /// The common texts, followed by the linked ones.
