@@ -1,18 +1,19 @@
 import type { Lab, OperationRow, Service, WrittenAction } from "./netsplit.js";
 
 /**
- * Runs a test on a built-in scenario, such as `raft/play`, once for each seed. Return or await the result.
+ * Runs a test once for each seed. `scenario` is the id of a built-in scenario such as `raft/play`, the text of a scenario file, or
+ * a link. Return or await the result.
  *
  * It rejects if an option is invalid, if a call of the cluster fails, if a property is violated, or if the test throws. The
- * message gives the seed, the time, the service's status, the last events and a link to that moment.
+ * message gives the seed, the time, the service's status, the actions, the last events and a link to that moment.
  */
 export function simulate(scenario: string, options: Options, test: (cluster: Cluster) => unknown): Promise<void>;
 export function simulate(scenario: string, test: (cluster: Cluster) => unknown): Promise<void>;
 
 export interface Options {
-  /** Runs the test with each seed from 1 to this number. The default is 1. */
+  /** Runs the test with each seed from 1 to this number. The default is seed 1, or the own seed of a link or a file. */
   seeds?: number;
-  /** Runs only this seed, whatever `seeds` says. Use it to repeat a failure. */
+  /** Runs only this seed, whatever `seeds` says. `NETSPLIT_SEED` and `NETSPLIT_SEEDS` override both. */
   seed?: number | bigint | string;
   /** A playground's size as its Setup counts it, such as the number of Raft servers, lock nodes or regions. */
   size?: number;
@@ -25,6 +26,10 @@ export interface Options {
   settings?: Record<string, number | boolean | string>;
   /** The ids of rules to break. */
   broken?: readonly string[];
+  /** The ids of rules to make correct, which the link or the scenario breaks. */
+  fixed?: readonly string[];
+  /** The code that the servers of an exercise run, instead of that in the scenario or the link. */
+  code?: string;
   /** The ids of properties whose violation does not fail the test. */
   allow?: readonly string[];
   /** The address of the lab that links open. The default is `http://127.0.0.1:8080/`. */
@@ -38,6 +43,9 @@ export interface Reply extends OperationRow {
   /** The seconds from the request to its result. */
   latency: number;
 }
+
+/** `wipe` is a crash that loses the disk, `disk` a slow disk, and `skew` a jump of a wall clock. */
+export type Fault = "crash" | "wipe" | "pause" | "partition" | "loss" | "delay" | "duplicate" | "disk" | "skew" | "traitor";
 
 /** A time is in seconds, and a node is its name. Null stands for no node, or for a stored key without a value. */
 export type FieldValue = number | boolean | string | null | (string | number)[];
@@ -63,6 +71,11 @@ export interface Cluster {
    * asks, unless `client` names another. `of` is the server that is asked first.
    */
   ask(request: string, options?: { client?: string; of?: string }): Promise<Reply>;
+  /**
+   * Lets this much time pass under random faults that the system claims to survive, or only under the named kinds. Then it repairs
+   * everything, and gives the number of faults of each kind that took effect. The seed decides the faults.
+   */
+  nemesis(time: string, kinds?: readonly Fault[]): Promise<Record<Fault, number>>;
 
   /** Crashes a node, which loses all but its disk. */
   crash(node: string): void;
@@ -84,6 +97,8 @@ export interface Cluster {
   /** Sends a message between two processes of `clock`, and returns the number of the sending event. */
   send(from: string, to: string): number;
 
+  /** The seed of this run. Above 2^53, only `lab.seed()` is exact. */
+  readonly seed: number;
   /** The names of the running nodes with this role. Those with the highest term come first. */
   all(role: string): string[];
   /** A node's field, by its name in conditions: `field<number>("S1", "term")`. */

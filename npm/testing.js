@@ -1,6 +1,6 @@
 // The entry `netsplit/testing`, which testing.d.ts documents. The logic is in src/lab/testing/. This file checks the types of
 // arguments, and turns failures into exceptions.
-import init, { Simulation } from "./netsplit.js";
+import init, { loadEngine, Simulation } from "./netsplit.js";
 
 /** Each member's arguments, as examples. Only their number and their types count. */
 const EXAMPLES = {
@@ -32,7 +32,8 @@ export async function simulate(scenario, ...rest) {
   if (typeof test !== "function" || rest.length > 2)
     throw new TypeError('Call it as simulate("raft/play", { seeds: 10 }, async (cluster) => { … }).');
   await init();
-  const simulation = valueOrThrow(Simulation.prepare(scenario, options));
+  if (options?.code !== undefined) await loadEngine();
+  const simulation = valueOrThrow(Simulation.prepare(scenario, options, globalThis.process?.env));
   try {
     for (;;) {
       const lab = valueOrThrow(simulation.nextLab());
@@ -82,6 +83,8 @@ class Run {
   #cluster() {
     const cluster = {
       lab: this.#lab,
+      seed: Number(this.#lab.seed()),
+      nemesis: (...args) => this.#promise(() => this.#nemesis(args)),
       act: (...args) => void this.#member("act", args, [typeof args[0] === "string" ? "reset-channels" : { crash: "S1" }]),
       partition: (...nodes) => this.#partition(nodes),
     };
@@ -94,6 +97,15 @@ class Run {
     cluster.ask = (request, asker = {}, ...rest) =>
       this.#promise(() => withLatency(this.#member("ask", [request, asker, ...rest])));
     return cluster;
+  }
+
+  /** @param {unknown[]} args a time, and perhaps a list of kinds */
+  #nemesis(args) {
+    const [time, kinds] = args;
+    const areNames = kinds === undefined || (Array.isArray(kinds) && kinds.every((kind) => typeof kind === "string"));
+    if (typeof time !== "string" || !areNames || args.length > 2)
+      throw this.#wrong(misuse("nemesis", args, ["10 s", ["crash", "partition"]]));
+    return this.#call({ nemesis: [time, kinds ?? null] });
   }
 
   /** @param {unknown[]} args names, or one list of names as in Rust */

@@ -20,6 +20,8 @@ pub struct Overrides {
     pub settings: Vec<(String, String)>,
     /// The ids of further broken rules.
     pub mutants: Vec<String>,
+    /// The ids of the plan's broken rules that are made correct.
+    pub fixed: Vec<String>,
 }
 
 impl Overrides {
@@ -27,12 +29,17 @@ impl Overrides {
     pub fn apply(&self, mut plan: Plan) -> Result<Plan, Diagnostic> {
         plan = self.resize(plan)?;
         self.set_all(&mut plan)?;
-        if plan.is_playground()
+        let changes_setup = self.servers.is_some() || self.clients.is_some() || !self.settings.is_empty();
+        if changes_setup
+            && plan.is_playground()
             && let Some(setup) = systems::playground_setup(&plan.system)
         {
             (setup.adjust)(&mut plan);
             // The adjustment may change settings, but the caller's values win.
             self.set_all(&mut plan)?;
+        }
+        for id in &self.fixed {
+            fix_rule(&mut plan, id)?;
         }
         for id in &self.mutants {
             break_rule(&mut plan, id)?;
@@ -123,12 +130,29 @@ fn break_rule(plan: &mut Plan, written: &str) -> Result<(), Diagnostic> {
         let hint = did_you_mean(id, info.mutants.iter().map(|mutant| mutant.id));
         return Err(Diagnostic::at("mutants", format!("{} has no broken rule `{id}`", info.id), hint));
     }
-    let broken = match &mut plan.second {
-        Some(second) if which == RunSide::Second => &mut second.mutants,
-        _ => &mut plan.mutants,
-    };
+    let broken = broken_rules(plan, which);
     if !broken.iter().any(|known| known == id) {
         broken.push(id.to_owned());
     }
     Ok(())
+}
+
+fn fix_rule(plan: &mut Plan, written: &str) -> Result<(), Diagnostic> {
+    let (which, id) = run_and_name(written);
+    system_of(plan, which, "fixed")?;
+    let broken = broken_rules(plan, which);
+    let Some(index) = broken.iter().position(|known| known == id) else {
+        let hint =
+            if broken.is_empty() { "all its rules are correct".to_owned() } else { format!("it breaks {}", broken.join(", ")) };
+        return Err(Diagnostic::at("fixed", format!("this run does not break the rule `{id}`"), hint));
+    };
+    broken.remove(index);
+    Ok(())
+}
+
+fn broken_rules(plan: &mut Plan, which: RunSide) -> &mut Vec<String> {
+    match &mut plan.second {
+        Some(second) if which == RunSide::Second => &mut second.mutants,
+        _ => &mut plan.mutants,
+    }
 }

@@ -1,8 +1,8 @@
 //! The cluster that a Rust test gets. It converts arguments and results, and turns failures into panics.
 
 use netsplit_base::NodeId;
-use netsplit_lab::playback::{Playback, ServiceState};
-use netsplit_lab::testing::{Case, Conditions, Driver, Failure, Request, Tested, duration_us, reading};
+use netsplit_lab::playback::{Goals, Playback, ServiceState};
+use netsplit_lab::testing::{Case, Conditions, Driver, Failure, Faults, Request, Tested, duration_us, reading};
 use netsplit_scenario::schema::Action;
 use netsplit_timeline::{Config, Session};
 use netsplit_toolkit as systems;
@@ -13,7 +13,7 @@ use std::cell::{Cell, OnceCell, Ref, RefCell};
 use std::time::Duration;
 
 /// One run of a test. Time passes only in [`run`](Self::run), [`within`](Self::within), [`throughout`](Self::throughout),
-/// [`one`](Self::one) and [`ask`](Self::ask).
+/// [`one`](Self::one), [`ask`](Self::ask) and [`nemesis`](Self::nemesis).
 ///
 /// A node is given by its name, such as `S1`, `client 2` or `Virginia`, or by a role. A role always means a running node.
 ///
@@ -165,6 +165,19 @@ impl Cluster<'_> {
             latency: Duration::from_micros(latency_us),
         }
     }
+
+    /// Lets this much time pass under random faults that the system claims to survive, and then repairs everything. The seed
+    /// decides the faults.
+    #[track_caller]
+    pub fn nemesis(&self, time: impl Into<Time>) -> Faults {
+        self.drive(|driver| driver.nemesis(time.into().0?, None))
+    }
+
+    /// Like [`nemesis`](Self::nemesis), with only these kinds of fault. They have the names of the fields of [`Faults`].
+    #[track_caller]
+    pub fn nemesis_with(&self, time: impl Into<Time>, kinds: &[&str]) -> Faults {
+        self.drive(|driver| driver.nemesis(time.into().0?, Some(kinds)))
+    }
 }
 
 /// # Acting
@@ -226,6 +239,12 @@ impl Cluster<'_> {
 
 /// # Reading
 impl Cluster<'_> {
+    /// The seed of this run.
+    #[must_use]
+    pub fn seed(&self) -> u64 {
+        self.seed
+    }
+
     /// The names of the running nodes with this role. Those with the highest term come first.
     #[track_caller]
     #[must_use]
@@ -303,14 +322,18 @@ impl<'a> Cluster<'a> {
     #[track_caller]
     pub(super) fn open(case: &'a Case, seed: u64) -> Cluster<'a> {
         let plan = case.plan(seed);
-        let scenario = case.scenario.clone().for_plan(&plan);
+        let scenario = case.scenario().map(|scenario| scenario.for_plan(&plan));
         let session = Session::open(plan, Config::default(), systems::open).expect("the case has opened this plan");
         let naming = session.run().naming();
+        let playback = match scenario {
+            Some(scenario) => Playback::of_lesson(session, Lang::En, scenario),
+            None => Playback::new(session, Lang::En, Goals::default(), 1.0),
+        };
         let cluster = Cluster {
             case,
             seed,
             names: (0..naming.nodes() as u16).map(|node| naming.name(NodeId(node))).collect(),
-            playback: RefCell::new(Playback::of_lesson(session, Lang::En, scenario)),
+            playback: RefCell::new(playback),
             conditions: RefCell::default(),
             mistake: OnceCell::new(),
             has_reported: Cell::new(false),

@@ -21,21 +21,23 @@ mod platform;
 
 pub use cluster::{Cluster, Reply, Service, Time};
 pub use netsplit_drawing::layout::ViewOptions;
-pub use netsplit_lab::testing::{Options, Request};
+pub use netsplit_lab::testing::{Faults, Options, Request};
 
-use netsplit_lab::testing::{Case, Failure};
+use netsplit_lab::testing::{Case, Environment, Failure};
 use netsplit_registry as _;
-use platform::{catch, message_of, resume, warn};
+use platform::{catch, message_of, resume, seed_variables, warn};
 
-/// Runs a test on a built-in scenario, such as `raft/play`. Each seed starts at the moment at which the page opens the scenario.
+/// Runs a test once for each seed. `scenario` is the id of a built-in scenario such as `raft/play`, the text of a scenario file, or
+/// a link. The test takes over at the moment at which the page would open that.
 ///
 /// # Panics
 ///
 /// It panics if an option is invalid, if a call of the [`Cluster`] fails, if a property is violated, or if `test` panics. The
-/// message gives the seed, the time, the service's status, the last events and a link to that moment.
+/// message gives the seed, the time, the service's status, the actions, the last events and a link to that moment.
 #[track_caller]
 pub fn simulate(scenario: &str, options: Options, mut test: impl FnMut(&Cluster<'_>)) {
-    let case = match Case::new(scenario, options, warn) {
+    let [seed, seeds] = seed_variables();
+    let case = match Case::new(scenario, options, &Environment { seed, seeds, print_warning: warn }) {
         Ok(case) => case,
         Err(Failure { message, .. }) => panic!("{message}"),
     };

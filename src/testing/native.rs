@@ -22,3 +22,7 @@ pub(crate) fn message_of(caught: &Caught) -> Option<String> {
 pub(crate) fn warn(text: &str) {
     let _ = writeln!(stderr(), "{text}");
 }
+
+pub(crate) fn seed_variables() -> [Option<String>; 2] {
+    ["NETSPLIT_SEED", "NETSPLIT_SEEDS"].map(|name| std::env::var(name).ok())
+}

@@ -31,6 +31,11 @@ pub(crate) fn message_of(caught: &JsValue) -> Option<String> {
     if caught.is_instance_of::<WebAssembly::RuntimeError>() { None } else { Some(format!("{caught:?}")) }
 }
 
+/// A test in wasm has no environment. So these are read when this crate compiles, which Cargo repeats if they change.
+pub(crate) fn seed_variables() -> [Option<String>; 2] {
+    [option_env!("NETSPLIT_SEED"), option_env!("NETSPLIT_SEEDS")].map(|value| value.map(str::to_owned))
+}
+
 /// Paints the cluster diagram at the canvas's size.
 pub(crate) fn paint(playback: &Playback, target: &HtmlCanvasElement) -> Tested<()> {
     let options = ViewOptions { width: target.width().into(), height: target.height().into(), ..ViewOptions::default() };

@@ -219,7 +219,7 @@ impl OpenLab {
         OpenLab::open_at(lang, plan, scenario, own, start_us)
     }
 
-    fn open_at(
+    pub(super) fn open_at(
         lang: Lang,
         plan: Plan,
         scenario: Option<Compiled>,

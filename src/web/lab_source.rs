@@ -60,6 +60,7 @@ pub(super) fn read_overrides(read: Arguments, object: &JsValue, place: &str, mut
         clients: read.optional(object, "clients", place)?,
         settings: read_settings(read, &read.property(object, "settings", place)?, &format!("{place}.settings"))?,
         mutants: read.optional(object, mutants_key, place)?.unwrap_or_default(),
+        fixed: Vec::new(),
     })
 }
 

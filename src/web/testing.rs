@@ -3,9 +3,10 @@
 use super::answers::{Fallible, answer, row};
 use super::arguments::{Arguments, is_absent};
 use super::lab::{Lab, OpenLab};
+use super::lab_files::OwnLesson;
 use super::lab_source::{console_warn, read_overrides};
 use netsplit_base::NodeId;
-use netsplit_lab::testing::{Case, Conditions, Driver, Failure, Options, Request, Tested, duration_us, reading};
+use netsplit_lab::testing::{Case, Conditions, Driver, Environment, Failure, Options, Request, Tested, duration_us, reading};
 use netsplit_scenario::diagnostic::did_you_mean;
 use netsplit_scenario::schema::Action;
 use netsplit_view::problem::Problem;
@@ -14,16 +15,19 @@ use serde::Deserialize;
 use serde_json::Value;
 use std::cell::RefCell;
 use std::ops::RangeInclusive;
+use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 const READ: Arguments = Arguments { lang: Lang::En };
-const OPTIONS: [&str; 10] = ["seeds", "seed", "size", "servers", "clients", "traffic", "settings", "broken", "allow", "base"];
+const OPTIONS: [&str; 12] =
+    ["seeds", "seed", "size", "servers", "clients", "traffic", "settings", "broken", "fixed", "allow", "code", "base"];
 
 /// One call of `simulate`. Only `netsplit/testing` uses it, so it has no declared type.
 #[wasm_bindgen(skip_typescript)]
 pub struct Simulation {
     case: Case,
+    own: Option<Rc<OwnLesson>>,
     seeds_left: RangeInclusive<u64>,
     /// Those of the current seed.
     conditions: RefCell<Conditions>,
@@ -39,6 +43,7 @@ enum Call {
     Throughout(String, String),
     One(String),
     Ask(String, Asker),
+    Nemesis(String, Option<Vec<String>>),
     Crash(String),
     Restart(String),
     Pause(String),
@@ -69,22 +74,29 @@ struct Asker {
 
 #[wasm_bindgen]
 impl Simulation {
-    /// Checks the scenario and the options.
+    /// Checks the scenario and the options. `variables` has those of the process, if there is one.
     #[wasm_bindgen(skip_typescript)]
-    pub fn prepare(scenario: JsValue, options: JsValue) -> JsValue {
-        answer(Simulation::new(&scenario, &options).map(JsValue::from))
+    pub fn prepare(scenario: JsValue, options: JsValue, variables: JsValue) -> JsValue {
+        answer(Simulation::new(&scenario, &options, &variables).map(JsValue::from))
     }
 
-    fn new(scenario: &JsValue, options: &JsValue) -> Fallible<Simulation> {
-        let case = Case::new(&READ.text(scenario, "scenario")?, read_options(options)?, console_warn).map_err(problem)?;
-        Ok(Simulation { seeds_left: case.seeds(), case, conditions: RefCell::default() })
+    fn new(scenario: &JsValue, options: &JsValue, variables: &JsValue) -> Fallible<Simulation> {
+        let environment = Environment {
+            seed: READ.optional(variables, "NETSPLIT_SEED", "variables")?,
+            seeds: READ.optional(variables, "NETSPLIT_SEEDS", "variables")?,
+            print_warning: console_warn,
+        };
+        let source: String = READ.data(scenario, "scenario")?;
+        let case = Case::new(&source, read_options(options)?, &environment).map_err(problem)?;
+        let own = case.own_text().map(|text| OwnLesson::read(text, "scenario")).transpose()?;
+        Ok(Simulation { seeds_left: case.seeds(), case, own, conditions: RefCell::default() })
     }
 
     /// Opens the lab of the next seed. The value is null after the last one.
     #[wasm_bindgen(js_name = nextLab, skip_typescript)]
     pub fn next_lab(&mut self) -> JsValue {
         let Some(seed) = self.seeds_left.next() else { return answer(Ok(JsValue::NULL)) };
-        let opened = OpenLab::open(Lang::En, self.case.plan(seed), Some(self.case.scenario.clone()), None);
+        let opened = OpenLab::open_at(Lang::En, self.case.plan(seed), self.case.scenario(), self.own.clone(), 0);
         answer(opened.map(|opened| Lab::from(opened).into()))
     }
 
@@ -108,15 +120,17 @@ fn read_options(options: &JsValue) -> Fallible<Options> {
         return Err(problem(Failure::mistake(&format!("There is no option `{key}`"), &did_you_mean(key, OPTIONS))));
     }
     let seed = READ.property(options, "seed", "options")?;
-    Ok(Options {
-        seeds: READ.optional(options, "seeds", "options")?,
-        seed: if is_absent(&seed) { None } else { Some(READ.seed(&seed, "options.seed")?) },
-        size: READ.optional(options, "size", "options")?,
-        traffic: READ.optional(options, "traffic", "options")?,
-        overrides: read_overrides(READ, options, "options", "broken")?,
-        allow: READ.optional(options, "allow", "options")?.unwrap_or_default(),
-        base: READ.optional(options, "base", "options")?,
-    })
+    let mut read = Options::new();
+    read.seeds = READ.optional(options, "seeds", "options")?;
+    read.seed = if is_absent(&seed) { None } else { Some(READ.seed(&seed, "options.seed")?) };
+    read.size = READ.optional(options, "size", "options")?;
+    read.traffic = READ.optional(options, "traffic", "options")?;
+    read.overrides = read_overrides(READ, options, "options", "broken")?;
+    read.overrides.fixed = READ.optional(options, "fixed", "options")?.unwrap_or_default();
+    read.allow = READ.optional(options, "allow", "options")?.unwrap_or_default();
+    read.code = READ.optional(options, "code", "options")?;
+    read.base = READ.optional(options, "base", "options")?;
+    Ok(read)
 }
 
 fn perform(mut driver: Driver<'_>, call: Call) -> Tested<JsValue> {
@@ -131,6 +145,10 @@ fn perform(mut driver: Driver<'_>, call: Call) -> Tested<JsValue> {
         Call::Ask(text, Asker { client, of }) => {
             let operation = driver.ask(Request { text: &text, client: client.as_deref(), of: of.as_deref() })?;
             row(&driver.playback.row_context().operation(&operation))
+        }
+        Call::Nemesis(time, kinds) => {
+            let kinds = kinds.as_ref().map(|kinds| Vec::from_iter(kinds.iter().map(String::as_str)));
+            row(&driver.nemesis(duration_us(&time)?, kinds.as_deref())?)
         }
         Call::Crash(node) => row(&driver.act_on(&node, Action::Crash)?),
         Call::Restart(node) => row(&driver.act_on(&node, Action::Restart)?),

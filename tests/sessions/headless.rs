@@ -3,7 +3,8 @@
 
 use crate::support::lab::lab_of;
 use netsplit::lab::playback::Playback;
-use netsplit::scenario::library;
+use netsplit::lab::testing::{Case, Driver, Environment};
+use netsplit::scenario::{file, library, write};
 use netsplit::share::link_text;
 use netsplit::testing::{Cluster, Options, Request, simulate};
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -12,28 +13,28 @@ use std::time::Duration;
 type Test = fn(&Cluster<'_>);
 
 #[track_caller]
-fn failure(scenario: &str, options: Options, test: impl FnMut(&Cluster<'_>)) -> String {
+pub(super) fn failure(scenario: &str, options: Options, test: impl FnMut(&Cluster<'_>)) -> String {
     let panic = catch_unwind(AssertUnwindSafe(|| simulate(scenario, options, test))).expect_err("the test must fail");
     *panic.downcast().expect("it has a message")
 }
 
 #[track_caller]
-fn assert_has(message: &str, part: &str) {
+pub(super) fn assert_has(message: &str, part: &str) {
     assert!(message.contains(part), "`{part}` is not in:\n{message}");
 }
 
+pub(super) fn link_in(message: &str) -> &str {
+    message.trim_end().lines().last().expect("it has lines")
+}
+
 /// The run that a failure's link opens.
-fn followed(message: &str) -> Playback {
-    let link = link_text::read(message.trim_end().lines().last().expect("it has lines")).expect("the last line is a link");
+pub(super) fn followed(message: &str) -> Playback {
+    let link = link_text::read(link_in(message)).expect("the last line is a link");
     let mut lab = lab_of(link.plan.clone());
     lab.follow(&link);
     lab.work(&mut |_| false);
     assert_eq!(lab.provenance().expect("it came from a link").matches, Some(true));
     lab
-}
-
-fn seed_of(cluster: &Cluster<'_>) -> u64 {
-    cluster.lab().session().plan().seed
 }
 
 #[test]
@@ -113,6 +114,8 @@ fn a_wrong_option_fails_before_the_test_runs() {
         ("router/play", new().setting("policy", "wieghted"), "Did you mean `weighted`?"),
         ("clock/play", new().broken("no_commit_wait"), "no effect"),
         ("bus/play", new().servers(3), "call for 9 servers"),
+        ("raft/play", new().fixed("fig8"), "does not break the rule `fig8`"),
+        ("lesson.toml", new(), "and not its path"),
         ("own/echo", new(), "there is no engine"),
     ] {
         assert_has(&failure(scenario, options, |_| panic!("the test ran")), cause);
@@ -345,7 +348,7 @@ fn a_wrong_name_fails_the_test_even_if_it_is_caught() {
 
 #[test]
 fn the_link_of_a_failure_says_what_the_test_expected() {
-    let name_in = |message: String| link_text::read(message.trim_end().lines().last().unwrap()).unwrap().branch.unwrap();
+    let name_in = |message: String| link_text::read(link_in(&message)).unwrap().branch.unwrap();
     let waited = failure("raft/play", Options::new(), |cluster| _ = cluster.within("1 s", "service = down"));
     assert_eq!(name_in(waited), "Test failed: Not within 1 s: service = down");
     let long = failure("raft/play", Options::new(), |_| panic!("one\n two {}", "é".repeat(500)));
@@ -388,10 +391,10 @@ fn a_wait_for_the_service_ends_when_an_equivalent_condition_does() {
 fn a_failed_assertion_gets_its_seed_and_a_link_and_that_seed_repeats_it() {
     let mut seeds = Vec::new();
     let mut test = |cluster: &Cluster<'_>| {
-        seeds.push(seed_of(cluster));
+        seeds.push(cluster.seed());
         cluster.crash("S2");
         cluster.run("100 ms");
-        assert_ne!(cluster.lab().session().plan().seed, 3, "my own words");
+        assert_ne!(cluster.seed(), 3, "my own words");
     };
     let options = Options::new().seeds(10).base("https://example.org/lab/");
     let message = failure("raft/play", options.clone(), &mut test);
@@ -434,4 +437,118 @@ fn fields_have_their_types() {
         assert_eq!(cluster.field::<String>("follower", "leader"), leader);
         assert!(cluster.field::<bool>(leader, "has-committed"));
     });
+}
+
+#[test]
+fn the_environment_overrides_the_seeds_of_all_but_a_link() {
+    let seeds = |source: &str, options: Options, seed: &str, seeds: &str| {
+        let environment = Environment { seed: Some(seed.to_owned()), seeds: Some(seeds.to_owned()), print_warning: |_| {} };
+        Case::new(source, options, &environment).map(|case| case.seeds()).map_err(|failure| failure.message)
+    };
+    let new = Options::new;
+    assert_eq!(seeds("raft/play", new().seeds(10), "", ""), Ok(1..=10));
+    assert_eq!(seeds("raft/play", new().seeds(10), " 7", "20"), Ok(7..=7));
+    assert_eq!(seeds("raft/play", new().seed(3), "", "20"), Ok(1..=20));
+    assert_has(&seeds("raft/play", new(), "seven", "").unwrap_err(), "NETSPLIT_SEED cannot be `seven`");
+    assert_has(&seeds("raft/play", new(), "", "0").unwrap_err(), "would not run");
+
+    let message = failure("raft/play", new().seed(3), |_| panic!());
+    assert_has(&message, "set NETSPLIT_SEED=3.");
+    assert_eq!(seeds(link_in(&message), new(), "7", "20"), Ok(3..=3));
+    assert_has(&seeds(link_in(&message), new().seeds(2), "", "").unwrap_err(), "A link is one run");
+}
+
+#[test]
+fn a_link_hands_the_test_its_moment_however_it_was_pasted() {
+    let (mut link, mut fingerprint) = (String::new(), None);
+    simulate("lock/play", Options::new().seed(5).setting("ttl_us", "7 s"), |cluster| {
+        cluster.crash(cluster.one("holder"));
+        cluster.run("3 s");
+        (link, fingerprint) = (cluster.link(), Some(cluster.lab().session().fingerprint()));
+    });
+    let (_, fragment) = link.split_once('#').expect("it has a fragment");
+    let wrapped = format!("\n  {}\n  {}\n", &link[..80], &link[80..]);
+    for pasted in [&link, fragment, &format!("https://example.org/?lang=de#{fragment}"), &wrapped] {
+        let mut reached = None;
+        simulate(pasted, Options::new(), |cluster| reached = Some(cluster.lab().session().fingerprint()));
+        assert_eq!(reached, fingerprint, "{pasted}");
+    }
+    assert_has(&failure(&link[..link.len() - 9], Options::new(), |_| {}), "This link ends after");
+}
+
+const FILE: &str = r#"# Three servers, of which one is down.
+system = "raft"
+[plan]
+seed = 4
+cluster = { servers = 3, clients = 1 }
+end = "5 s"
+faults = [{ at = "100 ms", do = { crash = "S2" } }]
+"#;
+
+#[test]
+fn a_scenario_file_runs_with_its_seed_and_its_link_carries_it() {
+    let message = failure(FILE, Options::new(), |cluster| {
+        cluster.within("1 s", "S2.status = crashed");
+        assert!(cluster.ask("put z 7").is_ok());
+        cluster.crash("S3");
+        cluster.within("1 s", "service = up");
+    });
+    assert_has(&message, "Seed 4 of your run of raft");
+    followed(&message);
+    simulate(link_in(&message), Options::new(), |cluster| cluster.throughout("1 s", "service = down"));
+
+    let mut seeds = Vec::new();
+    simulate(&FILE.replace('\n', "\r\n"), Options::new().seeds(2), |cluster| seeds.push(cluster.seed()));
+    assert_eq!(seeds, [1, 2]);
+}
+
+#[test]
+fn a_bad_scenario_file_gets_its_usual_diagnostics() {
+    let text = FILE.replace("crash =", "crsh =").replace("seed", "sede");
+    let message = failure(&text, Options::new(), |_| panic!("the test ran"));
+    let diagnostics = file::read("scenario", &text).expect_err("it has two errors");
+    assert_eq!(diagnostics.len(), 2);
+    for diagnostic in diagnostics {
+        assert_has(&message, &diagnostic.to_string());
+    }
+}
+
+#[test]
+fn the_test_of_a_saved_run_begins_after_its_actions() {
+    let mut text = String::new();
+    simulate("raft/play", Options::new(), |cluster| {
+        cluster.run("2 s");
+        cluster.crash("S4");
+        text = write::run(&cluster.lab().session().plan(), None, 3_000_000).expect("the format has these actions");
+    });
+    simulate(&text, Options::new(), |cluster| assert_eq!(cluster.field::<String>("S4", "status"), "crashed"));
+}
+
+#[test]
+fn a_link_keeps_the_actions_after_its_cursor_and_warns_if_its_run_has_changed() {
+    let message = failure("raft/play", Options::new(), |cluster| {
+        cluster.run("2 s");
+        cluster.crash("S4");
+        panic!();
+    });
+    let mut link = link_text::read(link_in(&message)).expect("it is a link");
+    link.cursor.at_us = 1_000_000;
+    let rewound = link_text::write(&link).expect("it is short");
+    simulate(&rewound, Options::new(), |cluster| assert_eq!(cluster.field::<String>("S4", "status"), "crashed"));
+
+    // The fingerprint is still that of the later moment.
+    let warning = |text: &str| {
+        let environment = Environment { seed: None, seeds: None, print_warning: |text| panic!("{text}") };
+        let case = Case::new(text, Options::new(), &environment).expect("it opens");
+        let mut driver = Driver { case: &case, playback: &mut lab_of(link.plan.clone()), conditions: &mut Default::default() };
+        catch_unwind(AssertUnwindSafe(|| driver.start())).err().map(|panic| *panic.downcast::<String>().expect("it has a text"))
+    };
+    assert_eq!(warning(link_in(&message)), None);
+    assert_has(&warning(&rewound).expect("it warns"), "has changed since it was made");
+}
+
+#[test]
+fn a_system_of_the_user_cannot_take_a_built_in_id() {
+    let options = Options::new().system::<netsplit::systems::raft::Raft>(&[]);
+    assert_has(&failure("raft/play", options, |_| {}), "Another system has the id `raft`");
 }

@@ -11,6 +11,7 @@ mod lessons;
 mod moves;
 mod pair;
 mod playback;
+mod random_faults;
 mod requests;
 mod search;
 mod states;

@@ -130,6 +130,22 @@ fn read_from_a_deposed_leader(cluster: &Cluster) {
 }
 
 #[wasm_bindgen_test]
+fn raft_survives_random_faults() {
+    simulate("raft/play", options(), recover_from_random_faults);
+}
+
+#[wasm_bindgen_test]
+#[should_panic(expected = "The check `leader-completeness` failed")]
+fn that_test_fails_if_a_server_votes_for_a_shorter_log() {
+    simulate("raft/play", options().broken("no_up_to_date_check"), recover_from_random_faults);
+}
+
+fn recover_from_random_faults(cluster: &Cluster) {
+    cluster.nemesis("10 s");
+    cluster.within("5 s", "service = up");
+}
+
+#[wasm_bindgen_test]
 fn the_canvas_shows_a_crash_and_a_partition() {
     simulate("raft/play", Options::new(), |cluster| {
         cluster.crash("S2");

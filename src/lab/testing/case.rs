@@ -1,111 +1,36 @@
-//! A test's options, and the plan that they make of a scenario.
+//! The plan and the seeds that a test's options make of its source.
 
-use super::{Failure, Tested};
+use super::source::Source;
+use super::{Failure, Options, Tested};
+use netsplit_contract::program::with_code;
 use netsplit_contract::validate::MAX_NODES;
-use netsplit_scenario::diagnostic::{did_you_mean, nearest};
+use netsplit_scenario::Compiled;
+use netsplit_scenario::diagnostic::did_you_mean;
 use netsplit_scenario::overrides::Overrides;
-use netsplit_scenario::{Compiled, library};
 use netsplit_sim::plan::Plan;
 use netsplit_toolkit as systems;
 use netsplit_view::notices::notices;
 use netsplit_view::problem::Problem;
 use netsplit_words::Lang;
 use std::cell::RefCell;
-use std::fmt::Display;
 use std::ops::RangeInclusive;
 
-/// The options of `simulate`. Without any, it runs the scenario's plan with seed 1.
-///
-/// ```
-/// # use netsplit_lab::testing::Options;
-/// let options = Options::new().seeds(10).size(3).setting("pre_vote", true);
-/// ```
-#[derive(Clone, Debug, Default)]
-#[must_use]
-pub struct Options {
-    #[doc(hidden)]
-    pub seeds: Option<u64>,
-    #[doc(hidden)]
-    pub seed: Option<u64>,
-    #[doc(hidden)]
-    pub size: Option<u16>,
-    #[doc(hidden)]
-    pub traffic: Option<bool>,
-    #[doc(hidden)]
-    pub overrides: Overrides,
-    #[doc(hidden)]
-    pub allow: Vec<String>,
-    #[doc(hidden)]
-    pub base: Option<String>,
+/// What a test gets from the program that runs it.
+#[derive(Debug)]
+pub struct Environment {
+    /// The value of `NETSPLIT_SEED`.
+    pub seed: Option<String>,
+    /// The value of `NETSPLIT_SEEDS`.
+    pub seeds: Option<String>,
+    pub print_warning: fn(&str),
 }
 
-impl Options {
-    /// The default options.
-    pub fn new() -> Options {
-        Options::default()
-    }
-
-    /// Runs the test with each seed from 1 to `count`.
-    pub fn seeds(self, count: u64) -> Options {
-        Options { seeds: Some(count), ..self }
-    }
-
-    /// Runs only this seed, whatever [`seeds`](Options::seeds) says. Use it to repeat a failure.
-    pub fn seed(self, seed: u64) -> Options {
-        Options { seed: Some(seed), ..self }
-    }
-
-    /// Sets a playground's size as its *Setup* does, such as the number of Raft servers, lock nodes or regions.
-    pub fn size(self, size: u16) -> Options {
-        Options { size: Some(size), ..self }
-    }
-
-    /// Sets the number of all nodes that are not clients.
-    pub fn servers(mut self, count: u16) -> Options {
-        self.overrides.servers = Some(count);
-        self
-    }
-
-    /// Sets the number of clients.
-    pub fn clients(mut self, count: u16) -> Options {
-        self.overrides.clients = Some(count);
-        self
-    }
-
-    /// With `false`, a playground has no requests or events besides those of the test.
-    pub fn traffic(self, is_on: bool) -> Options {
-        Options { traffic: Some(is_on), ..self }
-    }
-
-    /// Changes a setting to a number, a switch, a time such as `"5 s"`, or the name of a choice.
-    pub fn setting(mut self, name: &str, value: impl Display) -> Options {
-        self.overrides.settings.push((name.to_owned(), value.to_string()));
-        self
-    }
-
-    /// Breaks the rule with this id.
-    pub fn broken(mut self, rule: &str) -> Options {
-        self.overrides.mutants.push(rule.to_owned());
-        self
-    }
-
-    /// Lets the test go on if this property is violated.
-    pub fn allow(mut self, property: &str) -> Options {
-        self.allow.push(property.to_owned());
-        self
-    }
-
-    /// Sets the address of the lab that links open. The default is `http://127.0.0.1:8080/`.
-    pub fn base(self, address: &str) -> Options {
-        Options { base: Some(address.to_owned()), ..self }
-    }
-}
-
-/// A scenario with a test's options, all of which are valid.
+/// A source with a test's options, all of which are valid.
 #[derive(Debug)]
 pub struct Case {
-    pub scenario: Compiled,
+    pub(super) source: Source,
     plan: Plan,
+    seeds: RangeInclusive<u64>,
     pub(super) options: Options,
     print_warning: fn(&str),
     /// The warnings so far, which later seeds do not repeat.
@@ -113,36 +38,23 @@ pub struct Case {
 }
 
 impl Case {
-    pub fn new(id: &str, options: Options, print_warning: fn(&str)) -> Tested<Case> {
-        if options.seeds == Some(0) {
-            return Err(Failure::mistake("With 0 seeds, the test would not run", "Set `seeds` to 1 or more"));
+    /// `source` is a scenario's id, the text of a scenario file, or a link.
+    pub fn new(source: &str, options: Options, environment: &Environment) -> Tested<Case> {
+        if let Some((add, texts)) = options.guest {
+            add(texts).map_err(|id| Failure::mistake(&format!("Another system has the id `{id}`"), "Give yours its own"))?;
         }
-        let scenario = built_in(id)?;
-        let mut plan = scenario.plan.clone();
-        if let Some(size) = options.size {
-            if !(1..=MAX_NODES).contains(&size.into()) {
-                return Err(Failure::mistake(
-                    &format!("`size` cannot be {size}"),
-                    &format!("A cluster has 1 to {MAX_NODES} nodes"),
-                ));
-            }
-            if options.overrides.servers.is_some() {
-                return Err(Failure::mistake("`size` and `servers` do not go together", "Set only one of them"));
-            }
-            plan = with_control(plan, &scenario, "size", size.into())?;
-        }
-        if options.traffic == Some(false) {
-            plan = with_control(plan, &scenario, "traffic", 0)?;
-        }
-        let plan = options.overrides.apply(plan)?;
+        let source = Source::read(source)?;
+        let seeds = seeds_of(&source, &options, environment)?;
+        let plan = changed_plan(&source, &options)?;
         if let Err(error) = systems::open(&plan) {
             let Problem { place, message, hint, .. } = Problem::of_plan(Lang::En, error);
             let hint = if hint.is_empty() { hint } else { format!("Hint: {hint}") };
-            return Err(Failure::mistake(&format!("These options make `{place}` invalid: {message}"), &hint));
+            let cause = if plan == source.plan { "This run has an invalid" } else { "These options give the run an invalid" };
+            return Err(Failure::mistake(&format!("{cause} `{place}`: {message}"), &hint));
         }
         check_effect(&plan, &options.overrides)?;
         check_properties(&plan, &options.allow)?;
-        Ok(Case { scenario, plan, options, print_warning, warnings: RefCell::default() })
+        Ok(Case { source, plan, seeds, options, print_warning: environment.print_warning, warnings: RefCell::default() })
     }
 
     pub(super) fn warn(&self, text: String) {
@@ -154,38 +66,89 @@ impl Case {
     }
 
     pub fn seeds(&self) -> RangeInclusive<u64> {
-        match self.options.seed {
-            Some(seed) => seed..=seed,
-            None => 1..=self.options.seeds.unwrap_or(1),
-        }
+        self.seeds.clone()
     }
 
     pub fn plan(&self, seed: u64) -> Plan {
         Plan { seed, ..self.plan.clone() }
     }
+
+    /// A link may have none.
+    pub fn scenario(&self) -> Option<Compiled> {
+        self.source.scenario.clone()
+    }
+
+    /// The text of a scenario that is not built in.
+    pub fn own_text(&self) -> Option<String> {
+        self.source.own_text.clone()
+    }
 }
 
-fn built_in(id: &str) -> Tested<Compiled> {
-    if let Some(compiled) = library::compiled(id) {
-        return compiled.map_err(|mut errors| errors.swap_remove(0).into());
+fn seeds_of(source: &Source, options: &Options, environment: &Environment) -> Tested<RangeInclusive<u64>> {
+    let own = source.plan.seed;
+    if source.link.is_some() {
+        if options.seed.is_some() || options.seeds.is_some() {
+            return Err(Failure::mistake("A link is one run with its own seed", "Leave out `seed` and `seeds`"));
+        }
+        return Ok(own..=own);
     }
-    let all = library::all().iter().chain(library::playgrounds());
-    let hint = match nearest(id, all.map(|scenario| scenario.id.as_str())) {
-        Some(meant) => format!("Did you mean `{meant}`?"),
-        None => "Each system has a playground, such as `raft/play`".to_owned(),
-    };
-    Err(Failure::mistake(&format!("There is no scenario `{id}`"), &hint))
+    let variables = (number_in("NETSPLIT_SEED", &environment.seed)?, number_in("NETSPLIT_SEEDS", &environment.seeds)?);
+    let (seed, seeds) = if variables == (None, None) { (options.seed, options.seeds) } else { variables };
+    match (seed, seeds) {
+        (_, Some(0)) => Err(Failure::mistake("With 0 seeds, the test would not run", "Ask for 1 or more")),
+        (Some(seed), _) => Ok(seed..=seed),
+        (None, Some(count)) => Ok(1..=count),
+        (None, None) => Ok(own..=own),
+    }
+}
+
+/// The number in an environment variable. An empty one counts as unset.
+fn number_in(variable: &str, value: &Option<String>) -> Tested<Option<u64>> {
+    let text = value.as_deref().unwrap_or_default().trim();
+    if text.is_empty() {
+        return Ok(None);
+    }
+    match text.parse() {
+        Ok(number) => Ok(Some(number)),
+        Err(_) => Err(Failure::mistake(&format!("{variable} cannot be `{text}`"), "Set it to a whole number")),
+    }
+}
+
+fn changed_plan(source: &Source, options: &Options) -> Tested<Plan> {
+    let mut plan = source.plan.clone();
+    if let Some(size) = options.size {
+        if !(1..=MAX_NODES).contains(&size.into()) {
+            return Err(Failure::mistake(&format!("`size` cannot be {size}"), &format!("A cluster has 1 to {MAX_NODES} nodes")));
+        }
+        if options.overrides.servers.is_some() {
+            return Err(Failure::mistake("`size` and `servers` do not go together", "Set only one of them"));
+        }
+        plan = with_control(plan, source, "size", size.into())?;
+    }
+    if options.traffic == Some(false) {
+        plan = with_control(plan, source, "traffic", 0)?;
+    }
+    if let Some(code) = &options.code {
+        if !systems::runs_programs(&plan.system) {
+            return Err(Failure::mistake(&format!("The servers of {} run no code", source.name()), "Open an exercise instead"));
+        }
+        plan = with_code(&plan, code);
+        if let Some(scenario) = &source.scenario {
+            plan = scenario.with_exercise_checks(plan);
+        }
+    }
+    Ok(options.overrides.apply(plan)?)
 }
 
 /// The plan with a control of the playground's setup at this value.
-fn with_control(plan: Plan, scenario: &Compiled, id: &str, value: i64) -> Tested<Plan> {
+fn with_control(plan: Plan, source: &Source, id: &str, value: i64) -> Tested<Plan> {
     if plan.is_playground()
         && let Some(setup) = systems::playground_setup(&plan.system)
         && let Some(control) = setup.controls.iter().find(|control| control.id == id)
     {
-        return Ok(setup.changed(plan, control, value, &scenario.plan));
+        return Ok(setup.changed(plan, control, value, &source.plan));
     }
-    let message = format!("`{}` does not take the option `{id}`", scenario.lesson.id);
+    let message = format!("The plan of {} does not take the option `{id}`", source.name());
     Err(Failure::mistake(&message, "Use `servers`, `clients` or a setting instead"))
 }
 

@@ -7,7 +7,7 @@ use netsplit_base::{NodeId, RunSide};
 use netsplit_contract::inspect::{OperationView, Status};
 use netsplit_scenario::schema::{self, Time};
 use netsplit_scenario::{Diagnostic, written_action};
-use netsplit_sim::plan::{Action, Refusal};
+use netsplit_sim::plan::{Action, Moment, Refusal};
 use netsplit_timeline::causal_graph::cone::Cones;
 use netsplit_timeline::predicate::SERVICE;
 use netsplit_timeline::{Error, Predicate, Stop};
@@ -81,18 +81,28 @@ pub struct Driver<'a> {
 }
 
 impl Driver<'_> {
-    /// Goes to the moment at which the page opens the scenario.
+    /// Goes to the moment at which the page opens the scenario or the link.
     pub fn start(&mut self) -> Tested<()> {
         if self.playback.code_waits() {
             return Err(Failure::mistake(
                 "This scenario runs code, but there is no engine",
-                "In JavaScript, await `loadEngine()` first",
+                "In JavaScript, pass the option `code`, or await `loadEngine()` first",
             ));
         }
         *self.conditions = Conditions::open(&self.playback.session);
-        self.seek(self.case.scenario.lesson.start_us);
+        self.compare_with_link();
+        self.seek_moment(self.case.source.start());
         self.conditions.start(&self.playback.session);
         self.check_properties()
+    }
+
+    /// A link whose run has changed may no longer reach its failure. The test's own changes are meant to do that.
+    fn compare_with_link(&mut self) {
+        let Some(link) = &self.case.source.link else { return };
+        self.seek_moment(link.cursor);
+        if self.case.plan(link.plan.seed) == link.plan && self.playback.session.fingerprint() != link.fingerprint {
+            self.case.warn(format!("Warning: the run of a link to {} has changed since it was made.", self.case.source.name()));
+        }
     }
 
     /// The checks at the test's end. It may have used the lab itself, or caught a violation.
@@ -226,7 +236,7 @@ impl Driver<'_> {
     }
 
     /// Fails for the earliest violation that the test does not allow, and moves the cursor to it.
-    fn check_properties(&mut self) -> Tested<()> {
+    pub(super) fn check_properties(&mut self) -> Tested<()> {
         let violations = self.violations();
         let Some(Violation { position, message }) = violations.into_iter().min_by_key(|violation| violation.position) else {
             return Ok(());
@@ -278,7 +288,7 @@ impl Driver<'_> {
         }
     }
 
-    fn apply(&mut self, action: Action) -> Tested<u64> {
+    pub(super) fn apply(&mut self, action: Action) -> Tested<u64> {
         match self.playback.act(action.clone()) {
             Ok(acted) => {
                 self.check_properties()?;
@@ -304,7 +314,7 @@ impl Driver<'_> {
             self.case.warn(format!(
                 "Warning: a count in `{text}` was met before the test of {} began. \
                  To count from the start of the wait, write `new event` or `new operations`.",
-                self.case.scenario.lesson.id
+                self.case.source.name()
             ));
         }
         Ok(condition.predicate)
@@ -366,12 +376,18 @@ impl Driver<'_> {
         Failure::unmet(format!("{headline}{}", report::findings(&self.playback.session, condition)))
     }
 
-    fn seek(&mut self, at_us: u64) {
+    pub(super) fn seek(&mut self, at_us: u64) {
         self.playback.halt();
         self.playback.session.seek_time(at_us);
     }
 
-    fn time_after(&self, us: u64) -> Tested<u64> {
+    pub(super) fn seek_moment(&mut self, moment: Moment) {
+        self.playback.halt();
+        self.playback.session.seek_moment_begin(moment);
+        self.playback.session.finish();
+    }
+
+    pub(super) fn time_after(&self, us: u64) -> Tested<u64> {
         if us > WAIT_US_MAX {
             return Err(Failure::mistake(&format!("{} is too long", Time { us }), "One call simulates at most 24 hours"));
         }

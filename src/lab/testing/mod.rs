@@ -1,19 +1,23 @@
 //! The logic of headless tests. `netsplit-testing` offers it to Rust, and `web::testing` to JavaScript.
 //!
-//! A [`Case`] is a scenario with a test's options. For each of its seeds, a [`Driver`] acts on a playback and waits, [`reading`]
+//! A [`Case`] is a scenario or a link with a test's options. For each of its seeds, a [`Driver`] acts on a playback and waits, [`reading`]
 //! answers questions about it, and [`Case::report`] describes the moment of a failure. All messages are in English.
 
 mod case;
 mod conditions;
 mod driver;
+mod nemesis;
+mod options;
 pub mod reading;
 mod report;
+mod source;
 
-pub use case::Case;
-pub use case::Options;
+pub use case::{Case, Environment};
 pub use conditions::Conditions;
 pub use driver::Request;
 pub use driver::{Driver, duration_us};
+pub use nemesis::Faults;
+pub use options::Options;
 
 use netsplit_scenario::Diagnostic;
 use netsplit_view::problem::Problem;

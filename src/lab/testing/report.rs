@@ -4,15 +4,19 @@ use super::{Case, Failure, Tested};
 use crate::playback::Playback;
 use netsplit_base::{Level, RunSide};
 use netsplit_scenario::predicate::actual::{actual_values, role_hint};
-use netsplit_share::link::{Link, NAME_MAX};
+use netsplit_share::link::{Attachments, Link, NAME_MAX};
 use netsplit_share::link_text;
+use netsplit_sim::plan::Intervention;
 use netsplit_timeline::{Predicate, Session};
+use netsplit_toolkit::IDS;
 use netsplit_words::{self as words, Lang};
 
 /// Where `make run` and `netsplit-page serve` offer the lab.
 const LOCAL_LAB: &str = "http://127.0.0.1:8080/";
 /// The number of recent events in a report.
 const SENTENCES: usize = 5;
+/// The greatest number of actions in a report.
+const ACTIONS_MAX: usize = 150;
 /// A failure's link names its branch after the message. `www/app/navigation.ts` shows a name that begins like this.
 const FAILED: &str = "Test failed:";
 
@@ -21,15 +25,25 @@ impl Case {
     pub fn report(&self, playback: &Playback, message: &str) -> String {
         let plan = playback.session.plan();
         let time = words::time(Lang::En, playback.cursor().at_us);
-        let mut lines = vec![format!("Seed {} of {}, at {time}.", plan.seed, self.scenario.lesson.id)];
+        let mut lines = vec![format!("Seed {} of {}, at {time}.", plan.seed, self.source.name())];
         for service in plan.runs().iter().filter_map(|which| playback.service(*which)) {
             lines.push(format!("Status: {}. {}", service.headline.trim_end_matches('.'), service.reason));
         }
+        lines.extend(action_lines(playback));
+        lines.push("Last events:".to_owned());
         for event in playback.recent(Level::Story, SENTENCES) {
             lines.push(format!("  {}  {}", words::time(Lang::En, event.at_us), event.text));
         }
-        lines.push(format!("To repeat this run, set the option `seed` to {}. To watch it, open:", plan.seed));
-        match self.address(&Link { branch: Some(branch_name(message)), ..self.link_to(playback) }) {
+        let repeat = match self.source.link {
+            Some(_) => String::new(),
+            None => format!("To repeat this run, set NETSPLIT_SEED={}. ", plan.seed),
+        };
+        if IDS.contains(&plan.system.as_str()) {
+            lines.push(format!("{repeat}To watch it, open:"));
+        } else {
+            lines.push(format!("{repeat}The page lacks your system, but `simulate` takes this link with the option `system`:"));
+        }
+        match self.address(playback, &Link { branch: Some(branch_name(message)), ..self.link_to(playback) }) {
             Ok(link) => lines.push(link),
             Err(Failure { message: why, .. }) => lines.push(format!("(There is no link. {why})")),
         }
@@ -39,19 +53,36 @@ impl Case {
 
     /// The address that opens the run at the cursor.
     pub fn link(&self, playback: &Playback) -> Tested<String> {
-        self.address(&self.link_to(playback))
+        self.address(playback, &self.link_to(playback))
     }
 
     fn link_to(&self, playback: &Playback) -> Link {
-        playback.link_without_marks(Some(&self.scenario.lesson.id))
+        playback.link_without_marks(self.source.id())
     }
 
-    fn address(&self, link: &Link) -> Tested<String> {
-        let text = link_text::write(link).map_err(|error| Failure::unmet(error.diagnostic.message))?;
+    fn address(&self, playback: &Playback, link: &Link) -> Tested<String> {
+        let attached = Attachments { lesson: self.own_text(), engine: playback.engine_version() };
+        let packed = link.pack_all(attached).map_err(|error| Failure::unmet(error.diagnostic.message))?;
+        let text = link_text::text_of(&packed);
         let base = self.options.base.as_deref().unwrap_or(LOCAL_LAB);
         let page = base.split('#').next().unwrap_or(base);
         Ok(format!("{page}{text}"))
     }
+}
+
+/// The faults, repairs and requests of the test up to the cursor.
+fn action_lines(playback: &Playback) -> Vec<String> {
+    let done = &playback.interventions[..playback.session.player().next_intervention().min(playback.interventions.len())];
+    let omitted = done.len().saturating_sub(ACTIONS_MAX);
+    let mut lines = match omitted {
+        _ if done.is_empty() => Vec::new(),
+        0 => vec!["Actions:".to_owned()],
+        _ => vec![format!("The last {ACTIONS_MAX} of {} actions:", done.len())],
+    };
+    for Intervention { at, action, .. } in &done[omitted..] {
+        lines.push(format!("  {}  {}", words::time(Lang::En, at.at_us), playback.action_title(action)));
+    }
+    lines
 }
 
 /// A message on one line, without the findings that the page shows anyway.

@@ -20,8 +20,9 @@ pub use ends::early_ends;
 pub use grader::{Grade, Grader, TestGrade};
 pub use shortener::{FailingRun, Shortener};
 
+use super::Compiled;
 use super::schema::{RandomFault, TaskMessage};
-use netsplit_contract::program::{code_of, with_code};
+use netsplit_contract::program::{TestTerms, code_of, with_code};
 use netsplit_contract::validate::OpenError;
 use netsplit_sim::plan::{Cluster, DiskSettings, Network, Plan, PlannedAction, Setting, Workload};
 use serde::{Deserialize, Serialize};
@@ -89,6 +90,18 @@ pub struct Origin {
     /// Its plan, without code.
     pub(super) plan: Plan,
     pub(super) checks: Vec<String>,
+}
+
+impl Compiled {
+    /// The plan with the exercise's optional checks, which otherwise only the runs of its tests have.
+    #[doc(hidden)]
+    pub fn with_exercise_checks(&self, plan: Plan) -> Plan {
+        let Some(exercise) = &self.lesson.exercise else { return plan };
+        if TestTerms::of(&plan).is_some() {
+            return plan;
+        }
+        TestTerms { end_us: self.lesson.end_us, checks: exercise.checks.clone(), ..TestTerms::default() }.imposed_on(&plan)
+    }
 }
 
 impl Test {

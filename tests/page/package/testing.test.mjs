@@ -85,6 +85,9 @@ test("a wrong argument, a missing await and a thrown text all fail with a report
     [(cluster) => assert.rejects(cluster.within("1 s", "S1.trem = 1")), /Did you mean `term`/],
     [(cluster) => assert.throws(() => cluster.crash("S9")), /No node is named `S9`/],
     [(cluster) => cluster.throughout("1 s", "all servers: stored.balanse = missing"), /the key `balanse`/],
+    [(cluster) => cluster.nemesis("1 s", "crash"), /as in nemesis\("10 s", \["crash","partition"\]\)/],
+    [(cluster) => cluster.nemesis("1 s", ["crsh"]), /Did you mean `crash`/],
+    [(cluster) => assert.notEqual(cluster.nemesis("1 s").crash, 0), /await missing/],
     [() => Promise.reject("my text"), /^my text/],
   ]) {
     const { message } = await failure(body);
@@ -113,6 +116,7 @@ test("wrong options fail, and so does a violation behind the cluster's back", as
     [{ seeds: Number.NaN }, /options\.seeds/],
     [{ broken: "fig8" }, /options\.broken/],
     [{ settings: { pre_vote: null } }, /cannot be `null`/],
+    [{ code: "" }, /run no code/],
     [10, /not an object/],
   ])
     assert.match((await failure(() => {}, options)).message, cause);
@@ -138,6 +142,67 @@ test("results are plain values, with times in seconds", () =>
     cluster.act('{ pause = "S2" }');
     assert.deepEqual(cluster.all("locked"), ["S3"]);
   }));
+
+test("random faults find a broken rule, whose link is a test until the rule is fixed", async () => {
+  const counts = [];
+  const underFaults = async (cluster) => void counts.push(await cluster.nemesis("10 s", ["crash", "partition"]));
+  const { message } = await failure(underFaults, { seeds: 100, broken: ["stale_vote_resp", "no_up_to_date_check"] });
+  const link = message.trim().split("\n").at(-1);
+  await assert.rejects(
+    simulate(link, () => {}),
+    (error) => error.message.startsWith(message.split("\n")[0]),
+  );
+  await simulate(link, { fixed: ["stale_vote_resp", "no_up_to_date_check"] }, underFaults);
+  assert.ok(counts.at(-1).crash + counts.at(-1).partition > 0);
+  assert.equal(counts.at(-1).pause, 0);
+});
+
+test("the user's code runs under random faults, and its failure's link tests the next version", async () => {
+  const code = await read("tests/solutions/unique-ids.js");
+  // The scenario itself crashes only n1.
+  const forgetful = code.replace("await node.save", 'if (node.id === "n1") await node.save');
+  await simulate("own/unique-ids", { code: forgetful }, (cluster) => cluster.run("10 s"));
+  const underFaults = (cluster) => cluster.nemesis("3 s");
+  const error = await simulate("own/unique-ids", { code: forgetful, seeds: 20 }, underFaults).catch((thrown) => thrown);
+  assert.match(error.message, /^The check `distinct-ids` failed/);
+  const link = error.message.trim().split("\n").at(-1);
+  assert.equal(unwrap(await openLink(link)).program().code, forgetful);
+  await simulate(link, { code }, (cluster) => cluster.run("1 s"));
+});
+
+test("the solutions of the exercises survive random faults, with the exercises' optional checks", async () => {
+  for (const name of ["unique-ids", "broadcast", "counter", "register", "lock", "election", "replicated-log"]) {
+    const code = await read(`tests/solutions/${name}.js`);
+    await simulate(`own/${name}`, { code, seeds: 10 }, async (cluster) => {
+      await cluster.nemesis("3 s");
+      await cluster.run("10 s");
+    });
+  }
+});
+
+test("a scenario's text runs, and a bad one gets its diagnostic", async () => {
+  const text = 'system = "raft"\n[plan]\nseed = 4\ncluster = { servers = 3, clients = 1 }\nend = "5 s"\n';
+  await simulate(text, async (cluster) => {
+    assert.equal(cluster.seed, 4);
+    await cluster.one("leader");
+    assert.equal(unwrap(await openLink(cluster.link())).fingerprint(), cluster.lab.fingerprint());
+  });
+  await assert.rejects(
+    simulate(text.replace("seed", "sede"), () => {}),
+    /scenario:3:1.*`sede`.*`seed`/s,
+  );
+});
+
+test("the environment overrides the seeds", async (t) => {
+  t.after(() => delete process.env.NETSPLIT_SEEDS && delete process.env.NETSPLIT_SEED);
+  const seeds = [];
+  const record = () => simulate("clock/play", { seeds: 10 }, (cluster) => void seeds.push(cluster.seed));
+  process.env.NETSPLIT_SEEDS = "2";
+  await record();
+  process.env.NETSPLIT_SEED = "7";
+  await record();
+  assert.deepEqual(seeds, [1, 2, 7]);
+});
 
 test("`lab.act` reads every action of the manual as a scenario file does", async () => {
   const [table] = /### `do`.*?###/s.exec(await read("docs/reference/action-keys.md"));

@@ -53,7 +53,7 @@ impl Playback {
     }
 
     /// The actions that end every fault in every run. Nodes come last, so that they return to a working network.
-    fn repair_everything(&self) -> Press {
+    pub(crate) fn repair_everything(&self) -> Press {
         let lang = self.row_context().lang;
         let mut actions = Vec::new();
         for &which in &RunSide::BOTH[..self.plans.len()] {

@@ -1,0 +1,88 @@
+//! The call of a test that lets time pass under random faults.
+
+use super::{Driver, Failure, Tested};
+use netsplit_scenario::diagnostic::did_you_mean;
+use netsplit_search::random_faults::{self, Kind};
+use serde::Serialize;
+
+/// The number of faults of each kind that took effect. A partition, a loss or a traitor counts only if it has met a message.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct Faults {
+    /// A node crashed, and restarted with its disk.
+    pub crash: u32,
+    /// A node crashed, and restarted with an empty disk. A test gets this kind only by naming it.
+    pub wipe: u32,
+    /// One node or several were paused.
+    pub pause: u32,
+    /// Links were cut, in one direction or in both.
+    pub partition: u32,
+    /// Some messages were lost.
+    pub loss: u32,
+    /// Some messages were late, so that others could overtake them.
+    pub delay: u32,
+    /// Some messages arrived twice.
+    pub duplicate: u32,
+    /// A disk became slow.
+    pub disk: u32,
+    /// A wall clock jumped.
+    pub skew: u32,
+    /// Traitors began to lie, or changed their lies.
+    pub traitor: u32,
+}
+
+impl Driver<'_> {
+    /// Lets time pass under random faults of the named kinds, or of all that the system tolerates. Then it repairs everything.
+    pub fn nemesis(&mut self, us: u64, names: Option<&[&str]>) -> Tested<Faults> {
+        let until_us = self.time_after(us)?;
+        let kinds = self.kinds(names)?;
+        self.playback.halt();
+        let session = &self.playback.session;
+        let faults = random_faults::draw(session.player(), &session.plan(), &kinds, until_us);
+        for planned in faults.actions {
+            self.seek_moment(planned.at);
+            self.check_properties()?;
+            self.apply(planned.action)?;
+        }
+        self.seek(until_us);
+        self.check_properties()?;
+        for action in self.playback.repair_everything().actions {
+            // One repair may have made a later one needless.
+            _ = self.playback.act(action);
+        }
+        self.check_properties()?;
+        let [crash, wipe, pause, partition, loss, delay, duplicate, disk, skew, traitor] = faults.counts;
+        Ok(Faults { crash, wipe, pause, partition, loss, delay, duplicate, disk, skew, traitor })
+    }
+
+    /// A kind beyond the tolerance would never strike, so a test that names it would pass for the wrong reason.
+    fn kinds(&self, names: Option<&[&str]>) -> Tested<Vec<Kind>> {
+        if self.playback.is_recording() {
+            return Err(Failure::mistake("A recording can only be replayed", ""));
+        }
+        let session = &self.playback.session;
+        let tolerated = random_faults::tolerated_kinds(session.whole(), &session.plan());
+        let Some(names) = names else {
+            // No repair brings a disk back, and a system may be safe without it but never serve again.
+            return Ok(Vec::from_iter(tolerated.into_iter().filter(|kind| *kind != Kind::Wipe)));
+        };
+        let choices = format!("This run tolerates: {}", Vec::from_iter(tolerated.iter().map(|kind| kind.name())).join(", "));
+        if names.is_empty() {
+            return Err(Failure::mistake("The list of faults is empty", &choices));
+        }
+        let mut kinds = Vec::new();
+        for name in names {
+            let Some(kind) = Kind::ALL.into_iter().find(|kind| kind.name() == *name) else {
+                return Err(Failure::mistake(
+                    &format!("There is no fault `{name}`"),
+                    &did_you_mean(name, Kind::ALL.map(Kind::name)),
+                ));
+            };
+            if !tolerated.contains(&kind) {
+                return Err(Failure::mistake(&format!("The system does not claim to survive the fault `{name}`"), &choices));
+            }
+            kinds.push(kind);
+        }
+        Ok(kinds)
+    }
+}

@@ -1,0 +1,111 @@
+//! A test's options.
+
+use netsplit_contract::system::System;
+use netsplit_scenario::overrides::Overrides;
+use netsplit_toolkit::guest;
+use std::fmt::Display;
+
+type Texts = &'static [(&'static str, &'static str)];
+type AddSystem = fn(Texts) -> Result<(), &'static str>;
+
+/// The options of `simulate`. Without any, it runs a built-in scenario with seed 1, and a link or a file with its own seed.
+///
+/// ```
+/// # use netsplit_lab::testing::Options;
+/// let options = Options::new().seeds(10).size(3).setting("pre_vote", true);
+/// ```
+#[derive(Clone, Debug, Default)]
+#[must_use]
+pub struct Options {
+    #[doc(hidden)]
+    pub seeds: Option<u64>,
+    #[doc(hidden)]
+    pub seed: Option<u64>,
+    #[doc(hidden)]
+    pub size: Option<u16>,
+    #[doc(hidden)]
+    pub traffic: Option<bool>,
+    #[doc(hidden)]
+    pub overrides: Overrides,
+    #[doc(hidden)]
+    pub allow: Vec<String>,
+    #[doc(hidden)]
+    pub base: Option<String>,
+    /// The code of the servers, which only JavaScript can run.
+    #[doc(hidden)]
+    pub code: Option<String>,
+    pub(super) guest: Option<(AddSystem, Texts)>,
+}
+
+impl Options {
+    /// The default options.
+    pub fn new() -> Options {
+        Options::default()
+    }
+
+    /// Runs the test with each seed from 1 to `count`.
+    pub fn seeds(self, count: u64) -> Options {
+        Options { seeds: Some(count), ..self }
+    }
+
+    /// Runs only this seed, whatever [`seeds`](Options::seeds) says. `NETSPLIT_SEED` and `NETSPLIT_SEEDS` override both.
+    pub fn seed(self, seed: u64) -> Options {
+        Options { seed: Some(seed), ..self }
+    }
+
+    /// Sets a playground's size as its *Setup* does, such as the number of Raft servers, lock nodes or regions.
+    pub fn size(self, size: u16) -> Options {
+        Options { size: Some(size), ..self }
+    }
+
+    /// Sets the number of all nodes that are not clients.
+    pub fn servers(mut self, count: u16) -> Options {
+        self.overrides.servers = Some(count);
+        self
+    }
+
+    /// Sets the number of clients.
+    pub fn clients(mut self, count: u16) -> Options {
+        self.overrides.clients = Some(count);
+        self
+    }
+
+    /// With `false`, a playground has no requests or events besides those of the test.
+    pub fn traffic(self, is_on: bool) -> Options {
+        Options { traffic: Some(is_on), ..self }
+    }
+
+    /// Changes a setting to a number, a switch, a time such as `"5 s"`, or the name of a choice.
+    pub fn setting(mut self, name: &str, value: impl Display) -> Options {
+        self.overrides.settings.push((name.to_owned(), value.to_string()));
+        self
+    }
+
+    /// Breaks the rule with this id.
+    pub fn broken(mut self, rule: &str) -> Options {
+        self.overrides.mutants.push(rule.to_owned());
+        self
+    }
+
+    /// Makes a rule correct that the link or the scenario breaks.
+    pub fn fixed(mut self, rule: &str) -> Options {
+        self.overrides.fixed.push(rule.to_owned());
+        self
+    }
+
+    /// Lets a scenario file or a link name a system of your own crate. `texts` has its sentences by key, and may be empty.
+    pub fn system<S: System>(self, texts: &'static [(&'static str, &'static str)]) -> Options {
+        Options { guest: Some((guest::add::<S>, texts)), ..self }
+    }
+
+    /// Lets the test go on if this property is violated.
+    pub fn allow(mut self, property: &str) -> Options {
+        self.allow.push(property.to_owned());
+        self
+    }
+
+    /// Sets the address of the lab that links open. The default is `http://127.0.0.1:8080/`.
+    pub fn base(self, address: &str) -> Options {
+        Options { base: Some(address.to_owned()), ..self }
+    }
+}
