@@ -25,6 +25,8 @@
 #[doc(hidden)]
 pub mod actors;
 #[doc(hidden)]
+pub mod annotation;
+#[doc(hidden)]
 pub mod arrangement;
 #[doc(hidden)]
 pub mod callout;

@@ -1,8 +1,8 @@
 //! The pictures at the cursor.
 
 use super::Playback;
-use super::annotation::annotate;
 use netsplit_base::RunSide;
+use netsplit_drawing::annotation::{self, annotate};
 use netsplit_drawing::geometry::Point;
 use netsplit_drawing::layout::{Naming, ViewOptions};
 use netsplit_drawing::scene::{Role, Scene, Shape};
@@ -37,7 +37,7 @@ impl Playback {
         let naming = if options.naming == Naming::None { Naming::Ids } else { options.naming };
         let mut scene = self.bare_scene(view, &ViewOptions { naming, ..options.clone() })?;
         if self.is_still && options.callout_elsewhere {
-            super::stop_marks::mark(&mut scene, &[caption.subject]);
+            annotation::mark(&mut scene, &[caption.subject]);
         } else {
             annotate(&mut scene, &caption.text, &caption.subject);
         }

@@ -3,7 +3,6 @@
 //! This is the Lab handle without its JavaScript. It has no clock: the caller says when a time slice is used up. No call panics,
 //! whatever its arguments and whatever came before.
 
-mod annotation;
 mod answers;
 mod board;
 mod by_hand;
@@ -37,8 +36,6 @@ mod second_run;
 mod service;
 mod slides;
 mod still;
-mod stop_callout;
-mod stop_marks;
 mod story;
 mod sweep;
 mod tally;

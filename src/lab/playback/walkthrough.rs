@@ -1,8 +1,9 @@
 //! A walkthrough at the cursor: its current stop, the way to any other, and the picture with the stop's subjects.
 
+use super::Playback;
 use super::kind::RunKind;
 use super::story::caption_key;
-use super::{Playback, stop_callout, stop_marks};
+use netsplit_drawing::annotation;
 use netsplit_drawing::callout::Callout;
 use netsplit_drawing::layout::{Naming, ViewOptions};
 use netsplit_drawing::scene::Scene;
@@ -142,14 +143,14 @@ impl Playback {
         if options.naming == Naming::None {
             options.naming = Naming::Ids;
         }
-        let band = if has_band { stop_callout::band_height(&callout, options.width).max(lasting_band) } else { 0.0 };
+        let band = if has_band { annotation::band_height(&callout, options.width).max(lasting_band) } else { 0.0 };
         let mut scene = self.scene_above(band, view, &options)?;
         if let Some(about) = scenario.lesson.story.written.subjects.get(place.stop) {
             let subjects = Vec::from_iter(about.split(',').map(|subject| self.subject_id(subject.trim())));
-            stop_marks::mark(&mut scene, &subjects);
+            annotation::mark(&mut scene, &subjects);
         }
         if has_band {
-            stop_callout::add_in_band(&mut scene, &callout, band);
+            annotation::add_in_band(&mut scene, &callout, band);
         }
         Some(scene)
     }
@@ -158,7 +159,7 @@ impl Playback {
         let mut tallest: f64 = 0.0;
         for (stop, caption) in scenario.lesson.story.written.captions.iter().enumerate() {
             let text = lesson_text(self.row_context().lang, &scenario.lesson, &caption_key(stop), caption);
-            tallest = tallest.max(stop_callout::band_height(&Callout::of_sentences(text), width));
+            tallest = tallest.max(annotation::band_height(&Callout::of_sentences(text), width));
         }
         tallest
     }

@@ -1,7 +1,8 @@
 //! The words of a decisive event. Its caption says what happened, and its callout what that means.
 
 use super::scout::Highlight;
-use crate::playback::{Playback, stop_callout};
+use crate::playback::Playback;
+use netsplit_drawing::annotation;
 use netsplit_drawing::callout::Callout;
 use netsplit_drawing::geometry::Area;
 use netsplit_drawing::layout::{Naming, ViewOptions};
@@ -89,7 +90,7 @@ impl Playback {
             Placed { view: view.to_owned(), size: (scene.width, scene.height), lang: options.lang, subject, shapes: Vec::new() };
         let mut placed = pacer.callouts.0.borrow_mut();
         if !placed.iter().any(|known| known.serves_for(&wanted)) {
-            wanted.shapes = stop_callout::over(&scene, &callout, subject);
+            wanted.shapes = annotation::over(&scene, &callout, subject);
             placed.retain(|known| known.view != view);
             placed.push(wanted);
         }
@@ -100,11 +101,11 @@ impl Playback {
 
 fn subject_area(scene: &Scene, highlight: &Highlight) -> Option<Area> {
     if let Some(shape) = &highlight.shape
-        && let Some(area) = stop_callout::subject_area(scene, shape)
+        && let Some(area) = annotation::subject_area(scene, shape)
     {
         return Some(area);
     }
-    stop_callout::subject_area(scene, &format!("node:{}", highlight.subject.0))
+    annotation::subject_area(scene, &format!("node:{}", highlight.subject.0))
 }
 
 impl Placed {

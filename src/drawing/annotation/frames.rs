@@ -1,10 +1,10 @@
 //! Marks the subjects of a walkthrough's stop in a finished picture of any view.
 
-use super::annotation::{area_of, has_id_or_kind};
-use super::stop_callout::with_badges;
-use netsplit_drawing::geometry::Area;
-use netsplit_drawing::scene::{Form, Role, Scene, Shape};
-use netsplit_drawing::sheet::rounded;
+use super::at_stop::with_badges;
+use super::{area_of, has_id_or_kind};
+use crate::geometry::Area;
+use crate::scene::{Form, Role, Scene, Shape};
+use crate::sheet::rounded;
 
 /// The space between a subject and its frame, pixels.
 const PADDING: f64 = 5.0;
@@ -16,7 +16,7 @@ const STROKE: f64 = 2.5;
 const SHADE_OPACITY: f64 = 0.06;
 
 /// Draws a frame around each subject. Subjects that touch share one.
-pub(super) fn mark(scene: &mut Scene, subjects: &[String]) {
+pub fn mark(scene: &mut Scene, subjects: &[String]) {
     let mut frames: Vec<Area> = Vec::new();
     for shape in subjects.iter().flat_map(|subject| shapes_of(scene, subject)) {
         let Some(mut frame) = frame_around(scene, shape) else { continue };

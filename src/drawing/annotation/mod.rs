@@ -1,10 +1,19 @@
-//! Adds a lesson's caption to a finished picture of any view, as a callout at its subject.
+//! Adds callouts and frames to a finished picture of any view.
+//!
+//! A lesson's caption stays, so it takes a free place or replaces minor labels. `at_stop` lays a callout over the picture for a
+//! moment, and `frames` marks the subjects of a text that stands elsewhere. All three know the same obstacles.
 
-use netsplit_drawing::callout::{self, Callout};
-use netsplit_drawing::geometry::{Area, Point};
-use netsplit_drawing::layout::ViewOptions;
-use netsplit_drawing::scene::{Form, Scene, Shape};
-use netsplit_drawing::sheet::Sheet;
+mod at_stop;
+mod frames;
+
+pub use at_stop::{add_in_band, band_height, over, subject_area};
+pub use frames::mark;
+
+use crate::callout::{self, Callout};
+use crate::geometry::{Area, Point};
+use crate::layout::ViewOptions;
+use crate::scene::{Form, Scene, Shape};
+use crate::sheet::Sheet;
 
 /// The font size from which a label is never removed.
 const MAJOR_SIZE: f64 = 15.0;
@@ -32,11 +41,11 @@ const BACKGROUND_PADDING: f64 = 12.0;
 const LINE_POINTS_MAX: f64 = 100.0;
 
 /// The parts of a picture that are in a callout's way.
-pub(super) struct Obstacles {
+struct Obstacles {
     /// The areas that must stay visible.
-    pub(super) major: Vec<Area>,
+    major: Vec<Area>,
     /// The areas that the callout may replace: plain labels and messages in flight.
-    pub(super) minor: Vec<Area>,
+    minor: Vec<Area>,
 }
 
 /// Consecutive texts that touch.
@@ -48,7 +57,7 @@ struct TextBlock {
 
 /// Adds a lesson's caption to a picture, as a callout at the shape `subject`. It may replace plain labels and messages. Nothing
 /// changes if the picture already has a callout, lacks the subject, or has no room even then.
-pub(super) fn annotate(scene: &mut Scene, caption: &str, subject: &str) {
+pub fn annotate(scene: &mut Scene, caption: &str, subject: &str) {
     if scene.find(callout::ID).is_some() || scene.find(callout::BRIEF_ID).is_some() {
         return;
     }
@@ -104,7 +113,7 @@ fn is_message(shape: &Shape) -> bool {
 
 /// The areas in the way of a callout at `subject`. Major ones must stay visible. Minor ones, which are messages and plain labels
 /// away from the subject, may be removed to make room.
-pub(super) fn obstacles(scene: &Scene, subject: Area) -> Obstacles {
+fn obstacles(scene: &Scene, subject: Area) -> Obstacles {
     let mut minor = Vec::new();
     for message in scene.shapes.iter().filter(|shape| is_message(shape)) {
         let area = message.area().inset(-MESSAGE_MARGIN);
@@ -138,12 +147,12 @@ fn is_small(area: Area) -> bool {
 
 /// The area that a callout points at: that of the shape with the id `subject`, or a spot in the middle of a line. A subject such
 /// as `node:` means the first shape of that kind. `None` if the shape is missing or outside the picture.
-pub(super) fn find(scene: &Scene, subject: &str) -> Option<Area> {
+fn find(scene: &Scene, subject: &str) -> Option<Area> {
     area_of(scene, scene.shapes.iter().find(|shape| has_id_or_kind(shape, subject))?)
 }
 
 /// Like [`find`], for a shape of the picture.
-pub(super) fn area_of(scene: &Scene, shape: &Shape) -> Option<Area> {
+fn area_of(scene: &Scene, shape: &Shape) -> Option<Area> {
     let area = match &shape.form {
         Form::Line { points } => Area::around(middle_of(points)?, LINE_SPOT, LINE_SPOT),
         _ => shape.area(),
@@ -153,7 +162,7 @@ pub(super) fn area_of(scene: &Scene, shape: &Shape) -> Option<Area> {
 }
 
 /// Whether `subject` is the shape's id, such as `node:0`, or its kind, such as `node:`.
-pub(super) fn has_id_or_kind(shape: &Shape, subject: &str) -> bool {
+fn has_id_or_kind(shape: &Shape, subject: &str) -> bool {
     let Some(id) = shape.id.as_deref() else { return false };
     let kind = id.split(':').next();
     id == subject || subject.strip_suffix(':') == kind
@@ -184,7 +193,7 @@ fn is_solid(shape: &Shape, subject: Area, scene: &Scene) -> bool {
 }
 
 /// Adds points along a shape's lines to those that a callout prefers not to cover.
-pub(super) fn avoid_lines(shape: &Shape, avoided: &mut Vec<Point>) {
+fn avoid_lines(shape: &Shape, avoided: &mut Vec<Point>) {
     match &shape.form {
         Form::Line { points } | Form::Polygon { points } if shape.stroke.is_some() => {
             for segment in points.windows(2) {

@@ -1,12 +1,12 @@
 //! Adds a whole callout to a finished picture, where playback stops: in a walkthrough, and at a playground's decisive event.
 
-use super::annotation::{Obstacles, avoid_lines, find, obstacles};
-use netsplit_drawing::callout::{self, Callout};
-use netsplit_drawing::geometry::{Area, Point};
-use netsplit_drawing::label::Label;
-use netsplit_drawing::layout::ViewOptions;
-use netsplit_drawing::scene::{Anchor, Form, Role, Scene, Shape};
-use netsplit_drawing::sheet::{Sheet, rounded};
+use super::{Obstacles, avoid_lines, find, obstacles};
+use crate::callout::{self, Callout};
+use crate::geometry::{Area, Point};
+use crate::label::Label;
+use crate::layout::ViewOptions;
+use crate::scene::{Anchor, Form, Role, Scene, Shape};
+use crate::sheet::{Sheet, rounded};
 
 /// The font sizes and the widths of the text beside a subject, best first.
 const FORMS: [(f64, f64); 5] = [(16.0, 300.0), (16.0, 230.0), (15.0, 420.0), (14.0, 250.0), (14.0, 180.0)];
@@ -37,7 +37,7 @@ const MAJOR_COST: f64 = 0.5;
 const MINOR_COST: f64 = 0.2;
 
 /// The shapes of a callout that stays only for a moment, so that the picture does not make room for it. It hides as little as it can.
-pub(super) fn over(scene: &Scene, callout: &Callout, subject: Option<Area>) -> Vec<Shape> {
+pub fn over(scene: &Scene, callout: &Callout, subject: Option<Area>) -> Vec<Shape> {
     let near = subject.unwrap_or(Area::around(Point::new(scene.width / 2.0, 0.0), 0.0, 0.0));
     let mut sheet = sheet_over(scene, near);
     // Idle links may be covered, or else the inside of a ring would never be used.
@@ -105,12 +105,12 @@ fn best_place(
 }
 
 /// The height of the band that a callout needs on a stage of this width.
-pub(super) fn band_height(callout: &Callout, width: f64) -> f64 {
+pub fn band_height(callout: &Callout, width: f64) -> f64 {
     bubble_of(&band_label(callout, width)).height + 2.0 * MARGIN
 }
 
 /// Adds the callout in the lowest `band` pixels of the picture, which are empty.
-pub(super) fn add_in_band(scene: &mut Scene, callout: &Callout, band: f64) {
+pub fn add_in_band(scene: &mut Scene, callout: &Callout, band: f64) {
     let label = band_label(callout, scene.width);
     let top = scene.height - band + MARGIN;
     let area = Area { left: MARGIN, top, width: scene.width - 2.0 * MARGIN, ..bubble_of(&label) };
@@ -119,7 +119,7 @@ pub(super) fn add_in_band(scene: &mut Scene, callout: &Callout, band: f64) {
 }
 
 /// The subject with the texts on its edge, such as a node's badge, which the pointer must not cross.
-pub(super) fn subject_area(scene: &Scene, subject: &str) -> Option<Area> {
+pub fn subject_area(scene: &Scene, subject: &str) -> Option<Area> {
     Some(with_badges(scene, find(scene, subject)?))
 }
 
