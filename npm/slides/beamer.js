@@ -8,7 +8,18 @@ const PREAMBLE = String.raw`% Convert the pictures first: for f in *.svg; do rsv
 \usepackage{lmodern}
 \setbeamertemplate{navigation symbols}{}
 \setbeamersize{text margin left=3mm, text margin right=3mm}
-\date{}`;
+\date{}
+% \illustrated{picture}{text} gives the picture the height that the title and the text leave.
+\newsavebox{\slidetitle}
+\newsavebox{\slidetext}
+\newlength{\pictureheight}
+\newcommand{\illustrated}[2]{%
+  \sbox{\slidetitle}{\parbox[b]{\textwidth}{\usebeamerfont{frametitle}\strut\insertframetitle\strut}}%
+  \sbox{\slidetext}{\parbox[t]{\textwidth}{#2}}%
+  \setlength{\pictureheight}{\dimexpr\textheight-\ht\slidetitle-\ht\slidetext-\dp\slidetext-11mm\relax}%
+  \ifdim\pictureheight<15mm\setlength{\pictureheight}{15mm}\fi
+  \centerline{\includegraphics[width=\textwidth,height=\pictureheight,keepaspectratio]{#1}}\medskip
+  \usebox{\slidetext}}`;
 
 /** LaTeX's own characters, and common symbols that pdfLaTeX does not know. */
 const COMMANDS = {
@@ -42,10 +53,7 @@ export function beamer({ title, about, lang, slides }) {
 
 /** @param {import("./main.js").WrittenSlide} slide @param {string} lang */
 function frame({ file, title, text, choices, link }, lang) {
-  const height = choices.length > 0 ? 0.45 : 0.65;
-  const size = `width=\\textwidth,height=${height}\\textheight,keepaspectratio`;
-  const lines = [`\\begin{frame}[t]{${escaped(title)}}`];
-  lines.push(`  \\centerline{\\includegraphics[${size}]{${file.replace(".svg", "")}}}\\medskip`);
+  const lines = [`\\begin{frame}[t]{${escaped(title)}}`, `\\illustrated{${file.replace(".svg", "")}}{%`];
   for (const paragraph of text.split("\n")) lines.push(`  ${escaped(paragraph)}\\par`);
   if (choices.length > 0) {
     lines.push("  \\begin{itemize}");
@@ -54,7 +62,7 @@ function frame({ file, title, text, choices, link }, lang) {
     lines.push("  \\end{itemize}");
   }
   if (link) lines.push(`  \\hfill\\href{${link.replace(/[#%&]/g, "\\$&")}}{\\scriptsize\\structure{${LINK_TEXTS[lang]}}}`);
-  lines.push("\\end{frame}");
+  lines.push("}", "\\end{frame}");
   return lines;
 }
 
@@ -65,5 +73,6 @@ function escaped(text) {
     if ("#$%&_{}".includes(character)) latex += `\\${character}`;
     else latex += COMMANDS[character] ?? character;
   }
-  return latex;
+  // LaTeX would join the hyphens of `--fix` into a dash.
+  return latex.replace(/-(?=-)/g, "-{}");
 }

@@ -29,6 +29,8 @@ const CARD_HEIGHT: f64 = 38.0;
 const GAP: f64 = 6.0;
 /// The space beside a card's texts, pixels.
 const PADDING: f64 = 12.0;
+/// How much wider than measured a headline may be drawn. A viewer without Arial takes another font, such as DejaVu Sans.
+const HEADLINE_SLACK: f64 = 1.08;
 /// The font size of a caption, pixels.
 const CAPTION_SIZE: f64 = 16.0;
 /// The least width of a caption's lines, pixels.
@@ -213,7 +215,7 @@ impl StatusCard {
         if headline.width() > room {
             headline = Label::default().paragraph(&self.headline, 14.0, role, true, room);
         }
-        let rest = inner - headline.width() - GAP;
+        let rest = inner - headline.width() * HEADLINE_SLACK - GAP;
         let mut reason = Label::default().paragraph(&self.reason, 14.0, Role::Ink, false, rest);
         if reason.height() > CARD_HEIGHT {
             reason = Label::default().paragraph(&self.reason, 12.0, Role::Ink, false, rest);
@@ -232,7 +234,7 @@ impl StatusCard {
         let [headline, reason] = self.labels(area.width);
         let start = Point::new(area.left + PADDING, area.middle().y);
         scene.shapes.extend(headline.shapes(start, Anchor::Start));
-        scene.shapes.extend(reason.shapes(start.by(headline.width() + GAP, 0.0), Anchor::Start));
+        scene.shapes.extend(reason.shapes(start.by(headline.width() * HEADLINE_SLACK + GAP, 0.0), Anchor::Start));
         describe(scene, &self.headline);
         describe(scene, &self.reason);
     }

@@ -1,9 +1,11 @@
 //! Compares the current branch with another one, which a second cursor keeps at the same time.
 
-use super::playback::{Playback, SLICE, Spent, TickRow};
+use crate::playback::{Playback, TickRow};
+use crate::run::{OpenRun, SLICE, Spent};
 use netsplit_base::Level;
 use netsplit_sim::plan::{Action, Intervention};
 use netsplit_timeline::{Acted, BranchId, BranchName, Error, Graft, Progress, Stop};
+use netsplit_toolkit::fault_log::FaultLog;
 use netsplit_view::rows::{About, EventRow};
 use netsplit_words as words;
 use serde::Serialize;
@@ -57,27 +59,27 @@ pub struct ActedInBoth {
     pub there: Result<Vec<Acted>, Error>,
 }
 
+/// The compared branch's own caches. They change places with those of the open run when the cursors do.
+#[derive(Default)]
+pub(crate) struct Comparison {
+    interventions: Vec<Intervention>,
+    fault_log: Option<FaultLog>,
+}
+
 /// The letter that the page shows beside a branch's name: `A` to `Z`, then `AA`.
 fn letter(BranchId(id): BranchId) -> String {
     let before = if id < 26 { String::new() } else { letter(BranchId(id / 26 - 1)) };
     format!("{before}{}", char::from(b'A' + (id % 26) as u8))
 }
 
-/// Shortens a sentence by dropping its reason.
-fn without_reason(sentence: &str) -> String {
-    let reason = [": ", ", so ", ", because ", " because ", ", weil "].iter().filter_map(|start| sentence.find(start)).min();
-    reason.map_or(sentence.to_owned(), |at| format!("{}.", &sentence[..at]))
-}
-
 impl Playback {
     /// Starts a comparison with another branch, or ends it. That branch gets a second cursor, which follows the main one.
     pub fn compare(&mut self, branch: Option<u32>) -> Result<(), Error> {
         self.keep_move();
-        self.session.compare(branch.map(BranchId))?;
-        self.compared_interventions.clear();
-        self.compared_fault_log = None;
+        self.run.session.compare(branch.map(BranchId))?;
+        self.comparison = Comparison::default();
         if self.swap_cursors() {
-            self.branch_changed();
+            self.run.branch_changed();
             self.swap_cursors();
         }
         Ok(())
@@ -85,14 +87,14 @@ impl Playback {
 
     /// The compared branch at its own cursor.
     pub fn compared(&mut self) -> Option<ComparedRow> {
-        let branch = self.session.compared()?;
-        let there = self.session.follows();
-        let at_us = self.session.followed_us();
+        let branch = self.run.session.compared()?;
+        let there = self.run.session.follows();
+        let at_us = self.run.session.followed_us();
         let (event, latest) = self.on_other(|lab| {
             let latest = lab.recent(Level::Story, 1).pop();
             (lab.session().cursor().position, latest)
         })?;
-        Some(ComparedRow { branch: branch.0, name: self.name_of(branch), there, at_us, event, latest })
+        Some(ComparedRow { branch: branch.0, name: self.run.name_of(branch), there, at_us, event, latest })
     }
 
     /// Calls `read` with the compared branch as the current one. `None` without a comparison.
@@ -106,7 +108,7 @@ impl Playback {
     }
 
     fn swap_cursors(&mut self) -> bool {
-        let changed = self.session.change_places();
+        let changed = self.run.session.change_places();
         if changed {
             self.swap_branch_caches();
         }
@@ -114,20 +116,20 @@ impl Playback {
     }
 
     /// Keeps each branch's script and fault log with it when the current and the compared branch change places.
-    pub(super) fn swap_branch_caches(&mut self) {
-        std::mem::swap(&mut self.interventions, &mut self.compared_interventions);
-        std::mem::swap(self.fault_log.get_mut(), &mut self.compared_fault_log);
+    pub(crate) fn swap_branch_caches(&mut self) {
+        std::mem::swap(&mut self.run.interventions, &mut self.comparison.interventions);
+        std::mem::swap(self.run.fault_log.get_mut(), &mut self.comparison.fault_log);
     }
 
     /// Advances the compared branch to the main cursor's time, until the time budget is spent.
-    pub(super) fn advance_compared(&mut self, row: &mut TickRow, spent: Spent<'_>) {
-        row.moved |= !self.session.follows();
-        while self.session.compared().is_some() {
-            let Progress { events, stop } = self.session.follow(SLICE);
+    pub(crate) fn advance_compared(&mut self, row: &mut TickRow, spent: Spent<'_>) {
+        row.moved |= !self.run.session.follows();
+        while self.run.session.compared().is_some() {
+            let Progress { events, stop } = self.run.session.follow(SLICE);
             row.moved |= events > 0;
             match stop {
-                Some(Stop::Violation) if self.playing => {
-                    self.playing = false;
+                Some(Stop::Violation) if self.transport.playing => {
+                    self.transport.playing = false;
                     row.paused_by = Some(super::playback::PausedBy::Violation);
                     row.paused_there = true;
                 }
@@ -135,7 +137,7 @@ impl Playback {
                 Some(_) => return,
                 None => {}
             }
-            if spent(self.session.cursor().position) {
+            if spent(self.run.session.cursor().position) {
                 row.behind = true;
                 return;
             }
@@ -144,13 +146,13 @@ impl Playback {
 
     /// Advances the compared branch to the main cursor's time, so that a user action reaches both branches at the same moment.
     /// Fails with `Error::Behind` if that takes more than `NEAR_SLICES` slices; later ticks then finish catching up.
-    pub(super) fn catch_up(&mut self) -> Result<(), Error> {
+    pub(crate) fn catch_up(&mut self) -> Result<(), Error> {
         let mut slices = 0;
         self.advance_compared(&mut TickRow::default(), &mut |_| {
             slices += 1;
             slices == NEAR_SLICES
         });
-        if self.session.follows() { Ok(()) } else { Err(Error::Behind) }
+        if self.run.session.follows() { Ok(()) } else { Err(Error::Behind) }
     }
 
     /// Applies actions at the cursor on both compared branches. An action refused on one branch still applies to the other. Fails
@@ -166,11 +168,11 @@ impl Playback {
     }
 
     /// Undoes on the compared branch the actions that were undone on the current one.
-    pub(super) fn undo_on_compared(&mut self, undone: &[Intervention]) {
-        let Some(parent) = self.session.compared() else { return };
-        if self.session.undo_there(undone) && self.swap_cursors() {
-            self.branch_changed();
-            self.groups.inherit(parent, self.session.cursor().branch, &self.interventions);
+    pub(crate) fn undo_on_compared(&mut self, undone: &[Intervention]) {
+        let Some(parent) = self.run.session.compared() else { return };
+        if self.run.session.undo_there(undone) && self.swap_cursors() {
+            self.run.branch_changed();
+            self.run.groups.inherit(parent, self.run.session.cursor().branch, &self.run.interventions);
             self.swap_cursors();
         }
     }
@@ -179,7 +181,7 @@ impl Playback {
     /// link to a comparison carries such a script.
     pub fn graft_begin(&mut self, script: Vec<Intervention>, name: Option<String>) -> Result<Graft, Error> {
         self.halt();
-        self.session.graft_begin(script, name.map(BranchName::Custom))
+        self.run.session.graft_begin(script, name.map(BranchName::Custom))
     }
 
     /// Replays a script like [`graft_begin`](Playback::graft_begin), but in one call. Returns the branch's id.
@@ -196,15 +198,32 @@ impl Playback {
     pub fn graft_work(&mut self, graft: &mut Graft, spent: Spent<'_>) -> Result<Option<u32>, Error> {
         self.keep_move();
         loop {
-            if let Some(branch) = self.session.graft_slice(graft, SLICE)? {
+            if let Some(branch) = self.run.session.graft_slice(graft, SLICE)? {
                 return Ok(Some(branch.0));
             }
-            if spent(self.session.cursor().position) {
+            if spent(self.run.session.cursor().position) {
                 return Ok(None);
             }
         }
     }
 
+    /// Calls `read` with the cursor at the end of a branch, then restores the cursor.
+    pub fn glance<T>(&mut self, branch: u32, read: impl FnOnce(&mut Playback) -> T) -> Result<T, Error> {
+        let saved = self.run.session.look_at_end(BranchId(branch))?;
+        let playing = std::mem::take(&mut self.transport.playing);
+        let interventions = std::mem::take(&mut self.run.interventions);
+        let fault_log = self.run.fault_log.take();
+        self.run.branch_changed();
+        let seen = read(self);
+        self.run.session.look_back(saved);
+        self.run.interventions = interventions;
+        *self.run.fault_log.get_mut() = fault_log;
+        self.transport.playing = playing;
+        Ok(seen)
+    }
+}
+
+impl OpenRun {
     /// The point at which two branches first differ; `None` if they are equal as far as they have been played.
     pub fn divergence(&mut self, a: u32, b: u32) -> Result<Option<DivergenceRow>, Error> {
         let (a, b) = (BranchId(a), BranchId(b));
@@ -214,31 +233,24 @@ impl Playback {
         Ok(Some(DivergenceRow { position: found.position, event_a, event_b, at_us: found.at_us, text }))
     }
 
-    /// Describes a divergence by the user action that only one branch has, or else by both events. If the sentence is too long,
-    /// drops its reason clauses, and then falls back to naming only the time and the nodes.
+    /// Describes a divergence by the user action that only one branch has, or else by both events. If that sentence is too long,
+    /// it names only the time and the nodes.
     fn difference_text(&self, at_us: u64, position: u64, both: [(BranchId, &Option<EventRow>); 2]) -> String {
-        let short = |text: &String| text.chars().count() <= SENTENCE_MAX;
-        let sentences = [str::to_owned, without_reason].map(|shorten| self.difference_sentence(at_us, position, both, shorten));
-        sentences.into_iter().find(short).unwrap_or_else(|| self.difference_place(at_us, both))
+        let sentence = self.difference_sentence(at_us, position, both);
+        if sentence.chars().count() <= SENTENCE_MAX { sentence } else { self.difference_place(at_us, both) }
     }
 
-    fn difference_sentence(
-        &self,
-        at_us: u64,
-        position: u64,
-        both: [(BranchId, &Option<EventRow>); 2],
-        shorten: fn(&str) -> String,
-    ) -> String {
+    fn difference_sentence(&self, at_us: u64, position: u64, both: [(BranchId, &Option<EventRow>); 2]) -> String {
         let lang = self.row_context().lang;
         let at = words::time(lang, at_us);
         let is_user_action = |branch| self.session.event_on(branch, position).is_some_and(|event| event.by_hand());
         let acted = both.iter().filter(|(branch, _)| is_user_action(*branch)).collect::<Vec<_>>();
         if let [(branch, Some(event))] = acted[..] {
-            let args = [("at", &*at), ("branch", &*letter(*branch)), ("what", &*shorten(&event.text))];
+            let args = [("at", &*at), ("branch", &*letter(*branch)), ("what", &*event.text)];
             return words::format(lang, "compare.acted", &args);
         }
         let [a, b] = both.map(|(branch, event)| match event {
-            Some(event) => format!("{}: {}", letter(branch), shorten(&event.text)),
+            Some(event) => format!("{}: {}", letter(branch), event.text),
             None => words::format(lang, "compare.nothing", &[("branch", &letter(branch))]),
         });
         words::format(lang, "compare.differ", &[("at", &at), ("a", &a), ("b", &b)])
@@ -266,26 +278,5 @@ impl Playback {
         let (context, action) = self.wording(&event, self.action_among(script.unwrap_or_default(), &event));
         let row = context.event(n, &event, About { notes: &notes, action: action.as_ref(), ..About::default() });
         Some(EventRow { text: self.attributed(&event, row.key, row.text), ..row })
-    }
-
-    pub(super) fn name_of(&self, branch: BranchId) -> String {
-        let branches = self.session.branches();
-        let names = self.branch_names(&branches);
-        branches.iter().zip(names).find(|(info, _)| info.id == branch).map(|(_, name)| name).unwrap_or_default()
-    }
-
-    /// Calls `read` with the cursor at the end of a branch, then restores the cursor.
-    pub fn glance<T>(&mut self, branch: u32, read: impl FnOnce(&mut Playback) -> T) -> Result<T, Error> {
-        let saved = self.session.look_at_end(BranchId(branch))?;
-        let playing = std::mem::take(&mut self.playing);
-        let interventions = std::mem::take(&mut self.interventions);
-        let fault_log = self.fault_log.take();
-        self.branch_changed();
-        let seen = read(self);
-        self.session.look_back(saved);
-        self.interventions = interventions;
-        *self.fault_log.get_mut() = fault_log;
-        self.playing = playing;
-        Ok(seen)
     }
 }

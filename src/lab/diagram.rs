@@ -1,6 +1,7 @@
 //! The space-time diagram of a playback, kept up to date as the run advances.
 
 use crate::playback::Playback;
+use crate::stage::Stage;
 use netsplit_base::{EventId, NodeId};
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::scene::Scene;
@@ -143,23 +144,45 @@ pub struct RunTexts<'a>(pub &'a Playback);
 
 impl Texts for RunTexts<'_> {
     fn event(&self, event: u32) -> String {
-        self.0.sentence(event.into()).unwrap_or_default()
+        self.0.stage().event(event)
     }
 
     fn message(&self, label: u16) -> String {
-        self.0.row_context().names.messages.get(label as usize).map_or_else(String::new, |kind| kind.name.to_owned())
+        self.0.stage().message(label)
     }
 
     fn message_type(&self, event: u32) -> Option<String> {
-        Some(self.0.message_of(&self.0.session.event(event.into())?)?.name())
+        self.0.stage().message_type(event)
     }
 
     fn chips(&self) -> Vec<Chip> {
-        self.0.stage_chips(&ViewOptions { verdicts_elsewhere: true, ..ViewOptions::default() }).chips
+        self.0.stage().chips()
     }
 
     fn short_chips(&self) -> Vec<String> {
-        self.0.stage_chips(&ViewOptions { verdicts_elsewhere: true, ..ViewOptions::default() }).short_texts
+        self.0.stage().short_chips()
+    }
+}
+
+impl Texts for Stage<'_> {
+    fn event(&self, event: u32) -> String {
+        self.run.sentence(event.into()).unwrap_or_default()
+    }
+
+    fn message(&self, label: u16) -> String {
+        self.run.row_context().names.messages.get(label as usize).map_or_else(String::new, |kind| kind.name.to_owned())
+    }
+
+    fn message_type(&self, event: u32) -> Option<String> {
+        Some(self.run.message_of(&self.run.session.event(event.into())?)?.name())
+    }
+
+    fn chips(&self) -> Vec<Chip> {
+        self.stage_chips(&ViewOptions { verdicts_elsewhere: true, ..ViewOptions::default() }).chips
+    }
+
+    fn short_chips(&self) -> Vec<String> {
+        self.stage_chips(&ViewOptions { verdicts_elsewhere: true, ..ViewOptions::default() }).short_texts
     }
 }
 
@@ -167,7 +190,7 @@ impl Playback {
     /// Reads at most `budget` new events into the diagram, and into its branch comparison if there is one.
     pub fn space_time_follow(&mut self, budget: u32) -> Read {
         let mut live = self.take_space_time();
-        let read = live.follow(&mut self.session, budget);
+        let read = live.follow(&mut self.run.session, budget);
         self.space_time = Some(live);
         read
     }
@@ -185,13 +208,13 @@ impl Playback {
     }
 
     fn take_space_time(&mut self) -> Box<LiveDiagram> {
-        let context = *self.row_context();
+        let context = *self.run.row_context();
         let mut live = self.space_time.take().unwrap_or_else(|| Box::new(LiveDiagram::new(&context)));
         // Two systems may give their nodes different names.
         if live.names != context.names.nodes {
             let fresh = LiveDiagram::new(&context);
             (live.run, live.names) = (fresh.run, fresh.names);
-            live.restart(&self.session);
+            live.restart(&self.run.session);
         }
         live
     }
@@ -199,10 +222,10 @@ impl Playback {
     /// Calls `work` with the graph, the diagram, the cursor and the run's texts.
     pub fn with_space_time<T>(&mut self, work: impl FnOnce(&CausalGraph, &mut Diagram, Now, &dyn Texts) -> T) -> T {
         let mut live = self.take_space_time();
-        let (now, texts) = (self.now(), RunTexts(self));
+        let stage = self.stage();
         let (graph, diagram) = live.parts();
-        diagram.strip = !texts.chips().is_empty();
-        let answer = work(graph, diagram, now, &texts);
+        diagram.strip = !stage.chips().is_empty();
+        let answer = work(graph, diagram, stage.now(), &stage);
         self.space_time = Some(live);
         answer
     }
@@ -210,22 +233,23 @@ impl Playback {
     /// Starts comparing the diagram with another branch; `None` ends the comparison.
     pub fn space_time_compare(&mut self, branch: Option<u32>) {
         let mut live = self.take_space_time();
-        let named = |id: u32| self.branches().into_iter().find(|row| row.id == id).map(|row| (BranchId(id), row.name));
-        live.compare(&self.session, branch.and_then(named));
+        let named = |id: u32| self.run.branches().into_iter().find(|row| row.id == id).map(|row| (BranchId(id), row.name));
+        live.compare(&self.run.session, branch.and_then(named));
         self.space_time = Some(live);
     }
+}
 
+impl Stage<'_> {
     fn now(&self) -> Now {
-        Now { event: self.session.cursor().position.min(u64::from(u32::MAX)) as u32, at_us: self.now_us() }
+        Now { event: self.run.session.cursor().position.min(u64::from(u32::MAX)) as u32, at_us: self.run.now_us() }
     }
 
     /// A diagram, built from scratch, of all played events that are still in memory.
     #[doc(hidden)]
     pub fn space_time_scene(&self, options: &DiagramOptions) -> Scene {
-        let mut live = LiveDiagram::new(self.row_context());
-        live.run.read(&self.session, self.session.cursor().branch, u32::MAX);
-        let texts = RunTexts(self);
-        live.diagram.strip = !texts.chips().is_empty();
-        live.diagram.scene(live.run.graph(), options, Some(self.now()), &texts)
+        let mut live = LiveDiagram::new(self.run.row_context());
+        live.run.read(&self.run.session, self.run.session.cursor().branch, u32::MAX);
+        live.diagram.strip = !self.chips().is_empty();
+        live.diagram.scene(live.run.graph(), options, Some(self.now()), self)
     }
 }

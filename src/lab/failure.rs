@@ -1,6 +1,7 @@
 //! Turns the failures from searching and shrinking into rows and branches.
 
-use super::playback::{Playback, Spent};
+use crate::playback::Playback;
+use crate::run::{OpenRun, Spent};
 use netsplit_search::{Failure, Shrinker};
 use netsplit_sim::plan::Intervention;
 use netsplit_timeline::random_search::Tried;
@@ -81,31 +82,33 @@ impl Playback {
     }
 
     /// Starts a branch with this script; `None` if the current branch has the same actions up to `at_us`.
-    pub(super) fn graft_unless_current(
+    pub(crate) fn graft_unless_current(
         &mut self,
         script: &[Intervention],
         at_us: u64,
         name: BranchName,
     ) -> Result<Option<Graft>, Error> {
-        let ours = self.session.plan().interventions;
+        let ours = self.run.session.plan().interventions;
         if ours.starts_with(script) && ours.get(script.len()).is_none_or(|next| next.at.at_us > at_us) {
             return Ok(None);
         }
         self.halt();
-        self.session.graft_begin(script.to_vec(), Some(name)).map(Some)
+        self.run.session.graft_begin(script.to_vec(), Some(name)).map(Some)
     }
 
     /// Continues the replay until the time budget is spent. Returns the failure's row once its branch exists.
     pub fn arrive(&mut self, arriving: &mut Arriving, spent: Spent<'_>) -> Result<Option<FailureRow>, Error> {
         let branch = match &mut arriving.graft {
-            None => Some(self.session.cursor().branch.0),
+            None => Some(self.run.session.cursor().branch.0),
             Some(graft) => self.graft_work(graft, spent)?,
         };
         let Failure { property, position, at_us, .. } = arriving.failure;
-        let name = words::property_name(self.row_context().lang, property).to_owned();
+        let name = words::property_name(self.run.row_context().lang, property).to_owned();
         Ok(branch.map(|branch| FailureRow { branch, event: position, at_us, property, name }))
     }
+}
 
+impl OpenRun {
     /// The row of a shrunk failure.
     pub fn shortest_row(&self, shrinker: &Shrinker, failure: FailureRow) -> ShortestRow {
         let title = |done: &Intervention| self.action_title(&done.action);

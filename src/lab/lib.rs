@@ -1,11 +1,14 @@
 //! The application without a browser. `web` and the command line only convert its arguments and results.
 //!
-//! A [`Playback`](playback::Playback) owns a session, plays it, and returns the rows and pictures at the cursor. Each other module
-//! adds one feature to it.
+//! `run` has the open run, and reads it at the cursor. `stage` draws it, and `board`, `moments`, `slides` and `authoring` borrow
+//! it too. A [`Playback`](playback::Playback) owns the run and moves its cursor. It is the only public way in, so
+//! `forwarding` gives it the methods of the others.
 
 // The unit tests need crates that are only built natively.
 #![cfg(not(all(test, target_arch = "wasm32")))]
 
+mod authoring;
+mod board;
 #[doc(hidden)]
 pub mod call_rows;
 mod cards;
@@ -16,7 +19,9 @@ pub mod explore;
 pub mod failure;
 #[doc(hidden)] // Public only for the command line.
 pub mod file_notices;
-mod groups;
+mod forwarding;
+#[doc(hidden)] // Public only for the command line.
+pub mod moments;
 #[cfg(feature = "cli")]
 #[doc(hidden)]
 pub mod narration;
@@ -28,6 +33,9 @@ pub mod recorder;
 mod released;
 #[doc(hidden)] // Public only for the command line.
 pub mod request_results;
+mod run;
+mod slides;
+mod stage;
 #[cfg(feature = "cli")]
 #[doc(hidden)]
 pub mod status;

@@ -1,6 +1,7 @@
 //! Exports the lab's own run as a trace, so that the tools for imported traces can read it.
 
-use super::playback::{Playback, SLICE};
+use crate::playback::Playback;
+use crate::run::SLICE;
 use netsplit_base::ids::PlaceKind;
 use netsplit_base::{EventId, NodeId};
 use netsplit_import::traces::Trace;

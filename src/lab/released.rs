@@ -11,7 +11,7 @@ impl crate::playback::Playback {
     #[deprecated(note = "use `search::Explorer`")]
     #[allow(deprecated)]
     pub fn random_search(&self) -> RandomSearch {
-        self.session.random_search()
+        self.run.session.random_search()
     }
 
     /// Starts shrinking the violation of a property on the current branch; `None` if it is not violated there.
@@ -19,6 +19,6 @@ impl crate::playback::Playback {
     #[allow(deprecated)]
     pub fn shortest(&mut self, property: &str) -> Option<Shrinker> {
         self.halt();
-        self.session.shortest(property)
+        self.run.session.shortest(property)
     }
 }

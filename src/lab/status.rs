@@ -1,12 +1,12 @@
 //! The status card and the outages of any run, for the command line. Unlike a playground's time bar, they need no timeline.
 
-use super::playback::ServiceRow;
+use crate::run::service::{ServiceRow, outage_phrase};
 use netsplit_base::{Note, RunSide};
 use netsplit_contract::inspect::NodeStatus;
 use netsplit_contract::pair::part;
 use netsplit_contract::run::Run;
 use netsplit_sim::trace::{Event, EventKind, Sink};
-use netsplit_timeline::outages::{ServiceLog, lasting};
+use netsplit_timeline::outages::{ServiceChange, ServiceLog, lasting};
 use netsplit_toolkit as systems;
 use netsplit_toolkit::service::ServiceState;
 use netsplit_words::{self as words, Lang, Names};
@@ -48,7 +48,7 @@ pub struct Status {
 }
 
 /// An unbroken period in which the service is `partial` or `down`.
-#[derive(Debug, Default, Serialize)]
+#[derive(Debug, Serialize)]
 pub struct Outage {
     from_us: u64,
     /// `None` if it lasts at the end of the run.
@@ -57,9 +57,9 @@ pub struct Outage {
     pub length_us: u64,
     /// The part of the length in which the service is `down`.
     pub down_us: u64,
-    /// The name of each state that it went through, and the time in that state.
+    /// The states that it went through, each with its whole length.
     #[serde(skip)]
-    phases: Vec<(String, u64)>,
+    phases: String,
 }
 
 impl Monitor {
@@ -122,7 +122,7 @@ impl std::fmt::Debug for Monitor {
 impl Status {
     /// The card on one line.
     pub fn text(&self) -> String {
-        format!("{}. {}", self.card.headline, self.card.reason)
+        self.card.text()
     }
 
     /// The length of all outages together.
@@ -150,31 +150,12 @@ impl Status {
 }
 
 impl Outage {
-    fn extend(&mut self, state: ServiceState, name: String, length_us: u64) {
-        self.length_us += length_us;
-        if state == ServiceState::Down {
-            self.down_us += length_us;
-        }
-        match self.phases.iter_mut().find(|(known, _)| *known == name) {
-            Some((_, total_us)) => *total_us += length_us,
-            None => self.phases.push((name, length_us)),
-        }
-    }
-
     fn text(&self, key: &str, lang: Lang) -> String {
-        let mut phases = Vec::new();
-        for (name, length_us) in &self.phases {
-            phases.push(words::format(
-                lang,
-                "service.outage.ended",
-                &[("what", name), ("time", &words::duration(lang, *length_us))],
-            ));
-        }
         let to = match self.to_us {
             Some(to_us) => moment(lang, to_us),
             None => words::word(lang, "narration.the-end").to_owned(),
         };
-        words::format(lang, key, &[("from", &moment(lang, self.from_us)), ("to", &to), ("what", &phases.join("; "))])
+        words::format(lang, key, &[("from", &moment(lang, self.from_us)), ("to", &to), ("what", &self.phases)])
     }
 }
 
@@ -192,14 +173,31 @@ fn is_fault_or_repair(run: &dyn Run, event: &Event) -> bool {
 fn outages(log: &ServiceLog, end_us: u64, lang: Lang, names: &Names) -> Vec<Outage> {
     let mut changes = lasting(log.changes());
     changes.retain(|change| change.at_us <= end_us);
-    let mut outages: Vec<Outage> = Vec::new();
-    for (n, change) in changes.iter().enumerate().filter(|(_, change)| change.state.is_outage()) {
-        let continued = outages.pop_if(|last| last.to_us == Some(change.at_us));
-        let mut outage = continued.unwrap_or(Outage { from_us: change.at_us, ..Outage::default() });
-        outage.to_us = changes.get(n + 1).map(|next| next.at_us);
-        let name = words::format(lang, &words::own_key(names.system, change.label), &[]);
-        outage.extend(change.state, name, outage.to_us.unwrap_or(end_us) - change.at_us);
-        outages.push(outage);
+    let mut outages = Vec::new();
+    let mut next = 0;
+    for states in changes.chunk_by(|a, b| a.state.is_outage() && b.state.is_outage()) {
+        next += states.len();
+        if states[0].state.is_outage() {
+            outages.push(outage(states, changes.get(next).map(|after| after.at_us), end_us, lang, names));
+        }
     }
     outages
+}
+
+fn outage(states: &[ServiceChange], to_us: Option<u64>, end_us: u64, lang: Lang, names: &Names) -> Outage {
+    let mut down_us = 0;
+    let mut lengths: Vec<(&str, u64)> = Vec::new();
+    for (n, change) in states.iter().enumerate() {
+        let length_us = states.get(n + 1).map_or(to_us.unwrap_or(end_us), |next| next.at_us) - change.at_us;
+        if change.state == ServiceState::Down {
+            down_us += length_us;
+        }
+        match lengths.iter_mut().find(|(label, _)| *label == change.label) {
+            Some((_, total_us)) => *total_us += length_us,
+            None => lengths.push((change.label, length_us)),
+        }
+    }
+    let phases = Vec::from_iter(lengths.iter().map(|(label, length_us)| outage_phrase(lang, names, label, *length_us, false)));
+    let from_us = states[0].at_us;
+    Outage { from_us, to_us, length_us: to_us.unwrap_or(end_us) - from_us, down_us, phases: phases.join("; ") }
 }

@@ -6,7 +6,8 @@ use netsplit_sim::history::{History, Operation};
 /// What the reader has done up to the cursor. Times are in microseconds.
 #[derive(Clone, Copy, Default)]
 pub struct Attention {
-    pub is_playground: bool,
+    /// The reader plays freely, so pictures follow the latest traffic instead of a script's few requests.
+    pub is_live: bool,
     /// The picture is for a slide or for paper, where nothing can be selected and colors may be lost.
     pub is_still: bool,
     /// The client and the time of the latest request.
@@ -25,7 +26,7 @@ impl Attention {
         let (client, at_us) = self.request?;
         let operation = history.invoked_at(at_us).filter(|operation| operation.op.client == client).last()?;
         match operation.returned {
-            Some((at_us, ..)) if !self.is_playground || at_us < self.unread_from_us || self.is_outdated(at_us) => None,
+            Some((at_us, ..)) if !self.is_live || at_us < self.unread_from_us || self.is_outdated(at_us) => None,
             _ => Some(operation),
         }
     }
@@ -37,6 +38,6 @@ impl Attention {
 
     /// Whether a result says nothing about a playground's present state, because a fault or repair has followed it.
     pub fn is_outdated(self, returned_us: u64) -> bool {
-        self.is_playground && self.fault_us >= Some(returned_us)
+        self.is_live && self.fault_us >= Some(returned_us)
     }
 }

@@ -27,6 +27,8 @@ pub struct BoardSpec<'a> {
     /// Whether *Skewed* makes the clocks of all other nodes run fast.
     pub offers_drift: bool,
     pub own_faults: Vec<OwnFault>,
+    /// The time after which the figures in a picture follow one of those, microseconds.
+    pub lag_us: u64,
     pub link_switches: Vec<LinkSwitch>,
     pub main_fault: Option<MainFault>,
     pub request: QuickRequest,
@@ -44,10 +46,12 @@ pub struct DiskState {
 /// A fault of one node that only its system knows.
 pub struct OwnFault {
     pub node: NodeId,
-    /// The key of its switch's label, if it has a switch.
+    /// The key of its switch's label, if it has a switch. The titles of a press add `.begins` and `.ends`.
     pub label: Option<&'static str>,
     /// The sentence about it while it is active.
     pub active: Option<String>,
+    /// Whether pictures show it. That changes only when the request that starts or ends it has arrived.
+    pub is_in_effect: bool,
     /// The action that starts or ends it.
     pub flip: Option<Action>,
     /// Whether that action works only after other faults are repaired.
@@ -57,7 +61,7 @@ pub struct OwnFault {
 /// A switch that cuts only some of a node's links.
 pub struct LinkSwitch {
     pub node: NodeId,
-    /// The key of its label. The captions of a press add `.cut` and `.healed`.
+    /// The key of its label. The captions of a press add `.cut` and `.healed`, and its titles `.begins` and `.ends`.
     pub label: &'static str,
     pub links: Vec<Link>,
 }
@@ -102,6 +106,16 @@ pub struct Demonstration {
     pub find: fn(&dyn Run) -> (Vec<Action>, &'static str),
 }
 
+impl OwnFault {
+    /// Whether this is the request that starts or ends it, from any client.
+    pub fn is_flipped_by(&self, action: &Action) -> bool {
+        match (&self.flip, action) {
+            (Some(Action::Request { operation: own, .. }), Action::Request { operation, .. }) => own == operation,
+            _ => false,
+        }
+    }
+}
+
 impl MainFault {
     pub const LEADER: MainFault = MainFault::crash("quick.crash-leader", &["leader"]);
 
@@ -132,6 +146,7 @@ impl<'a> BoardSpec<'a> {
             clock_jump_us: None,
             offers_drift: false,
             own_faults: Vec::new(),
+            lag_us: 0,
             link_switches: Vec::new(),
             main_fault: None,
             request: QuickRequest::Operation("put"),

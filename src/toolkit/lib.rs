@@ -12,8 +12,6 @@ pub mod board;
 pub mod controls;
 pub mod corrections;
 #[doc(hidden)]
-pub mod decisive;
-#[doc(hidden)]
 pub mod diagram;
 #[doc(hidden)]
 pub mod fault_log;
@@ -21,6 +19,8 @@ pub mod fault_log;
 pub mod given;
 #[doc(hidden)]
 pub mod guest;
+#[doc(hidden)]
+pub mod key_events;
 #[doc(hidden)]
 pub mod lanes;
 #[doc(hidden)]
@@ -51,9 +51,9 @@ mod view_list;
 pub use registry::listed_choice;
 #[doc(hidden)]
 pub use registry::{
-    below_ring, board_spec, caption_facts, decisive_events, design_notices, entries, explanations, is_always_told, is_close_up,
-    is_failure, is_refusal, linked, live_logs, log_ends, majorities, node_kinds, own_cluster, playground_setup, program_facts,
-    question, remove_added_servers, service_at, summary, topology_of,
+    below_ring, board_spec, caption_facts, design_notices, entries, explanations, is_always_told, is_close_up, is_failure,
+    is_refusal, key_event_kinds, linked, live_logs, log_ends, majorities, node_kinds, own_cluster, playground_setup,
+    program_facts, question, remove_added_servers, service_at, summary, topology_of,
 };
 pub use size::sized;
 #[doc(hidden)]

@@ -1,9 +1,9 @@
 //! The only way from the lab to a system's code and data. A small module of the page links only some systems.
 
 use super::board::BoardSpec;
-use super::decisive::Decisive;
 use super::diagram::DiagramInput;
 use super::given::Question;
+use super::key_events::KeyEventKind;
 use super::node_kinds::NodeKinds;
 use super::past::Past;
 use super::playground::Setup;
@@ -70,7 +70,7 @@ pub struct Hooks {
     pub design_notices: fn(&Plan, Lang) -> Vec<(String, String)>,
     pub playground: Option<&'static Setup>,
     pub question: fn() -> Option<&'static Question>,
-    pub decisive: &'static [Decisive],
+    pub key_events: &'static [KeyEventKind],
     pub service: fn(&dyn Run, u64) -> Option<Service>,
     pub listed_choice: fn(&str) -> Option<&'static str>,
     pub node_kinds: &'static NodeKinds,
@@ -113,7 +113,7 @@ impl Hooks {
         design_notices: |_, _| Vec::new(),
         playground: None,
         question: || None,
-        decisive: &[],
+        key_events: &[],
         service: |_, _| None,
         listed_choice: |_| None,
         node_kinds: &NodeKinds::NONE,
@@ -297,8 +297,8 @@ pub fn node_kinds(system: &str) -> &'static NodeKinds {
 
 /// The kinds of events at which a system's playground slows down.
 #[doc(hidden)]
-pub fn decisive_events(system: &str) -> &'static [Decisive] {
-    hooks_of(system).decisive
+pub fn key_event_kinds(system: &str) -> &'static [KeyEventKind] {
+    hooks_of(system).key_events
 }
 
 /// What a run's clients get at a time between its last event and its next one.

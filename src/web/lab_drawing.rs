@@ -190,7 +190,11 @@ impl OpenLab {
             None => lab.scene(view, options),
         };
         let draw = |lab: &mut Playback| {
-            if both { lab.side_by_side(view, &options, &draw) } else { lab.with_focus(run, |lab| draw(lab, &options)) }
+            if both {
+                lab.stage().side_by_side(view, &options, &|half| draw(lab, half))
+            } else {
+                lab.with_focus(run, |lab| draw(lab, &options))
+            }
         };
         let scene = if there { self.playback.on_other(draw).flatten() } else { draw(&mut self.playback) };
         let scene = scene.ok_or_else(|| read.problem("bad-choice", "view", &[("choices", &self.playback.views().join(", "))]))?;

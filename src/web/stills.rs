@@ -97,7 +97,7 @@ impl OpenLab {
 
 fn diagram_scene(lab: &mut Playback, look: &DiagramOptions, stage: &ViewOptions) -> Option<Scene> {
     if lab.is_pair() {
-        return lab.side_by_side("space-time", stage, &|lab, half| Some(lab.space_time_scene(&on_stage(look, half))));
+        return lab.stage().side_by_side("space-time", stage, &|half| Some(lab.space_time_scene(&on_stage(look, half))));
     }
     let look = on_stage(look, stage);
     lab.read_space_time_through(u32::MAX);

@@ -48,8 +48,10 @@ export interface LessonForm {
   question?: string;
   /** `right` is the number of the right answer, from 1. */
   prediction?: { question: string; answers: string[]; right: number } | null;
-  /** The instruction of each step. */
+  /** The instruction of the first step, and of each other one with actions. */
   steps?: string[];
+  /** The name of the step that begins at each stop. It goes before `steps`. */
+  names?: string[];
   takeaway?: string;
   /** The view of the ending, and of each step without one. */
   view?: ViewName;

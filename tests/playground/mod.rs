@@ -7,6 +7,7 @@ mod clock_cluster;
 mod consequences;
 mod given_logs;
 mod hidden_answers;
+mod key_moments;
 mod lock_cluster;
 mod made_lessons;
 mod pacing;

@@ -245,7 +245,7 @@ const NAMESAKES: [(&str, &str); 5] = [
     ("scenario::library", "clock"),
     ("lab::cards", "clock"),
     ("view::cluster::conflict", "clock"),
-    ("lab::playback::reading", "commit"),
+    ("lab::run::reading", "commit"),
     ("view::history::transactions", "own"),
 ];
 

@@ -105,7 +105,7 @@ fn declarations() -> String {
         lab::playback { GivenAnswer, GivenRow, WalkthroughRow }
         lab::playback { MadeLesson, OutageRow, PacingRow, ServiceRow }
         scenario::suggestion { Rehearsal }
-        lab::playback::kind { KindRow }
+        lab::playback { KindRow }
         lab::verification { Verification }
         lab::call_rows { Acted, Glance, Grafted, HistoryContents, RunWithLesson, ScenarioFile, StepState, TraceDifference, TraceOrigin }
         lab::call_rows { SpaceTimeBetween, SpaceTimeDiff, SpaceTimeEvent, SpaceTimeFound, SpaceTimeHit, SpaceTimeLane<'static> }

@@ -325,23 +325,23 @@ fn every_kind_of_note_has_a_sentence_that_uses_its_own_arguments() {
 }
 
 #[test]
-fn every_decisive_event_is_a_note_with_a_short_callout_that_uses_its_arguments() {
+fn every_key_event_is_a_note_with_a_short_callout_that_uses_its_arguments() {
     for entry in SYSTEMS.iter().filter(|entry| netsplit::systems::playground_setup(entry.id).is_some()) {
-        let events = netsplit::systems::decisive_events(entry.id);
+        let events = netsplit::systems::key_event_kinds(entry.id);
         assert!(!events.is_empty(), "{}", entry.id);
-        for decisive in events {
-            let kind = kinds().find(|kind| kind.key == decisive.note).expect(decisive.note);
+        for listed in events {
+            let kind = kinds().find(|kind| kind.key == listed.note).expect(listed.note);
             let mut known: BTreeSet<&str> = kind.args.iter().map(|(name, _)| *name).collect();
-            assert!(decisive.subject.is_none_or(|name| known.contains(name)), "{}", decisive.note);
-            known.extend(if decisive.is_shared { &["who", "many"][..] } else { &["me"] });
-            for earlier in decisive.follows {
+            assert!(listed.subject.is_none_or(|name| known.contains(name)), "{}", listed.note);
+            known.extend(if listed.is_shared { &["who", "many"][..] } else { &["me"] });
+            for earlier in listed.follows {
                 assert!(events.iter().any(|other| other.meaning == *earlier), "{earlier}");
             }
             for lang in Lang::ALL {
-                let title = format!("{}.title", decisive.meaning);
+                let title = format!("{}.title", listed.meaning);
                 assert!(places(word(lang, &title)).is_subset(&known), "{title}");
-                let template = word(lang, decisive.meaning);
-                assert!(places(template).is_subset(&known), "{}: {template}", decisive.note);
+                let template = word(lang, listed.meaning);
+                assert!(places(template).is_subset(&known), "{}: {template}", listed.note);
                 assert!(template.chars().count() <= longest(lang), "{template}");
             }
         }

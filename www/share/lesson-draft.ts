@@ -10,6 +10,9 @@ const store = new Store("sessionStorage", "netsplit.lesson-draft.");
 
 const fieldAt = ({ at_us, event }: MadeStop) => `stop.${at_us}.${event}`;
 
+/** The field for the label of the step that follows a caption. */
+export const labelField = (captionField: string): string => `label.${captionField}`;
+
 export class LessonDraft {
   /** The open lesson's texts, by field. They stand until the author types. */
   #written = new Map<string, string>();
@@ -26,7 +29,7 @@ export class LessonDraft {
     const written = draft.#written;
     for (const field of ["title", "question", "explanation", "takeaway"] as const) written.set(field, lesson[field]);
     for (const stop of lesson.stops) written.set(fieldAt(stop), stop.caption);
-    if (!lesson.differs) for (const [n, step] of lesson.steps.entries()) written.set(`label.${n}`, step.text);
+    if (!lesson.differs) for (const stop of lesson.stops) written.set(labelField(fieldAt(stop)), stop.name);
     if (!prediction) return draft;
     written.set("prediction", prediction.question).set("right", `answer.${prediction.right}`);
     for (const [n, answer] of prediction.answers.entries()) written.set(`answer.${n}`, answer);
@@ -36,11 +39,6 @@ export class LessonDraft {
 
   get isRevision() {
     return this.scope === REVISION;
-  }
-
-  /** Only a saved lesson's buttons can be renamed, because their labels may be the author's own. */
-  get hasLabels() {
-    return this.#written.has("label.0");
   }
 
   get(field: string) {
@@ -78,7 +76,7 @@ export class LessonDraft {
       title: this.get("title"),
       question: this.get("question"),
       prediction: this.prediction(),
-      steps: this.hasLabels ? lesson.steps.map((_, n) => this.get(`label.${n}`)) : [],
+      names: lesson.stops.map((stop) => this.get(labelField(this.captionField(lesson, stop)))),
       captions: lesson.stops.map((stop) => this.get(this.captionField(lesson, stop))),
       explanation: this.get("explanation"),
       takeaway: this.get("takeaway"),

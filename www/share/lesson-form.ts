@@ -5,7 +5,7 @@ import { h } from "../ui/dom.ts";
 import { field } from "../ui/fields.ts";
 import { t } from "../ui/language.ts";
 import { time } from "../ui/words.ts";
-import type { LessonDraft } from "./lesson-draft.ts";
+import { type LessonDraft, labelField } from "./lesson-draft.ts";
 
 /** @param own the lesson without the draft's texts */
 export function lessonFields(draft: LessonDraft, own: MadeLesson) {
@@ -27,13 +27,11 @@ export function lessonFields(draft: LessonDraft, own: MadeLesson) {
 
 function stopFields(draft: LessonDraft, own: MadeLesson, stop: MadeStop) {
   const place = { n: own.stops.indexOf(stop) + 1, time: time(stop.at_us) };
-  const caption = lines(draft, draft.captionField(own, stop), stop.caption);
+  const name = draft.captionField(own, stop);
+  const caption = lines(draft, name, stop.caption);
   if (place.n === own.stops.length) return [field(t("At the end, at {time}", place), caption)];
-  const name = t("Before step {n}, at {time}", place);
-  if (stop.step === null) return [field(name, caption)];
-  const label = own.steps[stop.step]?.text;
-  if (!draft.hasLabels) return [field(`${name} (${label})`, caption)];
-  return [field(name, caption), field(t("Label of step {n}", place), line(draft, `label.${stop.step}`, label))];
+  const label = line(draft, labelField(name), stop.name);
+  return [field(t("Before step {n}, at {time}", place), caption), field(t("Label of step {n}", place), label)];
 }
 
 function line(draft: LessonDraft, name: string, placeholder?: string) {

@@ -21,7 +21,7 @@ import { offlineCopy } from "./one-file.ts";
 import { type DrawStill, pictureButtons } from "./picture-buttons.ts";
 import { fileName, runText, save } from "./run-file.ts";
 import { scormPart } from "./scorm.ts";
-import { stillOfRun, stillOfTrace } from "./still.ts";
+import { examSuffix, stillOfRun, stillOfTrace } from "./still.ts";
 
 export async function openShare(app: App) {
   const { lab } = app;
@@ -43,7 +43,7 @@ export async function openShare(app: App) {
       ${text === null ? tooLong(app) : linked(app, text, event)}
       ${app.run.traits.allowsActions ? lessonPart(app, close) : ""}
       ${app.run.awaitsRun ? "" : slidesPart(app, close)}
-      ${picture(`${name}-${app.look.view}-${event}`, () => stillOfRun(app))}
+      ${picture(`${name}-${app.look.view}-${event}${examSuffix(app.look.hidesAnswers)}`, () => stillOfRun(app))}
       <h3>${t("File")}</h3>
       <div class="row">
         ${button(t("Save the run (JSON)"), () => save(`${name}.json`, "application/json", runText({ scenario: exercise, ...lab.plan() })))}

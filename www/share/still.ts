@@ -2,9 +2,13 @@
 
 import type { App } from "../app/app.ts";
 import type { Result, Still, TraceDiagram } from "../netsplit.js";
+import { t } from "../ui/language.ts";
 
 /** A still chooses its own size. */
 const ANY_SIZE = { width: 1, height: 1, dpr: 1 };
+
+/** Sets the name of a question's file apart from that of its key. */
+export const examSuffix = (hidesAnswers: boolean): string => (hidesAnswers ? `-${t("Question").toLowerCase()}` : "");
 
 export function stillOfRun({ look, lab }: App): Result<Still> | undefined {
   const options = look.diagram?.().look ?? look.paintOptions(ANY_SIZE);

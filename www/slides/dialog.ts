@@ -160,7 +160,8 @@ class SlidesDialog {
   async #save(job: Job): Promise<string> {
     const onProgress = (part: number) => this.#advance(job, part);
     try {
-      await savePptx(this.#entries[0]?.title ?? "", this.#chosenPages(), { signal: job.controller.signal, onProgress });
+      const options = { hidesAnswers: this.look.hidesAnswers, signal: job.controller.signal, onProgress };
+      await savePptx(this.#entries[0]?.title ?? "", this.#chosenPages(), options);
       return t("The slides are saved.");
     } catch {
       return t("The slides could not be saved. Check the connection and try again, or print them.");

@@ -3,6 +3,7 @@
 import { pageUrl } from "../app/files.ts";
 import { pngOf } from "../share/png.ts";
 import { nameFromTitle, save } from "../share/run-file.ts";
+import { examSuffix } from "../share/still.ts";
 import { languageTag } from "../ui/words.ts";
 import type { Page, Picture } from "./layout.ts";
 import { hasLongLink } from "./links.ts";
@@ -14,10 +15,10 @@ const TYPE = "application/vnd.openxmlformats-officedocument.presentationml.prese
 /** A slide is 1,920 pixels wide. */
 const PIXELS_PER_POINT = 2;
 
-type SaveOptions = { signal: AbortSignal; onProgress: (part: number) => void };
+type SaveOptions = { hidesAnswers: boolean; signal: AbortSignal; onProgress: (part: number) => void };
 
 /** Rejects if the writer cannot be loaded, or the signal aborts. */
-export async function savePptx(title: string, pages: Page[], { signal, onProgress }: SaveOptions) {
+export async function savePptx(title: string, pages: Page[], { hidesAnswers, signal, onProgress }: SaveOptions) {
   const { PptxWriter } = await loadWriter();
   const writer = new PptxWriter(title, languageTag());
   for (const [index, page] of pages.entries()) {
@@ -28,7 +29,7 @@ export async function savePptx(title: string, pages: Page[], { signal, onProgres
   }
   const file = await writer.finish();
   signal.throwIfAborted();
-  save(`${nameFromTitle(title)}.pptx`, TYPE, file);
+  save(`${nameFromTitle(title)}${examSuffix(hidesAnswers)}.pptx`, TYPE, file);
 }
 
 let failedImports = 0;

@@ -184,7 +184,10 @@ class Story extends Part {
       back: !actions.isLate && "act",
       play: run.playing && time.watched !== null && "stop",
     };
-    return { texts: scenario.steps, marks, move: special[next] || next };
+    // A made lesson names its steps after what happens in them, which would answer its prediction.
+    const keepsSecret = run.isMadeLesson && scenario.prediction && marks.length === 0;
+    const texts = scenario.steps.map((text, n) => (keepsSecret && n > 0 ? t("Step {n}", { n: n + 1 }) : text));
+    return { texts, marks, move: special[next] || next };
   }
 
   #press(step: number, move: Move) {

@@ -1,6 +1,6 @@
 //! Turns the options of a search into a query about a playback's run.
 
-use crate::playback::Playback;
+use crate::run::OpenRun;
 use netsplit_contract::inspect::Status;
 use netsplit_scenario::predicate;
 use netsplit_search::{Bounds, Goal, Method, Query, Seeds};
@@ -51,7 +51,7 @@ pub fn default_bounds() -> Bounds {
     Bounds { states: STATES_MAX, ..Bounds::default() }
 }
 
-impl Playback {
+impl OpenRun {
     /// The choices for a search of the focused run.
     #[doc(hidden)]
     pub fn explorable(&self) -> ExplorableRow {

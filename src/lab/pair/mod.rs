@@ -1,16 +1,16 @@
 //! The summary shown around the stage of each run in a pair: its name, settings and results.
 
-mod draw;
 mod partners;
 
 pub use partners::Partner;
 
-use super::playback::{Playback, RunRow};
+use crate::run::OpenRun;
+use crate::run::pair::RunRow;
+use crate::stage::Stage;
 use netsplit_base::RunSide;
 use netsplit_contract::run::Run;
 use netsplit_judge::Model;
-use netsplit_toolkit::entry;
-use netsplit_toolkit::{mode_of, views_of};
+use netsplit_toolkit::{entry, mode_of, views_of};
 use netsplit_view::history::StandingRow;
 use netsplit_view::rows::MutantRow;
 use netsplit_words as words;
@@ -51,37 +51,39 @@ pub struct FeaturedSetting {
     pub choices: Vec<&'static str>,
 }
 
-impl Playback {
+impl Stage<'_> {
     /// The summaries of both runs of a pair. A single run has a summary only if its system gives it a name, and has no
     /// modes with views of their own.
     pub fn summaries(&self) -> Vec<RunSummary> {
-        let run = self.session().run();
+        let run = self.run.session().run();
         let has_tally = run.label().is_some() && mode_of(run).is_none();
-        let count = if self.is_pair() { 2 } else { usize::from(has_tally) };
-        RunSide::BOTH.into_iter().take(count).map(|run| self.with_focus(run, Playback::summary)).collect()
+        let count = if self.run.is_pair() { 2 } else { usize::from(has_tally) };
+        RunSide::BOTH.into_iter().take(count).map(|run| self.run.with_focus(run, || self.summary())).collect()
     }
 
-    fn summary(&self) -> RunSummary {
-        let judged = views_of(self.session().run()).contains(&"history");
+    pub(crate) fn summary(&self) -> RunSummary {
+        let judged = views_of(self.run.session().run()).contains(&"history");
         RunSummary {
-            run: self.focus(),
-            row: self.run_row(self.focus()),
-            title: self.title_of(self.session.run(), self.run_name(self.focus())),
-            broken: self.system().broken,
+            run: self.run.focus(),
+            row: self.run.run_row(self.run.focus()),
+            title: self.run.title_of(self.run.session.run(), self.run.run_name(self.run.focus())),
+            broken: self.run.system().broken,
             standing: judged.then(|| self.history(Model::Linearizable).standing()),
-            featured: self.featured(),
+            featured: self.run.featured(),
         }
     }
+}
 
+impl OpenRun {
     /// A run's name, in the system's template `SYSTEM.run-title` if the system gave the name.
-    fn title_of(&self, run: &dyn Run, name: String) -> String {
+    pub(crate) fn title_of(&self, run: &dyn Run, name: String) -> String {
         let lang = self.row_context().lang;
         let key = format!("{}.run-title", run.info().id);
         let is_titled = run.label().is_some_and(|(own, _)| own == name) && words::text(lang, &key).is_some();
         if is_titled { words::format(lang, &key, &[("run", &name)]) } else { name }
     }
 
-    fn featured(&self) -> Vec<FeaturedSetting> {
+    pub(crate) fn featured(&self) -> Vec<FeaturedSetting> {
         let plan = self.session().plan().alone(self.focus());
         let names = entry(self.session().run().info().id).map_or(&[][..], |entry| (entry.controls.featured)(&plan));
         let settings = self.rules().settings.into_iter().filter(|setting| names.contains(&setting.name));

@@ -1,6 +1,6 @@
 //! The other systems that can run beside a single run.
 
-use crate::playback::Playback;
+use crate::run::OpenRun;
 use netsplit_base::RunSide;
 use netsplit_base::sorted::sort_few;
 use netsplit_contract::inspect::SystemInfo;
@@ -23,7 +23,7 @@ pub struct Partner {
     pub second: SecondRun,
 }
 
-impl Playback {
+impl OpenRun {
     /// The other systems that take the first run's plan and requests. A system is listed once for each name that
     /// one of its settings can give it. Those with the most verbs in common come first.
     pub fn partners(&self) -> Vec<Partner> {

@@ -3,42 +3,31 @@
 //! The state is nothing but a `Hold` of all links, so links, undo and seeking need no support for it.
 
 use super::Playback;
-use netsplit_contract::holds;
 use netsplit_contract::inspect::Enabled;
 use netsplit_sim::plan::Action;
 use netsplit_sim::trace::EventKind;
 use netsplit_timeline::{Acted, Error};
 
-/// The largest cluster, in nodes, that offers it. The action lists every link.
-const NODES_MAX: usize = 20;
 /// The time that passes after an action if no timer is near, microseconds. It keeps deliveries apart on a time axis.
 const GAP_US: u64 = 5_000;
 /// The greatest number of events that follow one action.
 const EVENTS_MAX: usize = 1_000;
 
 impl Playback {
-    /// Whether all links hold their messages at the cursor; `None` if the run does not offer delivery by hand.
-    pub fn by_hand(&self) -> Option<bool> {
-        let run = self.session.run();
-        let nodes = run.cluster().nodes();
-        let is_offered = self.controls().delivers_by_hand && (2..=NODES_MAX).contains(&nodes) && !self.is_pair();
-        if is_offered { Some(holds::holds_all(run)) } else { None }
-    }
-
     /// Like [`act_all`](Playback::act_all). During delivery by hand it then completes the disk writes, so that the replies are
     /// waiting too. Time stops short of the next timer.
     pub fn act_and_complete(&mut self, actions: Vec<Action>) -> Result<Vec<Acted>, Error> {
         // An undo returns to the cursor's time, so that must also lie before a timer that the action cancels.
-        let limit_us = if self.by_hand().is_some() { Some(self.next_scheduled_us()) } else { None };
+        let limit_us = if self.run.by_hand().is_some() { Some(self.next_scheduled_us()) } else { None };
         let done = self.act_all(actions)?;
         if let Some(limit_us) = limit_us
-            && !self.playing
-            && self.by_hand() == Some(true)
+            && !self.transport.playing
+            && self.run.by_hand() == Some(true)
         {
             let mut group: Vec<u32> = done.iter().map(|acted| acted.n).collect();
             group.extend(self.complete_before(limit_us));
             if group.len() > done.len() {
-                self.groups.replace(self.session.cursor().branch, group);
+                self.run.groups.replace(self.run.session.cursor().branch, group);
             }
         }
         Ok(done)
@@ -49,11 +38,11 @@ impl Playback {
         let mut hastened = Vec::new();
         for _ in 0..EVENTS_MAX {
             limit_us = limit_us.min(self.next_scheduled_us());
-            let run = self.session.run();
+            let run = self.run.session.run();
             let routine = run.enabled().into_iter().find(is_routine);
             let is_busy = routine.is_some() || run.message_sketches().iter().any(|message| !message.waiting);
             if is_busy && run.next_due_us().is_some_and(|due_us| due_us < limit_us) {
-                self.session.step();
+                self.run.session.step();
             } else if let Some(routine) = routine
                 && let Ok(acted) = self.act(Action::Choose(routine.item))
             {
@@ -62,10 +51,10 @@ impl Playback {
                 break;
             }
         }
-        let now_us = self.session.cursor().moment.at_us;
+        let now_us = self.run.session.cursor().moment.at_us;
         let gap_us = GAP_US.min(limit_us.saturating_sub(now_us) / 8);
         if gap_us > 0 {
-            self.session.seek_time(now_us + gap_us);
+            self.run.session.seek_time(now_us + gap_us);
         }
         hastened
     }
@@ -73,7 +62,7 @@ impl Playback {
     /// The time of the next timer, request or planned fault, microseconds.
     fn next_scheduled_us(&self) -> u64 {
         let is_scheduled = |item: &&Enabled| !is_routine(item) && !matches!(item.kind, EventKind::Delivered | EventKind::Lost);
-        self.session.run().enabled().iter().filter(is_scheduled).map(|item| item.due_us).min().unwrap_or(u64::MAX)
+        self.run.session.run().enabled().iter().filter(is_scheduled).map(|item| item.due_us).min().unwrap_or(u64::MAX)
     }
 }
 

@@ -1,6 +1,8 @@
 //! The reader's experiment in a lesson: the actions that no step asks for, their result, and the ways back to the lesson.
 
-use super::{CursorRow, JobId, Playback};
+use super::Playback;
+use super::rows::CursorRow;
+use super::transport::JobId;
 use netsplit_contract::run::Run;
 use netsplit_scenario::measure::Reading;
 use netsplit_sim::action_facts::Repair;
@@ -49,15 +51,16 @@ impl Playback {
     /// `None` if there are none, or no lesson with steps is open.
     pub fn experiment(&mut self) -> Option<ExperimentRow> {
         let cursor = self.cursor();
-        let lang = self.row_context().lang;
-        if let Some(last) = &self.kind.story_mut()?.last_experiment
+        let lang = self.run.row_context().lang;
+        self.run.kind.story_mut()?;
+        if let Some(last) = &self.last_experiment
             && last.cursor == cursor
             && last.lang == lang
         {
             return last.row.clone();
         }
         let row = self.find_experiment();
-        self.kind.story_mut()?.last_experiment = Some(LastExperiment { cursor, lang, row: row.clone() });
+        self.last_experiment = Some(LastExperiment { cursor, lang, row: row.clone() });
         row
     }
 
@@ -66,25 +69,25 @@ impl Playback {
         self.keep_move();
         self.settle();
         self.catch_up()?;
-        let parent = self.session.cursor().branch;
-        self.session.undo_extra_actions()?;
+        let parent = self.run.session.cursor().branch;
+        self.run.session.undo_extra_actions()?;
         Ok(self.after_undo(parent))
     }
 
     /// Describes the reader's actions that no step asks for, and finds a repair to offer; `None` if there are no such actions.
     fn find_experiment(&mut self) -> Option<ExperimentRow> {
         self.recognize_retiming();
-        let (extras, after_ending) = self.session.extra_actions();
+        let (extras, after_ending) = self.run.session.extra_actions();
         let from_us = extras.first()?.at.at_us;
         let is_stuck = self.story()?.next == NextMove::Stuck;
-        let RowContext { lang, names } = *self.row_context();
+        let RowContext { lang, names } = *self.run.row_context();
         let actions: Vec<Action> = extras.into_iter().map(|extra| extra.action).collect();
         let text = extra_actions_sentence(lang, &actions, &names);
 
         // Where the lesson has no next step to offer, the row reports the state that the actions led to.
         let mut measured = String::new();
         if is_stuck || after_ending {
-            measured = outcome(&Reading::here(&self.session, lang), self.lesson()?).measured;
+            measured = outcome(&Reading::here(&self.run.session, lang), self.run.lesson()?).measured;
         }
 
         let repair = self.repair(&actions);
@@ -93,17 +96,17 @@ impl Playback {
             None => String::new(),
         };
         // Looking ahead plays a copy of the run, so it waits until the cursor rests at the branch's end.
-        let may_look_ahead = !self.playing && !self.is_previewing() && self.session.cursor().at_end;
+        let may_look_ahead = !self.transport.playing && !self.is_previewing() && self.run.session.cursor().at_end;
         // The repair "leads on" if the stuck step can be completed after it.
-        let repair_leads_on = is_stuck && may_look_ahead && repair.is_some() && self.session.leads_on(repair.clone());
+        let repair_leads_on = is_stuck && may_look_ahead && repair.is_some() && self.run.session.leads_on(repair.clone());
         Some(ExperimentRow { text, actions, from_us, after_ending, measured, repair, repair_text, repair_leads_on })
     }
 
     /// The action that undoes the latest unrepaired fault among these actions. Faults without a repair that the run would
     /// accept are skipped; `None` if none is left.
-    fn repair(&self, actions: &[Action]) -> Option<Action> {
-        let run = self.session.whole();
-        let plan = self.session.plan();
+    pub(crate) fn repair(&self, actions: &[Action]) -> Option<Action> {
+        let run = self.run.session.whole();
+        let plan = self.run.session.plan();
         for fault in unrepaired(actions).into_iter().rev() {
             let repair = match fault.repair() {
                 Some(Repair::By(action)) => Some(action),
@@ -122,15 +125,15 @@ impl Playback {
 
     /// The action that turns off the switch of a system's board which this action has turned on.
     fn switch_off(&self, fault: &Action, plan: &Plan) -> Option<Action> {
-        let run = self.session.run();
-        for (index, switch) in self.board_switches(run, plan).into_iter().enumerate() {
+        let run = self.run.session.run();
+        for (index, switch) in self.run.board_switches(run, plan).into_iter().enumerate() {
             if !switch.on {
                 continue;
             }
             let Some(Change::Action(turn_off)) = switch.change else { continue };
             // A switch only has the action that flips it, so a copy of the run with the switch off shows what turns it on.
             let Some(copy) = after(run, &turn_off) else { continue };
-            let flipped = self.board_switches(&*copy, plan);
+            let flipped = self.run.board_switches(&*copy, plan);
             if let Some(Switch { change: Some(Change::Action(turn_on)), .. }) = flipped.get(index)
                 && turn_on == fault
             {
@@ -138,17 +141,6 @@ impl Playback {
             }
         }
         None
-    }
-
-    /// The switches of all the system's boards.
-    pub(super) fn board_switches(&self, run: &dyn Run, plan: &Plan) -> Vec<Switch> {
-        let mut switches = Vec::new();
-        for board in self.controls().boards {
-            for group in (board.groups)(run, plan, self.row_context().lang) {
-                switches.extend(group.switches);
-            }
-        }
-        switches
     }
 }
 

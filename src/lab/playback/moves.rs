@@ -1,7 +1,11 @@
 //! Moving actions to another time: a preview that replaces the previous one, and the one branch that keeps it.
 
-use super::moved_ending::is_on_time;
-use super::{Playback, SLICE, SampleRow, Spent};
+use super::Playback;
+use crate::run::moved_ending::{SampleRow, is_on_time};
+use crate::run::replica::all_of;
+use crate::run::{SLICE, Spent};
+use netsplit_base::EventId;
+use netsplit_contract::inspect::NodeBefore;
 use netsplit_sim::plan::{Intervention, Moment};
 use netsplit_timeline::moving::Press;
 use netsplit_timeline::session::{Place, Trial};
@@ -66,6 +70,8 @@ pub(super) struct Moves {
     kept: Vec<(BranchId, Move)>,
     /// True once the scripted run has been played, even if it did not reach its ending.
     has_tried_script: bool,
+    /// Tells a sweep whether it is continued in the playback in which it began.
+    pub(super) identity: Arc<()>,
 }
 
 /// A move that the playback shows, but has not kept.
@@ -73,6 +79,8 @@ struct Preview {
     record: Move,
     /// The branch and the cursor from before the preview.
     origin: Place,
+    /// The run's snapshots from before its actions, which meet other states in the preview.
+    before: Vec<(EventId, NodeBefore)>,
 }
 
 impl Playback {
@@ -104,41 +112,41 @@ impl Playback {
         limit_us: Option<u64>,
     ) -> Result<PendingMove, Problem> {
         let source = self.move_source();
-        let press = self.press(source, ids)?;
+        let press = self.run.press(source, ids)?;
         self.settle();
         self.drop_job();
-        self.playing = false;
+        self.transport.playing = false;
         self.moves.ticket = Arc::default();
         self.load_scripted_run();
-        let range = self.move_range(&press.script, press.indexes.clone(), self.horizon_us());
+        let range = self.run.move_range(&press.script, press.indexes.clone(), self.horizon_us());
         let at_us = at_us.clamp(*range.start(), *range.end());
-        let cursor = self.moves.preview.as_ref().map_or(self.session.cursor().moment, |preview| preview.origin.moment());
+        let cursor = self.moves.preview.as_ref().map_or(self.run.session.cursor().moment, |preview| preview.origin.moment());
         let record =
             Move { source, n: ids[0], was_us: press.at_us(), at_us, actions: press.script.len(), cursor, until_us, limit_us };
         let is_shown = self.moves.preview.as_ref().is_some_and(|preview| preview.record == record);
         let trial = if is_shown || at_us == record.was_us { None } else { self.trial_of(source, &press, at_us) };
         // A moment counts the events at its time, and that count is only the same before the runs diverge.
         let cursor = if cursor.at_us < at_us.min(record.was_us) { cursor } else { all_of(cursor.at_us) };
-        let seeks = vec![cursor, all_of(self.session.end_us_on(source))];
+        let seeks = vec![cursor, all_of(self.run.session.end_us_on(source))];
         Ok(PendingMove { ticket: Arc::clone(&self.moves.ticket), record, trial, seeks, is_kept })
     }
 
     /// Prepares a trial: a tentative variant of the branch `source` in which the actions of one button press happen at `at_us`.
-    pub(super) fn trial_of(&mut self, source: BranchId, press: &Press, at_us: u64) -> Option<Trial> {
+    pub(crate) fn trial_of(&mut self, source: BranchId, press: &Press, at_us: u64) -> Option<Trial> {
         let name = BranchName::Acted { action: press.actions()[0].action.clone(), at_us };
         let is_moved = at_us != press.at_us();
         // Starting from the script before this press was first moved brings back a repair that those moves have pushed along.
         let original = if is_moved { self.before_its_moves(source, press) } else { None };
-        let mut script = original.as_ref().unwrap_or(press).moved(at_us, self.plans.len());
+        let mut script = original.as_ref().unwrap_or(press).moved(at_us, self.run.plans.len());
         if is_moved {
             self.restore_scripted_moments(&mut script);
         }
-        self.session.trial(source, script, name)
+        self.run.session.trial(source, script, name)
     }
 
     /// If all actions are back at the times of the lesson's steps, returns them to their places among the events of those times.
     fn restore_scripted_moments(&self, script: &mut [Intervention]) {
-        let Some(scripted) = self.session.scripted_run() else { return };
+        let Some(scripted) = self.run.session.scripted_run() else { return };
         if !scripted.has_actions_of(script) {
             return;
         }
@@ -160,8 +168,8 @@ impl Playback {
         {
             branch = record.source;
         }
-        let original = self.press(branch, &ids).ok()?;
-        let moved = original.moved(press.at_us(), self.plans.len());
+        let original = self.run.press(branch, &ids).ok()?;
+        let moved = original.moved(press.at_us(), self.run.plans.len());
         let is_same_run = moved.len() == press.script.len() && moved.iter().all(|done| is_on_time(done, &press.script));
         is_same_run.then_some(original)
     }
@@ -171,15 +179,15 @@ impl Playback {
     pub fn move_work(&mut self, pending: &mut PendingMove, spent: Spent<'_>) -> Result<Option<MovedRow>, Problem> {
         let Move { source, n, at_us, was_us, until_us, limit_us, .. } = pending.record;
         if !Arc::ptr_eq(&pending.ticket, &self.moves.ticket) {
-            return Err(Problem::new(self.row_context().lang, "replaced", "", &[]));
+            return Err(Problem::new(self.run.row_context().lang, "replaced", "", &[]));
         }
         if let Some(trial) = pending.trial.take() {
-            let place = self.session.visit_trial(trial);
+            let place = self.run.session.visit_trial(trial);
             let is_complete = match until_us {
                 Some(until_us) => self.play_to_ending(until_us, limit_us, spent),
                 None => self.play_trial(source, &mut pending.seeks, spent),
             };
-            pending.trial = self.session.leave(place);
+            pending.trial = self.run.session.leave(place);
             if !is_complete {
                 return Ok(None);
             }
@@ -190,7 +198,7 @@ impl Playback {
         } else if !is_moved {
             self.leave_preview(0);
         }
-        let sample = if is_moved && until_us.is_some() { Some(self.sample(n, self.row_context().lang)) } else { None };
+        let sample = if is_moved && until_us.is_some() { Some(self.run.sample(n, self.run.row_context().lang)) } else { None };
         let row = MovedRow { at_us, branched: pending.is_kept && is_moved, missed: self.newly_missed(source), sample };
         if pending.is_kept {
             self.keep_move();
@@ -202,15 +210,15 @@ impl Playback {
     fn show_preview(&mut self, record: Move, trial: Trial) {
         self.leave_preview(trial.shared());
         self.drop_job();
-        let origin = self.session.visit_trial(trial);
-        self.moves.preview = Some(Preview { record, origin });
-        self.branch_changed();
+        let origin = self.run.session.visit_trial(trial);
+        self.moves.preview = Some(Preview { record, origin, before: std::mem::take(&mut self.run.before) });
+        self.run.branch_changed();
     }
 
     /// Plays the visited trial to its ending, or else to `until_us`. Returns false if the time budget is spent first.
-    pub(super) fn play_to_ending(&mut self, until_us: u64, limit_us: Option<u64>, spent: Spent<'_>) -> bool {
-        while !self.session.approach_ending(until_us, limit_us.unwrap_or(u64::MAX), SLICE) {
-            if spent(self.session.cursor().position) {
+    pub(crate) fn play_to_ending(&mut self, until_us: u64, limit_us: Option<u64>, spent: Spent<'_>) -> bool {
+        while !self.run.session.approach_ending(until_us, limit_us.unwrap_or(u64::MAX), SLICE) {
+            if spent(self.run.session.cursor().position) {
                 return false;
             }
         }
@@ -220,15 +228,15 @@ impl Playback {
     /// Plays the visited trial as far as its source and to the lesson's ending, and returns to the cursor's time.
     fn play_trial(&mut self, source: BranchId, seeks: &mut Vec<Moment>, spent: Spent<'_>) -> bool {
         loop {
-            if !self.session.busy() {
+            if !self.run.session.busy() {
                 let next = match self.delayed_ending_us(source) {
                     Some(ending_us) => Some(all_of(ending_us)),
                     None => seeks.pop(),
                 };
                 let Some(moment) = next else { return true };
-                self.session.seek_moment_begin(moment);
+                self.run.session.seek_moment_begin(moment);
             }
-            if self.session.slice(SLICE).stop.is_none() && spent(self.session.cursor().position) {
+            if self.run.session.slice(SLICE).stop.is_none() && spent(self.run.session.cursor().position) {
                 return false;
             }
         }
@@ -238,25 +246,25 @@ impl Playback {
     /// branch `source`. The trial plays on to that time, so that a move does not take away an ending that the reader had
     /// reached. `None` until the trial has caught up with `source`, and once it has its ending.
     fn delayed_ending_us(&self, source: BranchId) -> Option<u64> {
-        let cursor = self.session.cursor();
-        let source_end_us = self.session.end_us_on(source);
+        let cursor = self.run.session.cursor();
+        let source_end_us = self.run.session.end_us_on(source);
         let has_caught_up = cursor.end_us >= source_end_us;
-        let source_reaches_ending = self.session.scripted_run()?.end_us <= source_end_us;
-        if !has_caught_up || !source_reaches_ending || self.session.completed_at().is_some() {
+        let source_reaches_ending = self.run.session.scripted_run()?.end_us <= source_end_us;
+        if !has_caught_up || !source_reaches_ending || self.run.session.completed_at().is_some() {
             return None;
         }
-        let ending_us = self.session.retimed_end_us(cursor.branch)?;
+        let ending_us = self.run.session.retimed_end_us(cursor.branch)?;
         if ending_us > cursor.end_us { Some(ending_us) } else { None }
     }
 
     /// A sentence for each action that applies on the source of a move, but not on the current branch.
     fn newly_missed(&self, source: BranchId) -> Vec<String> {
-        let lang = self.row_context().lang;
-        let branch = self.session.cursor().branch;
+        let lang = self.run.row_context().lang;
+        let branch = self.run.session.cursor().branch;
         let mut sentences = Vec::new();
-        for done in &self.interventions {
-            if self.session.is_missed_on(branch, done.n) && !self.session.is_missed_on(source, done.n) {
-                let action = self.action_title(&done.action);
+        for done in &self.run.interventions {
+            if self.run.session.is_missed_on(branch, done.n) && !self.run.session.is_missed_on(source, done.n) {
+                let action = self.run.action_title(&done.action);
                 let at = words::duration(lang, done.at.at_us);
                 sentences.push(words::format(lang, "move.missed", &[("action", &action), ("at", &at)]));
             }
@@ -276,14 +284,15 @@ impl Playback {
     fn leave_preview(&mut self, mut shared: u64) {
         if let Some(preview) = self.moves.preview.take() {
             self.drop_job();
-            shared = self.session.leave(preview.origin).map_or(0, |left| left.shared().min(shared));
-            self.branch_changed();
+            self.run.before = preview.before;
+            shared = self.run.session.leave(preview.origin).map_or(0, |left| left.shared().min(shared));
+            self.run.branch_changed();
         }
-        if let Some(script) = self.kind.story_mut() {
+        if let Some(script) = self.run.kind.story_mut() {
             script.last_ending = None;
-            script.last_experiment = None;
         }
-        self.last_reported = None;
+        self.last_experiment = None;
+        self.transport.last_reported = None;
         if let Some(live) = &mut self.space_time {
             live.rewind(shared);
         }
@@ -293,22 +302,18 @@ impl Playback {
     pub(crate) fn keep_move(&mut self) {
         self.moves.ticket = Arc::default();
         let Some(Preview { record, .. }) = self.moves.preview.take() else { return };
-        let branch = self.session.cursor().branch;
-        self.groups.inherit(record.source, branch, &self.interventions);
+        let branch = self.run.session.cursor().branch;
+        self.run.groups.inherit(record.source, branch, &self.run.interventions);
         self.moves.kept.push((branch, record));
-        // The actions now meet other states.
-        self.before.clear();
-        if let Some(script) = self.kind.story_mut() {
-            script.last_experiment = None;
-        }
+        self.last_experiment = None;
     }
 
     /// Copies the parent's groups to the current branch, which is new, and its move as long as no action of that run is gone.
-    pub(super) fn inherit_from(&mut self, parent: BranchId, inherited: &[Intervention]) {
-        let branch = self.session.cursor().branch;
-        self.groups.inherit(parent, branch, inherited);
+    pub(crate) fn inherit_from(&mut self, parent: BranchId, inherited: &[Intervention]) {
+        let branch = self.run.session.cursor().branch;
+        self.run.groups.inherit(parent, branch, inherited);
         let Some(record) = self.kept_move(parent) else { return };
-        let mut moved_run = self.session.script_on(record.source).iter().take(record.actions);
+        let mut moved_run = self.run.session.script_on(record.source).iter().take(record.actions);
         if moved_run.all(|own| inherited.iter().any(|done| done.n == own.n)) {
             self.moves.kept.push((branch, record));
         }
@@ -319,12 +324,12 @@ impl Playback {
     }
 
     /// Returns to the source of the move that made this branch; false if there is no such move.
-    pub(super) fn undo_move(&mut self) -> bool {
+    pub(crate) fn undo_move(&mut self) -> bool {
         self.keep_move();
         let Some(Move { source, cursor, until_us, .. }) = self.latest_move() else { return false };
-        let moment = if until_us.is_some() { cursor } else { all_of(self.session.cursor().moment.at_us) };
+        let moment = if until_us.is_some() { cursor } else { all_of(self.run.session.cursor().moment.at_us) };
         let is_undone = self.switch_branch(source.0).is_ok();
-        self.session.seek_moment_begin(moment);
+        self.run.session.seek_moment_begin(moment);
         is_undone
     }
 
@@ -333,28 +338,28 @@ impl Playback {
     pub(super) fn latest_move(&self) -> Option<Move> {
         let latest = match &self.moves.preview {
             Some(preview) => preview.record,
-            None => self.kept_move(self.session.cursor().branch)?,
+            None => self.kept_move(self.run.session.cursor().branch)?,
         };
-        if latest.actions == self.interventions.len() { Some(latest) } else { None }
+        if latest.actions == self.run.interventions.len() { Some(latest) } else { None }
     }
 
     /// The branch that the preview replaces, or else the current one.
-    pub(super) fn move_source(&self) -> BranchId {
-        self.moves.preview.as_ref().map_or(self.session.cursor().branch, |preview| preview.origin.branch())
+    pub(crate) fn move_source(&self) -> BranchId {
+        self.moves.preview.as_ref().map_or(self.run.session.cursor().branch, |preview| preview.origin.branch())
     }
 
     /// The furthest time played, microseconds. A preview does not change it, so that time axes hold still.
-    pub(super) fn shown_end_us(&self) -> u64 {
-        self.session.end_us_on(self.move_source())
+    pub(crate) fn shown_end_us(&self) -> u64 {
+        self.run.session.end_us_on(self.move_source())
     }
 
-    pub(super) fn is_previewing(&self) -> bool {
+    pub(crate) fn is_previewing(&self) -> bool {
         self.moves.preview.is_some()
     }
 
     /// Lets the session recognize a retimed lesson. That costs a replay, so it waits until the run may be one.
-    pub(super) fn recognize_retiming(&mut self) {
-        if !self.moves.has_tried_script && self.session.may_be_retimed() {
+    pub(crate) fn recognize_retiming(&mut self) {
+        if !self.moves.has_tried_script && self.run.session.may_be_retimed() {
             self.load_scripted_run();
         }
     }
@@ -362,23 +367,18 @@ impl Playback {
     /// Plays the lesson as its steps prescribe and gives that run to the session, which needs it to recognize the same actions
     /// at other times. The replay is costly, so it is tried only once, and only when this run has at least as many actions as
     /// the steps.
-    pub(super) fn load_scripted_run(&mut self) {
+    pub(crate) fn load_scripted_run(&mut self) {
         if self.moves.has_tried_script {
             return;
         }
-        let Some(scenario) = self.kind.scenario() else { return };
+        let Some(scenario) = self.run.kind.scenario() else { return };
         let scripted_actions: usize = scenario.lesson.steps.iter().map(|step| step.action_count()).sum();
-        if scripted_actions == 0 || self.interventions.len() < scripted_actions {
+        if scripted_actions == 0 || self.run.interventions.len() < scripted_actions {
             return;
         }
         self.moves.has_tried_script = true;
-        if let Ok(scripted) = scenario.performed_within(&self.session.plan(), usize::MAX, SCRIPTED_EVENTS_MAX) {
-            self.session.set_scripted_run(&scripted);
+        if let Ok(scripted) = scenario.performed_within(&self.run.session.plan(), usize::MAX, SCRIPTED_EVENTS_MAX) {
+            self.run.session.set_scripted_run(&scripted);
         }
     }
-}
-
-/// The moment after everything that is due at a time.
-fn all_of(at_us: u64) -> Moment {
-    Moment { at_us, executed: u32::MAX }
 }

@@ -2,8 +2,9 @@
 //!
 //! A quantity has no borders, and neither have outcomes that keep alternating. Then only the samples say anything.
 
-use super::moved_ending::is_on_time;
-use super::{Playback, SampleRow, Spent};
+use super::Playback;
+use crate::run::Spent;
+use crate::run::moved_ending::{SampleRow, is_on_time};
 use netsplit_timeline::BranchId;
 use netsplit_timeline::moving::Press;
 use netsplit_timeline::session::Trial;
@@ -114,15 +115,15 @@ impl Playback {
     /// cut off would show as false stretches. A challenge is judged at its time limit.
     pub fn sweep_begin(&mut self, ids: &[u32], options: SweepOptions) -> Result<Sweep, Problem> {
         let source = self.move_source();
-        let press = self.press(source, ids)?;
+        let press = self.run.press(source, ids)?;
         let limit_us = options.to_us.unwrap_or(self.horizon_us());
-        let (first_us, last_us) = self.move_range(&press.script, press.indexes.clone(), limit_us).into_inner();
+        let (first_us, last_us) = self.run.move_range(&press.script, press.indexes.clone(), limit_us).into_inner();
         let to_us = options.to_us.unwrap_or(last_us).clamp(first_us, last_us);
         let from_us = options.from_us.unwrap_or(first_us).clamp(first_us, to_us);
         let until_us = options.until_us.unwrap_or(self.default_judging_us(&press, to_us));
-        let is_invited = self.has_scripted_actions(&press) && self.is_invited(&press.actions()[0]);
+        let is_invited = self.has_scripted_actions(&press) && self.run.is_invited(&press.actions()[0]);
         Ok(Sweep {
-            playback: Arc::clone(&self.identity),
+            playback: Arc::clone(&self.moves.identity),
             has_border_words: is_invited && self.is_scripted_apart_from(&press),
             source,
             press,
@@ -131,7 +132,7 @@ impl Playback {
             until_us: until_us.min(options.limit_us.unwrap_or(u64::MAX)),
             limit_us: options.limit_us,
             parts: options.samples.max(1),
-            lang: self.row_context().lang,
+            lang: self.run.row_context().lang,
             samples: Vec::new(),
             playing: None,
         })
@@ -141,7 +142,7 @@ impl Playback {
     /// if the press is moved as late as `to_us`. A challenge is always judged at its time limit.
     fn default_judging_us(&self, press: &Press, to_us: u64) -> u64 {
         let last_action_us = press.script.last().map_or(0, |last| last.at.at_us).max(to_us);
-        match self.lesson() {
+        match self.run.lesson() {
             Some(lesson) if lesson.challenge.is_some() => lesson.end_us,
             Some(lesson) => lesson.end_us.max(settled_us(lesson.start_us, last_action_us)),
             None => settled_us(0, last_action_us.max(self.horizon_us())),
@@ -151,15 +152,15 @@ impl Playback {
     /// Whether the script around a press has exactly the actions of the lesson's steps, at whatever times.
     fn has_scripted_actions(&mut self, press: &Press) -> bool {
         self.load_scripted_run();
-        self.session.scripted_run().is_some_and(|scripted| scripted.has_actions_of(&press.script))
+        self.run.session.scripted_run().is_some_and(|scripted| scripted.has_actions_of(&press.script))
     }
 
     /// Whether the lesson has a text for this plan, and all actions outside the press have their scripted times.
     /// Only then do the lesson's words for the times at which the outcome changes apply to a sweep of this press.
     fn is_scripted_apart_from(&self, press: &Press) -> bool {
-        let Some(scenario) = self.kind.scenario() else { return false };
-        let Some(scripted) = self.session.scripted_run() else { return false };
-        if !scenario.has_text_for(&self.session.plan()) {
+        let Some(scenario) = self.run.kind.scenario() else { return false };
+        let Some(scripted) = self.run.session.scripted_run() else { return false };
+        if !scenario.has_text_for(&self.run.session.plan()) {
             return false;
         }
         let earlier = &press.script[..press.indexes.start];
@@ -169,7 +170,7 @@ impl Playback {
 
     /// Continues a sweep until the time budget is spent, and returns whether it is done.
     pub fn sweep_work(&mut self, sweep: &mut Sweep, spent: Spent<'_>) -> Result<bool, Problem> {
-        if !Arc::ptr_eq(&sweep.playback, &self.identity) {
+        if !Arc::ptr_eq(&sweep.playback, &self.moves.identity) {
             return Err(sweep.replaced());
         }
         loop {
@@ -182,7 +183,7 @@ impl Playback {
                 }
             };
             self.play_sample(sweep, pending, spent);
-            if sweep.playing.is_some() || spent(self.session.cursor().position) {
+            if sweep.playing.is_some() || spent(self.run.session.cursor().position) {
                 return Ok(false);
             }
         }
@@ -191,14 +192,14 @@ impl Playback {
     /// Plays a sample's run and adds its outcome to the sweep. If the time budget is spent first, the sweep keeps the run for later.
     fn play_sample(&mut self, sweep: &mut Sweep, pending: PendingSample, spent: Spent<'_>) {
         let PendingSample { at_us, trial } = pending;
-        let place = self.session.visit_trial(trial);
+        let place = self.run.session.visit_trial(trial);
         let has_ended = self.play_to_ending(sweep.until_us, sweep.limit_us, spent);
         if has_ended {
-            let sample = self.sample(sweep.press.actions()[0].n, sweep.lang);
+            let sample = self.run.sample(sweep.press.actions()[0].n, sweep.lang);
             let index = sweep.samples.partition_point(|known| known.at_us < at_us);
             sweep.samples.insert(index, sample);
         }
-        let trial = self.session.leave(place);
+        let trial = self.run.session.leave(place);
         if !has_ended {
             sweep.playing = trial.map(|trial| PendingSample { at_us, trial });
         }

@@ -83,16 +83,16 @@ pub struct Driver<'a> {
 impl Driver<'_> {
     /// Goes to the moment at which the page opens the scenario or the link.
     pub fn start(&mut self) -> Tested<()> {
-        if self.playback.code_waits() {
+        if self.playback.run.code_waits() {
             return Err(Failure::mistake(
                 "This scenario runs code, but there is no engine",
                 "In JavaScript, pass the option `code`, or await `loadEngine()` first",
             ));
         }
-        *self.conditions = Conditions::open(&self.playback.session);
+        *self.conditions = Conditions::open(&self.playback.run.session);
         self.compare_with_link();
         self.seek_moment(self.case.source.start());
-        self.conditions.start(&self.playback.session);
+        self.conditions.start(&self.playback.run.session);
         self.check_properties()
     }
 
@@ -100,7 +100,7 @@ impl Driver<'_> {
     fn compare_with_link(&mut self) {
         let Some(link) = &self.case.source.link else { return };
         self.seek_moment(link.cursor);
-        if self.case.plan(link.plan.seed) == link.plan && self.playback.session.fingerprint() != link.fingerprint {
+        if self.case.plan(link.plan.seed) == link.plan && self.playback.run.session.fingerprint() != link.fingerprint {
             self.case.warn(format!("Warning: the run of a link to {} has changed since it was made.", self.case.source.name()));
         }
     }
@@ -108,7 +108,7 @@ impl Driver<'_> {
     /// The checks at the test's end. It may have used the lab itself, or caught a violation.
     pub fn finish(&mut self) -> Tested<()> {
         self.check_properties()?;
-        self.conditions.check_keys(&self.playback.session)
+        self.conditions.check_keys(&self.playback.run.session)
     }
 
     pub fn run(&mut self, us: u64) -> Tested<()> {
@@ -150,9 +150,9 @@ impl Driver<'_> {
     /// Sends a request, and runs until its client has a result.
     pub fn ask(&mut self, request: Request<'_>) -> Tested<OperationView> {
         let client = self.client(request.client)?;
-        let earlier = self.playback.session.run().operation_count();
+        let earlier = self.playback.run.session.run().operation_count();
         let limit_us = self.time_after(PATIENCE.us)?;
-        let name = self.playback.session.run().naming().name(client);
+        let name = self.playback.run.session.run().naming().name(client);
         self.perform(&schema::Action::Request { client: name, ask: request.text.to_owned(), of: request.of.map(str::to_owned) })?;
 
         let result = self.await_result(client, earlier, limit_us);
@@ -161,7 +161,7 @@ impl Driver<'_> {
     }
 
     fn client(&self, name: Option<&str>) -> Tested<NodeId> {
-        let cluster = self.playback.session.run().cluster();
+        let cluster = self.playback.run.session.run().cluster();
         match name {
             Some(name) => reading::node(self.playback, name),
             None if cluster.clients > 0 => Ok(cluster.client(0)),
@@ -176,7 +176,7 @@ impl Driver<'_> {
     fn await_result(&mut self, client: NodeId, earlier: usize, limit_us: u64) -> Option<OperationView> {
         let mut returned_before = None;
         loop {
-            let run = self.playback.session.run();
+            let run = self.playback.run.session.run();
             let returned = run.operation_count() - run.operations_with("pending");
             if returned_before.replace(returned) != Some(returned) {
                 let own =
@@ -194,7 +194,7 @@ impl Driver<'_> {
 
     /// Performs an action in the form of scenario files, and returns the number of its event.
     pub fn act(&mut self, written: &Value) -> Tested<u64> {
-        let action = written_action::read(written, self.playback.session.whole());
+        let action = written_action::read(written, self.playback.run.session.whole());
         self.apply(action.map_err(|wrong| self.unresolved(wrong))?)
     }
 
@@ -242,16 +242,16 @@ impl Driver<'_> {
             return Ok(());
         };
         self.playback.halt();
-        self.playback.session.seek(position);
+        self.playback.run.session.seek(position);
         Err(Failure::unmet(message))
     }
 
     fn violations(&self) -> Vec<Violation> {
-        let session = &self.playback.session;
+        let session = &self.playback.run.session;
         let runs = if self.playback.is_pair() { &RunSide::BOTH[..] } else { &[RunSide::First] };
         let mut violations = Vec::new();
         for &which in runs {
-            let context = self.playback.context_of(which);
+            let context = self.playback.run.context_of(which);
             for verdict in session.part(which).verdicts() {
                 let property = verdict.property;
                 if verdict.status != Status::Violated || self.case.options.allow.iter().any(|allowed| allowed == property) {
@@ -262,7 +262,7 @@ impl Driver<'_> {
                     None => session.cursor().position,
                 };
                 let sentence = words::verdict_sentence(context.lang, &verdict, &context.names);
-                let message = format!("The check `{property}` failed. {}", self.playback.with_run_name(which, sentence));
+                let message = format!("The check `{property}` failed. {}", self.playback.run.with_run_name(which, sentence));
                 violations.push(Violation { position, message });
             }
         }
@@ -275,13 +275,13 @@ impl Driver<'_> {
     }
 
     fn perform(&mut self, action: &schema::Action) -> Tested<u64> {
-        let action = written_action::resolve(action, self.playback.session.whole());
+        let action = written_action::resolve(action, self.playback.run.session.whole());
         self.apply(action.map_err(|wrong| self.unresolved(wrong))?)
     }
 
     /// A role that no node has at the moment is no wrong name.
     fn unresolved(&self, wrong: Diagnostic) -> Failure {
-        let mut roles = self.playback.session.run().info().roles.iter().map(|role| role.name());
+        let mut roles = self.playback.run.session.run().info().roles.iter().map(|role| role.name());
         match roles.find(|role| wrong.message == format!("no node is named `{role}`")) {
             Some(role) => reading::vacant(role),
             None => wrong.into(),
@@ -298,18 +298,18 @@ impl Driver<'_> {
                 let context = self.playback.row_context();
                 let why = Failure::from(Problem::of_session(context.lang, &error, &context.names)).message;
                 let is_mistake = matches!(error, Error::Refused(Refusal::BadOperation(_) | Refusal::BadValue(..)));
-                let message = format!("The action \"{}\" was refused. {why}", self.playback.action_title(&action));
+                let message = format!("The action \"{}\" was refused. {why}", self.playback.run.action_title(&action));
                 Err(Failure { message, is_mistake })
             }
         }
     }
 
     fn name_of(&self, name_or_role: &str) -> Tested<String> {
-        Ok(self.playback.session.run().naming().name(reading::node(self.playback, name_or_role)?))
+        Ok(self.playback.run.session.run().naming().name(reading::node(self.playback, name_or_role)?))
     }
 
     fn condition(&mut self, text: &str) -> Tested<Predicate> {
-        let condition = self.conditions.read(text, &self.playback.session)?;
+        let condition = self.conditions.read(text, &self.playback.run.session)?;
         if condition.was_met_before {
             self.case.warn(format!(
                 "Warning: a count in `{text}` was met before the test of {} began. \
@@ -324,10 +324,10 @@ impl Driver<'_> {
     fn reaches(&mut self, condition: &Predicate, us: u64) -> Tested<bool> {
         let limit_us = self.time_after(us)?;
         self.playback.halt();
-        let is_true = if self.playback.is_playground() && is_only_about_service(condition) {
+        let is_true = if self.playback.run.kind.has_status_card() && is_only_about_service(condition) {
             self.reaches_service(condition, limit_us)
         } else {
-            self.playback.session.run_until(condition.clone(), limit_us) == Stop::Reached
+            self.playback.run.session.run_until(condition.clone(), limit_us) == Stop::Reached
         };
         if !is_true {
             // An idle run stops before the limit.
@@ -342,7 +342,7 @@ impl Driver<'_> {
         let mut states_before = None;
         loop {
             let states = RunSide::BOTH.map(|which| self.recorded_service(which));
-            if states_before.replace(states) != Some(states) && self.playback.session.holds(condition) {
+            if states_before.replace(states) != Some(states) && self.playback.run.session.holds(condition) {
                 return true;
             }
             let change_us = RunSide::BOTH.into_iter().filter_map(|which| self.next_service_change_us(which)).min();
@@ -356,35 +356,35 @@ impl Driver<'_> {
 
     fn recorded_service(&self, which: RunSide) -> Option<ServiceState> {
         let now_us = self.now_us();
-        let latest = self.playback.session.service_changes(which).iter().rfind(|change| change.at_us <= now_us)?;
+        let latest = self.playback.run.session.service_changes(which).iter().rfind(|change| change.at_us <= now_us)?;
         Some(latest.state)
     }
 
     /// The record reaches up to the next event, because a request can become overdue before it.
     fn next_service_change_us(&self, which: RunSide) -> Option<u64> {
-        let changes = self.playback.session.service_changes(which);
+        let changes = self.playback.run.session.service_changes(which);
         changes.get(changes.partition_point(|change| change.at_us <= self.now_us())).map(|change| change.at_us)
     }
 
     /// Executes the next event, unless there is none by this time.
     fn step_up_to(&mut self, limit_us: u64) -> bool {
-        let is_due = self.playback.session.whole().next_due_us().is_some_and(|due_us| due_us <= limit_us);
-        is_due && self.playback.session.step() == Stop::Reached
+        let is_due = self.playback.run.session.whole().next_due_us().is_some_and(|due_us| due_us <= limit_us);
+        is_due && self.playback.run.session.step() == Stop::Reached
     }
 
     fn unmet(&self, headline: &str, condition: &Predicate) -> Failure {
-        Failure::unmet(format!("{headline}{}", report::findings(&self.playback.session, condition)))
+        Failure::unmet(format!("{headline}{}", report::findings(&self.playback.run.session, condition)))
     }
 
     pub(super) fn seek(&mut self, at_us: u64) {
         self.playback.halt();
-        self.playback.session.seek_time(at_us);
+        self.playback.run.session.seek_time(at_us);
     }
 
     pub(super) fn seek_moment(&mut self, moment: Moment) {
         self.playback.halt();
-        self.playback.session.seek_moment_begin(moment);
-        self.playback.session.finish();
+        self.playback.run.session.seek_moment_begin(moment);
+        self.playback.run.session.finish();
     }
 
     pub(super) fn time_after(&self, us: u64) -> Tested<u64> {
@@ -395,7 +395,7 @@ impl Driver<'_> {
     }
 
     fn now_us(&self) -> u64 {
-        self.playback.session.cursor().moment.at_us
+        self.playback.run.session.cursor().moment.at_us
     }
 }
 

@@ -37,7 +37,7 @@ impl Driver<'_> {
         let until_us = self.time_after(us)?;
         let kinds = self.kinds(names)?;
         self.playback.halt();
-        let session = &self.playback.session;
+        let session = &self.playback.run.session;
         let faults = random_faults::draw(session.player(), &session.plan(), &kinds, until_us);
         for planned in faults.actions {
             self.seek_moment(planned.at);
@@ -46,7 +46,7 @@ impl Driver<'_> {
         }
         self.seek(until_us);
         self.check_properties()?;
-        for action in self.playback.repair_everything().actions {
+        for action in self.playback.run.repair_everything().actions {
             // One repair may have made a later one needless.
             _ = self.playback.act(action);
         }
@@ -57,10 +57,10 @@ impl Driver<'_> {
 
     /// A kind beyond the tolerance would never strike, so a test that names it would pass for the wrong reason.
     fn kinds(&self, names: Option<&[&str]>) -> Tested<Vec<Kind>> {
-        if self.playback.is_recording() {
+        if self.playback.run.is_recording() {
             return Err(Failure::mistake("A recording can only be replayed", ""));
         }
-        let session = &self.playback.session;
+        let session = &self.playback.run.session;
         let tolerated = random_faults::tolerated_kinds(session.whole(), &session.plan());
         let Some(names) = names else {
             // No repair brings a disk back, and a system may be safe without it but never serve again.

@@ -14,7 +14,7 @@ use serde_json::Value;
 
 /// The node with this name, or else the first running node with this role.
 pub(crate) fn node(playback: &Playback, name: &str) -> Tested<NodeId> {
-    let names = playback.session.run().naming();
+    let names = playback.run.session.run().naming();
     if let Some(node) = names.node(name) {
         return Ok(node);
     }
@@ -22,7 +22,7 @@ pub(crate) fn node(playback: &Playback, name: &str) -> Tested<NodeId> {
         Ok([first, ..]) => Ok(*first),
         Ok([]) => Err(vacant(name)),
         Err(_) => {
-            let hint = match nearest(name, playback.session.run().info().roles.iter().map(|role| role.name())) {
+            let hint = match nearest(name, playback.run.session.run().info().roles.iter().map(|role| role.name())) {
                 Some(role) => format!("Did you mean the role `{role}`? The {}", names_of(&names)),
                 None => format!("The {}", names_of(&names)),
             };
@@ -37,7 +37,7 @@ pub(super) fn vacant(role: &str) -> Failure {
 
 /// The running nodes with this role: servers first, then by falling term, then by number.
 pub fn all(playback: &Playback, role: &str) -> Tested<Vec<NodeId>> {
-    let run = playback.session.run();
+    let run = playback.run.session.run();
     let known = run.info().roles.iter().map(|known| known.name());
     if !known.clone().any(|known| known.eq_ignore_ascii_case(role)) {
         return Err(Failure::mistake(&format!("There is no role `{role}`"), &did_you_mean(role, known)));
@@ -49,7 +49,7 @@ pub fn all(playback: &Playback, role: &str) -> Tested<Vec<NodeId>> {
 /// A field as plain data. `duration` turns microseconds into the caller's form. A stored key without a value is null, and
 /// siblings are a list.
 pub fn field(playback: &Playback, node_name: &str, field: &str, duration: fn(u64) -> Value) -> Tested<Value> {
-    let run = playback.session.run();
+    let run = playback.run.session.run();
     let id = node(playback, node_name)?;
     tested_field(field, run.info())?;
     let names = run.naming();
@@ -77,7 +77,7 @@ fn plain(value: &FieldValue, names: &NodeNames, duration: fn(u64) -> Value) -> V
 }
 
 fn lacks_field(playback: &Playback, node: NodeId, field: &str) -> Failure {
-    let run = playback.session.run();
+    let run = playback.run.session.run();
     let mut present = vec!["role", "status"];
     for (key, _) in run.info().fields {
         let name = key.rsplit('.').next().unwrap_or(key);

@@ -23,11 +23,11 @@ const FAILED: &str = "Test failed:";
 impl Case {
     /// Describes the moment at the cursor. It follows the message of a failure.
     pub fn report(&self, playback: &Playback, message: &str) -> String {
-        let plan = playback.session.plan();
+        let plan = playback.run.session.plan();
         let time = words::time(Lang::En, playback.cursor().at_us);
         let mut lines = vec![format!("Seed {} of {}, at {time}.", plan.seed, self.source.name())];
         for service in plan.runs().iter().filter_map(|which| playback.service(*which)) {
-            lines.push(format!("Status: {}. {}", service.headline.trim_end_matches('.'), service.reason));
+            lines.push(format!("Status: {}", service.text()));
         }
         lines.extend(action_lines(playback));
         lines.push("Last events:".to_owned());
@@ -57,11 +57,11 @@ impl Case {
     }
 
     fn link_to(&self, playback: &Playback) -> Link {
-        playback.link_without_marks(self.source.id())
+        playback.run.link_without_marks(self.source.id())
     }
 
     fn address(&self, playback: &Playback, link: &Link) -> Tested<String> {
-        let attached = Attachments { lesson: self.own_text(), engine: playback.engine_version() };
+        let attached = Attachments { lesson: self.own_text(), engine: playback.run.engine_version() };
         let packed = link.pack_all(attached).map_err(|error| Failure::unmet(error.diagnostic.message))?;
         let text = link_text::text_of(&packed);
         let base = self.options.base.as_deref().unwrap_or(LOCAL_LAB);
@@ -72,7 +72,8 @@ impl Case {
 
 /// The faults, repairs and requests of the test up to the cursor.
 fn action_lines(playback: &Playback) -> Vec<String> {
-    let done = &playback.interventions[..playback.session.player().next_intervention().min(playback.interventions.len())];
+    let done =
+        &playback.run.interventions[..playback.run.session.player().next_intervention().min(playback.run.interventions.len())];
     let omitted = done.len().saturating_sub(ACTIONS_MAX);
     let mut lines = match omitted {
         _ if done.is_empty() => Vec::new(),
@@ -80,7 +81,7 @@ fn action_lines(playback: &Playback) -> Vec<String> {
         _ => vec![format!("The last {ACTIONS_MAX} of {} actions:", done.len())],
     };
     for Intervention { at, action, .. } in &done[omitted..] {
-        lines.push(format!("  {}  {}", words::time(Lang::En, at.at_us), playback.action_title(action)));
+        lines.push(format!("  {}  {}", words::time(Lang::En, at.at_us), playback.run.action_title(action)));
     }
     lines
 }

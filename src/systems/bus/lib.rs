@@ -7,10 +7,10 @@ mod controls;
 #[doc(hidden)]
 #[allow(private_interfaces, unreachable_pub)] // The types inside its nodes and messages stay opaque.
 pub mod core;
-mod decisive;
 mod design;
 mod explain;
 mod journal;
+mod key_events;
 mod playground;
 mod requests;
 mod service;
@@ -62,7 +62,7 @@ const HOOKS: Hooks = Hooks {
     is_always_told: explain::is_always_told,
     design_notices: explain::design_notices,
     playground: Some(&playground::SETUP),
-    decisive: decisive::EVENTS,
+    key_events: key_events::EVENTS,
     board: board::spec,
     close_ups: &["saga"],
     is_refusal: |key| key.starts_with("bus.nothing-to-"),

@@ -13,9 +13,9 @@ mod board;
 #[doc(hidden)]
 pub mod checks;
 pub mod core;
-mod decisive;
 mod given;
 mod journal;
+mod key_events;
 mod playground;
 mod requirements;
 mod service;
@@ -73,7 +73,7 @@ const HOOKS: Hooks = Hooks {
     question: || Some(&given::QUESTION),
     design_notices: given::notices,
     explanations: given::story::explanations,
-    decisive: decisive::EVENTS,
+    key_events: key_events::EVENTS,
     board: board::spec,
     caption_facts: views::cluster::captions::facts,
     close_ups: &["clocks", "intervals", "wall", "lamport", "vector"],

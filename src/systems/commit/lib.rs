@@ -6,7 +6,7 @@ mod checks;
 #[doc(hidden)]
 #[allow(private_interfaces, unreachable_pub)] // The types inside its nodes and messages stay opaque.
 pub mod core;
-mod decisive;
+mod key_events;
 mod playground;
 mod requests;
 mod service;
@@ -49,7 +49,7 @@ const HOOKS: Hooks = Hooks {
     topology: views::cluster::topology,
     cluster: views::cluster::of,
     playground: Some(&playground::SETUP),
-    decisive: decisive::EVENTS,
+    key_events: key_events::EVENTS,
     board: board::spec,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     node_kinds: &NODE_KINDS,

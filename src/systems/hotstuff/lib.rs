@@ -4,7 +4,7 @@ mod board;
 #[doc(hidden)]
 #[allow(private_interfaces)] // The types inside its nodes and messages stay opaque.
 pub mod core;
-mod decisive;
+mod key_events;
 mod playground;
 mod service;
 mod views;
@@ -46,7 +46,7 @@ netsplit_base::link![rows::ENGLISH];
 
 const HOOKS: Hooks = Hooks {
     playground: Some(&playground::SETUP),
-    decisive: decisive::EVENTS,
+    key_events: key_events::EVENTS,
     board: board::spec,
     below_ring: views::chain::draw,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),

@@ -6,9 +6,9 @@ mod board;
 #[doc(hidden)]
 pub mod checks;
 pub mod core;
-mod decisive;
 #[doc(hidden)]
 pub mod journal;
+mod key_events;
 #[doc(hidden)]
 pub mod leases;
 mod playground;
@@ -67,7 +67,7 @@ const WORK_MS: Number = Number { key: "lock.ask.work", usual: DefaultValue::Is(1
 
 const HOOKS: Hooks = Hooks {
     playground: Some(&playground::SETUP),
-    decisive: decisive::EVENTS,
+    key_events: key_events::EVENTS,
     board: board::spec,
     topology: views::cluster::topology,
     cluster: views::cluster::view,

@@ -8,8 +8,8 @@ mod controls;
 #[doc(hidden)]
 #[allow(private_interfaces)] // The types inside its nodes and messages stay opaque.
 pub mod core;
-mod decisive;
 mod journal;
+mod key_events;
 mod log;
 mod playground;
 mod requests;
@@ -57,7 +57,7 @@ const HOOKS: Hooks = Hooks {
     topology: views::cluster::topology,
     cluster: views::cluster::of,
     playground: Some(&playground::SETUP),
-    decisive: decisive::EVENTS,
+    key_events: key_events::EVENTS,
     board: board::spec,
     caption_facts: captions::facts,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),

@@ -10,11 +10,11 @@ pub mod captions;
 pub mod checks;
 mod controls;
 pub mod core;
-mod decisive;
 mod features;
 #[doc(hidden)]
 pub mod given;
 pub(crate) mod journal;
+mod key_events;
 mod majorities;
 mod members;
 mod playground;
@@ -81,7 +81,7 @@ const HOOKS: Hooks = Hooks {
     log_ends: majorities::log_ends::of,
     playground: Some(&playground::SETUP),
     question: given::question,
-    decisive: decisive::EVENTS,
+    key_events: key_events::EVENTS,
     board: board::spec,
     remove_added_servers: controls::remove_added_servers,
     caption_facts: captions::facts,

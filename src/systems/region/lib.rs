@@ -6,8 +6,8 @@ mod controls;
 #[doc(hidden)]
 #[allow(private_interfaces)] // The types inside its nodes and messages stay opaque.
 pub mod core;
-mod decisive;
 mod journal;
+mod key_events;
 mod playground;
 mod requests;
 mod requirements;
@@ -64,7 +64,7 @@ const HOOKS: Hooks = Hooks {
     cluster: views::cluster::of,
     is_refusal: |key| matches!(key, "region.is-writer" | "region.has-lost-disk"),
     playground: Some(&playground::SETUP),
-    decisive: decisive::EVENTS,
+    key_events: key_events::EVENTS,
     board: controls::board::spec,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     node_kinds: &NODE_KINDS,

@@ -6,11 +6,11 @@ mod conditions;
 #[doc(hidden)]
 pub mod controls;
 pub mod core;
-mod decisive;
 #[doc(hidden)]
 pub mod failover;
 #[doc(hidden)]
 pub mod journal;
+mod key_events;
 mod playground;
 mod released;
 mod requirements;
@@ -68,7 +68,7 @@ netsplit_base::link![rows::ENGLISH];
 pub const HOOKS: Hooks = Hooks {
     listed_choice: |word| Some(self::core::places::PLACES[usize::from(self::core::places::named(word)?)].name),
     playground: Some(&playground::SETUP),
-    decisive: decisive::EVENTS,
+    key_events: key_events::EVENTS,
     topology: topology::of,
     cluster: views::cluster::of,
     board: controls::board::spec,

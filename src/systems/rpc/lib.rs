@@ -4,9 +4,9 @@ mod board;
 #[doc(hidden)]
 pub mod checks;
 pub mod core;
-mod decisive;
 #[doc(hidden)]
 pub mod journal;
+mod key_events;
 mod playground;
 mod released;
 #[doc(hidden)]
@@ -61,7 +61,7 @@ const HOOKS: Hooks = Hooks {
     topology: views::cluster::topology,
     cluster: views::cluster::of,
     playground: Some(&playground::SETUP),
-    decisive: decisive::EVENTS,
+    key_events: key_events::EVENTS,
     board: board::spec,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     is_refusal: |key| key == "rpc.nothing-to-redrive",

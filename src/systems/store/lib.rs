@@ -7,9 +7,9 @@ mod board;
 pub mod checks;
 mod continents;
 pub mod core;
-mod decisive;
 #[doc(hidden)]
 pub mod journal;
+mod key_events;
 #[doc(hidden)]
 pub mod label;
 mod playground;
@@ -95,7 +95,7 @@ const HOOKS: Hooks = Hooks {
     topology: views::cluster::topology,
     cluster: views::cluster::of,
     playground: Some(&playground::SETUP),
-    decisive: decisive::EVENTS,
+    key_events: key_events::EVENTS,
     is_always_told: |key| key == "store.ap.answers-from",
     board: board::spec,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),

@@ -183,7 +183,7 @@ fn live_logs(input: &ClusterInput<'_>, run: &dyn Run, past: Past<'_>, context: &
 
 /// A playground has the full grid, and a walkthrough its simpler table.
 fn grid_subject(past: Past<'_>) -> Subject {
-    if past.attention().is_playground { Subject::Grid } else { Subject::Table }
+    if past.attention().is_live { Subject::Grid } else { Subject::Table }
 }
 
 /// The evidence of a violation, extended by the voters and traitors that explain it. The picture dims all other nodes. `None` if

@@ -127,7 +127,7 @@ fn acknowledged_write(frame: &Frame<'_>, node: &NodeView, stored: &Stored) -> Op
     }
     let is_stored = stored.items.iter().any(|item| item.key == write.item.key && item.values == write.item.values);
     // A write that followed the crash has survived nothing.
-    let precedes_crash = !frame.attention.is_playground || frame.attention.fault_us >= write.operation.returned_us;
+    let precedes_crash = !frame.attention.is_live || frame.attention.fault_us >= write.operation.returned_us;
     let has_survived = is_stored && precedes_crash && frame.nodes.iter().any(is_crashed_server);
     if !write.missing && !has_survived {
         return None;

@@ -25,7 +25,7 @@ pub(super) fn of(frame: &Frame<'_>, run: &dyn Run, client: &NodeView, stored: &S
     let is_overdue = open.is_some_and(|open| (frame.now_us as u64).saturating_sub(open.invoked_us) >= OVERDUE_US);
     let is_small = frame.placement(client.id).radius < Placement::WIDE_CLIENT;
 
-    let is_write_superseded = has_featured_request || (frame.attention.is_playground && open.is_some());
+    let is_write_superseded = has_featured_request || (frame.attention.is_live && open.is_some());
     let write = if is_write_superseded { None } else { recent_write(frame, stored) };
     // An earlier result would distract from an overdue request, and beside a small client it would leave no room.
     let hides_last = is_overdue || (is_small && open.is_some());

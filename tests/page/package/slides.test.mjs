@@ -81,10 +81,10 @@ test("bad input names its cause, and writes nothing", async () => {
 });
 
 test("an author's text stays text", () => {
-  const text = "1. <b>*a*</b> [b](c) `d` 50% & $x_1$ \\input{e} #2";
+  const text = "1. <b>*a*</b> [b](c) `d` 50% & $x_1$ \\input{e} #2 --fix";
   const slide = { file: "01.svg", title: text, text, choices: [text], description: text, link: null };
   const deck = { title: text, about: text, lang: "en", slides: [slide] };
   assert.deepEqual(marked.parse(markdown(deck)).match(/(?<=<)\w+/g), ["h1", "p", "h2", "p", "img", "p", "ul", "li"]);
-  const escaped = String.raw`50\% \& \$x\_1\$ \textbackslash{}input\{e\} \#2`;
+  const escaped = String.raw`50\% \& \$x\_1\$ \textbackslash{}input\{e\} \#2 -{}-fix`;
   assert.equal(beamer(deck).split(escaped).length - 1, 5);
 });

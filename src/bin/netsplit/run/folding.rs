@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 /// The most lines of a folded output.
 pub(super) const LINES_MAX: usize = 100;
-/// The factor by which actions and planned requests keep more lines than other kinds.
+/// The factor by which actions, key events and planned requests keep more lines than other kinds.
 const PLANNED_WEIGHT: usize = 8;
 /// The most lines that remain of a kind that is folded.
 const EXAMPLES: usize = 3;

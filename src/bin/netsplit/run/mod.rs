@@ -403,6 +403,10 @@ fn report(
     if let Some(narrator) = narrator.as_mut().filter(|_| plan.second.is_some()) {
         narrator.prefixes = RunSide::BOTH.map(|which| playback.run_name(which) + ": ");
     }
+    if let Some(narrator) = narrator.as_mut().filter(|_| arguments.level() == Level::Story && !plan.interventions.is_empty()) {
+        let mut gauge = Gauge::new();
+        narrator.heed(playback.key_moments(&mut |_| gauge.is_low()).unwrap_or_default());
+    }
     write_events(playback, &plan, arguments.level(), narrator.as_mut(), out)?;
     let both = playback.pair();
     let statuses = statuses(playback, &plan, lang)?;
@@ -491,7 +495,7 @@ fn needs_no_words(
 ) -> std::io::Result<bool> {
     let session = playback.session();
     let is_difference = session.difference().is_some_and(|difference| difference.position == n);
-    let Some(event) = session.event(n).filter(|_| !is_difference) else { return Ok(false) };
+    let Some(event) = session.event(n).filter(|_| !is_difference && !narrator.is_key(n)) else { return Ok(false) };
     narrator.only_counts(&parts(playback, plan), &event, &session.notes(n), out)
 }
 

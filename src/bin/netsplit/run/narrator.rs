@@ -5,6 +5,7 @@ use super::write_labeled;
 use crate::{seconds, warn};
 use netsplit::base::{NodeId, Note};
 use netsplit::contract::run::Run;
+use netsplit::lab::moments::{KeyMoment, MomentKind};
 use netsplit::lab::narration;
 use netsplit::sim::plan::{Action, Plan};
 use netsplit::sim::trace::Event;
@@ -31,6 +32,8 @@ pub(super) struct Narrator {
     planned: BTreeSet<(NodeId, u64)>,
     /// By run and node, the last sentence about its clock.
     clocks: BTreeMap<(usize, NodeId), String>,
+    /// The key moments, by the index of their first event.
+    moments: BTreeMap<u64, KeyMoment>,
 }
 
 impl Narrator {
@@ -47,7 +50,24 @@ impl Narrator {
             told: [0; 2],
             planned,
             clocks: BTreeMap::new(),
+            moments: BTreeMap::new(),
         }
+    }
+
+    /// Tells a press of several actions in one line, and folds key events as late as actions.
+    pub(super) fn heed(&mut self, moments: Vec<KeyMoment>) {
+        for moment in moments.into_iter().filter(|moment| !moment.events.is_empty()) {
+            self.moments.insert(moment.events.start, moment);
+        }
+    }
+
+    pub(super) fn is_key(&self, n: u64) -> bool {
+        self.moment_of(n).is_some()
+    }
+
+    fn moment_of(&self, n: u64) -> Option<&KeyMoment> {
+        let (_, moment) = self.moments.range(..=n).next_back()?;
+        moment.events.contains(&n).then_some(moment)
     }
 
     /// Tells an event, and its node's clock if that has changed. `after` is its run just after it.
@@ -66,8 +86,18 @@ impl Narrator {
         {
             last.extend([" ", &clock]);
         }
-        let is_planned = row.key.starts_with("world.")
+        let is_action = row.key.starts_with("world.")
             && matches!(row.kind, "acted" | "crashed" | "paused" | "resumed" | "started" | "invoked");
+        if let Some(press) = self.moment_of(row.n)
+            && matches!(press.kind, MomentKind::Press { is_compound: true, .. })
+        {
+            sentences.retain(|sentence| !is_action || *sentence != row.text);
+            if row.n == press.events.start {
+                let sentence = press.sentence();
+                self.line(Kind { run, key: "press".to_owned(), is_planned: true }, row.at_us, sentence, out)?;
+            }
+        }
+        let is_planned = is_action || self.is_key(row.n);
         for sentence in sentences {
             let note = row.notes.iter().find(|note| note.text == sentence);
             self.line(Kind { run, key: note.map_or(row.key, |note| note.key).to_owned(), is_planned }, row.at_us, sentence, out)?;

@@ -14,6 +14,8 @@ use netsplit_words::{self as words, Lang, render};
 
 /// A run with more events has left its diagram behind.
 const EVENTS_MAX: usize = 80;
+/// The most concurrent pairs that are named.
+const PAIRS_MAX: usize = 24;
 
 pub(super) fn of(input: &ViewInput<'_>, answers: Answers) -> Option<GivenAnswer> {
     let live = CheckedWorld::<Clocks>::of(input.run)?;
@@ -26,7 +28,7 @@ pub(super) fn of(input: &ViewInput<'_>, answers: Answers) -> Option<GivenAnswer>
     let mut caption = String::new();
     let reason = match (answers, selected) {
         (Answers::Hidden, _) => say(lang, "task", &[]),
-        (Answers::Shown, None) => say(lang, "select", &[]),
+        (Answers::Shown, None) => listed_pairs(&events, lang),
         (Answers::Shown, Some(event)) => {
             caption = story::sentence(live, event.index, lang).unwrap_or_default();
             causes_and_effects(&events, event, lang)
@@ -42,7 +44,10 @@ pub(crate) fn headline(events: &Events<'_>, selected: Option<&NamedEvent<'_>>, a
     match (answers, selected) {
         (Answers::Hidden, None) => say(lang, "ask", &[]),
         (Answers::Hidden, Some(event)) => say(lang, "ask-about", &[("name", &event.name)]),
-        (Answers::Shown, None) => concurrent_pairs(events, lang),
+        (Answers::Shown, None) => match concurrent_pairs(events).len() {
+            0 => say(lang, "no-pairs", &[]),
+            pairs => say(lang, "pairs", &[("n", &pairs.to_string())]),
+        },
         (Answers::Shown, Some(event)) => {
             let others = names(events, event, Order::Concurrent);
             let key = if others.is_empty() { "ordered" } else { "concurrent" };
@@ -70,10 +75,28 @@ fn lacks_messages(script: &Script) -> bool {
     script.processes.len() > 1 && script.events.iter().all(|event| event.source.is_none())
 }
 
-fn concurrent_pairs(events: &Events<'_>, lang: Lang) -> String {
-    let orders = events.all.iter().flat_map(|event| events.orders(event));
-    let pairs = orders.filter(|order| *order == Order::Concurrent).count() / 2;
-    say(lang, if pairs == 0 { "no-pairs" } else { "pairs" }, &[("n", &pairs.to_string())])
+/// The names of each two concurrent events, in order.
+fn concurrent_pairs<'a>(events: &'a Events<'_>) -> Vec<[&'a str; 2]> {
+    let mut pairs = Vec::new();
+    for event in &events.all {
+        for (other, order) in events.all.iter().zip(events.orders(event)) {
+            if order == Order::Concurrent && rank(&event.name) < rank(&other.name) {
+                pairs.push([event.name.as_str(), other.name.as_str()]);
+            }
+        }
+    }
+    sorted::sort_by_key(&mut pairs, |pair| pair.map(rank));
+    pairs
+}
+
+fn listed_pairs(events: &Events<'_>, lang: Lang) -> String {
+    let pairs = concurrent_pairs(events);
+    let named = Vec::from_iter(pairs.iter().take(PAIRS_MAX).map(|[a, b]| format!("({a},\u{a0}{b})")));
+    match pairs.len() {
+        0 => say(lang, "all-ordered", &[]),
+        n if n <= PAIRS_MAX => say(lang, "pair-list", &[("n", &n.to_string()), ("pairs", &render::listed(lang, &named))]),
+        _ => say(lang, "first-pairs", &[("n", &PAIRS_MAX.to_string()), ("pairs", &render::listed(lang, &named))]),
+    }
 }
 
 fn causes_and_effects(events: &Events<'_>, event: &NamedEvent<'_>, lang: Lang) -> String {
@@ -84,7 +107,7 @@ fn causes_and_effects(events: &Events<'_>, event: &NamedEvent<'_>, lang: Lang) -
     say(lang, "between", &[("before", &list(Order::Before)), ("after", &list(Order::After))])
 }
 
-/// The names of the events that have this order relative to one. They are sorted so that e2 precedes e10.
+/// The names of the events that have this order relative to one.
 fn names(events: &Events<'_>, to: &NamedEvent<'_>, wanted: Order) -> Vec<String> {
     let mut names = Vec::new();
     for (event, order) in events.all.iter().zip(events.orders(to)) {
@@ -92,8 +115,13 @@ fn names(events: &Events<'_>, to: &NamedEvent<'_>, wanted: Order) -> Vec<String>
             names.push(event.name.clone());
         }
     }
-    sorted::sort_by_key(&mut names, |name| (name.trim_end_matches(char::is_numeric).to_owned(), name.len(), name.clone()));
+    sorted::sort_by_key(&mut names, |name| rank(name));
     names
+}
+
+/// Sorts names so that e2 precedes e10.
+fn rank(name: &str) -> (String, usize, String) {
+    (name.trim_end_matches(char::is_numeric).to_owned(), name.len(), name.to_owned())
 }
 
 fn say(lang: Lang, key: &str, args: &[(&str, &str)]) -> String {

@@ -37,9 +37,10 @@ struct Picture<'a> {
     safe: Option<usize>,
 }
 
-pub(super) fn draw(look: &ViewInput<'_>, _: Past<'_>, answers: Answers) -> Option<Scene> {
+pub(super) fn draw(look: &ViewInput<'_>, past: Past<'_>, answers: Answers) -> Option<Scene> {
     let facts = Facts::of(look)?;
-    let has_title = look.options.height >= TITLED_MIN;
+    // A still has a card for the answer, but none for the question.
+    let has_title = look.options.height >= TITLED_MIN || (past.attention().is_still && answers == Answers::Hidden);
     let layout = Layout::new(&facts, answers, if has_title { TITLE } else { 0.0 })?;
     let is_shown = answers == Answers::Shown;
     let ballots = if is_shown { Ballots::of(&facts) } else { None };

@@ -70,7 +70,7 @@ pub(super) fn of(run: &dyn Run, past: Past<'_>) -> Option<Majorities> {
         rival,
     };
     facts.fact = cluster.fact(&facts, is_violated);
-    if cluster.attention.is_playground && !is_violated {
+    if cluster.attention.is_live && !is_violated {
         facts.too_few = running_minority(run, &facts.voters);
     }
     facts.requests = cluster.requests;
@@ -167,7 +167,7 @@ impl Cluster<'_> {
     /// Whether the servers that lack an acknowledged write get a callout. They do only in an intact cluster with a leader.
     fn is_lag_notable(&self, facts: &Majorities) -> bool {
         // Some server lags for a moment after every write.
-        if self.attention.is_playground && facts.is_busy {
+        if self.attention.is_live && facts.is_busy {
             return false;
         }
         // Across a partition, the picture shows the reason.

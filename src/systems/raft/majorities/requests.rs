@@ -19,7 +19,7 @@ impl Cluster<'_> {
         let history = self.world.history();
         // A lesson whose steps send requests has its pictures made for them.
         let readers = self.attention.request_in(history).filter(|_| self.past.first_key().is_none());
-        let shows_all = self.attention.is_playground && run.cluster().clients <= CLIENTS_MAX;
+        let shows_all = self.attention.is_live && run.cluster().clients <= CLIENTS_MAX;
         let mut requests = Vec::new();
         for client in (0..run.cluster().clients).map(|n| run.cluster().client(n)) {
             let own = readers.filter(|operation| operation.op.client == client);

@@ -13,7 +13,15 @@ pub(crate) fn spec(run: &dyn Run, lang: Lang) -> Option<BoardSpec<'_>> {
         let node = region.node;
         spec.nodes.push(node);
         spec.companions.extend(outages::side(&region)[1..].iter().map(|user| (node, *user)));
-        spec.own_faults.push(OwnFault { node, label: None, active: region.lost_disk(), flip: None, is_blocked: false });
+        let active = region.lost_disk();
+        spec.own_faults.push(OwnFault {
+            node,
+            label: None,
+            is_in_effect: active.is_some(),
+            active,
+            flip: None,
+            is_blocked: false,
+        });
     }
     spec.clock_jump_us = Some(5_000_000);
     spec.main_fault = Some(MainFault::crash("quick.crash-region", &["writer", "leader", "replica", "follower"]));

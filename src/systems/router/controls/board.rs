@@ -25,6 +25,8 @@ pub(crate) fn spec(run: &dyn Run, lang: Lang) -> Option<BoardSpec<'_>> {
     // The rows have the order of the diagram.
     let regions = eastward(traffic.regions.iter().map(|region| (region.node, region.place)).collect());
     spec.nodes = regions.iter().map(|(node, _)| *node).collect();
+    // The map has the figures of the last full second.
+    spec.lag_us = 2_200_000;
     spec.offers_pause = false;
     spec.offers_sliders = false;
     spec.main_fault = Some(MainFault::crash("quick.crash-region", &["full", "serving"]));
@@ -48,6 +50,7 @@ fn fault(spec: &BoardSpec<'_>, traffic: &Traffic, region: &RegionTraffic, order:
         node: region.node,
         label,
         active: order.is_on.then_some(sentence),
+        is_in_effect: order.is_in_effect,
         is_blocked: sender.is_none() || !runs(order.receiver),
         flip: sender.or(clients.next()).map(|client| Action::Request { client, operation: order.flip }),
     }

@@ -38,7 +38,7 @@ pub(super) fn regions(run: &dyn Run, _: &Plan, lang: Lang) -> Vec<SwitchGroup> {
 fn order_switches(run: &dyn Run, traffic: &Traffic, region: &RegionTraffic, lang: Lang) -> [Switch; 3] {
     let runs = |node: NodeId| run.status(node) == Some(NodeStatus::Running);
     let client = traffic.users.iter().map(|users| users.node).find(|node| runs(*node));
-    orders(run, traffic, region).map(|Order { kind, receiver, is_on, flip }| {
+    orders(run, traffic, region).map(|Order { kind, receiver, is_on, flip, .. }| {
         let action = client.filter(|_| runs(receiver)).map(|client| Action::Request { client, operation: flip });
         switch(lang, kind, (region.node, place_name(lang, region.place)), is_on, action)
     })
@@ -48,7 +48,9 @@ fn order_switches(run: &dyn Run, traffic: &Traffic, region: &RegionTraffic, lang
 pub(super) struct Order {
     pub(super) kind: &'static str,
     pub(super) receiver: NodeId,
+    /// The state that the latest request asks for.
     pub(super) is_on: bool,
+    pub(super) is_in_effect: bool,
     pub(super) flip: Operation,
 }
 
@@ -61,9 +63,9 @@ pub(super) fn orders(run: &dyn Run, traffic: &Traffic, region: &RegionTraffic) -
         ("failing", region.node, region.fails_percent > 0, order("fail", &[failing_percent(run)]), order("fail", &[0])),
         ("slow", region.node, region.slower_us > 0, order("slow", &[500]), order("slow", &[0])),
     ]
-    .map(|(kind, receiver, is_on, on, off)| {
-        let is_on = ordered(run, &on, &off).unwrap_or(is_on);
-        Order { kind, receiver, is_on, flip: if is_on { off } else { on } }
+    .map(|(kind, receiver, is_in_effect, on, off)| {
+        let is_on = ordered(run, &on, &off).unwrap_or(is_in_effect);
+        Order { kind, receiver, is_on, is_in_effect, flip: if is_on { off } else { on } }
     })
 }
 

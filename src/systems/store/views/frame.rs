@@ -73,7 +73,7 @@ impl<'a> Frame<'a> {
     pub(super) fn new(look: &'a ViewInput<'a>, attention: Attention) -> Option<Frame<'a>> {
         let run = CheckedWorld::<Store>::of(look.run)?;
         let (history, quorums, cluster) = (run.world().history(), run.checks().quorums(), look.run.cluster());
-        let readers = attention.request_in(history).filter(|_| attention.is_playground);
+        let readers = attention.request_in(history).filter(|_| attention.is_live);
         let last = |client: NodeId| {
             let own = readers.filter(|operation| operation.op.client == client);
             let operation = own.or_else(|| history.latest(client).max_by_key(|operation| operation.op.n))?;

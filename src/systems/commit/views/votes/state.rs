@@ -99,7 +99,7 @@ impl<'a> Frame<'a> {
             .or(readers.map(|entry| entry.transaction.number))
             .or(ledger.doubts.first().map(|(number, _)| *number));
         let entry = number.and_then(|number| ledger.entry(number)).or(ledger.entries.last());
-        let newest = live.world().history().operations().last().filter(|_| attention.is_playground && number.is_none());
+        let newest = live.world().history().operations().last().filter(|_| attention.is_live && number.is_none());
         let mut recent = ledger.entries.iter_from(ledger.entries.len().saturating_sub(RECENT));
         let unstarted = newest.map(|request| request.op).filter(|op| recent.all(|entry| entry.transaction.op != *op));
         Some(Frame {

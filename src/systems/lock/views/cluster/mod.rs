@@ -73,7 +73,7 @@ fn scene(input: &DiagramInput<'_>) -> Scene {
     let (layout, sizes) = layout::of(input, &facts);
     // The keys explain a violation among clients, so its evidence must not dim them.
     let evidence = input.evidence.filter(|evidence| evidence.nodes.iter().any(|node| facts.node(*node).is_some()));
-    let is_narrated = look.options.callout_elsewhere && !input.past.attention().is_playground;
+    let is_narrated = look.options.callout_elsewhere && !input.past.attention().is_live;
     let picture = Picture { look, faulty_links: input.links, facts, sizes, is_narrated };
     diagram::draw(&DiagramInput { evidence, ..*input }, layout, &picture)
 }

@@ -67,7 +67,7 @@ pub(super) struct Chart {
     pub(super) slack_us: u64,
     pub(super) permits: usize,
     pub(super) is_on_raft: bool,
-    pub(super) is_playground: bool,
+    pub(super) is_live: bool,
     /// The key of the word for the links' present faults, apart from partitions.
     pub(super) link_fault: Option<&'static str>,
     pub(super) has_sequencers: bool,

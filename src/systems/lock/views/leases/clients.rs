@@ -97,7 +97,7 @@ fn backed_bar(chart: &Chart, hold: &Hold, until_us: u64) -> Bar {
         &["holds-key"]
     } else if chart.permits > 1 {
         &["holds-permit"]
-    } else if chart.is_playground && hold.until_us <= chart.now_us {
+    } else if chart.is_live && hold.until_us <= chart.now_us {
         &["held", "held-key"]
     } else {
         &["holds", "holds-key"]

@@ -35,7 +35,7 @@ fn empty(lang: Lang, names: Names, now_us: f64, config: &Config) -> Chart {
         expired_keys_block: !config.rules.may_set(Some(0)),
         expects_writes: false,
         first_key: 0,
-        is_playground: false,
+        is_live: false,
         link_fault: None,
         holds: Vec::new(),
         waits: Vec::new(),
@@ -67,7 +67,7 @@ pub(super) fn of_run(input: &ViewInput<'_>, past: Past<'_>) -> Option<Chart> {
         complete_from_us: complete_from_us(checks),
         expects_writes: !history.sent.is_empty() || plans_writes(live.world().plan()),
         first_key: netsplit_contract::keys::first_of(live.world().plan()),
-        is_playground: past.attention().is_playground,
+        is_live: past.attention().is_live,
         link_fault: link_fault(input.run),
         waits: history.waits.all(),
         leaders: history.service.leaders.all(),
@@ -89,7 +89,7 @@ pub(super) fn of_run(input: &ViewInput<'_>, past: Past<'_>) -> Option<Chart> {
     }
     chart.holds = checks.leases().beliefs().map(|belief| hold(&chart, belief)).collect();
     chart.writes = writes(&chart, checks, input.run);
-    if chart.is_playground
+    if chart.is_live
         && chart.expects_writes
         && input.options.span.is_none()
         && input.run.fallen() == 0

@@ -25,7 +25,7 @@ fn lost_write(chart: &Chart) -> Option<Figure> {
 
 /// The client that holds a playground's lock now.
 fn present_holder(chart: &Chart) -> Option<Figure> {
-    if !chart.is_playground {
+    if !chart.is_live {
         return None;
     }
     let holds = Vec::from_iter(chart.holds_now());

@@ -94,7 +94,7 @@ impl Layout {
         let from_us = (axis.span().0 as u64).max(chart.complete_from_us);
         // While the reader draws a partition, each node needs a lane to be picked by.
         // A playground keeps those lanes, because they would come and go with each race between its clients.
-        let nodes_agree = chart.is_on_raft || (options.draft.is_none() && !chart.is_playground && chart.nodes_agree(from_us));
+        let nodes_agree = chart.is_on_raft || (options.draft.is_none() && !chart.is_live && chart.nodes_agree(from_us));
         let has_partition = chart.partitions.iter().any(|partition| partition.until_us > from_us);
         let lanes = stack(&choose(chart, nodes_agree, has_partition, &columns, options.is_short()), columns.plot);
         let figure = figure_area(&lanes, &columns);
@@ -186,7 +186,7 @@ fn axis(chart: &Chart, options: &ViewOptions, plot: Area) -> TimeAxis {
         let idle_us = first.into_iter().flat_map(|lease| [margin_us, chart.ttl_us - margin_us].map(|us| lease.from_us + us));
         return TimeAxis::new(plot, span).compressed(idle_us);
     }
-    if chart.is_playground {
+    if chart.is_live {
         let length_us = sliding_us(chart, plot.width);
         let from_us = (chart.now_us as f64 - length_us).max(chart.complete_from_us as f64);
         return TimeAxis::new(plot, (from_us, from_us + length_us));

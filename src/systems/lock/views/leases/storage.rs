@@ -59,7 +59,7 @@ fn draw_path(canvas: &mut Canvas<'_>, lane: &Lane, write: &Write, width: f64) {
     let Some(sender) = canvas.layout.lane_of(write.write.token.client) else { return };
     let hue = chart.hue(write.write.token.client);
     let turn = Point::new(canvas.x(write.until_us), lane.headroom.top + lane.headroom.height * 0.17);
-    let is_usual = chart.is_playground && write.until_us.saturating_sub(write.sent_us) < chart.ttl_us / 10;
+    let is_usual = chart.is_live && write.until_us.saturating_sub(write.sent_us) < chart.ttl_us / 10;
     let is_delayed = !is_usual && turn.x - canvas.x(write.sent_us) > 4.0;
     let start = Point::new(if is_delayed { canvas.x(write.sent_us) } else { turn.x }, sender.bar.bottom());
     let corner = Point::new(start.x, turn.y);

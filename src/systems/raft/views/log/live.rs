@@ -31,7 +31,7 @@ pub(crate) fn of(look: &ViewInput<'_>, past: Past<'_>, nodes: &[NodeView], colum
     let mut refusals = recent.refusals;
     refusals.retain(|refusal| is_campaigning(world, refusal.candidate));
     let payloads = payloads(world, look.options.lang);
-    let table = if past.attention().is_playground { None } else { Some(table::of(look, world, past, &refusals)) };
+    let table = if past.attention().is_live { None } else { Some(table::of(look, world, past, &refusals)) };
     let covered_remarks = &["raft.remark.snapshot", "raft.remark.installing"];
     Some(LiveLogs { windows, logs, refusals, payloads, covered_remarks, table })
 }

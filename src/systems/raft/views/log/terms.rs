@@ -83,7 +83,7 @@ impl<'a> Frame<'a> {
         let checked = CheckedWorld::<Raft>::of(look.run)?;
         let world = checked.world();
         let is_short = checked.checks().entries(look.run.executed()).is_some();
-        if is_short || past.attention().is_playground || needs_grid(world) || !members::servers(world).all(fits) {
+        if is_short || past.attention().is_live || needs_grid(world) || !members::servers(world).all(fits) {
             return None;
         }
         let freshest = members::servers(world).max_by_key(|server| (server.log().last_term(), server.log().last_index()))?;

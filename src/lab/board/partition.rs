@@ -1,0 +1,273 @@
+//! Links that are cut, stalled or held.
+//!
+//! A cut only adds to earlier ones, and a heal also ends holds and stalls. So a change heals first, and renews what should stay.
+
+use super::Board;
+use super::rows::{ActiveFault, Press};
+use crate::run::controls::is_cut_individually;
+use netsplit_base::NodeId;
+use netsplit_base::json::to_json;
+use netsplit_drawing::sides::sides_of;
+use netsplit_sim::links::{Link, Links};
+use netsplit_sim::plan::{Action, Cut};
+use netsplit_toolkit::board::LinkSwitch;
+use netsplit_words as words;
+
+/// The cut links, divided into those between sides and all others.
+pub(crate) struct Partition<'a> {
+    board: &'a Board<'a>,
+    links: &'a Links,
+    /// All sides but the main one. Their nodes are cut off.
+    sides: Vec<Vec<NodeId>>,
+    /// The cuts that make no side, such as a one-way cut.
+    partial_cuts: Vec<Cut>,
+    held: Vec<Link>,
+    /// The number of links that are stalled now, or are about to be.
+    stalled: usize,
+}
+
+impl<'a> Partition<'a> {
+    pub(crate) fn of(board: &'a Board<'a>) -> Partition<'a> {
+        let links = &board.spec.kernel.links;
+        let count = board.spec.run.cluster().nodes();
+        let (complete_cuts, mut partial_cuts): (Vec<Cut>, Vec<Cut>) =
+            links.cuts().iter().cloned().partition(|cut| !islands(cut).is_empty());
+        let mut sides = vec![Vec::from_iter(board.all_nodes())];
+        for island in complete_cuts.iter().flat_map(islands) {
+            sides = divide(sides, island, count);
+        }
+        // Single links can add up to a partition, too.
+        if !sides_made_by(&partial_cuts, links, count).is_empty() {
+            sides = sides_made_by(links.cuts(), links, count);
+            partial_cuts = Vec::from_iter(cut_within(&sides, links, count));
+        }
+        remove_main_side(&mut sides, complete_cuts.last());
+        let stalled = links.stalled_count(board.spec.kernel.now_us());
+        Partition { board, links, sides, partial_cuts, held: links.all_held().collect(), stalled }
+    }
+
+    pub(crate) fn is_cut_off(&self, node: NodeId) -> bool {
+        self.sides.iter().any(|side| side.contains(&node))
+    }
+
+    pub(crate) fn has_two_sides(&self) -> bool {
+        self.sides.len() == 1
+    }
+
+    /// Whether another partition divides the nodes in the same way, whichever side it calls the main one.
+    pub(crate) fn has_sides_of(&self, other: &Partition<'_>) -> bool {
+        let is_main = |side: &Vec<NodeId>| self.board.all_nodes().all(|node| side.contains(&node) != other.is_cut_off(node));
+        self.sides.len() == other.sides.len() && self.sides.iter().all(|side| other.sides.contains(side) || is_main(side))
+    }
+
+    /// Names the sides.
+    pub(crate) fn sentence(&self) -> String {
+        self.describe(&Cut::Islands(self.sides.clone()))
+    }
+
+    /// Moves a node and its companions to the other side. Afterward, all nodes that are cut off form one side.
+    pub(super) fn flip(&self, node: NodeId) -> Press {
+        let board = self.board;
+        let cuts_off = !self.is_cut_off(node);
+        let mut side = Vec::new();
+        for other in board.all_nodes() {
+            let moves = other == node || board.spec.companions.contains(&(node, other));
+            let ends_cut_off = if moves { cuts_off } else { self.is_cut_off(other) };
+            if ends_cut_off {
+                side.push(other);
+            }
+        }
+        if side.len() == board.spec.run.cluster().nodes() {
+            return Press::refused(board.sentence("board.last-node", node, ""));
+        }
+        if self.sides.is_empty() {
+            return Press::of(Action::Cut(if side.len() == 1 { Cut::Isolate(node) } else { Cut::Islands(vec![side]) }));
+        }
+        let sides = if side.is_empty() { Vec::new() } else { vec![side] };
+        let caption = if cuts_off { String::new() } else { board.sentence("board.reconnected", node, "") };
+        Press { actions: self.replace(&self.partial_cuts, &sides), caption }
+    }
+
+    /// Whether each of these links is cut by itself, and not just by a partition.
+    pub(crate) fn cuts_individually(&self, links: &[Link]) -> bool {
+        links.iter().all(|link| is_cut_individually(*link, self.links.cuts()))
+    }
+
+    /// Cuts a switch's links, or ends that cut and keeps all others.
+    pub(super) fn flip_links(&self, switch: &LinkSwitch) -> Press {
+        let cut = Cut::Links(switch.links.clone());
+        let is_cut = self.cuts_individually(&switch.links);
+        let key = format!("{}.{}", switch.label, if is_cut { "healed" } else { "cut" });
+        let caption = self.board.sentence(&key, switch.node, "");
+        if !is_cut {
+            return Press { actions: vec![Action::Cut(cut)], caption };
+        }
+        Press { actions: self.replace(&without(&self.partial_cuts, &cut), &self.sides), caption }
+    }
+
+    /// The links whose cut a switch shows.
+    fn switched_links(&self) -> Vec<Link> {
+        let spec = &self.board.spec;
+        let on = spec.link_switches.iter().filter(|own| spec.nodes.contains(&own.node) && self.cuts_individually(&own.links));
+        on.flat_map(|own| own.links.iter().copied()).collect()
+    }
+
+    pub(super) fn faults(&self) -> Vec<ActiveFault> {
+        let board = self.board;
+        let mut faults = Vec::new();
+        if let Some(side) = self.sides.first() {
+            let text = self.sentence();
+            let has_control = self.sides.len() == 1 && side.iter().all(|node| self.has_switch(*node));
+            faults.push(ActiveFault {
+                has_control,
+                ..board.fault("partition".to_owned(), text, self.replace(&self.partial_cuts, &[]))
+            });
+        }
+        self.add_partial_cuts(&mut faults);
+        if self.stalled > 0 {
+            let mut repair = heal_but_hold(Vec::new(), self.held.clone());
+            repair.extend(self.links.cuts().iter().cloned().map(Action::Cut));
+            faults.push(board.fault(
+                "stalled".to_owned(),
+                words::format(board.lang, "board.stalled", &[("n", &self.stalled.to_string())]),
+                repair,
+            ));
+        }
+        if self.holds_are_faults() && self.held.iter().any(|link| board.link_held_by_pause(link.0) != Some(*link)) {
+            let text = words::format(board.lang, "board.held", &[("n", &self.held.len().to_string())]);
+            faults.push(board.fault("held".to_owned(), text, vec![Action::Release(Vec::new())]));
+        }
+        faults
+    }
+
+    /// Ends all cuts, stalls and holds.
+    pub(super) fn repair(&self) -> Vec<Action> {
+        if self.links.cuts().is_empty() && self.stalled == 0 {
+            return if self.holds_are_faults() { vec![Action::Release(Vec::new())] } else { Vec::new() };
+        }
+        heal_but_hold(Vec::new(), if self.holds_are_faults() { Vec::new() } else { self.held.clone() })
+    }
+
+    fn holds_are_faults(&self) -> bool {
+        !self.held.is_empty() && !self.board.is_delivered_by_hand()
+    }
+
+    fn has_switch(&self, node: NodeId) -> bool {
+        let spec = &self.board.spec;
+        spec.nodes.contains(&node) || spec.companions.iter().any(|&(main, other)| other == node && self.is_cut_off(main))
+    }
+
+    /// Lists the links that the system has a name for, and then the rest of each cut.
+    fn add_partial_cuts(&self, faults: &mut Vec<ActiveFault>) {
+        if self.partial_cuts.is_empty() {
+            return;
+        }
+        let board = self.board;
+        let switched = self.switched_links();
+        let mut unnamed = self.partial_cuts.clone();
+        for named in (board.open.controls().faults)(board.spec.run, board.lang) {
+            if !named.links.is_empty() && named.links.iter().all(|link| is_cut_individually(*link, &self.partial_cuts)) {
+                let has_control = named.links.iter().all(|link| switched.contains(link));
+                let cut = Cut::Links(named.links);
+                unnamed = without(&unnamed, &cut);
+                let repair = self.replace(&without(&self.partial_cuts, &cut), &self.sides);
+                faults.push(ActiveFault { has_control, ..board.fault(to_json(&cut), named.text, repair) });
+            }
+        }
+        for cut in &unnamed {
+            faults.push(board.fault(
+                to_json(cut),
+                self.describe(cut),
+                self.replace(&without(&self.partial_cuts, cut), &self.sides),
+            ));
+        }
+    }
+
+    fn describe(&self, cut: &Cut) -> String {
+        self.board.open.row_context().cut(cut).spoken
+    }
+
+    /// The actions that leave only these cuts and sides.
+    fn replace(&self, partial_cuts: &[Cut], sides: &[Vec<NodeId>]) -> Vec<Action> {
+        let mut actions = if self.held.is_empty() && self.stalled == 0 {
+            vec![Action::Heal(Vec::new())]
+        } else {
+            let held = self.held.iter().copied().filter(|link| self.links.is_cut(*link));
+            heal_but_hold(self.links.all_cut().collect(), held.collect())
+        };
+        actions.extend(partial_cuts.iter().cloned().map(Action::Cut));
+        if !sides.is_empty() {
+            actions.push(Action::Cut(Cut::Islands(sides.to_vec())));
+        }
+        actions
+    }
+}
+
+fn heal_but_hold(healed: Vec<Link>, held: Vec<Link>) -> Vec<Action> {
+    if held.is_empty() { vec![Action::Heal(healed)] } else { vec![Action::Heal(healed), Action::Hold(held)] }
+}
+
+/// The groups that a cut separates from all other nodes.
+fn islands(cut: &Cut) -> Vec<&[NodeId]> {
+    match cut {
+        Cut::Isolate(node) => vec![std::slice::from_ref(node)],
+        Cut::Islands(listed) => listed.iter().map(Vec::as_slice).collect(),
+        _ => Vec::new(),
+    }
+}
+
+/// Separates a group of nodes from each side. It lists no links, because a thousand nodes have a million.
+fn divide(sides: Vec<Vec<NodeId>>, island: &[NodeId], count: usize) -> Vec<Vec<NodeId>> {
+    let mut is_inside = vec![false; count];
+    for node in island {
+        is_inside[node.index()] = true;
+    }
+    let mut divided = Vec::new();
+    for side in sides {
+        let (inside, outside): (Vec<NodeId>, Vec<NodeId>) = side.into_iter().partition(|node| is_inside[node.index()]);
+        divided.extend([inside, outside]);
+    }
+    divided.retain(|side| !side.is_empty());
+    divided
+}
+
+fn sides_made_by(cuts: &[Cut], links: &Links, count: usize) -> Vec<Vec<NodeId>> {
+    let mut cut_links = Vec::new();
+    for cut in cuts {
+        cut_links.extend(links.links_of(cut).unwrap_or_default());
+    }
+    sides_of(count, &cut_links, &[])
+}
+
+/// The cut links whose ends are on the same side.
+fn cut_within(sides: &[Vec<NodeId>], links: &Links, count: usize) -> Option<Cut> {
+    let mut side_of = vec![0; count];
+    for (number, side) in sides.iter().enumerate() {
+        for node in side {
+            side_of[node.index()] = number;
+        }
+    }
+    let within = Vec::from_iter(links.all_cut().filter(|(from, to)| side_of[from.index()] == side_of[to.index()]));
+    if within.is_empty() { None } else { Some(Cut::Links(within)) }
+}
+
+/// The main side is the largest one that the latest cut did not single out. So the switches stay on when they become a majority.
+fn remove_main_side(sides: &mut Vec<Vec<NodeId>>, latest: Option<&Cut>) {
+    let listed = latest.map(islands).unwrap_or_default();
+    let singled_out: &[NodeId] = if listed.len() == 1 { listed[0] } else { &[] };
+    if let Some(main) = (0..sides.len()).max_by_key(|&n| (!singled_out.contains(&sides[n][0]), sides[n].len())) {
+        sides.remove(main);
+    }
+}
+
+fn without(cuts: &[Cut], removed: &Cut) -> Vec<Cut> {
+    let mut rest = cuts.to_vec();
+    rest.retain_mut(|cut| match (cut, removed) {
+        (Cut::Links(links), Cut::Links(removed)) => {
+            links.retain(|link| !removed.contains(link));
+            !links.is_empty()
+        }
+        (cut, _) => *cut != *removed,
+    });
+    rest
+}

@@ -1,0 +1,89 @@
+//! The words of a key event, of a violation and of a change of the service. Each is worded with the cursor at its moment.
+
+use super::lookahead::KeyEvent;
+use super::{KeyMoment, MomentKind, Part};
+use crate::run::OpenRun;
+use netsplit_view::rows::{EventRow, RowContext};
+use netsplit_words::render::Arg;
+use netsplit_words::{self as words, render};
+
+impl OpenRun {
+    /// The event's row, with the sentence of its note.
+    pub(crate) fn caption_of(&self, key_event: &KeyEvent) -> Option<EventRow> {
+        let mut row = EventRow { weighty: true, ..self.event(key_event.position - 1)? };
+        if row.key != key_event.kind.note {
+            let note = row.notes.iter().find(|note| note.key == key_event.kind.note)?;
+            row.key = note.key;
+            row.rule = note.rule;
+            row.text = note.text.clone();
+        }
+        Some(row)
+    }
+
+    /// The text of the event's callout. It describes the correct protocol, so a run with a broken rule or a violation has none.
+    pub(crate) fn meaning_of(&self, key_event: &KeyEvent) -> Option<String> {
+        if !key_event.is_sound || !self.plans[key_event.run().index()].mutants.is_empty() {
+            return None;
+        }
+        Some(self.fill_for(key_event, key_event.kind.meaning))
+    }
+
+    /// A text of the catalog, with the event's nodes and the arguments of its note.
+    fn fill_for(&self, key_event: &KeyEvent, key: &str) -> String {
+        let RowContext { lang, names } = self.context_of(key_event.run());
+        let who = render::nodes(*lang, &key_event.nodes, names.nodes);
+        let group = [("who", Arg::Words(who)), ("many", Arg::Number(key_event.nodes.len() as u64))];
+        let template = render::fill(words::word(*lang, key), &group);
+        words::fill_note(*lang, &template, &key_event.note, key_event.event.node(), names)
+    }
+
+    pub(super) fn key_event_moment(&self, key_event: KeyEvent) -> Option<KeyMoment> {
+        let mut part = Part::of(Some(key_event.subject), self.caption_of(&key_event)?.text);
+        part.meaning = self.meaning_of(&key_event).unwrap_or_default();
+        let title = self.fill_for(&key_event, &format!("{}.title", key_event.kind.meaning));
+        Some(self.moment_here(MomentKind::KeyEvent(Box::new(key_event)), title, part))
+    }
+
+    /// Its sentence begins with that of the violating event.
+    pub(super) fn violation_moment(&mut self, property: &str) -> Option<KeyMoment> {
+        let RowContext { lang, names } = *self.row_context();
+        let verdict = self.session.run().verdicts().into_iter().find(|verdict| verdict.property == property)?;
+        let title = words::format(lang, "slides.violated", &[("property", words::property_name(lang, property))]);
+        let mut sentence = words::verdict_sentence(lang, &verdict, &names);
+        let row = self.latest()?;
+        let before_verdict = row.notes.iter().take_while(|note| note.key != verdict.note.kind.key);
+        if let Some(cause) = before_verdict.min_by_key(|note| note.level)
+            && !begin_alike(&sentence, &cause.text)
+        {
+            sentence = format!("{} {sentence}", cause.text);
+        }
+        Some(self.moment_here(MomentKind::Violation, title, Part::of(row.node, sentence)))
+    }
+
+    pub(super) fn service_moment(&self) -> Option<KeyMoment> {
+        let service = self.service_in(self.session.player(), self.focus())?;
+        let part = Part { sentence: service.text(), detail: service.reason, ..Part::default() };
+        let moment = self.moment_here(MomentKind::Service, service.headline, part);
+        Some(KeyMoment { events: moment.events.end..moment.events.end, ..moment })
+    }
+
+    /// A moment of the focused run, whose event is the one before the cursor.
+    fn moment_here(&self, kind: MomentKind, title: String, part: Part) -> KeyMoment {
+        let cursor = self.session.cursor();
+        KeyMoment {
+            kind,
+            run: self.focus(),
+            title: self.with_run_name(self.focus(), title),
+            parts: vec![part],
+            events: cursor.position.saturating_sub(1)..cursor.position,
+            at_us: cursor.moment.at_us,
+            shown: cursor.moment,
+        }
+    }
+}
+
+/// Whether a sentence begins with all the words of another one.
+fn begin_alike(sentence: &str, other: &str) -> bool {
+    let letters = |text: &str| String::from_iter(text.chars().filter(|letter| letter.is_alphanumeric()));
+    letters(sentence).starts_with(&letters(other))
+}

@@ -1,0 +1,89 @@
+//! The reader's actions, and the calls that change the branch.
+
+use super::Playback;
+use super::transport::JobId;
+use netsplit_sim::plan::{Action, Intervention};
+use netsplit_timeline::{Acted, BranchId};
+
+impl Playback {
+    /// Applies a user action at the cursor, on the current branch only.
+    pub fn act(&mut self, action: Action) -> Result<Acted, netsplit_timeline::Error> {
+        self.halt();
+        let parent = self.run.session.cursor().branch;
+        let acted = self.run.act(action)?;
+        if acted.branched {
+            let mut inherited = self.run.interventions.clone();
+            inherited.retain(|done| done.n != acted.n);
+            self.inherit_from(parent, &inherited);
+        }
+        Ok(acted)
+    }
+
+    /// Forks a new branch at the cursor and returns its id.
+    pub fn fork(&mut self, name: Option<String>) -> u32 {
+        self.halt();
+        let parent = self.run.session.cursor().branch;
+        let branch = self.run.session.fork(name);
+        self.run.branch_changed();
+        self.inherit_from(parent, &self.run.interventions.clone());
+        branch.0
+    }
+
+    /// Applies several actions at the cursor as a group that is undone together. Refused actions are skipped. If all are refused,
+    /// the first refusal is the error and nothing changes.
+    pub fn act_all(&mut self, actions: Vec<Action>) -> Result<Vec<Acted>, netsplit_timeline::Error> {
+        let mut done = Vec::new();
+        let mut first_refusal = None;
+        for action in actions {
+            match self.act(action) {
+                Ok(acted) => done.push(acted),
+                Err(error) if first_refusal.is_none() => first_refusal = Some(error),
+                Err(_) => {}
+            }
+        }
+        if done.is_empty()
+            && let Some(error) = first_refusal
+        {
+            return Err(error);
+        }
+        self.run.groups.add(self.run.session.cursor().branch, done.iter().map(|acted| acted.n).collect());
+        Ok(done)
+    }
+
+    /// Undoes the last user action or group on a new branch, and starts a seek to the cursor's time there. During a comparison it
+    /// undoes on both branches. Undoing a traitor's message returns to that turn, and undoing a move to the branch before it.
+    pub fn undo(&mut self) -> Result<JobId, netsplit_timeline::Error> {
+        if self.undo_move() {
+            return Ok(self.transport.begin());
+        }
+        self.settle();
+        self.catch_up()?;
+        let parent = self.run.session.cursor().branch;
+        self.run.session.undo_among(self.run.groups.on(parent))?;
+        Ok(self.after_undo(parent))
+    }
+
+    /// Follows the session to the branch that an undo has made, and starts the seek there.
+    pub(crate) fn after_undo(&mut self, parent: BranchId) -> JobId {
+        let before = std::mem::take(&mut self.run.interventions);
+        self.run.branch_changed();
+        self.inherit_from(parent, &self.run.interventions.clone());
+        let left: Vec<u32> = self.run.interventions.iter().map(|done| done.n).collect();
+        let gone: Vec<Intervention> = before.into_iter().filter(|done| !left.contains(&done.n)).collect();
+        self.undo_on_compared(&gone);
+        self.run.return_to_turn(&gone);
+        self.transport.begin()
+    }
+
+    /// Makes a branch the current one.
+    pub fn switch_branch(&mut self, branch: u32) -> Result<(), netsplit_timeline::Error> {
+        self.halt();
+        let there = self.run.session.cursor().branch;
+        self.run.session.switch_branch(BranchId(branch))?;
+        if self.run.session.compared() == Some(there) {
+            self.swap_branch_caches();
+        }
+        self.run.branch_changed();
+        Ok(())
+    }
+}

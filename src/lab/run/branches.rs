@@ -1,0 +1,163 @@
+//! The branches of the open run: their names, and the actions that the reader takes on them.
+
+use super::OpenRun;
+use super::rows::{BranchRow, InterventionRow};
+use netsplit_base::{EventId, NodeId, RunSide, sorted};
+use netsplit_contract::inspect::{NodeBefore, NodeStatus, RequestWay};
+use netsplit_sim::plan::{Action, Intervention};
+use netsplit_timeline::{Acted, BranchId, BranchInfo, BranchName};
+use netsplit_words as words;
+use std::collections::BTreeMap;
+
+/// The maximum number of node snapshots kept from just before user actions.
+const BEFORE_MAX: usize = 256;
+/// The number of recent operations searched for pending ones.
+const PENDING_MAX: usize = 10_000;
+
+impl OpenRun {
+    /// Takes an action at the cursor, and keeps what its sentence needs.
+    pub(crate) fn act(&mut self, action: Action) -> Result<Acted, netsplit_timeline::Error> {
+        let action = if action.reaches(RunSide::First) { action.in_run(self.focus()) } else { action };
+        if !action.reaches(RunSide::First) {
+            // The second run's events must be reported in the order in which it executed them.
+            for _ in 0..self.session.pair().map_or(0, |pair| pair.echoes()) {
+                self.session.step();
+            }
+        }
+        self.session.start_nodes_for(&action)?;
+        // The sentence of a betrayal does not depend on the earlier state.
+        let target = if matches!(action, Action::Traitor { .. }) { None } else { action.node() };
+        let mut before = target.and_then(|node| self.session.part(RunSide::First).node_before(node));
+        let client = if let Action::Request { client, .. } = &action { Some(*client) } else { None };
+        let sent_before = client.map(|client| self.sent_by(client));
+        let acted = self.session.act(action)?;
+        if let (Some(before), Some(client), Some(known)) = (&mut before, client, sent_before) {
+            before.request = self.request_route(client, &known, acted.position);
+        }
+        if let Some(before) = before
+            && acted.event.id.which() == RunSide::First
+        {
+            self.remember_before(acted.event.id, before);
+        }
+        self.branch_changed();
+        Ok(acted)
+    }
+
+    pub(crate) fn name_of(&self, branch: BranchId) -> String {
+        let branches = self.session.branches();
+        let names = self.branch_names(&branches);
+        branches.iter().zip(names).find(|(info, _)| info.id == branch).map(|(_, name)| name).unwrap_or_default()
+    }
+
+    /// Keeps a node's state from just before a user's action, for the sentence of the action's event. When `BEFORE_MAX` states
+    /// are kept, the oldest is dropped.
+    fn remember_before(&mut self, event: EventId, before: NodeBefore) {
+        self.before.retain(|(id, _)| *id != event);
+        if self.before.len() == BEFORE_MAX {
+            self.before.remove(0);
+        }
+        self.before.push((event, before));
+    }
+
+    /// The messages in flight from a node, with their receivers.
+    fn sent_by(&self, node: NodeId) -> Vec<(EventId, NodeId)> {
+        let messages = self.session.part(RunSide::First).message_sketches().into_iter().filter(|message| message.from == node);
+        messages.map(|message| (message.id, message.to)).collect()
+    }
+
+    /// Whether a client sent or queued the request that it got in event `position`. `known` lists its earlier messages in flight.
+    fn request_route(&self, client: NodeId, known: &[(EventId, NodeId)], position: u64) -> Option<RequestWay> {
+        let run = self.session.part(RunSide::First);
+        let mut to: Vec<NodeId> =
+            self.sent_by(client).into_iter().filter(|sent| !known.contains(sent)).map(|(_, to)| to).collect();
+        sorted::sort_by(&mut to, Ord::cmp);
+        to.dedup();
+        if !to.is_empty() {
+            let links = run.cut_links();
+            let is_down = |node: &NodeId| matches!(run.status(*node), Some(NodeStatus::Crashed | NodeStatus::Halted));
+            let cut = to.iter().copied().filter(|to| links.contains(&(client, *to))).collect();
+            return Some(RequestWay::Sent { cut, down: to.iter().copied().filter(is_down).collect(), to });
+        }
+        // A client that handles the request differently reports that itself.
+        let open = run.operations(PENDING_MAX).iter().filter(|op| op.client == client && op.returned_us.is_none()).count();
+        let is_queued = open > 1 && self.session.notes(position).is_empty();
+        if is_queued { Some(RequestWay::Queued(open - 1)) } else { None }
+    }
+
+    /// Gives a branch a name.
+    pub fn rename_branch(&mut self, branch: u32, name: String) -> Result<(), netsplit_timeline::Error> {
+        self.session.rename_branch(BranchId(branch), name)
+    }
+
+    /// All branches, ordered by id.
+    pub fn branches(&self) -> Vec<BranchRow> {
+        let branches = self.session.branches();
+        branches.iter().zip(self.branch_names(&branches)).map(|(branch, name)| self.branch(branch, name)).collect()
+    }
+
+    /// The branch names. Sentences identify branches only by name, so duplicates get a number appended.
+    pub(crate) fn branch_names(&self, branches: &[BranchInfo]) -> Vec<String> {
+        let mut names: Vec<String> = branches.iter().map(|branch| self.branch_name(&branch.name)).collect();
+        if names.len() > 1 {
+            number_duplicates(&mut names);
+        }
+        names
+    }
+
+    pub(crate) fn branch_changed(&mut self) {
+        self.interventions = self.session.plan().interventions;
+        self.fault_log.take();
+    }
+
+    fn branch(&self, branch: &BranchInfo, name: String) -> BranchRow {
+        let intervention = |done: &Intervention| InterventionRow {
+            n: done.n,
+            at_us: done.at.at_us,
+            text: self.action_title(&done.action),
+            action: done.action.clone(),
+            missed: branch.missed.iter().any(|missed| missed.n == done.n),
+        };
+        BranchRow {
+            id: branch.id.0,
+            name,
+            parent: branch.parent.map(|parent| parent.0),
+            from_event: branch.from_event,
+            from_us: branch.from_us,
+            events: branch.events,
+            end_us: branch.end_us,
+            current: branch.current,
+            interventions: branch.interventions.iter().map(intervention).collect(),
+        }
+    }
+
+    fn branch_name(&self, name: &BranchName) -> String {
+        let lang = &self.row_context().lang;
+        let title = |action: &Action| self.action_title(action);
+        let property = |id: &'static str| words::property_name(*lang, id).to_owned();
+        let (key, action, at_us) = match name {
+            BranchName::Custom(name) => return name.clone(),
+            BranchName::Found { property: id, at_us } => ("branch.found", property(id), *at_us),
+            BranchName::Shortest { property: id, at_us } => ("branch.shortest", property(id), *at_us),
+            BranchName::Original => ("branch.original", String::new(), 0),
+            BranchName::Acted { action, at_us } => ("branch.acted", title(action), *at_us),
+            BranchName::Forked { at_us } => ("branch.forked", String::new(), *at_us),
+            BranchName::Undone { action, at_us } => ("branch.undone", title(action), *at_us),
+        };
+        words::format(*lang, key, &[("action", &action), ("at", &words::time(*lang, at_us))])
+    }
+}
+
+/// Appends a number to every name that repeats an earlier one.
+fn number_duplicates(names: &mut [String]) {
+    let mut taken = BTreeMap::new();
+    for name in names {
+        let own = name.clone();
+        let mut n = taken.get(&own).copied().unwrap_or(0);
+        while taken.contains_key(name) {
+            n += 1;
+            *name = format!("{own} ({})", n + 1);
+        }
+        taken.insert(own, n);
+        taken.entry(name.clone()).or_insert(0);
+    }
+}

@@ -1,0 +1,235 @@
+//! The kind of run that a playback has open. It is decided once, at the opening, and holds what only that kind needs.
+//!
+//! A second run, a compared branch and the user's code are independent of the kind.
+//!
+//! A playground is recognized by its plan: by the unlisted setting `playground`, by the script of its system's `free-play.toml`,
+//! or by the setting `from_stop`, which *Break it here* adds to a walkthrough's plan.
+
+use super::OpenRun;
+use super::challenge::ChallengeCache;
+use super::code::ProgramRow;
+use super::playground::PlaygroundRow;
+use super::story::LastEnding;
+use netsplit_contract::run::Run;
+use netsplit_scenario::walkthrough::Route;
+use netsplit_scenario::{Compiled, Lesson, free_play};
+use netsplit_sim::plan::Plan;
+use netsplit_timeline::Predicate;
+use netsplit_toolkit::playground::Setup;
+use netsplit_toolkit::playground_setup;
+use netsplit_words as words;
+use serde::Serialize;
+use std::cell::OnceCell;
+
+pub(crate) enum RunKind {
+    /// A plan without a scenario, with the built-in plan from which it began, if that can be told.
+    Custom(Option<Box<Compiled>>),
+    /// A recording of `netsplit test` without a scenario.
+    Recording,
+    Playground(Box<PlaygroundRun>),
+    /// A lesson, one of its variants, or a scenario with only a plan.
+    Lesson(Box<Script>),
+    Walkthrough(Box<Script>, OnceCell<Route>),
+    Challenge(Box<Script>, Box<ChallengeCache>),
+    Exercise(Box<Script>),
+}
+
+pub(crate) struct PlaygroundRun {
+    pub(crate) setup: &'static Setup,
+    /// `SYSTEM/play`, the released plan with a few scripted requests that a bare system's address opens, or the walkthrough that
+    /// the reader has taken over.
+    pub(crate) origin: Compiled,
+    /// The texts of the scenario that was opened, which may be a user's file.
+    pub(crate) texts: Option<Lesson>,
+    /// Whether playback slows down at key events.
+    pub(crate) is_paced: bool,
+}
+
+/// A scenario with its own plan, and the results that take a replay to find.
+pub(crate) struct Script {
+    pub(crate) scenario: Compiled,
+    pub(crate) last_ending: Option<LastEnding>,
+    /// The length of its scripted runs.
+    pub(crate) length_us: OnceCell<Option<u64>>,
+    /// The stretch in which those runs are idle.
+    pub(crate) idle_us: OnceCell<Option<(u64, u64)>>,
+}
+
+/// The kind of the open run, with those of its data that do not depend on the cursor.
+#[derive(Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "RunKind"))]
+#[serde(tag = "name", rename_all = "lowercase")]
+#[allow(missing_docs)] // `netsplit.d.ts` documents the rows.
+pub enum KindRow {
+    Custom { introduction: Option<IntroductionRow> },
+    Recording { program: ProgramRow },
+    Playground { playground: PlaygroundRow, introduction: Option<IntroductionRow>, omitted: Vec<&'static str>, is_tall: bool },
+    Lesson { is_made: bool },
+    Walkthrough,
+    Challenge,
+    Exercise,
+}
+
+/// The first view, the description and the things to try of a built-in plan without a lesson.
+#[derive(Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Introduction"))]
+pub struct IntroductionRow {
+    #[cfg_attr(feature = "ts", ts(type = "ViewName"))]
+    view: String,
+    about: String,
+    suggestions: Vec<&'static str>,
+}
+
+impl RunKind {
+    /// The kind of a plan's run, whose scenario may have another plan.
+    pub(crate) fn of(plan: &Plan, run: &dyn Run, scenario: Option<Compiled>) -> RunKind {
+        match scenario {
+            None => RunKind::of_plan(plan, run, None),
+            Some(scenario) if is_only_playground(&scenario) => RunKind::of_plan(plan, run, Some(scenario.lesson)),
+            Some(scenario) => match playground_setup(&plan.system) {
+                Some(setup) if scenario.lesson.is_walkthrough() && plan.taken_over_at().is_some() => {
+                    let texts = Some(scenario.lesson.clone());
+                    RunKind::playground(setup, scenario, texts)
+                }
+                _ => RunKind::of_scenario(scenario, run),
+            },
+        }
+    }
+
+    pub(crate) fn playground(setup: &'static Setup, origin: Compiled, texts: Option<Lesson>) -> RunKind {
+        RunKind::Playground(Box::new(PlaygroundRun { setup, origin, texts, is_paced: false }))
+    }
+
+    /// Whether this is a playground that began as a walkthrough.
+    pub(crate) fn is_taken_over(&self) -> bool {
+        matches!(self, Self::Playground(playground) if playground.origin.lesson.is_walkthrough())
+    }
+
+    /// Whether playback may slow down at key events.
+    pub(crate) fn can_be_paced(&self) -> bool {
+        matches!(self, Self::Playground(_))
+    }
+
+    /// Whether the reader plays freely, so that pictures follow the latest traffic instead of a script's few requests.
+    pub(crate) fn is_live(&self) -> bool {
+        matches!(self, Self::Playground(_))
+    }
+
+    /// Whether a card says what clients get, and the time bar shows the outages.
+    pub(crate) fn has_status_card(&self) -> bool {
+        matches!(self, Self::Playground(_)) || self.is_made_lesson()
+    }
+
+    /// Whether this is a lesson that was made of a played run.
+    pub(crate) fn is_made_lesson(&self) -> bool {
+        matches!(self, Self::Lesson(script) if script.scenario.lesson.story.is_made)
+    }
+
+    fn of_plan(plan: &Plan, run: &dyn Run, texts: Option<Lesson>) -> RunKind {
+        if run.program().is_some_and(|program| program.recorded_until_us.is_some()) {
+            return RunKind::Recording;
+        }
+        let Some(origin) = free_play::of_plan(plan) else { return RunKind::Custom(None) };
+        // An origin without a script matches every plan without requests, even one with a schedule of faults.
+        let has_own_schedule = !plan.is_playground() && origin.plan.faults != plan.faults;
+        match playground_setup(&plan.system) {
+            Some(setup) if !has_own_schedule => RunKind::playground(setup, origin, texts),
+            _ => RunKind::Custom(Some(Box::new(origin))),
+        }
+    }
+
+    fn of_scenario(scenario: Compiled, run: &dyn Run) -> RunKind {
+        let script = Box::new(Script { scenario, last_ending: None, length_us: OnceCell::new(), idle_us: OnceCell::new() });
+        let lesson = &script.scenario.lesson;
+        if lesson.is_walkthrough() {
+            RunKind::Walkthrough(script, OnceCell::new())
+        } else if lesson.challenge.is_some() {
+            RunKind::Challenge(script, Box::default())
+        } else if lesson.exercise.is_some() && run.program().is_some() {
+            RunKind::Exercise(script)
+        } else {
+            RunKind::Lesson(script)
+        }
+    }
+
+    pub(crate) fn script(&self) -> Option<&Script> {
+        match self {
+            Self::Lesson(script) | Self::Walkthrough(script, _) | Self::Challenge(script, _) | Self::Exercise(script) => {
+                Some(script)
+            }
+            Self::Custom(_) | Self::Recording | Self::Playground(_) => None,
+        }
+    }
+
+    /// The script of a run that has a story: steps to follow, and an ending.
+    pub(crate) fn story_mut(&mut self) -> Option<&mut Script> {
+        match self {
+            Self::Lesson(script) | Self::Walkthrough(script, _) => Some(script),
+            Self::Challenge(..) | Self::Exercise(_) | Self::Custom(_) | Self::Recording | Self::Playground(_) => None,
+        }
+    }
+
+    /// The scenario whose steps or task the reader follows.
+    pub(crate) fn scenario(&self) -> Option<&Compiled> {
+        Some(&self.script()?.scenario)
+    }
+
+    /// The scenario or built-in plan from which the reader began.
+    pub(crate) fn origin(&self) -> Option<&Compiled> {
+        match self {
+            Self::Custom(origin) => origin.as_deref(),
+            Self::Playground(playground) => Some(&playground.origin),
+            _ => self.scenario(),
+        }
+    }
+}
+
+/// Whether a scenario is a playground to which no author has added a task.
+fn is_only_playground(Compiled { plan, lesson }: &Compiled) -> bool {
+    let has_goal = lesson.goal != Predicate::Time { at_us: lesson.end_us };
+    plan.is_playground() && lesson.steps.is_empty() && lesson.challenge.is_none() && lesson.exercise.is_none() && !has_goal
+}
+
+impl OpenRun {
+    #[doc(hidden)]
+    pub fn kind(&self) -> Option<KindRow> {
+        Some(match &self.kind {
+            RunKind::Custom(_) => KindRow::Custom { introduction: self.introduction() },
+            RunKind::Recording => KindRow::Recording { program: self.program()? },
+            RunKind::Playground(run) => KindRow::Playground {
+                playground: self.playground()?,
+                introduction: self.introduction(),
+                omitted: self.omitted(),
+                is_tall: run.setup.is_tall,
+            },
+            RunKind::Lesson(_) => KindRow::Lesson { is_made: self.kind.is_made_lesson() },
+            RunKind::Walkthrough(..) => KindRow::Walkthrough,
+            RunKind::Challenge(..) => KindRow::Challenge,
+            RunKind::Exercise(_) => KindRow::Exercise,
+        })
+    }
+
+    #[doc(hidden)]
+    pub fn introduction(&self) -> Option<IntroductionRow> {
+        if self.kind.scenario().is_some() {
+            return None;
+        }
+        let Compiled { plan, lesson } = self.kind.origin()?;
+        // Other settings may rule out the script.
+        if plan.faults.iter().any(|planned| self.session.run().accepts(&planned.action).is_err()) {
+            return None;
+        }
+        let lang = self.row_context().lang;
+        let prefix = format!("{}.free-play", plan.system);
+        let playground = self.playground();
+        let about = match &playground {
+            Some(playground) if plan.is_playground() || self.kind.is_taken_over() => playground.about.clone(),
+            _ => words::format(lang, &format!("{prefix}.about"), &[]),
+        };
+        let suggestions = match playground {
+            Some(playground) => playground.suggestions,
+            None => words::with_prefix(lang, &format!("{prefix}.try.")).into_iter().map(|(_, text)| text).collect(),
+        };
+        Some(IntroductionRow { view: lesson.view.clone(), about, suggestions })
+    }
+}

@@ -1,0 +1,194 @@
+//! The open run: a session with its kind, its plans, the reader's actions and a language. Its methods read it at the cursor, and
+//! each file has those of one subject.
+
+mod branches;
+mod challenge;
+pub(crate) mod code;
+pub(crate) mod controls;
+pub(crate) mod given;
+mod groups;
+pub(crate) mod kind;
+pub(crate) mod lesson;
+mod links;
+pub(crate) mod moved_ending;
+pub(crate) mod pair;
+pub(crate) mod playground;
+pub(crate) mod presses;
+pub(crate) mod program_output;
+pub(crate) mod reading;
+pub(crate) mod replica;
+pub(crate) mod requests;
+pub(crate) mod rows;
+mod second_run;
+pub(crate) mod service;
+pub(crate) mod story;
+mod tally;
+pub(crate) mod time_bar;
+mod traitors;
+pub(crate) mod walkthrough;
+
+use groups::Groups;
+use kind::RunKind;
+use links::OpenedLink;
+use netsplit_base::{EventId, NodeId, RunSide};
+use netsplit_contract::inspect::NodeBefore;
+use netsplit_contract::run::Run;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_scenario::{Compiled, Lesson};
+use netsplit_sim::plan::{Intervention, Plan};
+use netsplit_timeline::steps::Steps;
+use netsplit_timeline::{Predicate, Session};
+use netsplit_toolkit::ViewInput;
+use netsplit_toolkit::fault_log::FaultLog;
+use netsplit_toolkit::given::Answers;
+use netsplit_view::rows::RowContext;
+use netsplit_words::{self as words, Names};
+use std::cell::RefCell;
+
+/// Number of events between checks of the time budget.
+pub(crate) const SLICE: u64 = 64;
+
+/// Takes the number of executed events before the cursor and returns whether the time budget is spent.
+pub type Spent<'a> = &'a mut dyn FnMut(u64) -> bool;
+
+/// The part of a [`Playback`](crate::playback::Playback) that knows the run. Its methods are called through the playback.
+pub struct OpenRun {
+    pub(crate) session: Session,
+    pub(crate) kind: RunKind,
+    /// The plan of each run as it was opened, for its settings and broken rules.
+    pub(crate) plans: Vec<Plan>,
+    /// The user's actions on the current branch, needed for their sentences.
+    pub(crate) interventions: Vec<Intervention>,
+    /// Actions that are undone together.
+    pub(crate) groups: Groups,
+    /// Snapshots of nodes just before a user action affected them.
+    pub(crate) before: Vec<(EventId, NodeBefore)>,
+    /// Hiding them turns a picture into a problem for the reader. It never changes the run.
+    pub(crate) answers: Answers,
+    pub(crate) fault_log: RefCell<Option<FaultLog>>,
+    /// By run.
+    row_contexts: [RowContext; 2],
+    opened_link: Option<OpenedLink>,
+    /// The version of the engine that the opened link or file names.
+    original_engine: Option<String>,
+}
+
+/// The conditions of a scenario's steps and goal. Use [`Playback::of_lesson`] to also supply the lesson's start and actions.
+#[derive(Clone, Debug, Default)]
+pub struct Goals {
+    /// The condition that completes each step.
+    pub steps: Vec<Predicate>,
+    /// The goal.
+    pub goal: Option<Predicate>,
+    /// Properties that are expected to be violated. Playback does not pause for them.
+    pub plays_on: Vec<String>,
+}
+
+impl From<&Lesson> for Goals {
+    fn from(lesson: &Lesson) -> Goals {
+        Goals {
+            steps: lesson.steps.iter().map(|step| step.until.clone()).collect(),
+            goal: Some(lesson.goal.clone()),
+            plays_on: lesson.plays_on.clone(),
+        }
+    }
+}
+
+impl OpenRun {
+    pub(crate) fn new(session: Session, lang: words::Lang, goals: Goals) -> OpenRun {
+        let kind = RunKind::of(&session.plan(), session.run(), None);
+        OpenRun::of_kind(kind, session, lang, goals)
+    }
+
+    pub(crate) fn of_lesson(session: Session, lang: words::Lang, scenario: Compiled) -> OpenRun {
+        let plan = session.plan();
+        let goals = Goals { plays_on: scenario.clone().lesson_of(&plan).plays_on, ..Goals::default() };
+        let kind = RunKind::of(&plan, session.run(), Some(scenario.clone()));
+        let mut run = OpenRun::of_kind(kind, session, lang, goals);
+        if run.kind.scenario().is_some() {
+            run.session.set_steps(scenario.steps_of(&plan));
+            run.group_by_steps(&scenario.lesson);
+        }
+        run
+    }
+
+    fn of_kind(kind: RunKind, mut session: Session, lang: words::Lang, goals: Goals) -> OpenRun {
+        session.set_steps(Steps::watching(goals.steps, goals.goal));
+        session.play_on(goals.plays_on);
+        session.record_service(kind.has_status_card());
+        let plan = session.plan();
+        OpenRun {
+            row_contexts: RunSide::BOTH.map(|which| RowContext { lang, names: Names::of(session.part(which)) }),
+            plans: plan.runs().iter().map(|which| plan.alone(*which)).collect(),
+            groups: Groups::of_plan(session.cursor().branch, &plan),
+            interventions: plan.interventions,
+            session,
+            kind,
+            before: Vec::new(),
+            answers: Answers::Shown,
+            fault_log: RefCell::default(),
+            opened_link: None,
+            original_engine: None,
+        }
+    }
+
+    /// The first run, and the second if there is one.
+    pub(crate) fn sides(&self) -> &'static [RunSide] {
+        &RunSide::BOTH[..self.plans.len()]
+    }
+
+    pub(crate) fn lang(&self) -> words::Lang {
+        self.row_contexts[0].lang
+    }
+
+    #[doc(hidden)]
+    pub fn hides_answers(&self) -> bool {
+        self.answers == Answers::Hidden
+    }
+
+    /// The session.
+    pub fn session(&self) -> &Session {
+        &self.session
+    }
+
+    /// The language and the names used to build the rows of the focused run.
+    pub fn row_context(&self) -> &RowContext {
+        self.context_of(self.focus())
+    }
+
+    pub(crate) fn context_of(&self, which: RunSide) -> &RowContext {
+        &self.row_contexts[which.index()]
+    }
+
+    /// Sets the language of all later rows.
+    pub fn set_lang(&mut self, lang: words::Lang) {
+        for context in &mut self.row_contexts {
+            context.lang = lang;
+        }
+    }
+
+    /// A node's name in the focused run, in the reader's language.
+    pub(crate) fn display_name(&self, node: NodeId) -> String {
+        words::node_name(self.row_context().lang, node, self.row_context().names.nodes)
+    }
+
+    /// The lesson that is played, if any.
+    pub(crate) fn lesson(&self) -> Option<&Lesson> {
+        self.kind.scenario().map(|scenario| &scenario.lesson)
+    }
+
+    /// The run of a pair that does not have the focus, or the only run.
+    pub(crate) fn other_run(&self) -> &dyn Run {
+        self.session.part(self.focus().other())
+    }
+
+    /// The cursor's time in microseconds, including the fraction used for smooth animation.
+    pub(crate) fn now_us(&self) -> f64 {
+        let cursor = self.session.cursor();
+        cursor.moment.at_us as f64 + f64::from(cursor.fraction_ppm) / 1e6
+    }
+
+    pub(crate) fn view_input<'a>(&'a self, options: &'a ViewOptions) -> ViewInput<'a> {
+        ViewInput { run: self.session.run(), names: self.row_context().names, now_us: self.now_us(), options }
+    }
+}

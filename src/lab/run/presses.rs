@@ -1,0 +1,148 @@
+//! The actions of one press: their name, and the times to which they may move.
+
+use super::OpenRun;
+use netsplit_contract::program::unchangeable;
+use netsplit_contract::run::Run;
+use netsplit_scenario::Lesson;
+use netsplit_sim::plan::{Action, Intervention};
+use netsplit_timeline::BranchId;
+use netsplit_timeline::moving::{Press, is_movable, range_of};
+use netsplit_toolkit::controls::Change;
+use netsplit_view::problem::Problem;
+use netsplit_view::rows::lesson_text;
+use netsplit_words as words;
+use std::ops::{Range, RangeInclusive};
+
+/// A press of more actions, such as the repair of everything, is named after its first one.
+const NAMED_MAX: usize = 5;
+
+impl OpenRun {
+    /// Records in `groups` which of the opened plan's actions move in time together. A plan does not say which came from one
+    /// button press, so simultaneous actions that match one of the lesson's steps form a group, and all others stand alone.
+    pub(crate) fn group_by_steps(&mut self, lesson: &Lesson) {
+        let branch = self.session.cursor().branch;
+        let mut rest = &self.interventions[..];
+        while !rest.is_empty() {
+            let ungrouped = movable_together(rest).iter().take_while(|done| !self.is_grouped(branch, done.n)).count();
+            let count = matching_step_length(lesson, &rest[..ungrouped], self.session.whole()).unwrap_or(1);
+            let (press, later) = rest.split_at(count);
+            self.groups.add(branch, press.iter().map(|done| done.n).collect());
+            rest = later;
+        }
+    }
+
+    /// Whether the action with the number `n` belongs to a group that is undone and moved together.
+    fn is_grouped(&self, branch: BranchId, n: u32) -> bool {
+        self.groups.on(branch).iter().any(|group| group.contains(&n))
+    }
+
+    /// The words with which the lesson's ending invites the reader to move the press that begins with this action.
+    pub(crate) fn invitation(&self, first: &Intervention) -> Option<String> {
+        if !self.is_invited(first) {
+            return None;
+        }
+        let lesson = self.lesson()?;
+        let what_if = lesson.story.written.what_if.as_ref()?;
+        Some(lesson_text(self.row_context().lang, lesson, "what_if.lead", &what_if.lead).to_owned())
+    }
+
+    /// The titles of the actions of one press.
+    pub(crate) fn press_name(&self, press: &[Intervention]) -> String {
+        // The messages that are lost with a fault do not lengthen its name.
+        let named = press.iter().filter(|done| done.n == press[0].n || done.action.emptied_link().is_none());
+        self.joined_instructions(named.map(|done| self.action_title(&done.action)).collect())
+    }
+
+    /// All titles or, if they are many, the first one and the number of the others.
+    pub(crate) fn joined_instructions(&self, mut titles: Vec<String>) -> String {
+        if titles.len() > NAMED_MAX {
+            let more = titles.split_off(1).len().to_string();
+            titles.push(words::format(self.lang(), "board.more-actions", &[("n", &more)]));
+        }
+        titles.join(", ")
+    }
+
+    /// Whether the lesson's ending invites the reader to move the press that begins with this action.
+    pub(crate) fn is_invited(&self, first: &Intervention) -> bool {
+        let Some(lesson) = self.lesson() else { return false };
+        lesson.invited_action(self.session.whole()).is_some_and(|invited| first.action == invited)
+    }
+
+    /// The times up to `to_us` to which some actions of a script may move.
+    pub(crate) fn move_range(&self, script: &[Intervention], indexes: Range<usize>, to_us: u64) -> RangeInclusive<u64> {
+        let switched = self.switched_keys(&script[indexes.clone()]);
+        range_of(script, indexes, self.move_bounds(to_us), &switched)
+    }
+
+    /// The keys of the requests that the switches of a system's boards send. They matter only if these actions have a request.
+    fn switched_keys(&self, own: &[Intervention]) -> Vec<String> {
+        if !own.iter().any(|done| matches!(done.action, Action::Request { .. })) {
+            return Vec::new();
+        }
+        let mut keys = Vec::new();
+        for switch in self.board_switches(self.session.run(), &self.session.plan()) {
+            if let Some(Change::Action(Action::Request { operation, .. })) = switch.change {
+                keys.push(operation.key);
+            }
+        }
+        keys
+    }
+
+    /// The times to which the lesson lets the reader move an action, up to `to_us` or a challenge's earlier time limit.
+    fn move_bounds(&self, to_us: u64) -> RangeInclusive<u64> {
+        let Some(lesson) = self.lesson() else { return 0..=to_us };
+        let last_us = if lesson.challenge.is_some() { lesson.end_us.min(to_us) } else { to_us };
+        lesson.first_move_us()..=last_us
+    }
+
+    /// The actions with these numbers on a branch, if they can move.
+    pub(crate) fn press(&self, branch: BranchId, ids: &[u32]) -> Result<Press, Problem> {
+        self.check_can_move()?;
+        let Some(press) = Press::find(self.session.script_on(branch).to_vec(), ids) else {
+            return Err(Problem::new(self.row_context().lang, "not-movable", "ids", &[]));
+        };
+        Ok(Press { switched: self.switched_keys(press.actions()), ..press })
+    }
+
+    /// Fails if this run's actions cannot be moved in time. A move plays the run again, which neither a recording nor code
+    /// without an engine can do.
+    pub(crate) fn check_can_move(&self) -> Result<(), Problem> {
+        let lang = self.row_context().lang;
+        if self.is_recording() {
+            return Err(Problem::of_plan(lang, unchangeable()));
+        }
+        if self.code_waits() {
+            return Err(Problem::new(lang, "code-waits", "", &[]));
+        }
+        Ok(())
+    }
+}
+
+/// The movable actions at the start of a script that have the same time.
+pub(crate) fn movable_together(script: &[Intervention]) -> &[Intervention] {
+    let count = script.iter().take_while(|done| done.at.at_us == script[0].at.at_us && is_movable(&done.action)).count();
+    &script[..count]
+}
+
+/// Finds the first step of several actions with which `actions` begin, and returns the number of its actions.
+fn matching_step_length(lesson: &Lesson, actions: &[Intervention], run: &dyn Run) -> Option<usize> {
+    for (index, step) in lesson.steps.iter().enumerate() {
+        let count = step.action_count();
+        if (2..=actions.len()).contains(&count) && matches_step(lesson, index, &actions[..count], run) {
+            return Some(count);
+        }
+    }
+    None
+}
+
+/// Whether these actions are of the same kinds as a step's, in the same order.
+fn matches_step(lesson: &Lesson, step: usize, actions: &[Intervention], run: &dyn Run) -> bool {
+    for (n, done) in actions.iter().enumerate() {
+        // An action that names a role or a message cannot be resolved before the run has one.
+        let Some(Ok(scripted)) = lesson.nth_action(step, n, run) else { continue };
+        if scripted.number() != done.action.number() {
+            return false;
+        }
+    }
+    true
+}

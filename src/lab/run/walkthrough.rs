@@ -1,0 +1,81 @@
+//! A walkthrough at the cursor: its current stop, the way to any other, and the picture with the stop's subjects.
+
+use super::OpenRun;
+use super::kind::RunKind;
+use super::story::caption_key;
+use netsplit_scenario::Compiled;
+use netsplit_scenario::measure::Reading;
+use netsplit_scenario::walkthrough::Route;
+use netsplit_sim::plan::{FROM_STOP, Plan};
+use netsplit_toolkit::{playground, playground_setup};
+use netsplit_view::rows::filled_text;
+use serde::Serialize;
+
+/// The reader's place in a walkthrough.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Walkthrough"))]
+#[non_exhaustive]
+pub struct WalkthroughRow {
+    /// The time of each stop, microseconds.
+    pub stops_us: Vec<u64>,
+    /// The view of each stop.
+    #[cfg_attr(feature = "ts", ts(type = "Array<ViewName>"))]
+    pub views: Vec<String>,
+    /// The index of the last stop that the run has passed as scripted, or 0.
+    pub stop: usize,
+    /// The stop's text, if the cursor is exactly there.
+    pub text: Option<String>,
+    /// True if the run up to the cursor differs from the scripted one.
+    pub off_route: bool,
+    /// True if the plan differs, so that only opening the scenario again leads back.
+    pub other_plan: bool,
+}
+
+impl OpenRun {
+    /// The reader's place; `None` unless the scenario is a walkthrough.
+    pub fn walkthrough(&self) -> Option<WalkthroughRow> {
+        let (scenario, route) = self.scripted_route()?;
+        let now = self.session.cursor().moment;
+        let other_plan = !scenario.has_plan_of(&self.session);
+        let left_at = route.left_at(&self.session.plan().interventions).filter(|left_at| *left_at < now);
+        let off_route = other_plan || left_at.is_some();
+        let stop = route.stops.iter().rposition(|at| *at <= left_at.unwrap_or(now)).unwrap_or(0);
+        let is_at_stop = !off_route && route.stops.get(stop) == Some(&now);
+        Some(WalkthroughRow {
+            stops_us: route.stops.iter().map(|at| at.at_us).collect(),
+            views: (0..route.stops.len()).map(|index| scenario.lesson.view_at(index).to_owned()).collect(),
+            stop,
+            text: if is_at_stop { self.stop_text(scenario, stop) } else { None },
+            off_route,
+            other_plan,
+        })
+    }
+
+    /// The plan with the actions before the cursor, marked so that it opens with this walkthrough as a playground. `None` if the run
+    /// is no walkthrough, or its system has no playground.
+    pub fn plan_from_stop(&self) -> Option<Plan> {
+        let stop = self.walkthrough()?.stop;
+        let mut plan = self.session.plan();
+        playground_setup(&plan.system)?;
+        plan.interventions.truncate(self.session.player().next_intervention());
+        playground::set_in(&mut plan.settings, FROM_STOP, stop as i64 + 1);
+        Some(plan)
+    }
+
+    pub(crate) fn scripted_route(&self) -> Option<(&Compiled, &Route)> {
+        let RunKind::Walkthrough(script, route) = &self.kind else { return None };
+        Some((&script.scenario, route.get_or_init(|| script.scenario.route())))
+    }
+
+    /// The text of the stop at the cursor. A file that nobody has verified may have a false claim, whose text is withheld.
+    pub(crate) fn stop_text(&self, scenario: &Compiled, stop: usize) -> Option<String> {
+        let story = &scenario.lesson.story.written;
+        let reading = Reading::here(&self.session, self.row_context().lang);
+        if let Some(claim) = story.claims.get(stop)
+            && !reading.holds(claim)
+        {
+            return None;
+        }
+        filled_text(&reading, &scenario.lesson, &caption_key(stop), story.captions.get(stop)?)
+    }
+}

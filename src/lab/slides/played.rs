@@ -1,0 +1,256 @@
+//! The slides of a played run: the state before, each key moment, and what happened in all.
+
+use super::suggested::{Candidates, Suggested};
+use super::{DeckOptions, Draft, Outline, Storyboard, no_slides};
+use crate::moments::{KeyEvent, KeyMoment, KeyMomentSearch, MomentKind};
+use crate::run::kind::RunKind;
+use crate::run::replica::all_of;
+use crate::run::{OpenRun, Spent};
+use crate::stage::MomentCallout;
+use netsplit_base::RunSide;
+use netsplit_contract::inspect::Status;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_sim::plan::Moment;
+use netsplit_toolkit::given::Question;
+use netsplit_toolkit::playground::TRAFFIC;
+use netsplit_view::problem::Problem;
+use netsplit_view::rows::{RowContext, lesson_text, system_name};
+use netsplit_words as words;
+
+/// How long a run that nobody has played goes on after its last action, in milliseconds on screen.
+const UNPLAYED_MS: f64 = 15_000.0;
+
+struct Played {
+    replica: OpenRun,
+    search: KeyMomentSearch,
+    candidates: Candidates,
+    suggested: Option<Suggested>,
+    from: Moment,
+    to_us: u64,
+    moments: Vec<KeyMoment>,
+    view: String,
+    options: ViewOptions,
+    /// The reader's focus. A key moment moves the replica's.
+    focus: RunSide,
+}
+
+pub(super) fn storyboard(open: &OpenRun, options: &DeckOptions) -> Result<Box<dyn Storyboard>, Problem> {
+    let mut replica = open.replica()?;
+    replica.session.record_service(true);
+    let opening = open.opening();
+    let to_us = options.to_us.unwrap_or_else(|| default_end_us(open, opening, open.usual_speed()));
+    let from = match options.from_us {
+        Some(at_us) if at_us != opening.at_us => Moment { at_us, executed: 0 },
+        _ => opening,
+    };
+    if from.at_us > to_us {
+        return Err(no_slides(open));
+    }
+    Ok(Box::new(Played {
+        replica,
+        // Whether an event is a key event depends on those before it, which may lie outside the range.
+        search: KeyMomentSearch::new(open, from.min(opening), to_us)?,
+        candidates: Candidates::of(open),
+        suggested: None,
+        from,
+        to_us,
+        moments: Vec::new(),
+        view: options.view.clone().unwrap_or_else(|| first_view(open)),
+        options: options.paint.clone().unwrap_or_else(|| ViewOptions::sized(960.0, 600.0)),
+        focus: open.focus(),
+    }))
+}
+
+/// The furthest time played. A run that still waits at its opening is told up to the effects of its last action.
+fn default_end_us(open: &OpenRun, opening: Moment, speed: f64) -> u64 {
+    if let Some(end_us) = open.program().and_then(|program| program.recorded_until_us) {
+        return end_us;
+    }
+    let cursor = open.session.cursor();
+    if open.hides_answers() && open.given_answer(None).is_some() {
+        // What happens next would answer the question.
+        return cursor.moment.at_us.max(opening.at_us);
+    }
+    let played_us = cursor.end_us.max(cursor.moment.at_us);
+    if played_us > opening.at_us {
+        return played_us;
+    }
+    let taken_us = open.interventions.last().map_or(0, |last| last.at.at_us).max(opening.at_us);
+    if let Some(lesson) = open.lesson() {
+        return lesson.end_us.max(taken_us);
+    }
+    let last_us = open.plans[0].faults.iter().map(|fault| fault.at_us).fold(taken_us, u64::max);
+    last_us.saturating_add((UNPLAYED_MS * speed) as u64)
+}
+
+fn first_view(open: &OpenRun) -> String {
+    let lesson = open.opened_lesson().or(open.kind.origin().map(|origin| &origin.lesson));
+    match lesson {
+        Some(lesson) if open.views().contains(&lesson.view.as_str()) => lesson.view.clone(),
+        _ => "cluster".to_owned(),
+    }
+}
+
+impl Storyboard for Played {
+    fn outline(&mut self, spent: Spent<'_>) -> Option<Outline> {
+        if let Some(suggested) = self.candidates.find(&self.replica, spent) {
+            self.suggested = Some(suggested);
+            self.search.joins_presses = true;
+        }
+        if !self.candidates.is_empty() {
+            return None;
+        }
+        self.moments = self.search.work(spent)?;
+        self.moments.retain(|moment| moment.shown.at_us >= self.from.at_us);
+        if self.replica.hides_answers() {
+            self.moments.retain(KeyMoment::is_press);
+        }
+        let mut moments_us = vec![self.from.at_us];
+        moments_us.extend(self.moments.iter().map(|moment| moment.shown.at_us));
+        if self.to_us > self.from.at_us || !self.moments.is_empty() {
+            moments_us.push(self.to_us);
+        }
+        Some(Outline { title: self.title(), about: self.about(), moments_us })
+    }
+
+    fn draft(&mut self, index: usize, spent: Spent<'_>) -> Option<Draft> {
+        let moment = index.checked_sub(1).and_then(|index| self.moments.get(index));
+        let edge = if index == 0 { self.from } else { all_of(self.to_us) };
+        self.replica.approach(moment.map_or(edge, |moment| moment.shown), spent)?;
+        self.replica.set_focus(moment.map_or(self.focus, |moment| moment.run));
+        let (title, text) = match moment {
+            Some(moment) => (moment.title.clone(), self.text_of(moment)),
+            None if index == 0 => (self.say("slides.start", &[]), self.opening()),
+            None => (self.ending_title(), self.ending()),
+        };
+        let callout = match moment.map(|moment| &moment.kind) {
+            Some(MomentKind::KeyEvent(key_event)) => Some(MomentCallout::of(KeyEvent::clone(key_event))),
+            _ => None,
+        };
+        Some(Draft { title, text, choices: Vec::new(), view: self.view.clone(), options: self.options.clone(), callout })
+    }
+
+    fn run(&mut self) -> &mut OpenRun {
+        &mut self.replica
+    }
+}
+
+impl Played {
+    fn say(&self, key: &str, args: &[(&str, &str)]) -> String {
+        words::format(self.replica.lang(), key, args)
+    }
+
+    fn title(&self) -> String {
+        let RowContext { lang, names } = self.replica.row_context();
+        if let Some(suggested) = &self.suggested {
+            return format!("{}: {}", system_name(*lang, names.system), suggested.title);
+        }
+        match self.replica.opened_lesson() {
+            Some(lesson) => lesson_text(*lang, lesson, "title", &lesson.title).to_owned(),
+            None => system_name(*lang, names.system).to_owned(),
+        }
+    }
+
+    fn about(&self) -> String {
+        match self.replica.playground() {
+            Some(playground) if playground.from_stop.is_none() => playground.about,
+            _ => String::new(),
+        }
+    }
+
+    /// The answer to a given question, or else what clients get.
+    fn opening(&self) -> String {
+        let mut paragraphs = match self.replica.given_answer(None) {
+            Some(asked) if self.replica.hides_answers() => vec![asked.headline, asked.reason],
+            Some(answer) => vec![format!("{}.", answer.headline), answer.reason],
+            None => self.services(),
+        };
+        let changes = self.changes();
+        if !changes.is_empty() {
+            paragraphs.push(self.say("slides.changed", &[("changes", &changes.join("; "))]));
+        }
+        paragraphs.join("\n").trim().to_owned()
+    }
+
+    /// How the run differs from its scenario. A playground names its controls instead of the several settings behind each.
+    fn changes(&self) -> Vec<String> {
+        let mut texts = Vec::new();
+        let mut changes = self.replica.changes();
+        if let (RunKind::Playground(run), Some(playground)) = (&self.replica.kind, self.replica.playground()) {
+            changes.retain(|change| change.rule);
+            let plan = self.replica.session.plan();
+            for (control, row) in run.setup.controls.iter().zip(playground.controls) {
+                if control.id != TRAFFIC.id && control.value(&plan) != control.value(&run.origin.plan) {
+                    texts.push(format!("{} = {}", row.label, row.value));
+                }
+            }
+        }
+        texts.extend(changes.into_iter().map(|change| change.text));
+        texts
+    }
+
+    /// What the clients of each run get.
+    fn services(&self) -> Vec<String> {
+        let shown = self.replica.sides().iter().filter(|_| !self.replica.hides_answers());
+        shown.filter_map(|which| self.replica.service(*which)).map(|service| service.text()).collect()
+    }
+
+    /// A suggestion's author has written a sentence for each press.
+    fn text_of(&self, moment: &KeyMoment) -> String {
+        match self.suggested.as_ref().and_then(|suggested| suggested.step_at(moment.at_us)) {
+            Some(step) if moment.is_press() => format!("{step}\n{}", moment.parts[0].meaning).trim().to_owned(),
+            _ => moment.text(),
+        }
+    }
+
+    fn ending_title(&self) -> String {
+        let key = if self.moments.is_empty() || self.replica.hides_answers() { "slides.later" } else { "slides.end" };
+        self.say(key, &[("time", &words::duration(self.replica.lang(), self.to_us - self.from.at_us))])
+    }
+
+    fn ending(&self) -> String {
+        if self.replica.hides_answers() {
+            return String::new();
+        }
+        let mut paragraphs = Vec::new();
+        if let Some(Suggested { demo, .. }) = &self.suggested
+            && demo.end_us == self.to_us
+        {
+            paragraphs.push(demo.result.clone());
+        }
+        for &which in self.replica.sides() {
+            let mut told = self.outages(which);
+            told.push(self.replica.with_run_name(which, self.checks(which)));
+            paragraphs.push(told.join(" "));
+        }
+        paragraphs.join("\n")
+    }
+
+    /// A run from a given state answers a question about that state, and may have no clients at all.
+    fn outages(&self, which: RunSide) -> Vec<String> {
+        let run = &self.replica;
+        let Some(service) = run.service(which).filter(|_| Question::of(&run.plans[0]).is_none()) else { return Vec::new() };
+        let mut sentences = run.outage_sentences(which, self.from.at_us, self.to_us);
+        if sentences.is_empty() && service.state.is_outage() {
+            // The outage begins at this very moment.
+            sentences.push(format!("{}.", service.headline));
+        } else if sentences.is_empty() && self.suggested.is_none() && run.session.part(which).fallen() == 0 {
+            sentences.push(run.with_run_name(which, self.say("slides.no-outage", &[])));
+        }
+        sentences
+    }
+
+    fn checks(&self, which: RunSide) -> String {
+        let lang = self.replica.lang();
+        let mut violated = Vec::new();
+        for verdict in self.replica.session.part(which).verdicts() {
+            if verdict.status == Status::Violated {
+                violated.push(words::property_name(lang, verdict.property).to_owned());
+            }
+        }
+        if violated.is_empty() {
+            return self.say("slides.no-violation", &[]);
+        }
+        self.say("chip.violated", &[("property", &violated.join("; "))]) + "."
+    }
+}

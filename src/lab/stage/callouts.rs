@@ -1,0 +1,146 @@
+//! The texts that stand in a picture: a lesson's caption, a walkthrough's stop, and the callout of a key event.
+
+use super::Stage;
+use crate::moments::KeyEvent;
+use crate::run::story::{PictureCaption, caption_key};
+use crate::run::walkthrough::WalkthroughRow;
+use netsplit_drawing::annotation;
+use netsplit_drawing::callout::Callout;
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::layout::{Naming, ViewOptions};
+use netsplit_drawing::scene::{Scene, Shape};
+use netsplit_scenario::Compiled;
+use netsplit_scenario::measure::split_run;
+use netsplit_view::rows::lesson_text;
+use netsplit_words::Lang;
+use std::cell::RefCell;
+
+/// The distance that a subject may move before its callout gets a new place, pixels.
+const DRIFT: f64 = 8.0;
+
+/// The callout of a key event.
+pub(crate) struct MomentCallout {
+    pub(crate) key_event: KeyEvent,
+    /// Its shapes in each view that shows it. They are kept because the search for a place is too slow for every frame, and
+    /// because a moving message would push the callout around.
+    placed: RefCell<Vec<Placed>>,
+}
+
+struct Placed {
+    view: String,
+    size: (f64, f64),
+    lang: Lang,
+    subject: Option<Area>,
+    shapes: Vec<Shape>,
+}
+
+impl MomentCallout {
+    pub(crate) fn of(key_event: KeyEvent) -> MomentCallout {
+        MomentCallout { key_event, placed: RefCell::default() }
+    }
+
+    /// Whether a picture has had room for it.
+    pub(crate) fn is_drawn(&self) -> bool {
+        self.placed.borrow().iter().any(|placed| !placed.shapes.is_empty())
+    }
+
+    fn subject_area(&self, scene: &Scene) -> Option<Area> {
+        let own = self.key_event.shape.as_ref().and_then(|shape| annotation::subject_area(scene, shape));
+        own.or_else(|| annotation::subject_area(scene, &format!("node:{}", self.key_event.subject.0)))
+    }
+}
+
+impl Placed {
+    fn serves_for(&self, other: &Placed) -> bool {
+        let has_stayed = match (self.subject, other.subject) {
+            (Some(before), Some(now)) => before.middle().distance(now.middle()) < DRIFT,
+            (before, now) => before.is_none() && now.is_none(),
+        };
+        has_stayed && self.view == other.view && self.size == other.size && self.lang == other.lang
+    }
+}
+
+impl Stage<'_> {
+    /// The picture with the callout of a key event; `None` if the focused run has no such callout.
+    pub(super) fn callout_scene(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
+        let callout = self.callout?;
+        if callout.key_event.run() != self.run.focus() || options.draft.is_some() {
+            return None;
+        }
+        let text = Callout::of_sentences(&self.run.meaning_of(&callout.key_event)?);
+        let naming = if options.naming == Naming::None { Naming::Ids } else { options.naming };
+        let mut scene = self.bare_scene(view, &ViewOptions { naming, callout_elsewhere: true, ..options.clone() })?;
+        let subject = callout.subject_area(&scene);
+        let mut wanted =
+            Placed { view: view.to_owned(), size: (scene.width, scene.height), lang: options.lang, subject, shapes: Vec::new() };
+        let mut placed = callout.placed.borrow_mut();
+        if !placed.iter().any(|known| known.serves_for(&wanted)) {
+            wanted.shapes = annotation::over(&scene, &text, subject);
+            placed.retain(|known| known.view != view);
+            placed.push(wanted);
+        }
+        scene.shapes.extend_from_slice(&placed.iter().find(|known| known.view == view)?.shapes);
+        Some(scene)
+    }
+
+    /// The picture of a run on its route. A stop's text stands in a band below the view, unless the caller shows it elsewhere.
+    pub(crate) fn route_scene(&self, place: &WalkthroughRow, view: &str, options: &ViewOptions) -> Option<Scene> {
+        let scenario = self.run.kind.scenario()?;
+        let has_band = !options.callout_elsewhere;
+        let mut options = ViewOptions { callout_elsewhere: true, ..options.clone() };
+        // The band stays between the stops, so that the picture does not jump.
+        let lasting_band = if has_band { self.tallest_band(scenario, options.width) } else { 0.0 };
+        let callout = match &place.text {
+            Some(text) if !self.playing && options.draft.is_none() => Callout::of_sentences(text),
+            _ => return self.scene_above(lasting_band, view, &options),
+        };
+        if options.naming == Naming::None {
+            options.naming = Naming::Ids;
+        }
+        let band = if has_band { annotation::band_height(&callout, options.width).max(lasting_band) } else { 0.0 };
+        let mut scene = self.scene_above(band, view, &options)?;
+        if let Some(about) = scenario.lesson.story.written.subjects.get(place.stop) {
+            let subjects = Vec::from_iter(about.split(',').map(|subject| self.run.subject_id(subject.trim())));
+            annotation::mark(&mut scene, &subjects);
+        }
+        if has_band {
+            annotation::add_in_band(&mut scene, &callout, band);
+        }
+        Some(scene)
+    }
+
+    fn tallest_band(&self, scenario: &Compiled, width: f64) -> f64 {
+        let mut tallest: f64 = 0.0;
+        for (stop, caption) in scenario.lesson.story.written.captions.iter().enumerate() {
+            let text = lesson_text(self.run.row_context().lang, &scenario.lesson, &caption_key(stop), caption);
+            tallest = tallest.max(annotation::band_height(&Callout::of_sentences(text), width));
+        }
+        tallest
+    }
+
+    /// A view that leaves the lowest `band` pixels of the stage empty, but no more than half of it.
+    fn scene_above(&self, band: f64, view: &str, options: &ViewOptions) -> Option<Scene> {
+        let mut upper = ViewOptions { height: (options.height - band).max(options.height / 2.0), ..options.clone() };
+        for (_, _, y) in &mut upper.moved {
+            *y = (*y * options.height / upper.height.max(1.0)).min(1.0);
+        }
+        let mut scene = self.bare_scene(view, &upper)?;
+        scene.height = options.height;
+        Some(scene)
+    }
+
+    /// The author's caption for the current step, with the shape that it points at. `None` during playback, at an ending where
+    /// the measured outcome replaces it, and if it names no subject in the focused run.
+    pub(crate) fn caption_on_picture(&self) -> Option<PictureCaption> {
+        let scenario = self.run.kind.scenario()?;
+        if self.playing || self.run.is_at_outcome(scenario) {
+            return None;
+        }
+        let step = self.run.session.step_marks().len();
+        let (run, subject) = split_run(scenario.lesson.story.written.subjects.get(step)?.trim());
+        if run != self.run.focus() || subject.is_empty() {
+            return None;
+        }
+        Some(PictureCaption { text: self.run.written_caption(scenario, step)?, subject: self.run.subject_id(subject) })
+    }
+}

@@ -1,0 +1,134 @@
+//! The strip of status chips above every view: violations, broken rules, and a fault on all links.
+
+use super::Stage;
+use netsplit_contract::inspect::Status;
+use netsplit_contract::shared_fault;
+use netsplit_drawing::geometry::Point;
+use netsplit_drawing::layout::{STRIP, ViewOptions};
+use netsplit_drawing::scene::Scene;
+use netsplit_sim::plan::Action;
+use netsplit_toolkit::past::Past;
+use netsplit_view::cluster::{Chip, ChipRow, draw_chips};
+use netsplit_view::rows::RowContext;
+use netsplit_words as words;
+
+/// The x of the first chip, pixels.
+const LEFT: f64 = 12.0;
+/// The most broken rules that get a chip each.
+const NAMED_RULES_MAX: usize = 2;
+
+impl Stage<'_> {
+    /// Draws a view below the strip of chips.
+    pub(crate) fn beneath_chips(&self, options: &ViewOptions, draw: impl FnOnce(&ViewOptions) -> Scene) -> Scene {
+        let ChipRow { chips, short_texts } = self.stage_chips(options);
+        let lower = if chips.is_empty() { 0.0 } else { STRIP };
+        let mut scene = draw(&ViewOptions { height: options.height - lower, ..options.clone() });
+        scene.lower(lower);
+        draw_chips(&mut scene.shapes, &chips, &short_texts, Point::new(LEFT, STRIP / 2.0), options.width);
+        scene
+    }
+
+    /// The height of the strip of status chips in pixels; 0 if there are no chips.
+    pub(crate) fn strip_above(&self, options: &ViewOptions) -> f64 {
+        if self.stage_chips(options).chips.is_empty() { 0.0 } else { STRIP }
+    }
+
+    /// The left and right x, in pixels, of the chips for broken rules on a stage of this width without verdict chips.
+    pub fn broken_rule_chips(&self, width: f64) -> Option<(f64, f64)> {
+        let ChipRow { chips, short_texts } = self.run_chips(&ViewOptions { verdicts_elsewhere: true, ..ViewOptions::default() });
+        let first = chips.iter().position(|chip| !chip.violated)?;
+        let end = |chips: &[Chip]| draw_chips(&mut Vec::new(), chips, &short_texts, Point::new(LEFT, 0.0), width);
+        Some((end(&chips[..first]), end(&chips).min(width)))
+    }
+
+    /// The status chips shown in every view.
+    pub(crate) fn stage_chips(&self, options: &ViewOptions) -> ChipRow {
+        let mut chips = self.run_chips(options);
+        if let Some(fault) = self.shared_fault_text() {
+            let text = self.on_all_links(&fault);
+            chips.push(Chip { text, violated: false }, &fault);
+        }
+        chips
+    }
+
+    /// Whether a fault on all links gets a chip. A chip moves the picture, so the brief planned faults of a program's tests,
+    /// and those between only two nodes, get none.
+    pub(crate) fn names_shared_fault(&self) -> bool {
+        if self.run.is_recording() {
+            return false;
+        }
+        let run = self.run.session.run();
+        let names_planned_faults = run.program().is_none() && run.cluster().nodes() > 2;
+        names_planned_faults || self.run.interventions.iter().any(|done| matches!(done.action, Action::Channel(_)))
+    }
+
+    /// `All links: 30 % lost`.
+    pub(crate) fn on_all_links(&self, fault: &str) -> String {
+        words::format(self.run.row_context().lang, "chip.all-links", &[("fault", fault)])
+    }
+
+    /// The chip's text for a fault that all links share, such as `30 % lost`; `None` if there is none, or it gets no chip.
+    pub(crate) fn shared_fault_text(&self) -> Option<String> {
+        if !self.names_shared_fault() {
+            return None;
+        }
+        let RowContext { lang, names } = *self.run.row_context();
+        Some(words::link_fault(lang, &shared_fault::of(self.run.session.run())?, &names))
+    }
+
+    /// The chips for a mismatch with the opened link, violations and broken rules.
+    fn run_chips(&self, options: &ViewOptions) -> ChipRow {
+        let mut chips = ChipRow::default();
+        if self.run.provenance().is_some_and(|provenance| provenance.matches == Some(false)) {
+            let text = words::format(self.run.row_context().lang, "chip.not-sent", &[]);
+            chips.push(Chip { text, violated: true }, "");
+        }
+        if !options.verdicts_elsewhere && !self.run.hides_answers() {
+            self.add_violation_chip(&mut chips);
+        }
+        self.add_rule_chips(&mut chips, options);
+        chips
+    }
+
+    /// Adds one chip for all properties that are violated at the cursor, if there are any.
+    fn add_violation_chip(&self, chips: &mut ChipRow) {
+        let run = self.run.session.run();
+        // A test may find a violation only at its end. That one is backdated to its evidence, where the run has not counted it
+        // yet.
+        let has_backdated = Past::of(self).backdated().is_some();
+        if run.fallen() == 0 && !has_backdated {
+            return;
+        }
+        let verdicts = if has_backdated { self.run.shown_verdicts() } else { run.verdicts() };
+        let violated = verdicts.iter().filter(|verdict| verdict.status == Status::Violated);
+        let properties: Vec<&str> = violated.map(|verdict| verdict.property).collect();
+        let lang = self.run.row_context().lang;
+        let short = if let [only] = properties[..] { words::property_name(lang, only) } else { "" };
+        chips.push(Chip { text: words::violated_properties(lang, &properties), violated: true }, short);
+    }
+
+    /// Adds a chip for each broken rule or, if they are many, one with their number.
+    fn add_rule_chips(&self, chips: &mut ChipRow, options: &ViewOptions) {
+        let RowContext { lang, names } = *self.run.row_context();
+        // The word "broken" would answer the prediction beside the picture.
+        let is_open = self.run.hides_answers() || (options.verdicts_elsewhere && self.is_outcome_open());
+        let state = if is_open { "changed" } else { "broken" };
+        let mutants = self.run.mutants();
+        if mutants.len() > NAMED_RULES_MAX {
+            let text = words::format(lang, &format!("chip.rules-{state}"), &[("n", &mutants.len().to_string())]);
+            chips.push(Chip { text, violated: false }, "");
+            return;
+        }
+        for mutant in mutants {
+            let name = words::mutant_name(lang, names.system, mutant);
+            let text = words::format(lang, &format!("chip.rule-{state}"), &[("mutant", name)]);
+            chips.push(Chip { text, violated: false }, name);
+        }
+    }
+
+    /// Whether the lesson has a prediction that its run has not answered yet.
+    fn is_outcome_open(&self) -> bool {
+        let asks = self.run.kind.scenario().is_some_and(|scenario| scenario.lesson.prediction.is_some());
+        asks && self.run.session.completed_at().is_none() && self.run.session.run().fallen() == 0
+    }
+}

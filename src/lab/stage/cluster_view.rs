@@ -1,0 +1,223 @@
+//! Gathers what the cluster view shows at the cursor, for a ring of peers or for a system's own diagram.
+
+use super::Stage;
+use netsplit_base::{Level, NodeId, RunSide};
+use netsplit_contract::cost::Cost;
+use netsplit_contract::holds::faulty_links;
+use netsplit_contract::inspect::{LinkView, Verdict, ViolationEvidence};
+use netsplit_contract::shared_fault;
+use netsplit_drawing::geometry::Point;
+use netsplit_drawing::layout::{Camera, LayoutKind, ViewOptions};
+use netsplit_drawing::scene::Scene;
+use netsplit_drawing::sides::sides_of;
+use netsplit_toolkit::diagram::DiagramInput;
+use netsplit_toolkit::past::Past;
+use netsplit_toolkit::{ViewInput, below_ring, entry, own_cluster};
+use netsplit_view::cluster::{ChipRow, ClusterInput, Context, run_scene};
+use netsplit_words::{self as words, Lang};
+
+/// The duration of the pulse animation after a role change, in milliseconds of real time.
+const PULSE_MS: f64 = 240.0;
+/// The largest cluster, in nodes, for which each picture lists every cut link.
+const LISTED_LINKS: usize = 60;
+/// The largest cluster, in nodes, in which the labels of messages show their content.
+const LABELED_NODES: usize = 12;
+/// The number of latest story events that can cause a pulse.
+const PULSE_EVENTS_MAX: usize = 8;
+
+impl Stage<'_> {
+    /// The cluster view, in the system's own layout if it has one. A paused picture highlights the evidence of a violation.
+    pub(crate) fn cluster_scene(&self, options: &ViewOptions) -> Scene {
+        let run = self.run.session.run();
+        let verdicts = if run.fallen() > 0 && !self.playing { run.verdicts() } else { Vec::new() };
+        let evidence = self.latest_evidence(&verdicts);
+        let links = &self.shown_links();
+        let look = self.run.view_input(options);
+        // An enlarged ring needs the strip's room.
+        if self.run.kind.is_live()
+            && options.camera.zoom() <= 1.0
+            && let Some(strip) = below_ring(&look)
+        {
+            return above_strip(strip, options, |above| self.peers_scene(links, evidence, above));
+        }
+        let Some(draw) = own_cluster(&look) else { return self.peers_scene(links, evidence, options) };
+        let shows_all = self.shows_all_nodes(options);
+        let input = DiagramInput { look, past: Past::of(self), evidence, shows_all, links, sides: &look.actors().sides(run) };
+        self.beneath_chips(options, |beneath| draw_diagram(draw, &input, beneath.height))
+    }
+
+    /// The evidence of the most recent violation, which is also the one that the caption tells.
+    fn latest_evidence<'a>(&self, verdicts: &'a [Verdict]) -> Option<&'a ViolationEvidence> {
+        let mut latest = None;
+        let mut latest_order = (0, None);
+        for verdict in verdicts {
+            let Some(evidence) = &verdict.witness else { continue };
+            // In a search's result, several violations may share one instant, so the index of the event breaks ties.
+            let violation = self.run.session.violated().iter().find(|(property, _)| *property == verdict.property);
+            let order = (evidence.at_us, violation.map(|(_, position)| *position));
+            if order >= latest_order {
+                latest = Some(evidence);
+                latest_order = order;
+            }
+        }
+        latest
+    }
+
+    /// Whether the view gets a partition as its sides instead of its cut links, of which a large cluster has too many for one
+    /// frame. A run of the reader's program is excluded, because its partitions exist only as links.
+    fn summarizes_partitions(&self) -> bool {
+        let run = self.run.session.run();
+        run.cluster().nodes() > LISTED_LINKS && run.program().is_none()
+    }
+
+    /// The links that the picture marks as faulty, without the fault that a chip names for all links.
+    fn shown_links(&self) -> Vec<LinkView> {
+        let run = self.run.session.run();
+        let links = if self.summarizes_partitions() {
+            run.links_beside_cuts()
+        } else if self.run.is_recording() {
+            // The latency of a recording is no fault.
+            run.links().into_iter().filter(|link| link.cut).map(|link| LinkView { delay_us: None, ..link }).collect()
+        } else if self.run.controls().delivers_by_hand || run.is_stepped() {
+            // All links may hold their messages so that the reader or a search can choose the order. That is no fault.
+            faulty_links(run)
+        } else {
+            run.links()
+        };
+        if self.names_shared_fault() { shared_fault::remove(run, links) } else { links }
+    }
+
+    /// The cluster view of a system without a layout of its own. A chain stands in a row instead of a ring.
+    fn peers_scene(&self, links: &[LinkView], evidence: Option<&ViolationEvidence>, options: &ViewOptions) -> Scene {
+        let run = self.run.session.run();
+        let ChipRow { chips, short_texts } = self.stage_chips(options);
+        let cuts = run.cuts();
+        let sides =
+            if self.summarizes_partitions() { Some(sides_of(run.cluster().nodes(), &run.cut_links(), &cuts)) } else { None };
+        let layout = if run.is_chain() && options.layout == LayoutKind::Ring { LayoutKind::Row } else { options.layout };
+        let options = &ViewOptions { layout, ..options.clone() };
+        let input = ClusterInput {
+            nodes: &run.node_sketches(),
+            messages: &if run.cluster().nodes() <= LABELED_NODES { run.messages() } else { run.message_sketches() },
+            links,
+            cuts: &cuts,
+            islands: sides.as_deref(),
+            names: self.run.row_context().names,
+            now_us: self.run.now_us(),
+            chips: &chips,
+            pulses: &self.pulses(options),
+            witness: evidence,
+            options,
+        };
+        run_scene(&input, &short_texts, Some(run), Past::of(self), self.cluster_context(options))
+    }
+
+    /// An ending explains the cause of a violation, which its evidence may not name. *Show evidence* selects a node, and still dims.
+    fn shows_all_nodes(&self, options: &ViewOptions) -> bool {
+        self.run.is_at_ending() && options.selected.is_none()
+    }
+
+    /// The facts from beyond the run that choose the picture's headline and emphasis: the other run, the lesson and the playback.
+    fn cluster_context(&self, options: &ViewOptions) -> Context<'_> {
+        let rival_costs = self.rival_costs();
+        let cost = if rival_costs.is_none() { self.cost_headline(options.lang) } else { None };
+        let mut is_ending = false;
+        let mut is_compared = false;
+        if let Some(lesson) = self.run.lesson() {
+            // At the ending, the picture hides routine activity beside the lesson's conclusion.
+            let has_conclusion = !lesson.takeaway.is_empty() && !lesson.is_walkthrough();
+            is_ending = has_conclusion && !self.playing && self.run.is_at_ending();
+            // A lesson compares the decisive number (`figure`) of its second run, the fix, with that of its first run. The
+            // headline must then show even a count of zero.
+            is_compared = lesson.is_fix && !lesson.story.written.figure.is_empty();
+        }
+        let is_walkthrough = self.run.lesson().is_some_and(|lesson| lesson.is_walkthrough());
+        let prefers_grid = (self.run.kind.is_live() || is_walkthrough) && !self.run.is_pair();
+        Context {
+            rival_costs,
+            cost,
+            is_compared,
+            is_playing: self.playing,
+            shows_all: self.shows_all_nodes(options),
+            is_ending,
+            prefers_grid,
+        }
+    }
+
+    /// The costs of the focused run and of the other, if they are of two systems that solve the same problem.
+    fn rival_costs(&self) -> Option<[&Cost; 2]> {
+        let ours = self.run.cost_of(self.run.focus())?;
+        let theirs = self.run.cost_of(self.run.focus().other())?;
+        // Systems in one section of the catalog solve the same problem.
+        let section = |run| entry(self.run.session.part(run).info().id).map(|entry| entry.shelf.id);
+        if section(RunSide::First) == section(RunSide::Second) { Some([ours, theirs]) } else { None }
+    }
+
+    /// The headline for comparing two systems: the number of messages per decision, and the words after it, which give the time
+    /// per decision. Both are empty before the first decision. `None` unless the run is paired with another system.
+    fn cost_headline(&self, lang: Lang) -> Option<(String, String)> {
+        let cost = self.run.cost_of(self.run.focus())?;
+        let messages = self.run.messages_per_decision("tally.messages", cost.for_requests, cost);
+        if messages.value.is_none() {
+            return Some(Default::default());
+        }
+        let words = words::format(lang, "headline.cost", &[("time", &self.run.decision_time(cost).text)]);
+        Some((messages.text, words))
+    }
+
+    /// The nodes whose role just changed, each with the fraction of its pulse that has passed. A pulse lasts the virtual time
+    /// that passes in [`PULSE_MS`] at the current speed, so the picture depends only on run, cursor and speed.
+    fn pulses(&self, options: &ViewOptions) -> Vec<(NodeId, f64)> {
+        let mut pulses = Vec::new();
+        if !self.playing || options.reduced_motion {
+            return pulses;
+        }
+        let now_us = self.run.session.cursor().moment.at_us;
+        let pulse_us = PULSE_MS * self.speed;
+        for n in self.run.session.recent(Level::Story, PULSE_EVENTS_MAX).into_iter().rev() {
+            let Some(event) = self.run.session.event(n) else { continue };
+            let Some(node) = event.node() else { continue };
+            let Some(age_us) = now_us.checked_sub(event.at_us) else { continue };
+            let fraction = age_us as f64 / pulse_us;
+            let is_shown = fraction < 1.0 && event.id.which() == self.run.focus();
+            if is_shown && self.run.session.notes(n).iter().any(|note| note.kind.role.is_some()) {
+                pulses.push((node, fraction));
+            }
+        }
+        pulses
+    }
+}
+
+/// Puts a strip at the foot of the stage, and draws a picture in the rest.
+fn above_strip(mut strip: Scene, stage: &ViewOptions, draw: impl FnOnce(&ViewOptions) -> Scene) -> Scene {
+    let mut above = ViewOptions { height: stage.height - strip.height, ..stage.clone() };
+    // A dragged node's y is a fraction of the whole stage.
+    for (_, _, y) in &mut above.moved {
+        *y *= stage.height / above.height;
+    }
+    let mut scene = draw(&above);
+    strip.lower(above.height);
+    scene.height = stage.height;
+    scene.shapes.extend(strip.shapes);
+    if !strip.label.is_empty() {
+        scene.label += &format!(" {}", strip.label);
+    }
+    scene
+}
+
+/// Draws a system's own cluster view in the lowest `height` pixels of the stage. It zooms by drawing on a larger stage, of which the
+/// camera shows a part.
+fn draw_diagram(draw: fn(&DiagramInput<'_>) -> Scene, input: &DiagramInput<'_>, height: f64) -> Scene {
+    let stage = input.look.options;
+    let ViewOptions { width, camera, .. } = *stage;
+    let zoom = camera.zoom();
+    let mut options = ViewOptions { width: width * zoom, height: height * zoom, camera: Camera::default(), ..stage.clone() };
+    // A dragged node's y is a fraction of the whole stage, and the diagram needs it as one of its own height.
+    for (_, _, y) in &mut options.moved {
+        *y = 1.0 - (1.0 - *y) * stage.height / height.max(1.0);
+    }
+    let whole = draw(&DiagramInput { look: ViewInput { options: &options, ..input.look }, ..*input });
+    let corner = camera.look(Point::default(), width, height);
+    let shapes = whole.shapes.into_iter().map(|shape| shape.moved(corner.x, corner.y)).collect();
+    Scene { width, height, shapes, label: whole.label }
+}

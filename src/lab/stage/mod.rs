@@ -1,0 +1,227 @@
+//! The pictures at the cursor.
+
+mod callouts;
+mod chips;
+mod cluster_view;
+mod pair;
+mod past;
+mod scale;
+mod still;
+
+pub(crate) use callouts::MomentCallout;
+pub(crate) use still::StillFrame;
+
+use crate::run::OpenRun;
+use crate::run::rows::LogPartRow;
+use netsplit_base::RunSide;
+use netsplit_drawing::annotation;
+use netsplit_drawing::annotation::annotate;
+use netsplit_drawing::geometry::Point;
+use netsplit_drawing::layout::{Naming, ViewOptions};
+use netsplit_drawing::scene::{Role, Scene, Shape};
+use netsplit_drawing::text::shortened;
+use netsplit_judge::Model;
+use netsplit_toolkit::given::Answers;
+use netsplit_toolkit::past::Past;
+use netsplit_toolkit::replicated::log_grid::{log_rows, log_window};
+use netsplit_toolkit::{self as systems, entry, views_of};
+use netsplit_view::history::{HistoryView, Position};
+use netsplit_view::space_time;
+use netsplit_words as words;
+
+/// The font size of the sentence that stands in for a missing view.
+const PLACEHOLDER_SIZE: f64 = 14.0;
+
+/// A run, and all else on which its pictures depend. Its methods are called through a [`Playback`](crate::playback::Playback).
+#[derive(Clone, Copy)]
+pub struct Stage<'a> {
+    pub(crate) run: &'a OpenRun,
+    /// Only a paused picture has a lesson's callouts, and evidence.
+    pub(crate) playing: bool,
+    /// In virtual microseconds per real millisecond.
+    pub(crate) speed: f64,
+    /// The end of time axes, microseconds.
+    pub(crate) shown_end_us: u64,
+    /// Whether the run shows an action that the reader has moved in time.
+    pub(crate) is_moved: bool,
+    /// Whether the picture is for a slide or for paper.
+    pub(crate) is_still: bool,
+    pub(crate) callout: Option<&'a MomentCallout>,
+}
+
+impl<'a> Stage<'a> {
+    /// The stage of a run that nobody plays.
+    pub(crate) fn paused(run: &'a OpenRun) -> Stage<'a> {
+        let shown_end_us = run.session.end_us_on(run.session.cursor().branch);
+        Stage { run, playing: false, speed: run.usual_speed(), shown_end_us, is_moved: false, is_still: false, callout: None }
+    }
+
+    /// The picture of a view at the cursor; `None` if no run has such a view.
+    pub fn scene(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
+        if self.run.hides_answers() {
+            return self.bare_scene(view, options);
+        }
+        if let Some(place) = self.run.walkthrough() {
+            return if place.off_route { self.bare_scene(view, options) } else { self.route_scene(&place, view, options) };
+        }
+        if let Some(scene) = self.callout_scene(view, options) {
+            return Some(scene);
+        }
+        let caption = match self.caption_on_picture() {
+            Some(caption) if options.draft.is_none() => caption,
+            _ => return self.bare_scene(view, options),
+        };
+        // The subject, and a callout of the view's own, are found by their ids.
+        let naming = if options.naming == Naming::None { Naming::Ids } else { options.naming };
+        let mut scene = self.bare_scene(view, &ViewOptions { naming, ..options.clone() })?;
+        if self.is_still && options.callout_elsewhere {
+            annotation::mark(&mut scene, &[caption.subject]);
+        } else {
+            annotate(&mut scene, &caption.text, &caption.subject);
+        }
+        Some(scene)
+    }
+
+    /// The picture without the lesson's caption.
+    #[doc(hidden)]
+    pub fn bare_scene(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
+        let span = options.span.or_else(|| self.default_span(view));
+        let options = &ViewOptions { span, ..options.clone() };
+        let mut scene = self.view_scene(view, options)?;
+        if options.naming == Naming::Full
+            && let Some(fault) = self.shared_fault_text()
+        {
+            scene.label += &format!(" {}.", self.on_all_links(&fault));
+        }
+        Some(scene)
+    }
+
+    /// Draws the view with this id: one that all systems share, one of the focused run's system, or one of the other run's.
+    /// `None` if neither run has such a view.
+    fn view_scene(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
+        if self.run.lacks_view(view) {
+            return Some(self.borrowed_view(view, options).unwrap_or_else(|| self.missing_view(view, options)));
+        }
+        match view {
+            "cluster" => Some(self.cluster_scene(options)),
+            "space-time" => Some(self.space_time_scene(&space_time::DiagramOptions::plain(options))),
+            _ if !views_of(self.run.session.run()).contains(&view) => None,
+            "history" => Some(self.history_scene(Model::Linearizable, Position::Evidence, options)),
+            _ => self.system_view(view, options),
+        }
+    }
+
+    /// Draws one of the system's own views, with the run's trace if the view reads it.
+    fn system_view(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
+        let system = entry(self.run.row_context().names.system)?;
+        let declared = system.views.iter().find(|known| known.id == view)?;
+        let with_past = self.run.controls().draw_past.iter().find(|(id, _)| *id == view);
+        Some(self.beneath_chips(options, |options| match (self.question_scene(view, options), with_past) {
+            (Some(scene), _) => scene,
+            (None, Some((_, draw))) => draw(&self.run.view_input(options), Past::of(self)),
+            (None, None) => (declared.draw)(&self.run.view_input(options)),
+        }))
+    }
+
+    /// The focused run in a view of the other run's system, if that system can draw it.
+    fn borrowed_view(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
+        let owner = entry(self.run.other_run().info().id)?;
+        let system = self.run.row_context().names.system;
+        // The owner lists such a painter as `VIEW:SYSTEM`.
+        let (_, draw) = owner.controls.draw_past.iter().find(|(id, _)| id.split_once(':') == Some((view, system)))?;
+        Some(self.beneath_chips(options, |options| draw(&self.run.view_input(options), Past::of(self))))
+    }
+
+    fn missing_view(&self, view: &str, options: &ViewOptions) -> Scene {
+        let lang = self.run.row_context().lang;
+        let name = words::name(lang, &format!("view.{view}.name"), view);
+        let text = words::format(lang, "pair.no-view", &[("run", &self.run.run_name(self.run.focus())), ("view", name)]);
+        self.beneath_chips(options, |options| {
+            let mut scene = Scene::new(options.width, options.height, text.clone());
+            let middle = Point::new(options.width / 2.0, options.height / 2.0);
+            scene.push(
+                Shape::text(middle, shortened(&text, PLACEHOLDER_SIZE, options.width), PLACEHOLDER_SIZE).filled(Role::Muted),
+            );
+            scene
+        })
+    }
+
+    /// The history up to the cursor, judged by one model.
+    /// In a pair, the other run's history is placed beside it.
+    pub fn history(&self, model: Model) -> HistoryView<'a> {
+        let lang = self.run.row_context().lang;
+        let focused = HistoryView::of_run(self.run.judged_run(), model, self.playing, lang).with_answers(self.run.answers);
+        if !self.run.is_pair() {
+            return focused;
+        }
+        let other = HistoryView::of_run(self.run.other_run(), model, self.playing, lang).with_answers(self.run.answers);
+        focused.beside(other, self.run.focus() == RunSide::First)
+    }
+
+    /// The History view for any model and position.
+    pub fn history_scene(&self, model: Model, position: Position, options: &ViewOptions) -> Scene {
+        self.beneath_chips(options, |options| self.history(model).scene(position, options))
+    }
+
+    /// The same, or a note that only the other run of a pair has a history.
+    pub(crate) fn history_or_note(&self, model: Model, position: Position, options: &ViewOptions) -> Option<Scene> {
+        if self.run.lacks_view("history") {
+            self.scene("history", options)
+        } else {
+            Some(self.history_scene(model, position, options))
+        }
+    }
+
+    /// The views of this run that can hide their answers. The system's own comes first.
+    pub fn question_views(&self) -> Vec<&'static str> {
+        let known = self.run.views();
+        [self.own_question_view(), Some("history")].into_iter().flatten().filter(|view| known.contains(view)).collect()
+    }
+
+    fn own_question_view(&self) -> Option<&'static str> {
+        let question = systems::question(self.run.session.run().info().id)?;
+        if (question.text)(&self.run.plans[self.run.focus().index()]).is_some() {
+            return Some(question.view);
+        }
+        // Some views pose their question about any run.
+        let options = ViewOptions::sized(960.0, 600.0);
+        let posed = (question.draw)(&self.run.view_input(&options), Past::of(self), Answers::Hidden);
+        posed.is_some().then_some(question.view)
+    }
+
+    /// The visible part of the log view. If the system has a scrolling table instead, the table's visible rows.
+    pub fn log_part(&self, options: &ViewOptions) -> LogPartRow {
+        let nodes = self.run.session.run().node_sketches();
+        let options = &ViewOptions { height: options.height - self.strip_above(options), ..options.clone() };
+        if let Some(system) = entry(self.run.row_context().names.system)
+            && let Some((rows, of)) = (system.controls.table_rows)(&self.run.view_input(options))
+        {
+            return LogPartRow { first: 1, last: 1, newest: 1, row: rows.start, rows: rows.len(), of };
+        }
+        let window = log_window(&nodes, options.log.first, options);
+        let newest = log_window(&nodes, None, options);
+        let rows = log_rows(&nodes, options);
+        LogPartRow {
+            first: window.first,
+            last: window.last,
+            newest: newest.first,
+            row: rows.start,
+            rows: rows.len(),
+            of: nodes.iter().filter(|node| node.log.is_some()).count(),
+        }
+    }
+
+    /// The picture that replaces a view's usual one.
+    pub(crate) fn question_scene(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
+        let question = self.run.question().filter(|question| question.view == view)?;
+        (question.draw)(&self.run.view_input(options), Past::of(self), self.run.answers)
+    }
+}
+
+impl OpenRun {
+    /// Whether only the other run of a pair has this view.
+    #[doc(hidden)]
+    pub fn lacks_view(&self, view: &str) -> bool {
+        !views_of(self.session.run()).contains(&view) && self.views().contains(&view)
+    }
+}

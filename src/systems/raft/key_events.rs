@@ -1,0 +1,57 @@
+//! The events at which the playground slows down.
+
+use super::{Raft, members};
+use netsplit_contract::system::CheckedWorld;
+use netsplit_toolkit::key_events::{KeyEventKind, Occurrence};
+
+/// The number of latest operations among which a newer write is searched.
+const OPERATIONS_MAX: usize = 16;
+
+pub(super) static EVENTS: &[KeyEventKind] = &[
+    KeyEventKind::new("raft.truncates", "raft.meaning.deleted").at(deleted_entry).shared(),
+    KeyEventKind::new("raft.becomes-leader", "raft.meaning.leader"),
+    KeyEventKind::new("raft.times-out", "raft.meaning.timeout").shared(),
+    KeyEventKind::new("raft.times-out-pre", "raft.meaning.pre-vote").shared(),
+    KeyEventKind::new("raft.asks-again", "raft.meaning.no-majority").shared(),
+    KeyEventKind::new("raft.vote-refused-log", "raft.meaning.stale").about("candidate").shared(),
+    KeyEventKind::new("raft.pre-vote-refused-log", "raft.meaning.stale").about("candidate").shared(),
+    KeyEventKind::new("raft.pre-vote-refused-leader", "raft.meaning.loyal").about("candidate").shared(),
+    KeyEventKind::new("raft.steps-down-term", "raft.meaning.deposed").when(has_led),
+    KeyEventKind::new("raft.steps-down-quorum", "raft.meaning.no-quorum"),
+    KeyEventKind::new("raft.client-retries", "raft.meaning.retry"),
+    KeyEventKind::new("raft.proposes", "raft.meaning.overtaken").at(new_entry).when(is_overtaken),
+    KeyEventKind::new("raft.sends-snapshot", "raft.meaning.snapshot").about("follower"),
+];
+
+fn deleted_entry(occurrence: &Occurrence<'_>) -> Option<String> {
+    Some(format!("deleted:{}", occurrence.node.0))
+}
+
+fn new_entry(occurrence: &Occurrence<'_>) -> Option<String> {
+    Some(format!("entry:{}:{}", occurrence.node.0, occurrence.number("index")?))
+}
+
+/// Whether a server that steps down was a leader. A candidate has no entry of its own term.
+fn has_led(occurrence: &Occurrence<'_>) -> bool {
+    let Some(live) = CheckedWorld::<Raft>::of(occurrence.run) else { return false };
+    let Some(server) = members::servers(live.world()).nth(occurrence.node.index()) else { return false };
+    let Some(old_term) = occurrence.number("old_term") else { return false };
+    let log = server.log();
+    // The message that deposed it may have appended entries of the new term.
+    let mut terms = (1..=log.last_index()).rev().map_while(|index| log.term(index));
+    terms.find(|term| *term <= old_term) == Some(old_term)
+}
+
+/// Whether the leader appends a retried request after a later write has been acknowledged. An old value then seems to win.
+fn is_overtaken(occurrence: &Occurrence<'_>) -> bool {
+    let Some(live) = CheckedWorld::<Raft>::of(occurrence.run) else { return false };
+    let Some(client) = occurrence.named("client") else { return false };
+    let outstanding = live.world().core(client).as_client().and_then(|client| client.outstanding());
+    if outstanding.is_none_or(|request| request.retries == 0) {
+        return false;
+    }
+    let own = occurrence.run.latest_operations(client);
+    let Some(retried) = own.iter().find(|operation| operation.returned_us.is_none()) else { return false };
+    let latest = occurrence.run.operations(OPERATIONS_MAX);
+    latest.iter().any(|other| other.outcome == "ok" && other.invoked_us > retried.invoked_us)
+}

@@ -1,0 +1,21 @@
+//! The events at which the playground slows down.
+
+use netsplit_toolkit::key_events::{KeyEventKind, Occurrence};
+
+const CHANGED_ANSWER: &[&str] = &["router.meaning.taken-out", "router.meaning.put-back"];
+
+pub(super) static EVENTS: &[KeyEventKind] = &[
+    KeyEventKind::new("router.check-fails", "router.meaning.suspected")
+        .about("region")
+        .when(|check| check.number("of") > Some(1)),
+    KeyEventKind::new("router.finds-none-healthy", "router.meaning.none-healthy").about("region"),
+    KeyEventKind::new("router.takes-out", "router.meaning.taken-out").about("region"),
+    KeyEventKind::new("router.puts-back", "router.meaning.put-back").about("region"),
+    KeyEventKind::new("router.move", "router.meaning.moving").after(CHANGED_ANSWER).when(is_under_way),
+    KeyEventKind::new("router.is-full", "router.meaning.overloaded"),
+];
+
+/// The map draws the traffic of the last full second, so it does not yet show the first users that move.
+fn is_under_way(occurrence: &Occurrence<'_>) -> bool {
+    occurrence.number("percent") >= Some(40)
+}

@@ -1,0 +1,78 @@
+//! The few events at which a playground's playback slows down. Each system lists its own in its `key_events.rs`.
+
+use netsplit_base::{NodeId, Note};
+use netsplit_contract::run::Run;
+use netsplit_sim::trace::Event;
+
+/// A kind of key event. If several kinds fit one event, the first in the system's list counts.
+#[derive(Clone, Copy, Debug)]
+pub struct KeyEventKind {
+    /// The key of the note that reports it. The note's sentence is the caption, which says what happened.
+    pub note: &'static str,
+    /// The key of the callout, which says what that means. It may use the note's arguments. Events with the same callout are
+    /// repeats of each other.
+    pub meaning: &'static str,
+    /// The note's argument that names the node at which the callout points, unless that is the event's own node.
+    pub subject: Option<&'static str>,
+    /// The id of a shape at which the callout points instead, in the views that have it.
+    pub shape: fn(&Occurrence<'_>) -> Option<String>,
+    /// Whether equal events at about the same time share the callout. Its `{who}` then lists their nodes, and `{many}` counts them.
+    pub is_shared: bool,
+    /// The callouts of which one must have come earlier. Without that, the event is routine.
+    pub follows: &'static [&'static str],
+    pub applies: fn(&Occurrence<'_>) -> bool,
+}
+
+/// A note, with the run just after its event.
+pub struct Occurrence<'a> {
+    pub run: &'a dyn Run,
+    pub event: &'a Event,
+    pub node: NodeId,
+    pub note: &'a Note,
+    /// The reader's latest action.
+    pub action: Option<&'a Event>,
+}
+
+impl KeyEventKind {
+    pub const fn new(note: &'static str, meaning: &'static str) -> KeyEventKind {
+        KeyEventKind { note, meaning, subject: None, shape: |_| None, is_shared: false, follows: &[], applies: |_| true }
+    }
+
+    pub const fn about(self, argument: &'static str) -> KeyEventKind {
+        KeyEventKind { subject: Some(argument), ..self }
+    }
+
+    pub const fn at(self, shape: fn(&Occurrence<'_>) -> Option<String>) -> KeyEventKind {
+        KeyEventKind { shape, ..self }
+    }
+
+    pub const fn shared(self) -> KeyEventKind {
+        KeyEventKind { is_shared: true, ..self }
+    }
+
+    pub const fn after(self, follows: &'static [&'static str]) -> KeyEventKind {
+        KeyEventKind { follows, ..self }
+    }
+
+    pub const fn when(self, applies: fn(&Occurrence<'_>) -> bool) -> KeyEventKind {
+        KeyEventKind { applies, ..self }
+    }
+}
+
+impl Occurrence<'_> {
+    /// The note's argument with this name.
+    pub fn number(&self, name: &str) -> Option<u64> {
+        let index = self.note.kind.args.iter().position(|(known, _)| *known == name)?;
+        Some(self.note.args[index])
+    }
+
+    /// The same for an argument that is a node.
+    pub fn named(&self, name: &str) -> Option<NodeId> {
+        Some(NodeId(self.number(name)? as u16))
+    }
+}
+
+/// The condition for an event that also occurs in undisturbed traffic.
+pub fn has_reader_acted(occurrence: &Occurrence<'_>) -> bool {
+    occurrence.action.is_some()
+}

@@ -1,0 +1,220 @@
+//! What the key moments say about random presses, compared with the run's own state.
+
+use crate::support::cases::case_count;
+use crate::support::lab::{seek, session_of};
+use crate::support::scenarios::built_in;
+use netsplit::base::NodeId;
+use netsplit::base::random::{Purpose, Sequence};
+use netsplit::contract::inspect::NodeStatus;
+use netsplit::lab::moments::{KeyMoment, MomentKind};
+use netsplit::lab::playback::{DeckOptions, FaultSwitch, Playback};
+use netsplit::share::Link;
+use netsplit::sim::plan::{Action, Moment, Plan};
+use netsplit::words::Lang;
+use std::ops::Range;
+
+const SYSTEMS: [&str; 12] =
+    ["raft", "lock", "clock", "router", "paxos", "commit", "pbft", "hotstuff", "store", "region", "rpc", "bus"];
+
+/// A press, as the one who made it knows it.
+struct MadePress {
+    events: Range<u64>,
+    /// The switch that it flipped, as it stood before.
+    switch: Option<FaultSwitch>,
+}
+
+fn opened(system: &str, plan: Option<Plan>) -> Playback {
+    let scenario = built_in(&format!("{system}/play"));
+    let start_us = scenario.lesson.start_us;
+    let mut lab = Playback::of_lesson(session_of(plan.unwrap_or(scenario.plan.clone())), Lang::En, scenario);
+    seek(&mut lab, start_us);
+    lab
+}
+
+/// Goes on for some time on screen.
+fn wait(lab: &mut Playback, ms: u64) {
+    let cursor = lab.cursor();
+    seek(lab, cursor.at_us + (ms as f64 * cursor.speed) as u64);
+}
+
+fn go_to(lab: &mut Playback, moment: Moment) {
+    lab.seek_moment(moment);
+    lab.work(&mut |_| false);
+}
+
+fn switches(lab: &Playback) -> Vec<FaultSwitch> {
+    lab.fault_board(None).expect("a playground has a board").rows.into_iter().flat_map(|row| row.switches).collect()
+}
+
+fn flip(lab: &mut Playback, name: &str) {
+    let switch = switches(lab).into_iter().find(|switch| switch.spoken == name).expect(name);
+    lab.act_all(switch.press.actions).expect(name);
+}
+
+fn press(lab: &mut Playback, button: &str) {
+    let actions = lab.quick_press(button, None).expect(button).actions;
+    lab.act_all(actions).expect(button);
+}
+
+/// A switch, a slider's stop or a button. Active switches are favored, so that faults also end one by one.
+fn random_press(lab: &Playback, draws: &mut Sequence) -> (Vec<Action>, Option<FaultSwitch>) {
+    let mut all = switches(lab);
+    let sliders = lab.fault_board(None).expect("a playground has a board").sliders;
+    let mut stops = Vec::from_iter(sliders.into_iter().flat_map(|slider| slider.stops));
+    match draws.range(0, 9) {
+        0 => return (lab.quick_press("repair", None).expect("the button exists").actions, None),
+        1 => return (lab.quick_press("fault", None).map(|press| press.actions).unwrap_or_default(), None),
+        2 if !stops.is_empty() => {
+            return (stops.swap_remove(draws.range(0, stops.len() as u64 - 1) as usize).press.actions, None);
+        }
+        3..=4 if all.iter().any(|switch| switch.on) => all.retain(|switch| switch.on),
+        5..=6 if all.iter().any(|switch| switch.kind == "cut-off") => all.retain(|switch| switch.kind == "cut-off"),
+        _ => {}
+    }
+    let switch = all.swap_remove(draws.range(0, all.len() as u64 - 1) as usize);
+    (switch.press.actions.clone(), Some(switch))
+}
+
+/// Half of the presses come in the same pause as the previous one.
+fn play(lab: &mut Playback, draws: &mut Sequence) -> Vec<MadePress> {
+    let mut made = Vec::new();
+    for _ in 0..14 {
+        if draws.chance(500_000) {
+            wait(lab, draws.range(100, 3_000));
+        }
+        let (actions, switch) = random_press(lab, draws);
+        let first = lab.cursor().event;
+        if !actions.is_empty() {
+            lab.act_all(actions).expect("the board offers only possible presses");
+            made.push(MadePress { events: first..lab.cursor().event, switch });
+        }
+    }
+    wait(lab, 3_000);
+    made
+}
+
+fn presses_of(lab: &Playback) -> Vec<KeyMoment> {
+    let mut moments = lab.key_moments(&mut |_| false).expect("the run can be played again");
+    moments.retain(|moment| matches!(moment.kind, MomentKind::Press { .. }));
+    moments
+}
+
+fn statuses(lab: &Playback, nodes: &[NodeId]) -> Vec<NodeStatus> {
+    nodes.iter().filter_map(|node| lab.session().run().status(*node)).collect()
+}
+
+/// Checks a moment's words against the state before it and in its picture. Returns the number of claims.
+fn check_claims(lab: &mut Playback, moment: &KeyMoment, case: &str) -> usize {
+    let sentence = moment.sentence();
+    let case = format!("{case}: {} / {sentence}", moment.title);
+    lab.seek_event(moment.events.start);
+    lab.work(&mut |_| false);
+    let before = statuses(lab, moment.subject());
+    let had_cuts = !lab.cuts().is_empty();
+    go_to(lab, moment.shown);
+    let after = statuses(lab, moment.subject());
+    let mut claims = 0;
+    for (verbs, status) in [
+        ([" crashes", " crash"], NodeStatus::Crashed),
+        ([" is paused", " are paused"], NodeStatus::Paused),
+        ([" restarts", " restart"], NodeStatus::Running),
+        ([" resumes", " resume"], NodeStatus::Running),
+    ] {
+        if verbs.iter().any(|verb| moment.title.ends_with(verb)) {
+            assert!(!after.is_empty() && after.iter().all(|now| *now == status) && !before.contains(&status), "{case}");
+            claims += 1;
+        }
+    }
+    if sentence.contains("partition heals") {
+        assert!(had_cuts && lab.cuts().is_empty(), "{case}");
+        claims += 1;
+    }
+    if sentence.contains("Everything is repaired") {
+        let run = lab.session().run();
+        assert!(run.nodes().iter().all(|node| node.status == NodeStatus::Running) && lab.cuts().is_empty(), "{case}");
+        assert!(switches(lab).iter().all(|switch| !switch.on), "{case}");
+        claims += 1;
+    }
+    claims
+}
+
+/// One press is one moment, whose picture has the switch flipped.
+fn check_presses(lab: &mut Playback, made: &[MadePress], moments: &[KeyMoment], case: &str) {
+    for MadePress { events, switch } in made {
+        let own = Vec::from_iter(moments.iter().filter(|moment| events.contains(&moment.events.start)));
+        assert!(own.len() <= 1, "{case}: {} and {} are one press", own[0].title, own[1].title);
+        let Some(switch) = switch else { continue };
+        let moment = own.first().unwrap_or_else(|| panic!("{case}: {} has no moment", switch.spoken));
+        go_to(lab, moment.shown);
+        let now = switches(lab).into_iter().find(|now| now.spoken == switch.spoken).expect("the switch stays");
+        assert!(now.on != switch.on || moment.title.contains("orders a change"), "{case}: {}", moment.title);
+    }
+}
+
+fn check_slides(lab: &Playback, moments: &[KeyMoment], case: &str) {
+    let deck = lab.slides(&DeckOptions::default()).expect("the run has slides");
+    let mut shown = Vec::new();
+    for slide in &deck.slides {
+        let link = Link::unpack(slide.link.as_deref().expect("the run fits a link")).expect("the link is whole");
+        shown.push((&slide.title, link.cursor));
+    }
+    for moment in moments.iter().filter(|moment| moment.shown.at_us >= deck.from_us) {
+        assert!(shown.contains(&(&moment.title, moment.shown)), "{case}: {} has no slide", moment.title);
+    }
+}
+
+#[test]
+fn no_moment_of_random_presses_says_what_the_state_denies() {
+    for (index, system) in SYSTEMS.into_iter().enumerate() {
+        let mut claims = 0;
+        for seed in 0..case_count(3, 40) {
+            let case = format!("{system}, seed {seed}");
+            let mut lab = opened(system, None);
+            let made = play(&mut lab, &mut Sequence::new(seed, Purpose::Backoff, index as u64));
+            let moments = presses_of(&lab);
+            if seed == 0 {
+                check_slides(&lab, &moments, &case);
+            }
+            // A link does not store which actions were one press.
+            let mut linked = opened(system, Some(lab.session().plan()));
+            seek(&mut linked, lab.cursor().at_us);
+            for moment in moments.iter().chain(&presses_of(&linked)) {
+                claims += check_claims(&mut lab, moment, &case);
+            }
+            check_presses(&mut lab, &made, &moments, &case);
+        }
+        assert!(claims > 10, "{system}: {claims}");
+    }
+}
+
+#[test]
+fn a_changed_partition_is_named_after_its_change_also_behind_another_press() {
+    let mut lab = opened("raft", None);
+    flip(&mut lab, "S1: Cut off");
+    wait(&mut lab, 100);
+    flip(&mut lab, "S5: Down");
+    flip(&mut lab, "S2: Cut off");
+    wait(&mut lab, 100);
+    flip(&mut lab, "S1: Cut off");
+    wait(&mut lab, 100);
+    press(&mut lab, "repair");
+    let titles = Vec::from_iter(presses_of(&lab).into_iter().map(|moment| moment.title));
+    assert_eq!(titles, ["S1 is cut off", "S5 crashes", "S2 is cut off", "S1 rejoins the majority", "Everything is repaired"]);
+}
+
+#[test]
+fn the_slides_of_a_regions_errors_show_them_begin_and_end() {
+    let mut lab = opened("router", None);
+    flip(&mut lab, "Virginia: Down");
+    flip(&mut lab, "Ireland: Failing");
+    wait(&mut lab, 8_000);
+    press(&mut lab, "repair");
+    wait(&mut lab, 8_000);
+    let deck = lab.slides(&DeckOptions::default()).expect("the run has slides");
+    let shows_errors = |title: &str| {
+        let slide = deck.slides.iter().find(|slide| slide.title == title).expect(title);
+        slide.picture.svg.contains("failing")
+    };
+    assert!(shows_errors("Ireland starts to return errors"));
+    assert!(!shows_errors("Everything is repaired"));
+}
