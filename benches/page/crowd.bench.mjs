@@ -57,7 +57,7 @@ async function visit(servers, closer) {
   await openCrowd(page, servers);
   if (closer)
     await page.evaluate(() =>
-      Reflect.set(document.querySelector("netsplit-lab").app.look.sight, "camera", { zoom: 3, x: 0.5, y: 0.3 }),
+      Reflect.set(document.querySelector("netsplit-lab").app.look.viewport, "camera", { zoom: 3, x: 0.5, y: 0.3 }),
     );
   const measured = await measure(page);
   await page.context().close();

@@ -6,7 +6,7 @@ use netsplit_contract::run::Run;
 use netsplit_contract::validate::OpenError;
 use netsplit_scenario::predicate::{AsWritten, parse_for_test, parse_in, with_units};
 use netsplit_scenario::schema::{Expect, Scenario};
-use netsplit_scenario::verify::{Doubts, verify_twin_with, verify_with};
+use netsplit_scenario::verify::{VacuityWarnings, verify_twin_with, verify_with};
 use netsplit_scenario::{Compiled, Report};
 use netsplit_toolkit as systems;
 use netsplit_view::notices::NoticeRow;
@@ -26,26 +26,26 @@ pub struct VerifiedRuns {
 impl VerifiedRuns {
     /// Plays all runs to their ends.
     pub fn of(scenario: &Compiled, origin: &Origin) -> Result<VerifiedRuns, OpenError> {
-        let mut doubts = Doubts::collecting();
-        let own = verify_with(scenario, &mut doubts)?;
+        let mut warnings = VacuityWarnings::collecting();
+        let own = verify_with(scenario, &mut warnings)?;
         let mut runs = VerifiedRuns { notices: harmless_rules(scenario, &own), own, twin: None, fix: None };
-        for notice in doubts.notices {
+        for notice in warnings.notices {
             let path = notice.place.path;
             let table = if scenario.lesson.challenge.is_some() && path.starts_with("steps") { "challenge.solution." } else { "" };
             runs.add_notice(format!("{table}{path}"), notice.message, notice.hint);
         }
 
-        let mut doubts = Doubts::collecting();
-        runs.twin = verify_twin_with(scenario, &mut doubts)?;
+        let mut warnings = VacuityWarnings::collecting();
+        runs.twin = verify_twin_with(scenario, &mut warnings)?;
         // A twin need not complete the steps.
-        for notice in doubts.notices.into_iter().filter(|notice| notice.place.path.starts_with("expect")) {
+        for notice in warnings.notices.into_iter().filter(|notice| notice.place.path.starts_with("expect")) {
             runs.add_notice(format!("twin.{}", notice.place.path), notice.message, notice.hint);
         }
 
         if let Some(fix) = &scenario.lesson.fix {
-            let mut doubts = Doubts::collecting();
-            runs.fix = Some(verify_with(&fix.scenario, &mut doubts)?);
-            for notice in doubts.notices {
+            let mut warnings = VacuityWarnings::collecting();
+            runs.fix = Some(verify_with(&fix.scenario, &mut warnings)?);
+            for notice in warnings.notices {
                 runs.add_notice(format!("fix.{}", notice.place.path.trim_start_matches("story.")), notice.message, notice.hint);
             }
         }

@@ -2,5 +2,5 @@
 
 mod challenges;
 mod lesson_files;
-mod restless;
+mod random_reader;
 mod scenarios;

@@ -44,7 +44,7 @@ import { Settings } from "./preferences.ts";
 import { Presenter } from "./presenter.ts";
 import { reopenRecording } from "./recording.ts";
 import { Recovery } from "./recovery.ts";
-import { regrowLeft } from "./reload.ts";
+import { restoreLeftBranches } from "./reload.ts";
 import { OpenRun } from "./run.ts";
 import { Runs, toldOf } from "./runs.ts";
 import { tracked, unsettleOnInput } from "./settled.ts";
@@ -98,7 +98,7 @@ export class App {
       lab: () => this.recovery.again("address"),
       comparison: (link, fromSecond) => withParts(({ resumeComparison }) => resumeComparison(this, link, fromSecond)),
       recording: (left) => reopenRecording(this, left),
-      branches: (left) => regrowLeft(this, left),
+      branches: (left) => restoreLeftBranches(this, left),
     },
   );
   readonly recovery = new Recovery(this.frames, this.run, this.look, this.address, this.wasm, this.runs, this.navigation);

@@ -187,7 +187,7 @@ function leave(app: App) {
   if (cancelSending(app)) return true;
   if (app.look.cut) app.look.endCut();
   else if (app.presenter.explains) app.presenter.explain(false);
-  else if (app.look.sight.chosen.size > 0 || app.look.sight.choosing) app.look.chooseNone();
+  else if (app.look.viewport.chosen.size > 0 || app.look.viewport.choosing) app.look.chooseNone();
   else if (app.run.comparing) app.run.comparing.end();
   else if (app.look.tab) app.look.openPanel(null);
   else if (app.look.selected) app.look.select(null);

@@ -5,8 +5,8 @@ import type { Captions } from "./caption.ts";
 import type { Frames } from "./frames.ts";
 import type { Settings } from "./preferences.ts";
 import type { OpenRun, Verdict } from "./run.ts";
-import { Sight } from "./sight.ts";
 import type { Time } from "./time.ts";
+import { Viewport } from "./viewport.ts";
 
 export type CodeTab = "code" | "task" | "api" | "console";
 export type Tab = "messages" | "inspect" | "events" | "properties" | "faults" | "rules" | "settings";
@@ -43,7 +43,7 @@ export class Look {
   selected: string | null = null;
   hovered: string | null = null;
   /** The stage's view state. */
-  sight = new Sight();
+  viewport = new Viewport();
   tab: Tab | null = null;
   lastTab: Tab = "events";
   /** Whether the panel takes the focus when it opens. */
@@ -106,7 +106,7 @@ export class Look {
       hover: this.hovered,
       reduced_motion: this.settings.reducedMotion,
       verdicts_elsewhere: true,
-      ...this.sight.options(this.layout),
+      ...this.viewport.options(this.layout),
       ...(islands ? { islands } : {}),
     };
   }
@@ -114,7 +114,7 @@ export class Look {
   select(id: string | null) {
     if (this.selected === id) return;
     this.selected = id;
-    if (!isPickable(id)) this.sight.picked = [];
+    if (!isPickable(id)) this.viewport.picked = [];
     this.frames.changed("look");
   }
 
@@ -127,8 +127,12 @@ export class Look {
 
   /** Adds an item to the comparison or takes it out. A third item starts a new comparison. */
   pick(id: string) {
-    const picked = isPickable(this.selected) ? this.sight.picked : [];
-    this.sight.picked = picked.includes(id) ? picked.filter((each) => each !== id) : picked.length < 2 ? [...picked, id] : [id];
+    const picked = isPickable(this.selected) ? this.viewport.picked : [];
+    this.viewport.picked = picked.includes(id)
+      ? picked.filter((each) => each !== id)
+      : picked.length < 2
+        ? [...picked, id]
+        : [id];
     this.selected = id;
     this.frames.changed("look");
   }
@@ -141,16 +145,16 @@ export class Look {
 
   /** Clears the multiple selection. */
   chooseNone() {
-    this.sight.chosen = new Set();
-    this.sight.choosing = false;
+    this.viewport.chosen = new Set();
+    this.viewport.choosing = false;
     this.frames.changed("look");
   }
 
   /** The selection in URL form. Several nodes are `node:0,3`, the inspected one first. Picked items are `pick:a,pick:b`. */
   get selection() {
     const { selected, selectedNode } = this;
-    if (isPickable(selected)) return this.sight.picked.join() || null;
-    return selected && [selected, ...[...this.sight.chosen].filter((node) => node !== selectedNode)].join();
+    if (isPickable(selected)) return this.viewport.picked.join() || null;
+    return selected && [selected, ...[...this.viewport.chosen].filter((node) => node !== selectedNode)].join();
   }
 
   hover(id: string | null) {
@@ -167,7 +171,7 @@ export class Look {
 
   /** The consistency model that the open view asks about, unless it is the default. */
   get model() {
-    const { model = null } = this.sight.history;
+    const { model = null } = this.viewport.history;
     return this.view === "history" && model !== "linearizable" ? model : null;
   }
 
@@ -273,7 +277,7 @@ export class Look {
     if (verdict.run) this.focusOn(verdict.run);
     const [first] = witness.nodes;
     if (first !== undefined) this.selected = `node:${first}`;
-    this.sight.chosen = new Set(witness.nodes[1] === undefined ? [] : witness.nodes);
+    this.viewport.chosen = new Set(witness.nodes[1] === undefined ? [] : witness.nodes);
     const standing =
       !this.viewFixed &&
       this.run
@@ -282,7 +286,7 @@ export class Look {
         .find(({ model }) => model === verdict.property);
     if (standing) {
       this.view = "history";
-      this.sight.history = { model: standing.model };
+      this.viewport.history = { model: standing.model };
     }
     this.chooseViewFor(verdict);
     this.frames.changed("look");

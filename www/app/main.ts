@@ -14,10 +14,10 @@
 // First, because every other element asks the root for the App.
 import "./root.ts";
 import { followProgram } from "../code/load.ts";
-import { followLessons } from "../doors/load.ts";
 import { followPlayground } from "../play/load.ts";
 import { listenToDrops } from "../share/drops.ts";
 import { offerSecondView } from "../stage/second-view.ts";
+import { followLessons } from "../tabs/load.ts";
 import { prepareLongRuns } from "../time/zoom.ts";
 import { preparePrint } from "../ui/print.ts";
 import { followWalkthrough } from "../walk/load.ts";
@@ -33,7 +33,7 @@ import { followRun } from "./run-address.ts";
 import { offerNewVersion } from "./version.ts";
 import "../story/presented.ts";
 import "../ui/header.ts";
-import "../doors/doors.ts";
+import "../tabs/tabs.ts";
 import "../story/story.ts";
 import "../story/switches.ts";
 import "../stage/views.ts";

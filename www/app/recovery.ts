@@ -69,7 +69,7 @@ export class Recovery {
       const at = { event: where === "start" ? 0 : Math.max(0, kept.event - 1) };
       // Fall back to the plan if the link fails.
       const opened = (await this.runs.open(source, at)) || (link && plan && (await this.runs.open({ plan }, at)));
-      if (opened) await this.runs.regrow(kept);
+      if (opened) await this.runs.restoreBranches(kept);
     } else if (this.run.hasNoAddress && plan) {
       // Use the plan to keep the broken rules, which the URL does not include.
       await this.runs.openWithoutAddress({ plan: { ...plan, interventions: [] } satisfies Plan, scenario });

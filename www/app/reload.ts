@@ -102,7 +102,7 @@ export function leftAt(address: string): Left | null {
 }
 
 /** Restores the cursor and the tree of branches. */
-export async function regrowLeft(app: App, left: Left) {
+export async function restoreLeftBranches(app: App, left: Left) {
   const [{ event, at_us, branch, compared }, branches] = [left, treeOf(left)];
   // The reader may add a branch while the rest loads.
   const ids = storedIds(app.run.need(), { branch, compared, branches });
@@ -114,5 +114,5 @@ export async function regrowLeft(app: App, left: Left) {
   }
   const cursor = app.lab?.cursor();
   if (cursor && (cursor.event !== event || cursor.at_us < at_us)) await app.time.seekEvent(event, at_us);
-  await app.runs.regrow({ branch, compared, branches: read, storedId: ids });
+  await app.runs.restoreBranches({ branch, compared, branches: read, storedId: ids });
 }

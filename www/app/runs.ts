@@ -205,7 +205,7 @@ export class Runs {
     this.run.provenance = lab.provenance();
     this.run.hasSharedActions = this.run.provenance !== null && Boolean(currentBranchOf(lab)?.interventions.length);
     this.look.selected = this.look.hovered = this.look.cut = null;
-    this.look.sight.reset();
+    this.look.viewport.reset();
     this.look.followProgram();
     // A setting may have changed the mode, and with it the views.
     this.look.view = this.run.views.includes(scenario.view) ? scenario.view : (this.run.views[0] ?? "cluster");
@@ -312,7 +312,7 @@ export class Runs {
     // A rebuilt run has new branch ids, so it gets a new serial number.
     this.#adopt(lab, toldOf(lab), run.lab ? { n: run.n } : {});
     if (run.lab && this.run.kept) this.run.kept.branches = kept.branches;
-    else void this.regrow(kept);
+    else void this.restoreBranches(kept);
     this.address.enterLink(hash ?? run.hash, hash === null && run.hash !== location.hash ? { state: null, push: true } : {});
     this.title();
   }
@@ -329,12 +329,12 @@ export class Runs {
   }
 
   /** Restores the open run's tree of branches. */
-  regrow(stored: StoredTree) {
+  restoreBranches(stored: StoredTree) {
     return this.run.onceRunning(async () => {
       const [{ lab, n }, { core }] = [this.run, this.wasm];
       if (lab && core && stored.branches.size > 1)
-        await withParts(async ({ regrow }) => {
-          await tracked(regrow(core, this.run, this.caption, lab, stored));
+        await withParts(async ({ restoreBranches }) => {
+          await tracked(restoreBranches(core, this.run, this.caption, lab, stored));
           if (n === this.run.n) this.run.awaitsBranches = false;
           this.run.lab?.pauseOn("violation", this.settings.values.stopAtViolation);
         });

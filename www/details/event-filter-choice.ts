@@ -40,7 +40,7 @@ export class FilterChoice {
     else this.button.removeAttribute("aria-label");
     const all = app.run.system?.nodes ?? [];
     for (const node of nodes) this.#once.add(node);
-    const close = new Set([...this.#once, ...app.look.sight.chosen, app.look.selectedNode]);
+    const close = new Set([...this.#once, ...app.look.viewport.chosen, app.look.selectedNode]);
     const offered = all.length > MANY ? all.filter(({ id }) => close.has(id)) : all;
     redraw(this.#nodes, [offered, nodes], () => {
       if (offered.length === 0) return [h("p", { class: "muted" }, t("Select nodes in the cluster to see only their events."))];

@@ -56,7 +56,7 @@ class Inspect extends TabPart {
     const node = this.app.look.selectedNode === null ? null : lab.node(this.app.look.selectedNode);
     const message = lab.messages().find((row) => row.id === this.app.look.selectedMessage);
     const several = severalOf(this.app);
-    const shown = new Set(several.length > 0 ? this.app.look.sight.chosen : node && [node.id]);
+    const shown = new Set(several.length > 0 ? this.app.look.viewport.chosen : node && [node.id]);
     // The events of a pair are those of both runs.
     const isOwn = ({ id }: EventRow) => id.startsWith("second:") === (this.app.run.focus === "second");
     const latest = node

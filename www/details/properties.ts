@@ -60,7 +60,7 @@ class Properties extends TabPart {
 /** Harm to clients that breaks no promise of the system, so that no check reports it. */
 function unpromised({ look }: App, title: string, { model, verdict, sentence }: StandingRow) {
   const showHistory = () => {
-    look.sight.history = { model };
+    look.viewport.history = { model };
     look.setView("history");
   };
   return h(

@@ -61,7 +61,7 @@ export class Picture {
     const stage = this.#stage;
     if (!lab || !stage || run.comparing) return this.#forget();
     const window = timeWindow(app);
-    const hasSpan = Boolean(look.sight.span ?? lab.lessonSpan(look.view));
+    const hasSpan = Boolean(look.viewport.span ?? lab.lessonSpan(look.view));
     const view = `${run.n} ${look.view}`;
     const slides = !hasSpan && run.traits.isLive && view !== this.#timeless && !run.limits.hasRange;
     if (!hasSpan && !slides) return this.#forget();

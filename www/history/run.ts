@@ -30,7 +30,7 @@ class RunHistory extends Part {
     this.append(this.#chips, this.#models, this.#verdict, this.#lanes);
     const there = this.#there;
     this.#lanes.show({
-      view: this.app.look.sight,
+      view: this.app.look.viewport,
       paint: (canvas, options) => this.app.lab?.paint(canvas, "history", { ...options, there, run: this.#run }),
       page: (options) => this.app.lab?.historyPage({ ...options, there, run: this.#run }),
       hasEvidence: () =>
@@ -45,7 +45,7 @@ class RunHistory extends Part {
     const where = { there: this.#there, run: this.#run };
     const standings = this.app.lab?.standings(where) ?? [];
     const check = this.app.lab?.historyCheck(where);
-    const chosen = standings.find(({ model }) => model === this.app.look.sight.history.model) ?? standings[0];
+    const chosen = standings.find(({ model }) => model === this.app.look.viewport.history.model) ?? standings[0];
     this.#standing = (check?.ok && check.value) || chosen;
     this.#drawChips();
     const { hidesAnswers } = this.app.look;
@@ -73,7 +73,7 @@ class RunHistory extends Part {
   #drawModels(standings: StandingRow[], chosen?: ConsistencyModel) {
     this.#models.hidden = standings.length === 0;
     const choose = (model: ConsistencyModel) => {
-      this.app.look.sight.history = { model };
+      this.app.look.viewport.history = { model };
       this.app.changed("look");
     };
     const { hidesAnswers } = this.app.look;

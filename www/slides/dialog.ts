@@ -133,8 +133,8 @@ class SlidesDialog {
 
   async #make(job: Job): Promise<string> {
     const { signal } = job.controller;
-    const { view, sight, layout } = this.look;
-    const { moved, choices } = sight.options(layout);
+    const { view, viewport, layout } = this.look;
+    const { moved, choices } = viewport.options(layout);
     const history = { model: this.look.model ?? undefined };
     // Later times would tell a future that nobody has played.
     if (this.#range) this.#range.to_us = Math.min(this.#range.to_us, this.#end_us);

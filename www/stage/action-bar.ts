@@ -110,7 +110,7 @@ class Actions extends Part {
       challenge?.offers,
       isSpent,
       sendingServers(this.app),
-      this.app.look.sight.sender,
+      this.app.look.viewport.sender,
     ];
     const proof = proofLabel(this.app);
     const groups = groupsAt(this.app);
@@ -296,7 +296,7 @@ class Actions extends Part {
           name,
           (at) => pickToSend(app, id) || openActions(app, `node:${id}`, at.getBoundingClientRect()),
         ),
-        { ariaPressed: String(id === app.look.sight.sender) },
+        { ariaPressed: String(id === app.look.viewport.sender) },
       ),
     );
     const label = nextPick(app);

@@ -26,8 +26,8 @@ export class Choosing {
     return this.#stage.app;
   }
 
-  get #sight() {
-    return this.#app.look.sight;
+  get #viewport() {
+    return this.#app.look.viewport;
   }
 
   /** The nodes in view and their centres. */
@@ -47,7 +47,7 @@ export class Choosing {
 
   /** Adds a node to the selection or removes it. */
   toggle(node: number) {
-    const { chosen } = this.#sight;
+    const { chosen } = this.#viewport;
     const selected = nodeOf(this.#app.look.selected);
     const now = new Set(chosen.size === 0 && selected !== null ? [selected] : chosen);
     if (now.has(node) && now.size > 1) now.delete(node);
@@ -58,9 +58,9 @@ export class Choosing {
 
   /** Replaces the multiple selection. An empty list clears it. */
   choose(nodes: number[]) {
-    if (nodes.length === 0 && this.#sight.chosen.size === 0 && !this.#sight.choosing) return;
-    this.#sight.chosen = new Set(nodes);
-    if (nodes.length === 0) this.#sight.choosing = false;
+    if (nodes.length === 0 && this.#viewport.chosen.size === 0 && !this.#viewport.choosing) return;
+    this.#viewport.chosen = new Set(nodes);
+    if (nodes.length === 0) this.#viewport.choosing = false;
     this.#app.changed("look");
     this.#announce();
   }
@@ -81,12 +81,12 @@ export class Choosing {
     const from = nodeOf(this.#app.look.selected);
     this.#stage.walk(way);
     const to = nodeOf(this.#app.look.selected);
-    const nodes = [...this.#sight.chosen, from, to].filter((node) => node !== null);
+    const nodes = [...this.#viewport.chosen, from, to].filter((node) => node !== null);
     this.choose([...new Set(nodes)]);
   }
 
   #announce() {
-    const { chosen } = this.#sight;
+    const { chosen } = this.#viewport;
     const names = namesOf(this.#app, chosen);
     setText(
       this.#status,

@@ -78,8 +78,8 @@ export class Gestures {
     return this.#stage.app;
   }
 
-  get #sight() {
-    return this.#app.look.sight;
+  get #viewport() {
+    return this.#app.look.viewport;
   }
 
   handle(event: Event) {
@@ -177,7 +177,7 @@ export class Gestures {
   /** A node among several selected ones keeps that selection, and a stack selects all its nodes. */
   #select(id: string | null) {
     const node = nodeOf(id);
-    const isChosen = node !== null && this.#sight.chosen.has(node);
+    const isChosen = node !== null && this.#viewport.chosen.has(node);
     if (!isChosen) this.#choosing.choose([]);
     this.#app.look.select(id);
     const stack = node === null || isChosen ? [] : this.#choosing.drawnWith(node);
@@ -304,7 +304,7 @@ export class Gestures {
       return;
     }
     if (isPickable(click.id)) return this.#app.look.pick(click.id);
-    if (node !== null && (click.shift || this.#sight.choosing)) return this.#choosing.toggle(node);
+    if (node !== null && (click.shift || this.#viewport.choosing)) return this.#choosing.toggle(node);
     if (pickToSend(this.#app, node)) return;
     const again = click.id !== null && click.id === this.#app.look.selected;
     if (again && this.#app.run.given && !isInspected(click.id)) return this.#select(null);
@@ -352,7 +352,7 @@ export class Gestures {
   /** `x` and `y` are fractions of the whole picture. */
   #put(node: number, x: number, y: number) {
     const inside = (part: number) => Math.min(1, Math.max(0, part));
-    this.#sight.moved(this.#app.look.layout).set(node, [inside(x), inside(y)]);
+    this.#viewport.moved(this.#app.look.layout).set(node, [inside(x), inside(y)]);
     this.#app.changed("look");
   }
 

@@ -24,19 +24,19 @@ export class Lens {
     return this.#stage.app;
   }
 
-  get #sight() {
-    return this.#app.look.sight;
+  get #viewport() {
+    return this.#app.look.viewport;
   }
 
   /** At 1, the whole cluster fits. */
   get zoom() {
-    return this.#sight.camera.zoom;
+    return this.#viewport.camera.zoom;
   }
 
   /** Converts stage coordinates to fractions of the whole picture. */
   whole({ x, y }: Point): Point {
     const { width, height } = this.#stage.options();
-    const { zoom, x: left, y: top } = this.#sight.camera;
+    const { zoom, x: left, y: top } = this.#viewport.camera;
     return { x: (x / width - 0.5) / zoom + left, y: (y / height - 0.5) / zoom + top };
   }
 
@@ -58,14 +58,14 @@ export class Lens {
   move(dx: number, dy: number) {
     if (this.#stage.scrolls) return this.#scroll(-dx, -dy);
     const { width, height } = this.#stage.options();
-    const { zoom, x, y } = this.#sight.camera;
+    const { zoom, x, y } = this.#viewport.camera;
     this.#lookAt(zoom, x - dx / width / zoom, y - dy / height / zoom);
   }
 
   /** Pans by one key press. */
   step([dx, dy]: [number, number]) {
     if (this.#stage.scrolls) return this.#scrollBy(dx, dy);
-    const { zoom, x, y } = this.#sight.camera;
+    const { zoom, x, y } = this.#viewport.camera;
     this.#lookAt(zoom, x + (dx * KEY_STEP) / zoom, y + (dy * KEY_STEP) / zoom);
   }
 
@@ -86,15 +86,15 @@ export class Lens {
 
   /** Shows the whole cluster, or the newest log entries. */
   showAll() {
-    this.#sight.camera = { zoom: 1, x: 0.5, y: 0.5 };
-    this.#sight.log = { first: null, row: this.#sight.log.row };
+    this.#viewport.camera = { zoom: 1, x: 0.5, y: 0.5 };
+    this.#viewport.log = { first: null, row: this.#viewport.log.row };
     this.#app.changed("look");
   }
 
   #lookAt(zoom: number, x: number, y: number) {
     const half = 0.5 / zoom;
     const inside = (part: number) => Math.min(1 - half, Math.max(half, part));
-    this.#sight.camera = { zoom, x: inside(x), y: inside(y) };
+    this.#viewport.camera = { zoom, x: inside(x), y: inside(y) };
     this.#app.changed("look");
   }
 
@@ -116,7 +116,7 @@ export class Lens {
     const first = Math.max(1, part.first + columns);
     const row = Math.max(0, Math.min(part.of - part.rows, part.row + rows));
     // At the end of the log, follow new entries.
-    this.#sight.log = { first: first >= part.newest ? null : first, row };
+    this.#viewport.log = { first: first >= part.newest ? null : first, row };
     this.#app.changed("look");
   }
 }

@@ -64,20 +64,20 @@ function traitorActions(app: App, id: number): Item[] {
 
 /** Layout actions, which do not affect the run. */
 function placeActions(app: App, nodes: number[]): Item[] {
-  const { sight } = app.look;
-  const moved = sight.moved(app.look.layout);
+  const { viewport } = app.look;
+  const moved = viewport.moved(app.look.layout);
   const here = nodes.filter((node) => moved.has(node)).length;
   const putBack: (nodes?: number[]) => () => void = (nodes) => () => {
     for (const node of nodes ?? [...moved.keys()]) moved.delete(node);
     app.changed("look");
   };
   const more = () => {
-    sight.chosen = new Set(nodes);
-    sight.choosing = true;
+    viewport.chosen = new Set(nodes);
+    viewport.choosing = true;
     app.changed("look");
   };
   return [
-    ...(sight.choosing ? [] : [{ label: t("Select more"), run: more }]),
+    ...(viewport.choosing ? [] : [{ label: t("Select more"), run: more }]),
     ...(here ? [{ label: t("Reset position"), run: putBack(nodes) }] : []),
     ...(moved.size > here ? [{ label: t("Reset all positions"), run: putBack() }] : []),
   ];
@@ -149,8 +149,8 @@ function openSwap(app: App, message: MessageRow) {
 }
 
 /** The nodes of a multiple selection, in order. */
-export function severalOf({ lab, look: { sight, selectedNode } }: App): NodeRow[] {
-  const { chosen } = sight;
+export function severalOf({ lab, look: { viewport, selectedNode } }: App): NodeRow[] {
+  const { chosen } = viewport;
   if (chosen.size < 2 || selectedNode === null || !chosen.has(selectedNode)) return [];
   return [...chosen].sort((a, b) => a - b).flatMap((id) => lab?.node(id) ?? []);
 }
@@ -163,7 +163,7 @@ export function openActions(app: App, id: string, at: DOMRect) {
   const gone = message ? null : app.lab?.programMessage(id);
   const fate = gone && app.lab?.fate(gone.id);
   const inspect: Item = { label: t("Inspect"), run: () => app.look.openPanel("inspect") };
-  const nodes = node && app.look.sight.chosen.has(node.id) ? severalOf(app) : [];
+  const nodes = node && app.look.viewport.chosen.has(node.id) ? severalOf(app) : [];
   if (nodes.length > 0) openMenu(t("{n} {n|node|nodes}", { n: nodes.length }), [...groupActions(app, nodes), inspect], at);
   else if (node) openMenu(node.name, [...switchItems(app, node.id), ...nodeActions(app, node), inspect], at);
   else if (message) openMenu(messageName(app, message), [...messageActions(app, message), inspect], at);

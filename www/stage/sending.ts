@@ -19,7 +19,7 @@ export const sendingServers = (app: App) => (sendVerb(app) && app.run.system?.no
 
 /** What the next pick stands for, such as "Sender". */
 export const nextPick = (app: App) =>
-  app.run.term(`request.${app.look.sight.sender === null ? "sender" : "receiver"}.${sendVerb(app)}`);
+  app.run.term(`request.${app.look.viewport.sender === null ? "sender" : "receiver"}.${sendVerb(app)}`);
 
 /**
  * Picks the sender or the receiver. Picking the sender again cancels in a challenge, and is left to the server's menu
@@ -33,12 +33,12 @@ export function pickToSend(app: App, node: number | null): boolean {
   const isChallenge = app.run.limits.challenge !== null;
   // In a playground, a server that is down is selected as usual, and sends nothing.
   const canSend = (id: number) => isChallenge || app.lab?.node(id)?.status === "running";
-  const picked = app.look.sight.sender;
-  const sender = (app.look.sight.sender = picked !== null && canSend(picked) ? picked : null);
+  const picked = app.look.viewport.sender;
+  const sender = (app.look.viewport.sender = picked !== null && canSend(picked) ? picked : null);
   if (sender === null && !canSend(server.id)) return false;
   if (sender === server.id && isChallenge) return cancelSending(app);
   if (sender === server.id) {
-    app.look.sight.sender = null;
+    app.look.viewport.sender = null;
     app.caption.tellLatest();
     app.changed("look");
     return false;
@@ -85,14 +85,14 @@ export const localEventItem = (app: App, node: number): Item[] =>
  * @returns false if there was none
  */
 export function cancelSending(app: App): boolean {
-  if (app.look.sight.sender === null) return false;
+  if (app.look.viewport.sender === null) return false;
   setSender(app, null);
   app.caption.say(t("Nothing was sent."));
   return true;
 }
 
 function setSender(app: App, sender: number | null) {
-  app.look.sight.sender = sender;
+  app.look.viewport.sender = sender;
   app.look.select(sender === null ? null : `node:${sender}`);
   app.changed("look");
 }

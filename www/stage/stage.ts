@@ -177,7 +177,7 @@ export class Stage extends Part {
   }
 
   #drawTwin() {
-    const { selected, sight } = this.app.look;
+    const { selected, viewport } = this.app.look;
     const { playing } = this.app.run;
     const now = performance.now();
     if (this.isDiagram) return this.#tellReason([]);
@@ -190,9 +190,9 @@ export class Stage extends Part {
     this.#twin.ariaLabel = [name, view, this.#label].filter(Boolean).join(". ");
     const marked = (id: string) =>
       isPickable(id)
-        ? sight.picked.includes(id)
-        : id === selected || (id.startsWith("node:") && sight.chosen.has(Number(id.slice(5))));
-    redraw(this.#twin, [targets.map(({ id, label }) => [id, label]), selected, [...sight.chosen], sight.picked], () =>
+        ? viewport.picked.includes(id)
+        : id === selected || (id.startsWith("node:") && viewport.chosen.has(Number(id.slice(5))));
+    redraw(this.#twin, [targets.map(({ id, label }) => [id, label]), selected, [...viewport.chosen], viewport.picked], () =>
       targets.map(({ id, label }) =>
         h("li", { role: "option", id: this.#twinId(id), "aria-selected": String(marked(id)) }, label),
       ),

@@ -14,11 +14,11 @@ export function stageTools(stage: Stage, lens: Lens, choosing: Choosing): HTMLEl
 
   const draw = () => {
     const { view, scrolls, zooms } = stage;
-    const { sight } = stage.app.look;
-    const { chosen, log } = sight;
+    const { viewport } = stage.app.look;
+    const { chosen, log } = viewport;
     const partly = zooms && lens.zoom > 1;
     const older = scrolls && log.first !== null;
-    const several = view === "cluster" && (sight.choosing || (chosen.size > 1 && !isEvidence(stage.app)));
+    const several = view === "cluster" && (viewport.choosing || (chosen.size > 1 && !isEvidence(stage.app)));
     redraw(tools, [partly, older, several, chosen.size], () => [
       several && button("chosen", t("{n} selected…", { n: chosen.size }), openChosen),
       several && button("done", t("Clear"), () => choosing.choose([])),
@@ -30,7 +30,7 @@ export function stageTools(stage: Stage, lens: Lens, choosing: Choosing): HTMLEl
   };
 
   const openChosen = (event: Event) => {
-    const node = [...stage.app.look.sight.chosen][0];
+    const node = [...stage.app.look.viewport.chosen][0];
     const at = (event.currentTarget as HTMLElement).getBoundingClientRect();
     if (node !== undefined) openActions(stage.app, `node:${node}`, at);
   };
@@ -41,9 +41,9 @@ export function stageTools(stage: Stage, lens: Lens, choosing: Choosing): HTMLEl
 }
 
 /** Whether the selected nodes are those of a violation. Buttons would then cover the picture that shows it. */
-function isEvidence({ run, look: { sight } }: App) {
+function isEvidence({ run, look: { viewport } }: App) {
   const isChosen = (nodes: number[]) =>
-    new Set(nodes).size === sight.chosen.size && nodes.every((node) => sight.chosen.has(node));
+    new Set(nodes).size === viewport.chosen.size && nodes.every((node) => viewport.chosen.has(node));
   return run.verdicts().some(({ witness }) => witness && isChosen(witness.nodes));
 }
 

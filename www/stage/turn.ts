@@ -62,7 +62,7 @@ class TurnForm extends Part {
     const lies = new Map(turn ? suggestedLies(this.app.run.need()) : []);
     const first = ({ node, choices }: Turn["receivers"][number]) =>
       choices.find(({ lie, forged }) => !forged && lie === lies.get(node)) ?? choices[0];
-    this.app.look.sight.choices = new Map(turn?.receivers.map((receiver) => [receiver.node, first(receiver)?.lie ?? ""]));
+    this.app.look.viewport.choices = new Map(turn?.receivers.map((receiver) => [receiver.node, first(receiver)?.lie ?? ""]));
     this.app.changed("look");
   }
 
@@ -99,7 +99,7 @@ class TurnForm extends Part {
   #row(name: string, receivers: Turn["receivers"], choices: Choice[]) {
     const radio = ({ lie, text, hue }: Choice) => {
       const nodes = receivers.filter(({ choices }) => choices.some((each) => each.lie === lie)).map(({ node }) => node);
-      const checked = nodes.every((node) => this.app.look.sight.choices.get(node) === lie);
+      const checked = nodes.every((node) => this.app.look.viewport.choices.get(node) === lie);
       return html`
         <label data-hue=${hue ?? nothing}>
           <input type="radio" name="turn ${name}" .checked=${live(checked)} @change=${() => this.#choose(nodes, lie)} />${text}
@@ -113,14 +113,14 @@ class TurnForm extends Part {
   }
 
   #choose(nodes: number[], lie: string) {
-    for (const node of nodes) this.app.look.sight.choices.set(node, lie);
+    for (const node of nodes) this.app.look.viewport.choices.set(node, lie);
     this.app.changed("look");
   }
 
   /** A hidden forgery must not be sent, so hiding takes it back. */
   #toggleForging() {
     this.#forges = !this.#forges;
-    const chosen = this.app.look.sight.choices;
+    const chosen = this.app.look.viewport.choices;
     for (const { node, choices } of this.#turn?.receivers ?? [])
       if (choices.some(({ lie, forged }) => forged && lie === chosen.get(node))) chosen.set(node, choices[0]?.lie ?? "");
     this.app.changed("look");
@@ -130,7 +130,7 @@ class TurnForm extends Part {
 
   #send(event: Event, { node }: Turn) {
     event.preventDefault();
-    if (this.app.actions.act({ traitor: { node, act: { tell: [...this.app.look.sight.choices] } } })) this.#playOn();
+    if (this.app.actions.act({ traitor: { node, act: { tell: [...this.app.look.viewport.choices] } } })) this.#playOn();
   }
 
   /** Drafts that still wait would be dropped, so they are sent truthfully first. */

@@ -68,13 +68,13 @@ export class TimeWindow extends Window {
 
   set range(range) {
     const { from, to } = super.range ?? {};
-    const { sight } = this.#app.look;
+    const { viewport } = this.#app.look;
     super.range = range;
     // Most views keep their own span until the user picks another, takes a flag, or goes back in a playground.
     const isImposed = this.#chosen !== null || this.#frozen !== null || (this.#adopted !== null && !this.#isLive);
     const span = range && (this.#app.look.viewText()?.axis === "time" || isImposed) ? range : null;
-    if (from === range?.from && to === range?.to && span?.from === sight.span?.[0]) return;
-    sight.span = span && [span.from, span.to];
+    if (from === range?.from && to === range?.to && span?.from === viewport.span?.[0]) return;
+    viewport.span = span && [span.from, span.to];
     this.#app.changed("moment");
   }
 

@@ -6,7 +6,7 @@ import { withParts } from "../app/on-demand.ts";
 import { singleKey } from "../app/preferences.ts";
 import { followCatalogue, openCatalogue } from "../catalogue/catalogue.ts";
 import { placeInWords } from "../course/path.ts";
-import { doorOfRun, listedSystem, shownSystem } from "../doors/place.ts";
+import { listedSystem, shownSystem, tabOfRun } from "../tabs/place.ts";
 import { icon } from "./icons.ts";
 import { t } from "./language.ts";
 import { openMenu } from "./menu.ts";
@@ -40,7 +40,7 @@ class Header extends Part {
       html`
         <h1>Netsplit</h1>
         ${systemRow(this.app)}
-        <p class="crumb" ?data-featured=${shownSystem(this.app)?.featured && doorOfRun(this.app) === "play"}>${crumb}</p>
+        <p class="crumb" ?data-featured=${shownSystem(this.app)?.featured && tabOfRun(this.app) === "play"}>${crumb}</p>
         <netsplit-question></netsplit-question>
         <nav aria-label=${t("Lab")}>
           ${systemButton(this.app)}
@@ -64,7 +64,7 @@ class Header extends Part {
     if (trace) return crumbOf(t("Your files"), trace.name);
     // A newcomer on the opening page has not entered a track yet.
     if (!scenario || (scenario.id === HOME && this.app.address.opened === "")) return null;
-    if (doorOfRun(this.app) === "play") return crumbOf(t("Playground"), shownSystem(this.app)?.name ?? scenario.system_name);
+    if (tabOfRun(this.app) === "play") return crumbOf(t("Playground"), shownSystem(this.app)?.name ?? scenario.system_name);
     return crumbOf(placeInWords(this.app) ?? this.#kind ?? scenario.system_name, scenario.title);
   }
 

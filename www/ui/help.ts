@@ -1,9 +1,9 @@
 /** The Help dialog: legend, glossary, links to the manual, and keyboard shortcuts. */
 
 import type { App } from "../app/app.ts";
-import { listedSystem, shownSystem } from "../doors/place.ts";
 import { type Entry, Glossary } from "../glossary/glossary.ts";
 import { quickButtons } from "../stage/quick.ts";
+import { listedSystem, shownSystem } from "../tabs/place.ts";
 import { manualLink, openDialog } from "./dialog.ts";
 import { h } from "./dom.ts";
 import { language, t } from "./language.ts";

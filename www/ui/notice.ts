@@ -46,7 +46,7 @@ export function showFileNotice(app: App, first: string[] = []) {
 function chooseModel({ lab, look, address, frames }: App, value: string) {
   const known = lab?.standings().map(({ model }) => model) ?? [];
   const model = known.find((each) => each === value);
-  if (model) look.sight.history = { model };
+  if (model) look.viewport.history = { model };
   else address.problems.push(known.length > 0 ? { name: "model", value, known } : { name: "model" });
   frames.changed("look");
 }
@@ -60,7 +60,7 @@ function choose(app: App, select: string) {
     return;
   }
   app.look.select(first);
-  app.look.sight.chosen = new Set(others.length ? [app.look.selectedNode ?? 0, ...others.map(Number)] : []);
+  app.look.viewport.chosen = new Set(others.length ? [app.look.selectedNode ?? 0, ...others.map(Number)] : []);
 }
 
 /** The parts of the query that the open run does not have. */

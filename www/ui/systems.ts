@@ -3,8 +3,8 @@
 import { html, nothing } from "lit-html";
 import { linkTo } from "../app/address.ts";
 import type { App } from "../app/app.ts";
-import { shownSystem } from "../doors/place.ts";
 import type { PlaygroundEntry } from "../netsplit.js";
+import { shownSystem } from "../tabs/place.ts";
 import { icon } from "./icons.ts";
 import { t } from "./language.ts";
 import { openMenu } from "./menu.ts";

@@ -14,10 +14,10 @@
 //! So does a lesson that was made from a played run.
 
 mod claims;
-mod doubts;
 mod parts;
 mod skipped;
 mod story;
+mod vacuity;
 mod what_if;
 
 use super::challenge::AttemptStatus;
@@ -40,9 +40,9 @@ use netsplit_toolkit::{self as systems, open};
 use netsplit_words::{self as words, Lang, Names};
 
 #[doc(hidden)]
-pub use doubts::Doubts;
-#[doc(hidden)]
 pub use skipped::skipped_steps;
+#[doc(hidden)]
+pub use vacuity::VacuityWarnings;
 
 /// The beginning of a saved finding's id.
 pub const FINDING_PREFIX: &str = "finding/";
@@ -140,23 +140,23 @@ pub fn ends_within(scenario: &Compiled, events: u64) -> bool {
 
 /// Runs a scenario to its end.
 pub fn verify(scenario: &Compiled) -> Result<Report, OpenError> {
-    verify_with(scenario, &mut Doubts::default())
+    verify_with(scenario, &mut VacuityWarnings::default())
 }
 
 #[doc(hidden)]
-pub fn verify_with(scenario: &Compiled, doubts: &mut Doubts) -> Result<Report, OpenError> {
+pub fn verify_with(scenario: &Compiled, warnings: &mut VacuityWarnings) -> Result<Report, OpenError> {
     let lesson = &scenario.lesson;
     if lesson.challenge.is_some() {
-        return verify_challenge(scenario, doubts);
+        return verify_challenge(scenario, warnings);
     }
     if let Some(searched) = scenario.searched()? {
-        return verify_search(scenario, searched, doubts);
+        return verify_search(scenario, searched, warnings);
     }
     let mut reader = Reader::new(scenario, &scenario.plan, &lesson.expect)?;
-    reader.read_with(doubts);
+    reader.read_with(warnings);
     let mut checks = reader.reached();
     checks.extend(reader.expected());
-    checks.extend(story::checks(scenario, doubts)?);
+    checks.extend(story::checks(scenario, warnings)?);
     let is_recorded = lesson.id.starts_with(FINDING_PREFIX) || lesson.id.starts_with(PLAYED_PREFIX) && !lesson.is_fix;
     if is_recorded && !lesson.expect.is_empty() {
         return Ok(reader.report(checks));
@@ -183,33 +183,33 @@ pub(super) fn meets_expectations(scenario: &Compiled) -> bool {
 }
 
 /// Checks that a lesson's search reaches the goal, and then checks the run that it finds. The search of a fix must find nothing.
-fn verify_search(scenario: &Compiled, searched: Searched, doubts: &mut Doubts) -> Result<Report, OpenError> {
+fn verify_search(scenario: &Compiled, searched: Searched, warnings: &mut VacuityWarnings) -> Result<Report, OpenError> {
     let is_fix = scenario.lesson.is_fix;
     let failure = match searched {
-        Searched::Found(plan) if !is_fix => return verify_with(&scenario.with_found(*plan), doubts),
+        Searched::Found(plan) if !is_fix => return verify_with(&scenario.with_found(*plan), warnings),
         Searched::Found(_) => Some("it finds a run that reaches the goal".to_owned()),
         Searched::Nothing => (!is_fix).then(|| "it finds no such run within the bounds".to_owned()),
         Searched::TooLarge => Some(format!("the bounds allow more than {STATES_MAX} states")),
     };
     let what = if is_fix { "the search finds nothing" } else { "the search reaches the goal" };
     let mut reader = Reader::new(scenario, &scenario.plan, if is_fix { &scenario.lesson.expect } else { &[] })?;
-    reader.read_with(doubts);
+    reader.read_with(warnings);
     let mut checks = vec![Check { what: what.to_owned(), at_us: None, failure }];
     checks.extend(reader.expected());
     Ok(reader.report(checks))
 }
 
 /// Checks that doing nothing does not solve a challenge, and that its solution does and meets the expectations.
-fn verify_challenge(scenario: &Compiled, doubts: &mut Doubts) -> Result<Report, OpenError> {
+fn verify_challenge(scenario: &Compiled, warnings: &mut VacuityWarnings) -> Result<Report, OpenError> {
     let solution = scenario.solution();
     let played = solution.as_ref().unwrap_or(scenario);
     let mut reader = Reader::new(played, &played.plan, &played.lesson.expect)?;
-    reader.read_with(doubts);
+    reader.read_with(warnings);
     let untouched = Plan { interventions: Vec::new(), ..scenario.plan.clone() };
     let idle = scenario.final_status(untouched.clone())?;
     let failure = (idle != AttemptStatus::Missed).then(|| "the goal is reached without the reader".to_owned());
     let mut checks = vec![Check { what: "doing nothing does not solve it".to_owned(), at_us: None, failure }];
-    checks.extend(parts::check(scenario, &untouched, "doing nothing", &mut Doubts::default())?);
+    checks.extend(parts::check(scenario, &untouched, "doing nothing", &mut VacuityWarnings::default())?);
     if solution.is_some() {
         let solved = Plan { interventions: reader.interventions.clone(), ..played.plan.clone() };
         let failure = match scenario.final_status(solved.clone())? {
@@ -226,7 +226,7 @@ fn verify_challenge(scenario: &Compiled, doubts: &mut Doubts) -> Result<Report, 
         };
         checks.extend(reader.reached());
         checks.push(Check { what: "the solution solves it".to_owned(), at_us: None, failure });
-        checks.extend(parts::check(scenario, &solved, "the solution", doubts)?);
+        checks.extend(parts::check(scenario, &solved, "the solution", warnings)?);
     }
     checks.extend(reader.expected());
     Ok(reader.report(checks))
@@ -250,15 +250,15 @@ fn unexplained_violations(run: &dyn Run, Compiled { plan, lesson }: &Compiled) -
 
 /// Runs a scenario without the mutants that its twin switches off: every property must hold. `None` if it has no twin.
 pub fn verify_twin(scenario: &Compiled) -> Result<Option<Report>, OpenError> {
-    verify_twin_with(scenario, &mut Doubts::default())
+    verify_twin_with(scenario, &mut VacuityWarnings::default())
 }
 
 #[doc(hidden)]
-pub fn verify_twin_with(scenario: &Compiled, doubts: &mut Doubts) -> Result<Option<Report>, OpenError> {
+pub fn verify_twin_with(scenario: &Compiled, warnings: &mut VacuityWarnings) -> Result<Option<Report>, OpenError> {
     let Some(twin) = &scenario.lesson.twin else { return Ok(None) };
     let plan = twin.plan(&scenario.plan);
     let mut reader = Reader::new(scenario, &plan, &twin.expect)?;
-    reader.read_with(doubts);
+    reader.read_with(warnings);
     let mut checks = reader.expected();
     let harmed = systems_of(&*reader.run).union(|info| info.falls_with(&twin.without));
     let expected: Vec<&str> = conditions(&twin.expect).flat_map(|condition| violations(condition, true)).collect();
@@ -374,7 +374,7 @@ struct Reader<'a> {
     /// The moment after the latest event.
     latest: Moment,
     expectations: Vec<Watched<'a>>,
-    doubts: Doubts,
+    warnings: VacuityWarnings,
 }
 
 struct Watched<'a> {
@@ -389,16 +389,16 @@ struct Watched<'a> {
 }
 
 impl Watched<'_> {
-    fn check(&mut self, run: &dyn Run, now_us: u64, doubts: &mut Doubts) {
+    fn check(&mut self, run: &dyn Run, now_us: u64, warnings: &mut VacuityWarnings) {
         let is_true = self.that.holds(run, now_us);
         self.found = Some((now_us, is_true));
         if !is_true {
             self.actual = found("found", &self.that, run, now_us);
         }
         if let Some(when) = &self.when {
-            doubts.examine(&format!("expect[{}].when", self.index), when, run, now_us);
+            warnings.examine(&format!("expect[{}].when", self.index), when, run, now_us);
         }
-        doubts.examine(&format!("expect[{}].that", self.index), &self.that, run, now_us);
+        warnings.examine(&format!("expect[{}].that", self.index), &self.that, run, now_us);
     }
 }
 
@@ -431,7 +431,7 @@ impl<'a> Reader<'a> {
             interventions: Vec::new(),
             latest: Moment::default(),
             expectations: expect.iter().enumerate().map(watched).collect(),
-            doubts: Doubts::default(),
+            warnings: VacuityWarnings::default(),
         })
     }
 
@@ -461,7 +461,7 @@ impl<'a> Reader<'a> {
             }
         }
         for watched in self.expectations.iter_mut().filter(|watched| watched.expectation.when == When::End) {
-            watched.check(&*self.run, end_us, &mut self.doubts);
+            watched.check(&*self.run, end_us, &mut self.warnings);
         }
     }
 
@@ -477,7 +477,7 @@ impl<'a> Reader<'a> {
                 _ => false,
             };
             if due {
-                watched.check(&*self.run, now, &mut self.doubts);
+                watched.check(&*self.run, now, &mut self.warnings);
             }
         }
         while !std::mem::replace(&mut self.judged, true) {
@@ -560,7 +560,7 @@ impl<'a> Reader<'a> {
         self.latest = self.moment(event.at_us);
         self.latest.executed += 1;
         self.judged = false;
-        self.doubts.hear(event, &heard.notes, &*self.run);
+        self.warnings.hear(event, &heard.notes, &*self.run);
         let key = event.class().key;
         for watch in self.watches() {
             watch.event(event, key);

@@ -1,6 +1,6 @@
 //! Checks the outcomes of the move that a lesson's ending invites, each at its example.
 
-use super::{Check, Doubts};
+use super::{Check, VacuityWarnings};
 use crate::measure::Reading;
 use crate::{Compiled, Lesson};
 use netsplit_contract::validate::OpenError;
@@ -11,7 +11,7 @@ use netsplit_toolkit as systems;
 use netsplit_words::Lang;
 
 /// A check for each outcome with an example. The examples are about the lesson's first run.
-pub(super) fn checks(scenario: &Compiled, doubts: &mut Doubts) -> Result<Vec<Check>, OpenError> {
+pub(super) fn checks(scenario: &Compiled, warnings: &mut VacuityWarnings) -> Result<Vec<Check>, OpenError> {
     let lesson = &scenario.lesson;
     let Some(what_if) = lesson.story.written.what_if.as_ref().filter(|_| !lesson.is_fix) else { return Ok(Vec::new()) };
     let scripted = scenario.performed(&scenario.plan, usize::MAX)?;
@@ -30,7 +30,7 @@ pub(super) fn checks(scenario: &Compiled, doubts: &mut Doubts) -> Result<Vec<Che
                 let mut session = moved_to_ending(scenario, &scripted, press, example.us)?;
                 let failure = why_untrue(lesson, &session, index);
                 let path = format!("story.what_if.outcomes[{index}].if");
-                doubts.examine_text(&path, &outcome.condition, &Reading::here(&session, Lang::En));
+                warnings.examine_text(&path, &outcome.condition, &Reading::here(&session, Lang::En));
                 // Older files were written for the plan's end, and still pass.
                 let is_late = failure.is_some() && {
                     session.seek_time(lesson.end_us);

@@ -5,7 +5,7 @@ import { headless } from "../support/headless.mjs";
 import { importFromPage } from "../support/in-node.mjs";
 
 const HOME = "raft/write-at-risk";
-const MODULES = ["course/next.ts", "course/progress.ts", "course/progress-file.ts", "doors/contents.ts"];
+const MODULES = ["course/next.ts", "course/progress.ts", "course/progress-file.ts", "tabs/contents.ts"];
 
 const page = await importFromPage(MODULES, "en", { home: HOME });
 const api = await headless();

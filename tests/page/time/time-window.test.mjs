@@ -156,7 +156,7 @@ test("the space-time diagram has the time bar's window, and one cursor line runs
   const line = () =>
     diagram.evaluate((element) => {
       const { app } = document.querySelector("netsplit-lab");
-      const [from, to] = app.look.sight.span;
+      const [from, to] = app.look.viewport.span;
       const plot = element.querySelector(".st-plot");
       const { left, width } = plot.getBoundingClientRect();
       const axis = parseFloat(plot.style.getPropertyValue("--left"));
@@ -230,7 +230,7 @@ test("a plot and leases show the time bar's window", async (t) => {
   await page.locator(".scrubber input").focus();
   await page.keyboard.press("+");
   await barWhere(page, ({ from }) => from > 0);
-  const zoomed = await page.evaluate(() => document.querySelector("netsplit-lab").app.look.sight.span);
+  const zoomed = await page.evaluate(() => document.querySelector("netsplit-lab").app.look.viewport.span);
   assert.ok(Math.abs(zoomed[0] - (await bar(page)).from) <= 1);
   assert.ok(Math.abs((await line("leases")) - usual) < 2, "the cursor stays in its place");
 });

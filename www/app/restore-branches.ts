@@ -14,11 +14,11 @@ import { requestFrame } from "./settled.ts";
 
 type Branches = Kept["branches"];
 
-/** A regrown tree. `ids` gives each stored branch's new id, unless the branch is lost. */
+/** A restored tree. `ids` gives each stored branch's new id, unless the branch is lost. */
 type Grown = { lab: Lab; ids: Map<number, number> };
 
 /** Gives the run of `lab` the stored branches once it is at rest. The reader may act meanwhile, and then the tree grows again. */
-export async function regrow(core: Basics, run: OpenRun, caption: Captions, lab: Lab, stored: StoredTree) {
+export async function restoreBranches(core: Basics, run: OpenRun, caption: Captions, lab: Lab, stored: StoredTree) {
   const isOpen = () => run.lab === lab;
   if (isOpen()) await lab.arrive();
   if (!isOpen()) return;

@@ -16,7 +16,7 @@ use netsplit_words::{self as words, Lang, Names};
 /// The default collects nothing.
 #[derive(Default)]
 #[doc(hidden)]
-pub struct Doubts {
+pub struct VacuityWarnings {
     /// A pointer, so that the page's small modules leave the function out.
     find: Option<fn(&Watch, Situation<'_>) -> Vec<Diagnostic>>,
     client_roles: Vec<&'static str>,
@@ -26,10 +26,10 @@ pub struct Doubts {
     pub notices: Vec<Diagnostic>,
 }
 
-impl Doubts {
+impl VacuityWarnings {
     /// A collector for one run.
-    pub fn collecting() -> Doubts {
-        Doubts { find: Some(vacuous::reasons), ..Doubts::default() }
+    pub fn collecting() -> VacuityWarnings {
+        VacuityWarnings { find: Some(vacuous::reasons), ..VacuityWarnings::default() }
     }
 
     pub(super) fn hear(&mut self, event: &Event, notes: &[Note], whole: &dyn Run) {
@@ -68,15 +68,15 @@ impl Doubts {
 }
 
 impl Reader<'_> {
-    pub(super) fn read_with(&mut self, doubts: &mut Doubts) {
-        self.doubts = std::mem::take(doubts);
+    pub(super) fn read_with(&mut self, warnings: &mut VacuityWarnings) {
+        self.warnings = std::mem::take(warnings);
         self.read();
-        *doubts = std::mem::take(&mut self.doubts);
+        *warnings = std::mem::take(&mut self.warnings);
     }
 
     /// Examines the steps and the goal whose conditions have just been met.
     pub(super) fn examine_steps(&mut self) {
-        if self.doubts.find.is_none() {
+        if self.warnings.find.is_none() {
             return;
         }
         let goal = self.steps.list.len();
@@ -85,13 +85,13 @@ impl Reader<'_> {
             Some(open) => open + usize::from(self.findings.wait_ends_us(&self.steps).is_some()),
             None => goal,
         };
-        for step in self.doubts.steps_done..met {
-            self.doubts.examine(&format!("steps[{step}].until"), &self.judge.watches[step], &*self.run, now_us);
+        for step in self.warnings.steps_done..met {
+            self.warnings.examine(&format!("steps[{step}].until"), &self.judge.watches[step], &*self.run, now_us);
         }
-        self.doubts.steps_done = met;
-        if !self.doubts.is_goal_done && self.reached_us(goal).is_some() {
-            self.doubts.is_goal_done = true;
-            self.doubts.examine("goal", &self.judge.watches[goal], &*self.run, now_us);
+        self.warnings.steps_done = met;
+        if !self.warnings.is_goal_done && self.reached_us(goal).is_some() {
+            self.warnings.is_goal_done = true;
+            self.warnings.examine("goal", &self.judge.watches[goal], &*self.run, now_us);
         }
     }
 }

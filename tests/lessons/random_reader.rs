@@ -1,4 +1,4 @@
-//! A restless reader plays, pauses, seeks, undoes, moves switches and presses steps in any order. Every lesson stays true.
+//! A simulated reader plays, pauses, seeks, undoes, moves switches and presses steps in any order. Every lesson stays true.
 
 use crate::support::cases::{case_count, scenario_sample};
 use crate::support::lab::session_of;
@@ -230,7 +230,7 @@ fn positions(scenario: &Compiled) -> Vec<Plan> {
     plans
 }
 
-fn read_restlessly(written: &Scenario, scenario: &Compiled) {
+fn read_at_random(written: &Scenario, scenario: &Compiled) {
     let id = &written.id;
     let (mut untrue, mut orderly) = (BTreeSet::new(), Vec::new());
     for plan in positions(scenario) {
@@ -281,12 +281,12 @@ fn read_restlessly(written: &Scenario, scenario: &Compiled) {
 
 #[test]
 fn every_lesson_stays_true_and_ends() {
-    check_all(|scenario| scenario.lesson.is_some(), read_restlessly);
+    check_all(|scenario| scenario.lesson.is_some(), read_at_random);
 }
 
 #[test]
 fn every_incident_and_variant_stays_true_and_ends() {
-    check_all(|scenario| scenario.lesson.is_none(), read_restlessly);
+    check_all(|scenario| scenario.lesson.is_none(), read_at_random);
 }
 
 /// Adds one fault before the first or second step. Its kind, node and step differ from lesson to lesson.

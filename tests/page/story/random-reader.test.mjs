@@ -30,7 +30,7 @@ async function predictIfAsked(page) {
   if (await answer.isVisible()) await answer.check();
 }
 
-async function finishRestlessly(page, waits) {
+async function finishWithDetours(page, waits) {
   while ((await step(page).count()) > 0) {
     await predictIfAsked(page);
     if ((await step(page).getAttribute("data-move")) === "act") {
@@ -54,7 +54,7 @@ for (const [n, id] of LESSONS.entries()) {
   test(`${id} (${locale}) waits, takes a late reader back, keeps its ending and explains its switch`, async (t) => {
     const { page } = await lab.visit(t, { path: `#${id}`, size: LAPTOP, locale });
     await settled(page);
-    await finishRestlessly(page, waits);
+    await finishWithDetours(page, waits);
     for (const part of ["netsplit-story h2", ".predicted", ".story-foot .primary"]) {
       const [inner, outer] = [await page.locator(part).boundingBox(), await page.locator("netsplit-story").boundingBox()];
       assert.ok(inner.y >= outer.y && inner.y + inner.height <= outer.y + outer.height, `${part} is in view`);
@@ -102,7 +102,7 @@ test("an embed with steps waits at the first one after Play, and ends as written
   await page.getByRole("button", { name: "Play" }).click();
   await page.locator(".steps [data-move=held]").waitFor({ state: "attached" });
   assert.equal((await cursor(page)).at_us, 1_000_000);
-  await finishRestlessly(page, /Time waits here/);
+  await finishWithDetours(page, /Time waits here/);
   await page.getByRole("button", { name: "What happened" }).click();
   assert.match(await page.locator(".predicted").innerText(), /Bob keeps it/);
 });

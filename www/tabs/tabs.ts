@@ -1,4 +1,4 @@
-/** `<netsplit-doors>`: the tabs How it works, Lessons and Play of the system on screen. Each is a link with an address. */
+/** `<netsplit-tabs>`: the tabs How it works, Lessons and Play of the system on screen. Each is a link with an address. */
 
 import { html, nothing, render } from "lit-html";
 import { live } from "lit-html/directives/live.js";
@@ -8,9 +8,9 @@ import { isForBrowser } from "../catalogue/catalogue.ts";
 import { t } from "../ui/language.ts";
 import { moveInRow, moveTabStop } from "../ui/one-tab-stop.ts";
 import { Part } from "../ui/part.ts";
-import { type Door, doorOfRun, listedSystem, shownSystem, systemOfRun } from "./place.ts";
+import { listedSystem, type SystemTab, shownSystem, systemOfRun, tabOfRun } from "./place.ts";
 
-class Doors extends Part {
+class Tabs extends Part {
   setUp() {
     this.on(["open", "settings"], () => this.#draw());
     this.onWindow("popstate", () => this.#draw());
@@ -35,23 +35,23 @@ class Doors extends Part {
     );
   }
 
-  #tab(door: Door, label: string, href: string, click?: (event: MouseEvent) => void) {
-    const current = listedSystem(this.app) ? "lessons" : doorOfRun(this.app);
-    const isTabStop = door === (current ?? "lessons");
-    return html`<a href=${href} tabindex=${live(isTabStop ? 0 : -1)} aria-current=${door === current ? "true" : nothing}
+  #tab(tab: SystemTab, label: string, href: string, click?: (event: MouseEvent) => void) {
+    const current = listedSystem(this.app) ? "lessons" : tabOfRun(this.app);
+    const isTabStop = tab === (current ?? "lessons");
+    return html`<a href=${href} tabindex=${live(isTabStop ? 0 : -1)} aria-current=${tab === current ? "true" : nothing}
       @click=${click}>${label}</a>`;
   }
 
-  #runTab(door: Door, label: string, id: string) {
+  #runTab(tab: SystemTab, label: string, id: string) {
     const { app } = this;
-    const holdsRun = shownSystem(app) === systemOfRun(app) && doorOfRun(app) === door;
+    const holdsRun = shownSystem(app) === systemOfRun(app) && tabOfRun(app) === tab;
     const isListed = listedSystem(app) !== undefined;
     // From the list of lessons, the tab of the open run returns to that run as the reader left it.
     const target = (holdsRun && isListed && app.address.opened.slice(1)) || id;
     // The current tab does not start its run over, but it does lead out of a broken or former walkthrough.
-    const isOther = door === "walkthrough" && (app.run.playground !== null || app.run.scenario?.id !== id);
+    const isOther = tab === "walkthrough" && (app.run.playground !== null || app.run.scenario?.id !== id);
     const stays = holdsRun && !isListed && !isOther;
-    return this.#tab(door, label, linkTo(target), (event) => {
+    return this.#tab(tab, label, linkTo(target), (event) => {
       if (isForBrowser(event)) return;
       // The arrow keys then step through the run, and not through the tabs.
       if (!stays) return focusLinkedRun(app, `#${target}`);
@@ -60,4 +60,4 @@ class Doors extends Part {
     });
   }
 }
-customElements.define("netsplit-doors", Doors);
+customElements.define("netsplit-tabs", Tabs);

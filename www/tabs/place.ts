@@ -3,7 +3,7 @@
 import { systemOfLessons } from "../app/address.ts";
 import type { App } from "../app/app.ts";
 
-export type Door = "walkthrough" | "lessons" | "play";
+export type SystemTab = "walkthrough" | "lessons" | "play";
 
 const entryOf = ({ wasm }: App, id: string | undefined) => wasm.course.playgrounds.find(({ system }) => system === id);
 
@@ -16,7 +16,7 @@ export const systemOfRun = (app: App) => (app.runs.trace ? undefined : entryOf(a
 export const shownSystem = (app: App) => listedSystem(app) ?? systemOfRun(app);
 
 /** The tab that the open run belongs to. A walkthrough stays under its tab when the reader breaks it. */
-export function doorOfRun({ run }: App): Door | null {
+export function tabOfRun({ run }: App): SystemTab | null {
   if (run.playground) return run.playground.from_stop === null ? "play" : "walkthrough";
   if (run.kind.name === "walkthrough") return "walkthrough";
   return run.scenario?.id ? "lessons" : null;

@@ -16,7 +16,7 @@ type LogAt = {
 
 const WHOLE: Camera = { zoom: 1, x: 0.5, y: 0.5 };
 
-export class Sight {
+export class Viewport {
   camera: Camera = WHOLE;
   log: LogAt = { first: null, row: 0 };
   history: HistoryLook = {};
