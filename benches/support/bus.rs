@@ -29,7 +29,7 @@ fn play(plan: &Plan, until_us: u64, (node, key, value): (NodeId, &str, i64)) -> 
         run.step(&mut NoTrace);
     }
     let found = run.node(node).and_then(|node| node.fields.into_iter().find(|field| field.key == key));
-    assert_eq!((found.map(|field| field.value), run.fallen()), (Some(FieldValue::Int(value)), 0));
+    assert_eq!((found.map(|field| field.value), run.violation_count()), (Some(FieldValue::Int(value)), 0));
     Work { amount: 1, fingerprint: run.run_fingerprint().0 }
 }
 

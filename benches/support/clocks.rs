@@ -37,7 +37,7 @@ fn play(plan: &Plan, checking: bool, amount: u64) -> Work {
     for _ in 0..amount {
         run.step_with(&mut NoTrace);
     }
-    assert_eq!(run.fallen(), 0);
+    assert_eq!(run.violation_count(), 0);
     Work { amount, fingerprint: run.run_fingerprint().0 }
 }
 

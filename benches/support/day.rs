@@ -27,7 +27,7 @@ pub fn measure(place: &Place, mut say: impl FnMut(String)) {
                 say(place.figure(&Figure { name: &name, value: peak as f64, unit, fingerprint: run.run_fingerprint().0 }));
             }
         }
-        assert_eq!(run.fallen(), 0, "{:?}", run.verdicts());
+        assert_eq!(run.violation_count(), 0, "{:?}", run.verdicts());
         assert!(run.operations_with("ok") > 860_000);
     }
 }

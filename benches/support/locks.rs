@@ -31,6 +31,6 @@ fn run(settings: &[(&str, i64)], mix: &[(&str, u32)], checking: bool) -> Work {
     for _ in 0..amount {
         run.step_with(&mut NoTrace);
     }
-    assert_eq!(run.fallen(), 0);
+    assert_eq!(run.violation_count(), 0);
     Work { amount, fingerprint: run.run_fingerprint().0 }
 }

@@ -53,7 +53,7 @@ fn run(plan: &Plan) -> u128 {
     while run.operation_count() < OPERATIONS {
         run.step_with(&mut NoTrace);
     }
-    assert_eq!(run.fallen(), 0, "{:?}", run.verdicts());
+    assert_eq!(run.violation_count(), 0, "{:?}", run.verdicts());
     assert!(run.operations_with("ok") > OPERATIONS * 9 / 10);
     let judged = run.consistency().expect("stores are judged");
     assert!(judged.promised().iter().all(|model| judged.status(*model) == Status::Holds), "the judge keeps up to the end");

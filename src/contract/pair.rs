@@ -254,8 +254,8 @@ impl Run for Pair {
         self.runs.iter().flat_map(|run| run.verdicts()).collect()
     }
 
-    fn fallen(&self) -> u32 {
-        self.runs.iter().map(|run| run.fallen()).sum()
+    fn violation_count(&self) -> u32 {
+        self.runs.iter().map(|run| run.violation_count()).sum()
     }
 
     fn memory_bytes(&self) -> usize {

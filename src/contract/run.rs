@@ -32,7 +32,7 @@ use std::any::Any;
 /// - Time and events: [`Self::step`], [`Self::now_us`], [`Self::executed`], [`Self::next_due_us`], [`Self::advance_to`],
 ///   [`Self::enabled`].
 /// - Actions: [`Self::act`], [`Self::understands`], [`Self::planned_action`].
-/// - Checks: [`Self::verdicts`], [`Self::fallen`], [`Self::set_checking`].
+/// - Checks: [`Self::verdicts`], [`Self::violation_count`], [`Self::set_checking`].
 /// - Nodes: [`Self::nodes`], [`Self::node`], [`Self::log`].
 /// - The network: [`Self::messages`], [`Self::links`], [`Self::cuts`].
 /// - The history: [`Self::operations`], [`Self::operations_with`], [`Self::operation_count`].
@@ -80,7 +80,18 @@ pub trait Run {
     /// Every property, in the system's order.
     fn verdicts(&self) -> Vec<Verdict>;
     /// The number of violated properties. It is cheap enough to call after every event.
-    fn fallen(&self) -> u32;
+    ///
+    /// Implement it. The default only serves an implementation that still uses the old name.
+    fn violation_count(&self) -> u32 {
+        #[allow(deprecated)]
+        self.fallen()
+    }
+
+    /// The old name of [`violation_count`](Self::violation_count).
+    #[deprecated(note = "use `violation_count`")]
+    fn fallen(&self) -> u32 {
+        self.violation_count()
+    }
     /// Turns the live checkers on or off (they are on at the start). Turned off, verdicts stay *unknown*.
     fn set_checking(&mut self, on: bool);
 

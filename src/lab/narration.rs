@@ -57,8 +57,8 @@ pub fn outcome(lang: Lang, run: &dyn Run) -> String {
         (Some(own), _) => Some(own.requests),
         (None, list) => list.map(|list| words::format(lang, "narration.requests", &[("list", &list)])),
     };
-    let key = if run.fallen() == 0 { "narration.no-violation" } else { "narration.violations" };
-    let checks = say(key, &[("n", run.fallen().into()), ("all", run.verdicts().len() as u64)]);
+    let key = if run.violation_count() == 0 { "narration.no-violation" } else { "narration.violations" };
+    let checks = say(key, &[("n", run.violation_count().into()), ("all", run.verdicts().len() as u64)]);
     requests.map(|requests| requests + " ").unwrap_or_default() + &checks
 }
 

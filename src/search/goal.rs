@@ -51,7 +51,7 @@ impl GoalMonitor {
         if let Some(watch) = &mut self.watch {
             return watch.holds(run, run.now_us()).then_some(Reached::Condition);
         }
-        if run.fallen() as usize <= self.seen.len() {
+        if run.violation_count() as usize <= self.seen.len() {
             return None;
         }
         for verdict in run.verdicts() {

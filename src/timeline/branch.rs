@@ -438,7 +438,7 @@ impl Tree {
     /// Marks the event just executed if properties were violated in it.
     fn record_violations(&mut self, id: BranchId, player: &Player, event: &Event) {
         let branch = &mut self.branches[id.0 as usize];
-        if player.run().fallen() as usize <= branch.violations.len() {
+        if player.run().violation_count() as usize <= branch.violations.len() {
             return;
         }
         let position = player.position() - 1;

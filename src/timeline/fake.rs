@@ -284,7 +284,7 @@ impl Run for Fake {
         let witness = self.violation.map(|event| ViolationEvidence { event: Some(event), ..ViolationEvidence::default() });
         vec![Verdict { property: "small", status, note: Note::new(&VIOLATED, []), witness }]
     }
-    fn fallen(&self) -> u32 {
+    fn violation_count(&self) -> u32 {
         self.violation.is_some() as u32
     }
     fn operations_with(&self, _: &str) -> usize {

@@ -244,7 +244,7 @@ impl RandomSearch {
         let moment = self.start.moment();
         Trial {
             script: if n == 0 { self.plan.interventions.clone() } else { self.random_script(n) },
-            violations: self.start.run().fallen(),
+            violations: self.start.run().violation_count(),
             last_event: self.start.position().saturating_add(EVENTS_MAX),
             last_us: moment.at_us.saturating_add(LENGTH_US_MAX),
             player: self.start.clone(),
@@ -316,7 +316,7 @@ impl Trial {
 
     /// The failure, if the last step violated a property that is not ignored.
     fn new_failure(&mut self, ignored: &[String]) -> Option<Failure> {
-        let violations = self.player.run().fallen();
+        let violations = self.player.run().violation_count();
         if violations == self.violations {
             return None;
         }

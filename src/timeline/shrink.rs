@@ -79,11 +79,11 @@ impl Shrinker {
                 self.end_attempt(None);
                 continue;
             }
-            let violations = player.run().fallen();
+            let violations = player.run().violation_count();
             if let Stepped::Event(_) | Stepped::Acted(_) = player.step(&script, &mut NoTrace) {
                 (self.events, left) = (self.events + 1, left - 1);
             }
-            if player.run().fallen() > violations && violated(&player).any(|property| property == self.best.property) {
+            if player.run().violation_count() > violations && violated(&player).any(|property| property == self.best.property) {
                 self.end_attempt(Some(failure(&player, &script, self.best.property)));
             } else {
                 self.current = Some((player, script));

@@ -239,7 +239,7 @@ impl State {
             State::Verdict { property, status } => {
                 let run = pair::part(run, RunSide::First);
                 // Fast path: the predicate usually waits for a violation, and there is none yet.
-                (run.fallen() > 0 || status != Status::Violated.name())
+                (run.violation_count() > 0 || status != Status::Violated.name())
                     && run.verdicts().iter().any(|verdict| verdict.property == property && verdict.status.name() == status)
             }
             State::Consistency { model, status } => {

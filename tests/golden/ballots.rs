@@ -39,7 +39,7 @@ fn assert_always_legible(plan: Plan, until_us: u64, what: &str) {
             let scene = lab.scene("ballots", &options).expect("Paxos has this view");
             assert_legible_except(&[Fault::CrossesEdge], &scene, &format!("{what} at {at_us} us"));
             let is_red = scene.shapes.iter().any(|shape| shape.fill == Some(Role::Violated));
-            assert!(!is_red || lab.session().run().fallen() > 0, "{what} at {at_us} us is red without a violation");
+            assert!(!is_red || lab.session().run().violation_count() > 0, "{what} at {at_us} us is red without a violation");
             let ids = lab.session().run().nodes().into_iter().map(|node| format!("node:{}", node.id.0));
             ids.for_each(|id| assert!(scene.find(&id).is_some(), "{what}: {id} is missing"));
         }

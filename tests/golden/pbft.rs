@@ -158,7 +158,7 @@ fn assert_always_legible(plan: Plan, until_us: u64, what: &str) {
                     &format!("{view} of {what} at {at_us} us"),
                 );
                 let is_red = scene.shapes.iter().any(|shape| shape.fill == Some(Role::Violated));
-                assert!(!is_red || run.fallen() > 0, "{what} at {at_us} us is red without a violation");
+                assert!(!is_red || run.violation_count() > 0, "{what} at {at_us} us is red without a violation");
                 let nodes = run.nodes().into_iter().filter(|node| view != "numbers" || !node.client);
                 nodes.for_each(|node| {
                     assert!(scene.find(&format!("node:{}", node.id.0)).is_some(), "{what}: {node:?} is missing")

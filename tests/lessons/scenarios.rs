@@ -410,7 +410,7 @@ fn a_search_must_reach_the_goal_of_its_lesson_and_not_that_of_the_fix() {
     while ordinary.next_due_us().is_some_and(|due_us| due_us <= shallow.lesson.end_us) {
         ordinary.step(&mut NoTrace);
     }
-    assert_eq!(ordinary.fallen(), 0, "the introduction says that the ordinary run passes");
+    assert_eq!(ordinary.violation_count(), 0, "the introduction says that the ordinary run passes");
 
     let with_step = format!("{SEARCH}\n[[steps]]\ntext = 'Wait'\nuntil = 'time >= 1 s'\n");
     assert_eq!(read(&with_step).expect_err("it has both")[0].message, "a lesson with a search has no steps");

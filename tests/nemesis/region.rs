@@ -197,7 +197,7 @@ fn compare(case: &Case, report: impl Fn(Event) -> Event) -> Compared {
             }
         }
     }
-    assert_eq!(run.fallen(), 0, "seed {}", case.plan.seed);
+    assert_eq!(run.violation_count(), 0, "seed {}", case.plan.seed);
     compared
 }
 

@@ -114,7 +114,7 @@ fn an_aimed_failure_shrinks_to_one_strike_with_its_repair_and_replays() {
     assert!(matches!(faults[..], [(3_000_001, Action::Crash(_)), (3_050_001, Action::Restart { .. })]), "{faults:?}");
     let mut run = systems::open(&found.plan).unwrap();
     kit::play(&mut run, found.at_us);
-    assert_eq!((run.fallen(), run.executed(), found.plan.seed), (1, found.event, 77));
+    assert_eq!((run.violation_count(), run.executed(), found.plan.seed), (1, found.event, 77));
 }
 
 #[test]

@@ -132,7 +132,7 @@ fn a_failure_shrinks_to_one_request_and_one_healed_partition_which_a_solution_su
     let violations = || {
         let mut run = systems::open(&plan).unwrap();
         kit::play(&mut run, at_us);
-        run.fallen()
+        run.violation_count()
     };
     assert_eq!(violations(), 1);
     solution();

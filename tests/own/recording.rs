@@ -141,7 +141,7 @@ fn a_forgetful_program_passes_until_it_is_killed() {
     let faults = [Action::Crash(N1), Action::Restart { node: N1, empty: false }];
     plan.faults = faults.map(|action| PlannedAction { at_us: 50 * MS, action }).to_vec();
     let driver = drive(&plan, broadcast, 10 * MS, 9 * SECOND);
-    assert_eq!(driver.run().fallen(), 1);
+    assert_eq!(driver.run().violation_count(), 1);
     assert_replays(&driver);
 }
 
@@ -286,7 +286,7 @@ fn a_run_that_is_too_large_to_save_is_still_judged() {
         }
     }
     driver.advance(300 * MS).unwrap();
-    assert_eq!(driver.run().fallen(), 1);
+    assert_eq!(driver.run().violation_count(), 1);
 }
 
 #[test]

@@ -77,7 +77,7 @@ fn equal_plans_give_equal_runs_under_every_fault() {
         plan.faults = nemesis::generate(&plan, &Spec { start_us: 0, end_us: 2 * SECOND, damaged_disks_max: 3, amnesia: true });
         let [first, second] = [(); 2].map(|()| played(&plan, 2 * SECOND));
         assert_eq!((first.run_fingerprint(), first.state_fingerprint()), (second.run_fingerprint(), second.state_fingerprint()));
-        assert!(seen.insert(first.run_fingerprint()) && first.fallen() == 0, "seed {seed}");
+        assert!(seen.insert(first.run_fingerprint()) && first.violation_count() == 0, "seed {seed}");
     }
 }
 
@@ -176,7 +176,7 @@ fn a_body_arrives_byte_for_byte_also_at_its_sender() {
             if input.contains("start") { format!(r#" {{"send": [{send}, {send}], "save": [ ]}}"#) } else { "{}".to_owned() }
         }
     });
-    assert_eq!((played(&plan("echo", 2, 0), SECOND).fallen(), arrivals.take()), (0, 4));
+    assert_eq!((played(&plan("echo", 2, 0), SECOND).violation_count(), arrivals.take()), (0, 4));
 }
 
 #[test]
@@ -249,7 +249,7 @@ fn a_run_waits_unless_an_engine_accepts_its_code() {
     let assert_waits = |plan: &Plan| {
         let run = played(plan, 40 * SECOND);
         assert!(run.program().is_some_and(|program| program.waits && Some(program.code) == code_of(plan).as_deref()));
-        assert!(run.fallen() == 0 && run.verdicts().iter().all(|verdict| verdict.status == Status::Unknown));
+        assert!(run.violation_count() == 0 && run.verdicts().iter().all(|verdict| verdict.status == Status::Unknown));
     };
     ["broadcast", "lin-kv", "election"].iter().for_each(|workload| assert_waits(&with_code(&plan(workload, 3, 1), REFUSED)));
     set_engine(None);

@@ -172,9 +172,9 @@ fn a_crash_after_the_final_reads_is_judged_too() {
         run.act(n, &action, &mut netsplit::sim::trace::NoTrace).unwrap();
     }
     play(&mut run, 11_900 * MS);
-    assert!(run.fallen() == 0 && sentences(&*run, Status::Unknown).contains("final reads"));
+    assert!(run.violation_count() == 0 && sentences(&*run, Status::Unknown).contains("final reads"));
     play(&mut run, 14 * SECOND);
-    assert_eq!(run.fallen(), 1);
+    assert_eq!(run.violation_count(), 1);
 }
 
 #[test]

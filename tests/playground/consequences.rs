@@ -150,7 +150,7 @@ fn fencing_decides_what_a_paused_holders_write_does() {
             press(&mut lab, repair);
             wait(&mut lab, 10 * MS);
             assert_picture_says(&lab, if fencing == 1 { "was rejected" } else { "is lost" });
-            assert_eq!(lab.session().run().fallen(), u32::from(fencing == 0));
+            assert_eq!(lab.session().run().violation_count(), u32::from(fencing == 0));
             assert!(board(&lab).faults.is_empty());
         }
     }
@@ -194,7 +194,7 @@ fn a_lost_reply_charges_twice_only_without_duplicate_detection() {
         let mut lab = changed(&playground("rpc"), "deduplication", detects);
         apply(&mut lab, Use::Slider(1));
         wait(&mut lab, 30 * SECOND);
-        assert_eq!(lab.session().run().fallen() > 0, detects == 0);
+        assert_eq!(lab.session().run().violation_count() > 0, detects == 0);
     }
 }
 

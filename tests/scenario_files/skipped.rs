@@ -49,7 +49,12 @@ fn any_node_of_any_system_can_be_down_from_the_start() {
             for (action, status) in [(Action::Crash(node), NodeStatus::Crashed), (Action::Pause(node), NodeStatus::Paused)] {
                 let mut planned = session(Plan { faults: vec![PlannedAction { at_us: 0, action }], ..plan.clone() });
                 planned.seek_time(20_000);
-                assert_eq!((planned.run().status(node), planned.whole().fallen()), (Some(status), 0), "{}", playground.id);
+                assert_eq!(
+                    (planned.run().status(node), planned.whole().violation_count()),
+                    (Some(status), 0),
+                    "{}",
+                    playground.id
+                );
             }
         }
         let mut lab = Playback::new(session(plan), Lang::En, Goals::default(), 1.0);

@@ -419,9 +419,9 @@ fn the_link_of_a_violation_opens_its_event_in_either_run() {
         });
         assert_has(&message, "The check `");
         let mut lab = followed(&message);
-        assert!(lab.session().whole().fallen() > 0, "{message}");
+        assert!(lab.session().whole().violation_count() > 0, "{message}");
         lab.step_back(netsplit::timeline::StepKind::Event);
-        assert_eq!(lab.session().whole().fallen(), 0, "{message}");
+        assert_eq!(lab.session().whole().violation_count(), 0, "{message}");
     }
 }
 

@@ -187,7 +187,7 @@ fn a_finding_lists_its_faults_and_becomes_a_regression_test() {
     for (core, rule) in CORES.iter().zip(["no_up_to_date_check", "no_delayed_restart", "counter_restarts", "one_result"]) {
         let message = core.outcome(rule, 100).expect_err("the faults expose this rule");
         let lab = followed(&message);
-        assert!(lab.session().whole().fallen() > 0, "{message}");
+        assert!(lab.session().whole().violation_count() > 0, "{message}");
         let (_, listed) = message.split_once("\nActions:\n").expect("the rule needs a fault");
         let listed = listed.lines().take_while(|line| line.starts_with(' '));
         assert_eq!(listed.count(), lab.session().plan().interventions.len(), "{message}");

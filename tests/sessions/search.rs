@@ -139,7 +139,7 @@ fn states_with_equal_nodes_differ_if_their_monitors_do() {
     one.is_elected(S1);
     other.is_elected(S1);
     assert_eq!(one.states().0, other.states().0);
-    assert_eq!((one.0.fallen(), other.0.fallen()), (0, 1), "{:?}", other.0.verdicts());
+    assert_eq!((one.0.violation_count(), other.0.violation_count()), (0, 1), "{:?}", other.0.verdicts());
 }
 
 #[test]

@@ -150,7 +150,9 @@ impl<S: System> Seen<S> {
         }
         self.compared += 1;
         let (one, other) = (successors(first), successors(state));
-        if one.iter().map(|(next, _)| next).eq(other.iter().map(|(next, _)| next)) && first.fallen() == state.fallen() {
+        if one.iter().map(|(next, _)| next).eq(other.iter().map(|(next, _)| next))
+            && first.violation_count() == state.violation_count()
+        {
             return Ok(());
         }
         let shared = first_path.iter().zip(path).take_while(|(a, b)| a == b).count();

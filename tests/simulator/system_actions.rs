@@ -88,7 +88,7 @@ impl Checker<Bells> for NoChecks {
         Vec::new()
     }
 
-    fn fallen(&self) -> u32 {
+    fn violation_count(&self) -> u32 {
         0
     }
 

@@ -135,7 +135,7 @@ fn a_silent_leader_is_replaced() {
     let mut session = raft();
     play(&mut session, [behave(S1, "silent", &[])], 2_000);
     check(&session, "1 of S2, S3 with role = leader");
-    assert_eq!(session.run().fallen(), 0);
+    assert_eq!(session.run().violation_count(), 0);
 }
 
 // ---- two faces
@@ -208,7 +208,7 @@ fn between_two_traitors_each_face_talks_to_the_matching_face() {
     check(&session, "3 operations ok and all S1, S2: last = 2");
     let last = |view: TraitorView| view.second_face.unwrap().log.unwrap().last;
     assert_eq!(session.run().traitors().into_iter().map(last).collect::<Vec<_>>(), [3, 3]);
-    assert_eq!(session.run().fallen(), 0, "no honest server saw anything");
+    assert_eq!(session.run().violation_count(), 0, "no honest server saw anything");
 }
 
 #[test]
@@ -483,7 +483,7 @@ fn random_run(seed: u64, has_two_faces: bool) -> u32 {
     for verdict in violated.filter(|verdict| verdict.property != "linearizable") {
         assert!(verdict.note.kind.key.ends_with("by-traitor"), "seed {seed}: {verdict:?}");
     }
-    run.fallen()
+    run.violation_count()
 }
 
 #[test]

@@ -110,7 +110,7 @@ pub(crate) fn field(run: &dyn Run, node: NodeId, name: &str) -> Option<FieldValu
 /// Asserts that all checks pass with the correct rule, and that the mutant, `with` others, violates its property with evidence.
 pub(crate) fn assert_violates<M>(mutant: &MutantInfo<M>, (mut plan, until_ms): (Plan, u64), with: &[&str]) -> ViolationEvidence {
     let right = run(&plan, until_ms * MS);
-    assert_eq!(right.fallen(), 0, "{} without the mutant: {:?}", mutant.id, others(&*right, Status::Holds));
+    assert_eq!(right.violation_count(), 0, "{} without the mutant: {:?}", mutant.id, others(&*right, Status::Holds));
     plan.mutants = [mutant.id].iter().chain(with).map(|id| (*id).to_owned()).collect();
     let wrong = run(&plan, until_ms * MS);
     let verdict = wrong.verdicts().into_iter().find(|verdict| verdict.property == mutant.falls);

@@ -108,7 +108,10 @@ fn participants_block_while_the_coordinator_is_down_and_follow_its_disk_afterwar
         let faults = [(crash_ms, cut), (crash_ms + 1, Action::Crash(C)), (30, Action::Heal(Vec::new())), (60_000, restart(C))];
         let plan = with_faults(&[PUT], faults);
         let blocked = run(&plan, 59 * SECOND);
-        assert_eq!((decisions(&*blocked), progress(&*blocked), blocked.fallen()), (["none"; 3], (Status::Unknown, "down"), 0));
+        assert_eq!(
+            (decisions(&*blocked), progress(&*blocked), blocked.violation_count()),
+            (["none"; 3], (Status::Unknown, "down"), 0)
+        );
         let after = run(&plan, 62 * SECOND);
         assert_eq!((decisions(&*after), others(&*after, Status::Holds)), ([decision; 3], Vec::new()));
     }
@@ -166,7 +169,10 @@ fn a_coordinator_without_its_log_presumes_nothing() {
     for harm in [vec![(50, Action::Restart { node: C, empty: true })], vec![corrupt, (50, restart(C))]] {
         let unheard = [(19, Action::Cut(Cut::Isolate(C))), (30, Action::Crash(C)), (31, Action::Heal(Vec::new()))];
         let after = run(&with_faults(&[PUT], unheard.into_iter().chain(harm)), 60 * SECOND);
-        assert_eq!((decisions(&*after), progress(&*after), after.fallen()), (["none"; 3], (Status::Unknown, "log-lost"), 0));
+        assert_eq!(
+            (decisions(&*after), progress(&*after), after.violation_count()),
+            (["none"; 3], (Status::Unknown, "log-lost"), 0)
+        );
     }
 }
 
@@ -182,11 +188,11 @@ fn a_doubt_that_outlasts_the_faults_is_a_violation_in_an_idle_cluster_and_in_a_b
     idle.settings = ["vote_timeout_us", "doubt_timeout_us"].map(|name| Setting { name: name.to_owned(), value: 50_000 }).into();
     // An idle cluster shows it at once. A busy one always has something pending, so it takes twelve rounds.
     for (mut plan, earliest_ms) in [(idle.clone(), 200), (Plan { workload: busy(&idle), ..idle }, 700)] {
-        assert_eq!(run(&plan, 1_200 * MS).fallen(), 0);
+        assert_eq!(run(&plan, 1_200 * MS).violation_count(), 0);
         plan.mutants = vec!["never_asks".to_owned()];
         assert_eq!(progress(&*run(&plan, 20 * MS)), (Status::Unknown, "network"));
         assert_eq!(progress(&*run(&plan, 150 * MS)), (Status::Unknown, "stalled"));
-        assert_eq!(run(&plan, earliest_ms * MS - 1).fallen(), 0);
+        assert_eq!(run(&plan, earliest_ms * MS - 1).violation_count(), 0);
         assert_eq!(progress(&*run(&plan, (earliest_ms + 300) * MS)), (Status::Violated, "violated"));
     }
 }

@@ -623,8 +623,8 @@ impl<S: System> Run for CheckedWorld<S> {
         verdicts
     }
 
-    fn fallen(&self) -> u32 {
-        self.checks.fallen() + self.consistency.as_ref().map_or(0, Consistency::violated)
+    fn violation_count(&self) -> u32 {
+        self.checks.violation_count() + self.consistency.as_ref().map_or(0, Consistency::violated)
     }
 
     fn consistency(&self) -> Option<&Consistency> {

@@ -174,7 +174,7 @@ impl Lookahead {
                     subject: kind.subject.and_then(|name| occurrence.named(name)).unwrap_or(node),
                     shape: (kind.shape)(&occurrence),
                     next_us: self.unknown_from_us(),
-                    is_sound: run.fallen() == 0,
+                    is_sound: run.violation_count() == 0,
                     open_until_us: event.at_us.saturating_add((SHARED_MS * speed) as u64),
                 });
             }

@@ -135,7 +135,7 @@ impl OpenRun {
         RunRow {
             name: self.run_name(which),
             about: self.run_about(which),
-            violated: if self.hides_answers() { 0 } else { self.session.part(which).fallen() },
+            violated: if self.hides_answers() { 0 } else { self.session.part(which).violation_count() },
             tally: if self.hides_answers() { Vec::new() } else { self.with_focus(which, || self.tally()) },
         }
     }

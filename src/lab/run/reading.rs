@@ -330,7 +330,7 @@ impl OpenRun {
     #[doc(hidden)]
     pub fn judged_run(&self) -> &dyn Run {
         let furthest = self.session.furthest_run();
-        if self.is_recording() && furthest.fallen() > 0 { furthest } else { self.session.run() }
+        if self.is_recording() && furthest.violation_count() > 0 { furthest } else { self.session.run() }
     }
 
     /// A violation that was found only at the end of a program's test, placed at the earlier event of its evidence; `None` if

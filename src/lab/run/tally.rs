@@ -45,7 +45,7 @@ impl OpenRun {
         }
         if ours.lost_writes.is_some() || theirs.lost_writes.is_some() {
             // Only merges are counted. A run that violates a property can lose writes in other ways, so it claims no zero.
-            let is_uncertain = ours.lost_writes == Some(0) && run.fallen() > 0;
+            let is_uncertain = ours.lost_writes == Some(0) && run.violation_count() > 0;
             let lost_writes = if is_uncertain { None } else { ours.lost_writes };
             figures.push(self.figure("tally.lost", lost_writes, render::count));
         }

@@ -234,7 +234,7 @@ impl Played {
         if sentences.is_empty() && service.state.is_outage() {
             // The outage begins at this very moment.
             sentences.push(format!("{}.", service.headline));
-        } else if sentences.is_empty() && self.suggested.is_none() && run.session.part(which).fallen() == 0 {
+        } else if sentences.is_empty() && self.suggested.is_none() && run.session.part(which).violation_count() == 0 {
             sentences.push(run.with_run_name(which, self.say("slides.no-outage", &[])));
         }
         sentences

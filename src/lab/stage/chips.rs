@@ -96,7 +96,7 @@ impl Stage<'_> {
         // A test may find a violation only at its end. That one is backdated to its evidence, where the run has not counted it
         // yet.
         let has_backdated = Past::of(self).backdated().is_some();
-        if run.fallen() == 0 && !has_backdated {
+        if run.violation_count() == 0 && !has_backdated {
             return;
         }
         let verdicts = if has_backdated { self.run.shown_verdicts() } else { run.verdicts() };
@@ -129,6 +129,6 @@ impl Stage<'_> {
     /// Whether the lesson has a prediction that its run has not answered yet.
     fn is_outcome_open(&self) -> bool {
         let asks = self.run.kind.scenario().is_some_and(|scenario| scenario.lesson.prediction.is_some());
-        asks && self.run.session.completed_at().is_none() && self.run.session.run().fallen() == 0
+        asks && self.run.session.completed_at().is_none() && self.run.session.run().violation_count() == 0
     }
 }

@@ -29,7 +29,7 @@ impl Stage<'_> {
     /// The cluster view, in the system's own layout if it has one. A paused picture highlights the evidence of a violation.
     pub(crate) fn cluster_scene(&self, options: &ViewOptions) -> Scene {
         let run = self.run.session.run();
-        let verdicts = if run.fallen() > 0 && !self.playing { run.verdicts() } else { Vec::new() };
+        let verdicts = if run.violation_count() > 0 && !self.playing { run.verdicts() } else { Vec::new() };
         let evidence = self.latest_evidence(&verdicts);
         let links = &self.shown_links();
         let look = self.run.view_input(options);

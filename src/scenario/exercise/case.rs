@@ -107,7 +107,10 @@ impl Playing {
 
     fn advance(&mut self, spent: &mut dyn FnMut() -> bool) -> bool {
         let Playing { case, run } = self;
-        while run.fallen() == 0 && run.executed() < EVENTS_MAX && run.next_due_us().is_some_and(|us| us <= case.terms.end_us) {
+        while run.violation_count() == 0
+            && run.executed() < EVENTS_MAX
+            && run.next_due_us().is_some_and(|us| us <= case.terms.end_us)
+        {
             match &mut case.aimer {
                 Some(aimer) => aimer.step(&mut **run),
                 None => _ = run.step(&mut NoTrace),

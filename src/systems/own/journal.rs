@@ -109,7 +109,7 @@ impl Journal {
             sent.delivery = Some(event.id);
         }
         self.record_final_reads(event, world, checks);
-        if checks.fallen() > 0 {
+        if checks.violation_count() > 0 {
             self.decisive.get_or_insert((event.id, event.item));
         }
         if self.absence.is_none()

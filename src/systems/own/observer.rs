@@ -37,8 +37,8 @@ impl Checker<Own> for Observer {
         verdicts
     }
 
-    fn fallen(&self) -> u32 {
-        self.checks.fallen()
+    fn violation_count(&self) -> u32 {
+        self.checks.violation_count()
     }
 
     fn memory_bytes(&self) -> usize {

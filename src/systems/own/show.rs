@@ -61,5 +61,8 @@ pub(super) fn overlay(run: &dyn Run, lang: Lang) -> Option<Overlay> {
     });
     let reads = moment(journal.final_reads_us?, words::format(lang, "program.final-reads", &[]));
     // A violation has a mark of its own there.
-    Some(Overlay { phases: lost.into_iter().chain((run.fallen() == 0).then_some(reads)).collect(), ..Overlay::default() })
+    Some(Overlay {
+        phases: lost.into_iter().chain((run.violation_count() == 0).then_some(reads)).collect(),
+        ..Overlay::default()
+    })
 }

@@ -161,7 +161,7 @@ impl Faces {
     /// Draws one ≠ card, as large as fits, between two honest servers with different committed values.
     fn draw_disagreement(&self, labels: &mut Labels, frame: &Frame<'_>) {
         // Unless a property is violated, one of the two servers is merely behind.
-        if frame.run.is_none_or(|run| run.fallen() == 0) {
+        if frame.run.is_none_or(|run| run.violation_count() == 0) {
             return;
         }
         let middles = self.disagreements(frame);

@@ -194,7 +194,7 @@ impl<'a> Frame<'a> {
 
     /// Whether a banner reports the violation of a program.
     pub(super) fn has_banner(&self) -> bool {
-        self.program.is_some() && self.run.is_some_and(|run| run.fallen() > 0)
+        self.program.is_some() && self.run.is_some_and(|run| run.violation_count() > 0)
     }
 
     /// Whether playback rests at a new leader's election, so that timers and routine messages would distract from the votes.

@@ -46,7 +46,7 @@ pub(super) fn of(frame: &Frame<'_>, run: &dyn Run, context: Context<'_>) -> Opti
         return None;
     }
     // A playground's card says that there is no leader.
-    if frame.has_grid() && run.fallen() == 0 {
+    if frame.has_grid() && run.violation_count() == 0 {
         return None;
     }
     leaders(frame).or_else(|| unanswered(frame, run, context.is_compared))

@@ -62,7 +62,7 @@ impl<'a> HistoryView<'a> {
         let promised = consistency.promised().iter().any(implies);
         let variant = || run.label().map(|(name, _)| name);
         let name = || variant().unwrap_or_else(|| words::name(lang, &format!("system.{system}"), system));
-        let is_sound = run.fallen() == 0 && run.naming().broken_rules().is_empty();
+        let is_sound = run.violation_count() == 0 && run.naming().broken_rules().is_empty();
         HistoryView {
             source: Box::new(RunSource { consistency, system, names: run.naming(), is_sound, ranks }),
             model,

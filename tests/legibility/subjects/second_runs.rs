@@ -25,6 +25,6 @@ fn a_second_run_starts_shortly_before_the_action_from_which_it_differs() {
 fn the_time_bar_leaves_out_violations_that_the_fix_is_not_about() {
     let marks = |lab: &Playback| lab.time_bar().marks.iter().filter(|mark| mark.shape == "violation").count();
     let incident = ended(&runs("rpc/dynamodb-2015")[0]);
-    assert_eq!((marks(&incident), incident.session().run().fallen()), (0, 2));
+    assert_eq!((marks(&incident), incident.session().run().violation_count()), (0, 2));
     assert!(marks(&ended(&runs("rpc/reply-lost")[0])) > 0);
 }

@@ -12,7 +12,7 @@ fn assert_passes(json: &str) {
         player.step(&plan.interventions, &mut NoTrace);
     }
     assert_eq!(player.next_intervention(), plan.interventions.len());
-    assert_eq!(player.run().fallen(), 0, "{:?}", player.run().verdicts());
+    assert_eq!(player.run().violation_count(), 0, "{:?}", player.run().verdicts());
 }
 
 #[test]

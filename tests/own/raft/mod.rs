@@ -50,7 +50,7 @@ fn reboots() -> impl Iterator<Item = PlannedAction> {
 /// Plays to the first violation, or for 7 s.
 fn played(plan: &Plan) -> Box<dyn Run> {
     let mut run = open(plan).unwrap();
-    while run.fallen() == 0 && run.next_due_us().is_some_and(|due_us| due_us <= 7 * SECOND) {
+    while run.violation_count() == 0 && run.next_due_us().is_some_and(|due_us| due_us <= 7 * SECOND) {
         run.step(&mut NoTrace);
     }
     run

@@ -162,7 +162,7 @@ fn an_expired_lease_is_not_linearizable_and_violates_no_property() {
     let cluster = Cluster { servers: 6, clients: 2 };
     let operations = [(100, cluster.client(0), "acquire", &[][..]), (3_000, cluster.client(1), "acquire", &[])];
     let run = run(&quiet("lock", cluster, &[("ttl_us", 1_000_000)], &operations), END_US);
-    assert_eq!((run.consistency().unwrap().status(Model::Linearizable), run.fallen()), (Status::Violated, 0));
+    assert_eq!((run.consistency().unwrap().status(Model::Linearizable), run.violation_count()), (Status::Violated, 0));
 }
 
 /// The swarm accepts *unknown*; this test does not.

@@ -115,7 +115,7 @@ fn an_old_write_that_reaches_the_disk_during_a_crash_is_a_violation() {
 fn a_resource_with_a_damaged_record_stays_down() {
     let plan = late_write(damage(1_800, RESOURCE));
     let now = run(&plan, 3_000 * MS);
-    assert_eq!((now.status(RESOURCE), now.fallen()), (Some(NodeStatus::Crashed), 0));
+    assert_eq!((now.status(RESOURCE), now.violation_count()), (Some(NodeStatus::Crashed), 0));
     assert_eq!(verdict_of(&*run(&as_of(plan, 3), 3_000 * MS), "exclusion-by-effect").status, Status::Violated);
 }
 
@@ -163,7 +163,7 @@ fn retried_charge(faults: Vec<PlannedAction>) -> Plan {
 fn a_server_with_a_damaged_record_does_not_charge_again() {
     let plan = retried_charge(damage(200, S1));
     let now = run(&plan, 3_000 * MS);
-    assert_eq!((now.status(S1), now.fallen()), (Some(NodeStatus::Crashed), 0));
+    assert_eq!((now.status(S1), now.violation_count()), (Some(NodeStatus::Crashed), 0));
     assert_eq!(verdict_of(&*run(&as_of(plan, 4), 3_000 * MS), "effect-once").status, Status::Violated);
 }
 

@@ -70,7 +70,7 @@ fn crashes_partitions_and_pauses_violate_nothing() {
                 plan.faults.retain(|fault| !matches!(fault.action, Action::Clock { .. }));
             }
             let run = run(&plan, 8 * SECOND);
-            assert_eq!(run.fallen(), 0, "{settings:?}, seed {seed}: {:?}", others(&*run, Status::Holds));
+            assert_eq!(run.violation_count(), 0, "{settings:?}, seed {seed}: {:?}", others(&*run, Status::Holds));
         }
     }
 }
@@ -85,7 +85,7 @@ fn damaged_disks_violate_no_timestamp_or_broadcast_property() {
             let hit = |act: &DiskAct| matches!(act, DiskAct::Corrupt(_) | DiskAct::Misdirect(_));
             spoiled += plan.faults.iter().filter(|fault| matches!(&fault.action, Action::Disk { act, .. } if hit(act))).count();
             let run = run(&plan, 8 * SECOND);
-            assert_eq!(run.fallen(), 0, "{settings:?}, seed {seed}: {:?}", others(&*run, Status::Holds));
+            assert_eq!(run.violation_count(), 0, "{settings:?}, seed {seed}: {:?}", others(&*run, Status::Holds));
         }
     }
     assert!(spoiled > 12, "only {spoiled} records were damaged");
@@ -328,7 +328,7 @@ fn every_blind_write_stays_as_a_sibling() {
 fn siblings_that_multiply_stop_their_replicas_at_the_limit() {
     let plan = Plan { mutants: vec!["tick_on_read".to_owned()], ..one_key(&[("put", 1), ("get", 3)]) };
     let run = run(&plan, 20 * SECOND);
-    assert_eq!(run.fallen(), 1);
+    assert_eq!(run.violation_count(), 1);
     for server in (0..3).map(NodeId) {
         assert!(matches!(field(&*run, server, "siblings"), Some(FieldValue::Int(..=2_000))));
     }

@@ -70,7 +70,7 @@ fn crashes_pauses_partitions_and_jumps_violate_no_property() {
             plan.faults = trouble(&plan, 25 * SECOND);
             plan.faults.retain(|fault| !matches!(fault.action, Action::Clock { act: ClockAct::Rate(_), .. }));
             let run = run(&plan, 40 * SECOND);
-            assert_eq!(run.fallen(), 0, "{settings:?}, seed {seed}: {:?}", others(&*run, Status::Holds));
+            assert_eq!(run.violation_count(), 0, "{settings:?}, seed {seed}: {:?}", others(&*run, Status::Holds));
         }
     }
 }

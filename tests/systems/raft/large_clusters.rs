@@ -54,7 +54,7 @@ fn two_hundred_and_a_thousand_servers_elect_a_leader_with_a_majority() {
         let told = NodesArg::read(votes, servers);
         assert_eq!((told.named.len(), told.named.len() + told.others), (3, count as usize), "{servers}");
         assert!(run.nodes().iter().filter(|node| node.role.name() == "leader").count() == 1, "{servers}");
-        assert_eq!(run.fallen(), 0);
+        assert_eq!(run.violation_count(), 0);
     }
 }
 

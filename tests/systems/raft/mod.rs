@@ -200,8 +200,8 @@ fn playing_stops_right_after_a_violation_and_the_count_matches_the_verdicts() {
     assert_eq!(marked, [cursor.position]);
     let mut run = open(&two_and_two(&["even_majority"])).unwrap();
     for _ in 0..cursor.position + 500 {
-        assert_eq!(run.fallen() > 0, run.executed() >= cursor.position);
-        assert_eq!(run.fallen() as usize, violated(run.as_ref()).len());
+        assert_eq!(run.violation_count() > 0, run.executed() >= cursor.position);
+        assert_eq!(run.violation_count() as usize, violated(run.as_ref()).len());
         run.step(&mut NoTrace);
     }
 }

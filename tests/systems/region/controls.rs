@@ -179,7 +179,10 @@ fn a_scenario_file_keeps_a_failover() {
     let text = write::run(&before.session().plan(), None, 9 * SECOND).expect("it can be written");
     let mut again = opened(from_toml(&text).plan);
     seek_seconds(&mut again, 9);
-    assert_eq!((writer(&again), again.session().run().fallen()), (writer(&before), before.session().run().fallen()));
+    assert_eq!(
+        (writer(&again), again.session().run().violation_count()),
+        (writer(&before), before.session().run().violation_count())
+    );
 }
 
 #[test]

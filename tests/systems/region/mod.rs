@@ -144,7 +144,7 @@ fn two_replicas_and_a_witness_lose_nothing_with_either_replica() {
             plan.faults.remove(0);
         }
         let run = run(&plan, 20 * SECOND);
-        assert_eq!((results(&*run), run.fallen()), (vec!["done".to_owned(), "7".to_owned()], 0));
+        assert_eq!((results(&*run), run.violation_count()), (vec!["done".to_owned(), "7".to_owned()], 0));
         assert_ne!(
             field(&*run, plan.cluster.client(2), "region"),
             Some(FieldValue::Node(Some(TOKYO))),
@@ -359,7 +359,7 @@ fn the_session_verdict_names_a_conflict_as_an_exception() {
     ask(&mut plan, 3_000, 0, "put x 2", None);
     ask(&mut plan, 4_000, 0, "get x", None);
     let run = run(&plan, 8 * SECOND);
-    assert_eq!((results(&*run), run.fallen()), (["done", "done", "1"].map(str::to_owned).into(), 0));
+    assert_eq!((results(&*run), run.violation_count()), (["done", "done", "1"].map(str::to_owned).into(), 0));
     for key in ["region.session-reads.holds", "session-reads.about"] {
         assert!(words::format(Lang::En, key, &[]).contains("conflict"), "{key}");
     }
@@ -512,9 +512,9 @@ fn session_reads_are_checked_after_a_switchover() {
         at(100, Action::Cut(Cut::Links(vec![(VIRGINIA, TOKYO), (IRELAND, TOKYO)]))),
         at(2_000, order("switchover", IRELAND)),
     ];
-    assert_eq!(run(&plan, 5 * SECOND).fallen(), 0);
+    assert_eq!(run(&plan, 5 * SECOND).violation_count(), 0);
     plan.mutants = vec!["ignores_token".to_owned()];
-    assert_eq!(run(&plan, 5 * SECOND).fallen(), 1);
+    assert_eq!(run(&plan, 5 * SECOND).violation_count(), 1);
 }
 
 #[test]
@@ -528,7 +528,7 @@ fn a_session_token_makes_another_region_wait_for_the_own_write() {
         ask(&mut plan, 1_100, 0, "get x", Some(TOKYO));
         let run = run(&plan, 5 * SECOND);
         assert_eq!(results(&*run), ["done", read], "{mode}");
-        assert_eq!((figure(&*run, CONTROLLER, "missed-own-writes"), run.fallen()), (missed, 0), "{mode}");
+        assert_eq!((figure(&*run, CONTROLLER, "missed-own-writes"), run.violation_count()), (missed, 0), "{mode}");
     }
 }
 

@@ -222,7 +222,7 @@ fn a_duplicate_that_outlives_a_crash_leaves_the_effect_of_a_failure_unknown() {
         let verdicts = run.verdicts().into_iter().filter(|verdict| verdict.status != Status::Holds);
         let open: Vec<&str> = verdicts.map(|verdict| verdict.property).collect();
         assert_eq!(open, if done { vec!["fail-means-none"] } else { Vec::new() }, "seed {seed}");
-        assert_eq!(run.fallen(), 0, "seed {seed}");
+        assert_eq!(run.violation_count(), 0, "seed {seed}");
         done_after_all += u32::from(done);
     }
     assert!(done_after_all > 2, "{done_after_all}");

@@ -93,7 +93,7 @@ fn the_judge_finds_session_anomalies_only_without_the_guarantees() {
     let mut without = Vec::new();
     for seed in 0..case_count(64, 64) {
         let [off, on] = [false, true].map(|sessions| run(&roaming(seed, sessions), 6 * SECOND));
-        assert_eq!((violated(&*on), on.fallen()), ([false; 4], 0), "seed {seed}");
+        assert_eq!((violated(&*on), on.violation_count()), ([false; 4], 0), "seed {seed}");
         without.push(violated(&*off));
     }
     let counts = [0, 1, 2, 3].map(|model| without.iter().filter(|violated| violated[model]).count());

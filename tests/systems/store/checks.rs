@@ -144,7 +144,7 @@ fn only_a_restart_ends_a_session() {
             plan.faults.extend(restart.into_iter().filter(|_| restarts));
             let run = run(&plan, SECOND);
             assert_eq!(run.operations(1)[0].response.as_deref(), Some("nothing"));
-            assert_eq!((&violated_guarantees(&*run)[..], run.fallen()), (expected, 0), "{write}");
+            assert_eq!((&violated_guarantees(&*run)[..], run.violation_count()), (expected, 0), "{write}");
         }
     }
 }

@@ -27,7 +27,7 @@ fn ring(servers: u16, settings: &[(&str, i64)], requests: &[Request<'_>]) -> Pla
 
 fn results(plan: &Plan) -> Vec<String> {
     let run = run(plan, 6 * SECOND);
-    assert_eq!(run.fallen(), 0, "{:?}", others(&*run, Status::Holds));
+    assert_eq!(run.violation_count(), 0, "{:?}", others(&*run, Status::Holds));
     run.operations(20).into_iter().map(|operation| operation.response.unwrap_or(operation.outcome.to_owned())).collect()
 }
 

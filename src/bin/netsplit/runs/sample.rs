@@ -45,7 +45,7 @@ pub(super) struct Finding {
 
 impl Sample {
     pub(super) fn of(run: &dyn Run, status: Option<&Status>, skips: &[String], lang: Lang) -> Sample {
-        let mut sample = Sample { figures: Vec::new(), findings: Vec::new(), is_violated: run.fallen() > 0 };
+        let mut sample = Sample { figures: Vec::new(), findings: Vec::new(), is_violated: run.violation_count() > 0 };
         sample.add_times(run);
         sample.add_requests(run);
         sample.add_fields(run, lang);

@@ -93,7 +93,7 @@ impl Live<'_> {
     /// Other violations do not end a test, because its figures are still of use.
     fn has_malformed_reply(&self) -> bool {
         let run = self.driver.run();
-        run.fallen() > 0
+        run.violation_count() > 0
             && run.verdicts().iter().any(|verdict| (verdict.property, verdict.status) == ("reply-shape", Status::Violated))
     }
 

@@ -41,7 +41,7 @@ impl Progress {
             _ => "waiting for the last replies".to_owned(),
         };
         let partition = if run.cuts().is_empty() { "" } else { ", partitioned" };
-        let violation = if run.fallen() == 0 { "" } else { ", a check failed" };
+        let violation = if run.violation_count() == 0 { "" } else { ", a check failed" };
         format!("{phase}: {}{partition}{violation}", counted(run.operation_count(), "operation"))
     }
 

@@ -68,6 +68,6 @@ fn moment(plan: Plan, evidence: &ViolationEvidence) -> Option<Scene> {
     // Availability is judged at the end, and its evidence lies earlier.
     session.seek_time(session.run().program()?.recorded_until_us?);
     session.seek_time(evidence.at_us);
-    let view = if evidence.operations.is_empty() && session.run().fallen() > 0 { "cluster" } else { "history" };
+    let view = if evidence.operations.is_empty() && session.run().violation_count() > 0 { "cluster" } else { "history" };
     Playback::new(session, Lang::En, Goals::default(), 1.0).whole_scene(view, &ViewOptions::sized(WIDTH, HEIGHT))
 }

@@ -90,7 +90,7 @@ impl Checker<Toy> for () {
         Vec::new()
     }
 
-    fn fallen(&self) -> u32 {
+    fn violation_count(&self) -> u32 {
         0
     }
 

@@ -211,7 +211,7 @@ fn a_breaker_rests_until_the_requests_that_come_after_its_rest() {
 /// The first property that a plan's run violates by this time.
 fn first_violation(plan: &Plan, until_us: u64) -> Option<&'static str> {
     let mut player = Player::new(systems::open(plan).unwrap());
-    while player.run().fallen() == 0 && player.next_us(&plan.interventions).is_some_and(|next_us| next_us <= until_us) {
+    while player.run().violation_count() == 0 && player.next_us(&plan.interventions).is_some_and(|next_us| next_us <= until_us) {
         player.step(&plan.interventions, &mut NoTrace);
     }
     let violated = player.run().verdicts().into_iter().find(|it| it.status == Status::Violated);

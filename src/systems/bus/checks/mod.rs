@@ -232,7 +232,7 @@ impl Checker<EventBus> for Checks {
         verdicts.filter(|verdict| self.applies(verdict.property, world)).map(with_figures).collect()
     }
 
-    fn fallen(&self) -> u32 {
+    fn violation_count(&self) -> u32 {
         self.violations.count()
     }
 

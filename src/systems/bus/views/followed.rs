@@ -40,7 +40,7 @@ pub(super) fn dead_letters(ledger: &Ledger) -> impl Iterator<Item = &Incident> {
 
 /// The verdicts of the violated properties.
 pub(super) fn violations(run: &dyn Run) -> Vec<Verdict> {
-    let mut verdicts = if run.fallen() > 0 { run.verdicts() } else { Vec::new() };
+    let mut verdicts = if run.violation_count() > 0 { run.verdicts() } else { Vec::new() };
     verdicts.retain(|verdict| verdict.witness.is_some());
     verdicts
 }

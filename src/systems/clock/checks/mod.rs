@@ -266,7 +266,7 @@ impl<D: Deployment<Node = Node>> Checker<D> for ClockChecks {
         self.commands.count(outcome, in_history)
     }
 
-    fn fallen(&self) -> u32 {
+    fn violation_count(&self) -> u32 {
         self.violations.count()
     }
 

@@ -91,7 +91,7 @@ impl Checker<TwoPhaseCommit> for Checks {
         verdicts
     }
 
-    fn fallen(&self) -> u32 {
+    fn violation_count(&self) -> u32 {
         self.violations.count()
     }
 

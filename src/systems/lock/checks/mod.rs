@@ -235,8 +235,8 @@ impl<D: Deployment<Node = Role>> Checker<D> for LockChecks {
         own.chain(self.raft.iter().flat_map(|raft| raft.verdicts(world))).collect()
     }
 
-    fn fallen(&self) -> u32 {
-        self.violations.count() + self.raft.as_ref().map_or(0, |raft| Checker::<D>::fallen(&**raft))
+    fn violation_count(&self) -> u32 {
+        self.violations.count() + self.raft.as_ref().map_or(0, |raft| Checker::<D>::violation_count(&**raft))
     }
 
     fn encode_state(&self, world: &World<D>, to: &mut Encoder) {

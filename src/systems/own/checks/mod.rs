@@ -357,7 +357,7 @@ impl Checker<Own> for Checks {
         properties_of(world).map(verdict).collect()
     }
 
-    fn fallen(&self) -> u32 {
+    fn violation_count(&self) -> u32 {
         self.violations.count()
     }
 

@@ -65,7 +65,7 @@ impl ViewFrame for Frame<'_> {
 
 /// `None` if there is no failure to tell, or no room for all servers.
 pub(super) fn draw(look: &ViewInput<'_>) -> Option<Scene> {
-    let (run, options) = (CheckedWorld::<Own>::of(look.run).filter(|_| look.run.fallen() > 0)?, look.options);
+    let (run, options) = (CheckedWorld::<Own>::of(look.run).filter(|_| look.run.violation_count() > 0)?, look.options);
     let stories = [story::of_failure, story::of_lost_write, story::of_verdict];
     let story = stories.into_iter().find_map(|story| story(run, options.lang, &look.names))?;
     let (mut rows, width) = (rows_by_side(look), options.width - 16.0);

@@ -212,7 +212,7 @@ impl<D: AnyPaxos> Checker<D> for Checks {
         verdicts.map(|verdict| if is_progress(&verdict) { verdict.open_because(why) } else { verdict }).collect()
     }
 
-    fn fallen(&self) -> u32 {
+    fn violation_count(&self) -> u32 {
         self.violations.count()
     }
 

@@ -190,7 +190,7 @@ impl Frame<'_> {
             [Some(round), _] => self.shared_word("chosen", &[("value", &show::label(round.proposal.value))]),
             _ => self.shared_word("nothing-chosen", &[]),
         };
-        let (value, is_violated) = (self.checks.ballots.failed.to_string(), self.input.run.fallen() > 0);
+        let (value, is_violated) = (self.checks.ballots.failed.to_string(), self.input.run.violation_count() > 0);
         let card = Figure { title: self.word("failed"), value, finding, is_violated, ..Figure::default() };
         (!self.checks.ballots.attempts.is_empty()).then_some(card)
     }

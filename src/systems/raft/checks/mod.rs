@@ -279,7 +279,7 @@ impl<D: Deployment<Node: RunsRaft>> Checker<D> for RaftChecks {
         TABLE.iter().zip(self.violations()).map(verdict).collect()
     }
 
-    fn fallen(&self) -> u32 {
+    fn violation_count(&self) -> u32 {
         self.violations().iter().filter(|violation| violation.has_happened()).count() as u32
     }
 

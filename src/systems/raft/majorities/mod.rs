@@ -40,7 +40,7 @@ pub(super) fn of(run: &dyn Run, past: Past<'_>) -> Option<Majorities> {
         return None;
     }
     let world = CheckedWorld::<Raft>::of(run)?.world();
-    let is_violated = run.fallen() > 0;
+    let is_violated = run.violation_count() > 0;
     let servers = world.hosts().iter().filter_map(|host| host.core.as_server()).collect();
     let mut cluster = Cluster { world, servers, past, now_us: run.now_us(), attention: past.attention(), requests: Vec::new() };
     cluster.requests = cluster.find_requests(run);

@@ -141,7 +141,7 @@ impl<D: AnyRegions> Checker<D> for Checks {
         verdicts.map(|verdict| if needs_replication(&verdict) { verdict.open_because(overdue) } else { verdict }).collect()
     }
 
-    fn fallen(&self) -> u32 {
+    fn violation_count(&self) -> u32 {
         self.violations.count()
     }
 

@@ -139,7 +139,7 @@ impl<D: Deployment<Node = Role>> Checker<D> for RouterChecks {
         self.violations.verdicts(&TABLE, unchecked).collect()
     }
 
-    fn fallen(&self) -> u32 {
+    fn violation_count(&self) -> u32 {
         self.violations.count()
     }
 

@@ -260,7 +260,7 @@ impl<D: Deployment<Node = Role>> Checker<D> for RpcChecks {
         verdicts
     }
 
-    fn fallen(&self) -> u32 {
+    fn violation_count(&self) -> u32 {
         self.violations.count()
     }
 

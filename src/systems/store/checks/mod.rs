@@ -85,10 +85,10 @@ impl<D: AnyStore> Checker<D> for StoreChecks {
         }
     }
 
-    fn fallen(&self) -> u32 {
+    fn violation_count(&self) -> u32 {
         match &self.own {
-            Either::Ap(checks) => Checker::<D>::fallen(checks),
-            Either::Cp(checks) => Checker::<D>::fallen(checks),
+            Either::Ap(checks) => Checker::<D>::violation_count(checks),
+            Either::Cp(checks) => Checker::<D>::violation_count(checks),
         }
     }
 

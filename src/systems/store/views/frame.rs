@@ -89,7 +89,7 @@ impl<'a> Frame<'a> {
         let newest = all.last().filter(|_| run.world().plan().workload.generator.is_none());
         let key = readers.or(newest).map_or(keys::first_of(run.world().plan()), |operation| operation.request.key);
         let frame = Frame { look, run, key, requests, writes };
-        let is_about_copies = look.run.fallen() > 0 && run.checks().reads().stale_count() == 0;
+        let is_about_copies = look.run.violation_count() > 0 && run.checks().reads().stale_count() == 0;
         let disputed = [key, 0, 1, 2]
             .into_iter()
             .chain(frame.writes.iter().map(|(_, request, _)| request.key))

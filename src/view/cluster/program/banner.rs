@@ -29,7 +29,7 @@ impl Banner {
     /// `None` while no property is violated.
     pub(in crate::cluster) fn of(input: &ClusterInput<'_>, run: &dyn Run, backdated: Option<Verdict>) -> Option<Banner> {
         let facts = program_facts(run)?;
-        if run.fallen() == 0 && backdated.is_none() {
+        if run.violation_count() == 0 && backdated.is_none() {
             return None;
         }
         let halt = facts.halts().first();

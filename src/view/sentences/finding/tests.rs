@@ -142,7 +142,7 @@ fn a_guided_finding_tells_its_faults_in_the_third_person_and_ends_with_the_viola
     let done = |(n, action): (u32, _)| Intervention { at: Moment { at_us: u64::from(n + 1) * SECOND, executed: 0 }, n, action };
     let actions = [Action::Crash(NodeId(1)), Action::Crash(NodeId(1)), Action::Restart { node: NodeId(1), empty: false }];
     let plan = Plan { interventions: (0..).zip(actions).map(done).collect(), ..raft("no_persist_vote") };
-    let finding = played(plan, |player| player.run().fallen() > 0);
+    let finding = played(plan, |player| player.run().violation_count() > 0);
     let row = finding_rows(&finding, Lang::En);
     assert_eq!(texts(&row).iter().filter(|text| text.starts_with("S2") && text.ends_with("crashes.")).count(), 1, "{row:?}");
     assert!(texts(&row).iter().all(|text| !text.contains("You")), "{row:?}");

@@ -37,7 +37,9 @@ fn test(flags: &str, seed: u64, design: Design) -> Driver {
     let mut driver = Driver::open(&plan::plan(&arguments(flags), seed).unwrap()).unwrap();
     let (mut programs, mut printed) = (BTreeMap::<NodeId, (Program, u64)>::new(), BTreeMap::new());
     let (mut now_us, mut tick_us) = (0, TICK_US);
-    while driver.ready_us().is_none() || !((design == UsesTheClock && driver.run().fallen() > 0) || is_over(driver.run())) {
+    while driver.ready_us().is_none()
+        || !((design == UsesTheClock && driver.run().violation_count() > 0) || is_over(driver.run()))
+    {
         for command in driver.advance(now_us).unwrap() {
             match command {
                 Command::Start(node) => drop(programs.insert(node, (Program::new(design, flags.contains("counter")), 0))),

@@ -152,7 +152,8 @@ impl<'a> Frame<'a> {
             return None;
         }
         let log = run.checks().event_log();
-        let verdicts = if input.run.fallen() > 0 && answers == Answers::Shown { input.run.verdicts() } else { Vec::new() };
+        let verdicts =
+            if input.run.violation_count() > 0 && answers == Answers::Shown { input.run.verdicts() } else { Vec::new() };
         let evidence: Vec<_> = verdicts.iter().filter_map(|verdict| verdict.witness.as_ref()).collect();
         let action_us = past.attention().latest_us().filter(|_| run.world().plan().is_playground() && evidence.is_empty());
         let selected = input.options.selected.as_deref();

@@ -92,7 +92,7 @@ impl Moment<'_> {
 
     fn is_violated(&self, property: &str) -> bool {
         let run = self.input.run;
-        run.fallen() > 0
+        run.violation_count() > 0
             && run.verdicts().iter().any(|verdict| verdict.property == property && verdict.status == Status::Violated)
     }
 

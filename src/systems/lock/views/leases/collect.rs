@@ -92,7 +92,7 @@ pub(super) fn of_run(input: &ViewInput<'_>, past: Past<'_>) -> Option<Chart> {
     if chart.is_live
         && chart.expects_writes
         && input.options.span.is_none()
-        && input.run.fallen() == 0
+        && input.run.violation_count() == 0
         && !chart.expired_keys_block
     {
         let from_us = chart.now_us.saturating_sub(sliding_us(&chart, input.options.width) as u64 + chart.ttl_us);

@@ -181,7 +181,7 @@ impl<P: Protocol, D: Deployment<Node = Node<P>>> Checker<D> for Checks {
         verdicts.map(|verdict| (why_unknown(verdict.property), verdict)).map(|(why, verdict)| verdict.open_because(why)).collect()
     }
 
-    fn fallen(&self) -> u32 {
+    fn violation_count(&self) -> u32 {
         self.violations.count()
     }
 

@@ -135,7 +135,7 @@ impl<'a> Reader<'a> {
     /// violated, because a correct run can have such differences for a while.
     fn divergence_card(&self, key: u32) -> Option<Figure> {
         let frame = self.frame;
-        let violated_properties = frame.run.fallen();
+        let violated_properties = frame.run.violation_count();
         if violated_properties == 0 {
             return None;
         }
@@ -168,7 +168,7 @@ impl<'a> Reader<'a> {
 
     /// The card of a write that was acknowledged while it was on no disk. Only a broken rule causes one.
     fn unsaved_card(&self, key: u32) -> Option<Figure> {
-        let violated_properties = self.frame.run.fallen();
+        let violated_properties = self.frame.run.violation_count();
         if violated_properties == 0 {
             return None;
         }

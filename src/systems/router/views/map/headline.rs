@@ -139,7 +139,7 @@ impl Writer<'_> {
     }
 
     fn double_charge(&self, run: &dyn Run) -> Option<Headline> {
-        let verdicts = if run.fallen() > 0 { run.verdicts() } else { Vec::new() };
+        let verdicts = if run.violation_count() > 0 { run.verdicts() } else { Vec::new() };
         verdicts.iter().find(|verdict| verdict.property == "charged-once" && verdict.status == Status::Violated)?;
         let Core::Payments(payments) = CheckedWorld::<Router>::of(run)?.world().core(self.input.traffic.payments) else {
             return None;

@@ -104,7 +104,7 @@ fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
 
 impl Source<'_> {
     fn circumstances(self) -> Circumstances {
-        let mut violations = if self.run.fallen() > 0 { self.run.verdicts() } else { Vec::new() };
+        let mut violations = if self.run.violation_count() > 0 { self.run.verdicts() } else { Vec::new() };
         violations.retain(|verdict| verdict.witness.is_some());
         Circumstances {
             now_us: self.now_us,

@@ -164,7 +164,7 @@ impl<D: AnyStore> Checker<D> for Checks {
         shown.collect()
     }
 
-    fn fallen(&self) -> u32 {
+    fn violation_count(&self) -> u32 {
         self.violations.count()
     }
 

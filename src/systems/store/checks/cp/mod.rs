@@ -75,7 +75,7 @@ impl<D: AnyStore> Checker<D> for Checks {
         self.violations.verdicts(&TABLE, self.events_seen.unchecked(world)).collect()
     }
 
-    fn fallen(&self) -> u32 {
+    fn violation_count(&self) -> u32 {
         self.violations.count()
     }
 

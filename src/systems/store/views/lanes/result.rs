@@ -66,7 +66,7 @@ impl Frame<'_> {
             None => self.value_card()?,
         };
         let run = self.input.run;
-        let verdicts = if run.fallen() > 0 && !card.is_violated { run.verdicts() } else { Vec::new() };
+        let verdicts = if run.violation_count() > 0 && !card.is_violated { run.verdicts() } else { Vec::new() };
         let violated = verdicts.iter().filter(|verdict| verdict.status == Status::Violated);
         if let Some(verdict) = violated.rev().max_by_key(|verdict| verdict.witness.as_ref().map(|witness| witness.at_us)) {
             (card.finding, card.is_violated) = (words::violated_properties(self.lang(), &[verdict.property]), true);
