@@ -187,8 +187,8 @@ pub fn board_spec(run: &dyn Run, lang: Lang) -> Option<BoardSpec<'_>> {
 
 /// The logs for a grid of this many columns beside the ring, if the run's system has such a picture.
 #[doc(hidden)]
-pub fn live_logs(look: &ViewInput<'_>, past: Past<'_>, nodes: &[NodeView], columns: u64) -> Option<LiveLogs> {
-    (hooks_of(look.run.info().id).live_logs)(look, past, nodes, columns)
+pub fn live_logs(input: &ViewInput<'_>, past: Past<'_>, nodes: &[NodeView], columns: u64) -> Option<LiveLogs> {
+    (hooks_of(input.run.info().id).live_logs)(input, past, nodes, columns)
 }
 
 /// Reverses what [`Controls::plan_for_command`](super::controls::Controls::plan_for_command) did to a plan for these actions.
@@ -211,14 +211,14 @@ pub fn topology_of(run: &dyn Run) -> Topology {
 
 /// The view that replaces the shared cluster view for this run on this stage, if its system has one.
 #[doc(hidden)]
-pub fn own_cluster(look: &ViewInput<'_>) -> Option<DrawCluster> {
-    (hooks_of(look.run.info().id).cluster)(look)
+pub fn own_cluster(input: &ViewInput<'_>) -> Option<DrawCluster> {
+    (hooks_of(input.run.info().id).cluster)(input)
 }
 
 /// The strip that a playground shows below the shared cluster view, if its system has one and this stage has room.
 #[doc(hidden)]
-pub fn below_ring(look: &ViewInput<'_>) -> Option<Scene> {
-    (hooks_of(look.run.info().id).below_ring)(look)
+pub fn below_ring(input: &ViewInput<'_>) -> Option<Scene> {
+    (hooks_of(input.run.info().id).below_ring)(input)
 }
 
 /// The output and state of a run's program; `None` if it has none.

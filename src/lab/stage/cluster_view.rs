@@ -32,17 +32,18 @@ impl Stage<'_> {
         let verdicts = if run.violation_count() > 0 && !self.playing { run.verdicts() } else { Vec::new() };
         let evidence = self.latest_evidence(&verdicts);
         let links = &self.shown_links();
-        let look = self.run.view_input(options);
+        let view_input = self.run.view_input(options);
         // An enlarged ring needs the strip's room.
         if self.run.kind.is_live()
             && options.camera.zoom() <= 1.0
-            && let Some(strip) = below_ring(&look)
+            && let Some(strip) = below_ring(&view_input)
         {
             return above_strip(strip, options, |above| self.peers_scene(links, evidence, above));
         }
-        let Some(draw) = own_cluster(&look) else { return self.peers_scene(links, evidence, options) };
+        let Some(draw) = own_cluster(&view_input) else { return self.peers_scene(links, evidence, options) };
         let shows_all = self.shows_all_nodes(options);
-        let input = DiagramInput { look, past: Past::of(self), evidence, shows_all, links, sides: &look.actors().sides(run) };
+        let input =
+            DiagramInput { view_input, past: Past::of(self), evidence, shows_all, links, sides: &view_input.actors().sides(run) };
         self.beneath_chips(options, |beneath| draw_diagram(draw, &input, beneath.height))
     }
 
@@ -208,7 +209,7 @@ fn above_strip(mut strip: Scene, stage: &ViewOptions, draw: impl FnOnce(&ViewOpt
 /// Draws a system's own cluster view in the lowest `height` pixels of the stage. It zooms by drawing on a larger stage, of which the
 /// camera shows a part.
 fn draw_diagram(draw: fn(&DiagramInput<'_>) -> Scene, input: &DiagramInput<'_>, height: f64) -> Scene {
-    let stage = input.look.options;
+    let stage = input.view_input.options;
     let ViewOptions { width, camera, .. } = *stage;
     let zoom = camera.zoom();
     let mut options = ViewOptions { width: width * zoom, height: height * zoom, camera: Camera::default(), ..stage.clone() };
@@ -216,7 +217,7 @@ fn draw_diagram(draw: fn(&DiagramInput<'_>) -> Scene, input: &DiagramInput<'_>, 
     for (_, _, y) in &mut options.moved {
         *y = 1.0 - (1.0 - *y) * stage.height / height.max(1.0);
     }
-    let whole = draw(&DiagramInput { look: ViewInput { options: &options, ..input.look }, ..*input });
+    let whole = draw(&DiagramInput { view_input: ViewInput { options: &options, ..input.view_input }, ..*input });
     let corner = camera.look(Point::default(), width, height);
     let shapes = whole.shapes.into_iter().map(|shape| shape.moved(corner.x, corner.y)).collect();
     Scene { width, height, shapes, label: whole.label }

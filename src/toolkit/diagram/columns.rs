@@ -61,7 +61,7 @@ pub(crate) fn grid(input: &DiagramInput<'_>, columns: &[Column]) -> Grid {
     let all: Vec<NodeId> = columns.iter().flat_map(|column| column.nodes.iter().copied()).collect();
     let whole = [Band { side: None, nodes: all.clone() }];
     let mut best = Grid::new(input, columns, &whole, false);
-    if best.fit(columns) < if input.look.options.width < NARROW { ROOMY } else { 1.0 } {
+    if best.fit(columns) < if input.view_input.options.width < NARROW { ROOMY } else { 1.0 } {
         let rows = Grid::new(input, columns, &whole, true);
         if rows.fit(columns) > best.fit(columns) {
             best = rows;
@@ -109,7 +109,7 @@ impl Column {
 
 impl Grid {
     fn new(input: &DiagramInput<'_>, columns: &[Column], bands: &[Band], has_rows: bool) -> Grid {
-        let options = input.look.options;
+        let options = input.view_input.options;
         let stage = Area { left: 0.0, top: 0.0, width: options.width, height: options.height };
         let stage = stage.inset(if options.width < NARROW { 3.0 } else { 8.0 });
         let mut grid = Grid { cells: Vec::new(), layout: Layout::default(), has_rows };
@@ -121,7 +121,7 @@ impl Grid {
         let stage = if has_rows { stage } else { stage.split_top(HEADING + 2.0).1 };
         let needs: Vec<f64> = bands.iter().map(|band| grid.need(columns, band)).collect();
         for (band, area) in bands.iter().zip(divide(stage, &needs, GAP, has_rows)) {
-            let (clients, servers) = band.nodes.iter().copied().partition(|node| input.look.run.cluster().is_client(*node));
+            let (clients, servers) = band.nodes.iter().copied().partition(|node| input.view_input.run.cluster().is_client(*node));
             let panel = Panel { area, side: band.side, servers, clients, grouped: false, is_band: true };
             let header = if is_split && (has_rows || band.side.is_some()) { HEADING } else { 0.0 };
             grid.add_cells(columns, band, area.split_top(header).1);

@@ -40,8 +40,8 @@ pub struct Diagram<'a> {
 
 impl<'a> Diagram<'a> {
     pub(super) fn new(input: DiagramInput<'a>, mut layout: Layout, content: &'a dyn Content) -> Diagram<'a> {
-        let run = input.look.run;
-        let options = input.look.options;
+        let run = input.view_input.run;
+        let options = input.view_input.options;
         layout.apply_moves(options);
         let mut body_of = vec![None; run.cluster().nodes()];
         for (n, body) in layout.bodies.iter().enumerate() {
@@ -140,7 +140,7 @@ impl<'a> Diagram<'a> {
             return Route { from: back.to, to: back.from, ..back };
         }
         let Some(line) = self.line_number(from.node(), to.node()) else { return Route::default() };
-        let options = self.input.look.options;
+        let options = self.input.view_input.options;
         let stage = Area { left: 0.0, top: 0.0, width: options.width, height: options.height };
         *self.routes[line].get_or_init(|| routes::between(from, to, &self.layout.bodies, stage, self.content.flow()))
     }
@@ -150,7 +150,7 @@ impl ViewFrame for Diagram<'_> {
     const WORDS: &'static str = "";
 
     fn actors(&self) -> Actors<'_> {
-        self.input.look.actors()
+        self.input.view_input.actors()
     }
 }
 

@@ -41,7 +41,7 @@ pub struct Heading {
 impl Layout {
     /// A layout without bodies, and with the panels that a ring would have. Without a partition, one panel has all nodes.
     pub fn side_by_side(input: &DiagramInput<'_>) -> Layout {
-        let panels = Arrangement::new(input.look.run.cluster(), input.look.options, 0.0, &input.sides()).panels;
+        let panels = Arrangement::new(input.view_input.run.cluster(), input.view_input.options, 0.0, &input.sides()).panels;
         Layout { panels, ..Layout::default() }
     }
 

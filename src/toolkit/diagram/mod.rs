@@ -35,7 +35,7 @@ use netsplit_words as words;
 /// What a system's own cluster view is drawn from.
 #[derive(Clone, Copy)]
 pub struct DiagramInput<'a> {
-    pub look: ViewInput<'a>,
+    pub view_input: ViewInput<'a>,
     pub past: Past<'a>,
     /// The evidence that is shown. Other nodes are dimmed.
     pub evidence: Option<&'a ViolationEvidence>,
@@ -135,7 +135,7 @@ pub trait Content {
 
 /// Draws a system's diagram.
 pub fn draw(input: &DiagramInput<'_>, layout: Layout, content: &dyn Content) -> Scene {
-    let options = input.look.options;
+    let options = input.view_input.options;
     let diagram = &Diagram::new(*input, layout, content);
     let mut scene = Scene::new(options.width, options.height, "");
     let mut labels = Labels::new(options);
@@ -172,7 +172,7 @@ pub fn name_detail(sheet: &mut Sheet, options: &ViewOptions, area: Area, kind: &
 }
 
 fn summary(diagram: &Diagram<'_>, content: &dyn Content) -> String {
-    let ViewInput { names, now_us, options, .. } = diagram.input.look;
+    let ViewInput { names, now_us, options, .. } = diagram.input.view_input;
     let mut sentences = vec![words::cluster_label(options.lang, &diagram.nodes, diagram.messages.len(), now_us as u64, &names)];
     sentences.extend(sides::sentences(diagram, content));
     sentences.extend(content.sentences());

@@ -46,50 +46,50 @@ pub(crate) fn topology(run: &dyn Run) -> Option<Topology> {
     Some(topology)
 }
 
-pub(crate) fn of(look: &ViewInput<'_>) -> Option<DrawCluster> {
-    CheckedWorld::<EventBus>::of(look.run)?;
-    cards::are_wanted(look).then_some(draw as DrawCluster)
+pub(crate) fn of(view_input: &ViewInput<'_>) -> Option<DrawCluster> {
+    CheckedWorld::<EventBus>::of(view_input.run)?;
+    cards::are_wanted(view_input).then_some(draw as DrawCluster)
 }
 
 fn draw(input: &DiagramInput<'_>) -> Scene {
-    let groups = topology_of(input.look.run).groups;
-    let tiers: Vec<Tier> = groups.into_iter().map(|group| Tier::of(input.look.options.lang, group)).collect();
+    let groups = topology_of(input.view_input.run).groups;
+    let tiers: Vec<Tier> = groups.into_iter().map(|group| Tier::of(input.view_input.options.lang, group)).collect();
     cards::draw(input, &tiers, complete)
 }
 
-fn complete(look: &ViewInput<'_>, node: &NodeView, card: &mut NodeCard) {
-    let Some(run) = CheckedWorld::<EventBus>::of(look.run) else { return };
+fn complete(view_input: &ViewInput<'_>, node: &NodeView, card: &mut NodeCard) {
+    let Some(run) = CheckedWorld::<EventBus>::of(view_input.run) else { return };
     match &run.world().core(node.id).0 {
-        Core::Orders(orders) => show_backlog(look, card, "bus.cluster.unsent", orders.outbox.rows.len()),
-        Core::Relay(relay) => show_backlog(look, card, "bus.cluster.pending", relay.waiting.len() + relay.published.len()),
+        Core::Orders(orders) => show_backlog(view_input, card, "bus.cluster.unsent", orders.outbox.rows.len()),
+        Core::Relay(relay) => show_backlog(view_input, card, "bus.cluster.pending", relay.waiting.len() + relay.published.len()),
         Core::Bus(bus) => {
-            show_backlog(look, card, "bus.cluster.pending", bus.pending.len());
-            card.say_count(look, "bus.cluster.dead", bus.dead.len() as i64);
-            card.say_count(look, "bus.cluster.archived", bus.archive.len() as i64);
+            show_backlog(view_input, card, "bus.cluster.pending", bus.pending.len());
+            card.say_count(view_input, "bus.cluster.dead", bus.dead.len() as i64);
+            card.say_count(view_input, "bus.cluster.archived", bus.archive.len() as i64);
         }
         // A small card has room only for its box, which must not suggest that the queue is empty.
         Core::Queue(queue) if queue.waiting.is_empty() && !queue.in_flight.is_empty() => {
-            show_backlog(look, card, "bus.cluster.in-flight", queue.in_flight.len());
-            card.say_count(look, "bus.cluster.dead", queue.dead.len() as i64);
+            show_backlog(view_input, card, "bus.cluster.in-flight", queue.in_flight.len());
+            card.say_count(view_input, "bus.cluster.dead", queue.dead.len() as i64);
         }
         Core::Queue(queue) => {
-            show_backlog(look, card, "bus.cluster.waiting", queue.waiting.len());
-            card.say_count(look, "bus.cluster.dead", queue.dead.len() as i64);
-            card.say_count(look, "bus.cluster.in-flight", queue.in_flight.len() as i64);
+            show_backlog(view_input, card, "bus.cluster.waiting", queue.waiting.len());
+            card.say_count(view_input, "bus.cluster.dead", queue.dead.len() as i64);
+            card.say_count(view_input, "bus.cluster.in-flight", queue.in_flight.len() as i64);
         }
         Core::Consumer(_) => {
             let totals = run.checks().ledger.totals[node.id.index()];
-            let effects = words::format(look.options.lang, "bus.cluster.effects", &[("n", &totals.effects.to_string())]);
+            let effects = words::format(view_input.options.lang, "bus.cluster.effects", &[("n", &totals.effects.to_string())]);
             card.values.push(CardValue::new(effects, Role::Epoch(2), ValueState::Context));
-            card.say_count(look, "bus.cluster.failed", totals.failed.into());
-            card.say_count(look, "bus.cluster.skipped", totals.skipped.into());
+            card.say_count(view_input, "bus.cluster.failed", totals.failed.into());
+            card.say_count(view_input, "bus.cluster.skipped", totals.skipped.into());
         }
         Core::Client(_) => {}
     }
 }
 
 /// The events that wait at a node. The box is solid while there are any.
-fn show_backlog(look: &ViewInput<'_>, card: &mut NodeCard, key: &str, n: usize) {
-    let text = words::format(look.options.lang, key, &[("n", &n.to_string())]);
+fn show_backlog(view_input: &ViewInput<'_>, card: &mut NodeCard, key: &str, n: usize) {
+    let text = words::format(view_input.options.lang, key, &[("n", &n.to_string())]);
     card.values.push(CardValue::new(text, Role::Epoch(0), if n > 0 { ValueState::Followed } else { ValueState::Missing }));
 }

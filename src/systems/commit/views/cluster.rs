@@ -36,38 +36,38 @@ pub(crate) fn topology(run: &dyn Run) -> Option<Topology> {
     Some(if config.asks_peers { topology.connect(&participants, &participants) } else { topology })
 }
 
-pub(crate) fn of(look: &ViewInput<'_>) -> Option<DrawCluster> {
-    CheckedWorld::<TwoPhaseCommit>::of(look.run)?;
-    cards::are_wanted(look).then_some(draw as DrawCluster)
+pub(crate) fn of(view_input: &ViewInput<'_>) -> Option<DrawCluster> {
+    CheckedWorld::<TwoPhaseCommit>::of(view_input.run)?;
+    cards::are_wanted(view_input).then_some(draw as DrawCluster)
 }
 
 fn draw(input: &DiagramInput<'_>) -> Scene {
-    let groups = topology_of(input.look.run).groups;
-    let tiers: Vec<Tier> = groups.into_iter().map(|group| Tier::of(input.look.options.lang, group)).collect();
+    let groups = topology_of(input.view_input.run).groups;
+    let tiers: Vec<Tier> = groups.into_iter().map(|group| Tier::of(input.view_input.options.lang, group)).collect();
     cards::draw(input, &tiers, complete)
 }
 
-fn complete(look: &ViewInput<'_>, node: &NodeView, card: &mut NodeCard) {
-    let Some(run) = CheckedWorld::<TwoPhaseCommit>::of(look.run) else { return };
+fn complete(view_input: &ViewInput<'_>, node: &NodeView, card: &mut NodeCard) {
+    let Some(run) = CheckedWorld::<TwoPhaseCommit>::of(view_input.run) else { return };
     card.spells_messages = true;
     match &run.world().core(node.id).0 {
-        Core::Coordinator(coordinator) => add_coordinator(look, run, node, coordinator, card),
-        Core::Participant(participant) => add_participant(look, run, node.id, participant, card),
-        Core::LogLost => card.say(Role::Ink, words::word(look.options.lang, "commit.cluster.log-lost").to_owned()),
+        Core::Coordinator(coordinator) => add_coordinator(view_input, run, node, coordinator, card),
+        Core::Participant(participant) => add_participant(view_input, run, node.id, participant, card),
+        Core::LogLost => card.say(Role::Ink, words::word(view_input.options.lang, "commit.cluster.log-lost").to_owned()),
         Core::Client(_) => {}
     }
 }
 
 /// The decision on the latest transaction. Only a commit is ever saved, so a forgotten transaction is aborted.
 fn add_coordinator(
-    look: &ViewInput<'_>,
+    view_input: &ViewInput<'_>,
     run: &CheckedWorld<TwoPhaseCommit>,
     node: &NodeView,
     coordinator: &Coordinator,
     card: &mut NodeCard,
 ) {
     let Some(latest) = run.checks().ledger.entries.last() else { return };
-    let lang = look.options.lang;
+    let lang = view_input.options.lang;
     let number = latest.transaction.number;
     let mut unsaved = run.world().hosts()[node.id.index()].disk.pending();
     let (state, value_state, remark) = if let Some(saved) = latest.parts[node.id.index()].decision {
@@ -79,7 +79,7 @@ fn add_coordinator(
     } else {
         (decision_word(Decision::Abort), ValueState::Context, None)
     };
-    card.values.push(CardValue::new(state_text(look, number, state), Role::epoch(number.into()), value_state));
+    card.values.push(CardValue::new(state_text(view_input, number, state), Role::epoch(number.into()), value_state));
     if coordinator.open_count() > usize::from(coordinator.is_open(number)) {
         card.say(Role::Muted, words::format(lang, "commit.cluster.open", &[("n", &coordinator.open_count().to_string())]));
     }
@@ -90,20 +90,21 @@ fn add_coordinator(
 
 /// The prepared writes with their locks, and then the committed values.
 fn add_participant(
-    look: &ViewInput<'_>,
+    view_input: &ViewInput<'_>,
     run: &CheckedWorld<TwoPhaseCommit>,
     node: NodeId,
     participant: &Participant,
     card: &mut NodeCard,
 ) {
-    let lang = look.options.lang;
+    let lang = view_input.options.lang;
     let ledger = &run.checks().ledger;
-    let (prepared, committed): (Vec<Item>, Vec<Item>) = look.run.stored(node).items.into_iter().partition(|item| item.pending);
+    let (prepared, committed): (Vec<Item>, Vec<Item>) =
+        view_input.run.stored(node).items.into_iter().partition(|item| item.pending);
     for (transaction, item) in participant.in_doubt().zip(prepared) {
         let hue = Role::epoch(transaction.number.into());
         // A vetoed transaction has no value.
         if !item.values.is_empty() {
-            card.show_items(look, &[item], hue);
+            card.show_items(view_input, &[item], hue);
         }
         if ledger.doubts.contains(&(transaction.number, node)) {
             card.say(hue, words::format(lang, "commit.phase.doubt", &[("n", &transaction.number.to_string())]));
@@ -113,17 +114,17 @@ fn add_participant(
         card.accent = card.accent.or(Some(hue));
         card.is_locked = true;
     }
-    card.show_items(look, &committed, Role::Muted);
-    card.show_gap(look);
+    card.show_items(view_input, &committed, Role::Muted);
+    card.show_gap(view_input);
     if let Some(latest) = ledger.entries.last()
         && let Some(saved) = latest.parts[node.index()].decision
     {
-        card.say(Role::Muted, state_text(look, latest.transaction.number, decision_word(saved.value)));
+        card.say(Role::Muted, state_text(view_input, latest.transaction.number, decision_word(saved.value)));
     }
 }
 
 /// `T1: commit`.
-fn state_text(look: &ViewInput<'_>, number: u32, state_key: &str) -> String {
-    let lang = look.options.lang;
+fn state_text(view_input: &ViewInput<'_>, number: u32, state_key: &str) -> String {
+    let lang = view_input.options.lang;
     words::format(lang, "commit.cluster.state", &[("n", &number.to_string()), ("state", words::word(lang, state_key))])
 }

@@ -27,22 +27,22 @@ pub(super) const VIEW: View = View { draw, ..log_grid::VIEW };
 
 /// Draws the servers' logs as a grid, or a placeholder while there are none. The explanation of a failed check replaces the grid,
 /// unless the user has scrolled away from the newest entries.
-fn draw(look: &ViewInput<'_>) -> Scene {
-    if CheckedWorld::<Own>::of(look.run).is_some_and(|run| !are_kept(run.world())) {
-        return draw_placeholder(look);
+fn draw(input: &ViewInput<'_>) -> Scene {
+    if CheckedWorld::<Own>::of(input.run).is_some_and(|run| !are_kept(run.world())) {
+        return draw_placeholder(input);
     }
-    let follows_newest = look.options.log.first.is_none();
-    if follows_newest && let Some(failure) = rows::draw(look) {
+    let follows_newest = input.options.log.first.is_none();
+    if follows_newest && let Some(failure) = rows::draw(input) {
         return failure;
     }
     let extras = |_, _| Extras { hides_applied: true, placeholder: Some("own.log.empty"), ..Extras::default() };
-    log_grid::draw_with(look, &extras)
+    log_grid::draw_with(input, &extras)
 }
 
 /// The view before any server has a log. The reader gets there through a link, or by seeking back.
-fn draw_placeholder(look: &ViewInput<'_>) -> Scene {
+fn draw_placeholder(input: &ViewInput<'_>) -> Scene {
     const FONT_SIZE: f64 = 14.0;
-    let options = look.options;
+    let options = input.options;
     let text = words::word(options.lang, "own.log.empty");
     let center = Point::new(options.width / 2.0, options.height / 2.0);
     let mut scene = Scene::new(options.width, options.height, text);

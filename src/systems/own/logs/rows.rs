@@ -36,7 +36,7 @@ const CUT: f64 = 12.0;
 const FORMS: [(Form, f64); 3] = [(Form::Large, 42.0), (Form::Small, 26.0), (Form::TitleOnly, 20.0)];
 
 struct Frame<'a> {
-    look: &'a ViewInput<'a>,
+    input: &'a ViewInput<'a>,
     world: &'a World<Own>,
     story: Story,
     rows: Vec<Row>,
@@ -59,16 +59,16 @@ impl ViewFrame for Frame<'_> {
     const WORDS: &'static str = "own.failure.";
 
     fn actors(&self) -> Actors<'_> {
-        self.look.actors()
+        self.input.actors()
     }
 }
 
 /// `None` if there is no failure to tell, or no room for all servers.
-pub(super) fn draw(look: &ViewInput<'_>) -> Option<Scene> {
-    let (run, options) = (CheckedWorld::<Own>::of(look.run).filter(|_| look.run.violation_count() > 0)?, look.options);
+pub(super) fn draw(input: &ViewInput<'_>) -> Option<Scene> {
+    let (run, options) = (CheckedWorld::<Own>::of(input.run).filter(|_| input.run.violation_count() > 0)?, input.options);
     let stories = [story::of_failure, story::of_lost_write, story::of_verdict];
-    let story = stories.into_iter().find_map(|story| story(run, options.lang, &look.names))?;
-    let (mut rows, width) = (rows_by_side(look), options.width - 16.0);
+    let story = stories.into_iter().find_map(|story| story(run, options.lang, &input.names))?;
+    let (mut rows, width) = (rows_by_side(input), options.width - 16.0);
     let cuts = rows.iter().filter(|row| row.is_cut).count() as f64 * CUT;
     let (callout, pitch) = FORMS.into_iter().skip(usize::from(options.width < NARROW)).find_map(|(form, least)| {
         let callout = StoryCallout::new(&story, width, form);
@@ -81,7 +81,7 @@ pub(super) fn draw(look: &ViewInput<'_>) -> Option<Scene> {
         row.area = Area { left: 8.0, top: top + if row.is_cut { CUT } else { 0.0 }, width, height: pitch };
         top = row.area.bottom();
     }
-    let frame = Frame::new(look, run.world(), story, rows)?;
+    let frame = Frame::new(input, run.world(), story, rows)?;
     let (mut sheet, area) = (Sheet::new(options), Area { left: 8.0, top: top + GAP, width, height: callout.height() });
     frame.draw_columns(&mut sheet);
     frame.draw_cuts(&mut sheet);
@@ -99,9 +99,9 @@ pub(super) fn draw(look: &ViewInput<'_>) -> Option<Scene> {
 }
 
 /// The servers, with those of one side together. A partition may spare the clients, so they do not count.
-fn rows_by_side(look: &ViewInput<'_>) -> Vec<Row> {
-    let servers = Vec::from_iter(look.run.node_sketches().into_iter().filter(|node| node.log.is_some()));
-    let sides = sides_of(servers.len(), &look.run.cut_links(), &[]);
+fn rows_by_side(input: &ViewInput<'_>) -> Vec<Row> {
+    let servers = Vec::from_iter(input.run.node_sketches().into_iter().filter(|node| node.log.is_some()));
+    let sides = sides_of(servers.len(), &input.run.cut_links(), &[]);
     let side_of = |node: &NodeView| sides.iter().position(|side| side.contains(&node.id));
     let mut rows: Vec<Row> = Vec::new();
     for side in (0..sides.len()).map(Some).chain([None]) {
@@ -115,8 +115,8 @@ fn rows_by_side(look: &ViewInput<'_>) -> Vec<Row> {
 
 /// Places.
 impl<'a> Frame<'a> {
-    fn new(look: &'a ViewInput<'a>, world: &'a World<Own>, story: Story, rows: Vec<Row>) -> Option<Frame<'a>> {
-        let (body, is_narrow) = (rows.first()?.area.union(rows.last()?.area), look.options.width < NARROW);
+    fn new(input: &'a ViewInput<'a>, world: &'a World<Own>, story: Story, rows: Vec<Row>) -> Option<Frame<'a>> {
+        let (body, is_narrow) = (rows.first()?.area.union(rows.last()?.area), input.options.width < NARROW);
         let (margin, radius, role) = if is_narrow { (10.0, 13.0_f64, 62.0) } else { (26.0, 22.0, 76.0) };
         let radius = radius.min(rows[0].area.height * 0.44).floor();
         let body = body.split_left(margin + 2.0 * radius + 6.0 + role).1;
@@ -124,7 +124,7 @@ impl<'a> Frame<'a> {
         let focus = story.entry.as_ref().map(|(index, _)| *index);
         let columns =
             if story.is_about_votes() { Vec::new() } else { columns(body, focus, newest, if is_narrow { 52.0 } else { 70.0 }) };
-        Some(Frame { look, world, story, rows, columns, discs: (8.0 + margin + radius, radius), role })
+        Some(Frame { input, world, story, rows, columns, discs: (8.0 + margin + radius, radius), role })
     }
 
     fn row(&self, node: NodeId) -> Option<&Row> {
@@ -204,7 +204,7 @@ impl Frame<'_> {
             _ => Fill::Hollow(hue),
         };
         let disc = Disc { place, fill, name: &self.name(node.id), remarks: &[] };
-        self.actors().draw_node(sheet, node, disc, || words::node_label(self.lang(), node, &self.look.names));
+        self.actors().draw_node(sheet, node, disc, || words::node_label(self.lang(), node, &self.input.names));
         let role = match self.actors().status(node) {
             NodeStatus::Running => words::word(self.lang(), node.role.key),
             status => words::status(self.lang(), status),
@@ -212,7 +212,7 @@ impl Frame<'_> {
         let is_subject = self.story.entry.is_none() && self.story.node == node.id;
         let (role, term) = (
             render::capital(role.to_owned()),
-            node.epoch.map(|term| words::epoch(self.lang(), self.look.names.system, term)).unwrap_or_default(),
+            node.epoch.map(|term| words::epoch(self.lang(), self.input.names.system, term)).unwrap_or_default(),
         );
         let name = |size| Label::new(&role, size, if is_subject { Role::Violated } else { Role::Ink });
         let names = [14.0, 12.0].map(|size| if node.role == LEADER { name(size).bold() } else { name(size) });
@@ -332,14 +332,14 @@ impl Frame<'_> {
         // Only the first of equal entries names their term.
         let is_same = |above: &Row| self.entry(above, index).is_some_and(|it| it.prefix_hash == entry.prefix_hash);
         let is_first = !self.rows.iter().take_while(|above| above.node.id != row.node.id).any(is_same);
-        let term = if is_first { words::epoch(self.lang(), self.look.names.system, entry.term) } else { String::new() };
+        let term = if is_first { words::epoch(self.lang(), self.input.names.system, entry.term) } else { String::new() };
         self.draw_entry(sheet, entry, &term, look, if focus.is_some() { 22.0 } else { 15.0 }, area);
         let spoken = || {
-            self.look
+            self.input
                 .run
                 .log(row.node.id, index, index)
                 .first()
-                .map(|it| words::entry_label(self.lang(), row.node.id, it, &self.look.names))
+                .map(|it| words::entry_label(self.lang(), row.node.id, it, &self.input.names))
         };
         self.actors().select_box(sheet, area, || format!("entry:{}:{index}", row.node.id.0), || spoken().unwrap_or_default());
     }

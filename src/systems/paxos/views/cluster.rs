@@ -29,32 +29,32 @@ pub(crate) fn topology(run: &dyn Run) -> Option<Topology> {
     Some(topology.connect(&proposers, &acceptors).connect(&proposers, &learners))
 }
 
-pub(crate) fn of(look: &ViewInput<'_>) -> Option<DrawCluster> {
-    let config = &CheckedWorld::<Paxos>::of(look.run)?.world().deployment().config;
-    (config.is_single() && cards::are_wanted(look)).then_some(draw as DrawCluster)
+pub(crate) fn of(view_input: &ViewInput<'_>) -> Option<DrawCluster> {
+    let config = &CheckedWorld::<Paxos>::of(view_input.run)?.world().deployment().config;
+    (config.is_single() && cards::are_wanted(view_input)).then_some(draw as DrawCluster)
 }
 
 fn draw(input: &DiagramInput<'_>) -> Scene {
-    let groups = topology_of(input.look.run).groups;
-    let tiers: Vec<Tier> = groups.into_iter().map(|group| Tier::of(input.look.options.lang, group)).collect();
+    let groups = topology_of(input.view_input.run).groups;
+    let tiers: Vec<Tier> = groups.into_iter().map(|group| Tier::of(input.view_input.options.lang, group)).collect();
     cards::draw(input, &tiers, complete)
 }
 
 /// A hue stands for a ballot. A vote may be older than its acceptor's promise, so values have none.
-fn complete(look: &ViewInput<'_>, node: &NodeView, card: &mut NodeCard) {
-    let lang = look.options.lang;
-    card.show_items(look, &look.run.stored(node.id).items, Role::Muted);
+fn complete(view_input: &ViewInput<'_>, node: &NodeView, card: &mut NodeCard) {
+    let lang = view_input.options.lang;
+    card.show_items(view_input, &view_input.run.stored(node.id).items, Role::Muted);
     if !node.client {
-        card.show_gap(look);
+        card.show_gap(view_input);
     } else if !card.values.is_empty() {
         // The value says what it proposes or has learned.
         card.request.clear();
     }
-    if look.run.abstains(node.id) {
+    if view_input.run.abstains(node.id) {
         card.say(Role::Ink, words::word(lang, node.role.key).to_owned());
     }
     if let Some(ballot) = node.epoch.filter(|ballot| *ballot > 0) {
-        card.say(Role::epoch(ballot), words::node_epoch(lang, look.names.system, node).unwrap_or_default());
+        card.say(Role::epoch(ballot), words::node_epoch(lang, view_input.names.system, node).unwrap_or_default());
         card.accent = Some(Role::epoch(ballot));
     }
 }

@@ -15,8 +15,8 @@ use netsplit_words::render::{capital, listed};
 /// With more logs to repair than this, the caption names only their servers.
 const DETAILED_MAX: usize = 4;
 
-pub(super) fn of(look: &ViewInput<'_>, answers: Answers) -> Option<GivenAnswer> {
-    let facts = Facts::of(look).filter(Facts::is_open)?;
+pub(super) fn of(input: &ViewInput<'_>, answers: Answers) -> Option<GivenAnswer> {
+    let facts = Facts::of(input).filter(Facts::is_open)?;
     let [headline, reason] = summary(&facts, answers);
     if answers == Answers::Hidden || facts.is_busy() {
         return Some(GivenAnswer::new(headline, reason, String::new(), None));
@@ -142,8 +142,8 @@ fn trial(facts: &Facts<'_>, candidate: NodeId) -> Option<(String, Action)> {
     }
     let hops = if config.pre_vote { 3 } else { 1 };
     let travel_us = facts.world.kernel().links.longest_delay_us().saturating_mul(hops);
-    let asked_us = travel_us.saturating_add(facts.look.run.now_us() + facts.world.plan().disk.fsync_us_max);
-    for rival in facts.look.run.node_sketches().iter().filter(|node| !node.client && node.id != candidate) {
+    let asked_us = travel_us.saturating_add(facts.input.run.now_us() + facts.world.plan().disk.fsync_us_max);
+    for rival in facts.input.run.node_sketches().iter().filter(|node| !node.client && node.id != candidate) {
         if facts.absence(rival.id).is_none() && rival.timers.iter().any(|timer| timer.due_us <= asked_us) {
             return None;
         }

@@ -19,7 +19,7 @@ pub(super) const SERVERS_MAX: usize = 11;
 const GROWTH_MAX: usize = 8;
 
 pub(super) struct Facts<'a> {
-    pub(super) look: &'a ViewInput<'a>,
+    pub(super) input: &'a ViewInput<'a>,
     pub(super) world: &'a World<Raft>,
     pub(super) given: &'a GivenLogs,
     pub(super) servers: Vec<&'a Server>,
@@ -31,13 +31,13 @@ impl ViewFrame for Facts<'_> {
     const WORDS: &'static str = "raft.given.";
 
     fn actors(&self) -> Actors<'_> {
-        self.look.actors()
+        self.input.actors()
     }
 }
 
 impl<'a> Facts<'a> {
-    pub(super) fn of(look: &'a ViewInput<'a>) -> Option<Facts<'a>> {
-        let world = CheckedWorld::<Raft>::of(look.run)?.world();
+    pub(super) fn of(input: &'a ViewInput<'a>) -> Option<Facts<'a>> {
+        let world = CheckedWorld::<Raft>::of(input.run)?.world();
         let given = world.deployment().given.as_deref()?;
         let servers: Vec<&Server> = members::servers(world).collect();
         if servers.len() > SERVERS_MAX {
@@ -52,7 +52,7 @@ impl<'a> Facts<'a> {
             }
             logs[server.id().index()] = log.iter_from(1).map(|entry| entry.term).collect();
         }
-        Some(Facts { look, world, given, servers, logs })
+        Some(Facts { input, world, given, servers, logs })
     }
 
     pub(super) fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {
@@ -73,7 +73,7 @@ impl<'a> Facts<'a> {
 
     /// The server whose row or entry is selected, or else the first one.
     pub(super) fn selected(&self) -> NodeId {
-        let parts: Vec<&str> = self.look.options.selected.as_deref().unwrap_or("").split([':', ',']).collect();
+        let parts: Vec<&str> = self.input.options.selected.as_deref().unwrap_or("").split([':', ',']).collect();
         let ["node" | "entry" | "deleted", number, ..] = parts[..] else { return NodeId(0) };
         self.nodes().find(|node| number.parse() == Ok(node.0)).unwrap_or(NodeId(0))
     }
@@ -93,7 +93,7 @@ impl<'a> Facts<'a> {
     /// Whether a server is writing, or a message between servers is on its way.
     pub(super) fn is_busy(&self) -> bool {
         let runs = |node: NodeId| node.index() < self.servers.len() && self.absence(node).is_none();
-        let messages = self.look.run.message_sketches();
+        let messages = self.input.run.message_sketches();
         let mut moving = messages.iter().filter(|message| message.due_us.is_some() && message.from.index() < self.servers.len());
         moving.any(|message| runs(message.to))
             || self.servers.iter().any(|server| runs(server.id()) && server.pending_writes() > 0)
@@ -131,7 +131,7 @@ impl<'a> Facts<'a> {
         let links = &self.world.kernel().links;
         let loses_all =
             [Class::Request, Class::Reply].into_iter().all(|class| links.channel_now(link, class).loss_ppm >= 1_000_000);
-        loses_all || links.is_cut(link) || links.is_held(link) || links.clogged_until(link, self.look.run.now_us()).is_some()
+        loses_all || links.is_cut(link) || links.is_held(link) || links.clogged_until(link, self.input.run.now_us()).is_some()
     }
 
     pub(super) fn possible_votes(&self, candidate: NodeId) -> usize {

@@ -39,7 +39,7 @@ pub(super) struct Layout {
 impl Layout {
     /// Lays out the rows below `top`; `None` if they do not fit.
     pub(super) fn new(facts: &Facts<'_>, answers: Answers, top: f64) -> Option<Layout> {
-        let options = facts.look.options;
+        let options = facts.input.options;
         let height = ((options.height - top - HEAD - FOOT) / facts.servers.len() as f64).min(80.0).floor();
         if height < ROW_MIN || options.width < 240.0 {
             return None;

@@ -37,17 +37,17 @@ struct Picture<'a> {
     safe: Option<usize>,
 }
 
-pub(super) fn draw(look: &ViewInput<'_>, past: Past<'_>, answers: Answers) -> Option<Scene> {
-    let facts = Facts::of(look)?;
+pub(super) fn draw(input: &ViewInput<'_>, past: Past<'_>, answers: Answers) -> Option<Scene> {
+    let facts = Facts::of(input)?;
     // A still has a card for the answer, but none for the question.
-    let has_title = look.options.height >= TITLED_MIN || (past.attention().is_still && answers == Answers::Hidden);
+    let has_title = input.options.height >= TITLED_MIN || (past.attention().is_still && answers == Answers::Hidden);
     let layout = Layout::new(&facts, answers, if has_title { TITLE } else { 0.0 })?;
     let is_shown = answers == Answers::Shown;
     let ballots = if is_shown { Ballots::of(&facts) } else { None };
     let safe = (is_shown && facts.is_open()).then(|| Survivors::of(&facts.logs).always);
     let [headline, reason] =
         if facts.is_open() { summary(&facts, answers) } else { [facts.word("played"), facts.word("legend")] };
-    let mut sheet = Sheet::new(look.options);
+    let mut sheet = Sheet::new(input.options);
     if has_title {
         let width = layout.row.width - 8.0;
         let title =
@@ -56,7 +56,7 @@ pub(super) fn draw(look: &ViewInput<'_>, past: Past<'_>, answers: Answers) -> Op
     }
     let picture = Picture { facts, layout, ballots, safe };
     picture.draw_headings(&mut sheet);
-    for node in look.run.node_sketches().iter().filter(|node| !node.client) {
+    for node in input.run.node_sketches().iter().filter(|node| !node.client) {
         picture.draw_row(&mut sheet, node);
     }
     picture.draw_bracket(&mut sheet);
@@ -145,7 +145,7 @@ impl Picture<'_> {
         let label = Label::new(self.facts.name(node.id), size, if runs { Role::Ink } else { Role::Muted }).bold().within(width);
         let start = Point::new(area.left + self.layout.font * 0.65, area.middle().y);
         sheet.write(&label, start, Anchor::Start);
-        let now_us = self.facts.look.now_us;
+        let now_us = self.facts.input.now_us;
         let is_waiting = runs && now_us > 0.0 && !self.facts.servers[node.id.index()].is_leader();
         if is_waiting && let Some(timer) = node.timers.iter().find(|timer| timer.main) {
             let rest = (timer.due_us as f64 - now_us) / timer.due_us.saturating_sub(timer.set_us).max(1) as f64;
@@ -207,9 +207,9 @@ impl Picture<'_> {
             sheet.push(rounded(cell, (cell.width / 4.0).min(6.0)).filled(hue).faded(0.12));
         }
         if !facts.is_open()
-            && let Some(entry) = facts.look.run.log(node, index as u64, index as u64).first()
+            && let Some(entry) = facts.input.run.log(node, index as u64, index as u64).first()
         {
-            let sentence = || words::entry_label(facts.lang(), node, entry, &facts.look.names);
+            let sentence = || words::entry_label(facts.lang(), node, entry, &facts.input.names);
             facts.actors().select_box(sheet, cell, || format!("entry:{}:{index}", node.0), sentence);
         }
     }

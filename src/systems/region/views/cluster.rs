@@ -48,15 +48,15 @@ pub(crate) fn topology(run: &dyn Run) -> Option<Topology> {
     Some(topology.connect(&[Config::CONTROLLER], &regions).connect(&[Config::CONTROLLER], &[Routing::DNS]))
 }
 
-pub(crate) fn of(look: &ViewInput<'_>) -> Option<DrawCluster> {
-    CheckedWorld::<GlobalTable>::of(look.run)?;
-    cards::are_wanted(look).then_some(draw as DrawCluster)
+pub(crate) fn of(view_input: &ViewInput<'_>) -> Option<DrawCluster> {
+    CheckedWorld::<GlobalTable>::of(view_input.run)?;
+    cards::are_wanted(view_input).then_some(draw as DrawCluster)
 }
 
 fn draw(input: &DiagramInput<'_>) -> Scene {
-    let topology = topology_of(input.look.run);
-    let tier = |heading, groups: &[&str]| Tier::joining(input.look.options.lang, heading, &topology, groups);
-    let run = CheckedWorld::<GlobalTable>::of(input.look.run);
+    let topology = topology_of(input.view_input.run);
+    let tier = |heading, groups: &[&str]| Tier::joining(input.view_input.options.lang, heading, &topology, groups);
+    let run = CheckedWorld::<GlobalTable>::of(input.view_input.run);
     let uses_controller = run.is_some_and(|run| run.world().deployment().config.settings.mode == Mode::OneWriter);
     let watching: &[&str] = if uses_controller { &[CHECKERS, CONTROLLER] } else { &[CHECKERS] };
     let tiers = [
@@ -67,13 +67,13 @@ fn draw(input: &DiagramInput<'_>) -> Scene {
     cards::draw(input, &tiers, complete)
 }
 
-fn complete(look: &ViewInput<'_>, node: &NodeView, card: &mut NodeCard) {
-    let Some(world) = CheckedWorld::<GlobalTable>::of(look.run).map(CheckedWorld::world) else { return };
+fn complete(view_input: &ViewInput<'_>, node: &NodeView, card: &mut NodeCard) {
+    let Some(world) = CheckedWorld::<GlobalTable>::of(view_input.run).map(CheckedWorld::world) else { return };
     let config = &world.deployment().config;
-    let lang = look.options.lang;
-    let name = |node| words::node_name(lang, node, look.names.nodes);
+    let lang = view_input.options.lang;
+    let name = |node| words::node_name(lang, node, view_input.names.nodes);
     match world.core(node.id) {
-        Node::Region(_) => add_region(look, config, node, card),
+        Node::Region(_) => add_region(view_input, config, node, card),
         Node::User(user) => {
             card.uses = user.region();
             if let Some(region) = user.region() {
@@ -84,28 +84,28 @@ fn complete(look: &ViewInput<'_>, node: &NodeView, card: &mut NodeCard) {
             let writer = name(config.node(controller.assignment().writer));
             card.say(Role::Ink, words::format(lang, "region.cluster.writer", &[("name", &writer)]));
         }
-        Node::Routing(RoutingRole::Checker(checker), _) => add_health(look, config, checker.healthy(), card),
-        Node::Routing(RoutingRole::Dns(dns), _) => add_health(look, config, dns.healthy(), card),
+        Node::Routing(RoutingRole::Checker(checker), _) => add_health(view_input, config, checker.healthy(), card),
+        Node::Routing(RoutingRole::Dns(dns), _) => add_health(view_input, config, dns.healthy(), card),
         Node::Controller(_) | Node::Routing(..) => {}
     }
 }
 
-fn add_region(look: &ViewInput<'_>, config: &Config, node: &NodeView, card: &mut NodeCard) {
-    let lang = look.options.lang;
+fn add_region(view_input: &ViewInput<'_>, config: &Config, node: &NodeView, card: &mut NodeCard) {
+    let lang = view_input.options.lang;
     let hue = Role::epoch(node.epoch.unwrap_or(1).max(1));
-    card.show_items(look, &look.run.stored(node.id).items, hue);
-    card.show_gap(look);
+    card.show_items(view_input, &view_input.run.stored(node.id).items, hue);
+    card.show_gap(view_input);
     if let Some(epoch) = node.epoch {
         let is_witness = config.witness().is_some_and(|witness| config.node(witness) == node.id);
         let role = words::word(lang, if is_witness { "region.cluster.witness" } else { node.role.key });
         card.accent = (node.role.fill == Fill::Solid).then_some(hue);
-        card.say(card.accent.unwrap_or(Role::Muted), format!("{role}, {}", words::epoch(lang, look.names.system, epoch)));
+        card.say(card.accent.unwrap_or(Role::Muted), format!("{role}, {}", words::epoch(lang, view_input.names.system, epoch)));
     }
-    card.say_count(look, "region.cluster.backlog", count(node, "region.field.backlog"));
+    card.say_count(view_input, "region.cluster.backlog", count(node, "region.field.backlog"));
 }
 
-fn add_health(look: &ViewInput<'_>, config: &Config, healthy: Regions, card: &mut NodeCard) {
+fn add_health(view_input: &ViewInput<'_>, config: &Config, healthy: Regions, card: &mut NodeCard) {
     let counts = [healthy, config.regions()].map(|regions| regions.len().to_string());
-    let text = words::format(look.options.lang, "region.cluster.healthy", &[("n", &counts[0]), ("all", &counts[1])]);
+    let text = words::format(view_input.options.lang, "region.cluster.healthy", &[("n", &counts[0]), ("all", &counts[1])]);
     card.say(if healthy == config.regions() { Role::Muted } else { Role::Ink }, text);
 }

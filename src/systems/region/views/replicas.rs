@@ -14,18 +14,18 @@ use netsplit_words as words;
 use std::ops::Range;
 
 /// The view.
-pub(crate) const VIEW: View = View { id: "copies", axis: Axis::Positions, draw: |look| replicas::draw(look, &keys(look)) };
+pub(crate) const VIEW: View = View { id: "copies", axis: Axis::Positions, draw: |input| replicas::draw(input, &keys(input)) };
 
 /// The mark of an acknowledged write that is lost.
 const LOST: &str = "lost";
 
 /// The visible rows and the number of all rows.
-pub(crate) fn rows(look: &ViewInput<'_>) -> Option<(Range<usize>, usize)> {
-    Some(replicas::visible_rows(look, &keys(look)))
+pub(crate) fn rows(input: &ViewInput<'_>) -> Option<(Range<usize>, usize)> {
+    Some(replicas::visible_rows(input, &keys(input)))
 }
 
-fn keys(look: &ViewInput<'_>) -> Vec<Key> {
-    let Some(frame) = &Frame::new(look) else { return Vec::new() };
+fn keys(input: &ViewInput<'_>) -> Vec<Key> {
+    let Some(frame) = &Frame::new(input) else { return Vec::new() };
     let stored = frame.config.regions().iter().flat_map(|region| frame.checks.saved(region).keys().copied());
     let mut keys: Vec<u64> = stored.chain(frame.latest_lost().map(|write| write.key)).map(u64::from).collect();
     sorted::sort(&mut keys);

@@ -33,8 +33,8 @@ const POINTS: f64 = 300.0;
 /// Neighbors among the regions differ, and each has a rim.
 const STRENGTHS: [f64; 3] = [0.85, 0.45, 0.65];
 
-fn draw(look: &ViewInput<'_>) -> Scene {
-    let &ViewInput { run, names, now_us, options } = look;
+fn draw(view_input: &ViewInput<'_>) -> Scene {
+    let &ViewInput { run, names, now_us, options } = view_input;
     let Some(traffic) = traffic_of(run) else { return Scene::new(options.width, options.height, "") };
     let (from, count) = window(options, now_us);
     let mut seconds = seconds_of(run, from.max(0.0) as u64);

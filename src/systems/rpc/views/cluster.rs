@@ -31,15 +31,15 @@ pub(crate) fn topology(run: &dyn Run) -> Option<Topology> {
     Some(topology.connect(&clients, &servers[..1]))
 }
 
-pub(crate) fn of(look: &ViewInput<'_>) -> Option<DrawCluster> {
-    CheckedWorld::<Calls>::of(look.run)?;
-    cards::are_wanted(look).then_some(draw as DrawCluster)
+pub(crate) fn of(view_input: &ViewInput<'_>) -> Option<DrawCluster> {
+    CheckedWorld::<Calls>::of(view_input.run)?;
+    cards::are_wanted(view_input).then_some(draw as DrawCluster)
 }
 
 fn draw(input: &DiagramInput<'_>) -> Scene {
-    let lang = input.look.options.lang;
+    let lang = input.view_input.options.lang;
     let mut tiers = Vec::new();
-    for group in topology_of(input.look.run).groups {
+    for group in topology_of(input.view_input.run).groups {
         if group.key == Topology::CLIENTS {
             tiers.push(Tier::of(lang, group));
             continue;
@@ -53,40 +53,40 @@ fn draw(input: &DiagramInput<'_>) -> Scene {
     cards::draw(input, &tiers, complete)
 }
 
-fn complete(look: &ViewInput<'_>, node: &NodeView, card: &mut NodeCard) {
-    let Some(run) = CheckedWorld::<Calls>::of(look.run) else { return };
+fn complete(view_input: &ViewInput<'_>, node: &NodeView, card: &mut NodeCard) {
+    let Some(run) = CheckedWorld::<Calls>::of(view_input.run) else { return };
     match run.world().core(node.id) {
-        Core::Server(server) => add_server(look, node.id, server, card),
+        Core::Server(server) => add_server(view_input, node.id, server, card),
         Core::Relay(relay) => {
-            card.say(Role::Muted, words::word(look.options.lang, node.role.key).to_owned());
-            add_calls(look, relay.client(), card);
+            card.say(Role::Muted, words::word(view_input.options.lang, node.role.key).to_owned());
+            add_calls(view_input, relay.client(), card);
         }
-        Core::Client(client) => add_calls(look, client, card),
+        Core::Client(client) => add_calls(view_input, client, card),
     }
 }
 
-fn add_server(look: &ViewInput<'_>, node: NodeId, server: &Server, card: &mut NodeCard) {
-    let lang = look.options.lang;
-    let mut balances = look.run.stored(node).items;
+fn add_server(view_input: &ViewInput<'_>, node: NodeId, server: &Server, card: &mut NodeCard) {
+    let lang = view_input.options.lang;
+    let mut balances = view_input.run.stored(node).items;
     balances.retain(|item| !item.pending && matches!(item.key, FieldValue::Data(_)));
-    card.show_items(look, &balances, Role::Epoch(0));
+    card.show_items(view_input, &balances, Role::Epoch(0));
     let waiting = server.queue().len();
     let is_full = waiting >= server.config().capacity as usize;
-    card.say_count(look, if is_full { "rpc.cluster.full" } else { "rpc.cluster.queued" }, waiting as i64);
+    card.say_count(view_input, if is_full { "rpc.cluster.full" } else { "rpc.cluster.queued" }, waiting as i64);
     match server.working() {
         Some(job) => {
-            let caller = words::node_name(lang, job.from, look.names.nodes);
+            let caller = words::node_name(lang, job.from, view_input.names.nodes);
             card.say(Role::Muted, words::format(lang, "rpc.cluster.works", &[("name", &caller)]));
             card.accent = Some(Role::Ink);
         }
         None => card.say(Role::Muted, words::word(lang, "rpc.cluster.idle").to_owned()),
     }
-    card.say_count(look, "rpc.cluster.dead", server.dead_letters().len() as i64);
+    card.say_count(view_input, "rpc.cluster.dead", server.dead_letters().len() as i64);
 }
 
 /// The state of a caller's circuit breaker and of its calls.
-fn add_calls(look: &ViewInput<'_>, client: &Client, card: &mut NodeCard) {
-    let lang = look.options.lang;
+fn add_calls(view_input: &ViewInput<'_>, client: &Client, card: &mut NodeCard) {
+    let lang = view_input.options.lang;
     match client.breaker().state() {
         State::Closed => {}
         State::Open(_) => card.say(Role::Ink, words::word(lang, "rpc.cluster.breaker-open").to_owned()),
@@ -94,11 +94,11 @@ fn add_calls(look: &ViewInput<'_>, client: &Client, card: &mut NodeCard) {
     }
     let Some((_, call)) = client.calls().next() else { return };
     if client.calls().len() > 1 {
-        card.say_count(look, "rpc.cluster.open", client.calls().len() as i64);
+        card.say_count(view_input, "rpc.cluster.open", client.calls().len() as i64);
     } else if matches!(call.phase, Phase::Backoff(_)) {
         card.say(Role::Ink, words::word(lang, "rpc.role.backing-off").to_owned());
     } else if call.made > 1 {
-        card.say_count(look, "rpc.cluster.attempt", call.made.into());
+        card.say_count(view_input, "rpc.cluster.attempt", call.made.into());
     }
     if client.calls().any(|(_, call)| matches!(call.phase, Phase::Waits(_))) {
         card.uses = Some(client.config().server());

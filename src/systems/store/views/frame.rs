@@ -22,7 +22,7 @@ use netsplit_words as words;
 const REMEMBERED: usize = 64;
 
 pub(super) struct Frame<'a> {
-    pub(super) look: &'a ViewInput<'a>,
+    pub(super) input: &'a ViewInput<'a>,
     pub(super) run: &'a CheckedWorld<Store>,
     /// The key of the newest request, or x under generated load. After a violation, a key whose copies differ comes first.
     pub(super) key: u32,
@@ -70,9 +70,9 @@ impl Request<'_> {
 }
 
 impl<'a> Frame<'a> {
-    pub(super) fn new(look: &'a ViewInput<'a>, attention: Attention) -> Option<Frame<'a>> {
-        let run = CheckedWorld::<Store>::of(look.run)?;
-        let (history, quorums, cluster) = (run.world().history(), run.checks().quorums(), look.run.cluster());
+    pub(super) fn new(input: &'a ViewInput<'a>, attention: Attention) -> Option<Frame<'a>> {
+        let run = CheckedWorld::<Store>::of(input.run)?;
+        let (history, quorums, cluster) = (run.world().history(), run.checks().quorums(), input.run.cluster());
         let readers = attention.request_in(history).filter(|_| attention.is_live);
         let last = |client: NodeId| {
             let own = readers.filter(|operation| operation.op.client == client);
@@ -88,8 +88,8 @@ impl<'a> Frame<'a> {
         let writes = recent.zip((1..=quorums.writes()).rev()).map(|(it, n)| (it.op, it.request, Role::epoch(n))).collect();
         let newest = all.last().filter(|_| run.world().plan().workload.generator.is_none());
         let key = readers.or(newest).map_or(keys::first_of(run.world().plan()), |operation| operation.request.key);
-        let frame = Frame { look, run, key, requests, writes };
-        let is_about_copies = look.run.violation_count() > 0 && run.checks().reads().stale_count() == 0;
+        let frame = Frame { input, run, key, requests, writes };
+        let is_about_copies = input.run.violation_count() > 0 && run.checks().reads().stale_count() == 0;
         let disputed = [key, 0, 1, 2]
             .into_iter()
             .chain(frame.writes.iter().map(|(_, request, _)| request.key))
@@ -207,7 +207,9 @@ impl<'a> Frame<'a> {
     fn shown(&self, key: u32, content: &Content, object: Option<&Object>) -> Shown {
         let (text, look) = match content {
             Content::Deleted => (words::word(self.lang(), "stored.deleted").to_owned(), ValueState::Missing),
-            _ => (words::operations::named_sets(self.lang(), self.look.names.system, &content.to_string()), ValueState::Followed),
+            _ => {
+                (words::operations::named_sets(self.lang(), self.input.names.system, &content.to_string()), ValueState::Followed)
+            }
         };
         Shown {
             content: Some(content.clone()),
@@ -223,6 +225,6 @@ impl ViewFrame for Frame<'_> {
     const WORDS: &'static str = "store.cluster.";
 
     fn actors(&self) -> Actors<'_> {
-        self.look.actors()
+        self.input.actors()
     }
 }

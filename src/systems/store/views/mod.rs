@@ -17,9 +17,9 @@ use netsplit_drawing::sheet::Sheet;
 use netsplit_toolkit::ViewInput;
 
 /// A picture that only says why a view cannot show the run.
-fn notice(look: &ViewInput<'_>, text: String) -> Scene {
-    let mut sheet = Sheet::new(look.options);
-    let label = Label::new(&text, 14.0, Role::Muted).flowed(look.options.width * 0.9);
-    sheet.write(&label, Point::new(look.options.width / 2.0, look.options.height / 2.0), Anchor::Middle);
+fn notice(input: &ViewInput<'_>, text: String) -> Scene {
+    let mut sheet = Sheet::new(input.options);
+    let label = Label::new(&text, 14.0, Role::Muted).flowed(input.options.width * 0.9);
+    sheet.write(&label, Point::new(input.options.width / 2.0, input.options.height / 2.0), Anchor::Middle);
     sheet.finish(text)
 }

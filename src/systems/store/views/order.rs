@@ -34,20 +34,20 @@ struct Card<'a> {
     returned: u32,
 }
 
-fn draw(look: &ViewInput<'_>, past: Past<'_>) -> Scene {
-    let mut sheet = Sheet::new(look.options);
-    let Some(frame) = &Frame::new(look, past.attention()) else { return sheet.finish(String::new()) };
+fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
+    let mut sheet = Sheet::new(input.options);
+    let Some(frame) = &Frame::new(input, past.attention()) else { return sheet.finish(String::new()) };
     let Some(consistency) =
-        look.run.consistency().filter(|it| it.is_complete() && it.monitor().operations().len() <= HISTORY_MAX)
+        input.run.consistency().filter(|it| it.is_complete() && it.monitor().operations().len() <= HISTORY_MAX)
     else {
-        return notice(look, frame.word("see-history"));
+        return notice(input, frame.word("see-history"));
     };
-    let width = (look.options.width - 16.0).min(820.0);
-    let height = (look.options.height - 6.0).min(480.0);
+    let width = (input.options.width - 16.0).min(820.0);
+    let height = (input.options.height - 6.0).min(480.0);
     if width < 240.0 || height < 170.0 {
-        return notice(look, frame.word("no-room"));
+        return notice(input, frame.word("no-room"));
     }
-    let stage = Area { left: (look.options.width - width) / 2.0, top: 2.0, width, height };
+    let stage = Area { left: (input.options.width - width) / 2.0, top: 2.0, width, height };
     // The copies and the verdicts have a least height, and all rows share the rest.
     let unit = (height - 2.0 * HEADING - 56.0) / 8.4;
     let (replicas, rest) = stage.split_top(30.0 + 0.7 * unit);
@@ -58,7 +58,7 @@ fn draw(look: &ViewInput<'_>, past: Past<'_>) -> Scene {
         copies::draw(&mut sheet, frame, replicas, stage.left);
         copies::draw_cuts(&mut sheet, frame, replicas);
     }
-    let cards = latest_cards(frame, consistency, if look.options.width < NARROW { 3 } else { 4 });
+    let cards = latest_cards(frame, consistency, if input.options.width < NARROW { 3 } else { 4 });
     let places = real_places(&cards, real);
     let all = consistency.monitor().operations().len();
     let key = if cards.len() < all { "real-order.latest" } else { "real-order" };

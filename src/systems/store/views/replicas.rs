@@ -14,7 +14,7 @@ use std::ops::Range;
 
 /// The view.
 pub(crate) const VIEW: View =
-    View { id: "replicas", axis: Axis::Positions, draw: |look| draw(look, &table::keys(look).unwrap_or_default()) };
+    View { id: "replicas", axis: Axis::Positions, draw: |input| draw(input, &table::keys(input).unwrap_or_default()) };
 
 const WIDTH_MAX: f64 = 720.0;
 const ROW_MIN: f64 = 26.0;
@@ -41,11 +41,11 @@ struct Layout<'a> {
 }
 
 impl<'a> Layout<'a> {
-    fn new(look: &ViewInput<'_>, keys: &'a [Key]) -> Layout<'a> {
-        let options = look.options;
+    fn new(input: &ViewInput<'_>, keys: &'a [Key]) -> Layout<'a> {
+        let options = input.options;
         let left = ((options.width - WIDTH_MAX) / 2.0).max(GAP);
         let right = options.width - left;
-        let names = keys.iter().flat_map(|key| &key.holders).map(|holder| Text::width_of(&name(look, holder), LARGE));
+        let names = keys.iter().flat_map(|key| &key.holders).map(|holder| Text::width_of(&name(input, holder), LARGE));
         let values_left = left + names.fold(0.0, f64::max).min((right - left) * 0.4) + 2.0 * GAP;
         let mut rows = Vec::new();
         for key in keys {
@@ -81,17 +81,17 @@ fn box_width(value: &Value) -> f64 {
 }
 
 /// The visible rows and the number of all rows; `None` if the run is not a store's.
-pub(crate) fn rows(look: &ViewInput<'_>) -> Option<(Range<usize>, usize)> {
-    Some(visible_rows(look, &table::keys(look)?))
+pub(crate) fn rows(input: &ViewInput<'_>) -> Option<(Range<usize>, usize)> {
+    Some(visible_rows(input, &table::keys(input)?))
 }
 
-pub fn visible_rows(look: &ViewInput<'_>, keys: &[Key]) -> (Range<usize>, usize) {
-    let layout = Layout::new(look, keys);
+pub fn visible_rows(input: &ViewInput<'_>, keys: &[Key]) -> (Range<usize>, usize) {
+    let layout = Layout::new(input, keys);
     (layout.visible, layout.rows.len())
 }
 
-pub fn draw(look: &ViewInput<'_>, keys: &[Key]) -> Scene {
-    let options = look.options;
+pub fn draw(input: &ViewInput<'_>, keys: &[Key]) -> Scene {
+    let options = input.options;
     let [all, differ] = [keys.len(), keys.iter().filter(|key| !key.agreed).count()].map(|n| n.to_string());
     let label = words::format_sentence(options.lang, "store.replicas.says", &[("keys", &all), ("differ", &differ)]);
     let mut scene = Scene::new(options.width, options.height, label);
@@ -99,16 +99,16 @@ pub fn draw(look: &ViewInput<'_>, keys: &[Key]) -> Scene {
         let middle = Point::new(options.width / 2.0, options.height / 2.0);
         scene.push(Shape::text(middle, words::word(options.lang, "store.replicas.empty"), LARGE).filled(Role::Muted));
     }
-    let layout = Layout::new(look, keys);
+    let layout = Layout::new(input, keys);
     for (n, row) in layout.rows[layout.visible.clone()].iter().enumerate() {
         let y = layout.row_height * (n as f64 + 0.5);
         match row {
-            Row::Heading(key) => draw_heading(&mut scene, look, &layout, key, y),
+            Row::Heading(key) => draw_heading(&mut scene, input, &layout, key, y),
             Row::Values(_, holder, part) => {
                 if part.start == 0 || n == 0 {
-                    draw_name(&mut scene, look, &layout, holder, y);
+                    draw_name(&mut scene, input, &layout, holder, y);
                 }
-                draw_values(&mut scene, look, &layout, &holder.values[part.clone()], y);
+                draw_values(&mut scene, input, &layout, &holder.values[part.clone()], y);
             }
         }
     }
@@ -121,9 +121,9 @@ pub fn draw(look: &ViewInput<'_>, keys: &[Key]) -> Scene {
     scene
 }
 
-fn draw_heading(scene: &mut Scene, look: &ViewInput<'_>, layout: &Layout<'_>, key: &Key, y: f64) {
+fn draw_heading(scene: &mut Scene, input: &ViewInput<'_>, layout: &Layout<'_>, key: &Key, y: f64) {
     let says = if key.agreed { "store.replicas.agree" } else { "store.replicas.differ" };
-    let text = words::format(look.options.lang, says, &[("key", &key.name)]);
+    let text = words::format(input.options.lang, says, &[("key", &key.name)]);
     let text = shortened(&text, LARGE * Text::BOLD, layout.right - layout.left);
     scene.push(Shape::text(Point::new(layout.left + GAP, y), text, LARGE).bold().anchored(Anchor::Start));
     let [from, to] = [layout.left, layout.right].map(|x| Point::new(x, y + layout.row_height / 2.0 - 2.0));
@@ -131,45 +131,46 @@ fn draw_heading(scene: &mut Scene, look: &ViewInput<'_>, layout: &Layout<'_>, ke
 }
 
 /// A server's name, with its status unless it is running.
-fn name(look: &ViewInput<'_>, holder: &Holder) -> String {
-    let name = words::node_name(look.options.lang, holder.node, look.names.nodes);
-    match look.run.status(holder.node) {
+fn name(input: &ViewInput<'_>, holder: &Holder) -> String {
+    let name = words::node_name(input.options.lang, holder.node, input.names.nodes);
+    match input.run.status(holder.node) {
         None | Some(NodeStatus::Running) => name,
-        Some(status) => format!("{name} {}", words::status(look.options.lang, status)),
+        Some(status) => format!("{name} {}", words::status(input.options.lang, status)),
     }
 }
 
 /// The name selects the server, and its label reads out the server's visible rows.
-fn draw_name(scene: &mut Scene, look: &ViewInput<'_>, layout: &Layout<'_>, holder: &Holder, y: f64) {
-    let (name, id) = (name(look, holder), Selectable::Node(holder.node).id());
+fn draw_name(scene: &mut Scene, input: &ViewInput<'_>, layout: &Layout<'_>, holder: &Holder, y: f64) {
+    let (name, id) = (name(input, holder), Selectable::Node(holder.node).id());
     let mut said = Vec::new();
     for row in &layout.rows[layout.visible.clone()] {
         match row {
             Row::Values(key, other, part) if other.node == holder.node => {
                 let values = other.values[part.clone()].iter();
                 said.extend(values.map(|value| format!("{} = {} ({})", key.name, value.text, value.about)));
-                said.extend(part.is_empty().then(|| format!("{}: {}", key.name, missing(look))));
+                said.extend(part.is_empty().then(|| format!("{}: {}", key.name, missing(input))));
             }
             _ => {}
         }
     }
     let (width, height) = (layout.values_left - layout.left, layout.row_height - 2.0);
     let ground = Shape::rect(Point::new(layout.left, y - height / 2.0), width - 2.0, height, 4.0).filled(Role::Paper);
-    let ground = look.actors().node_highlight(holder.node).into_iter().fold(ground, |it, (role, width)| it.outlined(role, width));
+    let ground =
+        input.actors().node_highlight(holder.node).into_iter().fold(ground, |it, (role, width)| it.outlined(role, width));
     scene.push(ground.named(id, format!("{name}: {}.", said.join("; "))));
     let name = shortened(&name, LARGE, width - 1.5 * GAP);
     scene.push(Shape::text(Point::new(layout.left + GAP, y), name, LARGE).anchored(Anchor::Start));
 }
 
-fn missing(look: &ViewInput<'_>) -> &'static str {
-    words::word(look.options.lang, "store.replicas.missing")
+fn missing(input: &ViewInput<'_>) -> &'static str {
+    words::word(input.options.lang, "store.replicas.missing")
 }
 
-fn draw_values(scene: &mut Scene, look: &ViewInput<'_>, layout: &Layout<'_>, values: &[Value], y: f64) {
+fn draw_values(scene: &mut Scene, input: &ViewInput<'_>, layout: &Layout<'_>, values: &[Value], y: f64) {
     let text = |x: f64, content: String, size: f64| Shape::text(Point::new(x + GAP, y), content, size).anchored(Anchor::Start);
     let (mut x, height) = (layout.values_left, layout.row_height * 0.5 + 9.0);
     if values.is_empty() {
-        scene.push(text(x, missing(look).to_owned(), SMALL).filled(Role::Muted));
+        scene.push(text(x, missing(input).to_owned(), SMALL).filled(Role::Muted));
     }
     for value in values {
         let width = box_width(value).min(layout.right - x).max(0.0);

@@ -38,22 +38,22 @@ pub struct Value {
 
 /// The rows of the table of replicas: each stored key with every replica's values and hints, and whether they agree. `None` if
 /// the run is not a store's.
-pub(super) fn keys(look: &ViewInput<'_>) -> Option<Vec<Key>> {
-    let world = CheckedWorld::<Store>::of(look.run)?.world();
+pub(super) fn keys(input: &ViewInput<'_>) -> Option<Vec<Key>> {
+    let world = CheckedWorld::<Store>::of(input.run)?.world();
     let config = world.deployment().config();
     let mut table = Table { replicas: config.replicas, rows: BTreeMap::new() };
     for node in (0..config.replicas).map(NodeId) {
         if let Some(replica) = world.core(node).cp_replica() {
             for (key, tagged) in replica.entries() {
-                table.cell(key, node).push(tagged_value(look, tagged));
+                table.cell(key, node).push(tagged_value(input, tagged));
             }
         }
         if let Some(replica) = world.core(node).ap().and_then(ap::Node::replica) {
             for (key, object) in replica.objects() {
-                table.cell(key, node).extend(values(look, config, object, None));
+                table.cell(key, node).extend(values(input, config, object, None));
             }
             for (home, key, object) in replica.hints() {
-                table.cell(key, node).extend(values(look, config, object, Some(home)));
+                table.cell(key, node).extend(values(input, config, object, Some(home)));
             }
         }
     }
@@ -95,37 +95,37 @@ fn object_at(world: &World<Store>, node: NodeId, key: u32) -> Option<&Object> {
     world.core(node).ap()?.replica()?.object(key)
 }
 
-fn name(look: &ViewInput<'_>, node: NodeId) -> String {
-    words::node_name(look.options.lang, node, look.names.nodes)
+fn name(input: &ViewInput<'_>, node: NodeId) -> String {
+    words::node_name(input.options.lang, node, input.names.nodes)
 }
 
 /// A value, or a tombstone if there is no text.
-fn value(look: &ViewInput<'_>, text: Option<String>, about: String) -> Value {
-    let tombstone = || words::word(look.options.lang, "store.replicas.tombstone").to_owned();
+fn value(input: &ViewInput<'_>, text: Option<String>, about: String) -> Value {
+    let tombstone = || words::word(input.options.lang, "store.replicas.tombstone").to_owned();
     Value { deleted: text.is_none(), text: text.unwrap_or_else(tombstone), about, ..Value::default() }
 }
 
 /// A value of the CP store, with its tag.
-fn tagged_value(look: &ViewInput<'_>, tagged: Tagged) -> Value {
+fn tagged_value(input: &ViewInput<'_>, tagged: Tagged) -> Value {
     let n = tagged.tag.counter.to_string();
-    let writer = name(look, tagged.tag.writer);
-    let about = words::format(look.options.lang, "store.replicas.tag", &[("n", &n), ("node", &writer)]);
-    value(look, tagged.value.map(|value| value.to_string()), about)
+    let writer = name(input, tagged.tag.writer);
+    let about = words::format(input.options.lang, "store.replicas.tag", &[("n", &n), ("node", &writer)]);
+    value(input, tagged.value.map(|value| value.to_string()), about)
 }
 
 /// The entries of an object's table cell: one for each version of a register, then one for a counter, set or map, whose versions
 /// merge. `home` is the replica that a hint is for.
-fn values(look: &ViewInput<'_>, config: &Config, object: &Object, home: Option<NodeId>) -> Vec<Value> {
+fn values(input: &ViewInput<'_>, config: &Config, object: &Object, home: Option<NodeId>) -> Vec<Value> {
     let (registers, parts): (Vec<&Version>, Vec<&Version>) = object.versions.iter().partition(|version| version.is_register());
     let mut values = Vec::new();
     for &version in &registers {
         let origin = Origin { versions: &[version], is_sibling: registers.len() > 1, hint_for: home };
-        values.push(versioned_value(look, config, &version.content, &origin));
+        values.push(versioned_value(input, config, &version.content, &origin));
     }
     let merged = Origin { versions: &parts, is_sibling: false, hint_for: home };
     for content in object.contents() {
         if !matches!(content, Content::Value(_)) {
-            values.push(versioned_value(look, config, &content, &merged));
+            values.push(versioned_value(input, config, &content, &merged));
         }
     }
     values
@@ -139,34 +139,34 @@ struct Origin<'a> {
 }
 
 /// A value of the AP store, with a remark that lists its versions and says whether it is a hint or a sibling.
-fn versioned_value(look: &ViewInput<'_>, config: &Config, content: &Content, origin: &Origin<'_>) -> Value {
-    let lang = look.options.lang;
+fn versioned_value(input: &ViewInput<'_>, config: &Config, content: &Content, origin: &Origin<'_>) -> Value {
+    let lang = input.options.lang;
     let mut about = Vec::new();
     if let Some(home) = origin.hint_for {
-        about.push(words::format(lang, "store.replicas.hint", &[("node", &name(look, home))]));
+        about.push(words::format(lang, "store.replicas.hint", &[("node", &name(input, home))]));
     }
     if origin.is_sibling {
         about.push(words::word(lang, "store.replicas.sibling").to_owned());
     }
     for version in origin.versions {
-        about.push(version_text(look, config, version));
+        about.push(version_text(input, config, version));
     }
     let text = match content {
         Content::Deleted => None,
-        _ => Some(words::operations::named_sets(lang, look.names.system, &content.to_string())),
+        _ => Some(words::operations::named_sets(lang, input.names.system, &content.to_string())),
     };
-    Value { sibling: origin.is_sibling, hint: origin.hint_for.is_some(), ..value(look, text, about.join(", ")) }
+    Value { sibling: origin.is_sibling, hint: origin.hint_for.is_some(), ..value(input, text, about.join(", ")) }
 }
 
 /// What the conflict rule compares: a timestamp, or else the dot.
-fn version_text(look: &ViewInput<'_>, config: &Config, version: &Version) -> String {
-    let lang = look.options.lang;
+fn version_text(input: &ViewInput<'_>, config: &Config, version: &Version) -> String {
+    let lang = input.options.lang;
     let coordinator = version.dot.actor.node;
     let stamp = version.stamp;
     if !config.ap.conflicts.by_clock() {
-        return format!("{} #{}", name(look, coordinator), version.dot.n);
+        return format!("{} #{}", name(input, coordinator), version.dot.n);
     }
-    let node = name(look, if config.ap.client_timestamps { version.op.client } else { coordinator });
+    let node = name(input, if config.ap.client_timestamps { version.op.client } else { coordinator });
     let time = words::stage::timestamp(lang, (stamp.wall_us, stamp.count), words::time);
     words::format(lang, "store.replicas.stamp", &[("time", &time), ("node", &node)])
 }

@@ -19,10 +19,10 @@ pub(super) fn request(frame: &Frame<'_>, request: &Request<'_>) -> Vec<String> {
         Op::Put(value) if asked.quorum.is_none() => {
             frame.say("put", &[("key", &keys::name(asked.key)), ("value", &value.to_string())])
         }
-        _ => words::operations::request(frame.lang(), frame.look.names.system, &typed),
+        _ => words::operations::request(frame.lang(), frame.input.names.system, &typed),
     };
     if let Some(at_us) = request.outdated_us {
-        let ago = words::stage::ago(frame.lang(), at_us, frame.look.now_us as u64);
+        let ago = words::stage::ago(frame.lang(), at_us, frame.input.now_us as u64);
         return vec![format!("{long}, {ago}"), ago, typed];
     }
     // Between continents, the wait is the point.

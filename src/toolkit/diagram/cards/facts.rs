@@ -57,10 +57,10 @@ impl CardValue {
         Line { wordings: vec![self.spoken.clone()], role: self.hue }
     }
 
-    fn of_item(look: &ViewInput<'_>, item: &Item, hue: Role) -> CardValue {
-        let lang = look.options.lang;
-        let key = words::field_value(lang, &item.key, &look.names);
-        let values = joined(item.values.iter().map(|value| words::field_value(lang, value, &look.names)), " | ");
+    fn of_item(view_input: &ViewInput<'_>, item: &Item, hue: Role) -> CardValue {
+        let lang = view_input.options.lang;
+        let key = words::field_value(lang, &item.key, &view_input.names);
+        let values = joined(item.values.iter().map(|value| words::field_value(lang, value, &view_input.names)), " | ");
         let is_phrase = matches!(item.key, FieldValue::Word(_));
         let text = joined([key, values], if is_phrase { " " } else { " = " });
         let state = match item {
@@ -68,22 +68,23 @@ impl CardValue {
             Item { pending: true, .. } => ValueState::Uncommitted,
             _ => ValueState::Followed,
         };
-        let spoken = if is_phrase { text.clone() } else { words::stage::item(lang, item, &look.names) };
+        let spoken = if is_phrase { text.clone() } else { words::stage::item(lang, item, &view_input.names) };
         CardValue { text, hue, state, spoken }
     }
 }
 
 impl NodeCard {
-    pub(super) fn of_node(look: &ViewInput<'_>, node: &NodeView, complete: Complete) -> NodeCard {
-        let mut card = NodeCard { name: words::node_name(look.options.lang, node.id, look.names.nodes), ..NodeCard::default() };
-        let plain = NodeView { status: look.actors().status(node), fields: Vec::new(), votes: Vec::new(), ..node.clone() };
-        for remark in words::node_remarks(look.options.lang, &plain, &look.names) {
+    pub(super) fn of_node(view_input: &ViewInput<'_>, node: &NodeView, complete: Complete) -> NodeCard {
+        let mut card =
+            NodeCard { name: words::node_name(view_input.options.lang, node.id, view_input.names.nodes), ..NodeCard::default() };
+        let plain = NodeView { status: view_input.actors().status(node), fields: Vec::new(), votes: Vec::new(), ..node.clone() };
+        for remark in words::node_remarks(view_input.options.lang, &plain, &view_input.names) {
             card.faults.push(Line { wordings: vec![remark], role: Role::Ink });
         }
         if node.client {
-            card.add_request(look, node.id);
+            card.add_request(view_input, node.id);
         }
-        complete(look, node, &mut card);
+        complete(view_input, node, &mut card);
         // A crashed process does nothing, and only a server's data remains.
         if node.status == NodeStatus::Crashed {
             let values = if node.client { Vec::new() } else { card.values };
@@ -93,13 +94,13 @@ impl NodeCard {
     }
 
     /// Counts the members, and those of them that are down, paused or busy.
-    pub(super) fn of_stack(look: &ViewInput<'_>, group: &Group, members: &[&NodeView]) -> NodeCard {
-        let lang = look.options.lang;
+    pub(super) fn of_stack(view_input: &ViewInput<'_>, group: &Group, members: &[&NodeView]) -> NodeCard {
+        let lang = view_input.options.lang;
         let mut card = NodeCard { name: format!("{} ({})", words::word(lang, group.key), members.len()), ..NodeCard::default() };
         let mut faults = Vec::new();
         let mut roles = Vec::new();
         for node in members {
-            match look.actors().status(node) {
+            match view_input.actors().status(node) {
                 NodeStatus::Running if matches!(node.role.fill, Fill::Outline | Fill::Diamond) => {}
                 NodeStatus::Running => roles.push(words::word(lang, node.role.key)),
                 status => faults.push(words::status(lang, status)),
@@ -124,36 +125,36 @@ impl NodeCard {
     }
 
     /// Adds a line with a number, unless that is zero.
-    pub fn say_count(&mut self, look: &ViewInput<'_>, key: &str, n: i64) {
+    pub fn say_count(&mut self, view_input: &ViewInput<'_>, key: &str, n: i64) {
         if n != 0 {
-            self.say(Role::Ink, words::format(look.options.lang, key, &[("n", &n.to_string())]));
+            self.say(Role::Ink, words::format(view_input.options.lang, key, &[("n", &n.to_string())]));
         }
     }
 
-    pub fn show_items(&mut self, look: &ViewInput<'_>, items: &[Item], hue: Role) {
-        self.values.extend(items.iter().map(|item| CardValue::of_item(look, item, hue)));
+    pub fn show_items(&mut self, view_input: &ViewInput<'_>, items: &[Item], hue: Role) {
+        self.values.extend(items.iter().map(|item| CardValue::of_item(view_input, item, hue)));
     }
 
     /// Marks the place of the values, if there are none.
-    pub fn show_gap(&mut self, look: &ViewInput<'_>) {
+    pub fn show_gap(&mut self, view_input: &ViewInput<'_>) {
         if self.values.is_empty() {
-            let text = words::word(look.options.lang, "card.no-value").to_owned();
+            let text = words::word(view_input.options.lang, "card.no-value").to_owned();
             self.values.push(CardValue::new(text, Role::Muted, ValueState::Missing));
         }
     }
 
     /// A client's open request, or else its last one with the result.
-    fn add_request(&mut self, look: &ViewInput<'_>, client: NodeId) {
-        let lang = look.options.lang;
-        let operations = look.run.latest_operations(client);
+    fn add_request(&mut self, view_input: &ViewInput<'_>, client: NodeId) {
+        let lang = view_input.options.lang;
+        let operations = view_input.run.latest_operations(client);
         let open = operations.iter().find(|operation| operation.returned_us.is_none());
         let Some(operation) = open.or(operations.last()) else {
             return self.say(Role::Muted, words::word(lang, "card.no-request").to_owned());
         };
-        let request = words::operations::request(lang, look.names.system, &operation.request);
-        let outcome = words::stage::bare_outcome(lang, look.run, operation);
+        let request = words::operations::request(lang, view_input.names.system, &operation.request);
+        let outcome = words::stage::bare_outcome(lang, view_input.run, operation);
         let mut wordings = Vec::new();
-        let waited_us = (look.now_us as u64).saturating_sub(operation.invoked_us);
+        let waited_us = (view_input.now_us as u64).saturating_sub(operation.invoked_us);
         if open.is_some() && waited_us >= 100_000 {
             let time = words::stage::running_time(lang, waited_us);
             wordings.push(words::format(lang, "result.for", &[("result", &outcome), ("time", &time)]));

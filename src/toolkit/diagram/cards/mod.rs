@@ -45,14 +45,14 @@ impl Tier {
 pub type Complete = fn(&ViewInput<'_>, &NodeView, &mut NodeCard);
 
 /// Whether the viewer leaves the layout to the system. In a row or at two sites, all nodes are circles.
-pub fn are_wanted(look: &ViewInput<'_>) -> bool {
-    look.options.layout == LayoutKind::Ring
+pub fn are_wanted(view_input: &ViewInput<'_>) -> bool {
+    view_input.options.layout == LayoutKind::Ring
 }
 
 /// Draws the tiers from left to right.
 pub fn draw(input: &DiagramInput<'_>, tiers: &[Tier], complete: Complete) -> Scene {
     let Grid { layout, has_rows, .. } = places::grid(input, tiers);
-    let nodes = input.look.run.node_sketches();
+    let nodes = input.view_input.run.node_sketches();
     let mut content = Cards { input: *input, tiers, has_rows, complete, nodes, cards: Vec::new() };
     content.cards = layout.bodies.iter().map(|body| (body.node(), content.gather(body))).collect();
     super::draw(input, layout, &content)
@@ -74,9 +74,9 @@ impl Cards<'_> {
         match groups.find(|group| body.nodes.len() > 1 && group.nodes.contains(&body.node())) {
             Some(group) => {
                 let members: Vec<&NodeView> = body.nodes.iter().map(|node| &self.nodes[node.index()]).collect();
-                NodeCard::of_stack(&self.input.look, group, &members)
+                NodeCard::of_stack(&self.input.view_input, group, &members)
             }
-            None => NodeCard::of_node(&self.input.look, &self.nodes[body.node().index()], self.complete),
+            None => NodeCard::of_node(&self.input.view_input, &self.nodes[body.node().index()], self.complete),
         }
     }
 
@@ -86,7 +86,7 @@ impl Cards<'_> {
 
     /// A message's kind in a box, which is solid for a no.
     fn chip(&self, message: &MessageView) -> Chip {
-        let ViewInput { names, options, .. } = self.input.look;
+        let ViewInput { names, options, .. } = self.input.view_input;
         let kind = words::message_short(options.lang, &MessageView { epoch: None, ..message.clone() }, &names);
         let fill = if message.answer == Some(false) { Fill::Solid(hue_of(message)) } else { Fill::Hollow(hue_of(message)) };
         Chip::new(kind, fill, (options.width / 45.0).clamp(18.0, 28.0))
@@ -126,7 +126,7 @@ impl Content for Cards<'_> {
     }
 
     fn side_notes(&self, side: &[NodeId]) -> Vec<String> {
-        let ViewInput { run, options, .. } = self.input.look;
+        let ViewInput { run, options, .. } = self.input.view_input;
         let voters = side_panel::voters(run);
         if voters.is_empty() {
             return Vec::new();
@@ -137,7 +137,7 @@ impl Content for Cards<'_> {
     }
 
     fn describe(&self, node: NodeId) -> String {
-        NodeCard::of_node(&self.input.look, &self.nodes[node.index()], self.complete).spoken()
+        NodeCard::of_node(&self.input.view_input, &self.nodes[node.index()], self.complete).spoken()
     }
 }
 

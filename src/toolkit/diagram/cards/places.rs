@@ -27,7 +27,7 @@ pub(super) fn grid(input: &DiagramInput<'_>, tiers: &[Tier]) -> Grid {
     let mut limits = vec![CARDS_MAX; tiers.len()];
     loop {
         let cards: Vec<_> = tiers.iter().zip(&limits).map(|(tier, limit)| cards_of(tier, *limit, &sides)).collect();
-        let columns: Vec<Column> = tiers.iter().zip(&cards).map(|(tier, cards)| column(&input.look, tier, cards)).collect();
+        let columns: Vec<Column> = tiers.iter().zip(&cards).map(|(tier, cards)| column(&input.view_input, tier, cards)).collect();
         let grid = columns::grid(input, &columns);
         let crowded = (0..tiers.len()).filter(|n| is_crowded(&grid, &columns, *n));
         match crowded.map(|n| (largest_open_group(&tiers[n], limits[n]), n)).max() {
@@ -68,12 +68,12 @@ fn cards_of(tier: &Tier, limit: usize, sides: &[Vec<NodeId>]) -> Vec<Vec<NodeId>
 }
 
 /// A column with the first node of each card. It is wide enough for the longest word of a name.
-fn column(look: &ViewInput<'_>, tier: &Tier, cards: &[Vec<NodeId>]) -> Column {
+fn column(view_input: &ViewInput<'_>, tier: &Tier, cards: &[Vec<NodeId>]) -> Column {
     let mut width = 44.0_f64;
     for nodes in cards {
         let name = match tier.groups.iter().find(|group| nodes.len() > 1 && group.nodes.contains(&nodes[0])) {
-            Some(group) => words::word(look.options.lang, group.key).to_owned(),
-            None => words::node_name(look.options.lang, nodes[0], look.names.nodes),
+            Some(group) => words::word(view_input.options.lang, group.key).to_owned(),
+            None => words::node_name(view_input.options.lang, nodes[0], view_input.names.nodes),
         };
         for word in phrases(&name) {
             width = width.max(Text::width_of(&word, Text::LEAST * Text::BOLD));

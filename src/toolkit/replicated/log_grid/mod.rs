@@ -25,10 +25,11 @@ use netsplit_words::Names;
 use std::ops::Range;
 
 /// The log grid's entry in the list of views.
-pub const VIEW: View = View { id: "log", axis: Axis::Positions, draw: |look| draw_with(look, &|_, _| Extras::default()) };
+pub const VIEW: View =
+    View { id: "log", axis: Axis::Positions, draw: |view_input| draw_with(view_input, &|_, _| Extras::default()) };
 
 /// The same for a log whose positions are decided one by one.
-pub const SLOTS_VIEW: View = View { draw: |look| draw(look, Kind::Slots, &|_, _| Extras::default()), ..VIEW };
+pub const SLOTS_VIEW: View = View { draw: |view_input| draw(view_input, Kind::Slots, &|_, _| Extras::default()), ..VIEW };
 
 /// The kind of log in the grid.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -43,12 +44,12 @@ enum Kind {
 type ExtrasOf<'a> = &'a dyn Fn(NodeId, Window) -> Extras;
 
 /// Draws a log of entries with a system's extras.
-pub fn draw_with(look: &ViewInput<'_>, extras: ExtrasOf<'_>) -> Scene {
-    draw(look, Kind::Entries, extras)
+pub fn draw_with(view_input: &ViewInput<'_>, extras: ExtrasOf<'_>) -> Scene {
+    draw(view_input, Kind::Entries, extras)
 }
 
-fn draw(look: &ViewInput<'_>, kind: Kind, extras: ExtrasOf<'_>) -> Scene {
-    let &ViewInput { run, names, options, .. } = look;
+fn draw(view_input: &ViewInput<'_>, kind: Kind, extras: ExtrasOf<'_>) -> Scene {
+    let &ViewInput { run, names, options, .. } = view_input;
     // Only leaders are queried for their followers' progress.
     let whole = |node: NodeView| if node.role.fill == Fill::Solid { run.node(node.id).unwrap_or(node) } else { node };
     let nodes: Vec<NodeView> = run.node_sketches().into_iter().map(whole).collect();

@@ -25,14 +25,14 @@ pub(super) struct Insight {
 /// The callout about the selected process, or else about the smallest side, or else about the latest arrival.
 pub(super) fn of(reader: &Reader<'_>, sides: &[Vec<NodeId>]) -> Option<Insight> {
     let Mode::Processes(carried) = reader.config.mode else { return None };
-    if reader.look.options.draft.is_some() {
+    if reader.view_input.options.draft.is_some() {
         return None;
     }
     about_selection(reader, carried).or_else(|| about_sides(reader, carried, sides)).or_else(|| about_arrival(reader, carried))
 }
 
 fn about_selection(reader: &Reader<'_>, carried: Carried) -> Option<Insight> {
-    let Selectable::Node(node) = Selectable::parse(reader.look.options.selected.as_deref()?)? else { return None };
+    let Selectable::Node(node) = Selectable::parse(reader.view_input.options.selected.as_deref()?)? else { return None };
     concurrency(reader, carried, &[node])
 }
 
@@ -48,7 +48,7 @@ fn concurrency(reader: &Reader<'_>, carried: Carried, group: &[NodeId]) -> Optio
     others.retain(|other| misses_latest(reader, subject, *other) && misses_latest(reader, *other, subject));
     let others = match others.len() {
         0 => return None,
-        1..=NAMED_MAX => words::render::nodes(reader.lang(), &others, reader.look.names.nodes),
+        1..=NAMED_MAX => words::render::nodes(reader.lang(), &others, reader.view_input.names.nodes),
         count => reader.numbered("others", count as u64),
     };
     let reason = if carried.vector && reader.config.rules == Rules::RIGHT {

@@ -68,14 +68,14 @@ fn radius_in(row: f64, width: f64) -> f64 {
 }
 
 /// Whether each server can have a row of its own, even below the chip of a broken rule.
-pub(super) fn fits(look: &ViewInput<'_>) -> bool {
-    let cluster = look.run.cluster();
+pub(super) fn fits(view_input: &ViewInput<'_>) -> bool {
+    let cluster = view_input.run.cluster();
     let foot = if cluster.clients > 0 { FOOT } else { 0.0 };
     let height = 56.0 + foot + ROW_MIN * f64::from(cluster.servers.max(cluster.clients));
     cluster.servers <= SERVERS_MAX
         && cluster.clients <= CLIENTS_MAX
-        && look.options.width >= 280.0
-        && look.options.height >= height
+        && view_input.options.width >= 280.0
+        && view_input.options.height >= height
 }
 
 pub(super) fn is_ring(mode: Mode) -> bool {
@@ -96,7 +96,7 @@ pub(super) fn of(input: &DiagramInput<'_>, mode: Mode) -> (Layout, Vec<Position>
 
 /// The usual width of a clock, in square cells.
 fn cell_count(input: &DiagramInput<'_>, mode: Mode) -> f64 {
-    let servers = f64::from(input.look.run.cluster().servers);
+    let servers = f64::from(input.view_input.run.cluster().servers);
     match mode {
         Mode::Processes(carried) if carried.vector || carried.itc => servers,
         Mode::Processes(carried) if carried.lamport && !carried.hybrid => 2.0,
@@ -118,8 +118,8 @@ fn rings(input: &DiagramInput<'_>, cells: f64) -> (Layout, Vec<Position>) {
     if has_room && layout.panels.iter().any(|panel| panel.side.is_some()) {
         return (layout, positions);
     }
-    let cluster = input.look.run.cluster();
-    let stage = Area { left: 0.0, top: 0.0, width: input.look.options.width, height: input.look.options.height };
+    let cluster = input.view_input.run.cluster();
+    let stage = Area { left: 0.0, top: 0.0, width: input.view_input.options.width, height: input.view_input.options.height };
     let mut layout = Layout::default();
     let area = place_clients(&mut layout.bodies, &topology::clients(cluster), stage.inset(5.0));
     (layout, ring(&topology::servers(cluster), area, cells))
@@ -237,7 +237,7 @@ fn on_half_circle(row: usize, count: usize) -> Point {
 
 /// A column for each group. The last one has its clocks on the right, and a time server has its own below it.
 fn tiers(input: &DiagramInput<'_>) -> (Layout, Vec<Position>) {
-    let ViewInput { run, options, .. } = input.look;
+    let ViewInput { run, options, .. } = input.view_input;
     let groups = topology_of(run).groups;
     let last = groups.len() - 1;
     let mut tiers = Vec::new();

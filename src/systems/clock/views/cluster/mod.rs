@@ -51,21 +51,21 @@ pub(crate) fn topology(run: &dyn Run) -> Option<Topology> {
 }
 
 /// This view, if the run has clocks and they have room. The shared view draws a row and two sites.
-pub(crate) fn view(look: &ViewInput<'_>) -> Option<DrawCluster> {
-    CheckedWorld::<Clocks>::of(look.run)?;
-    (look.options.layout == LayoutKind::Ring && layout::fits(look)).then_some(scene as DrawCluster)
+pub(crate) fn view(view_input: &ViewInput<'_>) -> Option<DrawCluster> {
+    CheckedWorld::<Clocks>::of(view_input.run)?;
+    (view_input.options.layout == LayoutKind::Ring && layout::fits(view_input)).then_some(scene as DrawCluster)
 }
 
 fn scene(input: &DiagramInput<'_>) -> Scene {
-    let look = input.look;
-    let Some(reader) = Reader::of(look) else { return Scene::new(look.options.width, look.options.height, "") };
+    let view_input = input.view_input;
+    let Some(reader) = Reader::of(view_input) else { return Scene::new(view_input.options.width, view_input.options.height, "") };
     let mode = reader.config.mode;
     let (layout, positions) = layout::of(input, mode);
     let picture = Picture {
-        look,
+        view_input,
         is_ring: layout::is_ring(mode),
         faulty_links: input.links,
-        readings: topology::servers(look.run.cluster()).into_iter().map(|server| reader.server(server)).collect(),
+        readings: topology::servers(view_input.run.cluster()).into_iter().map(|server| reader.server(server)).collect(),
         stamps: reader.stamps_in_flight(),
         insight: insight::of(&reader, &input.sides()),
         positions,
@@ -75,7 +75,7 @@ fn scene(input: &DiagramInput<'_>) -> Scene {
 
 /// What all parts of the picture are drawn from.
 struct Picture<'a> {
-    look: ViewInput<'a>,
+    view_input: ViewInput<'a>,
     is_ring: bool,
     faulty_links: &'a [LinkView],
     /// By server.
@@ -92,9 +92,9 @@ impl Picture<'_> {
 
     /// The wordings of the result of a client's latest request, longest first.
     fn result(&self, client: NodeId) -> Option<[String; 2]> {
-        let run = self.look.run;
+        let run = self.view_input.run;
         let operation = run.latest_operations(client).pop()?;
-        Some(words::stage::result(self.look.options.lang, run, &operation, self.look.now_us as u64))
+        Some(words::stage::result(self.view_input.options.lang, run, &operation, self.view_input.now_us as u64))
     }
 
     fn draw_result(&self, sheet: &mut Sheet, client: &Body) {
@@ -128,7 +128,7 @@ impl Content for Picture<'_> {
             None => (Role::Muted, Role::Ink),
         };
         sheet.push(body.shape(0.0).outlined(outline, 2.0));
-        let short = match id.0.checked_sub(self.look.names.cluster.servers) {
+        let short = match id.0.checked_sub(self.view_input.names.cluster.servers) {
             Some(client) => format!("c{}", client + 1),
             None => (id.0 + 1).to_string(),
         };
@@ -149,12 +149,12 @@ impl Content for Picture<'_> {
     }
 
     fn message(&self, message: &MessageView) -> MessageLook {
-        let hue = if self.look.names.cluster.is_client(message.from) { Role::Muted } else { hue(message.from) };
+        let hue = if self.view_input.names.cluster.is_client(message.from) { Role::Muted } else { hue(message.from) };
         if message.waiting {
             return MessageLook::Quiet(hue);
         }
         let Some(stamp) = self.stamp(message) else { return MessageLook::Glyph(hue) };
-        let height = if self.look.options.width < NARROW || stamp.len() > 5 { 18.0 } else { 27.0 };
+        let height = if self.view_input.options.width < NARROW || stamp.len() > 5 { 18.0 } else { 27.0 };
         MessageLook::Payload { hue, width: cells::stamp_width(stamp, height), height }
     }
 

@@ -51,7 +51,8 @@ fn latest_deliveries(reader: &Reader<'_>, id: NodeId) -> Vec<usize> {
 
 /// All siblings, and the version vector of each key.
 pub(super) fn replica(reader: &Reader<'_>, id: NodeId, replica: &Replica) -> Reading {
-    let summary = words::stage::stored(reader.lang(), &reader.look.run.stored(id), &reader.look.names).unwrap_or_default();
+    let summary =
+        words::stage::stored(reader.lang(), &reader.view_input.run.stored(id), &reader.view_input.names).unwrap_or_default();
     let mut reading = Reading { summary, ..Reading::default() };
     for (key, object) in replica.objects() {
         reading.cells.extend(siblings(reader, key, object));

@@ -46,7 +46,7 @@ pub(super) struct Cell {
 
 /// A run at the cursor.
 pub(super) struct Reader<'a> {
-    pub(super) look: ViewInput<'a>,
+    pub(super) view_input: ViewInput<'a>,
     pub(super) world: &'a World<Clocks>,
     pub(super) config: &'a Config,
     pub(super) log: &'a EventLog,
@@ -91,16 +91,16 @@ impl ViewFrame for Reader<'_> {
     const WORDS: &'static str = "clock.cluster.";
 
     fn actors(&self) -> Actors<'_> {
-        self.look.actors()
+        self.view_input.actors()
     }
 }
 
 impl<'a> Reader<'a> {
-    pub(super) fn of(look: ViewInput<'a>) -> Option<Reader<'a>> {
-        let live = CheckedWorld::<Clocks>::of(look.run)?;
+    pub(super) fn of(view_input: ViewInput<'a>) -> Option<Reader<'a>> {
+        let live = CheckedWorld::<Clocks>::of(view_input.run)?;
         let world = live.world();
-        let now_us = look.run.now_us().max(look.now_us as u64);
-        Some(Reader { look, world, config: &world.deployment().config, log: live.checks().event_log(), now_us })
+        let now_us = view_input.run.now_us().max(view_input.now_us as u64);
+        Some(Reader { view_input, world, config: &world.deployment().config, log: live.checks().event_log(), now_us })
     }
 
     pub(super) fn servers(&self) -> impl Iterator<Item = NodeId> + use<> {
@@ -112,7 +112,7 @@ impl<'a> Reader<'a> {
     }
 
     pub(super) fn is_up(&self, node: NodeId) -> bool {
-        !matches!(self.look.run.status(node), Some(NodeStatus::Crashed | NodeStatus::NotStarted))
+        !matches!(self.view_input.run.status(node), Some(NodeStatus::Crashed | NodeStatus::NotStarted))
     }
 
     pub(super) fn local_time(&self, node: NodeId) -> LocalTime {

@@ -91,7 +91,14 @@ fn draw_backing(sheet: &mut Sheet, picture: &Picture<'_>, claim: &Claim, body: &
     let above = Point::new(x, area.top - 15.0);
     sheet.write(&label, above, Anchor::Middle);
     if !texts[0].is_empty() {
-        name_detail(sheet, picture.look.options, label.area(above, Anchor::Middle), "support", body.node().index(), &texts[0]);
+        name_detail(
+            sheet,
+            picture.view_input.options,
+            label.area(above, Anchor::Middle),
+            "support",
+            body.node().index(),
+            &texts[0],
+        );
     }
     if claim.token.is_some() {
         Chip::new(token(picture, claim), Fill::Hollow(hue), 20.0).draw(sheet, Point::new(x, area.bottom() + 3.0), Anchor::Middle);

@@ -17,23 +17,23 @@ use netsplit_sim::World;
 use netsplit_toolkit::replicated::locks::command::Lease;
 use netsplit_toolkit::{ViewInput, topology};
 
-pub(super) fn facts(look: &ViewInput<'_>, live: &CheckedWorld<Locks>) -> Facts {
+pub(super) fn facts(view_input: &ViewInput<'_>, live: &CheckedWorld<Locks>) -> Facts {
     let world = live.world();
     let config = world.deployment().config();
-    let now_us = look.run.now_us().max(look.now_us as u64);
-    let moment = Moment { run: look.run, world, config, history: live.checks().leases(), now_us };
-    let on_sides = look.actors().sides(look.run).concat();
+    let now_us = view_input.run.now_us().max(view_input.now_us as u64);
+    let moment = Moment { run: view_input.run, world, config, history: live.checks().leases(), now_us };
+    let on_sides = view_input.actors().sides(view_input.run).concat();
     let mut facts = Facts {
         is_raft: config.variant == Variant::Raft,
         permits: config.consensus.permits,
         ttl_us: config.ttl_us,
         keys: Vec::new(),
         nodes: moment.node_ids().map(|id| moment.node(id, &on_sides)).collect(),
-        clients: topology::clients(look.run.cluster()).into_iter().map(|id| moment.client(id)).collect(),
+        clients: topology::clients(view_input.run.cluster()).into_iter().map(|id| moment.client(id)).collect(),
         storage: config.resource(),
         values: moment.values(),
         writes_in_flight: moment.writes_in_flight(),
-        busy_links: look.run.message_sketches().iter().map(|message| (message.from, message.to)).collect(),
+        busy_links: view_input.run.message_sketches().iter().map(|message| (message.from, message.to)).collect(),
         incident: None,
     };
     facts.keys = moment.keys(&facts);

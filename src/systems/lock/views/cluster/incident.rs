@@ -22,7 +22,7 @@ const HIGH: f64 = 380.0;
 pub(super) fn draw(sheet: &mut Sheet, picture: &Picture<'_>, diagram: &Diagram<'_>) {
     let Some(callout) = callout(picture) else { return };
     if let Some(Incident::Rejected(write)) = &picture.facts.incident
-        && picture.look.options.callout_elsewhere
+        && picture.view_input.options.callout_elsewhere
     {
         draw_rejected(sheet, picture, diagram, write);
     }
@@ -43,7 +43,7 @@ pub(super) fn draw(sheet: &mut Sheet, picture: &Picture<'_>, diagram: &Diagram<'
 /// Without its callout, a rejected write stands below the storage, struck through.
 fn draw_rejected(sheet: &mut Sheet, picture: &Picture<'_>, diagram: &Diagram<'_>, write: &Accepted) {
     let Some(storage) = diagram.body(picture.facts.storage) else { return };
-    let has_room = !picture.is_narrow() && picture.look.options.height >= HIGH;
+    let has_room = !picture.is_narrow() && picture.view_input.options.height >= HIGH;
     let size = if has_room { 17.0 } else { 12.0 };
     let area = Area { top: storage.area.bottom() + size / 2.0, height: size * 4.6, ..storage.area };
     if !sheet.is_free(area) {
@@ -55,7 +55,7 @@ fn draw_rejected(sheet: &mut Sheet, picture: &Picture<'_>, diagram: &Diagram<'_>
     let verdict = picture.word("rejected.short");
     let token = if write.fence > 0 { picture.numbered("token", write.fence) } else { String::new() };
     sheet.write(&Label::new(token, size, Role::Ink).line(&verdict, size, Role::Ink), foot.middle(), Anchor::Middle);
-    name_detail(sheet, picture.look.options, area, "rejected", 0, &verdict);
+    name_detail(sheet, picture.view_input.options, area, "rejected", 0, &verdict);
 }
 
 pub(super) fn callout(picture: &Picture<'_>) -> Option<Callout> {

@@ -41,17 +41,17 @@ pub(super) struct Sizes {
 }
 
 /// Whether each node gets a row of its own.
-pub(super) fn fits(look: &ViewInput<'_>) -> bool {
-    let cluster = look.run.cluster();
+pub(super) fn fits(view_input: &ViewInput<'_>) -> bool {
+    let cluster = view_input.run.cluster();
     let rows = cluster.clients.max(cluster.servers - 1);
-    look.options.width >= 280.0 && look.options.height >= HEAD + ROW_MIN * f64::from(rows.max(4))
+    view_input.options.width >= 280.0 && view_input.options.height >= HEAD + ROW_MIN * f64::from(rows.max(4))
 }
 
 pub(super) fn of(input: &DiagramInput<'_>, facts: &Facts) -> (Layout, Sizes) {
-    let options = input.look.options;
+    let options = input.view_input.options;
     let widths = Widths::of(options, facts);
     let keys = shown_keys(options, facts, widths.entries);
-    let grid = columns::upright_grid(input, &tiers(&input.look, facts, &widths, &keys));
+    let grid = columns::upright_grid(input, &tiers(&input.view_input, facts, &widths, &keys));
     let client_row = lowest(&grid.cells, CLIENTS);
     let node_row = lowest(&grid.cells, NODES);
     let radius = (node_row * 0.36).max(9.5).min(node_row / 2.0).min(widths.radius);
@@ -137,8 +137,8 @@ fn shown_keys(options: &ViewOptions, facts: &Facts, width: f64) -> Vec<u32> {
     facts.keys.iter().copied().filter(|key| best.contains(key)).collect()
 }
 
-fn tiers(look: &ViewInput<'_>, facts: &Facts, widths: &Widths, shown: &[u32]) -> [Column; 3] {
-    let options = look.options;
+fn tiers(view_input: &ViewInput<'_>, facts: &Facts, widths: &Widths, shown: &[u32]) -> [Column; 3] {
+    let options = view_input.options;
     let word = |key: &str| words::word(options.lang, key).to_owned();
     let is_spacious = options.height >= 380.0 && facts.clients.len() <= 2 && facts.nodes.len() <= 7;
     let storage = Column {
@@ -154,7 +154,7 @@ fn tiers(look: &ViewInput<'_>, facts: &Facts, widths: &Widths, shown: &[u32]) ->
         least: (1.0, if is_spacious { 72.0 } else { 54.0 }),
     };
     let nodes = Column {
-        headings: node_headings(look, facts, shown),
+        headings: node_headings(view_input, facts, shown),
         nodes: facts.nodes.iter().map(|node| node.id).collect(),
         weight: widths.shares[NODES],
         least: (1.0, if is_spacious { 34.0 } else { 26.0 }),
@@ -162,7 +162,7 @@ fn tiers(look: &ViewInput<'_>, facts: &Facts, widths: &Widths, shown: &[u32]) ->
     [storage, clients, nodes]
 }
 
-fn node_headings(look: &ViewInput<'_>, facts: &Facts, shown: &[u32]) -> Vec<String> {
+fn node_headings(view_input: &ViewInput<'_>, facts: &Facts, shown: &[u32]) -> Vec<String> {
     let leader = facts.nodes.iter().filter(|node| node.duty == Duty::Leader).max_by_key(|node| node.term);
     let wordings: &[&str] = if shown.len() < facts.keys.len() {
         &["lock.cluster.some-locks", "lock.cluster.some-locks.short"]
@@ -175,8 +175,8 @@ fn node_headings(look: &ViewInput<'_>, facts: &Facts, shown: &[u32]) -> Vec<Stri
     };
     let names = Vec::from_iter(shown.iter().map(|key| keys::name(*key))).join(", ");
     let [n, all] = [shown.len(), facts.keys.len()].map(|count| count.to_string());
-    let lang = look.options.lang;
-    let leader = leader.map(|node| words::node_name(lang, node.id, look.names.nodes)).unwrap_or_default();
+    let lang = view_input.options.lang;
+    let leader = leader.map(|node| words::node_name(lang, node.id, view_input.names.nodes)).unwrap_or_default();
     let args = [("keys", &*names), ("n", &*n), ("all", &*all), ("leader", &*leader)];
     wordings.iter().map(|key| words::format(lang, key, &args)).collect()
 }

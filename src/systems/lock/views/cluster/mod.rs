@@ -61,26 +61,28 @@ pub(crate) fn topology(run: &dyn Run) -> Option<Topology> {
 }
 
 /// This view, if the run has locks and its nodes have room. The shared view draws a row and two sites.
-pub(crate) fn view(look: &ViewInput<'_>) -> Option<DrawCluster> {
-    CheckedWorld::<Locks>::of(look.run)?;
-    (look.options.layout == LayoutKind::Ring && layout::fits(look)).then_some(scene as DrawCluster)
+pub(crate) fn view(view_input: &ViewInput<'_>) -> Option<DrawCluster> {
+    CheckedWorld::<Locks>::of(view_input.run)?;
+    (view_input.options.layout == LayoutKind::Ring && layout::fits(view_input)).then_some(scene as DrawCluster)
 }
 
 fn scene(input: &DiagramInput<'_>) -> Scene {
-    let look = input.look;
-    let Some(live) = CheckedWorld::<Locks>::of(look.run) else { return Scene::new(look.options.width, look.options.height, "") };
-    let facts = gather::facts(&look, live);
+    let view_input = input.view_input;
+    let Some(live) = CheckedWorld::<Locks>::of(view_input.run) else {
+        return Scene::new(view_input.options.width, view_input.options.height, "");
+    };
+    let facts = gather::facts(&view_input, live);
     let (layout, sizes) = layout::of(input, &facts);
     // The keys explain a violation among clients, so its evidence must not dim them.
     let evidence = input.evidence.filter(|evidence| evidence.nodes.iter().any(|node| facts.node(*node).is_some()));
-    let is_narrated = look.options.callout_elsewhere && !input.past.attention().is_live;
-    let picture = Picture { look, faulty_links: input.links, facts, sizes, is_narrated };
+    let is_narrated = view_input.options.callout_elsewhere && !input.past.attention().is_live;
+    let picture = Picture { view_input, faulty_links: input.links, facts, sizes, is_narrated };
     diagram::draw(&DiagramInput { evidence, ..*input }, layout, &picture)
 }
 
 /// What all parts of the picture are drawn from.
 struct Picture<'a> {
-    look: ViewInput<'a>,
+    view_input: ViewInput<'a>,
     faulty_links: &'a [LinkView],
     facts: Facts,
     sizes: Sizes,
@@ -92,7 +94,7 @@ impl ViewFrame for Picture<'_> {
     const WORDS: &'static str = "lock.cluster.";
 
     fn actors(&self) -> Actors<'_> {
-        self.look.actors()
+        self.view_input.actors()
     }
 }
 
@@ -103,11 +105,11 @@ impl Picture<'_> {
     }
 
     fn number(&self, client: NodeId) -> u64 {
-        u64::from(client.0.saturating_sub(self.look.names.cluster.servers)) + 1
+        u64::from(client.0.saturating_sub(self.view_input.names.cluster.servers)) + 1
     }
 
     fn title(&self, node: NodeId) -> String {
-        words::render::capital_unless_name(self.name(node), &self.look.names)
+        words::render::capital_unless_name(self.name(node), &self.view_input.names)
     }
 
     /// A client's names, longest first: `Client 1` and `c1`.
@@ -116,7 +118,7 @@ impl Picture<'_> {
     }
 
     fn is_narrow(&self) -> bool {
-        self.look.options.width < NARROW
+        self.view_input.options.width < NARROW
     }
 
     /// Whether a healthy link leads to a Raft server that its client does not use. Such lines would hide the cluster.
@@ -218,7 +220,7 @@ impl Content for Picture<'_> {
             return MessageLook::Payload { hue, width, height };
         }
         // A reply's sign says enough, and so does a text beside the picture.
-        let is_reply = self.look.names.messages[usize::from(message.kind)].class == Class::Reply;
+        let is_reply = self.view_input.names.messages[usize::from(message.kind)].class == Class::Reply;
         if is_reply || self.is_narrow() || self.is_narrated { MessageLook::Quiet(hue) } else { MessageLook::Glyph(hue) }
     }
 

@@ -81,7 +81,7 @@ fn draw_ring(sheet: &mut Sheet, picture: &Picture<'_>, node: &Node, Placement { 
     let grant = node.entries.iter().find(|entry| entry.is_granted && picture.sizes.keys.contains(&entry.key));
     let Some(&Entry { client, left_us: Some(left_us @ 1..), .. }) = grant else { return };
     let mut left = left_us as f64 / picture.facts.ttl_us as f64;
-    if picture.look.options.reduced_motion {
+    if picture.view_input.options.reduced_motion {
         left = (left * RING_STEPS).ceil() / RING_STEPS;
     }
     sheet
@@ -101,7 +101,7 @@ fn draw_lock(sheet: &mut Sheet, picture: &Picture<'_>, node: &Node, key: u32, ar
     draw_box(sheet, &texts, picture.hue(first.client), look(picture, node, first), first_box(picture, Some(key), area));
     let rest = draw_queue(sheet, picture, node, &entries[1..], rest);
     let times = time_left(picture, first);
-    let options = picture.look.options;
+    let options = picture.view_input.options;
     name_detail(sheet, options, first_box(picture, Some(key), area), "grant", node.id.index(), &texts[0]);
     if let Some(place) = write(sheet, &times, rest) {
         name_detail(sheet, options, place, "time-left", node.id.index(), &times[0]);
@@ -131,7 +131,7 @@ fn draw_vacancy(sheet: &mut Sheet, picture: &Picture<'_>, node: &Node, key: Opti
         return;
     }
     Value::new(&(prefix + &picture.word("free")), Role::Line, ValueState::Missing).draw(sheet, place);
-    name_detail(sheet, picture.look.options, place, "free", node.id.index(), &picture.word("free"));
+    name_detail(sheet, picture.view_input.options, place, "free", node.id.index(), &picture.word("free"));
 }
 
 /// Draws as many entries as have room, and counts the others. Returns the room that is left.

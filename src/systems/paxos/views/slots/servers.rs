@@ -58,7 +58,7 @@ fn draw_name(sheet: &mut Sheet, frame: &Frame<'_>, facts: &Facts<'_>, row: &Row<
 fn draw_vote(sheet: &mut Sheet, frame: &Frame<'_>, facts: &Facts<'_>, row: &Row<'_>, slot: SlotNumber, area: Area) {
     let state = match row.server.acceptor.votes.get(slot) {
         Some(vote) => {
-            let (text, (fill, key)) = (command(vote.value), look(facts, row, slot, vote));
+            let (text, (fill, key)) = (command(vote.value), input(facts, row, slot, vote));
             let remarks = [key, &format!("{key}.short")].map(|key| frame.numbered(key, vote.ballot));
             // Only votes of one ballot add up, so an open slot names the ballot even without room for a remark.
             let is_numbered = area.height < 32.0 && facts.votes.chosen(slot).is_none();
@@ -81,7 +81,7 @@ fn draw_vote(sheet: &mut Sheet, frame: &Frame<'_>, facts: &Facts<'_>, row: &Row<
 }
 
 /// A vote's box, and the key of its remark.
-fn look(facts: &Facts<'_>, row: &Row<'_>, slot: SlotNumber, vote: Vote) -> (Fill, &'static str) {
+fn input(facts: &Facts<'_>, row: &Row<'_>, slot: SlotNumber, vote: Vote) -> (Fill, &'static str) {
     let has_voted_before =
         || facts.votes.rounds(slot).any(|round| round.ballot < vote.ballot && round.voters.contains(row.node.id));
     let key = if vote.value == Value::NO_OP && !has_voted_before() { "first-vote" } else { "vote" };

@@ -85,9 +85,9 @@ impl Frame<'_> {
             ValueState::Replaced => format!("deleted:{}:{}:{}", node.0, record.index, record.entry.term),
             _ => format!("entry:{}:{}", node.0, record.index),
         };
-        let label = || match self.look.run.log(node, record.index, record.index).first().filter(|_| look != ValueState::Replaced)
+        let label = || match self.input.run.log(node, record.index, record.index).first().filter(|_| look != ValueState::Replaced)
         {
-            Some(entry) => words::entry_label(self.lang(), node, entry, &self.look.names),
+            Some(entry) => words::entry_label(self.lang(), node, entry, &self.input.names),
             None => {
                 let entry = format!("{}, {term} {text}", self.numbered("entry", record.index));
                 self.say("deleted.label", &[("node", &self.name(node)), ("entry", entry.trim_end())])

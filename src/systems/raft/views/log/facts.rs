@@ -41,11 +41,11 @@ pub(super) struct Facts<'a> {
 impl<'a> Facts<'a> {
     /// Gathers what the log view needs to draw a row of entries for each server. `None` if the view must use its grid instead:
     /// the logs are too long or not fully recorded, or the run has a traitor or a feature that rows cannot show.
-    pub(super) fn read(look: &ViewInput<'a>, past: Past<'_>) -> Option<Facts<'a>> {
-        let checked = CheckedWorld::<Raft>::of(look.run)?;
+    pub(super) fn read(input: &ViewInput<'a>, past: Past<'_>) -> Option<Facts<'a>> {
+        let checked = CheckedWorld::<Raft>::of(input.run)?;
         let world = checked.world();
-        let records = checked.checks().entries(look.run.executed())?;
-        if needs_grid(world) || !look.run.traitors().is_empty() {
+        let records = checked.checks().entries(input.run.executed())?;
+        if needs_grid(world) || !input.run.traitors().is_empty() {
             return None;
         }
         let servers: Vec<&Server> = members::servers(world).collect();
@@ -56,7 +56,7 @@ impl<'a> Facts<'a> {
             Facts { world, servers, records, followed: None, retry: None, tally: None, voter: None, refusers: Vec::new() };
         facts.followed = facts.write_to_follow();
         facts.retry = facts.latest_retry();
-        facts.follow_election(look, past);
+        facts.follow_election(input, past);
         Some(facts)
     }
 
@@ -88,8 +88,8 @@ impl<'a> Facts<'a> {
 
     /// Adds the latest election, if it is newer than the followed write. It sets `refusers`. If a committed write is at stake or
     /// a term has two leaders, it also sets the tally and its callout, and points `followed` at the tally's write.
-    fn follow_election(&mut self, look: &ViewInput<'_>, past: Past<'_>) {
-        let Some(majorities) = majorities::of(look.run, past) else { return };
+    fn follow_election(&mut self, input: &ViewInput<'_>, past: Past<'_>) {
+        let Some(majorities) = majorities::of(input.run, past) else { return };
         let Some(group) = &majorities.group else { return };
         if matches!(group.stage, Stage::Replicating | Stage::Committed) {
             return;
@@ -98,8 +98,8 @@ impl<'a> Facts<'a> {
         let write = majorities.write.as_ref().and_then(|write| self.committed_entry(write));
         if write.is_some() || majorities.rival.is_some() {
             self.followed = write.or(self.followed);
-            self.tally = majorities.tally(look.actors());
-            self.voter = majorities.callout(look.actors());
+            self.tally = majorities.tally(input.actors());
+            self.voter = majorities.callout(input.actors());
         }
     }
 

@@ -18,14 +18,14 @@ use netsplit_words::{self as words, render};
 /// The broken rules that mislead a leader about its followers' logs.
 pub(super) const MISLEADING: [Mutant; 3] = [Mutant::AckLastIndex, Mutant::StaleAckOtherLeadership, Mutant::SnapshotOffByOne];
 
-pub(super) fn draw(look: &ViewInput<'_>, past: Past<'_>) -> Scene {
-    let Some(world) = CheckedWorld::<Raft>::of(look.run).map(CheckedWorld::world) else { return (log_grid::VIEW.draw)(look) };
+pub(super) fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
+    let Some(world) = CheckedWorld::<Raft>::of(input.run).map(CheckedWorld::world) else { return (log_grid::VIEW.draw)(input) };
     let takeover = Takeover::of(world, past);
-    log_grid::draw_with(look, &|node, window| extras(look, world, takeover.as_ref(), node, window).unwrap_or_default())
+    log_grid::draw_with(input, &|node, window| extras(input, world, takeover.as_ref(), node, window).unwrap_or_default())
 }
 
 fn extras(
-    look: &ViewInput<'_>,
+    input: &ViewInput<'_>,
     world: &World<Raft>,
     takeover: Option<&Takeover<'_>>,
     node: NodeId,
@@ -35,11 +35,11 @@ fn extras(
     let reads = server.waiting_reads().filter(|_| members::is_up(world, server));
     Some(Extras {
         agreed: takeover.map_or(0, |takeover| takeover.agreed(server, window.first, window.last)),
-        repair: takeover.and_then(|takeover| takeover.repair(server, look.options.lang)),
+        repair: takeover.and_then(|takeover| takeover.repair(server, input.options.lang)),
         placeholder: None,
-        hides_progress: !shows_progress(look, world, server),
+        hides_progress: !shows_progress(input, world, server),
         hides_applied: false,
-        configurations: (window.first..=window.last).filter_map(|index| configuration(look, server, index)).collect(),
+        configurations: (window.first..=window.last).filter_map(|index| configuration(input, server, index)).collect(),
         send_window: Some(server.config().max_inflight.into()),
         read_indexes: reads.filter_map(|read| read.index).collect(),
         ..snapshots(world, server)
@@ -58,7 +58,7 @@ pub(super) fn snapshots(world: &World<Raft>, server: &Server) -> Extras {
 
 /// Whether the leader's view of a server's log matters: a server is selected, the run batches its commands, a broken rule misleads
 /// the leader, or the leader is repairing a log that ends in an earlier term.
-fn shows_progress(look: &ViewInput<'_>, world: &World<Raft>, server: &Server) -> bool {
+fn shows_progress(input: &ViewInput<'_>, world: &World<Raft>, server: &Server) -> bool {
     let is_repairing = |leader: &Server| {
         let (log, own) = (server.log(), leader.log());
         // Lacking only the entries of the leader's own term is normal after an election.
@@ -66,16 +66,16 @@ fn shows_progress(look: &ViewInput<'_>, world: &World<Raft>, server: &Server) ->
         log.last_term() < leader.term() && (log.last_index(), Some(log.last_term())) != (inherited, own.term(inherited))
     };
     let follows = |leader: &&Server| server.leader() == Some(leader.id()) && members::is_up(world, server);
-    matches!(look.options.selected.as_deref().and_then(Selectable::parse), Some(Selectable::Node(_)))
+    matches!(input.options.selected.as_deref().and_then(Selectable::parse), Some(Selectable::Node(_)))
         || server.config().batch_commands
         || MISLEADING.into_iter().any(|mutant| server.config().rules.has(mutant))
         || members::leader(world).filter(follows).is_some_and(is_repairing)
 }
 
 /// The texts of the entry at `index`, if it is a configuration.
-pub(super) fn configuration(look: &ViewInput<'_>, server: &Server, index: u64) -> Option<Configuration> {
+pub(super) fn configuration(input: &ViewInput<'_>, server: &Server, index: u64) -> Option<Configuration> {
     let (now, before) = (Membership::in_command(&server.log().get(index)?.command)?, server.membership_at(index - 1));
-    let (lang, naming) = (look.options.lang, look.names.nodes);
+    let (lang, naming) = (input.options.lang, input.names.nodes);
     let promoted = now.all_voters().difference(&before.all_voters());
     let removed = before.members().difference(&now.members());
     let learning = now.learners().difference(before.learners());

@@ -22,16 +22,16 @@ const SHOWN_US: u64 = 300_000;
 const SEARCHED: usize = 32;
 
 /// The logs in a grid of this many columns. `None` if the run is not Raft's.
-pub(crate) fn of(look: &ViewInput<'_>, past: Past<'_>, nodes: &[NodeView], columns: u64) -> Option<LiveLogs> {
-    let world = CheckedWorld::<Raft>::of(look.run)?.world();
-    let recent = Recent::read(past, look.now_us as u64);
+pub(crate) fn of(input: &ViewInput<'_>, past: Past<'_>, nodes: &[NodeView], columns: u64) -> Option<LiveLogs> {
+    let world = CheckedWorld::<Raft>::of(input.run)?.world();
+    let recent = Recent::read(past, input.now_us as u64);
     let newest = members::servers(world).map(|server| server.log().last_index()).max()?;
     let windows = live::windows(columns, newest, &disputed(world, nodes, &recent));
-    let logs = members::servers(world).map(|server| log_of(look, world, server, &windows, &recent)).collect();
+    let logs = members::servers(world).map(|server| log_of(input, world, server, &windows, &recent)).collect();
     let mut refusals = recent.refusals;
     refusals.retain(|refusal| is_campaigning(world, refusal.candidate));
-    let payloads = payloads(world, look.options.lang);
-    let table = if past.attention().is_live { None } else { Some(table::of(look, world, past, &refusals)) };
+    let payloads = payloads(world, input.options.lang);
+    let table = if past.attention().is_live { None } else { Some(table::of(input, world, past, &refusals)) };
     let covered_remarks = &["raft.remark.snapshot", "raft.remark.installing"];
     Some(LiveLogs { windows, logs, refusals, payloads, covered_remarks, table })
 }
@@ -100,11 +100,11 @@ fn is_campaigning(world: &World<Raft>, node: NodeId) -> bool {
     matches!(server.role(), Role::Candidate { .. } | Role::PreCandidate { .. }) && members::is_up(world, server)
 }
 
-fn log_of(look: &ViewInput<'_>, world: &World<Raft>, server: &Server, windows: &[Window], recent: &Recent) -> LiveLog {
-    let lang = look.options.lang;
+fn log_of(input: &ViewInput<'_>, world: &World<Raft>, server: &Server, windows: &[Window], recent: &Recent) -> LiveLog {
+    let lang = input.options.lang;
     let mut entries = Vec::from_iter(windows.iter().flat_map(|window| show::entries_of(server, window.first, window.last)));
     for view in &mut entries {
-        if let Some(configuration) = grid::configuration(look, server, view.index) {
+        if let Some(configuration) = grid::configuration(input, server, view.index) {
             view.label = configuration.change;
         } else if let Some(entry) = server.log().get(view.index) {
             view.label = command_text(entry, lang);
@@ -121,7 +121,7 @@ fn log_of(look: &ViewInput<'_>, world: &World<Raft>, server: &Server, windows: &
         entries,
         deleted,
         // A crash loses the state machine.
-        applied: if look.run.status(server.id()) == Some(NodeStatus::Crashed) { None } else { applied(look, server) },
+        applied: if input.run.status(server.id()) == Some(NodeStatus::Crashed) { None } else { applied(input, server) },
         confirmed: members::leader(world).and_then(|leader| leader.progress(server.id())).map(|progress| progress.match_index),
         extras: grid::snapshots(world, server),
     }
@@ -136,14 +136,14 @@ fn command_text(entry: &Entry, lang: Lang) -> String {
 }
 
 /// The stored value of the key that a server has written last or, if that entry is compacted, of its first key.
-fn applied(look: &ViewInput<'_>, server: &Server) -> Option<(String, Hue)> {
+fn applied(input: &ViewInput<'_>, server: &Server) -> Option<(String, Hue)> {
     let store = server.store()?;
     let mut latest = (1..=server.last_applied()).rev().take(SEARCHED).filter_map(|index| server.log().get(index));
     let (key, hue) = match latest.find(|entry| entry.command.writes()) {
         Some(Entry { term, command: Command::Client { op, .. } }) => (op.key(), Hue::epoch(*term)),
         _ => (store.iter().next()?.0, Hue::Ink),
     };
-    let value = words::field_value(look.options.lang, &stored::list_value(&store.get(key)?), &look.names);
+    let value = words::field_value(input.options.lang, &stored::list_value(&store.get(key)?), &input.names);
     Some((format!("{} = {value}", keys::name(key.0)), hue))
 }
 

@@ -29,7 +29,7 @@ pub(crate) const VIEW: PastView = PastView { id: log_grid::VIEW.id, axis: log_gr
 
 /// The run at the cursor, as the rows show it.
 struct Frame<'a> {
-    look: &'a ViewInput<'a>,
+    input: &'a ViewInput<'a>,
     facts: Facts<'a>,
     layout: Layout,
     nodes: Vec<NodeView>,
@@ -43,15 +43,15 @@ impl ViewFrame for Frame<'_> {
     const WORDS: &'static str = "raft.rows.";
 
     fn actors(&self) -> Actors<'_> {
-        self.look.actors()
+        self.input.actors()
     }
 }
 
-fn draw(look: &ViewInput<'_>, past: Past<'_>) -> Scene {
-    let Some(frame) = Frame::of(look, past) else {
-        return terms::draw(look, past).unwrap_or_else(|| grid::draw(look, past));
+fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
+    let Some(frame) = Frame::of(input, past) else {
+        return terms::draw(input, past).unwrap_or_else(|| grid::draw(input, past));
     };
-    let mut sheet = Sheet::new(look.options);
+    let mut sheet = Sheet::new(input.options);
     frame.draw_sides(&mut sheet);
     frame.draw_columns(&mut sheet);
     frame.draw_votes(&mut sheet);
@@ -66,17 +66,17 @@ fn draw(look: &ViewInput<'_>, past: Past<'_>) -> Scene {
 
 impl<'a> Frame<'a> {
     /// `None` if the run needs the grid. The rows do not scroll, so they are used only where the grid would not either.
-    fn of(look: &'a ViewInput<'a>, past: Past<'_>) -> Option<Frame<'a>> {
-        let (mut facts, nodes) = (Facts::read(look, past)?, look.run.node_sketches());
-        if log_window(&nodes, None, look.options).first > 1 || log_rows(&nodes, look.options).len() < facts.servers.len() {
+    fn of(input: &'a ViewInput<'a>, past: Past<'_>) -> Option<Frame<'a>> {
+        let (mut facts, nodes) = (Facts::read(input, past)?, input.run.node_sketches());
+        if log_window(&nodes, None, input.options).first > 1 || log_rows(&nodes, input.options).len() < facts.servers.len() {
             return None;
         }
-        let layout = Layout::new(&facts, look.run.cluster().clients, look.options).or_else(|| {
+        let layout = Layout::new(&facts, input.run.cluster().clients, input.options).or_else(|| {
             facts.tally.take()?;
-            Layout::new(&facts, look.run.cluster().clients, look.options)
+            Layout::new(&facts, input.run.cluster().clients, input.options)
         })?;
-        let sides = Some(look.actors().sides(look.run)).filter(|sides| sides.len() > 1).unwrap_or_default();
-        Some(Frame { look, facts, layout, nodes, sides, is_still: past.attention().is_still })
+        let sides = Some(input.actors().sides(input.run)).filter(|sides| sides.len() > 1).unwrap_or_default();
+        Some(Frame { input, facts, layout, nodes, sides, is_still: past.attention().is_still })
     }
 
     fn majority(&self) -> usize {

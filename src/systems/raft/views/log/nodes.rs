@@ -108,7 +108,7 @@ impl Frame<'_> {
 
     fn description(&self, node: &NodeView) -> String {
         let side = self.side_of(node.id).map(|side| format!("; {}", words::side_letter(self.lang(), side)));
-        words::node_label(self.lang(), node, &self.look.names) + &side.unwrap_or_default()
+        words::node_label(self.lang(), node, &self.input.names) + &side.unwrap_or_default()
     }
 
     fn draw_server(&self, sheet: &mut Sheet, node: &NodeView) {
@@ -142,7 +142,7 @@ impl Frame<'_> {
     /// Draws the rest of a server's election timeout as a ring, once a heartbeat is overdue.
     fn draw_timer(&self, sheet: &mut Sheet, node: &NodeView, Placement { center, radius }: Placement) {
         let Some(timer) = node.timers.iter().find(|timer| timer.main && !self.actors().is_down(node)) else { return };
-        if (timer.set_us + 2 * self.facts.world.deployment().config.heartbeat_us) as f64 <= self.look.now_us {
+        if (timer.set_us + 2 * self.facts.world.deployment().config.heartbeat_us) as f64 <= self.input.now_us {
             let spent = self.actors().part_between(timer.set_us, timer.due_us).clamp(0.004, 0.996);
             sheet.push(Shape::arc(center, radius * 1.12 + 1.5, spent, 1.0).outlined(Role::Line, 2.5));
         }
@@ -165,7 +165,7 @@ impl Frame<'_> {
 impl Frame<'_> {
     /// The way between two nodes; `None` if one is not drawn.
     fn route(&self, from: NodeId, to: NodeId) -> Option<Curve> {
-        let end = |node: NodeId| match self.look.run.cluster().is_client(node) {
+        let end = |node: NodeId| match self.input.run.cluster().is_client(node) {
             true => self.client_box(node).map(|area| area.middle().by(area.width / 2.0 + 2.0, 0.0)),
             false => Some(self.layout.server(node)).map(|Placement { center, radius }| center.by(-radius - 3.0, 0.0)),
         };
@@ -201,7 +201,7 @@ impl Frame<'_> {
 
     pub(super) fn draw_messages(&self, sheet: &mut Sheet) {
         let mut captions = Vec::new();
-        for message in self.look.run.messages().into_iter().take(MESSAGES_MAX) {
+        for message in self.input.run.messages().into_iter().take(MESSAGES_MAX) {
             let Some(route) = self.route(message.from, message.to) else { continue };
             let (at, hue) =
                 (route.at(self.way(&message, route)), message.epoch.map_or(Role::Ink, |term| Role::epoch(term.max(1))));
@@ -225,7 +225,7 @@ impl Frame<'_> {
 
     /// Draws a heartbeat, a no-op or an acknowledgment as a faint dot.
     fn draw_routine(&self, sheet: &mut Sheet, message: &MessageView, at: Point, hue: Role) {
-        let label = || words::message_label(self.lang(), message, &self.look.names);
+        let label = || words::message_label(self.lang(), message, &self.input.names);
         sheet.push(self.actors().named(Shape::circle(at, 3.0).filled(hue).faded(0.4), Selectable::Message(message.id), label));
         if self.actors().is_vanishing(message) {
             sheet.cross(at, 3.5);

@@ -100,7 +100,7 @@ impl Frame<'_> {
     /// The callout for the latest write whose copies are all on a side without a majority.
     fn stalled_write(&self) -> Option<(Area, Callout)> {
         let open = self.facts.records.iter().rev().filter(|record| record.commit.is_none() && record.entry.command.writes());
-        open.filter(|_| self.look.options.draft.is_none()).find_map(|record| {
+        open.filter(|_| self.input.options.draft.is_none()).find_map(|record| {
             let copies = self.facts.copies(record);
             let side = self.side_of(*copies.first()?)?;
             let size = self.size_of(side)?;
@@ -189,7 +189,7 @@ impl Frame<'_> {
 
     /// While a server is selected, writes the leader's match index and next index behind each follower's row.
     fn draw_progress(&self, sheet: &mut Sheet) {
-        let is_asked = matches!(self.look.options.selected.as_deref().and_then(Selectable::parse), Some(Selectable::Node(_)));
+        let is_asked = matches!(self.input.options.selected.as_deref().and_then(Selectable::parse), Some(Selectable::Node(_)));
         let [matched, next] = ["log.legend.match", "log.legend.next"].map(|key| words::word(self.lang(), key));
         for (server, it) in members::leader(self.facts.world).filter(|_| is_asked).into_iter().flat_map(|it| it.followers()) {
             let text = format!("{matched} {}, {next} {}", it.match_index, it.next_index);

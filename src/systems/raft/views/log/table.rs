@@ -14,17 +14,17 @@ use netsplit_toolkit::replicated::log_grid::table::{Count, Table, Token};
 use netsplit_toolkit::replicated::text::{label_of, spaced};
 use netsplit_words::{self as words, Lang};
 
-pub(super) fn of(look: &ViewInput<'_>, world: &World<Raft>, past: Past<'_>, refusals: &[Refusal]) -> Table {
+pub(super) fn of(input: &ViewInput<'_>, world: &World<Raft>, past: Past<'_>, refusals: &[Refusal]) -> Table {
     let mut tokens = Vec::new();
     for (slot, flight) in world.kernel().flights() {
         if let Some(message) = world.payload(slot)
-            && let Some(token) = token(world, message, flight, look.options.lang)
+            && let Some(token) = token(world, message, flight, input.options.lang)
         {
             tokens.push((flight.id, token));
         }
     }
     let mut waiting = Vec::new();
-    let cluster = look.run.cluster();
+    let cluster = input.run.cluster();
     for client in (0..cluster.clients).map(|n| cluster.client(n)) {
         if let Some(operation) = world.history().latest(client).last()
             && operation.returned.is_none()
@@ -32,12 +32,12 @@ pub(super) fn of(look: &ViewInput<'_>, world: &World<Raft>, past: Past<'_>, refu
             waiting.push((client, spaced(&label_of(&operation.request.op))));
         }
     }
-    Table { count: count(look, world, past, refusals), tokens, waiting }
+    Table { count: count(input, world, past, refusals), tokens, waiting }
 }
 
 /// The votes of the newest election until a follower hears of its winner, and then the confirmations.
-fn count(look: &ViewInput<'_>, world: &World<Raft>, past: Past<'_>, refusals: &[Refusal]) -> Option<Count> {
-    let lang = look.options.lang;
+fn count(input: &ViewInput<'_>, world: &World<Raft>, past: Past<'_>, refusals: &[Refusal]) -> Option<Count> {
+    let lang = input.options.lang;
     let counter = members::contender(world)?;
     let id = counter.id();
     let is_followed = |other: &Server| other.id() != id && other.term() == counter.term() && other.leader() == Some(id);
@@ -47,7 +47,7 @@ fn count(look: &ViewInput<'_>, world: &World<Raft>, past: Past<'_>, refusals: &[
         counter.votes().iter().collect()
     } else if is_election {
         let (_, won) = past.milestones().find(|(_, note)| note.kind.mark == Some(Milestone::Epoch))?;
-        NodesArg::read(won.args[1], look.run.cluster().servers).named
+        NodesArg::read(won.args[1], input.run.cluster().servers).named
     } else if last > 1 {
         let followers = counter.followers().map(|(node, progress)| (node, progress.match_index));
         let copies = followers.chain([(id, counter.persisted_index())]);
@@ -57,7 +57,7 @@ fn count(look: &ViewInput<'_>, world: &World<Raft>, past: Past<'_>, refusals: &[
         return None;
     };
     let keys = if is_election { ["raft.table.votes", "raft.table.votes.short"] } else { ["raft.table.confirmed"; 2] };
-    let name = words::node_name(lang, id, look.names.nodes);
+    let name = words::node_name(lang, id, input.names.nodes);
     Some(Count {
         is_election,
         headings: keys.map(|key| words::format(lang, key, &[("node", &name)])),

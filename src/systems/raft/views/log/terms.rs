@@ -42,7 +42,7 @@ enum Relation {
 }
 
 struct Frame<'a> {
-    look: &'a ViewInput<'a>,
+    input: &'a ViewInput<'a>,
     world: &'a World<Raft>,
     /// The server with whose log the others are compared.
     reference: &'a Server,
@@ -55,50 +55,50 @@ impl ViewFrame for Frame<'_> {
     const WORDS: &'static str = "raft.terms.";
 
     fn actors(&self) -> Actors<'_> {
-        self.look.actors()
+        self.input.actors()
     }
 }
 
 /// `None` if hues can tell the terms apart, or the logs do not fit. Ids: `node:0`, `entry:0:5`, `deleted:0:5:2` and `repair:0`.
-pub(super) fn draw(look: &ViewInput<'_>, past: Past<'_>) -> Option<Scene> {
-    let frame = Frame::of(look, past)?;
-    let mut sheet = Sheet::new(look.options);
+pub(super) fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Option<Scene> {
+    let frame = Frame::of(input, past)?;
+    let mut sheet = Sheet::new(input.options);
     for index in 1..=COLUMNS {
         let x = frame.cell(frame.reference, index).middle().x;
         sheet.write(&Label::new(index.to_string(), 12.0, Role::Muted), Point::new(x, HEAD / 2.0), Anchor::Middle);
     }
     let heading = Label::new(words::word(frame.lang(), "log.live.entry"), 12.0, Role::Muted);
     sheet.write(&heading, Point::new(6.0, HEAD / 2.0), Anchor::Start);
-    for (server, node) in members::servers(frame.world).zip(&look.run.node_sketches()) {
+    for (server, node) in members::servers(frame.world).zip(&input.run.node_sketches()) {
         frame.draw_name(&mut sheet, server, node);
         frame.draw_entries(&mut sheet, server);
         frame.draw_repair(&mut sheet, server);
     }
     frame.draw_legend(&mut sheet);
-    Some(sheet.finish(words::log_label(frame.lang(), look.run.cluster().servers.into(), 1, COLUMNS)))
+    Some(sheet.finish(words::log_label(frame.lang(), input.run.cluster().servers.into(), 1, COLUMNS)))
 }
 
 impl<'a> Frame<'a> {
-    fn of(look: &'a ViewInput<'a>, past: Past<'_>) -> Option<Frame<'a>> {
-        let checked = CheckedWorld::<Raft>::of(look.run)?;
+    fn of(input: &'a ViewInput<'a>, past: Past<'_>) -> Option<Frame<'a>> {
+        let checked = CheckedWorld::<Raft>::of(input.run)?;
         let world = checked.world();
-        let is_short = checked.checks().entries(look.run.executed()).is_some();
+        let is_short = checked.checks().entries(input.run.executed()).is_some();
         if is_short || past.attention().is_live || needs_grid(world) || !members::servers(world).all(fits) {
             return None;
         }
         let freshest = members::servers(world).max_by_key(|server| (server.log().last_term(), server.log().last_index()))?;
-        let is_narrow = look.options.width < NARROW;
+        let is_narrow = input.options.width < NARROW;
         let legend = if is_narrow { 3.0 * LINE } else { LINE + 6.0 };
-        let height = ((look.options.height - HEAD - legend) / f64::from(look.run.cluster().servers)).min(72.0).floor();
+        let height = ((input.options.height - HEAD - legend) / f64::from(input.run.cluster().servers)).min(72.0).floor();
         if freshest.log().last_term() <= HUES || height < ROW_MIN {
             return None;
         }
         let left = if is_narrow { 70.0 } else { 104.0 };
-        let remarks = if is_narrow { 2.0 } else { look.options.width * 0.18 };
-        let width = ((look.options.width - left - remarks) / COLUMNS as f64).floor();
+        let remarks = if is_narrow { 2.0 } else { input.options.width * 0.18 };
+        let width = ((input.options.width - left - remarks) / COLUMNS as f64).floor();
         let reference = members::contender(world).unwrap_or(freshest);
         Some(Frame {
-            look,
+            input,
             world,
             reference,
             takeover: Takeover::of(world, past),
@@ -132,13 +132,13 @@ impl<'a> Frame<'a> {
             sheet,
             area,
             || format!("node:{}", node.id.0),
-            || words::node_label(lang, node, &self.look.names),
+            || words::node_label(lang, node, &self.input.names),
         );
     }
 
     fn draw_entries(&self, sheet: &mut Sheet, server: &Server) {
         let node = server.id();
-        let entries = self.look.run.log(node, 1, COLUMNS);
+        let entries = self.input.run.log(node, 1, COLUMNS);
         for index in 1..=COLUMNS {
             let mut cell = self.cell(server, index);
             if let Some(term) = self.takeover.as_ref().and_then(|takeover| takeover.deleted_term(server, index)) {
@@ -157,7 +157,7 @@ impl<'a> Frame<'a> {
             }
             let Some(entry) = entries.iter().find(|entry| entry.index == index) else { continue };
             draw_entry(sheet, cell, &entry.epoch.to_string(), self.relation(server, index));
-            let sentence = || words::entry_label(self.lang(), node, entry, &self.look.names);
+            let sentence = || words::entry_label(self.lang(), node, entry, &self.input.names);
             self.actors().select_box(sheet, cell, || format!("entry:{}:{index}", node.0), sentence);
         }
     }
@@ -190,7 +190,7 @@ impl<'a> Frame<'a> {
         };
         let cell = self.cell(server, COLUMNS + 1);
         let labels = texts.iter().map(|text| Label::new(text, 14.0, Role::Ink).bold());
-        let label = Label::first_within(labels, self.look.options.width - cell.left - 2.0);
+        let label = Label::first_within(labels, self.input.options.width - cell.left - 2.0);
         for shape in label.shapes(Point::new(cell.left, cell.middle().y), Anchor::Start) {
             sheet.push(shape.named(format!("repair:{}", server.id().0), texts[0].clone()));
         }
@@ -224,10 +224,10 @@ impl<'a> Frame<'a> {
         if members::servers(self.world).any(|server| self.next_index(server).is_some()) {
             items.push((None, "next"));
         }
-        let mut at = Point::new(6.0, HEAD + self.first.height * f64::from(self.look.run.cluster().servers) + 13.0);
+        let mut at = Point::new(6.0, HEAD + self.first.height * f64::from(self.input.run.cluster().servers) + 13.0);
         for (relation, key) in items {
             let label = Label::new(self.say(key, &[("node", &name)]), 12.0, Role::Ink);
-            if at.x + MARK + label.width() > self.look.options.width {
+            if at.x + MARK + label.width() > self.input.options.width {
                 at = Point::new(6.0, at.y + LINE);
             }
             if sheet.label(&label, &[(at.by(MARK, 0.0), Anchor::Start)]).is_none() {

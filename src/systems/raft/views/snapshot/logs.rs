@@ -112,7 +112,7 @@ impl Frame<'_> {
             } else {
                 write(sheet, cell, Anchor::Middle, [Label::new(self.word("empty"), 12.0, Role::Muted)]);
             }
-            let spoken = || words::entry_label(self.lang(), server.id(), &entry, &self.look.names);
+            let spoken = || words::entry_label(self.lang(), server.id(), &entry, &self.input.names);
             self.actors().select_box(sheet, cell, || format!("entry:{}:{last}", server.id().0), spoken);
         }
     }

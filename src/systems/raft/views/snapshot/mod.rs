@@ -28,7 +28,7 @@ pub(crate) const VIEW: PastView = PastView { id: "snapshot", axis: Axis::None, d
 
 /// The facts with their places.
 struct Frame<'a> {
-    look: &'a ViewInput<'a>,
+    input: &'a ViewInput<'a>,
     facts: Facts<'a>,
     layout: Layout,
     nodes: Vec<NodeView>,
@@ -43,17 +43,17 @@ impl ViewFrame for Frame<'_> {
     const WORDS: &'static str = "raft.snapshot.";
 
     fn actors(&self) -> Actors<'_> {
-        self.look.actors()
+        self.input.actors()
     }
 }
 
-fn draw(look: &ViewInput<'_>, past: Past<'_>) -> Scene {
-    let mut sheet = Sheet::new(look.options);
-    let facts = CheckedWorld::<Raft>::of(look.run).and_then(|run| Facts::read(run.world(), past, &look.run.cut_links()));
+fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
+    let mut sheet = Sheet::new(input.options);
+    let facts = CheckedWorld::<Raft>::of(input.run).and_then(|run| Facts::read(run.world(), past, &input.run.cut_links()));
     let Some(facts) = facts else { return sheet.finish(String::new()) };
-    let (layout, hue) = (Layout::new(&facts, look.options), Role::epoch(facts.source.term().max(1)));
-    let sides = look.actors().sides(look.run);
-    let frame = Frame { look, facts, layout, nodes: look.run.node_sketches(), sides, hue, is_still: past.attention().is_still };
+    let (layout, hue) = (Layout::new(&facts, input.options), Role::epoch(facts.source.term().max(1)));
+    let sides = input.actors().sides(input.run);
+    let frame = Frame { input, facts, layout, nodes: input.run.node_sketches(), sides, hue, is_still: past.attention().is_still };
     frame.draw_servers(&mut sheet);
     frame.draw_source(&mut sheet);
     if let Some(follower) = &frame.facts.follower {
@@ -133,7 +133,7 @@ impl Frame<'_> {
         let fill = if server.is_leader() { Fill::Solid(hue) } else { Fill::Hollow(hue) };
         let center = area.middle();
         let disc = Disc { place: Placement { center, radius }, fill, name: &self.name(node.id), remarks: &[&remark] };
-        if !self.actors().draw_node(sheet, node, disc, || words::node_label(lang, node, &self.look.names)) {
+        if !self.actors().draw_node(sheet, node, disc, || words::node_label(lang, node, &self.input.names)) {
             let below = area.split_top(center.y + radius - area.top).1;
             write(sheet, Area { height: below.height.min(18.0), ..below }, Anchor::Middle, [Label::new(remark, 12.0, Role::Ink)]);
         }

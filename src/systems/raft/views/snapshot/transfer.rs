@@ -54,7 +54,7 @@ impl Frame<'_> {
                 )]
             }
             [Item::Session(client, _)] => {
-                let client = words::render::node(self.lang(), self.look.names.nodes, *client);
+                let client = words::render::node(self.lang(), self.input.names.nodes, *client);
                 ["session", "session.short", "session.shortest"].map(|key| small(self.say(key, &[("client", &client)]))).into()
             }
             _ => vec![small(self.numbered("items", items.len() as u64)), small(format!("+{}", items.len()))],
@@ -168,7 +168,7 @@ impl Frame<'_> {
     fn draw_messages(&self, sheet: &mut Sheet, follower: NodeId) {
         let (world, source, way) = (self.facts.world, self.facts.source.id(), self.layout.way);
         let is_between = |it: &&MessageView| [(source, follower), (follower, source)].contains(&(it.from, it.to));
-        for message in self.look.run.message_sketches().iter().filter(is_between) {
+        for message in self.input.run.message_sketches().iter().filter(is_between) {
             match world.kernel().find(message.id).and_then(|slot| world.payload(slot)) {
                 Some(Message::InstallSnapshot { chunk, .. }) if message.to == follower => self.draw_chunk(sheet, message, chunk),
                 Some(Message::InstallSnapshotResponse { .. }) if message.to == source => {
@@ -191,7 +191,7 @@ impl Frame<'_> {
         }
         sheet.arrow(bottom_of(lane), Point::new(lane.middle().x, self.layout.follower.snapshot.top), self.hue, 2.5, Head::Filled);
         self.draw_items(sheet, chunk.items(), area);
-        let spoken = || words::message_label(self.lang(), message, &self.look.names);
+        let spoken = || words::message_label(self.lang(), message, &self.input.names);
         actors.select_box(sheet, area, || Selectable::Message(message.id).id(), spoken);
     }
 }

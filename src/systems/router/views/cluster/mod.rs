@@ -60,13 +60,13 @@ enum Card {
     Checkers,
 }
 
-pub(crate) fn of(look: &ViewInput<'_>) -> Option<DrawCluster> {
-    CheckedWorld::<Router>::of(look.run)?;
-    diagram::cards::are_wanted(look).then_some(draw as DrawCluster)
+pub(crate) fn of(view_input: &ViewInput<'_>) -> Option<DrawCluster> {
+    CheckedWorld::<Router>::of(view_input.run)?;
+    diagram::cards::are_wanted(view_input).then_some(draw as DrawCluster)
 }
 
 fn draw(input: &DiagramInput<'_>) -> Scene {
-    let ViewInput { run, names, now_us, options } = input.look;
+    let ViewInput { run, names, now_us, options } = input.view_input;
     let Some(facts) = Facts::of(run, now_us as u64) else { return Scene::new(options.width, options.height, "") };
     let picture = Picture {
         facts: &facts,

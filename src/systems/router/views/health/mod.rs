@@ -24,7 +24,8 @@ use netsplit_toolkit::{Axis, View, ViewInput};
 use netsplit_words::{self as words, render};
 
 /// The view.
-pub(crate) const VIEW: View = View { id: "health", axis: Axis::None, draw: |look| with_input(look, |input| draw(look, input)) };
+pub(crate) const VIEW: View =
+    View { id: "health", axis: Axis::None, draw: |view_input| with_input(view_input, |input| draw(view_input, input)) };
 
 /// The height from which a picture has room for larger counts, pixels.
 const TALL: f64 = 420.0;
@@ -132,8 +133,8 @@ fn subject(input: &MapInput<'_>, config: &Config) -> u8 {
     input.selected_region().or_else(|| Some((0..).zip(&input.traffic.regions).max_by_key(trouble)?.0)).unwrap_or(0)
 }
 
-fn draw(look: &ViewInput<'_>, input: &MapInput<'_>) -> Option<Scene> {
-    let run = CheckedWorld::<Router>::of(look.run)?;
+fn draw(view_input: &ViewInput<'_>, input: &MapInput<'_>) -> Option<Scene> {
+    let run = CheckedWorld::<Router>::of(view_input.run)?;
     let config = run.world().deployment().config();
     let at = subject(input, config);
     let frame = Frame::new(input, config, at, run.checks().seconds().tally(at));

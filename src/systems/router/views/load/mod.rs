@@ -25,7 +25,8 @@ use netsplit_words::render;
 use std::cmp::Reverse;
 
 /// The view.
-pub(crate) const VIEW: View = View { id: "load", axis: Axis::None, draw: |look| with_input(look, |input| draw(look, input)) };
+pub(crate) const VIEW: View =
+    View { id: "load", axis: Axis::None, draw: |view_input| with_input(view_input, |input| draw(view_input, input)) };
 
 /// The hue of the users whose home is this region.
 fn hue(home: u8) -> Role {
@@ -153,8 +154,8 @@ fn shown<'a>(input: &MapInput<'_>, mut tanks: Vec<Tank<'a>>) -> Vec<Tank<'a>> {
     tanks
 }
 
-fn draw(look: &ViewInput<'_>, input: &MapInput<'_>) -> Option<Scene> {
-    let world = CheckedWorld::<Router>::of(look.run)?.world();
+fn draw(view_input: &ViewInput<'_>, input: &MapInput<'_>) -> Option<Scene> {
+    let world = CheckedWorld::<Router>::of(view_input.run)?.world();
     let config = world.deployment().config();
     let homes = Vec::from_iter(input.traffic.users.iter().map(|users| home(config, users.place)));
     let tanks =

@@ -39,15 +39,18 @@ use netsplit_words::Names;
 use stage::Stage;
 
 /// The view.
-pub(crate) const VIEW: View =
-    View { id: "map", axis: Axis::Stage, draw: |look| with_input(look, |input| Some(scene(input, Some(look.run)))) };
+pub(crate) const VIEW: View = View {
+    id: "map",
+    axis: Axis::Stage,
+    draw: |view_input| with_input(view_input, |input| Some(scene(input, Some(view_input.run)))),
+};
 
 /// The color of traffic.
 pub(super) const TRAFFIC: Role = Role::Epoch(0);
 
 /// Draws a view from the traffic at the cursor. A run without traffic has an empty picture.
-pub(super) fn with_input(look: &ViewInput<'_>, draw: impl FnOnce(&MapInput<'_>) -> Option<Scene>) -> Scene {
-    let &ViewInput { run, names, now_us, options } = look;
+pub(super) fn with_input(view_input: &ViewInput<'_>, draw: impl FnOnce(&MapInput<'_>) -> Option<Scene>) -> Scene {
+    let &ViewInput { run, names, now_us, options } = view_input;
     let nodes = 0..names.cluster.nodes() as u16;
     let statuses: Vec<NodeStatus> = nodes.filter_map(|node| run.status(NodeId(node))).collect();
     let links = &shared_fault::remove(run, run.links());

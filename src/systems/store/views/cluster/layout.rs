@@ -77,8 +77,8 @@ impl Group {
 }
 
 /// The groups side by side, and the width of a replica in them.
-fn groups(look: &ViewInput<'_>) -> (Vec<Group>, f64) {
-    let (cluster, options, sides) = (look.run.cluster(), look.options, look.actors().sides(look.run));
+fn groups(input: &ViewInput<'_>) -> (Vec<Group>, f64) {
+    let (cluster, options, sides) = (input.run.cluster(), input.options, input.actors().sides(input.run));
     let is_small = options.width < NARROW;
     let stage =
         Area { left: 0.0, top: 0.0, width: options.width, height: options.height }.inset(if is_small { 4.0 } else { 10.0 });
@@ -94,7 +94,7 @@ fn groups(look: &ViewInput<'_>) -> (Vec<Group>, f64) {
     for (n, side) in sides.iter().filter(|side| !side.is_empty()).enumerate() {
         add(None, Some(n), side);
     }
-    for (name, nodes) in look.run.places().iter().filter(|_| sides.is_empty()) {
+    for (name, nodes) in input.run.places().iter().filter(|_| sides.is_empty()) {
         add(Some(words::word(options.lang, name)), None, nodes);
     }
     // A bridge stands between the sides that it connects.
@@ -111,18 +111,18 @@ fn groups(look: &ViewInput<'_>) -> (Vec<Group>, f64) {
 }
 
 impl Layout {
-    pub(super) fn fits(look: &ViewInput<'_>) -> bool {
-        let cluster = look.run.cluster();
+    pub(super) fn fits(input: &ViewInput<'_>) -> bool {
+        let cluster = input.run.cluster();
         let is_few = cluster.servers <= REPLICAS_MAX && cluster.clients <= CLIENTS_MAX;
         let has_room = |(groups, unit): (Vec<Group>, f64)| {
             unit >= PITCH_MIN && groups.iter().all(|group| group.area.width >= CELL_MIN * group.clients.len() as f64)
         };
-        is_few && look.options.height >= 190.0 && has_room(groups(look))
+        is_few && input.options.height >= 190.0 && has_room(groups(input))
     }
 
-    pub(super) fn new(look: &ViewInput<'_>) -> Layout {
-        let (cluster, (mut groups, unit)) = (look.run.cluster(), groups(look));
-        let config = CheckedWorld::<Store>::of(look.run).map(|run| run.world().deployment().config());
+    pub(super) fn new(input: &ViewInput<'_>) -> Layout {
+        let (cluster, (mut groups, unit)) = (input.run.cluster(), groups(input));
+        let config = CheckedWorld::<Store>::of(input.run).map(|run| run.world().deployment().config());
         let homes = config.filter(|config| config.mode == Mode::Ap).map_or(cluster.servers, |config| config.ap.n);
         if let [first @ Group { side: Some(_), .. }, _, ..] = &mut groups[..] {
             // The homes of x stand at the cut.
@@ -162,7 +162,7 @@ impl Layout {
                 let middle = Point::new(along(n, group.clients.len(), cell), top + value + arrows + client / 2.0);
                 let half = (cell / 2.0 - 3.0).min(30.0 + 8.0 * scale.min(1.0));
                 (boxes[node.index()], outcomes[node.index()]) = if is_beside {
-                    beside(middle, (half, client / 2.0), cell, look.options.width)
+                    beside(middle, (half, client / 2.0), cell, input.options.width)
                 } else {
                     let below = Area::around(middle.by(0.0, (client + outcome) / 2.0), cell / 2.0 - 2.0, outcome / 2.0);
                     (Area::around(middle, half, client / 2.0), below)
@@ -176,10 +176,10 @@ impl Layout {
     }
 
     /// The bodies, sides and places for the diagram, with the nodes where the user has moved them.
-    pub(super) fn for_diagram(&self, look: &ViewInput<'_>) -> diagram::Layout {
+    pub(super) fn for_diagram(&self, input: &ViewInput<'_>) -> diagram::Layout {
         let mut shared = diagram::Layout::default();
         for node in (0..self.boxes.len() as u16).map(NodeId) {
-            shared.bodies.push(if look.run.cluster().is_client(node) {
+            shared.bodies.push(if input.run.cluster().is_client(node) {
                 Body::card(&[node], self.area(node))
             } else {
                 Body { attachment: Some(self.area(node)), ..Body::circle(node, self.disc(node).center, self.radius) }
@@ -189,13 +189,13 @@ impl Layout {
             shared.panels.push(group.panel());
             let Some(place) = group.place else { continue };
             let ground = rounded(group.area, 14.0).filled(Role::Raised);
-            shared.grounds.push(if look.options.hueless { ground.outlined(Role::Line, 1.0) } else { ground });
+            shared.grounds.push(if input.options.hueless { ground.outlined(Role::Line, 1.0) } else { ground });
             let name = Label::new(place, (12.0 + 2.0 * self.scale).floor(), Role::Muted);
             let label = Label::first_within([name], group.area.width - 12.0);
             let at = group.area.corner().by(10.0, 11.0 + 6.0 * self.scale);
             shared.headings.push(Heading { label, at, anchor: Anchor::Start });
         }
-        shared.apply_moves(look.options);
+        shared.apply_moves(input.options);
         shared
     }
 

@@ -42,21 +42,21 @@ pub(crate) fn topology(run: &dyn Run) -> Option<Topology> {
 }
 
 /// The view, if the run is a store's and its nodes fit into a row.
-pub(crate) fn of(look: &ViewInput<'_>) -> Option<DrawCluster> {
-    CheckedWorld::<Store>::of(look.run)?;
-    if look.options.layout == LayoutKind::TwoSites || !Layout::fits(look) {
+pub(crate) fn of(view_input: &ViewInput<'_>) -> Option<DrawCluster> {
+    CheckedWorld::<Store>::of(view_input.run)?;
+    if view_input.options.layout == LayoutKind::TwoSites || !Layout::fits(view_input) {
         return None;
     }
     Some(scene as DrawCluster)
 }
 
 fn scene(input: &DiagramInput<'_>) -> Scene {
-    let look = &input.look;
-    let Some(frame) = &Frame::new(look, input.past.attention()) else {
-        return Scene::new(look.options.width, look.options.height, "");
+    let view_input = &input.view_input;
+    let Some(frame) = &Frame::new(view_input, input.past.attention()) else {
+        return Scene::new(view_input.options.width, view_input.options.height, "");
     };
-    let mut layout = Layout::new(look);
-    let mut shared = layout.for_diagram(look);
+    let mut layout = Layout::new(view_input);
+    let mut shared = layout.for_diagram(view_input);
     layout.follow(&shared.bodies);
     let quorums = Quorums::new(frame, &layout);
     shared.grounds.extend(quorums.grounds(frame, &layout));
@@ -90,10 +90,10 @@ impl Content for Picture<'_> {
     fn draw_beneath(&self, sheet: &mut Sheet, diagram: &Diagram<'_>) {
         for replica in (0..self.frame.config().replicas).map(NodeId) {
             let area = self.layout.column(replica);
-            diagram::name_detail(sheet, self.frame.look.options, area, "copy", replica.index(), &self.frame.name(replica));
+            diagram::name_detail(sheet, self.frame.input.options, area, "copy", replica.index(), &self.frame.name(replica));
         }
         if self.layout.has_payloads {
-            payload::draw_ways(sheet, diagram, self.frame.look.run);
+            payload::draw_ways(sheet, diagram, self.frame.input.run);
         }
         self.quorums.label_outlines(sheet, self.frame, self.layout);
         for node in diagram.nodes.iter().filter(|node| self.in_evidence.contains(&node.id)) {

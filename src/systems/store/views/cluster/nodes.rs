@@ -48,7 +48,7 @@ pub(super) fn draw_copy(sheet: &mut Sheet, frame: &Frame<'_>, node: &NodeView, a
     let mut homes = Vec::from_iter(values.iter().filter_map(|value| value.hint_for).map(|home| frame.name(home)));
     homes.dedup();
     let notes = match &homes[..] {
-        _ if frame.look.run.abstains(node.id) => vec![frame.word("stays-out")],
+        _ if frame.input.run.abstains(node.id) => vec![frame.word("stays-out")],
         [] => other_keys(frame, node.id).into_iter().chain(frame.version_at(node.id)).collect(),
         _ => Vec::from(["hint", "hint.short"].map(|key| frame.say(key, &[("node", &homes.join(", "))]))),
     };
@@ -65,9 +65,9 @@ pub(super) fn draw_copy(sheet: &mut Sheet, frame: &Frame<'_>, node: &NodeView, a
 /// The wordings for a replica's other keys, longest first.
 fn other_keys(frame: &Frame<'_>, replica: NodeId) -> Vec<String> {
     let followed = [FieldValue::Data(keys::name(frame.key)), FieldValue::Word("store.stored.cart")];
-    let mut items = frame.look.run.stored(replica).items;
+    let mut items = frame.input.run.stored(replica).items;
     items.retain(|item| !followed[..if frame.key == 0 { 2 } else { 1 }].contains(&item.key));
-    let text = |value: &FieldValue| words::field_value(frame.lang(), value, &frame.look.names);
+    let text = |value: &FieldValue| words::field_value(frame.lang(), value, &frame.input.names);
     let only = match &items[..] {
         [] => return Vec::new(),
         [item] if item.values.len() == 1 => Some(format!("{} = {}", text(&item.key), text(&item.values[0]))),
@@ -127,7 +127,7 @@ pub(super) fn draw_remarks(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout
         if !node.client && layout.has_payloads && layout.area(node.id).width < REMARK_BESIDE_FROM {
             places[0] = (at.middle().x, top - 4.0, Anchor::Middle);
         }
-        for remark in words::node_remarks(frame.lang(), node, &frame.look.names) {
+        for remark in words::node_remarks(frame.lang(), node, &frame.input.names) {
             sheet.label(&Label::new(remark, 12.0, Role::Ink), &places.map(|(x, y, anchor)| (Point::new(x, y), anchor)));
         }
     }
@@ -156,7 +156,7 @@ fn draw_homes(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
 
 /// A node's stored values and latest requests, for screen readers.
 pub(super) fn describe(frame: &Frame<'_>, node: NodeId) -> String {
-    let (lang, run, names) = (frame.lang(), frame.look.run, &frame.look.names);
+    let (lang, run, names) = (frame.lang(), frame.input.run, &frame.input.names);
     let mut parts = Vec::from_iter(words::stage::stored(lang, &run.stored(node), names));
     let homes = frame.copy(node, frame.key).into_iter().filter_map(|value| value.hint_for);
     parts.extend(homes.map(|home| frame.say("hint", &[("node", &frame.name(home))])));

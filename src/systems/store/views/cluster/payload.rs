@@ -26,7 +26,7 @@ pub(super) fn card(frame: &Frame<'_>, message: &MessageView) -> Option<Card> {
     let sent = frame.run.checks().journal.sent(message.id)?;
     let Content::Phase(op, body) = sent.content else { return None };
     let is_write = frame.requests.iter().any(|request| request.operation.op == op && !request.is_read());
-    let width = frame.look.options.width;
+    let width = frame.input.options.width;
     let size = if width < LARGE_FROM { 12.0 } else { 16.0 };
     let boxed = |text: String, hue: Role| Card::new(Fill::Hollow(hue), Label::new(text, size, hue));
     Some(match body {

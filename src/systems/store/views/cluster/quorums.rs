@@ -158,7 +158,7 @@ impl<'a> Quorums<'a> {
         let gap = one.right().min(other.right()).midpoint(one.left.max(other.left));
         let x = layout.cut_between(pair.write.client, pair.read.client).unwrap_or(gap);
         let below = one.bottom().max(other.bottom()) + SPOT_RADIUS;
-        let foot = frame.look.options.height - FOOT_HEIGHT;
+        let foot = frame.input.options.height - FOOT_HEIGHT;
         [below, foot].map(|y| Area::around(Point::new(x, y), SPOT_RADIUS, SPOT_RADIUS)).into()
     }
 }
@@ -274,7 +274,7 @@ fn tally_area(sheet: &Sheet, frame: &Frame<'_>, layout: &Layout, replicas: &[&No
     const STRIP_TITLES: [f64; 3] = [STRIP_FULL_TITLES, 160.0, 60.0];
     const STAGE_MARGIN: f64 = 3.0;
     const CLEARANCE: f64 = 2.0;
-    let stage = frame.look.options;
+    let stage = frame.input.options;
     let columns = replicas.len() as f64;
     let cards = CARDS.map(|(column, height)| ((column * columns + CARD_PADDING).max(CARD_WIDTH_MIN), height));
     let strips = STRIP_TITLES.map(|titles| (STRIP_COLUMN * columns + titles, STRIP));
@@ -307,12 +307,12 @@ fn tally_row(frame: &Frame<'_>, request: &Request<'_>, replicas: &[&NodeId], are
 /// A callout about the value that last-writer-wins has removed from all replicas, with the areas of those that hold the winner.
 /// `None` if the followed key has no such conflict, or while a replica still shows the losing value.
 fn discarded(frame: &Frame<'_>, layout: &Layout) -> Option<(Callout, Vec<Area>)> {
-    let conflict = frame.look.run.conflict().filter(|conflict| conflict.key == frame.key)?;
+    let conflict = frame.input.run.conflict().filter(|conflict| conflict.key == frame.key)?;
     let Resolution::LastWriter(winner) = conflict.resolution else { return None };
     let loser = &conflict.copies[1 - winner];
     let winner = &conflict.copies[winner];
-    let kept = words::operations::named_sets(frame.lang(), frame.look.names.system, &winner.value);
-    let dropped = words::operations::named_sets(frame.lang(), frame.look.names.system, &loser.value);
+    let kept = words::operations::named_sets(frame.lang(), frame.input.names.system, &winner.value);
+    let dropped = words::operations::named_sets(frame.lang(), frame.input.names.system, &loser.value);
     if !holders(frame, layout, &loser.value).is_empty() {
         return None;
     }

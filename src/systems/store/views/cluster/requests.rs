@@ -55,7 +55,7 @@ pub(super) fn draw_outcome(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout
         nodes::draw_values(sheet, area, "", &values, "");
     }
     let whole = area.union(asked.area(head.middle(), Anchor::Middle)).union(layout.area(request.client));
-    name_detail(sheet, frame.look.options, whole, "outcome", request.client.index(), &wording::result(frame, request));
+    name_detail(sheet, frame.input.options, whole, "outcome", request.client.index(), &wording::result(frame, request));
     if let Some(label) = harm {
         let sign = Point::new(area.right() + 18.0, area.middle().y);
         sheet.violation_sign(sign);
@@ -65,7 +65,7 @@ pub(super) fn draw_outcome(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout
 
 /// Draws the arrows of a request. A young one has only its messages, and a later partition would make an arrow cross the cut.
 pub(super) fn draw_arrows(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout, request: &Request<'_>) {
-    let waited_us = (frame.look.now_us as u64).saturating_sub(request.operation.invoked.0);
+    let waited_us = (frame.input.now_us as u64).saturating_sub(request.operation.invoked.0);
     let is_young = request.operation.returned.is_none() && waited_us < frame.config().timeout_us / 3;
     if is_young
         || makes_way(frame, layout, request, waited_us)

@@ -45,14 +45,14 @@ impl Row<'_> {
     }
 }
 
-fn draw(look: &ViewInput<'_>, past: Past<'_>) -> Scene {
-    let mut sheet = Sheet::new(look.options);
-    let Some(frame) = &Frame::new(look, past.attention()) else { return sheet.finish(String::new()) };
-    let width = (look.options.width - 8.0).min(960.0);
-    let stage = Area { left: (look.options.width - width) / 2.0, top: 2.0, width, height: look.options.height - 4.0 };
-    let (margin, table) = stage.split_left(width * if look.options.width < NARROW { 0.31 } else { 0.26 });
+fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
+    let mut sheet = Sheet::new(input.options);
+    let Some(frame) = &Frame::new(input, past.attention()) else { return sheet.finish(String::new()) };
+    let width = (input.options.width - 8.0).min(960.0);
+    let stage = Area { left: (input.options.width - width) / 2.0, top: 2.0, width, height: input.options.height - 4.0 };
+    let (margin, table) = stage.split_left(width * if input.options.width < NARROW { 0.31 } else { 0.26 });
     if !copies::fit(frame, table) || stage.height < 156.0 {
-        return notice(look, frame.word("no-room"));
+        return notice(input, frame.word("no-room"));
     }
     let rows = rows(frame);
     let pitch = ((stage.height - FOOT - 14.0) / (rows.len() + 1) as f64).min(width / 3.5).min(120.0);
@@ -84,7 +84,7 @@ fn rows<'a>(frame: &'a Frame<'a>) -> Vec<Row<'a>> {
     for &request in &requests[requests.len().saturating_sub(ROWS_MAX)..] {
         rows.push(Row { client: request.client, request: Some(request), replies: replies::of(frame, request) });
     }
-    let cluster = frame.look.run.cluster();
+    let cluster = frame.input.run.cluster();
     for client in (0..cluster.clients).map(|n| cluster.client(n)) {
         if rows.len() < ROWS_MAX && frame.requests.iter().all(|request| request.client != client) {
             rows.push(Row { client, request: None, replies: vec![Reply::Missing; cluster.servers.into()] });
