@@ -2,6 +2,7 @@
 
 use super::{Driver, Failure, Tested};
 use netsplit_scenario::diagnostic::did_you_mean;
+use netsplit_scenario::exercise::Test;
 use netsplit_search::random_faults::{self, Kind};
 use serde::Serialize;
 
@@ -61,7 +62,13 @@ impl Driver<'_> {
             return Err(Failure::mistake("A recording can only be replayed", ""));
         }
         let session = &self.playback.run.session;
-        let tolerated = random_faults::tolerated_kinds(session.whole(), &session.plan());
+        let mut tolerated = random_faults::tolerated_kinds(session.whole(), &session.plan());
+        if let Some(exercise) = self.case.scenario().and_then(|scenario| scenario.lesson.exercise)
+            && !exercise.tests.iter().any(Test::has_crashes)
+        {
+            // Its task does not ask the code to save anything.
+            tolerated.retain(|kind| !matches!(kind, Kind::Crash | Kind::Wipe));
+        }
         let Some(names) = names else {
             // No repair brings a disk back, and a system may be safe without it but never serve again.
             return Ok(Vec::from_iter(tolerated.into_iter().filter(|kind| *kind != Kind::Wipe)));

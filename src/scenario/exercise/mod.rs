@@ -21,10 +21,10 @@ pub use grader::{Grade, Grader, TestGrade};
 pub use shortener::{FailingRun, Shortener};
 
 use super::Compiled;
-use super::schema::{RandomFault, TaskMessage};
+use super::schema::{FaultKind, RandomFault, TaskMessage};
 use netsplit_contract::program::{TestTerms, code_of, with_code};
 use netsplit_contract::validate::OpenError;
-use netsplit_sim::plan::{Cluster, DiskSettings, Network, Plan, PlannedAction, Setting, Workload};
+use netsplit_sim::plan::{Action, Cluster, DiskSettings, Network, Plan, PlannedAction, Setting, Workload};
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
 
@@ -105,6 +105,14 @@ impl Compiled {
 }
 
 impl Test {
+    /// Whether a server can crash in it.
+    #[doc(hidden)]
+    pub fn has_crashes(&self) -> bool {
+        let aimed = self.aims.iter().flat_map(|aim| aim.actions.iter().flatten());
+        let is_planned = aimed.chain(&self.scripted).any(|planned| matches!(planned.action, Action::Crash(_)));
+        is_planned || self.random.iter().any(|random| matches!(random.fault, FaultKind::Crash | FaultKind::CrashAll))
+    }
+
     /// The plan of one of its runs, without faults.
     pub(super) fn plan(&self, exercise: &Plan, seed: u64) -> Plan {
         let earlier = self.origin.as_ref().map(|origin| with_code(&origin.plan, &code_of(exercise).unwrap_or_default()));

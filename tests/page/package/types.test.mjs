@@ -13,9 +13,11 @@ const STRICT = ["--ignoreConfig", "--noEmit", "--strict", "--module", "nodenext"
 const PLAYWRIGHT = join(ROOT, "node_modules/@playwright/test/index.js");
 const NODE_TYPES = ["--types", "node", "--typeRoots", join(ROOT, "node_modules/@types")];
 
-/** The globals that an example takes from its surroundings: Playwright's page, and a server in the lab's editor. */
+/** The globals that an example takes from its surroundings: Playwright's page, a test file's imports, and a server in the lab's editor. */
 const SURROUNDINGS = `
   declare const page: import(${JSON.stringify(join(ROOT, "node_modules/playwright-core/index.js"))}).Page;
+  declare const test: typeof import("node:test").test, assert: typeof import("node:assert/strict");
+  declare const readFile: typeof import("node:fs/promises").readFile, simulate: typeof import("netsplit/testing").simulate;
   type Fields = Record<string, unknown>;
   declare const node: {
     id: string;
