@@ -1256,7 +1256,7 @@ export interface MadeLesson {
   expected: string;
   /** The actions that the run refused, or that come after the cursor. */
   left_out: Array<string>;
-  /** The moments at which it waits for the reader: before actions, at decisive events, inside outages, and at its end. */
+  /** The moments at which it waits for the reader: before actions, at key moments, inside outages, and at its end. */
   stops: Array<MadeStop>;
   /** The author's explanation. */
   explanation: string;
@@ -1278,6 +1278,8 @@ export interface MadeStep {
 export interface MadeStop {
   /** The sentence below the picture. */
   caption: string;
+  /** The name of the step that begins here. It is empty at the end. */
+  name: string;
   /** Virtual time. */
   at_us: Microseconds;
   /** The number of events before it. */
@@ -1543,7 +1545,7 @@ export interface Outage {
 export interface Pacing {
   /** The multiple of the chosen speed at which the latest frame played. */
   factor: number;
-  /** The callout of the decisive event on which playback dwells. */
+  /** The callout of the key event on which playback dwells. */
   callout: string | null;
 }
 

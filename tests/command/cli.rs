@@ -240,6 +240,20 @@ fn link_at(at_us: u64) -> String {
 }
 
 #[test]
+fn a_changed_partition_is_one_line_unless_all_sentences_are_asked_for() {
+    let mut lab = lab_of(crate::support::scenarios::built_in("raft/play").plan);
+    for (at_us, node) in [(1_000_000, 0), (1_100_000, 1), (1_200_000, 0)] {
+        seek(&mut lab, at_us);
+        let row = lab.fault_board(None).unwrap().rows.into_iter().find(|row| row.name == "Cut off").unwrap();
+        lab.act_all(row.switches[node].press.actions.clone()).unwrap();
+    }
+    let link = link_text::write(&lab.link(None)).expect("short enough");
+    let told = String::from_utf8(netsplit(&["run", "--link", &link]).stdout).unwrap();
+    assert!(told.contains("S1 rejoins the majority. S2 is still cut off.") && !told.contains("You heal"), "{told}");
+    assert!(String::from_utf8(netsplit(&["run", "--all", "--link", &link]).stdout).unwrap().contains("You heal"));
+}
+
+#[test]
 fn a_link_is_run_up_to_its_moment_and_compared() {
     let golden = include_str!("../links/v1.txt");
     let text = |name: &str| {

@@ -1,5 +1,6 @@
 //! What the key moments say about random presses, compared with the run's own state.
 
+use super::random_play::picture;
 use crate::support::cases::case_count;
 use crate::support::lab::{seek, session_of};
 use crate::support::scenarios::built_in;
@@ -7,9 +8,9 @@ use netsplit::base::NodeId;
 use netsplit::base::random::{Purpose, Sequence};
 use netsplit::contract::inspect::NodeStatus;
 use netsplit::lab::moments::{KeyMoment, MomentKind};
-use netsplit::lab::playback::{DeckOptions, FaultSwitch, Playback};
+use netsplit::lab::playback::{DeckOptions, FaultSwitch, LessonForm, Playback};
 use netsplit::share::Link;
-use netsplit::sim::plan::{Action, Moment, Plan};
+use netsplit::sim::plan::{Action, Cut, Moment, Plan};
 use netsplit::words::Lang;
 use std::ops::Range;
 
@@ -56,7 +57,7 @@ fn press(lab: &mut Playback, button: &str) {
     lab.act_all(actions).expect(button);
 }
 
-/// A switch, a slider's stop or a button. Active switches are favored, so that faults also end one by one.
+/// A switch, a slider's stop, a button or a one-way cut. Active switches are favored, so that faults also end one by one.
 fn random_press(lab: &Playback, draws: &mut Sequence) -> (Vec<Action>, Option<FaultSwitch>) {
     let mut all = switches(lab);
     let sliders = lab.fault_board(None).expect("a playground has a board").sliders;
@@ -69,6 +70,7 @@ fn random_press(lab: &Playback, draws: &mut Sequence) -> (Vec<Action>, Option<Fa
         }
         3..=4 if all.iter().any(|switch| switch.on) => all.retain(|switch| switch.on),
         5..=6 if all.iter().any(|switch| switch.kind == "cut-off") => all.retain(|switch| switch.kind == "cut-off"),
+        7 => return (vec![Action::Cut(Cut::OneWay { from: vec![NodeId(0)], to: vec![NodeId(1)] })], None),
         _ => {}
     }
     let switch = all.swap_remove(draws.range(0, all.len() as u64 - 1) as usize);
@@ -106,7 +108,7 @@ fn statuses(lab: &Playback, nodes: &[NodeId]) -> Vec<NodeStatus> {
 /// Checks a moment's words against the state before it and in its picture. Returns the number of claims.
 fn check_claims(lab: &mut Playback, moment: &KeyMoment, case: &str) -> usize {
     let sentence = moment.sentence();
-    let case = format!("{case}: {} / {sentence}", moment.title);
+    let case = format!("{case}: {} / {sentence}", moment.title());
     lab.seek_event(moment.events.start);
     lab.work(&mut |_| false);
     let before = statuses(lab, moment.subject());
@@ -120,10 +122,24 @@ fn check_claims(lab: &mut Playback, moment: &KeyMoment, case: &str) -> usize {
         ([" restarts", " restart"], NodeStatus::Running),
         ([" resumes", " resume"], NodeStatus::Running),
     ] {
-        if verbs.iter().any(|verb| moment.title.ends_with(verb)) {
+        if verbs.iter().any(|verb| moment.title().ends_with(verb)) {
             assert!(!after.is_empty() && after.iter().all(|now| *now == status) && !before.contains(&status), "{case}");
             claims += 1;
         }
+    }
+    let cut = lab.session().run().cut_links();
+    let reaches = |a: NodeId, b: NodeId| !cut.contains(&(a, b)) || !cut.contains(&(b, a));
+    let servers = Vec::from_iter((0..lab.session().run().cluster().servers).map(NodeId));
+    if moment.title().ends_with("the majority") {
+        let mut peers = servers.clone();
+        peers.retain(|server| reaches(moment.subject()[0], *server));
+        let running = statuses(lab, &peers).into_iter().filter(|status| *status == NodeStatus::Running);
+        assert!(2 * running.count() > servers.len(), "{case}");
+        claims += 1;
+    }
+    if moment.title().ends_with(" cut off") {
+        assert!(moment.subject().iter().all(|node| cut.iter().any(|(from, _)| from == node)), "{case}");
+        claims += 1;
     }
     if sentence.contains("partition heals") {
         assert!(had_cuts && lab.cuts().is_empty(), "{case}");
@@ -142,12 +158,24 @@ fn check_claims(lab: &mut Playback, moment: &KeyMoment, case: &str) -> usize {
 fn check_presses(lab: &mut Playback, made: &[MadePress], moments: &[KeyMoment], case: &str) {
     for MadePress { events, switch } in made {
         let own = Vec::from_iter(moments.iter().filter(|moment| events.contains(&moment.events.start)));
-        assert!(own.len() <= 1, "{case}: {} and {} are one press", own[0].title, own[1].title);
+        assert!(own.len() <= 1, "{case}: {} and {} are one press", own[0].title(), own[1].title());
         let Some(switch) = switch else { continue };
-        let moment = own.first().unwrap_or_else(|| panic!("{case}: {} has no moment", switch.spoken));
+        // Presses that add up to one that the board offers, such as the last two repairs, share a moment.
+        let moment = moments.iter().find(|moment| moment.events.contains(&events.start));
+        let moment = moment.unwrap_or_else(|| panic!("{case}: {} has no moment", switch.spoken));
         go_to(lab, moment.shown);
         let now = switches(lab).into_iter().find(|now| now.spoken == switch.spoken).expect("the switch stays");
-        assert!(now.on != switch.on || moment.title.contains("orders a change"), "{case}: {}", moment.title);
+        if moment.sentence().contains("orders a change") {
+            continue;
+        }
+        assert!(now.on != switch.on, "{case}: {}", moment.title());
+        if switch.kind == "failing" {
+            // The switch flips with the order, and the picture only when that has arrived.
+            let scene = picture(lab);
+            let region = scene.find(&format!("node:{}", switch.node.0)).and_then(|shape| shape.label.clone()).expect("a region");
+            let is_running = lab.session().run().status(switch.node) == Some(NodeStatus::Running);
+            assert!(!is_running || region.contains("failing") == now.on, "{case}: {} / {region}", moment.title());
+        }
     }
 }
 
@@ -156,10 +184,10 @@ fn check_slides(lab: &Playback, moments: &[KeyMoment], case: &str) {
     let mut shown = Vec::new();
     for slide in &deck.slides {
         let link = Link::unpack(slide.link.as_deref().expect("the run fits a link")).expect("the link is whole");
-        shown.push((&slide.title, link.cursor));
+        shown.push((slide.title.as_str(), link.cursor));
     }
     for moment in moments.iter().filter(|moment| moment.shown.at_us >= deck.from_us) {
-        assert!(shown.contains(&(&moment.title, moment.shown)), "{case}: {} has no slide", moment.title);
+        assert!(shown.contains(&(moment.title(), moment.shown)), "{case}: {} has no slide", moment.title());
     }
 }
 
@@ -192,14 +220,43 @@ fn a_changed_partition_is_named_after_its_change_also_behind_another_press() {
     let mut lab = opened("raft", None);
     flip(&mut lab, "S1: Cut off");
     wait(&mut lab, 100);
-    flip(&mut lab, "S5: Down");
+    flip(&mut lab, "client 1: Down");
     flip(&mut lab, "S2: Cut off");
     wait(&mut lab, 100);
     flip(&mut lab, "S1: Cut off");
     wait(&mut lab, 100);
     press(&mut lab, "repair");
-    let titles = Vec::from_iter(presses_of(&lab).into_iter().map(|moment| moment.title));
-    assert_eq!(titles, ["S1 is cut off", "S5 crashes", "S2 is cut off", "S1 rejoins the majority", "Everything is repaired"]);
+    let titles = Vec::from_iter(presses_of(&lab).into_iter().map(|moment| moment.title().to_owned()));
+    assert_eq!(
+        titles,
+        ["S1 is cut off", "Client 1 crashes", "S2 is cut off", "S1 rejoins the majority", "Everything is repaired"]
+    );
+}
+
+#[test]
+fn a_link_tells_a_second_cut_beside_a_one_way_cut_as_one_press() {
+    let mut lab = opened("raft", None);
+    lab.act(Action::Cut(Cut::OneWay { from: vec![NodeId(3)], to: vec![NodeId(4)] })).expect("both exist");
+    for switch in ["S1: Cut off", "S2: Cut off"] {
+        wait(&mut lab, 100);
+        flip(&mut lab, switch);
+    }
+    let mut linked = opened("raft", Some(lab.session().plan()));
+    seek(&mut linked, lab.cursor().at_us + 1);
+    let moments = presses_of(&linked);
+    assert_eq!(Vec::from_iter(moments[1..].iter().map(KeyMoment::title)), ["S1 is cut off", "S2 is cut off"]);
+}
+
+#[test]
+fn a_made_lesson_names_its_steps_after_its_moments_unless_the_author_does() {
+    let mut lab = opened("raft", None);
+    press(&mut lab, "fault");
+    wait(&mut lab, 12_000);
+    let mut form = LessonForm::default();
+    form.names = vec![String::new(), "Who notices?".to_owned()];
+    let lesson = lab.make_lesson(&form).expect("the run makes a lesson");
+    let names = Vec::from_iter(lesson.stops.iter().map(|stop| stop.name.as_str()));
+    assert_eq!(names[..3], ["Crash S1", "Who notices?", "A new leader"]);
 }
 
 #[test]

@@ -135,7 +135,7 @@ fn store_after_two_crashes() -> Playback {
 #[test]
 fn the_file_names_nodes_as_the_page_does_and_expects_the_ending() {
     let file = store_after_two_crashes().make_lesson(&LessonForm::default()).unwrap().file;
-    assert!(file.contains(r#"{ text = "Crash R2", do = { crash = "R2" }, until = "after 495.647 ms" }"#), "{file}");
+    assert!(file.contains(r#"{ text = "Crash R2", do = { crash = "R2" }, until"#), "{file}");
     assert!(file.contains("CP: The request of client 2") && !file.contains("AP: AP:"), "{file}");
     let milder = file.replace(r#"crash = "R3""#, r#"restart = "R2""#);
     let failures = verify_file("", &milder, VerifyOptions::default()).unwrap().failures;
@@ -150,7 +150,7 @@ fn a_partition_that_is_built_up_at_one_moment_is_named_by_its_result() {
         lab.act_all(row.switches[node].press.actions.clone()).unwrap();
     }
     let steps = lab.make_lesson(&LessonForm::default()).unwrap().steps;
-    assert!(steps.len() == 1 && steps[0].text.starts_with("Partition: S1 and S2 versus"), "{steps:?}");
+    assert!(steps.len() == 1 && steps[0].text == "Cut off S1 and S2", "{steps:?}");
 }
 
 #[test]

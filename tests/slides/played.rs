@@ -168,7 +168,7 @@ fn the_run_of_a_suggestion_has_its_words_and_its_violation_unless_answers_are_hi
     assert!(deck.title.ends_with("A paused holder"), "{}", deck.title);
     assert_eq!(
         titles(&deck)[2..4],
-        ["Client 1 checks its lock, and is paused before its write leaves", "Client 2 takes the lock to write 2"]
+        ["Client 1 checks its lock, and is paused before its write leaves.", "Client 2 takes the lock to write 2."]
     );
     assert!(titles(&deck)[deck.count - 2].starts_with("Property violated"));
     assert!(deck.slides[deck.count - 1].text.starts_with("Without fencing"));

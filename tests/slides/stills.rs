@@ -6,7 +6,7 @@ use netsplit::base::NodeId;
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::palette::Theme;
 use netsplit::drawing::svg::to_svg;
-use netsplit::lab::playback::{Playback, Still, StillCaption};
+use netsplit::lab::playback::{DeckOptions, Playback, Still, StillCaption};
 use netsplit::scenario::verify::ends_us;
 use netsplit::words::Lang;
 
@@ -97,9 +97,6 @@ fn instructions_stay_on_the_page() {
         assert!(to_svg(&on_page, Theme::Light.palette()).contains("Select"));
     }
     assert!(!still(&mut opened("raft/play", 1_000_000), "snapshot").svg.contains("choose"));
-    let mut given = given_example(&lab);
-    assert!(given.given_answer(None).unwrap().reason.contains("Select"));
-    assert!(!still(&mut given, "clocks").svg.contains("Select"));
 }
 
 fn given_example(playground: &Playback) -> Playback {
@@ -116,17 +113,40 @@ fn hidden_answers_stay_hidden() {
     let answer = lab.given_answer(None).unwrap().headline;
     assert!(written(&still(&mut lab, view)).contains(&answer), "{answer}");
     lab.hide_answers(true);
-    assert!(!still(&mut lab, view).svg.contains(&answer));
+    let question = written(&still(&mut lab, view));
+    assert!(!question.contains(&answer));
+    assert!(question.contains("Which servers can win") && question.contains("shows its term"), "{question}");
 }
 
 #[test]
-fn every_view_names_a_failed_check() {
+fn the_key_of_a_diagram_names_its_concurrent_pairs() {
+    let plan = opened("clock/play", 0).given_plan("P1: a b\nP2: c d\nb -> d").unwrap();
+    let mut lab = lab_at(plan, 0);
+    let start_us = lab.given().unwrap().start_us;
+    seek(&mut lab, start_us);
+    let key = written(&still(&mut lab, "clocks")).replace('\u{a0}', " ");
+    assert!(key.contains("The pairs are (a, c) and (b, c).") && !key.contains("Select"), "{key}");
+}
+
+#[test]
+fn every_view_names_a_lessons_outcome_at_its_ending_and_a_failed_check_later() {
     let mut lab = finished("lock/pause-unfenced");
-    for view in lab.system().view_texts {
-        assert!(written(&slide(&mut lab, view.id)).contains("violated"), "{}", view.id);
+    let ending = lab.story().unwrap().ending.unwrap();
+    for (at_us, verdict) in [(ending.at_us, ending.verdict.as_str()), (ending.at_us + 1_000, "violated")] {
+        seek(&mut lab, at_us);
+        for view in lab.system().view_texts {
+            assert!(written(&slide(&mut lab, view.id)).contains(verdict), "{}: {verdict}", view.id);
+        }
     }
     lab.hide_answers(true);
     assert!(!still(&mut lab, "history").svg.contains("violated"));
+}
+
+#[test]
+fn the_slides_of_a_remedy_show_its_outcome_and_no_violation_beside_its_point() {
+    let deck = opened("lock/pause-unfenced", 0).slides(&DeckOptions::default()).unwrap();
+    let last = written(&deck.slides[deck.count - 1].picture);
+    assert!(last.contains("Stale write rejected") && !last.contains("iolated"), "{last}");
 }
 
 #[test]

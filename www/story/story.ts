@@ -184,9 +184,9 @@ class Story extends Part {
       back: !actions.isLate && "act",
       play: run.playing && time.watched !== null && "stop",
     };
-    // A made lesson names its steps after what happens in them, which would answer its prediction.
-    const keepsSecret = run.isMadeLesson && scenario.prediction && marks.length === 0;
-    const texts = scenario.steps.map((text, n) => (keepsSecret && n > 0 ? t("Step {n}", { n: n + 1 }) : text));
+    // A made lesson names a step without an action after its outcome, which would answer the prediction.
+    const secret = run.isMadeLesson && scenario.prediction && marks.length === 0 ? run.need().steps() : [];
+    const texts = scenario.steps.map((text, n) => (n > 0 && secret[n] && !secret[n].action ? t("Step {n}", { n: n + 1 }) : text));
     return { texts, marks, move: special[next] || next };
   }
 

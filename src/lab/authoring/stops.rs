@@ -70,17 +70,21 @@ impl Account {
     pub(super) fn label(&self, played: &PlayedRun, index: usize) -> String {
         let step = &played.steps[index];
         if step.actions.is_empty() {
-            let end = played.after(index);
-            if let Some(moment) = self.moment_between(&step.before, end) {
-                return moment.title.clone();
-            }
-            let service = self.replica.service_in(end, RunSide::First).filter(|_| index > 0 && self.has_card(end));
-            return service.map_or_else(|| words::word(self.replica.lang(), "made.watch").to_owned(), |service| service.headline);
+            // The first label stands beside the prediction, and must not answer it.
+            let outcome = if index > 0 { self.outcome(&step.before, played.after(index)) } else { None };
+            return outcome.unwrap_or_else(|| words::word(self.replica.lang(), "made.watch").to_owned());
         }
         match self.moments.iter().find(|(_, moment)| moment.events.start == step.before.position()) {
             Some((_, KeyMoment { kind: MomentKind::Press { instruction, .. }, .. })) => instruction.clone(),
             _ => self.replica.press_name(&step.actions),
         }
+    }
+
+    fn outcome(&self, start: &Player, end: &Player) -> Option<String> {
+        if let Some(moment) = self.moment_between(start, end) {
+            return Some(moment.title().to_owned());
+        }
+        Some(self.replica.service_in(end, RunSide::First).filter(|_| self.has_card(end))?.headline)
     }
 
     /// Whether one card names the state of the whole run.

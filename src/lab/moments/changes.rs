@@ -22,7 +22,6 @@ const TOLD_MAX: usize = 5;
 
 /// What a press has done to one subject.
 struct Change {
-    title: String,
     instruction: String,
     part: Part,
     /// The key of the sentence that says what such a change means.
@@ -61,24 +60,31 @@ impl OpenRun {
             (Some(before), Some(after)) => Effect { open: self, actions, before, after }.changes(),
             _ => actions.iter().map(|action| self.own_change(action, before.run())).collect(),
         };
-        let mut title = changes.first()?.title.clone();
+        if changes.is_empty() {
+            return None;
+        }
         let mut instruction = self.joined_instructions(changes.iter().map(|change| change.instruction.clone()).collect());
         let mut parts = Vec::new();
         if changes.len() > 1 && self.fault_count(before.run()) > 1 && self.fault_count(after.run()) == 0 {
-            title = words::word(self.lang(), "moment.repaired").to_owned();
             instruction = words::word(self.lang(), "quick.repair").to_owned();
-            parts.push(Part { sentence: format!("{title}."), needs_order: true, ..Part::default() });
+            let needs_order = changes.iter().any(|change| change.part.needs_order);
+            parts.push(Part { needs_order, ..Part::titled(self.say("moment.repaired", &[]), &[], String::new()) });
         }
-        let untold = changes.split_off(TOLD_MAX.min(changes.len())).len();
+        let untold = changes.split_off(TOLD_MAX.min(changes.len()));
         let is_only = changes.len() == 1;
         parts.extend(changes.into_iter().map(|change| self.explain(change, is_only, explained)));
-        if untold > 0 {
-            parts.push(Part::of(None, words::format(self.lang(), "slides.more-changes", &[("n", &untold.to_string())])));
+        if !untold.is_empty() {
+            let more = words::format(self.lang(), "slides.more-changes", &[("n", &untold.len().to_string())]);
+            let mut part = Part::of(String::new(), None, more);
+            for change in untold.into_iter().filter(|change| change.part.needs_order) {
+                part.needs_order = true;
+                part.subject.extend(change.part.subject);
+            }
+            parts.push(part);
         }
         Some(KeyMoment {
             kind: MomentKind::Press { instruction, is_compound: false },
             run: self.focus(),
-            title,
             parts,
             events: before.position()..after.position(),
             at_us: after.moment().at_us,
@@ -86,15 +92,19 @@ impl OpenRun {
         })
     }
 
-    /// Takes back what a press says of the system's own faults on these nodes, because its orders have not arrived.
-    pub(super) fn retell_as_ordered(&self, moment: &mut KeyMoment, nodes: &[NodeId]) {
-        let title = self.say("moment.ordered", nodes);
-        moment.parts.retain(|part| !part.needs_order);
-        let detail = self.say("moment.ordered.detail", nodes);
-        moment
-            .parts
-            .insert(0, Part { sentence: format!("{title}. {detail}"), detail, subject: nodes.to_vec(), ..Part::default() });
-        moment.title = title;
+    /// Takes back what a press says of the system's own faults, because its orders have not arrived.
+    pub(crate) fn retell_as_ordered(&self, moment: &mut KeyMoment) {
+        let mut nodes = Vec::new();
+        for part in moment.parts.extract_if(.., |part| part.needs_order) {
+            nodes.extend(part.subject);
+        }
+        nodes.dedup();
+        if !nodes.is_empty() {
+            // A part without a title only counts further changes, and stays last.
+            let place = moment.parts.iter().take_while(|part| !part.title.is_empty()).count();
+            let title = self.say("moment.ordered", &nodes);
+            moment.parts.insert(place, Part::titled(title, &nodes, self.say("moment.ordered.detail", &nodes)));
+        }
     }
 
     /// A text about a group of nodes.
@@ -118,11 +128,11 @@ impl OpenRun {
 
     /// A change in the words of its action. `whole` is the run before it.
     fn own_change(&self, action: &Action, whole: &dyn Run) -> Change {
-        let RowContext { lang, names } = self.context_of(RunSide::First);
+        let (RowContext { lang, names }, worded) = self.in_words_of(RunSide::First, action.clone());
         let before = action.node().and_then(|node| part(whole, RunSide::First).node_before(node));
-        let sentence = action_sentence(*lang, action, false, before.as_ref(), names);
+        let sentence = action_sentence(*lang, &worded, false, before.as_ref(), names);
         let title = self.action_title(action);
-        Change { instruction: title.clone(), title, part: Part::of(action.node(), sentence), meaning: None }
+        Change { instruction: title.clone(), part: Part::of(title, action.node(), sentence), meaning: None }
     }
 }
 
@@ -156,10 +166,15 @@ impl Effect<'_> {
             Action::Cut(_) | Action::Heal(_) | Action::Release(_) | Action::Channel(_) | Action::ResetChannels => false,
             // A heal renews the holds that it ends. With a pause, a hold only stands for a message that is not sent yet.
             Action::Hold(_) => !self.actions.iter().any(|other| matches!(other, Action::Heal(_) | Action::Pause(_))),
+            Action::Request { .. } => !self.is_request_before_pause(action),
             Action::Clock { node, .. } => !reset_clocks.contains(node),
             // Messages that are lost with a fault need no sentence.
             _ => action.emptied_link().is_none() || *action == self.actions[0],
         }
+    }
+
+    fn is_request_before_pause(&self, action: &Action) -> bool {
+        matches!(action, Action::Request { client, .. } if self.fate_of(*client) == Some(Fate::Pause))
     }
 
     fn fate_of(&self, node: NodeId) -> Option<Fate> {
@@ -197,7 +212,11 @@ impl Effect<'_> {
         if let Some(own) = action.filter(|_| nodes.len() == 1).map(|action| self.own(&action).part)
             && own.sentence != change.part.sentence
         {
-            change.part = own;
+            change.part = Part { title: change.part.title, ..own };
+        }
+        if let Some(request) = self.actions.iter().find(|action| fate == Fate::Pause && self.is_request_before_pause(action)) {
+            let sentence = sentences([&self.own(request).part.sentence, &change.part.sentence]);
+            change.part = Part { detail: sentence.clone(), sentence, ..change.part };
         }
         Some(change)
     }
@@ -250,7 +269,7 @@ impl Effect<'_> {
         } else {
             let change = self.change("moment.split", &[], String::new());
             let instruction = self.last_cut().map_or(change.instruction, |cut| cut.instruction);
-            Change { instruction, part: Part::of(None, after.sentence()), ..change }
+            Change { instruction, part: Part::of(change.part.title, None, after.sentence()), meaning: None }
         };
         Some(Change { meaning: Some("slides.cut"), ..change })
     }
@@ -259,20 +278,22 @@ impl Effect<'_> {
         Some(self.own(self.actions.iter().rfind(|action| matches!(action, Action::Cut(_)))?))
     }
 
-    /// Whether these nodes are servers among equals, and most of those are on their side.
+    /// Whether these nodes are running servers among equals, and most of those run on their side.
     fn are_in_majority(&self, nodes: &[NodeId], partition: &Partition<'_>) -> bool {
         let topology = topology_of(self.after.spec.run);
         let Some(servers) = topology.groups.iter().find(|group| group.key == Topology::SERVERS) else { return false };
-        let connected = servers.nodes.iter().filter(|node| !partition.is_cut_off(**node)).count();
+        let runs = |node: &NodeId| self.after.spec.run.status(*node) == Some(NodeStatus::Running);
         // A server that completes a majority has not rejoined one.
-        nodes.iter().all(|node| servers.nodes.contains(node)) && 2 * (connected - nodes.len()) > servers.nodes.len()
+        let others = servers.nodes.iter().filter(|node| runs(node) && !partition.is_cut_off(**node) && !nodes.contains(node));
+        nodes.iter().all(|node| servers.nodes.contains(node) && runs(node)) && 2 * others.count() > servers.nodes.len()
     }
 
     /// Held and stalled messages move again. Those of a paused process are a part of its resuming.
     fn flow_change(&self) -> Option<Change> {
         let [before, after] = [&self.before, &self.after].map(|board| board.spec.kernel);
-        if before.links.stalled_count(before.now_us()) > 0 && after.links.stalled_count(after.now_us()) == 0 {
-            return Some(self.change("moment.flow", &[], String::new()));
+        let stalled = after.links.stalled_count(after.now_us());
+        if stalled < before.links.stalled_count(before.now_us()) {
+            return Some(if stalled == 0 { self.change("moment.flow", &[], String::new()) } else { self.own(&self.actions[0]) });
         }
         let is_released = |link: &Link| !after.links.is_held(*link) && self.fate_of(link.0) != Some(Fate::Resume);
         let released = Vec::from_iter(before.links.all_held().filter(is_released));
@@ -319,10 +340,8 @@ impl Effect<'_> {
 
     /// A change whose title has this key. The key of its instruction adds `.do`.
     fn change(&self, key: &str, nodes: &[NodeId], detail: String) -> Change {
-        let title = self.open.say(key, nodes);
-        let sentence = sentences([&format!("{title}."), &detail]);
-        let part = Part { subject: nodes.to_vec(), sentence, detail, ..Part::default() };
-        Change { title, instruction: self.open.say(&format!("{key}.do"), nodes), part, meaning: None }
+        let part = Part::titled(self.open.say(key, nodes), nodes, detail);
+        Change { instruction: self.open.say(&format!("{key}.do"), nodes), part, meaning: None }
     }
 
     fn own(&self, action: &Action) -> Change {

@@ -3,6 +3,7 @@
 use super::lookahead::KeyEvent;
 use super::{KeyMoment, MomentKind, Part};
 use crate::run::OpenRun;
+use netsplit_base::Level;
 use netsplit_view::rows::{EventRow, RowContext};
 use netsplit_words::render::Arg;
 use netsplit_words::{self as words, render};
@@ -12,10 +13,13 @@ impl OpenRun {
     pub(crate) fn caption_of(&self, key_event: &KeyEvent) -> Option<EventRow> {
         let mut row = EventRow { weighty: true, ..self.event(key_event.position - 1)? };
         if row.key != key_event.kind.note {
-            let note = row.notes.iter().find(|note| note.key == key_event.kind.note)?;
+            let index = row.notes.iter().position(|note| note.key == key_event.kind.note)?;
+            let has_own_line = row.has_own_line(index, Level::Everything);
+            let note = &row.notes[index];
             row.key = note.key;
             row.rule = note.rule;
-            row.text = note.text.clone();
+            // Only a note with a line of its own names its run already.
+            row.text = if has_own_line { note.text.clone() } else { self.with_run_name(key_event.run(), note.text.clone()) };
         }
         Some(row)
     }
@@ -38,10 +42,10 @@ impl OpenRun {
     }
 
     pub(super) fn key_event_moment(&self, key_event: KeyEvent) -> Option<KeyMoment> {
-        let mut part = Part::of(Some(key_event.subject), self.caption_of(&key_event)?.text);
-        part.meaning = self.meaning_of(&key_event).unwrap_or_default();
         let title = self.fill_for(&key_event, &format!("{}.title", key_event.kind.meaning));
-        Some(self.moment_here(MomentKind::KeyEvent(Box::new(key_event)), title, part))
+        let mut part = Part::of(title, Some(key_event.subject), self.caption_of(&key_event)?.text);
+        part.meaning = self.meaning_of(&key_event).unwrap_or_default();
+        Some(self.moment_here(MomentKind::KeyEvent(Box::new(key_event)), part))
     }
 
     /// Its sentence begins with that of the violating event.
@@ -57,23 +61,22 @@ impl OpenRun {
         {
             sentence = format!("{} {sentence}", cause.text);
         }
-        Some(self.moment_here(MomentKind::Violation, title, Part::of(row.node, sentence)))
+        Some(self.moment_here(MomentKind::Violation, Part::of(title, row.node, sentence)))
     }
 
     pub(super) fn service_moment(&self) -> Option<KeyMoment> {
         let service = self.service_in(self.session.player(), self.focus())?;
-        let part = Part { sentence: service.text(), detail: service.reason, ..Part::default() };
-        let moment = self.moment_here(MomentKind::Service, service.headline, part);
+        let moment = self.moment_here(MomentKind::Service, Part::titled(service.headline, &[], service.reason));
         Some(KeyMoment { events: moment.events.end..moment.events.end, ..moment })
     }
 
-    /// A moment of the focused run, whose event is the one before the cursor.
-    fn moment_here(&self, kind: MomentKind, title: String, part: Part) -> KeyMoment {
+    /// A moment of the focused run, whose event has just been played.
+    fn moment_here(&self, kind: MomentKind, mut part: Part) -> KeyMoment {
+        part.title = self.with_run_name(self.focus(), part.title);
         let cursor = self.session.cursor();
         KeyMoment {
             kind,
             run: self.focus(),
-            title: self.with_run_name(self.focus(), title),
             parts: vec![part],
             events: cursor.position.saturating_sub(1)..cursor.position,
             at_us: cursor.moment.at_us,

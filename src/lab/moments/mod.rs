@@ -24,10 +24,8 @@ pub struct KeyMoment {
     pub kind: MomentKind,
     /// The run of a pair that it is about.
     pub(crate) run: RunSide,
-    /// One line, without a full stop.
-    pub title: String,
-    /// What happened to each subject. Only a press can have several. The title is about the first.
-    pub(crate) parts: Vec<Part>,
+    /// What happened to each subject. Only a press can have several. The first gives the moment its title.
+    parts: Vec<Part>,
     /// The indexes of its events. A change of the service has none.
     pub events: Range<u64>,
     pub(crate) at_us: u64,
@@ -50,29 +48,40 @@ pub enum MomentKind {
 
 /// The words about one subject of a moment.
 #[derive(Clone, Default)]
-pub(crate) struct Part {
+struct Part {
+    /// One line, without a full stop.
+    title: String,
     /// The nodes that it is about. There are none if it is about the network or the whole service.
-    pub(crate) subject: Vec<NodeId>,
+    subject: Vec<NodeId>,
     /// What happened, in sentences that stand alone.
-    pub(crate) sentence: String,
+    sentence: String,
     /// What remains of them below their title. It may be empty.
-    pub(crate) detail: String,
+    detail: String,
     /// What that means. It may be empty.
-    pub(crate) meaning: String,
+    meaning: String,
     /// Whether it is true only once the requests of its press have arrived.
     needs_order: bool,
 }
 
 impl Part {
     /// A part whose sentence says more than its title.
-    fn of(subject: Option<NodeId>, sentence: String) -> Part {
-        Part { subject: Vec::from_iter(subject), detail: sentence.clone(), sentence, ..Part::default() }
+    fn of(title: String, subject: Option<NodeId>, sentence: String) -> Part {
+        Part { title, subject: Vec::from_iter(subject), detail: sentence.clone(), sentence, ..Part::default() }
+    }
+
+    /// A part whose title is a sentence already.
+    fn titled(title: String, subject: &[NodeId], detail: String) -> Part {
+        Part { sentence: sentences([&format!("{title}."), &detail]), title, subject: subject.to_vec(), detail, ..Part::default() }
     }
 }
 
 impl KeyMoment {
     pub(crate) fn is_press(&self) -> bool {
         matches!(self.kind, MomentKind::Press { .. })
+    }
+
+    pub fn title(&self) -> &str {
+        &self.parts[0].title
     }
 
     /// The nodes that its title is about.

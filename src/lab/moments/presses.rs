@@ -13,14 +13,14 @@ pub(crate) fn press_length(open: &OpenRun, before: &Player, script: &[Interventi
     if at_once.len() == 1 {
         return 1;
     }
+    // A link's groups are guessed from its partitions, and may be shorter than the press.
     let groups = open.groups.on(open.session.cursor().branch);
-    if let Some(group) = groups.iter().find(|group| group.contains(&first.n)) {
-        return at_once.iter().take_while(|done| group.contains(&done.n)).count();
-    }
+    let group = groups.iter().find(|group| group.contains(&first.n));
+    let grouped = group.map_or(1, |group| at_once.iter().take_while(|done| group.contains(&done.n)).count());
     let actions = Vec::from_iter(at_once.iter().map(|done| done.action.clone()));
     let offered = open.offered_presses(before.run(), first.action.node());
     let matching = offered.iter().filter(|press| actions.starts_with(&press.actions));
-    let length = matching.map(|press| press.actions.len()).fold(1, usize::max);
+    let length = matching.map(|press| press.actions.len()).fold(grouped, usize::max);
     // Messages that are lost with a fault belong to it.
     length + actions[length..].iter().take_while(|action| action.emptied_link().is_some()).count()
 }

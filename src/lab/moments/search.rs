@@ -185,8 +185,7 @@ impl KeyMomentSearch {
                 return;
             }
         }
-        let nodes = Vec::from_iter(flipped.iter().map(|fault| fault.node));
-        self.replica.retell_as_ordered(moment, &nodes);
+        self.replica.retell_as_ordered(moment);
     }
 }
 

@@ -128,7 +128,9 @@ impl Playback {
         let actions = Vec::from_iter(taken.map(|done| done.action.clone()));
         let mut row = EventRow { weighty: true, ..run.latest().filter(|_| !actions.is_empty())? };
         if press.len() > 1 {
-            row.text = run.press_moment(&actions, [&before, run.session.player()], &mut Vec::new())?.sentence();
+            let mut moment = run.press_moment(&actions, [&before, run.session.player()], &mut Vec::new())?;
+            run.retell_as_ordered(&mut moment);
+            row.text = moment.sentence();
         }
         Some(row)
     }

@@ -32,6 +32,10 @@ impl Groups {
         }
     }
 
+    pub(crate) fn set(&mut self, branch: BranchId, groups: Vec<Vec<u32>>) {
+        self.of.insert(branch, groups);
+    }
+
     /// Records a group in place of any that it contains.
     pub(crate) fn replace(&mut self, branch: BranchId, numbers: Vec<u32>) {
         self.of.entry(branch).or_default().retain(|group| !group.iter().any(|n| numbers.contains(n)));

@@ -278,7 +278,7 @@ impl OpenRun {
     }
 
     /// The names to describe an action with, and the action with the numbers that go with them. `which` is the default run.
-    fn in_words_of(&self, which: RunSide, action: Action) -> (&RowContext, Action) {
+    pub(crate) fn in_words_of(&self, which: RunSide, action: Action) -> (&RowContext, Action) {
         let which = self.owner(&action).unwrap_or(which);
         let is_renumbered = which == RunSide::Second && matches!(action, Action::Channel(_));
         (self.context_of(which), if is_renumbered { self.session.systems().action_in_second(&action) } else { action })

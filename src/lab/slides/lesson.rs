@@ -115,7 +115,7 @@ fn name_made_stops(finished: &mut OpenRun, lesson: &Lesson, stops: &mut [Stop]) 
     for (step, stop) in lesson.steps.iter().zip(&mut stops[1..]) {
         if is_default_label(&step.text, stop.shot.at.at_us) {
             finished.approach(stop.shot.at, &mut |_| false);
-            let title = moments.iter().find(|moment| moment.shown == stop.shot.at).map(|moment| moment.title.clone());
+            let title = moments.iter().find(|moment| moment.shown == stop.shot.at).map(|moment| moment.title().to_owned());
             stop.title = title.or_else(|| finished.service(RunSide::First).map(|service| service.headline));
         }
     }

@@ -119,7 +119,7 @@ impl Storyboard for Played {
         self.replica.approach(moment.map_or(edge, |moment| moment.shown), spent)?;
         self.replica.set_focus(moment.map_or(self.focus, |moment| moment.run));
         let (title, text) = match moment {
-            Some(moment) => (moment.title.clone(), self.text_of(moment)),
+            Some(moment) => (self.title_of(moment).to_owned(), moment.text()),
             None if index == 0 => (self.say("slides.start", &[]), self.opening()),
             None => (self.ending_title(), self.ending()),
         };
@@ -196,10 +196,10 @@ impl Played {
     }
 
     /// A suggestion's author has written a sentence for each press.
-    fn text_of(&self, moment: &KeyMoment) -> String {
+    fn title_of<'a>(&'a self, moment: &'a KeyMoment) -> &'a str {
         match self.suggested.as_ref().and_then(|suggested| suggested.step_at(moment.at_us)) {
-            Some(step) if moment.is_press() => format!("{step}\n{}", moment.parts[0].meaning).trim().to_owned(),
-            _ => moment.text(),
+            Some(step) if moment.is_press() => step,
+            _ => moment.title(),
         }
     }
 

@@ -403,7 +403,7 @@ fn report(
     if let Some(narrator) = narrator.as_mut().filter(|_| plan.second.is_some()) {
         narrator.prefixes = RunSide::BOTH.map(|which| playback.run_name(which) + ": ");
     }
-    if let Some(narrator) = narrator.as_mut().filter(|_| arguments.level() == Level::Story && !plan.interventions.is_empty()) {
+    if let Some(narrator) = narrator.as_mut().filter(|_| arguments.folds() && !plan.interventions.is_empty()) {
         let mut gauge = Gauge::new();
         narrator.heed(playback.key_moments(&mut |_| gauge.is_low()).unwrap_or_default());
     }
