@@ -34,8 +34,12 @@ pub(super) fn limit(Calls { cluster, config }: &Calls, property: &str, tolerance
             // The server rejects a reused id only while it remembers the id, and a copy of the request may come later.
             tolerance.admits = |_, _, operation| operation.verb != "reuse";
         }
-        // Requests that must fail add nothing to the goodput.
-        "recovers" => tolerance.admits = |_, _, operation| matches!(&*operation.verb, "charge" | "read"),
+        "recovers" => {
+            // Requests that must fail add nothing to the goodput.
+            tolerance.admits = |_, _, operation| matches!(&*operation.verb, "charge" | "read");
+            // The server saves a charge before it replies, so no attempt succeeds while that outlasts the timeout.
+            tolerance.write_us_max = config.timeout_us / 2;
+        }
         _ => {}
     }
 }
