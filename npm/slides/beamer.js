@@ -14,7 +14,7 @@ const PREAMBLE = String.raw`% Convert the pictures first: for f in *.svg; do rsv
 \newsavebox{\slidetext}
 \newlength{\pictureheight}
 \newcommand{\illustrated}[2]{%
-  \sbox{\slidetitle}{\parbox[b]{\textwidth}{\usebeamerfont{frametitle}\strut\insertframetitle\strut}}%
+  \sbox{\slidetitle}{\parbox[b]{\textwidth}{\raggedright\usebeamerfont{frametitle}\strut\insertframetitle\strut}}%
   \sbox{\slidetext}{\parbox[t]{\textwidth}{#2}}%
   \setlength{\pictureheight}{\dimexpr\textheight-\ht\slidetitle-\ht\slidetext-\dp\slidetext-11mm\relax}%
   \ifdim\pictureheight<15mm\setlength{\pictureheight}{15mm}\fi
