@@ -186,7 +186,7 @@ class Story extends Part {
     };
     // A made lesson names a step without an action after its outcome, which would answer the prediction.
     const secret = run.isMadeLesson && scenario.prediction && marks.length === 0 ? run.need().steps() : [];
-    const texts = scenario.steps.map((text, n) => (n > 0 && secret[n] && !secret[n].action ? t("Step {n}", { n: n + 1 }) : text));
+    const texts = scenario.steps.map((text, n) => (n > 0 && secret[n] && !secret[n].action ? t("Watch what happens") : text));
     return { texts, marks, move: special[next] || next };
   }
 

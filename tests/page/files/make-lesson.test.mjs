@@ -9,6 +9,7 @@ const lab = laboratory();
 
 const TITLE = `A "cut" <b>{n}</b> & \\ more`;
 const CAPTION = "Cut <u>two</u> off: {S1, S2}.";
+const LABEL = "The others <i>notice</i>";
 const EXPLANATION = "The larger side elects its own.";
 const TAKEAWAY = "<i>Three</i> of {five} are enough.";
 
@@ -43,6 +44,7 @@ test("a played partition becomes a lesson, and trying, reloading or reopening it
   await openForm(page);
   await field(page, "Title").fill(TITLE);
   await field(page, "Before step 1,").fill(CAPTION);
+  await field(page, /^Label of step 2$/).fill(LABEL);
   await field(page, "Explanation").fill(EXPLANATION);
   await field(page, "Takeaway").fill(TAKEAWAY);
   await page.getByText("Prediction (optional)").click();
@@ -61,7 +63,9 @@ test("a played partition becomes a lesson, and trying, reloading or reopening it
   await page.getByRole("radio", { name: "The majority" }).click();
   await page.locator(".caption-text", { hasText: CAPTION }).waitFor();
   const step = page.locator("[data-key=step]");
-  assert.match(await step.innerText(), /^Partition/);
+  assert.equal(await step.innerText(), "Cut off S1 and S2");
+  const later = page.locator("netsplit-story li", { hasText: LABEL });
+  assert.equal(await later.count(), 0, "a later step's label would answer the prediction");
   let stopsInOutage = 0;
   while (await step.isVisible()) {
     stopsInOutage += await page.locator(".service-card[data-harm]:visible").count();
@@ -69,6 +73,7 @@ test("a played partition becomes a lesson, and trying, reloading or reopening it
     await settled(page);
   }
   assert.ok(stopsInOutage > 0);
+  assert.equal(await later.count(), 1);
   await page.locator(".marks .outage").first().waitFor();
   assert.match(await page.locator(".story-end").innerText(), /elects its own\.\s+.* for\s\d+\sms/);
   await page.getByText(TAKEAWAY).filter({ visible: true }).first().waitFor();

@@ -80,6 +80,11 @@ test("hidden answers stay hidden after an edit and a reload", async (t) => {
     await headline(page, "Which servers can win");
     assert.doesNotMatch(await page.locator("netsplit-lab").textContent(), /S3 can win|would get|of 3/);
   }
+  await page.getByRole("button", { name: "Share" }).click();
+  const download = page.waitForEvent("download");
+  await page.getByRole("button", { name: "Save a picture (SVG)" }).click();
+  assert.match((await download).suggestedFilename(), /-question\.svg$/);
+  await page.keyboard.press("Escape");
   await box.uncheck();
   await headline(page, "S2 or S3 can win");
 });
