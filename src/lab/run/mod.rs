@@ -73,7 +73,8 @@ pub struct OpenRun {
     original_engine: Option<String>,
 }
 
-/// The conditions of a scenario's steps and goal. Use [`Playback::of_lesson`] to also supply the lesson's start and actions.
+/// The conditions of a scenario's steps and goal. Use [`of_lesson`](crate::playback::Playback::of_lesson) to also supply its start
+/// and actions.
 #[derive(Clone, Debug, Default)]
 pub struct Goals {
     /// The condition that completes each step.
