@@ -44,6 +44,6 @@ function returnToRun(app: App) {
 
 function addList(root: LabRoot) {
   const list = Object.assign(document.createElement("netsplit-lessons"), { id: "lessons", role: "main" });
-  root.querySelector("netsplit-tabs")?.after(list);
+  root.querySelector("netsplit-doors")?.after(list);
   loadParts().catch(() => list.replaceChildren(notLoaded()));
 }

@@ -1,4 +1,4 @@
-/** `<netsplit-tabs>`: the tabs How it works, Lessons and Play of the system on screen. Each is a link with an address. */
+/** `<netsplit-doors>`: the tabs How it works, Lessons and Play of the system on screen. Each is a link with an address. */
 
 import { html, nothing, render } from "lit-html";
 import { live } from "lit-html/directives/live.js";
@@ -60,4 +60,4 @@ class Tabs extends Part {
     });
   }
 }
-customElements.define("netsplit-tabs", Tabs);
+customElements.define("netsplit-doors", Tabs);

@@ -8,8 +8,8 @@ import { boxOf, drawn, go, opens, pressInHeader } from "../support/reading.mjs";
 
 const lab = laboratory();
 
-const tab = (page, name) => page.locator("netsplit-tabs").getByRole("link", { name });
-const isCurrent = (page, name) => page.locator("netsplit-tabs [aria-current]", { hasText: name }).waitFor();
+const tab = (page, name) => page.locator("netsplit-doors").getByRole("link", { name });
+const isCurrent = (page, name) => page.locator("netsplit-doors [aria-current]", { hasText: name }).waitFor();
 const list = (page) => page.locator("#lessons");
 const runState = (page) =>
   page.locator("netsplit-lab").evaluate(({ app }) => ({ n: app.run.n, playing: app.run.playing, plan: app.lab.plan() }));
@@ -94,7 +94,7 @@ test("on a phone the tabs share the header's row, in both languages", async (t) 
 test("presentation mode and the reader's own code have no tabs", async (t) => {
   for (const path of ["?present=1#raft/play", "#own/echo"]) {
     const { page } = await lab.visit(t, { path, calm: true });
-    await page.locator("netsplit-tabs").waitFor({ state: "hidden" });
+    await page.locator("netsplit-doors").waitFor({ state: "hidden" });
   }
 });
 
