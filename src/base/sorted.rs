@@ -5,7 +5,7 @@
 
 use super::{EventId, NodeId};
 use std::cmp::Ordering;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::marker::PhantomData;
 
 /// A map by node, as a sorted list. A plan has few enough nodes for that, and it needs a fraction of the code of a `BTreeMap`.
@@ -177,6 +177,14 @@ pub fn set_of<T: Ord>(items: impl Iterator<Item = T>) -> BTreeSet<T> {
     let mut set = BTreeSet::new();
     set.extend(items);
     set
+}
+
+/// Like [`set_of`], for a map.
+#[doc(hidden)]
+pub fn map_of<K: Ord, V>(entries: impl Iterator<Item = (K, V)>) -> BTreeMap<K, V> {
+    let mut map = BTreeMap::new();
+    map.extend(entries);
+    map
 }
 
 #[inline(never)]

@@ -3,7 +3,6 @@
 use super::plan::{Cluster, Plan};
 use netsplit_base::NodeId;
 use netsplit_base::names::plain;
-use std::collections::BTreeSet;
 use std::ops::Deref;
 use std::sync::Mutex;
 
@@ -113,16 +112,18 @@ fn names(plan: &Plan, by_system: impl Fn(NodeId) -> Option<String>) -> Vec<Strin
 }
 
 fn problem(cluster: Cluster, names: &[String]) -> Option<String> {
-    let mut seen = BTreeSet::new();
+    let mut seen = Vec::new();
     for name in names.iter().filter(|name| !name.is_empty()) {
         let fits = |letter: char| letter.is_alphanumeric() || matches!(letter, ' ' | '-' | '_' | '.');
         let is_word = name.contains(char::is_alphabetic) && name.trim_matches([' ', '-', '.']) == name;
         if name.chars().count() > NAME_MAX || !is_word || !name.chars().all(fits) {
             return Some(format!("`{name}` is not a valid node name"));
         }
-        if cluster.node(&plain(name)).is_some() || !seen.insert(plain(name)) {
+        let key = plain(name);
+        if cluster.node(&key).is_some() || seen.contains(&key) {
             return Some(format!("`{name}` is the name of another node"));
         }
+        seen.push(key);
     }
     None
 }
@@ -155,17 +156,16 @@ impl From<&NodeNames> for NodeNames {
 
 /// Interns a list of names for the life of the program, so that it can be copied cheaply.
 fn kept(names: Vec<String>) -> &'static [String] {
-    static KEPT: Mutex<BTreeSet<&'static [String]>> = Mutex::new(BTreeSet::new());
+    static KEPT: Mutex<Vec<&'static [String]>> = Mutex::new(Vec::new());
     if names.iter().all(String::is_empty) {
         return &[];
     }
     let mut kept = KEPT.lock().unwrap_or_else(|broken| broken.into_inner());
-    if let Some(known) = kept.get(names.as_slice()) {
-        return known;
+    let place = kept.partition_point(|known| **known < *names);
+    if kept.get(place).is_none_or(|known| **known != *names) {
+        kept.insert(place, names.leak());
     }
-    let names: &'static [String] = names.leak();
-    kept.insert(names);
-    names
+    kept[place]
 }
 
 #[cfg(test)]

@@ -7,7 +7,7 @@ use super::trace::{Entry, Executions};
 use crate::finding::Finding;
 use crate::text::{File, Text};
 use crate::time;
-use std::collections::BTreeSet;
+use netsplit_base::sorted;
 
 /// Words that name a host together with the number after them.
 const NUMBERED: [&str; 8] = ["node", "server", "client", "process", "peer", "replica", "worker", "rank"];
@@ -196,7 +196,7 @@ fn host_source<'a>(lines: &[Line<'a>], layout: Layout, path: Option<&str>) -> Op
     let words: Vec<&str> = named.map(|line| first_word(line.rest)).collect();
     // The first word of a sentence is not a host. A host is set apart, has a number, or recurs.
     let are_marked = layout.syslog || words.iter().all(|word| is_set_apart(word) || has_digit(word) || is_component(word));
-    let distinct = words.iter().collect::<BTreeSet<_>>().len();
+    let distinct = sorted::set_of(words.iter()).len();
 
     // If many lines begin with a known component such as [main], other names without a number are components too.
     let a_third_are_components = words.len() * 3 <= lines.len() * 2;

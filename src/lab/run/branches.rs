@@ -2,12 +2,12 @@
 
 use super::OpenRun;
 use super::rows::{BranchRow, InterventionRow};
+use litemap::LiteMap;
 use netsplit_base::{EventId, NodeId, RunSide, sorted};
 use netsplit_contract::inspect::{NodeBefore, NodeStatus, RequestWay};
 use netsplit_sim::plan::{Action, Intervention};
 use netsplit_timeline::{Acted, BranchId, BranchInfo, BranchName};
 use netsplit_words as words;
-use std::collections::BTreeMap;
 
 /// The maximum number of node snapshots kept from just before user actions.
 const BEFORE_MAX: usize = 256;
@@ -149,11 +149,11 @@ impl OpenRun {
 
 /// Appends a number to every name that repeats an earlier one.
 fn number_duplicates(names: &mut [String]) {
-    let mut taken = BTreeMap::new();
+    let mut taken = LiteMap::new_vec();
     for name in names {
         let own = name.clone();
         let mut n = taken.get(&own).copied().unwrap_or(0);
-        while taken.contains_key(name) {
+        while taken.contains_key(&*name) {
             n += 1;
             *name = format!("{own} ({})", n + 1);
         }

@@ -3,7 +3,7 @@
 use crate::recorded::Recorded;
 use crate::schema::{self as text, Chance, Shift, Span, Time};
 use netsplit_base::ids::PlaceKind;
-use netsplit_base::{EventId, NodeId, RunSide};
+use netsplit_base::{EventId, NodeId, RunSide, sorted};
 use netsplit_contract::inspect::SystemInfo;
 use netsplit_node::Class;
 use netsplit_sim::naming::NodeNames;
@@ -53,7 +53,7 @@ impl Writer<'_> {
             until: time(generator.end_us),
             every: span(generator.every_us_min, generator.every_us_max),
             keys: generator.keys,
-            mix: generator.mix.iter().cloned().collect(),
+            mix: sorted::map_of(generator.mix.iter().cloned()),
         });
         let faults = plan
             .faults
@@ -207,7 +207,7 @@ impl Writer<'_> {
             TraitorAct::Split(audience) => text::Action::TwoFaces { node, second: self.nodes(audience) },
             TraitorAct::Write => text::Action::WriteByHand(node),
             TraitorAct::Tell(told) => {
-                text::Action::Tell { node, lies: told.iter().map(|(to, lie)| (self.node(*to), lie.clone())).collect() }
+                text::Action::Tell { node, lies: sorted::map_of(told.iter().map(|(to, lie)| (self.node(*to), lie.clone()))) }
             }
         }
     }

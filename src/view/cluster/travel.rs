@@ -2,13 +2,12 @@
 
 use super::frame::Frame;
 use super::{link, logs};
-use netsplit_base::NodeId;
+use netsplit_base::{NodeId, sorted};
 use netsplit_contract::inspect::MessageView;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::Point;
 use netsplit_drawing::layout::Placement;
 use netsplit_drawing::selectable::Selectable;
-use std::collections::BTreeMap;
 
 /// More messages than this on one way from node to node are a band.
 pub(super) const BAND_FROM: usize = 6;
@@ -144,12 +143,12 @@ fn bundle(frame: &Frame<'_>, all: &mut [Placed<'_>]) {
         let panel = frame.panel(node);
         if panel.has_many_clients() && frame.cluster().is_client(node) { panel.clients[0] } else { node }
     };
-    let mut bundles: BTreeMap<_, Vec<usize>> = BTreeMap::new();
-    for (n, placed) in all.iter().enumerate() {
-        bundles.entry((end(placed.message.from), end(placed.message.to), placed.message.kind)).or_default().push(n);
-    }
-    for ((from, to, _), bundle) in bundles.into_iter().filter(|(_, bundle)| bundle.len() > BAND_FROM) {
-        for &n in &bundle {
+    let ways = Vec::from_iter(all.iter().map(|placed| (end(placed.message.from), end(placed.message.to), placed.message.kind)));
+    let mut order = Vec::from_iter(0..all.len());
+    sorted::sort_by_key(&mut order, |n| ways[*n]);
+    for bundle in order.chunk_by(|a, b| ways[*a] == ways[*b]).filter(|bundle| bundle.len() > BAND_FROM) {
+        let (from, to, _) = ways[bundle[0]];
+        for &n in bundle {
             all[n].dot = !frame.points_at(Selectable::Message(all[n].message.id));
             if frame.group(from).or(frame.group(to)).is_some() {
                 all[n].crowd = bundle.len();

@@ -252,14 +252,16 @@ impl HistoryView<'_> {
     }
 
     fn assign_rows(&self, layout: &mut Layout) {
-        let mut bars: Vec<_> = layout.bars.iter_mut().map(|bar| (self.source.operation(bar.index).client, bar)).collect();
-        // Shorter names first, so that client 9 is above client 10.
-        bars.sort_by_cached_key(|(client, _)| {
-            let name = self.client(*client);
-            (name.len(), name, *client)
-        });
+        let mut bars = Vec::new();
+        for bar in &mut layout.bars {
+            let client = self.source.operation(bar.index).client;
+            let name = self.client(client);
+            // Shorter names first, so that client 9 is above client 10.
+            bars.push(((name.len(), name, client), bar));
+        }
+        sorted::sort_by(&mut bars, |(a, _), (b, _)| a.cmp(b));
         let mut ends: Vec<f64> = Vec::new();
-        for (client, bar) in bars {
+        for ((_, _, client), bar) in bars {
             let free = (0..ends.len()).find(|row| !layout.stacked && layout.rows[*row] == client && ends[*row] < bar.left);
             bar.row = free.unwrap_or(ends.len());
             if free.is_none() {

@@ -281,7 +281,7 @@ impl Reader {
         self.replay = Replay {
             name,
             lines,
-            counts: latest.into_keys().map(|host| (host, 0)).collect(),
+            counts: sorted::map_of(latest.into_keys().map(|host| (host, 0))),
             pending: Pending::default(),
             unordered: spans_files && self.untimed,
         };

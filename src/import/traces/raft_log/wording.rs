@@ -7,6 +7,7 @@ use super::tokens::{in_english, tokens};
 use super::{MAYBE_LEADER, MAYBE_VOTE, ROLE, TERM, VOTE, field, has_facts, unclear};
 use crate::regex::{Outcome, Program, Search};
 use crate::traces::{Event, Finding, Trace};
+use netsplit_base::sorted;
 use std::collections::BTreeMap;
 
 /// The server that a line is about, if that is not the server that logs it.
@@ -69,7 +70,7 @@ impl Wording {
             let (start, end) = found.group(n)?;
             Some((name.as_str(), text[start..end].trim()))
         });
-        Some(groups.collect())
+        Some(sorted::map_of(groups))
     }
 
     /// Whether the pattern, which matches the event's line, does so only with the word that was read as the host. Then the line

@@ -2,6 +2,7 @@
 
 use crate::regex::spaces;
 use crate::traces::trace::Trace;
+use netsplit_base::sorted;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Makes names unique. Each candidate is a name and whether it was valid unchanged; those have priority. Duplicates get
@@ -78,7 +79,7 @@ pub(super) fn of_keys(fields: &[&str]) -> Vec<String> {
 
 /// The sorted field names of all traces, and for each trace the indexes of its fields among them.
 pub(super) fn all_fields<'a>(traces: &[&'a Trace]) -> (Vec<&'a str>, Vec<Vec<usize>>) {
-    let all: BTreeSet<&str> = traces.iter().flat_map(|trace| trace.fields.iter().map(String::as_str)).collect();
+    let all = sorted::set_of(traces.iter().flat_map(|trace| trace.fields.iter().map(String::as_str)));
     let all: Vec<&str> = all.into_iter().collect();
     let place = |field: &String| all.binary_search(&field.as_str()).unwrap_or_default();
     let places = traces.iter().map(|trace| trace.fields.iter().map(place).collect()).collect();

@@ -13,7 +13,7 @@ use crate::core::client::Client;
 use crate::core::message::{Ask, ClockResponse, Object};
 use crate::core::replica::Replica;
 use netsplit_base::encode::items;
-use netsplit_base::{EventId, NodeId, NodeMap, Note, NoteKind, OpId, encode_fields};
+use netsplit_base::{EventId, NodeId, NodeMap, Note, NoteKind, OpId, encode_fields, sorted};
 use netsplit_sim::trace::{Event, EventKind};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -182,7 +182,7 @@ impl Versions {
     fn false_sibling(&self, key: u32, object: &Object, added: &[u64]) -> Option<u64> {
         let values: Vec<u64> = object.iter().map(|(_, value)| *value).collect();
         let writes = added.iter().filter_map(|value| self.writes.get(&(key, *value)));
-        let replaced_by_added: BTreeSet<u64> = writes.flat_map(|write| write.replaces.iter().copied()).collect();
+        let replaced_by_added = sorted::set_of(writes.flat_map(|write| write.replaces.iter().copied()));
         for (at, value) in values.iter().enumerate() {
             if replaced_by_added.contains(value) {
                 return Some(*value);

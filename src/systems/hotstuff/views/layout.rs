@@ -182,7 +182,7 @@ pub(super) fn index_of(columns: &[Column], view: u64) -> usize {
 
 /// The columns for all blocks, if they are few. Rivals and conflicts need wider columns for their names.
 fn whole_chain(frame: &Frame<'_>) -> Option<Vec<Column>> {
-    let views: BTreeSet<u64> = frame.blocks.views_before(u64::MAX).take(WHOLE_MAX + 1).chain([frame.newest_view()]).collect();
+    let views = sorted::set_of(frame.blocks.views_before(u64::MAX).take(WHOLE_MAX + 1).chain([frame.newest_view()]));
     let is_plain = frame.conflict.is_none() && views.iter().all(|view| frame.blocks.of_view(*view).len() <= 1);
     (is_plain && views.len() <= WHOLE_MAX).then(|| with_folds(frame, &views))
 }
@@ -192,7 +192,7 @@ fn columns(frame: &Frame<'_>, reasons: &[Reason], room: &Widths) -> Vec<Column> 
     let newest = frame.newest_view();
     let recent = || frame.blocks.views_before(newest + 1).take(NEWEST_MAX);
     let request = recent().find(|view| frame.blocks.of_view(*view).iter().any(|block| block.id.digest.request.is_some()));
-    let mut views = BTreeSet::from([newest]);
+    let mut views = sorted::set_of(std::iter::once(newest));
     let mut add = |view: u64, width: f64| {
         if views.insert(view) && room.share(&with_folds(frame, &views)) < width {
             views.remove(&view);

@@ -11,7 +11,7 @@ use crate::core::message::{Message, Token};
 use crate::core::node::{LockNode, NodeEvent};
 use crate::core::role::{Holder, Role};
 use crate::core::session::SessionEvent;
-use netsplit_base::{LocalTime, NodeId, Note, encode_fields};
+use netsplit_base::{LocalTime, NodeId, Note, encode_fields, sorted};
 use netsplit_raft::core as raft;
 use netsplit_sim::trace::Event;
 use netsplit_sim::{Deployment, World};
@@ -80,8 +80,7 @@ impl Grants {
     ) {
         tokens.for_each(|token| self.of.entry(token).or_default().asked_us = now.monotonic_us);
         if self.of.len() > self.many.max(FEW) {
-            let known: BTreeSet<Token> =
-                all().flat_map(|(_, client, _)| client.sessions.iter().map(|session| session.token)).collect();
+            let known = sorted::set_of(all().flat_map(|(_, client, _)| client.sessions.iter().map(|session| session.token)));
             self.of.retain(|token, _| known.contains(token));
             self.many = 2 * self.of.len();
         }

@@ -148,5 +148,5 @@ fn left<D: Deployment<Node = Role>>(world: &World<D>) -> BTreeSet<Token> {
         Some(Message::Set { token, .. }) => Some(*token),
         _ => None,
     });
-    kept.flatten().chain(sent).collect()
+    sorted::set_of(kept.flatten().chain(sent))
 }

@@ -11,7 +11,7 @@ use crate::core::consensus::replica::Replica;
 use crate::core::role::Holder;
 use crate::core::session::SessionEvent;
 use netsplit_base::encode::items;
-use netsplit_base::{Chunked, Encode, Encoder, EventId, NodeId, NodeMap, Note};
+use netsplit_base::{Chunked, Encode, Encoder, EventId, NodeId, NodeMap, Note, sorted};
 use netsplit_raft::core::entry;
 use netsplit_sim::trace::Event;
 use netsplit_toolkit::replicated::locks::command::{Command, Mode, Revision};
@@ -152,7 +152,7 @@ impl Queues {
                 set(&mut self.gone, old.created, (event.at_us, event.id));
             }
         }
-        self.newest.1 = table.names().map(|name| (name, table.queue(name).to_vec())).collect();
+        self.newest.1 = sorted::map_of(table.names().map(|name| (name, table.queue(name).to_vec())));
     }
 }
 

@@ -1,13 +1,14 @@
 //! Decides which server and Raft group wrote each line of the crate `raft`. One process may run thousands of groups.
 
 use super::{Record, Statement, Stream};
-use std::collections::{BTreeMap, BTreeSet};
+use netsplit_base::sorted;
+use std::collections::BTreeMap;
 
 /// Names the server of each record where it can be known. Returns the lines that could hide a second leader or vote.
 pub(super) fn attribute(records: &mut [Record], streams: &[Stream]) -> Vec<u32> {
     let reports = || records.iter().filter(|record| record.statement.has_facts() || record.statement.term.is_some());
-    let groups: BTreeSet<_> = reports().map(|record| record.statement.cluster.clone()).collect();
-    let named: BTreeSet<u32> = reports().filter(|record| record.statement.server.is_some()).map(|record| record.stream).collect();
+    let groups = sorted::set_of(reports().map(|record| record.statement.cluster.clone()));
+    let named = sorted::set_of(reports().filter(|record| record.statement.server.is_some()).map(|record| record.stream));
     let mut lines = Vec::new();
     for Record { statement, stream, line, .. } in records.iter_mut() {
         if statement.server.is_none() && statement.has_facts() && !named.contains(stream) {

@@ -2,6 +2,7 @@
 
 use super::hashicorp::Candidacy;
 use super::{Record, Statement, Stream};
+use netsplit_base::sorted;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The most candidates that are searched for the author of a line, so that reading stays linear.
@@ -132,7 +133,7 @@ fn shares_file(streams: &[Stream], n: usize) -> bool {
 fn doubtful_lines(records: &[Record]) -> Vec<u32> {
     let statements = records.iter().map(|record| &record.statement);
     let known_leaders = statements.filter(|statement| statement.role == Some("leader") && statement.server.is_some());
-    let terms_with_leader: BTreeSet<_> = known_leaders.map(|statement| statement.term).collect();
+    let terms_with_leader = sorted::set_of(known_leaders.map(|statement| statement.term));
     let mut latest_by_term_and_voter: BTreeMap<(u64, Option<&str>), &Record> = BTreeMap::new();
     let mut lines = Vec::new();
     for record in records {

@@ -4,7 +4,7 @@
 
 use super::notes;
 use crate::core::ap::{Change, Object, Replica};
-use netsplit_base::{Encode, Encoder, NodeId, NodeMap, Note};
+use netsplit_base::{Encode, Encoder, NodeId, NodeMap, Note, sorted};
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
@@ -52,7 +52,7 @@ impl LostRecords {
     pub(super) fn restarted(&mut self, node: NodeId, replica: &Replica) {
         let copies = self.replicas.entry(node).or_default();
         copies.unsaved.clear();
-        let found = replica.objects().map(|(key, object)| (key, Arc::new(object.clone()))).collect();
+        let found = sorted::map_of(replica.objects().map(|(key, object)| (key, Arc::new(object.clone()))));
         for (key, saved) in std::mem::replace(&mut copies.saved, found) {
             if replica.is_home(key) && replica.object(key).is_none_or(|found| !found.seen.includes(&saved.seen)) {
                 copies.lost.entry(key).or_default().push(saved);
