@@ -260,6 +260,18 @@ fn a_made_lesson_names_its_steps_after_its_moments_unless_the_author_does() {
 }
 
 #[test]
+fn the_caption_of_a_repair_has_only_its_changes() {
+    let mut lab = opened("raft", None);
+    flip(&mut lab, "S2: Down");
+    flip(&mut lab, "S3: Paused");
+    wait(&mut lab, 100);
+    press(&mut lab, "repair");
+    wait(&mut lab, 100);
+    let stops = lab.make_lesson(&LessonForm::default()).expect("the run makes a lesson").stops;
+    assert!(stops.iter().any(|stop| stop.caption == "Everything is repaired. S3 resumes. S2 restarts."), "{stops:?}");
+}
+
+#[test]
 fn the_slides_of_a_regions_errors_show_them_begin_and_end() {
     let mut lab = opened("router", None);
     flip(&mut lab, "Virginia: Down");

@@ -94,9 +94,12 @@ impl KeyMoment {
         sentences(self.parts.iter().map(|part| &part.sentence))
     }
 
-    /// The same, with each meaning beside its subject.
+    /// The same, with its meaning if it has one subject. Below a picture, there is no room for several meanings.
     pub(crate) fn caption(&self) -> String {
-        sentences(self.parts.iter().flat_map(|part| [&part.sentence, &part.meaning]))
+        match &self.parts[..] {
+            [only] => sentences([&only.sentence, &only.meaning]),
+            _ => self.sentence(),
+        }
     }
 
     /// The paragraphs below the title. A key event's meaning is left to its callout.
