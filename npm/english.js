@@ -1,4 +1,4 @@
-// Replaces the page's ui/language.ts in the package, which has no document and no translation files.
+// Replaces the page's base/language.ts in the package, which has no document and no translation files.
 
 export const language = () => "en";
 

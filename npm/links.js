@@ -1,6 +1,6 @@
 // Converts between runs and the text of links, with the page's own encoder. links.d.ts documents the functions.
 import { Lab } from "../dist/netsplit.js";
-import { packedOf, textOf } from "../www/app/link.ts";
+import { packedOf, textOf } from "../www/app/address/link.ts";
 
 export async function openLink(text, options) {
   if (typeof text !== "string") return failure("link-text", "text", "This is not a link to a run.", "Pass the link as a string.");

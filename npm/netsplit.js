@@ -3,7 +3,7 @@
 import quickJs from "@jitl/quickjs-wasmfile-release-sync/wasm";
 import load, { setEngine } from "../dist/netsplit.js";
 import gzipped from "../dist/netsplit_bg.wasm";
-import { QuickJsEngine } from "../www/engine/engine.ts";
+import { QuickJsEngine } from "../www/app/engine/engine.ts";
 
 export * from "../dist/netsplit.js";
 export { linkOf, openLink } from "./links.js";

@@ -24,16 +24,16 @@ await sortFunctions(join(site, "netsplit_bg.wasm"));
 for (const file of ["netsplit.js", "netsplit.d.ts"]) addStart(join(site, file));
 
 /** The entry module of each HTML file. */
-const PAGES = { "index.html": "app/main.ts", "embed.html": "embed/embed.ts" };
+const PAGES = { "index.html": "entries/lab/main.ts", "embed.html": "entries/embed/embed.ts" };
 /** Their inline scripts. An embed downloads no wasm until it is needed. */
-const INLINE = { "index.html": "app/inline.ts", "embed.html": "app/blocked.ts" };
+const INLINE = { "index.html": "entries/lab/inline.ts", "embed.html": "entries/common/blocked.ts" };
 /** Published as `lab/link.js`, for others to import. */
-const PUBLIC = "app/link.ts";
+const PUBLIC = "app/address/link.ts";
 
 // The worker includes the glue: the service worker knows the version of a tab, but not that of a worker's own requests.
 const worker = await build({
   ...SHORT,
-  entryPoints: [join(www, "explorer/worker.ts")],
+  entryPoints: [join(www, "app/explorer/worker.ts")],
   outdir: join(site, "lab"),
   format: "iife",
   entryNames: "explorer-[name]-[hash]",
@@ -53,7 +53,7 @@ const [workerPath = ""] = Object.keys(worker.metafile.outputs);
 // As one of the page's chunks, the writer would add esbuild's helpers for CommonJS to every first download.
 const pptx = await build({
   ...SHORT,
-  entryPoints: [join(www, "slides/pptx.ts")],
+  entryPoints: [join(www, "share/slides/pptx.ts")],
   outdir: join(site, "lab"),
   format: "esm",
   entryNames: "[name]-[hash]",
@@ -61,14 +61,14 @@ const pptx = await build({
 });
 const [pptxPath = ""] = Object.keys(pptx.metafile.outputs);
 
-/** @type {import("esbuild").Plugin} Wraps dynamic imports; www/ui/language.ts says why. */
+/** @type {import("esbuild").Plugin} Wraps dynamic imports; www/base/language.ts says why. */
 const importsInTurn = {
   name: "imports-in-turn",
   setup: ({ onLoad }) =>
     onLoad({ filter: /\.ts$/ }, ({ path }) => {
       const source = readFileSync(path, "utf8");
       const wrapped = source.replaceAll(/(?<!typeof )\bimport\("[^"]+"\)/g, "importInTurn(() => $&)");
-      const helper = `import { importInTurn } from ${JSON.stringify(join(www, "ui/language.ts"))};`;
+      const helper = `import { importInTurn } from ${JSON.stringify(join(www, "base/language.ts"))};`;
       return wrapped === source ? null : { contents: wrapped + helper, loader: "ts" };
     }),
 };
@@ -110,32 +110,36 @@ function bundleOf(name) {
 writeFileSync(join(site, "lab/link.js"), `export * from "./${bundleOf(PUBLIC).file}";\n`);
 
 // Classic scripts for other pages, under names that never change.
-for (const [name, path] of Object.entries({ "host/fence.ts": "fence.js", "host/scorm.ts": "lab/scorm.js" }))
+for (const [name, path] of Object.entries({
+  "entries/host-page/fence.ts": "fence.js",
+  "entries/host-page/scorm.ts": "lab/scorm.js",
+}))
   writeFileSync(join(site, path), await scriptWithTexts(name));
 
-// The style sheets that are not inlined.
+/** The style sheets that are not inlined, by their published names in `styles/`. */
+const SHEETS = {
+  code: "course/code-editor/workbench.css",
+  drag: "views/time-bar/flags/flags.css",
+  "embed-lab": "entries/embed/lab.css",
+  given: "panels/playground/given-form.css",
+  glossary: "course/glossary/glossary.css",
+  "make-lesson": "share/make-lesson/make-lesson.css",
+  manual: "entries/manual/manual.css",
+  play: "panels/playground/playground.css",
+  scorm: "entries/host-page/scorm.css",
+  slides: "share/slides/slides.css",
+  walkthrough: "course/walkthrough/walkthrough.css",
+};
 await build({
   ...SHORT,
-  entryPoints: [
-    "code",
-    "drag",
-    "embed-lab",
-    "make-lesson",
-    "given",
-    "glossary",
-    "manual",
-    "play",
-    "scorm",
-    "slides",
-    "walkthrough",
-  ].map((name) => join(www, `styles/${name}.css`)),
+  entryPoints: Object.entries(SHEETS).map(([out, path]) => ({ in: join(www, path), out })),
   outdir: join(site, "styles"),
 });
 writeManual(join(www, ".."), site);
 // This script is not in lab/, which every visitor of the lab stores for offline use.
 const manual = await build({
   ...SHORT,
-  entryPoints: [join(www, "manual/main.ts")],
+  entryPoints: [join(www, "entries/manual/main.ts")],
   outfile: join(site, "docs/manual.js"),
   metafile: true,
 });

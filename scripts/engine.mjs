@@ -1,4 +1,4 @@
-// The parts of www/engine/ that every bundle must get byte for byte, so that a run has the same fingerprint in all of them.
+// The parts of www/app/engine/ that every bundle must get byte for byte, so that a run has the same fingerprint in all of them.
 
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
@@ -6,17 +6,17 @@ import { build } from "esbuild";
 
 const PACKAGE = "@jitl/quickjs-wasmfile-release-sync";
 /**
- * The version whose minified names www/engine/machine.ts uses. For another version, look them up in the package's
+ * The version whose minified names www/app/engine/machine.ts uses. For another version, look them up in the package's
  * dist/emscripten-module.browser.mjs, and run tests/page/code/engine.test.mjs.
  */
 const QUICKJS = "0.32.0";
-/** Increase this when a change in www/engine/ changes runs. Older links then say that the engine changed. */
+/** Increase this when a change in www/app/engine/ changes runs. Older links then say that the engine changed. */
 const REVISION = 2;
 
 const pathOf = (/** @type {string} */ specifier) => fileURLToPath(import.meta.resolve(specifier));
 
 if (JSON.parse(readFileSync(pathOf(`${PACKAGE}/package.json`), "utf8")).version !== QUICKJS)
-  throw new Error(`www/engine/machine.ts is written for ${PACKAGE} ${QUICKJS}`);
+  throw new Error(`www/app/engine/machine.ts is written for ${PACKAGE} ${QUICKJS}`);
 
 export const ENGINE_WASM = pathOf(`${PACKAGE}/wasm`);
 /** The path of that wasm in the site. */
@@ -25,7 +25,7 @@ export const ENGINE_PATH = `lab/quickjs-${QUICKJS}.wasm`;
 export const ENGINE_PACKAGES = [PACKAGE, "acorn"];
 
 const { outputFiles } = await build({
-  entryPoints: [pathOf("../www/engine/prelude/main.ts")],
+  entryPoints: [pathOf("../www/app/engine/prelude/main.ts")],
   bundle: true,
   minify: true,
   target: "es2022",
@@ -33,10 +33,10 @@ const { outputFiles } = await build({
   write: false,
 });
 
-const effects = pathOf("../www/engine/standalone/effects.mts");
+const effects = pathOf("../www/app/engine/standalone/effects.mts");
 const standalone = await build({
-  entryPoints: [pathOf("../www/engine/standalone/main.mts")],
-  absWorkingDir: pathOf("../www/engine"),
+  entryPoints: [pathOf("../www/app/engine/standalone/main.mts")],
+  absWorkingDir: pathOf("../www/app/engine"),
   bundle: true,
   platform: "node",
   format: "iife",
@@ -47,7 +47,7 @@ const standalone = await build({
   ],
 });
 
-/** The option `define` for a bundle with www/engine/engine.ts. */
+/** The option `define` for a bundle with www/app/engine/engine.ts. */
 export const ENGINE_DEFINE = {
   ENGINE_PATH: JSON.stringify(ENGINE_PATH),
   ENGINE_PRELUDE: JSON.stringify(`(() => { ${outputFiles[0]?.text} return prelude.default })()`),

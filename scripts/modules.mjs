@@ -1,4 +1,4 @@
-// Links the small wasm modules of src/modules/, and writes the data that they need beside them. www/app/wasm.ts loads both.
+// Links the small wasm modules of src/modules/, and writes the data that they need beside them. www/app/wasm/wasm.ts loads both.
 
 import { execFile } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";

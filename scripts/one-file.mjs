@@ -1,4 +1,4 @@
-// Packs a built site into one HTML file. www/one-file/ is the code that unpacks it.
+// Packs a built site into one HTML file. www/entries/one-file/ is the code that unpacks it.
 
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
@@ -19,7 +19,7 @@ const PACKED = /^(index\.html|embed\.html|.+\.wasm|(data|docs|styles)\/.+(?<!\.j
  */
 export async function oneFile(root, files) {
   const script = await bundle(root, String(files.get("netsplit.js")));
-  const classic = inert(await scriptWithTexts("one-file/inline.ts"));
+  const classic = inert(await scriptWithTexts("entries/one-file/inline.ts"));
   const styles = [...files].flatMap(([path, content]) => {
     if (path.endsWith(".css")) return [String(content)];
     return path.endsWith(".html") ? (/<style>(.*?)<\/style>/s.exec(String(content))?.slice(1) ?? []) : [];
@@ -70,7 +70,7 @@ async function bundle(/** @type {string} */ root, /** @type {string} */ glue) {
   });
   const { outputFiles } = await build({
     ...SHORT,
-    entryPoints: [join(root, "www/one-file/main.ts")],
+    entryPoints: [join(root, "www/entries/one-file/main.ts")],
     define: { ...ENGINE_DEFINE, PPTX_WRITER: '""' },
     // This format refuses a top-level `await`, with which the bundle's modules would wait for each other forever.
     format: "iife",
@@ -81,14 +81,16 @@ async function bundle(/** @type {string} */ root, /** @type {string} */ glue) {
         name: "one-file",
         setup({ onResolve, onLoad }) {
           onResolve({ filter: /\/files\.ts$/ }, ({ path, resolveDir }) =>
-            join(resolveDir, path) === join(root, "www/app/files.ts") ? { path: join(root, "www/one-file/files.ts") } : null,
+            join(resolveDir, path) === join(root, "www/base/download/files.ts")
+              ? { path: join(root, "www/entries/one-file/files.ts") }
+              : null,
           );
-          onLoad({ filter: /\/ui\/language\.ts$/ }, ({ path }) => ({
+          onLoad({ filter: /\/base\/language\.ts$/ }, ({ path }) => ({
             contents: readFileSync(path, "utf8").replace(/^await speakPreferred\(\);$/m, ""),
             loader: "ts",
           }));
           // The file cannot read itself, so it makes no SCORM package.
-          onLoad({ filter: /\/share\/scorm-package\.ts$/ }, () => ({ contents: "" }));
+          onLoad({ filter: /\/scorm-package\.ts$/ }, () => ({ contents: "" }));
           onResolve({ filter: /^netsplit:glue$/ }, ({ path }) => ({ path, namespace: "glue" }));
           onLoad({ filter: /./, namespace: "glue" }, () => ({
             contents: `export default function () { ${code}; return glue; }`,
@@ -100,7 +102,7 @@ async function bundle(/** @type {string} */ root, /** @type {string} */ glue) {
   return inert(outputFiles[0]?.text ?? "");
 }
 
-/** The data blocks that www/one-file/archive.ts describes. */
+/** The data blocks that www/entries/one-file/archive.ts describes. */
 function packs(/** @type {Map<string, Buffer>} */ files) {
   /** @type {Map<string, [string, Buffer][]>} */
   const groups = new Map();

@@ -1,4 +1,4 @@
-// Draws what an embed shows before it loads the wasm. www/embed/poster.ts reads these files.
+// Draws what an embed shows before it loads the wasm. www/entries/embed/poster.ts reads these files.
 
 /**
  * One file for each scenario and playground, with its title, its question and its opening picture in every language and theme.

@@ -1,4 +1,4 @@
-// Builds the service worker in www/worker/ for one version of the site.
+// Builds the service worker in www/entries/service-worker/ for one version of the site.
 
 import { createHash } from "node:crypto";
 import { join } from "node:path";
@@ -30,7 +30,7 @@ export async function withServiceWorker(root, files) {
   const names = [...new Set([...site.keys()].map((path) => path.split("/", 1)[0]))];
   const { outputFiles } = await build({
     ...SHORT,
-    entryPoints: [join(root, "www/worker/service-worker.ts")],
+    entryPoints: [join(root, "www/entries/service-worker/service-worker.ts")],
     define: { BUILD: JSON.stringify({ version, listHash: digest(list).toString("base64"), names }) },
     write: false,
   });

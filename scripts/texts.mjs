@@ -1,4 +1,4 @@
-// Merges the files of a language into what www/ui/language.ts loads.
+// Merges the files of a language into what www/base/language.ts loads.
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,6 +1,6 @@
 // The CSV, for spreadsheets: a row for each solution and each skipped file or folder.
 
-import { pointsOf } from "../../www/code/points.ts";
+import { pointsOf } from "../../www/app/code/points.ts";
 import { printable, reasonOf } from "./report.js";
 
 /** The characters that fit into a cell of Excel. */

@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { sep } from "node:path";
 import { getSystemErrorMap } from "node:util";
-import { partsOf } from "../../www/engine/program-file.ts";
+import { partsOf } from "../../www/app/engine/program-file.ts";
 
 /** The editor's limit, in bytes of JSON. */
 const CODE_MAX = 65_000;

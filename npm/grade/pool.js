@@ -2,7 +2,7 @@
 
 import { once, setMaxListeners } from "node:events";
 import { Worker } from "node:worker_threads";
-import { passedCount } from "../../www/code/points.ts";
+import { passedCount } from "../../www/app/code/points.ts";
 
 /** The number of tests that the starting code passes with the solutions' seeds. It is 0 if there is a `problem`. */
 export async function measureBaseline({ source, code }, settings) {

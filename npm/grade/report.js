@@ -1,6 +1,6 @@
 // The report for the terminal. Links are long, so the table comes last.
 
-import { pointsOf } from "../../www/code/points.ts";
+import { pointsOf } from "../../www/app/code/points.ts";
 
 /** The widest name that other rows are aligned with. */
 const NAME_MAX = 60;

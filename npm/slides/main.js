@@ -1,6 +1,6 @@
 // The command `netsplit-page slides`. scripts/package bundles this folder into one file beside the package's entry.
 
-import { textOf } from "../../www/app/link.ts";
+import { textOf } from "../../www/app/address/link.ts";
 import { unwrap } from "../netsplit.js";
 import { beamer } from "./beamer.js";
 import { writeFolder } from "./folder.js";

@@ -3,7 +3,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { siteLab } from "../site-lab.mjs";
 
-/** @typedef {import("../../www/manual/entries.ts").Entry} Entry */
+/** @typedef {import("../../www/course/search/entries.ts").Entry} Entry */
 
 const LAB = "index.html";
 const PLAYGROUND_NAMES = { en: ["playground", "free play", "sandbox"], de: ["Spielwiese", "freies Spiel", "Sandkasten"] };
@@ -23,7 +23,7 @@ export async function writeCourseEntries(root, site) {
   for (const lang of languages) {
     const pageTexts = lang === "en" ? {} : readJson(join(site, `data/words/${lang}.json`)).page;
     const course = new CourseEntries(lab, lang, pageTexts);
-    const shared = readJson(join(root, `www/glossary/shared.${lang}.json`)).entries.map(sharedTerm);
+    const shared = readJson(join(root, `www/course/glossary/shared.${lang}.json`)).entries.map(sharedTerm);
     const entries = [...course.scenarios(), ...course.playgrounds(), ...shared, ...course.terms(), ...course.questions()];
     writeFileSync(join(site, `data/search/${lang}.json`), JSON.stringify(entries));
   }

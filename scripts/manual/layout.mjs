@@ -1,4 +1,4 @@
-// The frame around a page of the manual: header, sidebar, outline and search dialog. It can be read without www/manual/.
+// The frame around a page of the manual: header, sidebar, outline and search dialog. It can be read without www/entries/manual/.
 import { GUIDE, OTHER_SHELVES, shelfOf } from "./contents.mjs";
 import { linkFrom, published } from "./paths.mjs";
 

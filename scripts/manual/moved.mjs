@@ -1,4 +1,4 @@
-// Where the subjects of released addresses are now. `www/manual/moved.ts` takes the reader there.
+// Where the subjects of released addresses are now. `www/entries/manual/moved.ts` takes the reader there.
 import { posix } from "node:path";
 
 const SHELF = /^docs\/(reference|development)\//;

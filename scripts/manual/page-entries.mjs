@@ -9,7 +9,7 @@ const GUIDE_CHAPTERS = ["The problem", "How it works"];
 
 /**
  * @param {string} path @param {Section[]} sections @param {import("./contents.mjs").Group[]} contents
- * @returns {import("../../www/manual/entries.ts").Entry[]}
+ * @returns {import("../../www/course/search/entries.ts").Entry[]}
  */
 export function pageEntries(path, sections, contents) {
   const file = published(path);

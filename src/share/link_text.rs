@@ -1,5 +1,5 @@
 //! Encodes and decodes a link's text outside the browser: `#v1.` and base64url(deflate-raw(packed)). In the page,
-//! `www/app/link.ts` does the same with the browser's compression.
+//! `www/app/address/link.ts` does the same with the browser's compression.
 //!
 //! The compressed bytes begin with a stored block that holds the header of the packed form. It can be read without
 //! inflating, so even a truncated link gives its original length.

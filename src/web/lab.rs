@@ -488,7 +488,7 @@ impl Lab {
     }
 
     /// Packs this run and the cursor. `open({link})` replays it to that point and checks that it matches. URLs carry it
-    /// compressed and as text (`www/app/link.ts`). Fails with `link-too-long` if the run does not fit in a link.
+    /// compressed and as text (`www/app/address/link.ts`). Fails with `link-too-long` if the run does not fit in a link.
     #[wasm_bindgen(unchecked_return_type = "Result<Uint8Array>")]
     pub fn link(&self) -> JsValue {
         answer(self.with(|opened, _| {

@@ -1,4 +1,4 @@
-//! Pictures as text, compared to the byte with those in this folder and in `www/opening/`.
+//! Pictures as text, compared to the byte with those in this folder and in `www/entries/lab/opening/`.
 //!
 //! `NETSPLIT_REWRITE=1 cargo test golden` writes the files anew; look at them before committing.
 

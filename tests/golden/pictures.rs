@@ -490,11 +490,11 @@ fn the_page_holds_a_picture_of_its_opening_moment() {
         let scene = playback.scene(&compiled.lesson.view, &ViewOptions::sized(width, height)).expect("the view exists");
         let svg = to_inline_svg(&scene);
         assert!(!svg.contains('#') && !svg.contains("style="), "colours come from the page's style sheet");
-        assert_current(&format!("www/opening/{name}.svg"), &svg);
+        assert_current(&format!("www/entries/lab/opening/{name}.svg"), &svg);
     }
 }
 
-/// What the page says until the lab is there: the story's question, its two sentences and its steps, as `www/story/story.ts` lays them
+/// What the page says until the lab is there: the story's question, its two sentences and its steps, as `www/course/story/story.ts` lays them
 /// out.
 #[test]
 fn the_page_holds_the_beginning_of_its_story() {
@@ -520,7 +520,7 @@ fn the_page_holds_the_beginning_of_its_story() {
 </div>
 "#
     );
-    assert_current("www/opening/story.html", &html);
+    assert_current("www/entries/lab/opening/story.html", &html);
 }
 
 #[test]

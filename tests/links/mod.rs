@@ -199,7 +199,7 @@ fn a_link_that_could_not_be_opened_is_not_written() {
 
 #[test]
 fn the_page_and_the_lab_have_the_same_decompression_limit() {
-    let page = include_str!("../../www/app/link.ts");
+    let page = include_str!("../../www/app/address/link.ts");
     let limit = page.split_once("const PACKED_MAX = 1 << ").and_then(|(_, rest)| rest.split_once(';'));
     let (shift, _) = limit.expect("the page's limit, as a power of two");
     assert_eq!(1 << shift.parse::<u32>().expect("a number"), PACKED_MAX);

@@ -321,33 +321,40 @@ fn an_external_url_is_detected_and_a_placeholder_is_not() {
 
 #[test]
 fn pages_fetch_no_external_url_and_use_no_eval() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("www");
-    let mut folders = vec![root];
+    for path in files_of_the_page() {
+        let text = fs::read_to_string(&path).unwrap_or_default();
+        let evaluates = ["eval(", "new Function", "innerHTML", "outerHTML", "insertAdjacentHTML", "document.write"];
+        if path.extension().is_some_and(|ending| ending == "ts") {
+            for word in evaluates {
+                assert!(!text.contains(word), "{}: {word}", path.display());
+            }
+        }
+        let elsewhere = text.match_indices("https://").chain(text.match_indices("http://"));
+        for (at, _) in elsewhere.filter(|_| path.extension().is_some_and(|ending| ending == "ts" || ending == "css")) {
+            let line = text[..at].lines().last().unwrap_or("");
+            assert!(
+                is_no_site(&text[at..]) || line.trim_start().starts_with(['*', '/']),
+                "{}: names another site",
+                path.display()
+            );
+        }
+    }
+}
+
+fn files_of_the_page() -> Vec<PathBuf> {
+    let mut files = Vec::new();
+    let mut folders = vec![Path::new(env!("CARGO_MANIFEST_DIR")).join("www")];
     while let Some(folder) = folders.pop() {
         for entry in fs::read_dir(folder).expect("a folder of the page") {
             let path = entry.expect("an entry").path();
             if path.is_dir() {
                 folders.push(path);
-                continue;
-            }
-            let text = fs::read_to_string(&path).unwrap_or_default();
-            let evaluates = ["eval(", "new Function", "innerHTML", "outerHTML", "insertAdjacentHTML", "document.write"];
-            if path.extension().is_some_and(|ending| ending == "ts") {
-                for word in evaluates {
-                    assert!(!text.contains(word), "{}: {word}", path.display());
-                }
-            }
-            let elsewhere = text.match_indices("https://").chain(text.match_indices("http://"));
-            for (at, _) in elsewhere.filter(|_| path.extension().is_some_and(|ending| ending == "ts" || ending == "css")) {
-                let line = text[..at].lines().last().unwrap_or("");
-                assert!(
-                    is_no_site(&text[at..]) || line.trim_start().starts_with(['*', '/']),
-                    "{}: names another site",
-                    path.display()
-                );
+            } else {
+                files.push(path);
             }
         }
     }
+    files
 }
 
 /// Roles of some system that are words of the page, too.
@@ -389,10 +396,10 @@ fn systems_named(module: &str) -> Vec<String> {
 
 #[test]
 fn the_page_names_no_system() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("www");
-    let within = |folder: &Path| fs::read_dir(folder).into_iter().flatten().map(|entry| entry.expect("an entry").path());
     let is_module = |path: &PathBuf| path.extension().is_some_and(|ending| ending == "ts");
-    let modules: Vec<PathBuf> = within(&root).flat_map(|folder| within(&folder)).filter(is_module).collect();
+    // The prelude is the API of the user's code, which has a console's `log` and shows a Raft node's fields.
+    let is_prelude = |path: &PathBuf| path.parent().is_some_and(|folder| folder.ends_with("engine/prelude"));
+    let modules: Vec<PathBuf> = files_of_the_page().into_iter().filter(|path| is_module(path) && !is_prelude(path)).collect();
     assert!(modules.len() > 100, "the page's modules are found");
     let mut complaints = Vec::new();
     for path in modules {
@@ -401,11 +408,11 @@ fn the_page_names_no_system() {
         let source = source.replace(r#"["commit", run.term("#, "[run.term(").replace(r#"class: "commit""#, "");
         // So has a lecturer's own track. A limit of the engine, a DOM event and a setting have the names of views.
         let namesakes = [
-            ("course/own-track.ts", "own"),
-            ("course/own-track-row.ts", "own"),
-            ("engine/limits.ts", "log"),
-            ("host/theme.ts", "load"),
-            ("settings/settings.ts", "load"),
+            ("app/progress/own-track.ts", "own"),
+            ("course/catalog/own-track-row.ts", "own"),
+            ("app/engine/limits.ts", "log"),
+            ("entries/host-page/theme.ts", "load"),
+            ("panels/settings/settings.ts", "load"),
         ];
         let here = namesakes.iter().filter(|(module, _)| path.ends_with(module));
         let source = here.fold(source, |source, (_, word)| source.replace(&format!("{word:?}"), ""));

@@ -75,12 +75,12 @@ fn every_language_tells_every_rule_its_group_and_its_sources_and_nothing_else() 
     }
 }
 
-/// Properties that no live check covers; `www/ui/words.ts` has words for each.
+/// Properties that no live check covers; `www/base/words.ts` has words for each.
 const UNCHECKED: [&str; 1] = ["liveness"];
 
 #[test]
 fn every_mutant_names_the_violated_property_or_a_described_harm() {
-    let page = std::fs::read_to_string("www/ui/words.ts").expect("the page is there");
+    let page = std::fs::read_to_string("www/base/words.ts").expect("the page is there");
     for info in SYSTEMS.iter().map(|entry| (entry.info)()) {
         for mutant in info.mutants {
             let known = info.properties.contains(&mutant.falls) || UNCHECKED.contains(&mutant.falls);

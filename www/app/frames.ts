@@ -1,6 +1,6 @@
 /** Notifies listeners of changes, at most once per animation frame. An idle page requests no frames. */
 
-import { requestFrame } from "./settled.ts";
+import { requestFrame } from "../base/settled.ts";
 
 /**
  * open: another run; moment: the run or the cursor moved; look: view, selection or hover; turn: playback stopped for a traitor's turn;

@@ -1,7 +1,7 @@
 /** Form fields. Text to copy is shown in a field too, in case the browser blocks the clipboard. */
 
-import { h } from "./dom.ts";
-import { t } from "./language.ts";
+import { h } from "../base/dom.ts";
+import { t } from "../base/language.ts";
 
 export function field(label: string, control: HTMLElement) {
   return h("label", { class: "field" }, h("span", null, label), control);

@@ -1,6 +1,6 @@
 /** The icons of buttons. Always used with a label or an accessible name. */
 
-import { s } from "./dom.ts";
+import { s } from "../base/dom.ts";
 
 const PATHS = {
   play: "M5 3 13 8 5 13Z",

@@ -1,6 +1,6 @@
 /** `<netsplit-menu>`: the popup menu. Arrow keys navigate, Enter activates, and Esc closes it and restores the focus. */
 
-import { h } from "./dom.ts";
+import { h } from "../base/dom.ts";
 
 export interface Item {
   label: string;

@@ -1,8 +1,8 @@
 /** Opens a new tab from a frame whose sandbox may forbid that. */
 
-import { isSandboxed } from "../app/sandboxed.ts";
-import { h } from "./dom.ts";
-import { t } from "./language.ts";
+import { h } from "../base/dom.ts";
+import { t } from "../base/language.ts";
+import { isSandboxed } from "../base/sandboxed.ts";
 
 export function openTab(href: string) {
   if (!isSandboxed()) return void window.open(href, "_blank", "noopener");

@@ -1,6 +1,6 @@
 /** Symbols for legends. The lab names them in the keys of its texts: `legend.<view>.<symbol>`. */
 
-import { s } from "./dom.ts";
+import { s } from "../base/dom.ts";
 
 const BAR = "M-11-6H11V6H-11Z";
 const SQUARE = "M-7-7H7V7H-7Z";

@@ -1,6 +1,6 @@
 /** The icon of a verdict. Always used with a label or an accessible name. */
 
-import { s } from "./dom.ts";
+import { s } from "../base/dom.ts";
 
 /** A verdict by shape: a ring with a tick, a filled octagon with "!", a dotted ring with "?". */
 export function verdictIcon(status: "holds" | "violated" | "unknown") {

@@ -17,7 +17,7 @@ const LOCAL_LAB: &str = "http://127.0.0.1:8080/";
 const SENTENCES: usize = 5;
 /// The greatest number of actions in a report.
 const ACTIONS_MAX: usize = 150;
-/// A failure's link names its branch after the message. `www/app/navigation.ts` shows a name that begins like this.
+/// A failure's link names its branch after the message. `www/app/address/navigation.ts` shows a name that begins like this.
 const FAILED: &str = "Test failed:";
 
 impl Case {

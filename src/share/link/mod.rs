@@ -9,7 +9,7 @@
 //! | the rest | a [saved run](super::saved) as JSON with one more field, `link`: the scenario's id, the branch's name, the cursor, its fingerprint, and the [`Marks`] before it. A lesson that is not built in follows as `lesson`, in TOML, and the version of the engine that ran its code as `engine`. Common phrases are replaced by codes |
 //!
 //! The text is `#v1.` and base64url(deflate-raw(packed)). That `1` is the version of the text encoding, which all formats share. The
-//! page encodes it in `www/app/link.ts`, the command line in [`link_text`](super::link_text).
+//! page encodes it in `www/app/address/link.ts`, the command line in [`link_text`](super::link_text).
 //!
 //! A link gives the same run in every later version, because it holds the whole plan and later corrections are
 //! undone. The module `old` reads versions 1 and 2. A link with an unknown field is rejected.

@@ -99,7 +99,7 @@ test("what looks like a text of the page goes through t", async () => {
 
 test("figures are written by words.ts and language.ts alone, as the language writes them", async () => {
   for (const path of await modules()) {
-    if (path === "ui/words.ts") continue;
+    if (path === "base/words.ts") continue;
     const code = await source(path);
     assert.doesNotMatch(code, /toLocaleString|toPrecision|\bIntl\b/, path);
     // Attributes of SVG and styles are no figures to be read.

@@ -10,8 +10,9 @@ import { solution } from "../support/solutions.mjs";
 import { KEYS, launchWebKit } from "../support/webkit.mjs";
 
 test("no style sheet has a rule that Safari gets wrong", async () => {
-  const folder = join(ROOT, "www/styles");
-  for (const name of await readdir(folder)) {
+  const folder = join(ROOT, "www");
+  const paths = await readdir(folder, { recursive: true });
+  for (const name of paths.filter((path) => path.endsWith(".css"))) {
     const sheet = (await readFile(join(folder, name), "utf8")).replaceAll(/\/\*.*?\*\//gs, "");
     assert.equal(
       /:has\(([^()]|\([^()]*\))*(\([^()]*)?:empty/.exec(sheet)?.[0],

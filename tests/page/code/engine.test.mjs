@@ -1,4 +1,4 @@
-// www/engine/ by itself, in Node: the handler API, errors and containment.
+// www/app/engine/ by itself, in Node: the handler API, errors and containment.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
@@ -7,7 +7,7 @@ import { build } from "esbuild";
 import { ENGINE_DEFINE, ENGINE_WASM } from "../../../scripts/engine.mjs";
 import { FAMILIAR, RUNAWAYS } from "../support/programs.mjs";
 
-const entryPoints = [fileURLToPath(new URL("../../../www/engine/engine.ts", import.meta.url))];
+const entryPoints = [fileURLToPath(new URL("../../../www/app/engine/engine.ts", import.meta.url))];
 const { outputFiles } = await build({ entryPoints, bundle: true, globalName: "bundle", define: ENGINE_DEFINE, write: false });
 const { QuickJsEngine } = new Function(`${outputFiles[0].text}; return bundle`)();
 const engine = new QuickJsEngine(await WebAssembly.compile(readFileSync(ENGINE_WASM)), () => true);

@@ -5,7 +5,12 @@ import { headless } from "../support/headless.mjs";
 import { importFromPage } from "../support/in-node.mjs";
 
 const HOME = "raft/write-at-risk";
-const MODULES = ["course/next.ts", "course/progress.ts", "course/progress-file.ts", "tabs/contents.ts"];
+const MODULES = [
+  "app/progress/next.ts",
+  "app/progress/progress.ts",
+  "app/progress/progress-file.ts",
+  "course/system-tabs/contents.ts",
+];
 
 const page = await importFromPage(MODULES, "en", { home: HOME });
 const api = await headless();

@@ -10,7 +10,10 @@ import { settled } from "../support/reading.mjs";
 const lab = laboratory();
 
 // Node has no storage, so these modules work as in a browser that refuses it.
-const { mergeProgress, progressText, readProgress, texts } = await importFromPage(["course/progress-file.ts", "app/drafts.ts"]);
+const { mergeProgress, progressText, readProgress, texts } = await importFromPage([
+  "app/progress/progress-file.ts",
+  "app/code/drafts.ts",
+]);
 
 const fileOf = (content) => JSON.stringify({ "netsplit-progress": 1, ...content });
 

@@ -18,7 +18,7 @@ function nameOf({ kind, file, id, title }) {
 
 /** The search in one language. `find` returns all entries, and `search` the names of the scenarios among them. */
 async function catalogIn(lang) {
-  const page = await importFromPage(["catalogue/search.ts"], lang);
+  const page = await importFromPage(["course/catalog/search.ts"], lang);
   const finder = await page.loadFinder(lang);
   const find = (query) => finder.find(query).map(({ entry }) => entry);
   const isScenario = ({ kind }) => kind === "lesson" || kind === "scenario";
@@ -238,7 +238,7 @@ test("a query with the title of a reference page finds that page early", () => {
 });
 
 test("the word itself comes before its stem, and that before longer words", async () => {
-  const { Finder } = await importFromPage(["manual/finder.ts"]);
+  const { Finder } = await importFromPage(["course/search/finder.ts"]);
   const section = (text) => ({ kind: "section", file: "", id: "", within: "", title: "", text });
   const finder = await Finder.of(["committee", "committed", "commit", "catching", "case", "cas"].map(section));
   const find = (query) => finder.find(query).map(({ entry }) => entry.text);

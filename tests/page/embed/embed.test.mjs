@@ -196,7 +196,9 @@ test("the manual's script works as it stands there, and its table names what emb
   const words = (line) => new Set([...line.matchAll(/`([\w-]+)`/g)].map((match) => match[1]));
   assert.deepEqual([...words(row('{ type: "state", state }'))].sort(), Object.keys(state).sort());
   const sources = await Promise.all(
-    ["messages.ts", "commands.ts"].map((name) => readFile(new URL(`../../../www/embed/${name}`, import.meta.url), "utf8")),
+    ["messages.ts", "commands.ts"].map((name) =>
+      readFile(new URL(`../../../www/entries/embed/${name}`, import.meta.url), "utf8"),
+    ),
   );
   const codes = new Set(
     [...sources.join("\n").matchAll(/code: "([\w-]+)"|refuse\(\w+, "([\w-]+)"/g)].map((match) => match[1] ?? match[2]),

@@ -6,7 +6,7 @@ import { Scorm12API } from "scorm-again";
 import { importFromPage } from "../support/in-node.mjs";
 import { RECORD, SCORE, STATUS, STUDENT, standIn } from "../support/platform.mjs";
 
-const MODULES = ["host/scorm-attempt.ts", "host/scorm-copy.ts", "host/scorm-platform.ts"];
+const MODULES = ["entries/host-page/scorm-attempt.ts", "entries/host-page/scorm-copy.ts", "entries/host-page/scorm-platform.ts"];
 const { Attempt, Platform, activityOf } = await importFromPage(MODULES);
 
 /** @typedef {import("../support/platform.mjs").Server} Server */

@@ -8,7 +8,7 @@ import { headless } from "../support/headless.mjs";
 import { importFromPage } from "../support/in-node.mjs";
 
 const { Lab, readScenario } = await headless();
-const { planOf, runOf, startOf } = await importFromPage(["embed/work.ts"]);
+const { planOf, runOf, startOf } = await importFromPage(["entries/embed/work.ts"]);
 
 const LESSON = readFileSync(join(ROOT, "examples/mkdocs/docs/raft/two-crashes.toml"), "utf8");
 

@@ -5,7 +5,8 @@ import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { transformSync } from "esbuild";
 
-const STYLES = new URL("../../../www/styles/", import.meta.url);
+const WWW = new URL("../../../www/", import.meta.url);
+const SHEETS = readdirSync(WWW, { recursive: true }).filter((path) => path.endsWith(".css"));
 
 /** Splits a selector at the separators outside its brackets. */
 function split(selector, separators) {
@@ -36,5 +37,6 @@ function tooWide(sheet) {
 
 test("a rule that depends on :has() names the elements that it styles", () => {
   assert.deepEqual(tooWide("a:has(b) { > :not(p), > :is(p, .c) { top: 0 } }"), ["a:has(b)>:not(p)"]);
-  for (const name of readdirSync(STYLES)) assert.deepEqual(tooWide(readFileSync(new URL(name, STYLES), "utf8")), [], name);
+  assert.ok(SHEETS.length > 50, "the sheets are found");
+  for (const path of SHEETS) assert.deepEqual(tooWide(readFileSync(new URL(path, WWW), "utf8")), [], path);
 });

@@ -64,7 +64,7 @@ function releasedLinks() {
 }
 
 test("each system's shortest released link shows the same in the small module that the page chooses for it", async () => {
-  const { code } = transformSync(readFileSync(join(ROOT, "www/app/link-system.ts"), "utf8"), { loader: "ts" });
+  const { code } = transformSync(readFileSync(join(ROOT, "www/base/download/link-system.ts"), "utf8"), { loader: "ts" });
   const { systemOfLink } = await import(`data:text/javascript,${encodeURIComponent(code)}`);
   const links = new Map(systems.map((system) => [system, []]));
   for (const text of releasedLinks())

@@ -7,7 +7,7 @@ import { DIST, ROOT } from "../support/harness.mjs";
 import { importFromPage } from "../support/in-node.mjs";
 import { released } from "./files.mjs";
 
-const { readCommand, readOptions } = await importFromPage(["embed/commands.ts", "embed/options.ts"]);
+const { readCommand, readOptions } = await importFromPage(["entries/embed/commands.ts", "app/address/embed-options.ts"]);
 
 const read = (path) => readFile(resolve(ROOT, path), "utf8");
 const COMMANDS = ["96ed6b2", "4c4cfcd", "1ceee99"].flatMap((release) => JSON.parse(released(`${release}/embed.json`)).commands);

@@ -13,7 +13,12 @@ const SCORM = JSON.parse(released("4c4cfcd/scorm.json"));
 const SCORM_2 = JSON.parse(released("1ceee99/scorm.json"));
 
 test("a progress file restores its finished scenarios and every version of its code", async () => {
-  const modules = ["course/progress-file.ts", "course/progress.ts", "course/imported-code.ts", "app/drafts.ts"];
+  const modules = [
+    "app/progress/progress-file.ts",
+    "app/progress/progress.ts",
+    "app/progress/imported-code.ts",
+    "app/code/drafts.ts",
+  ];
   const { readProgress, mergeProgress, finishedIds, allTexts, importedCode } = await importFromPage(modules);
   const text = released("4c4cfcd/progress.json");
   mergeProgress(readProgress("progress.json", text));

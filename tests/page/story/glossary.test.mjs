@@ -9,7 +9,7 @@ import { importFromPage } from "../support/in-node.mjs";
 import { boxOf, settled } from "../support/reading.mjs";
 
 const lab = laboratory();
-const { Glossary, addressOf } = await importFromPage(["glossary/glossary.ts", "glossary/bibliography.ts"]);
+const { Glossary, addressOf } = await importFromPage(["course/glossary/glossary.ts", "course/glossary/bibliography.ts"]);
 
 /** The beginnings of textbook terms in both languages. */
 const STEMS =

@@ -72,7 +72,7 @@ export function standIn(server, Checker) {
  * @param {{ scenario?: string, lesson?: string, language?: string }} assignment a built-in scenario, or the text of a lesson file
  */
 export async function packageOf({ scenario = "", lesson, language = "en" }) {
-  const { PACKED, scormPackage } = await importFromPage(["share/scorm-package.ts"]);
+  const { PACKED, scormPackage } = await importFromPage(["share/dialog/scorm-package.ts"]);
   const address = lesson === undefined ? `#${scenario}` : await linkTo(lesson);
   const files = unzipSync(scormPackage({ title: "Homework", address, scenario, language }, {}));
   for (const path of PACKED) files[path] = await readFile(join(DIST, path));

@@ -6,7 +6,7 @@ import { ENGINE_DEFINE } from "../../../scripts/engine.mjs";
 
 /** The file that the editor downloads for this code. */
 export async function programOf(code) {
-  const entryPoints = [fileURLToPath(new URL("../../../www/engine/program-file.ts", import.meta.url))];
+  const entryPoints = [fileURLToPath(new URL("../../../www/app/engine/program-file.ts", import.meta.url))];
   const { outputFiles } = await build({ entryPoints, bundle: true, globalName: "bundle", define: ENGINE_DEFINE, write: false });
   return new Function(`${outputFiles[0].text}; return bundle`)().programOf(code, "echo", ["a command"]);
 }

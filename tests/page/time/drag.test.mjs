@@ -357,7 +357,7 @@ test("a clicker leaves a focused flag in place, and a comparison has no invitati
 });
 
 test("near an end of the track, a wide handle keeps its place in the order of the flags", async () => {
-  const { spread } = await importFromPage(["drag/spread.ts"]);
+  const { spread } = await importFromPage(["views/time-bar/flags/spread.ts"]);
   const placed = (x, other) =>
     spread(
       [
@@ -373,7 +373,7 @@ test("near an end of the track, a wide handle keeps its place in the order of th
 });
 
 test("just before a border, the list marks the stretch that the run ends like", async () => {
-  const { stretchOf } = await importFromPage(["drag/sampler.ts"]);
+  const { stretchOf } = await importFromPage(["views/time-bar/flags/sampler.ts"]);
   const stretches = ["kept", "lost", "kept"].map((name, n) => ({ name, to_us: 100 * (n + 1) }));
   const index = (at_us, name) => stretchOf({ at_us, name }, stretches);
   assert.deepEqual([index(99, "kept"), index(99, "lost"), index(199, "kept")], [0, 1, 2]);

@@ -1,0 +1,83 @@
+/** Reads and writes the part of the URL that names the open run and its view. */
+
+import type { Settings } from "../../base/preferences.ts";
+import { pushEntry, replaceEntry, updateEntry } from "../../base/session-history.ts";
+import { isLinkable, type Look } from "../run/look.ts";
+import type { OpenRun } from "../run/run.ts";
+import { formatLook, type LookQuery, type Problem, parseLook } from "./address.ts";
+
+export const asksToHideAnswers = () => parseLook(location.search).look.answers === "0";
+
+export class AddressBar {
+  /** The last address opened. Overlays such as the catalog have their own address. */
+  opened: string = "";
+  /** The open run's hash, saved with the run when the user leaves it. */
+  hash = "";
+  /** The invalid parts of the URL. */
+  problems: Problem[] = [];
+  /** Query parameters that other modules read: `views/stage/second-view.ts`, an embed. */
+  readElsewhere = ["beside"];
+  /** Whether the query's view settings have been read. They are not written before that. */
+  lookRead = false;
+  /** Whether the comparison module handles Back and Forward. True after the first comparison. */
+  followsComparison = false;
+
+  constructor(
+    private readonly settings: Settings,
+    private readonly run: OpenRun,
+    private readonly look: Look,
+    private readonly showNotice: (look?: LookQuery) => void,
+  ) {}
+
+  /** Whether the URL points to the open run. */
+  get addressed() {
+    return this.hash === this.opened && this.opened === location.hash;
+  }
+
+  /**
+   * Applies the URL's selection, and reports its invalid parts until the user acts.
+   * @param look may ask for what the run does not have
+   */
+  report(problems: Problem[], look?: LookQuery) {
+    this.problems.push(...problems);
+    if (this.problems.length === 0 && !look?.view && !look?.select && !look?.answers && !look?.model) return;
+    this.showNotice(look);
+  }
+
+  /** Reads the view settings from the URL, and moves a legacy `compare` parameter to the hash, which servers do not see. */
+  readLook() {
+    const read = parseLook(location.search, this.readElsewhere);
+    const { compare } = read.look;
+    if (compare) replaceEntry(history.state, `${location.pathname}${formatLook(location.search, { compare: null })}#${compare}`);
+    return read;
+  }
+
+  /** Writes the non-default view settings to the URL. */
+  writeLook() {
+    if (!this.lookRead) return;
+    const { theme, present } = this.settings.values;
+    const search = formatLook(location.search, {
+      view: this.look.view === this.run.scenario?.view ? null : this.look.view,
+      tab: this.look.tab,
+      level: this.look.level === "story" ? null : this.look.level,
+      theme: theme === "system" ? null : theme,
+      filter: this.look.filter || null,
+      select: isLinkable(this.look.selection ?? "") ? this.look.selection : null,
+      answers: this.look.hidesAnswers ? "0" : null,
+      model: this.look.model,
+      present: present ? "1" : null,
+    });
+    // Records which run these view settings belong to.
+    const mark = this.addressed ? { run: this.run.n, since: performance.timeOrigin } : {};
+    const state = { ...history.state, ...mark };
+    if (search === location.search && state.run === history.state?.run && state.since === history.state?.since) return;
+    updateEntry(state, `${location.pathname}${search}${location.hash}`);
+  }
+
+  /** Sets the URL to the open run's link. `push` creates a new history entry. */
+  enterLink(hash: string, { state = history.state, push = false }: { state?: object | null; push?: boolean } = {}) {
+    const address = location.pathname + location.search + hash;
+    // If the browser refuses, the next update catches up.
+    if ((push ? pushEntry : replaceEntry)(state, address)) this.hash = this.opened = hash;
+  }
+}

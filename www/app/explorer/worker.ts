@@ -1,0 +1,45 @@
+/**
+ * A worker of the explorer. It gets the compiled wasm, the engine if the run has code, a query, and then tasks, each of which it
+ * answers with a report.
+ * `scripts/bundle.mjs` bundles it with its own copy of the glue, so it loads no other file.
+ */
+
+import { initSync, onPanic, type Result, Searcher, setEngine } from "../../netsplit.js";
+import { QuickJsEngine } from "../engine/engine.ts";
+
+/** `ready` follows the query. `failure` is the worker's last message. */
+export type FromWorker = { ready: true } | { report: Uint8Array } | { failure: string };
+
+/** QuickJS's wasm, and the only code that it may run. */
+export type AllowedCode = { module: WebAssembly.Module; code: string };
+type ToWorker = WebAssembly.Module | AllowedCode | Uint8Array;
+
+const send = (message: FromWorker) => postMessage(message);
+
+let searcher: Searcher | null = null;
+/** The work on all messages so far. A task that arrives early waits for it. */
+let work = Promise.resolve();
+
+self.onmessage = ({ data }: MessageEvent<ToWorker>) => {
+  work = work.then(() => handle(data)).catch((error) => send({ failure: String(error) }));
+};
+
+async function handle(data: ToWorker) {
+  if ("code" in data) {
+    setEngine(new QuickJsEngine(data.module, (code) => code === data.code));
+  } else if (!(data instanceof Uint8Array)) {
+    initSync({ module: data });
+    onPanic(({ message }) => send({ failure: message }));
+  } else if (!searcher) {
+    searcher = need(Searcher.open(data));
+    send({ ready: true });
+  } else {
+    // Browsers end a busy worker only after seconds, so the task runs in slices.
+    send({ report: need(await searcher.run(data)) });
+  }
+}
+
+function need<T>(result: Result<T>): T {
+  if (!result.ok) throw new Error(result.error.message);
+  return result.value;
+}

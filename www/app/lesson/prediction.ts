@@ -1,0 +1,91 @@
+/** The reader's prediction: when it is asked, and its form. Answers are kept in the browser. */
+
+import { h } from "../../base/dom.ts";
+import { t } from "../../base/language.ts";
+import { unbroken } from "../../base/words.ts";
+import type { LessonParts, ScenarioText } from "../../netsplit.js";
+import type { App } from "../app.ts";
+import { PREFIX } from "../code/drafts.ts";
+import type { OpenRun } from "../run/run.ts";
+
+type Prediction = NonNullable<ScenarioText["prediction"]>;
+
+export type Asking = Pick<LessonParts, "asks_after" | "answer_order">;
+
+const PLACE = `${PREFIX}predictions`;
+
+/** The index of the chosen answer, by scenario. It also serves a browser without storage. */
+const answers: Map<string, number> = new Map();
+
+/** A lesson from a file has no id, so `toldOf` adds the checksum of its text. */
+const keyOf = ({ id, checksum }: ScenarioText & { checksum?: number }) => id || `file ${checksum}`;
+
+function stored(): Record<string, unknown> {
+  try {
+    return { ...JSON.parse(localStorage.getItem(PLACE) ?? "{}") };
+  } catch {
+    return {};
+  }
+}
+
+/** The index of the reader's answer, or null if there is none. */
+export function answerTo(scenario: ScenarioText): number | null {
+  const answer = answers.get(keyOf(scenario)) ?? stored()[keyOf(scenario)] ?? claimOldAnswer(scenario);
+  return typeof answer === "number" && scenario.prediction?.answers[answer] !== undefined ? answer : null;
+}
+
+export function saveAnswer(scenario: ScenarioText, answer: number) {
+  answers.set(keyOf(scenario), answer);
+  store({ ...stored(), [keyOf(scenario)]: answer });
+}
+
+/** Earlier releases stored a file's answer under its prediction alone. The first lesson with that prediction takes it over. */
+function claimOldAnswer(scenario: ScenarioText): unknown {
+  if (scenario.id) return undefined;
+  const { [JSON.stringify(scenario.prediction)]: answer, ...others } = stored();
+  if (answer !== undefined) store({ ...others, [keyOf(scenario)]: answer });
+  return answer;
+}
+
+function store(all: Record<string, unknown>) {
+  try {
+    localStorage.setItem(PLACE, JSON.stringify(all));
+  } catch {
+    // Without storage, the answer lasts for this visit.
+  }
+}
+
+/** The number of steps that remain before the prediction, which is negative after its step; null if the run has none. */
+export function stepsUntilPrediction({ lab, scenario }: OpenRun) {
+  const parts = scenario?.prediction && lab?.lessonParts();
+  return parts ? parts.asks_after - (lab?.story()?.marks.length ?? 0) : null;
+}
+
+/** Whether the run rests before the prediction's step. */
+export function isPredictionDue({ run, time, actions }: App) {
+  if (stepsUntilPrediction(run) !== 0 || time.watched !== null) return false;
+  // An embed may play by itself before its first step.
+  return run.lab?.lessonParts()?.asks_after === 0 ? actions.doneUntil(Infinity).length === 0 : !run.playing;
+}
+
+/** @param order the indexes of the answers as they are shown */
+export function predictionForm(
+  { question, answers }: Prediction,
+  order: number[],
+  chosen: number | null,
+  choose: (answer: number) => void,
+) {
+  const option = (n: number) =>
+    h(
+      "label",
+      null,
+      h("input", { type: "radio", name: "guess", value: n, key: `guess${n}`, checked: chosen === n, onchange: () => choose(n) }),
+      unbroken(answers[n] ?? ""),
+    );
+  return h(
+    "fieldset",
+    { class: "choice" },
+    h("legend", null, h("span", null, t("Make a prediction")), " ", unbroken(question)),
+    order.map(option),
+  );
+}

@@ -1,0 +1,28 @@
+/** A lesson shows few controls, so that its question stands out. The others are under More. */
+
+import { t } from "../../base/language.ts";
+import { currentEnding } from "../../course/story/outcome.ts";
+import type { App } from "../app.ts";
+
+/** The lessons that the reader has ended or changed since the page loaded, by id or title. */
+const explored = new Set<string>();
+
+/** Whether the open run has steps to follow. The page that is still loading counts, since it opens with a lesson. */
+export const isLesson = ({ run: { scenario, program, traits }, searchLesson }: App) =>
+  scenario === null || ((scenario.steps.length > 0 || searchLesson.isOn) && !program && !traits.isTask);
+
+/** Whether the open lesson is still on the way to its first ending, with its own settings and rules. */
+export function isQuiet(app: App) {
+  const { lab, run, explorer } = app;
+  if (!lab || !run.scenario || !isLesson(app)) return false;
+  const key = run.scenario.id || run.scenario.title;
+  if (explored.has(key)) return false;
+  if (currentEnding(app) || explorer.found || lab.changes().length > 0 || lab.lessonParts()?.is_fix) explored.add(key);
+  return !explored.has(key);
+}
+
+/** Whether calling a rule broken would answer the lesson's prediction. */
+export const isOutcomeOpen = (app: App) => app.look.hidesAnswers || (Boolean(app.run.scenario?.prediction) && isQuiet(app));
+
+export const ruleNotice = (app: App, rule: string) =>
+  isOutcomeOpen(app) ? t("Changed rule: {rule}.", { rule }) : t("Broken rule: {rule}.", { rule });

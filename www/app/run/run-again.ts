@@ -1,0 +1,204 @@
+/** Restarts the scenario with other settings or rules, and saves the previous run. */
+
+import { t } from "../../base/language.ts";
+import { tracked } from "../../base/settled.ts";
+import { list } from "../../base/words.ts";
+import type { Lab, MutantRow, Plan, Result, SetupControl } from "../../netsplit.js";
+import type { App } from "../app.ts";
+import { variantOf, withVariant } from "./second-run.ts";
+
+/** The time on screen before the first of the actions that are repeated. */
+const LEAD_IN_MS = 1500;
+
+/** For a suggestion's run, and for those restarted from it: the reader's own plan from before. */
+const ownPlans = new WeakMap<Lab, Result<Plan>>();
+
+/**
+ * Opens a changed plan, or a saved run with that plan.
+ * @param said a sentence describing the change
+ */
+export function runAgain(app: App, plan: Plan, said: string) {
+  // A saved run with other actions would not show the effect of the change.
+  const before = app.runs.saved.find(({ kept }) => JSON.stringify(kept.plan) === JSON.stringify(plan));
+  if (before) app.runs.backTo(before);
+  else restart(app, plan, said);
+}
+
+/** Opens a changed plan at its start, and saves the previous run. */
+export function restart(app: App, plan: Plan, said: string): boolean {
+  const { scenario } = app.run;
+  const ownPlan = ownPlans.get(app.run.need());
+  const opened = app.runs.openBeside(scenario?.id ? { scenario: scenario.id, plan } : { plan });
+  if (ownPlan) ownPlans.set(app.run.need(), ownPlan);
+  if (opened) app.caption.say(`${said} ${t("Your previous run is saved.")}`);
+  return opened;
+}
+
+/**
+ * Replays a changed plan up to the cursor, so that the scenario's steps stay done.
+ * @returns false after reporting an error
+ */
+export async function replayWith(app: App, plan: Plan, change: string) {
+  const { at_us, playing } = app.run.need().cursor();
+  const hasActed = app.actions.doneUntil(Infinity).length > 0;
+  const said = hasActed ? t("{change}. Your actions were replayed with this setting.", { change }) : `${change}.`;
+  const wasFinished = app.run.need().goal();
+  if (!replace(app, plan, said)) return false;
+  const { lab } = app;
+  await app.time.seekTime(at_us);
+  // A finished lesson stays finished: go on until the steps that this setting prevents are given up.
+  const { start_us = 0, end_us = 0 } = app.run.scenario ?? {};
+  // The fix's steps are never given up, so that run plays on to its own end.
+  const isOpen = app.lab === lab && wasFinished && !lab?.goal();
+  const isFix = lab?.lessonParts()?.is_fix && lab.changes().length === 0;
+  if (isOpen && !isFix) await seekGoal(app, at_us, end_us - start_us);
+  if (app.lab === lab) {
+    app.caption.say(said);
+    if (playing || (isOpen && isFix && !lab?.steps().some(({ due }) => due))) app.time.play();
+  }
+  return true;
+}
+
+/** Moves a lesson's switch. The steps so far are taken again, each when it is due in the new run. */
+export async function moveSwitch(app: App, index: number, option: number, change: string) {
+  const run = app.run.need().switchedRun(index, option);
+  const replayed = !run && app.run.need().switchedPlan(index, option);
+  if (replayed) await replayWith(app, replayed, change);
+  // A link's actions and deliberately late ones would be lost.
+  const isKept = app.run.hasSharedActions || app.lab?.story()?.marks.includes("different");
+  if (!run || !(isKept ? restart : replace)(app, run.plan, `${change}.`)) return;
+  const { lab } = app;
+  await app.time.seekEvent(run.event, run.at_us);
+  if (app.lab === lab) app.caption.tellPicture();
+}
+
+/** Like `restart`. Changing the setting back restores the previous run, so that is saved only for its other branches. */
+export function replace(app: App, plan: Plan, said: string) {
+  const hasBranches = app.run.need().branches().length > 1;
+  const opened = restart(app, plan, said);
+  if (opened && !hasBranches) app.runs.saved.pop()?.lab?.free();
+  return opened;
+}
+
+/** Seeks ahead in doubling strides until the lesson ends, so that the results are those of its end and not of a later time. */
+async function seekGoal(app: App, from_us: number, longest_us: number) {
+  const { lab } = app;
+  for (let parts = 64; parts >= 1 && app.lab === lab && !lab?.goal(); parts /= 2)
+    await app.time.seekTime(from_us + Math.ceil(longest_us / parts));
+}
+
+/** Restarts the run with these broken rules and the same user actions. */
+function setRules(app: App, mutants: string[], said: string) {
+  runAgain(app, withVariant(app.run.need().plan(), app.run.focus, { mutants }), said);
+}
+
+/** Turns a broken rule on or off. */
+export function toggleRule(app: App, { id, name: rule, on }: MutantRow) {
+  const others = variantOf(app.run.need().plan(), app.run.focus).mutants.filter((each) => each !== id);
+  if (on) setRules(app, others, t('The run restarts without the broken rule "{rule}".', { rule }));
+  else setRules(app, [...others, id], t('The run restarts with the broken rule "{rule}".', { rule }));
+}
+
+/** Plays the same faults and user actions from the start, with no rule broken. */
+export function runWithCorrectRules(app: App) {
+  const plan = withVariant({ ...app.run.need().plan(), mutants: [] }, "second", { mutants: [] });
+  if (restart(app, plan, t("The run restarts with correct rules."))) app.time.play();
+}
+
+/** Starts the lesson's second run shortly before it differs from the first. It performs its steps by itself. */
+export async function runWithFix(app: App) {
+  const plan = app.run.need().fixPlan();
+  if (!plan || !restart(app, plan, t("The second run starts."))) return;
+  if (app.searchLesson.isOn) return app.searchLesson.press();
+  const lab = app.run.need();
+  const { sentences, start_us = 0 } = lab.scenario() ?? {};
+  const from_us = lab.fixStart() ?? 0;
+  if (from_us > start_us) await app.time.seekTime(from_us);
+  if (lab !== app.lab) return;
+  if (sentences) app.caption.say(sentences);
+  app.time.setSpeed(app.run.scenario?.pace ?? app.run.need().cursor().speed);
+  app.time.playUntilStep(app.run.need().steps().length);
+}
+
+/** Restarts a lesson without the reader's actions. */
+export function startLessonOver(app: App) {
+  app.time.pause();
+  restart(app, { ...app.run.need().plan(), interventions: [] }, t("The scenario starts over."));
+}
+
+/** Like `restart`. A suggestion has settings that the setup does not show, so *Start over* takes them back. */
+export function startSuggestion(app: App, plan: Plan, said: string) {
+  const ownPlan = ownPlans.get(app.run.need()) ?? app.run.need().playgroundPlan();
+  const opened = restart(app, plan, said);
+  if (opened) ownPlans.set(app.run.need(), ownPlan);
+  return opened;
+}
+
+/** Restarts a playground with the reader's settings, and without the reader's actions. */
+export function startPlaygroundOver(app: App) {
+  const ownPlan = ownPlans.get(app.run.need());
+  if (ownPlan) playClean(app, ownPlan, t("The playground starts over with your earlier settings."));
+  else playClean(app, app.run.need().playgroundPlan(), t("The playground starts over."));
+  ownPlans.delete(app.run.need());
+}
+
+/** Starts a clean run of a playground, with another option of one setup control. */
+export function changePlayground(app: App, { id, label, options }: SetupControl, option: number) {
+  const said = t("A new run starts. {setting}: {value}.", { setting: label, value: options[option] ?? "" });
+  playClean(app, app.run.need().playgroundPlan(id, option), said);
+}
+
+/** Starts the open playground over with these actions, and plays from shortly before the first. */
+export async function repeatActions(app: App, interventions: Plan["interventions"]) {
+  const lab = app.run.need();
+  const times = interventions.map(({ at }) => at.at_us);
+  const from_us = Math.max(0, Math.round(Math.min(...times) - LEAD_IN_MS * lab.cursor().speed));
+  if (replace(app, { ...lab.plan(), interventions }, "")) {
+    app.caption.say(t("Your actions are repeated at their times."));
+    await playRecorded(app, from_us, Math.max(...times));
+    const skipped = app.actions.doneUntil(Infinity).filter(({ missed }) => missed);
+    if (skipped.length > 0)
+      app.caption.say(t("These actions no longer apply: {actions}.", { actions: list(skipped.map(({ text }) => text)) }));
+  }
+}
+
+/**
+ * Plays a run whose actions lie ahead, and keeps the caption until then. The run is first played to `to_us` unseen, so that an action
+ * of the reader forks a branch without the remaining ones.
+ */
+export async function playRecorded(app: App, from_us: number, to_us: number) {
+  const lab = app.run.need();
+  lab.pause();
+  for (const at_us of [to_us, from_us]) {
+    const reached = await tracked(lab.seekTime(at_us));
+    if (!reached.ok || lab !== app.lab) return;
+  }
+  app.run.moved();
+  app.time.play();
+}
+
+function playClean(app: App, plan: Result<Plan>, said: string) {
+  const accepted = app.caption.accept(plan);
+  if (app.run.given) app.time.pause();
+  if (!accepted || !restart(app, accepted.value, said)) return;
+  const { from_us } = app.run.limits;
+  const waits = app.settings.reducedMotion || app.time.isPausedByReader || app.run.given !== null;
+  if (from_us > 0) void app.time.seekTime(from_us);
+  else if (!waits && !app.run.playing) app.time.play();
+}
+
+/** Restarts a challenge without the reader's actions or an old version. The switches stay, unless the plan breaks the rules. */
+export function startOver(app: App) {
+  const lab = app.run.need();
+  let current = lab.plan();
+  for (const run of ["first", "second"] as const) {
+    const settings = variantOf(current, run).settings.filter(({ name }) => name !== "behaviour");
+    current = withVariant(current, run, { settings });
+  }
+  const plan: Plan = { ...current, interventions: [] };
+  const said = t("The challenge starts over.");
+  if (!restart(app, plan, said) || app.lab?.challenge()?.status !== "forbidden") return;
+  const own = plan.lesson === undefined ? null : app.wasm.tools?.readScenario("lesson", plan.lesson);
+  if (own?.ok && own.value.plan) restart(app, own.value.plan as Plan, said);
+  else app.navigation.visit(app.run.scenario?.id ?? "");
+}

@@ -1,0 +1,447 @@
+/** The open run, and earlier runs that were saved because the user acted in them. */
+
+import { checksum } from "../../base/checksum.ts";
+import type { Module } from "../../base/download/modules.ts";
+import { language, t } from "../../base/language.ts";
+import type { Settings } from "../../base/preferences.ts";
+import { tracked } from "../../base/settled.ts";
+import { list, refusal, time } from "../../base/words.ts";
+import { unchangedIntroduction } from "../../course/story/suggestions.ts";
+import type { Lab, LessonSwitch, RunKind, ScenarioText, TraceFile } from "../../netsplit.js";
+import { alone } from "../address/address.ts";
+import { type AddressBar, asksToHideAnswers } from "../address/address-bar.ts";
+import { withParts } from "../elements/on-demand.ts";
+import type { Frames } from "../frames.ts";
+import type { Basics, Source } from "../wasm/core.ts";
+import type { Wasm } from "../wasm/wasm.ts";
+import { currentBranchOf, type StoredTree } from "./branches.ts";
+import type { Captions } from "./caption.ts";
+import { introductionOf, TRAITS } from "./kinds.ts";
+import type { Look } from "./look.ts";
+import { recordingTexts } from "./recording.ts";
+import type { Kept, OpenRun } from "./run.ts";
+import { changedRun } from "./second-run.ts";
+import type { Time } from "./time.ts";
+
+/** An imported trace and its source files. */
+export type OpenTrace = {
+  /** A serial number, because names need not be unique. */
+  n: number;
+  file: TraceFile;
+  sources: Blob[];
+  name: string;
+  execution: number;
+  /** The selected event. It belongs to the compared execution if `side` is 1. */
+  event: number | null;
+  /** The compared execution. */
+  beside?: { trace: OpenTrace; execution: number } | null;
+  side?: number;
+  /** The user's patterns for a Raft log in other words. */
+  wording?: Record<string, string>;
+};
+
+/** A saved run: a live Lab, or the data to rebuild one. */
+export type Run = {
+  /** The run's serial number. */
+  n: number;
+  lab: Lab | null;
+  module: Module;
+  kept: Kept;
+  kind: RunKind["name"];
+  scenario: ScenarioText;
+  hash: string;
+  /** The scenario's title, or the settings and rules that differ from it. */
+  name: string;
+  /** Whether it has the settings and rules with which it opened. Its name is then only a title. */
+  isUnchanged: boolean;
+  /** The user's last action. */
+  actions: string;
+};
+
+/** Limits on saved runs, and on how many keep their Lab in memory. The others are rebuilt on demand. */
+const RUNS_MAX = 12;
+const LABS_MAX = 2;
+
+export class Runs {
+  /** Whether scenarios autoplay. Links never do. */
+  opensPlaying = true;
+  /** Whether an embed hides the answers of each scenario that its host opens. */
+  opensWithoutAnswers = false;
+  /** The number of runs opened so far. */
+  #runs = 0;
+  /** Saved runs with user actions, newest last. */
+  saved: Run[] = [];
+  /** The imported trace shown instead of the run. The run keeps its position. */
+  trace: OpenTrace | null = null;
+  /** All imported traces. */
+  traces: OpenTrace[] = [];
+  /** Called when a run is open. */
+  isOpen: (value?: unknown) => void = () => {};
+  /** Whether the run is still seeking to its opening position. */
+  #opening = false;
+  /** Whether to autoplay after that. */
+  #plays = false;
+
+  constructor(
+    private readonly settings: Settings,
+    private readonly frames: Frames,
+    private readonly run: OpenRun,
+    private readonly caption: Captions,
+    private readonly time: Time,
+    private readonly look: Look,
+    private readonly address: AddressBar,
+    private readonly wasm: Wasm,
+  ) {}
+
+  /** Returns false after reporting an error. */
+  async open(
+    source: Source,
+    {
+      event,
+      at_us,
+      core = this.wasm.core,
+      play = this.opensPlaying && !this.settings.reducedMotion && !this.settings.values.present,
+    }: { event?: number; at_us?: number; core?: Basics | null; play?: boolean } = {},
+  ): Promise<boolean> {
+    if (!core) return false;
+    const opened = core.open(source);
+    if (!opened.ok) {
+      this.caption.say(refusal(opened.error));
+      return false;
+    }
+    const scenario = toldOf(opened.value);
+    const kept = this.#leave();
+    this.address.hash = this.address.opened;
+    this.#adopt(opened.value, scenario);
+    if (kept) this.caption.show({ text: t("Your previous run is saved."), event: null, verdict: null, yieldsToLesson: true });
+    if (event !== undefined) void this.run.onceRunning(() => this.time.seekEvent(event, at_us));
+    if (event === undefined || this.run.awaitsRun) {
+      this.#startNodes();
+      this.#plays = play && !this.run.awaitsRun && !this.run.given;
+    }
+    this.title();
+    return true;
+  }
+
+  /** Opens a run that has no URL, at its start. */
+  async openWithoutAddress(source: Source) {
+    if (await this.open(source, { play: false })) this.run.hasNoAddress = true;
+  }
+
+  /** Updates the window title. */
+  title() {
+    const title = this.trace?.name ?? this.run.scenario?.title;
+    document.title = title ? `${title} - Netsplit` : "Netsplit";
+  }
+
+  /**
+   * Opens the plan of a saved run or a scenario file.
+   * @param name the file name
+   * @returns an error message, or null
+   */
+  async openPlan(plan: object, name: string): Promise<string | null> {
+    if (!(await this.wasm.loadTools()) || !this.wasm.core) return null;
+    const named = "scenario" in plan && plan.scenario;
+    const exercise = this.wasm.catalogue.find(({ id, kind }) => id === named && kind === "exercise");
+    const opened = this.wasm.core.open(exercise ? { scenario: exercise.id, plan } : { plan });
+    if (!opened.ok) return refusal(opened.error);
+    const scenario = toldOf(opened.value);
+    const kept = this.#leave();
+    this.address.hash = this.address.opened;
+    this.#adopt(opened.value, scenario);
+    this.#startNodes();
+    this.run.hasNoAddress = true;
+    this.run.file = name;
+    this.caption.say(
+      [t("Opened {file} at the start of the run.", { file: name }), ...(kept ? [t("Your previous run is saved.")] : [])].join(
+        " ",
+      ),
+    );
+    document.title = `${name} - Netsplit`;
+    return null;
+  }
+
+  /**
+   * Saves the open run and opens another of the same scenario, with the same view and playback state.
+   * @returns false after reporting an error
+   */
+  openBeside(source: Source): boolean {
+    const { scenario } = this.run;
+    const { view } = this.look;
+    const { playing, speed, by_event } = this.run.need().cursor();
+    const opened = this.caption.accept((this.wasm.core as Basics).open(source));
+    if (!opened || !scenario) return false;
+    if (this.run.isPair) opened.value.setFocus(changedRun(this.run.need().plan(), opened.value.plan()) ?? this.run.focus);
+    this.#leave(true);
+    // The scenario's texts depend on the settings and rules.
+    this.#adopt(opened.value, toldOf(opened.value), { hidesAnswers: this.look.hidesAnswers });
+    this.#startNodes();
+    this.run.hasNoAddress = true;
+    if (this.run.views.includes(view)) this.look.setView(view);
+    opened.value.setSpeed(speed);
+    if (by_event) opened.value.playByEvent();
+    if (playing) this.time.play();
+    return true;
+  }
+
+  /**
+   * Makes `lab` the open run.
+   * @param n the run's serial number, when reopening
+   */
+  #adopt(lab: Lab, scenario: ScenarioText, { n = ++this.#runs, hidesAnswers = this.#opensHidden(lab, scenario) } = {}) {
+    this.trace = null;
+    this.run.lab = lab;
+    this.run.module = this.wasm.follow(lab);
+    this.run.describe();
+    this.run.hideEmptyViews();
+    this.run.file = null;
+    this.isOpen();
+    this.run.n = n;
+    this.look.forgetNodes(scenario.id);
+    this.run.scenario = scenario;
+    lab.pauseOn("violation", this.settings.values.stopAtViolation);
+    this.run.hasNoAddress = this.run.isPreview = this.run.awaitsBranches = false;
+    this.run.kept = { scenario: scenario.id, seed: lab.seed(), link: null, plan: null, event: 0, branch: 0, branches: new Map() };
+    this.run.provenance = lab.provenance();
+    this.run.hasSharedActions = this.run.provenance !== null && Boolean(currentBranchOf(lab)?.interventions.length);
+    this.look.selected = this.look.hovered = this.look.cut = null;
+    this.look.viewport.reset();
+    this.look.followProgram();
+    // A setting may have changed the mode, and with it the views.
+    this.look.view = this.run.views.includes(scenario.view) ? scenario.view : (this.run.views[0] ?? "cluster");
+    this.look.applyHiding(hidesAnswers);
+    this.time.startAnew();
+    this.caption.countViolations();
+    this.caption.current = { text: "", event: null, verdict: null };
+    if (!this.run.busy) this.caption.tellLatest();
+    this.run.moved();
+    this.run.keepPlan();
+    this.frames.changed("open", "branches", "look", "mode");
+    this.#opening = true;
+    this.#plays = false;
+  }
+
+  /** The URL decides for the first run and for a link. After that, only the same scenario keeps the answers hidden. */
+  #opensHidden(lab: Lab, { id, title }: ScenarioText) {
+    const before = this.run.scenario;
+    if (!before || lab.provenance()) return asksToHideAnswers();
+    if (id === before.id && title === before.title) return this.look.hidesAnswers;
+    return this.opensWithoutAnswers;
+  }
+
+  /** Plays time 0, when the nodes start, unless the run opens later or a link names its cursor. */
+  #startNodes() {
+    const lab = this.run.need();
+    if (this.run.busy || this.run.provenance || lab.cursor().event > 0) return;
+    void lab.seekTime(0).then(() => lab === this.run.lab && this.run.moved());
+  }
+
+  /** Called when the run reaches its opening position, which can take a few frames. */
+  opened() {
+    if (!this.#opening) return;
+    this.#opening = false;
+    this.look.followChallenge();
+    if (this.caption.current.text === "") this.caption.tellLatest();
+    // The time bar also offers the saved run, so the lesson's own caption comes first.
+    const { event, text, yieldsToLesson } = this.caption.current;
+    if (event || text === "" || yieldsToLesson) this.caption.tellPicture();
+    if (this.#plays && (this.run.invitesActions || isReadyToAct(this.run.need()))) this.time.play();
+    document.documentElement.dataset.lab = "ready";
+  }
+
+  /**
+   * Leaves the open run, and saves it if it has user actions.
+   * @param keep save it even without actions
+   * @returns whether it was saved
+   */
+  #leave(keep = false) {
+    const { lab, kept, scenario } = this.run;
+    if (lab) this.run.keepPlan();
+    this.run.lab = null;
+    if (!lab || !kept || !scenario) return false;
+    lab.pause();
+    lab.compare(null);
+    const branches = lab.branches();
+    if (!keep && branches.length < 2 && !branches[0]?.interventions.length) {
+      lab.free();
+      return false;
+    }
+    // A saved run reopens without its comparison.
+    const hash = alone(this.address.hash);
+    this.saved.push({ n: this.run.n, lab, module: this.run.module, kept, scenario, hash, ...describe(lab, scenario) });
+    if (this.saved.length > RUNS_MAX) this.#dropSaved();
+    for (const run of this.saved.filter((run) => run.lab && run.kept.link).slice(0, -LABS_MAX)) {
+      run.lab?.free();
+      run.lab = null;
+    }
+    return true;
+  }
+
+  /** Drops the oldest saved run without actions, or else the oldest of all. The one that was just saved stays. */
+  #dropSaved() {
+    const older = this.saved.slice(0, -1);
+    const untouched = older.findIndex(({ kept }) => kept.plan?.interventions.length === 0 && kept.branches.size < 2);
+    const [dropped] = this.saved.splice(Math.max(untouched, 0), 1);
+    dropped?.lab?.free();
+  }
+
+  /** Renames the saved runs in the page's language. */
+  translate() {
+    for (const run of this.saved) {
+      const lab = run.lab ?? this.#made(run);
+      if (!lab) continue;
+      lab.setLanguage(language());
+      run.scenario = toldOf(lab);
+      Object.assign(run, describe(lab, run.scenario));
+      if (!run.lab) lab.free();
+    }
+  }
+
+  /**
+   * Swaps the open run for a saved one.
+   * @param hash the history entry's hash, if reached by Back or Forward
+   */
+  backTo(run: Run, hash: string | null = null) {
+    if (!this.saved.includes(run)) return;
+    const { kept } = run;
+    const lab = run.lab ?? this.#made(run);
+    if (!lab) return;
+    this.saved = this.saved.filter((each) => each !== run);
+    this.#leave(hash === null);
+    lab.setLanguage(language());
+    // A rebuilt run has new branch ids, so it gets a new serial number.
+    this.#adopt(lab, toldOf(lab), run.lab ? { n: run.n } : {});
+    if (run.lab && this.run.kept) this.run.kept.branches = kept.branches;
+    else void this.restoreBranches(kept);
+    this.address.enterLink(hash ?? run.hash, hash === null && run.hash !== location.hash ? { state: null, push: true } : {});
+    this.title();
+  }
+
+  /** Rebuilds a saved run at its cursor. Returns null after reporting an error. */
+  #made({ module, kept: { scenario, link, plan } }: Run): Lab | null {
+    const sources = [link && { link }, plan && { plan, ...(scenario && { scenario }) }].filter((source) => source !== null);
+    for (const [n, source] of sources.entries()) {
+      const opened = this.wasm.coreFor(module)?.open(source);
+      if (opened?.ok) return opened.value;
+      if (opened && n === sources.length - 1) this.caption.say(refusal(opened.error));
+    }
+    return null;
+  }
+
+  /** Restores the open run's tree of branches. */
+  restoreBranches(stored: StoredTree) {
+    return this.run.onceRunning(async () => {
+      const [{ lab, n }, { core }] = [this.run, this.wasm];
+      if (lab && core && stored.branches.size > 1)
+        await withParts(async ({ restoreBranches }) => {
+          await tracked(restoreBranches(core, this.run, this.caption, lab, stored));
+          if (n === this.run.n) this.run.awaitsBranches = false;
+          this.run.lab?.pauseOn("violation", this.settings.values.stopAtViolation);
+        });
+    });
+  }
+}
+
+/** Whether a lesson's first action is right at any time. */
+function isReadyToAct(lab: Lab) {
+  const story = lab.story();
+  return story?.next === "act" && !story.waits;
+}
+
+/** The name and the last action of a run that is being saved. */
+function describe(lab: Lab, { title }: ScenarioText) {
+  const changes = lab.changes().map(({ text }) => text);
+  const last = currentBranchOf(lab)?.interventions.at(-1);
+  return {
+    name: changes.length > 0 ? t("the run with {changes}", { changes: list(changes) }) : title,
+    kind: lab.kind().name,
+    isUnchanged: changes.length === 0,
+    actions: last ? t("{action} at {time}", { action: last.text, time: time(last.at_us) }) : t("no actions"),
+  };
+}
+
+/** The scenario's texts, or generic ones. */
+export function toldOf(lab: Lab): ScenarioText {
+  const kind = lab.kind();
+  switch (kind.name) {
+    case "playground":
+      return {
+        ...(lab.scenario() ?? untold(lab, kind)),
+        // The steps and the pace of a walkthrough no longer apply.
+        ...(kind.playground.from_stop !== null && { steps: [], pace: lab.cursor().speed }),
+        title: kind.playground.title,
+        sentences: kind.playground.about,
+      };
+    case "recording":
+      return { ...untold(lab, kind), ...recordingTexts(kind.program) };
+    default:
+      return lessonOf(lab, kind) ?? untold(lab, kind);
+  }
+}
+
+/** The scenario's texts, without those that describe other settings or rules. A file may have no question or introduction. */
+function lessonOf(lab: Lab, kind: RunKind): ScenarioText | null {
+  const lesson = lab.scenario();
+  if (!lesson) return null;
+  const invitation =
+    lesson.steps.length > 0 ? "" : t("Press Play to watch the run. You can add faults and requests at any time.");
+  const texts = {
+    ...lesson,
+    checksum: lesson.id ? 0 : checksum(lab.plan().lesson ?? ""),
+    question: lesson.question || t("What happens in this run?"),
+    sentences: lesson.sentences || (lab.lessonParts()?.is_fix ? t("This is the lesson's second run.") : invitation),
+  };
+  const changes = lab.changes();
+  // A task asks for changes.
+  if (changes.length === 0 || TRAITS[kind.name].isTask) return texts;
+  // The switches show their own positions, and the question stays.
+  const position = lab.lessonParts()?.has_result && lab.lessonParts()?.switches;
+  if (position) return { ...texts, prediction: null, sentences: `${positionOf(position).join(". ")}.` };
+  if (changes.every(({ rule }) => rule))
+    return {
+      ...texts,
+      prediction: null,
+      sentences: t("You changed the rules of this run. Finish the steps to see which checks pass."),
+    };
+  return {
+    ...texts,
+    prediction: null,
+    question: t("What happens with the changed settings?"),
+    sentences: t("Settings changed. Unlike the scenario, this run has {changes}.", {
+      changes: list(changes.map(({ text }) => text)),
+    }),
+  };
+}
+
+/** Each switch with its chosen option. */
+export const positionOf = (switches: LessonSwitch[]) =>
+  switches.flatMap(({ label, options, chosen }) => (chosen === null ? [] : `${label}: ${options[chosen]}`));
+
+/** Texts for a run that belongs to no scenario. */
+function untold(lab: Lab, kind: RunKind): ScenarioText {
+  const { id: system, name: system_name, views } = lab.system();
+  const texts = unchangedIntroduction(lab, kind);
+  return {
+    id: "",
+    system,
+    system_name,
+    title: texts ? t("Playground") : t("Custom run"),
+    question: t("What happens in this run?"),
+    sentences:
+      texts?.about ??
+      t("This run is not part of a scenario. Play it, send requests and add faults. Rules and settings are under Details."),
+    looks_for: "",
+    steps: [],
+    prediction: null,
+    happened: "",
+    next: [],
+    sources: [],
+    level: "first",
+    minutes: 0,
+    view: introductionOf(kind)?.view ?? views[0] ?? "cluster",
+    pace: lab.cursor().speed,
+    start_us: 0,
+    end_us: lab.cursor().end_us,
+    other_rules: false,
+  };
+}

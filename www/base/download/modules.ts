@@ -1,0 +1,66 @@
+/**
+ * Chooses the wasm module for an address. A published site has a small one for each system besides the full one.
+ * A module is named after its system, and null stands for the full one.
+ */
+
+import { h } from "../dom.ts";
+import { systemOfLink } from "./link-system.ts";
+
+export type Module = string | null;
+
+/** From `scripts/modules.mjs`: the size of each small module, in bytes. */
+export const SMALL_BYTES: Record<string, number> = JSON.parse(
+  document.querySelector("meta[name=modules]")?.getAttribute("content") || "{}",
+);
+
+/** The paths of a module's glue and wasm in the site. */
+export function filesOf(module: Module) {
+  const name = module === null ? "netsplit" : `modules/${module}`;
+  return { glue: `${name}.js`, wasm: `${name}_bg.wasm` };
+}
+
+/** The path of the glue of a module's instance, counted from 0. */
+export const gluePath = (module: Module, again: number) => filesOf(module).glue + (again === 0 ? "" : `?again=${again}`);
+
+/** The small module that opens an address, if there is one. */
+export async function moduleOf(hash: string): Promise<Module> {
+  const name = /^#v\d+\./.test(hash) ? await systemOfLink(hash) : systemNamedBy(hash);
+  return Object.hasOwn(SMALL_BYTES, name) ? name : null;
+}
+
+function systemNamedBy(hash: string): string {
+  // The catalog and a list of lessons lie over the opening.
+  const isHome = /^#?(scenarios)?(\?|$)/.test(hash) || hash.endsWith("/lessons");
+  const [system = ""] = (isHome ? (document.documentElement.dataset.home ?? "") : hash.slice(1)).split(/[/?]/, 1);
+  return system;
+}
+
+let first: Promise<Module> | null = null;
+
+/** The module of the page's first address, or the full one if the service worker has stored it. */
+export function firstModule() {
+  return (first ??= chooseFirstModule());
+}
+
+async function chooseFirstModule(): Promise<Module> {
+  const module = await moduleOf(location.hash);
+  return module === null || (await isFullStored()) ? null : module;
+}
+
+/** Starts the download of the first module, ahead of the scripts that need it. They keep priority. */
+export async function preloadFirstModule() {
+  const { glue, wasm } = filesOf(await firstModule());
+  document.head.append(
+    h("link", { rel: "preload", href: wasm, as: "fetch", type: "application/wasm", crossorigin: "", fetchpriority: "low" }),
+    h("link", { rel: "modulepreload", href: glue }),
+  );
+}
+
+export async function isFullStored() {
+  try {
+    return Boolean(navigator.serviceWorker.controller && (await caches.match(filesOf(null).wasm)));
+  } catch {
+    // The browser or a sandbox offers no workers.
+    return false;
+  }
+}

@@ -1,0 +1,48 @@
+/** The format and size limit of saved runs. */
+
+import { h } from "./dom.ts";
+
+/** Maximum file size in bytes. Fits the largest recording, and the lab's limit of 16 million characters at three bytes each. */
+export const SIZE_MAX = 64 << 20;
+/** Plans up to this many characters are pretty-printed. */
+const FOR_PEOPLE_MAX = 1 << 20;
+/** The characters of a title that go into a file name. */
+const NAME_MAX = 60;
+
+/** Serializes a plan for saving. */
+export function runText(plan: object): string {
+  const text = JSON.stringify(plan);
+  return text.length > FOR_PEOPLE_MAX ? text : JSON.stringify(plan, null, 2);
+}
+
+/**
+ * The file name without extension.
+ * @param name a scenario name, or empty
+ */
+export const fileName = (name: string): string => (name || "run").replaceAll("/", "-");
+
+/** A file name without extension, from the words of any text. */
+export function nameFromTitle(title: string) {
+  const start = [...title].slice(0, NAME_MAX).join("");
+  const words = start.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? ["netsplit"];
+  return words.join("-");
+}
+
+export function save(name: string, type: string, content: BlobPart) {
+  const href = URL.createObjectURL(new Blob([content], { type }));
+  h("a", { href, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(href), 10_000);
+}
+
+/** Decodes UTF-8, or UTF-16 with a byte order mark. Other files are read as Windows-1252. */
+export async function textIn(file: Blob) {
+  const bytes = new Uint8Array(await file.arrayBuffer());
+  if (bytes[0] === 0xff && bytes[1] === 0xfe) return new TextDecoder("utf-16le").decode(bytes);
+  if (bytes[0] === 0xfe && bytes[1] === 0xff) return new TextDecoder("utf-16be").decode(bytes);
+  try {
+    // The head of a file may end inside a character.
+    return new TextDecoder("utf-8", { fatal: true }).decode(bytes, { stream: true });
+  } catch {
+    return new TextDecoder("windows-1252").decode(bytes);
+  }
+}

@@ -1,0 +1,29 @@
+/** Adds the workbench to the page for a run with a program. It loads on demand. */
+
+import { notLoaded } from "../../app/elements/on-demand.ts";
+import type { LabRoot } from "../../app/elements/root.ts";
+import { loadStyles } from "../../base/download/files.ts";
+import { t } from "../../base/language.ts";
+import { tracked } from "../../base/settled.ts";
+
+export function followProgram(root: LabRoot) {
+  const { run, runs, look } = root.app;
+  root.app.on(["open", "panel"], () => {
+    const workbench = root.querySelector<HTMLElement>("netsplit-code");
+    if (!run.program || runs.trace) workbench?.remove();
+    else if (workbench) workbench.hidden = !look.showsCode;
+    else if (look.showsCode) void addWorkbench(root);
+  });
+}
+
+async function addWorkbench(root: LabRoot) {
+  const workbench = Object.assign(document.createElement("netsplit-code"), { id: "workbench", role: "region" });
+  workbench.append(t("Loading the editor…"));
+  root.querySelector("main")?.before(workbench);
+  try {
+    const [{ defineWorkbench }] = await tracked(Promise.all([import("./workbench.ts"), loadStyles("styles/code.css")]));
+    defineWorkbench();
+  } catch {
+    root.querySelector("netsplit-code")?.replaceChildren(notLoaded());
+  }
+}

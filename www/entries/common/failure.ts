@@ -1,0 +1,109 @@
+/** `<netsplit-failure>`: shown when the lab stopped or the browser cannot run it. Offers to reopen, save or report the run. */
+
+import { html } from "lit-html";
+import { textOf } from "../../app/address/link.ts";
+import { Part } from "../../app/elements/part.ts";
+import type { Failure, Kept } from "../../app/run/run.ts";
+import { h, redraw } from "../../base/dom.ts";
+import { t } from "../../base/language.ts";
+import { fileName, runText, save } from "../../base/run-file.ts";
+import { count } from "../../base/words.ts";
+import { button, fieldList, fragment } from "../../ui/templates.ts";
+import "../../app/elements/download-status.ts";
+
+class FailureScreen extends Part {
+  setUp() {
+    this.hidden = true;
+    this.setAttribute("role", "alert");
+    this.on(["failed", "open"], () => this.#draw());
+  }
+
+  #draw() {
+    const { failure } = this.app.run;
+    this.hidden = failure === null;
+    const lab = this.closest("netsplit-lab");
+    if (failure === null) lab?.removeAttribute("data-failed");
+    else lab?.setAttribute("data-failed", failure.loading ? "loading" : "stopped");
+    // Disable the regions behind the error, but keep them visible.
+    const behind =
+      "netsplit-story, netsplit-playground, netsplit-code, netsplit-time, netsplit-panel, main > :not(netsplit-failure)";
+    for (const region of lab?.querySelectorAll(behind) ?? []) {
+      region.toggleAttribute("inert", failure !== null);
+    }
+    redraw(this, failure && [failure.loading, failure.kept], () => [
+      failure && fragment(failure.loading ? this.#loading(failure) : this.#stopped(failure)),
+    ]);
+    if (failure) this.querySelector("button")?.focus();
+  }
+
+  #loading({ error, where = "start" }: Failure) {
+    return html`
+      <div>
+        <h2>${t("This browser cannot run the lab")}</h2>
+        <p>${reason(error)}</p>
+        <div class="row">${button(t("Try again"), () => this.app.recovery.again(where))}</div>
+        <netsplit-download></netsplit-download>
+      </div>`;
+  }
+
+  #stopped(failure: Failure) {
+    const { kept } = failure;
+    const saved = h("p", null, t("Your run is saved."));
+    if (kept?.link) void textOf(kept.link).then((href) => saved.append(" ", h("a", { href }, t("This link reopens it."))));
+    const report = h("button", { type: "button", onclick: () => void copyReport(failure, report) }, t("Copy report"));
+    return html`
+      <div>
+        <h2>${t("The lab stopped at event {n}", { n: count(kept?.event ?? 0) })}</h2>
+        ${saved}
+        ${others(failure).map((text) => html`<p>${text}</p>`)}
+        ${fieldList([
+          [t("Scenario"), kept?.scenario],
+          [t("Seed"), kept?.seed],
+          [t("Event"), kept?.event ?? 0],
+          [t("Reason"), reason(failure.error)],
+        ])}
+        <div class="row">
+          ${button(t("Reopen just before the error"), () => this.app.recovery.again("just-before"))}
+          ${button(t("Start over"), () => this.app.recovery.again("start"))}
+          ${report}
+          ${kept?.plan && button(t("Save the run (JSON)"), () => saveRun(kept))}
+        </div>
+        <netsplit-download></netsplit-download>
+      </div>`;
+  }
+}
+customElements.define("netsplit-failure", FailureScreen);
+
+async function copyReport({ error, kept }: Failure, button: HTMLElement) {
+  const link = kept?.link ? new URL(await textOf(kept.link), location.href).href : null;
+  const stack = error instanceof Error ? error.stack : undefined;
+  const text = JSON.stringify({ ...kept, link, reason: reason(error), stack, browser: navigator.userAgent }, null, 2);
+  try {
+    await navigator.clipboard.writeText(text);
+    button.textContent = t("Copied");
+  } catch {
+    const area = h("textarea", { readonly: true, rows: 8, "aria-label": t("Report") });
+    area.value = text;
+    button.replaceWith(area);
+    area.select();
+  }
+}
+
+/** What happens to the other open branches, runs and traces. */
+function others({ kept, runs = 0, traces = 0 }: Failure): string[] {
+  const branches = (kept?.branches.size ?? 1) - 1;
+  return [
+    branches > 0 ? t("{n} more {n|branch|branches} will be restored when you reopen it.", { n: branches }) : "",
+    runs > 0 ? t("{n} other {n|run is|runs are} saved too.", { n: runs }) : "",
+    traces > 0 ? t("You will need to reopen imported traces.") : "",
+  ].filter(Boolean);
+}
+
+function saveRun({ plan, scenario }: Kept) {
+  if (plan) save(`${fileName(scenario)}.json`, "application/json", runText(plan));
+}
+
+function reason(error: unknown) {
+  if (error instanceof Error && error.name === Error.prototype.name) return error.message;
+  return error instanceof Error ? `${error.name}: ${error.message}` : String(error);
+}

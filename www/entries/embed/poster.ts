@@ -1,0 +1,104 @@
+/** The poster an embed shows before Play: the opening picture, the question and the controls. */
+
+import { type EmbedOptions, fullLab, type Theme } from "../../app/address/embed-options.ts";
+import { h, setText } from "../../base/dom.ts";
+import type { Progress } from "../../base/download/download.ts";
+import { fetchFile } from "../../base/download/files.ts";
+import { language, t } from "../../base/language.ts";
+import { progressIn } from "../../ui/download-bar.ts";
+import { icon } from "../../ui/icons.ts";
+
+/** A scenario's poster in one language, from `scripts/posters.mjs`. `picture` describes the SVG of the two themes. */
+type Poster = { title: string; question: string; picture: string; light: string; dark: string };
+
+export function drawPoster(options: EmbedOptions, { play, retry }: { play(): void; retry(): void }) {
+  const place = document.querySelector(".poster") as HTMLElement;
+  const title = h("h1", null, "Netsplit");
+  const question = h("p", { class: "poster-question" });
+  const status = h("p", { role: "status" });
+  const download = h("div");
+  const showProgress = progressIn(download);
+  const label = h("span", null, t("Play"));
+  const press = () => (download.hasAttribute("data-problem") ? retry() : play());
+  const button = h("button", { type: "button", class: "poster-play", onclick: press }, icon("play"), label);
+  const beside = h("div", { class: "poster-words" }, question);
+  const waiting = h("div", { class: "poster-waiting" }, status, download);
+  const picture = h("div", { class: "poster-picture" });
+  place.append(
+    h("div", { class: "poster-head" }, title, options.links && h("a", fullLab(location.hash), t("Open in the full lab"))),
+    picture,
+    h("div", { class: "poster-foot" }, button, beside),
+  );
+  let theme: Theme = options.theme ?? "system";
+  let poster: Poster | null = null;
+  if (options.picture && options.picture !== "none") void fill(options.picture);
+
+  async function fill(scenario: string) {
+    poster = await posterOf(scenario);
+    // Without a picture, show only the button.
+    if (!poster) return;
+    title.textContent = poster.title;
+    question.textContent = poster.question;
+    document.title = `${poster.title} - Netsplit`;
+    paint();
+  }
+
+  function paint() {
+    if (!poster) return;
+    const source = (svg: string) => `data:image/svg+xml,${encodeURIComponent(svg)}`;
+    const img = h("img", { alt: poster.picture, src: source(theme === "dark" ? poster.dark : poster.light) });
+    const dark = theme === "system" && h("source", { media: "(prefers-color-scheme: dark)", srcset: source(poster.dark) });
+    picture.replaceChildren(h("picture", null, dark, img));
+  }
+
+  /** Covers the question, which keeps its room so that the picture does not move. */
+  function say(text: string, progress: Progress | null) {
+    if (!waiting.isConnected) beside.append(waiting);
+    setText(status, text);
+    showProgress(progress);
+    setText(label, progress?.problem ? t("Try again") : t("Play"));
+  }
+
+  return {
+    /** Shows that the lab is loading. While there is a problem, the button tries again. */
+    show(progress: Progress | null) {
+      say(progress?.problem ? "" : t("Loading the lab"), progress);
+      button.ariaDisabled = progress?.problem ? null : "true";
+    },
+
+    setTheme(next: Theme) {
+      theme = next;
+      paint();
+    },
+
+    offerNewVersion() {
+      say(t("A new version of the lab is available. Press Play to load it."), null);
+      button.ariaDisabled = null;
+    },
+
+    /**
+     * Hands over to the lab.
+     * @param failed keeps the picture behind the error message
+     */
+    leave(failed: boolean) {
+      if (failed) {
+        place.inert = true;
+        return;
+      }
+      const focused = place.contains(document.activeElement);
+      place.remove();
+      if (focused) (document.querySelector("netsplit-time .play") as HTMLElement | null)?.focus();
+    },
+  };
+}
+
+async function posterOf(scenario: string): Promise<Poster | null> {
+  try {
+    const response = await fetchFile(`data/pictures/${scenario.replaceAll("/", "-")}.json`);
+    if (!response.ok) return null;
+    const posters: Record<string, Poster> = await response.json();
+    return posters[language()] ?? posters.en ?? null;
+  } catch {
+    return null;
+  }
+}

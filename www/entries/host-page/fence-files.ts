@@ -1,0 +1,47 @@
+/** Finds the files that a code fence needs. Each error has a message for the page's author. */
+
+import { textIn } from "../../base/run-file.ts";
+import { t } from "./words.ts";
+
+/** Some hosts answer with a page of their own for a missing file. */
+const isFile = (response: Response) => response.ok && !response.headers.get("content-type")?.startsWith("text/html");
+
+/** Whether a file is known to be missing. Another origin does not tell. */
+export async function isMissing(url: URL) {
+  if (url.origin !== location.origin) return false;
+  const response = await fetch(url, { method: "HEAD" }).catch(() => null);
+  return response !== null && (response.ok ? !isFile(response) : [403, 404].includes(response.status));
+}
+
+/** Some site generators move a script away from its folder. */
+export async function requireLab(script: string) {
+  if (await isMissing(new URL("lab/link.js", script)))
+    throw new Error(t("There is no lab beside {script}. Load fence.js from the folder to which you copied the lab.", { script }));
+}
+
+/** The text of the lesson file at a path, which starts at the Markdown file. */
+export async function lessonAt(path: string): Promise<string> {
+  const places = placesOf(path, location.href);
+  const texts = new Set<string>();
+  for (const place of places) {
+    const response = await fetch(place, { cache: "no-cache" }).catch(() => null);
+    if (!response || !isFile(response)) continue;
+    texts.add(await textIn(await response.blob()));
+    // A file in the page's own folder shows that the sources have that folder. A file above it shows nothing.
+    if (place.startsWith(new URL(".", location.href).href)) break;
+  }
+  if (texts.size > 1) {
+    const paths = places.map((place) => new URL(place).pathname).join(", ");
+    throw new Error(t("This path fits two different files: {paths}. Rename one, or write the whole path.", { paths }));
+  }
+  const [text] = texts;
+  if (text === undefined) throw new Error(t("The lesson file could not be loaded from {places}.", { places: places.join(", ") }));
+  return text;
+}
+
+/** A page that ends in a slash was made either from `week/index.md` or from `week.md`, one folder up. */
+function placesOf(path: string, page: string): string[] {
+  const isFolder = /\/(index\.html)?$/.test(new URL(page).pathname);
+  const bases = isFolder ? [page, new URL("..", page).href] : [page];
+  return [...new Set(bases.map((base) => new URL(path, base).href))];
+}

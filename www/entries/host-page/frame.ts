@@ -1,0 +1,34 @@
+/** The host page's side of an embed: its frame, and the messages to and from it. */
+
+import { h } from "../../base/dom.ts";
+import type { Progress } from "../embed/assignment.ts";
+
+/** The lab needs scripts, its own origin (to load modules from a static host), forms, downloads, and popups for the full lab. */
+export const SANDBOX = "allow-scripts allow-same-origin allow-forms allow-downloads allow-popups allow-popups-to-escape-sandbox";
+
+/** How often an embed is asked whether it has come into view. */
+export const ASK_MS = 300;
+
+/** The fields of the embed's messages that these scripts read. */
+export type Message = {
+  type: string;
+  id?: string | null;
+  state?: { loaded: boolean };
+  height?: number;
+  progress?: Progress | null;
+  resumed?: boolean;
+  code?: string;
+  message?: string;
+  mistakes?: { line: number; column: number; message: string; hint: string }[];
+};
+
+/** A frame for the embed at `url`, which may talk only to this page. */
+export function connect(url: URL, title: string, receive: (message: Message) => void) {
+  url.searchParams.set("parent", location.origin);
+  const frame = h("iframe", { src: url.href, title, sandbox: SANDBOX, allow: "clipboard-write" });
+  frame.style.cssText = "display: block; width: 100%; max-width: 100%; max-height: none; margin: 0; border: 0";
+  addEventListener("message", ({ source, origin, data }) => {
+    if (source === frame.contentWindow && origin === url.origin && data?.netsplit === 1) receive(data);
+  });
+  return { frame, send: (command: object) => frame.contentWindow?.postMessage({ netsplit: 1, ...command }, url.origin) };
+}

@@ -1,0 +1,79 @@
+/** `<netsplit-header>`: the systems, the title of the open run, and the Course, Share, Display and Help buttons. */
+
+import { html, nothing, render } from "lit-html";
+import { HOME, isCatalogue } from "../../app/address/address.ts";
+import { withParts } from "../../app/elements/on-demand.ts";
+import { Part } from "../../app/elements/part.ts";
+import { placeInWords } from "../../app/progress/path.ts";
+import { t } from "../../base/language.ts";
+import { singleKey } from "../../base/preferences.ts";
+import { followCatalogue, openCatalogue } from "../../course/catalog/catalog.ts";
+import { listedSystem, shownSystem, tabOfRun } from "../../course/system-tabs/place.ts";
+import { icon } from "../../ui/icons.ts";
+import { openMenu } from "../../ui/menu.ts";
+import { button } from "../../ui/templates.ts";
+import { systemButton, systemRow } from "./systems.ts";
+
+const crumbOf = (place: string, title: string) => html`<span>${place} /</span> <span>${title}</span>`;
+
+class Header extends Part {
+  setUp() {
+    this.#draw(null);
+    const follow = () => isCatalogue(location.hash) && followCatalogue(this.app);
+    this.onWindow("popstate", follow);
+    // A trace may open while the navigation back from the catalog is pending.
+    this.on(["open"], () => this.app.runs.trace || follow());
+    this.on(["open"], () => this.#draw(this.#crumb()));
+    this.onWindow("popstate", () => this.#draw(this.#crumb()));
+  }
+
+  #draw(crumb: unknown) {
+    const open = (dialog: "openShare" | "openDisplay" | "openHelp") => () => withParts((parts) => parts[dialog](this.app));
+    const showsRun = !listedSystem(this.app);
+    const items = [
+      { label: t("Course"), run: () => openCatalogue(this.app) },
+      { label: t("Share"), run: open("openShare"), offered: showsRun && this.app.lab !== null },
+      { label: t("Display"), run: open("openDisplay") },
+      { label: t("Help"), run: open("openHelp") },
+    ];
+    render(
+      html`
+        <h1>Netsplit</h1>
+        ${systemRow(this.app)}
+        <p class="crumb" ?data-featured=${shownSystem(this.app)?.featured && tabOfRun(this.app) === "play"}>${crumb}</p>
+        <netsplit-question></netsplit-question>
+        <nav aria-label=${t("Lab")}>
+          ${systemButton(this.app)}
+          ${button(t("Course"), () => openCatalogue(this.app), { class: "quiet" })}
+          ${button(t("Share"), open("openShare"), { class: "quiet", key: "share", hidden: !showsRun })}
+          ${button(t("Display"), open("openDisplay"), { class: "quiet", key: "display" })}
+          <button type="button" class="quiet" aria-keyshortcuts=${singleKey("?") || nothing}
+            @click=${open("openHelp")}>${t("Help")}</button>
+          <button type="button" class="quiet" data-key="menu" aria-haspopup="menu" aria-label=${t("Menu")}
+            @click=${(event: Event) => openMenu("Netsplit", items, event.currentTarget as Element)}>${icon("menu")}</button>
+        </nav>`,
+      this,
+    );
+  }
+
+  /** Where the open run belongs, and its title. */
+  #crumb() {
+    const { scenario } = this.app.run;
+    const { trace } = this.app.runs;
+    if (listedSystem(this.app)) return null;
+    if (trace) return crumbOf(t("Your files"), trace.name);
+    // A newcomer on the opening page has not entered a track yet.
+    if (!scenario || (scenario.id === HOME && this.app.address.opened === "")) return null;
+    if (tabOfRun(this.app) === "play") return crumbOf(t("Playground"), shownSystem(this.app)?.name ?? scenario.system_name);
+    return crumbOf(placeInWords(this.app) ?? this.#kind ?? scenario.system_name, scenario.title);
+  }
+
+  /** What a scenario outside a track is, unless it is an ordinary one. */
+  get #kind() {
+    const { lab } = this.app;
+    if (this.app.run.kind.name === "challenge") return t("Challenge");
+    if (this.app.run.kind.name === "exercise") return t("Exercise");
+    return lab?.lessonParts()?.incident ? t("Incident") : null;
+  }
+}
+customElements.define("netsplit-header", Header);

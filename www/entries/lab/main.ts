@@ -1,0 +1,94 @@
+/**
+ * Entry point: defines the elements, loads the lab and opens the run in the URL. The page loads in steps:
+ *
+ * 1. `index.html` contains the styles, the question, the steps and the opening picture, which the lab drew into `www/entries/lab/opening/`.
+ * 2. These modules load. From then on the catalog opens, and a pressed button acts as soon as the lab is ready.
+ * 3. The wasm module of the address (`modules.ts`) compiles while it downloads, and opens the run. `download.ts` reports stalls.
+ * 4. A second later the dialogs, tabs, diagrams, flags and playground (`on-demand.ts`) and the full module follow. An embed waits until it needs them.
+ * 5. The service worker installs.
+ *
+ * After that the page loads only languages, the editor with its engine and, after a trap, a fresh instance. So an open tab survives a
+ * new version.
+ */
+
+// First, because every other element asks the root for the App.
+import "../../app/elements/root.ts";
+import { followRun } from "../../app/address/run-address.ts";
+import type { App } from "../../app/app.ts";
+import { loadFlags, loadGlossary, loadParts, loadPlayground, loadWalkthrough } from "../../app/elements/on-demand.ts";
+import { LabRoot } from "../../app/elements/root.ts";
+import { silenceStopped } from "../../app/wasm/core.ts";
+import { followWorker, keepOffline, onNewWorker } from "../../app/wasm/offline.ts";
+import { offerNewVersion } from "../../app/wasm/version.ts";
+import { followProgram } from "../../course/code-editor/load.ts";
+import { followLessons } from "../../course/system-tabs/load.ts";
+import { followWalkthrough } from "../../course/walkthrough/load.ts";
+import { followPlayground } from "../../panels/playground/load.ts";
+import { listenToDrops } from "../../share/open-file/drops.ts";
+import { preparePrint } from "../../share/print.ts";
+import { offerSecondView } from "../../views/stage/second-view.ts";
+import { prepareLongRuns } from "../../views/time-bar/zoom.ts";
+import { listenToKeys } from "../common/keys.ts";
+import { pressEarly } from "./early.ts";
+import { followPointer } from "./pointing.ts";
+import "../../course/story/presented.ts";
+import "./header.ts";
+import "../../course/system-tabs/tabs.ts";
+import "../../course/story/story.ts";
+import "../../views/actions/lesson-switches.ts";
+import "../../views/stage/views.ts";
+import "../../views/two-runs/titles.ts";
+import "../../views/stage/stage.ts";
+import "../../views/two-runs/results.ts";
+import "../../views/actions/action-bar.ts";
+import "../../views/actions/cut-bar.ts";
+import "../../panels/explorer/strip.ts";
+import "../../views/caption/caption.ts";
+import "../../views/stage/turn.ts";
+import "../../views/time-bar/bar.ts";
+import "../../panels/details/panel.ts";
+import "../common/failure.ts";
+
+/** The time that the first lesson has to itself before the rest loads. */
+const HEAD_START_MS = 1000;
+
+silenceStopped();
+const root = document.querySelector("netsplit-lab");
+if (root instanceof LabRoot) {
+  listenToKeys(root.app);
+  followPointer(root.app.settings);
+  listenToDrops(root.app);
+  pressEarly(root.app);
+  followRun(root.app);
+  followLessons(root);
+  followProgram(root);
+  followPlayground(root);
+  followWalkthrough(root);
+  offerSecondView(root.app);
+  prepareLongRuns(root.app);
+  preparePrint(root.app);
+  followVersion(root.app.start().then(() => loadRest(root.app)));
+}
+
+/** Loads what the opening did without, so that nothing waits later and the tab survives a new version. */
+async function loadRest({ wasm }: App) {
+  await new Promise((done) => setTimeout(done, HEAD_START_MS));
+  // A failure is reported when the reader needs the file.
+  await Promise.allSettled([loadParts(), loadFlags(), loadGlossary(), loadPlayground(), loadWalkthrough()]);
+  if (!wasm.core) return;
+  addEventListener("online", () => wasm.download.hasFailed && wasm.download.retry());
+  // Without the full module, the lesson's own is still worth storing.
+  await Promise.race([wasm.prefetch().catch(() => {}), wasm.download.failure()]);
+}
+
+/** Looks for a new version once the lab has loaded, and whenever the user returns to the tab. */
+function followVersion(started: Promise<unknown>) {
+  followWorker();
+  onNewWorker(offerNewVersion);
+  void started.then(keepOffline);
+  document.addEventListener("visibilitychange", () => {
+    if (document.hidden) return;
+    void offerNewVersion();
+    void started.then(keepOffline);
+  });
+}

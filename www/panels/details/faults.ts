@@ -1,0 +1,108 @@
+/** `<netsplit-faults>`: the board with a list of all active faults, and forms for the faults that take numbers. */
+
+import { html } from "lit-html";
+import { loadPlayground, notLoaded } from "../../app/elements/on-demand.ts";
+import { TabPart } from "../../app/elements/part.ts";
+import { BETRAYALS } from "../../app/run/limits.ts";
+import { h, redraw } from "../../base/dom.ts";
+import { t } from "../../base/language.ts";
+import type { Lab, SystemText } from "../../netsplit.js";
+import { button, fragment } from "../../ui/templates.ts";
+import { startCut } from "../../views/actions/cutting.ts";
+import { offersGroup } from "../../views/actions/fault-offers.ts";
+import { openTraitor } from "../../views/actions/traitor.ts";
+import { groups } from "./fault-groups.ts";
+
+type GroupName = keyof typeof groups;
+
+/** Faults without effect that are named; the latest come last. */
+const IDLE_LISTED = 3;
+
+const titles = (): [GroupName, string][] => [
+  ["links", t("Links")],
+  ["slowNodes", t("Slow nodes")],
+  ["clockErrors", t("Clocks")],
+  ["disks", t("Disks")],
+  ["order", t("Pending events")],
+];
+
+class Faults extends TabPart {
+  #notices = h("div");
+  #forms = h("div");
+  /** Redraw callbacks of the built groups. */
+  #groups = new Map<HTMLDetailsElement, (() => void) | undefined>();
+  /** The system that the groups were built for. */
+  #system: SystemText | null = null;
+  /** The actions that a challenge offered then. */
+  #offered: string | undefined;
+  #hasBoard = true;
+
+  setUp() {
+    this.append(this.#notices, this.#forms);
+    this.keep([], () => this.#draw());
+    void this.#addBoard();
+  }
+
+  async #addBoard() {
+    if (!(await loadPlayground())) return this.prepend(notLoaded());
+    const board = document.createElement("netsplit-board");
+    board.toggleAttribute("data-complete", true);
+    this.prepend(board);
+  }
+
+  /** Builds the buttons and the groups' headings for the open run. */
+  #make() {
+    const { app } = this;
+    const { limits } = app.run;
+    const open = [...this.querySelectorAll("details")].map((group) => group.open);
+    const editors = html`
+      <div class="row">
+        ${limits.offers("cut") ? button(t("Partition…"), () => startCut(app)) : null}
+        ${app.lab?.lies() && limits.offers(...BETRAYALS) ? button(t("Choose a traitor…"), () => openTraitor(app)) : null}
+      </div>`;
+    this.#groups.clear();
+    this.#forms.replaceChildren(fragment(editors));
+    for (const [n, [name, title]] of titles().entries()) {
+      const place = h("details", { class: "group", hidden: !offersGroup(app, name), open: open[n] }, h("summary", null, title));
+      place.addEventListener("toggle", () => this.#fill(place, name));
+      this.#forms.append(place);
+    }
+  }
+
+  /** A group's controls are built when it is first opened. */
+  #fill(place: HTMLDetailsElement, name: GroupName) {
+    if (!place.isConnected) return;
+    if (!this.#groups.has(place)) {
+      const { content, draw } = groups[name](this.app);
+      place.append(...content);
+      this.#groups.set(place, draw);
+    }
+    this.#groups.get(place)?.();
+  }
+
+  /** The traitors that tell the truth, and so need no repair. For a system without a board, all faults. */
+  #besideBoard(lab: Lab) {
+    return this.#hasBoard ? lab.traitors().filter(({ lie }) => lie === "truth") : lab.faults();
+  }
+
+  #draw() {
+    const { lab } = this.app;
+    const { system } = this.app.run;
+    if (!lab) return;
+    const offered = this.app.run.limits.challenge?.offers.names.join();
+    if (system !== this.#system || offered !== this.#offered) {
+      this.#offered = offered;
+      this.#system = system;
+      this.#hasBoard = lab.faultBoard(null) !== null;
+      this.#make();
+    }
+    for (const [place, draw] of this.#groups) if (place.open) draw?.();
+    const idle = [...new Set(lab.notices().flatMap(({ name, text }) => (name === null ? text : [])))].slice(-IDLE_LISTED);
+    const others = this.#besideBoard(lab).map(({ spoken }) => spoken);
+    redraw(this.#notices, [others, idle], () => [
+      others.map((text) => h("p", { class: "muted" }, text)),
+      idle.map((text) => h("p", { class: "setting-refused", role: "status" }, text)),
+    ]);
+  }
+}
+customElements.define("netsplit-faults", Faults);

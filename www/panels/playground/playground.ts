@@ -1,0 +1,133 @@
+/**
+ * `<netsplit-playground>`: what clients get, the things to try, the board of faults and the setup of a new run. Where the window has no
+ * room for a column, it shows only the first of them, and a button unfolds the rest.
+ */
+
+import { loadGivenForm } from "../../app/elements/on-demand.ts";
+import { Part } from "../../app/elements/part.ts";
+import { h, setText } from "../../base/dom.ts";
+import { t } from "../../base/language.ts";
+import { requestFrame } from "../../base/settled.ts";
+import { reopen } from "./take-over.ts";
+import "../fault-board/board.ts";
+import "./service.ts";
+import "./setup.ts";
+import "./suggestion.ts";
+
+/** The windows in which the story, too, is a strip above the stage. A phone in landscape has a column. */
+const NARROW = "(width < 560px), (width < 960px) and (height >= 500px)";
+
+class Playground extends Part {
+  #heading = h("h2", { class: "hidden", id: "play-heading", tabindex: -1 });
+  #toggle = h(
+    "button",
+    { type: "button", class: "play-toggle", "aria-controls": "play-controls", onclick: () => this.#unfold(!this.#isUnfolded) },
+    t("Faults"),
+  );
+  #return = h("button", { type: "button", class: "play-return", onclick: () => this.app.walk.back() });
+  #suggestion = document.createElement("netsplit-suggestion");
+  #board = document.createElement("netsplit-board");
+  #givenForm = document.createElement("netsplit-given");
+  #controls = h(
+    "div",
+    { class: "play-controls", id: "play-controls" },
+    this.#suggestion,
+    this.#board,
+    document.createElement("netsplit-setup"),
+  );
+
+  setUp() {
+    const { app } = this;
+    app.walk.reopen = () => reopen(app);
+    this.setAttribute("aria-labelledby", this.#heading.id);
+    const head = h("div", { class: "play-head" }, this.#return, document.createElement("netsplit-service"), this.#toggle);
+    this.append(this.#heading, head, this.#controls);
+    this.#unfold(false);
+    this.addEventListener("keydown", (event) => this.#foldOnEscape(event));
+    this.#suggestion.addEventListener("needs-picture", () => this.#foldForPicture());
+    this.#suggestion.addEventListener("needs-panel", () => this.#revealSuggestion());
+    this.on(["open"], () => this.#opened());
+    this.on(["panel", "mode"], () => this.#makeRoom());
+    this.on(["settings"], () => this.#chooseLayout());
+    this.onWindow("resize", () => this.#chooseLayout());
+    this.#opened();
+    this.#chooseLayout();
+  }
+
+  #chooseLayout() {
+    const isEmbedded = this.closest("[data-embed]") !== null;
+    const isStrip = isEmbedded || this.app.settings.values.present || matchMedia(NARROW).matches;
+    this.toggleAttribute("data-strip", isStrip);
+    if (!isStrip) this.#unfold(false);
+    // A strip has room for only one of the two, and its button promises the faults.
+    if (isStrip === (this.#board.nextSibling === this.#suggestion)) return;
+    if (isStrip) this.#suggestion.before(this.#board);
+    else this.#suggestion.after(this.#board);
+  }
+
+  /** A picture of two parts, such as a ring and its logs, loses one of them to the unfolded controls. */
+  #foldForPicture() {
+    if (!this.#isUnfolded || !this.hasAttribute("data-tall")) return;
+    this.#unfold(false);
+    this.#toggle.focus();
+  }
+
+  #revealSuggestion() {
+    if (this.hasAttribute("data-strip") && !this.#isUnfolded) {
+      this.#unfold(true);
+      this.#suggestion.querySelector("button")?.focus();
+    }
+    requestFrame(() => this.#suggestion.querySelector("button")?.scrollIntoView({ block: "nearest" }));
+  }
+
+  #opened() {
+    const { kind } = this.app.run;
+    this.toggleAttribute("data-tall", kind.name === "playground" && kind.is_tall);
+    setText(this.#heading, t("Playground: {system}", { system: this.app.run.system?.name ?? "" }));
+    const stop = this.app.run.playground?.from_stop ?? null;
+    this.#return.hidden = stop === null;
+    this.#return.title = t("Return to stop {n}", { n: (stop ?? 0) + 1 });
+    setText(this.#return, this.#return.title);
+    // An embed without actions has no toolbar, and so no board either.
+    const hasActions = document.querySelector("netsplit-actions") !== null;
+    this.#toggle.hidden = !hasActions;
+    this.#controls.hidden = !hasActions;
+    this.#offerGivenForm();
+  }
+
+  #offerGivenForm() {
+    const { given, limits } = this.app.run;
+    const isOffered = given !== null && limits.isFree;
+    setText(this.#toggle, isOffered ? t("Setup") : t("Faults"));
+    if (!isOffered) this.#givenForm.remove();
+    if (!isOffered || this.#givenForm.isConnected) return;
+    this.#controls.prepend(this.#givenForm);
+    void loadGivenForm();
+  }
+
+  get #isUnfolded() {
+    return this.hasAttribute("data-open");
+  }
+
+  #unfold(isUnfolded: boolean) {
+    const { look } = this.app;
+    if (isUnfolded && look.tab) look.openPanel(null);
+    if (isUnfolded && look.cut) look.endCut();
+    this.toggleAttribute("data-open", isUnfolded);
+    this.#toggle.setAttribute("aria-expanded", String(isUnfolded));
+  }
+
+  /** The Details panel and the partition editor need the same room as the unfolded controls. */
+  #makeRoom() {
+    const { look } = this.app;
+    if (look.tab || look.cut) this.#unfold(false);
+  }
+
+  #foldOnEscape(event: KeyboardEvent) {
+    if (event.key !== "Escape" || !this.#isUnfolded) return;
+    event.preventDefault();
+    this.#unfold(false);
+    this.#toggle.focus();
+  }
+}
+customElements.define("netsplit-playground", Playground);

@@ -1,0 +1,75 @@
+/** Plays a suggestion's run. Its actions are ordinary ones, so the reader can rewind, share it, or take over. */
+
+import type { App } from "../../app/app.ts";
+import { playRecorded, startSuggestion } from "../../app/run/run-again.ts";
+import type { EventRow, Rehearsal } from "../../netsplit.js";
+
+export class Showing {
+  /** `left` means that the reader has acted, or has gone to another run or branch. */
+  state: "starting" | "playing" | "done" | "left" = "starting";
+  #branch = "";
+  #restore = () => {};
+
+  constructor(
+    private readonly app: App,
+    readonly rehearsal: Rehearsal,
+  ) {}
+
+  async start(title: string) {
+    const { app, rehearsal } = this;
+    if (!startSuggestion(app, rehearsal.plan, `${title}.`)) return this.leave();
+    this.#branch = app.run.branchKey;
+    app.look.setView(rehearsal.view);
+    const { speed, by_event } = app.run.need().cursor();
+    if (by_event || !app.time.allowsPacingAt(speed)) app.time.setSpeed(app.run.scenario?.pace ?? speed);
+    const { retell } = app.caption;
+    app.caption.retell = (event) => this.#asStep(event) ?? retell(event);
+    // A violation may come before the harm that it leads to.
+    app.run.need().pauseOn("violation", false);
+    this.#restore = () => {
+      app.caption.retell = retell;
+      app.lab?.pauseOn("violation", app.settings.values.stopAtViolation);
+    };
+    await playRecorded(app, rehearsal.start_us, rehearsal.end_us);
+    if (this.state === "starting") this.state = "playing";
+  }
+
+  /** The text of the latest step before the cursor. */
+  get step() {
+    const now_us = this.app.run.need().cursor().at_us;
+    return this.rehearsal.steps.findLast(({ at_us }) => at_us <= now_us)?.text;
+  }
+
+  /** Call this whenever the cursor has moved. */
+  follow() {
+    const { run } = this.app;
+    if (this.state !== "playing") return;
+    if (run.branchKey !== this.#branch) return this.leave();
+    if (run.need().cursor().at_us < this.rehearsal.end_us) return;
+    this.leave();
+    this.state = "done";
+    void this.#conclude();
+  }
+
+  /** The last frame has played beyond the moment that the result describes. */
+  async #conclude() {
+    const { run, time, caption } = this.app;
+    await time.seekTime(this.rehearsal.end_us);
+    if (run.branchKey !== this.#branch) return;
+    if (caption.violatedCount > 0) caption.tellViolation(undefined, this.rehearsal.result);
+    else caption.say(this.rehearsal.result);
+  }
+
+  leave() {
+    this.state = "left";
+    this.#restore();
+    this.#restore = () => {};
+  }
+
+  /** A step may have several actions, and its text tells them all. */
+  #asStep(event: EventRow) {
+    const step = this.rehearsal.steps.find(({ at_us }) => at_us === event.at_us);
+    const isOwn = event.key.startsWith("world.") && this.app.run.branchKey === this.#branch;
+    return step && isOwn ? { ...event, text: step.text } : null;
+  }
+}

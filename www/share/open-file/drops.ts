@@ -1,0 +1,18 @@
+/** Takes the files that are dropped on the page. */
+
+import type { App } from "../../app/app.ts";
+import { withParts } from "../../app/elements/on-demand.ts";
+
+export function listenToDrops(app: App) {
+  addEventListener("dragover", (event) => {
+    if (!event.dataTransfer || ![...event.dataTransfer.items].some((item) => item.kind === "file")) return;
+    event.preventDefault();
+    event.dataTransfer.dropEffect = "copy";
+  });
+  addEventListener("drop", (event) => {
+    const files = [...(event.dataTransfer?.files ?? [])];
+    if (files.length === 0) return;
+    event.preventDefault();
+    withParts(({ openDropped }) => openDropped(app, files));
+  });
+}

@@ -1,0 +1,72 @@
+/** The printout: the picture as SVG, and the events leading up to it. */
+
+import type { App } from "../app/app.ts";
+import type { OpenTrace } from "../app/run/runs.ts";
+import { h } from "../base/dom.ts";
+import { t } from "../base/language.ts";
+import { time } from "../base/words.ts";
+
+/** An embed prints within its frame. */
+const FRAMED = "embed" in document.documentElement.dataset;
+const SIZE = { width: 720, height: FRAMED ? 380 : 480, dpr: 1 };
+const ROWS = FRAMED ? 5 : 40;
+
+export function preparePrint(app: App) {
+  let sheet: HTMLElement | null = null;
+  addEventListener("beforeprint", () => {
+    const { lab } = app;
+    const { scenario } = app.run;
+    if (app.runs.trace) {
+      sheet = traceSheet(app, app.runs.trace);
+      document.body.append(sheet);
+      return;
+    }
+    if (!lab || !scenario) return;
+    const options = { ...app.look.paintOptions(SIZE), theme: "light" as const, verdicts_elsewhere: false, both: true };
+    const svg = diagramSvg(app) ?? lab.svg(app.look.view, options);
+    const picture = svg.ok && drawn(svg.value);
+    const events = app.look.hidesAnswers ? [] : lab.recentEvents("story", ROWS);
+    sheet = h(
+      "section",
+      { class: "sheet" },
+      h("h2", null, scenario.question),
+      picture,
+      h(
+        "p",
+        null,
+        t("Seed {seed}, {time}, fingerprint {fingerprint}", {
+          seed: lab.seed(),
+          time: time(lab.cursor().at_us),
+          fingerprint: lab.fingerprint(),
+        }),
+      ),
+      h(
+        "table",
+        null,
+        events.map((row) => h("tr", null, h("td", null, time(row.at_us)), h("td", null, row.text))),
+      ),
+    );
+    document.body.append(sheet);
+  });
+  addEventListener("afterprint", () => sheet?.remove());
+}
+
+/** The printout of an imported trace: its visible part and its summary. */
+function traceSheet(app: App, trace: OpenTrace) {
+  const svg = diagramSvg(app);
+  const about = document.querySelector("netsplit-foreign .foreign-body")?.cloneNode(true);
+  return h(
+    "section",
+    { class: "sheet" },
+    h("h2", null, trace.name),
+    svg?.ok && drawn(svg.value),
+    about instanceof HTMLElement && about,
+  );
+}
+
+function diagramSvg(app: App) {
+  const diagram = app.look.diagram?.();
+  return diagram?.source?.spaceTimeSvg({ ...diagram.look, ...SIZE });
+}
+
+const drawn = (svg: string) => document.importNode(new DOMParser().parseFromString(svg, "image/svg+xml").documentElement, true);

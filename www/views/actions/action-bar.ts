@@ -1,0 +1,363 @@
+/**
+ * `<netsplit-actions>`: the toolbar for injecting and repairing faults. Buttons that do not fit its box go under More. In a lesson,
+ * so do all but the basic faults and the repairs. A playground has its quick buttons in view, and they stay put whatever happens.
+ */
+
+import { Part } from "../../app/elements/part.ts";
+import { isLesson, isQuiet } from "../../app/lesson/quiet.ts";
+import { BETRAYALS } from "../../app/run/limits.ts";
+import { h, redraw } from "../../base/dom.ts";
+import { t } from "../../base/language.ts";
+import { singleKey } from "../../base/preferences.ts";
+import type { Board } from "../../netsplit.js";
+import { itemFor, overflows } from "../../ui/fit.ts";
+import { icon } from "../../ui/icons.ts";
+import { type Item, isOffered, openMenu } from "../../ui/menu.ts";
+import { proofLabel, showProof } from "../stage/traitor-facts.ts";
+import { otherRunsItem } from "../time-bar/saved-runs.ts";
+import { heal, toggleByHand } from "./by-hand.ts";
+import { featuresJump, openJump } from "./clock-jump.ts";
+import { commandItems, featuresCommands, groupLabel, groupsAt, runGroup } from "./commands.ts";
+import { openCrash, openRestart } from "./crash-menu.ts";
+import { startCut } from "./cutting.ts";
+import { boardsOf } from "./declared-switches.ts";
+import { needsFaultsTab } from "./fault-offers.ts";
+import { switchMenus } from "./lesson-switches.ts";
+import { openActions } from "./node-actions.ts";
+import { type QuickButton, quickButtons } from "./quick.ts";
+import { openRequest, requestLabel } from "./request.ts";
+import { nextPick, openSend, pickToSend, sendingServers } from "./sending.ts";
+import { openBoard } from "./switches-drawer.ts";
+import { hasOwnLies, openTraitor } from "./traitor.ts";
+
+/** The greatest number of command groups that get a button. */
+const FEATURED_MAX = 2;
+/** The buttons that go under More last, because they answer the state of the run. */
+const URGENT = "[data-key=heal], [data-key=restart], [data-key=proof], [data-key=by-hand]:not([aria-pressed=false])";
+/** The buttons that a lesson keeps in view. A view with boards has its basic faults on the first one. */
+const BASIC = `[data-key=crash], [data-key=cut], .first-board, ${URGENT}`;
+/** The buttons that a playground has under More at any width, because its board and its quick buttons do their work. */
+const COVERED = `.first-board, ${["crash", "restart", "heal", "request", "faults", "commands"].map((key) => `[data-key=${key}]`).join()}`;
+/** The quick buttons, in the order in which they go under More. */
+const QUICK_ORDER = ["quick-demonstration", "quick-over", "quick-request", "quick-repair", "quick-fault", "quick-trial"];
+/** An embed's board is closed, so its toolbar keeps the partition longer. */
+const EMBED_ORDER = QUICK_ORDER.flatMap((key) => (key === "quick-request" ? ["cut", key] : key));
+/** Narrower windows may have the playground's board out of sight, in pixels. */
+const BOARD_WIDTH_MIN = 1280;
+/** More senders than this are picked only in the picture. */
+const SENDERS_MAX = 6;
+
+/** Buttons of a lower rank go under More earlier. More faults goes first, so that it never stands beside More. */
+function rank(button: HTMLElement) {
+  const key = button.dataset.key ?? "";
+  if (key === "faults") return -1;
+  const order = button.closest("[data-embed] [data-playground]") ? EMBED_ORDER : QUICK_ORDER;
+  if (order.includes(key)) return 2 + order.indexOf(key);
+  return Number(button.matches(URGENT));
+}
+
+function foldedItem(button: HTMLButtonElement): Item {
+  if (!QUICK_ORDER.includes(button.dataset.key ?? "")) return itemFor(button);
+  const disabled = button.ariaDisabled === "true";
+  return { label: button.textContent ?? "", disabled, note: disabled ? button.title : "", run: () => button.click() };
+}
+
+class Actions extends Part {
+  /** The toolbar's single tab stop. Arrow keys reach the other buttons. */
+  #stop = "crash";
+  #more = h(
+    "button",
+    { type: "button", key: "more", "aria-haspopup": "menu", onclick: () => this.#openMore() },
+    t("More"),
+    icon("down"),
+  );
+  /** The items that are under More at any width. */
+  #extras: () => Item[] = () => [];
+
+  setUp() {
+    this.addEventListener("focusin", ({ target }) => this.#stopAt(target as HTMLElement));
+    this.addEventListener("keydown", (event) => this.#key(event));
+    this.on(["open", "moment", "mode", "look", "search", "settings"], () => this.#draw(), { slow: true });
+    this.on(["panel", "settings"], () => this.#fit(this.contains(document.activeElement)));
+    this.onResize(() => this.#fit(this.contains(document.activeElement)));
+    this.#draw();
+  }
+
+  #draw() {
+    const { lab } = this.app;
+    const { cut } = this.app.look;
+    this.hidden = !this.app.run.traits.allowsActions;
+    this.classList.toggle("away", cut !== null);
+    // Until the lab loads, show the buttons for a healthy cluster; see `entries/lab/early.ts`.
+    const census = lab?.census() ?? { cut: false, down: 0 };
+    // A playground always has both repairs, so that a fault does not rebuild its toolbar.
+    const { hasQuickButtons } = this.app.run.traits;
+    const hurt = hasQuickButtons || census.cut;
+    const down = hasQuickButtons || census.down > 0;
+    const quick = quickButtons(this.app);
+    const focused = this.contains(document.activeElement);
+    this.title = this.app.run.isPair ? t("Each action reaches both runs") : "";
+    // Outside a playground, the cluster view has the same buttons in every system. Its nodes' menus have the switches.
+    const isCluster = this.app.look.view === "cluster";
+    const boards = isCluster && !hasQuickButtons ? [] : boardsOf(this.app);
+    this.classList.toggle("with-boards", boards.length > 0);
+    const byHand = lab?.byHand() ?? null;
+    const { challenge, left } = this.app.run.limits;
+    const isChallenge = byHand === true && challenge !== null;
+    const isSpent = left === 0 && challenge?.status === "open";
+    const offers = [
+      this.app.run.limits.actions,
+      challenge?.offers,
+      isSpent,
+      sendingServers(this.app),
+      this.app.look.viewport.sender,
+    ];
+    const proof = proofLabel(this.app);
+    const groups = groupsAt(this.app);
+    const featured = groups.filter((group) => group.featured).slice(0, FEATURED_MAX);
+    const isFeatured = groups.length > 0 && featuresCommands(this.app);
+    const hasMenu = groups.length > 0 && !isFeatured;
+    const commands = isFeatured && featured.map((group) => ({ id: group.id, label: groupLabel(group) }));
+    this.#extras = () => [...(commands && boards.length === 0 ? this.#otherCommands(commands) : []), ...this.#timeItems()];
+    const lesson = [this.#isBasic, isQuiet(this.app), this.app.run.n];
+    const isNew = redraw(
+      this,
+      [
+        hurt,
+        down,
+        boards,
+        commands,
+        hasMenu,
+        byHand,
+        isChallenge,
+        requestLabel(this.app),
+        hasOwnLies(this.app),
+        proof,
+        offers,
+        lesson,
+        quick.map(({ label, shortcut }) => [label, singleKey(shortcut)]),
+      ],
+      () => [
+        isSpent && h("p", { class: "muted" }, t("You have used all your actions. Undo takes one back.")),
+        quick.filter(({ id }) => id !== "over").map((each) => this.#quick(each)),
+        hasQuickButtons ? this.#send() : this.#senders(),
+        featuresJump(this.app) && this.#button("jump", `${t("Make a clock jump")}…`, () => openJump(this.app)),
+        boards.length > 0 ? this.#own(boards) : commands ? this.#commands(commands) : this.#common(hasMenu),
+        byHand !== null && (isChallenge ? this.#waiting() : this.#offers(byHand ? "release" : "hold") && this.#byHand(byHand)),
+        hurt && this.#offers("heal") && this.#button("heal", t("Heal the network"), () => heal(this.app)),
+        down &&
+          (isCluster || boards.length === 0) &&
+          this.#offers("restart", "restart-empty") &&
+          this.#button("restart", t("Restart…"), (at) => openRestart(this.app, at)),
+        proof !== "" && this.#button("proof", proof, () => showProof(this.app)),
+        this.#more,
+        quick.filter(({ id }) => id === "over").map((each) => this.#quick(each)),
+      ],
+    );
+    this.#byKey("heal")?.toggleAttribute("disabled", !census.cut);
+    this.#byKey("restart")?.toggleAttribute("disabled", census.down === 0);
+    for (const each of quick) this.#showObstacle(each);
+    if (isNew) this.#fit(focused);
+  }
+
+  #byKey(key: string) {
+    return this.querySelector<HTMLButtonElement>(`[data-key=${key}]`);
+  }
+
+  #quick({ id, label, run, shortcut }: QuickButton) {
+    return this.#button(`quick-${id}`, label, run, shortcut);
+  }
+
+  /** A quick button that cannot be used keeps its place and the focus. Its tooltip has the reason, or else its key. */
+  #showObstacle({ id, obstacle, shortcut }: QuickButton) {
+    const button = this.#byKey(`quick-${id}`);
+    if (!button) return;
+    button.ariaDisabled = String(obstacle !== null);
+    button.title = obstacle ?? (singleKey(shortcut) ? t("Key: {key}", { key: shortcut.toUpperCase() }) : "");
+  }
+
+  /** Whether only the basic buttons are in view. An embed that names its actions shows them all. */
+  get #isBasic() {
+    return isLesson(this.app) && this.app.run.limits.offersAll;
+  }
+
+  #isAlwaysFolded(button: HTMLButtonElement) {
+    const { run, look, settings } = this.app;
+    if (!run.traits.hasQuickButtons) return this.#isBasic && !button.matches(BASIC);
+    if (button.dataset.key !== "quick-repair") return button.matches(COVERED);
+    return innerWidth >= BOARD_WIDTH_MIN && !look.tab && !settings.values.present && !this.closest("[data-embed]");
+  }
+
+  /** Hides buttons, from the end, until the rest fit. */
+  #fit(focused: boolean) {
+    const buttons = this.#foldable.reverse().sort((a, b) => rank(a) - rank(b));
+    for (const button of buttons) button.hidden = this.#isAlwaysFolded(button);
+    this.#more.hidden = !this.#underMore().some(isOffered);
+    for (const button of buttons) {
+      if (!overflows(this)) break;
+      button.hidden = true;
+      this.#more.hidden = false;
+    }
+    this.#stopAt(this.#buttons.find((button) => button.dataset.key === this.#stop) ?? this.#buttons[0]);
+    // Repairing the last fault removes its button, so keep the focus in the toolbar.
+    if (focused) this.#buttons.find((button) => button.tabIndex === 0)?.focus({ preventScroll: true });
+  }
+
+  #underMore(): Item[] {
+    const folded = this.#foldable.filter((button) => button.hidden);
+    return [...switchMenus(this.app), ...folded.map(foldedItem), ...this.#extras()];
+  }
+
+  #openMore() {
+    openMenu(t("More actions"), this.#underMore(), this.#more);
+  }
+
+  /** The items that the time bar leaves out. */
+  #timeItems(): Item[] {
+    const { app } = this;
+    const offered = this.#isBasic && app.lab?.cursor().at_end === false;
+    return [{ label: t("Fork"), offered, run: () => app.actions.fork() }, otherRunsItem(app)];
+  }
+
+  /**
+   * The buttons of a view that has no switches of its own.
+   * @param hasMenu whether the system has commands, none of which is featured
+   */
+  #common(hasMenu: boolean) {
+    const title = this.app.run.term("commands") ?? t("More actions");
+    return [
+      this.#crash(),
+      this.#cut(),
+      this.#request(),
+      hasOwnLies(this.app) &&
+        this.#offers(...BETRAYALS) &&
+        this.#button("traitor", t("Choose a traitor…"), () => openTraitor(this.app)),
+      this.#moreFaults(),
+      hasMenu && this.#button("commands", `${title}…`, (at) => openMenu(title, commandItems(this.app), at)),
+    ];
+  }
+
+  /** The buttons of a system with featured commands. */
+  #commands(featured: { id: string; label: string }[]) {
+    const own = featured.map(({ id, label }) => this.#button(id, label, (at) => runGroup(this.app, id, at)));
+    return [this.#request(), this.#crash(), this.#isBasic && this.#cut(), ...own];
+  }
+
+  /** The commands and faults that have no button beside the featured commands. */
+  #otherCommands(featured: { id: string }[]): Item[] {
+    const { app } = this;
+    return [
+      ...commandItems(app).filter((item) => !featured.some(({ id }) => id === item.group)),
+      { label: t("Partition…"), offered: !this.#isBasic && this.#offers("cut"), run: () => startCut(app) },
+      { label: t("More faults"), offered: needsFaultsTab(app), run: () => app.look.openPanel("faults") },
+    ];
+  }
+
+  /** A view's own switches. A system that keeps a history is also explored by single requests. */
+  #own(boards: Board[]) {
+    const own = boards.map((board) =>
+      this.app.run.omits(board.id) ? null : this.#button(board.id, `${board.title}…`, () => openBoard(this.app, board)),
+    );
+    own[0]?.classList.add("first-board");
+    const crash = this.app.look.view === "cluster" && this.#crash();
+    if (this.app.run.traits.hasQuickButtons) return [this.#request(), ...own, crash, this.#cut(), this.#moreFaults()];
+    return this.app.run.system?.views.includes("history") ? [this.#request(), ...own] : own;
+  }
+
+  #offers(...names: string[]) {
+    return this.app.run.limits.offers(...names);
+  }
+
+  #moreFaults() {
+    return needsFaultsTab(this.app) && this.#button("faults", t("More faults"), () => this.app.look.openPanel("faults"));
+  }
+
+  #crash() {
+    return this.#offers("crash") && this.#button("crash", t("Crash…"), (at) => openCrash(this.app, at));
+  }
+
+  #cut() {
+    return this.#offers("cut") && this.#button("cut", t("Partition…"), () => startCut(this.app));
+  }
+
+  #send() {
+    return sendingServers(this.app).length > 0 && this.#button("send", t("Send from…"), (at) => openSend(this.app, at));
+  }
+
+  /** A button for each server, which acts like a tap on it in the picture. */
+  #senders() {
+    const { app } = this;
+    const servers = sendingServers(app);
+    if (servers.length === 0 || servers.length > SENDERS_MAX) return null;
+    const buttons = servers.map(({ id, name }) =>
+      Object.assign(
+        this.#button(
+          `send ${id}`,
+          name,
+          (at) => pickToSend(app, id) || openActions(app, `node:${id}`, at.getBoundingClientRect()),
+        ),
+        { ariaPressed: String(id === app.look.viewport.sender) },
+      ),
+    );
+    const label = nextPick(app);
+    return h("div", { class: "senders", role: "group", "aria-label": label }, h("b", null, label), buttons);
+  }
+
+  #request() {
+    const isPicked = sendingServers(this.app).length > 0;
+    if (isPicked && !this.app.run.system?.nodes.some(({ client }) => client)) return false;
+    const label = isPicked ? t("Other…#request") : requestLabel(this.app);
+    const shortcut = this.app.run.traits.hasQuickButtons ? "Shift+C" : "c";
+    return this.#offers("request") && this.#button("request", label, () => openRequest(this.app), shortcut);
+  }
+
+  #byHand(isOn: boolean) {
+    const button = this.#button("by-hand", t("Deliver by hand"), () => toggleByHand(this.app));
+    button.setAttribute("aria-pressed", String(isOn));
+    if (isOn) button.title = t("Stop delivering by hand");
+    return button;
+  }
+
+  /** Replaces the toggle in a challenge, where releasing all messages would forfeit the run. */
+  #waiting() {
+    return this.#button("by-hand", t("Show waiting messages"), () => this.app.look.openPanel("messages"));
+  }
+
+  get #buttons() {
+    return [...this.querySelectorAll("button")].filter((button) => !button.hidden);
+  }
+
+  get #foldable() {
+    return [...this.querySelectorAll<HTMLButtonElement>(":scope > button")].filter((button) => button !== this.#more);
+  }
+
+  #stopAt(button: HTMLElement | undefined) {
+    this.#stop = button?.dataset.key ?? this.#stop;
+    for (const each of this.querySelectorAll("button")) each.tabIndex = each === button ? 0 : -1;
+  }
+
+  #key(event: KeyboardEvent) {
+    if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
+    const buttons = this.#buttons;
+    const at = buttons.findIndex((button) => button === event.target);
+    const to = { ArrowRight: (at + 1) % buttons.length, ArrowLeft: at - 1, Home: 0, End: -1 }[event.key];
+    if (to === undefined) return;
+    buttons.at(to)?.focus();
+    event.preventDefault();
+  }
+
+  #button(key: string, label: string, run: (at: HTMLElement) => void, shortcut?: string) {
+    const button: HTMLButtonElement = h(
+      "button",
+      {
+        type: "button",
+        key,
+        "aria-keyshortcuts": shortcut && singleKey(shortcut),
+        onclick: () => run(button.hidden ? this.#more : button),
+      },
+      label,
+    );
+    return button;
+  }
+}
+customElements.define("netsplit-actions", Actions);

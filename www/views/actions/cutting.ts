@@ -1,0 +1,152 @@
+/** Editing a partition: the side of each node, and the resulting action. */
+
+import type { App } from "../../app/app.ts";
+import type { CutKind, CutMode } from "../../app/run/look.ts";
+import { t } from "../../base/language.ts";
+import type { Action, Lab, Link, LinkRow } from "../../netsplit.js";
+import { cutGroups } from "./cut-groups.ts";
+
+/** Indexed by side. A bridge node belongs to neither A nor B. */
+export const sideNames = () => [t("side A"), t("side B"), t("bridge")];
+/** One line that explains each partition shape. */
+export const shapeHints: () => Record<CutKind, string> = () => ({
+  islands: t("No messages cross sides."),
+  isolate: t("One node loses all links."),
+  bridge: t("Only the bridge reaches both sides."),
+  ring: t("Each server reaches only its two neighbors."),
+  "one-way": t("Messages are lost in one direction only."),
+});
+const [A, B, BRIDGE] = [0, 1, 2];
+/** A larger cluster has too many links to list, so a new partition heals them all. */
+const CROWD = 100;
+
+/** Starts with the servers split in two halves and the clients with the larger one. */
+export function startCut(app: App) {
+  preset(app, "islands");
+}
+
+/** Assigns the default sides for this partition shape. */
+export function preset(app: App, kind: CutKind) {
+  const nodes = app.run.system?.nodes ?? [];
+  const servers = nodes.filter((node) => !node.client).map((node) => node.id);
+  const chosen = app.look.selectedNode !== null && servers.includes(app.look.selectedNode) ? app.look.selectedNode : servers[0];
+  // A group with one switch stays together.
+  const folded = cutGroups(app).flatMap((group) => (group.isFolded ? group.nodes : []));
+  const single = servers.filter((id) => !folded.includes(id));
+  const half = single.slice(0, Math.max(1, single.length / 2));
+  const others = servers.filter((id) => id !== chosen);
+  const side = (id: number): number => {
+    // An isolation lists no sides, so the picture will begin with that of the first node.
+    if (kind === "isolate") return (id === chosen) === (chosen === nodes[0]?.id) ? A : B;
+    if (kind === "one-way") return id === chosen ? A : B;
+    if (kind === "bridge")
+      return id === chosen ? BRIDGE : others.indexOf(id) >= 0 && others.indexOf(id) < others.length / 2 ? A : B;
+    return half.includes(id) ? A : B;
+  };
+  app.look.setCut({ kind, sides: new Map(nodes.map(({ id }) => [id, side(id)])) });
+}
+
+/** Moves nodes together to the other side. A bridge stays, and an isolation becomes a plain two-sided partition. */
+export function switchSide(app: App, nodes: number[]) {
+  const { cut } = app.look;
+  if (!cut || cut.kind === "ring") return;
+  const sides = new Map(cut.sides);
+  const moving = nodes.filter((node) => sides.get(node) !== BRIDGE);
+  const target = moving.every((node) => sides.get(node) === A) ? B : A;
+  for (const node of moving) sides.set(node, target);
+  app.look.setCut({ kind: cut.kind === "isolate" ? "islands" : cut.kind, sides });
+}
+
+/**
+ * Starts a partition whose sides are the nodes left and right of a line.
+ * @returns false if all nodes are on one side
+ */
+export function cutAlong(
+  app: App,
+  centres: { node: number; x: number; y: number }[],
+  a: { x: number; y: number },
+  b: { x: number; y: number },
+): boolean {
+  // Side A is the left or the upper one, whichever way the line was drawn.
+  const isLevel = Math.abs(b.x - a.x) > 2 * Math.abs(b.y - a.y);
+  const way = (isLevel ? b.x > a.x : b.y < a.y) ? -1 : 1;
+  const side = (p: { x: number; y: number }) => (way * ((b.x - a.x) * (p.y - a.y) - (b.y - a.y) * (p.x - a.x)) > 0 ? A : B);
+  const sides = new Map(centres.map((centre) => [centre.node, side(centre)]));
+  if (new Set(sides.values()).size < 2) return false;
+  app.look.setCut({ kind: "islands", sides });
+  return true;
+}
+
+export function nodesOn({ sides }: CutMode, side: number) {
+  return [...sides].filter(([, each]) => each === side).map(([node]) => node);
+}
+
+/** Gives the network the partition that the preview shows. A cut only adds to earlier ones, so those may need a heal first. */
+export async function applyCut(app: App, cut: CutMode) {
+  const lab = app.run.need();
+  const nodes = app.run.system?.nodes ?? [];
+  const servers = nodes.filter(({ client }) => !client).map(({ id }) => id);
+  const planned_us = plannedRival(lab, (from, to) => severs(cut, servers, from, to));
+  if (planned_us !== undefined) await app.time.seekTime(planned_us);
+  if (lab !== app.lab) return;
+  const isCrowd = nodes.length > CROWD;
+  const links = isCrowd ? [] : lab.links();
+  const reconnects = isCrowd
+    ? lab.faults().some((fault) => fault.cut)
+    : links.some((link) => link.cut && !severs(cut, servers, link.from, link.to));
+  // The lab refuses a partition that cuts nothing, and the heal must not happen without it.
+  const heals = reconnects && nodes.some((from) => nodes.some((to) => severs(cut, servers, from.id, to.id)));
+  const action = cutAction(cut, servers);
+  const all = [...(heals ? healing(links) : []), action];
+  if (app.run.limits.allowsAll(all)) app.actions.actAll(all);
+  else app.actions.actAll([action], t("The earlier partition stays, because this challenge does not allow healing it."));
+}
+
+/**
+ * The time at which the plan will make the open step's partition by itself, if that would add to the reader's other one. The
+ * reader's comes right after it, and so replaces it.
+ */
+function plannedRival(lab: Lab, isSevered: (from: number, to: number) => boolean) {
+  const [own] = lab.steps().flatMap(({ actions }) => actions);
+  if (typeof own !== "object" || !("cut" in own) || !("islands" in own.cut)) return;
+  const [a = [], b = []] = own.cut.islands;
+  if (a.every((from) => b.every((to) => isSevered(from, to)))) return;
+  const { faults } = lab.plan();
+  return faults.find(({ at_us, action }) => at_us > lab.cursor().at_us && JSON.stringify(action) === JSON.stringify(own))?.at_us;
+}
+
+/** Whether the partition cuts a link. Nodes without a side are a side of their own. */
+function severs({ kind, sides }: CutMode, servers: number[], from: number, to: number) {
+  if (kind === "ring") {
+    const [i, j] = [servers.indexOf(from), servers.indexOf(to)];
+    return i >= 0 && j >= 0 && Math.abs(i - j) > 1 && Math.abs(i - j) < servers.length - 1;
+  }
+  const [here, there] = [sides.get(from), sides.get(to)];
+  return kind === "one-way" ? here === A && there === B : here !== there && here !== BRIDGE && there !== BRIDGE;
+}
+
+/** Ends all partitions. A heal also ends holds and stalls, so it then spares the other links and renews the holds. */
+function healing(links: LinkRow[]): Action[] {
+  if (links.every(({ held, clogged_until_us }) => !held && clogged_until_us === null)) return [{ heal: [] }];
+  const ends = ({ from, to }: LinkRow): Link => [from, to];
+  const cut = links.filter((link) => link.cut);
+  const hold = cut.filter(({ held }) => held).map(ends);
+  return [{ heal: cut.map(ends) }, ...(hold.length > 0 ? [{ hold }] : [])];
+}
+
+/** The partition as a plan action. */
+function cutAction(cut: CutMode, servers: number[]): Action {
+  const [a, b] = [nodesOn(cut, A), nodesOn(cut, B)];
+  switch (cut.kind) {
+    case "isolate":
+      return { cut: { isolate: (a.length === 1 ? a[0] : b[0]) ?? 0 } };
+    case "bridge":
+      return { cut: { bridge: { bridge: nodesOn(cut, BRIDGE)[0] ?? 0, left: a, right: b } } };
+    case "ring":
+      return { cut: { ring: servers } };
+    case "one-way":
+      return { cut: { "one-way": { from: a, to: b } } };
+    case "islands":
+      return { cut: { islands: [a, b] } };
+  }
+}

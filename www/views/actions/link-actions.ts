@@ -1,0 +1,56 @@
+/** The state and actions of a link between two nodes, in both directions. */
+
+import type { App } from "../../app/app.ts";
+import { t } from "../../base/language.ts";
+import type { Link } from "../../netsplit.js";
+import { type Item, isOffered, openMenu } from "../../ui/menu.ts";
+import { actionItem } from "./action-item.ts";
+
+/** Parses an id such as `link:0:1`. */
+export function linkOf(id: string | null): Link | null {
+  const [, from, to] = /^link:(\d+):(\d+)$/.exec(id ?? "") ?? [];
+  return from === undefined ? null : [Number(from), Number(to)];
+}
+
+const directions = (app: App, [a, b]: Link) =>
+  app.lab?.links().filter(({ from, to }) => (from === a && to === b) || (from === b && to === a)) ?? [];
+
+const nameOf = (app: App, id: number) => app.run.system?.nodes.find((node) => node.id === id)?.name ?? String(id);
+
+/** Describes a link's ends and faults. */
+export function toldLink(app: App, link: Link): { name: string; spoken: string[] } {
+  const [a, b] = link.map((id) => nameOf(app, id));
+  const spoken = directions(app, link).map((row) => row.spoken);
+  return { name: t("{a} and {b}", { a: a ?? "", b: b ?? "" }), spoken: spoken.length ? spoken : [t("This link is healthy.")] };
+}
+
+export function linkActions(app: App, link: Link): Item[] {
+  const [a, b] = link;
+  const both: Link[] = [
+    [a, b],
+    [b, a],
+  ];
+  const rows = directions(app, link);
+  const cut = rows.filter((row) => row.cut);
+  const clogged = rows.some((row) => row.clogged_until_us !== null);
+  const held = rows.some((row) => row.held);
+  const way = ([from, to]: Link) => ({ from: nameOf(app, from), to: nameOf(app, to) });
+  return [
+    ...(cut.length < 2 ? [actionItem(app, t("Cut this link"), { cut: { links: both } })] : []),
+    ...(cut.length === 0
+      ? both.map((one) => actionItem(app, t("Cut from {from} to {to}", way(one)), { cut: { links: [one] } }))
+      : []),
+    ...(cut.length > 0 || clogged ? [actionItem(app, t("Heal this link"), { heal: both })] : []),
+    held ? actionItem(app, t("Release"), { release: both }) : actionItem(app, t("Hold"), { hold: both }),
+  ].filter(isOffered);
+}
+
+export function openLinkActions(app: App, id: string, at: DOMRect) {
+  const link = linkOf(id);
+  if (link)
+    openMenu(
+      toldLink(app, link).name,
+      [...linkActions(app, link), { label: t("Inspect"), run: () => app.look.openPanel("inspect") }],
+      at,
+    );
+}

@@ -1,0 +1,394 @@
+/**
+ * Pointer and keyboard gestures on the stage.
+ *
+ * A click selects and inspects an item, and a second click opens its actions. So does a long press or right click. Shift or
+ * *Select more* adds to the selection. Dragging a node moves it. Dragging from empty space draws a partition line, selects a
+ * rectangle with Shift, or pans when zoomed in. Ctrl+wheel and pinching zoom. While editing a partition, a click moves a node to
+ * the other side. In a view that compares two items, a click or Enter picks one of them.
+ *
+ * Shift+Up/Down extends the selection, Shift+Space toggles a node, Alt+arrows move a node, Z and Shift+Z zoom, Ctrl+arrows pan,
+ * and 0 shows everything.
+ */
+
+import { isPickable } from "../../app/run/look.ts";
+import { s } from "../../base/dom.ts";
+import { t } from "../../base/language.ts";
+import { cutAlong, switchSide } from "../actions/cutting.ts";
+import { openActions } from "../actions/node-actions.ts";
+import { pickToSend } from "../actions/sending.ts";
+import { Choosing, nodeOf } from "./choosing.ts";
+import { Lens } from "./lens.ts";
+import type { Stage } from "./stage.ts";
+import { stageTools } from "./tools.ts";
+
+type Point = { x: number; y: number };
+
+type Press = {
+  id: string | null;
+  what: "press" | "move" | "line" | "band" | "look" | "pinch" | "menu";
+  shift: boolean;
+  touch: boolean;
+  /** Whether this is the second press of a double click. */
+  again: boolean;
+} & Point;
+
+/** Pixels that a pointer must move before it draws a line. */
+const LINE_MIN = 24;
+/** Drag threshold in pixels. */
+const DRAG_MIN = 5;
+const DRAG_MIN_TOUCH = 12;
+const LONG_MS = 500;
+/** Time and distance limits of a double click, even if the layout shifts in between. */
+const TWICE_MS = 500;
+const TWICE_MAX = 12;
+/** How long to wait for a click event after a touch ends. */
+const NO_CLICK_MS = 400;
+/** Delay before opening the panel, which would intercept a second tap. */
+const SHEET_MS = 300;
+/** How far a key press moves a node, as a fraction of the viewport. */
+const KEY_STEP = 0.03;
+
+export class Gestures {
+  #stage: Stage;
+  #lens;
+  #choosing;
+  #tools;
+  #line = s("line", { class: "cut-line" });
+  #band = s("rect", { class: "band" });
+  #overlay = s("svg", { class: "overlay", "aria-hidden": "true", hidden: true }, this.#line, this.#band);
+  #press: Press | null = null;
+  /** Positions of the pressed pointers. */
+  #pointers: Map<number, Point> = new Map();
+  /** The pending click's target, and whether it was a long press. */
+  #clicked: { id: string | null; shift: boolean; touch: boolean; menu: boolean } | null = null;
+  /** The previous click's target, page position and time. */
+  #before: { id: string; at: Point; ms: number } | null = null;
+  #long = 0;
+  #sheet = 0;
+
+  constructor(stage: Stage) {
+    this.#stage = stage;
+    this.#lens = new Lens(stage);
+    this.#choosing = new Choosing(stage);
+    this.#tools = stageTools(stage, this.#lens, this.#choosing);
+    stage.append(this.#overlay, this.#tools);
+  }
+
+  get #app() {
+    return this.#stage.app;
+  }
+
+  get #viewport() {
+    return this.#app.look.viewport;
+  }
+
+  handle(event: Event) {
+    if (!this.#app.lab || this.#tools.contains(event.target as Node)) return;
+    const pointer = event as PointerEvent;
+    switch (event.type) {
+      case "pointerdown":
+        return this.#down(pointer);
+      case "pointermove":
+        return this.#move(pointer);
+      case "pointerup":
+        return this.#up(pointer);
+      case "pointercancel":
+        return this.#release(pointer);
+      case "pointerleave":
+        return this.#hover(null);
+      case "click":
+        return this.#click();
+      case "wheel":
+        return this.#lens.wheel(event as WheelEvent, this.#at(pointer));
+      case "contextmenu":
+        return this.#other(pointer);
+      case "touchmove":
+        // Prevent page scrolling during a gesture.
+        if (this.#press && this.#press.what !== "press" && event.cancelable) event.preventDefault();
+        else if (this.#press?.id?.startsWith("node:") && this.#stage.view === "cluster" && event.cancelable)
+          event.preventDefault();
+    }
+  }
+
+  /** Converts to stage coordinates. */
+  #at({ clientX, clientY }: { clientX: number; clientY: number }): Point {
+    const box = this.#stage.getBoundingClientRect();
+    const { zoom } = this.#app.settings;
+    return { x: (clientX - box.x) / zoom, y: (clientY - box.y) / zoom };
+  }
+
+  #hit({ x, y }: Point) {
+    return this.#app.lab?.hit(this.#stage.view, x, y, this.#stage.options()) ?? null;
+  }
+
+  // ---- pointer down
+
+  #hover(id: string | null) {
+    this.#app.look.hover(id);
+    const clickable = this.#app.look.cut ? nodeOf(id) !== null : isInspected(id) || isPickable(id);
+    const movable = this.#stage.zooms && this.#lens.zoom > 1;
+    this.#stage.style.cursor = clickable ? "pointer" : movable ? "grab" : "";
+  }
+
+  #down(event: PointerEvent) {
+    if (event.button !== 0) return;
+    const at = this.#at(event);
+    this.#pointers.set(event.pointerId, at);
+    try {
+      this.#stage.setPointerCapture(event.pointerId);
+    } catch {
+      // The pointer was already released.
+    }
+    if (this.#pointers.size === 2) return this.#pinch();
+    if (this.#pointers.size > 2) return;
+    const touch = event.pointerType === "touch";
+    const again = this.#isAgain(event);
+    const id = again ? (this.#before as { id: string }).id : this.#hit(at);
+    this.#press = { ...at, id, what: "press", shift: event.shiftKey, touch, again };
+    clearTimeout(this.#long);
+    if (touch) this.#long = window.setTimeout(() => this.#longPress(), LONG_MS);
+  }
+
+  /** A double click keeps the first click's target, even if opening the panel has moved it. */
+  #isAgain({ clientX, clientY }: PointerEvent) {
+    const before = this.#before;
+    if (!before || before.id !== this.#app.look.selected || performance.now() - before.ms > TWICE_MS) return false;
+    return Math.hypot(clientX - before.at.x, clientY - before.at.y) <= TWICE_MAX;
+  }
+
+  #longPress() {
+    const press = this.#press;
+    if (press?.what !== "press" || !press.id || this.#app.look.cut) return;
+    press.what = "menu";
+    this.#select(press.id);
+  }
+
+  /** Handles a right click. */
+  #other(event: PointerEvent) {
+    event.preventDefault();
+    // The menu key applies to the selection, not the event's position; see `stage.ts`.
+    if (event.pointerType === "touch" || event.pointerType === "" || this.#app.look.cut) return;
+    const id = this.#hit(this.#at(event));
+    if (!id) return;
+    this.#select(id);
+    this.#menu(id);
+  }
+
+  /** A node among several selected ones keeps that selection, and a stack selects all its nodes. */
+  #select(id: string | null) {
+    const node = nodeOf(id);
+    const isChosen = node !== null && this.#viewport.chosen.has(node);
+    if (!isChosen) this.#choosing.choose([]);
+    this.#app.look.select(id);
+    const stack = node === null || isChosen ? [] : this.#choosing.drawnWith(node);
+    if (stack.length > 1) this.#choosing.choose(stack);
+  }
+
+  // ---- pointer move
+
+  #move(event: PointerEvent) {
+    const at = this.#at(event);
+    const before = this.#pointers.get(event.pointerId);
+    if (before) this.#pointers.set(event.pointerId, at);
+    const press = this.#press;
+    if (!press || !before) {
+      if (event.pointerType !== "touch") this.#hover(this.#hit(at));
+      return;
+    }
+    if (press.what === "press") press.what = this.#meant(press, at);
+    switch (press.what) {
+      case "move":
+        return this.#drag(press, at);
+      case "line":
+        return this.#draw(press, at);
+      case "band":
+        return this.#frame(press, at);
+      case "look":
+        return this.#look(at.x - before.x, at.y - before.y);
+      case "pinch":
+        return this.#pinched(event.pointerId, before, at);
+    }
+  }
+
+  /** Decides which gesture a drag is. */
+  #meant(press: Press, at: Point): Press["what"] {
+    const { view, scrolls, zooms } = this.#stage;
+    const { cut } = this.#app.look;
+    const far = Math.hypot(at.x - press.x, at.y - press.y);
+    if (far < (press.touch ? DRAG_MIN_TOUCH : DRAG_MIN)) return "press";
+    clearTimeout(this.#long);
+    if (scrolls) return "look";
+    if (view !== "cluster") return zooms && this.#lens.zoom > 1 ? "look" : "press";
+    if (nodeOf(press.id) !== null) return cut ? "press" : "move";
+    if (press.id?.startsWith("message:")) return "press";
+    if (press.shift && !press.touch) return "band";
+    if (this.#lens.zoom > 1) return "look";
+    return far >= LINE_MIN && this.#app.run.limits.offers("cut") ? "line" : "press";
+  }
+
+  #drag(press: Press, at: Point) {
+    const node = nodeOf(press.id);
+    if (node === null) return;
+    this.#stage.style.cursor = "grabbing";
+    const { x, y } = this.#lens.whole(at);
+    this.#put(node, x, y);
+  }
+
+  #look(dx: number, dy: number) {
+    this.#stage.style.cursor = "grabbing";
+    this.#lens.move(dx, dy);
+  }
+
+  #draw(press: Press, at: Point) {
+    this.#overlay.removeAttribute("hidden");
+    this.#outline(this.#line, { x1: press.x, y1: press.y, x2: at.x, y2: at.y });
+  }
+
+  #frame(press: Press, at: Point) {
+    this.#overlay.removeAttribute("hidden");
+    const [x, y] = [Math.min(press.x, at.x), Math.min(press.y, at.y)];
+    const box = { x, y, width: Math.abs(press.x - at.x), height: Math.abs(press.y - at.y) };
+    this.#outline(this.#band, box);
+  }
+
+  /** @param numbers attributes in stage coordinates */
+  #outline(shape: Element, numbers: Record<string, number>) {
+    for (const [name, value] of Object.entries(numbers)) shape.setAttribute(name, String(value * this.#app.settings.zoom));
+  }
+
+  #pinch() {
+    clearTimeout(this.#long);
+    if (this.#press && this.#stage.zooms) this.#press.what = "pinch";
+  }
+
+  #pinched(id: number, before: Point, at: Point) {
+    const other = [...this.#pointers].find(([each]) => each !== id)?.[1];
+    if (!other) return;
+    const [was, is] = [Math.hypot(before.x - other.x, before.y - other.y), Math.hypot(at.x - other.x, at.y - other.y)];
+    this.#lens.move((at.x - before.x) / 2, (at.y - before.y) / 2);
+    if (was > 0) this.#lens.zoomTo((this.#lens.zoom * is) / was, { x: (at.x + other.x) / 2, y: (at.y + other.y) / 2 });
+  }
+
+  // ---- pointer up
+
+  #up(event: PointerEvent) {
+    const press = this.#press;
+    const at = this.#at(event);
+    this.#release(event);
+    if (!press || this.#pointers.size > 0) return;
+    if (press.what === "menu" || press.what === "press") {
+      const same = press.what === "menu" || press.again || this.#hit(at) === press.id;
+      this.#clicked = { id: same ? press.id : null, shift: event.shiftKey, touch: press.touch, menu: press.what === "menu" };
+      this.#before =
+        this.#clicked.id && !press.again
+          ? { id: this.#clicked.id, at: { x: event.clientX, y: event.clientY }, ms: performance.now() }
+          : null;
+    }
+    // Some browsers fire no click after a long press.
+    if (press.what === "menu") setTimeout(() => this.#clicked?.menu && this.#click(), NO_CLICK_MS);
+    if (press.what === "line") this.#cutAlong(press, at);
+    if (press.what === "band") this.#choosing.within(press, at);
+    if (!press.touch) this.#hover(this.#hit(at));
+  }
+
+  /** Runs on the click event, which would close a menu opened any earlier. */
+  #click() {
+    const click = this.#clicked;
+    this.#clicked = null;
+    clearTimeout(this.#sheet);
+    if (!click) return;
+    if (click.menu && click.id) return this.#menu(click.id);
+    const node = nodeOf(click.id);
+    if (this.#app.look.cut) {
+      if (node !== null) switchSide(this.#app, this.#choosing.drawnWith(node));
+      return;
+    }
+    if (isPickable(click.id)) return this.#app.look.pick(click.id);
+    if (node !== null && (click.shift || this.#viewport.choosing)) return this.#choosing.toggle(node);
+    if (pickToSend(this.#app, node)) return;
+    const again = click.id !== null && click.id === this.#app.look.selected;
+    if (again && this.#app.run.given && !isInspected(click.id)) return this.#select(null);
+    if (again) return this.#menu(click.id as string);
+    this.#select(click.id);
+    if (!isInspected(click.id)) return;
+    if (click.touch) this.#sheet = window.setTimeout(() => this.#app.look.selected === click.id && this.#inspect(), SHEET_MS);
+    else this.#inspect();
+  }
+
+  /** Opens Inspect without moving the focus. Embeds, comparisons and pairs have no room for it. */
+  #inspect() {
+    if (this.#app.look.hidesAnswers) return;
+    const { tab, showsBoth } = this.#app.look;
+    const { comparing } = this.#app.run;
+    if (tab === null && (comparing || showsBoth || document.documentElement.hasAttribute("data-embed"))) return;
+    // The picture of a typed question answers for the selection itself.
+    if (tab === null && this.#app.look.view === this.#app.run.given?.view) return;
+    // Delivery by hand needs its list, and the message's menu has the same actions as Inspect.
+    if (tab === "messages" && this.#app.look.selectedMessage !== null) return;
+    // The workbench beside the picture shows the line that sent a message, and the log of a node.
+    if (tab === null && this.#app.run.program && innerWidth >= 768 && innerHeight >= 500) return;
+    if (tab !== "inspect") this.#app.look.openPanel("inspect", false);
+  }
+
+  #release(event: PointerEvent) {
+    clearTimeout(this.#long);
+    this.#pointers.delete(event.pointerId);
+    this.#press = null;
+    this.#overlay.setAttribute("hidden", "");
+    for (const name of ["x1", "y1", "x2", "y2"]) this.#line.setAttribute(name, "0");
+    for (const name of ["width", "height"]) this.#band.setAttribute(name, "0");
+  }
+
+  #cutAlong(a: Point, b: Point) {
+    const centres = this.#choosing.centres();
+    if (!cutAlong(this.#app, centres, a, b))
+      this.#app.caption.say(t("All nodes are on one side of the line, so there is no partition."));
+  }
+
+  #menu(id: string) {
+    openActions(this.#app, id, this.#stage.placeOf(id));
+  }
+
+  /** `x` and `y` are fractions of the whole picture. */
+  #put(node: number, x: number, y: number) {
+    const inside = (part: number) => Math.min(1, Math.max(0, part));
+    this.#viewport.moved(this.#app.look.layout).set(node, [inside(x), inside(y)]);
+    this.#app.changed("look");
+  }
+
+  // ---- keys
+
+  /** Handles a key that `isGesture` accepts. */
+  key({ key, shiftKey, altKey, ctrlKey }: KeyboardEvent) {
+    const selected = nodeOf(this.#app.look.selected);
+    const ways: Record<string, [number, number] | undefined> = {
+      ArrowLeft: [-1, 0],
+      ArrowRight: [1, 0],
+      ArrowUp: [0, -1],
+      ArrowDown: [0, 1],
+    };
+    const way = ways[key];
+    if (way && altKey) return selected === null ? undefined : this.#moveBy(selected, way);
+    if (way && ctrlKey) return this.#lens.step(way);
+    if (way && shiftKey) return this.#choosing.extend(way[1]);
+    if (key === " " && selected !== null) return this.#choosing.toggle(selected);
+    if (key === "z" || key === "Z") return this.#lens.zoomBy(shiftKey ? -1 : 1, this.#centreOf(selected));
+    if (key === "0") this.#lens.showAll();
+  }
+
+  #centreOf(node: number | null) {
+    return this.#choosing.centres().find((each) => each.node === node);
+  }
+
+  #moveBy(node: number, [dx, dy]: [number, number]) {
+    if (this.#stage.view !== "cluster") return;
+    const centre = this.#centreOf(node);
+    if (!centre) return;
+    const { x, y } = this.#lens.whole(centre);
+    const step = KEY_STEP / this.#lens.zoom;
+    this.#put(node, x + dx * step, y + dy * step);
+  }
+}
+
+/** Whether Inspect can show this item. */
+const isInspected = (id: string | null) => id !== null && /^((node|message|link|entry|cell):|item:[a-z]+-)/.test(id);
