@@ -30,7 +30,6 @@ import { Navigation } from "./address/navigation.ts";
 import { restoreLeftBranches } from "./address/reload.ts";
 import { Code } from "./code/code.ts";
 import { showNotice } from "./elements/notice.ts";
-import { withParts } from "./elements/on-demand.ts";
 import { waitInDialog } from "./elements/waiting.ts";
 import { Explorer } from "./explorer/explorer.ts";
 import { SearchLesson } from "./explorer/lesson.ts";
@@ -96,7 +95,6 @@ export class App {
     this.runs,
     {
       lab: () => this.recovery.again("address"),
-      comparison: (link, fromSecond) => withParts(({ resumeComparison }) => resumeComparison(this, link, fromSecond)),
       recording: (left) => reopenRecording(this, left),
       branches: (left) => restoreLeftBranches(this, left),
     },

@@ -2,8 +2,9 @@
 
 import { isOverlay } from "../app/address/address.ts";
 import type { App } from "../app/app.ts";
-import { loadPlayground, loadWalkthrough } from "../app/elements/on-demand.ts";
 import { requestFrame } from "../base/settled.ts";
+import { playground } from "../panels/on-demand.ts";
+import { walkthrough } from "./on-demand.ts";
 
 /** For a link that is being followed. From an overlay, the open run's address only uncovers that run. */
 export function focusLinkedRun(app: App, hash: string) {
@@ -22,10 +23,10 @@ export function focusNextRun(app: App) {
 export async function focusOpenRun({ run }: App) {
   const focus = (selector: string) => document.querySelector<HTMLElement>(selector)?.focus();
   if (run.traits.panel === "walkthrough") {
-    await loadWalkthrough();
+    await walkthrough.load();
     return requestFrame(() => focus("netsplit-walkthrough [data-key=next]"));
   }
   if (!run.playground) return focus(run.program ? "#workbench [aria-selected=true]" : "netsplit-story h2");
-  await loadPlayground();
+  await playground.load();
   focus("#play-heading");
 }

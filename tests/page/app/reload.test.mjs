@@ -49,7 +49,7 @@ test("branches wait while the reader plays, and outlive a second reload meanwhil
   await page.waitForFunction(() => location.hash.startsWith("#v1."));
   let sendParts;
   const isPlaying = new Promise((done) => (sendParts = done));
-  await page.route(/on-demand-parts/, (route) => isPlaying.then(() => route.continue()));
+  await page.route(/restore-branches/, (route) => isPlaying.then(() => route.continue()));
   await page.reload();
   await page.locator("html[data-lab=ready]").waitFor();
   await page.evaluate(() => {
@@ -58,7 +58,9 @@ test("branches wait while the reader plays, and outlive a second reload meanwhil
     time.play();
   });
   sendParts();
-  await page.waitForFunction(() => customElements.get("netsplit-branches"));
+  await page.waitForFunction(() =>
+    performance.getEntriesByType("resource").some(({ name }) => name.includes("restore-branches")),
+  );
   await drawn(page);
   assert.ok(await page.evaluate(() => document.querySelector("netsplit-lab").app.run.playing));
   assert.equal((await run(page)).branches.length, 1);
@@ -84,7 +86,7 @@ test("a branch that is made before the stored ones are back replaces none of the
   await page.waitForFunction(() => location.hash.startsWith("#v1."));
   let sendParts;
   const hasReloaded = new Promise((done) => (sendParts = done));
-  await page.route(/on-demand-parts/, (route) => hasReloaded.then(() => route.continue()).catch(() => {}));
+  await page.route(/restore-branches/, (route) => hasReloaded.then(() => route.continue()).catch(() => {}));
   await page.reload();
   await page.locator("html[data-lab=ready]").waitFor();
   const hash = await page.evaluate(() => location.hash);

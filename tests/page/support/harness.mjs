@@ -243,8 +243,8 @@ function newLaboratory() {
   };
 }
 
-/** The bundle of dialogs and tabs, relative to the page. */
-const onDemandParts = () => `./lab/${readdirSync(join(DIST, "lab")).find((name) => /^on-demand-parts-\w+\.js$/.test(name))}`;
+/** The bundles of dialogs, tabs and diagrams. */
+const onDemandParts = () => readdirSync(join(DIST, "lab")).filter((name) => /^(on-demand-parts|diagrams)-\w+\.js$/.test(name));
 
 /** The page in one window, and everything that went wrong in it. */
 class Visit {
@@ -294,10 +294,10 @@ class Visit {
       throw new Error(["the page did not start", ...this.complaints, error.message].join("\n"));
     });
     // The page loads its dialogs and tabs a second later. Tests should not race with that.
-    await this.page.evaluate(
-      (path) => document.querySelector("meta[name=version]") && import(path).then(() => {}),
-      onDemandParts(),
-    );
+    await this.page.evaluate(async (names) => {
+      if (!document.querySelector("meta[name=version]")) return;
+      for (const name of names) await import(`./lab/${name}`);
+    }, onDemandParts());
   }
 
   /** Waits until the published page has all that it loads by itself. Call it before counting requests or taking files away. */

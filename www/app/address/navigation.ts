@@ -40,7 +40,6 @@ import { type Left, leftAt } from "./reload.ts";
 type Restore = {
   /** Restarts the wasm after a trap, then opens the URL. */
   lab(): Promise<unknown>;
-  comparison(link: string, fromSecond: boolean): Promise<unknown>;
   /** The recording from before a reload. Returns whether it is open. */
   recording(left: Left): Promise<boolean>;
   /** The branches from before a reload. */
@@ -48,6 +47,8 @@ type Restore = {
 };
 
 export class Navigation {
+  /** Shows the second branch of an address beside the first. The entry point provides it. */
+  openComparison: ((link: string, fromSecond: boolean) => Promise<unknown>) | null = null;
   /** Whether a bare system id opens with a few requests. An embed opens the empty cluster, to which its page may send requests. */
   addsScriptedRequests = true;
 
@@ -226,7 +227,7 @@ export class Navigation {
       if (left) this.run.hasSharedActions = left.hasSharedActions;
       this.run.awaitsBranches = left !== null && left.branches.length > 1;
       await this.arrive();
-      if (second && wanted()) await this.restore.comparison(`#${second}`, fromSecond !== undefined);
+      if (second && wanted()) await this.openComparison?.(`#${second}`, fromSecond !== undefined);
       // The URL has been rewritten by now.
       if (left && run === this.run.n) await this.restore.branches(left);
     });

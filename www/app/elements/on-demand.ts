@@ -1,4 +1,4 @@
-/** Loads the dialogs, the panel's tabs, the diagrams and the branches' controls, which the first picture does not need. */
+/** Loads code that the first picture does not need. Each layer lists its own in an `on-demand.ts`. */
 
 import { h } from "../../base/dom.ts";
 import { loadStyles } from "../../base/download/files.ts";
@@ -6,62 +6,39 @@ import { t } from "../../base/language.ts";
 import { tracked } from "../../base/settled.ts";
 import { openDialog } from "./dialog.ts";
 
-export type Parts = typeof import("../../views/on-demand-parts.ts");
+export class OnDemand<Module> {
+  #module: Module | null = null;
 
-let parts: Parts | null = null;
+  /** @param sheet the path of the module's style sheet in the site */
+  constructor(
+    private readonly importModule: () => Promise<Module>,
+    private readonly sheet?: string,
+  ) {}
 
-export const loadParts = async () => (parts ??= await tracked(import("../../views/on-demand-parts.ts")));
+  /** Resolves to null if the module cannot be loaded. */
+  async load(): Promise<Module | null> {
+    if (this.#module) return this.#module;
+    try {
+      [this.#module] = await tracked(Promise.all([this.importModule(), this.sheet && loadStyles(this.sheet)]));
+    } catch {
+      return null;
+    }
+    return this.#module;
+  }
 
-/** Calls `use` at once if the parts have loaded. */
-export async function withParts(use: (parts: Parts) => unknown) {
-  await (parts ? use(parts) : loadParts().then(use, reportFailure));
+  /** Like `load`, but a dialog reports a failure. */
+  async need(): Promise<Module | null> {
+    const module = await this.load();
+    if (!module) openDialog(t("Loading the lab"), () => [notLoaded()]);
+    return module;
+  }
+
+  /** Calls `use` with the module, and does so at once if it has loaded. */
+  async use(use: (module: Module) => unknown) {
+    const module = this.#module ?? (await this.need());
+    if (module) await use(module);
+  }
 }
-
-/** Loads the space-time diagram and the History view, which the parts also contain. Returns whether they are there. */
-export const loadDiagrams = async () =>
-  customElements.get("netsplit-history") !== undefined ||
-  tracked(import("../../views/stage/diagrams.ts")).then(
-    () => true,
-    () => false,
-  );
-
-/** Loads the flags that move an action. Returns whether they are there. */
-export const loadFlags = () =>
-  tracked(Promise.all([import("../../views/time-bar/flags/flags.ts"), loadStyles("styles/drag.css")])).then(
-    () => true,
-    () => false,
-  );
-
-/** Loads the playground's card, board and setup. Returns whether they are there. */
-export const loadPlayground = () =>
-  tracked(Promise.all([import("../../panels/playground/playground.ts"), loadStyles("styles/play.css")])).then(
-    () => true,
-    () => false,
-  );
-
-/** Loads a made lesson's card. Without it, the captions still tell of each outage. */
-export const loadLessonCard = () =>
-  tracked(Promise.all([import("../../panels/playground/service.ts"), loadStyles("styles/play.css")])).catch(() => {});
-
-/** Loads the form for a typed starting point. Resolves to nothing after reporting a failure. */
-export const loadGivenForm = () =>
-  tracked(Promise.all([import("../../panels/playground/given-form.ts"), loadStyles("styles/given.css")])).then(
-    ([form]) => form,
-    () => void reportFailure(),
-  );
-
-/** Loads the links to the glossary and the bibliography. Without them, terms and sources stay plain text. */
-export const loadGlossary = () =>
-  tracked(Promise.allSettled([import("../../course/glossary/links.ts"), loadStyles("styles/glossary.css")]));
-
-/** Loads the controls of a walkthrough. Returns whether they are there. */
-export const loadWalkthrough = () =>
-  tracked(Promise.all([import("../../course/walkthrough/walkthrough.ts"), loadStyles("styles/walkthrough.css")])).then(
-    () => true,
-    () => false,
-  );
-
-const reportFailure = () => openDialog(t("Loading the lab"), () => [notLoaded()]);
 
 /** The notice of a failed import. A browser remembers the failure, so only a reload can try again. */
 export function notLoaded() {

@@ -1,14 +1,9 @@
-/** The reader's prediction: when it is asked, and its form. Answers are kept in the browser. */
+/** The reader's prediction: when it is asked, and what the reader answered. Answers are kept in the browser. */
 
-import { h } from "../../base/dom.ts";
-import { t } from "../../base/language.ts";
-import { unbroken } from "../../base/words.ts";
 import type { LessonParts, ScenarioText } from "../../netsplit.js";
 import type { App } from "../app.ts";
 import { PREFIX } from "../code/drafts.ts";
 import type { OpenRun } from "../run/run.ts";
-
-type Prediction = NonNullable<ScenarioText["prediction"]>;
 
 export type Asking = Pick<LessonParts, "asks_after" | "answer_order">;
 
@@ -66,26 +61,4 @@ export function isPredictionDue({ run, time, actions }: App) {
   if (stepsUntilPrediction(run) !== 0 || time.watched !== null) return false;
   // An embed may play by itself before its first step.
   return run.lab?.lessonParts()?.asks_after === 0 ? actions.doneUntil(Infinity).length === 0 : !run.playing;
-}
-
-/** @param order the indexes of the answers as they are shown */
-export function predictionForm(
-  { question, answers }: Prediction,
-  order: number[],
-  chosen: number | null,
-  choose: (answer: number) => void,
-) {
-  const option = (n: number) =>
-    h(
-      "label",
-      null,
-      h("input", { type: "radio", name: "guess", value: n, key: `guess${n}`, checked: chosen === n, onchange: () => choose(n) }),
-      unbroken(answers[n] ?? ""),
-    );
-  return h(
-    "fieldset",
-    { class: "choice" },
-    h("legend", null, h("span", null, t("Make a prediction")), " ", unbroken(question)),
-    order.map(option),
-  );
 }

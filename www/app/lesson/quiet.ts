@@ -1,8 +1,8 @@
 /** A lesson shows few controls, so that its question stands out. The others are under More. */
 
 import { t } from "../../base/language.ts";
-import { currentEnding } from "../../course/story/outcome.ts";
 import type { App } from "../app.ts";
+import { currentEnding } from "./ending.ts";
 
 /** The lessons that the reader has ended or changed since the page loaded, by id or title. */
 const explored = new Set<string>();

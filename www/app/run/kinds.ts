@@ -1,6 +1,6 @@
 /** What each kind of run allows and shows. A control asks for one of these traits, and not for the kind. */
 
-import type { RunKind } from "../../netsplit.js";
+import type { Lab, RunKind } from "../../netsplit.js";
 
 export type Traits = {
   /** The part that stands beside the picture. */
@@ -57,3 +57,9 @@ export const TRAITS: Record<RunKind["name"], Traits> = {
 
 /** The texts of a built-in plan without a lesson. Such a run starts by itself, and then waits for the reader's actions. */
 export const introductionOf = (kind: RunKind) => ("introduction" in kind ? kind.introduction : null);
+
+/** The run's introduction, unless the run has other settings than those it describes. */
+export function unchangedIntroduction(lab: Lab, kind: RunKind) {
+  const texts = introductionOf(kind);
+  return texts && lab.changes().every(({ rule }) => rule) ? texts : null;
+}

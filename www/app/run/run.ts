@@ -16,11 +16,11 @@ import type {
   VerdictRow,
   Which,
 } from "../../netsplit.js";
-import type { Comparison } from "../../views/two-branches/compare.ts";
 import type { Frames } from "../frames.ts";
 import { Stopped } from "../wasm/core.ts";
 import type { Again } from "../wasm/recovery.ts";
 import { branchesOf } from "./branches.ts";
+import type { Comparison } from "./comparison.ts";
 import { introductionOf, TRAITS } from "./kinds.ts";
 import { Limits } from "./limits.ts";
 import { isRecorded, type Recording } from "./recording.ts";

@@ -6,22 +6,24 @@ import { language, t } from "../../base/language.ts";
 import type { Settings } from "../../base/preferences.ts";
 import { tracked } from "../../base/settled.ts";
 import { list, refusal, time } from "../../base/words.ts";
-import { unchangedIntroduction } from "../../course/story/suggestions.ts";
 import type { Lab, LessonSwitch, RunKind, ScenarioText, TraceFile } from "../../netsplit.js";
 import { alone } from "../address/address.ts";
 import { type AddressBar, asksToHideAnswers } from "../address/address-bar.ts";
-import { withParts } from "../elements/on-demand.ts";
+import { OnDemand } from "../elements/on-demand.ts";
 import type { Frames } from "../frames.ts";
 import type { Basics, Source } from "../wasm/core.ts";
 import type { Wasm } from "../wasm/wasm.ts";
 import { currentBranchOf, type StoredTree } from "./branches.ts";
 import type { Captions } from "./caption.ts";
-import { introductionOf, TRAITS } from "./kinds.ts";
+import { introductionOf, TRAITS, unchangedIntroduction } from "./kinds.ts";
 import type { Look } from "./look.ts";
 import { recordingTexts } from "./recording.ts";
 import type { Kept, OpenRun } from "./run.ts";
 import { changedRun } from "./second-run.ts";
 import type { Time } from "./time.ts";
+
+/** Only a reload or a trap needs it. */
+export const branchRestorer = new OnDemand(() => import("./restore-branches.ts"));
 
 /** An imported trace and its source files. */
 export type OpenTrace = {
@@ -333,7 +335,7 @@ export class Runs {
     return this.run.onceRunning(async () => {
       const [{ lab, n }, { core }] = [this.run, this.wasm];
       if (lab && core && stored.branches.size > 1)
-        await withParts(async ({ restoreBranches }) => {
+        await branchRestorer.use(async ({ restoreBranches }) => {
           await tracked(restoreBranches(core, this.run, this.caption, lab, stored));
           if (n === this.run.n) this.run.awaitsBranches = false;
           this.run.lab?.pauseOn("violation", this.settings.values.stopAtViolation);

@@ -10,12 +10,12 @@ import { CATALOGUE, formatAddress, isCatalogue } from "../../app/address/address
 import type { App } from "../../app/app.ts";
 import { openDialog } from "../../app/elements/dialog.ts";
 import { sentenceOf } from "../../app/elements/notice.ts";
-import { withParts } from "../../app/elements/on-demand.ts";
 import { onProgress } from "../../app/progress/progress.ts";
 import { h, setText } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { pushEntry, replaceEntry, updateEntry } from "../../base/session-history.ts";
 import { tracked } from "../../base/settled.ts";
+import { courseParts } from "../on-demand.ts";
 import { focusNextRun } from "../run-focus.ts";
 import type { Host } from "./cards.ts";
 import type { Content } from "./content.ts";
@@ -78,7 +78,7 @@ class Catalogue implements Host {
       removeEventListener("popstate", follow);
       if (isCatalogue(location.hash)) this.#returnToRun();
     });
-    withParts(({ CatalogueContent }) => {
+    courseParts.use(({ CatalogueContent }) => {
       this.#content = new CatalogueContent(this, (event) => this.#backToCourse(event));
       this.draw();
     });

@@ -2,9 +2,8 @@
 
 import { notLoaded } from "../../app/elements/on-demand.ts";
 import type { LabRoot } from "../../app/elements/root.ts";
-import { loadStyles } from "../../base/download/files.ts";
 import { t } from "../../base/language.ts";
-import { tracked } from "../../base/settled.ts";
+import { codeEditor } from "../on-demand.ts";
 
 export function followProgram(root: LabRoot) {
   const { run, runs, look } = root.app;
@@ -20,10 +19,7 @@ async function addWorkbench(root: LabRoot) {
   const workbench = Object.assign(document.createElement("netsplit-code"), { id: "workbench", role: "region" });
   workbench.append(t("Loading the editor…"));
   root.querySelector("main")?.before(workbench);
-  try {
-    const [{ defineWorkbench }] = await tracked(Promise.all([import("./workbench.ts"), loadStyles("styles/code.css")]));
-    defineWorkbench();
-  } catch {
-    root.querySelector("netsplit-code")?.replaceChildren(notLoaded());
-  }
+  const editor = await codeEditor.load();
+  if (editor) editor.defineWorkbench();
+  else root.querySelector("netsplit-code")?.replaceChildren(notLoaded());
 }

@@ -6,6 +6,7 @@ import { testsOf } from "../../app/code/tests.ts";
 import { whereNext } from "../../app/progress/next.ts";
 import { idOfRun, titleOf } from "../../app/progress/own-track.ts";
 import { isFinished } from "../../app/progress/progress.ts";
+import { unchangedIntroduction } from "../../app/run/kinds.ts";
 import { h, redraw } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { unbroken } from "../../base/words.ts";
@@ -15,7 +16,7 @@ import { fold } from "../story/folds.ts";
 import { hintList } from "../story/hints.ts";
 import { nextLink, related } from "../story/onward.ts";
 import { takeawayLine } from "../story/outcome.ts";
-import { suggestionList, unchangedIntroduction } from "../story/suggestions.ts";
+import { suggestionList } from "../story/suggestions.ts";
 import { formatted } from "./formatted.ts";
 
 type Format = (text: string) => ReturnType<typeof formatted>;

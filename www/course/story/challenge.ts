@@ -1,13 +1,13 @@
 /** The story of a challenge: its rules, the lab's judgment of the run, and hints. It fills the places of a lesson's parts. */
 
 import type { App } from "../../app/app.ts";
-import { withParts } from "../../app/elements/on-demand.ts";
 import { whereNext } from "../../app/progress/next.ts";
 import { startOver } from "../../app/run/run-again.ts";
 import { h, redraw } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { duration, unbroken } from "../../base/words.ts";
 import type { Challenge, ChallengePart, ScenarioText } from "../../netsplit.js";
+import { shareParts } from "../../share/on-demand.ts";
 import { icon } from "../../ui/icons.ts";
 import { fold, foot } from "./folds.ts";
 import { hintList } from "./hints.ts";
@@ -108,7 +108,7 @@ export class ChallengeStory {
     const isFolded = challenge.parts.length > 0 && paragraphs.length > 0;
     const share = h(
       "button",
-      { type: "button", key: "share", onclick: () => withParts(({ openShare }) => openShare(app)) },
+      { type: "button", key: "share", onclick: () => shareParts.use(({ openShare }) => openShare(app)) },
       t("Share your solution as a link"),
     );
     return [

@@ -7,33 +7,6 @@ import { t } from "../../base/language.ts";
 import { unbroken } from "../../base/words.ts";
 import type { Ending, Lab, LessonParts, Phrase, ScenarioText } from "../../netsplit.js";
 
-/** The ending of the open lesson. A search that finds nothing ends its lesson without a run. */
-export function currentEnding({ lab, look, searchLesson }: App): Ending | null {
-  if (look.hidesAnswers) return null;
-  const ending = lab?.story()?.ending ?? null;
-  if (!lab || !searchLesson.isOn) return ending;
-  if (!searchLesson.isComplete) return null;
-  if (ending && !lab.missed()) return ending;
-  const as_written = lab.changes().length === 0;
-  const takeaway = (as_written && lab.lessonParts()?.takeaway) || "";
-  const measured = t("The search is over. Its result is under Details.");
-  return {
-    event: 0,
-    at_us: 0,
-    as_written,
-    result: null,
-    off_path: false,
-    summary: [],
-    takeaway,
-    verdict: "",
-    harm: false,
-    measured,
-    figure: null,
-    moved: "",
-    warning: false,
-  };
-}
-
 export const paragraph = (phrases: Phrase[]) =>
   h(
     "p",

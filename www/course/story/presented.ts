@@ -2,6 +2,7 @@
 
 import type { App } from "../../app/app.ts";
 import { Part } from "../../app/elements/part.ts";
+import { currentEnding } from "../../app/lesson/ending.ts";
 import { isPredictionDue } from "../../app/lesson/prediction.ts";
 import type { Progress } from "../../app/lesson/presenter.ts";
 import { h, redraw } from "../../base/dom.ts";
@@ -12,7 +13,7 @@ import { tighten } from "../../ui/fit.ts";
 import { icon } from "../../ui/icons.ts";
 import { currentExperiment, type Offered, offerButton, presentOutcome } from "./experiment.ts";
 import { leftOut } from "./incident.ts";
-import { currentEnding, explanation, runAgainButton, unexplained } from "./outcome.ts";
+import { explanation, runAgainButton, unexplained } from "./outcome.ts";
 
 class Question extends Part {
   setUp() {

@@ -6,8 +6,9 @@
 import { HOME, isLink, parseAddress } from "../../app/address/address.ts";
 import { Part } from "../../app/elements/part.ts";
 import type { FoundRun } from "../../app/explorer/explorer.ts";
+import { currentEnding } from "../../app/lesson/ending.ts";
 import { askingOf, noteRun, withSetup } from "../../app/lesson/first-run.ts";
-import { answerTo, isPredictionDue, predictionForm, saveAnswer } from "../../app/lesson/prediction.ts";
+import { answerTo, isPredictionDue, saveAnswer } from "../../app/lesson/prediction.ts";
 import { whereNext } from "../../app/progress/next.ts";
 import { onProgress } from "../../app/progress/progress.ts";
 import { startLessonOver } from "../../app/run/run-again.ts";
@@ -22,7 +23,7 @@ import { earlyExplanation, endingOf } from "./ending.ts";
 import { currentExperiment, drawAboveEnding, type Offered } from "./experiment.ts";
 import { drawFoundStory, foundHead } from "./found-run.ts";
 import { incidentReport } from "./incident.ts";
-import { currentEnding } from "./outcome.ts";
+import { predictionForm } from "./prediction-form.ts";
 import { type Move, noteOn, stepItems } from "./steps.ts";
 
 /** The space above and below the current step together, in pixels. */

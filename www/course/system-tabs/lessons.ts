@@ -6,13 +6,12 @@ import { Part } from "../../app/elements/part.ts";
 import { isFinished, onProgress } from "../../app/progress/progress.ts";
 import { t } from "../../base/language.ts";
 import { tracked } from "../../base/settled.ts";
-import { systemPageLink } from "../../entries/common/help.ts";
 import type { ScenarioCard as Card } from "../../netsplit.js";
 import { type CardHost, cardNote, courseCardLink } from "../catalog/cards.ts";
 import { isForBrowser } from "../catalog/catalog.ts";
 import { focusLinkedRun } from "../run-focus.ts";
 import { lessonsByTrack, practiceOf } from "./contents.ts";
-import { listedSystem } from "./place.ts";
+import { listedSystem, systemPageLink } from "./place.ts";
 
 class Lessons extends Part implements CardHost {
   setUp() {

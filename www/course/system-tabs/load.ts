@@ -3,10 +3,11 @@
 import { isCatalogue, systemOfLessons } from "../../app/address/address.ts";
 import type { App } from "../../app/app.ts";
 import { holdRun } from "../../app/elements/dialog.ts";
-import { loadParts, notLoaded } from "../../app/elements/on-demand.ts";
+import { notLoaded } from "../../app/elements/on-demand.ts";
 import type { LabRoot } from "../../app/elements/root.ts";
 import { t } from "../../base/language.ts";
 import { replaceEntry } from "../../base/session-history.ts";
+import { courseParts } from "../on-demand.ts";
 import { listedSystem } from "./place.ts";
 
 export function followLessons(root: LabRoot) {
@@ -45,5 +46,5 @@ function returnToRun(app: App) {
 function addList(root: LabRoot) {
   const list = Object.assign(document.createElement("netsplit-lessons"), { id: "lessons", role: "main" });
   root.querySelector("netsplit-doors")?.after(list);
-  loadParts().catch(() => list.replaceChildren(notLoaded()));
+  void courseParts.load().then((loaded) => loaded ?? list.replaceChildren(notLoaded()));
 }

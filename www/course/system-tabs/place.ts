@@ -2,6 +2,8 @@
 
 import { systemOfLessons } from "../../app/address/address.ts";
 import type { App } from "../../app/app.ts";
+import { manualLink } from "../../app/elements/dialog.ts";
+import { t } from "../../base/language.ts";
 
 export type SystemTab = "walkthrough" | "lessons" | "play";
 
@@ -21,3 +23,5 @@ export function tabOfRun({ run }: App): SystemTab | null {
   if (run.kind.name === "walkthrough") return "walkthrough";
   return run.scenario?.id ? "lessons" : null;
 }
+
+export const systemPageLink = (id: string, name: string) => manualLink(`systems/${id}`, t("{name} in the manual", { name }));

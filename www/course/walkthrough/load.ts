@@ -1,8 +1,9 @@
 /** Puts a walkthrough's controls below the picture while one is open. Their code and styles load on demand. */
 
-import { loadWalkthrough, notLoaded } from "../../app/elements/on-demand.ts";
+import { notLoaded } from "../../app/elements/on-demand.ts";
 import type { LabRoot } from "../../app/elements/root.ts";
 import { focusNear } from "../../base/dom.ts";
+import { walkthrough } from "../on-demand.ts";
 
 export function followWalkthrough(root: LabRoot) {
   const { run, runs, explorer } = root.app;
@@ -13,14 +14,14 @@ export function followWalkthrough(root: LabRoot) {
     if (!isShown || present) return;
     const element = Object.assign(document.createElement("netsplit-walkthrough"), { role: "region" });
     root.querySelector("main")?.after(element);
-    if (!(await loadWalkthrough())) element.replaceChildren(notLoaded());
+    if (!(await walkthrough.load())) element.replaceChildren(notLoaded());
   });
 }
 
-function remove(walkthrough: Element, root: LabRoot) {
+function remove(element: Element, root: LabRoot) {
   // The story is drawn in the same frame, perhaps after this listener.
-  if (walkthrough.contains(document.activeElement)) queueMicrotask(() => focusStory(root));
-  walkthrough.remove();
+  if (element.contains(document.activeElement)) queueMicrotask(() => focusStory(root));
+  element.remove();
 }
 
 function focusStory(root: LabRoot) {

@@ -5,11 +5,9 @@ import { manualLink, openDialog } from "../../app/elements/dialog.ts";
 import { h } from "../../base/dom.ts";
 import { language, t } from "../../base/language.ts";
 import { type Entry, Glossary } from "../../course/glossary/glossary.ts";
-import { listedSystem, shownSystem } from "../../course/system-tabs/place.ts";
+import { listedSystem, shownSystem, systemPageLink } from "../../course/system-tabs/place.ts";
 import { quickButtons } from "../../views/actions/quick.ts";
 import { legend } from "./legend.ts";
-
-export const systemPageLink = (id: string, name: string) => manualLink(`systems/${id}`, t("{name} in the manual", { name }));
 
 /** What a learner looks for first: the system on screen, and how to use the lab. */
 function guides(app: App) {

@@ -5,11 +5,11 @@
  */
 
 import type { App } from "../../app/app.ts";
-import { withParts } from "../../app/elements/on-demand.ts";
 import { t } from "../../base/language.ts";
 import { quickButtons } from "../../views/actions/quick.ts";
 import { openRequest } from "../../views/actions/request.ts";
 import { cancelSending } from "../../views/actions/sending.ts";
+import { dialogs } from "./on-demand.ts";
 
 export function listenToKeys(app: App) {
   const focus = watchFocus();
@@ -147,7 +147,7 @@ function shortcut(app: App, event: KeyboardEvent, target: HTMLElement) {
       toEvidence(app);
       return true;
     case "?":
-      withParts(({ openHelp }) => openHelp(app));
+      dialogs.use(({ openHelp }) => openHelp(app));
       return true;
   }
   return false;

@@ -5,7 +5,6 @@ import "../../app/elements/root.ts";
 import { asksToHideAnswers } from "../../app/address/address-bar.ts";
 import { type EmbedOptions, NAMES, openingOf, partsOf } from "../../app/address/embed-options.ts";
 import type { App } from "../../app/app.ts";
-import { loadGlossary } from "../../app/elements/on-demand.ts";
 import { LabRoot } from "../../app/elements/root.ts";
 import { Limits } from "../../app/run/limits.ts";
 import { silenceStopped } from "../../app/wasm/core.ts";
@@ -18,10 +17,12 @@ import { moduleOf } from "../../base/download/modules.ts";
 import { t } from "../../base/language.ts";
 import { list } from "../../base/words.ts";
 import { followProgram } from "../../course/code-editor/load.ts";
+import { glossaryLinks } from "../../course/on-demand.ts";
 import { followWalkthrough } from "../../course/walkthrough/load.ts";
 import { followPlayground } from "../../panels/playground/load.ts";
 import { preparePrint } from "../../share/print.ts";
 import { prepareLongRuns } from "../../views/time-bar/zoom.ts";
+import { followComparisons } from "../../views/two-branches/load.ts";
 import { listenToKeys } from "../common/keys.ts";
 import { More } from "./more.ts";
 import "../../course/story/story.ts";
@@ -71,6 +72,7 @@ export async function openLab(
   more.collect(options.views);
   arrange(root, options, more);
   app.on(["open"], () => arrange(root, options, more));
+  followComparisons(app);
   followProgram(root);
   followPlayground(root);
   followWalkthrough(root);
@@ -90,7 +92,7 @@ export async function openLab(
   await app.start(openFirst ? () => openFirst(app) : undefined);
   await drawn;
   await toOpening(app, options);
-  void loadGlossary();
+  void glossaryLinks.load();
   const wrong = [...options.wrong, ...(hasUnknownAction(app) ? ["actions"] : [])];
   if (wrong.length > 0)
     void app.address.report([{ name: "", value: t("The embed's URL has an invalid value for {name}.", { name: list(wrong) }) }]);

@@ -2,10 +2,10 @@
 
 import { html, render } from "lit-html";
 import { Part } from "../../app/elements/part.ts";
+import { currentEnding } from "../../app/lesson/ending.ts";
 import { answerTo } from "../../app/lesson/prediction.ts";
 import { t } from "../../base/language.ts";
 import { unbroken } from "../../base/words.ts";
-import { currentEnding } from "../../course/story/outcome.ts";
 import { takeawayOf } from "../../course/story/presented.ts";
 import type { ScenarioText } from "../../netsplit.js";
 

@@ -1,10 +1,8 @@
 /** The host page's side of an embed: its frame, and the messages to and from it. */
 
 import { h } from "../../base/dom.ts";
+import { SANDBOX } from "../../base/sandboxed.ts";
 import type { Progress } from "../embed/assignment.ts";
-
-/** The lab needs scripts, its own origin (to load modules from a static host), forms, downloads, and popups for the full lab. */
-export const SANDBOX = "allow-scripts allow-same-origin allow-forms allow-downloads allow-popups allow-popups-to-escape-sandbox";
 
 /** How often an embed is asked whether it has come into view. */
 export const ASK_MS = 300;

@@ -2,16 +2,17 @@
 
 import { html, nothing, render } from "lit-html";
 import { HOME, isCatalogue } from "../../app/address/address.ts";
-import { withParts } from "../../app/elements/on-demand.ts";
 import { Part } from "../../app/elements/part.ts";
 import { placeInWords } from "../../app/progress/path.ts";
 import { t } from "../../base/language.ts";
 import { singleKey } from "../../base/preferences.ts";
 import { followCatalogue, openCatalogue } from "../../course/catalog/catalog.ts";
 import { listedSystem, shownSystem, tabOfRun } from "../../course/system-tabs/place.ts";
+import { shareParts } from "../../share/on-demand.ts";
 import { icon } from "../../ui/icons.ts";
 import { openMenu } from "../../ui/menu.ts";
 import { button } from "../../ui/templates.ts";
+import { dialogs } from "../common/on-demand.ts";
 import { systemButton, systemRow } from "./systems.ts";
 
 const crumbOf = (place: string, title: string) => html`<span>${place} /</span> <span>${title}</span>`;
@@ -28,13 +29,15 @@ class Header extends Part {
   }
 
   #draw(crumb: unknown) {
-    const open = (dialog: "openShare" | "openDisplay" | "openHelp") => () => withParts((parts) => parts[dialog](this.app));
+    const share = () => shareParts.use(({ openShare }) => openShare(this.app));
+    const display = () => dialogs.use(({ openDisplay }) => openDisplay(this.app));
+    const help = () => dialogs.use(({ openHelp }) => openHelp(this.app));
     const showsRun = !listedSystem(this.app);
     const items = [
       { label: t("Course"), run: () => openCatalogue(this.app) },
-      { label: t("Share"), run: open("openShare"), offered: showsRun && this.app.lab !== null },
-      { label: t("Display"), run: open("openDisplay") },
-      { label: t("Help"), run: open("openHelp") },
+      { label: t("Share"), run: share, offered: showsRun && this.app.lab !== null },
+      { label: t("Display"), run: display },
+      { label: t("Help"), run: help },
     ];
     render(
       html`
@@ -45,10 +48,10 @@ class Header extends Part {
         <nav aria-label=${t("Lab")}>
           ${systemButton(this.app)}
           ${button(t("Course"), () => openCatalogue(this.app), { class: "quiet" })}
-          ${button(t("Share"), open("openShare"), { class: "quiet", key: "share", hidden: !showsRun })}
-          ${button(t("Display"), open("openDisplay"), { class: "quiet", key: "display" })}
+          ${button(t("Share"), share, { class: "quiet", key: "share", hidden: !showsRun })}
+          ${button(t("Display"), display, { class: "quiet", key: "display" })}
           <button type="button" class="quiet" aria-keyshortcuts=${singleKey("?") || nothing}
-            @click=${open("openHelp")}>${t("Help")}</button>
+            @click=${help}>${t("Help")}</button>
           <button type="button" class="quiet" data-key="menu" aria-haspopup="menu" aria-label=${t("Menu")}
             @click=${(event: Event) => openMenu("Netsplit", items, event.currentTarget as Element)}>${icon("menu")}</button>
         </nav>`,

@@ -4,7 +4,7 @@
  * 1. `index.html` contains the styles, the question, the steps and the opening picture, which the lab drew into `www/entries/lab/opening/`.
  * 2. These modules load. From then on the catalog opens, and a pressed button acts as soon as the lab is ready.
  * 3. The wasm module of the address (`modules.ts`) compiles while it downloads, and opens the run. `download.ts` reports stalls.
- * 4. A second later the dialogs, tabs, diagrams, flags and playground (`on-demand.ts`) and the full module follow. An embed waits until it needs them.
+ * 4. A second later the dialogs, tabs, diagrams, flags and playground (each layer's `on-demand.ts`) and the full module follow. An embed waits until it needs them.
  * 5. The service worker installs.
  *
  * After that the page loads only languages, the editor with its engine and, after a trap, a fresh instance. So an open tab survives a
@@ -15,20 +15,26 @@
 import "../../app/elements/root.ts";
 import { followRun } from "../../app/address/run-address.ts";
 import type { App } from "../../app/app.ts";
-import { loadFlags, loadGlossary, loadParts, loadPlayground, loadWalkthrough } from "../../app/elements/on-demand.ts";
 import { LabRoot } from "../../app/elements/root.ts";
+import { branchRestorer } from "../../app/run/runs.ts";
 import { silenceStopped } from "../../app/wasm/core.ts";
 import { followWorker, keepOffline, onNewWorker } from "../../app/wasm/offline.ts";
 import { offerNewVersion } from "../../app/wasm/version.ts";
 import { followProgram } from "../../course/code-editor/load.ts";
+import { courseParts, glossaryLinks, walkthrough } from "../../course/on-demand.ts";
 import { followLessons } from "../../course/system-tabs/load.ts";
 import { followWalkthrough } from "../../course/walkthrough/load.ts";
+import { panelParts, playground } from "../../panels/on-demand.ts";
 import { followPlayground } from "../../panels/playground/load.ts";
+import { shareParts } from "../../share/on-demand.ts";
 import { listenToDrops } from "../../share/open-file/drops.ts";
 import { preparePrint } from "../../share/print.ts";
+import { diagrams, flags, viewParts } from "../../views/on-demand.ts";
 import { offerSecondView } from "../../views/stage/second-view.ts";
 import { prepareLongRuns } from "../../views/time-bar/zoom.ts";
+import { followComparisons } from "../../views/two-branches/load.ts";
 import { listenToKeys } from "../common/keys.ts";
+import { dialogs } from "../common/on-demand.ts";
 import { pressEarly } from "./early.ts";
 import { followPointer } from "./pointing.ts";
 import "../../course/story/presented.ts";
@@ -52,6 +58,20 @@ import "../common/failure.ts";
 /** The time that the first lesson has to itself before the rest loads. */
 const HEAD_START_MS = 1000;
 
+const THE_REST = [
+  branchRestorer,
+  viewParts,
+  diagrams,
+  flags,
+  shareParts,
+  panelParts,
+  playground,
+  courseParts,
+  glossaryLinks,
+  walkthrough,
+  dialogs,
+];
+
 silenceStopped();
 const root = document.querySelector("netsplit-lab");
 if (root instanceof LabRoot) {
@@ -60,6 +80,7 @@ if (root instanceof LabRoot) {
   listenToDrops(root.app);
   pressEarly(root.app);
   followRun(root.app);
+  followComparisons(root.app);
   followLessons(root);
   followProgram(root);
   followPlayground(root);
@@ -74,7 +95,7 @@ if (root instanceof LabRoot) {
 async function loadRest({ wasm }: App) {
   await new Promise((done) => setTimeout(done, HEAD_START_MS));
   // A failure is reported when the reader needs the file.
-  await Promise.allSettled([loadParts(), loadFlags(), loadGlossary(), loadPlayground(), loadWalkthrough()]);
+  await Promise.all(THE_REST.map((part) => part.load()));
   if (!wasm.core) return;
   addEventListener("online", () => wasm.download.hasFailed && wasm.download.retry());
   // Without the full module, the lesson's own is still worth storing.

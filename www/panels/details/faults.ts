@@ -1,7 +1,7 @@
 /** `<netsplit-faults>`: the board with a list of all active faults, and forms for the faults that take numbers. */
 
 import { html } from "lit-html";
-import { loadPlayground, notLoaded } from "../../app/elements/on-demand.ts";
+import { notLoaded } from "../../app/elements/on-demand.ts";
 import { TabPart } from "../../app/elements/part.ts";
 import { BETRAYALS } from "../../app/run/limits.ts";
 import { h, redraw } from "../../base/dom.ts";
@@ -11,6 +11,7 @@ import { button, fragment } from "../../ui/templates.ts";
 import { startCut } from "../../views/actions/cutting.ts";
 import { offersGroup } from "../../views/actions/fault-offers.ts";
 import { openTraitor } from "../../views/actions/traitor.ts";
+import { playground } from "../on-demand.ts";
 import { groups } from "./fault-groups.ts";
 
 type GroupName = keyof typeof groups;
@@ -44,7 +45,7 @@ class Faults extends TabPart {
   }
 
   async #addBoard() {
-    if (!(await loadPlayground())) return this.prepend(notLoaded());
+    if (!(await playground.load())) return this.prepend(notLoaded());
     const board = document.createElement("netsplit-board");
     board.toggleAttribute("data-complete", true);
     this.prepend(board);

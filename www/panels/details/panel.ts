@@ -1,13 +1,13 @@
 /** `<netsplit-panel>`: details, one tab at a time. */
 
 import { html, render } from "lit-html";
-import { withParts } from "../../app/elements/on-demand.ts";
 import { Part } from "../../app/elements/part.ts";
 import { type Tab, tellsAnswers } from "../../app/run/look.ts";
 import { focusNear, h } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { icon } from "../../ui/icons.ts";
 import { hasFaultsTab } from "../../views/actions/fault-offers.ts";
+import { panelParts } from "../on-demand.ts";
 import { showStageAbove } from "./sheet.ts";
 import "../../views/two-runs/switch.ts";
 
@@ -121,7 +121,7 @@ class Panel extends Part {
     if (!content.matches(":defined")) {
       const note = h("p", { role: "status" }, t("Loading…"));
       this.#body.append(note);
-      withParts(() => note.remove());
+      panelParts.use(() => note.remove());
     }
   }
 

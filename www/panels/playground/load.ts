@@ -1,7 +1,8 @@
 /** Puts the playground in the story's place while one is open, and its card into a made lesson. Both load on demand. */
 
-import { loadLessonCard, loadPlayground, notLoaded } from "../../app/elements/on-demand.ts";
+import { notLoaded } from "../../app/elements/on-demand.ts";
 import type { LabRoot } from "../../app/elements/root.ts";
+import { lessonCard, playground } from "../on-demand.ts";
 
 export function followPlayground(root: LabRoot) {
   const { run, runs, explorer } = root.app;
@@ -22,11 +23,11 @@ function showLessonCard(root: LabRoot, isShown: boolean) {
   if (!isShown) card?.remove();
   if (!isShown || card) return;
   root.querySelector("netsplit-titles")?.before(document.createElement("netsplit-service"));
-  void loadLessonCard();
+  void lessonCard.load();
 }
 
 async function addPlayground(root: LabRoot) {
   const element = Object.assign(document.createElement("netsplit-playground"), { role: "region" });
   root.querySelector("main")?.before(element);
-  if (!(await loadPlayground())) element.replaceChildren(notLoaded());
+  if (!(await playground.load())) element.replaceChildren(notLoaded());
 }

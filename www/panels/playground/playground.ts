@@ -3,11 +3,11 @@
  * room for a column, it shows only the first of them, and a button unfolds the rest.
  */
 
-import { loadGivenForm } from "../../app/elements/on-demand.ts";
 import { Part } from "../../app/elements/part.ts";
 import { h, setText } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { requestFrame } from "../../base/settled.ts";
+import { givenForm } from "../on-demand.ts";
 import { reopen } from "./take-over.ts";
 import "../fault-board/board.ts";
 import "./service.ts";
@@ -102,7 +102,7 @@ class Playground extends Part {
     if (!isOffered) this.#givenForm.remove();
     if (!isOffered || this.#givenForm.isConnected) return;
     this.#controls.prepend(this.#givenForm);
-    void loadGivenForm();
+    void givenForm.need();
   }
 
   get #isUnfolded() {

@@ -3,12 +3,12 @@
 import { html, nothing, render } from "lit-html";
 import { keyed } from "lit-html/directives/keyed.js";
 import { live } from "lit-html/directives/live.js";
-import { loadGivenForm } from "../../app/elements/on-demand.ts";
 import { Part } from "../../app/elements/part.ts";
 import { changePlayground, repeatActions, replayWith } from "../../app/run/run-again.ts";
 import { t } from "../../base/language.ts";
 import { requestFrame, tracked } from "../../base/settled.ts";
 import type { Plan, SetupControl } from "../../netsplit.js";
+import { givenForm } from "../on-demand.ts";
 
 /** The windows in which the settings fit below the board. */
 const TALL = "(height >= 900px)";
@@ -71,7 +71,7 @@ class Setup extends Part {
   }
 
   async #openGiven() {
-    const form = await loadGivenForm();
+    const form = await givenForm.need();
     await form?.openExample(this.app);
   }
 

@@ -4,7 +4,7 @@
  */
 
 import { t } from "../../base/language.ts";
-import { SANDBOX } from "../../entries/host-page/frame.ts";
+import { SANDBOX } from "../../base/sandboxed.ts";
 
 type Snippet = {
   src: string;

@@ -1,7 +1,7 @@
 /** Takes the files that are dropped on the page. */
 
 import type { App } from "../../app/app.ts";
-import { withParts } from "../../app/elements/on-demand.ts";
+import { shareParts } from "../on-demand.ts";
 
 export function listenToDrops(app: App) {
   addEventListener("dragover", (event) => {
@@ -13,6 +13,6 @@ export function listenToDrops(app: App) {
     const files = [...(event.dataTransfer?.files ?? [])];
     if (files.length === 0) return;
     event.preventDefault();
-    withParts(({ openDropped }) => openDropped(app, files));
+    shareParts.use(({ openDropped }) => openDropped(app, files));
   });
 }

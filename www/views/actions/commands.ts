@@ -1,11 +1,11 @@
 /** The commands that a system declares, as toolbar buttons and menu items. */
 
 import type { App } from "../../app/app.ts";
-import { withParts } from "../../app/elements/on-demand.ts";
 import { restart } from "../../app/run/run-again.ts";
 import { t } from "../../base/language.ts";
 import type { Action, Command, CommandGroup, Plan } from "../../netsplit.js";
 import { type Item, openMenu } from "../../ui/menu.ts";
+import { viewParts } from "../on-demand.ts";
 
 /** An item for each group, or only for the commands of one node. */
 export function commandItems(app: App, node?: number): (Item & { group: string })[] {
@@ -24,7 +24,7 @@ export function runGroup(app: App, id: string, at: Element | DOMRect, node?: num
   if (!group) return;
   const only = onlyCommand(group);
   if (only) void run(app, only);
-  else if (group.sample_event !== null) withParts(({ openPatternEditor }) => openPatternEditor(app, group));
+  else if (group.sample_event !== null) viewParts.use(({ openPatternEditor }) => openPatternEditor(app, group));
   else
     openMenu(
       group.title,

@@ -80,7 +80,7 @@ export async function openPatternEditor(app: App, { title, commands, sample_even
       submit.preventDefault();
       const isApplied = app.actions.act({ system: { ...current(), text: barePattern() ?? pattern.value } });
       // An action that waits for the compared branch is applied later, and needs the run paused.
-      const waits = app.run.comparing?.bar.waits;
+      const waits = app.run.comparing?.waits;
       if (!isApplied && !waits) return show("refused", app.caption.current.text);
       drafts.delete(draftKey());
       close();

@@ -200,7 +200,7 @@ export function openRequest(app: App, client?: number) {
           nextValue = Math.max(nextValue, ...args) + 1;
           close();
           // Closing resumes the run, but a request that waits for the compared branch needs it paused.
-          if (app.run.comparing?.bar.waits) app.time.pause();
+          if (app.run.comparing?.waits) app.time.pause();
         },
       },
       h("div", { class: "fields" }, isNamed ? fromField : verbField, keyField, serverField),

@@ -9,7 +9,7 @@
 
 import { HOME, parseAddress } from "../../app/address/address.ts";
 import { asksToHideAnswers } from "../../app/address/address-bar.ts";
-import { loadDiagrams, notLoaded } from "../../app/elements/on-demand.ts";
+import { notLoaded } from "../../app/elements/on-demand.ts";
 import { Part } from "../../app/elements/part.ts";
 import { isPickable } from "../../app/run/look.ts";
 import { h, redraw } from "../../base/dom.ts";
@@ -17,6 +17,7 @@ import { t } from "../../base/language.ts";
 import type { Target, ViewName, Which } from "../../netsplit.js";
 import { openActions } from "../actions/node-actions.ts";
 import { pickToSend } from "../actions/sending.ts";
+import { diagrams } from "../on-demand.ts";
 import { Gestures } from "./gestures.ts";
 import "./rule-sign.ts";
 
@@ -85,7 +86,7 @@ export class Stage extends Part {
     const { scenario, seed } = parseAddress(location.hash);
     if (seed !== null || asksToHideAnswers() || (scenario ?? HOME) !== HOME) this.#dropOpening();
     // Another run may open with a diagram, which then loads beside the wasm.
-    if (!this.querySelector(".opening")) void loadDiagrams();
+    if (!this.querySelector(".opening")) void diagrams.load();
     this.id ||= "stage";
     this.append(this.#canvas, this.#twin);
     this.onResize(() => this.#resized());
@@ -126,7 +127,7 @@ export class Stage extends Part {
     this.#dropOpening();
     this.removeAttribute("data-loading");
     const added = this.appendChild(document.createElement(name));
-    void loadDiagrams().then((isThere) => isThere || added.append(notLoaded()));
+    void diagrams.load().then((loaded) => loaded ?? added.append(notLoaded()));
   }
 
   // ---- painting

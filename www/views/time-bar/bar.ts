@@ -3,7 +3,6 @@
  * Arrow keys on the scrubber step by events, as everywhere.
  */
 
-import { loadFlags, withParts } from "../../app/elements/on-demand.ts";
 import { Part } from "../../app/elements/part.ts";
 import { isLesson } from "../../app/lesson/quiet.ts";
 import { branchesOf } from "../../app/run/branches.ts";
@@ -14,6 +13,7 @@ import { count, time } from "../../base/words.ts";
 import { itemFor } from "../../ui/fit.ts";
 import { icon } from "../../ui/icons.ts";
 import { openMenu } from "../../ui/menu.ts";
+import { flags, viewParts } from "../on-demand.ts";
 import { drawSavedRuns } from "./saved-runs.ts";
 import { chooseSpeed, drawSpeeds } from "./speed-menu.ts";
 import { timeWindow } from "./window.ts";
@@ -97,7 +97,7 @@ class TimeBar extends Part {
 
   /** If their code cannot be loaded, the flags stay plain marks. */
   async #addFlags() {
-    if ((await loadFlags()) && this.isConnected) this.#range.after(document.createElement("netsplit-flags"));
+    if ((await flags.load()) && this.isConnected) this.#range.after(document.createElement("netsplit-flags"));
   }
 
   /** A press on a moment's label goes to that moment, not to the time below the pointer. */
@@ -167,7 +167,7 @@ class TimeBar extends Part {
   /** The element draws itself once the parts have defined it. */
   #addTree() {
     this.#branches.prepend(document.createElement("netsplit-branches"));
-    void withParts(() => {});
+    void viewParts.need();
   }
 
   get #tree() {

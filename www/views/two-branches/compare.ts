@@ -1,6 +1,6 @@
 /**
  * Compares two branches side by side, with a second stage and a second cursor that follows the first. The bar is in `bar.ts`.
- * Back and Forward leave and resume the comparison; see `pair.ts`.
+ * Back and Forward leave and resume the comparison; see `app/address/compared-branches.ts`.
  */
 
 import { alone, BETWEEN } from "../../app/address/address.ts";
@@ -8,6 +8,7 @@ import { differenceOf, likenessOf, linksIn, linksOf, pairOf, same } from "../../
 import { packedOf } from "../../app/address/link.ts";
 import type { App } from "../../app/app.ts";
 import { branchesOf, currentBranchOf } from "../../app/run/branches.ts";
+import type { Comparison } from "../../app/run/comparison.ts";
 import { t } from "../../base/language.ts";
 import { refusal, sentence } from "../../base/words.ts";
 import type { Acted, Lab } from "../../netsplit.js";
@@ -19,8 +20,7 @@ import "./bar.ts";
 /** How long a comparison's caption stays after it ends. */
 const SAID_MS = 4000;
 
-/** The page's interface to the active comparison. */
-export class Comparison {
+class SplitStage implements Comparison {
   readonly app: App;
   readonly bar: CompareBar;
   readonly stage: Stage;
@@ -32,14 +32,16 @@ export class Comparison {
     this.stage = addStage(stage, "there", t("The other branch in the comparison"));
   }
 
-  /** Chooses the visible branch on small screens. */
+  get waits() {
+    return this.bar.waits;
+  }
+
   show(side: "here" | "there") {
     const { parentElement: stage } = this.stage;
     if (stage) stage.dataset.split = side;
     this.app.changed("look");
   }
 
-  /** Says which branch refused an action. */
   refusals({ refused, there }: Acted): string {
     const [here, other] = [currentBranchOf(this.#lab)?.name ?? "", this.#lab.compared()?.name ?? ""];
     if (refused) return t('Applied in "{there}" but not in "{here}": {why}', { here, there: other, why: sentence(refused) });
@@ -47,11 +49,6 @@ export class Comparison {
     return "";
   }
 
-  /**
-   * Postpones an action until the other branch has caught up.
-   * @param again retries the action
-   * @returns false for any other error
-   */
   postpones({ code }: { code: string }, again: () => void): boolean {
     if (code !== "other-behind") return false;
     this.app.time.pause();
@@ -65,7 +62,6 @@ export class Comparison {
     return lab;
   }
 
-  /** Ends the comparison and updates the URL. */
   end() {
     const { waits } = this.bar;
     const focused = this.bar.contains(document.activeElement);
@@ -80,10 +76,6 @@ export class Comparison {
     if (focused) heirs.find((each) => each?.checkVisibility())?.focus();
   }
 
-  /**
-   * Detaches the elements before a page rebuild.
-   * @returns a function that reattaches them
-   */
   leavePage(): () => void {
     const there = this.#lab.compared()?.branch;
     this.remove();
@@ -91,7 +83,6 @@ export class Comparison {
     return () => void (there !== undefined && enter(this.app, there));
   }
 
-  /** Removes the comparison's elements. */
   remove() {
     const { parentElement: stage } = this.stage;
     if (stage) for (const name of ["data-split", "data-there-first"]) stage.removeAttribute(name);
@@ -102,7 +93,7 @@ export class Comparison {
 
 /** Ends the comparison. The caller updates the URL. */
 function leave(app: App) {
-  if (app.run.comparing?.bar.waits) app.caption.say(t("Action canceled."));
+  if (app.run.comparing?.waits) app.caption.say(t("Action canceled."));
   app.run.comparing?.remove();
   app.run.comparing = null;
   app.lab?.compare(null);
@@ -134,7 +125,7 @@ function enter(app: App, branch: number) {
     return false;
   }
   const stage = document.getElementById("stage") as Stage | null;
-  if (!app.run.comparing && stage) app.run.comparing = new Comparison(app, stage);
+  if (!app.run.comparing && stage) app.run.comparing = new SplitStage(app, stage);
   app.changed("look", "branches", "moment");
   follow(app);
   return true;

@@ -1,0 +1,4 @@
+/** The bundle that `on-demand.ts` loads. Nothing else may import these modules, or the page would wait for them. */
+
+export { openShare } from "./dialog/share.ts";
+export { openDropped } from "./open-file/open-file.ts";

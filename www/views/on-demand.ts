@@ -1,0 +1,10 @@
+import { OnDemand } from "../app/elements/on-demand.ts";
+
+/** The tree of branches, their comparison, and the editor of event patterns. */
+export const viewParts = new OnDemand(() => import("./on-demand-parts.ts"));
+
+/** The space-time diagram and the History view. */
+export const diagrams = new OnDemand(() => import("./stage/diagrams.ts"));
+
+/** The flags that move an action. */
+export const flags = new OnDemand(() => import("./time-bar/flags/flags.ts"), "styles/drag.css");
