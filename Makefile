@@ -36,7 +36,7 @@ build:        ## build the page into dist/, ready for any static host
 
 package:      ## the lab as an npm package, in target/npm/
 	@scripts/build
-	@scripts/package
+	@scripts/npm/package.mjs
 
 # Its port is not that of `make run`, which the site's service worker would take over.
 preview: package

@@ -1,4 +1,4 @@
-// The package's functions for links. They use the types of the lab's declarations, to which scripts/package appends them.
+// The package's functions for links. They use the types of the lab's declarations, to which scripts/npm/package.mjs appends them.
 
 /**
  * Opens a link to a run, and replays it up to the link's moment. `text` is the whole URL, or its part from `#v1.` on. Errors in the

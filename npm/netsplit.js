@@ -1,4 +1,4 @@
-// The entry of the npm package; scripts/package bundles it with what it imports, the wasm included. Node cannot fetch a file that lies
+// The entry of the npm package; scripts/npm/package.mjs bundles it with what it imports, the wasm included. Node cannot fetch a file that lies
 // beside a module, and Vite's development server does not find one in a package.
 import quickJs from "@jitl/quickjs-wasmfile-release-sync/wasm";
 import load, { setEngine } from "../dist/netsplit.js";

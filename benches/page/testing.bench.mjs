@@ -4,7 +4,7 @@ import { fileURLToPath } from "node:url";
 import { figure } from "./measure.mjs";
 
 const cwd = fileURLToPath(new URL("../../examples/node/", import.meta.url));
-execFileSync("../../scripts/package", { cwd });
+execFileSync("../../scripts/npm/package.mjs", { cwd });
 execFileSync("npm", ["install", "--silent", "--offline", "--no-audit", "--no-fund"], { cwd });
 
 const times = [];

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// The command `netsplit-grade`. scripts/package bundles this folder into `grade.js`, which is also the script of its workers.
+// The command `netsplit-grade`. scripts/npm/package.mjs bundles this folder into `grade.js`, which is also the script of its workers.
 
 import { closeSync, existsSync, openSync, writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";

@@ -1,4 +1,4 @@
-// The command `netsplit-page slides`. scripts/package bundles this folder into one file beside the package's entry.
+// The command `netsplit-page slides`. scripts/npm/package.mjs bundles this folder into one file beside the package's entry.
 
 import { textOf } from "../../www/app/address/link.ts";
 import { unwrap } from "../netsplit.js";

@@ -1,7 +1,7 @@
 // Writes what the search finds in the course, for each language: scenarios, playgrounds, glossary terms and interview questions.
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { siteLab } from "../site-lab.mjs";
+import { siteLab } from "../site/site-lab.mjs";
 
 /** @typedef {import("../../www/course/search/entries.ts").Entry} Entry */
 

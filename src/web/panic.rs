@@ -37,7 +37,7 @@ extern "C" {
 
 /// Makes a panic stop all labs, and report itself to the callback of `onPanic` or to the console.
 // It is no start function, because wasm-bindgen would run it instead of the `main` of a program that uses the crate. Such a
-// program may also export a `start` of its own, so only our glue gets that name, and calls it (`scripts/glue.mjs`).
+// program may also export a `start` of its own, so only our glue gets that name, and calls it (`scripts/site/wasm/glue.mjs`).
 #[wasm_bindgen(js_name = netsplitStart)]
 pub fn install_hook() {
     std::panic::set_hook(Box::new(last_words));

@@ -2,7 +2,7 @@
 
 import { readdirSync } from "node:fs";
 
-/** The page's main paths. They need only Trunk's build: nothing from `scripts/publish.mjs`, and no command line. */
+/** The page's main paths. They need only Trunk's build: nothing from `scripts/site/publish.mjs`, and no command line. */
 const QUICK = [
   "access/by-ear",
   "app/settled",

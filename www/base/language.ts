@@ -123,11 +123,11 @@ let lastImport: Promise<unknown> = Promise.resolve();
 
 /**
  * If two dynamic imports that depend on the `await` below overlap, WebKit resolves one before its modules have run (WebKit bug
- * 242740). So `scripts/bundle.mjs` passes all of them through here.
+ * 242740). So `scripts/site/bundle.mjs` passes all of them through here.
  */
 export function importInTurn(load: () => Promise<unknown>) {
   return navigator.vendor.startsWith("Apple") ? (lastImport = lastImport.then(load, load)) : load();
 }
 
-// The one-file copy calls this from its entry point instead; see `scripts/one-file.mjs`.
+// The one-file copy calls this from its entry point instead; see `scripts/site/one-file.mjs`.
 await speakPreferred();

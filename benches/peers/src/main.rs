@@ -1,5 +1,5 @@
 //! Netsplit beside other checkers, simulators and Raft cores. Prints one line of JSON per case and peer; see `scripts/bench`.
-//! `differential` prints tables instead; see `scripts/compare-raft`.
+//! `differential` prints tables instead; see `scripts/measure/compare-raft`.
 
 mod checkers;
 mod consensus;

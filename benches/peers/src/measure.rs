@@ -1,4 +1,4 @@
-//! CPU time, medians, and figures as `scripts/bench-table` reads them.
+//! CPU time, medians, and figures as `scripts/measure/table.mjs` reads them.
 
 use cpu_time::ThreadTime;
 

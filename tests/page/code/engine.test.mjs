@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
-import { ENGINE_DEFINE, ENGINE_WASM } from "../../../scripts/engine.mjs";
+import { ENGINE_DEFINE, ENGINE_WASM } from "../../../scripts/site/engine.mjs";
 import { FAMILIAR, RUNAWAYS } from "../support/programs.mjs";
 
 const entryPoints = [fileURLToPath(new URL("../../../www/app/engine/engine.ts", import.meta.url))];

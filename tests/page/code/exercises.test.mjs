@@ -11,7 +11,7 @@ import { EXERCISES, solution } from "../support/solutions.mjs";
 
 const { Lab, course } = await headless();
 
-/** The fingerprints of the starting code. If the engine changes them, raise `REVISION` in `scripts/engine.mjs`. */
+/** The fingerprints of the starting code. If the engine changes them, raise `REVISION` in `scripts/site/engine.mjs`. */
 const PINNED = {
   "own/echo": "36223677e39e291590bdbbd3da9213c6",
   "own/unique-ids": "793cfd3b1c0fa1b0c9a6ea11564601c7",

@@ -92,7 +92,7 @@ test("the manual's lesson plays to its takeaway on a nested page of the MkDocs e
     filter: (path) => !/^\/(site|docs\/netsplit|node_modules|package)/.test(path.slice(example.length)),
   });
   assert.equal(command(project, "copy", "docs/netsplit").status, 0);
-  const built = spawnSync(join(ROOT, "scripts/mkdocs"), ["build", "--strict"], { cwd: project, encoding: "utf8" });
+  const built = spawnSync(join(ROOT, "scripts/testing/mkdocs"), ["build", "--strict"], { cwd: project, encoding: "utf8" });
   assert.equal(built.status, 0, built.stderr);
 
   const site = await serve(join(project, "site"), "/course/", "no-store", { compresses: false });

@@ -5,7 +5,7 @@ import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promis
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { after, test } from "node:test";
-import { withServiceWorker } from "../../../scripts/service-worker.mjs";
+import { withServiceWorker } from "../../../scripts/site/service-worker.mjs";
 import { SMALL, search } from "../support/explorer.mjs";
 import { DIST, launch, serve } from "../support/harness.mjs";
 import { typeAndRun } from "../support/programs.mjs";

@@ -1,7 +1,7 @@
 // The commands that decide whether a change lands and whether a release is published.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { cpSync, readdirSync, readFileSync } from "node:fs";
+import { cpSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
@@ -59,8 +59,8 @@ test("other commands stop at the first step that fails", (t) => {
 });
 
 test("no script relies on `set -e` to end it after a subshell or a condition, because Bash 3.2 does not", () => {
-  const scripts = readdirSync(join(ROOT, "scripts"), { withFileTypes: true }).filter((entry) => entry.isFile());
-  for (const path of [".ci/run", ...scripts.map(({ name }) => `scripts/${name}`)]) {
+  const scripts = readdirSync(join(ROOT, "scripts"), { recursive: true }).map((path) => `scripts/${path}`);
+  for (const path of [".ci/run", ...scripts.filter((path) => statSync(join(ROOT, path)).isFile())]) {
     const text = readFileSync(join(ROOT, path), "utf8");
     if (text.startsWith("#!/usr/bin/env bash"))
       assert.equal(text.match(/^ *(\(.*[^)]\)|\(\(.*\)\)|\[\[ .* \]\])$/gm), null, path);

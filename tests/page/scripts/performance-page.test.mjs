@@ -1,4 +1,4 @@
-/** `scripts/bench-table`, which writes docs/development/performance.md. These tests measure nothing. */
+/** `scripts/measure/table.mjs`, which writes docs/development/performance.md. These tests measure nothing. */
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -15,7 +15,10 @@ function benchTable(figures, ...options) {
   const folder = mkdtempSync(join(tmpdir(), "bench-table-"));
   const [log, out] = [join(folder, "figures.log"), join(folder, "bench.json")];
   writeFileSync(log, figures.map((figure) => JSON.stringify(figure)).join("\n"));
-  const result = spawnSync(process.execPath, ["scripts/bench-table", ...options, out, log], { cwd: ROOT, encoding: "utf8" });
+  const result = spawnSync(process.execPath, ["scripts/measure/table.mjs", ...options, out, log], {
+    cwd: ROOT,
+    encoding: "utf8",
+  });
   rmSync(folder, { recursive: true });
   return result;
 }

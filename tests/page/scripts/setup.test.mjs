@@ -4,7 +4,7 @@ import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { findBrowser } from "../../../scripts/browsers.mjs";
+import { findBrowser } from "../../../scripts/testing/browsers.mjs";
 import { folderWith } from "./stand-ins.mjs";
 
 const SETUP = fileURLToPath(new URL("../../../scripts/setup", import.meta.url));

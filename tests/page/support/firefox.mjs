@@ -1,6 +1,6 @@
 /** The system's Firefox, driven over WebDriver BiDi. Playwright needs its own patched build, so this uses Puppeteer. */
 import puppeteer from "puppeteer-core";
-import { findBrowser } from "../../../scripts/browsers.mjs";
+import { findBrowser } from "../../../scripts/testing/browsers.mjs";
 
 /** Switches off Firefox's own traffic. The tests' server has an IP address, so nothing needs a name lookup. */
 const OFFLINE = {

@@ -26,7 +26,7 @@ import { after, before } from "node:test";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { gzip } from "node:zlib";
-import { findBrowser } from "../../../scripts/browsers.mjs";
+import { findBrowser } from "../../../scripts/testing/browsers.mjs";
 import { limitFrameRate } from "./frame-rate.mjs";
 
 const require = createRequire(import.meta.url);

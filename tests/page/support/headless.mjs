@@ -1,5 +1,5 @@
 /** The npm package's module for the site under test. */
-import { importPackage } from "../../../scripts/package-module.mjs";
+import { importPackage } from "../../../scripts/npm/module.mjs";
 import { DIST } from "./harness.mjs";
 
 let imported;

@@ -14,7 +14,7 @@ let project;
 export const installedPackage = () => (project ??= install());
 
 async function install() {
-  const { stdout } = await run(join(ROOT, "scripts/package"));
+  const { stdout } = await run(join(ROOT, "scripts/npm/package.mjs"));
   const folder = await mkdtemp(join(tmpdir(), "project-"));
   await writeFile(join(folder, "package.json"), "{}");
   await run("npm", ["install", "--offline", join(ROOT, /\S+\.tgz/.exec(stdout)[0])], { cwd: folder });

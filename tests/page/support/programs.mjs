@@ -2,7 +2,7 @@
 
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
-import { ENGINE_DEFINE } from "../../../scripts/engine.mjs";
+import { ENGINE_DEFINE } from "../../../scripts/site/engine.mjs";
 
 /** The file that the editor downloads for this code. */
 export async function programOf(code) {

@@ -3,7 +3,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { createServer } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
-import { findBrowser } from "../../../scripts/browsers.mjs";
+import { findBrowser } from "../../../scripts/testing/browsers.mjs";
 
 const WAIT_MS = Number(process.env.NETSPLIT_WAIT_MS ?? 60_000);
 

@@ -5,7 +5,7 @@
  * program's answers depend only on its code and its inputs, even when it runs out of memory.
  *
  * `prelude/` has the API `node`, timers and clocks. It runs beside the user's code, so it is no security boundary. `standalone/` gives
- * the downloaded program the same API under Node. Raise `REVISION` in `scripts/engine.mjs` when runs change.
+ * the downloaded program the same API under Node. Raise `REVISION` in `scripts/site/engine.mjs` when runs change.
  */
 
 import type { Engine, Program } from "../../netsplit.js";
@@ -15,7 +15,7 @@ import { Abandoned, type Image, Machine } from "./machine.ts";
 import { Machines } from "./machines.ts";
 import { scriptOf } from "./script.ts";
 
-/** From `scripts/engine.mjs`: the bundle of `prelude/main.ts`, and the engine's version. */
+/** From `scripts/site/engine.mjs`: the bundle of `prelude/main.ts`, and the engine's version. */
 declare const ENGINE_PRELUDE: string;
 declare const ENGINE_VERSION: string;
 

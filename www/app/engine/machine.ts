@@ -2,7 +2,7 @@
  * One instance of QuickJS's wasm, whose whole state can be copied out and in.
  *
  * It runs without its package's glue, which would give it the real clock, the time zone and the browser's language. The imports
- * below are its only way out. Their names and those of the exports are minified: `scripts/engine.mjs` says how to update them.
+ * below are its only way out. Their names and those of the exports are minified: `scripts/site/engine.mjs` says how to update them.
  */
 
 import { LIMITS, type Limit } from "./limits.ts";

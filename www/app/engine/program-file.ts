@@ -1,6 +1,6 @@
 /** The file that runs the user's code under Node as a Maelstrom program. */
 
-/** From `scripts/engine.mjs`: the bundle of `app/engine/standalone/main.mts`. */
+/** From `scripts/site/engine.mjs`: the bundle of `app/engine/standalone/main.mts`. */
 declare const ENGINE_STANDALONE: string;
 
 const BEGIN = "async function program() { // Your code begins here.\n\n";

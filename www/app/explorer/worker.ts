@@ -1,7 +1,7 @@
 /**
  * A worker of the explorer. It gets the compiled wasm, the engine if the run has code, a query, and then tasks, each of which it
  * answers with a report.
- * `scripts/bundle.mjs` bundles it with its own copy of the glue, so it loads no other file.
+ * `scripts/site/bundle.mjs` bundles it with its own copy of the glue, so it loads no other file.
  */
 
 import { initSync, onPanic, type Result, Searcher, setEngine } from "../../netsplit.js";

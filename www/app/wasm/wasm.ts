@@ -15,7 +15,7 @@ import type { Course, Lab, ScenarioCard } from "../../netsplit.js";
 import type { QuickJsEngine } from "../engine/engine.ts";
 import { type Basics, Core, type OnTrap, type Tools } from "./core.ts";
 
-/** From `scripts/engine.mjs`: the path of QuickJS's wasm. */
+/** From `scripts/site/engine.mjs`: the path of QuickJS's wasm. */
 declare const ENGINE_PATH: string;
 
 type Catalogue = { cards: ScenarioCard[]; course: Course };
@@ -284,7 +284,7 @@ export class Wasm {
   }
 }
 
-/** A small module knows only its own scenarios, so `scripts/modules.mjs` writes down what the full one answers. */
+/** A small module knows only its own scenarios, so `scripts/site/modules.mjs` writes down what the full one answers. */
 async function fetchCatalogue(): Promise<Catalogue> {
   const response = await fetchFile(`data/course/${language()}.json`).catch(() => null);
   if (!response?.ok) throw new DownloadError(response?.status ?? "network");

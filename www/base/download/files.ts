@@ -36,7 +36,7 @@ let compiled: WebAssembly.Module | null = null;
 /** The size of each module when it last arrived. */
 const arrivedBytes: Map<Module, number> = new Map();
 
-/** From `scripts/bundle.mjs`: the size of the full module. `Content-Length` may be missing, or count compressed bytes. */
+/** From `scripts/site/bundle.mjs`: the size of the full module. `Content-Length` may be missing, or count compressed bytes. */
 declare const WASM_BYTES: number;
 
 export const bytesOf = (module: Module) => (module === null ? WASM_BYTES : (SMALL_BYTES[module] ?? 0));
@@ -104,7 +104,7 @@ async function compile(response: Response) {
   return canStream ? WebAssembly.compileStreaming(response) : WebAssembly.compile(await response.arrayBuffer());
 }
 
-/** From `scripts/bundle.mjs`: the path of the bundle of `app/explorer/worker.ts`. */
+/** From `scripts/site/bundle.mjs`: the path of the bundle of `app/explorer/worker.ts`. */
 declare const EXPLORER_WORKER: string;
 
 /** Starts a worker of the explorer and sends it the compiled wasm; null if the browser refuses. A refusal may also be an `error` event. */

@@ -8,7 +8,7 @@ import { systemOfLink } from "./link-system.ts";
 
 export type Module = string | null;
 
-/** From `scripts/modules.mjs`: the size of each small module, in bytes. */
+/** From `scripts/site/modules.mjs`: the size of each small module, in bytes. */
 export const SMALL_BYTES: Record<string, number> = JSON.parse(
   document.querySelector("meta[name=modules]")?.getAttribute("content") || "{}",
 );

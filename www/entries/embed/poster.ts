@@ -8,7 +8,7 @@ import { language, t } from "../../base/language.ts";
 import { progressIn } from "../../ui/download-bar.ts";
 import { icon } from "../../ui/icons.ts";
 
-/** A scenario's poster in one language, from `scripts/posters.mjs`. `picture` describes the SVG of the two themes. */
+/** A scenario's poster in one language, from `scripts/site/posters.mjs`. `picture` describes the SVG of the two themes. */
 type Poster = { title: string; question: string; picture: string; light: string; dark: string };
 
 export function drawPoster(options: EmbedOptions, { play, retry }: { play(): void; retry(): void }) {

@@ -1,6 +1,6 @@
 /** The texts of the scripts that run in other pages, and so cannot load a language. */
 
-/** From `scripts/bundle.mjs`: the translations of the script's texts, by language. */
+/** From `scripts/site/bundle.mjs`: the translations of the script's texts, by language. */
 declare const TEXTS: Record<string, Record<string, string>>;
 
 export const LANGUAGES = ["en", ...Object.keys(TEXTS)];

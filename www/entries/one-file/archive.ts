@@ -1,5 +1,5 @@
 /**
- * The site's files inside `netsplit.html`, as `scripts/one-file.mjs` packs them.
+ * The site's files inside `netsplit.html`, as `scripts/site/one-file.mjs` packs them.
  *
  * Files whose paths agree up to the first dot share a pack. A pack is a data block in
  * base64 and gzip. It holds one line of JSON with each file's start and end, followed by the files.

@@ -8,7 +8,7 @@
 import { BASE, VersionCache } from "./version-cache.ts";
 
 declare const self: ServiceWorkerGlobalScope;
-/** From `scripts/publish.mjs`: the version, the hash of `files.json`, and the site's top-level files and folders. */
+/** From `scripts/site/publish.mjs`: the version, the hash of `files.json`, and the site's top-level files and folders. */
 declare const BUILD: { version: string; listHash: string; names: string[] };
 
 const PAGES = ["index.html", "embed.html"];

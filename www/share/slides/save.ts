@@ -8,7 +8,7 @@ import { examSuffix } from "../dialog/still.ts";
 import type { Page, Picture } from "./layout.ts";
 import { hasLongLink } from "./links.ts";
 
-/** From `scripts/bundle.mjs`: the path of the bundle of `pptx.ts`. It is empty in `netsplit.html`, which has only one script. */
+/** From `scripts/site/bundle.mjs`: the path of the bundle of `pptx.ts`. It is empty in `netsplit.html`, which has only one script. */
 declare const PPTX_WRITER: string;
 
 const TYPE = "application/vnd.openxmlformats-officedocument.presentationml.presentation";

@@ -6,9 +6,9 @@ import { availableParallelism } from "node:os";
 import { basename, join } from "node:path";
 import { promisify } from "node:util";
 import { transform } from "esbuild";
-import { addStart } from "./glue.mjs";
-import { sortFunctions } from "./sorted-wasm.mjs";
 import { textsIn } from "./texts.mjs";
+import { addStart } from "./wasm/glue.mjs";
+import { sortFunctions } from "./wasm/sorted-wasm.mjs";
 
 const run = promisify(execFile);
 const WASM = "wasm32-unknown-unknown";

@@ -1,8 +1,8 @@
 #!/usr/bin/env node
 // Runs `netsplit explore` on every system, and prints one figure (see scripts/bench) per search.
 //
-//   scripts/bench-explorer rules [SYSTEM | SYSTEM/RULE]...   each broken rule whose property has a check
-//   scripts/bench-explorer correct [SYSTEM]...               each system without a broken rule
+//   scripts/measure/explorer.mjs rules [SYSTEM | SYSTEM/RULE]...   each broken rule whose property has a check
+//   scripts/measure/explorer.mjs correct [SYSTEM]...               each system without a broken rule
 //
 // NETSPLIT         the program (default: target/release/netsplit)
 // RULE_BUDGET_S    seconds for a broken rule (default: 20)
@@ -16,7 +16,7 @@ const [piece, ...chosen] = process.argv.slice(2);
 
 /** @param {string} message */
 function fail(message) {
-  console.error(`bench-explorer: ${message}`);
+  console.error(`bench: ${message}`);
   process.exit(2);
 }
 
@@ -34,7 +34,11 @@ function netsplit(...words) {
 function explore(budget, ...words) {
   const start = performance.now();
   const lines = netsplit("explore", ...words, "--budget", `${budget}s`);
-  return { seconds: (performance.now() - start) / 1000, finding: lines.find(({ type }) => type === "finding"), summary: lines.at(-1) };
+  return {
+    seconds: (performance.now() - start) / 1000,
+    finding: lines.find(({ type }) => type === "finding"),
+    summary: lines.at(-1),
+  };
 }
 
 const logged = EXPLORER_LOG && existsSync(EXPLORER_LOG) ? parse(readFileSync(EXPLORER_LOG, "utf8")) : [];

@@ -1,5 +1,5 @@
 // Finds the browsers that the tests use. As a command, it prints a program's path, or fails if there is none:
-//   node scripts/browsers.mjs CHROMIUM
+//   node scripts/testing/browsers.mjs CHROMIUM
 
 import { realpathSync, statSync } from "node:fs";
 import { delimiter, join, resolve } from "node:path";

@@ -4,12 +4,12 @@ import { execFileSync } from "node:child_process";
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { ENGINE_PACKAGES } from "./engine.mjs";
-import { packageLicenses } from "./licenses.mjs";
-import { writeCommand, writeModule } from "./package-module.mjs";
-import { writePage } from "./package-page.mjs";
+import { ENGINE_PACKAGES } from "../site/engine.mjs";
+import { packageLicenses } from "../site/licenses.mjs";
+import { writeCommand, writeModule } from "./module.mjs";
+import { writePage } from "./page.mjs";
 
-process.chdir(join(dirname(fileURLToPath(import.meta.url)), ".."));
+process.chdir(join(dirname(fileURLToPath(import.meta.url)), "../.."));
 const folder = "target/npm";
 rmSync(folder, { recursive: true, force: true });
 mkdirSync(folder, { recursive: true });
@@ -34,14 +34,25 @@ const about = {
   },
   types: "./netsplit.d.ts",
   bin: { "netsplit-grade": "grade.js", "netsplit-page": "page.js" },
-  files: ["netsplit.js", "netsplit.d.ts", "testing.js", "testing.d.ts", "grade.js", "page.js", "slides.js", "verify.js", "page", "LICENSE-*"],
+  files: [
+    "netsplit.js",
+    "netsplit.d.ts",
+    "testing.js",
+    "testing.d.ts",
+    "grade.js",
+    "page.js",
+    "slides.js",
+    "verify.js",
+    "page",
+    "LICENSE-*",
+  ],
   sideEffects: false,
   // Links need the compression format "deflate-raw".
   engines: { node: ">=20.12" },
 };
 writeFileSync(join(folder, "package.json"), `${JSON.stringify(about, null, 2)}\n`);
 
-const [example] = /```js\nimport [^]*?```/.exec(readFileSync("README.md", "utf8")) ?? [];
+const [example] = /```js\nimport .*?```/s.exec(readFileSync("README.md", "utf8")) ?? [];
 const readme = `# Netsplit
 
 ${about.description}
@@ -66,11 +77,15 @@ The types in \`netsplit.d.ts\` say what else there is.
 `;
 writeFileSync(join(folder, "README.md"), readme);
 
-const types = ["dist/netsplit.d.ts", "npm/links.d.ts", "npm/engine.d.ts", "npm/unwrap.d.ts", "npm/without-dom.d.ts"].map((file) => readFileSync(file, "utf8")).join("\n");
+const types = ["dist/netsplit.d.ts", "npm/links.d.ts", "npm/engine.d.ts", "npm/unwrap.d.ts", "npm/without-dom.d.ts"]
+  .map((file) => readFileSync(file, "utf8"))
+  .join("\n");
 // TypeScript's default libraries do not declare Symbol.dispose.
 writeFileSync(join(folder, "netsplit.d.ts"), `/// <reference lib="esnext.disposable" />\n${types}`);
 for (const license of ["LICENSE-APACHE", "LICENSE-MIT"]) cpSync(license, join(folder, license));
 cpSync("dist/lab/crate-licenses.txt", join(folder, "LICENSE-CRATES"));
 writeFileSync(join(folder, "LICENSE-ENGINE"), packageLicenses(".", ENGINE_PACKAGES));
-const tarball = execFileSync("npm", ["pack", "--silent", "--pack-destination", "target", `./${folder}`], { encoding: "utf8" }).trim();
+const tarball = execFileSync("npm", ["pack", "--silent", "--pack-destination", "target", `./${folder}`], {
+  encoding: "utf8",
+}).trim();
 console.log(`package: ${folder}/, and the same as target/${tarball}`);

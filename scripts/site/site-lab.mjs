@@ -2,7 +2,7 @@
 
 import { basename } from "node:path";
 
-/** @typedef {{ lab: typeof import("../dist/netsplit.js"), languages: string[] }} SiteLab the module, and its languages with English first */
+/** @typedef {{ lab: typeof import("../../dist/netsplit.js"), languages: string[] }} SiteLab the module, and its languages with English first */
 
 /**
  * @param {Map<string, Buffer>} site the built files, by path

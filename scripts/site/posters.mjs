@@ -15,7 +15,7 @@ export function posters({ lab, languages }) {
   );
 }
 
-/** @typedef {typeof import("../dist/netsplit.js")} Glue */
+/** @typedef {typeof import("../../dist/netsplit.js")} Glue */
 
 /**
  * A playground has no card in the catalog, so its texts come from its run.

@@ -6,17 +6,17 @@ import { copyFileSync, readdirSync, readFileSync, writeFileSync } from "node:fs"
 import { basename, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
+import { writeCourseEntries } from "../manual/course-entries.mjs";
+import { writeManual } from "../manual/index.mjs";
 import { scriptWithTexts } from "./classic-script.mjs";
 import { ENGINE_DEFINE, ENGINE_PACKAGES, ENGINE_PATH, ENGINE_WASM } from "./engine.mjs";
 import { SHORT } from "./esbuild-options.mjs";
-import { addStart } from "./glue.mjs";
 import { crateLicenses, packageLicenses } from "./licenses.mjs";
-import { writeCourseEntries } from "./manual/course-entries.mjs";
-import { writeManual } from "./manual/index.mjs";
-import { sortFunctions } from "./sorted-wasm.mjs";
 import { textsIn } from "./texts.mjs";
+import { addStart } from "./wasm/glue.mjs";
+import { sortFunctions } from "./wasm/sorted-wasm.mjs";
 
-const www = join(dirname(fileURLToPath(import.meta.url)), "../www");
+const www = join(dirname(fileURLToPath(import.meta.url)), "../../www");
 const site = process.env.TRUNK_STAGING_DIR;
 if (!site) throw new Error("Trunk runs this: `trunk build`");
 

@@ -2,7 +2,7 @@
 // Collects the figures in logs of benchmarks (see scripts/bench) into one file,
 // and prints them as the manual's page on performance.
 //
-//   scripts/bench-table [--update=PAGE.md] OUT.json LOG...
+//   scripts/measure/table.mjs [--update=PAGE.md] OUT.json LOG...
 //
 // The page shows the figures that SIMULATION and PAGE select, and the comparisons with peers. With --update, rows that
 // the logs lack are taken from that page; without it, a missing row is an error. The summary is computed from the tables.
@@ -23,13 +23,23 @@ const SIMULATION = {
   router: ["Router, 21 regions, 21,000 requests per second", "router, 21 regions, 21,000 requests/s, all checkers"],
   regions: ["Data in 5 regions, 50 writes per second", "regions, 5 with 10 writes/s each, all checkers"],
   ap: ["AP store, 5 replicas, 100,000 operations under faults", "store: AP, 100,000 operations, 5 replicas, faults, judged live"],
-  lesson: ["The variant `raft/leader-crash`, with its trace, checkpoints and open steps", "timeline: the lesson raft/leader-crash"],
+  lesson: [
+    "The variant `raft/leader-crash`, with its trace, checkpoints and open steps",
+    "timeline: the lesson raft/leader-crash",
+  ],
   seek: ["Seeking in a run of a million events, median", "timeline: seek anywhere in a million events, median"],
   worstSeek: ["Seeking in that run, worst of 200", "timeline: seek anywhere in a million events, worst of 200"],
   memory: ["Memory for that run", "timeline: memory per million events"],
-  trace: ["Importing a trace of a million events", "import: events read and checked per second, a million of 8 hosts", "events/s"],
+  trace: [
+    "Importing a trace of a million events",
+    "import: events read and checked per second, a million of 8 hosts",
+    "events/s",
+  ],
   traceMemory: ["Memory for that trace", "import: memory per million events"],
-  passes: ["Judging a linearizable history of 10,000 operations", "judge: CAS with 5 values, 10,000 operations, 20 clients, passes"],
+  passes: [
+    "Judging a linearizable history of 10,000 operations",
+    "judge: CAS with 5 values, 10,000 operations, 20 clients, passes",
+  ],
   violated: ["Judging one whose last read is wrong", "judge: CAS with 5 values, 10,000 operations, 20 clients, violated late"],
 };
 const PHONE = "a slow telephone (CPU 4 times slower, fast 3G)";
@@ -41,16 +51,33 @@ const PAGE = {
   phonePicture: ["Slow phone: time to the first picture", `first picture on ${PHONE}`],
   phoneReady: ["Slow phone: time until the simulation responds", `stage reacts on ${PHONE}`, "s", 1e3],
   phoneLink: ["Slow phone: the same for a shared link", `stage reacts on ${PHONE}, shared link`, "s", 1e3],
-  phoneFull: ["Slow phone: the same with the full module, as for a lesson file", `stage reacts on ${PHONE}, full module`, "s", 1e3],
-  phoneAgain: ["Slow phone, second visit: time until the simulation responds", `stage reacts on ${PHONE}, second visit`, "s", 1e3],
+  phoneFull: [
+    "Slow phone: the same with the full module, as for a lesson file",
+    `stage reacts on ${PHONE}, full module`,
+    "s",
+    1e3,
+  ],
+  phoneAgain: [
+    "Slow phone, second visit: time until the simulation responds",
+    `stage reacts on ${PHONE}, second visit`,
+    "s",
+    1e3,
+  ],
   cluster: ["Playing 200 servers", "200 servers, frames", "frames/s"],
   largest: ["Playing 999 servers", "999 servers, frames", "frames/s"],
   replicas: ["Playing PBFT with 31 replicas in the Replicas view", "PBFT, 31 replicas, replicas view, frames", "frames/s"],
   map: ["Playing the router's map with 21 regions", "router map, 21 regions and 200 bands, frames", "frames/s"],
   lanes: ["Playing the lesson `region/region-returns` in the lane view", "region-returns, lane view, frames", "frames/s"],
-  play: ["The playgrounds of Raft, locks, clocks and routing: the slowest at its start", "playgrounds, slowest at the start", "frames/s"],
+  play: [
+    "The playgrounds of Raft, locks, clocks and routing: the slowest at its start",
+    "playgrounds, slowest at the start",
+    "frames/s",
+  ],
   playLong: ["The slowest of them after an hour's play", "playgrounds, slowest after an hour", "frames/s"],
-  playMemory: ["The most memory that one of them needs by then, in wasm and JavaScript", "playgrounds, most memory after an hour"],
+  playMemory: [
+    "The most memory that one of them needs by then, in wasm and JavaScript",
+    "playgrounds, most memory after an hour",
+  ],
   drag: ["Dragging a flag in a median lesson, `lock/pause-unfenced`: the picture", "drag, median lesson, frames", "frames/s"],
   strip: ["Time until its strip of outcomes is complete", "drag, median lesson, strip"],
   dragSlow: ["Dragging a flag in the slowest lesson, `rpc/metastable`: the picture", "drag, slowest lesson, frames", "frames/s"],
@@ -62,7 +89,12 @@ const PAGE = {
   tests: ["Testing a solution of the slowest exercise before Raft", "own code, slowest tests", "s", 1e3],
   stages: ["Testing a solution of the slowest stage of Raft", "own code, slowest tests of Raft", "s", 1e3],
   task: ["Longest main-thread task while changing views and tabs", "changing views and tabs, longest task over 50 ms"],
-  headless: ["Without the page: `node --test` of the eight tests in `examples/node/`, ten seeds each, median of 5", "eight headless tests", "s", 1e3],
+  headless: [
+    "Without the page: `node --test` of the eight tests in `examples/node/`, ten seeds each, median of 5",
+    "eight headless tests",
+    "s",
+    1e3,
+  ],
 };
 /** @type {Record<string, Row>} */
 const PROGRAMS = {
@@ -86,7 +118,10 @@ const BUILDS = {
 /** @type {Record<string, Row>} */
 const TAB = {
   guided: ["Time to two leaders, guided", "explorer, from the click to two leaders, guided"],
-  systematic: ["Time to two leaders, systematic: 3 servers, 1 term, 1 crash", "explorer, from the click to two leaders, systematic, 3 servers, 1 term, 1 crash"],
+  systematic: [
+    "Time to two leaders, systematic: 3 servers, 1 term, 1 crash",
+    "explorer, from the click to two leaders, systematic, 3 servers, 1 term, 1 crash",
+  ],
   workers: ["Systematic search of 5 Raft servers in workers", "explorer, systematic search of 5 Raft servers in workers"],
   slices: ["The same search in slices, without workers", "explorer, systematic search of 5 Raft servers in slices"],
 };
@@ -104,7 +139,17 @@ const figure = (line) => {
   // A browser's log may put something in front of the object.
   const start = line.indexOf('{"name"');
   if (start < 0) return [];
-  const { name, value, unit, peer = null, peer_value = null, note, peer_note, fingerprint, search } = JSON.parse(line.slice(start));
+  const {
+    name,
+    value,
+    unit,
+    peer = null,
+    peer_value = null,
+    note,
+    peer_note,
+    fingerprint,
+    search,
+  } = JSON.parse(line.slice(start));
   return [{ name, value, unit, peer, peer_value, note, peer_note, fingerprint, search }];
 };
 
@@ -121,13 +166,14 @@ const figures = found.map(({ fingerprint, ...figure }) => {
   }
   return { ...figure, peer: "native", peer_value: native.value };
 });
-writeFileSync(out, JSON.stringify(figures, null, 2) + "\n");
+writeFileSync(out, `${JSON.stringify(figures, null, 2)}\n`);
 
 const number = new Intl.NumberFormat("en", { maximumSignificantDigits: 3 });
 /** @param {{ value: number | null, unit: string } | undefined} figure */
 const amount = (figure) => (figure && figure.value !== null ? `${number.format(figure.value)} ${figure.unit}` : "");
 /** @param {string} place @returns the figures that were measured there, without the place in their names */
-const at = (place) => found.filter(({ name }) => name.startsWith(`${place}: `)).map((each) => ({ ...each, name: each.name.slice(place.length + 2) }));
+const at = (place) =>
+  found.filter(({ name }) => name.startsWith(`${place}: `)).map((each) => ({ ...each, name: each.name.slice(place.length + 2) }));
 /** @param {string[][]} rows the first is the head */
 const table = ([head, ...rows]) => {
   const [first, ...rest] = [head, ...rows].map((cells) => `| ${cells.join(" | ")} |`);
@@ -136,13 +182,17 @@ const table = ([head, ...rows]) => {
 
 /** @param {string} what a row or table that is neither in the logs nor on the previous page */
 const missing = (what) => {
-  console.error(`bench: no figure for "${what}". Measure its part, or correct its name in scripts/bench-table.`);
+  console.error(`bench: no figure for "${what}". Measure its part, or correct its name in scripts/measure/table.mjs.`);
   process.exit(1);
 };
 
 /** The head and rows of a section's table on the previous page. @param {string} heading */
 const previousRows = (heading, page = previous) => {
-  const lines = page.split(/^#+ /m).find((section) => section.startsWith(`${heading}\n`))?.split("\n") ?? [];
+  const lines =
+    page
+      .split(/^#+ /m)
+      .find((section) => section.startsWith(`${heading}\n`))
+      ?.split("\n") ?? [];
   return lines.filter((line) => line.startsWith("| ")).map((line) => line.slice(2, -2).split(" | "));
 };
 
@@ -175,9 +225,11 @@ const comparison = (heading, place) => {
   return [["Case", "Netsplit", ...new Set(measured.map(({ peer }) => peer))], ...rows.values()];
 };
 
-/** The last figure of each search by scripts/bench-explorer, for each system. @param {string} place */
+/** The last figure of each search by scripts/measure/explorer.mjs, for each system. @param {string} place */
 const searches = (place) => {
-  const all = [...byName.values()].filter(({ name }) => name.startsWith(`${place}: `)).map(({ value, search }) => ({ value, ...search }));
+  const all = [...byName.values()]
+    .filter(({ name }) => name.startsWith(`${place}: `))
+    .map(({ value, search }) => ({ value, ...search }));
   return [...new Set(all.map(({ system }) => system))].map((id) => all.filter(({ system }) => system === id));
 };
 
@@ -215,8 +267,13 @@ const correctSystemRow = ([{ system, budget, runs, value, faults, violated, seed
 
 const brokenRules = merged(previousRows("Broken rules").slice(1), searches("broken rule").flatMap(brokenRuleRow));
 // A run of all parts leaves this one out, so its rows always stay.
-const published = options.update ? previous : readFileSync(new URL("../docs/development/performance.md", import.meta.url), "utf8");
-const correctSystems = merged(previousRows("Correct systems", published).slice(1), searches("correct system").map(correctSystemRow));
+const published = options.update
+  ? previous
+  : readFileSync(new URL("../../docs/development/performance.md", import.meta.url), "utf8");
+const correctSystems = merged(
+  previousRows("Correct systems", published).slice(1),
+  searches("correct system").map(correctSystemRow),
+);
 const simulation = selected("The simulation", SIMULATION, ["native", "Chromium"]);
 const page = selected("The page", PAGE, ["page"]);
 const programs = selected("Maelstrom programs", PROGRAMS, ["programs"]);
@@ -226,12 +283,12 @@ const tab = selected("In the tab", TAB, ["page"]);
 if (brokenRules.length === 0) missing("Broken rules");
 
 /** The number at the start of a cell; NaN for a note such as "over 2 s". @param {string} cell */
-const valueOf = (cell) => Number.parseFloat(cell.replaceAll(",", ""));
+const numberIn = (cell) => Number.parseFloat(cell.replaceAll(",", ""));
 /** The factor in a peer's cell; NaN if it has none. @param {string} cell */
-const factorOf = (cell) => valueOf(cell.split("(")[1] ?? "");
+const factorOf = (cell) => numberIn(cell.split("(")[1] ?? "");
 
 /** Whether Netsplit finishes a case with no peer ahead of it. @param {string[]} row */
-const isWon = ([, own, ...peers]) => valueOf(own) >= 0 && !peers.some((cell) => factorOf(cell) < 1);
+const isWon = ([, own, ...peers]) => numberIn(own) >= 0 && !peers.some((cell) => factorOf(cell) < 1);
 /** @param {string[][]} comparison */
 const wins = ([, ...rows]) => `${rows.filter(isWon).length} of ${rows.length} cases`;
 /** @param {string[][]} comparison */

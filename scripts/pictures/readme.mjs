@@ -2,8 +2,8 @@
 // Films docs/page.gif from the built page: a fault in each of four playgrounds. docs/play-*.png show the results,
 // and docs/page.png is the first frame.
 import { writeFileSync } from "node:fs";
-import { launch, serve } from "../tests/page/support/harness.mjs";
-import { go } from "../tests/page/support/reading.mjs";
+import { launch, serve } from "../../tests/page/support/harness.mjs";
+import { go } from "../../tests/page/support/reading.mjs";
 import { Camera, gifOf, showPointer } from "./camera.mjs";
 
 const BYTES_MAX = 1_500_000;
@@ -87,5 +87,5 @@ function saveFilm(still) {
 }
 
 function save(name, content) {
-  writeFileSync(new URL(`../docs/${name}`, import.meta.url), content);
+  writeFileSync(new URL(`../../docs/${name}`, import.meta.url), content);
 }

@@ -1,5 +1,5 @@
 // The last step of scripts/build: adds the small modules, the posters, the one-file copy and the service worker to the finished site.
-//   node scripts/publish.mjs [PROFILE]
+//   node scripts/site/publish.mjs [PROFILE]
 
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
@@ -10,7 +10,7 @@ import { posters } from "./posters.mjs";
 import { withServiceWorker } from "./service-worker.mjs";
 import { siteLab } from "./site-lab.mjs";
 
-const root = fileURLToPath(new URL("../", import.meta.url));
+const root = fileURLToPath(new URL("../../", import.meta.url));
 const site = process.env.NETSPLIT_DIST ?? join(root, "dist");
 /** What an earlier run of this script has added. */
 const ADDED = /^(netsplit\.html|service-worker\.js|files\.json|modules\/|data\/course\/)/;

@@ -7,7 +7,7 @@ import { promisify } from "node:util";
 import { similarOrder } from "./similar-order.mjs";
 import { functionsOf, withNames } from "./wasm-names.mjs";
 
-const WASM_OPT = fileURLToPath(new URL("../node_modules/.bin/wasm-opt", import.meta.url));
+const WASM_OPT = fileURLToPath(new URL("../../../node_modules/.bin/wasm-opt", import.meta.url));
 /** A stripped module still has the few names that wasm-bindgen adds, in less than this many bytes. */
 const FEW_NAMES = 10_000;
 

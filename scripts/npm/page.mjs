@@ -2,7 +2,7 @@
 
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { withServiceWorker } from "./service-worker.mjs";
+import { withServiceWorker } from "../site/service-worker.mjs";
 
 /**
  * @param {string} root the repository

@@ -25,7 +25,7 @@ export const ENGINE_PATH = `lab/quickjs-${QUICKJS}.wasm`;
 export const ENGINE_PACKAGES = [PACKAGE, "acorn"];
 
 const { outputFiles } = await build({
-  entryPoints: [pathOf("../www/app/engine/prelude/main.ts")],
+  entryPoints: [pathOf("../../www/app/engine/prelude/main.ts")],
   bundle: true,
   minify: true,
   target: "es2022",
@@ -33,10 +33,10 @@ const { outputFiles } = await build({
   write: false,
 });
 
-const effects = pathOf("../www/app/engine/standalone/effects.mts");
+const effects = pathOf("../../www/app/engine/standalone/effects.mts");
 const standalone = await build({
-  entryPoints: [pathOf("../www/app/engine/standalone/main.mts")],
-  absWorkingDir: pathOf("../www/app/engine"),
+  entryPoints: [pathOf("../../www/app/engine/standalone/main.mts")],
+  absWorkingDir: pathOf("../../www/app/engine"),
   bundle: true,
   platform: "node",
   format: "iife",

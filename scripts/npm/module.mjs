@@ -6,9 +6,9 @@ import { basename, join, resolve } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { gzipSync } from "node:zlib";
 import { build } from "esbuild";
-import { ENGINE_DEFINE } from "./engine.mjs";
+import { ENGINE_DEFINE } from "../site/engine.mjs";
 
-const npm = fileURLToPath(new URL("../npm/", import.meta.url));
+const npm = fileURLToPath(new URL("../../npm/", import.meta.url));
 
 /**
  * Writes the module.

@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 import { SHORT } from "./esbuild-options.mjs";
 
-const www = fileURLToPath(new URL("../www", import.meta.url));
+const www = fileURLToPath(new URL("../../www", import.meta.url));
 
 /**
  * Bundles a script that cannot load a language. It finds the translations of its own texts in `TEXTS`.
