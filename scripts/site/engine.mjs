@@ -7,7 +7,7 @@ import { build } from "esbuild";
 const PACKAGE = "@jitl/quickjs-wasmfile-release-sync";
 /**
  * The version whose minified names www/app/engine/machine.ts uses. For another version, look them up in the package's
- * dist/emscripten-module.browser.mjs, and run tests/page/code/engine.test.mjs.
+ * dist/emscripten-module.browser.mjs, and run tests/page/course/code-editor/engine.test.mjs.
  */
 const QUICKJS = "0.32.0";
 /** Increase this when a change in www/app/engine/ changes runs. Older links then say that the engine changed. */

@@ -6,15 +6,15 @@ import { readdirSync } from "node:fs";
 const QUICK = [
   "access/by-ear",
   "app/settled",
-  "details/settings",
+  "panels/details/settings",
   "released/code",
-  "story/lesson-parts",
-  "story/newcomer",
+  "course/story/lesson-parts",
+  "course/story/newcomer",
   "systems/systems",
-  "time/time",
+  "views/time-bar/time",
   // These need no browser.
   "app/words",
-  "course/order",
+  "course/catalog/order",
   "layout/styles",
   "released/calls",
   "scripts/gates",
@@ -26,20 +26,20 @@ const QUICK = [
  */
 const LANDING = [
   "browsers/webkit",
-  "course/course-walk",
-  "embed/embed",
-  "embed/scorm",
+  "course/catalog/course-walk",
+  "entries/embed/embed",
+  "entries/host-page/scorm",
   "package/package",
-  "play/board",
-  "play/layout",
-  "play/service",
-  "play/traffic",
-  "play/ways",
+  "panels/playground/board",
+  "panels/playground/layout",
+  "panels/playground/service",
+  "panels/playground/traffic",
+  "panels/playground/ways",
   "published/policy",
   "published/sizes",
   // These also test what was released.
-  "course/progress-file",
-  "files/links",
+  "course/catalog/progress-file",
+  "share/links",
   "package/released",
   "published/manual-links",
 ];
@@ -63,8 +63,8 @@ const without = (files, others) => files.filter((file) => !others.includes(file)
 
 const quick = named(QUICK);
 const slow = without(ALL, quick);
-const code = without(startingWith("code/"), quick);
-const lessons = without(["course/", "layout/", "story/"].flatMap(startingWith), quick);
+const code = without(startingWith("course/code-editor/"), quick);
+const lessons = without(["course/catalog/", "course/story/", "layout/"].flatMap(startingWith), quick);
 
 const LISTS = new Map([
   ["quick", quick],

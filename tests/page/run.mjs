@@ -1,6 +1,6 @@
 // Runs page tests. The files of a folder share one process, and so one Chromium with one compiled wasm.
 //   node tests/page/run.mjs quick             a list of lists.mjs
-//   node tests/page/run.mjs story app/words   the files whose paths start like this
+//   node tests/page/run.mjs views app/words   the files whose paths start like this
 
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -9,7 +9,7 @@ import { dirname, join } from "node:path";
 import { ALL, filesOf } from "./lists.mjs";
 
 /** The folders that take longest. They start first, so that no core is idle at the end. */
-const LONG = ["layout", "code", "course", "embed", "time", "story"];
+const LONG = ["layout", "course/code-editor", "course/catalog", "course/story", "entries/embed", "views/time-bar"];
 
 /**
  * A module that runs a folder's files. Its first test keeps the others waiting until all are declared.
@@ -26,7 +26,7 @@ const files = names.length > 0 ? [...new Set(names.flatMap(filesOf))] : ALL;
 const scratch = mkdtempSync(join(tmpdir(), "netsplit-"));
 const modules = [...new Set(files.map(dirname))].map((folder) => {
   // Node starts the modules in the order of their names.
-  const path = join(scratch, `${LONG.includes(folder) ? LONG.indexOf(folder) : ""}${folder}.mjs`);
+  const path = join(scratch, `${LONG.includes(folder) ? LONG.indexOf(folder) : ""}${folder.replaceAll("/", "-")}.mjs`);
   writeFileSync(
     path,
     moduleOf(
