@@ -3,7 +3,7 @@
 
 import { createHash } from "node:crypto";
 import { copyFileSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
+import { basename, dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 import { writeCourseEntries } from "../manual/course-entries.mjs";
@@ -73,9 +73,28 @@ const importsInTurn = {
     }),
 };
 
+/**
+ * esbuild makes a chunk for each set of bundles that share a module, and many small chunks compress badly. So each bundle that an
+ * `on-demand.ts` loads imports all that has loaded before it, and that code stays in one chunk.
+ * @type {import("esbuild").Plugin}
+ */
+const fewChunks = {
+  name: "few-chunks",
+  setup({ onResolve, onLoad }) {
+    onResolve({ filter: /\.ts$/ }, ({ kind, importer, path }) => {
+      if (kind !== "dynamic-import" || basename(importer) !== "on-demand.ts") return null;
+      return { path: relative(www, join(dirname(importer), path)), namespace: "on-demand" };
+    });
+    onLoad({ filter: /./, namespace: "on-demand" }, ({ path }) => ({
+      contents: `import "./entries/common/regions.ts"; export * from "./${path}";`,
+      resolveDir: www,
+    }));
+  },
+};
+
 const { metafile } = await build({
   ...SHORT,
-  plugins: [importsInTurn],
+  plugins: [fewChunks, importsInTurn],
   define: {
     ...ENGINE_DEFINE,
     EXPLORER_WORKER: JSON.stringify(`lab/${basename(workerPath)}`),

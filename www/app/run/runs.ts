@@ -9,7 +9,6 @@ import { list, refusal, time } from "../../base/words.ts";
 import type { Lab, LessonSwitch, RunKind, ScenarioText, TraceFile } from "../../netsplit.js";
 import { alone } from "../address/address.ts";
 import { type AddressBar, asksToHideAnswers } from "../address/address-bar.ts";
-import { OnDemand } from "../elements/on-demand.ts";
 import type { Frames } from "../frames.ts";
 import type { Basics, Source } from "../wasm/core.ts";
 import type { Wasm } from "../wasm/wasm.ts";
@@ -17,13 +16,11 @@ import { currentBranchOf, type StoredTree } from "./branches.ts";
 import type { Captions } from "./caption.ts";
 import { introductionOf, TRAITS, unchangedIntroduction } from "./kinds.ts";
 import type { Look } from "./look.ts";
+import { branchRestorer } from "./on-demand.ts";
 import { recordingTexts } from "./recording.ts";
 import type { Kept, OpenRun } from "./run.ts";
 import { changedRun } from "./second-run.ts";
 import type { Time } from "./time.ts";
-
-/** Only a reload or a trap needs it. */
-export const branchRestorer = new OnDemand(() => import("./restore-branches.ts"));
 
 /** An imported trace and its source files. */
 export type OpenTrace = {

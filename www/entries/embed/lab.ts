@@ -1,7 +1,5 @@
 /** The embedded lab: stage, caption, playback controls and verdict chip. Story, actions and views are optional. */
 
-// First, as in `entries/lab/main.ts`: both share one bundle.
-import "../../app/elements/root.ts";
 import { asksToHideAnswers } from "../../app/address/address-bar.ts";
 import { type EmbedOptions, NAMES, openingOf, partsOf } from "../../app/address/embed-options.ts";
 import type { App } from "../../app/app.ts";
@@ -16,30 +14,9 @@ import { loadStyles } from "../../base/download/files.ts";
 import { moduleOf } from "../../base/download/modules.ts";
 import { t } from "../../base/language.ts";
 import { list } from "../../base/words.ts";
-import { followProgram } from "../../course/code-editor/load.ts";
 import { glossaryLinks } from "../../course/on-demand.ts";
-import { followWalkthrough } from "../../course/walkthrough/load.ts";
-import { followPlayground } from "../../panels/playground/load.ts";
-import { preparePrint } from "../../share/print.ts";
-import { prepareLongRuns } from "../../views/time-bar/zoom.ts";
-import { followComparisons } from "../../views/two-branches/load.ts";
-import { listenToKeys } from "../common/keys.ts";
+import { connectRegions } from "../common/regions.ts";
 import { More } from "./more.ts";
-import "../../course/story/story.ts";
-import "../../course/story/presented.ts";
-import "../../views/actions/lesson-switches.ts";
-import "../../views/actions/action-bar.ts";
-import "../../views/stage/views.ts";
-import "../../views/two-runs/titles.ts";
-import "../../views/stage/stage.ts";
-import "../../views/two-runs/results.ts";
-import "../../views/actions/cut-bar.ts";
-import "../../panels/explorer/strip.ts";
-import "../../views/caption/caption.ts";
-import "../../views/stage/turn.ts";
-import "../../views/time-bar/bar.ts";
-import "../../panels/details/panel.ts";
-import "../common/failure.ts";
 import "./link.ts";
 import "./prediction.ts";
 import "./takeaway.ts";
@@ -72,15 +49,9 @@ export async function openLab(
   more.collect(options.views);
   arrange(root, options, more);
   app.on(["open"], () => arrange(root, options, more));
-  followComparisons(app);
-  followProgram(root);
-  followPlayground(root);
-  followWalkthrough(root);
+  connectRegions(root);
   app.look.viewFixed = !options.views;
-  listenToKeys(app);
   onNewWorker(() => app.wasm.download.hasFailed && void offerNewVersion());
-  prepareLongRuns(app);
-  preparePrint(app);
   const drawn = new Promise((done) => {
     const stop = app.on(["open", "moment", "look", "failed"], () => {
       if (app.run.busy || !(app.lab || app.run.failure)) return;

@@ -1,59 +1,36 @@
 /**
  * Entry point: defines the elements, loads the lab and opens the run in the URL. The page loads in steps:
  *
- * 1. `index.html` contains the styles, the question, the steps and the opening picture, which the lab drew into `www/entries/lab/opening/`.
+ * 1. `index.html` contains the styles, the question, the steps and the opening picture, which the lab drew into `opening/`.
  * 2. These modules load. From then on the catalog opens, and a pressed button acts as soon as the lab is ready.
  * 3. The wasm module of the address (`modules.ts`) compiles while it downloads, and opens the run. `download.ts` reports stalls.
- * 4. A second later the dialogs, tabs, diagrams, flags and playground (each layer's `on-demand.ts`) and the full module follow. An embed waits until it needs them.
+ * 4. A second later, `THE_REST` and the full module follow. An embed waits until it needs them.
  * 5. The service worker installs.
  *
  * After that the page loads only languages, the editor with its engine and, after a trap, a fresh instance. So an open tab survives a
  * new version.
  */
 
-// First, because every other element asks the root for the App.
-import "../../app/elements/root.ts";
 import { followRun } from "../../app/address/run-address.ts";
 import type { App } from "../../app/app.ts";
 import { LabRoot } from "../../app/elements/root.ts";
-import { branchRestorer } from "../../app/run/runs.ts";
+import { branchRestorer } from "../../app/run/on-demand.ts";
 import { silenceStopped } from "../../app/wasm/core.ts";
 import { followWorker, keepOffline, onNewWorker } from "../../app/wasm/offline.ts";
 import { offerNewVersion } from "../../app/wasm/version.ts";
-import { followProgram } from "../../course/code-editor/load.ts";
 import { courseParts, glossaryLinks, walkthrough } from "../../course/on-demand.ts";
 import { followLessons } from "../../course/system-tabs/load.ts";
-import { followWalkthrough } from "../../course/walkthrough/load.ts";
 import { panelParts, playground } from "../../panels/on-demand.ts";
-import { followPlayground } from "../../panels/playground/load.ts";
 import { shareParts } from "../../share/on-demand.ts";
 import { listenToDrops } from "../../share/open-file/drops.ts";
-import { preparePrint } from "../../share/print.ts";
 import { diagrams, flags, viewParts } from "../../views/on-demand.ts";
 import { offerSecondView } from "../../views/stage/second-view.ts";
-import { prepareLongRuns } from "../../views/time-bar/zoom.ts";
-import { followComparisons } from "../../views/two-branches/load.ts";
-import { listenToKeys } from "../common/keys.ts";
 import { dialogs } from "../common/on-demand.ts";
+import { connectRegions } from "../common/regions.ts";
 import { pressEarly } from "./early.ts";
 import { followPointer } from "./pointing.ts";
-import "../../course/story/presented.ts";
 import "./header.ts";
 import "../../course/system-tabs/tabs.ts";
-import "../../course/story/story.ts";
-import "../../views/actions/lesson-switches.ts";
-import "../../views/stage/views.ts";
-import "../../views/two-runs/titles.ts";
-import "../../views/stage/stage.ts";
-import "../../views/two-runs/results.ts";
-import "../../views/actions/action-bar.ts";
-import "../../views/actions/cut-bar.ts";
-import "../../panels/explorer/strip.ts";
-import "../../views/caption/caption.ts";
-import "../../views/stage/turn.ts";
-import "../../views/time-bar/bar.ts";
-import "../../panels/details/panel.ts";
-import "../common/failure.ts";
 
 /** The time that the first lesson has to itself before the rest loads. */
 const HEAD_START_MS = 1000;
@@ -75,19 +52,13 @@ const THE_REST = [
 silenceStopped();
 const root = document.querySelector("netsplit-lab");
 if (root instanceof LabRoot) {
-  listenToKeys(root.app);
   followPointer(root.app.settings);
   listenToDrops(root.app);
   pressEarly(root.app);
   followRun(root.app);
-  followComparisons(root.app);
   followLessons(root);
-  followProgram(root);
-  followPlayground(root);
-  followWalkthrough(root);
+  connectRegions(root);
   offerSecondView(root.app);
-  prepareLongRuns(root.app);
-  preparePrint(root.app);
   followVersion(root.app.start().then(() => loadRest(root.app)));
 }
 
