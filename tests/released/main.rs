@@ -1,5 +1,4 @@
-//! What was released stays. Each folder holds what the commit of its name offered; all of it is still there, and more may come.
-//! From 1b2b049 onward, a folder leaves out what an earlier one has.
+//! What was released stays, and more may come. `README.md` describes the folders.
 
 #![cfg(feature = "cli")]
 // Old paths are what it is about.
