@@ -3,9 +3,7 @@
  * dialog is open and resumes afterward.
  */
 
-import type { TemplateResult } from "lit-html";
-import { html } from "lit-html";
-import { h } from "../../base/dom.ts";
+import { html, render, type TemplateResult } from "lit-html";
 import { pageUrl } from "../../base/download/files.ts";
 import { t } from "../../base/language.ts";
 import { icon } from "../../ui/icons.ts";
@@ -60,7 +58,9 @@ export function appendDialog(title: string, content: unknown, close: () => void)
       </div>
       ${content}
     </div>`;
-  const dialog = h("dialog", { "aria-labelledby": id }, fragment(body));
+  const dialog = document.createElement("dialog");
+  dialog.setAttribute("aria-labelledby", id);
+  render(body, dialog);
   document.querySelector("netsplit-lab")?.append(dialog);
   return dialog;
 }
@@ -103,4 +103,4 @@ export function holdRun(): () => void {
  * @param page file name without `.html`
  */
 export const manualLink = (page: string, text: string) =>
-  h("a", { href: pageUrl(`docs/${page}.html`).href, hreflang: "en", target: "_blank", rel: "noopener" }, text);
+  fragment(html`<a href=${pageUrl(`docs/${page}.html`).href} hreflang="en" target="_blank" rel="noopener">${text}</a>`);

@@ -1,10 +1,11 @@
 /** A dialog that ends above the time bar and leaves it usable. The run plays on. Using any other control closes the drawer. */
 
+import type { TemplateResult } from "lit-html";
 import type { App } from "../app.ts";
 import { appendDialog } from "./dialog.ts";
 
 /** @param draw updates the content, now and whenever the run moves */
-export function openDrawer(app: App, title: string, content: Node[], draw: () => void) {
+export function openDrawer(app: App, title: string, content: TemplateResult, draw: () => void) {
   const { lab } = app;
   const bar = document.querySelector("netsplit-time");
   const listening = new AbortController();

@@ -4,9 +4,9 @@
  */
 
 import { html, render } from "lit-html";
-import { h } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { list } from "../../base/words.ts";
+import { button } from "../../ui/templates.ts";
 import { type LookQuery, linkTo, type Problem, SEED_MAX } from "../address/address.ts";
 import type { App } from "../app.ts";
 import { branchesOf } from "../run/branches.ts";
@@ -104,14 +104,13 @@ function foldedList(problems: Problem[]) {
 }
 
 class Notice extends Part {
-  #text = h("div", { role: "status" });
   #run = 0;
   #problems: Problem[] = [];
   #done = "";
 
   setUp() {
     const { app } = this;
-    this.append(this.#text, h("button", { type: "button", class: "quiet", onclick: () => this.#dismiss() }, t("Dismiss")));
+    this.#render(null);
     this.on(["open", "branches", "failed", "caption"], () => {
       if (app.run.failure || app.address.problems !== this.#problems || app.run.n !== this.#run || doneIn(app) !== this.#done)
         this.#dismiss();
@@ -142,7 +141,11 @@ class Notice extends Part {
     const card = catalogue.find(({ id }) => id === scenario);
     if (!sentence && !card) return this.#dismiss();
     const link = card && html`<a href=${linkTo(card.id)}>${t('Open "{scenario}"', { scenario: card.title })}</a>`;
-    render(html`<p>${sentence} ${link}</p>${foldedList(folded)}`, this.#text);
+    this.#render(html`<p>${sentence} ${link}</p>${foldedList(folded)}`);
+  }
+
+  #render(text: unknown) {
+    render(html`<div role="status">${text}</div>${button(t("Dismiss"), () => this.#dismiss(), { class: "quiet" })}`, this);
   }
 
   #dismiss() {

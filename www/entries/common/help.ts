@@ -16,7 +16,7 @@ function guides(app: App) {
   return system ? [systemPageLink(system.system, system.name), ...general] : general;
 }
 
-function linkList(links: HTMLElement[]) {
+function linkList(links: Node[]) {
   const items = links.map((link) => h("li", null, link));
   return h("ul", { class: "manual" }, items);
 }

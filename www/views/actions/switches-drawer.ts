@@ -3,12 +3,11 @@
 import { html, render } from "lit-html";
 import type { App } from "../../app/app.ts";
 import { openDrawer } from "../../app/elements/drawer.ts";
-import { h } from "../../base/dom.ts";
 import type { Board, Switch, SwitchGroup } from "../../netsplit.js";
 import { flip, switchesOf } from "./declared-switches.ts";
 
 export function openBoard(app: App, { id, title, about }: Board) {
-  const list = h("div", { class: "board" });
+  const list = Object.assign(document.createElement("div"), { className: "board" });
   const rows = () => switchesOf(app, id).map((group) => row(group, press));
   const draw = () => void render(rows(), list);
   const press = (pressed: Switch) => {
@@ -20,7 +19,7 @@ export function openBoard(app: App, { id, title, about }: Board) {
     // A switch that works only once is disabled now.
     if (!list.querySelector(":focus:enabled")) list.querySelector<HTMLElement>("button:enabled")?.focus();
   };
-  const sheet = openDrawer(app, title, [h("p", { class: "muted" }, about), list], draw);
+  const sheet = openDrawer(app, title, html`<p class="muted">${about}</p>${list}`, draw);
   uncoverStage(sheet);
 }
 

@@ -4,7 +4,6 @@ import { html, render } from "lit-html";
 import { live } from "lit-html/directives/live.js";
 import type { App } from "../../app/app.ts";
 import { manualLink, openDialog } from "../../app/elements/dialog.ts";
-import { h } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import type { Action, Lie } from "../../netsplit.js";
 
@@ -91,7 +90,7 @@ export function openTraitor(app: App, server?: number) {
     return selected === "split" ? { split: [...audience].sort((a, b) => a - b) } : { behave: { lie: selected, to: [] } };
   };
 
-  const form = h("form", { class: "traitor" });
+  const form = Object.assign(document.createElement("form"), { className: "traitor" });
   // A challenge counts every change, so there the dialog goes on to the next honest server.
   const honest = limits.challenge && traitors.length > 0 ? servers.find(({ id }) => !traitorAt(id)) : undefined;
   pick(server ?? honest?.id ?? traitors[0]?.node ?? leaderOf(app) ?? 0);

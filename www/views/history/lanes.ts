@@ -6,7 +6,6 @@
 import { html, nothing, render } from "lit-html";
 import { live } from "lit-html/directives/live.js";
 import { Part } from "../../app/elements/part.ts";
-import { h } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import type { HistoryLook, HistoryPage, PaintOptions, Result } from "../../netsplit.js";
 
@@ -26,7 +25,7 @@ const STEP = 48;
 let created = 0;
 
 export class Lanes extends Part {
-  #canvas = h("canvas", { "aria-hidden": "true" });
+  #canvas = Object.assign(document.createElement("canvas"), { ariaHidden: "true" });
   #id = `lanes-${(created += 1)}`;
   #subject: Subject | null = null;
   #page: HistoryPage = { operations: 0, caption: "", shown: [], boxes: [], question: null };

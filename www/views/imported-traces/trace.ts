@@ -3,11 +3,12 @@
  * position, and one click returns to it.
  */
 
-import { html } from "lit-html";
+import { html, nothing, render } from "lit-html";
+import { live } from "lit-html/directives/live.js";
 import type { App } from "../../app/app.ts";
 import { Part, TabPart } from "../../app/elements/part.ts";
 import type { OpenTrace } from "../../app/run/runs.ts";
-import { h, redraw, setText } from "../../base/dom.ts";
+import { redraw } from "../../base/dom.ts";
 import { language, t } from "../../base/language.ts";
 import { singleKey } from "../../base/preferences.ts";
 import { requestFrame } from "../../base/settled.ts";
@@ -46,39 +47,64 @@ function show(app: App, trace: OpenTrace, execution: number, beside: OpenTrace["
   selectEvent(app, null);
 }
 
+/** @param options pairs of a number and its text */
+function choice(label: string, key: string, options: [number, string][], chosen: number, choose: (n: number) => void) {
+  const option = ([n, text]: [number, string]) => html`<option value=${n} .selected=${live(n === chosen)}>${text}</option>`;
+  const change = ({ target }: Event) => choose(Number((target as HTMLSelectElement).value));
+  return html`<label class="field">${label}<select data-key=${key} @change=${change}>${options.map(option)}</select></label>`;
+}
+
+/** The file's errors and notes. Errors are unfolded. */
+function foldedFindings({ findings: found, unlisted }: TraceText) {
+  if (found.length === 0) return null;
+  const errors = found.filter((each) => each.weight === "error").length;
+  const summary =
+    errors > 0
+      ? t("{n} {n|error|errors} in this file", { n: errors })
+      : t("{n} {n|note|notes} on this file", { n: found.length });
+  const more = unlisted > 0 ? html`<p>${t("{n} more {n|is|are} not listed.", { n: unlisted })}</p>` : null;
+  return html`<details ?open=${errors > 0}><summary>${summary}</summary>${findings(found)}${more}</details>`;
+}
+
 class Foreign extends Part {
-  #head = h("div", { class: "foreign-head" });
-  #diagram = h("div", { class: "foreign-diagram" });
-  #differences = h("section", { class: "foreign-differences", hidden: true });
-  #order = h("p", { class: "foreign-order", hidden: true });
-  #about = h("div", { class: "foreign-about" });
-  #body = h(
-    "div",
-    { class: "foreign-body", tabindex: 0, role: "region", "aria-label": t("Trace") },
-    this.#order,
-    this.#differences,
-    this.#about,
-  );
+  #head = Object.assign(document.createElement("div"), { className: "foreign-head" });
+  #differences = Object.assign(document.createElement("section"), { className: "foreign-differences", hidden: true });
+  #about = Object.assign(document.createElement("div"), { className: "foreign-about" });
   /** How many differences are listed. */
   #listed = LISTED;
 
   setUp() {
-    this.append(this.#head, this.#diagram, this.#body);
-    this.#diagram.append(document.createElement("netsplit-space-time"));
+    this.#render("");
     this.addEventListener("compared", () => {
       this.#listed = LISTED;
       this.#drawDifferences();
     });
     this.addEventListener("told", (event) => {
       const text = (event as CustomEvent<string>).detail;
-      setText(this.#order, text);
-      this.#order.hidden = text === "";
+      this.#render(text);
       if (text !== "") this.#body.scrollTop = 0;
     });
     this.on(["open", "look", "panel"], () => this.#draw());
     this.#draw();
     // The opening control is gone or hidden, so focus the trace.
     this.later(() => this.#body.focus(), 0);
+  }
+
+  get #body() {
+    return this.querySelector(".foreign-body") as HTMLElement;
+  }
+
+  /** @param order the diagram's sentence about the order of events */
+  #render(order: string) {
+    render(
+      html`
+        ${this.#head}
+        <div class="foreign-diagram"><netsplit-space-time></netsplit-space-time></div>
+        <div class="foreign-body" tabindex="0" role="region" aria-label=${t("Trace")}>
+          <p class="foreign-order" ?hidden=${order === ""}>${order}</p>${this.#differences}${this.#about}
+        </div>`,
+      this,
+    );
   }
 
   #draw() {
@@ -90,87 +116,47 @@ class Foreign extends Part {
     // End the comparison if the other file was closed.
     if (trace.beside && !this.app.runs.traces.includes(trace.beside.trace)) trace.beside = null;
     if (!trace.beside) this.#differences.hidden = true;
-    const errors = about.findings.filter((each) => each.weight === "error").length;
     const candidates = others(trace, this.app.runs.traces);
     const names = candidates.map(({ trace: other, execution }) => executionName(other, execution, trace));
     const beside = candidates.findIndex(
       ({ trace: other, execution }) => other === trace.beside?.trace && execution === trace.beside.execution,
     );
     redraw(this.#head, [trace.n, trace.execution, about.partial, this.app.look.tab !== null, names, beside], () => [
-      h("p", { class: "chip-text" }, t("Imported")),
-      about.partial && h("p", { class: "chip-text partial" }, t("Partial")),
-      h("h2", null, trace.name),
-      about.executions.length > 1 && this.#executions(trace, about.executions),
-      candidates.length > 0 && this.#compare(trace, candidates, names, beside),
-      h("span", { class: "space" }),
-      h("button", { type: "button", key: "back", onclick: () => void showTrace(this.app, null) }, t("Back to the lab")),
-      h(
-        "button",
-        {
-          type: "button",
-          key: "details",
-          "aria-expanded": String(this.app.look.tab !== null),
-          "aria-keyshortcuts": singleKey("d"),
-          onclick: () => this.app.look.togglePanel(),
-        },
-        t("Details"),
-      ),
+      fragment(html`
+        <p class="chip-text">${t("Imported")}</p>
+        ${about.partial ? html`<p class="chip-text partial">${t("Partial")}</p>` : null}
+        <h2>${trace.name}</h2>
+        ${about.executions.length > 1 ? this.#executions(trace, about.executions) : null}
+        ${candidates.length > 0 ? this.#compare(trace, candidates, names, beside) : null}
+        <span class="space"></span>
+        ${button(t("Back to the lab"), () => showTrace(this.app, null), { key: "back" })}
+        <button type="button" data-key="details" aria-expanded=${this.app.look.tab !== null}
+          aria-keyshortcuts=${singleKey("d") || nothing} @click=${() => this.app.look.togglePanel()}>${t("Details")}</button>`),
     ]);
-    const hosts = execution.hosts.filter(([, events]) => events > 0);
+    const hosts = execution.hosts.filter(([, events]) => events > 0).map(([name, events]) => [name, count(events)]);
+    const size = `${t("{n} {n|event|events}", { n: execution.events })}, ${t("{n} {n|host|hosts}", { n: hosts.length })}`;
+    const leftOut = execution.left_out > 0 ? `; ${t("{n} could not be used", { n: execution.left_out })}` : "";
     redraw(this.#about, [trace.n, trace.execution, about, trace.wording, language()], () => [
       checks(this.app, trace),
-      h("p", null, t("Another program recorded this trace, so you cannot play or change it.")),
-      h(
-        "p",
-        null,
-        t("{n} {n|event|events}", { n: execution.events }),
-        ", ",
-        t("{n} {n|host|hosts}", { n: hosts.length }),
-        execution.left_out > 0 && `; ${t("{n} could not be used", { n: execution.left_out })}`,
-        ".",
-      ),
-      about.findings.length > 0 &&
-        h(
-          "details",
-          { open: errors > 0 },
-          h(
-            "summary",
-            null,
-            errors > 0
-              ? t("{n} {n|error|errors} in this file", { n: errors })
-              : t("{n} {n|note|notes} on this file", { n: about.findings.length }),
-          ),
-          findings(about.findings),
-          about.unlisted > 0 && h("p", null, t("{n} more {n|is|are} not listed.", { n: about.unlisted })),
-        ),
-      fragment(
-        table(
-          [t("Host"), t("Events")],
-          hosts.map(([name, events]) => [name, count(events)]),
-        ),
-      ),
+      fragment(html`
+        <p>${t("Another program recorded this trace, so you cannot play or change it.")}</p>
+        <p>${size}${leftOut}.</p>
+        ${foldedFindings(about)}
+        ${table([t("Host"), t("Events")], hosts)}`),
     ]);
   }
 
   #executions(trace: OpenTrace, executions: TraceText["executions"]) {
-    const select = h(
-      "select",
-      { key: "execution", onchange: () => show(this.app, trace, Number(select.value), trace.beside ?? null) },
-      executions.map(({ events }, n) =>
-        h("option", { value: String(n), selected: n === trace.execution }, `${executionName(trace, n)} (${count(events)})`),
-      ),
-    );
-    return h("label", { class: "field" }, trace.beside ? t("Execution A") : t("Execution"), select);
+    const label = trace.beside ? t("Execution A") : t("Execution");
+    const names = executions.map(({ events }, n) => `${executionName(trace, n)} (${count(events)})`);
+    const choose = (n: number) => show(this.app, trace, n, trace.beside ?? null);
+    return choice(label, "execution", [...names.entries()], trace.execution, choose);
   }
 
   #compare(trace: OpenTrace, candidates: NonNullable<OpenTrace["beside"]>[], names: string[], beside: number) {
-    const select = h(
-      "select",
-      { key: "compare", onchange: () => show(this.app, trace, trace.execution, candidates[Number(select.value)] ?? null) },
-      h("option", { value: "-1", selected: beside < 0 }, t("nothing")),
-      names.map((name, n) => h("option", { value: String(n), selected: n === beside }, name)),
-    );
-    return h("label", { class: "field" }, trace.beside ? t("Execution B") : t("Compare with"), select);
+    const label = trace.beside ? t("Execution B") : t("Compare with");
+    const choose = (n: number) => show(this.app, trace, trace.execution, candidates[n] ?? null);
+    return choice(label, "compare", [[-1, t("nothing")], ...names.entries()], beside, choose);
   }
 
   /** Summarizes what the executions share, and links to each difference. */
@@ -209,10 +195,7 @@ class Foreign extends Part {
 customElements.define("netsplit-foreign", Foreign);
 
 class ForeignEvents extends TabPart {
-  #sides = h("div", { hidden: true });
-  #search = h("input", { type: "search", oninput: () => this.#seek() });
-  #status = h("p", { class: "muted", role: "status" });
-  #list = h("ol", { class: "events" });
+  #list = Object.assign(document.createElement("ol"), { className: "events" });
   #sought = "";
   /** The matches so far, or null to list all events. */
   #found: number[] | null = null;
@@ -223,34 +206,22 @@ class ForeignEvents extends TabPart {
   #of = "";
 
   setUp() {
-    this.append(this.#sides, h("label", { class: "field" }, t("Filter"), this.#search), this.#status, this.#list);
     this.keep(["look"], () => this.#draw());
   }
 
-  /** Draws the choice of which execution's events to list. */
-  #drawSides(trace: OpenTrace) {
+  /** The choice of which execution's events to list. */
+  #sides(trace: OpenTrace) {
     const { beside, side } = trace;
-    this.#sides.hidden = !beside;
-    redraw(this.#sides, [trace.n, trace.execution, beside && [beside.trace.n, beside.execution], side], () => {
-      if (!beside) return [];
-      const names = [executionName(trace), executionName(beside.trace, beside.execution, trace)];
-      const select = h(
-        "select",
-        {
-          key: "side",
-          onchange: () => {
-            trace.side = Number(select.value);
-            selectEvent(this.app, null);
-          },
-        },
-        names.map((name, n) => h("option", { value: String(n), selected: n === (side ?? 0) }, `${"AB"[n]}: ${name}`)),
-      );
-      return [h("label", { class: "field" }, t("Execution"), select)];
+    if (!beside) return null;
+    const names = [`A: ${executionName(trace)}`, `B: ${executionName(beside.trace, beside.execution, trace)}`];
+    return choice(t("Execution"), "side", [...names.entries()], side ?? 0, (n) => {
+      trace.side = n;
+      selectEvent(this.app, null);
     });
   }
 
-  #seek() {
-    this.#sought = this.#search.value.trim();
+  #seek({ target }: Event) {
+    this.#sought = (target as HTMLInputElement).value.trim();
     this.#of = "";
     this.#draw();
   }
@@ -258,7 +229,6 @@ class ForeignEvents extends TabPart {
   #draw() {
     const { trace } = this.app.runs;
     if (!trace) return;
-    this.#drawSides(trace);
     const { file, execution: number } = selectedOf(trace);
     const execution = file.about().executions[number];
     if (!execution) return;
@@ -293,31 +263,27 @@ class ForeignEvents extends TabPart {
       ...rows.map((row) => this.#row(row, row.n === trace.event)),
       to < length && this.#more("later", t("Later events"), to),
     ]);
-    if (searching)
-      setText(this.#status, t("Reading events: {read} of {all}.", { read: count(this.#next), all: count(execution.events) }));
-    else if (length === 0) setText(this.#status, t("No event matches {sought}.", { sought: this.#sought }));
-    else setText(this.#status, this.#found ? t("{n} of {all} {all|event|events}", { n: length, all: execution.events }) : "");
+    render(
+      html`
+        <div ?hidden=${!trace.beside}>${this.#sides(trace)}</div>
+        <label class="field">${t("Filter")}<input type="search" @input=${(event: Event) => this.#seek(event)} /></label>
+        <p class="muted" role="status">${this.#status(searching, length, execution.events)}</p>
+        ${this.#list}`,
+      this,
+    );
     if (searching) requestFrame(() => this.isConnected && this.#draw());
   }
 
-  #row(row: TraceEventRow, selected: boolean) {
-    return h(
-      "li",
-      { "aria-current": selected ? "true" : null },
-      h(
-        "button",
-        { type: "button", key: String(row.n), onclick: () => selectEvent(this.app, row.n) },
-        h(
-          "span",
-          { class: "muted" },
-          row.since_us !== null && `${exactTime(row.since_us)} `,
-          h("bdi", null, row.host),
-          row.since_us === null && ` ${row.host_n}`,
-        ),
-        " ",
-        h("bdi", null, row.text),
-      ),
-    );
+  #status(searching: boolean, listed: number, all: number) {
+    if (searching) return t("Reading events: {read} of {all}.", { read: count(this.#next), all: count(all) });
+    if (listed === 0) return t("No event matches {sought}.", { sought: this.#sought });
+    return this.#found ? t("{n} of {all} {all|event|events}", { n: listed, all }) : "";
+  }
+
+  #row({ n, since_us, host, host_n, text }: TraceEventRow, selected: boolean) {
+    const place = since_us === null ? html`<bdi>${host}</bdi> ${host_n}` : html`${exactTime(since_us)} <bdi>${host}</bdi>`;
+    return fragment(html`<li aria-current=${selected || nothing}><button type="button" data-key=${n}
+      @click=${() => selectEvent(this.app, n)}><span class="muted">${place}</span> <bdi>${text}</bdi></button></li>`);
   }
 
   #more(key: string, label: string, from: number) {
@@ -325,13 +291,13 @@ class ForeignEvents extends TabPart {
       this.#from = from;
       this.#draw();
     };
-    return h("li", { class: "more" }, h("button", { type: "button", key, onclick: go }, label));
+    return fragment(html`<li class="more">${button(label, go, { key })}</li>`);
   }
 }
 customElements.define("netsplit-foreign-events", ForeignEvents);
 
 class ForeignInspect extends TabPart {
-  #body = h("div");
+  #body = document.createElement("div");
 
   setUp() {
     this.append(this.#body);
@@ -343,9 +309,9 @@ class ForeignInspect extends TabPart {
     if (!trace) return;
     const { file, execution } = selectedOf(trace);
     const row = trace.event === null ? undefined : file.events(execution, trace.event, trace.event + 1)[0];
-    redraw(this.#body, [trace.n, execution, trace.beside && [trace.side, trace.beside.trace.n], row?.n ?? null], () =>
-      row ? [fragment(this.#event(trace, row))] : [h("p", { class: "muted" }, t("Select an event to see its clock."))],
-    );
+    redraw(this.#body, [trace.n, execution, trace.beside && [trace.side, trace.beside.trace.n], row?.n ?? null], () => [
+      fragment(row ? this.#event(trace, row) : html`<p class="muted">${t("Select an event to see its clock.")}</p>`),
+    ]);
   }
 
   #event(trace: OpenTrace, row: TraceEventRow) {
@@ -399,13 +365,8 @@ customElements.define("netsplit-foreign-properties", ForeignProperties);
 
 class ForeignNone extends TabPart {
   setUp() {
-    this.append(
-      h(
-        "p",
-        { class: "muted" },
-        t("An imported trace is read-only. There is no simulation to play, check or inject faults into."),
-      ),
-    );
+    const text = t("An imported trace is read-only. There is no simulation to play, check or inject faults into.");
+    render(html`<p class="muted">${text}</p>`, this);
   }
 }
 customElements.define("netsplit-foreign-none", ForeignNone);

@@ -3,7 +3,7 @@
  * postponed action. On small screens it switches between the halves.
  */
 
-import { html } from "lit-html";
+import { html, nothing, render } from "lit-html";
 import {
   differenceOf,
   eventOf,
@@ -17,13 +17,15 @@ import {
 import { Part } from "../../app/elements/part.ts";
 import { currentBranchOf, letterOf } from "../../app/run/branches.ts";
 import { dated } from "../../app/run/caption.ts";
-import { h, redraw, setText } from "../../base/dom.ts";
+import { redraw } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { time } from "../../base/words.ts";
 import type { Compared, Divergence, EventRow, Lab } from "../../netsplit.js";
-import { fragment } from "../../ui/templates.ts";
+import { button, fragment } from "../../ui/templates.ts";
 
 type Here = { branch: number; event: number; at_us: number };
+/** How far the other branch has caught up. */
+type Progress = { text: string; done_us: number; total_us: number };
 
 /** Interval for comparing still identical branches during playback. */
 const AGAIN_MS = 1000;
@@ -37,14 +39,11 @@ function hereOf(lab: Lab): Here {
 }
 
 export class CompareBar extends Part {
-  #sides = h("div", { class: "compare-sides", role: "group", "aria-label": t("Compared branches") });
-  #text = h("p", { class: "compare-text" });
-  #go = h("button", { type: "button", onclick: () => void this.#jump() });
-  #end = h(
-    "button",
-    { type: "button", class: "quiet", key: "end", onclick: () => this.app.run.comparing?.end() },
-    t("End the comparison"),
-  );
+  #sides = Object.assign(document.createElement("div"), {
+    className: "compare-sides",
+    role: "group",
+    ariaLabel: t("Compared branches"),
+  });
   #found: Divergence | null = null;
   #likeness = "";
   #pair: Pair | null = null;
@@ -52,11 +51,9 @@ export class CompareBar extends Part {
   #timer = 0;
   /** An action postponed until the other branch catches up. */
   #waiting: { again: () => void; at: Here; there: number; from_us: number } | null = null;
-  #progress = h("progress", { hidden: true, "aria-label": t("The other branch is catching up") });
-  #cancel = h("button", { type: "button", hidden: true, onclick: () => this.#stopWaiting(t("Action canceled.")) }, t("Cancel"));
 
   setUp() {
-    this.append(this.#sides, h("div", { class: "compare-first" }, this.#text, this.#progress, this.#cancel, this.#go, this.#end));
+    this.#render();
     this.on(["branches", "moment", "look"], () => this.#draw(), { slow: true });
     this.on(["branches", "moment"], () => this.#writeSoon(), { slow: true });
     this.#draw();
@@ -84,6 +81,27 @@ export class CompareBar extends Part {
     else this.#seek();
   }
 
+  /** @param progress while an action is postponed */
+  #render(progress?: Progress) {
+    const found = progress ? null : this.#found;
+    // The caption already describes a difference, so the bar only links to it.
+    const text = found ? "" : (progress?.text ?? this.#likeness);
+    render(
+      html`
+        ${this.#sides}
+        <div class="compare-first">
+          <p class="compare-text" ?hidden=${found !== null}>${text}</p>
+          <progress ?hidden=${!progress} aria-label=${t("The other branch is catching up")}
+            max=${progress?.total_us ?? nothing} value=${progress?.done_us ?? nothing}></progress>
+          ${button(t("Cancel"), () => this.#stopWaiting(t("Action canceled.")), { hidden: !progress })}
+          <button type="button" ?hidden=${!found} title=${found?.text ?? ""}
+            @click=${() => this.#jump()}>${found && t("Go to the first difference, {at}", { at: time(found.at_us) })}</button>
+          ${button(t("End the comparison"), () => this.app.run.comparing?.end(), { class: "quiet", key: "end" })}
+        </div>`,
+      this,
+    );
+  }
+
   /** Whether an action is postponed. */
   get waits() {
     return this.#waiting !== null;
@@ -97,8 +115,6 @@ export class CompareBar extends Part {
     if (this.#waiting)
       return this.app.caption.say(t('Not applied: another action is already waiting for "{branch}".', { branch: there.name }));
     this.#waiting = { again, at: hereOf(lab), there: there.branch, from_us: there.at_us };
-    this.#go.hidden = true;
-    this.#progress.hidden = this.#cancel.hidden = false;
     this.app.caption.say(t('Your action will apply to both branches once "{branch}" catches up.', { branch: there.name }));
     this.#draw();
   }
@@ -116,21 +132,21 @@ export class CompareBar extends Part {
       this.#stopWaiting(null);
       again();
     } else {
-      this.#text.hidden = false;
-      this.#progress.max = Math.max(1, at.at_us - from_us);
-      this.#progress.value = Math.max(0, there.at_us - from_us);
-      setText(
-        this.#text,
-        t('"{branch}" is catching up: {at} of {to}.', { branch: there.name, at: time(there.at_us), to: time(at.at_us) }),
-      );
+      const text = t('"{branch}" is catching up: {at} of {to}.', {
+        branch: there.name,
+        at: time(there.at_us),
+        to: time(at.at_us),
+      });
+      this.#render({ text, done_us: Math.max(0, there.at_us - from_us), total_us: Math.max(1, at.at_us - from_us) });
     }
   }
 
   /** @param why the reason for canceling, or null on success */
   #stopWaiting(why: string | null) {
     this.#waiting = null;
-    if (document.activeElement === this.#cancel) this.#end.focus();
-    this.#progress.hidden = this.#cancel.hidden = true;
+    const isCancelFocused = this.querySelector("progress + button") === document.activeElement;
+    if (isCancelFocused) this.querySelector<HTMLElement>("[data-key=end]")?.focus();
+    this.#render();
     this.#pair = null;
     if (why) this.app.caption.say(why);
     this.#seek();
@@ -156,18 +172,13 @@ export class CompareBar extends Part {
     this.#pair = pair;
     this.#soughtAt = now;
     this.#found = differenceOf(this.app);
-    // The caption already shows this sentence.
-    this.#text.hidden = this.#found !== null;
-    this.#go.hidden = this.#found === null;
     const likeness = pair ? likenessOf(this.app.run.need(), pair.there) : "";
     const { caption } = this.app;
     // The caption may be from before the other branch caught up.
     if (this.#likeness && caption.current.text === this.#likeness && (this.#found || likeness !== this.#likeness))
       caption.say(this.#found?.text ?? likeness);
     this.#likeness = likeness;
-    setText(this.#text, this.#found ? "" : likeness);
-    if (this.#found) setText(this.#go, t("Go to the first difference, {at}", { at: time(this.#found.at_us) }));
-    this.#go.title = this.#found?.text ?? "";
+    this.#render();
   }
 
   async #jump() {

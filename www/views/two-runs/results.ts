@@ -5,10 +5,11 @@
 
 import { html, nothing, render } from "lit-html";
 import { Part } from "../../app/elements/part.ts";
-import { h, redraw } from "../../base/dom.ts";
+import { redraw } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { unbroken } from "../../base/words.ts";
 import type { RunSummary, StandingRow, Which } from "../../netsplit.js";
+import { fragment } from "../../ui/templates.ts";
 import { capital } from "../history/verdict.ts";
 import { aboutRun } from "./featured.ts";
 
@@ -47,7 +48,7 @@ class Results extends Part {
     );
     for (const [at, row] of rows.entries()) {
       const head = this.children[at]?.querySelector(".result-head");
-      if (head) redraw(head, [run.n, row.about], () => [h("strong", null, row.title), aboutRun(this.app, row)]);
+      if (head) redraw(head, [run.n, row.about], () => [fragment(html`<strong>${row.title}</strong>`), aboutRun(this.app, row)]);
     }
     for (const canvas of this.querySelectorAll("canvas")) this.#paint(canvas);
   }
