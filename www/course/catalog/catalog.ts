@@ -11,7 +11,7 @@ import type { App } from "../../app/app.ts";
 import { openDialog } from "../../app/elements/dialog.ts";
 import { sentenceOf } from "../../app/elements/notice.ts";
 import { onProgress } from "../../app/progress/progress.ts";
-import { h, setText } from "../../base/dom.ts";
+import { setText } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { pushEntry, replaceEntry, updateEntry } from "../../base/session-history.ts";
 import { tracked } from "../../base/settled.ts";
@@ -49,17 +49,17 @@ const cameFromCourse = () => history.state?.fromCourse === true;
 class Catalogue implements Host {
   #dialog;
   #query = new URLSearchParams();
-  #search = h("input", {
+  #search = Object.assign(document.createElement("input"), {
     type: "search",
-    "aria-label": t("Search"),
+    ariaLabel: t("Search"),
     placeholder: t("Search: CAP, fencing token, retry storm…"),
     oninput: () => this.change({ search: this.#search.value.trim() }),
   });
   /** The reader's progress, or the number of results. */
-  #status = h("p", { role: "status", class: "catalogue-status" });
+  #status = Object.assign(document.createElement("p"), { role: "status", className: "catalogue-status" });
   /** Reports invalid URL parameters. */
-  #wrong = h("p", { role: "status", hidden: true });
-  #place = h("div", { class: "catalogue-content" });
+  #wrong = Object.assign(document.createElement("p"), { role: "status", hidden: true });
+  #place = Object.assign(document.createElement("div"), { className: "catalogue-content" });
   /** Null until its bundle has loaded. */
   #content: Content | null = null;
 
@@ -67,8 +67,8 @@ class Catalogue implements Host {
     const form = html`<form role="search" aria-label=${t("Course")} @submit=${(event: Event) => event.preventDefault()}>
       ${lineIcon(SEARCH_ICON)}${this.#search}
     </form>`;
-    const download = document.createElement("netsplit-download");
-    this.#dialog = openDialog(t("Course"), () => [this.#status, form, this.#wrong, download, this.#place], { layer: true });
+    const content = html`${this.#status}${form}${this.#wrong}<netsplit-download></netsplit-download>${this.#place}`;
+    this.#dialog = openDialog(t("Course"), () => content, { layer: true });
     const follow = () => (isCatalogue(location.hash) ? this.#read() : this.close());
     addEventListener("popstate", follow);
     const stops = [app.on(["open"], () => this.draw()), onProgress(() => this.draw())];

@@ -6,7 +6,7 @@ import { PACKED_MAX } from "../../app/address/link.ts";
 import type { App } from "../../app/app.ts";
 import { canOpen, ITEMS_MAX, type Item, idOf, type OwnTrack, TITLE_MAX, titleOf } from "../../app/progress/own-track.ts";
 import { linkOfTrack } from "../../app/progress/own-track-link.ts";
-import { h, setText } from "../../base/dom.ts";
+import { setText } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { refusal } from "../../base/words.ts";
 import type { ScenarioCard } from "../../netsplit.js";
@@ -32,18 +32,17 @@ export function editTrack(track: OwnTrack) {
 }
 
 class Editor {
-  readonly element = h("section", { class: "own-track-editor" });
+  readonly element = Object.assign(document.createElement("section"), { className: "own-track-editor" });
   /** Says what the last command did. */
-  #said = h("p", { role: "status" });
+  #said = Object.assign(document.createElement("p"), { role: "status" });
   #link = lineToCopy("");
-  #copied = h("span", { role: "status" });
+  #copied = Object.assign(document.createElement("span"), { role: "status" });
   /** The draft's link. Null if the draft is too large, and empty while it has no items. */
   #hash: string | null = "";
-  #picker: HTMLSelectElement;
-  #file = h("input", { type: "file", multiple: true, accept: ".toml", hidden: true, onchange: () => void this.#addFiles() });
+  #picker = document.createElement("select");
 
   constructor(private readonly app: App) {
-    this.#picker = picker(app);
+    render(scenarioOptions(app), this.#picker);
     this.changed();
   }
 
@@ -78,7 +77,8 @@ class Editor {
         <div class="row adding">
           <label class="field">${t("Built-in scenario")}${this.#picker}</label>
           ${button(t("Add"), () => this.#add(this.#picker.value))}
-          ${button(t("Add a lesson file…"), () => this.#file.click())}${this.#file}
+          ${button(t("Add a lesson file…"), () => this.element.querySelector<HTMLElement>("[type=file]")?.click())}
+          <input type="file" multiple accept=".toml" hidden @change=${({ target }: Event) => this.#addFiles(target as HTMLInputElement)} />
         </div>
         <div class="row">
           ${canUndo() ? button(t("Undo"), () => this.#undo(), { class: "quiet", key: "undo" }) : null}
@@ -128,9 +128,9 @@ class Editor {
     this.changed(t('"{title}" is number {n} of {all}.', { title, n: items.length + 1, all: items.length + 1 }));
   }
 
-  async #addFiles() {
-    const files = [...(this.#file.files ?? [])];
-    this.#file.value = "";
+  async #addFiles(input: HTMLInputElement) {
+    const files = [...(input.files ?? [])];
+    input.value = "";
     for (const file of files) {
       const read = await readScenarioFile(this.app, file);
       if (!read) return;
@@ -184,27 +184,19 @@ class Editor {
 }
 
 /** All built-in scenarios: each track's lessons and challenge, then the incidents, then each track's variants. */
-function picker(app: App) {
+function scenarioOptions(app: App) {
   const { listed, course } = app.wasm;
+  const option = ({ id, title }: ScenarioCard) => html`<option value=${id}>${title}</option>`;
   const group = (label: string, cards: ScenarioCard[]) =>
-    cards.length > 0 &&
-    h(
-      "optgroup",
-      { label },
-      cards.map(({ id, title }) => h("option", { value: id }, title)),
-    );
+    cards.length > 0 ? html`<optgroup label=${label}>${cards.map(option)}</optgroup>` : null;
   const variantsOf = (ids: string[]) =>
     ids.flatMap((id) => listed.filter((card) => card.kind === "variant" && card.parent === id));
-  return h(
-    "select",
-    null,
+  const incidents = listed.filter(({ kind }) => kind === "incident");
+  return [
     course.tracks.map(({ name, lessons, challenge }) => group(name, cardsOf(app, [...lessons, challenge]))),
-    group(
-      t("Real incidents"),
-      listed.filter(({ kind }) => kind === "incident"),
-    ),
+    group(t("Real incidents"), incidents),
     course.tracks.map(({ name, lessons }) => group(t("{track}: variants", { track: name }), variantsOf(lessons))),
-  );
+  ];
 }
 
 function kindOf({ wasm }: App, item: Item) {

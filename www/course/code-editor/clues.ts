@@ -5,7 +5,6 @@
 
 import { html, render } from "lit-html";
 import type { App } from "../../app/app.ts";
-import { h } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { isEmbed } from "../../base/storage.ts";
 import { time } from "../../base/words.ts";
@@ -22,7 +21,12 @@ const PICTURE = { width: 800, height: 600 };
 const TARGETS_MAX = 300;
 
 export class Clues {
-  readonly element = h("div", { class: "code-clues", role: "group", "aria-label": t("Steps to the failure"), hidden: true });
+  readonly element = Object.assign(document.createElement("div"), {
+    className: "code-clues",
+    role: "group",
+    ariaLabel: t("Steps to the failure"),
+    hidden: true,
+  });
   /** The step to show in the editor: the followed one while the cursor is there, and at the failure the likeliest cause. */
   #step: ProgramStep | null = null;
   #steps: ProgramStep[] = [];

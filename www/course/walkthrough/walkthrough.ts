@@ -8,14 +8,14 @@ import { openDialog } from "../../app/elements/dialog.ts";
 import { Part } from "../../app/elements/part.ts";
 import { whereNext } from "../../app/progress/next.ts";
 import { onProgress } from "../../app/progress/progress.ts";
-import { h, redraw } from "../../base/dom.ts";
+import { redraw } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { unbroken } from "../../base/words.ts";
 import type { ScenarioText, Walkthrough } from "../../netsplit.js";
 import { mayTakeOver, reopen, takeOver } from "../../panels/playground/take-over.ts";
 import { tighten } from "../../ui/fit.ts";
 import { openMenu } from "../../ui/menu.ts";
-import { button } from "../../ui/templates.ts";
+import { button, fragment } from "../../ui/templates.ts";
 import { leftOut } from "../story/incident.ts";
 import { nextLink, related } from "../story/onward.ts";
 
@@ -33,8 +33,8 @@ function sentencesOf(text: string) {
 
 class WalkthroughPart extends Part {
   /** The glossary adds its links to this element, so no template may own its content. */
-  #text = h("div", { class: "walk-text" });
-  #steering = h("div", { class: "walk-steering" });
+  #text = Object.assign(document.createElement("div"), { className: "walk-text" });
+  #steering = Object.assign(document.createElement("div"), { className: "walk-steering" });
   /** The view that the walkthrough last asked for. A view from the address stays until that changes. */
   #view = "";
   /** The number of actions that the run had at the previous look. */
@@ -123,7 +123,7 @@ class WalkthroughPart extends Part {
 
   #drawText(text: string, kind: "stop" | "passing" | "aside") {
     this.#text.dataset.kind = kind;
-    const paragraph = (sentence: string) => h("p", { "data-terms": kind === "stop" }, unbroken(sentence));
+    const paragraph = (sentence: string) => fragment(html`<p ?data-terms=${kind === "stop"}>${unbroken(sentence)}</p>`);
     if (redraw(this.#text, text, () => sentencesOf(text).map(paragraph))) this.#fit();
   }
 
@@ -137,19 +137,21 @@ class WalkthroughPart extends Part {
     const { walk, run } = this.app;
     const hasPrevious = walk.has(walk.previous);
     const hasNext = walk.has(place.stop + 1);
-    const back = { type: "button", key: "back", "aria-disabled": String(!hasPrevious), "aria-keyshortcuts": "ArrowLeft" };
+    const back = html`<button type="button" data-key="back" aria-disabled=${!hasPrevious} aria-keyshortcuts="ArrowLeft"
+      @click=${() => walk.back()}>${t("Back")}</button>`;
     redraw(this.#steering, [hasPrevious, hasNext || whereNext(this.app), place.off_route && place.stop, run.n], () => [
-      !place.off_route && h("button", { ...back, onclick: () => walk.back() }, t("Back")),
-      this.#mainControl(scenario, place, hasNext),
+      fragment([place.off_route ? null : back, this.#mainControl(scenario, place, hasNext)]),
     ]);
   }
 
   /** Next, the way back to the route, or the link to what follows the last stop. */
   #mainControl(scenario: ScenarioText, { off_route, stop }: Walkthrough, hasNext: boolean) {
-    const main = { type: "button", class: "primary", key: "next", onclick: () => this.app.walk.forward() };
-    if (off_route) return h("button", main, t("Return to stop {n}", { n: stop + 1 }));
+    const forward = () => this.app.walk.forward();
+    if (off_route) return button(t("Return to stop {n}", { n: stop + 1 }), forward, { class: "primary", key: "next" });
     const link = stop === scenario.steps.length && nextLink(this.app, scenario);
-    if (!link) return h("button", { ...main, "aria-disabled": String(!hasNext), "aria-keyshortcuts": "ArrowRight" }, t("Next"));
+    if (!link)
+      return html`<button type="button" class="primary" data-key="next" aria-disabled=${!hasNext} aria-keyshortcuts="ArrowRight"
+        @click=${forward}>${t("Next")}</button>`;
     link.title = link.textContent ?? "";
     link.textContent = t("Next lesson");
     link.classList.add("primary");

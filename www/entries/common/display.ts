@@ -4,7 +4,6 @@ import { html } from "lit-html";
 import type { App } from "../../app/app.ts";
 import { openDialog } from "../../app/elements/dialog.ts";
 import { LabRoot } from "../../app/elements/root.ts";
-import { h } from "../../base/dom.ts";
 import { LANGUAGES, language, t } from "../../base/language.ts";
 import type { Settings } from "../../base/preferences.ts";
 import type { Lang } from "../../netsplit.js";
@@ -63,11 +62,11 @@ function rebuild() {
 
 /** Lists the languages by their native names. */
 function languages(choose: (code: Lang) => void) {
-  const options = Object.entries(LANGUAGES).map(([code, name]) =>
-    h("option", { value: code, lang: code, selected: code === language() }, name),
+  const options = Object.entries(LANGUAGES).map(
+    ([code, name]) => html`<option value=${code} lang=${code} .selected=${code === language()}>${name}</option>`,
   );
-  const select = h("select", { onchange: () => choose(select.value as Lang) }, options);
-  return h("label", { class: "field" }, h("span", null, t("Language")), select);
+  const change = (event: Event) => choose((event.target as HTMLSelectElement).value as Lang);
+  return html`<label class="field"><span>${t("Language")}</span><select @change=${change}>${options}</select></label>`;
 }
 
 function choice(settings: Settings, name: "theme" | "motion" | "layout", legend: string, options: [string, string][]) {

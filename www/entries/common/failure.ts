@@ -4,7 +4,7 @@ import { html } from "lit-html";
 import { textOf } from "../../app/address/link.ts";
 import { Part } from "../../app/elements/part.ts";
 import type { Failure, Kept } from "../../app/run/run.ts";
-import { h, redraw } from "../../base/dom.ts";
+import { redraw } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { fileName, runText, save } from "../../base/run-file.ts";
 import { count } from "../../base/words.ts";
@@ -48,9 +48,9 @@ class FailureScreen extends Part {
 
   #stopped(failure: Failure) {
     const { kept } = failure;
-    const saved = h("p", null, t("Your run is saved."));
-    if (kept?.link) void textOf(kept.link).then((href) => saved.append(" ", h("a", { href }, t("This link reopens it."))));
-    const report = h("button", { type: "button", onclick: () => void copyReport(failure, report) }, t("Copy report"));
+    const saved = Object.assign(document.createElement("p"), { textContent: t("Your run is saved.") });
+    const reopenLink = (href: string) => html` <a href=${href}>${t("This link reopens it.")}</a>`;
+    if (kept?.link) void textOf(kept.link).then((href) => saved.append(fragment(reopenLink(href))));
     return html`
       <div>
         <h2>${t("The lab stopped at event {n}", { n: count(kept?.event ?? 0) })}</h2>
@@ -65,7 +65,7 @@ class FailureScreen extends Part {
         <div class="row">
           ${button(t("Reopen just before the error"), () => this.app.recovery.again("just-before"))}
           ${button(t("Start over"), () => this.app.recovery.again("start"))}
-          ${report}
+          <button type="button" @click=${(event: Event) => copyReport(failure, event.currentTarget as HTMLElement)}>${t("Copy report")}</button>
           ${kept?.plan && button(t("Save the run (JSON)"), () => saveRun(kept))}
         </div>
         <netsplit-download></netsplit-download>
@@ -82,8 +82,12 @@ async function copyReport({ error, kept }: Failure, button: HTMLElement) {
     await navigator.clipboard.writeText(text);
     button.textContent = t("Copied");
   } catch {
-    const area = h("textarea", { readonly: true, rows: 8, "aria-label": t("Report") });
-    area.value = text;
+    const area = Object.assign(document.createElement("textarea"), {
+      readOnly: true,
+      rows: 8,
+      ariaLabel: t("Report"),
+      value: text,
+    });
     button.replaceWith(area);
     area.select();
   }

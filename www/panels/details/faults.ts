@@ -1,10 +1,9 @@
 /** `<netsplit-faults>`: the board with a list of all active faults, and forms for the faults that take numbers. */
 
-import { html } from "lit-html";
+import { html, render } from "lit-html";
 import { notLoaded } from "../../app/elements/on-demand.ts";
 import { TabPart } from "../../app/elements/part.ts";
 import { BETRAYALS } from "../../app/run/limits.ts";
-import { h, redraw } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import type { Lab, SystemText } from "../../netsplit.js";
 import { button, fragment } from "../../ui/templates.ts";
@@ -28,8 +27,8 @@ const titles = (): [GroupName, string][] => [
 ];
 
 class Faults extends TabPart {
-  #notices = h("div");
-  #forms = h("div");
+  #notices = document.createElement("div");
+  #forms = document.createElement("div");
   /** Redraw callbacks of the built groups. */
   #groups = new Map<HTMLDetailsElement, (() => void) | undefined>();
   /** The system that the groups were built for. */
@@ -61,13 +60,11 @@ class Faults extends TabPart {
         ${limits.offers("cut") ? button(t("Partition…"), () => startCut(app)) : null}
         ${app.lab?.lies() && limits.offers(...BETRAYALS) ? button(t("Choose a traitor…"), () => openTraitor(app)) : null}
       </div>`;
+    const group = ([name, title]: [GroupName, string], n: number) => html`
+      <details class="group" ?hidden=${!offersGroup(app, name)} ?open=${open[n]}
+        @toggle=${({ currentTarget }: Event) => this.#fill(currentTarget as HTMLDetailsElement, name)}><summary>${title}</summary></details>`;
     this.#groups.clear();
-    this.#forms.replaceChildren(fragment(editors));
-    for (const [n, [name, title]] of titles().entries()) {
-      const place = h("details", { class: "group", hidden: !offersGroup(app, name), open: open[n] }, h("summary", null, title));
-      place.addEventListener("toggle", () => this.#fill(place, name));
-      this.#forms.append(place);
-    }
+    this.#forms.replaceChildren(fragment([editors, titles().map(group)]));
   }
 
   /** A group's controls are built when it is first opened. */
@@ -99,11 +96,8 @@ class Faults extends TabPart {
     }
     for (const [place, draw] of this.#groups) if (place.open) draw?.();
     const idle = [...new Set(lab.notices().flatMap(({ name, text }) => (name === null ? text : [])))].slice(-IDLE_LISTED);
-    const others = this.#besideBoard(lab).map(({ spoken }) => spoken);
-    redraw(this.#notices, [others, idle], () => [
-      others.map((text) => h("p", { class: "muted" }, text)),
-      idle.map((text) => h("p", { class: "setting-refused", role: "status" }, text)),
-    ]);
+    const others = this.#besideBoard(lab).map(({ spoken }) => html`<p class="muted">${spoken}</p>`);
+    render([others, idle.map((text) => html`<p class="setting-refused" role="status">${text}</p>`)], this.#notices);
   }
 }
 customElements.define("netsplit-faults", Faults);

@@ -9,12 +9,12 @@ import { TabPart } from "../../app/elements/part.ts";
 import { currentBranchOf } from "../../app/run/branches.ts";
 import type { OpenRun } from "../../app/run/run.ts";
 import { restart } from "../../app/run/run-again.ts";
-import { h, redraw } from "../../base/dom.ts";
+import { redraw } from "../../base/dom.ts";
 import { language, t } from "../../base/language.ts";
 import { count, duration, time } from "../../base/words.ts";
 import type { EventRow, Link, MessageRow, NodeRow } from "../../netsplit.js";
 import { type Item, itemButton } from "../../ui/menu.ts";
-import { button, fieldList, table } from "../../ui/templates.ts";
+import { button, fieldList, fragment, table } from "../../ui/templates.ts";
 import { linkActions, linkOf, toldLink } from "../../views/actions/link-actions.ts";
 import { groupActions, messageActions, messageName, nodeActions, severalOf } from "../../views/actions/node-actions.ts";
 import { namesOf } from "../../views/actions/several.ts";
@@ -34,10 +34,10 @@ const RECENT = 60;
 const eventLine = ({ at_us, text }: EventRow) => html`<p><span class="muted">${time(at_us)}</span> ${text}</p>`;
 
 class Inspect extends TabPart {
-  #head = h("div");
-  #latest = h("div", { class: "latest" });
-  #actions = h("div", { class: "row actions" });
-  #state = h("div");
+  #head = document.createElement("div");
+  #latest = Object.assign(document.createElement("div"), { className: "latest" });
+  #actions = Object.assign(document.createElement("div"), { className: "row actions" });
+  #state = document.createElement("div");
   /** Previous values of the fields that the node's latest event changed. */
   #was: Map<string, string> = new Map();
   /** The node's state before its latest event, or null until computed. */
@@ -106,12 +106,11 @@ class Inspect extends TabPart {
 
   /** @param event the inspected item's latest event */
   #drawLatest(event?: EventRow) {
-    redraw(this.#latest, event ?? null, () => [
-      event && h("p", null, h("span", { class: "muted" }, time(event.at_us)), " ", event.text),
-      event &&
-        hasReason(event) &&
-        h("button", { type: "button", class: "quiet", key: "why", onclick: () => openWhy(this.app, event) }, t("Why?")),
-    ]);
+    redraw(this.#latest, event ?? null, () => {
+      if (!event) return [];
+      const why = hasReason(event) ? button(t("Why?"), () => openWhy(this.app, event), { class: "quiet", key: "why" }) : null;
+      return [fragment([eventLine(event), why])];
+    });
   }
 
   #drawNode(node: NodeRow, latest?: EventRow) {

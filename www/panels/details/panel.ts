@@ -3,9 +3,10 @@
 import { html, render } from "lit-html";
 import { Part } from "../../app/elements/part.ts";
 import { type Tab, tellsAnswers } from "../../app/run/look.ts";
-import { focusNear, h } from "../../base/dom.ts";
+import { focusNear } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { icon } from "../../ui/icons.ts";
+import { fragment } from "../../ui/templates.ts";
 import { hasFaultsTab } from "../../views/actions/fault-offers.ts";
 import { panelParts } from "../on-demand.ts";
 import { showStageAbove } from "./sheet.ts";
@@ -24,8 +25,13 @@ const commonTabs: () => [Tab, string][] = () => [
 ];
 
 class Panel extends Part {
-  #tabs = h("div", { role: "tablist", "aria-label": t("Details"), onkeydown: (event: KeyboardEvent) => this.#key(event) });
-  #body = h("div", { class: "panel-body", role: "tabpanel", id: "panel-body", tabindex: 0 });
+  #tabs = Object.assign(document.createElement("div"), { role: "tablist", ariaLabel: t("Details") });
+  #body = Object.assign(document.createElement("div"), {
+    className: "panel-body",
+    role: "tabpanel",
+    id: "panel-body",
+    tabIndex: 0,
+  });
   /** The element that the body holds, and its run. */
   #shown: string | null = null;
   /** The element that had the focus before the panel opened. */
@@ -47,6 +53,7 @@ class Panel extends Part {
         ${this.#body}`,
       this,
     );
+    this.#tabs.addEventListener("keydown", (event) => this.#key(event));
     this.on(["open", "panel"], () => this.#draw());
     this.onWindow("resize", () => this.#followRotation());
     this.on(["moment"], () => !this.hidden && this.#names().length !== this.#tabs.childElementCount && this.#draw(), {
@@ -105,7 +112,7 @@ class Panel extends Part {
   #show(tab: Tab) {
     if (this.app.look.hidesAnswers && tellsAnswers(tab) && !this.app.runs.trace) {
       this.#shown = null;
-      return this.#body.replaceChildren(h("p", null, t('To see this tab, turn off "Hide the answers".')));
+      return this.#body.replaceChildren(fragment(html`<p>${t('To see this tab, turn off "Hide the answers".')}</p>`));
     }
     const foreign =
       this.app.runs.trace &&
@@ -119,7 +126,7 @@ class Panel extends Part {
     const content = document.createElement(element);
     this.#body.replaceChildren(content);
     if (!content.matches(":defined")) {
-      const note = h("p", { role: "status" }, t("Loading…"));
+      const note = Object.assign(document.createElement("p"), { role: "status", textContent: t("Loading…") });
       this.#body.append(note);
       panelParts.use(() => note.remove());
     }

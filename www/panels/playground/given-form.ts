@@ -1,11 +1,11 @@
 /** `<netsplit-given>`: the text of a starting point, such as given logs. The run follows it, and stays as it is while the text has an error. */
 
 import { html, render } from "lit-html";
+import { live } from "lit-html/directives/live.js";
 import { linkTo } from "../../app/address/address.ts";
 import type { App } from "../../app/app.ts";
 import { Part } from "../../app/elements/part.ts";
 import { replace, restart } from "../../app/run/run-again.ts";
-import { h } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { requestFrame, tracked } from "../../base/settled.ts";
 import { refusal } from "../../base/words.ts";
@@ -36,15 +36,8 @@ export async function openExample(app: App) {
 }
 
 class GivenForm extends Part {
-  #field = h("textarea", {
-    id: "given-text",
-    "aria-describedby": "given-hint given-error",
-    spellcheck: "false",
-    autocapitalize: "off",
-    autocomplete: "off",
-    wrap: "off",
-    oninput: () => void tracked(this.#readAfterPause()),
-  });
+  /** The text in the field. */
+  #text = "";
   /** The open run's starting point, as the lab writes it. */
   #current = "";
   #error = "";
@@ -59,19 +52,20 @@ class GivenForm extends Part {
     const text = this.app.run.given?.text ?? "";
     if (text !== this.#current) {
       this.#current = text;
-      this.#field.value = typedTexts.get(text) ?? text;
+      this.#text = typedTexts.get(text) ?? text;
       this.#error = "";
       this.#edits++;
     }
     this.#draw();
   }
 
-  async #readAfterPause() {
+  async #readAfterPause({ target }: Event) {
+    this.#text = (target as HTMLTextAreaElement).value;
     const edit = ++this.#edits;
     this.#draw();
     await new Promise((done) => setTimeout(done, TYPING_MS));
     if (edit !== this.#edits || !this.isConnected || this.app.run.failure) return;
-    const plan = this.app.run.need().givenPlan(this.#field.value);
+    const plan = this.app.run.need().givenPlan(this.#text);
     this.#error = plan.ok ? "" : refusal(plan.error);
     if (plan.ok) this.#open(plan.value);
     this.#draw();
@@ -83,7 +77,7 @@ class GivenForm extends Part {
     const isSame = plan.design === before.design && JSON.stringify(plan.nodes) === JSON.stringify(before.nodes);
     if (!isSame) openEdited(this.app, plan);
     this.#current = run.given?.text ?? "";
-    typedTexts.set(this.#current, this.#field.value);
+    typedTexts.set(this.#current, this.#text);
   }
 
   #toggleFaults() {
@@ -94,14 +88,14 @@ class GivenForm extends Part {
   #draw() {
     const { given, playground, offersLinks } = this.app.run;
     if (!given || !playground) return;
-    const lines = this.#field.value.split("\n").length;
-    this.#field.rows = Math.min(Math.max(lines, ROWS_MIN), ROWS_MAX);
-    this.#field.ariaInvalid = String(this.#error !== "");
+    const rows = Math.min(Math.max(this.#text.split("\n").length, ROWS_MIN), ROWS_MAX);
     render(
       html`
         <label for="given-text">${given.title}</label>
         <p id="given-hint" class="muted">${given.hint}</p>
-        ${this.#field}
+        <textarea id="given-text" aria-describedby="given-hint given-error" aria-invalid=${this.#error !== ""} rows=${rows}
+          spellcheck="false" autocapitalize="off" autocomplete="off" wrap="off" .value=${live(this.#text)}
+          @input=${(event: Event) => tracked(this.#readAfterPause(event))}></textarea>
         <p id="given-error" role="status">${this.#error}</p>
         <netsplit-hide-answers></netsplit-hide-answers>
         <div class="given-foot">

@@ -1,7 +1,6 @@
 /** The Share dialog's parts about `netsplit.html`: its download, and the choice to embed it. */
 
-import { html } from "lit-html";
-import { h } from "../../base/dom.ts";
+import { html, render } from "lit-html";
 import { IS_ONE_FILE, pageUrl } from "../../base/download/files.ts";
 import { t } from "../../base/language.ts";
 import { isPublished } from "../../base/published.ts";
@@ -10,7 +9,7 @@ import { field, select } from "../../ui/fields.ts";
 /** A copy may have been renamed. */
 const FILE = (IS_ONE_FILE && /[^/]+\.html?$/.exec(location.pathname)?.[0]) || "netsplit.html";
 
-const download = () => h("a", { href: pageUrl(FILE).href, download: FILE }, t("Download the lab as one file (HTML)"));
+const download = () => html`<a href=${pageUrl(FILE).href} download=${FILE}>${t("Download the lab as one file (HTML)")}</a>`;
 
 export function offlineCopy() {
   const use = t("For slides, put the file next to them and choose it as the source under Embed.");
@@ -27,13 +26,9 @@ export function sourceField() {
   const choices: [string, string][] = [["file", t("Offline copy")]];
   if (location.protocol !== "file:") choices.unshift(["site", t("This site")]);
   const source = select("source", choices, choices[0]?.[0] ?? "");
-  const hint = h(
-    "p",
-    { class: "muted", hidden: source.value !== "file" },
-    t("Put {file} in the same folder as your page or slides.", { file: FILE.replaceAll("%20", " ") }),
-    " ",
-    isPublished() && download(),
-  );
+  const hint = Object.assign(document.createElement("p"), { className: "muted", hidden: source.value !== "file" });
+  const advice = t("Put {file} in the same folder as your page or slides.", { file: FILE.replaceAll("%20", " ") });
+  render(html`${advice} ${isPublished() ? download() : null}`, hint);
   source.addEventListener("change", () => (hint.hidden = source.value !== "file"));
   return {
     field: field(t("Source#embed"), source),

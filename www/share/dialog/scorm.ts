@@ -2,7 +2,6 @@
 
 import { html } from "lit-html";
 import type { App } from "../../app/app.ts";
-import { h } from "../../base/dom.ts";
 import { fetchFile, IS_ONE_FILE } from "../../base/download/files.ts";
 import { language, t } from "../../base/language.ts";
 import { isPublished } from "../../base/published.ts";
@@ -21,7 +20,7 @@ export function scormPart(app: App) {
   const heading = html`<h3>${t("Learning platform")}</h3>`;
   const obstacle = whyNoPackage();
   if (obstacle) return html`${heading}<p>${obstacle}</p>`;
-  const said = h("span", { role: "status" });
+  const said = Object.assign(document.createElement("span"), { role: "status" });
   const onPress = () => tracked(verifyAndSave(app, said));
   return html`${heading}
     <p>${t("Upload the package to a platform such as Moodle. It hosts the scenario from its start, and keeps grades and work.")}</p>

@@ -6,7 +6,6 @@ import type { App } from "../../app/app.ts";
 import { holdRun, openDialog } from "../../app/elements/dialog.ts";
 import { currentBranchOf } from "../../app/run/branches.ts";
 import type { OpenTrace } from "../../app/run/runs.ts";
-import { h } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { fileName, runText, save } from "../../base/run-file.ts";
 import { isSandboxed } from "../../base/sandboxed.ts";
@@ -64,24 +63,19 @@ function linked(app: App, text: string, event: number) {
   const about = app.run.recording
     ? t("The link includes all messages and logs, and opens at event {n}.", { n: count(event) })
     : t("The link includes all your actions and opens at event {n}.", { n: count(event) });
-  return [
-    app.run.awaitsRun ? "" : h("p", null, about),
-    app.look.hidesAnswers
-      ? h("p", null, t("The link and the pictures hide the answers. A reader of the link can show them."))
-      : "",
-    app.run.program ? h("p", null, aboutCode(app)) : "",
-    copyable(t("Link"), lineToCopy(new URL(text, location.href).href)),
-    location.protocol === "file:"
-      ? h(
-          "p",
-          null,
-          t("This link names a file on your disk. Others can add the part from # onward to the address of their own copy."),
-        )
-      : "",
-    // The command line has no engine, and a recording can be too long for an argument.
-    app.run.program || app.run.recording ? "" : copyable(t("Command"), lineToCopy(`netsplit run --link '${text}'`)),
-    embed(app, text),
-  ];
+  const onDisk = t(
+    "This link names a file on your disk. Others can add the part from # onward to the address of their own copy.",
+  );
+  // The command line has no engine, and a recording can be too long for an argument.
+  const hasCommand = !app.run.program && !app.run.recording;
+  return html`
+    ${app.run.awaitsRun ? "" : html`<p>${about}</p>`}
+    ${app.look.hidesAnswers ? html`<p>${t("The link and the pictures hide the answers. A reader of the link can show them.")}</p>` : ""}
+    ${app.run.program ? html`<p>${aboutCode(app)}</p>` : ""}
+    ${copyable(t("Link"), lineToCopy(new URL(text, location.href).href))}
+    ${location.protocol === "file:" ? html`<p>${onDisk}</p>` : ""}
+    ${hasCommand ? copyable(t("Command"), lineToCopy(`netsplit run --link '${text}'`)) : ""}
+    ${embed(app, text)}`;
 }
 
 function aboutCode({ code }: App) {
@@ -99,11 +93,11 @@ function tooLong({ run }: App) {
 
 /** The embed options are built on demand. */
 function embed(app: App, link: string) {
-  const place = h("div");
+  const place = document.createElement("div");
   const fill = () => {
     if (!place.firstChild) place.append(embedOptions(app, link));
   };
-  return h("details", { ontoggle: fill }, h("summary", null, t("Embed")), place);
+  return html`<details @toggle=${fill}><summary>${t("Embed")}</summary>${place}</details>`;
 }
 
 function lessonPart(app: App, close: () => void) {
@@ -123,7 +117,7 @@ function slidesPart(app: App, close: () => void) {
 
 /** Exports the events up to the cursor for other tools. */
 function traces(app: App, lab: Lab, name: string) {
-  const said = h("span", { role: "status" });
+  const said = Object.assign(document.createElement("span"), { role: "status" });
   const write = async (format: "shiviz" | "jsonl", file: string) => {
     const full = await app.wasm.withTools(lab);
     if (!full) return;

@@ -5,7 +5,6 @@ import { live } from "lit-html/directives/live.js";
 import type { App } from "../../app/app.ts";
 import { openDialog } from "../../app/elements/dialog.ts";
 import type { Look } from "../../app/run/look.ts";
-import { h } from "../../base/dom.ts";
 import { loadStyles } from "../../base/download/files.ts";
 import { t } from "../../base/language.ts";
 import { isSandboxed } from "../../base/sandboxed.ts";
@@ -52,7 +51,7 @@ async function catchUp(copy: Lab, { speed, at_end, end_us, event }: Cursor) {
 }
 
 class SlidesDialog {
-  readonly #content = h("div", { class: "slides-content" });
+  readonly #content = Object.assign(document.createElement("div"), { className: "slides-content" });
   readonly dialog = openDialog(t("Save as slides"), () => [this.#content]);
   readonly #site =
     location.protocol === "file:"

@@ -1,13 +1,12 @@
 /** Prints slides in place of the page's usual printout. */
 
 import { render } from "lit-html";
-import { h } from "../../base/dom.ts";
 import type { Page } from "./layout.ts";
 import { pageTemplate } from "./page.ts";
 
 /** Applies to the browser's own Print command too, until the signal aborts. */
 export function printInstead(chosenPages: () => Page[], signal: AbortSignal) {
-  const sheet = h("div", { class: "slides-sheet" });
+  const sheet = Object.assign(document.createElement("div"), { className: "slides-sheet" });
   addEventListener("beforeprint", () => show(sheet, chosenPages()), { signal });
   addEventListener("afterprint", () => sheet.remove(), { signal });
   signal.addEventListener("abort", () => sheet.remove());
