@@ -13,6 +13,7 @@ const QUICK = [
   "systems/systems",
   "views/time-bar/time",
   // These need no browser.
+  "app/templates",
   "app/words",
   "course/catalog/order",
   "layout/styles",
