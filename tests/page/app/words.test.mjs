@@ -86,9 +86,9 @@ const NAMES = new Set(["Enter", "Escape", "Home", "End", "Tab", "Space", "Arial"
 test("what looks like a text of the page goes through t", async () => {
   for (const path of await modules()) {
     // The engine's texts are JavaScript errors. Code can catch and send them, so they must not depend on the language.
-    if (path.startsWith("engine/")) continue;
-    // The manual is in English.
-    if (path.startsWith("manual/")) continue;
+    if (path.startsWith("app/engine/")) continue;
+    // The manual is in English, and its search lists the words of each language itself.
+    if (path.startsWith("entries/manual/") || path.startsWith("course/search/")) continue;
     const code = (await source(path)).replaceAll(/\/\*[\s\S]*?\*\/|^\s*\/\/.*$/gm, "");
     // Words after an equals sign in brackets are selectors, and capitals after a dot are types.
     for (const { 1: before, 3: text } of code.matchAll(/(\bt\(\s*)?(["'])([A-Z][a-z]+(?:[ .:?].*?)?)\2/g)) {
