@@ -104,7 +104,7 @@ impl Callout {
         area
     }
 
-    fn role(&self) -> Role {
+    pub(crate) fn role(&self) -> Role {
         if self.is_violated { Role::Violated } else { Role::Ink }
     }
 

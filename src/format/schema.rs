@@ -363,6 +363,10 @@ pub struct Suggestion {
     pub result: String,
     /// The condition under which that is true.
     pub claim: String,
+    /// The callout on its last frame, which says what that frame proves.
+    pub callout: String,
+    /// The node or shape at which that callout points.
+    pub callout_at: String,
     /// The same steps with other settings or rules.
     pub remedy: Option<Remedy>,
 }
@@ -382,6 +386,12 @@ pub struct Remedy {
     pub claim: String,
     /// The measure that it must lower.
     pub harm: String,
+    /// Its ending, if that differs from the last step's.
+    pub until: String,
+    /// The callout on its last frame.
+    pub callout: String,
+    /// The node or shape at which that callout points.
+    pub callout_at: String,
 }
 
 /// An invitation to move a step's action to another time.

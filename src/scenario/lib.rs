@@ -28,8 +28,10 @@ pub mod course;
 #[doc(hidden)] // Public only for tests with programs in Rust.
 pub mod exercise;
 pub mod file;
-mod fix;
 #[doc(hidden)]
+#[doc(hidden)]
+pub mod film;
+mod fix;
 pub mod free_play;
 #[doc(hidden)]
 pub mod interview;

@@ -66,17 +66,14 @@ pub fn translated<'a>(lang: Lang, playground: &Scenario, suggestion: &Suggestion
 pub fn rehearse(playground: &Scenario, suggestion: &Suggestion, with_remedy: bool, lang: Lang) -> Result<Rehearsal, Diagnostic> {
     let failure = |message: String| Diagnostic::at(suggestion.id.as_str(), message, "");
     let text = |part: &str, english| translated(lang, playground, suggestion, part, english);
-    let mut scenario = scenario_of(playground, suggestion);
     let mut claim = &suggestion.claim;
     let mut result = text("result", &suggestion.result);
     if with_remedy {
         let remedy = suggestion.remedy.as_ref().ok_or_else(|| failure("it has no remedy".to_owned()))?;
-        scenario.plan = changed(scenario.plan, remedy.plan.clone());
         claim = &remedy.claim;
         result = text("remedy.result", &remedy.result);
     }
-    let info = systems::info(&scenario.system).ok_or_else(|| failure("its system is unknown".to_owned()))?;
-    let Compiled { plan, lesson } = compile(&scenario, info).map_err(|mut errors| errors.swap_remove(0))?;
+    let Compiled { plan, lesson } = compiled(playground, suggestion, with_remedy)?;
     let mut session = Session::open(plan, Config::default(), systems::open).map_err(|error| failure(error.to_string()))?;
 
     session.seek_time(first_step_us(&lesson));
@@ -106,14 +103,22 @@ pub fn first_step_us(playground: &Lesson) -> u64 {
 }
 
 /// The playground as a lesson with the suggestion's steps.
-fn scenario_of(playground: &Scenario, suggestion: &Suggestion) -> Scenario {
+pub(crate) fn compiled(playground: &Scenario, suggestion: &Suggestion, with_remedy: bool) -> Result<Compiled, Diagnostic> {
     let mut scenario = without_suggestions(playground);
     scenario.steps = suggestion.steps.clone();
     scenario.plan = changed(scenario.plan, suggestion.plan.clone());
     if suggestion.by_hand {
         scenario.plan.generator = None;
     }
-    scenario
+    if with_remedy && let Some(remedy) = &suggestion.remedy {
+        scenario.plan = changed(scenario.plan, remedy.plan.clone());
+        if let Some(last) = scenario.steps.last_mut().filter(|_| !remedy.until.is_empty()) {
+            last.until = remedy.until.clone();
+        }
+    }
+    let unknown = || Diagnostic::at(suggestion.id.as_str(), "its system is unknown", "");
+    let info = systems::info(&scenario.system).ok_or_else(unknown)?;
+    compile(&scenario, info).map_err(|mut errors| errors.swap_remove(0))
 }
 
 fn take_step(session: &mut Session, lesson: &Lesson, step: usize) -> Result<(), String> {

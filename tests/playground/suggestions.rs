@@ -1,9 +1,13 @@
-//! Each suggestion shows what it says, within a minute, and its remedy lessens the harm.
+//! Each suggestion shows what it says, within a minute, and ends on the frame that proves it. Its remedy lessens the harm.
 
+use crate::support::lab::{lab_of, seek};
+use netsplit::base::{NodeId, RunSide};
+use netsplit::drawing::layout::ViewOptions;
 use netsplit::lab::playback::{Goals, Playback};
 use netsplit::scenario::schema::{Scenario, Suggestion};
 use netsplit::scenario::suggestion::{rehearse, suggestions};
 use netsplit::scenario::{file, library};
+use netsplit::sim::plan::Action;
 use netsplit::timeline::{Config, Session};
 use netsplit::words::Lang;
 
@@ -43,9 +47,36 @@ fn watch(playground: &Scenario, suggestion: &Suggestion, with_remedy: bool) -> u
         lab.set_playing(true);
         lab.tick(FRAME_MS.into(), &mut |_| false);
         shown_ms += FRAME_MS;
+        assert_eq!(lab.cursor().end_us, lab.cursor().at_us, "{}: the time bar tells nothing ahead", suggestion.id);
+        if shown_ms % 1_000 == 0 && lab.pacing().callout.is_some() {
+            assert_no_node_is_hidden(&lab, &rehearsal.view, &suggestion.id);
+        }
     }
+    assert_eq!(lab.cursor().at_us, rehearsal.end_us, "{}: playback does not pass the last frame", suggestion.id);
+    seek(&mut lab, rehearsal.end_us);
+    let (text, subject) = match &suggestion.remedy {
+        Some(remedy) if with_remedy => (&remedy.callout, &remedy.callout_at),
+        _ => (&suggestion.callout, &suggestion.callout_at),
+    };
+    if subject.starts_with("second ") {
+        lab.set_focus(RunSide::Second);
+    }
+    let scene = lab.scene(&rehearsal.view, &ViewOptions::sized(1026.0, 434.0)).expect("the view exists");
+    assert_eq!(scene.find("callout").and_then(|shape| shape.label.as_ref()), Some(text), "{}", suggestion.id);
+    assert_no_node_is_hidden(&lab, &rehearsal.view, &suggestion.id);
     assert!(lab.branches()[0].interventions.iter().all(|action| !action.missed), "{}", suggestion.id);
     shown_ms
+}
+
+fn assert_no_node_is_hidden(lab: &Playback, view: &str, case: &str) {
+    for (width, height) in [(1026.0, 434.0), (360.0, 280.0)] {
+        let scene = lab.scene(view, &ViewOptions::sized(width, height)).expect("the view exists");
+        let Some(callout) = scene.find("callout") else { continue };
+        for node in scene.shapes.iter().filter(|shape| shape.id.as_deref().is_some_and(|id| id.starts_with("node:"))) {
+            let is_lane = node.area().width >= width / 2.0;
+            assert!(is_lane || !node.area().overlaps(callout.area()), "{case} at {width} px hides {:?}", node.id);
+        }
+    }
 }
 
 fn check(system: &str) {
@@ -89,4 +120,29 @@ fn a_result_that_the_run_does_not_show_is_refused() {
     suggestion.plan = suggestion.remedy.clone().expect("fencing").plan;
     let refusal = rehearse(&playground, &suggestion, false, Lang::En).expect_err("fencing prevents the overwrite");
     assert!(refusal.message.contains("is false"), "{refusal}");
+}
+
+#[test]
+fn an_action_during_a_film_leaves_its_remaining_steps_and_its_callout_behind() {
+    let playground = playground("raft");
+    let film = rehearse(&playground, &suggestions(&playground)[1], false, Lang::En).expect("the leader in the minority");
+    let mut lab = lab_of(film.plan);
+    let at_us = film.steps[1].at_us - 1;
+    seek(&mut lab, at_us);
+    assert!(lab.act(Action::Crash(NodeId(4))).expect("it runs").branched);
+    assert_eq!(lab.cursor().at_us, at_us);
+    seek(&mut lab, film.end_us);
+    assert!(!lab.session().run().cuts().is_empty(), "the last step would heal the partition");
+    assert!(lab.scene("cluster", &ViewOptions::sized(1026.0, 434.0)).expect("it exists").find("callout").is_none());
+}
+
+#[test]
+fn the_wait_for_a_crashed_holder_is_as_long_as_its_callout_says() {
+    let playground = playground("lock");
+    let crash = &suggestions(&playground)[1];
+    for (with_remedy, callout) in [(false, &crash.callout), (true, &crash.remedy.as_ref().expect("a shorter lease").callout)] {
+        let film = rehearse(&playground, crash, with_remedy, Lang::En).expect("it is built in");
+        let waited_s = (film.end_us - film.steps[1].at_us + 500_000) / 1_000_000;
+        assert!(callout.contains(&format!(" {waited_s} s")), "{waited_s} s: {callout}");
+    }
 }

@@ -416,7 +416,9 @@ fn the_page_names_no_system() {
         ];
         let here = namesakes.iter().filter(|(module, _)| path.ends_with(module));
         let source = here.fold(source, |source, (_, word)| source.replace(&format!("{word:?}"), ""));
-        let named = systems_named(&source.replace(r#"role: "region""#, "").replace(r#", "region", t("#, ", t("));
+        let named = systems_named(
+            &source.replace(r#"role: "region""#, "").replace(r#"role="region""#, "").replace(r#", "region", t("#, ", t("),
+        );
         complaints.extend(named.into_iter().map(|name| format!("{}: \"{name}\"", path.display())));
     }
     assert!(complaints.is_empty(), "the lab must tell the page:\n{}", complaints.join("\n"));

@@ -205,9 +205,14 @@ fn suggestion_texts(suggestion: &netsplit::scenario::schema::Suggestion) -> Vec<
     let key = |part: &str| format!("{}.{part}", suggestion.id);
     let mut texts =
         vec![(key("title"), &suggestion.title), (key("question"), &suggestion.question), (key("result"), &suggestion.result)];
+    texts.push((key("callout"), &suggestion.callout));
     texts.extend((1..).zip(&suggestion.steps).map(|(n, step)| (key(&format!("steps.{n}")), &step.text)));
     if let Some(remedy) = &suggestion.remedy {
-        texts.extend([(key("remedy"), &remedy.label), (key("remedy.result"), &remedy.result)]);
+        texts.extend([
+            (key("remedy"), &remedy.label),
+            (key("remedy.result"), &remedy.result),
+            (key("remedy.callout"), &remedy.callout),
+        ]);
     }
     texts
 }

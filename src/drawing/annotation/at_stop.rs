@@ -1,6 +1,6 @@
 //! Adds a whole callout to a finished picture, where playback stops: in a walkthrough, and at a playground's decisive event.
 
-use super::{Obstacles, avoid_lines, find, obstacles};
+use super::{Obstacles, avoid_lines, find, has_id_or_kind, obstacles};
 use crate::callout::{self, Callout};
 use crate::geometry::{Area, Point};
 use crate::label::Label;
@@ -11,7 +11,7 @@ use crate::sheet::{Sheet, rounded};
 /// The font sizes and the widths of the text beside a subject, best first.
 const FORMS: [(f64, f64); 5] = [(16.0, 300.0), (16.0, 230.0), (15.0, 420.0), (14.0, 250.0), (14.0, 180.0)];
 /// The same for a callout that lies over a small picture.
-const SMALL_FORMS: [(f64, f64); 4] = [(14.0, 310.0), (13.0, 250.0), (13.0, 190.0), (13.0, 140.0)];
+const SMALL_FORMS: [(f64, f64); 5] = [(14.0, 310.0), (13.0, 250.0), (13.0, 190.0), (13.0, 140.0), (13.0, 105.0)];
 /// The width below which a stage is small, pixels.
 const SMALL_WIDTH: f64 = 900.0;
 /// The space between the text and the bubble's outline, pixels.
@@ -36,7 +36,8 @@ const BLOCKED_COST: f64 = 90.0;
 const MAJOR_COST: f64 = 0.5;
 const MINOR_COST: f64 = 0.2;
 
-/// The shapes of a callout that stays only for a moment, so that the picture does not make room for it. It hides as little as it can.
+/// The shapes of a callout that stays only for a moment, so that the picture does not make room for it. It hides as little as it can,
+/// and never a node. If need be it loses its reason, and then its place.
 pub fn over(scene: &Scene, callout: &Callout, subject: Option<Area>) -> Vec<Shape> {
     let near = subject.unwrap_or(Area::around(Point::new(scene.width / 2.0, 0.0), 0.0, 0.0));
     let mut sheet = sheet_over(scene, near);
@@ -46,9 +47,19 @@ pub fn over(scene: &Scene, callout: &Callout, subject: Option<Area>) -> Vec<Shap
         avoid_lines(shape, &mut sheet.room.avoided);
     }
     let Obstacles { major, minor } = obstacles(scene, near);
-    let hiding_cost = |area: Area| MAJOR_COST * hidden_by(area, &major) + MINOR_COST * hidden_by(area, &minor);
+    let mut nodes = Vec::from_iter(scene.shapes.iter().filter(|shape| has_id_or_kind(shape, "node:")).map(Shape::area));
+    // A lane is no body, and has room for a callout.
+    nodes.retain(|node| node.width < scene.width / 2.0);
+    let hiding_cost = |area: Area| {
+        if nodes.iter().any(|node| node.overlaps(area)) {
+            return f64::INFINITY;
+        }
+        MAJOR_COST * hidden_by(area, &major) + MINOR_COST * hidden_by(area, &minor)
+    };
     let forms = if scene.width < SMALL_WIDTH { &SMALL_FORMS[..] } else { &FORMS };
-    match best_place(scene, &sheet, callout, forms, near, &hiding_cost) {
+    let brief = Callout { reason: String::new(), ..callout.clone() };
+    let place = |text: &Callout| best_place(scene, &sheet, text, forms, near, &hiding_cost);
+    match place(callout).or_else(|| place(&brief)) {
         Some((area, label)) => paint(sheet, callout, &label, area, subject),
         None => Vec::new(),
     }
@@ -159,9 +170,9 @@ fn sheet_over(scene: &Scene, subject: Area) -> Sheet {
 }
 
 fn paint(mut sheet: Sheet, callout: &Callout, label: &Label, area: Area, subject: Option<Area>) -> Vec<Shape> {
-    sheet.push(rounded(area, 8.0).filled(Role::Paper).outlined(Role::Ink, 1.5));
+    sheet.push(rounded(area, 8.0).filled(Role::Paper).outlined(callout.role(), 1.5));
     if let Some(subject) = subject {
-        point_at(&mut sheet, area, subject);
+        point_at(&mut sheet, area, subject, callout.role());
     }
     sheet.write(label, Point::new(area.left + PADDING, area.middle().y), Anchor::Start);
     sheet.describe(area, || callout::ID.to_owned(), || callout.text());
@@ -169,11 +180,11 @@ fn paint(mut sheet: Sheet, callout: &Callout, label: &Label, area: Area, subject
 }
 
 /// Draws a tail or else a dotted line, which passes behind whatever is in its way and ends in a shade on the subject.
-fn point_at(sheet: &mut Sheet, area: Area, subject: Area) {
+fn point_at(sheet: &mut Sheet, area: Area, subject: Area, role: Role) {
     let (root, tip) = callout::ends(area, subject);
     let length = root.distance(tip);
     if length <= TAIL_MAX && !sheet.room.blocks((root, tip)) {
-        return callout::draw_tail(sheet, area, subject, Role::Ink);
+        return callout::draw_tail(sheet, area, subject, role);
     }
     let mut dots = Vec::new();
     for n in 1..(length / DOT_GAP) as u16 {

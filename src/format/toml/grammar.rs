@@ -222,6 +222,8 @@ const STORY: Shape = Table(&[
 
 const SHOWN: Key = required("result", &PROSE, "What the run shows after the last step. It may contain measures.");
 const SHOWN_IF: Key = required("claim", &CONDITION, "The condition under which that is true.");
+const PROOF: Key = key("callout", &PROSE, "The callout on the last frame, which says what that frame proves.");
+const PROOF_AT: Key = key("callout_at", &Text("S1"), "The node or shape at which that callout points.");
 
 const SUGGESTION: Shape = Table(&[
     required("id", &Text("minority"), "Its name in calls and translations."),
@@ -233,14 +235,19 @@ const SUGGESTION: Shape = Table(&[
     required("steps", &List(&STEP), "The steps that the page performs."),
     SHOWN,
     SHOWN_IF,
+    PROOF,
+    PROOF_AT,
     key("remedy", &REMEDY, "The same steps with other settings or rules."),
 ]);
 
 const REMEDY: Shape = Table(&[
     required("label", &Text("Again with pre-vote"), "The text of its button."),
     required("plan", &FIX_PLAN, "The keys that differ from the suggestion's plan."),
+    key("until", &Text("after 300 ms"), "Its ending, if that differs from the last step's."),
     SHOWN,
     SHOWN_IF,
+    PROOF,
+    PROOF_AT,
     required("harm", &MEASURE, "The measure that it must lower."),
 ]);
 

@@ -59,6 +59,8 @@ pub(super) struct Pacer {
     reading_ms: f64,
     /// True from a fault or a repair until the next key event.
     awaits_effect: bool,
+    /// The time of a film's last frame, into which playback eases as into a key event.
+    end_us: Option<u64>,
     factor: f64,
 }
 
@@ -93,12 +95,17 @@ impl Playback {
 
     /// Plays one frame. The result has a story only if the frame has reached a key event or a recorded action.
     pub(super) fn play_frame(&mut self, elapsed_ms: f64, spent: Spent<'_>) -> TickRow {
+        let end_us = self.run.film_end_ahead_us();
+        let limit_us = end_us.unwrap_or(u64::MAX);
         let Some(mut pacer) = self.take_pacer() else {
-            return self.transport.play(&mut self.run, Stride { elapsed_ms, limit_us: u64::MAX, position_max: u64::MAX }, spent);
+            return self.transport.play(&mut self.run, Stride { elapsed_ms, limit_us, position_max: u64::MAX }, spent);
         };
+        pacer.end_us = end_us;
         let actions_before = self.run.session.player().next_intervention();
         let mut row = match pacer.stride(elapsed_ms, self.transport.speed, self.is_in_outage()) {
-            Some(stride) => self.transport.play(&mut self.run, stride, spent),
+            Some(stride) => {
+                self.transport.play(&mut self.run, Stride { limit_us: stride.limit_us.min(limit_us), ..stride }, spent)
+            }
             None => TickRow { moved: true, ..TickRow::default() },
         };
         pacer.place = Place::of(&self.run.session);
@@ -121,7 +128,9 @@ impl Playback {
         let run = &mut self.run;
         let script = run.interventions[first..].to_vec();
         before.advance_to(script[0].at.at_us, &[]);
-        let press = &script[..press_length(run, &before, &script)];
+        // A film's step is one press, however many actions it has.
+        let step_length = run.film().map(|_| script.partition_point(|done| done.at.at_us == script[0].at.at_us));
+        let press = &script[..step_length.unwrap_or_else(|| press_length(run, &before, &script))];
         while run.session.player().next_intervention() < first + press.len() && run.session.step() == Stop::Reached {}
         let branch = run.session.cursor().branch;
         let taken = press.iter().filter(|done| !run.session.is_missed_on(branch, done.n));
@@ -166,6 +175,7 @@ impl Pacer {
             callout: None,
             reading_ms: if just_done.is_some() { ACTION_MS } else { 0.0 },
             awaits_effect: just_done.is_some_and(|last| !matches!(last.action, Action::Request { .. })),
+            end_us: None,
             factor: 1.0,
         }
     }
@@ -204,7 +214,8 @@ impl Pacer {
         if let Some(told) = &self.callout {
             return DWELL_FACTOR.min(distance_to(told.key_event.next_us) / self.reading_ms);
         }
-        let Some(next_us) = self.lookahead.next().map(|next| next.event.at_us).or(self.lookahead.action_us()) else { return 1.0 };
+        let next_us = self.lookahead.next().map(|next| next.event.at_us).or(self.lookahead.action_us());
+        let Some(next_us) = next_us.into_iter().chain(self.end_us).min() else { return 1.0 };
         let distance_ms = distance_to(next_us);
         if self.reading_ms > 0.0 {
             (distance_ms / self.reading_ms).min(1.0)

@@ -11,6 +11,7 @@ use super::code::ProgramRow;
 use super::playground::PlaygroundRow;
 use super::story::LastEnding;
 use netsplit_contract::run::Run;
+use netsplit_scenario::film::Film;
 use netsplit_scenario::walkthrough::Route;
 use netsplit_scenario::{Compiled, Lesson, free_play};
 use netsplit_sim::plan::Plan;
@@ -34,6 +35,7 @@ pub(crate) enum RunKind {
     Exercise(Box<Script>),
 }
 
+#[derive(Clone)]
 pub(crate) struct PlaygroundRun {
     pub(crate) setup: &'static Setup,
     /// `SYSTEM/play`, the released plan with a few scripted requests that a bare system's address opens, or the walkthrough that
@@ -43,6 +45,8 @@ pub(crate) struct PlaygroundRun {
     pub(crate) texts: Option<Lesson>,
     /// Whether playback slows down at key events.
     pub(crate) is_paced: bool,
+    /// The film with which the run opened. The reader may have left it since.
+    film: Option<Film>,
 }
 
 /// A scenario with its own plan, and the results that take a replay to find.
@@ -89,15 +93,16 @@ impl RunKind {
             Some(scenario) => match playground_setup(&plan.system) {
                 Some(setup) if scenario.lesson.is_walkthrough() && plan.taken_over_at().is_some() => {
                     let texts = Some(scenario.lesson.clone());
-                    RunKind::playground(setup, scenario, texts)
+                    RunKind::playground(plan, setup, scenario, texts)
                 }
                 _ => RunKind::of_scenario(scenario, run),
             },
         }
     }
 
-    pub(crate) fn playground(setup: &'static Setup, origin: Compiled, texts: Option<Lesson>) -> RunKind {
-        RunKind::Playground(Box::new(PlaygroundRun { setup, origin, texts, is_paced: false }))
+    fn playground(plan: &Plan, setup: &'static Setup, origin: Compiled, texts: Option<Lesson>) -> RunKind {
+        let film = Film::of(&origin.lesson, plan);
+        RunKind::Playground(Box::new(PlaygroundRun { setup, origin, texts, is_paced: false, film }))
     }
 
     /// Whether this is a playground that began as a walkthrough.
@@ -133,7 +138,7 @@ impl RunKind {
         // An origin without a script matches every plan without requests, even one with a schedule of faults.
         let has_own_schedule = !plan.is_playground() && origin.plan.faults != plan.faults;
         match playground_setup(&plan.system) {
-            Some(setup) if !has_own_schedule => RunKind::playground(setup, origin, texts),
+            Some(setup) if !has_own_schedule => RunKind::playground(plan, setup, origin, texts),
             _ => RunKind::Custom(Some(Box::new(origin))),
         }
     }
@@ -191,6 +196,17 @@ fn is_only_playground(Compiled { plan, lesson }: &Compiled) -> bool {
 }
 
 impl OpenRun {
+    /// The film that the current branch shows.
+    pub(crate) fn film(&self) -> Option<&Film> {
+        let RunKind::Playground(playground) = &self.kind else { return None };
+        playground.film.as_ref().filter(|film| film.actions == self.interventions)
+    }
+
+    /// The time of that film's last frame, if it lies ahead of the cursor.
+    pub(crate) fn film_end_ahead_us(&self) -> Option<u64> {
+        Some(self.film()?.end_us).filter(|end_us| *end_us > self.session.cursor().moment.at_us)
+    }
+
     #[doc(hidden)]
     pub fn kind(&self) -> Option<KindRow> {
         Some(match &self.kind {

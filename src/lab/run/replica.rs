@@ -23,7 +23,7 @@ impl OpenRun {
         let session = opened.map_err(|error| Problem::of_plan(lang, error))?;
         let mut replica = match (&self.kind, self.kind.scenario()) {
             (RunKind::Playground(run), _) => {
-                let kind = RunKind::playground(run.setup, run.origin.clone(), run.texts.clone());
+                let kind = RunKind::Playground(run.clone());
                 OpenRun::of_kind(kind, session, lang, Goals::default())
             }
             (_, Some(scenario)) => OpenRun::of_lesson(session, lang, scenario.clone()),

@@ -8,7 +8,6 @@ mod lesson;
 mod played;
 mod recap;
 mod scripted;
-mod suggested;
 mod walkthrough;
 
 use crate::run::{OpenRun, Spent};

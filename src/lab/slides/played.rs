@@ -1,6 +1,5 @@
 //! The slides of a played run: the state before, each key moment, and what happened in all.
 
-use super::suggested::{Candidates, Suggested};
 use super::{DeckOptions, Draft, Outline, Storyboard, no_slides};
 use crate::moments::{KeyEvent, KeyMoment, KeyMomentSearch, MomentKind};
 use crate::run::kind::RunKind;
@@ -10,6 +9,7 @@ use crate::stage::MomentCallout;
 use netsplit_base::RunSide;
 use netsplit_contract::inspect::Status;
 use netsplit_drawing::layout::ViewOptions;
+use netsplit_scenario::suggestion::Rehearsal;
 use netsplit_sim::plan::Moment;
 use netsplit_toolkit::given::Question;
 use netsplit_toolkit::playground::TRAFFIC;
@@ -23,8 +23,8 @@ const UNPLAYED_MS: f64 = 15_000.0;
 struct Played {
     replica: OpenRun,
     search: KeyMomentSearch,
-    candidates: Candidates,
-    suggested: Option<Suggested>,
+    /// The author's words, if the run is a film.
+    rehearsal: Option<Rehearsal>,
     from: Moment,
     to_us: u64,
     moments: Vec<KeyMoment>,
@@ -50,8 +50,7 @@ pub(super) fn storyboard(open: &OpenRun, options: &DeckOptions) -> Result<Box<dy
         replica,
         // Whether an event is a key event depends on those before it, which may lie outside the range.
         search: KeyMomentSearch::new(open, from.min(opening), to_us)?,
-        candidates: Candidates::of(open),
-        suggested: None,
+        rehearsal: open.film().and_then(|film| film.rehearsal(open.lang())),
         from,
         to_us,
         moments: Vec::new(),
@@ -93,13 +92,7 @@ fn first_view(open: &OpenRun) -> String {
 
 impl Storyboard for Played {
     fn outline(&mut self, spent: Spent<'_>) -> Option<Outline> {
-        if let Some(suggested) = self.candidates.find(&self.replica, spent) {
-            self.suggested = Some(suggested);
-            self.search.joins_presses = true;
-        }
-        if !self.candidates.is_empty() {
-            return None;
-        }
+        self.search.joins_presses = self.rehearsal.is_some();
         self.moments = self.search.work(spent)?;
         self.moments.retain(|moment| moment.shown.at_us >= self.from.at_us);
         if self.replica.hides_answers() {
@@ -142,8 +135,8 @@ impl Played {
 
     fn title(&self) -> String {
         let RowContext { lang, names } = self.replica.row_context();
-        if let Some(suggested) = &self.suggested {
-            return format!("{}: {}", system_name(*lang, names.system), suggested.title);
+        if let Some(film) = self.replica.film() {
+            return format!("{}: {}", system_name(*lang, names.system), film.title(*lang));
         }
         match self.replica.opened_lesson() {
             Some(lesson) => lesson_text(*lang, lesson, "title", &lesson.title).to_owned(),
@@ -197,8 +190,9 @@ impl Played {
 
     /// A suggestion's author has written a sentence for each press.
     fn title_of<'a>(&'a self, moment: &'a KeyMoment) -> &'a str {
-        match self.suggested.as_ref().and_then(|suggested| suggested.step_at(moment.at_us)) {
-            Some(step) if moment.is_press() => step,
+        let mut steps = self.rehearsal.iter().flat_map(|rehearsal| &rehearsal.steps);
+        match steps.find(|step| step.at_us == moment.at_us) {
+            Some(step) if moment.is_press() => &step.text,
             _ => moment.title(),
         }
     }
@@ -213,10 +207,10 @@ impl Played {
             return String::new();
         }
         let mut paragraphs = Vec::new();
-        if let Some(Suggested { demo, .. }) = &self.suggested
-            && demo.end_us == self.to_us
+        if let Some(rehearsal) = &self.rehearsal
+            && rehearsal.end_us == self.to_us
         {
-            paragraphs.push(demo.result.clone());
+            paragraphs.push(rehearsal.result.clone());
         }
         for &which in self.replica.sides() {
             let mut told = self.outages(which);
@@ -234,7 +228,7 @@ impl Played {
         if sentences.is_empty() && service.state.is_outage() {
             // The outage begins at this very moment.
             sentences.push(format!("{}.", service.headline));
-        } else if sentences.is_empty() && self.suggested.is_none() && run.session.part(which).violation_count() == 0 {
+        } else if sentences.is_empty() && self.rehearsal.is_none() && run.session.part(which).violation_count() == 0 {
             sentences.push(run.with_run_name(which, self.say("slides.no-outage", &[])));
         }
         sentences

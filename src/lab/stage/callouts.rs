@@ -1,4 +1,4 @@
-//! The texts that stand in a picture: a lesson's caption, a walkthrough's stop, and the callout of a key event.
+//! The texts that stand in a picture: a lesson's caption, a walkthrough's stop, and the callouts of key events and films.
 
 use super::Stage;
 use crate::moments::KeyEvent;
@@ -68,8 +68,7 @@ impl Stage<'_> {
             return None;
         }
         let text = Callout::of_sentences(&self.run.meaning_of(&callout.key_event)?);
-        let naming = if options.naming == Naming::None { Naming::Ids } else { options.naming };
-        let mut scene = self.bare_scene(view, &ViewOptions { naming, callout_elsewhere: true, ..options.clone() })?;
+        let mut scene = self.scene_for_callout(view, options)?;
         let subject = callout.subject_area(&scene);
         let mut wanted =
             Placed { view: view.to_owned(), size: (scene.width, scene.height), lang: options.lang, subject, shapes: Vec::new() };
@@ -81,6 +80,28 @@ impl Stage<'_> {
         }
         scene.shapes.extend_from_slice(&placed.iter().find(|known| known.view == view)?.shapes);
         Some(scene)
+    }
+
+    /// The last frame of a film with its callout; `None` at any other moment, and if the callout is about the other run.
+    pub(super) fn film_ending(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
+        let film = self.run.film().filter(|film| film.end_us == self.run.session.cursor().moment.at_us)?;
+        let (text, subject) = film.callout(options.lang);
+        let (run, subject) = split_run(subject);
+        if run != self.run.focus() || options.draft.is_some() {
+            return None;
+        }
+        let callout = Callout { is_violated: self.run.session.part(run).violation_count() > 0, ..Callout::of_sentences(text) };
+        let mut scene = self.scene_for_callout(view, options)?;
+        let subject = annotation::subject_area(&scene, &self.run.subject_id(subject));
+        let shapes = annotation::over(&scene, &callout, subject);
+        scene.shapes.extend(shapes);
+        Some(scene)
+    }
+
+    /// A view without its own callout, and with the ids by which another one finds its subject.
+    fn scene_for_callout(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
+        let naming = if options.naming == Naming::None { Naming::Ids } else { options.naming };
+        self.bare_scene(view, &ViewOptions { naming, callout_elsewhere: true, ..options.clone() })
     }
 
     /// The picture of a run on its route. A stop's text stands in a band below the view, unless the caller shows it elsewhere.

@@ -7,5 +7,4 @@ pub(super) static EVENTS: &[KeyEventKind] = &[
     KeyEventKind::new("paxos.campaigns", "paxos.meaning.timeout").shared(),
     KeyEventKind::new("paxos.steps-down", "paxos.meaning.outbid"),
     KeyEventKind::new("paxos.adopts", "paxos.meaning.adopts"),
-    KeyEventKind::new("raft.client-retries", "raft.meaning.retry"),
 ];

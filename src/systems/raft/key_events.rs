@@ -1,5 +1,6 @@
 //! The events at which the playground slows down.
 
+use super::core::Role;
 use super::{Raft, members};
 use netsplit_contract::system::CheckedWorld;
 use netsplit_toolkit::key_events::{KeyEventKind, Occurrence};
@@ -13,12 +14,11 @@ pub(super) static EVENTS: &[KeyEventKind] = &[
     KeyEventKind::new("raft.times-out", "raft.meaning.timeout").shared(),
     KeyEventKind::new("raft.times-out-pre", "raft.meaning.pre-vote").shared(),
     KeyEventKind::new("raft.asks-again", "raft.meaning.no-majority").shared(),
-    KeyEventKind::new("raft.vote-refused-log", "raft.meaning.stale").about("candidate").shared(),
-    KeyEventKind::new("raft.pre-vote-refused-log", "raft.meaning.stale").about("candidate").shared(),
-    KeyEventKind::new("raft.pre-vote-refused-leader", "raft.meaning.loyal").about("candidate").shared(),
+    KeyEventKind::new("raft.vote-refused-log", "raft.meaning.stale").about("candidate").shared().when(is_undecided),
+    KeyEventKind::new("raft.pre-vote-refused-log", "raft.meaning.stale").about("candidate").shared().when(is_undecided),
+    KeyEventKind::new("raft.pre-vote-refused-leader", "raft.meaning.loyal").about("candidate").shared().when(is_undecided),
     KeyEventKind::new("raft.steps-down-term", "raft.meaning.deposed").when(has_led),
     KeyEventKind::new("raft.steps-down-quorum", "raft.meaning.no-quorum"),
-    KeyEventKind::new("raft.client-retries", "raft.meaning.retry"),
     KeyEventKind::new("raft.proposes", "raft.meaning.overtaken").at(new_entry).when(is_overtaken),
     KeyEventKind::new("raft.sends-snapshot", "raft.meaning.snapshot").about("follower"),
 ];
@@ -29,6 +29,15 @@ fn deleted_entry(occurrence: &Occurrence<'_>) -> Option<String> {
 
 fn new_entry(occurrence: &Occurrence<'_>) -> Option<String> {
     Some(format!("entry:{}:{}", occurrence.node.0, occurrence.number("index")?))
+}
+
+/// Whether the note's candidate still stands for election, with the log that its request has described.
+fn is_undecided(occurrence: &Occurrence<'_>) -> bool {
+    let Some(live) = CheckedWorld::<Raft>::of(occurrence.run) else { return false };
+    let Some(id) = occurrence.named("candidate") else { return false };
+    let Some(server) = members::servers(live.world()).nth(id.index()) else { return false };
+    let is_candidate = matches!(server.role(), Role::Candidate { .. } | Role::PreCandidate { .. });
+    is_candidate && occurrence.number("its_last_index").is_none_or(|index| index == server.log().last_index())
 }
 
 /// Whether a server that steps down was a leader. A candidate has no entry of its own term.

@@ -155,24 +155,24 @@ export async function repeatActions(app: App, interventions: Plan["interventions
   const from_us = Math.max(0, Math.round(Math.min(...times) - LEAD_IN_MS * lab.cursor().speed));
   if (replace(app, { ...lab.plan(), interventions }, "")) {
     app.caption.say(t("Your actions are repeated at their times."));
-    await playRecorded(app, from_us, Math.max(...times));
+    // With all of them played unseen, an action of the reader forks a branch without the remaining ones.
+    const repeating = app.run.need();
+    repeating.pause();
+    await tracked(repeating.seekTime(Math.max(...times)));
+    if (repeating !== app.lab) return;
+    await playFrom(app, from_us);
     const skipped = app.actions.doneUntil(Infinity).filter(({ missed }) => missed);
     if (skipped.length > 0)
       app.caption.say(t("These actions no longer apply: {actions}.", { actions: list(skipped.map(({ text }) => text)) }));
   }
 }
 
-/**
- * Plays a run whose actions lie ahead, and keeps the caption until then. The run is first played to `to_us` unseen, so that an action
- * of the reader forks a branch without the remaining ones.
- */
-export async function playRecorded(app: App, from_us: number, to_us: number) {
+/** Plays a run whose actions lie ahead, and keeps the caption until then. */
+export async function playFrom(app: App, from_us: number) {
   const lab = app.run.need();
   lab.pause();
-  for (const at_us of [to_us, from_us]) {
-    const reached = await tracked(lab.seekTime(at_us));
-    if (!reached.ok || lab !== app.lab) return;
-  }
+  const reached = await tracked(lab.seekTime(from_us));
+  if (!reached.ok || lab !== app.lab) return;
   app.run.moved();
   app.time.play();
 }

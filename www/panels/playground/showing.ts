@@ -1,12 +1,14 @@
 /** Plays a suggestion's run. Its actions are ordinary ones, so the reader can rewind, share it, or take over. */
 
 import type { App } from "../../app/app.ts";
-import { playRecorded, startSuggestion } from "../../app/run/run-again.ts";
-import type { EventRow, Rehearsal } from "../../netsplit.js";
+import { playFrom, startSuggestion } from "../../app/run/run-again.ts";
+import type { EventRow, Lab, Rehearsal } from "../../netsplit.js";
 
 export class Showing {
   /** `left` means that the reader has acted, or has gone to another run or branch. */
   state: "starting" | "playing" | "done" | "left" = "starting";
+  /** The lab that plays it. */
+  lab: Lab | null = null;
   #branch = "";
   #restore = () => {};
 
@@ -15,9 +17,11 @@ export class Showing {
     readonly rehearsal: Rehearsal,
   ) {}
 
-  async start(title: string) {
+  /** @param opening the first caption, which must be true before any step */
+  async start(opening: string) {
     const { app, rehearsal } = this;
-    if (!startSuggestion(app, rehearsal.plan, `${title}.`)) return this.leave();
+    if (!startSuggestion(app, rehearsal.plan, opening)) return this.leave();
+    this.lab = app.lab;
     this.#branch = app.run.branchKey;
     app.look.setView(rehearsal.view);
     const { speed, by_event } = app.run.need().cursor();
@@ -30,7 +34,7 @@ export class Showing {
       app.caption.retell = retell;
       app.lab?.pauseOn("violation", app.settings.values.stopAtViolation);
     };
-    await playRecorded(app, rehearsal.start_us, rehearsal.end_us);
+    await playFrom(app, rehearsal.start_us);
     if (this.state === "starting") this.state = "playing";
   }
 
@@ -51,7 +55,7 @@ export class Showing {
     void this.#conclude();
   }
 
-  /** The last frame has played beyond the moment that the result describes. */
+  /** Holds the last frame, once all events of its instant have happened. */
   async #conclude() {
     const { run, time, caption } = this.app;
     await time.seekTime(this.rehearsal.end_us);

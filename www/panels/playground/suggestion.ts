@@ -29,6 +29,8 @@ class Suggestions extends Part {
   #opened() {
     const system = this.app.run.playground?.system ?? "";
     if (system !== this.#system) this.#choose(0);
+    // Results describe the film on screen, and no later run.
+    else if (this.app.lab !== this.#showing?.lab) this.#results = [];
     this.#system = system;
     this.#draw();
   }
@@ -65,7 +67,7 @@ class Suggestions extends Part {
     if (!remedy) this.#results = [];
     this.#showing?.leave();
     this.#showing = new Showing(this.app, rehearsal.value);
-    void this.#showing.start(remedy ?? suggestion.title);
+    void this.#showing.start(remedy ? `${remedy}.` : suggestion.question);
     this.dispatchEvent(new Event("needs-picture"));
   }
 
