@@ -63,6 +63,12 @@ impl Clock {
         saturate(true_us as u128 * rate / MILLION as u128)
     }
 
+    /// The true time from which it has had its rate.
+    #[doc(hidden)]
+    pub fn since_us(&self) -> u64 {
+        self.since_us
+    }
+
     /// The wall clock jumps.
     pub fn jump(&mut self, by_us: i64) {
         self.wall_us = self.wall_us.saturating_add(by_us);

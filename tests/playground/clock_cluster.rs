@@ -32,7 +32,7 @@ fn one_message(clock: &str) -> Plan {
 #[test]
 fn a_message_carries_its_stamp_and_marks_what_it_raises() {
     let cases = [
-        ("vector", "2 0 0", "S1: 2 (raised from 0), S2: 1 (own), S3: 0"),
+        ("vector", "2 0 0", "S1: 2 (was 0), S2: 1, S3: 0"),
         ("lamport", "2", "counter: 3 (raised from 0)"),
         ("hybrid", "0.700 s 0", "time: 0.700 s (raised from 0.000 s), counter: 1, 300 ms ahead of its clock"),
         ("itc", "2 0 0", "1/4: 2 (raised from 0)"),
@@ -103,7 +103,7 @@ fn a_count_after_a_restart_rises_from_zero() {
     wait(&mut lab, 360_000);
     let scene = picture(&lab);
     let spoken = label_of(&scene, "node:1");
-    assert!(spoken.contains("S1: 1' (raised from 0')"), "{spoken}");
+    assert!(spoken.contains("S1: 1' (was 0')"), "{spoken}");
 }
 
 #[test]

@@ -177,7 +177,7 @@ fn without_traffic_the_coordinators_crash_asks_for_a_request() {
 
 #[test]
 fn dns_keeps_a_slow_region_and_a_failing_one() {
-    for (kind, headline, figure) in [("slow", "Requests take up to", "Time per request"), ("failing", "% of", "30 %")] {
+    for (kind, headline, figure) in [("slow", "Requests take up to", "Time per request"), ("failing", "15 % of", "180")] {
         let mut lab = lab_at(plan_of("router/play"), 40 * SECOND);
         apply(&mut lab, Use::Switch(kind, 2));
         wait(&mut lab, 200 * SECOND);

@@ -252,7 +252,7 @@ fn raft_names_a_fast_clock_and_the_remedy_works() {
 
 #[test]
 fn paxos_and_locks_name_fast_clocks() {
-    for (system, cause) in [("paxos", "and keep starting elections."), ("lock", "so leases expire there too early.")] {
+    for (system, cause) in [("paxos", "and keep starting elections."), ("lock", "have fast clocks.")] {
         let mut lab = lab_of(plan(&format!("{system}/play")));
         wait(&mut lab, SECOND);
         for node in 0..3 {
@@ -278,6 +278,17 @@ fn every_card_names_message_loss_while_it_lasts() {
         lab.act(loss(0)).expect("it is a valid rate");
         assert!(!says(&lab).contains("messages are lost"), "{}: {}", scenario.id, says(&lab));
     }
+}
+
+#[test]
+fn heavy_loss_has_one_headline() {
+    let mut plan = plan("raft/play");
+    plan.network.default.loss_ppm = 300_000;
+    let mut lab = lab_of(plan);
+    wait(&mut lab, 2 * SECOND);
+    let cards = Vec::from_iter((0..10).flat_map(|_| sample(&mut lab, SECOND)).map(|(_, card)| card));
+    assert!(cards.iter().any(|card| card.state == Up) && cards.iter().any(|card| card.harm));
+    assert!(cards.iter().all(|card| card.headline == "Writes may stall"), "{cards:?}");
 }
 
 #[test]

@@ -89,7 +89,7 @@ impl Knowledge<'_> {
             unaware.retain(|node| self.known(*node, source) < self.known(source, source));
             unaware.retain(|node| self.probe.has_passed(self.log.heard(*node, source).at_us.saturating_add(patience_us)));
             let Some(first) = unaware.first() else { continue };
-            let missed = self.tell_missed("clock.service.missed-of", &unaware, &[source]).node("source", source);
+            let missed = self.tell_missed("clock.service.missed", &unaware, &[source]);
             let mut service = Service::new(ServiceState::Partial, behind(&unaware), missed);
             service.reason.extend(self.rejection(*first, source));
             return Some(service);
@@ -117,7 +117,7 @@ impl Knowledge<'_> {
     }
 
     fn tell_missed(&self, key: &'static str, group: &[NodeId], sources: &[NodeId]) -> Phrase {
-        Phrase::new(key).nodes(group).number("n", self.missed(group, sources))
+        Phrase::new(key).nodes(group).named_nodes("others", sources).number("n", self.missed(group, sources))
     }
 
     /// The number of the sources' events that no process of the group knows of.

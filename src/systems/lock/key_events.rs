@@ -5,6 +5,7 @@ use super::checks::clock;
 use super::core::message::Message;
 use super::core::role::Role;
 use netsplit_base::NodeId;
+use netsplit_contract::inspect::NodeStatus;
 use netsplit_contract::system::CheckedWorld;
 use netsplit_toolkit::key_events::{KeyEventKind, Occurrence};
 
@@ -12,9 +13,12 @@ pub(super) static EVENTS: &[KeyEventKind] = &[
     KeyEventKind::new("lock.asks", "lock.meaning.expired").when(have_keys_expired),
     KeyEventKind::new("lock.stores", "lock.meaning.expired").when(have_keys_expired),
     KeyEventKind::new("lock.expires", "lock.meaning.lease-expired").about("client"),
-    KeyEventKind::new("lock.holds", "lock.meaning.next-holder").after(&["lock.meaning.expired", "lock.meaning.lease-expired"]),
+    KeyEventKind::new("lock.holds", "lock.meaning.next-holder")
+        .after(&["lock.meaning.expired", "lock.meaning.lease-expired"])
+        .when(follows_silent_holder),
     KeyEventKind::new("lock.rejects", "lock.meaning.rejected"),
-    KeyEventKind::new("lock.accepts", "lock.meaning.accepted-late").when(is_from_former_holder),
+    KeyEventKind::new("lock.accepts", "lock.meaning.accepted-late").when(|write| is_harmless(write) && fence(write) > 0),
+    KeyEventKind::new("lock.accepts", "lock.meaning.unfenced").when(is_harmless),
     KeyEventKind::new("lock.accepts", "lock.meaning.overtaken").when(overtakes_a_write),
     KeyEventKind::new("lock.writes-not", "lock.meaning.noticed").when(|occurrence| !is_write_in_flight(occurrence)),
     KeyEventKind::new("lock.too-late", "lock.meaning.too-late"),
@@ -22,18 +26,44 @@ pub(super) static EVENTS: &[KeyEventKind] = &[
     KeyEventKind::new("raft.becomes-leader", "raft.meaning.leader"),
 ];
 
+/// Whether the previous holder is another client, which does not run or may be cut off.
+fn follows_silent_holder(occurrence: &Occurrence<'_>) -> bool {
+    let Some(live) = CheckedWorld::<Locks>::of(occurrence.run) else { return false };
+    let holders = Vec::from_iter(live.checks().leases().beliefs().map(|hold| hold.client));
+    let [.., previous, _] = holders[..] else { return false };
+    let is_silent = occurrence.run.status(previous) != Some(NodeStatus::Running) || !occurrence.run.cuts().is_empty();
+    previous != occurrence.node && is_silent
+}
+
+/// The fencing token of the latest write; 0 without fencing.
+fn fence(occurrence: &Occurrence<'_>) -> u64 {
+    let live = CheckedWorld::<Locks>::of(occurrence.run);
+    live.and_then(|live| live.checks().leases().writes().last()).map_or(0, |latest| latest.write.fence)
+}
+
+/// Whether a former holder's write overwrites none of a later holder. One that does is a violation as soon as it is on disk,
+/// and playback must not linger before that.
+fn is_harmless(occurrence: &Occurrence<'_>) -> bool {
+    let Some(live) = CheckedWorld::<Locks>::of(occurrence.run) else { return false };
+    let leases = live.checks().leases();
+    let granted_us = |token| leases.beliefs().find(|hold| hold.token == token).map(|hold| hold.from_us);
+    let accepted = Vec::from_iter(leases.writes().filter(|write| write.accepted).map(|write| write.write.token));
+    let overwrites = matches!(accepted[..], [.., before, latest] if granted_us(before) > granted_us(latest));
+    is_from_former_holder(occurrence) && !overwrites
+}
+
 fn is_from_former_holder(occurrence: &Occurrence<'_>) -> bool {
     let Some(live) = CheckedWorld::<Locks>::of(occurrence.run) else { return false };
     let mut holds = live.checks().leases().beliefs().filter(|hold| hold.until_us > occurrence.event.at_us);
     !holds.any(|hold| Some(hold.client) == occurrence.named("client"))
 }
 
-/// Whether the write of another client than the note's is still on its way.
+/// Whether the holder has written while the write of another client is still on its way.
 fn overtakes_a_write(occurrence: &Occurrence<'_>) -> bool {
     let Some(live) = CheckedWorld::<Locks>::of(occurrence.run) else { return false };
     let world = live.world();
     let mut others = world.kernel().flights().filter(|(_, flight)| Some(flight.envelope.from) != occurrence.named("client"));
-    others.any(|(slot, _)| matches!(world.payload(slot), Some(Message::Write { .. })))
+    !is_from_former_holder(occurrence) && others.any(|(slot, _)| matches!(world.payload(slot), Some(Message::Write { .. })))
 }
 
 fn is_write_in_flight(occurrence: &Occurrence<'_>) -> bool {

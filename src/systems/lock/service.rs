@@ -30,6 +30,7 @@ pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<Locks>) -> Service {
     }
     let expectation = Expectation {
         excused_until_us: held_until_us.unwrap_or(0),
+        may_defy_rules: probe.has_broken_quorum(),
         ..Expectation::within(probe, 16, 3 * config.retry_us_max + config.consensus.lock_delay_us)
     };
     let mut service = expectation.judge(probe, locking.shortage(), &|client| locking.obstacle(client));
@@ -39,11 +40,18 @@ pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<Locks>) -> Service {
         service.headline = Phrase::new("lock.service.no-storage");
         service.label = "lock.service.outage.no-storage";
     }
+    if service.state == ServiceState::Partial
+        && let Some(reason) = service.reason.first()
+        && let Some(client) = reason.client()
+    {
+        // A client is locked out only if it lacks the lock, and something keeps it from getting it.
+        let is_holder = locking.holds.iter().any(|hold| hold.client == client);
+        if is_holder || ["service.waits", "service.unanswered"].contains(&reason.key) {
+            service.headline = Phrase::new("lock.service.no-answer").node("client", client);
+        }
+    }
     match locking.holds.first() {
         Some(hold) if service.state.is_outage() => {
-            if service.state == ServiceState::Partial && probe.runs(hold.client) && locking.obstacle(hold.client).is_some() {
-                service.headline = Phrase::new("lock.service.holder-cut-off");
-            }
             service.reason.push(Phrase::new("lock.service.still-held").node("client", hold.client));
         }
         Some(hold) => return locking.held(hold),
@@ -103,14 +111,14 @@ impl<'a> Locking<'a> {
         let exclusive = self.holds.iter().filter(|hold| !hold.shared);
         let holders = exclusive.map(|hold| self.holders_of(hold.key)).find(|holders| holders.len() > permits)?;
         let headline = Phrase::new("lock.service.holders").nodes(&holders);
-        let reason = self
-            .early_expiry()
-            .unwrap_or_else(|| Phrase::new("lock.service.double").nodes(&holders).number("permits", permits as u64));
-        Some(Service { label: "lock.service.outage.double", ..Service::new(ServiceState::Down, headline, reason) })
+        let reason = Phrase::new("lock.service.double").nodes(&holders).number("permits", permits as u64);
+        let mut service = Service::new(ServiceState::Down, headline, reason);
+        service.reason.extend(self.fast_clocks());
+        Some(Service { label: "lock.service.outage.double", ..service })
     }
 
-    /// Names the nodes that measure a lease with a fast clock.
-    fn early_expiry(&self) -> Option<Phrase> {
+    /// Names the nodes that measure a lease with a fast clock. That need not be why there are two holders.
+    fn fast_clocks(&self) -> Option<Phrase> {
         let fast = match &self.leadership {
             Some(leadership) => self.probe.with_fast_clocks(&[leadership.leader?.id()]),
             None => self.probe.with_fast_clocks(&self.quorum.members),

@@ -1,6 +1,12 @@
 //! The events at which the playground slows down.
 
+use super::traffic::votes_needed;
+use netsplit_base::Note;
+use netsplit_contract::run::Run;
+use netsplit_sim::trace::Event;
 use netsplit_toolkit::key_events::{KeyEventKind, Occurrence};
+use netsplit_words::render::Arg;
+use netsplit_words::{CaptionFacts, Lang};
 
 const CHANGED_ANSWER: &[&str] = &["router.meaning.taken-out", "router.meaning.put-back"];
 
@@ -18,4 +24,11 @@ pub(super) static EVENTS: &[KeyEventKind] = &[
 /// The map draws the traffic of the last full second, so it does not yet show the first users that move.
 fn is_under_way(occurrence: &Occurrence<'_>) -> bool {
     occurrence.number("percent") >= Some(40)
+}
+
+/// Adds the number of votes needed to the caption of a change in DNS.
+pub(super) fn caption_facts(run: &dyn Run, _: &Event, note: &Note, _: Lang) -> Option<CaptionFacts> {
+    let voters = note.kind.args.iter().position(|(name, _)| *name == "checkers")?;
+    let needed = votes_needed(run, note.args[voters] as u32)?;
+    Some(CaptionFacts { form: "needed", args: vec![("needed", Arg::Number(needed.into()))] })
 }

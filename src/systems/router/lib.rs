@@ -72,6 +72,7 @@ pub const HOOKS: Hooks = Hooks {
     topology: topology::of,
     cluster: views::cluster::of,
     board: controls::board::spec,
+    caption_facts: key_events::caption_facts,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     is_always_told: |key| key.starts_with("router.payment-") || key == notes::CHANGE_UNKNOWN.key,
     summary: summary::of,

@@ -147,6 +147,12 @@ impl Second {
     }
 }
 
+/// The number of votes with which DNS keeps a region, if this many checkers vote.
+pub(crate) fn votes_needed(run: &dyn Run, voters: u32) -> Option<u32> {
+    let config = CheckedWorld::<Router>::of(run)?.world().deployment().config();
+    (0..=voters).find(|votes| config.rules.is_healthy(*votes, voters, config.healthy_percent))
+}
+
 /// The traffic of a run; `None` if it has none.
 pub fn traffic_of(run: &dyn Run) -> Option<Traffic> {
     let live = CheckedWorld::<Router>::of(run)?;

@@ -21,6 +21,8 @@ pub struct Expectation {
     pub refusal_us: u64,
     /// Clients rightly waited or were refused until this time, as for a lock that another one held.
     pub excused_until_us: u64,
+    /// Whether a broken rule may serve a client that the correct rules could not.
+    pub may_defy_rules: bool,
 }
 
 /// The experience of one client.
@@ -39,7 +41,7 @@ impl Expectation {
     pub fn within(probe: &Probe<'_>, hops: u64, extra_us: u64) -> Expectation {
         let patience_us = probe.hop_us().saturating_mul(hops).saturating_add(extra_us).max(PATIENCE_US_MIN);
         // A request that the client itself rejects takes no time.
-        Expectation { patience_us, refusal_us: 1, excused_until_us: 0 }
+        Expectation { patience_us, refusal_us: 1, excused_until_us: 0, may_defy_rules: !probe.plan.mutants.is_empty() }
     }
 
     /// Judges all running clients. `shortage` is an obstacle for every client, and `obstacle` finds that of one.
@@ -47,8 +49,7 @@ impl Expectation {
         let mut statuses = Vec::new();
         for client in probe.running(&probe.clients()) {
             let status = self.status(probe, client);
-            // A broken rule can serve a client that the correct rules could not.
-            let defies_rules = matches!(status, ClientStatus::Served) && !probe.plan.mutants.is_empty();
+            let defies_rules = matches!(status, ClientStatus::Served) && self.may_defy_rules;
             let is_exempt = defies_rules && !probe.running(&probe.servers()).is_empty();
             let blocked = if is_exempt { None } else { shortage.clone().or_else(|| obstacle(client)) };
             statuses.push((client, blocked.map_or(status, ClientStatus::Unserved)));
@@ -136,14 +137,16 @@ fn without_outage(probe: &Probe<'_>, statuses: &[(NodeId, ClientStatus)]) -> Ser
     let stoppage = probe.stoppage(&probe.servers()).or_else(|| probe.stoppage(&probe.clients()));
     let is_cut = !probe.run.cuts().is_empty();
     let reason = stoppage.unwrap_or_else(|| Phrase::new(if is_cut { "service.cut" } else { "service.all-running" }));
-    let mut headline = probe.lack_of_clients().unwrap_or("service.idle");
-    for (_, status) in statuses {
+    let mut headline = Phrase::new(probe.lack_of_clients().unwrap_or("service.idle"));
+    for (client, status) in statuses {
         match status {
             ClientStatus::Served => return Service::new(ServiceState::Up, Phrase::new("service.up"), reason),
-            ClientStatus::Waiting => headline = "service.waiting",
-            ClientStatus::GaveUp if headline == "service.idle" => headline = "service.gave-up",
+            ClientStatus::Waiting => headline = Phrase::new("service.waiting"),
+            ClientStatus::GaveUp if headline.key == "service.idle" => {
+                headline = Phrase::new("service.gave-up").node("client", *client)
+            }
             _ => {}
         }
     }
-    Service::new(ServiceState::Idle, Phrase::new(headline), reason)
+    Service::new(ServiceState::Idle, headline, reason)
 }

@@ -6,7 +6,7 @@ use netsplit_words::{self as words, Lang, Names, render};
 /// A key of the catalog with its arguments. A system can reword `service.up` as `raft.service.up`.
 #[derive(Clone)]
 pub struct Phrase {
-    pub(crate) key: &'static str,
+    pub key: &'static str,
     /// Whether it says what clients experience, and leaves the cause open.
     pub(super) is_symptom: bool,
     args: Vec<(&'static str, Value)>,
@@ -41,7 +41,11 @@ impl Phrase {
 
     /// Fills `{nodes}`, and `{count}` for the verb.
     pub fn nodes(self, nodes: &[NodeId]) -> Phrase {
-        self.with("nodes", Value::Nodes(nodes.to_vec())).number("count", nodes.len() as u64)
+        self.named_nodes("nodes", nodes).number("count", nodes.len() as u64)
+    }
+
+    pub fn named_nodes(self, name: &'static str, nodes: &[NodeId]) -> Phrase {
+        self.with(name, Value::Nodes(nodes.to_vec()))
     }
 
     /// Fills `{n}` and `{all}`.

@@ -2,7 +2,7 @@
 
 use super::{Phrase, Service};
 use netsplit_base::{LocalTime, NodeId};
-use netsplit_contract::inspect::NodeStatus;
+use netsplit_contract::inspect::{Fill, NodeStatus};
 use netsplit_contract::run::Run;
 use netsplit_contract::system::{CheckedWorld, System};
 use netsplit_node::Class;
@@ -14,6 +14,10 @@ use std::cell::Cell;
 const FOLLOWED_MAX: usize = 16;
 /// A sentence counts more stopped nodes than these instead of naming them.
 const NAMED_MAX: usize = 3;
+/// From this rate of loss, these headlines would replace each other faster than anyone reads. One headline stands for them all.
+const HEAVY_LOSS_PPM: u32 = 100_000;
+const PASSING_HEADLINES: [&str; 6] =
+    ["service.up", "service.down", "service.one", "service.one-of-two", "service.partial", "service.waiting"];
 /// The systems' rules that set the size of a quorum.
 const QUORUM_RULES: [&str; 4] = ["quorum", "prepare_quorum", "majority", "majority_of"];
 
@@ -39,7 +43,11 @@ impl Probe<'_> {
         let mut service = judge(&probe, live);
         // A fault that the system has named explains an outage better.
         if service.lacks_cause() || !service.state.is_outage() {
-            service.reason.extend(probe.loss());
+            let loss_ppm = probe.loss_ppm();
+            service.reason.extend((loss_ppm > 0).then(|| Phrase::new("service.loss").rate(loss_ppm.into())));
+            if loss_ppm >= HEAVY_LOSS_PPM && PASSING_HEADLINES.contains(&service.headline.key) {
+                service.headline = Phrase::new("service.intermittent");
+            }
         }
         if service.reason.iter().any(Phrase::states_quorum) && probe.has_broken_quorum() {
             service.reason.push(Phrase::new("service.broken-quorum"));
@@ -47,7 +55,7 @@ impl Probe<'_> {
         Some(Service { alarm_us: probe.alarm_us.get(), ..service })
     }
 
-    fn has_broken_quorum(&self) -> bool {
+    pub fn has_broken_quorum(&self) -> bool {
         let known = &self.run.info().mutants;
         for id in &self.plan.mutants {
             if known.iter().any(|mutant| mutant.id == id.as_str() && QUORUM_RULES.contains(&mutant.rule)) {
@@ -161,11 +169,10 @@ impl Probe<'_> {
         Some(Phrase::new(key).nodes(&stopped))
     }
 
-    /// Says how many messages the whole network loses; `None` if it loses none.
-    fn loss(&self) -> Option<Phrase> {
+    /// The share of messages that the whole network loses.
+    fn loss_ppm(&self) -> u32 {
         let mut general = self.kernel.links.rules().iter().rev().filter(|rule| rule.select == Selector::default());
-        let ppm = general.find_map(|rule| rule.set.loss_ppm).unwrap_or(self.plan.network.default.loss_ppm);
-        (ppm > 0).then(|| Phrase::new("service.loss").rate(ppm.into()))
+        general.find_map(|rule| rule.set.loss_ppm).unwrap_or(self.plan.network.default.loss_ppm)
     }
 
     /// The running nodes of a list whose clocks run fast.
@@ -175,11 +182,20 @@ impl Probe<'_> {
         fast
     }
 
-    /// The members that reach another one, and whose fast clocks end an election timeout before a new leader can be heard.
+    /// The members that reach another one, and whose fast clocks have begun to end their election timeouts before a new leader can
+    /// be heard.
     pub fn disruptors(&self, members: &[NodeId], timeout_us: &dyn Fn(NodeId) -> u64) -> Vec<NodeId> {
         let mut fast = self.with_fast_clocks(members);
         fast.retain(|node| self.true_us(*node, timeout_us(*node)) < 2 * self.hop_us() && self.reached(*node, members).len() > 1);
+        fast.retain(|node| self.has_stood_with_this_clock(*node, timeout_us(*node)));
         fast
+    }
+
+    /// Whether a node is a candidate, and its clock has had its rate for longer than any of its elections lasts.
+    fn has_stood_with_this_clock(&self, node: NodeId, shortest_timeout_us: u64) -> bool {
+        let since_us = self.kernel.node(node).map_or(0, |state| state.clock.since_us());
+        let is_candidate = self.run.node(node).is_some_and(|view| view.role.fill == Fill::Half);
+        is_candidate && self.now_us.saturating_sub(since_us) >= self.true_us(node, 2 * shortest_timeout_us)
     }
 
     /// The longest time that a message and the write which it causes take with the present delays.

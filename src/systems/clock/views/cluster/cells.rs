@@ -15,8 +15,8 @@ const WITH_NOTES: f64 = 38.0;
 const WITH_REMARKS: f64 = 62.0;
 /// The least distance between two cells.
 const GAP: f64 = 2.0;
-/// The width of a cell that has room for a note such as `misses 12`.
-const NOTED: f64 = 66.0;
+/// The width of a cell that has room for a note such as `S1, was 2`.
+const NOTED: f64 = 78.0;
 
 pub(super) fn draw_reading(sheet: &mut Sheet, reading: &Reading, position: &Position, plate: Area) {
     let cells = those_that_fit(&reading.cells, plate.width);

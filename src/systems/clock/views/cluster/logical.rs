@@ -2,7 +2,6 @@
 
 use super::reading::{Cell, Reader, Reading};
 use crate::core::Vector;
-use crate::core::node::Node;
 use crate::core::process::Process;
 use crate::core::stamp::{Actor, Stamp};
 use crate::journal::event_log::{LogEntry, Subject};
@@ -13,6 +12,8 @@ use netsplit_drawing::frame::ViewFrame;
 
 /// A raised entry stays marked until its process's next event, and for at least this long.
 const MARKED_US: u64 = 60 * MS;
+/// After this long, the event of any process ends that mark.
+const STALE_US: u64 = 150 * MS;
 
 pub(super) fn process(reader: &Reader<'_>, id: NodeId, process: &Process) -> Reading {
     let stamp = process.stamp();
@@ -27,10 +28,6 @@ pub(super) fn process(reader: &Reader<'_>, id: NodeId, process: &Process) -> Rea
             reader.mark_raised(first, &before);
         }
         reading.remarks.extend(lead(reader, id, stamp));
-        // The playground's card explains this count.
-        if reader.world.plan().is_playground() {
-            reading.remarks.extend(missed_events(reader, id));
-        }
     }
     if process.carried().itc && stamp.itc.is_none() {
         reading.remarks.insert(0, reader.word("no-share"));
@@ -77,6 +74,9 @@ impl<'a> RecentEvents<'a> {
         let mut recent = RecentEvents::default();
         let last = log.latest(|entry| entry.node == id).and_then(|index| log.get(index));
         let Some(mut entry) = last.filter(|_| process.events() > 0) else { return recent };
+        if log.since(0).next_back().is_some_and(|(_, newest)| newest.at_us > entry.at_us + STALE_US) {
+            return recent;
+        }
         let since_us = entry.at_us.min(reader.now_us.saturating_sub(MARKED_US));
         while entry.at_us >= since_us {
             recent.count += 1;
@@ -123,12 +123,9 @@ fn annotate_vector(reader: &Reader<'_>, reading: &mut Reading, vector: &Vector<A
     let empty = Vector::new();
     let before = recent.before.and_then(|stamp| stamp.vector.as_deref()).unwrap_or(&empty);
     for (source, cell) in reader.servers().zip(&mut reading.cells).filter(|(_, cell)| !cell.is_own) {
-        let Node::Process(peer) = reader.world.core(source) else { continue };
         let actor = newest_actor(vector, source);
         if !recent.received.is_empty() && vector.get(&actor) > before.get(&actor) {
-            reader.mark_raised(cell, &entry_text(before, actor));
-        } else if let Some(theirs) = &peer.stamp().vector {
-            reader.note_missed(cell, theirs.get(&peer.actor()).saturating_sub(vector.get(&peer.actor())));
+            reader.mark_entry_raised(cell, &entry_text(before, actor));
         }
     }
     let older = vector.iter().filter(|(actor, _)| **actor != newest_actor(vector, actor.node));
@@ -158,13 +155,6 @@ fn annotate_tree(reader: &Reader<'_>, reading: &mut Reading, stamp: &Stamp, rece
 fn lead(reader: &Reader<'_>, id: NodeId, stamp: &Stamp) -> Option<String> {
     let lead_us = stamp.hybrid?.l.saturating_sub(u64::try_from(reader.local_time(id).wall_us).unwrap_or(0));
     (lead_us >= MS).then(|| reader.say("ahead", &[("time", &reader.duration(lead_us / MS * MS))]))
-}
-
-/// A single number cannot tell what its process has missed, so this count comes from true happens-before.
-fn missed_events(reader: &Reader<'_>, id: NodeId) -> Option<String> {
-    let log = reader.log;
-    let missed: u64 = reader.servers().map(|peer| log.heard(peer, peer).events.saturating_sub(log.heard(id, peer).events)).sum();
-    (missed > 0).then(|| reader.numbered("misses-events", missed))
 }
 
 /// The clocks of a stamp that [`cells`] leaves out.

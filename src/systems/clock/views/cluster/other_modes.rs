@@ -3,7 +3,6 @@
 use super::reading::{Cell, Reader, Reading};
 use crate::core::broadcaster::Broadcaster;
 use crate::core::message::{Message, Object};
-use crate::core::node::Node;
 use crate::core::replica::Replica;
 use crate::core::time_node::{TIME_SERVER, TimeNode};
 use crate::core::truetime_server::TrueTimeServer;
@@ -21,10 +20,7 @@ pub(super) fn broadcaster(reader: &Reader<'_>, id: NodeId, process: &Broadcaster
         let mut cell = reader.entry(id, source, count.to_string());
         let new = delivered.iter().filter(|origin| **origin == source.index()).count() as u64;
         if (1..=count).contains(&new) {
-            reader.mark_raised(&mut cell, &(count - new).to_string());
-        } else if let Node::Broadcaster(sender) = reader.world.core(source) {
-            let sent = sender.delivered().get(source.index()).copied().unwrap_or(0);
-            reader.note_missed(&mut cell, sent.saturating_sub(count));
+            reader.mark_entry_raised(&mut cell, &(count - new).to_string());
         }
         reading.cells.push(cell);
     }

@@ -67,7 +67,7 @@ impl Reading {
         for cell in &self.cells {
             let value = joined([&cell.name, &cell.text], ": ");
             parts.push(match cell.notes.first() {
-                Some(note) => format!("{value} ({note})"),
+                Some(note) => format!("{value} ({})", note.trim_start_matches(&format!("{}, ", cell.name))),
                 None => value,
             });
         }
@@ -154,15 +154,13 @@ impl<'a> Reader<'a> {
 
     /// The entry for `source` in a vector of `owner`.
     pub(super) fn entry(&self, owner: NodeId, source: NodeId, text: String) -> Cell {
-        let cell = Cell::new(self.name(source), text, source);
-        if source == owner { Cell { is_own: true, notes: vec![self.word("own")], ..cell } } else { cell }
+        Cell { is_own: source == owner, ..Cell::new(self.name(source), text, source) }
     }
 
-    /// Notes by how much an entry is behind its source's own.
-    pub(super) fn note_missed(&self, cell: &mut Cell, missed: u64) {
-        if missed > 0 {
-            cell.notes = vec![self.numbered("misses", missed), format!("−{missed}")];
-        }
+    /// Marks the entry of a vector as raised. It keeps its name, because a vector cannot be read without those.
+    pub(super) fn mark_entry_raised(&self, cell: &mut Cell, before: &str) {
+        cell.is_raised = true;
+        cell.notes = vec![self.say("raised.entry", &[("name", &cell.name), ("before", before)])];
     }
 
     pub(super) fn mark_raised(&self, cell: &mut Cell, before: &str) {

@@ -9,7 +9,9 @@ use netsplit_drawing::frame::ViewFrame;
 
 /// The timestamp of a process's latest event, and how many of its receipts seem to come before their send.
 pub(super) fn process(reader: &Reader<'_>, id: NodeId) -> Reading {
-    let stamped_us = latest_event(reader, id).and_then(LogEntry::stamped_us).unwrap_or(0);
+    let Some(stamped_us) = latest_event(reader, id).and_then(LogEntry::stamped_us) else {
+        return Reading { remarks: vec![reader.word("no-event")], ..Reading::default() };
+    };
     let mut reading = Reading::of(vec![cell(reader, id, stamped_us)]);
     if let count @ 1.. = reader.log.reversed_receipts(id) {
         reading.remarks.push(reader.numbered("reversed.count", count));

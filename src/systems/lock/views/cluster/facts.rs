@@ -132,6 +132,11 @@ pub(super) enum Incident {
         key: u32,
         client: NodeId,
     },
+    /// A holder's keys have vanished early from so many nodes that another client can get a majority.
+    LostMajority {
+        key: u32,
+        client: NodeId,
+    },
 }
 
 impl Facts {
@@ -200,7 +205,9 @@ impl Claim {
 impl Incident {
     pub(super) fn key(&self) -> u32 {
         match self {
-            Incident::TooManyHolders { key, .. } | Incident::ExpiredInPause { key, .. } => *key,
+            Incident::TooManyHolders { key, .. } | Incident::ExpiredInPause { key, .. } | Incident::LostMajority { key, .. } => {
+                *key
+            }
             Incident::Overwritten { stale: write, .. } | Incident::Rejected(write) => write.key,
         }
     }

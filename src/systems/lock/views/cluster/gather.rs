@@ -38,7 +38,10 @@ pub(super) fn facts(view_input: &ViewInput<'_>, live: &CheckedWorld<Locks>) -> F
     };
     facts.keys = moment.keys(&facts);
     let conflict = facts.keys.iter().find_map(|key| facts.too_many_holders(*key));
-    facts.incident = conflict.or_else(|| moment.late_write(&facts)).or_else(|| moment.expiry_in_pause(&facts));
+    facts.incident = conflict
+        .or_else(|| moment.late_write(&facts))
+        .or_else(|| moment.expiry_in_pause(&facts))
+        .or_else(|| moment.lost_majority(&facts));
     facts
 }
 
@@ -198,6 +201,20 @@ impl Moment<'_> {
         let table = replicas.max_by_key(|replica| replica.raft().last_applied())?.table()?;
         // If a retry has made a second entry, the client waits with that one.
         table.queue(session.key).iter().rposition(|waiter| waiter.lease == lease_of(session))
+    }
+
+    /// A crashed node may still have its key on disk, so the holder gets the benefit of the doubt.
+    fn lost_majority(&self, facts: &Facts) -> Option<Incident> {
+        let crashed = facts.nodes.iter().filter(|node| node.duty == Duty::Down).count();
+        let needed = self.config.rules.quorum(self.config.nodes()) as usize;
+        for client in &facts.clients {
+            for claim in client.claims.iter().filter(|claim| claim.is_held()) {
+                if matches!(claim.support, Support::Keys(keys) if keys + crashed < needed) {
+                    return Some(Incident::LostMajority { key: claim.key, client: client.id });
+                }
+            }
+        }
+        None
     }
 
     fn expiry_in_pause(&self, facts: &Facts) -> Option<Incident> {

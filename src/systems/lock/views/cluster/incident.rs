@@ -1,4 +1,4 @@
-//! The callout: too many holders, a stale write, or a lease that expired during a pause.
+//! The callout: too many holders, a stale write, or a holder that has lost the lock without knowing it.
 
 use super::Picture;
 use super::facts::Incident;
@@ -21,14 +21,15 @@ const HIGH: f64 = 380.0;
 
 pub(super) fn draw(sheet: &mut Sheet, picture: &Picture<'_>, diagram: &Diagram<'_>) {
     let Some(callout) = callout(picture) else { return };
-    if let Some(Incident::Rejected(write)) = &picture.facts.incident
-        && picture.view_input.options.callout_elsewhere
-    {
-        draw_rejected(sheet, picture, diagram, write);
+    match &picture.facts.incident {
+        _ if !picture.view_input.options.callout_elsewhere => {}
+        Some(Incident::Rejected(write)) => draw_struck(sheet, picture, diagram, write, "rejected"),
+        Some(Incident::Overwritten { lost, .. }) => draw_struck(sheet, picture, diagram, lost, "overwritten"),
+        _ => {}
     }
     let subjects = match &picture.facts.incident {
         Some(Incident::TooManyHolders { holders, .. }) => holders.clone(),
-        Some(Incident::ExpiredInPause { client, .. }) => vec![*client],
+        Some(Incident::ExpiredInPause { client, .. } | Incident::LostMajority { client, .. }) => vec![*client],
         _ => vec![picture.facts.storage],
     };
     let mut areas = Vec::new();
@@ -40,8 +41,8 @@ pub(super) fn draw(sheet: &mut Sheet, picture: &Picture<'_>, diagram: &Diagram<'
     callout.draw(sheet, &areas);
 }
 
-/// Without its callout, a rejected write stands below the storage, struck through.
-fn draw_rejected(sheet: &mut Sheet, picture: &Picture<'_>, diagram: &Diagram<'_>, write: &Accepted) {
+/// Without its callout, a rejected or overwritten value stands below the storage, struck through.
+fn draw_struck(sheet: &mut Sheet, picture: &Picture<'_>, diagram: &Diagram<'_>, write: &Accepted, fate: &str) {
     let Some(storage) = diagram.body(picture.facts.storage) else { return };
     let has_room = !picture.is_narrow() && picture.view_input.options.height >= HIGH;
     let size = if has_room { 17.0 } else { 12.0 };
@@ -52,10 +53,10 @@ fn draw_rejected(sheet: &mut Sheet, picture: &Picture<'_>, diagram: &Diagram<'_>
     let (place, foot) = area.split_top(size * 2.0);
     let text = format!("{} = {}", keys::name(write.key), write.value);
     Value::new(&text, picture.hue(write.token.client), ValueState::Replaced).draw(sheet, place);
-    let verdict = picture.word("rejected.short");
+    let verdict = picture.word(&format!("{fate}.short"));
     let token = if write.fence > 0 { picture.numbered("token", write.fence) } else { String::new() };
     sheet.write(&Label::new(token, size, Role::Ink).line(&verdict, size, Role::Ink), foot.middle(), Anchor::Middle);
-    name_detail(sheet, picture.view_input.options, area, "rejected", 0, &verdict);
+    name_detail(sheet, picture.view_input.options, area, fate, 0, &verdict);
 }
 
 pub(super) fn callout(picture: &Picture<'_>) -> Option<Callout> {
@@ -74,6 +75,9 @@ pub(super) fn callout(picture: &Picture<'_>) -> Option<Callout> {
             Callout::new(picture.say("rejected", &[("value", &write.value.to_string())]), why_rejected(picture, write))
         }
         Incident::ExpiredInPause { client, .. } => Callout::new(picture.word("unaware"), why_unaware(picture, *client)),
+        Incident::LostMajority { client, .. } => {
+            Callout::new(picture.word("minority"), picture.say("minority.why", &[("client", &picture.title(*client))]))
+        }
     })
 }
 

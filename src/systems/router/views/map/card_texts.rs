@@ -109,7 +109,7 @@ fn region_lines(frame: &Frame<'_>, region: &RegionTraffic) -> Vec<String> {
     let has_unhealthy_vote = region.votes() < region.voters;
     let headline_compares_routes = !frame.headline.routes.is_empty();
     if has_unhealthy_vote || (frame.is_subject(region) && !headline_compares_routes) {
-        lines.push(says::votes(input, region));
+        lines.push(says::votes(input, region, frame.headline.votes_needed));
     }
     lines
 }

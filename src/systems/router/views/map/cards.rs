@@ -25,6 +25,8 @@ const EARLY_NAMES_MAX: usize = 2;
 
 // Sizes, in pixels.
 const USUAL_GAP: f64 = 14.0;
+/// If more groups of users than these all lack an address, only the headline says so.
+const UNRESOLVED_CARDS_MAX: usize = 4;
 const TIGHT_GAP: f64 = 6.0;
 /// The distances from its node that a card tries, in this order.
 const GAPS: [f64; 6] = [USUAL_GAP, TIGHT_GAP, 24.0, 36.0, 50.0, 70.0];
@@ -121,7 +123,12 @@ fn regions_by_importance<'a>(frame: &Frame<'a>) -> Vec<&'a RegionTraffic> {
 
 /// Draws a card for users without an address, because they have no band that could show their errors.
 fn draw_unresolved_cards(sheet: &mut Sheet, frame: &Frame<'_>, connectors: &mut Vec<Connector>) {
-    for users in &frame.input.traffic.users {
+    // There is no room for the cards of all users, and some of them would make the others look unaffected.
+    let all = &frame.input.traffic.users;
+    if all.len() > UNRESOLVED_CARDS_MAX && all.iter().all(|users| users.unresolved > 0) {
+        return;
+    }
+    for users in all {
         if users.unresolved == 0 || !lacks_card(frame, users.node) {
             continue;
         }

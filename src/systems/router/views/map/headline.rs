@@ -8,7 +8,7 @@ use crate::core::places::{distance_km, round_trip_us};
 use crate::core::policy::Policy;
 use crate::core::role::Role as Core;
 use crate::failover::{CACHES_HUE, CHECKS_HUE};
-use crate::traffic::{Rate, RegionTraffic, UsersTraffic, place_name, slowest};
+use crate::traffic::{Rate, RegionTraffic, UsersTraffic, place_name, slowest, votes_needed};
 use netsplit_base::NodeId;
 use netsplit_base::time::SECOND;
 use netsplit_contract::inspect::{NodeStatus, Status};
@@ -41,6 +41,8 @@ pub(super) struct Headline {
     pub(super) routes: Vec<Route>,
     /// The index of those users.
     pub(super) users: Option<usize>,
+    /// The votes that any region needs.
+    pub(super) votes_needed: Option<u32>,
 }
 
 struct Part {
@@ -56,16 +58,19 @@ impl Headline {
 
     /// The first headline that applies. Without the run there is none about payments or latency.
     pub(super) fn of(input: &MapInput<'_>, run: Option<&dyn Run>) -> Headline {
-        let writer = Writer { input };
-        (run.and_then(|run| writer.double_charge(run)))
+        let votes_needed = run.and_then(|run| votes_needed(run, input.traffic.regions.first()?.voters as u32));
+        let writer = Writer { input, votes_needed };
+        let headline = (run.and_then(|run| writer.double_charge(run)))
             .or_else(|| writer.losses(run?))
             .or_else(|| writer.failover())
             .or_else(|| writer.failures())
+            .or_else(|| writer.open_dns())
             .or_else(|| writer.votes())
             .or_else(|| writer.slowness(run?))
             .or_else(|| writer.share())
             .or_else(|| writer.latency(run?))
-            .unwrap_or_else(|| writer.traffic())
+            .unwrap_or_else(|| writer.traffic());
+        Headline { votes_needed, ..headline }
     }
 
     /// The figure and its parts as one text for screen readers.
@@ -110,6 +115,7 @@ impl Headline {
 
 struct Writer<'a> {
     input: &'a MapInput<'a>,
+    votes_needed: Option<u32>,
 }
 
 impl ViewFrame for Writer<'_> {
@@ -185,12 +191,12 @@ impl Writer<'_> {
         })
     }
 
-    /// A region that was made to fail shows its share of failures, which is known at once and does not change from second to second.
+    /// The failures of all users, so that the figure has the same base as its bar and as the playground's card.
     fn failures(&self) -> Option<Headline> {
         let traffic = self.input.traffic;
         let all = sum(traffic.users.iter().map(UsersTraffic::rate));
         let worst = traffic.regions.iter().max_by_key(|region| (region.rate.errors, region.fails_percent))?;
-        if all.errors == 0 && worst.fails_percent == 0 {
+        if all.errors == 0 {
             return None;
         }
         let none_healthy = traffic.regions.iter().all(|region| !region.is_healthy).then(|| self.word("none-healthy"));
@@ -199,26 +205,32 @@ impl Writer<'_> {
                 (self.word("unresolved"), none_healthy.unwrap_or_default())
             }
             Some(finding) => (finding, String::new()),
-            None => (self.about("errors-in", worst), says::votes(self.input, worst)),
+            None => (self.about("errors-in", worst), says::votes(self.input, worst, self.votes_needed)),
         };
-        let subject = (worst.rate.errors > 0 || worst.fails_percent > 0).then_some(worst.node);
-        let (title, value) = match worst.fails_percent {
-            percent @ 1.. if worst.rate.errors == all.errors => ("error-rate", format!("{percent} %")),
-            _ => ("failures", self.count(all.errors)),
-        };
-        Some(Headline { subject, figure: self.figure(title, value, finding, remark), ..self.traffic() })
+        let subject = (worst.rate.errors > 0).then_some(worst.node);
+        Some(Headline { subject, figure: self.figure("failures", self.count(all.errors), finding, remark), ..self.traffic() })
+    }
+
+    /// Without a healthy region DNS removes none, so what counts is that requests succeed.
+    fn open_dns(&self) -> Option<Headline> {
+        if self.input.traffic.regions.iter().any(|region| region.is_healthy && !region.is_drained) {
+            return None;
+        }
+        let traffic = self.traffic();
+        Some(Headline { figure: Figure { remark: self.word("none-healthy"), ..traffic.figure.clone() }, ..traffic })
     }
 
     fn votes(&self) -> Option<Headline> {
         let doubted = self.input.traffic.regions.iter().filter(|region| region.votes() < region.voters || !region.is_healthy);
         let region = doubted.min_by_key(|region| (region.is_healthy, region.votes()))?;
         let (votes, voters) = (region.votes() as u64, region.voters as u64);
-        let finding = self.about(if region.is_healthy { "kept" } else { "removed" }, region);
+        let finding = self.about(if region.is_healthy && !region.is_drained { "kept" } else { "removed" }, region);
         let works = region.runs && region.fails_percent == 0 && region.slower_us == 0;
         let remark = if works { self.word("works") } else { String::new() };
+        let title = self.votes_needed.map_or(self.word("votes"), |n| self.say("needed", &[("n", &self.count(n))]));
         let healthy = self.part("healthy", votes, Role::epoch(CHECKS_HUE.into()));
         Some(Headline {
-            figure: self.figure("votes", format!("{votes}/{voters}"), finding, remark),
+            figure: Figure { title, value: format!("{votes}/{voters}"), finding, remark, ..Figure::default() },
             parts: vec![healthy, self.part("unhealthy", voters - votes, Role::Ink)],
             ..Headline::about(region.node)
         })

@@ -86,10 +86,12 @@ fn wait(input: &MapInput<'_>, key: &str, wait: Wait) -> String {
     words::format(input.options.lang, key, &[("checks", &*checks), ("caches", &*caches), ("total", &*total)])
 }
 
-/// A region's votes: `15 of 16 vote healthy`.
-pub(super) fn votes(input: &MapInput<'_>, region: &RegionTraffic) -> String {
-    let args = [("votes", &*region.votes().to_string()), ("checkers", &*region.voters.to_string())];
-    input.say("health", &args)
+/// A region's votes. Unless they are unanimous, the text says how many are needed.
+pub(super) fn votes(input: &MapInput<'_>, region: &RegionTraffic, needed: Option<u32>) -> String {
+    let is_split = (1..region.voters).contains(&region.votes());
+    let key = if is_split && needed.is_some() { "health.split" } else { "health" };
+    let [votes, checkers, needed] = [region.votes(), region.voters, needed.unwrap_or(0) as usize].map(|n| n.to_string());
+    input.say(key, &[("votes", &votes), ("checkers", &checkers), ("needed", &needed)])
 }
 
 /// Under weighted routing, a region's actual and expected share of requests.
