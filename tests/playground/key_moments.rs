@@ -58,7 +58,7 @@ fn press(lab: &mut Playback, button: &str) {
 }
 
 /// A switch, a slider's stop, a button or a one-way cut. Active switches are favored, so that faults also end one by one.
-fn random_press(lab: &Playback, draws: &mut Sequence) -> (Vec<Action>, Option<FaultSwitch>) {
+pub(super) fn random_press(lab: &Playback, draws: &mut Sequence) -> (Vec<Action>, Option<FaultSwitch>) {
     let mut all = switches(lab);
     let sliders = lab.fault_board(None).expect("a playground has a board").sliders;
     let mut stops = Vec::from_iter(sliders.into_iter().flat_map(|slider| slider.stops));

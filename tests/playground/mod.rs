@@ -17,3 +17,4 @@ pub(crate) mod ring_and_logs;
 mod service;
 mod suggestions;
 mod traffic;
+mod truth;

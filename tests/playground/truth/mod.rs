@@ -1,0 +1,259 @@
+//! No card, panel or callout of the four cores says what is false.
+//!
+//! Each core's file states the condition of each text. The test plays with random settings and faults, recognizes the texts on
+//! screen by their templates, and checks their conditions against the run. A text without a condition fails too.
+
+mod clock;
+mod lock;
+mod observer;
+mod raft;
+mod router;
+mod shared;
+mod template;
+
+use super::key_moments::random_press;
+use super::service::plan;
+use crate::support::cases::case_count;
+use crate::support::lab::{lab_at, lab_of, seek};
+use netsplit::base::random::{Purpose, Sequence};
+use netsplit::base::{NodeId, RunSide};
+use netsplit::drawing::layout::ViewOptions;
+use netsplit::lab::playback::{PauseOn, Playback};
+use netsplit::scenario::library;
+use netsplit::scenario::suggestion::{rehearse, suggestions};
+use netsplit::sim::plan::{Action, ClockAct, Cut, Plan};
+use netsplit::words::{self, Lang};
+use observer::Observer;
+use std::collections::{BTreeMap, BTreeSet};
+use template::{Arguments, Template};
+
+const PRESSES: usize = 7;
+/// The longest time between two presses, in frames of 100 ms.
+const FRAMES_MAX: u64 = 200;
+
+/// Whether a text with these arguments is true; `None` if its key has no condition.
+type Condition = fn(&str, &Observer<'_>, &Arguments) -> Option<bool>;
+
+struct Core {
+    system: &'static str,
+    view: &'static str,
+    /// The beginnings of the keys of that view's panel or own callouts.
+    picture_texts: &'static [&'static str],
+    condition: Condition,
+}
+
+struct Reader {
+    core: Core,
+    templates: Vec<Template>,
+    seen: BTreeSet<String>,
+    /// One example for each key.
+    faults: BTreeMap<String, String>,
+}
+
+impl Reader {
+    fn new(core: Core) -> Reader {
+        let system = core.system;
+        let mut starts = vec!["service.".to_owned(), format!("{system}.service."), format!("{system}.meaning.")];
+        if system == "lock" {
+            starts.extend(["raft.service.", "raft.meaning.leader"].map(String::from));
+        }
+        starts.extend(core.picture_texts.iter().map(|start| start.to_string()));
+        let mut templates = Vec::new();
+        for start in starts {
+            for (rest, text) in words::with_prefix(Lang::En, &start) {
+                let key = format!("{start}{rest}");
+                if !key.ends_with(".title") && !key.ends_with(".short") && !key.contains("service.outage") {
+                    templates.push(Template::new(key, text));
+                }
+            }
+        }
+        templates.sort_by_key(|template| std::cmp::Reverse(template.literal_length));
+        Reader { core, templates, seen: BTreeSet::new(), faults: BTreeMap::new() }
+    }
+
+    fn watch(&mut self, lab: &mut Playback, frames: u64, until_us: u64) {
+        for frame in 0..frames {
+            lab.set_playing(true);
+            lab.tick(100.0, &mut |_| false);
+            if lab.cursor().at_us > until_us {
+                return;
+            }
+            if frame % 3 == 0 {
+                self.look(lab, frame % 12 == 0);
+            }
+        }
+    }
+
+    fn look(&mut self, lab: &Playback, reads_picture: bool) {
+        let observer = Observer::of(lab);
+        self.read(&observer, &lab.service(RunSide::First).expect("the system is built in").text(), true);
+        self.read(&observer, &lab.pacing().callout.unwrap_or_default(), true);
+        if reads_picture {
+            let scene = lab.bare_scene(self.core.view, &ViewOptions::sized(1026.0, 434.0)).expect("the view exists");
+            for id in ["callout", "callout-brief", "figure"] {
+                let label = scene.find(id).and_then(|shape| shape.label.clone());
+                self.read(&observer, &label.unwrap_or_default(), id != "figure");
+            }
+        }
+    }
+
+    /// Checks a text sentence by sentence. A panel also has titles and figures, so it need not be known throughout.
+    fn read(&mut self, observer: &Observer<'_>, text: &str, must_be_known: bool) {
+        let mut rest = text;
+        while !rest.is_empty() {
+            let Some((template, (arguments, after))) = self.templates.iter().find_map(|each| Some((each, each.read(rest)?)))
+            else {
+                if must_be_known {
+                    self.faults.insert(rest.to_owned(), "has no template".to_owned());
+                }
+                rest = rest.split_once(". ").map_or("", |(_, after)| after);
+                continue;
+            };
+            let key = &template.key;
+            let verdict =
+                (self.core.condition)(key, observer, &arguments).or_else(|| shared::condition(key, observer, &arguments));
+            if verdict != Some(true) {
+                self.faults
+                    .entry(key.clone())
+                    .or_insert_with(|| format!("{verdict:?} for \"{text}\" {}", observer.whereabouts()));
+            }
+            self.seen.insert(key.clone());
+            rest = after;
+        }
+    }
+}
+
+fn paced(plan: Plan) -> Playback {
+    let pace =
+        library::compiled(&format!("{}/play", plan.system)).expect("it exists").expect("it compiles").lesson.pace_us_per_ms;
+    let mut lab = lab_of(plan);
+    lab.set_speed(pace as f64);
+    lab.set_pacing(true);
+    lab.set_pause_on(PauseOn { violation: false, ..lab.pause_on() });
+    lab
+}
+
+/// The playground with another option of about every second control.
+fn random_setup(system: &str, seed: u64, draws: &mut Sequence) -> Plan {
+    let mut plan = Plan { seed, ..plan(&format!("{system}/play")) };
+    for control in lab_of(plan.clone()).playground().expect("it is a playground").controls {
+        let option = draws.range(0, control.options.len() as u64 - 1) as usize;
+        let changed = lab_of(plan.clone()).playground_plan_with(control.id, option).expect("the option exists");
+        if draws.chance(500_000) && netsplit::systems::open(&changed).is_ok() {
+            plan = changed;
+        }
+    }
+    plan
+}
+
+fn check(core: Core, keys_seen_min: usize) {
+    let system = core.system;
+    let mut reader = Reader::new(core);
+    let playground = library::find(&format!("{system}/play")).expect("it exists");
+    for suggestion in suggestions(playground) {
+        for film in [false, true].into_iter().filter_map(|remedy| rehearse(playground, suggestion, remedy, Lang::En).ok()) {
+            reader.watch(&mut paced(film.plan), 600, film.end_us);
+        }
+    }
+    for seed in 0..case_count(4, 40) {
+        let mut draws = Sequence::new(seed, Purpose::Nemesis, 0);
+        let mut lab = paced(random_setup(system, seed, &mut draws));
+        for _ in 0..PRESSES {
+            reader.watch(&mut lab, draws.range(5, FRAMES_MAX), u64::MAX);
+            // A stop of a slider may ask for what is so already.
+            let _ = lab.act_all(random_press(&lab, &mut draws).0);
+            reader.look(&lab, true);
+        }
+    }
+    assert!(reader.faults.is_empty(), "{:#?}", reader.faults);
+    assert!(reader.seen.len() >= keys_seen_min, "{}: {:?}", reader.seen.len(), reader.seen);
+
+    let lab = paced(plan(&format!("{system}/play")));
+    let observer = Observer::of(&lab);
+    for Template { key, .. } in &reader.templates {
+        let is_foreign = key.starts_with("service.") && !reader.seen.contains(key);
+        let nothing = Arguments::default();
+        let verdict = (reader.core.condition)(key, &observer, &nothing).or_else(|| shared::condition(key, &observer, &nothing));
+        assert!(is_foreign || verdict.is_some(), "{key} has no condition");
+    }
+}
+
+const RAFT: Core = Core { system: "raft", view: "cluster", picture_texts: &[], condition: raft::condition };
+const LOCK: Core = Core {
+    system: "lock",
+    view: "cluster",
+    picture_texts: &[
+        "lock.cluster.holders",
+        "lock.cluster.overwritten",
+        "lock.cluster.rejected",
+        "lock.cluster.unaware",
+        "lock.cluster.minority",
+    ],
+    condition: lock::condition,
+};
+const CLOCK: Core = Core {
+    system: "clock",
+    view: "cluster",
+    picture_texts: &["clock.cluster.concurrent", "clock.cluster.merged", "clock.cluster.reversed"],
+    condition: clock::condition,
+};
+const ROUTER: Core = Core { system: "router", view: "map", picture_texts: &["router.headline."], condition: router::condition };
+
+#[test]
+fn raft() {
+    check(RAFT, 22);
+}
+
+#[test]
+fn lock() {
+    check(LOCK, 25);
+}
+
+#[test]
+fn clock() {
+    check(CLOCK, 18);
+}
+
+#[test]
+fn router() {
+    check(ROUTER, 22);
+}
+
+#[test]
+fn plausible_but_false_sentences_fail() {
+    for (core, film, remedy, sentence) in [
+        (LOCK, 0, false, "A former holder's write gets through. The storage has seen no higher token."),
+        (LOCK, 2, true, "Client 1 is locked out."),
+        (ROUTER, 3, true, "DNS removed Virginia."),
+        (ROUTER, 1, false, "30 % of all requests fail."),
+        (RAFT, 0, false, "S3 gets no vote from S2. An older log could lack committed writes."),
+        (RAFT, 3, false, "S3 has a fast clock and keeps starting elections."),
+        (CLOCK, 0, false, "S3 has missed 1 event from S1 and S2."),
+    ] {
+        let playground = library::find(&format!("{}/play", core.system)).expect("it exists");
+        let film = rehearse(playground, &suggestions(playground)[film], remedy, Lang::En).expect("it is built in");
+        let lab = lab_at(film.plan, film.end_us);
+        let mut reader = Reader::new(core);
+        reader.read(&Observer::of(&lab), sentence, true);
+        assert!(reader.faults.values().any(|fault| fault.starts_with("Some(false)")), "{sentence}: {:?}", reader.faults);
+    }
+}
+
+#[test]
+fn raft_explains_no_old_vote_and_blames_no_clock_too_early() {
+    let [s1, s2, s3] = [0, 1, 2].map(NodeId);
+    let skew = Action::Clock { node: s2, act: ClockAct::Rate(4_000_000) };
+    let old_vote = [(960, Action::Pause(s1)), (1_140, Action::Cut(Cut::Isolate(s3))), (2_050, Action::Resume(s1))];
+    let late_skew = [(1_014, Action::Cut(Cut::Isolate(s3))), (1_764, Action::Heal(Vec::new())), (1_870, skew)];
+    for script in [old_vote, late_skew] {
+        let mut lab = paced(plan("raft/play"));
+        let mut reader = Reader::new(RAFT);
+        for (at_ms, action) in script {
+            seek(&mut lab, at_ms * 1_000);
+            lab.act(action).expect("it applies");
+        }
+        reader.look(&lab, false);
+        reader.watch(&mut lab, 150, u64::MAX);
+        assert!(reader.faults.is_empty(), "{:#?}", reader.faults);
+    }
+}

@@ -1,0 +1,62 @@
+//! The conditions of Raft's texts.
+
+use super::observer::Observer;
+use super::template::Arguments;
+use netsplit::base::NodeId;
+use netsplit::contract::inspect::FieldValue;
+
+/// A callout's event is among this many latest ones, even if several share it.
+const RECENT: u64 = 150;
+
+pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Option<bool> {
+    let [me, leader, client, candidate] = ["me", "leader", "client", "candidate"].map(|name| run.node(said, name));
+    let who = run.list(said, "who");
+    let all_noted = |key: &str| !who.is_empty() && who.iter().all(|node| run.has_noted(*node, key, RECENT));
+    let retries = run.number(client, "retries");
+    let is_resent = retries > 0 && run.open_request(client).is_some_and(|open| open.request == as_request(said.text("write")));
+    let has_former_leader = run.leader().is_none() && run.role(leader) == "leader";
+    Some(match key.strip_prefix("raft.")? {
+        "service.leads" => run.leader() == Some(leader) && said.number("n") == run.reached_by(leader),
+        "service.leader-down" => run.leader().is_none() && run.is_down(leader),
+        "service.leader-paused" => has_former_leader && run.is_paused(leader),
+        "service.leader-cut-off" => has_former_leader && run.reached_by(leader) < run.majority(),
+        "service.leader-unreachable" => run.leader() == Some(leader) && !run.reaches(client, leader),
+        "service.election" => run.leader().is_none() && said.number("n") == run.majority(),
+        "service.slow-votes" => run.leader().is_none() && round_trip_us(run) >= said.duration_us("time"),
+        "service.searches" => run.leader() == Some(leader) && super::shared::is_unserved(run, client),
+        "service.will-resend" => is_resent,
+        "service.has-resent" => is_resent && run.field(client, "asked") == Some(&FieldValue::Node(Some(leader))),
+        "meaning.deleted" => all_noted("raft.truncates") && run.run.violation_count() == 0,
+        "meaning.leader" => run.role(me) == "leader" && run.count_members(|node| leads_same_term(run, node, me)) == 1,
+        "meaning.timeout" => all_noted("raft.times-out"),
+        "meaning.pre-vote" => all_noted("raft.times-out-pre") && run.setting("pre_vote") == 1,
+        "meaning.no-majority" => all_noted("raft.asks-again") && who.iter().all(|node| run.role(*node) != "leader"),
+        "meaning.stale" => is_candidate(run, candidate) && who.iter().all(|voter| log_end(run, candidate) < log_end(run, *voter)),
+        "meaning.loyal" => is_candidate(run, candidate) && all_noted("raft.pre-vote-refused-leader"),
+        "meaning.deposed" => run.role(me) != "leader" && run.has_noted(me, "raft.steps-down-term", 1),
+        "meaning.no-quorum" => run.role(me) != "leader" && run.setting("check_quorum") == 1,
+        "meaning.overtaken" => retries > 0 && run.role(run.latest_node()) == "leader",
+        "meaning.snapshot" => log_end(run, run.node(said, "follower")).1 < log_end(run, run.latest_node()).1,
+        _ => return None,
+    })
+}
+
+fn as_request(write: &str) -> String {
+    format!("put {}", write.replace(" = ", " "))
+}
+
+fn round_trip_us(run: &Observer<'_>) -> u64 {
+    run.run.round_trip_us(NodeId(0), NodeId(1)).unwrap_or(0)
+}
+
+fn leads_same_term(run: &Observer<'_>, node: NodeId, other: NodeId) -> bool {
+    run.role(node) == "leader" && run.view(node).epoch == run.view(other).epoch
+}
+
+fn is_candidate(run: &Observer<'_>, node: NodeId) -> bool {
+    run.role(node).contains("candidate")
+}
+
+fn log_end(run: &Observer<'_>, node: NodeId) -> (i64, i64) {
+    (run.number(node, "last-term"), run.number(node, "last-index"))
+}
