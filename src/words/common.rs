@@ -14,7 +14,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("legend.space-time.square", "A client starts an operation"),
     ("legend.space-time.small-square", "A timer fires or a disk write completes"),
     ("legend.space-time.shade", "The node has a special role, such as leader"),
-    ("legend.space-time.dashed-bar", "The node is down, or in transition (in color)"),
+    ("legend.space-time.dashed-bar", "The node has crashed, or is in transition (in color)"),
     ("legend.space-time.pale-disc", "Concurrent with the selected event"),
     ("legend.lanes.bar", "The value that a node holds, in the color of its source or its write"),
     ("legend.lanes.hollow-bar", "A value that is queued, uncommitted or only in memory"),

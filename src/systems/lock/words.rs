@@ -808,7 +808,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("lock.cluster.delay", "lock delay"),
     ("lock.cluster.free", "free"),
     ("lock.cluster.left", "{time} left"),
-    ("lock.cluster.down", "down"),
+    ("lock.cluster.down", "crashed"),
     ("lock.cluster.idle", "idle"),
     ("lock.cluster.holds", "holds the lock"),
     ("lock.cluster.holds.named", "holds {key}"),

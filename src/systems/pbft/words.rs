@@ -154,7 +154,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("pbft.picture.says.proven.under.fixed_quorum", "{node} executed {request}."),
     ("pbft.picture.says.proven.under.small_quorum", "{node} executed {request}."),
     ("pbft.picture.says.restarted", "{node} executed {request} before its restart."),
-    ("pbft.picture.says.down", "{node} is down."),
+    ("pbft.picture.says.down", "{node} has crashed."),
     ("pbft.picture.says.behind", "{node} needs a checkpoint's state."),
     ("pbft.picture.says.gap", "{node} must execute number {n} first."),
     ("pbft.picture.says.reports", "{node} reports its certificate for {request}."),

@@ -479,7 +479,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("plot.budget", "Budget empty"),
     ("plot.trouble", "Fault"),
     ("plot.crash", "Outage, {for}"),
-    ("plot.crash.about", "{server} is down"),
+    ("plot.crash.about", "{server} has crashed"),
     ("plot.crash.during", "during the outage"),
     ("plot.crash.after", "{seconds} s after the outage"),
     ("plot.pause", "Pause, {for}"),
