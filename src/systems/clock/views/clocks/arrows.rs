@@ -1,7 +1,7 @@
 //! The messages between servers, and the bands along them that show what A and B have seen.
 
+use super::Frame;
 use super::diagram::{Diagram, Mark};
-use super::{Frame, hue};
 use crate::core::message::Kind;
 use crate::journal::event_log::{Activity, Subject};
 use netsplit_drawing::frame::ViewFrame;
@@ -121,7 +121,7 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, diagram: &Diagram<'_>) 
             (Fate::Delivered(_), Some(mark)) => {
                 let is_about_message =
                     mark.entry.activity != Activity::DropCopy && matches!(mark.entry.subject, Subject::Message { .. });
-                let role = mark.letter.filter(|_| is_about_message).map_or(Role::Ink, hue);
+                let role = mark.letter.filter(|_| is_about_message).map_or(Role::Ink, |letter| frame.hues[letter]);
                 sheet.arrow(from, to.along(to.direction(from), mark.radius + 2.0), role, width, Head::Filled);
             }
             (Fate::Delivered(_), None) => sheet.arrow(from, to, Role::Line, width * 0.7, Head::Hollow),
@@ -188,7 +188,7 @@ pub(super) fn draw_bands(sheet: &mut Sheet, frame: &Frame<'_>, diagram: &Diagram
         };
         lines.extend(lines.clone().into_iter().flat_map(|(from, _)| joint(from)));
         if !lines.is_empty() {
-            sheet.push(Shape::hatch(lines).outlined(hue(letter), width).faded(0.24));
+            sheet.push(Shape::hatch(lines).outlined(frame.hues[letter], width).faded(0.24));
         }
     }
 }
@@ -196,7 +196,7 @@ pub(super) fn draw_bands(sheet: &mut Sheet, frame: &Frame<'_>, diagram: &Diagram
 /// Labels each band beside one of its stretches.
 pub(super) fn label_bands(sheet: &mut Sheet, frame: &Frame<'_>, diagram: &Diagram<'_>) {
     for (letter, name) in frame.letters.into_iter().enumerate().take(frame.compared.len()) {
-        let label = Label::new(frame.say("seen", &[("letter", name)]), diagram.sized(12.0, 14.0), hue(letter)).bold();
+        let label = Label::new(frame.say("seen", &[("letter", name)]), diagram.sized(12.0, 14.0), frame.hues[letter]).bold();
         let [stretches, _] = seen(frame, diagram, letter);
         let aside = diagram.sized(18.0, 28.0);
         let beside = |(from, to): &(Point, Point)| {

@@ -1,7 +1,7 @@
 //! The card below the lanes: a table of A's and B's entries, and the verdict beside it.
 
+use super::Frame;
 use super::comparison::{Column, Comparison};
-use super::{Frame, hue};
 use netsplit_base::sorted;
 use netsplit_drawing::chip::Fill;
 use netsplit_drawing::frame::ViewFrame;
@@ -19,8 +19,11 @@ const MORE_WIDTH: f64 = 28.0;
 
 /// Draws the disc with the letter of A (0) or B (1).
 pub(super) fn draw_letter(sheet: &mut Sheet, frame: &Frame<'_>, at: Point, radius: f64, letter: usize, is_solid: bool) {
-    let (fill, rim, text) =
-        if is_solid { (hue(letter), Role::Ink, Role::OnEpoch) } else { (Role::Paper, hue(letter), hue(letter)) };
+    let (fill, rim, text) = if is_solid {
+        (frame.hues[letter], Role::Ink, Role::OnEpoch)
+    } else {
+        (Role::Paper, frame.hues[letter], frame.hues[letter])
+    };
     sheet.push(Shape::circle(at, radius).filled(fill).outlined(rim, (radius / 7.0).max(1.5)));
     sheet.write(&Label::new(frame.letters[letter], radius.round(), text).bold(), at, Anchor::Middle);
 }
@@ -81,7 +84,8 @@ fn draw_table(sheet: &mut Sheet, frame: &Frame<'_>, comparison: &Comparison, are
         }
         let ahead = [Ordering::Greater, Ordering::Less].into_iter().position(|order| order == column.order);
         if let Some(letter) = ahead.filter(|_| has_footer) {
-            let label = Label::new(frame.say("ahead", &[("letter", frame.letters[letter])]), 14.0 * scale, hue(letter)).bold();
+            let label =
+                Label::new(frame.say("ahead", &[("letter", frame.letters[letter])]), 14.0 * scale, frame.hues[letter]).bold();
             if label.width() < width {
                 sheet.write(&label, Point::new(x, area.bottom() - line / 2.0 + 2.0), Anchor::Middle);
             }
@@ -89,7 +93,7 @@ fn draw_table(sheet: &mut Sheet, frame: &Frame<'_>, comparison: &Comparison, are
         for (row, value) in column.values.iter().enumerate() {
             let half_width = (width - 4.0).min((102.0 * scale).max(least * 1.4)) / 2.0;
             let cell = Area::around(Point::new(x, row_y(row)), half_width, cell_height / 2.0);
-            let fill = if ahead == Some(row) { Fill::Solid(hue(row)) } else { Fill::Hollow(Role::Line) };
+            let fill = if ahead == Some(row) { Fill::Solid(frame.hues[row]) } else { Fill::Hollow(Role::Line) };
             let label = Label::new(value, (cell.height * 0.66).round(), fill.ink()).bold().within(cell.width - 6.0);
             sheet.panel(cell, fill);
             sheet.write(&label, cell.middle(), Anchor::Middle);

@@ -1,6 +1,6 @@
 //! The clock at an event, as a row of cells. A matrix clock has several rows.
 
-use super::{ClockKind, Frame, hue, selection};
+use super::{ClockKind, Frame, selection};
 use crate::core::itc;
 use crate::core::stamp::{Actor, Stamp};
 use crate::journal::event_log::{LogEntry, Subject};
@@ -120,7 +120,7 @@ impl Cells {
                 .map(|(sibling, value)| {
                     let letter = frame.compared.iter().position(|(_, other)| selection::is_version(other, *key, sibling));
                     let text = format!("{} = {value}", words::key_name(u64::from(*key)));
-                    Cell { fill: letter.map(hue), ..Cell::new(text, sibling == version) }
+                    Cell { fill: letter.map(|letter| frame.hues[letter]), ..Cell::new(text, sibling == version) }
                 })
                 .collect()),
         }

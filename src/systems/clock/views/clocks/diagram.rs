@@ -5,7 +5,7 @@ use super::card::draw_letter;
 use super::chips::Cells;
 use super::comparison::Comparison;
 use super::order_axis::{OrderAxis, Stop};
-use super::{ClockKind, EVENTS_MAX, Frame, hue, selection};
+use super::{ClockKind, EVENTS_MAX, Frame, selection};
 use crate::given::events::name_of;
 use crate::journal::event_log::{Activity, LogEntry, Subject};
 use netsplit_base::NodeId;
@@ -209,7 +209,11 @@ impl<'a> Diagram<'a> {
                 .find(|outage| outage.node == held.entry.node && !outage.is_pause && outage.from_us >= held.entry.at_us);
             let right = self.axis.x(crash.map_or(f64::MAX, |crash| crash.from_us as f64));
             let right = self.marks[at + 1..].iter().find(ends).map_or(right, |mark| mark.at.x.min(right));
-            sheet.span(span(held.at.x, right, held.at.y), Fill::Tinted(held.letter.map_or(Role::Ink, hue)), &[]);
+            sheet.span(
+                span(held.at.x, right, held.at.y),
+                Fill::Tinted(held.letter.map_or(Role::Ink, |letter| frame.hues[letter])),
+                &[],
+            );
         }
         let mut labels = Vec::new();
         for outage in outages.iter().filter(|outage| !self.axis.ends_before(outage.from_us)) {
@@ -294,7 +298,7 @@ impl<'a> Diagram<'a> {
         let size = (chip.width(), chip.height());
         let area = sheet.room.clearest(size, &self.around(mark, size))?;
         let is_filled = mark.is_origin && !matches!(mark.entry.subject, Subject::Version { .. });
-        chip.draw(sheet, area, mark.letter.filter(|_| is_filled).map(hue));
+        chip.draw(sheet, area, mark.letter.filter(|_| is_filled).map(|letter| frame.hues[letter]));
         name_detail(sheet, frame.input.options, area, "stamp", mark.index, &chip.spoken());
         Some(area)
     }

@@ -22,7 +22,7 @@ use crate::core::Vector;
 use crate::core::config::Mode;
 use crate::core::stamp::{Actor, Stamp};
 use crate::given::events::are_named;
-use crate::journal::event_log::{EventLog, LogEntry, Subject};
+use crate::journal::event_log::{Activity, EventLog, LogEntry, Subject};
 use comparison::Comparison;
 use netsplit_base::{EventId, NodeId};
 use netsplit_contract::system::CheckedWorld;
@@ -48,6 +48,8 @@ pub(crate) const VECTOR: PastView =
 
 /// The names of the two compared things. The first pair that names no node is used.
 const LETTERS: [[&str; 2]; 3] = [["A", "B"], ["X", "Y"], ["α", "β"]];
+/// The names of a run's first local events in the views of one clock. Each has a hue of its own.
+const LASTING_LETTERS: [&str; 4] = ["A", "B", "C", "D"];
 /// The greatest number of events in the picture.
 const EVENTS_MAX: usize = 80;
 /// The height of a stage below which the card is a strip, pixels.
@@ -75,6 +77,7 @@ struct Frame<'a> {
     has_hints: bool,
     /// The names of A and B.
     letters: [&'static str; 2],
+    hues: [Role; 2],
     /// A and B with their indexes in the log. There may be fewer.
     compared: Vec<(usize, &'a LogEntry)>,
     /// The events at which a property was violated.
@@ -131,9 +134,15 @@ fn names_node(input: &ViewInput<'_>, letters: [&str; 2]) -> bool {
     letters.iter().any(|letter| input.names.nodes.node(letter).is_some())
 }
 
-/// The hue of A (0) or B (1).
-fn hue(letter: usize) -> Role {
-    Role::epoch(letter as u64 + 1)
+/// The letters of two local events as indexes of [`LASTING_LETTERS`], so that an event keeps its letter in the next comparison.
+fn lasting_letters(input: &ViewInput<'_>, log: &EventLog, compared: &[(usize, &LogEntry)]) -> Option<[usize; 2]> {
+    let [(first, _), (second, _)] = compared else { return None };
+    let rank = |index: usize| {
+        let local = log.since(0).filter(|(_, entry)| entry.activity == Activity::Local);
+        local.take(LASTING_LETTERS.len()).position(|(other, _)| other == index)
+    };
+    let ranks = [rank(*first)?, rank(*second)?];
+    if names_node(input, ranks.map(|rank| LASTING_LETTERS[rank])) { None } else { Some(ranks) }
 }
 
 impl ViewFrame for Frame<'_> {
@@ -162,6 +171,7 @@ impl<'a> Frame<'a> {
         if explains_rule || answers == Answers::Hidden {
             compared.clear();
         }
+        let lasting = if only.is_some() { lasting_letters(input, log, &compared) } else { None };
         let mut entries = Vector::new();
         (0..input.run.cluster().servers).for_each(|node| entries.set(Actor { node: NodeId(node), incarnation: 0 }, 1));
         for (_, entry) in log.since(log.indexes().end.saturating_sub(EVENTS_MAX)).chain(compared.iter().copied()) {
@@ -177,7 +187,11 @@ impl<'a> Frame<'a> {
             only,
             has_hints: !past.attention().is_still,
             answers,
-            letters: LETTERS.into_iter().find(|pair| !names_node(input, *pair)).unwrap_or(LETTERS[0]),
+            letters: match lasting {
+                Some(ranks) => ranks.map(|rank| LASTING_LETTERS[rank]),
+                None => LETTERS.into_iter().find(|pair| !names_node(input, *pair)).unwrap_or(LETTERS[0]),
+            },
+            hues: lasting.unwrap_or([0, 1]).map(|rank| Role::epoch(rank as u64 + 1)),
             compared,
             violations: evidence.iter().filter_map(|evidence| evidence.event).collect(),
             prefers_counters: verdicts.iter().any(|verdict| verdict.property == "clock-condition" && verdict.witness.is_some()),
