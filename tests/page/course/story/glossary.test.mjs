@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { DIST, laboratory, sizes } from "../../support/harness.mjs";
+import { DIST, laboratory, ROOT, sizes } from "../../support/harness.mjs";
 import { headless } from "../../support/headless.mjs";
 import { importFromPage } from "../../support/in-node.mjs";
 import { boxOf, settled } from "../../support/reading.mjs";
@@ -71,6 +71,23 @@ test("a term is found inflected and whole, and a system's own entry wins", () =>
   assert.deepEqual(found("en", "One rule is different: the backoff has no cap, unlike CAP."), ["backoff", "CAP"]);
   assert.deepEqual(found("de", "bei kausaler Konsistenz der Replikate"), ["kausaler Konsistenz", "Replikate"]);
   assert.equal(new Glossary("en", own).mentionsIn("linearizability")[0].entry.text, "own");
+});
+
+test("a word is not linked where it has another sense", async () => {
+  const own = ["Rule", "Regel", "Dot", "Hint (Hinted Handoff)", "Rückstand (Lag)"].map((term) => ({ term, text: "own" }));
+  const linked = (lang, text) => new Glossary(lang, own).mentionsIn(text).map(({ entry }) => entry.term);
+  assert.deepEqual(linked("en", "A rule is broken here: automation rules read table partitions."), []);
+  assert.deepEqual(linked("de", "Hier ist eine Regel verletzt: Die Buchung lag hinter der anderen."), []);
+  assert.deepEqual(linked("de", "Keine Regel passt auf die Hints."), ["Regel", "Hint (Hinted Handoff)"]);
+  for (const [file, term] of [
+    ["clock/scenarios/step-by-step", "Dot"],
+    ["clock/scenarios/reused-dots", "Dot"],
+    ["rpc/scenarios/dynamodb-2015", "Partition"],
+  ]) {
+    const source = await readFile(join(ROOT, `src/systems/${file}.toml`), "utf8");
+    const prose = source.replace(/^(id|keywords|goal|that) = .*/gm, "");
+    assert.ok(!linked("en", prose).includes(term), file);
+  }
 });
 
 test("every source of a lesson has an address, also when it is translated", () => {
