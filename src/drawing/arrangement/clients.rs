@@ -65,7 +65,9 @@ pub(super) fn foot(panel: &Panel) -> Vec<(Placement, Notes)> {
 
 fn row(panel: &Panel, count: usize, area: Area) -> Vec<(Placement, Notes)> {
     let step = area.width / count as f64;
-    let largest = if step >= 200.0 { 22.0 } else { SMALL };
+    // Among many servers, their labels need the room more than a client's whole name does.
+    let with_name = if panel.servers.len() <= 5 { 172.0 } else { 200.0 };
+    let largest = if step >= with_name { 22.0 } else { SMALL };
     let radius = (area.height.min(step) / 2.0 - 3.0).clamp(2.0, largest);
     let half = Placement { center: Point::default(), radius }.client_half_width();
     // A column of servers would hide the links of a client below it.
