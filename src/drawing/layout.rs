@@ -2,6 +2,7 @@
 
 use super::arrangement::Arrangement;
 use super::geometry::{Area, Point};
+use super::selectable::Selectable;
 use netsplit_base::NodeId;
 use netsplit_sim::plan::Cluster;
 use netsplit_words::Lang;
@@ -131,6 +132,9 @@ pub struct ViewOptions {
     pub verdicts_elsewhere: bool,
     /// The caller adds a callout, so the view draws none of its own.
     pub callout_elsewhere: bool,
+    /// The ids of the parts that a walkthrough has yet to introduce.
+    #[doc(hidden)]
+    pub withheld: Vec<String>,
     /// The language of all words in the picture.
     pub lang: Lang,
 }
@@ -139,6 +143,17 @@ impl ViewOptions {
     /// Default options at this size.
     pub fn sized(width: f64, height: f64) -> ViewOptions {
         ViewOptions { width, height, ..ViewOptions::default() }
+    }
+
+    /// Whether a part may be drawn. It is given by its id, such as `size:quorum`, or by its kind, such as `cache`.
+    #[doc(hidden)]
+    pub fn shows(&self, part: &str) -> bool {
+        !self.withheld.iter().any(|id| id == part || id.split(':').next() == Some(part))
+    }
+
+    #[doc(hidden)]
+    pub fn shows_node(&self, node: NodeId) -> bool {
+        self.withheld.is_empty() || self.shows(&Selectable::Node(node).id())
     }
 
     /// Whether the picture is too low for legends, codes and counters at zero, as on a laptop.

@@ -240,6 +240,7 @@ pub(super) fn view_options(read: Arguments, options: &JsValue, naming: Naming) -
         reduced_motion: options.reduced_motion,
         verdicts_elsewhere: options.verdicts_elsewhere,
         callout_elsewhere: options.callout_elsewhere,
+        withheld: Vec::new(),
         lang: read.lang,
     };
     Ok((options, theme, dpr))

@@ -48,8 +48,23 @@ fn picture_faults(lab: &Playback, scenes: &[Scene], about: &str) -> Vec<String> 
     let mut faults = Vec::new();
     for ((window, ..), scene) in WINDOWS.iter().zip(scenes) {
         faults.extend(text_faults(scene).iter().map(|fault| format!("{window}: {fault}")));
-        for subject in about.split(", ").filter(|subject| !has_subject(lab, scene, subject)) {
+        // A part such as `+ttl:` has no shape of its own.
+        let framed = about.split(", ").filter(|subject| !(subject.starts_with('+') && subject.ends_with(':')));
+        for subject in framed.filter(|subject| !has_subject(lab, scene, subject.trim_start_matches('+'))) {
             faults.push(format!("{window}: the subject `{subject}` is missing"));
+        }
+    }
+    faults
+}
+
+/// The parts that a stop introduces, but that its view cannot leave out.
+fn parts_never_withheld(lab: &Playback, view: &str, about: &str) -> Vec<String> {
+    let whole = ViewOptions::sized(1366.0, 436.0);
+    let mut faults = Vec::new();
+    for part in about.split(", ").filter_map(|subject| subject.strip_prefix('+')) {
+        let id = lab.session().run().naming().node(part).map_or(part.to_owned(), |node| format!("node:{}", node.0));
+        if lab.bare_scene(view, &ViewOptions { withheld: vec![id], ..whole.clone() }) == lab.bare_scene(view, &whole) {
+            faults.push(format!("the view always draws `{part}`"));
         }
     }
     faults
@@ -106,6 +121,7 @@ fn faults_of(id: &str, lines: Option<&str>) -> Vec<String> {
             }
             if let (Some(lines), Lang::En) = (lines, lang) {
                 faults.extend(sentence_faults(&text, &scenes[0], lines.lines().nth(stop).unwrap_or("")));
+                faults.extend(parts_never_withheld(&lab, &place.views[stop], about));
             }
             found.extend(faults.iter().map(|fault| format!("{name}, {fault}")));
             write_sheet(&name, &scenes);

@@ -2,6 +2,7 @@
 
 use crate::support::lab::{seek, session_of};
 use crate::support::scenarios::{built_in, from_toml, is_walkthrough};
+use crate::support::scenes::texts;
 use netsplit::base::{NodeId, RunSide};
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::lab::playback::{PauseOn, Playback, SPEED_MAX, WalkthroughRow};
@@ -171,6 +172,24 @@ fn a_stop_frames_its_subjects_and_leaves_its_text_to_a_caller_who_shows_it() {
     });
     // A frame is a shade and an outline.
     assert_eq!(counts.map(|count| (count - counts[0]) / 2), [0, 1, 2, 4]);
+}
+
+#[test]
+fn a_part_appears_at_the_stop_that_introduces_it_and_off_the_route() {
+    let scenario = library::compiled("router/step-by-step").unwrap().unwrap();
+    let mut lab = opened(&scenario, scenario.plan.clone());
+    let options = ViewOptions { callout_elsewhere: true, ..ViewOptions::sized(1366.0, 436.0) };
+    let parts = ["Ireland", "78 ms", "DNS", "Resolver", "TTL", "Health checks", "checkers", "report", "vote"];
+    let shown = |lab: &Playback| {
+        let written = texts(&lab.scene("cluster", &options).unwrap()).join(" ");
+        Vec::from_iter(parts.into_iter().filter(|part| written.contains(part)))
+    };
+    for (stop, count) in [(7, 9), (6, 5), (5, 5), (4, 4), (3, 3), (2, 2), (1, 1), (0, 0)] {
+        assert!(lab.go_to_stop(stop).unwrap());
+        assert_eq!(shown(&lab), parts[..count], "stop {}", stop + 1);
+    }
+    lab.act(Action::Crash(NodeId(8))).unwrap();
+    assert_eq!(shown(&lab), parts);
 }
 
 #[test]

@@ -108,7 +108,13 @@ impl Stage<'_> {
     pub(crate) fn route_scene(&self, place: &WalkthroughRow, view: &str, options: &ViewOptions) -> Option<Scene> {
         let scenario = self.run.kind.scenario()?;
         let has_band = !options.callout_elsewhere;
+        let subjects = &scenario.lesson.story.written.subjects;
         let mut options = ViewOptions { callout_elsewhere: true, ..options.clone() };
+        // The way to a stop already has that stop's parts, because its messages may go to them.
+        for about in subjects.iter().skip(place.stop + if place.text.is_some() { 1 } else { 2 }) {
+            let introduced = about.split(',').filter_map(|subject| subject.trim().strip_prefix('+'));
+            options.withheld.extend(introduced.map(|subject| self.run.subject_id(subject)));
+        }
         // The band stays between the stops, so that the picture does not jump.
         let lasting_band = if has_band { self.tallest_band(scenario, options.width) } else { 0.0 };
         let callout = match &place.text {
@@ -120,9 +126,9 @@ impl Stage<'_> {
         }
         let band = if has_band { annotation::band_height(&callout, options.width).max(lasting_band) } else { 0.0 };
         let mut scene = self.scene_above(band, view, &options)?;
-        if let Some(about) = scenario.lesson.story.written.subjects.get(place.stop) {
-            let subjects = Vec::from_iter(about.split(',').map(|subject| self.run.subject_id(subject.trim())));
-            annotation::mark(&mut scene, &subjects);
+        if let Some(about) = subjects.get(place.stop) {
+            let ids = about.split(',').map(|subject| self.run.subject_id(subject.trim().trim_start_matches('+')));
+            annotation::mark(&mut scene, &Vec::from_iter(ids));
         }
         if has_band {
             annotation::add_in_band(&mut scene, &callout, band);

@@ -31,7 +31,8 @@ impl Compiler<'_> {
             // A stop may mark several things, but a lesson's callout has only one tail.
             let most = if story.walkthrough { usize::MAX } else { 1 };
             for part in subject.splitn(most, ',') {
-                self.check_subject(&format!("story.captions[{i}].about"), part);
+                let introduced = part.trim().strip_prefix('+').filter(|_| story.walkthrough);
+                self.check_subject(&format!("story.captions[{i}].about"), introduced.unwrap_or(part));
             }
         }
         for (i, claim) in story.claims.iter().enumerate() {

@@ -9,7 +9,7 @@ use netsplit_base::NodeId;
 use netsplit_drawing::arrangement::Panel;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::Label;
-use netsplit_drawing::layout::NARROW;
+use netsplit_drawing::layout::{NARROW, ViewOptions};
 use netsplit_drawing::scene::{Anchor, Role};
 
 /// The height of a heading.
@@ -116,7 +116,7 @@ impl Grid {
         let is_split = bands[0].side.is_some();
         // Rows have their headings within them, where the sides have their names.
         if !has_rows || (!is_split && stage.height / columns.len() as f64 >= HEADED_ROW_MIN) {
-            grid.add_headings(columns, stage);
+            grid.add_headings(columns, stage, options);
         }
         let stage = if has_rows { stage } else { stage.split_top(HEADING + 2.0).1 };
         let needs: Vec<f64> = bands.iter().map(|band| grid.need(columns, band)).collect();
@@ -157,10 +157,11 @@ impl Grid {
         divide(area, &weights, 0.0, !self.has_rows)
     }
 
-    fn add_headings(&mut self, columns: &[Column], stage: Area) {
+    fn add_headings(&mut self, columns: &[Column], stage: Area, options: &ViewOptions) {
         for (column, tier) in columns.iter().zip(self.tiers(columns, stage)) {
             let wordings = column.headings.iter().map(|text| Label::new(text, 13.0, Role::Muted));
-            let label = Label::first_within(wordings, tier.width - 6.0);
+            let is_shown = column.nodes.first().is_none_or(|node| options.shows_node(*node));
+            let label = if is_shown { Label::first_within(wordings, tier.width - 6.0) } else { Label::default() };
             let (x, anchor) = if self.has_rows { (tier.left + 4.0, Anchor::Start) } else { (tier.middle().x, Anchor::Middle) };
             self.layout.headings.push(Heading { label, at: Point::new(x, tier.top + HEADING / 2.0), anchor });
         }

@@ -42,6 +42,7 @@ impl<'a> Diagram<'a> {
     pub(super) fn new(input: DiagramInput<'a>, mut layout: Layout, content: &'a dyn Content) -> Diagram<'a> {
         let run = input.view_input.run;
         let options = input.view_input.options;
+        layout.bodies.retain(|body| options.shows_node(body.node()));
         layout.apply_moves(options);
         let mut body_of = vec![None; run.cluster().nodes()];
         for (n, body) in layout.bodies.iter().enumerate() {

@@ -63,14 +63,18 @@ struct Retries {
 /// Draws the bus's box with its state and the rules that have room. Screen readers get all rules.
 pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout) {
     let frame = canvas.frame;
+    if !frame.input.options.shows_node(BUS) {
+        return;
+    }
+    let rules = if frame.input.options.shows("rule") { &layout.rules[..] } else { &[] };
     let descriptions = (0..frame.design.rules.len()).map(|rule| describe_rule(frame, rule));
     // The bus's box lies on top, so a click on a rule selects the bus.
-    for &(rule, area) in &layout.rules {
+    for &(rule, area) in rules {
         canvas.sheet.describe(area, || format!("rule:{rule}"), || describe_rule(frame, rule));
     }
     canvas.node(layout.bus, BUS, Role::Raised, Tone::Plain, || joined(descriptions, ". "));
     draw_head(canvas, layout);
-    for &(rule, area) in &layout.rules {
+    for &(rule, area) in rules {
         draw_rule(canvas, area, rule);
     }
 }

@@ -73,6 +73,9 @@ fn sample<'a>(frame: &Frame<'_>, mut messages: impl DoubleEndedIterator<Item = &
 /// A queue with its oldest message on the right. Those that a consumer has are dashed.
 fn draw_queue(canvas: &mut Canvas<'_>, area: Area, index: usize, queue: &Queue) {
     let (frame, node) = (canvas.frame, canvas.frame.design.queue_node(index));
+    if !frame.input.options.shows_node(node) {
+        return;
+    }
     // Only the queue's memory knew which messages were hidden.
     let (all, hidden) =
         (queue.waiting.len() + queue.in_flight.len(), if frame.is_down(node) { 0 } else { queue.in_flight.len() });

@@ -12,6 +12,7 @@ use self::layout::Layout;
 use super::canvas::{Canvas, Tone};
 use super::frame::Frame;
 use super::outcome;
+use crate::core::config::BUS;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::scene::{Anchor, Scene};
 use netsplit_toolkit::{Axis, View, ViewInput};
@@ -42,18 +43,23 @@ fn draw_headings(canvas: &mut Canvas<'_>, layout: &Layout) {
             .label(&Tone::Quiet.of(queues).label(), &[(layout.bus.corner().by(layout.bus.width + 16.0, 9.0), Anchor::Start)]);
         return;
     };
+    let options = frame.input.options;
     let rules = match frame.design.rules.len() {
+        _ if !options.shows("rule") => String::new(),
         all if all == layout.rules.len() => frame.counted("rules", all),
         all => frame.say("rules-of", &[("n", &layout.rules.len().to_string()), ("all", &all.to_string())]),
     };
     let consumers = layout.lanes.iter().filter(|lane| lane.consumer.is_some()).count();
     let headings = [
-        ("heading.service", String::new()),
-        ("heading.bus", rules),
-        ("heading.queues", queues),
-        ("heading.consumers", more(frame.design.consumers.len() - consumers)),
+        ("heading.service", String::new(), true),
+        ("heading.bus", rules, options.shows_node(BUS)),
+        ("heading.queues", queues, options.shows_node(frame.design.queue_node(0))),
+        ("heading.consumers", more(frame.design.consumers.len() - consumers), options.shows("consumers")),
     ];
-    for (area, (name, remark)) in areas.into_iter().zip(headings) {
+    for (area, (name, remark, is_shown)) in areas.into_iter().zip(headings) {
+        if !is_shown {
+            continue;
+        }
         let rest = canvas.write(area, Anchor::Start, &Tone::Strong.of(frame.word(name)).sized(16.0));
         canvas.write(rest, Anchor::Start, &Tone::Quiet.of(remark).sized(13.0));
     }

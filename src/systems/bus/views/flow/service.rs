@@ -24,6 +24,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout) {
     let saved = frame.order.map(|order| saved.tone.of(format!("#{order} {}", saved.text))).unwrap_or_default();
     let database = Panel { title: frame.name(ORDERS), facts: [state(ORDERS), saved] };
     let (texts, outbox) = divide(frame, layout.database);
+    let outbox = outbox.filter(|_| frame.input.options.shows("outbox"));
     if let Some(area) = outbox {
         // The service's box lies on top, so a click on the outbox selects the service.
         canvas.sheet.describe(
@@ -38,6 +39,9 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout) {
         draw_outbox(canvas, area, fact_size(texts));
     }
 
+    if !frame.input.options.shows_node(node) {
+        return;
+    }
     let (tone, fate) = match outcome::times_published(&frame.traces) {
         _ if outcome::is_lost(frame, &frame.traces) => (Tone::Violated, Tone::Violated.of(frame.word("event-lost"))),
         0 => (Tone::Plain, Phrase::default()),

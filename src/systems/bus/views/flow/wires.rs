@@ -140,7 +140,11 @@ struct Wire {
 }
 
 pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout) {
-    let wires = wires(canvas.frame, layout);
+    let mut wires = wires(canvas.frame, layout);
+    wires.retain(|wire| match wire.link {
+        Some(link) => shows_ends(canvas.frame, link),
+        None => canvas.frame.input.options.shows("rule"),
+    });
     // Wires share parts of their paths, so the used ones are drawn on top.
     for usage in [Usage::Unused, Usage::Used, Usage::Looping] {
         for wire in wires.iter().filter(|wire| wire.usage == usage) {
@@ -153,6 +157,10 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout) {
         chip.place(&mut canvas.sheet, &[(at, Anchor::Middle)]);
     }
     draw_messages(canvas, layout);
+}
+
+fn shows_ends(frame: &Frame<'_>, (from, to): (NodeId, NodeId)) -> bool {
+    frame.input.options.shows_node(from) && frame.input.options.shows_node(to)
 }
 
 fn wires(frame: &Frame<'_>, layout: &Layout) -> Vec<Wire> {
@@ -248,7 +256,7 @@ fn draw_messages(canvas: &mut Canvas<'_>, layout: &Layout) {
     let (frame, kernel) = (canvas.frame, canvas.frame.world.kernel());
     let payload = |id| kernel.flights().find(|(_, flight)| flight.id == id).and_then(|(slot, _)| frame.world.payload(slot));
     for view in frame.input.run.message_sketches().iter().filter(|view| !view.faint).take(MESSAGES_MAX) {
-        let Some(message) = payload(view.id) else { continue };
+        let Some(message) = payload(view.id).filter(|_| shows_ends(frame, (view.from, view.to))) else { continue };
         let (part, chip) = (frame.actors().way(view), chip_of(frame, message));
         let color = if chip.as_ref().is_some_and(|chip| chip.is_followed) { HUE } else { Role::Muted };
         if let Some(path) = path_between(frame, layout, (view.from, view.to), message) {

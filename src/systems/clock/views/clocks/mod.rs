@@ -123,7 +123,7 @@ fn draw_frame(frame: &Frame<'_>, past: Past<'_>) -> Scene {
     let (above, card) = inner.split_top(inner.height - f64::min(card_height, inner.height / 2.0));
     let (lanes, _) = above.split_top(above.height - gap);
     let comparison = Comparison::new(frame);
-    if frame.has_hints || !comparison.rows.is_empty() {
+    if (frame.has_hints || !comparison.rows.is_empty()) && options.shows("card") {
         card::draw(&mut sheet, frame, &comparison, card);
     }
     diagram::draw(&mut sheet, frame, past, &comparison, lanes);

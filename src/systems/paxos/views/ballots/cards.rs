@@ -30,7 +30,8 @@ struct Line {
 }
 
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
-    for (node, area) in frame.proposers().zip(layout.cards.iter().copied()) {
+    for node in frame.shown_proposers() {
+        let Some(&area) = layout.cards.get(usize::from(node.0 - frame.config.servers())) else { continue };
         let NodeKind::Proposer(proposer) = &frame.world.core(node).kind else { continue };
         let is_left = area.left < layout.nodes[node.index()].center.x;
         let (x, anchor) = if is_left { (area.right() - PADDING, Anchor::End) } else { (area.left + PADDING, Anchor::Start) };
@@ -87,7 +88,7 @@ fn remarks(frame: &Frame<'_>, node: NodeId, proposer: &Proposer) -> Vec<String> 
     let confirms = |round: &Round| round.chosen.is_some() && Some(round.proposal.value) == proposer.learned;
     match proposer.phase {
         _ if has_lost_track && !own.any(|attempt| attempt.has_learned) => words(&["never-learned", "never-learned.short"]),
-        _ if frame.is_down(node) => Vec::new(),
+        _ if frame.is_down(node) || !frame.options.shows("promises") => Vec::new(),
         _ if !proposer.has_disk => words(&["no-disk"]),
         Phase::Accepting if !proposer.voters().is_empty() => received("votes", proposer.voters().len()),
         Phase::Preparing | Phase::Accepting => received("promises", proposer.promises.len()),

@@ -74,7 +74,7 @@ impl Network {
         if usize::from(frame.config.clients) * usize::from(frame.config.servers()) > LINKS_MAX {
             return;
         }
-        for proposer in frame.proposers() {
+        for proposer in frame.shown_proposers() {
             let latest = story.rows.iter().filter(|row| row.attempt.proposer == proposer).max_by_key(|row| row.number);
             for server in (0..frame.config.servers()).map(NodeId) {
                 let joins = |from, to| [(from, to), (to, from)].contains(&(server, proposer));

@@ -50,7 +50,9 @@ fn draw(input: &ViewInput<'_>) -> Scene {
     reason::draw_overlap(&mut sheet, &frame, &story, &layout);
     let network = links::Network::new(&frame);
     network.draw(&mut sheet, &frame, &story, &layout);
-    table::draw(&mut sheet, &frame, &story, &layout);
+    if input.options.shows("ballots") {
+        table::draw(&mut sheet, &frame, &story, &layout);
+    }
     reason::draw_forcing_vote(&mut sheet, &frame, &story, &layout);
     nodes::draw(&mut sheet, &frame, &layout);
     cards::draw(&mut sheet, &frame, &layout);
@@ -100,6 +102,11 @@ impl<'a> Frame<'a> {
             now_us,
             options,
         })
+    }
+
+    /// The proposers that are drawn.
+    fn shown_proposers(&self) -> impl Iterator<Item = NodeId> {
+        self.proposers().filter(|node| self.options.shows_node(*node))
     }
 
     fn proposers(&self) -> impl Iterator<Item = NodeId> + use<> {

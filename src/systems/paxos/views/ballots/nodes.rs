@@ -16,12 +16,12 @@ use netsplit_drawing::sheet::Sheet;
 use netsplit_words as words;
 
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
-    for node in frame.proposers().chain((0..frame.config.servers()).map(NodeId)) {
+    for node in frame.shown_proposers().chain((0..frame.config.servers()).map(NodeId)) {
         let place = layout.nodes[node.index()];
         draw_circle(sheet, frame, node, place);
         // On a very low stage, the messages need the room below the proposers.
         let has_room = place.radius >= 10.0 && (node.0 < frame.config.servers() || layout.table.top >= 100.0);
-        if has_room && !frame.is_down(node) {
+        if has_room && !frame.is_down(node) && frame.options.shows("ballots") {
             let width = if node.0 < frame.config.servers() {
                 layout.column - 2.0
             } else if place.radius < Placement::NAMED {

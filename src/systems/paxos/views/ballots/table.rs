@@ -128,6 +128,9 @@ enum Remark {
 
 /// The lines below a row's title, the most important one first.
 fn remarks(frame: &Frame<'_>, story: &Story<'_>, row: Row<'_>) -> Vec<(Remark, String)> {
+    if !frame.options.shows("promises") {
+        return Vec::new();
+    }
     let chosen = row.vote().filter(|_| row.is_chosen());
     let mut remarks = Vec::from_iter(chosen.map(|vote| (Remark::Chosen, frame.about("chosen", vote.value, 0))));
     if row.is(story.chosen) && story.rival.is_none() && is_unknown(frame) {
@@ -161,7 +164,7 @@ fn figures(frame: &Frame<'_>, story: &Story<'_>) -> Vec<[String; 2]> {
 
 /// Writes the figures left of the acceptors, and then the quorum sizes if they still have room.
 pub(super) fn draw_figures(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) {
-    if layout.is_narrow {
+    if layout.is_narrow || !frame.options.shows("quorum") {
         return;
     }
     let at = Point::new(layout.margin, layout.nodes[0].center.y);

@@ -52,7 +52,9 @@ fn draw(input: &ViewInput<'_>) -> Scene {
     stage.atlas.draw_land(&mut sheet, stage.area);
     sheet.label(&Label::new(land::SOURCE, 12.0, Role::Muted), &[(Point::new(stage.area.right() - 4.0, 9.0), Anchor::End)]);
     regions::label(&mut sheet, frame, &stage, &sides);
-    links::draw(&mut sheet, frame, &stage);
+    if input.options.shows("link") {
+        links::draw(&mut sheet, frame, &stage);
+    }
     regions::draw(&mut sheet, frame, &stage, &sides);
     sheet.finish(frame.numbered("summary", frame.config.region_count() as u64))
 }

@@ -44,6 +44,7 @@ pub(super) fn draw(sheet: &mut Sheet, picture: &Picture<'_>, diagram: &Diagram<'
     }
     // The letters of the sides already tell that an unused link is cut.
     flows.retain(|flow| flow.rate.requests > 0 || (flow.is_cut && diagram.sides.is_empty()));
+    flows.retain(|flow| diagram.body(flow.link.0).is_some() && diagram.body(flow.link.1).is_some());
     let bands = lay_out(picture, diagram, &flows);
     for (flow, band) in flows.iter().zip(&bands) {
         let strength = diagram.link_strength(flow.link.0, flow.link.1);

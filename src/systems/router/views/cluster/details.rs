@@ -93,7 +93,7 @@ pub(super) fn draw_latencies(sheet: &mut Sheet, picture: &Picture<'_>, diagram: 
 /// The ways between which DNS chooses by latency. Empty under any other policy.
 fn ways(picture: &Picture<'_>, diagram: &Diagram<'_>) -> Vec<Way> {
     let mut ways = Vec::new();
-    if !picture.grid.has_details || picture.facts.config.policy != Policy::Latency {
+    if !picture.grid.has_details || picture.facts.config.policy != Policy::Latency || !picture.map.options.shows("latency") {
         return ways;
     }
     for users in &picture.facts.traffic.users {
@@ -115,7 +115,7 @@ impl Meter {
     fn draw(&self, sheet: &mut Sheet, picture: &Picture<'_>, body: &Body) {
         let area = picture.grid.detail_of(body.area);
         // The user may have moved the card to the edge, or below another.
-        if !sheet.is_free(area) {
+        if !sheet.is_free(area) || !picture.map.options.shows(self.kind) {
             return;
         }
         sheet.push(rounded(area, 6.0).filled(Role::Paper).outlined(self.hue, 1.0));

@@ -169,7 +169,7 @@ impl Grid {
 
 /// A node's card, which the user may have moved.
 pub(super) fn area_of(diagram: &Diagram<'_>, node: NodeId) -> Area {
-    diagram.body(node).unwrap_or(&diagram.layout.bodies[0]).area
+    diagram.body(node).or(diagram.layout.bodies.first()).map_or(Area::around(Point::default(), 0.0, 0.0), |body| body.area)
 }
 
 fn region_rows(traffic: &Traffic, height: f64, width: f64) -> Vec<Vec<NodeId>> {

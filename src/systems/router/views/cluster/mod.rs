@@ -135,7 +135,9 @@ impl Content for Picture<'_> {
             Card::Region(region) => {
                 cards::draw_region(sheet, self, body, region);
                 details::draw_checks(sheet, self, body, region);
-                votes::draw(sheet, self, self.grid.votes_beside(body.area), region);
+                if self.map.options.shows("votes") {
+                    votes::draw(sheet, self, self.grid.votes_beside(body.area), region);
+                }
             }
         }
     }

@@ -206,6 +206,9 @@ impl Picture<'_> {
             ),
             None => {
                 let policy = words::word(self.lang(), traffic.policy);
+                if !self.map.options.shows("ttl") {
+                    return Line::new(Role::Muted, vec![policy.to_owned()]);
+                }
                 self.worded(Role::Muted, "dns.policy", &[("policy", policy), ("ttl", &self.duration(traffic.ttl_us))])
             }
         }

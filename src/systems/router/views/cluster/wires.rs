@@ -31,6 +31,10 @@ struct Wire {
 }
 
 impl Wire {
+    fn is_shown(&self, diagram: &Diagram<'_>) -> bool {
+        self.ends.iter().all(|nodes| diagram.body(nodes[0]).is_some())
+    }
+
     fn links(&self, picture: &Picture<'_>) -> Links {
         picture.facts.links(&self.ends[0], &self.ends[1])
     }
@@ -63,8 +67,11 @@ fn all(picture: &Picture<'_>, diagram: &Diagram<'_>) -> Vec<Wire> {
     if diagram.body(Config::PAYMENTS).is_some() {
         wires.push(charges(picture, diagram));
     }
-    wires.extend(picture.grid.users.iter().map(|users| queries(picture, diagram, users)));
+    if picture.map.options.shows("cache") {
+        wires.extend(picture.grid.users.iter().map(|users| queries(picture, diagram, users)));
+    }
     wires.extend((0..picture.facts.traffic.regions.len()).map(|region| checks(picture, diagram, region)));
+    wires.retain(|wire| wire.is_shown(diagram));
     wires
 }
 
@@ -135,8 +142,11 @@ pub(super) fn draw(sheet: &mut Sheet, picture: &Picture<'_>, diagram: &Diagram<'
         let branch = wire.branch.shape().stroked(role, width, if links.cut == links.all { Dash::Dashed } else { Dash::Solid });
         sheet.push(picture.actors().named(branch, object, || picture.spoken_link([&wire.ends[0], &wire.ends[1]], None)));
     }
-    let Wire { branch: Route { from, to, .. }, hue, .. } = reports(picture, diagram);
-    sheet.arrow(to.along(to.direction(from), 10.0), to, hue.unwrap_or(Role::Line), 1.5, Head::Filled);
+    let reports = reports(picture, diagram);
+    if reports.is_shown(diagram) {
+        let Route { from, to, .. } = reports.branch;
+        sheet.arrow(to.along(to.direction(from), 10.0), to, reports.hue.unwrap_or(Role::Line), 1.5, Head::Filled);
+    }
 }
 
 /// Draws the signs of cuts, and the captions that have room.
@@ -151,6 +161,9 @@ pub(super) fn draw_labels(sheet: &mut Sheet, picture: &Picture<'_>, diagram: &Di
     }
     let size = picture.grid.font - 3.0;
     let reports = reports(picture, diagram);
+    if !reports.is_shown(diagram) {
+        return;
+    }
     let links = reports.links(picture);
     let (text, above) = if links.cut > 0 { (picture.cut_count(links), 18.0) } else { (picture.word("report"), 11.0) };
     sheet.label(&Label::new(text, size, Role::Muted), &[(reports.branch.at(0.5).by(0.0, -above), Anchor::Middle)]);

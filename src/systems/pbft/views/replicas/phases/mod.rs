@@ -114,7 +114,9 @@ fn draw_past(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
     quorums::draw_sizes(&mut sheet, &frame, grid.lanes.split_left(grid.names).1);
     phases.iter().enumerate().for_each(|(n, phase)| draw_phase(&mut sheet, &frame, &story, &grid, n, phase));
     draw_flights(&mut sheet, &frame, &story, &grid, &phases, change.map(|change| change.view));
-    draw_foot(&mut sheet, &frame, &story, grid.foot, grid.font, tally.as_ref());
+    if input.options.shows("size:quorum") {
+        draw_foot(&mut sheet, &frame, &story, grid.foot, grid.font, tally.as_ref());
+    }
     if let Some(tally) = tally {
         Tally { remark: String::new(), ..tally }.draw(&mut sheet, grid.tally);
     }
@@ -179,13 +181,13 @@ fn draw_phase(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, grid: &Gr
     let head = Area { left, width: right - left, ..grid.heads };
     let title = Label::new(&phase.title, grid.font, Role::Ink).bold();
     let labels = [title.clone().line(&phase.note, grid.font - 2.0, Role::Muted), title];
-    sheet.write(
-        &Label::first_within(labels, head.width + if n == 1 && grid.columns.len() == 3 { 20.0 } else { -2.0 }),
-        head.middle(),
-        Anchor::Middle,
-    );
+    let label = Label::first_within(labels, head.width + if n == 1 && grid.columns.len() == 3 { 20.0 } else { -2.0 });
     let text = || frame.say("phase.arrived", &[("phase", &phase.title), ("n", &phase.arrows.len().to_string())]);
-    sheet.describe(head, || format!("phase:{n}"), text);
+    let id = format!("phase:{n}");
+    if frame.options.shows(&id) {
+        sheet.write(&label, head.middle(), Anchor::Middle);
+        sheet.describe(head, || id, text);
+    }
     for &(from, to, role) in &phase.arrows {
         let (from, to) = grid.arrow(n, from, to);
         if frame.config.group.replicas <= FEW {

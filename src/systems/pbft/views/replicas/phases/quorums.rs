@@ -31,6 +31,10 @@ pub(super) fn draw_sizes(sheet: &mut Sheet, frame: &Frame<'_>, area: Area) {
     let height = BOX_HEIGHT.min(pitch * 0.75);
     let sizes = [("faulty", "f", faulty), ("replicas", "3f + 1", replicas), ("quorum", "2f + 1", quorum)];
     for (row, (name, formula, count)) in sizes.into_iter().enumerate() {
+        let id = format!("size:{name}");
+        if !frame.options.shows(&id) {
+            continue;
+        }
         let equation = format!("{formula} = {count}");
         let meaning = frame.numbered(&format!("size.{name}"), count as u64);
         let mut labels = vec![Label::new(&equation, 20.0, Role::Ink).bold().line(&meaning, 14.0, Role::Ink)];
@@ -44,7 +48,7 @@ pub(super) fn draw_sizes(sheet: &mut Sheet, frame: &Frame<'_>, area: Area) {
         let panel = Area::around(center, width / 2.0, height / 2.0);
         sheet.panel(panel, Fill::Hollow(Role::Line));
         sheet.write(&label, center, Anchor::Middle);
-        sheet.describe(panel, || format!("size:{name}"), || format!("{equation} {meaning}"));
+        sheet.describe(panel, || id, || format!("{equation} {meaning}"));
     }
 }
 
