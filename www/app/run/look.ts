@@ -303,10 +303,10 @@ export class Look {
   }
 }
 
-/** The nodes of each non-empty side. A ring has no sides, and a bridge is on neither. */
+/** The nodes of both sides. A ring has no sides, and a bridge is on neither. The picture would call a lone side A, so it gets none. */
 function islandsOf({ kind, sides }: CutMode) {
   if (kind === "ring") return undefined;
-  const islands: number[][] = [];
-  for (const [node, side] of sides) (islands[side] ??= []).push(node);
-  return islands.slice(0, 2).filter((island) => island?.length);
+  const islands: number[][] = [[], []];
+  for (const [node, side] of sides) islands[side]?.push(node);
+  return islands.every((island) => island.length > 0) ? islands : [];
 }

@@ -55,13 +55,13 @@ class Playground extends Part {
   }
 
   #chooseLayout() {
-    const isEmbedded = this.closest("[data-embed]") !== null;
-    const isStrip = isEmbedded || this.app.settings.values.present || matchMedia(NARROW).matches;
+    const isSmall = this.closest("[data-embed]") !== null || matchMedia(NARROW).matches;
+    const isStrip = isSmall || this.app.settings.values.present;
     this.toggleAttribute("data-strip", isStrip);
     if (!isStrip) this.#unfold(false);
-    // A strip has room for only one of the two, and its button promises the faults.
-    if (isStrip === (this.#board.nextSibling === this.#suggestion)) return;
-    if (isStrip) this.#suggestion.before(this.#board);
+    // A small window has room for only one of the two, and its button promises the faults.
+    if (isSmall === (this.#board.nextSibling === this.#suggestion)) return;
+    if (isSmall) this.#suggestion.before(this.#board);
     else this.#suggestion.after(this.#board);
   }
 

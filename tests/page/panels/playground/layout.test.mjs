@@ -8,6 +8,7 @@ import { boxOf, drawn, go, opens, pressAction, settled } from "../../support/rea
 /** @typedef {import("playwright-core").Page} Page */
 
 const lab = laboratory();
+const CORES = ["raft/play", "lock/play", "clock/play", "router/play"];
 
 /** @type {(page: Page, name: string) => import("playwright-core").Locator} */
 const button = (page, name) => page.getByRole("button", { name, exact: true });
@@ -47,7 +48,7 @@ test("another size starts a clean run and saves the earlier one, from the playgr
 test("a laptop shows the suggestion, the board and the folded setup of the four cores without scrolling", async (t) => {
   const visit = await lab.visit(t, { path: "#raft/play", size: sizes.laptop, calm: true });
   const { page } = visit;
-  for (const id of ["raft/play", "lock/play", "clock/play", "router/play"]) {
+  for (const id of CORES) {
     await go(page, id);
     await opens(page, id);
     await settled(page);
@@ -169,16 +170,52 @@ test("a projector gives the picture half of the screen beside the open board, an
   await visit.assertAccessible();
 });
 
-test("a short phone opens with the buttons above the time bar, and a picture of full height", async (t) => {
-  for (const size of [
-    { width: 390, height: 664 },
-    { width: 360, height: 650 },
-  ]) {
-    const { page } = await lab.visit(t, { path: "#raft/play", size, touch: true, calm: true });
-    await button(page, "Faults").waitFor();
-    assert.ok((await box(page, "netsplit-actions")).bottom <= (await box(page, "netsplit-time")).top);
-    assert.ok((await box(page, "#stage")).height >= 400);
+test("a phone shows the card, the picture, the caption, the buttons and Play together", async (t) => {
+  const { page } = await lab.visit(t, { path: "#raft/play", size: sizes.phone, touch: true, calm: true });
+  await settled(page);
+  // The grid of logs needs this height.
+  assert.ok((await box(page, "#stage")).height >= 370);
+  for (const id of CORES) {
+    await go(page, id);
+    await opens(page, id);
+    for (const height of [740, 664, 640]) {
+      await page.setViewportSize({ width: 360, height });
+      await drawn(page);
+      let bottom = 0;
+      for (const part of ["netsplit-service", "#stage", ".caption-line", "netsplit-actions", "netsplit-time .play"]) {
+        const next = await box(page, part);
+        assert.ok(next.top >= bottom && next.bottom <= height, `${id} at ${height}: ${part}`);
+        bottom = next.bottom;
+      }
+      assert.ok((await box(page, "#stage")).height >= 280);
+    }
   }
+});
+
+test("the partition editor's picture names no side that its text calls empty", async (t) => {
+  const { page } = await lab.visit(t, { path: "#raft/play", size: sizes.phone, touch: true, calm: true });
+  await pressAction(page, "Partition…");
+  await settled(page);
+  const picture = () => page.locator("#stage").evaluate((stage) => stage.app.lab.svg("cluster", stage.options()).value);
+  assert.match(await picture(), /Side A: S1/);
+  await page.locator("[data-key=side0]").tap();
+  await page.locator("[data-key=side1]").tap();
+  await page.getByText("Side A: no nodes").waitFor();
+  await settled(page);
+  assert.doesNotMatch(await picture(), /Side A/);
+});
+
+test("a laptop's presentation has Show me in sight, and gives the buttons' row to the picture", async (t) => {
+  const { page } = await lab.visit(t, { path: "?present=1#raft/play", size: sizes.laptop, calm: true });
+  await button(page, "Faults").click();
+  for (const id of CORES) {
+    await go(page, id);
+    await opens(page, id);
+    await settled(page);
+    assert.ok((await boxOf(button(page, "Show me"))).bottom <= (await box(page, ".play-controls")).bottom, id);
+    assert.equal((await box(page, "#stage")).bottom, (await box(page, "netsplit-caption")).top, id);
+  }
+  await page.waitForFunction(() => getComputedStyle(document.querySelector(".action-row")).opacity === "0");
 });
 
 test("an embed of the README's size shows the card's reason", async (t) => {
