@@ -6,6 +6,7 @@ use netsplit::base::NodeId;
 use netsplit::contract::inspect::FieldValue;
 use netsplit::contract::system::CheckedWorld;
 use netsplit::systems::lock::Locks;
+use netsplit::systems::lock::core::role::Role;
 use netsplit::systems::lock::journal::leases::{Belief, Write};
 
 pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Option<bool> {
@@ -22,6 +23,7 @@ pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Opti
     let holder = valid.first().map_or(client, |hold| hold.client);
     let is_time_left =
         valid.first().is_some_and(|hold| (hold.until_us - run.now_us).abs_diff(said.duration_us("time")) <= 100_000);
+    let keys = valid.first().map_or(0, |hold| keys_for(run, locks, hold));
     let storage = NodeId(run.plan.cluster.servers - 1);
     let fences = run.setting("fencing") == 1;
     let latest = writes.last();
@@ -38,8 +40,8 @@ pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Opti
         "service.double" => nodes.len() > said.number("permits") && nodes.iter().all(|node| holds_lock(*node)),
         "service.shared" => nodes.iter().all(|node| holds_lock(*node)) && run.run.violation_count() == 0,
         "service.fast-clocks" => nodes.iter().all(|node| run.view(*node).rate_ppm > 0),
-        "service.keys" => is_time_left && said.number("n") == keys_of(run, holder) && said.number("n") >= run.majority(),
-        "service.few-keys" => is_time_left && said.number("n") == keys_of(run, holder),
+        "service.keys" => is_time_left && said.number("n") == keys && said.number("n") >= run.majority(),
+        "service.few-keys" => is_time_left && said.number("n") == keys,
         "service.lease" => is_time_left,
         "service.holder-paused" => is_time_left && run.is_paused(holder),
         "service.expired" => has_expired_in_pause(client),
@@ -47,7 +49,7 @@ pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Opti
         "service.one" | "service.one-of-two" => !holds_lock(client) && super::shared::is_unserved(run, client),
         "service.no-answer" => super::shared::is_unserved(run, client),
         "service.no-storage" => !run.runs(storage),
-        "service.slow" => run.run.round_trip_us(client, NodeId(0)).is_some_and(|us| us > said.duration_us("time")),
+        "service.slow" => run.round_trip_us() > said.duration_us("time") || run.view(client).rate_ppm > 0,
         "service.orphaned-lease" => valid.is_empty() && run.is_down(client),
         "service.orphaned-keys" => valid.is_empty() && keys_of(run, client) > 0,
         "meaning.expired" => valid.is_empty() || holds.len() > 1,
@@ -67,7 +69,7 @@ pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Opti
         "cluster.unaware" => run.nodes.iter().any(|node| has_expired_in_pause(node.id)),
         "cluster.unaware.why" => has_expired_in_pause(client),
         "cluster.unaware.writes" => run.run.messages().iter().any(|message| message.from == client && message.to == storage),
-        "cluster.minority" | "cluster.minority.why" => valid.iter().any(|hold| keys_of(run, hold.client) < run.majority()),
+        "cluster.minority" | "cluster.minority.why" => valid.iter().any(|hold| keys_for(run, locks, hold) < run.majority()),
         _ => return None,
     })
 }
@@ -75,6 +77,15 @@ pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Opti
 /// The number of nodes that have a key of this client, and are not crashed.
 fn keys_of(run: &Observer<'_>, client: NodeId) -> usize {
     run.count_members(|node| !run.is_down(node) && run.field(node, "holder") == Some(&FieldValue::Node(Some(client))))
+}
+
+/// The same for the keys of one grant. A node may still have that of an earlier attempt.
+fn keys_for(run: &Observer<'_>, locks: &CheckedWorld<Locks>, hold: &Belief) -> usize {
+    run.count_members(|node| {
+        let Role::Node(lock) = locks.world().core(node) else { return false };
+        let entry = lock.entry(hold.key, locks.world().local_time(node));
+        !run.is_down(node) && entry.is_some_and(|entry| entry.token == hold.token)
+    })
 }
 
 /// Whether the stored value is of an earlier holder than the value before it.
@@ -91,6 +102,6 @@ pub(super) fn is_blocked(run: &Observer<'_>, client: NodeId) -> bool {
     let is_holder = |node: NodeId| !run.is_down(node) && run.role(node) == "holder";
     let has_leftovers = run.nodes.iter().any(|node| node.client && !is_holder(node.id) && keys_of(run, node.id) > 0);
     let has_crashed_owner = run.setting("raft") == 1 && run.nodes.iter().any(|node| node.client && run.is_down(node.id));
-    let is_slow = run.run.round_trip_us(client, NodeId(0)).is_some_and(|us| us as i64 > run.setting("node_timeout_us"));
+    let is_slow = run.round_trip_us() as i64 > run.setting("node_timeout_us") || run.view(client).rate_ppm > 0;
     has_leftovers || has_crashed_owner || is_slow || !run.reaches(client, NodeId(run.plan.cluster.servers - 1))
 }

@@ -87,6 +87,12 @@ impl<'a> Observer<'a> {
         !self.runs(node) && !self.is_paused(node)
     }
 
+    /// The least time that a request and its reply take, on the slowest link.
+    pub(super) fn round_trip_us(&self) -> u64 {
+        let delays = self.run.links().into_iter().filter_map(|link| link.delay_us).map(|(least, _)| least);
+        2 * delays.max().unwrap_or(self.plan.network.default.delay_us_min)
+    }
+
     pub(super) fn has_cuts(&self) -> bool {
         !self.cuts.is_empty()
     }

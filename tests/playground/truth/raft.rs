@@ -22,7 +22,7 @@ pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Opti
         "service.leader-cut-off" => has_former_leader && run.reached_by(leader) < run.majority(),
         "service.leader-unreachable" => run.leader() == Some(leader) && !run.reaches(client, leader),
         "service.election" => run.leader().is_none() && said.number("n") == run.majority(),
-        "service.slow-votes" => run.leader().is_none() && round_trip_us(run) >= said.duration_us("time"),
+        "service.slow-votes" => run.leader().is_none() && run.round_trip_us() >= said.duration_us("time"),
         "service.searches" => run.leader() == Some(leader) && super::shared::is_unserved(run, client),
         "service.will-resend" => is_resent,
         "service.has-resent" => is_resent && run.field(client, "asked") == Some(&FieldValue::Node(Some(leader))),
@@ -43,10 +43,6 @@ pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Opti
 
 fn as_request(write: &str) -> String {
     format!("put {}", write.replace(" = ", " "))
-}
-
-fn round_trip_us(run: &Observer<'_>) -> u64 {
-    run.run.round_trip_us(NodeId(0), NodeId(1)).unwrap_or(0)
 }
 
 fn leads_same_term(run: &Observer<'_>, node: NodeId, other: NodeId) -> bool {

@@ -11,6 +11,7 @@ pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Opti
     let region = regions.iter().find(|region| named.contains(&region.node)).unwrap_or(&regions[0]);
     let is_offered = |region: &RegionTraffic| region.is_healthy && !region.is_drained;
     let has_offer = regions.iter().any(is_offered);
+    let is_doubted = |region: &RegionTraffic| !region.is_healthy || region.health.contains(&false);
     let is_removed = has_offer && !is_offered(region);
     let is_cut_off = |region: &RegionTraffic| traffic.users.iter().any(|users| !run.reaches(users.node, region.node));
     let requests: u32 = traffic.users.iter().map(|users| users.rate().requests).sum();
@@ -20,7 +21,7 @@ pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Opti
     let percent = |count: u32| (count * 100 / requests.max(1)) as usize;
     let is_unresolved = traffic.users.iter().any(|users| users.unresolved > 0);
     let fails_closed = run.plan.mutants.iter().any(|id| id == "fails_closed");
-    let votes = region.health.iter().filter(|vote| **vote).count();
+    let votes = |region: &RegionTraffic| region.health.iter().filter(|vote| **vote).count();
     let needed = region.voters * run.setting("healthy_percent") as usize / 100 + 1;
     let failover = traffic.failover.filter(|failover| failover.region == region.node);
     Some(match key.strip_prefix("router.").unwrap_or(key) {
@@ -58,13 +59,13 @@ pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Opti
         "headline.moving" => failover.is_some_and(|failover| !failover.is_over),
         "headline.moved" => is_removed && failover.is_some_and(|failover| failover.is_over),
         "headline.needed" => said.number("n") == needed,
-        "headline.works" => regions.iter().any(|one| !is_offered(one) && run.runs(one.node) && one.fails_percent == 0),
+        "headline.works" => regions.iter().any(|one| is_doubted(one) && run.runs(one.node) && one.fails_percent == 0),
         "headline.slow" => region.slower_us > 0,
         "headline.weight" => region.weight as usize == said.number("n"),
         "headline.served" => said.number("n") == (requests - failed) as usize,
         "headline.failing" => said.number("n") == failed as usize,
-        "headline.healthy" => regions.iter().any(|one| one.health.iter().filter(|vote| **vote).count() == said.number("n")),
-        "headline.unhealthy" => said.number("n") <= region.voters.max(votes),
+        "headline.healthy" => regions.iter().any(|one| votes(one) == said.number("n")),
+        "headline.unhealthy" => regions.iter().any(|one| one.voters - votes(one) == said.number("n")),
         "headline.charged.wrong" => run.run.violation_count() > 0,
         // The others are titles and measured figures, which claim nothing.
         title if title.starts_with("headline.") => true,
