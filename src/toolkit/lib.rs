@@ -94,7 +94,7 @@ pub const TEACHING_ORDER: [&str; 10] =
 
 /// Variants that repeat a lesson, and that lists leave out.
 #[doc(hidden)]
-pub const DUPLICATES: [&str; 2] = ["raft/leader-crash", "raft/first-election"];
+pub const DUPLICATES: [&str; 3] = ["raft/leader-crash", "raft/write-at-risk", "raft/first-election"];
 
 /// The systems whose playgrounds are offered first, in that order.
 #[doc(hidden)]

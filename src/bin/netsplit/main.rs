@@ -47,7 +47,7 @@ use std::process::ExitCode;
 const EXAMPLES: &str = "\
 Examples:
   netsplit scenarios raft                   List the lessons on a subject
-  netsplit run raft/write-at-risk --steps   Play a lesson, with its reader's actions
+  netsplit run raft/acknowledged-write --steps   Play a lesson, with its reader's actions
   netsplit new raft > mine.toml             Start a scenario of your own
   netsplit run mine.toml --runs 100         Count its outcomes over 100 seeds
   netsplit check history.edn                Judge the history of a real system

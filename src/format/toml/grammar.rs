@@ -197,7 +197,7 @@ pub const SCENARIO: Shape = Table(&[
     key("minutes", &COUNT, "For the catalog: how long a newcomer needs."),
     key("start", &COUNT, "For the catalog: the position among those for newcomers."),
     key("lesson", &COUNT, "For the catalog: a lesson's position in its track's teaching order."),
-    key("parent", &Text("raft/write-at-risk"), "For the catalog: the lesson that a variant belongs to."),
+    key("parent", &Text("raft/acknowledged-write"), "For the catalog: the lesson that a variant belongs to."),
 ]);
 
 const MEASURE: Shape = Text("operations ok");

@@ -87,7 +87,7 @@ test("if the full module fails, the lesson goes on, and another system opens aft
   (await host.next()).begin().finish();
   await opens(page, "lock/pause-unfenced");
   await page.goBack();
-  await opens(page, "raft/write-at-risk");
+  await opens(page, "raft/acknowledged-write");
   await page.locator(".steps li.done", { hasText: "Crash the leader" }).waitFor();
 });
 
@@ -160,5 +160,5 @@ test("an embed fetches the full module only for a host that opens another system
 
 test("an unknown scenario of another system falls back to the opening", async (t) => {
   const { page } = await lab.visit(t, { calm: true, path: "#lock/nothing" });
-  await opens(page, "raft/write-at-risk");
+  await opens(page, "raft/acknowledged-write");
 });

@@ -112,14 +112,14 @@ test("on a low laptop screen, the opening picture fits the stage", async (t) => 
 });
 
 test("the opening's step crashes the leader and loses its copies, but cuts no link", async (t) => {
-  const { page } = await lab.visit(t, { path: "#raft/write-at-risk", calm: true });
+  const { page } = await lab.visit(t, { path: "#raft/acknowledged-write", calm: true });
   await page.getByRole("button", { name: "Crash the leader" }).click();
   await page.locator(".caption-text", { hasText: "S1 has crashed, and its copies for S3 and S4 are lost." }).waitFor();
   assert.equal(await page.evaluate(() => document.querySelector("netsplit-lab").app.lab.census().cut), false);
 });
 
 test("the playing opening keeps the caption of the crash, and stops at the refused vote", async (t) => {
-  const { page } = await lab.visit(t, { path: "#raft/write-at-risk", calm: true });
+  const { page } = await lab.visit(t, { path: "#raft/acknowledged-write", calm: true });
   await page.getByRole("button", { name: "Crash the leader" }).waitFor();
   const captions = await page.evaluate(async () => {
     const { time, actions, run, caption } = document.querySelector("netsplit-lab").app;

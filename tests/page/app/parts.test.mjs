@@ -28,7 +28,7 @@ test("an element follows the run after it is moved or put back, but not while it
 test("each run has one kind, which its link keeps", async () => {
   const { Lab, unwrap } = await headless();
   for (const [source, name] of [
-    [{ scenario: "raft/write-at-risk" }, "lesson"],
+    [{ scenario: "raft/acknowledged-write" }, "lesson"],
     [{ scenario: "clock/how-it-works" }, "walkthrough"],
     [{ scenario: "clock/challenge-vector" }, "challenge"],
     [{ scenario: "own/echo" }, "exercise"],

@@ -63,7 +63,7 @@ test("Share offers no one-file copy", async (t) => {
 });
 
 test("Share names the command whose lab can save a SCORM package", async (t) => {
-  const { page } = await lab.visit(t, { path: "#raft/write-at-risk", calm: true, prepare });
+  const { page } = await lab.visit(t, { path: "#raft/acknowledged-write", calm: true, prepare });
   await page.getByRole("button", { name: "Share" }).click();
   const [, target] = /“make (\w+)”/.exec(await page.getByText("cannot save a SCORM package").textContent());
   assert.match(execFileSync("make", ["--dry-run", target], { cwd: ROOT, encoding: "utf8" }), /scripts\/build\n.* serve /s);

@@ -72,7 +72,7 @@ test("a walkthrough's link shows its stop", async (t) => {
 });
 
 test("a lesson's link shows the lesson's caption", async (t) => {
-  const run = await atEnding("raft/write-at-risk");
+  const run = await atEnding("raft/acknowledged-write");
   await assertShows(t, "", run, { caption: run.story().caption });
 });
 

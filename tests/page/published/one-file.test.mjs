@@ -181,8 +181,8 @@ test("the embed answers a command that arrives while the file is being unpacked"
 });
 
 test("the file's course has pictures for finished and unfinished lessons", async (t) => {
-  const finish = (page) => page.addInitScript(() => localStorage.setItem("netsplit.finished.raft/write-at-risk", "1"));
-  const teaser = (await headless()).scenarioPicture("raft/write-at-risk", "teaser");
+  const finish = (page) => page.addInitScript(() => localStorage.setItem("netsplit.finished.raft/acknowledged-write", "1"));
+  const teaser = (await headless()).scenarioPicture("raft/acknowledged-write", "teaser");
   for (const prepare of [undefined, finish]) {
     const { page } = await fromDisk(t, FILE, { prepare });
     await page.evaluate(() => {
@@ -195,7 +195,7 @@ test("the file's course has pictures for finished and unfinished lessons", async
       };
     });
     await page.getByRole("button", { name: "Course" }).click();
-    const selector = 'a[href*="raft/write-at-risk"] img.card-picture';
+    const selector = 'a[href*="raft/acknowledged-write"] img.card-picture';
     await page.locator(selector).first().scrollIntoViewIfNeeded();
     await pictureIn(page, selector);
     const shown = await page

@@ -49,7 +49,7 @@ test("another system's module goes first and speaks German, and a saved run reop
   });
   assert.equal(title, german);
   await page.evaluate(() => history.go(-2));
-  await opens(page, "raft/write-at-risk");
+  await opens(page, "raft/acknowledged-write");
   await page.locator(".steps li.done").first().waitFor({ state: "attached" });
   assert.equal(await page.evaluate(() => document.querySelector("netsplit-lab").app.wasm.core.module), "raft");
 });

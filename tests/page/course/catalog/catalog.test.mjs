@@ -123,7 +123,7 @@ test("a finished track offers a review, and clearing the progress can be undone"
 test("a lesson's variants are listed below it", async (t) => {
   for (const size of [{ width: 1440, height: 900 }, sizes.phone]) {
     const { page, all } = await catalog(t, { size });
-    const variants = all.filter(({ parent }) => parent === "raft/write-at-risk").map(({ id }) => id);
+    const variants = all.filter(({ parent }) => parent === "raft/acknowledged-write").map(({ id }) => id);
     const toggle = layer(page).getByRole("button", { name: `${variants.length} variants: Crash the leader after a write` });
     await toggle.click();
     const list = layer(page).getByRole("list", { name: 'Variants of "Crash the leader after a write"' });
@@ -173,7 +173,7 @@ test("All scenarios lists each scenario once, variants after their lesson, and m
   // The earlier opening is not listed, and counts for today's.
   assert.deepEqual(await idsOf(links.filter({ hasText: /Finished\s*(·|$)/ })).then((ids) => ids.sort()), [
     "raft/split-vote",
-    "raft/write-at-risk",
+    "raft/acknowledged-write",
   ]);
 
   // No text can break inside a quantity, a numbered name or an equation.

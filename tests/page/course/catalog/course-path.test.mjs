@@ -80,7 +80,7 @@ test("a lesson's address enters its track; Next and See also skip what is finish
 });
 
 test("the opening leads on to Raft's walkthrough, also in a tab that was on the former tour", async (t) => {
-  const prepare = (page) => page.addInitScript(() => sessionStorage.setItem("netsplit.path.raft/write-at-risk", "tour"));
+  const prepare = (page) => page.addInitScript(() => sessionStorage.setItem("netsplit.path.raft/acknowledged-write", "tour"));
   const { page } = await lab.visit(t, { path: "", prepare });
   await page.getByText("Netsplit is a lab for breaking distributed systems.").waitFor();
   await playToNext(page);

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { headless } from "../../support/headless.mjs";
 import { importFromPage } from "../../support/in-node.mjs";
 
-const HOME = "raft/write-at-risk";
+const HOME = "raft/acknowledged-write";
 const MODULES = [
   "app/progress/next.ts",
   "app/progress/progress.ts",

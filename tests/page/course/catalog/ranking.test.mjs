@@ -41,7 +41,7 @@ const KEY_CONCEPTS = [
   ["store/latency", "consistency", "Konsistenz"],
   ["store/one-partition", "availability", "Verfügbarkeit"],
   ["store/one-partition", "partition tolerance", "Partitionstoleranz"],
-  ["raft/write-at-risk", "consensus algorithms", "Konsensalgorithmen"],
+  ["raft/acknowledged-write", "consensus algorithms", "Konsensalgorithmen"],
   ["raft/walkthrough", "Raft", "Raft-Algorithmus"],
   ["paxos/walkthrough", "Paxos", "Paxos-Protokoll"],
   ["pbft/you-are-the-traitor", "Byzantine fault tolerance", "byzantinische Fehlertoleranz"],
@@ -198,7 +198,7 @@ test("at least 26 of a student's 30 questions get a good first hit", (t) => {
 
 test("a whole question finds its lesson before anything else, in both languages", () => {
   for (const [lesson, inEnglish, inGerman] of [
-    [/^raft.write-at-risk/, "What happens when the leader crashes?", "Was passiert, wenn der Leader abstürzt?"],
+    [/^raft.acknowledged-write/, "What happens when the leader crashes?", "Was passiert, wenn der Leader abstürzt?"],
     [/^pbft.(how-it-works|too-many-traitors)/, "Why does PBFT need 3f+1 nodes?", "Warum braucht PBFT 3f+1 Knoten?"],
     [/^router.region-down/, "Why is DNS failover so slow?", "Warum ist DNS-Failover so langsam?"],
     [/delivered-twice|reply-lost/, "Is exactly-once delivery possible?", "Ist eine Zustellung genau einmal möglich?"],

@@ -52,7 +52,7 @@ test("a newcomer walks through Raft with four controls or the keys, and arrives 
   await button(page, "Next").click();
   await assertAt(page, last);
   assert.deepEqual(await finished(page), [await openId(page)]);
-  assert.match(await page.getByRole("link", { name: "Next lesson" }).getAttribute("href"), /#raft\/write-at-risk$/);
+  assert.match(await page.getByRole("link", { name: "Next lesson" }).getAttribute("href"), /#raft\/acknowledged-write$/);
   await button(page, "Summary").click();
   await page.getByRole("dialog").getByText("Sources").waitFor();
 });
