@@ -5,7 +5,6 @@ use super::layout::ViewOptions;
 use super::scene::{Anchor, Form, Role, Shape};
 use super::sheet::{Sheet, rounded};
 use super::text::phrases;
-use netsplit_base::NodeId;
 
 /// The layer of labels, above nodes and messages.
 pub struct Labels {
@@ -13,14 +12,12 @@ pub struct Labels {
     stage: Area,
     /// The reserved areas that hold a text.
     written: Vec<Area>,
-    /// The area of each server's log.
-    pub logs: Vec<(NodeId, Area)>,
 }
 
 impl Labels {
     pub fn new(options: &ViewOptions) -> Labels {
         let stage = Area { left: 0.0, top: 0.0, width: options.width, height: options.height }.inset(1.0);
-        Labels { sheet: Sheet::new(options), stage, written: Vec::new(), logs: Vec::new() }
+        Labels { sheet: Sheet::new(options), stage, written: Vec::new() }
     }
 
     /// Keeps labels, arrows and messages off a text's area.

@@ -26,7 +26,7 @@ pub enum Mark {
 #[derive(Clone, Debug, Default)]
 pub struct Count {
     /// `3 of 5`.
-    text: String,
+    pub text: String,
     /// `3/5`.
     short: String,
 }
@@ -89,7 +89,7 @@ impl Tally {
         used
     }
 
-    fn rows(&self) -> impl Iterator<Item = &Quorum> {
+    pub fn rows(&self) -> impl Iterator<Item = &Quorum> {
         [&self.upper].into_iter().chain(&self.lower)
     }
 
@@ -166,7 +166,8 @@ impl Tally {
 }
 
 impl Quorum {
-    fn draw_mark(&self, sheet: &mut Sheet, column: usize, area: Area) {
+    /// Draws the mark of the server with this number.
+    pub fn draw_mark(&self, sheet: &mut Sheet, column: usize, area: Area) {
         let (at, radius) = (area.middle(), area.width * 0.46);
         match (self.marks.get(column).copied().unwrap_or(Mark::Out), &self.value) {
             (Mark::In, Some(value)) => {

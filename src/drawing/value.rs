@@ -1,7 +1,7 @@
 //! A stored value as a box, as large as its area allows. Each state looks alike in every system.
 
 use super::geometry::Area;
-use super::label::{Label, fitting};
+use super::label::Label;
 use super::scene::{Anchor, Dash, Role, Shape, Text};
 use super::sheet::{Sheet, rounded};
 use super::text::with_short_key;
@@ -9,7 +9,7 @@ use super::text::with_short_key;
 /// From this height on, a key is small and its value large.
 const TALL: f64 = 52.0;
 /// From this height on, a box has room for its note.
-pub const NOTED: f64 = 40.0;
+const NOTED: f64 = 40.0;
 
 /// The state of a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -62,25 +62,6 @@ impl<'a> Value<'a> {
         sheet.reserve(area);
         if area.height >= 14.0 && !self.text.is_empty() {
             self.write(sheet, area);
-        }
-    }
-
-    /// Like [`draw`](Self::draw), for a value whose note names its epoch. The text gets smaller, so that at least the number fits.
-    pub fn draw_with_epoch(&self, sheet: &mut Sheet, area: Area, epoch: u64) {
-        let ink = self.ink();
-        let tight = self.text.replace(" = ", "=");
-        let number = if self.text.is_empty() { epoch.to_string() } else { format!("T{epoch}") };
-        let wordings = [
-            Label::new(self.text, 15.0, ink).bold().line(self.note, Text::LEAST, ink),
-            Label::new(self.text, Text::LEAST, ink).bold().line(self.note, Text::LEAST, ink),
-            Label::new(&tight, Text::LEAST, ink).bold().line(&number, Text::LEAST, ink),
-            Label::new(format!("{tight} {number}"), Text::LEAST, ink),
-        ];
-        let Some(label) = fitting(wordings, area.width + 1.0, area.height + 2.0) else { return self.draw(sheet, area) };
-        Value { text: "", ..*self }.draw(sheet, area);
-        sheet.write(&label, area.middle(), Anchor::Middle);
-        if self.look == ValueState::Replaced {
-            sheet.push(Shape::line(area.corner().by(0.0, area.height), area.corner().by(area.width, 0.0)).outlined(ink, 1.5));
         }
     }
 

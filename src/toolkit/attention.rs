@@ -8,6 +8,8 @@ use netsplit_sim::history::{History, Operation};
 pub struct Attention {
     /// The reader plays freely, so pictures follow the latest traffic instead of a script's few requests.
     pub is_live: bool,
+    /// The run is a walkthrough, whose pictures show only what it has explained.
+    pub is_walkthrough: bool,
     /// The picture is for a slide or for paper, where nothing can be selected and colors may be lost.
     pub is_still: bool,
     /// The client and the time of the latest request.

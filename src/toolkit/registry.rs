@@ -8,7 +8,7 @@ use super::node_kinds::NodeKinds;
 use super::past::Past;
 use super::playground::Setup;
 use super::programs::ProgramFacts;
-use super::replicated::log_grid::live::LiveLogs;
+use super::replicated::log_grid::live::{Columns, LiveLogs};
 use super::replicated::majorities::{LogEnd, Majorities};
 use super::service::Service;
 use super::topology::Topology;
@@ -50,7 +50,7 @@ impl Linked for Cards {}
 pub struct Hooks {
     pub majorities: fn(&dyn Run, Past<'_>) -> Option<Majorities>,
     pub board: fn(&dyn Run, Lang) -> Option<BoardSpec<'_>>,
-    pub live_logs: fn(&ViewInput<'_>, Past<'_>, &[NodeView], u64) -> Option<LiveLogs>,
+    pub live_logs: fn(&ViewInput<'_>, Past<'_>, &[NodeView], Columns) -> Option<LiveLogs>,
     pub remove_added_servers: fn(&mut Plan, &[&Action]),
     pub log_ends: fn(&dyn Run, &[NodeId]) -> Vec<LogEnd>,
     pub topology: fn(&dyn Run) -> Option<Topology>,
@@ -187,7 +187,7 @@ pub fn board_spec(run: &dyn Run, lang: Lang) -> Option<BoardSpec<'_>> {
 
 /// The logs for a grid of this many columns beside the ring, if the run's system has such a picture.
 #[doc(hidden)]
-pub fn live_logs(input: &ViewInput<'_>, past: Past<'_>, nodes: &[NodeView], columns: u64) -> Option<LiveLogs> {
+pub fn live_logs(input: &ViewInput<'_>, past: Past<'_>, nodes: &[NodeView], columns: Columns) -> Option<LiveLogs> {
     (hooks_of(input.run.info().id).live_logs)(input, past, nodes, columns)
 }
 

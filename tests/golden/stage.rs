@@ -75,7 +75,8 @@ fn two_leaders_show_which_one_has_the_acknowledged_write() {
     let run = run(PARTITION, 1_400, &[minority()]);
     let scene = cluster(&run, &desktop());
     let count = |wanted: &str| texts(&scene).into_iter().filter(|text| text.starts_with(wanted)).count();
-    assert_eq!([count("Leader"), count("lost"), count("y = 4"), count("✓ y = 4")], [2, 1, 3, 1]);
+    // Three servers have the write in their logs, and have applied it.
+    assert_eq!([count("Leader"), count("lost"), count("y = 4"), count("✓ y = 4")], [2, 1, 6, 1]);
     assert_says(&scene, "node:0", "lacks the acknowledged y = 4");
     assert_says(&scene, "node:3", "has the acknowledged y = 4");
 }
@@ -96,7 +97,7 @@ fn the_evidence_of_two_leaders_includes_their_voters() {
     golden("stage-votes", &scene, Theme::Light);
     assert!(scene.label.ends_with("Votes for S1: S1 and S2. Votes for S3: S3 and S4."), "{}", scene.label);
     let count = |wanted: &str| texts(&scene).into_iter().filter(|text| *text == wanted).count();
-    assert_eq!([count("vote"), count("2 of 4")], [2, 2]);
+    assert_eq!(["vote", "Elected S1: 2 of 4", "Elected S3: 2 of 4"].map(count), [2, 1, 1]);
     assert_eq!(["node:1", "node:3"].map(|voter| scene.find(voter).map(|shape| shape.opacity)), [Some(1.0); 2]);
 }
 
@@ -104,8 +105,10 @@ fn the_evidence_of_two_leaders_includes_their_voters() {
 fn on_a_phone_every_server_shows_a_write_or_its_gap_and_the_leader_is_named() {
     for at_ms in (700..1_400).step_by(25) {
         let scene = cluster(&run(PARTITION, at_ms, &[minority()]), &ViewOptions::sized(360.0, 300.0));
-        let is_entry = |text: &str| text.starts_with("x = ") || text.starts_with("y = ") || text == "missing";
-        assert!(texts(&scene).into_iter().filter(|text| is_entry(text)).count() >= 5, "at {at_ms} ms");
+        let ids = Vec::from_iter(scene.shapes.iter().filter_map(|shape| shape.id.as_deref()));
+        let with_entries = (0..5).filter(|server| ids.iter().any(|id| id.starts_with(&format!("entry:{server}:")))).count();
+        let gaps = texts(&scene).into_iter().filter(|text| *text == "missing").count();
+        assert!(with_entries + gaps >= 5, "at {at_ms} ms");
         assert_shows(&scene, "Leader");
     }
 }
@@ -117,13 +120,14 @@ fn a_majority_counts_a_bridge_but_no_crashed_server() {
     let bridge = Cut::Bridge { bridge: NodeId(2), left: [0, 1, 5].map(NodeId).into(), right: [3, 4, 6].map(NodeId).into() };
     let scene = cluster(&run(PARTITION, 700, &[Action::Cut(bridge)]), &desktop());
     golden("stage-bridge", &scene, Theme::Light);
-    assert_shows(&scene, "3 of 5 with the bridge: a majority");
+    assert_shows(&scene, "3 of 5: a majority");
+    assert!(scene.label.contains("with the bridge: a majority"), "{}", scene.label);
 }
 
 #[test]
 fn a_failover_shows_both_majorities() {
-    let mut run = run("raft/write-at-risk", 2_760, &[]);
-    let lesson = built_in("raft/write-at-risk").lesson;
+    let mut run = run("raft/acknowledged-write", 2_752, &[]);
+    let lesson = built_in("raft/acknowledged-write").lesson;
     run.act_all(lesson.actions(0, 0, run.session().run())).expect("the leader runs");
     while run.session().run().nodes().iter().all(|node| node.role.name() != "leader" || node.epoch == Some(1)) {
         run.step().expect("a new leader is elected");

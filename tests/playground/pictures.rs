@@ -109,7 +109,7 @@ fn a_write_to_the_minority_is_shown_waiting() {
         player.write_777(Some(leader));
         player.wait_ms(800);
         player.assert_shows(&["x = 777|"], &["✓ y = 1", "✓ x = 777"]);
-        assert!(player.texts(PHONE).contains("waiting"));
+        assert!(["no answer", "waiting"].iter().any(|text| player.texts(PHONE).contains(text)));
     }
 }
 
@@ -118,11 +118,9 @@ fn a_dead_cluster_does_not_look_well() {
     let mut raft = Player::free("raft");
     raft.wait_ms(2_000);
     raft.assert_shows(&["✓ y = 1"], &[]);
-    assert!(raft.texts(PHONE).contains("5 of 5"));
     (0..3).for_each(|server| raft.act(Action::Crash(NodeId(server))));
     raft.wait_ms(2_000);
-    raft.assert_shows(&[" ago"], &["✓ y = 1", "5 of 5"]);
-    assert!(["Running", "2 of 5", "No majority"].iter().all(|text| raft.texts(PHONE).contains(text)));
+    raft.assert_shows(&[" ago"], &["✓ y = 1"]);
     assert_eq!(raft.texts(LAPTOP).matches("Crashed").count(), 3);
 
     let mut store = Player::free("store");
@@ -297,7 +295,6 @@ fn the_readers_request_is_the_subject_until_its_result_has_been_read() {
     assert!((0..8).any(|_| player.watch(1).iter().any(|text| text.contains("the result of your request"))));
     player.watch(2);
     player.assert_shows(&["✓ x = 777"], &[]);
-    assert!(player.texts(PHONE).contains("Has x = 777"));
     assert!(!player.watch(15).is_empty());
-    player.assert_shows(&[], &["✓ x = 777", "Has x = 777"]);
+    player.assert_shows(&[], &["✓ x = 777"]);
 }

@@ -18,6 +18,8 @@ const LAPTOP: (f64, f64) = (1026.0, 429.0);
 const PROJECTOR: (f64, f64) = (768.0, 317.0);
 const PHONE: (f64, f64) = (360.0, 400.0);
 const WINDOWS: [(f64, f64); 6] = [LAPTOP, PROJECTOR, (940.0, 420.0), PHONE, (390.0, 460.0), (1500.0, 800.0)];
+/// A presentation in a low window, an embed, and a phone without and with Details.
+const LOW_WINDOWS: [(f64, f64); 5] = [(690.0, 260.0), (910.0, 280.0), (640.0, 288.0), (360.0, 280.0), (360.0, 200.0)];
 
 fn playground(servers: u16) -> Playback {
     let mut plan = built_in("raft/play").plan;
@@ -128,7 +130,9 @@ fn assert_row_is_true(lab: &Playback, scene: &Scene, server: &NodeView) {
         let command = if entry.label == "-" { "no-op" } else { &entry.label };
         let shares_cell = scene.find(&format!("deleted:{}", server.id.0)).is_some();
         let text = written_on(scene, &id);
-        assert!(text == format!("{command}term{}", entry.epoch) || (shares_cell && text == command), "{id}: {text}");
+        let is_short = [command, &format!("{command}T{}", entry.epoch)].contains(&&*text);
+        let is_one_line = text == format!("{command},term{}", entry.epoch);
+        assert!(text == format!("{command}term{}", entry.epoch) || (shares_cell && (is_short || is_one_line)), "{id}: {text}");
         let is_solid = scene.shapes.iter().any(|it| it.bounds() == cell.bounds() && it.fill == Some(Role::epoch(entry.epoch)));
         assert_eq!(is_solid, entry.state >= EntryState::Committed, "{id}");
     }
@@ -184,25 +188,83 @@ fn no_link_passes_through_a_server() {
 }
 
 #[test]
-fn a_deleted_entry_stays_for_a_moment_even_after_a_long_partition() {
+fn a_deleted_entry_stays_for_a_moment_after_a_long_partition_and_then_while_its_index_is_in_view() {
     let id = format!("deleted:{}", with_role(&playground(5), Fill::Solid).0);
     for partition_ms in [1_500, 20_000] {
         let mut lab = at_deletion(5, partition_ms);
         let at_us = lab.cursor().at_us;
         let scene = picture(&lab, LAPTOP);
         assert_eq!(illegible(&mut lab, &format!("deleted-{partition_ms}")), [""; 0]);
-        for (ms, is_shown) in [(290, true), (20, false)] {
+        let index = deleted_index(&scene, &id);
+        for (ms, is_kept) in [(290, true), (20, false), (300, false), (3_000, false)] {
             wait_ms(&mut lab, ms);
             for (width, height) in WINDOWS {
                 let options = ViewOptions { naming: Naming::Ids, ..ViewOptions::sized(width, height) };
-                assert_eq!(lab.scene("cluster", &options).expect("the view exists").find(&id).is_some(), is_shown);
+                let scene = lab.scene("cluster", &options).expect("the view exists");
+                let is_in_view = scene.find(&format!("{}:{index}", id.replace("deleted", "entry"))).is_some();
+                assert!(scene.find(&id).is_some() || !(is_kept || is_in_view), "{ms} ms later, at {width}");
+                assert!(scene.find(&id).is_none() || ms < 3_000);
             }
         }
         seek(&mut lab, at_us - 5 * MS);
         let row_before = written_on(&picture(&lab, LAPTOP), &id.replace("deleted", "log"));
-        assert!(written_on(&scene, &id).starts_with("x=") && row_before.contains(&written_on(&scene, &id)), "{row_before}");
+        let struck = written_on(&scene, &id).replace('T', "term").replace(',', "");
+        assert!(struck.starts_with("x=") && row_before.contains(&struck), "{row_before}");
         seek(&mut lab, at_us);
         assert!(picture(&lab, LAPTOP) == scene);
+    }
+}
+
+fn deleted_index(scene: &Scene, id: &str) -> u64 {
+    let label = label_of(scene, id);
+    label.split_once("entry ").and_then(|(_, rest)| rest.split(',').next()?.parse().ok()).expect("it names its index")
+}
+
+#[test]
+fn a_repaired_log_has_no_gap_at_any_size() {
+    let leader = with_role(&playground(5), Fill::Solid);
+    let mut lab = at_deletion(5, 1_500);
+    for _ in 0..8 {
+        wait_ms(&mut lab, 40);
+        for window in WINDOWS.into_iter().chain(LOW_WINDOWS) {
+            let scene = picture(&lab, window);
+            let has = |server: NodeId, index| scene.find(&format!("entry:{}:{index}", server.0)).is_some();
+            let other = NodeId((leader.0 + 3) % 5);
+            let last = servers(&lab)[leader.index()].log.expect("a server has a log").last;
+            let gap = (1..=last).find(|index| has(other, *index) && !has(leader, *index));
+            assert_eq!(gap, None, "{window:?}");
+        }
+    }
+}
+
+#[test]
+fn a_projector_an_embed_and_a_low_phone_keep_the_grid_with_its_deleted_entry() {
+    let id = format!("deleted:{}", with_role(&playground(5), Fill::Solid).0);
+    let lab = at_deletion(5, 1_500);
+    let scenes = LOW_WINDOWS.map(|window| picture(&lab, window));
+    write_sheet("ring.low", &scenes);
+    for scene in &scenes {
+        assert!(scene.find("log:4").is_some() && scene.find(&id).is_some(), "{} x {}", scene.width, scene.height);
+        assert_eq!(text_faults(scene), [""; 0], "{} x {}", scene.width, scene.height);
+    }
+}
+
+#[test]
+fn neighboring_terms_of_one_hue_differ_in_shade() {
+    let mut lab = at_deletion(5, 1_500);
+    wait_ms(&mut lab, 10);
+    let leader = with_role(&lab, Fill::Solid);
+    let entries = lab.session().run().log(leader, 1, 99);
+    let new = entries.iter().position(|entry| entry.epoch > 1).expect("it has a new term");
+    assert_eq!(Role::epoch(entries[new].epoch), Role::epoch(1), "term {} has the hue of term 1", entries[new].epoch);
+    let scenes = ["cluster", "log"].map(|view| lab.scene(view, &ViewOptions::sized(LAPTOP.0, LAPTOP.1)).expect(view));
+    write_sheet("ring.shades", &scenes);
+    for scene in &scenes {
+        let [before, after] = [new - 1, new].map(|n| {
+            let cell = scene.find(&format!("entry:{}:{}", leader.0, entries[n].index)).expect("it is in view");
+            Vec::from_iter(scene.shapes.iter().filter(|it| it.bounds() == cell.bounds()).filter_map(|it| it.fill))
+        });
+        assert_ne!(before, after);
     }
 }
 
@@ -283,13 +345,12 @@ fn a_snapshot_takes_the_place_of_its_entries() {
 }
 
 #[test]
-fn a_phone_has_the_grid_below_the_ring_and_small_embeds_and_lessons_have_none() {
+fn a_phone_has_the_grid_below_the_ring_and_a_lesson_has_it_too() {
     let lab = playground(5);
     let scene = picture(&lab, PHONE);
     let edges = |id: &str| scene.find(id).expect(id).bounds();
     assert!((0..7).all(|node| edges(&format!("node:{node}")).3 < edges("log:0").1));
-    assert!(picture(&lab, (640.0, 324.0)).find("log:0").is_none());
-    assert!(picture(&lab_at(built_in("raft/leader-crash").plan, 900 * MS), LAPTOP).find("log:0").is_none());
+    assert!(picture(&lab_at(built_in("raft/leader-crash").plan, 900 * MS), LAPTOP).find("log:0").is_some());
 }
 
 #[test]

@@ -171,12 +171,12 @@ fn moved_nodes_count_and_the_pointer_does_not() {
 #[test]
 fn terms_are_written_where_the_page_has_only_colors() {
     let mut lab = finished("raft/figure-8");
-    for view in ["cluster", "log"] {
-        let picture = slide(&mut lab, view);
-        let on_page = lab.scene(view, &ViewOptions::sized(picture.width, picture.height)).unwrap();
-        let page_terms = to_svg(&on_page, Theme::Light.palette()).matches(">term ").count();
-        assert!(picture.svg.matches(">term ").count() > page_terms, "{view}");
-    }
+    // The cluster view names the term of each server and entry on the page too.
+    assert!(slide(&mut lab, "cluster").svg.matches(">term ").count() > 10);
+    let picture = slide(&mut lab, "log");
+    let on_page = lab.scene("log", &ViewOptions::sized(picture.width, picture.height)).unwrap();
+    let page_terms = to_svg(&on_page, Theme::Light.palette()).matches(">term ").count();
+    assert!(picture.svg.matches(">term ").count() > page_terms);
 }
 
 #[test]

@@ -9,8 +9,10 @@ use netsplit_sim::plan::Cluster;
 pub(super) const SIDE_GAP: f64 = 12.0;
 /// The width from which the grid stands beside the ring instead of below it.
 const BESIDE_FROM: f64 = 700.0;
-const TABLE_BESIDE_FROM: f64 = 600.0;
-const WIDTH_MIN: f64 = 340.0;
+/// The same for a walkthrough's table, and on a stage that is lower than [`LOW_BELOW`].
+const LOW_BESIDE_FROM: f64 = 600.0;
+const LOW_BELOW: f64 = 400.0;
+const WIDTH_MIN: f64 = 300.0;
 const SERVERS_MAX: u16 = 9;
 const CLIENTS_MAX: u16 = 3;
 /// The radii of servers, best first.
@@ -21,38 +23,70 @@ const RADII: [f64; 11] = [54.0, 46.0, 40.0, 35.0, 30.0, 26.0, 22.0, 19.0, 16.0, 
 pub struct SharedStage {
     pub(crate) ring: Area,
     pub grid: Area,
+    pub is_beside: bool,
+    /// The heights that the grid keeps for texts above and below its rows.
+    pub head: f64,
+    pub foot: f64,
 }
 
 impl SharedStage {
-    /// Divides the stage below `head`. `None` if it is too small for both parts, which neither a chip nor a partition changes.
-    pub fn of(subject: Subject, cluster: Cluster, options: &ViewOptions, head: f64) -> Option<SharedStage> {
+    /// The height of a line of text below the rows, pixels.
+    pub const LINE: f64 = 20.0;
+
+    /// Divides the stage below `top`. On a low stage the ring shrinks first, because the logs are the subject. `None` if the stage
+    /// is too small even for that.
+    pub fn of(subject: Subject, cluster: Cluster, options: &ViewOptions, top: f64) -> Option<SharedStage> {
         const RING_SHARE: f64 = 0.46;
         const TABLE_WIDTH_MIN: f64 = 360.0;
-        const ROW_MIN: f64 = 22.0;
+        const RING_HEIGHT_MIN: f64 = 56.0;
+        const ROW_MIN: f64 = 18.0;
+        const ROW_USUAL: f64 = 22.0;
         const ROW_MAX: f64 = 44.0;
-        const INDEX_LINE: f64 = 20.0;
+        const TWO_LINES_FROM: f64 = 340.0;
         if cluster.servers > SERVERS_MAX || cluster.clients > CLIENTS_MAX || options.layout != LayoutKind::Ring {
             return None;
         }
         let rows = f64::from(cluster.servers);
         let is_table = subject == Subject::Table;
-        let beside_from = if is_table { TABLE_BESIDE_FROM } else { BESIDE_FROM };
-        let ring_height_min = if is_table { 210.0 } else { 240.0 } + 18.0 * (rows - 5.0).max(0.0);
-        let stage = Area { left: 0.0, top: head, width: options.width, height: options.height - head }.inset(3.0);
-        if options.width >= beside_from && options.height >= ring_height_min {
+        let has_tally = subject == Subject::Tally;
+        let is_beside = options.width >= if is_table || options.height < LOW_BELOW { LOW_BESIDE_FROM } else { BESIDE_FROM };
+        let head = if has_tally { Self::LINE - 2.0 } else { 0.0 };
+        let has_two_lines = is_beside || (has_tally && options.height >= TWO_LINES_FROM);
+        let foot = if has_two_lines { 2.0 * Self::LINE } else { Self::LINE };
+        let stage = Area { left: 0.0, top, width: options.width, height: options.height - top }.inset(3.0);
+        if is_beside {
             let ring_width =
                 if is_table { (stage.width / 2.0).min(stage.width - TABLE_WIDTH_MIN) } else { stage.width * RING_SHARE };
             let (ring, rest) = stage.split_left(ring_width.round());
-            return Some(SharedStage { ring, grid: rest.split_left(SIDE_GAP).1 });
+            let shared = SharedStage { ring, grid: rest.split_left(SIDE_GAP).1, is_beside, head, foot };
+            return (stage.height >= head + foot + ROW_MIN * rows).then_some(shared);
         }
-        let spare = options.height - ring_height_min - INDEX_LINE - ROW_MIN * rows;
-        if options.width < WIDTH_MIN || spare < 0.0 {
+        let ring_height_usual = if is_table { 210.0 } else { 240.0 } + 18.0 * (rows - 5.0).max(0.0);
+        let spare = options.height - ring_height_usual - head - foot - ROW_USUAL * rows;
+        let row = (ROW_USUAL + spare / 4.0 / rows).clamp(ROW_MIN, ROW_MAX).floor();
+        let ring_height = stage.height - head - foot - row * rows;
+        if options.width < WIDTH_MIN || ring_height < RING_HEIGHT_MIN {
             return None;
         }
-        let row = (ROW_MIN + spare / 4.0 / rows).min(ROW_MAX).floor();
-        let (ring, grid) = stage.split_top(stage.height - INDEX_LINE - row * rows);
-        Some(SharedStage { ring, grid })
+        let (ring, grid) = stage.split_top(ring_height);
+        Some(SharedStage { ring, grid, is_beside, head, foot })
     }
+}
+
+/// Whether a ring's area is too low for clients at its foot.
+pub(super) fn is_flat(area: Area) -> bool {
+    area.height < 200.0 && area.width >= 280.0
+}
+
+/// Places the clients in a column at the left of `area`, each above its request. Returns the rest of the area too.
+/// Without clients, the column stays free for a callout.
+pub(super) fn place_clients_left(panel: &Panel, area: Area) -> (Vec<(Placement, Notes)>, Area) {
+    const WIDTH: f64 = 84.0;
+    let step = area.height / panel.clients.len().max(1) as f64;
+    let radius = if step >= 2.0 * Placement::WIDE_CLIENT { Placement::WIDE_CLIENT } else { step / 2.0 - 1.0 };
+    let center = |n: usize| area.corner().by(WIDTH / 2.0, step * n as f64 + radius);
+    let places = (0..panel.clients.len()).map(|n| (Placement { center: center(n), radius }, Notes::Below(0)));
+    (places.collect(), area.split_left(WIDTH).1)
 }
 
 /// Places a panel's clients in a row at the foot of `area`, each with room for its request. Returns the rest of the area too.
@@ -92,22 +126,32 @@ pub(super) fn place_clients(panel: &Panel, area: Area) -> (Vec<(Placement, Notes
 
 /// Places a single client where its link to the first server passes no other: left of a wide ring, or else below its middle.
 /// Returns the rest of the area too.
-pub(super) fn place_only_client(area: Area) -> (Vec<(Placement, Notes)>, Area) {
+pub(super) fn place_only_client(subject: Subject, area: Area) -> (Vec<(Placement, Notes)>, Area) {
     const WIDE_FROM: f64 = 560.0;
     const COLUMN: f64 = 130.0;
     const FOOT: f64 = 36.0;
+    // In a lesson, an open request stands below the last acknowledged one.
+    let below = if subject == Subject::Tally { 18.0 } else { 0.0 };
     if area.width >= WIDE_FROM {
         let client = Placement { center: area.corner().by(COLUMN * 0.7, 44.0), radius: 20.0 };
         return (vec![(client, Notes::Below(0))], area.split_left(COLUMN).1);
     }
-    let (rest, foot) = area.split_top(area.height - FOOT);
-    let client = Placement { center: foot.middle().by(-8.0, 0.0), radius: Placement::WIDE_CLIENT };
+    let (rest, foot) = area.split_top(area.height - FOOT - below);
+    let client = Placement { center: foot.middle().by(-8.0, -below / 2.0), radius: Placement::WIDE_CLIENT };
     (vec![(client, Notes::Right)], rest)
 }
 
 /// The largest rings of equal servers that fit into the rooms, which are given as a number of servers and their area.
-pub(super) fn place_servers(rooms: &[(usize, Area)]) -> Option<Vec<Vec<(Placement, Notes)>>> {
-    RADII.into_iter().find_map(|radius| rooms.iter().map(|&(count, area)| ring(count, area, radius)).collect())
+/// Where no ring fits, the servers stand as in any other picture, but too small for capsules.
+pub(super) fn place_servers(rooms: &[(usize, Area)]) -> Vec<Vec<(Placement, Notes)>> {
+    let rings = RADII.into_iter().find_map(|radius| rooms.iter().map(|&(count, area)| ring(count, area, radius)).collect());
+    rings.unwrap_or_else(|| {
+        let mut places = servers::place(rooms, LayoutKind::Ring, Subject::Grid);
+        for (placement, _) in places.iter_mut().flatten() {
+            placement.radius = placement.radius.min(Placement::READ - 1.0);
+        }
+        places
+    })
 }
 
 /// Spreads servers over an area. `None` if their capsules would touch, or a link would pass through one of them.

@@ -4,11 +4,9 @@
 
 mod clients;
 mod grid;
-mod logs;
 mod servers;
 
 pub use grid::SharedStage;
-pub use logs::log_size;
 
 use super::geometry::{Area, Point};
 use super::layout::{LayoutKind, NARROW, Placement, STRIP, ViewOptions};
@@ -29,11 +27,11 @@ pub enum Notes {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Subject {
     Servers,
-    /// The servers are small and have their logs beside them. A tally has an area of its own.
-    Logs,
     /// The servers keep their ring, and their logs are a grid in an area of its own.
     Grid,
-    /// The same with the simpler table of a walkthrough, which also fits a small stage.
+    /// The same with a lesson's tally of copies and votes in the grid.
+    Tally,
+    /// The same with the simpler table of a walkthrough.
     Table,
     /// The servers are small, and have wide cards outside their ring.
     Programs,
@@ -60,14 +58,14 @@ pub struct Arrangement {
     pub notes: Vec<Notes>,
     pub panels: Vec<Panel>,
     pub panel_of: Vec<usize>,
-    /// The area for a tally or a grid, if the subject has one and there is room.
-    pub side: Option<Area>,
+    /// The place of the grid, if the subject has one and there is room.
+    pub shared: Option<SharedStage>,
 }
 
 impl Subject {
     /// Whether all logs stand together, apart from the ring.
     pub fn has_grid(self) -> bool {
-        matches!(self, Subject::Grid | Subject::Table)
+        matches!(self, Subject::Grid | Subject::Tally | Subject::Table)
     }
 
     /// The distance between two of its panels on a stage of this width.
@@ -114,12 +112,8 @@ impl Arrangement {
         let foot = if cluster.servers > 12 && subject != Subject::Programs && !options.is_short() { STRIP } else { 0.0 };
         let stage = Area { left: 0.0, top: head, width: options.width, height: options.height - head - foot };
         let margin = if subject.has_grid() || options.width < NARROW || stage.height < 360.0 { 3.0 } else { 12.0 };
-        let inner = stage.inset(margin);
-        let (inner, side) = match (subject, SharedStage::of(subject, cluster, options, head)) {
-            (Subject::Logs, _) => logs::with_tally(inner, cluster.servers, options),
-            (Subject::Grid | Subject::Table, Some(shared)) => (shared.ring, Some(shared.grid)),
-            _ => (inner, None),
-        };
+        let shared = if subject.has_grid() { SharedStage::of(subject, cluster, options, head) } else { None };
+        let inner = shared.map_or(stage.inset(margin), |shared| shared.ring);
         let panels = panels(subject, cluster, options, inner, sides, hidden);
         let mut placements = vec![Placement { center: stage.middle(), radius: 0.0 }; cluster.nodes()];
         let (mut notes, mut panel_of) = (vec![Notes::Below(0); placements.len()], vec![0; placements.len()]);
@@ -129,22 +123,16 @@ impl Arrangement {
             }
         };
         let layout = if sides.is_empty() { options.layout } else { LayoutKind::Ring };
-        let has_logs = subject == Subject::Logs && layout == LayoutKind::Ring;
-        let whole = [(usize::from(cluster.servers), inner.inset(margin / 3.0))];
-        let ring = logs::place(&whole).filter(|_| has_logs && panels.len() == 1 && cluster.clients == 1);
-        if let Some(places) = ring.and_then(|mut rooms| rooms.pop()).filter(|places| !places.is_empty()) {
-            put(0, &panels[0].clients, vec![logs::client(inner, places[0].0)]);
-            put(0, &panels[0].servers, places);
-            return Arrangement { placements, notes, panels, panel_of, side }.viewed(subject, options);
-        }
         let mut rooms = Vec::new();
         for (n, panel) in panels.iter().enumerate() {
             let inner = panel.area.split_top(panel.header()).1.inset(margin - 2.0);
             let is_foot = subject == Subject::Programs && panel.side.is_none() && panel.servers.is_empty();
             let (places, rest) = if is_foot {
                 (clients::foot(panel), inner)
-            } else if subject == Subject::Table && panels.len() == 1 && panel.clients.len() == 1 {
-                grid::place_only_client(inner)
+            } else if subject.has_grid() && panels.len() == 1 && grid::is_flat(inner) {
+                grid::place_clients_left(panel, inner)
+            } else if matches!(subject, Subject::Table | Subject::Tally) && panels.len() == 1 && panel.clients.len() == 1 {
+                grid::place_only_client(subject, inner)
             } else if subject.has_grid() {
                 grid::place_clients(panel, inner)
             } else {
@@ -153,16 +141,11 @@ impl Arrangement {
             put(n, &panel.clients, places);
             rooms.push((panel.servers.len(), rest));
         }
-        let places = match subject {
-            Subject::Grid | Subject::Table => grid::place_servers(&rooms),
-            _ if has_logs => logs::place(&rooms),
-            _ => None,
-        };
-        let places = places.unwrap_or_else(|| servers::place(&rooms, layout, subject));
+        let places = if subject.has_grid() { grid::place_servers(&rooms) } else { servers::place(&rooms, layout, subject) };
         for (n, places) in places.into_iter().enumerate() {
             put(n, &panels[n].servers, places);
         }
-        Arrangement { placements, notes, panels, panel_of, side }.viewed(subject, options)
+        Arrangement { placements, notes, panels, panel_of, shared }.viewed(subject, options)
     }
 
     fn viewed(mut self, subject: Subject, options: &ViewOptions) -> Arrangement {
@@ -192,8 +175,8 @@ impl Arrangement {
         if zoom <= 1.0 {
             return;
         }
-        // The enlarged cluster needs the room of the tally or the grid.
-        self.side = None;
+        // The enlarged cluster needs the room of the grid.
+        self.shared = None;
         let project = |at: Point| options.camera.look(at, options.width, options.height);
         for (placement, notes) in self.placements.iter_mut().zip(&mut self.notes) {
             // Nodes grow more slowly than their distances, which makes room for rings and data.

@@ -132,17 +132,7 @@ impl Stage<'_> {
             // headline must then show even a count of zero.
             is_compared = lesson.is_fix && !lesson.story.written.figure.is_empty();
         }
-        let is_walkthrough = self.run.lesson().is_some_and(|lesson| lesson.is_walkthrough());
-        let prefers_grid = (self.run.kind.is_live() || is_walkthrough) && !self.run.is_pair();
-        Context {
-            rival_costs,
-            cost,
-            is_compared,
-            is_playing: self.playing,
-            shows_all: self.shows_all_nodes(options),
-            is_ending,
-            prefers_grid,
-        }
+        Context { rival_costs, cost, is_compared, is_playing: self.playing, shows_all: self.shows_all_nodes(options), is_ending }
     }
 
     /// The costs of the focused run and of the other, if they are of two systems that solve the same problem.

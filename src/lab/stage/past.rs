@@ -37,6 +37,7 @@ impl Trace for Stage<'_> {
         let speed = if self.playing { self.speed } else { 0.0 };
         let mut attention = Attention { is_live: self.run.kind.is_live(), unread_from_us, speed, ..Attention::default() };
         attention.is_still = self.is_still;
+        attention.is_walkthrough = !attention.is_live && self.run.lesson().is_some_and(|lesson| lesson.is_walkthrough());
         for done in self.run.interventions.iter().take_while(|done| done.at.at_us <= now_us) {
             match done.action {
                 Action::Request { client, .. } => attention.request = Some((client, done.at.at_us)),

@@ -1,6 +1,6 @@
 //! One write in a replicated log and one election: the facts, their tally, and the callout that explains it.
 
-use netsplit_base::{EventId, NodeId};
+use netsplit_base::NodeId;
 use netsplit_contract::inspect::OperationView;
 use netsplit_drawing::actors::Actors;
 use netsplit_drawing::callout::Callout;
@@ -20,8 +20,7 @@ pub struct Majorities {
     pub rival: Option<Group>,
     /// The servers that count toward a majority.
     pub voters: Vec<NodeId>,
-    /// Each server's log around the write, by the server's number.
-    pub logs: Vec<Vec<Cell>>,
+    pub servers: u16,
     /// The links whose messages were all dropped after their sender, which is still down, had crashed.
     pub emptied: Vec<(NodeId, NodeId)>,
     pub fact: Option<(NodeId, Fact)>,
@@ -29,8 +28,6 @@ pub struct Majorities {
     pub is_busy: bool,
     /// In a playground, a request of each client. In a lesson, only the reader's, while it waits.
     pub requests: Vec<Request>,
-    /// The running voters of a playground, if they are no majority.
-    pub too_few: Option<Vec<NodeId>>,
 }
 
 /// The time from which an open request is overdue, microseconds.
@@ -55,13 +52,11 @@ pub struct Write {
     /// `x = 7`.
     pub text: String,
     pub client: NodeId,
+    pub index: u64,
     pub epoch: u64,
-    pub is_committed: bool,
     pub is_acknowledged: bool,
     /// The servers that have it.
     pub holders: Vec<NodeId>,
-    /// The messages in flight that carry it.
-    pub copies: Vec<EventId>,
 }
 
 /// The servers that a leader or a candidate counted.
@@ -106,15 +101,6 @@ pub enum Fact {
     Guards(Option<NodeId>),
     /// It is one of these running servers, which the acknowledged write has not reached.
     Lags(Vec<NodeId>),
-}
-
-/// One place in a server's log.
-#[derive(Debug)]
-pub struct Cell {
-    pub epoch: u64,
-    pub look: ValueState,
-    /// The text of the one large cell. It is empty if the write is missing.
-    pub large: Option<String>,
 }
 
 /// The number of positions in a [`LogEnd`].
@@ -168,12 +154,7 @@ impl Majorities {
     /// The write's holders above the group, or two leaders' voters. `None` before the first election.
     pub fn tally(&self, actors: Actors<'_>) -> Option<Tally> {
         let words = Words(actors);
-        let names = (0..self.logs.len() as u16).map(|server| words.name(NodeId(server))).collect();
-        if let Some(running) = &self.too_few {
-            let upper = self.row(words.word("running"), words.share(running.len(), self.voters.len()), 0, running, &[]);
-            let [remark, short_remark] = words.remark("too-few", self.voters.len() as u64 / 2 + 1);
-            return Some(Tally { names, upper: Quorum { hue: Role::Ink, ..upper }, lower: None, remark, short_remark });
-        }
+        let names = (0..self.servers).map(|server| words.name(NodeId(server))).collect();
         let first = self.rival.as_ref().map(|rival| self.counted(&words, rival));
         let first = first.or_else(|| self.write.as_ref().map(|write| self.holders(&words, write)));
         let mut rows = first.into_iter().chain(self.group.iter().map(|group| self.counted(&words, group)));
@@ -237,7 +218,7 @@ impl Majorities {
             (false, true) => Mark::Refused,
             (false, false) => Mark::Out,
         };
-        let marks = (0..self.logs.len() as u16).map(NodeId).map(mark).collect();
+        let marks = (0..self.servers).map(NodeId).map(mark).collect();
         let hue = if epoch == 0 { Role::Muted } else { Role::epoch(epoch) };
         Quorum { title, count, hue, value: None, marks }
     }

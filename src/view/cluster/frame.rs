@@ -8,7 +8,7 @@ use netsplit_contract::inspect::{Fill, NodeView};
 use netsplit_contract::members::Members;
 use netsplit_contract::run::Run;
 use netsplit_drawing::actors::Actors;
-use netsplit_drawing::arrangement::{Arrangement, Notes, Panel, Subject};
+use netsplit_drawing::arrangement::{Arrangement, Notes, Panel, SharedStage, Subject};
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point, segment_distance};
 use netsplit_drawing::layout::Placement;
@@ -30,8 +30,8 @@ pub(super) struct Frame<'a> {
     pub(super) notes: Vec<Notes>,
     pub(super) panels: Vec<Panel>,
     panel_of: Vec<usize>,
-    /// The area for the tally or the grid.
-    pub(super) side: Option<Area>,
+    /// The place of the grid. An enlarged ring has none.
+    pub(super) shared: Option<SharedStage>,
     pub(super) subject: Subject,
     pub(super) is_playing: bool,
     pub(super) is_ending: bool,
@@ -43,7 +43,7 @@ pub(super) struct Frame<'a> {
     pub(super) traitors: Vec<TraitorView>,
     /// The cluster's newest configuration, if its members can differ from its servers.
     pub(super) members: Option<Members>,
-    /// The logs and majorities, if they are the picture's subject.
+    /// The followed write and the latest election, if the picture has a grid.
     pub(super) majorities: Option<Majorities>,
     /// The logs, if they are a grid beside the ring.
     pub(super) live_logs: Option<LiveLogs>,
@@ -71,7 +71,7 @@ impl<'a> Frame<'a> {
         elections: Vec<Election>,
         arrangement: Arrangement,
     ) -> Frame<'a> {
-        let Arrangement { placements, notes, panels, panel_of, side } = arrangement;
+        let Arrangement { placements, notes, panels, panel_of, shared } = arrangement;
         let object = |id: &Option<String>| id.as_deref().and_then(Selectable::parse);
         let mut chosen = vec![false; placements.len()];
         for node in &input.options.chosen {
@@ -86,7 +86,7 @@ impl<'a> Frame<'a> {
             notes,
             panels,
             panel_of,
-            side,
+            shared,
             subject: Subject::Servers,
             is_playing: false,
             is_ending: false,
@@ -133,7 +133,7 @@ impl<'a> Frame<'a> {
         self.majorities.as_ref()?.write.as_ref()
     }
 
-    /// Whether a grid takes the place of the tally and of the logs beside the servers.
+    /// Whether the logs are a grid, apart from the ring.
     pub(super) fn has_grid(&self) -> bool {
         self.subject.has_grid()
     }
@@ -180,11 +180,10 @@ impl<'a> Frame<'a> {
         let queue = if node.queue.is_some() && placement.radius >= Placement::NAMED { 12.0 } else { 0.0 };
         let reach = if self.is_bare(node) { placement.reach().min(placement.radius + 4.0) } else { placement.reach() };
         let area = Area::around(placement.center.by(-queue / 2.0, 0.0), reach + queue / 2.0, reach);
-        if self.has_grid() && placement.radius >= Placement::READ {
+        if self.has_grid() {
             return inscription::capsules(self, node, placement).iter().map(Shape::area).fold(area, Area::union);
         }
-        let capsule = if inscription::has_capsule(self, node, placement) { placement.radius + 12.0 - reach } else { 0.0 };
-        Area { height: area.height + capsule, ..area }
+        area
     }
 
     /// Whether the number of messages is the subject. Servers then show neither data nor epochs.

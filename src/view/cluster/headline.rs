@@ -4,6 +4,7 @@ use super::frame::Frame;
 use netsplit_contract::cost::Cost;
 use netsplit_contract::inspect::Fill as RoleFill;
 use netsplit_contract::run::Run;
+use netsplit_drawing::arrangement::Subject;
 use netsplit_drawing::chip::Fill;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
@@ -30,8 +31,6 @@ pub struct Context<'a> {
     pub is_ending: bool,
     /// True if the nodes outside the evidence are not dimmed.
     pub shows_all: bool,
-    /// True if the logs are to be a grid beside the ring, where the system has one and the stage has room.
-    pub prefers_grid: bool,
 }
 
 /// The number that sums up a run, with its caption: the cost of a decision beside a rival protocol, or else an unusual number of
@@ -46,7 +45,7 @@ pub(super) fn of(frame: &Frame<'_>, run: &dyn Run, context: Context<'_>) -> Opti
         return None;
     }
     // A playground's card says that there is no leader.
-    if frame.has_grid() && run.violation_count() == 0 {
+    if matches!(frame.subject, Subject::Grid | Subject::Table) && run.violation_count() == 0 {
         return None;
     }
     leaders(frame).or_else(|| unanswered(frame, run, context.is_compared))
@@ -88,8 +87,8 @@ fn leaders(frame: &Frame<'_>) -> Option<Headline> {
     Some(counted(frame, "headline.leaders", count, &words::epoch(frame.lang(), frame.names.system, newest_epoch)))
 }
 
-/// Draws the headline on the largest card that fits in an upper corner or, failing that, anywhere. Without room it is left out.
-pub(super) fn draw(labels: &mut Labels, frame: &Frame<'_>, (number, words): &Headline) {
+/// Draws the headline on the largest card that fits in an upper corner or, failing that, anywhere. Returns whether it had room.
+pub(super) fn draw(labels: &mut Labels, frame: &Frame<'_>, (number, words): &Headline) -> bool {
     const FONT_AND_WORDS_WIDTH: [(f64, f64); 4] = [(40.0, 90.0), (26.0, 90.0), (20.0, 280.0), (22.0, 60.0)];
     const SMALL_PRINT: f64 = 0.35;
     let stage = Area { left: 0.0, top: 0.0, width: frame.options.width, height: frame.options.height };
@@ -101,10 +100,11 @@ pub(super) fn draw(labels: &mut Labels, frame: &Frame<'_>, (number, words): &Hea
         for card in &cards {
             if let Some(area) = card.free_place(labels, stage, &spots) {
                 card.draw(labels, area);
-                return;
+                return true;
             }
         }
     }
+    false
 }
 
 /// The upper corners, best first, in fractions of the stage.

@@ -8,7 +8,7 @@ use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::labels::two_lines;
 use netsplit_drawing::layout::Placement;
 use netsplit_drawing::scene::{Role, Shape, Text};
-use netsplit_drawing::sheet::{Sheet, rounded};
+use netsplit_drawing::sheet::rounded;
 use netsplit_words as words;
 use netsplit_words::render::capital;
 
@@ -28,10 +28,11 @@ pub(super) fn draw(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, 
         inscription.draw_beside_grid(shapes);
     } else if placement.radius >= Placement::TITLED {
         inscription.draw_on_large_server(shapes);
-    } else if has_capsule(frame, node, placement) {
-        inscription.draw_on_small_leader(shapes);
     } else {
         inscription.draw_on_small_server(shapes);
+        if frame.has_grid() {
+            shapes.extend(capsules(frame, node, placement));
+        }
     }
 }
 
@@ -69,7 +70,7 @@ impl Inscription<'_> {
     }
 
     fn shown_epoch(&self) -> Option<u64> {
-        if self.node.status != NodeStatus::NotStarted && shows_epoch(self.frame, self.node) { self.node.epoch } else { None }
+        if self.node.status != NodeStatus::NotStarted { self.node.epoch } else { None }
     }
 
     /// The letter of the role. It is empty if the node has no role, is down, or is a follower in a picture of logs, where that
@@ -148,30 +149,12 @@ impl Inscription<'_> {
         }
     }
 
-    /// Writes the name above the epoch. The title has no room on the node, so it takes the capsule.
-    fn draw_on_small_leader(&self, shapes: &mut Vec<Shape>) {
-        const NAME_RISE: f64 = 8.3;
-        const EPOCH_DROP: f64 = 4.6;
-        const CAPSULE_DROP: f64 = 4.0;
-        shapes.push(self.line(-NAME_RISE, &self.server_name(), Text::LEAST).bold());
-        let lowered = Placement { radius: self.placement.radius + CAPSULE_DROP, ..self.placement };
-        draw_capsule(shapes, capital(title(self.frame, self.node).to_owned()), hue(self.node), lowered);
-        if let Some(epoch) = self.shown_epoch() {
-            shapes.push(self.line(EPOCH_DROP, &format!("T{epoch}"), Text::LEAST));
-        }
-    }
-
-    /// Centers up to two lines. A follower's name such as `S1` stands alone, so it grows with the node.
+    /// Centers up to two lines.
     fn draw_on_small_server(&self, shapes: &mut Vec<Shape>) {
         const HALF_PITCH: f64 = 6.5;
-        const LONE_NAME_IN_RADII: f64 = 0.7;
         let [upper, lower] = self.small_lines();
         match [upper.as_str(), lower.trim()] {
             ["", ""] => {}
-            [only, ""] if is_plain(self.frame, self.node) && only.len() == 2 => {
-                let size = (self.placement.radius * LONE_NAME_IN_RADII).floor().max(Text::LEAST);
-                shapes.push(self.line(0.0, only, size).bold());
-            }
             [only, ""] | ["", only] => shapes.push(self.line(0.0, only, Text::LEAST).bold()),
             [upper, lower] => {
                 shapes.push(self.line(-HALF_PITCH, upper, Text::LEAST).bold());
@@ -196,36 +179,35 @@ impl Inscription<'_> {
         // "A 2" beneath "A1" would read as another name.
         let letter = if name.starts_with(&letter) { "" } else { &letter };
         match self.shown_epoch() {
-            // "C 1" would read as the client c1. The half fill marks a candidate.
-            Some(epoch) if radius >= Placement::READ && letter == "C" && self.frame.majorities.is_some() => {
-                [name, format!("T{epoch}")]
-            }
             Some(epoch) if radius >= Placement::READ => [name, format!("{letter} {epoch}")],
             _ => [name, String::new()],
         }
     }
 }
 
-/// Whether a node is a follower beside its log, and so needs no title. A walkthrough teaches the roles, so it names all.
+/// Whether a node is a follower beside a grid of logs, and so needs no title. A walkthrough teaches the roles, so it names all.
 pub(super) fn is_plain(frame: &Frame<'_>, node: &NodeView) -> bool {
     frame.majorities.is_some() && frame.table().is_none() && !node.client && node.role.letter == 'F' && !is_down(node)
 }
 
-/// Whether a small leader beside its log has its role in a capsule.
-pub(super) fn has_capsule(frame: &Frame<'_>, node: &NodeView, placement: Placement) -> bool {
-    frame.majorities.is_some()
-        && !frame.has_grid()
-        && node.role.fill == Fill::Solid
-        && !is_down(node)
-        && (Placement::READ..Placement::TITLED).contains(&placement.radius)
-}
-
 /// The capsules of a server beside a grid: its epoch on the lower edge, large while it campaigns, and on the upper edge a role that
-/// has no room inside.
+/// has no room inside. Among a few small servers, only a leader has one, with its role.
 pub(super) fn capsules(frame: &Frame<'_>, node: &NodeView, placement: Placement) -> Vec<Shape> {
     const OVERLAP: f64 = 5.0;
+    const FEW_SMALL: u16 = 5;
     let Placement { center, radius } = placement;
     let mut shapes = Vec::new();
+    if radius < Placement::READ {
+        let is_leader = node.role.fill == Fill::Solid && !is_down(node);
+        let has_room = center.y + radius + OVERLAP + Text::LEAST <= frame.panel(node.id).area.bottom();
+        if is_leader && has_room && radius >= Placement::LETTERED && frame.cluster().servers <= FEW_SMALL {
+            let role = capital(title(frame, node).to_owned());
+            let margin = Text::width_of(&role, Text::LEAST * Text::BOLD) / 2.0 + 8.0;
+            let x = center.x.min(frame.options.width - margin).max(margin);
+            shapes.extend(capsule(center.by(x - center.x, radius + OVERLAP), role, Text::LEAST, hue(node)));
+        }
+        return shapes;
+    }
     // A walkthrough introduces epochs with the first election.
     let is_premature = frame.table().is_some() && node.epoch == Some(0);
     if !is_premature && let Some(epoch) = words::node_epoch(frame.lang(), frame.names.system, node) {
@@ -246,35 +228,6 @@ pub(super) fn capsules(frame: &Frame<'_>, node: &NodeView, placement: Placement)
 /// Whether a server beside a grid has its role in a capsule on its upper edge.
 pub(super) fn has_role_on_top(frame: &Frame<'_>, node: &NodeView, placement: Placement) -> bool {
     frame.has_grid() && !node.client && !is_plain(frame, node) && !is_down(node) && !has_title(frame, node, placement)
-}
-
-/// Keeps labels off the capsules of small leaders, which are wider than their nodes.
-pub(super) fn reserve_capsules(sheet: &mut Sheet, frame: &Frame<'_>, nodes: &[&NodeView]) {
-    const DROP: f64 = 3.0;
-    const HALF_WIDTH: f64 = 30.0;
-    const HALF_HEIGHT: f64 = 8.0;
-    for node in nodes {
-        let placement = frame.placement(node.id);
-        if has_capsule(frame, node, placement) {
-            sheet.reserve(Area::around(placement.center.by(0.0, placement.radius + DROP), HALF_WIDTH, HALF_HEIGHT));
-        }
-    }
-}
-
-/// Whether a node's epoch is written on it. A picture of logs leaves it out for a server that is down, and for a follower that is
-/// still in epoch 0 or whose epoch can be read on a leader.
-fn shows_epoch(frame: &Frame<'_>, node: &NodeView) -> bool {
-    let shows_logs = frame.majorities.is_some();
-    // A still may be printed in gray.
-    if !shows_logs || (frame.attention.is_still && frame.nodes.iter().any(|other| other.epoch > Some(1))) {
-        return true;
-    }
-    let is_follower = is_plain(frame, node);
-    if !is_follower {
-        return !is_down(node);
-    }
-    let has_leader = frame.nodes.iter().any(|other| other.role.fill == Fill::Solid && other.epoch == node.epoch);
-    node.epoch != Some(0) && !has_leader
 }
 
 /// A node's own name, if that is too long to be written on it.

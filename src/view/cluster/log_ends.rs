@@ -1,4 +1,4 @@
-//! The small form of a log: its last entries as a row of cells at the server. It stands in wherever the full form has no room.
+//! The small form of a log: its last entries as a row of cells at the server. It stands in wherever the grid has no room.
 
 use super::frame::Frame;
 use super::{faded, traitor};
@@ -14,19 +14,17 @@ use netsplit_toolkit::replicated::majorities::{EndCell, LogEnd};
 /// The least radius of a server with a log. A crowd shows logs only when zoomed in, which saves painting hundreds of cells.
 const RADIUS_MIN: f64 = 5.0;
 
-/// Draws the last log entries as a small row of cells at each server that is large enough and whose log is not yet in the
-/// picture.
+/// Draws the last log entries as a small row of cells at each server that is large enough.
 pub(super) fn draw(labels: &mut Labels, frame: &Frame<'_>, nodes: &[&NodeView]) {
     let Some(run) = frame.run else { return };
-    if frame.has_grid() {
+    if frame.shared.is_some() {
         return;
     }
     // A large cluster shows logs only when zoomed in, which saves painting hundreds of cells.
     let radius_min = if frame.is_crowd() { Placement::NAMED } else { RADIUS_MIN };
     let mut servers = Vec::new();
     for node in nodes {
-        let can_show_log = !node.client && frame.placement(node.id).radius >= radius_min;
-        if can_show_log && !labels.logs.iter().any(|(id, _)| *id == node.id) {
+        if !node.client && frame.placement(node.id).radius >= radius_min {
             servers.push(node.id);
         }
     }
@@ -80,7 +78,6 @@ fn draw_log(labels: &mut Labels, frame: &Frame<'_>, LogEnd { server, faces }: &L
         }
     });
     labels.protect(area);
-    labels.logs.push((*server, area));
 }
 
 /// The area for a server's log: a free one next to it or, if there is none or the server is small, on its upper edge. `None` only

@@ -1,11 +1,11 @@
-//! The picture of a replicated log: each server's entries with one write large, its client, the tally and the callout.
+//! The picture of a replicated log: the grid with its tally, the clients' writes, the callout, and lost copies.
 
 use super::frame::Frame;
-use super::{DIMMED, faded, item, link};
+use super::{item, link};
 use netsplit_base::NodeId;
 use netsplit_contract::inspect::{Fill, NodeView};
 use netsplit_contract::stored::AcknowledgedWrite;
-use netsplit_drawing::arrangement::{self, Notes, Subject};
+use netsplit_drawing::arrangement::{Notes, Subject};
 use netsplit_drawing::callout::Callout;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
@@ -14,19 +14,19 @@ use netsplit_drawing::labels::Labels;
 use netsplit_drawing::layout::Placement;
 use netsplit_drawing::scene::{Anchor, Role, Shape};
 use netsplit_drawing::sheet::Sheet;
-use netsplit_drawing::value::{Value, ValueState};
 use netsplit_toolkit::replicated::log_grid::live::{self, LiveGrid};
-use netsplit_toolkit::replicated::majorities::{Cell, Fact, Stage};
+use netsplit_toolkit::replicated::log_grid::tally::GridTally;
+use netsplit_toolkit::replicated::majorities::Stage;
 use netsplit_words as words;
 
-/// The gap between a node and a log or a write below it, pixels.
+/// The gap between a client and the write below it, pixels.
 const GAP_BELOW: f64 = 2.0;
 
 /// The tally and the callout in sentences for screen readers, each after a space.
 pub(super) fn sentences(frame: &Frame<'_>) -> String {
     let Some(facts) = &frame.majorities else { return String::new() };
     let mut text = String::new();
-    if !frame.has_grid()
+    if frame.subject == Subject::Tally
         && let Some(tally) = facts.tally(frame.actors())
     {
         text.push(' ');
@@ -39,166 +39,44 @@ pub(super) fn sentences(frame: &Frame<'_>) -> String {
     text
 }
 
-/// The callout with its server. Beside a grid, playback explains the events, so only a violation has one.
+/// The callout with its server. In a playground or a walkthrough, playback explains the events, so only a violation has one.
 fn callout(frame: &Frame<'_>) -> Option<(NodeId, Callout)> {
     let (server, callout) = frame.majorities.as_ref()?.callout(frame.actors())?;
-    if frame.has_grid() && !callout.is_violated { None } else { Some((server, callout)) }
+    if frame.subject == Subject::Tally || callout.is_violated { Some((server, callout)) } else { None }
 }
 
-/// The grid of all logs, if the picture has one.
-pub(super) fn grid(frame: &Frame<'_>, sides: &[Vec<NodeId>]) -> Vec<Shape> {
-    let (Some(facts), Some(area)) = (&frame.live_logs, frame.side) else { return Vec::new() };
+/// The grid of all logs, if the picture has one. Its tally tells the `unplaced` callout.
+pub(super) fn grid(frame: &Frame<'_>, sides: &[Vec<NodeId>], unplaced: Option<Callout>) -> Vec<Shape> {
+    let (Some(facts), Some(shared)) = (&frame.live_logs, frame.shared) else { return Vec::new() };
+    let servers = frame.cluster().servers;
+    let grid = |layout| LiveGrid { actors: frame.actors(), nodes: frame.nodes, sides, facts, layout };
     if let Some(table) = &facts.table {
         let newest = frame.nodes.iter().filter_map(|node| node.log).map(|log| log.last).max().unwrap_or(0);
-        let layout = live::Layout::of_table(area, frame.cluster().servers, newest);
-        return LiveGrid { actors: frame.actors(), nodes: frame.nodes, sides, facts, layout }.table_shapes(table, newest);
+        return grid(live::Layout::of_table(shared.grid, servers, newest)).table_shapes(table, newest);
     }
-    let layout = live::Layout::new(area, frame.cluster().servers, frame.options.height);
-    LiveGrid { actors: frame.actors(), nodes: frame.nodes, sides, facts, layout }.shapes()
+    grid(live::Layout::new(shared, servers, frame.options.height)).shapes(tally(frame, unplaced).as_ref())
 }
 
-/// Draws the tally, or keeps labels off the grid that takes its place.
-pub(super) fn draw_tally(labels: &mut Labels, frame: &Frame<'_>) {
-    let Some(facts) = &frame.majorities else { return };
-    let Some(area) = frame.side else { return };
-    if frame.has_grid() {
-        labels.protect(area);
-    } else if let Some(tally) = facts.tally(frame.actors()) {
-        let used = tally.draw(&mut labels.sheet, area);
-        labels.protect(used);
+fn tally(frame: &Frame<'_>, callout: Option<Callout>) -> Option<GridTally> {
+    if frame.subject != Subject::Tally {
+        return None;
     }
-}
-
-/// The measures of a log's cells, pixels.
-struct CellSizes {
-    height: f64,
-    small_width: f64,
-    /// The width of the cell with the followed write.
-    large_width: f64,
-    gap: f64,
-}
-
-impl CellSizes {
-    /// The sizes of a log's cells at a server. The large cell, which shows the followed write, takes the width that three small
-    /// ones leave, but no less than a fixed share.
-    fn for_server(placement: Placement) -> CellSizes {
-        const LARGE_SHARE_MIN: f64 = 0.74;
-        const SMALL_ASPECT: f64 = 0.3;
-        const SMALL_WIDTH_MIN: f64 = 5.0;
-        let (room, height) = arrangement::log_size(placement);
-        let small_width = (height * SMALL_ASPECT).floor().max(SMALL_WIDTH_MIN);
-        let gap = if height >= 30.0 { 4.0 } else { 2.0 };
-        let large_width = (room - 3.0 * (small_width + gap)).max(room * LARGE_SHARE_MIN).round();
-        CellSizes { height, small_width, large_width, gap }
-    }
-
-    /// Widens the small cells at the cost of the large one, so that as many entries fit as before.
-    fn make_room_for_numbers(&mut self) {
-        const NUMBERED_WIDTH: f64 = 15.0;
-        const LARGE_WIDTH_MIN: f64 = 56.0;
-        let added = (NUMBERED_WIDTH - self.small_width).max(0.0);
-        let spare = (self.large_width - LARGE_WIDTH_MIN).max(0.0);
-        self.small_width += added;
-        self.large_width -= spare.min(3.0 * added);
-    }
-
-    fn width(&self, cell: &Cell) -> f64 {
-        if cell.large.is_some() { self.large_width } else { self.small_width }
-    }
-
-    /// The width of cells in a row. An empty log takes the room of one small cell.
-    fn row_width(&self, cells: &[Cell]) -> f64 {
-        let with_gaps: f64 = cells.iter().map(|cell| self.width(cell) + self.gap).sum();
-        (with_gaps - self.gap).max(self.small_width)
-    }
-}
-
-/// Draws as much of a server's log as fits beside or below it, and returns its area. `None` if it has no room.
-pub(super) fn draw_log(labels: &mut Labels, frame: &Frame<'_>, node: &NodeView) -> Option<Area> {
     let facts = frame.majorities.as_ref()?;
-    let log = facts.logs.get(node.id.index())?;
-    let mut sizes = CellSizes::for_server(frame.placement(node.id));
-    if numbers_cells(frame) {
-        sizes.make_room_for_numbers();
+    Some(GridTally {
+        tally: facts.tally(frame.actors())?,
+        shows_overlap: matches!(facts.stage(), Some(Stage::JustElected | Stage::Elected)),
+        callout,
+    })
+}
+
+/// Keeps labels off the grid. A lesson's callout and headline may use the band above it.
+pub(super) fn protect_grid(labels: &mut Labels, frame: &Frame<'_>) {
+    let Some(shared) = frame.shared else { return };
+    if frame.subject == Subject::Tally && shared.is_beside {
+        labels.protect(live::Layout::new(shared, frame.cluster().servers, frame.options.height).area());
+    } else {
+        labels.protect(shared.grid);
     }
-    // While the running voters are no majority, the logs of all other servers are dimmed.
-    let is_out = facts.too_few.as_ref().is_some_and(|running| !running.contains(&node.id));
-    let strength = if is_out { DIMMED } else { frame.strength(node.id) };
-    for cells in shortened(log) {
-        let Some(area) = log_area(frame, node, sizes.row_width(cells), sizes.height) else { continue };
-        if frame.panel(node.id).area.contains(area) && labels.sheet.is_free(area) {
-            faded(&mut labels.sheet, strength, |sheet| draw_cells(sheet, frame, cells, &sizes, area));
-            labels.protect(area);
-            return Some(area);
-        }
-    }
-    None
-}
-
-/// The area for a log of this size, on the side of its server that the layout keeps for notes. `None` if that side is below, and
-/// has no rows for notes or too little width between the neighbors.
-fn log_area(frame: &Frame<'_>, node: &NodeView, width: f64, height: f64) -> Option<Area> {
-    const SIDE_GAP: f64 = 1.0;
-    let center = frame.placement(node.id).center;
-    let server = frame.area(node);
-    let (at, anchor) = match frame.notes[node.id.index()] {
-        Notes::Left => (Point::new(server.left - SIDE_GAP, center.y), Anchor::End),
-        Notes::Right => (Point::new(server.right() + SIDE_GAP, center.y), Anchor::Start),
-        Notes::Below(rows) if rows == 0 || width > room_in_row(frame, node.id, height) => return None,
-        Notes::Below(_) => (Point::new(center.x, server.bottom() + GAP_BELOW + height / 2.0), Anchor::Middle),
-    };
-    Some(anchor.area(at, width, height))
-}
-
-/// The greatest width of a log that leaves room for the logs of the other servers in its row.
-fn room_in_row(frame: &Frame<'_>, server: NodeId, log_height: f64) -> f64 {
-    const GAP: f64 = 5.0;
-    let own = frame.placement(server).center;
-    let mut room = f64::MAX;
-    for &neighbor in &frame.panel(server).servers {
-        let other = frame.placement(neighbor).center;
-        if other != own && (other.y - own.y).abs() < log_height {
-            room = room.min((other.x - own.x).abs() - GAP);
-        }
-    }
-    room
-}
-
-/// Draws a log's entries from left to right, colored by epoch. Only the large cell of the followed write has a text.
-fn draw_cells(sheet: &mut Sheet, frame: &Frame<'_>, cells: &[Cell], sizes: &CellSizes, area: Area) {
-    let missing = frame.word("majorities.missing");
-    let mut left = area.left;
-    for cell in cells {
-        let text = match &cell.large {
-            None => "",
-            Some(_) if cell.look == ValueState::Missing => missing.as_str(),
-            Some(text) => text.as_str(),
-        };
-        let width = sizes.width(cell);
-        let value = Value::new(text, Role::epoch(cell.epoch), cell.look);
-        if numbers_cells(frame) && cell.look != ValueState::Missing {
-            let epoch = words::epoch(frame.lang(), frame.names.system, cell.epoch);
-            Value { note: &epoch, ..value }.draw_with_epoch(sheet, Area { left, width, ..area }, cell.epoch);
-        } else {
-            value.draw(sheet, Area { left, width, ..area });
-        }
-        left += width + sizes.gap;
-    }
-}
-
-/// Whether the cells name their epochs. They do in a still with several, because it may be printed in gray.
-fn numbers_cells(frame: &Frame<'_>) -> bool {
-    let Some(facts) = &frame.majorities else { return false };
-    frame.attention.is_still && facts.logs.iter().flatten().any(|cell| cell.epoch > 1)
-}
-
-/// A log and ever shorter parts of it, to try until one fits. Older entries are dropped first, then newer ones. The large cell of
-/// the followed write always stays or, without one, the last entry.
-fn shortened(cells: &[Cell]) -> impl Iterator<Item = &[Cell]> {
-    let kept = cells.iter().position(|cell| cell.large.is_some()).unwrap_or(cells.len().saturating_sub(1));
-    let without_older = (0..=kept).map(move |first| &cells[first..]);
-    let without_newer = (kept + 1..cells.len()).rev().map(move |end| &cells[kept..end]);
-    without_older.chain(without_newer)
 }
 
 /// Writes a client's last acknowledged write beside or below it, and returns its area. `None` if it has no room.
@@ -225,7 +103,7 @@ pub(super) fn draw_at_client(
 ) -> Option<Area> {
     const SMALL_PRINT: f64 = 0.62;
     let own = frame.area(node);
-    let size_in_radii = if frame.subject == Subject::Grid { 0.46 } else { 0.6 };
+    let size_in_radii = if frame.subject == Subject::Table { 0.6 } else { 0.46 };
     let largest = (frame.placements[0].radius * size_in_radii).floor().max(14.0);
     let panel = frame.panel(node.id).area;
     for size in [largest, 14.0, 12.0] {
@@ -243,29 +121,29 @@ pub(super) fn draw_at_client(
     None
 }
 
-/// Draws the callout that explains the logs, unless the viewer is drafting a partition. It prefers to point at its server alone,
-/// but includes the log if it says that an acknowledged write is missing there.
-pub(super) fn draw_callout(labels: &mut Labels, frame: &Frame<'_>) {
+/// Draws the callout that explains the logs, unless the viewer is drafting a partition. Returns the part that has no room
+/// in a bubble, if the tally can tell it.
+pub(super) fn draw_callout(labels: &mut Labels, frame: &Frame<'_>) -> Option<Callout> {
     if frame.options.draft.is_some() {
-        return;
+        return None;
     }
-    let Some(facts) = &frame.majorities else { return };
-    let Some((server, callout)) = callout(frame) else { return };
+    let (server, callout) = callout(frame)?;
     // Once the new leader is at work, its messages need the room.
-    if frame.is_playing && facts.stage() == Some(Stage::Elected) && !callout.is_violated {
-        return;
+    if frame.is_playing && frame.majorities.as_ref()?.stage() == Some(Stage::Elected) && !callout.is_violated {
+        return None;
     }
-    let Some(node) = frame.nodes.get(server.index()) else { return };
-    let alone = frame.area(node);
-    let with_log = match labels.logs.iter().find(|(owner, _)| *owner == server) {
-        Some((_, log)) => log.union(alone),
-        None => alone,
-    };
-    let is_about_missing_write = matches!(facts.fact, Some((_, Fact::Lags(_))));
-    let subjects = if is_about_missing_write { [with_log, alone] } else { [alone, with_log] };
-    if let Some(area) = callout.draw(&mut labels.sheet, &subjects) {
+    let subject = [frame.area(frame.nodes.get(server.index())?)];
+    let sheet = &mut labels.sheet;
+    let has_tally = frame.subject == Subject::Tally && frame.shared.is_some() && !frame.options.callout_elsewhere;
+    if let Some(area) = callout.draw_whole(sheet, &subject) {
         labels.protect(area);
+        return None;
     }
+    let brief = if has_tally { callout.draw_title(sheet, &subject) } else { callout.draw_brief(sheet, &subject) };
+    let Some(area) = brief else { return has_tally.then_some(callout) };
+    labels.protect(area);
+    // The cause of a violation matters more than the tally's remark.
+    (has_tally && callout.is_violated).then_some(Callout { title: callout.reason.clone(), ..callout })
 }
 
 /// Whether all messages on a link were lost with their crashed sender.

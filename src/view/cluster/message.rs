@@ -11,9 +11,9 @@ use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::glyph::glyph;
 use netsplit_drawing::labels::Labels;
-use netsplit_drawing::layout::{NARROW, Placement};
+use netsplit_drawing::layout::NARROW;
 use netsplit_drawing::room::beside;
-use netsplit_drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
+use netsplit_drawing::scene::{Anchor, Dash, Role, Scene, Shape};
 use netsplit_drawing::selectable::Selectable;
 use netsplit_drawing::sheet::Sheet;
 use netsplit_drawing::value::{Value, ValueState};
@@ -86,7 +86,6 @@ pub(super) fn draw(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_>, al
 
 /// Draws the messages that are not dots. Returns those that may get a label, because they neither pass a text nor show a write.
 fn draw_glyphs<'a>(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_>, all: &'a [Placed<'a>]) -> Vec<&'a Placed<'a>> {
-    let draw_content = if frame.has_grid() { draw_payload } else { draw_carried_write };
     let mut unlabeled = Vec::new();
     for placed in all.iter().filter(|placed| !placed.dot && in_view(frame, placed.at)) {
         let area = Area::around(placed.at, HALF, HALF);
@@ -97,7 +96,7 @@ fn draw_glyphs<'a>(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_>, al
         if is_behind {
             continue;
         }
-        let shows_write = !is_pointed_at && draw_content(labels, frame, placed);
+        let shows_write = !is_pointed_at && draw_payload(labels, frame, placed);
         if !shows_write {
             labels.sheet.reserve(area);
             unlabeled.push(placed);
@@ -164,25 +163,6 @@ fn draw_payload(labels: &mut Labels, frame: &Frame<'_>, &Placed { message, at, .
     if fits {
         labels.protect(area);
         Value::new(text, hue(message), ValueState::Context).draw(&mut labels.sheet, area);
-    }
-    fits
-}
-
-/// Covers a message that carries the followed write with that write, if there is room.
-fn draw_carried_write(labels: &mut Labels, frame: &Frame<'_>, placed: &Placed<'_>) -> bool {
-    if !placed.copy {
-        return false;
-    }
-    let Some(write) = frame.followed_write() else { return false };
-    let message = placed.message;
-    let height = if frame.placements[0].radius >= Placement::TITLED { 26.0 } else { 19.0 };
-    let area = Area::around(placed.at, Text::width_of(&write.text, height * 0.36) + 3.0, height / 2.0);
-    let is_plain = !(message.waiting || message.copy || frame.is_calm() || frame.actors().is_vanishing(message));
-    let fits = is_plain && frame.witness.is_none() && !labels.covers(area);
-    if fits {
-        labels.protect(area);
-        let look = if write.is_committed { ValueState::Followed } else { ValueState::Uncommitted };
-        Value::new(&write.text, Role::epoch(write.epoch), look).draw(&mut labels.sheet, area);
     }
     fits
 }

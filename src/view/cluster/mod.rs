@@ -51,7 +51,7 @@ use netsplit_sim::plan::{Cluster, Cut};
 use netsplit_toolkit::past::Past;
 use netsplit_toolkit::programs::ProgramFacts;
 use netsplit_toolkit::replicated::log_grid;
-use netsplit_toolkit::replicated::log_grid::live::{self, LiveLogs};
+use netsplit_toolkit::replicated::log_grid::live::{self, Columns, LiveLogs};
 use netsplit_toolkit::replicated::majorities::Majorities;
 use netsplit_toolkit::{ViewInput, program_facts};
 use netsplit_words::Names;
@@ -129,16 +129,17 @@ pub fn run_scene(
     past: Past<'_>,
     context: Context<'_>,
 ) -> Scene {
-    let majorities = run.and_then(|run| followed_majorities(run, past));
-    let live_logs = run.and_then(|run| live_logs(input, run, past, &context));
-    let subject = if live_logs.is_some() { grid_subject(past) } else { subject(run, majorities.as_ref(), &context) };
+    let majorities = run.and_then(|run| netsplit_toolkit::majorities(run, past));
+    let banner = run.and_then(|run| Banner::of(input, run, past.backdated()));
+    let head = head_height(input, banner.as_ref(), &context);
+    let live_logs = run.and_then(|run| live_logs(input, run, past, head, majorities.as_ref()?));
+    let majorities = if live_logs.is_some() { majorities } else { None };
+    let subject = if live_logs.is_some() { grid_subject(past) } else { subject(run, &context) };
     let elections = votes::elections(input, past, majorities.as_ref(), subject);
     let evidence = shown_evidence(input, run, &elections);
-    let banner = run.and_then(|run| Banner::of(input, run, past.backdated()));
     let input = &ClusterInput { witness: evidence.as_ref(), ..*input };
     let sides = partition_sides(input, run);
 
-    let head = head_height(input, banner.as_ref(), &context);
     let mut frame = Frame::new(input, run, elections, arrange(input, run, subject, head, &sides));
     frame.subject = subject;
     frame.majorities = majorities;
@@ -158,32 +159,32 @@ pub fn run_scene(
     Picture { frame: &frame, short_chips, sides: &sides, banner, faces, rival_costs, headline }.draw(past)
 }
 
-/// The logs and majorities through which the picture follows a write. `None` if the system has none, or if a traitor tells two
-/// groups different things (two faces), because the picture then compares two values.
-fn followed_majorities(run: &dyn Run, past: Past<'_>) -> Option<Majorities> {
-    if run.traitors().iter().any(|traitor| traitor.second_face.is_some()) {
-        return None;
-    }
-    netsplit_toolkit::majorities(run, past)
-}
-
 /// The facts for a grid of logs beside the ring. `None` if the picture has no grid, which also cannot show a traitor's two logs.
-fn live_logs(input: &ClusterInput<'_>, run: &dyn Run, past: Past<'_>, context: &Context<'_>) -> Option<LiveLogs> {
-    if !context.prefers_grid || !run.traitors().is_empty() {
+fn live_logs(input: &ClusterInput<'_>, run: &dyn Run, past: Past<'_>, head: f64, facts: &Majorities) -> Option<LiveLogs> {
+    if !run.traitors().is_empty() {
         return None;
     }
     let ClusterInput { names, now_us, options, nodes, .. } = *input;
-    let stage = SharedStage::of(grid_subject(past), input.cluster(), options, chips_height(input))?;
-    let columns = match grid_subject(past) {
+    let subject = grid_subject(past);
+    let shared = SharedStage::of(subject, input.cluster(), options, head)?;
+    let count = match subject {
         Subject::Table => log_grid::table::COLUMNS,
-        _ => live::Layout::new(stage.grid, input.cluster().servers, options.height).columns,
+        _ => live::Layout::new(shared, input.cluster().servers, options.height).columns,
     };
-    netsplit_toolkit::live_logs(&ViewInput { run, names, now_us, options }, past, nodes, columns)
+    let followed = if subject == Subject::Tally { facts.write.as_ref().map(|write| write.index) } else { None };
+    netsplit_toolkit::live_logs(&ViewInput { run, names, now_us, options }, past, nodes, Columns { count, followed })
 }
 
-/// A playground has the full grid, and a walkthrough its simpler table.
+/// A playground has the plain grid, a walkthrough its simpler table, and any other run a grid with a tally.
 fn grid_subject(past: Past<'_>) -> Subject {
-    if past.attention().is_live { Subject::Grid } else { Subject::Table }
+    let attention = past.attention();
+    if attention.is_live {
+        Subject::Grid
+    } else if attention.is_walkthrough {
+        Subject::Table
+    } else {
+        Subject::Tally
+    }
 }
 
 /// The evidence of a violation, extended by the voters and traitors that explain it. The picture dims all other nodes. `None` if
@@ -221,11 +222,9 @@ fn partition_sides(input: &ClusterInput<'_>, run: Option<&dyn Run>) -> Vec<Vec<N
     sides
 }
 
-/// What the picture is mainly about, which decides what the layout leaves room for.
-fn subject(run: Option<&dyn Run>, majorities: Option<&Majorities>, context: &Context<'_>) -> Subject {
-    if majorities.is_some() {
-        Subject::Logs
-    } else if run.and_then(program_facts).is_some() {
+/// What a picture without a grid is mainly about, which decides what the layout leaves room for.
+fn subject(run: Option<&dyn Run>, context: &Context<'_>) -> Subject {
+    if run.and_then(program_facts).is_some() {
         Subject::Programs
     } else if context.rival_costs.is_some() {
         Subject::Links

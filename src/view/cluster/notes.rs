@@ -7,7 +7,7 @@ use super::{inscription, item, logs, requests};
 use netsplit_base::sorted;
 use netsplit_contract::inspect::{FieldValue, NodeStatus, NodeView};
 use netsplit_contract::stored::{Item, Stored};
-use netsplit_drawing::arrangement::{Notes, log_size};
+use netsplit_drawing::arrangement::Notes;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::labels::{Labels, two_lines};
 use netsplit_drawing::layout::Placement;
@@ -77,7 +77,7 @@ struct Column<'a> {
     stored: Stored,
     /// The keys of the items that are drawn.
     shown: Vec<FieldValue>,
-    /// The first row is the node's name or its log.
+    /// The first row is the node's name or its request.
     has_head: bool,
     /// The first row is a client's last acknowledged write.
     shows_write: bool,
@@ -126,11 +126,6 @@ impl<'a> Column<'a> {
             self.draw_name_on_any_side(labels, &name);
             return;
         }
-        // A log stands level with its server, so the name goes above it.
-        if !self.node.client && self.frame.majorities.is_some() {
-            let (_, log_height) = log_size(self.placement);
-            self.at.y = self.placement.center.y - log_height / 2.0 - LINE - 1.0;
-        }
         self.write(labels, &Remark::plain(Role::Ink, name));
     }
 
@@ -164,10 +159,10 @@ impl<'a> Column<'a> {
         self.frame.placements.iter().filter(|placement| distance(placement.center) < limit).count() == 1
     }
 
-    /// Draws the node's data: its log, the values of its two faces, or else its stored items.
+    /// Draws the node's data: a client's request beside a grid, the values of its two faces, or else its stored items.
     fn draw_items(&mut self, labels: &mut Labels, shared_key: Option<&FieldValue>) {
         if self.frame.majorities.is_some() {
-            self.draw_log(labels);
+            self.draw_request(labels);
         } else if self.frame.traitor(self.node.id).is_some()
             && let Some(faces) = Faces::of(self.frame)
         {
@@ -204,20 +199,18 @@ impl<'a> Column<'a> {
         }
     }
 
-    /// Draws a server's log, or a client's request or last acknowledged write.
-    fn draw_log(&mut self, labels: &mut Labels) {
+    /// Draws a client's request or last acknowledged write.
+    fn draw_request(&mut self, labels: &mut Labels) {
         let area = match (requests::of(self.frame, self.node.id), &self.stored.acknowledged) {
             _ if requests::awaited(self.frame, self.node.id).is_some() => requests::draw_awaited(labels, self.frame, self.node),
             (Some(request), _) => requests::draw(labels, self.frame, self.node, request),
             (None, Some(write)) if self.node.client => logs::draw_acknowledged(labels, self.frame, self.node, write),
-            _ if self.frame.has_grid() => None,
-            _ => logs::draw_log(labels, self.frame, self.node),
+            _ => None,
         };
         let Some(area) = area else { return };
-        labels.logs.push((self.node.id, area));
         self.at.y = area.bottom() + 2.0;
         self.has_head = true;
-        self.shows_write = self.node.client;
+        self.shows_write = true;
     }
 
     /// Draws shapes as the column's heading and moves the next row below them. Does nothing if they do not fit.

@@ -5,12 +5,13 @@ use super::frame::Frame;
 use super::headline::{self, Headline};
 use super::program::banner::Banner;
 use super::{
-    DETAILED, chips_height, cost, draw_chips, group, inscription, link, log_ends, logs, message, node, notes, program, requests,
-    sides, tokens, traitor, travel, votes,
+    DETAILED, chips_height, cost, draw_chips, group, link, log_ends, logs, message, node, notes, program, requests, sides,
+    tokens, traitor, travel, votes,
 };
 use netsplit_base::{NodeId, sorted};
 use netsplit_contract::cost::Cost;
 use netsplit_contract::inspect::NodeView;
+use netsplit_drawing::callout::Callout;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::labels::{Labels, remove_halos};
 use netsplit_drawing::layout::{self, Naming, Placement, ViewOptions};
@@ -48,13 +49,13 @@ impl Picture<'_> {
         reserve_nodes(&mut labels.sheet, frame, &nodes);
         self.draw_panels(&mut sheet, &mut labels);
         self.draw_node_data(&mut sheet, &mut labels, &nodes);
-        self.draw_explanations(&mut sheet, &mut labels);
+        let unplaced = self.draw_explanations(&mut sheet, &mut labels);
         self.draw_network(&mut sheet, &mut labels, &nodes, past);
 
         let summary = if options.naming == Naming::Full { self.summary() } else { String::new() };
         let mut scene = sheet.finish(summary);
         scene.shapes.extend(labels.sheet.finish(String::new()).shapes);
-        scene.shapes.extend(logs::grid(frame, self.sides));
+        scene.shapes.extend(logs::grid(frame, self.sides, unplaced));
         scene.shapes.extend(chips);
         // The paper-colored halos around texts would show on the tinted sides of a partition.
         if frame.panels.len() > 1 {
@@ -83,11 +84,11 @@ impl Picture<'_> {
         text + &votes::sentences(frame)
     }
 
-    /// Draws the parts whose places are fixed: the sides, the tally, the costs and the banner.
+    /// Draws the parts whose places are fixed: the sides, the costs and the banner.
     fn draw_panels(&self, sheet: &mut Sheet, labels: &mut Labels) {
         let frame = self.frame;
         sides::draw(sheet.scene(), labels, frame);
-        logs::draw_tally(labels, frame);
+        logs::protect_grid(labels, frame);
         if let Some([own, rival]) = self.rival_costs {
             cost::draw(labels, frame, [own, rival], chips_height(frame));
             cost::draw_links(sheet, frame, own);
@@ -103,8 +104,8 @@ impl Picture<'_> {
         if let Some(facts) = frame.program {
             program::cards::draw(labels, frame, facts);
         }
-        // A followed write and the values of two faces get their places before the small logs.
-        let logs_first = frame.majorities.is_none() && self.faces.is_none();
+        // The values of two faces get their places before the small logs.
+        let logs_first = self.faces.is_none();
         if logs_first {
             log_ends::draw(labels, frame, nodes);
         }
@@ -119,16 +120,20 @@ impl Picture<'_> {
         }
     }
 
-    /// Draws the lost copies, the callout, the headline and the legend, in the room that the nodes' data has left.
-    fn draw_explanations(&self, sheet: &mut Sheet, labels: &mut Labels) {
+    /// Draws the lost copies, the callout, the headline and the legend, in the room that the nodes' data has left. Returns a
+    /// callout or headline without room, which a tally can tell instead.
+    fn draw_explanations(&self, sheet: &mut Sheet, labels: &mut Labels) -> Option<Callout> {
         let frame = self.frame;
         logs::draw_losses(sheet, labels, frame);
         votes::keep_callout_off_arrows(labels, frame);
-        logs::draw_callout(labels, frame);
-        if let Some(headline) = &self.headline {
-            headline::draw(labels, frame, headline);
+        let mut unplaced = logs::draw_callout(labels, frame);
+        if let Some(headline @ (number, words)) = &self.headline
+            && !headline::draw(labels, frame, headline)
+        {
+            unplaced.get_or_insert_with(|| Callout::new(format!("{number} {words}"), ""));
         }
         draw_legend(labels, frame);
+        unplaced
     }
 
     /// Draws links, votes and losses, the nodes above them, and the messages on top.
@@ -167,7 +172,6 @@ fn reserve_nodes(sheet: &mut Sheet, frame: &Frame<'_>, nodes: &[&NodeView]) {
     for node in nodes {
         sheet.reserve(frame.area(node));
     }
-    inscription::reserve_capsules(sheet, frame, nodes);
     traitor::reserve_pills(sheet, frame, nodes);
 }
 
@@ -204,6 +208,9 @@ fn letters_last(shapes: &mut Vec<Shape>, from: usize) {
 /// Draws a legend for the hues of the latest epochs, if the nodes are too many or too small to show their epochs as numbers.
 /// There is none before the second epoch, or in a picture without such hues.
 fn draw_legend(labels: &mut Labels, frame: &Frame<'_>) {
+    if frame.has_grid() {
+        return;
+    }
     if !frame.is_crowd() && frame.placements.first().is_some_and(|placement| placement.radius >= Placement::READ) {
         return;
     }

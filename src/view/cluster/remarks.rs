@@ -4,6 +4,7 @@ use super::frame::Frame;
 use super::{inscription, results};
 use netsplit_contract::inspect::{FieldValue, Fill, NodeStatus, NodeView};
 use netsplit_contract::stored::Stored;
+use netsplit_drawing::arrangement::Subject;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::scene::Role;
 use netsplit_words as words;
@@ -75,7 +76,9 @@ fn add_votes_and_state(remarks: &mut Vec<Remark>, frame: &Frame<'_>, node: &Node
 
 fn has_row_in_tally(frame: &Frame<'_>, node: &NodeView) -> bool {
     let Some(facts) = &frame.majorities else { return false };
-    frame.side.is_some() && !frame.has_grid() && facts.group.iter().chain(&facts.rival).any(|group| group.leader == node.id)
+    frame.shared.is_some()
+        && frame.subject == Subject::Tally
+        && facts.group.iter().chain(&facts.rival).any(|group| group.leader == node.id)
 }
 
 /// The remarks below a node's stored items, of which those with the `shown` keys are drawn: how many more there are, which kind

@@ -82,7 +82,7 @@ fn states(frame: &Frame<'_>, request: &Request) -> Vec<String> {
             let ago = words::stage::ago(frame.lang(), at_us, frame.now_us as u64);
             vec![format!("{outcome} {ago}"), ago]
         }
-        (_, Some(_)) if frame.has_grid() => vec![frame.word("log.live.no-answer")],
+        (_, Some(_)) if frame.attention.is_live => vec![frame.word("log.live.no-answer")],
         (_, Some(waited_us)) => {
             let time = words::stage::running_time(frame.lang(), waited_us);
             vec![frame.say("result.for", &[("result", &outcome), ("time", &time)]), outcome]

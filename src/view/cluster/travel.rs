@@ -39,8 +39,6 @@ pub(super) struct Placed<'a> {
     pub(super) first: bool,
     /// Drawn as a dot.
     pub(super) dot: bool,
-    /// The foremost message on its link that carries the followed write.
-    pub(super) copy: bool,
 }
 
 /// The position of each shown message in flight, and whether it is drawn as a glyph, as a dot or on a band of many.
@@ -69,8 +67,7 @@ fn place_on_link<'a>(frame: &Frame<'_>, on_link: &'a [MessageView], all: &mut Ve
     // A band is one thick line for many messages. A picture of logs draws it only for a much fuller link.
     let may_have_band = frame.majorities.is_none() || crowd > BAND_BESIDE_LOGS_FROM;
     // On a slow link, the foremost copy of the followed write stands out from the dots.
-    let foremost_copy =
-        frame.followed_write().and_then(|write| on_link.iter().position(|message| write.copies.contains(&message.id)));
+    let foremost_copy = on_link.iter().position(|message| carries_followed_write(frame, message));
     for (index, message) in on_link.iter().enumerate() {
         if !is_shown(frame, message) {
             continue;
@@ -81,8 +78,13 @@ fn place_on_link<'a>(frame: &Frame<'_>, on_link: &'a [MessageView], all: &mut Ve
         let draws_band = index == 0 && may_have_band;
         let shows_write = foremost_copy == Some(index);
         let dot = !shows_write && is_dot(frame, message, crowd);
-        all.push(Placed { message, from, to, at: from.towards(to, progress), crowd, first: draws_band, dot, copy: shows_write });
+        all.push(Placed { message, from, to, at: from.towards(to, progress), crowd, first: draws_band, dot });
     }
+}
+
+fn carries_followed_write(frame: &Frame<'_>, message: &MessageView) -> bool {
+    let (Some(write), Some(logs)) = (frame.followed_write(), &frame.live_logs) else { return false };
+    logs.payloads.iter().any(|(id, text)| *id == message.id && *text == write.text)
 }
 
 fn is_shown(frame: &Frame<'_>, message: &MessageView) -> bool {

@@ -58,7 +58,7 @@ impl Election {
 }
 
 /// The elections whose votes are drawn as arrows: those of candidates, and those of leaders that have just won or whose win is
-/// evidence of a violation. Like links, they are left out in larger clusters, unless a grid has replaced the tally.
+/// evidence of a violation. Like links, they are left out in larger clusters, unless the ring stands beside a grid.
 pub(super) fn elections(
     input: &ClusterInput<'_>,
     past: Past<'_>,
@@ -165,8 +165,11 @@ pub(super) fn draw_refusals(sheet: &mut Sheet, labels: &mut Labels, frame: &Fram
     }
 }
 
-/// Registers the lines of the votes' arrows before they are drawn, so that a callout avoids them if it can stand elsewhere.
+/// Registers the lines of votes and refusals before they are drawn, so that a callout avoids them if it can stand elsewhere.
 pub(super) fn keep_callout_off_arrows(labels: &mut Labels, frame: &Frame<'_>) {
+    for refusal in refusals(frame) {
+        labels.sheet.room.arrows.push(link::ends(frame, refusal.voter, refusal.candidate, 0.0));
+    }
     for election in &frame.elections {
         for voter in election.other_voters(frame) {
             labels.sheet.room.arrows.push(link::ends(frame, voter, election.node, 0.0));

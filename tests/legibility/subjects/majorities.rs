@@ -10,7 +10,7 @@ use crate::support::scenes::text_of;
 use netsplit::base::{NodeId, RunSide};
 use netsplit::contract::inspect::{FieldValue, NodeStatus, field};
 use netsplit::drawing::layout::{Camera, LayoutKind, ViewOptions};
-use netsplit::drawing::scene::{Form, Scene, Shape, Text};
+use netsplit::drawing::scene::{Form, Scene, Shape};
 use netsplit::lab::playback::{Goals, Playback};
 use netsplit::sim::plan::{Action, Cut};
 use netsplit::words::Lang;
@@ -46,6 +46,16 @@ fn row<'a>(scene: &'a Scene, title: &str) -> (&'a str, Vec<NodeId>) {
     let (subject, rest) = tally.split_once(title).and_then(|(_, rest)| rest.split_once(" (")).expect(tally);
     let names = rest.split_once("): ").and_then(|(_, rest)| rest.split('.').next()).expect(tally);
     (subject, names.chars().filter_map(|c| c.to_digit(10)).map(|n| NodeId(n as u16 - 1)).collect())
+}
+
+/// The number of entries in the grid that have a write.
+fn cells_with(scene: &Scene, write: &str) -> usize {
+    let cells = scene.shapes.iter().filter(|shape| shape.id.as_ref().is_some_and(|id| id.starts_with("entry:")));
+    let has_write = |cell: &&Shape| {
+        let mut texts = scene.shapes.iter().filter(|shape| cell.area().contains(shape.area())).filter_map(text_of);
+        texts.any(|text| text.content.replace(" = ", "=").split([' ', ',']).next() == Some(&write.replace(' ', "")))
+    };
+    cells.filter(has_write).count()
 }
 
 /// The last acknowledged write, as the history has it: `x = 7`.
@@ -104,8 +114,12 @@ fn the_second_row_appears_with_a_failover_and_survives_a_partition() {
     let scenes = WINDOWS.map(|window| picture(&lab, window.whole, Lang::En));
     write_sheet("majorities.partition", &scenes);
     for scene in &scenes {
-        let values = scene.shapes.iter().filter_map(text_of).filter(|text| text.content == "x = 1");
-        assert_eq!((values.count(), text_faults(scene)), (5, Vec::new()), "each server has its log at {}", scene.width);
+        assert_eq!(
+            (cells_with(scene, "x = 1"), text_faults(scene)),
+            (5, Vec::new()),
+            "each server has its log at {}",
+            scene.width
+        );
     }
     assert_eq!(shown(&lab), [true, true]);
 }
@@ -124,7 +138,7 @@ fn a_phone_explains_the_pre_vote() {
 
 /// The opening, with its step performed at a time, either by its button or as a plain crash by hand.
 fn crashed_opening(at_us: u64, by_button: bool) -> Playback {
-    let scenario = built_in("raft/write-at-risk");
+    let scenario = built_in("raft/acknowledged-write");
     let mut lab = Playback::of_lesson(session_of(scenario.plan.clone()), Lang::En, scenario);
     seek(&mut lab, at_us);
     for action in if by_button { lab.due_actions() } else { vec![Action::Crash(NodeId(0))] } {
@@ -200,8 +214,7 @@ fn every_server_has_its_log_at_any_size_and_in_any_layout() {
         for (window, layout) in WINDOWS.iter().flat_map(|window| [LayoutKind::Ring, LayoutKind::Row].map(|it| (window, it))) {
             let options = ViewOptions { layout, ..ViewOptions::sized(window.whole.0, window.whole.1) };
             let scene = lab.scene("cluster", &options).expect("the view exists");
-            let is_large = |text: &&Text| servers <= 15 && [&*write, "missing"].contains(&&*text.content);
-            let logs = scene.shapes.iter().filter_map(text_of).filter(is_large).count() + small_logs(&scene, 2);
+            let logs = cells_with(&scene, &write) + small_logs(&scene, 2);
             sheet.push(scene);
             write_sheet(&format!("logs.{servers}"), &sheet);
             assert!(logs >= usize::from(servers), "{logs} of {servers} in {} as {layout:?}", window.name);
@@ -235,8 +248,7 @@ fn logs_are_drawn_in_pairs_and_for_both_faces_of_a_traitor() {
     for scenes in sheet.chunks(3) {
         assert_eq!(small_logs(&scenes[0], 2), 4, "three servers and a second face, at {}", scenes[0].width);
         for (scene, write, servers) in [(&scenes[1], "z = 3", 3), (&scenes[2], "y = 10", 5)] {
-            let logs = scene.shapes.iter().filter_map(text_of).filter(|text| text.content == write && text.bold);
-            assert_eq!((logs.count(), text_faults(scene)), (servers, Vec::new()), "{}", scene.label);
+            assert_eq!((cells_with(scene, write), text_faults(scene)), (servers, Vec::new()), "{}", scene.label);
         }
     }
 }

@@ -187,14 +187,14 @@ impl Picture<'_> {
         let log = facts.log(node);
         let term = log[index - 1];
         let hue = Role::epoch(term);
-        let look = if index as u64 <= server.commit_index() { ValueState::Context } else { ValueState::Uncommitted };
+        let look = if index as u64 <= server.commit_index() { ValueState::Followed } else { ValueState::Uncommitted };
         let text = term.to_string();
         if Value::least_width(&text).max(BOXED_MIN) <= cell.width && cell.height >= 14.0 {
             let request = server.log().get(index as u64).and_then(|entry| entry.command.asked());
             let note = request.and_then(|(_, _, op)| assignment(&op)).unwrap_or_default();
             Value { text: &text, note: &note, hue, look }.draw(sheet, cell);
         } else {
-            sheet.push(rounded(cell, 2.0).filled(hue).faded(if look == ValueState::Context { 0.18 } else { 0.06 }));
+            sheet.push(rounded(cell, 2.0).filled(hue).faded(if look == ValueState::Followed { 0.18 } else { 0.06 }));
             let label = Label::new(text, Text::LEAST, hue);
             if label.width() <= cell.width {
                 sheet.write(&label, cell.middle(), Anchor::Middle);

@@ -1,4 +1,4 @@
-//! The last entries of each server's log, for pictures without room for a followed write.
+//! The last entries of each server's log, for pictures without room for the grid.
 
 use crate::Raft;
 use crate::core::Server;
@@ -30,9 +30,8 @@ pub(crate) fn of(run: &dyn Run, shown: &[NodeId]) -> Vec<LogEnd> {
         let has = |other: &Server| other.log().get(index) == Some(entry);
         let is_committed = index <= server.commit_index() || (index <= furthest.commit_index() && has(furthest));
         let face = two_faced.filter(|[first, second]| has(first) != has(second)).map(|[_, second]| 1 + u8::from(has(second)));
-        // The newest committed entry stands out or, among two faces, the entries in which they differ.
-        let stands_out = if two_faced.is_some() { face.is_some() } else { index == furthest.commit_index() };
-        let committed = if stands_out { ValueState::Followed } else { ValueState::Context };
+        // Among two faces, only the entries in which they differ stand out.
+        let committed = if two_faced.is_none() || face.is_some() { ValueState::Followed } else { ValueState::Context };
         EndCell { epoch: Some(entry.term), face, look: if is_committed { committed } else { ValueState::Uncommitted } }
     };
     let cells = |server: &Server| (last.saturating_sub(END_POSITIONS) + 1..=last).map(|index| cell(server, index)).collect();

@@ -9,7 +9,6 @@ use self::elections::Elections;
 use super::core::{Mutant, Server};
 use super::{Raft, members};
 use netsplit_base::NodeId;
-use netsplit_contract::inspect::NodeStatus;
 use netsplit_contract::run::Run;
 use netsplit_contract::system::CheckedWorld;
 use netsplit_sim::World;
@@ -20,8 +19,8 @@ use netsplit_toolkit::attention::Attention;
 use netsplit_toolkit::past::Past;
 use netsplit_toolkit::replicated::majorities::{Fact, Group, Majorities, Request, Stage, Write};
 
-/// The largest cluster in which a write is followed. A larger one has no room beside its servers, and shows only [`log_ends`].
-const SERVERS_MAX: u16 = 15;
+/// The largest cluster in which a write is followed. A larger one has no grid, and shows only [`log_ends`].
+const SERVERS_MAX: u16 = 9;
 
 /// The servers at the cursor, and their past.
 struct Cluster<'a> {
@@ -34,7 +33,7 @@ struct Cluster<'a> {
 }
 
 /// Gathers what the picture of majorities shows: the followed write, the servers that confirmed it or voted in a later election,
-/// their logs, and a callout. `None` if the run is not Raft's, or has too many servers.
+/// and a callout. `None` if the run is not Raft's, or has too many servers.
 pub(super) fn of(run: &dyn Run, past: Past<'_>) -> Option<Majorities> {
     if run.cluster().servers > SERVERS_MAX {
         return None;
@@ -59,20 +58,16 @@ pub(super) fn of(run: &dyn Run, past: Past<'_>) -> Option<Majorities> {
     };
     let mut facts = Majorities {
         voters: cluster.servers.get(counting_server.index())?.voters().iter().collect(),
-        logs: cluster.servers.iter().map(|server| cluster.cells(server, followed.as_ref())).collect(),
+        servers: run.cluster().servers,
         emptied: cluster.emptied(),
         fact: None,
         requests: Vec::new(),
-        too_few: None,
         is_busy: world.has_requests_to_come(),
         write,
         group,
         rival,
     };
     facts.fact = cluster.fact(&facts, is_violated);
-    if cluster.attention.is_live && !is_violated {
-        facts.too_few = running_minority(run, &facts.voters);
-    }
     facts.requests = cluster.requests;
     Some(facts)
 }
@@ -80,15 +75,6 @@ pub(super) fn of(run: &dyn Run, past: Past<'_>) -> Option<Majorities> {
 /// Whether an election is newer than the followed write. A pre-vote counts as newer, although it has not raised the term yet.
 fn comes_after(election: &Group, write: Option<&Write>) -> bool {
     election.stage == Stage::PreVote || write.is_none_or(|write| write.epoch < election.epoch)
-}
-
-/// The running voters, if the cluster has started and they are too few for a majority.
-fn running_minority(run: &dyn Run, voters: &[NodeId]) -> Option<Vec<NodeId>> {
-    if run.now_us() == 0 || voters.is_empty() {
-        return None;
-    }
-    let running = Vec::from_iter(voters.iter().copied().filter(|voter| run.status(*voter) == Some(NodeStatus::Running)));
-    if 2 * running.len() > voters.len() { None } else { Some(running) }
 }
 
 /// The number of a server's voters; 0 in a joint configuration.

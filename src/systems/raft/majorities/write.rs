@@ -1,17 +1,14 @@
-//! The followed write, and each server's log around it.
+//! The followed write, and the servers that have it.
 
 use super::{Cluster, voters_of};
-use crate::core::{Entry, Message, Server};
+use crate::core::{Entry, Server};
 use crate::members;
 use crate::stored::{SEARCHED, has_confirmed};
 use netsplit_base::{Milestone, NodeId, OpId};
-use netsplit_drawing::value::ValueState;
 use netsplit_node::Outcome;
-use netsplit_toolkit::replicated::majorities::{Cell, Group, Stage, Write};
+use netsplit_toolkit::replicated::majorities::{Group, Stage, Write};
 use netsplit_toolkit::replicated::text::{label_of, spaced};
 
-/// The number of cells on either side of a log's large one.
-const NEARBY: u64 = 3;
 /// The number of results that are searched for an acknowledged write.
 const RESULTS: usize = 32;
 
@@ -72,20 +69,13 @@ impl Cluster<'_> {
 
     pub(super) fn write(&self, followed: &Followed) -> Write {
         let Followed { index, entry, is_acknowledged } = *followed;
-        let carries = |slot| match self.world.payload(slot) {
-            Some(Message::AppendEntries { prev_index, entries, .. }) => {
-                index.checked_sub(prev_index + 1).and_then(|place| entries.get(place as usize)) == Some(&entry)
-            }
-            _ => false,
-        };
         Write {
             text: text_of(&entry),
             client: entry.command.asked().map_or(NodeId(0), |(client, ..)| client),
             epoch: entry.term,
-            is_committed: self.is_followed_committed(followed),
+            index,
             is_acknowledged,
             holders: self.servers.iter().filter(|server| self.has(server, followed)).map(|server| server.id()).collect(),
-            copies: self.world.kernel().flights().filter(|(slot, _)| carries(*slot)).map(|(_, flight)| flight.id).collect(),
         }
     }
 
@@ -108,47 +98,6 @@ impl Cluster<'_> {
             voters: voters_of(leader),
             refusers: Vec::new(),
         })
-    }
-
-    /// A server's log around its large cell, or its last entries.
-    pub(super) fn cells(&self, server: &Server, followed: Option<&Followed>) -> Vec<Cell> {
-        let small = |index: u64| match server.log().get(index) {
-            Some(entry) if !self.is_committed(index, entry) => {
-                Cell { epoch: entry.term, look: ValueState::Uncommitted, large: None }
-            }
-            Some(entry) => Cell { epoch: entry.term, look: ValueState::Context, large: None },
-            None => Cell { epoch: 0, look: ValueState::Missing, large: None },
-        };
-        let (first, last) = (server.log().first_index(), server.log().last_index());
-        let Some((index, large)) = self.large(server, followed) else {
-            return (last.saturating_sub(2 * NEARBY).max(first)..=last).map(small).collect();
-        };
-        let before = (index.saturating_sub(NEARBY).max(first)..index).map(small);
-        before.chain([large]).chain(((index + 1).max(first)..=last.min(index + NEARBY)).map(small)).collect()
-    }
-
-    /// An awaited write that the leader lacks; or else the followed write if the server has it; or else
-    /// its last write, if the leader lacks it or a client still waits for it; or else the gap.
-    fn large(&self, server: &Server, followed: Option<&Followed>) -> Option<(u64, Cell)> {
-        let cell = |entry: &Entry, look| Cell { epoch: entry.term, look, large: Some(text_of(entry)) };
-        if let Some(awaited) = self.awaited_in(server)
-            && !self.is_followed_committed(&awaited)
-            && members::leader(self.world).is_none_or(|leader| !self.has(leader, &awaited))
-        {
-            return Some((awaited.index, cell(&awaited.entry, ValueState::Uncommitted)));
-        }
-        if let Some(followed) = followed.filter(|followed| self.has(server, followed)) {
-            let look = if self.is_followed_committed(followed) { ValueState::Followed } else { ValueState::Uncommitted };
-            return Some((followed.index, cell(&followed.entry, look)));
-        }
-        let leader = self.leader()?;
-        let is_own =
-            |(index, entry): &(u64, Entry)| *index > leader.log().snapshot_index() && leader.log().get(*index) != Some(entry);
-        let is_awaited = |entry: &Entry| self.awaited(entry).is_some_and(|request| request.operation.returned_us.is_none());
-        let own = writes(server).next().filter(|write| is_own(write) || is_awaited(&write.1) || followed.is_none());
-        let look = |index, entry| if self.is_committed(index, entry) { ValueState::Context } else { ValueState::Uncommitted };
-        let own = own.as_ref().map(|(index, entry)| (*index, cell(entry, look(*index, entry))));
-        own.or_else(|| Some((followed?.index, Cell { epoch: 0, look: ValueState::Missing, large: Some(String::new()) })))
     }
 
     /// Whether a write is in a server's log or, being committed, in its snapshot.

@@ -19,6 +19,8 @@ pub struct Extras {
     /// The last index up to which the log equals a new leader's. These entries get no mark for a conflict.
     pub agreed: u64,
     pub repair: Option<Repair>,
+    /// The epochs in view whose entries are shaded, to tell them from neighbors of the same hue.
+    pub shaded: Vec<u64>,
     /// The last position that the node's snapshot replaces.
     pub snapshot: Option<u64>,
     /// The keys and values in that snapshot: `x=7, y=1`.

@@ -3,21 +3,25 @@
 //! Rows and columns have fixed places, through which the entries move to the left. An index at which logs conflict stays in the
 //! first columns, so the entry that a healed partition deletes is in view however long the partition lasted.
 
+use super::entry::{EntryBox, EntryStyle, command_label};
 use super::extras::Row;
 use super::table::Table;
-use super::{Extras, LogGridInput, Metrics, Window, entry_box, triangle};
+use super::tally::GridTally;
+use super::{Extras, LogGridInput, Metrics, Window, triangle};
 use netsplit_base::{EventId, NodeId, sorted};
-use netsplit_contract::inspect::{EntryState, EntryView, Fill, NodeStatus, NodeView};
+use netsplit_contract::inspect::{EntryView, Fill, NodeStatus, NodeView};
 use netsplit_drawing::actors::Actors;
+use netsplit_drawing::arrangement::SharedStage;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::{Label, fitting};
 use netsplit_drawing::scene::{Anchor, Dash, Role, Shape, Text};
 use netsplit_drawing::sheet::{Sheet, rounded};
+use netsplit_drawing::value::{Value, ValueState};
 use netsplit_words as words;
 
 /// The heights of the line of indexes and of the legend, pixels.
-const LINE: f64 = 20.0;
+pub(super) const LINE: f64 = SharedStage::LINE;
 /// The height of a row whose cells have two lines.
 const TWO_LINES: f64 = 39.0;
 /// The height that stays free for a callout above the rows, unless that would cost their second line.
@@ -28,6 +32,8 @@ pub(super) const DOWN_STRENGTH: f64 = 0.75;
 pub struct LiveLogs {
     /// The indexes in view, in runs without a gap.
     pub windows: Vec<Window>,
+    /// The index of the write that the picture follows.
+    pub followed: Option<u64>,
     /// By the server's number.
     pub logs: Vec<LiveLog>,
     pub refusals: Vec<Refusal>,
@@ -35,19 +41,27 @@ pub struct LiveLogs {
     pub payloads: Vec<(EventId, String)>,
     /// The keys of the remarks on a server that its row makes needless.
     pub covered_remarks: &'static [&'static str],
-    /// The facts that a walkthrough adds. `None` in a playground.
+    /// The facts that a walkthrough adds. `None` in any other run.
     pub table: Option<Table>,
+}
+
+/// The room for entries.
+#[derive(Clone, Copy)]
+pub struct Columns {
+    pub count: u64,
+    /// The index of a write that the picture follows, and that must stay in view.
+    pub followed: Option<u64>,
 }
 
 /// One server's row.
 pub struct LiveLog {
     /// The entries in view, labeled for their cells.
     pub entries: Vec<EntryView>,
-    /// The entries in view that it has just deleted.
+    /// The entries in view that it has deleted last.
     pub deleted: Vec<EntryView>,
     /// The key that it has written last with its value, and the color of that entry.
     pub applied: Option<(String, Role)>,
-    /// The newest leader's match index for it.
+    /// The newest leader's match index for it. Only a playground shows it.
     pub confirmed: Option<u64>,
     pub extras: Extras,
 }
@@ -86,29 +100,47 @@ pub struct Layout {
     pub(super) column: f64,
     pub columns: u64,
     pub(super) has_legend: bool,
+    /// The height of the lines below the rows.
+    pub(super) foot: f64,
 }
 
 impl Layout {
-    pub fn new(area: Area, servers: u16, stage_height: f64) -> Layout {
+    pub fn new(shared: SharedStage, servers: u16, stage_height: f64) -> Layout {
+        const COUNT_APART_FROM: f64 = 6.0;
+        let SharedStage { grid: area, is_beside, head, foot, .. } = shared;
         let rows = f64::from(servers);
-        let has_legend = area.height > stage_height * 0.7;
-        let foot = if has_legend { 2.0 * LINE } else { LINE };
         let row_max = (area.width / 9.5).clamp(48.0, 84.0);
         let below_band = ((stage_height - CALLOUT_BAND - foot) / rows).clamp(TWO_LINES, row_max);
-        let row = below_band.min((area.height - foot) / rows).floor();
+        let row = below_band.min((area.height - head - foot) / rows).floor();
         let height = row * rows;
-        let lift = if has_legend { ((stage_height - CALLOUT_BAND - foot - height) / 2.0).max(0.0) } else { 0.0 };
+        let spare = (stage_height - CALLOUT_BAND).min(area.height - head) - foot - height;
+        let lift = if is_beside { (spare / 2.0).max(0.0) } else { 0.0 };
         let name_width = if area.width < 460.0 { 28.0 } else { 54.0 };
-        // The applied values take one more column.
+        // The applied values take one more column. In a narrow grid, a tally's ticks share it with them.
         let slots = ((area.width - name_width) / (area.width / 8.0).clamp(64.0, 100.0)).floor();
+        let has_count = head > 0.0 && slots >= COUNT_APART_FROM;
         Layout {
             body: Area { top: area.bottom() - lift - foot - height, height, ..area },
             row,
             name_width,
             column: ((area.width - name_width) / slots).floor(),
-            columns: slots as u64 - 1,
-            has_legend,
+            columns: slots as u64 - 1 - u64::from(has_count),
+            has_legend: is_beside,
+            foot,
         }
+    }
+
+    /// The rows with their headings and the lines below them.
+    pub fn area(&self) -> Area {
+        Area { top: self.body.top - LINE, height: LINE + self.body.height + self.foot, ..self.body }
+    }
+
+    pub(super) fn last_line(&self) -> Area {
+        Area { top: self.body.bottom() + self.foot - LINE + 1.0, height: LINE, ..self.body }
+    }
+
+    fn applied_column(&self) -> u64 {
+        ((self.body.width - self.name_width) / self.column) as u64 - 1
     }
 
     pub(super) fn row(&self, server: NodeId) -> Area {
@@ -120,7 +152,7 @@ impl Layout {
     }
 
     fn cell_height(&self) -> f64 {
-        (self.row * 0.79).floor()
+        (self.row * 0.79).floor().max(15.0)
     }
 
     pub(super) fn font_size(&self) -> f64 {
@@ -166,20 +198,33 @@ impl ViewFrame for LiveGrid<'_> {
 
 impl LiveGrid<'_> {
     /// Ids: `log:0` for a server's row, `entry:0:5`, `snapshot:0`, `applied:0`, and `deleted:0` for its first deleted entry.
-    pub fn shapes(&self) -> Vec<Shape> {
+    pub fn shapes(&self, tally: Option<&GridTally>) -> Vec<Shape> {
+        let layout = &self.layout;
         let mut sheet = Sheet::new(self.actors.options);
-        for (node, log) in self.nodes.iter().zip(&self.facts.logs) {
+        let has_applied = layout.applied_column() > layout.columns || tally.is_none_or(|tally| tally.ticked().is_empty());
+        let has_remark = tally.is_some_and(GridTally::has_remark);
+        for node in self.nodes.iter().take(self.facts.logs.len()) {
             self.draw_name(&mut sheet, node);
+        }
+        if let Some(tally) = tally {
+            self.draw_tally(&mut sheet, tally);
+        }
+        for (node, log) in self.nodes.iter().zip(&self.facts.logs) {
             let strength = if self.actors.is_down(node) { DOWN_STRENGTH } else { 1.0 };
             sheet.faded(strength, &mut |sheet| self.draw_log(sheet, node, log));
-            self.draw_applied(&mut sheet, node.id, log, self.layout.cell(node.id, self.layout.columns));
+            if has_applied {
+                self.draw_applied(&mut sheet, node.id, log, layout.cell(node.id, layout.applied_column()));
+            }
         }
         for (node, log) in self.nodes.iter().zip(&self.facts.logs) {
             self.draw_confirmed(&mut sheet, node.id, log);
         }
-        self.draw_indexes(&mut sheet);
-        self.draw_gaps(&mut sheet);
-        if self.layout.has_legend {
+        // A single line below the rows goes to the remark.
+        if layout.foot > LINE || !has_remark {
+            self.draw_indexes(&mut sheet, has_applied);
+        }
+        self.draw_gaps(&mut sheet, layout.foot > LINE || !has_remark);
+        if layout.has_legend && !has_remark {
             self.draw_legend(&mut sheet);
         }
         sheet.finish(String::new()).shapes
@@ -190,7 +235,7 @@ impl LiveGrid<'_> {
     }
 
     /// The column of an index in view, or else that of the next one in view.
-    fn column(&self, index: u64) -> u64 {
+    pub(super) fn column(&self, index: u64) -> u64 {
         self.indexes().take_while(|shown| *shown < index).count() as u64
     }
 
@@ -224,34 +269,46 @@ impl LiveGrid<'_> {
 
     pub(super) fn draw_log(&self, sheet: &mut Sheet, node: &NodeView, log: &LiveLog) {
         self.draw_snapshots(sheet, node, &log.extras);
+        let cell = |entry: &EntryView| self.layout.cell(node.id, self.column(entry.index));
         for entry in &log.entries {
-            let cell = self.layout.cell(node.id, self.column(entry.index));
-            if log.deleted.iter().all(|deleted| deleted.index != entry.index) {
-                self.draw_entry(sheet, node.id, entry, cell);
-            } else if let (_, Some(below)) = self.shared(cell) {
-                self.draw_entry(sheet, node.id, entry, below);
-            }
+            let is_successor = log.deleted.iter().any(|deleted| deleted.index == entry.index);
+            let area = if is_successor { self.shared(cell(entry)).1 } else { cell(entry) };
+            let is_shaded = log.extras.shaded.contains(&entry.epoch);
+            EntryBox { is_shaded, abbreviates: self.facts.table.is_none(), ..EntryBox::of(entry) }.draw(sheet, self.actors, area);
+            let id = || format!("entry:{}:{}", node.id.0, entry.index);
+            self.actors.select_box(sheet, area, id, || words::entry_label(self.lang(), node.id, entry, &self.actors.names));
         }
         for (n, entry) in log.deleted.iter().enumerate() {
-            let (area, _) = self.shared(self.layout.cell(node.id, self.column(entry.index)));
-            self.draw_deleted(sheet, entry, area);
+            let has_successor = log.entries.iter().any(|successor| successor.index == entry.index);
+            let area = if has_successor { self.shared(cell(entry)).0 } else { cell(entry) };
+            EntryBox { abbreviates: false, ..EntryBox::new(&entry.label, entry.epoch, EntryStyle::Deleted) }.draw(
+                sheet,
+                self.actors,
+                area,
+            );
             if n == 0 {
                 sheet.describe(area, || format!("deleted:{}", node.id.0), || self.deleted_sentence(node.id, entry));
             }
         }
         if log.extras.installation.is_none() && log.deleted.is_empty() {
-            self.draw_end(sheet, node);
+            let last = node.log.map_or(0, |log| log.last);
+            match self.facts.followed {
+                Some(followed) if last < followed => self.draw_missing(sheet, node.id, last, followed),
+                _ => self.draw_end(sheet, node.id, last),
+            }
         }
     }
 
-    /// Divides a cell between a deleted entry and the one that replaces it. A low cell has room only for the deleted one.
-    fn shared(&self, cell: Area) -> (Area, Option<Area>) {
+    /// Divides a cell between a deleted entry and the one that replaces it. A low cell leaves the deleted one room for its epoch.
+    fn shared(&self, cell: Area) -> (Area, Area) {
+        const STUB: f64 = 14.0;
         if self.layout.row < TWO_LINES {
-            return (cell, None);
+            let (stub, rest) = cell.split_left(STUB);
+            return (stub, rest.split_left(3.0).1);
         }
         let both = Area { top: cell.top - 3.0, height: cell.height + 5.0, ..cell };
         let (upper, lower) = both.split_top((both.height / 2.0).floor());
-        (upper, Some(lower.split_top(3.0).1))
+        (upper, lower.split_top(3.0).1)
     }
 
     fn draw_snapshots(&self, sheet: &mut Sheet, node: &NodeView, extras: &Extras) {
@@ -267,55 +324,25 @@ impl LiveGrid<'_> {
         }
     }
 
-    fn draw_entry(&self, sheet: &mut Sheet, server: NodeId, entry: &EntryView, area: Area) {
-        sheet.push(entry_box(rounded(area, 5.0), entry));
-        let ink = if entry.state >= EntryState::Committed { Role::OnEpoch } else { Role::epoch(entry.epoch) };
-        let room = area.width - 4.0;
-        let command = self.command(&entry.label, ink, area);
-        let short_epoch = self.numbered("epoch", entry.epoch);
-        let epoch = words::epoch(self.lang(), self.actors.names.system, entry.epoch);
-        let stacked =
-            [&epoch, &short_epoch].map(|epoch| command.clone().line(epoch, (self.layout.font_size() * 0.7).floor(), ink));
-        let mut wordings = Vec::from(stacked);
-        if self.layout.row < TWO_LINES && self.facts.table.is_none() {
-            wordings.push(Label::new(format!("{} {short_epoch}", entry.label.replace(' ', "")), Text::LEAST, ink));
-        }
-        sheet.write(&fitting(wordings, room + 2.0, area.height).unwrap_or(command), area.middle(), Anchor::Middle);
-        let id = || format!("entry:{}:{}", server.0, entry.index);
-        self.actors.select_box(sheet, area, id, || words::entry_label(self.lang(), server, entry, &self.actors.names));
-    }
-
-    /// `x = 7` as large as an area allows. It loses its spaces and then its weight before it is shortened.
-    fn command(&self, text: &str, ink: Role, area: Area) -> Label {
-        let room = area.width - 4.0;
-        let size = self.layout.font_size().min((area.height * 0.75).floor());
-        let tight = Label::new(text.replace(" = ", "="), size, ink);
-        let label = Label::first_within([Label::new(text, size, ink).bold(), tight.clone().bold()], room);
-        if label.width() > 0.0 { label } else { tight.within(room) }
-    }
-
-    fn draw_deleted(&self, sheet: &mut Sheet, entry: &EntryView, area: Area) {
-        let hue = Role::epoch(entry.epoch);
-        sheet.push(entry_box(rounded(area, 5.0), entry));
-        sheet.write(&self.command(&entry.label, hue, area), area.middle(), Anchor::Middle);
-        // A level line would merge with the equals sign.
-        let reach = area.width / 2.0 - 2.0;
-        let rise = area.height / 4.0;
-        sheet.push(Shape::line(area.middle().by(-reach, rise), area.middle().by(reach, -rise)).outlined(Role::Violated, 2.0));
-    }
-
     fn deleted_sentence(&self, server: NodeId, entry: &EntryView) -> String {
         self.say("deleted.label", &[("node", &self.name(server)), ("n", &entry.index.to_string()), ("command", &entry.label)])
     }
 
+    /// Dots the places from the end of a log up to the followed write.
+    fn draw_missing(&self, sheet: &mut Sheet, server: NodeId, last: u64, followed: u64) {
+        for index in self.indexes().filter(|index| (last + 1..=followed).contains(index)) {
+            let text = if index == followed { self.word("missing") } else { String::new() };
+            Value::new(&text, Role::Muted, ValueState::Missing).draw(sheet, self.layout.cell(server, self.column(index)));
+        }
+    }
+
     /// Says where a log ends if that is out of view.
-    fn draw_end(&self, sheet: &mut Sheet, node: &NodeView) {
-        let last = node.log.map_or(0, |log| log.last);
+    fn draw_end(&self, sheet: &mut Sheet, server: NodeId, last: u64) {
         if self.is_in_view(last) {
             return;
         }
         let Some(newest) = self.facts.windows.last() else { return };
-        let cell = self.layout.cell(node.id, self.column(newest.first));
+        let cell = self.layout.cell(server, self.column(newest.first));
         let text = if last == 0 { self.word("empty") } else { self.numbered("ends", last) };
         let label = Label::new(text, 13.0, Role::Muted).within(self.layout.column_left(self.layout.columns) - cell.left - 4.0);
         sheet.write(&label, Point::new(cell.left + 4.0, cell.middle().y), Anchor::Start);
@@ -325,7 +352,7 @@ impl LiveGrid<'_> {
         let Some((text, hue)) = &log.applied else {
             return sheet.write(&Label::new("–", Text::LEAST, Role::Muted), area.middle(), Anchor::Middle);
         };
-        sheet.write(&self.command(text, *hue, area), area.middle(), Anchor::Middle);
+        sheet.write(&command_label(text, self.layout.font_size(), *hue, area.width - 4.0), area.middle(), Anchor::Middle);
         let sentence = || self.say("applied.label", &[("node", &self.name(server)), ("value", text)]);
         sheet.describe(area, || format!("applied:{}", server.0), sentence);
     }
@@ -340,7 +367,7 @@ impl LiveGrid<'_> {
     }
 
     /// Names the columns below the rows, where no callout covers them.
-    fn draw_indexes(&self, sheet: &mut Sheet) {
+    fn draw_indexes(&self, sheet: &mut Sheet, has_applied: bool) {
         let layout = &self.layout;
         let y = layout.body.bottom() + LINE / 2.0 + 1.0;
         let size = layout.font_size().min(14.0);
@@ -348,19 +375,23 @@ impl LiveGrid<'_> {
         for (column, index) in (0..).zip(self.indexes()) {
             sheet.write(&Label::new(index.to_string(), size, Role::Ink), middle(column), Anchor::Middle);
         }
-        let applied = [self.word("applied"), self.word("applied.short")].map(|text| Label::new(text, 13.0, Role::Muted));
-        sheet.write(&Label::first_within(applied, layout.column), middle(layout.columns), Anchor::Middle);
+        if has_applied {
+            let applied = [self.word("applied"), self.word("applied.short")].map(|text| Label::new(text, 13.0, Role::Muted));
+            sheet.write(&Label::first_within(applied, layout.column), middle(layout.applied_column()), Anchor::Middle);
+        }
         let entry = Label::new(self.word("entry"), Text::LEAST, Role::Muted);
         sheet.label(&entry, &[(Point::new(layout.body.left + 5.0, y), Anchor::Start)]);
     }
 
-    /// Draws a line and an ellipsis where indexes are left out.
-    pub(super) fn draw_gaps(&self, sheet: &mut Sheet) {
+    /// Draws a line where indexes are left out, and an ellipsis among their numbers.
+    pub(super) fn draw_gaps(&self, sheet: &mut Sheet, has_numbers: bool) {
         let body = self.layout.body;
         for window in self.facts.windows.iter().skip(1) {
             let foot = Point::new(self.layout.column_left(self.column(window.first)), body.bottom());
             sheet.push(Shape::line(foot.by(0.0, -body.height), foot).stroked(Role::Ink, 1.5, Dash::Dotted));
-            sheet.write(&Label::new("…", 14.0, Role::Ink), foot.by(0.0, LINE / 2.0), Anchor::Middle);
+            if has_numbers {
+                sheet.write(&Label::new("…", 14.0, Role::Ink), foot.by(0.0, LINE / 2.0), Anchor::Middle);
+            }
         }
     }
 
@@ -370,7 +401,8 @@ impl LiveGrid<'_> {
         let square = || Shape::rect(Point::new(0.0, -6.0), 12.0, 12.0, 2.0);
         let items = [(square().filled(Role::Muted), "committed"), (triangle(Point::new(6.0, 3.0), Role::Ink), "confirmed")];
         let mut at = Point::new(self.layout.body.left + 5.0, self.layout.body.bottom() + 1.5 * LINE + 1.0);
-        for (mark, key) in items {
+        let has_triangles = self.facts.logs.iter().any(|log| log.confirmed.is_some());
+        for (mark, key) in items.into_iter().take(1 + usize::from(has_triangles)) {
             let label = Label::new(self.word(key), Text::LEAST, Role::Muted);
             if sheet.label(&label, &[(at.by(MARK, 0.0), Anchor::Start)]).is_some() {
                 sheet.push(mark.moved(at.x, at.y));

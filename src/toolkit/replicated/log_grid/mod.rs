@@ -3,19 +3,23 @@
 //! Only the columns of a window are drawn, and the rows for which there is room, so a log of a million entries costs as much as
 //! one of twenty, and a thousand servers as much as fifteen.
 
+pub mod entry;
 mod extras;
 pub mod live;
 mod slots;
 pub mod table;
+pub mod tally;
 
 pub use extras::{Configuration, Extras, Installation, Repair};
 
+use self::entry::EntryBox;
 use self::extras::Row;
+use super::text::spaced;
 use crate::{Axis, View, ViewInput};
 use netsplit_base::NodeId;
 use netsplit_contract::inspect::{EntryState, EntryView, Fill, NodeStatus, NodeView, PeerView};
 use netsplit_drawing::actors::Actors;
-use netsplit_drawing::geometry::Point;
+use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::{Label, fitting};
 use netsplit_drawing::layout::{NARROW, ViewOptions};
 use netsplit_drawing::legend::Legend;
@@ -320,22 +324,19 @@ fn draw_entry(scene: &mut Scene, &Row { input, metrics, node, extras, .. }: &Row
     let strength = if node.status == NodeStatus::Crashed { 0.75 } else { 1.0 };
     let id = format!("entry:{}:{}", node.id.0, entry.index);
     let (corner, width, height) = metrics.cell(at);
-    let committed = entry.state >= EntryState::Committed;
-    let cell = Shape::rect(corner, width, height, if configuration.is_some() { (height / 2.0).min(12.0) } else { 4.0 });
     let spoken = configuration.map(|configuration| EntryView { label: configuration.spoken.clone(), ..entry.clone() });
     let label = words::entry_label(input.options.lang, node.id, spoken.as_ref().unwrap_or(entry), &input.names);
-    scene.push(entry_box(cell, entry).faded(strength).named(id.clone(), label));
-    let ink = if committed { Role::OnEpoch } else { Role::Ink };
-    let (epoch, room) = (entry.epoch.to_string(), width - 2.0);
-    let named = words::epoch(input.options.lang, input.names.system, entry.epoch);
-    let line = |text: &str| Label::new(text, 12.0, ink);
-    let (first, second, both) = match configuration {
-        Some(Configuration { change, step, .. }) => (&format!("{epoch}: {change}"), *step, format!("{epoch}: {change}")),
-        None => (&entry.label, &*named, format!("{epoch} {}", entry.label)),
+    let (command, note, corner_radius) = match configuration {
+        Some(Configuration { change, step, .. }) => (format!("{}: {change}", entry.epoch), *step, (height / 2.0).min(12.0)),
+        None if entry.label == "-" => (words::word(input.options.lang, "log.live.no-op").to_owned(), "", 5.0),
+        None => (spaced(&entry.label), "", 5.0),
     };
-    let stacked = [second, &epoch].map(|second| line(first).within(room).line(second, 12.0, ink));
-    let label = fitting(stacked.into_iter().chain([line(&both)]), width, height).unwrap_or_else(|| line(first).within(room));
-    scene.shapes.extend(label.shapes(corner.by(width / 2.0, height / 2.0), Anchor::Middle));
+    let cell = EntryBox { command: &command, note, is_shaded: extras.shaded.contains(&entry.epoch), ..EntryBox::of(entry) };
+    let actors = Actors { names: input.names, now_us: 0.0, options: input.options };
+    let area = Area { left: corner.x, top: corner.y, width, height };
+    let mut shapes = cell.shapes(area, corner_radius).into_iter();
+    scene.shapes.extend(shapes.next().map(|ground| ground.faded(strength).named(id.clone(), label)));
+    scene.shapes.extend(shapes.chain(cell.label(actors, area).shapes(area.middle(), Anchor::Middle)));
     if entry.state == EntryState::Applied {
         // A bar under the cell marks an applied entry.
         let y = corner.y + height + 3.5;
@@ -347,16 +348,6 @@ fn draw_entry(scene: &mut Scene, &Row { input, metrics, node, extras, .. }: &Row
         scene.shapes.extend(unequal(corner.by(width + 2.0, -2.0)));
     }
     draw_rings(scene, input, &id, (corner, width, height));
-}
-
-/// Colors a cell by its entry's epoch: solid if its server knows that it is committed, and otherwise dashed.
-fn entry_box(cell: Shape, entry: &EntryView) -> Shape {
-    let hue = Role::epoch(entry.epoch);
-    if entry.state >= EntryState::Committed {
-        cell.filled(hue).outlined(hue, 1.5)
-    } else {
-        cell.filled(Role::Paper).stroked(hue, 1.5, Dash::Dashed)
-    }
 }
 
 /// Marks a cell that is selected, pointed at or focused.

@@ -62,7 +62,7 @@ impl Layout {
         let column = ((area.width - name_width - count_width) / slots).min(COLUMN_MAX).floor();
         let width = name_width + count_width + column * slots;
         let body = Area { left: area.left, top: area.top + HEAD + spare / 2.0, width, height: row * rows };
-        Layout { body, row, name_width, column, columns, has_legend: spare >= 3.0 * HEAD }
+        Layout { body, row, name_width, column, columns, has_legend: spare >= 3.0 * HEAD, foot: 0.0 }
     }
 
     fn table_column(&self, left: f64) -> Area {
@@ -99,11 +99,13 @@ impl LiveGrid<'_> {
         if has_data {
             self.draw_heading(&mut sheet, applied, &[self.word("applied"), self.word("applied.short")]);
         }
-        if has_data && layout.has_legend {
+        // The legend waits for the first committed write, with which a walkthrough explains the word.
+        let has_commit = self.nodes.iter().filter_map(|node| node.log).any(|log| log.committed > 1);
+        if has_commit && layout.has_legend {
             let at = Point::new(layout.column_left(0) + 3.0, layout.body.bottom() + HEAD);
             sheet.write(&Label::new(self.own_word("table.legend"), 14.0, Role::Muted), at, Anchor::Start);
         }
-        self.draw_gaps(&mut sheet);
+        self.draw_gaps(&mut sheet, self.layout.has_legend);
         sheet.finish(String::new()).shapes
     }
 

@@ -471,8 +471,9 @@ test("Share makes an embed: the preview shows it, and the snippet works in a pag
   const here = await page.locator("#stage > .twin").innerText();
   const preview = page.frameLocator(".embed-preview iframe");
   await preview.locator(".twin [role=option]").first().waitFor({ state: "attached" });
-  // The small embed has no room for the tally.
-  assert.equal(await preview.locator(".twin").innerText(), here.replace(/\nHas .*$/, ""));
+  // The small embed has fewer entries in its grid, which follows the nodes and the messages.
+  const beforeGrid = (text) => text.split("\nLog of ")[0].replace(/\n.* lags? behind.*/, "");
+  assert.equal(beforeGrid(await preview.locator(".twin").innerText()), beforeGrid(here));
   await preview.getByRole("button", { name: "Play", exact: true }).waitFor();
   const at = await page.locator(".scrubber input").getAttribute("aria-valuetext");
 

@@ -2,15 +2,18 @@
 
 use super::Frame;
 use super::facts::{has, text_of};
+use super::grid::is_shaded;
+use super::live::command_text;
 use crate::core::Server;
 use netsplit_drawing::chip::Fill;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
-use netsplit_drawing::label::{Label, fitting};
+use netsplit_drawing::label::Label;
 use netsplit_drawing::marks::Head;
 use netsplit_drawing::scene::{Anchor, Role, Shape};
 use netsplit_drawing::sheet::{Sheet, rounded};
-use netsplit_drawing::value::{NOTED, Value, ValueState};
+use netsplit_drawing::value::{Value, ValueState};
+use netsplit_toolkit::replicated::log_grid::entry::{EntryBox, EntryStyle};
 use netsplit_words as words;
 
 impl Frame<'_> {
@@ -57,40 +60,26 @@ impl Frame<'_> {
     /// Id: `entry:0:5`, or `deleted:0:5:2` with the term last.
     fn draw_entry(&self, sheet: &mut Sheet, server: &Server, n: usize) {
         let (record, node) = (&self.facts.records[n], server.id());
-        let (area, hue) = (self.layout.entry(&self.facts, n, node), Role::epoch(record.entry.term));
+        let area = self.layout.entry(&self.facts, n, node);
         let look = match record.commit {
-            _ if !has(server, record) => ValueState::Replaced,
-            None => ValueState::Uncommitted,
-            Some(_) if self.facts.followed == Some(n) => ValueState::Followed,
-            Some(_) => ValueState::Context,
+            _ if !has(server, record) => EntryStyle::Deleted,
+            None => EntryStyle::Uncommitted,
+            Some(_) => EntryStyle::Committed,
         };
-        let (text, term) = (text_of(record).unwrap_or_default(), words::epoch(self.lang(), "raft", record.entry.term));
-        let terms_differ = self.facts.records.iter().any(|other| other.entry.term != record.entry.term);
-        let note = if terms_differ && !text.is_empty() { term.as_str() } else { "" };
-        let value = Value { text: &text, note, hue, look };
-        if self.is_still && !note.is_empty() {
-            value.draw_with_epoch(sheet, area, record.entry.term);
-        } else {
-            draw_with_term(sheet, value, area);
-        }
-        if text.is_empty() && self.term_caption(n).is_none() {
-            let stacked = term.split(' ').fold(Label::default(), |label, word| label.line(word, 12.0, hue));
-            let wordings = [Label::new(&term, 13.0, hue), stacked, Label::new(record.entry.term.to_string(), 12.0, hue)];
-            sheet.write(&fitting(wordings, area.width - 3.0, area.height).unwrap_or_default(), area.middle(), Anchor::Middle);
-            if look == ValueState::Replaced {
-                sheet.push(Shape::line(area.corner().by(0.0, area.height), area.corner().by(area.width, 0.0)).outlined(hue, 1.5));
-            }
-        }
+        let text = command_text(&record.entry, self.lang());
+        let is_shaded = look != EntryStyle::Deleted && is_shaded(server.log(), record.index);
+        EntryBox { is_shaded, ..EntryBox::new(&text, record.entry.term, look) }.draw(sheet, self.actors(), area);
         let id = || match look {
-            ValueState::Replaced => format!("deleted:{}:{}:{}", node.0, record.index, record.entry.term),
+            EntryStyle::Deleted => format!("deleted:{}:{}:{}", node.0, record.index, record.entry.term),
             _ => format!("entry:{}:{}", node.0, record.index),
         };
-        let label = || match self.input.run.log(node, record.index, record.index).first().filter(|_| look != ValueState::Replaced)
+        let label = || match self.input.run.log(node, record.index, record.index).first().filter(|_| look != EntryStyle::Deleted)
         {
             Some(entry) => words::entry_label(self.lang(), node, entry, &self.input.names),
             None => {
+                let term = words::epoch(self.lang(), "raft", record.entry.term);
                 let entry = format!("{}, {term} {text}", self.numbered("entry", record.index));
-                self.say("deleted.label", &[("node", &self.name(node)), ("entry", entry.trim_end())])
+                self.say("deleted.label", &[("node", &self.name(node)), ("entry", &entry)])
             }
         };
         self.actors().select_box(sheet, area, id, label);
@@ -123,28 +112,5 @@ impl Frame<'_> {
         }
         let id = || format!("gap:{}", server.id().0);
         self.actors().select_box(sheet, cell, id, || format!("{}: {text}", self.name(server.id())));
-    }
-}
-
-/// The value's note is its term. A wide box has that in a corner, so that the write stays large.
-fn draw_with_term(sheet: &mut Sheet, value: Value<'_>, area: Area) {
-    let term = Label::new(value.note, 12.0, value.ink());
-    let write = Label::new(value.text, area.height * 0.56, value.hue).bold();
-    if area.height < 20.0 || write.width() + 2.0 * (term.width() + 6.0) > area.width {
-        return Value { text: &wording(value.text, value.note, area), ..value }.draw(sheet, area);
-    }
-    Value { note: "", ..value }.draw(sheet, area);
-    sheet.write(&term, Point::new(area.right() - 4.0, area.bottom() - 10.0), Anchor::End);
-}
-
-/// A write's text for its box. Its term follows on the same line if the box is too low for a note.
-fn wording(write: &str, term: &str, area: Area) -> String {
-    let with_term = format!("{write}, {term}");
-    if !term.is_empty() && area.height < NOTED && Value::least_width(&with_term) <= area.width {
-        with_term
-    } else if Label::new(write, 12.0, Role::Ink).bold().width() > area.width * 0.875 {
-        write.replace(' ', "")
-    } else {
-        write.to_owned()
     }
 }

@@ -1,11 +1,11 @@
 //! The shared grid, with Raft's snapshots, configurations, pipelines and reads.
 
 use super::takeover::Takeover;
-use crate::core::{Membership, Mutant, Server};
+use crate::core::{Index, Log, Membership, Mutant, Server};
 use crate::{Raft, features, members};
 use netsplit_base::NodeId;
 use netsplit_contract::system::CheckedWorld;
-use netsplit_drawing::scene::Scene;
+use netsplit_drawing::scene::{Role, Scene};
 use netsplit_drawing::selectable::Selectable;
 use netsplit_sim::World;
 use netsplit_toolkit::ViewInput;
@@ -36,6 +36,7 @@ fn extras(
     Some(Extras {
         agreed: takeover.map_or(0, |takeover| takeover.agreed(server, window.first, window.last)),
         repair: takeover.and_then(|takeover| takeover.repair(server, input.options.lang)),
+        shaded: shaded_terms(server.log(), window.first..=window.last),
         placeholder: None,
         hides_progress: !shows_progress(input, world, server),
         hides_applied: false,
@@ -44,6 +45,27 @@ fn extras(
         read_indexes: reads.filter_map(|read| read.index).collect(),
         ..snapshots(world, server)
     })
+}
+
+/// The terms at these indexes whose entries are shaded.
+pub(super) fn shaded_terms(log: &Log, indexes: impl Iterator<Item = Index>) -> Vec<u64> {
+    indexes.filter(|index| is_shaded(log, *index)).filter_map(|index| log.term(index)).collect()
+}
+
+/// Whether an entry is shaded. Hues repeat, so terms that follow each other in a log may share one, as 1, 5 and 13 do. Every
+/// second of those is shaded. That depends only on the entries before it, so all logs that have the entry agree.
+pub(crate) fn is_shaded(log: &Log, mut index: Index) -> bool {
+    let mut is_shaded = false;
+    while let Some(term @ 1..) = log.term(index) {
+        let before = log.last_index_of_term_at_most(index, term - 1);
+        let shares_hue = log.term(before).is_some_and(|earlier| earlier > 0 && Role::epoch(earlier) == Role::epoch(term));
+        if before >= index || !shares_hue {
+            break;
+        }
+        is_shaded = !is_shaded;
+        index = before;
+    }
+    is_shaded
 }
 
 /// A server's snapshot, and the one that it is receiving.

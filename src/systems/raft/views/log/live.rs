@@ -11,29 +11,31 @@ use netsplit_drawing::scene::Role as Hue;
 use netsplit_sim::World;
 use netsplit_toolkit::ViewInput;
 use netsplit_toolkit::past::Past;
-use netsplit_toolkit::replicated::log_grid::Window;
-use netsplit_toolkit::replicated::log_grid::live::{self, LiveLog, LiveLogs, Refusal};
+use netsplit_toolkit::replicated::log_grid::live::{self, Columns, LiveLog, LiveLogs, Refusal};
+use netsplit_toolkit::replicated::log_grid::{Extras, Window};
 use netsplit_toolkit::replicated::text::{label_of, spaced};
 use netsplit_words::{self as words, Lang};
 
-/// The time for which a deleted entry or a refused vote stays in the picture, microseconds.
+/// The time for which a refused vote stays in the picture, and a deleted entry keeps its column in view, microseconds.
 const SHOWN_US: u64 = 300_000;
 /// The number of applied entries that are searched for the last write.
 const SEARCHED: usize = 32;
 
-/// The logs in a grid of this many columns. `None` if the run is not Raft's.
-pub(crate) fn of(input: &ViewInput<'_>, past: Past<'_>, nodes: &[NodeView], columns: u64) -> Option<LiveLogs> {
+/// The logs in a grid. `None` if the run is not Raft's.
+pub(crate) fn of(input: &ViewInput<'_>, past: Past<'_>, nodes: &[NodeView], columns: Columns) -> Option<LiveLogs> {
     let world = CheckedWorld::<Raft>::of(input.run)?.world();
     let recent = Recent::read(past, input.now_us as u64);
     let newest = members::servers(world).map(|server| server.log().last_index()).max()?;
-    let windows = live::windows(columns, newest, &disputed(world, nodes, &recent));
-    let logs = members::servers(world).map(|server| log_of(input, world, server, &windows, &recent)).collect();
+    let kept = Vec::from_iter(columns.followed.into_iter().chain(disputed(world, nodes, &recent)));
+    let windows = live::windows(columns.count, newest, &kept);
+    let leader = if past.attention().is_live { members::leader(world) } else { None };
+    let logs = members::servers(world).map(|server| log_of(input, world, server, &windows, leader)).collect();
     let mut refusals = recent.refusals;
     refusals.retain(|refusal| is_campaigning(world, refusal.candidate));
     let payloads = payloads(world, input.options.lang);
-    let table = if past.attention().is_live { None } else { Some(table::of(input, world, past, &refusals)) };
+    let table = past.attention().is_walkthrough.then(|| table::of(input, world, past, &refusals));
     let covered_remarks = &["raft.remark.snapshot", "raft.remark.installing"];
-    Some(LiveLogs { windows, logs, refusals, payloads, covered_remarks, table })
+    Some(LiveLogs { windows, followed: columns.followed, logs, refusals, payloads, covered_remarks, table })
 }
 
 /// The indexes that stay in view, most important first: where deleted or conflicting entries begin, and then where they end,
@@ -41,8 +43,8 @@ pub(crate) fn of(input: &ViewInput<'_>, past: Past<'_>, nodes: &[NodeView], colu
 fn disputed(world: &World<Raft>, nodes: &[NodeView], recent: &Recent) -> Vec<Index> {
     let mut firsts = Vec::new();
     let mut lasts = Vec::new();
-    for server in members::servers(world) {
-        let mut deleted = recent.deleted_by(server).map(|(index, _)| index);
+    for server in members::servers(world).filter(|server| recent.deleters.contains(&server.id())) {
+        let mut deleted = deleted_by(server).map(|(index, _)| index);
         firsts.extend(deleted.next());
         lasts.extend(deleted.last());
     }
@@ -88,11 +90,13 @@ impl Recent {
             }
         }
     }
+}
 
-    fn deleted_by<'a>(&self, server: &'a Server) -> impl Iterator<Item = (Index, &'a Entry)> {
-        let (first, entries) = if self.deleters.contains(&server.id()) { server.log().last_deleted() } else { (0, &[][..]) };
-        (first..).zip(entries)
-    }
+/// The entries of a server's latest deletion, except those that it has got back or that its snapshot covers.
+fn deleted_by(server: &Server) -> impl Iterator<Item = (Index, &Entry)> {
+    let log = server.log();
+    let (first, entries) = log.last_deleted();
+    (first..).zip(entries).filter(|(index, entry)| *index > log.snapshot_index() && log.get(*index) != Some(entry))
 }
 
 fn is_campaigning(world: &World<Raft>, node: NodeId) -> bool {
@@ -100,7 +104,8 @@ fn is_campaigning(world: &World<Raft>, node: NodeId) -> bool {
     matches!(server.role(), Role::Candidate { .. } | Role::PreCandidate { .. }) && members::is_up(world, server)
 }
 
-fn log_of(input: &ViewInput<'_>, world: &World<Raft>, server: &Server, windows: &[Window], recent: &Recent) -> LiveLog {
+/// `leader` is the one whose match index the row shows.
+fn log_of(input: &ViewInput<'_>, world: &World<Raft>, server: &Server, windows: &[Window], leader: Option<&Server>) -> LiveLog {
     let lang = input.options.lang;
     let mut entries = Vec::from_iter(windows.iter().flat_map(|window| show::entries_of(server, window.first, window.last)));
     for view in &mut entries {
@@ -111,27 +116,28 @@ fn log_of(input: &ViewInput<'_>, world: &World<Raft>, server: &Server, windows: 
         }
     }
     let mut deleted = Vec::new();
-    for (index, entry) in recent.deleted_by(server) {
+    for (index, entry) in deleted_by(server) {
         if windows.iter().any(|window| (window.first..=window.last).contains(&index)) {
             let label = command_text(entry, lang);
             deleted.push(EntryView { index, epoch: entry.term, label, state: EntryState::Appended, conflict: true });
         }
     }
+    let shaded = grid::shaded_terms(server.log(), entries.iter().map(|entry| entry.index));
     LiveLog {
         entries,
         deleted,
         // A crash loses the state machine.
         applied: if input.run.status(server.id()) == Some(NodeStatus::Crashed) { None } else { applied(input, server) },
-        confirmed: members::leader(world).and_then(|leader| leader.progress(server.id())).map(|progress| progress.match_index),
-        extras: grid::snapshots(world, server),
+        confirmed: leader.and_then(|leader| leader.progress(server.id())).map(|progress| progress.match_index),
+        extras: Extras { shaded, ..grid::snapshots(world, server) },
     }
 }
 
-fn command_text(entry: &Entry, lang: Lang) -> String {
+pub(crate) fn command_text(entry: &Entry, lang: Lang) -> String {
     match entry.command.asked() {
         Some((.., op)) => spaced(&label_of(&op)),
         None if matches!(entry.command, Command::Configuration { .. }) => words::word(lang, "raft.live.configuration").to_owned(),
-        None => words::word(lang, "raft.live.no-op").to_owned(),
+        None => words::word(lang, "log.live.no-op").to_owned(),
     }
 }
 

@@ -3,7 +3,7 @@
 
 mod cells;
 mod facts;
-mod grid;
+pub(crate) mod grid;
 mod layout;
 pub(crate) mod live;
 mod nodes;

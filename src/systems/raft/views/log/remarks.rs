@@ -117,20 +117,9 @@ impl Frame<'_> {
         self.layout.is_alone(n) && self.facts.deleter(&self.facts.records[n]).is_none()
     }
 
-    /// The caption of a no-op, if it has room for one.
-    pub(super) fn term_caption(&self, n: usize) -> Option<Label> {
-        let (entry, width) = (self.facts.records[n].entry, self.layout.slots[n].width + 3.0);
-        let term = Label::new(words::epoch(self.lang(), "raft", entry.term), 14.0, Role::epoch(entry.term));
-        let label = Label::first_within([term.clone().line(self.word("begins"), 13.0, Role::Muted), term], width);
-        (entry.command.asked().is_none() && self.has_caption(n) && label.width() > 0.0).then_some(label)
-    }
-
-    /// Writes a no-op's term below it, and below a write whether it is committed. Returns a sentence about the write.
+    /// Writes below a write whether it is committed, and returns that as a sentence.
     fn draw_caption(&self, sheet: &mut Sheet, n: usize) -> Option<String> {
         let (record, slot) = (&self.facts.records[n], self.layout.slots[n]);
-        if let Some(label) = self.term_caption(n) {
-            sheet.write(&label, Point::new(slot.middle().x, slot.bottom() + 2.0 + label.height() / 2.0), Anchor::Middle);
-        }
         (record.entry.command.writes() && self.has_caption(n)).then_some(())?;
         let count = self.facts.copies(record).len();
         let is_current = members::leader(self.facts.world).is_some_and(|leader| leader.term() == record.entry.term);

@@ -1,8 +1,9 @@
 //! Logs that span more terms than there are hues, drawn as in figure 7 of the paper: an entry is the number of its term.
 //!
-//! Color compares each log with that of the leader or candidate. A deleted entry stays beside the one that replaced it.
+//! Marks compare each log with that of the leader or candidate. A deleted entry stays beside the one that replaced it.
 
 use super::facts::needs_grid;
+use super::grid::is_shaded;
 use super::takeover::Takeover;
 use crate::core::{Index, Message, Server};
 use crate::{Raft, members};
@@ -13,12 +14,12 @@ use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::{Label, fitting};
 use netsplit_drawing::layout::NARROW;
-use netsplit_drawing::scene::{Anchor, Role, Scene, Shape};
+use netsplit_drawing::scene::{Anchor, Role, Scene};
 use netsplit_drawing::sheet::{Sheet, rounded};
-use netsplit_drawing::value::{Value, ValueState};
 use netsplit_sim::World;
 use netsplit_toolkit::ViewInput;
 use netsplit_toolkit::past::Past;
+use netsplit_toolkit::replicated::log_grid::entry::{EntryBox, EntryStyle};
 use netsplit_toolkit::replicated::log_grid::triangle;
 use netsplit_words as words;
 
@@ -37,7 +38,6 @@ const STACKED_MIN: f64 = 30.0;
 enum Relation {
     Same,
     Conflicting,
-    Deleted,
     Copied,
 }
 
@@ -147,7 +147,7 @@ impl<'a> Frame<'a> {
                 } else {
                     cell.split_top(cell.height / 2.0)
                 };
-                draw_entry(sheet, old, &term.to_string(), Relation::Deleted);
+                EntryBox::new("", term, EntryStyle::Deleted).draw(sheet, self.actors(), old);
                 let sentence = || {
                     let [name, n, term] = [self.name(node), index.to_string(), words::epoch(self.lang(), "raft", term)];
                     words::format(self.lang(), "log.live.deleted.label", &[("node", &name), ("n", &n), ("command", &term)])
@@ -156,7 +156,9 @@ impl<'a> Frame<'a> {
                 cell = new;
             }
             let Some(entry) = entries.iter().find(|entry| entry.index == index) else { continue };
-            draw_entry(sheet, cell, &entry.epoch.to_string(), self.relation(server, index));
+            let is_shaded = is_shaded(server.log(), index);
+            EntryBox { command: "", is_shaded, ..EntryBox::of(entry) }.draw(sheet, self.actors(), cell);
+            draw_relation(sheet, cell, self.relation(server, index));
             let sentence = || words::entry_label(self.lang(), node, entry, &self.input.names);
             self.actors().select_box(sheet, cell, || format!("entry:{}:{index}", node.0), sentence);
         }
@@ -215,11 +217,11 @@ impl<'a> Frame<'a> {
     fn draw_legend(&self, sheet: &mut Sheet) {
         const MARK: f64 = 19.0;
         let name = self.name(self.reference.id());
-        let mut items = vec![(Some(Relation::Same), "same"), (Some(Relation::Conflicting), "conflicting")];
+        let mut items = vec![(Some(Relation::Conflicting), "conflicting")];
         if let Some(takeover) = &self.takeover
             && members::servers(self.world).any(|server| takeover.is_copied(server, COLUMNS))
         {
-            items.extend([(Some(Relation::Deleted), "deleted"), (Some(Relation::Copied), "copied")]);
+            items.push((Some(Relation::Copied), "copied"));
         }
         if members::servers(self.world).any(|server| self.next_index(server).is_some()) {
             items.push((None, "next"));
@@ -234,7 +236,7 @@ impl<'a> Frame<'a> {
                 return;
             }
             match relation {
-                Some(relation) => draw_entry(sheet, Area::around(at.by(7.0, 0.0), 7.0, 7.0), "", relation),
+                Some(relation) => draw_relation(sheet, Area::around(at.by(7.0, 0.0), 6.0, 6.0), relation),
                 None => sheet.push(triangle(at.by(7.0, 3.0), Role::Paper)),
             }
             at.x += label.width() + 2.0 * MARK;
@@ -247,20 +249,11 @@ fn fits(server: &Server) -> bool {
     server.log().last_index() <= COLUMNS && server.log().snapshot().is_none() && server.membership_index() == 0
 }
 
-fn draw_entry(sheet: &mut Sheet, area: Area, term: &str, relation: Relation) {
-    const BLUE: Role = Role::Epoch(0);
-    const AMBER: Role = Role::Epoch(1);
-    let (hue, look) = match relation {
-        Relation::Same => (BLUE, ValueState::Context),
-        Relation::Copied => (BLUE, ValueState::Followed),
-        Relation::Conflicting => (AMBER, ValueState::Followed),
-        Relation::Deleted => (AMBER, ValueState::Context),
-    };
-    Value::new(term, hue, look).draw(sheet, area);
-    if relation == Relation::Deleted {
-        let inner = area.inset(2.0);
-        sheet.push(
-            Shape::line(inner.corner().by(0.0, inner.height), inner.corner().by(inner.width, 0.0)).outlined(Role::Ink, 1.2),
-        );
+/// Tints a conflicting entry, and outlines a copied one.
+fn draw_relation(sheet: &mut Sheet, area: Area, relation: Relation) {
+    match relation {
+        Relation::Same => {}
+        Relation::Conflicting => sheet.push(rounded(area, 4.0).filled(Role::Violated).faded(0.22)),
+        Relation::Copied => sheet.push(rounded(area.inset(-1.0), 5.0).outlined(Role::Ink, 2.0)),
     }
 }

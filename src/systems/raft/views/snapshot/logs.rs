@@ -3,8 +3,10 @@
 use super::facts::Follower;
 use super::layout::{HEAD, Panel, slots};
 use super::{Frame, bottom_of, titled, top_of, write};
-use crate::core::{Command, Index, Item, Server};
+use crate::core::{Index, Item, Server};
 use crate::show;
+use crate::views::log::grid::is_shaded;
+use crate::views::log::live::command_text;
 use netsplit_drawing::chip::Fill;
 use netsplit_drawing::curve::Curve;
 use netsplit_drawing::frame::ViewFrame;
@@ -12,6 +14,7 @@ use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::Label;
 use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
 use netsplit_drawing::sheet::{Sheet, rounded};
+use netsplit_toolkit::replicated::log_grid::entry::EntryBox;
 use netsplit_toolkit::replicated::machine::Op;
 use netsplit_toolkit::replicated::text::label_of;
 use netsplit_words as words;
@@ -96,21 +99,15 @@ impl Frame<'_> {
     fn draw_entries(&self, sheet: &mut Sheet, server: &Server, row: Area) {
         for (after, last) in self.layout.columns() {
             let Some(entry) = show::entries_of(server, last, last).pop() else { continue };
-            let (cell, hue) = (self.layout.cells(row, after, last), Role::epoch(entry.epoch));
-            sheet.panel(cell, Fill::Tinted(hue));
-            if after + 1 < last {
-                write_cell(sheet, cell, ELIDED, hue);
+            let cell = self.layout.cells(row, after, last);
+            let is_single = after + 1 == last;
+            let text = server.log().get(last).map(|entry| command_text(entry, self.lang())).unwrap_or_default();
+            let epoch = words::epoch(self.lang(), "raft", entry.epoch);
+            let (command, note) = if is_single { (&*text, "") } else { (ELIDED, &*epoch) };
+            let is_shaded = is_shaded(server.log(), last);
+            EntryBox { command, note, is_shaded, ..EntryBox::of(&entry) }.draw(sheet, self.actors(), cell);
+            if !is_single {
                 continue;
-            }
-            let has_command = server.log().get(last).is_some_and(|entry| entry.command != Command::Noop);
-            let command = if has_command { entry.label.as_str() } else { "" };
-            let with_term = Label::new(format!("{command} T{}", entry.epoch).trim(), 12.0, hue);
-            if self.is_still && self.facts.source.term() > 1 && with_term.width() <= cell.width {
-                sheet.write(&with_term, cell.middle(), Anchor::Middle);
-            } else if has_command {
-                write_cell(sheet, cell, &entry.label, hue);
-            } else {
-                write(sheet, cell, Anchor::Middle, [Label::new(self.word("empty"), 12.0, Role::Muted)]);
             }
             let spoken = || words::entry_label(self.lang(), server.id(), &entry, &self.input.names);
             self.actors().select_box(sheet, cell, || format!("entry:{}:{last}", server.id().0), spoken);

@@ -1,0 +1,114 @@
+//! An entry of a log. It has this one shape in every picture of a log: solid if committed, dashed until then, and struck through
+//! once it is deleted, with the hue and the number of its epoch.
+
+use netsplit_contract::inspect::{EntryState, EntryView};
+use netsplit_drawing::actors::Actors;
+use netsplit_drawing::geometry::Area;
+use netsplit_drawing::label::{Label, fitting};
+use netsplit_drawing::scene::{Anchor, Dash, Role, Shape, Text};
+use netsplit_drawing::sheet::{Sheet, rounded};
+use netsplit_words as words;
+
+/// A narrower box shows the epoch instead of a shortened command, pixels.
+const SHORTENED_FROM: f64 = 48.0;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum EntryStyle {
+    Committed,
+    Uncommitted,
+    Deleted,
+}
+
+#[derive(Clone, Copy)]
+pub struct EntryBox<'a> {
+    /// `x = 7`. Without one, the epoch's number fills the box.
+    pub command: &'a str,
+    /// A second line that replaces the epoch. Usually empty.
+    pub note: &'a str,
+    pub epoch: u64,
+    pub look: EntryStyle,
+    /// True if the hue is shaded, because the epoch before it in the log has the same one.
+    pub is_shaded: bool,
+    /// True if a low box may write `T1` for `term 1`.
+    pub abbreviates: bool,
+}
+
+impl<'a> EntryBox<'a> {
+    pub fn new(command: &'a str, epoch: u64, look: EntryStyle) -> EntryBox<'a> {
+        EntryBox { command, note: "", epoch, look, is_shaded: false, abbreviates: true }
+    }
+
+    /// An entry as its server knows it.
+    pub fn of(entry: &'a EntryView) -> EntryBox<'a> {
+        let look = if entry.state >= EntryState::Committed { EntryStyle::Committed } else { EntryStyle::Uncommitted };
+        EntryBox::new(&entry.label, entry.epoch, look)
+    }
+
+    /// Draws the entry, and keeps labels off it.
+    pub fn draw(&self, sheet: &mut Sheet, actors: Actors<'_>, area: Area) {
+        sheet.scene().shapes.extend(self.shapes(area, (area.width / 4.0).min(5.0)));
+        sheet.write(&self.label(actors, area), area.middle(), Anchor::Middle);
+        sheet.reserve(area);
+    }
+
+    /// The box, and then its shade and its stroke.
+    pub(super) fn shapes(&self, area: Area, corner_radius: f64) -> Vec<Shape> {
+        let hue = Role::epoch(self.epoch);
+        let is_solid = self.look == EntryStyle::Committed;
+        let ground = rounded(area, corner_radius);
+        let mut shapes = vec![if is_solid {
+            ground.filled(hue).outlined(hue, 1.5)
+        } else {
+            ground.filled(Role::Paper).stroked(hue, 1.5, Dash::Dashed)
+        }];
+        if self.is_shaded {
+            shapes.push(rounded(area, corner_radius).filled(Role::Ink).faded(if is_solid { 0.65 } else { 0.14 }));
+        }
+        if self.look == EntryStyle::Deleted {
+            // A level line would merge with the equals sign.
+            let reach = area.width / 2.0 - 2.0;
+            let rise = area.height / 4.0;
+            let line = Shape::line(area.middle().by(-reach, rise), area.middle().by(reach, -rise));
+            shapes.push(line.outlined(Role::Violated, if area.width < SHORTENED_FROM { 1.3 } else { 2.0 }));
+        }
+        shapes
+    }
+
+    /// The command above its epoch, or as much of both as fits.
+    pub(super) fn label(&self, actors: Actors<'_>, area: Area) -> Label {
+        let ink = if self.look == EntryStyle::Committed { Role::OnEpoch } else { Role::epoch(self.epoch) };
+        if area.height < Text::LEAST {
+            return Label::default();
+        }
+        let number = Label::new(self.epoch.to_string(), (area.height * 0.5).floor().min(24.0), ink).bold();
+        let number = Label::first_within([number], area.width - 1.0);
+        if self.command.is_empty() {
+            return number;
+        }
+        let epoch = words::epoch(actors.options.lang, actors.names.system, self.epoch);
+        let short_epoch = format!("{}{}", epoch.to_uppercase().chars().next().unwrap_or(' '), self.epoch);
+        let tight = self.command.replace(" = ", "=");
+        if area.width < SHORTENED_FROM && Text::width_of(&tight, Text::LEAST) > area.width - 3.0 {
+            let wordings = [epoch, short_epoch].map(|text| Label::new(text, Text::LEAST, ink));
+            return fitting(wordings, area.width - 2.0, f64::MAX).unwrap_or(number);
+        }
+        let size = (area.height * 0.36).min(area.width * 0.28).floor().clamp(Text::LEAST, 24.0);
+        let command = command_label(self.command, size, ink, area.width - 3.0);
+        let second = if self.note.is_empty() { &epoch } else { self.note };
+        let mut wordings = Vec::from([second, &short_epoch].map(|text| command.clone().line(text, (size * 0.7).floor(), ink)));
+        if self.note.is_empty() {
+            wordings.push(Label::new(format!("{}, {epoch}", self.command), size, ink));
+        }
+        if self.note.is_empty() && self.abbreviates {
+            wordings.push(Label::new(format!("{tight} {short_epoch}"), Text::LEAST, ink));
+        }
+        fitting(wordings, area.width - 2.0, area.height.max(Text::LEAST + 3.0)).unwrap_or(command)
+    }
+}
+
+/// `x = 7` in this font size. It loses its spaces and then its weight before it is shortened to the width.
+pub(super) fn command_label(text: &str, size: f64, ink: Role, width: f64) -> Label {
+    let tight = Label::new(text.replace(" = ", "="), size, ink);
+    let label = Label::first_within([Label::new(text, size, ink).bold(), tight.clone().bold()], width);
+    if label.width() > 0.0 { label } else { tight.within(width) }
+}
