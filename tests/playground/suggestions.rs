@@ -53,7 +53,7 @@ fn watch(playground: &Scenario, suggestion: &Suggestion, with_remedy: bool) -> u
         }
     }
     assert_eq!(lab.cursor().at_us, rehearsal.end_us, "{}: playback does not pass the last frame", suggestion.id);
-    seek(&mut lab, rehearsal.end_us);
+    assert!(!lab.cursor().playing, "{}: playback holds the last frame", suggestion.id);
     let (text, subject) = match &suggestion.remedy {
         Some(remedy) if with_remedy => (&remedy.callout, &remedy.callout_at),
         _ => (&suggestion.callout, &suggestion.callout_at),

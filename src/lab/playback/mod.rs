@@ -187,7 +187,7 @@ impl Playback {
                 ..TickRow::default()
             }
         } else if self.transport.playing && elapsed_ms > 0.0 {
-            self.play_frame(elapsed_ms.min(TICK_MS_MAX), spent)
+            self.play_up_to_film_end(elapsed_ms.min(TICK_MS_MAX), spent)
         } else {
             TickRow::default()
         };

@@ -6,7 +6,7 @@
 
 use super::Playback;
 use super::rows::TickRow;
-use super::transport::Stride;
+use super::transport::{PausedBy, Stride};
 use crate::moments::{KeyEvent, Lookahead, press_length};
 use crate::run::Spent;
 use crate::run::kind::RunKind;
@@ -93,9 +93,23 @@ impl Playback {
         self.transport.pacer.as_ref().filter(|pacer| pacer.place == Place::of(&self.run.session))
     }
 
-    /// Plays one frame. The result has a story only if the frame has reached a key event or a recorded action.
-    pub(super) fn play_frame(&mut self, elapsed_ms: f64, spent: Spent<'_>) -> TickRow {
+    /// Plays one frame, and pauses if that is the last one of a film.
+    pub(super) fn play_up_to_film_end(&mut self, elapsed_ms: f64, spent: Spent<'_>) -> TickRow {
         let end_us = self.run.film_end_ahead_us();
+        let mut row = self.play_frame(elapsed_ms, end_us, spent);
+        let cursor = self.run.session.cursor();
+        if end_us == Some(cursor.moment.at_us) {
+            // A key event ends a frame, even if more happens at its instant.
+            self.run.session.seek_time(cursor.moment.at_us);
+            row.events += self.run.session.cursor().position - cursor.position;
+            row.paused_by.get_or_insert(PausedBy::Goal);
+            self.transport.playing = false;
+        }
+        row
+    }
+
+    /// The result has a story only if the frame has reached a key event or a recorded action.
+    fn play_frame(&mut self, elapsed_ms: f64, end_us: Option<u64>, spent: Spent<'_>) -> TickRow {
         let limit_us = end_us.unwrap_or(u64::MAX);
         let Some(mut pacer) = self.take_pacer() else {
             return self.transport.play(&mut self.run, Stride { elapsed_ms, limit_us, position_max: u64::MAX }, spent);

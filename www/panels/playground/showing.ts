@@ -2,13 +2,11 @@
 
 import type { App } from "../../app/app.ts";
 import { playFrom, startSuggestion } from "../../app/run/run-again.ts";
-import type { EventRow, Lab, Rehearsal } from "../../netsplit.js";
+import type { EventRow, Rehearsal } from "../../netsplit.js";
 
 export class Showing {
   /** `left` means that the reader has acted, or has gone to another run or branch. */
   state: "starting" | "playing" | "done" | "left" = "starting";
-  /** The lab that plays it. */
-  lab: Lab | null = null;
   #branch = "";
   #restore = () => {};
 
@@ -21,7 +19,6 @@ export class Showing {
   async start(opening: string) {
     const { app, rehearsal } = this;
     if (!startSuggestion(app, rehearsal.plan, opening)) return this.leave();
-    this.lab = app.lab;
     this.#branch = app.run.branchKey;
     app.look.setView(rehearsal.view);
     const { speed, by_event } = app.run.need().cursor();

@@ -6,7 +6,7 @@ import { linkTo } from "../../app/address/address.ts";
 import { Part } from "../../app/elements/part.ts";
 import { t } from "../../base/language.ts";
 import { unbroken } from "../../base/words.ts";
-import type { Suggestion } from "../../netsplit.js";
+import type { Lab, Suggestion } from "../../netsplit.js";
 import { Showing } from "./showing.ts";
 
 class Suggestions extends Part {
@@ -15,6 +15,8 @@ class Suggestions extends Part {
   #showing: Showing | null = null;
   /** What the chosen suggestion has shown: first without its remedy, and then with it. */
   #results: string[] = [];
+  /** The lab of the latest film. */
+  #labOfResults: Lab | null = null;
 
   setUp() {
     this.on(["open"], () => this.#opened());
@@ -30,7 +32,7 @@ class Suggestions extends Part {
     const system = this.app.run.playground?.system ?? "";
     if (system !== this.#system) this.#choose(0);
     // Results describe the film on screen, and no later run.
-    else if (this.app.lab !== this.#showing?.lab) this.#results = [];
+    else if (this.app.lab !== this.#labOfResults) this.#results = [];
     this.#system = system;
     this.#draw();
   }
@@ -68,6 +70,7 @@ class Suggestions extends Part {
     this.#showing?.leave();
     this.#showing = new Showing(this.app, rehearsal.value);
     void this.#showing.start(remedy ? `${remedy}.` : suggestion.question);
+    this.#labOfResults = this.app.lab;
     this.dispatchEvent(new Event("needs-picture"));
   }
 

@@ -113,3 +113,18 @@ test("changed settings offer to repeat the reader's faults, and another clock ke
   await settled(page);
   assert.deepEqual(await switchedOn(page), ["S2: Cut off"]);
 });
+
+test("a film opens with its question, holds its last frame, and Start over clears its result", async (t) => {
+  const { page } = await lab.visit(t, { path: "#clock/play", size: sizes.laptop, calm: true });
+  const results = page.locator(".suggestion-text");
+  const question = await results.innerText();
+  await button(page, "Show me").click();
+  await page.locator("netsplit-caption", { hasText: "Which came first" }).waitFor();
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.time.setSpeed(20_000));
+  await results.getByText("Neither came first").waitFor();
+  await page.waitForFunction(() => !document.querySelector("netsplit-lab").app.run.playing);
+  const { at_us, end_us } = await page.evaluate(() => document.querySelector("netsplit-lab").app.lab.cursor());
+  assert.deepEqual([at_us, end_us], [1_370_000, 1_370_000]);
+  await button(page, "Start over").click();
+  await results.getByText(question).waitFor();
+});
