@@ -7,7 +7,7 @@ use netsplit_contract::pair::part;
 use netsplit_timeline::outages::{ServiceChange, lasting};
 use netsplit_timeline::player::Player;
 use netsplit_toolkit as systems;
-use netsplit_toolkit::service::{Service, ServiceState};
+use netsplit_toolkit::service::{Phrase, Service, ServiceState};
 use netsplit_view::rows::RowContext;
 use netsplit_words::{self as words, Lang, Names};
 use serde::Serialize;
@@ -77,11 +77,16 @@ impl OutageRow {
 impl OpenRun {
     /// What the clients of a run get at the cursor; `None` for a system that is not built in.
     pub fn service(&self, which: RunSide) -> Option<ServiceRow> {
-        let row = self.service_in(self.session.player(), which)?;
+        let RowContext { lang, names } = self.context_of(which);
+        let mut service = systems::service_at(self.session.part(which), self.session.cursor().moment.at_us)?;
+        if service.is_intermittent {
+            service.headline = Phrase::new("service.intermittent");
+        }
+        let row = ServiceRow::of(&service, *lang, names);
         Some(ServiceRow { headline: self.with_run_name(which, row.headline), ..row })
     }
 
-    /// The same at any moment, without the run's name.
+    /// The same at any moment, without the run's name. Its headline is that of this very moment, however short that is.
     pub(crate) fn service_in(&self, player: &Player, which: RunSide) -> Option<ServiceRow> {
         let RowContext { lang, names } = self.context_of(which);
         let service = systems::service_at(part(player.run(), which), player.moment().at_us)?;

@@ -63,6 +63,8 @@ pub struct Service {
     pub label: &'static str,
     /// False for processes that only talk to each other.
     pub has_users: bool,
+    /// Whether the headline will not last, because so many messages are lost.
+    pub is_intermittent: bool,
     /// The nodes whose events can change the state. Faults and changes of leader always can.
     pub watched: Range<usize>,
     /// The next time at which the state can change without such an event.
@@ -72,7 +74,16 @@ pub struct Service {
 impl Service {
     pub fn new(state: ServiceState, headline: Phrase, reason: Phrase) -> Service {
         let label = if state == ServiceState::Down { "service.outage.down" } else { "service.outage.partial" };
-        Service { state, headline, reason: vec![reason], label, has_users: true, watched: 0..usize::MAX, alarm_us: u64::MAX }
+        Service {
+            state,
+            headline,
+            reason: vec![reason],
+            label,
+            has_users: true,
+            is_intermittent: false,
+            watched: 0..usize::MAX,
+            alarm_us: u64::MAX,
+        }
     }
 
     /// Whether this is an outage whose reason names no fault.

@@ -14,7 +14,7 @@ use std::cell::Cell;
 const FOLLOWED_MAX: usize = 16;
 /// A sentence counts more stopped nodes than these instead of naming them.
 const NAMED_MAX: usize = 3;
-/// From this rate of loss, these headlines would replace each other faster than anyone reads. One headline stands for them all.
+/// From this rate of loss, these headlines would replace each other faster than anyone reads.
 const HEAVY_LOSS_PPM: u32 = 100_000;
 const PASSING_HEADLINES: [&str; 6] =
     ["service.up", "service.down", "service.one", "service.one-of-two", "service.partial", "service.waiting"];
@@ -45,9 +45,7 @@ impl Probe<'_> {
         if service.lacks_cause() || !service.state.is_outage() {
             let loss_ppm = probe.loss_ppm();
             service.reason.extend((loss_ppm > 0).then(|| Phrase::new("service.loss").rate(loss_ppm.into())));
-            if loss_ppm >= HEAVY_LOSS_PPM && PASSING_HEADLINES.contains(&service.headline.key) {
-                service.headline = Phrase::new("service.intermittent");
-            }
+            service.is_intermittent = loss_ppm >= HEAVY_LOSS_PPM && PASSING_HEADLINES.contains(&service.headline.key);
         }
         if service.reason.iter().any(Phrase::states_quorum) && probe.has_broken_quorum() {
             service.reason.push(Phrase::new("service.broken-quorum"));
