@@ -205,7 +205,7 @@ fn a_writer_that_has_lost_its_disk_is_not_being_promoted() {
 fn users_are_shown_where_dns_sends_them() {
     let mut plan = plan(3, &[("ttl_us", "2000000"), ("check_interval_us", "2000000")]);
     plan.faults = vec![at(3_000, Action::Crash(VIRGINIA))];
-    assert_has(&state(&picture(&plan, 4_000), VIRGINIA), &["down"]);
+    assert_has(&state(&picture(&plan, 4_000), VIRGINIA), &["crashed"]);
     assert_has(&state(&picture(&plan, 40_000), plan.cluster.client(0)), &["users go to Ireland"]);
 }
 
