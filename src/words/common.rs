@@ -46,7 +46,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("source.words", "section sections figure and others to (thesis)"),
     ("list.others", "{n} {n|other|others}"),
     ("chip.all-links", "All links: {fault}"),
-    ("chip.rule-broken", "Rule broken: {mutant}"),
+    ("chip.rule-broken", "Broken rule: {mutant}"),
     ("chip.rules-broken", "{n} {n|rule|rules} broken"),
     ("chip.rule-changed", "Rule changed: {mutant}"),
     ("chip.rules-changed", "{n} {n|rule|rules} changed"),

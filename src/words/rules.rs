@@ -23,7 +23,7 @@ pub fn mutant_about(lang: Lang, system: &str, mutant: &str) -> &'static str {
     text(lang, &format!("{system}.mutant.{mutant}")).unwrap_or("")
 }
 
-/// The chip of a broken rule: `Rule broken: Half is a majority`.
+/// The chip of a broken rule: `Broken rule: Half is a majority`.
 pub fn broken_rule(lang: Lang, system: &str, mutant: &str) -> String {
     fill(word(lang, "chip.rule-broken"), &[("mutant", mutant_name(lang, system, mutant).into())])
 }

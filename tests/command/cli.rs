@@ -359,7 +359,7 @@ fn a_thumbnail_shows_the_end_of_a_lesson_and_a_teaser_only_its_question() {
     let read =
         |id: &str, ending: &str| std::fs::read_to_string(folder.join(format!("{}.{ending}.svg", id.replace('/', "-")))).unwrap();
     let lesson = read("rpc/reply-lost", "light");
-    assert!(lesson.contains(r#"width="288" height="180""#) && lesson.contains(">10</text>") && !lesson.contains("Rule broken"));
+    assert!(lesson.contains(r#"width="288" height="180""#) && lesson.contains(">10</text>") && !lesson.contains("Broken rule"));
     let description = |ending| read(&challenge.id, ending).lines().nth(1).unwrap().to_owned();
     assert_eq!(description("light"), description("opening.light"));
     for id in ["rpc/reply-lost", "rpc/silence-is-failure"] {

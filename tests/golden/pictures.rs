@@ -249,7 +249,7 @@ fn ill() -> Moment {
     moment.send(CLIENT_REQUEST, 5, 0, 60, None).count = 40;
     moment.chips = vec![
         Chip { text: "Election Safety is violated".to_owned(), violated: true },
-        Chip { text: "Rule broken: Half is a majority".to_owned(), violated: false },
+        Chip { text: "Broken rule: Half is a majority".to_owned(), violated: false },
     ];
     moment
 }

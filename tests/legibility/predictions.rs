@@ -53,7 +53,7 @@ fn fault_after(scenario: &Compiled, steps: usize) -> Option<&'static str> {
     if story.ending.is_some() || story.marks.len() > steps {
         return Some("its step is already over");
     }
-    if shown.iter().any(|text| text.starts_with("Rule broken") || text.ends_with("rules broken")) {
+    if shown.iter().any(|text| text.starts_with("Broken rule") || text.ends_with("rules broken")) {
         return Some("the picture calls a rule broken, because a check has failed");
     }
     (shown.difference(&blank).count() < NEWS_MIN).then_some("the picture is empty")

@@ -395,8 +395,8 @@ fn broken_rules_are_always_shown_and_violations_unless_the_page_shows_them() {
     assert!(said(&plan).contains(">3 rules broken<"));
     plan.mutants.truncate(2);
     assert!(
-        said(&plan).contains(">Rule broken: Half is a majority<")
-            && said(&plan).contains(">Rule broken: Old entries committed by counting<")
+        said(&plan).contains(">Broken rule: Half is a majority<")
+            && said(&plan).contains(">Broken rule: Old entries committed by counting<")
     );
 }
 
@@ -573,7 +573,7 @@ fn a_plan_taken_from_a_lab_gives_the_same_run() {
 fn every_view_says_which_rule_is_broken() {
     let says = |lab: &Playback, view: &str| {
         let scene = lab.scene(view, &ViewOptions::sized(360.0, 280.0)).expect("there is such a view");
-        let broken = |shape: &&Shape| matches!(&shape.form, Form::Text(text) if text.content.starts_with("Rule broken: "));
+        let broken = |shape: &&Shape| matches!(&shape.form, Form::Text(text) if text.content.starts_with("Broken rule: "));
         let bounds = scene.shapes.iter().find(broken).map(Shape::bounds);
         bounds.is_some_and(|(left, top, right, bottom)| left >= 0.0 && top >= 0.0 && right <= 360.0 && bottom <= 280.0)
     };

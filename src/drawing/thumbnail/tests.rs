@@ -44,7 +44,7 @@ fn legends_and_chips_go_and_the_rest_fills_the_card() {
     let chip = [
         rect(12.0, 3.0, 340.0, 24.0).filled(Role::Raised).outlined(Role::Ink, 1.0),
         Shape::circle(Point::new(27.0, 15.0), 6.5).outlined(Role::Ink, 1.5),
-        text(40.0, 15.0, "Rule broken", 12.0),
+        text(40.0, 15.0, "Broken rule", 12.0),
     ];
     let mut scene = stage(chip);
     let options = ViewOptions::sized(scene.width, 600.0);

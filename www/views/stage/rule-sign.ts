@@ -1,5 +1,5 @@
 /**
- * `<netsplit-rule-sign>`: a transparent button over the stage's "Rule broken" chips that opens their switches. The chips belong
+ * `<netsplit-rule-sign>`: a transparent button over the stage's "Broken rule" chips that opens their switches. The chips belong
  * to the picture, so that printouts and saved pictures have them too.
  */
 
@@ -36,7 +36,7 @@ class RuleSign extends Part {
     const rules = broken.map(({ name }) => name).join(", ");
     this.#button.title = this.#button.ariaLabel = isOutcomeOpen(this.app)
       ? t("Rule changed: {rules}. Show the switch", { rules })
-      : t("Rule broken: {rules}. Show the switch", { rules });
+      : t("Broken rule: {rules}. Show the switch", { rules });
     Object.assign(this.#button.style, {
       left: `${picture.left - origin.left + left * zoom}px`,
       top: `${picture.top - origin.top}px`,

@@ -121,7 +121,7 @@ fn a_systematic_finding_has_one_sentence_for_each_step() {
     let finding = two_leaders();
     let row = finding_rows(&finding, Lang::En);
     assert_eq!(row.title, "Election Safety is violated");
-    assert_eq!(row.setup[..2], ["3 servers", "Rule broken: Vote not saved to disk"]);
+    assert_eq!(row.setup[..2], ["3 servers", "Broken rule: Vote not saved to disk"]);
     let told = [
         "S2 votes for S1 in term 1 but does not save the vote.",
         "S1 becomes leader of term 1 with 2 of 3 votes (S1 and S2).",

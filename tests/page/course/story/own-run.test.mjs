@@ -22,7 +22,7 @@ test("break a rule in free play, find a failure, and run the same faults with th
     .waitFor();
   const failed = await planOf(page);
 
-  const sign = page.getByRole("button", { name: /^Rule broken: Own vote not recorded/ });
+  const sign = page.getByRole("button", { name: /^Broken rule: Own vote not recorded/ });
   await sign.click();
   await page.locator(".broken-rules").waitFor();
   await page.getByRole("tab", { name: "Space-time" }).click();

@@ -58,7 +58,7 @@ test("the stage says which rule is broken, the page how many properties fell; a 
   await playOut(page);
   await page.getByRole("button", { name: /1 of \d+ checks failed/ }).waitFor();
   const painted = await page.evaluate(() => [...Reflect.get(window, "painted")]);
-  assert.ok(painted.includes("Rule broken: Half is a majority"), painted.join(", "));
+  assert.ok(painted.includes("Broken rule: Half is a majority"), painted.join(", "));
   assert.deepEqual(
     painted.filter((text) => text.includes("violated")),
     [],
@@ -72,7 +72,7 @@ test("the stage says which rule is broken, the page how many properties fell; a 
   });
   const printed = await page.locator(".sheet svg").evaluate((svg) => svg.textContent ?? "");
   assert.match(printed, /Violated: Election Safety/);
-  assert.match(printed, /Rule broken: Half is a majority/);
+  assert.match(printed, /Broken rule: Half is a majority/);
 });
 
 test("whoever wants it otherwise is not stopped by a violation", async (t) => {
