@@ -30,7 +30,7 @@ export async function smallModules(root, profile, { lab, languages }, site) {
   const json = (/** @type {unknown} */ value) => Buffer.from(JSON.stringify(value));
   for (const name of names) {
     const systems = readFileSync(join(sources, `${name}.rs`), "utf8").match(/(?<=netsplit_)\w+(?=::rows::ENGLISH)/g) ?? [];
-    for (const lang of languages.slice(1)) files.set(`modules/${name}.${lang}.json`, json(textsIn(root, lang, systems)));
+    for (const lang of languages.slice(1)) files.set(`modules/${name}.${lang}.json`, json(textsIn(root, lang, systems, name)));
   }
   // The catalog loads the full module, which has the variants' questions. The search has a file of its own.
   const brief = (/** @type {{ parent: string | null, question: string }} */ card) => ({

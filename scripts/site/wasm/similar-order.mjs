@@ -7,7 +7,7 @@ const OWNERS_MAX = 300;
 /** A piece counts as near for this many bytes. */
 const REACH = 24_000;
 /** Added to each string's number of pieces, so that a tiny string does not win by one match. */
-const HANDICAP = 10;
+const HANDICAP = 50;
 
 /**
  * @param {Buffer[]} strings

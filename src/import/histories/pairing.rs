@@ -7,6 +7,7 @@ use super::record::{Field, Mistake, Phase, Record, wrong};
 use super::syntax::Form;
 use super::terms::{ENTRY_BYTES, Term, Terms};
 use super::{Finding, Limits, Notices, Options};
+use netsplit_base::sorted;
 use netsplit_judge::{Operation, Outcome, Value};
 use rustc_hash::FxHashMap;
 
@@ -266,7 +267,7 @@ impl Pairing {
 /// Only one client per timestamp keeps its order: a second would also order different clients, which could invent a violation.
 fn order_by_time(entries: &mut [Entry], moments: &mut Moments, notices: &mut Notices) {
     let time = |moment: u32| moments.times_ns.get(moment as usize).copied().unwrap_or(u64::MAX);
-    entries.sort_unstable_by_key(|entry| (time(entry.invoked), time(entry.returned), entry.invoked));
+    sorted::sort_by_key(entries, |entry| (time(entry.invoked), time(entry.returned), entry.invoked));
     // At equal times: calls (0), then one client's answers and calls in turn (1), then answers (2).
     let mut ties = vec![[0u8, 2]; entries.len()];
     let (mut latest, mut kept) = (FxHashMap::default(), None);
@@ -289,5 +290,5 @@ fn order_by_time(entries: &mut [Entry], moments: &mut Moments, notices: &mut Not
         })
         .collect();
     moments.renumber(ranked);
-    entries.sort_unstable_by_key(|entry| entry.invoked);
+    sorted::sort_by_key(entries, |entry| entry.invoked);
 }

@@ -17,6 +17,8 @@ use std::cell::RefCell;
 
 /// The distance that a subject may move before its callout gets a new place, pixels.
 const DRIFT: f64 = 8.0;
+/// In a narrower picture, the reason of a film's last callout would cover the evidence, pixels. The caption has the result.
+const REASON_WIDTH_MIN: f64 = 480.0;
 
 /// The callout of a key event.
 pub(crate) struct MomentCallout {
@@ -90,7 +92,11 @@ impl Stage<'_> {
         if run != self.run.focus() || options.draft.is_some() {
             return None;
         }
-        let callout = Callout { is_violated: self.run.session.part(run).violation_count() > 0, ..Callout::of_sentences(text) };
+        let mut callout =
+            Callout { is_violated: self.run.session.part(run).violation_count() > 0, ..Callout::of_sentences(text) };
+        if options.width < REASON_WIDTH_MIN {
+            callout.reason.clear();
+        }
         let mut scene = self.scene_for_callout(view, options)?;
         let subject = annotation::subject_area(&scene, &self.run.subject_id(subject));
         let shapes = annotation::over(&scene, &callout, subject);

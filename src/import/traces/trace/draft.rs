@@ -3,6 +3,7 @@
 use super::{Span, entry};
 use crate::finding::{Finding, Findings, Weight};
 use crate::text::Text;
+use netsplit_base::sorted;
 use std::collections::HashMap;
 
 /// Maximum number of field names in an execution. Showing or exporting events visits every name.
@@ -212,7 +213,7 @@ impl Draft {
         let mut twice = None;
         if !sorted {
             self.pending.reverse();
-            self.pending.sort_by_key(|(host, _)| *host);
+            sorted::sort_by_key(&mut self.pending, |(host, _)| *host);
             self.pending.dedup_by(|next, first| {
                 let same = next.0 == first.0;
                 twice = twice.or(same.then_some(next.0));

@@ -4,6 +4,7 @@ use super::{Build, NOWHERE, SLICE_COST, Stage};
 use crate::finding::Finding;
 use crate::traces::trace::draft::Raw;
 use crate::traces::trace::range;
+use netsplit_base::sorted;
 use netsplit_base::time::{MS, SECOND};
 use std::cmp::Reverse;
 
@@ -130,7 +131,9 @@ impl Build {
         let grown = self.sources.len();
         self.sources.extend(self.grown[range(self.grew[raw as usize])].iter().filter(|other| **other != NOWHERE));
         let depth = &self.order.depth;
-        self.sources[grown..].sort_by_key(|other| Reverse(depth[*other as usize]));
+        if self.sources.len() > grown + 1 {
+            sorted::sort_by_key(&mut self.sources[grown..], |other| Reverse(depth[*other as usize]));
+        }
         self.checking = Some(raw);
     }
 

@@ -8,6 +8,7 @@ use super::walk::{Ordering, Vector};
 use super::{Event, Host, Texts, Trace, range};
 use crate::finding::{Finding, Findings};
 use check::Times;
+use netsplit_base::sorted;
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 use std::sync::Arc;
@@ -175,7 +176,7 @@ impl Build {
         let raws = &self.draft.raws;
         let count = |raw: &u32| (raws[*raw as usize].n, *raw);
         if self.within == 0 && !own.is_sorted_by_key(count) {
-            own.sort_unstable_by_key(count);
+            sorted::sort_by_key(own, count);
         }
         self.cost += HOST_SLICE;
         for _ in 0..HOST_SLICE {
