@@ -906,7 +906,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("lock.service.orphaned-keys", "{client} has left keys behind. They block the lock for another {time}."),
     ("lock.service.none-running", "No lock node is running."),
     ("lock.service.few-running", "Only {n} of {all} {all|lock node|lock nodes} {n|is|are} running. A lock needs {needed}."),
-    ("lock.service.few-reached", "{client} reaches {n} of {all} {all|lock node|lock nodes}. A lock needs {needed}."),
+    ("lock.service.few-reached", "{client} can get votes from {n} of {all} {all|node|nodes}. A lock needs {needed}."),
     ("lock.service.down", "Nobody can get the lock"),
     ("lock.service.one-of-two", "{client} is locked out"),
     ("lock.service.free", "Nobody holds the lock"),
