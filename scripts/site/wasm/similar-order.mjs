@@ -3,11 +3,11 @@
 /** The length of the pieces that are compared, in bytes. */
 const PIECE = 6;
 /** A piece that more strings have is always within gzip's reach. */
-const OWNERS_MAX = 300;
+const OWNERS_MAX = 1000;
 /** A piece counts as near for this many bytes. */
 const REACH = 24_000;
 /** Added to each string's number of pieces, so that a tiny string does not win by one match. */
-const HANDICAP = 50;
+const HANDICAP = 20;
 
 /**
  * @param {Buffer[]} strings

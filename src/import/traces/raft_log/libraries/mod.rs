@@ -17,6 +17,7 @@ use crate::text::{File, Text};
 use crate::traces::format::{FormatReader, Lines, SLICE, Skipped, host_of_file};
 use crate::traces::trace::{Entry, Executions, Span};
 use envelope::{Envelope, MESSAGE_KEYS};
+use litemap::LiteMap;
 use netsplit_base::sorted;
 use std::collections::BTreeMap;
 
@@ -198,7 +199,7 @@ impl Reader {
         date_remarks(records.iter_mut());
         let attribute = if self.library == Library::RaftRs { groups::attribute } else { servers::attribute };
         self.unread.extend(attribute(&mut records, &self.streams).into_iter().map(|line| (line, None)));
-        let mut clusters: BTreeMap<Option<String>, BTreeMap<String, Vec<Record>>> = BTreeMap::new();
+        let mut clusters: LiteMap<Option<String>, BTreeMap<String, Vec<Record>>> = LiteMap::new();
         for record in records {
             let Statement { server: Some(server), cluster, .. } = &record.statement else {
                 self.skipped.add(record.line);
@@ -207,11 +208,11 @@ impl Reader {
             self.unread.entry(record.line).and_modify(|own| own.clone_from(cluster));
             clusters.entry(cluster.clone()).or_default().entry(server.clone()).or_default().push(record);
         }
-        for servers in clusters.values_mut() {
+        for (_, servers) in clusters.iter_mut() {
             servers.values_mut().for_each(|records| put_in_order(records));
             link(servers);
         }
-        self.waiting = clusters.into_values().flat_map(BTreeMap::into_values).flatten().rev().collect();
+        self.waiting = clusters.into_iter().flat_map(|(_, servers)| servers.into_values()).flatten().rev().collect();
     }
 
     fn add(&self, text: &Text, record: &Record, into: &mut Executions) {
@@ -242,7 +243,7 @@ impl Reader {
     fn report(&self, text: &Text, into: &mut Executions) {
         into.findings.push(Finding::notice("raft-library", &[("library", self.library.name())]));
         into.findings.extend(self.skipped.finding_as("raft-no-server", text));
-        let mut clusters: BTreeMap<Option<&str>, Vec<u32>> = BTreeMap::new();
+        let mut clusters: LiteMap<Option<&str>, Vec<u32>> = LiteMap::new();
         self.unread.iter().for_each(|(line, cluster)| clusters.entry(cluster.as_deref()).or_default().push(*line));
         for (cluster, lines) in clusters {
             match cluster {

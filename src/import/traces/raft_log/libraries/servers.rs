@@ -2,6 +2,7 @@
 
 use super::hashicorp::Candidacy;
 use super::{Record, Statement, Stream};
+use litemap::LiteMap;
 use netsplit_base::sorted;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,7 +15,7 @@ const LOCAL: [&str; 5] = ["127.", "localhost", "0.0.0.0", "[::", ":"];
 /// Returns the lines of elections that are in doubt because their server is not known.
 pub(super) fn attribute(records: &mut [Record], streams: &[Stream]) -> Vec<u32> {
     let owners = owners(records, streams);
-    let mut candidates_by_stream: BTreeMap<u32, Candidates> = BTreeMap::new();
+    let mut candidates_by_stream: LiteMap<u32, Candidates> = LiteMap::new();
     for record in records.iter_mut() {
         if let Some(owner) = &owners[record.stream as usize] {
             record.statement.server = Some(owner.clone());
@@ -29,7 +30,7 @@ pub(super) fn attribute(records: &mut [Record], streams: &[Stream]) -> Vec<u32> 
 
 /// The servers of one stream that are running an election, by name.
 #[derive(Default)]
-struct Candidates(BTreeMap<String, Candidacy>);
+struct Candidates(LiteMap<String, Candidacy>);
 
 impl Candidates {
     /// Fills in the server and the term that a line about a victory or a received vote omits. Only a candidate logs such a line.

@@ -1,6 +1,6 @@
 //! Finds the keys and values that the crate `raft` logs through slog, whichever drain or bridge has formatted them.
 
-use std::collections::BTreeMap;
+use litemap::LiteMap;
 
 /// The most bytes of a heading in the compact format, and the most nested headings.
 const HEADING_MAX: usize = 200;
@@ -23,7 +23,7 @@ pub(in crate::traces::raft_log) fn value<'a>(line: &'a str, key: &str) -> Option
 /// The headings of slog's compact format, which prints a logger's keys only when they change and indents its lines below them.
 /// Each file and container has its own, with their indentation.
 #[derive(Debug, Default)]
-pub(super) struct Headings(BTreeMap<(u32, String), Vec<(usize, String)>>);
+pub(super) struct Headings(LiteMap<(u32, String), Vec<(usize, String)>>);
 
 impl Headings {
     /// A line with the keys of its headings appended; `None` if it is a heading.
