@@ -172,8 +172,8 @@ test("All scenarios lists each scenario once, variants after their lesson, and m
   }
   // The earlier opening is not listed, and counts for today's.
   assert.deepEqual(await idsOf(links.filter({ hasText: /Finished\s*(·|$)/ })).then((ids) => ids.sort()), [
-    "raft/split-vote",
     "raft/acknowledged-write",
+    "raft/split-vote",
   ]);
 
   // No text can break inside a quantity, a numbered name or an equation.
