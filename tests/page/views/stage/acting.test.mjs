@@ -50,7 +50,7 @@ test("the network is cut by a line over the stage, by hand or in one of the usua
   await page.mouse.move(middle.x + along.x * scale, middle.y + along.y * scale, { steps: 4 });
   await page.mouse.up();
   await said.waitFor();
-  const [a = "", b = ""] = (await said.innerText()).split("Side B");
+  const [, a = "", b = ""] = /Side A: (.*?)\. Side B: (.*?)\./.exec(await said.innerText()) ?? [];
   assert.notEqual(a.includes("S1"), b.includes("S1"), "every node is on one side");
   assert.notEqual(a.includes("S1"), a.includes("S3"), "S1 and S3 are on different sides");
   await apply.click();
