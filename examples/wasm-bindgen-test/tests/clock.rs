@@ -120,7 +120,7 @@ fn with_every_kind_of_clock_the_status_counts_the_events_that_a_side_has_missed(
             }
             cluster.partition(&["S3"]);
             assert_eq!(cluster.service().headline, "The two sides diverge");
-            assert_eq!(cluster.service().reason, "S3 has missed 2 events. S1 and S2 have missed 1.");
+            assert_eq!(cluster.service().reason, "S3 has missed 2 events from S1 and S2. S1 and S2 have missed 1 from S3.");
         });
     }
 }
