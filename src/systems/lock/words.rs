@@ -810,6 +810,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("lock.cluster.left", "{time} left"),
     ("lock.cluster.down", "crashed"),
     ("lock.cluster.idle", "idle"),
+    ("lock.cluster.unsent", "{write}, not sent yet"),
     ("lock.cluster.holds", "holds the lock"),
     ("lock.cluster.holds.named", "holds {key}"),
     ("lock.cluster.holds.short", "holder"),

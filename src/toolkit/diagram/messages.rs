@@ -94,7 +94,8 @@ fn place<'a>(diagram: &'a Diagram<'_>, content: &dyn Content) -> Vec<Placed<'a>>
         let receiver = diagram.nodes.get(message.to.index());
         let length = route.from.distance(route.to);
         let end = if message.lost { lost_at(diagram, message, route) } else { 1.0 };
-        let part = diagram.actors().progress(message, receiver, length, traffic[line].waiting, end);
+        let progress = diagram.actors().progress(message, receiver, length, traffic[line].waiting, end);
+        let part = if content.is_unsent(message) { 0.0 } else { progress };
         traffic[line].all += 1;
         traffic[line].waiting += usize::from(message.waiting);
         let is_dot = !is_pointed_at && (traffic[line].all > GLYPHS_PER_LINE || all.len() >= GLYPHS_UP_TO);

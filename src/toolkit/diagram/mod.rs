@@ -116,6 +116,11 @@ pub trait Content {
         MessageLook::Glyph(Role::Muted)
     }
 
+    /// Whether a message stands at its sender, because the hold on its link stands for the sender's pause.
+    fn is_unsent(&self, _message: &MessageView) -> bool {
+        false
+    }
+
     /// Draws what a message carries, such as a stamp or `x = 6`.
     fn draw_payload(&self, _sheet: &mut Sheet, _message: &MessageView, _area: Area) {}
 

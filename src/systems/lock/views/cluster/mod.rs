@@ -17,9 +17,10 @@ use crate::Locks;
 use crate::core::config::Variant;
 use crate::core::message::Kind;
 use netsplit_base::{EventId, NodeId};
-use netsplit_contract::inspect::{LinkView, MessageView};
+use netsplit_contract::inspect::{LinkView, MessageView, NodeStatus};
 use netsplit_contract::keys;
 use netsplit_contract::run::Run;
+use netsplit_contract::shared_fault::is_faulty;
 use netsplit_contract::system::CheckedWorld;
 use netsplit_drawing::actors::Actors;
 use netsplit_drawing::frame::ViewFrame;
@@ -77,7 +78,12 @@ fn scene(input: &DiagramInput<'_>) -> Scene {
     let evidence = input.evidence.filter(|evidence| evidence.nodes.iter().any(|node| facts.node(*node).is_some()));
     let is_narrated = view_input.options.callout_elsewhere && !input.past.attention().is_live;
     let picture = Picture { view_input, faulty_links: input.links, facts, sizes, is_narrated };
-    diagram::draw(&DiagramInput { evidence, ..*input }, layout, &picture)
+    let mut links = input.links.to_vec();
+    for link in &mut links {
+        link.held &= !picture.is_held_by_pause(link.from, link.to);
+    }
+    links.retain(|link| !picture.is_held_by_pause(link.from, link.to) || is_faulty(link));
+    diagram::draw(&DiagramInput { evidence, links: &links, ..*input }, layout, &picture)
 }
 
 /// What all parts of the picture are drawn from.
@@ -130,18 +136,29 @@ impl Picture<'_> {
         used != server && !is_faulty && !is_busy
     }
 
-    /// A held message is only a glyph in the middle of its link, so a write's value stands beside it.
+    /// Whether a hold on this link stands for a pause between a client's check of its lock and its write.
+    fn is_held_by_pause(&self, from: NodeId, to: NodeId) -> bool {
+        let is_held = self.faulty_links.iter().any(|link| link.held && (link.from, link.to) == (from, to));
+        is_held && to == self.facts.storage && self.view_input.run.status(from) == Some(NodeStatus::Paused)
+    }
+
+    /// A held message is only a glyph on its link, so a write's value stands beside it.
     fn draw_held_write(&self, sheet: &mut Sheet, diagram: &Diagram<'_>, link: &LinkView) {
         let (Some(client), Some(storage)) = (diagram.body(link.from), diagram.body(link.to)) else { return };
         let Some((id, _)) = self.facts.writes_in_flight.iter().find(|(_, write)| write.token.client == link.from) else { return };
-        let text = self.write_text(*id).unwrap_or_default();
+        let value = self.write_text(*id).unwrap_or_default();
+        let is_unsent = self.is_held_by_pause(link.from, link.to);
+        let text = if is_unsent { self.say("unsent", &[("write", &value)]) } else { value };
         let (width, height) = self.write_size(&text);
-        let middle = diagram.route_between(client, storage).at(0.5);
-        let outward = if middle.y < storage.area.middle().y { -1.0 } else { 1.0 };
-        let area = Anchor::Middle.area(middle.by(0.0, outward * (height / 2.0 + 16.0)), width, height);
-        if sheet.is_free(area) {
-            Value::new(&text, self.hue(link.from), ValueState::Followed).draw(sheet, area);
-            sheet.reserve(area);
+        let parts: &[f64] = if is_unsent { &[0.2, 0.3, 0.4, 0.5] } else { &[0.5] };
+        for part in parts {
+            let on_link = diagram.route_between(client, storage).at(*part);
+            let outward = if on_link.y < storage.area.middle().y { -1.0 } else { 1.0 };
+            let area = Anchor::Middle.area(on_link.by(0.0, outward * (height / 2.0 + 16.0)), width, height);
+            if sheet.is_free(area) {
+                Value::new(&text, self.hue(link.from), ValueState::Followed).draw(sheet, area);
+                return sheet.reserve(area);
+            }
         }
     }
 
@@ -222,6 +239,10 @@ impl Content for Picture<'_> {
         // A reply's sign says enough, and so does a text beside the picture.
         let is_reply = self.view_input.names.messages[usize::from(message.kind)].class == Class::Reply;
         if is_reply || self.is_narrow() || self.is_narrated { MessageLook::Quiet(hue) } else { MessageLook::Glyph(hue) }
+    }
+
+    fn is_unsent(&self, message: &MessageView) -> bool {
+        self.is_held_by_pause(message.from, message.to)
     }
 
     fn draw_payload(&self, sheet: &mut Sheet, message: &MessageView, area: Area) {
