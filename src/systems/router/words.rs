@@ -380,7 +380,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("router.headline.failing", "{n} /s fail"),
     ("router.headline.failures", "Failures per second"),
     ("router.headline.errors-in", "{region} fails requests"),
-    ("router.headline.none-healthy", "No region is healthy"),
+    ("router.headline.none-healthy", "No region counts as healthy"),
     ("router.headline.lossy", "Messages are lost"),
     ("router.headline.unresolved", "DNS gives no address"),
     ("router.headline.failover", "Failover time"),

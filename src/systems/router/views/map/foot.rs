@@ -80,7 +80,7 @@ impl Foot {
     }
 }
 
-/// Draws a service as a diamond, and a checker as a dot that is filled while it finds all regions healthy. A slash marks a
+/// Draws a service as a diamond, and a checker as a dot that is filled while it runs. A slash marks a
 /// faulty link that has no line on the map.
 fn draw_mark(sheet: &mut Sheet, frame: &Frame<'_>, node: NodeId, hides_checkers: bool) {
     let (input, spot, status) = (frame.input, frame.spots[node.index()], frame.status(node));
@@ -92,10 +92,8 @@ fn draw_mark(sheet: &mut Sheet, frame: &Frame<'_>, node: NodeId, hides_checkers:
         ),
     };
     draw_highlight(sheet, frame.input.actors(), node, spot, &outline);
-    let is_content =
-        |at: usize| frame.runs(node) && input.traffic.regions.iter().all(|region| region.health.get(at) == Some(&true));
     let hue = Role::epoch(CHECKS_HUE.into());
-    let (fill, rim) = checker.map_or((Role::Paper, Role::Ink), |at| (if is_content(at) { hue } else { Role::Paper }, hue));
+    let (fill, rim) = checker.map_or((Role::Paper, Role::Ink), |_| (if frame.runs(node) { hue } else { Role::Paper }, hue));
     let fault = frame.faults.mark_of(node);
     let label = || {
         let state = checker.map_or_else(|| says::service(input, node, status), |at| says::checker(input, at, status));
