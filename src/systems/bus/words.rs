@@ -844,6 +844,10 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("bus.meaning.retry", "The bus has no confirmation. If only that was lost, the event is sent twice."),
     ("bus.meaning.unknown.title", "An unknown outcome"),
     ("bus.meaning.unknown", "Silence tells {me} nothing. The request or only its reply may be lost."),
+    ("bus.meaning.charged-again.title", "An order is charged again"),
+    ("bus.meaning.charged-again", "{me} has charged this order before. It did not recognize the copy of the event."),
+    ("bus.meaning.skipped.title", "A duplicate is skipped"),
+    ("bus.meaning.skipped", "The event arrived twice. The inbox keeps the copy from having an effect."),
     // What clients get
     ("bus.service.up", "Orders are accepted"),
     ("bus.service.down", "No order is confirmed"),

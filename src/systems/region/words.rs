@@ -576,6 +576,8 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("region.play.sessions", "Session guarantees"),
     ("region.meaning.moved.title", "A user changes regions"),
     ("region.meaning.moved", "{me} now uses another copy of the data. It has only what was replicated to it."),
+    ("region.meaning.replaced.title", "A write is lost in a conflict"),
+    ("region.meaning.replaced", "The last writer wins. The other value is gone, and no error tells its user."),
     ("region.meaning.lagging.title", "Replication lags"),
     ("region.meaning.lagging", "Writes wait in {me}. Until they arrive, {peer} has older data."),
     ("region.meaning.caught-up.title", "Replication catches up"),
