@@ -18,7 +18,7 @@ const SCENES = [
   { system: "raft", press: "S1: Cut off", pace: 2 },
   { system: "lock", press: "Pause the holder", pace: 9 },
   { system: "clock", press: "S1: Cut off", pace: 1 },
-  { system: "router", press: "Virginia: Down", pace: 4 },
+  { system: "router", press: "Virginia: Crashed", pace: 4 },
 ];
 
 const site = await serve(undefined, undefined, undefined, { compresses: false });

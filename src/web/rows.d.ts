@@ -843,7 +843,7 @@ export interface FaultSwitch {
   node: NodeId;
   /** Its name within the row: `S1` or `Down`. */
   label: string;
-  /** Its whole name: `S1: Down`. */
+  /** Its whole name: `S1: Crashed`. */
   spoken: string;
   /** Whether the fault is active. */
   on: boolean;

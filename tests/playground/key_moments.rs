@@ -220,7 +220,7 @@ fn a_changed_partition_is_named_after_its_change_also_behind_another_press() {
     let mut lab = opened("raft", None);
     flip(&mut lab, "S1: Cut off");
     wait(&mut lab, 100);
-    flip(&mut lab, "client 1: Down");
+    flip(&mut lab, "client 1: Crashed");
     flip(&mut lab, "S2: Cut off");
     wait(&mut lab, 100);
     flip(&mut lab, "S1: Cut off");
@@ -262,7 +262,7 @@ fn a_made_lesson_names_its_steps_after_its_moments_unless_the_author_does() {
 #[test]
 fn the_caption_of_a_repair_has_only_its_changes() {
     let mut lab = opened("raft", None);
-    flip(&mut lab, "S2: Down");
+    flip(&mut lab, "S2: Crashed");
     flip(&mut lab, "S3: Paused");
     wait(&mut lab, 100);
     press(&mut lab, "repair");
@@ -274,7 +274,7 @@ fn the_caption_of_a_repair_has_only_its_changes() {
 #[test]
 fn the_slides_of_a_regions_errors_show_them_begin_and_end() {
     let mut lab = opened("router", None);
-    flip(&mut lab, "Virginia: Down");
+    flip(&mut lab, "Virginia: Crashed");
     flip(&mut lab, "Ireland: Failing");
     wait(&mut lab, 8_000);
     press(&mut lab, "repair");

@@ -64,9 +64,9 @@ pub struct FaultSwitch {
     pub kind: &'static str,
     /// The node that has the fault.
     pub node: NodeId,
-    /// Its name within the row: `S1` or `Down`.
+    /// Its name within the row: `S1` or `Crashed`.
     pub label: String,
-    /// Its whole name: `S1: Down`.
+    /// Its whole name: `S1: Crashed`.
     pub spoken: String,
     /// Whether the fault is active.
     pub on: bool,

@@ -533,7 +533,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("lock.mutant.no_node_timeout.name", "No timeout per node"),
     (
         "lock.mutant.no_node_timeout",
-        "An attempt waits for nodes without a timeout, so a node that is down can use up the lock's time.",
+        "An attempt waits for nodes without a timeout, so a crashed node can use up the lock's time.",
     ),
     ("lock.mutant.no_release_on_failure.name", "No cleanup after failure"),
     (
@@ -903,7 +903,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("lock.service.keys", "It has the keys of {n} of {all} {all|node|nodes} for another {time}."),
     ("lock.service.lease", "Its lease lasts another {time}, unless it is renewed."),
     ("lock.service.expired", "{client}'s lease has expired."),
-    ("lock.service.orphaned-lease", "{client} is down, but its lease blocks the lock for another {time}."),
+    ("lock.service.orphaned-lease", "{client} has crashed, but its lease blocks the lock for another {time}."),
     ("lock.service.orphaned-keys", "{client} has left keys behind. They block the lock for another {time}."),
     ("lock.service.none-running", "No lock node is running."),
     ("lock.service.few-running", "Only {n} of {all} {all|lock node|lock nodes} {n|is|are} running. A lock needs {needed}."),

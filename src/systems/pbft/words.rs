@@ -548,7 +548,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("pbft.service.none-running", "No replica is running."),
     ("pbft.service.few-running", "Only {n} of {all} {all|replica|replicas} {n|is|are} running. A quorum needs {needed}."),
     ("pbft.service.few-reached", "{client} reaches {n} of {all} {all|replica|replicas}. A quorum needs {needed}."),
-    ("pbft.service.view.leader-down", "Primary {leader} is down. The others must time out and replace it."),
+    ("pbft.service.view.leader-down", "Primary {leader} has crashed. The others must time out and replace it."),
     ("pbft.service.view.leader-paused", "Primary {leader} is paused. The others must time out and replace it."),
     ("pbft.service.view.leader-cut-off", "Primary {leader} reaches no quorum. The others must time out and replace it."),
     ("pbft.service.view.changing", "Requests wait for a new primary to take over."),

@@ -1271,7 +1271,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("raft.service.down", "No client can write"),
     ("raft.service.intermittent", "Writes may stall"),
     ("raft.service.leads", "{leader} leads and reaches {n} of {all} {all|server|servers}. A write needs {needed}."),
-    ("raft.service.leader-down", "Leader {leader} is down. The others must elect a new one."),
+    ("raft.service.leader-down", "Leader {leader} has crashed. The others must elect a new one."),
     ("raft.service.leader-paused", "Leader {leader} is paused. The others must elect a new one."),
     ("raft.service.leader-cut-off", "Leader {leader} reaches no majority, and no other leader is elected yet."),
     ("raft.service.leader-unreachable", "{client} cannot reach leader {leader}."),

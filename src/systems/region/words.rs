@@ -411,7 +411,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("region.board.outages", "Fail a region"),
     (
         "region.board.outages.about",
-        "A region that is down keeps its disk. A region that is cut off keeps running, but only its own users reach it.",
+        "A crashed region keeps its disk. A region that is cut off keeps running, but only its own users reach it.",
     ),
     ("region.board.writer", "Change the writer"),
     (
@@ -433,7 +433,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("region.control.exact", "exact"),
     ("region.control.ahead", "{time} ahead"),
     ("region.control.behind", "{time} behind"),
-    ("region.control.down", "down"),
+    ("region.control.down", "crashed"),
     ("region.control.writer", "writer"),
     ("region.control.next-writer", "becomes the writer when it has caught up"),
     ("region.control.read-only", "read-only"),

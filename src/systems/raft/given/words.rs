@@ -47,7 +47,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("raft.given.vote.same", "yes: same log"),
     ("raft.given.vote.longer", "no: same last term, longer"),
     ("raft.given.vote.later", "no: its last term {n} is later"),
-    ("raft.given.vote.down", "no: it is down"),
+    ("raft.given.vote.down", "no: it has crashed"),
     ("raft.given.vote.paused", "no: it is paused"),
     ("raft.given.vote.unreachable", "no: out of reach"),
     ("raft.given.vote.ahead", "already in term {n}"),

@@ -47,7 +47,7 @@ test("the tabs lead through a system and keep their place, and Back retraces the
 
 test("a playground waits behind the list, takes no keys there, and goes on as it was left", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft/play" });
-  await page.getByRole("button", { name: "S1: Down" }).click();
+  await page.getByRole("button", { name: "S1: Crashed" }).click();
   await page.waitForURL(/#v\d/);
   const before = await runState(page);
   await tab(page, "Lessons").click();

@@ -28,7 +28,7 @@ test("the board and the toolbar break and repair a cluster by keyboard, and keep
   const { page } = await lab.visit(t, { path: "#raft/play", size: sizes.laptop, calm: true });
   await page.locator("netsplit-board [tabindex='0']").focus();
   await type(page, "ArrowRight", "Space", "ArrowDown", "ArrowDown", "ArrowLeft", "Enter", "ArrowDown", "ArrowDown", "ArrowDown");
-  assert.deepEqual(await switchedOn(page), ["S2: Down", "S1: Cut off"]);
+  assert.deepEqual(await switchedOn(page), ["S2: Crashed", "S1: Cut off"]);
   for (const _ of [1, 2, 3]) await page.keyboard.down("ArrowRight");
   await page.keyboard.up("ArrowRight");
   assert.equal(await actionCount(page), 3, "a slider acts once");
@@ -39,7 +39,7 @@ test("the board and the toolbar break and repair a cluster by keyboard, and keep
   assert.deepEqual(await switchedOn(page), []);
   assert.equal(await loss.getAttribute("aria-valuetext"), "0 %");
   await type(page, "ControlOrMeta+z");
-  assert.deepEqual(await switchedOn(page), ["S2: Down", "S1: Cut off"]);
+  assert.deepEqual(await switchedOn(page), ["S2: Crashed", "S1: Cut off"]);
   await type(page, "s", "c");
   assert.equal(await actionCount(page), 1);
 
@@ -57,7 +57,7 @@ test("the board and the toolbar break and repair a cluster by keyboard, and keep
   await page.keyboard.press("k");
   await page.keyboard.press("x");
   await page.getByRole("button", { name: /client \d: Paused/, pressed: true }).waitFor();
-  await button(page, "S1: Down").click();
+  await button(page, "S1: Crashed").click();
   assert.ok(await page.evaluate(() => document.querySelector("netsplit-lab").app.run.playing));
 });
 
@@ -90,7 +90,7 @@ test("Show me plays a failure and then its remedy by keyboard, and the reader ca
   await button(page, "Show me").click();
   await page.locator("[aria-label='S4: Cut off'][aria-pressed=true]").waitFor();
   await page.keyboard.press("Space");
-  await button(page, "S1: Down").click();
+  await button(page, "S1: Crashed").click();
   assert.equal(await actionCount(page), 3, "the later steps are dropped");
   await results.getByText("How many clients hold the lock?").waitFor();
   await type(page, "s");
@@ -99,12 +99,12 @@ test("Show me plays a failure and then its remedy by keyboard, and the reader ca
 
 test("changed settings offer to repeat the reader's faults, and another clock keeps them", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft/play", size: sizes.laptop, calm: true });
-  await button(page, "S3: Down").click();
+  await button(page, "S3: Crashed").click();
   await page.locator("netsplit-setup summary").click();
   for (const name of ["Pre-vote", "Check quorum"]) await page.getByRole("radiogroup", { name }).getByLabel("on").check();
   assert.equal(await actionCount(page), 0);
   await button(page, "Repeat my actions").click();
-  await page.locator("[aria-label='S3: Down'][aria-pressed=true]").waitFor();
+  await page.locator("[aria-label='S3: Crashed'][aria-pressed=true]").waitFor();
 
   await go(page, "clock/play");
   await opens(page, "clock/play");

@@ -21,7 +21,7 @@ const box = (page, selector) => boxOf(page.locator(selector));
 
 test("another size starts a clean run and saves the earlier one, from the playground and from Details", async (t) => {
   const { page } = await lab.visit(t, { path: "?tab=settings#raft/play", calm: true });
-  await button(page, "S1: Down").click();
+  await button(page, "S1: Crashed").click();
   await page.locator("netsplit-setup details").evaluate((details) => details.setAttribute("open", ""));
   await button(page, "Increase").press("Enter");
   await settled(page);
@@ -32,7 +32,7 @@ test("another size starts a clean run and saves the earlier one, from the playgr
   await button(page, "S6: Cut off").click();
   await page.getByRole("spinbutton", { name: "Servers", exact: true }).fill("7");
   await page.keyboard.press("Enter");
-  await button(page, "S7: Down").waitFor();
+  await button(page, "S7: Crashed").waitFor();
   assert.deepEqual((await planOf(page)).interventions, []);
   const saved = await page.evaluate(() => document.querySelector("netsplit-lab").app.runs.saved.map(({ kept }) => kept.plan));
   assert.deepEqual(saved[0].interventions[0].action, { crash: 0 });
@@ -64,7 +64,7 @@ test("a phone keeps the card and the picture in sight, with the buttons or with 
   await settled(page);
   assert.ok((await box(page, "netsplit-actions")).bottom <= (await box(page, "netsplit-time")).top);
   await button(page, "Faults").tap();
-  await button(page, "S1: Down").tap();
+  await button(page, "S1: Crashed").tap();
   await settled(page);
   const stage = await box(page, "#stage");
   assert.ok((await box(page, "netsplit-service")).top >= 0);
@@ -165,7 +165,7 @@ test("a projector gives the picture half of the screen beside the open board, an
   assert.equal(await button(page, "Increase").isVisible(), false);
   await page.locator("netsplit-setup summary").press("Enter");
   await button(page, "Increase").click();
-  await button(page, "S6: Down").waitFor();
+  await button(page, "S6: Crashed").waitFor();
   assert.ok(await button(page, "Increase").isVisible());
   await visit.assertAccessible();
 });

@@ -14,7 +14,7 @@ const cursor = (page) => page.evaluate(() => document.querySelector("netsplit-la
  * @param {string[]} names
  */
 async function toggleDown(page, ...names) {
-  for (const name of names) await page.getByLabel(`${name}: Down`, { exact: true }).click();
+  for (const name of names) await page.getByLabel(`${name}: Crashed`, { exact: true }).click();
 }
 
 test("a cluster without a majority looks and sounds dead, also without traffic", async (t) => {
