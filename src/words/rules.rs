@@ -33,7 +33,7 @@ pub fn broken_rules(lang: Lang, n: usize) -> String {
     fill(word(lang, "chip.rules-broken"), &[("n", Arg::Number(n as u64))])
 }
 
-/// The chip of violated properties: `Violated: Election Safety`, `2 properties violated`.
+/// The chip of violated properties: `Violated: Election Safety`, `2 checks failed`.
 pub fn violated_properties(lang: Lang, properties: &[&str]) -> String {
     match properties {
         [one] => fill(word(lang, "chip.violated"), &[("property", property_name(lang, one).into())]),

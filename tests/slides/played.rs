@@ -170,7 +170,7 @@ fn the_run_of_a_suggestion_has_its_words_and_its_violation_unless_answers_are_hi
         titles(&deck)[2..4],
         ["Client 1 checks its lock, and is paused before its write leaves.", "Client 2 takes the lock to write 2."]
     );
-    assert!(titles(&deck)[deck.count - 2].starts_with("Property violated"));
+    assert!(titles(&deck)[deck.count - 2].starts_with("Check failed"));
     assert!(deck.slides[deck.count - 1].text.starts_with("Without fencing"));
     lab.hide_answers(true);
     let hidden = deck_of(&lab);

@@ -111,7 +111,7 @@ export const refusal = ({ message, hint }: { message: string; hint?: string }) =
 
 /** Consequences of broken rules that no property checks, keyed by the id in `falls`. */
 export const unchecked: () => Record<string, string> = () => ({
-  liveness: t("No property is violated, but the cluster may stop making progress."),
+  liveness: t("No check has failed, but the cluster may stop making progress."),
 });
 
 /** A moment of real time, given in ms since 1970. */

@@ -127,7 +127,7 @@ export class Time {
     if (tick.paused_by) this.caption.catchUp();
     if (tick.paused_by) this.frames.changed("moment", "caption");
     if (tick.paused_there)
-      this.caption.say(t('A property is violated here in "{branch}".', { branch: lab.compared()?.name ?? "" }));
+      this.caption.say(t('A check fails here in "{branch}".', { branch: lab.compared()?.name ?? "" }));
     else if (tick.paused_by === "violation") this.caption.tellViolation();
     if (tick.paused_by === "violation" && lab.story()?.ending?.event === lab.cursor().event) this.caption.tellPicture();
     if (tick.paused_by === "quiet") this.#tellQuiet();

@@ -31,11 +31,11 @@ function filtersOf(app: App): Filter[] {
       name: "outcome",
       label: t("Outcome"),
       of: (card) => (card.kind === "exercise" ? [] : [card.mutants.length > 0 ? "falls" : "holds"]),
-      word: wordIn({ falls: t("property violated"), holds: t("all checks pass") }),
+      word: wordIn({ falls: t("check fails"), holds: t("all checks pass") }),
     },
     {
       name: "property",
-      label: t("Violated property"),
+      label: t("Failed check"),
       any: t("any or none"),
       of: (card) => card.falls,
       word: wordIn(Object.fromEntries(properties.reverse())),

@@ -37,7 +37,7 @@ export function openDisplay(app: App) {
       // Buttons announce their shortcuts.
       rebuild();
     }),
-    toggle(t("Pause when a property is violated"), settings.values.stopAtViolation, (on) => settings.set("stopAtViolation", on)),
+    toggle(t("Pause when a check fails"), settings.values.stopAtViolation, (on) => settings.set("stopAtViolation", on)),
     app.run.questionViews.length > 0
       ? toggle(t("Hide the answers"), app.look.hidesAnswers, (on) => app.look.hideAnswers(on))
       : "",

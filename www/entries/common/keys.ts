@@ -179,7 +179,7 @@ function toEvidence(app: App) {
   if (app.look.hidesAnswers) return app.caption.say(t("The answers are hidden."));
   const verdict = app.caption.current.verdict ?? app.run.verdicts().find((each) => each.status === "violated");
   if (verdict) void app.look.showEvidence(verdict);
-  else app.caption.say(t("No property is violated at this moment."));
+  else app.caption.say(t("No check has failed at this moment."));
 }
 
 /** Each Esc dismisses one thing: mode, multiple selection, panel, selection. Menus and dialogs close themselves. */

@@ -15,7 +15,7 @@ import "../../views/two-runs/switch.ts";
 const readingTabs: () => [Tab, string][] = () => [
   ["inspect", t("Inspect")],
   ["events", t("Events")],
-  ["properties", t("Properties")],
+  ["properties", t("Checks")],
 ];
 const commonTabs: () => [Tab, string][] = () => [
   ...readingTabs(),

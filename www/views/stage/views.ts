@@ -16,7 +16,7 @@ import { proofLabel } from "./traitor-facts.ts";
 /** The text of the properties chip. A dead cluster violates no check either, so the words do not say that all is well. */
 function summary(failed: number, passed: number, unknown: number) {
   if (failed > 0) return t("{n} of {all} {all|check|checks} failed", { n: failed, all: failed + passed + unknown });
-  return [passed > 0 && t("No check violated"), unknown > 0 && t("{n} unknown", { n: unknown })].filter(Boolean).join(", ");
+  return [passed > 0 && t("No check failed"), unknown > 0 && t("{n} unknown", { n: unknown })].filter(Boolean).join(", ");
 }
 
 /** Names the violated property: the one that the lesson is about, or else the first. */
@@ -44,13 +44,13 @@ function outcome(lab: Lab, runs: RunSummary[]) {
   return runWith(runs, "lost") ? { verdict: t("Data lost, but no check fails"), harm: true, isExplained: false } : null;
 }
 
-/** Whether all violations are beside the lesson's point. Properties lists them anyway. */
+/** Whether all violations are beside the lesson's point. Checks lists them anyway. */
 function areIncidental(lab: Lab, verdicts: VerdictRow[]) {
   const incidental = lab.lessonParts()?.incidental ?? [];
   return verdicts.every(({ property, status }) => status !== "violated" || incidental.includes(property));
 }
 
-/** Replaces "No check violated" above stale reads, which a run may have without breaking its promise. */
+/** Replaces "No check failed" above stale reads, which a run may have without breaking its promise. */
 function promise(runs: RunSummary[]) {
   const harmed = runWith(runs, "stale-reads");
   if (!harmed) return null;
@@ -195,7 +195,7 @@ class Views extends Part {
     const isPlain = shown === "holds" && this.app.run.traits.isLive;
     const isNew = redraw(this.#chip, [shown, verdict, checks, isHidden, isPlain, most], () => [
       !isPlain && verdictIcon(shown),
-      h("span", { class: "hidden" }, `${t("Properties")}: `),
+      h("span", { class: "hidden" }, `${t("Checks")}: `),
       h("span", { class: "chip-words" }, verdict ?? checks, count),
       // The short form for narrow screens.
       most > 0 && h("span", { class: "chip-count", "aria-hidden": "true" }, isPlain ? t("Checks") : String(most)),

@@ -256,7 +256,7 @@ test("search and filters are kept in the address, and say what they leave", asyn
   await visit.started();
   await cards(page).first().waitFor();
   assert.equal(await cards(page).count(), 1);
-  assert.equal(await layer(page).getByLabel("Violated property").inputValue(), "election-safety");
+  assert.equal(await layer(page).getByLabel("Failed check").inputValue(), "election-safety");
 
   await layer(page).getByRole("searchbox").fill("byzantine");
   await layer(page)

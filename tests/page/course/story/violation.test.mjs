@@ -78,7 +78,7 @@ test("the stage says which rule is broken, the page how many properties fell; a 
 test("whoever wants it otherwise is not stopped by a violation", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft/even-majority", calm: true });
   await page.getByRole("button", { name: "Display" }).click();
-  await page.getByLabel("Pause when a property is violated").uncheck();
+  await page.getByLabel("Pause when a check fails").uncheck();
   await page.keyboard.press("Escape");
   await page.getByLabel("Speed").selectOption({ label: "real time" });
   await holdAtStep(page);

@@ -34,7 +34,7 @@ async function find(page) {
 
 test("the lesson finds two leaders, and finds nothing with the fix", async (t) => {
   const { page } = await lab.visit(t, { path: `#${LESSON}`, calm: true });
-  await page.locator(".chip", { hasText: "No check violated" }).waitFor({ state: "attached" });
+  await page.locator(".chip", { hasText: "No check failed" }).waitFor({ state: "attached" });
   await main(page).filter({ hasText: "Search every order of events" }).press("Enter");
   await status(page).getByText("Election Safety is violated. 8 steps. No shorter run exists within these bounds.").waitFor();
   const bars = await page.getByRole("list", { name: "New states at each depth" }).locator(".hidden").allTextContents();

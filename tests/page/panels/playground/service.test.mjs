@@ -33,7 +33,7 @@ test("a cluster without a majority looks and sounds dead, also without traffic",
     return app.time.seekTime(app.lab.cursor().at_us + 2_000_000);
   });
   await page.locator(".outage text", { hasText: "no writes for 2 s so far" }).waitFor();
-  assert.equal(await page.locator(".chip-words").textContent(), "No check violated");
+  assert.equal(await page.locator(".chip-words").textContent(), "No check failed");
   assert.equal((await page.locator("netsplit-board").boundingBox()).y, board.y);
   await visit.assertAccessible();
   assert.equal(await status.textContent(), announced, "the state has not changed");
