@@ -1,8 +1,8 @@
-//! Marks the subjects of a walkthrough's stop in a finished picture of any view.
+//! Marks the subjects of a walkthrough's stop or of a slide in a finished picture of any view.
 
 use super::at_stop::with_badges;
 use super::{area_of, has_id_or_kind};
-use crate::geometry::Area;
+use crate::geometry::{Area, Point};
 use crate::scene::{Form, Role, Scene, Shape};
 use crate::sheet::rounded;
 
@@ -13,10 +13,41 @@ const RING_PADDING: f64 = 9.0;
 /// The least width and height of a frame, pixels.
 const SIDE_MIN: f64 = 24.0;
 const STROKE: f64 = 2.5;
-const SHADE_OPACITY: f64 = 0.06;
+/// The opacity of the paper that covers all but the subjects. The rest stays legible, because a stop may compare with it.
+const VEIL_OPACITY: f64 = 0.6;
 
-/// Draws a frame around each subject. Subjects that touch share one.
+/// Draws a frame around each subject.
 pub fn mark(scene: &mut Scene, subjects: &[String]) {
+    for frame in frames_of(scene, subjects) {
+        scene.push(rounded(frame, 12.0).outlined(Role::Ink, STROKE));
+    }
+}
+
+/// Dims all of the picture but the subjects. Fading each shape instead would let the lines beneath the nodes show through.
+#[doc(hidden)]
+pub fn dim_around(scene: &mut Scene, subjects: &[String]) {
+    let frames = frames_of(scene, subjects);
+    if frames.is_empty() {
+        return;
+    }
+    let whole = Area { left: 0.0, top: 0.0, width: scene.width, height: scene.height };
+    let mut outline = Vec::from(closed_outline(whole));
+    // An outline in the other direction is a hole. The way there and back encloses no area.
+    for frame in frames {
+        outline.extend(closed_outline(frame).into_iter().rev());
+        outline.push(outline[0]);
+    }
+    scene.push(Shape::polygon(outline).filled(Role::Paper).faded(VEIL_OPACITY));
+}
+
+/// The corners clockwise, from the top left back to it.
+fn closed_outline(area: Area) -> [Point; 5] {
+    let corner = Point::new(area.left, area.top);
+    [corner, corner.by(area.width, 0.0), corner.by(area.width, area.height), corner.by(0.0, area.height), corner]
+}
+
+/// The area around each subject. Subjects that touch share one.
+fn frames_of(scene: &Scene, subjects: &[String]) -> Vec<Area> {
     let mut frames: Vec<Area> = Vec::new();
     for shape in subjects.iter().flat_map(|subject| shapes_of(scene, subject)) {
         let Some(mut frame) = frame_around(scene, shape) else { continue };
@@ -25,10 +56,7 @@ pub fn mark(scene: &mut Scene, subjects: &[String]) {
         }
         frames.push(frame);
     }
-    for frame in frames {
-        scene.shapes.insert(0, rounded(frame, 12.0).filled(Role::Ink).faded(SHADE_OPACITY));
-        scene.push(rounded(frame, 12.0).outlined(Role::Ink, STROKE));
-    }
+    frames
 }
 
 /// The shape with this id, or the first of this kind. An id that ends in `*` means all shapes whose ids begin like it.

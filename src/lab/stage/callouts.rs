@@ -134,7 +134,7 @@ impl Stage<'_> {
         let mut scene = self.scene_above(band, view, &options)?;
         if let Some(about) = subjects.get(place.stop) {
             let ids = about.split(',').map(|subject| self.run.subject_id(subject.trim().trim_start_matches('+')));
-            annotation::mark(&mut scene, &Vec::from_iter(ids));
+            annotation::dim_around(&mut scene, &Vec::from_iter(ids));
         }
         if has_band {
             annotation::add_in_band(&mut scene, &callout, band);

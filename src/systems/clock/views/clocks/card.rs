@@ -30,7 +30,10 @@ pub(super) fn draw_letter(sheet: &mut Sheet, frame: &Frame<'_>, at: Point, radiu
 
 /// Draws the card.
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, comparison: &Comparison, card: Area) {
-    sheet.panel(card, Fill::Solid(Role::Raised));
+    // A clock's name alone is only a title.
+    if !comparison.rows.is_empty() || !comparison.headline.is_empty() || !comparison.reason.is_empty() {
+        sheet.panel(card, Fill::Solid(Role::Raised));
+    }
     let scale = (card.height / FULL_HEIGHT).min(card.width / 1000.0).clamp(0.45, 1.0);
     let inner = card.inset(10.0 * scale);
     let mut rest = inner;
