@@ -50,7 +50,7 @@ impl OpenRun {
         faults.truncate(LISTED_MAX);
         Some(FaultBoard {
             rows: board.rows(&partition),
-            by_node: board.has_row_per_node(),
+            by_node: board.has_row_per_node(&partition),
             is_partial,
             sliders: channels.sliders(),
             faults,

@@ -68,6 +68,8 @@ pub struct FaultSwitch {
     pub label: String,
     /// Its whole name: `S1: Crashed`.
     pub spoken: String,
+    /// A sentence that explains this kind of fault.
+    pub about: &'static str,
     /// Whether the fault is active.
     pub on: bool,
     /// The action that turns it on, as scenario files name it.

@@ -1,4 +1,4 @@
-//! The switches of the nodes. Short names fit on a switch, so each kind of fault is a row. Otherwise each node is one.
+//! The switches of the nodes. Each kind of fault is a row, unless long names would make such rows the more crowded ones.
 
 use super::Board;
 use super::partition::Partition;
@@ -6,12 +6,14 @@ use super::rows::{FaultSwitch, FaultSwitchRow, Press};
 use netsplit_base::NodeId;
 use netsplit_contract::inspect::NodeStatus;
 use netsplit_sim::plan::{Action, ClockAct};
-use netsplit_words::render;
+use netsplit_words::{self as words, render};
 
 /// The greatest number of nodes that all have switches.
 const NODES_MAX: usize = 12;
 /// The longest name that fits on a switch, in characters.
 const SHORT_NAME_MAX: usize = 3;
+/// The number of labeled switches that fit beside a node's name.
+const KINDS_PER_ROW_MAX: usize = 4;
 
 impl Board<'_> {
     /// Keeps only the selected node of a large cluster, or else its first one. Returns whether the cluster is that large.
@@ -24,12 +26,14 @@ impl Board<'_> {
         is_large
     }
 
-    pub(super) fn has_row_per_node(&self) -> bool {
-        self.spec.nodes.len() == 1 || self.spec.nodes.iter().any(|node| self.short_name(*node).chars().count() > SHORT_NAME_MAX)
+    pub(super) fn has_row_per_node(&self, partition: &Partition<'_>) -> bool {
+        let nodes = &self.spec.nodes;
+        let has_long_names = nodes.iter().any(|node| self.short_name(*node).chars().count() > SHORT_NAME_MAX);
+        nodes.len() == 1 || (has_long_names && self.switches_of(nodes[0], partition).len() <= KINDS_PER_ROW_MAX)
     }
 
     pub(super) fn rows(&self, partition: &Partition<'_>) -> Vec<FaultSwitchRow> {
-        let by_node = self.has_row_per_node();
+        let by_node = self.has_row_per_node(partition);
         let mut rows: Vec<FaultSwitchRow> = Vec::new();
         for &node in &self.spec.nodes {
             let switches = self.switches_of(node, partition);
@@ -113,6 +117,7 @@ impl Board<'_> {
     fn switch(&self, node: NodeId, key: &'static str, needs: &'static str, on: bool, press: Press) -> FaultSwitch {
         let label = self.word(key);
         let spoken = format!("{}: {label}", self.name(node));
-        FaultSwitch { kind: key.rsplit('.').next().unwrap_or(key), node, label, spoken, on, needs, press }
+        let about = words::text(self.lang, &format!("{key}.about")).unwrap_or_default();
+        FaultSwitch { kind: key.rsplit('.').next().unwrap_or(key), node, label, spoken, about, on, needs, press }
     }
 }

@@ -65,6 +65,8 @@ pub struct SetupControlRow {
     pub id: &'static str,
     /// Its name.
     pub label: String,
+    /// A sentence that explains it; empty if its name says enough.
+    pub about: &'static str,
     /// The form that suits its options.
     #[cfg_attr(feature = "ts", ts(type = "'stepper' | 'choice' | 'slider'"))]
     pub kind: &'static str,
@@ -201,9 +203,11 @@ fn control_row(lang: Lang, control: &Control, plan: &Plan) -> SetupControlRow {
     let key = words::own_key(&plan.system, &format!("play.{}", control.id));
     let values = control.options.values();
     let value = control.value(plan);
+    let about_setting = || words::text(lang, &format!("{}.setting.{}.about", plan.system, control.id));
     SetupControlRow {
         id: control.id,
         label: words::word(lang, &key).to_owned(),
+        about: words::text(lang, &format!("{key}.about")).or_else(about_setting).unwrap_or_default(),
         kind: match control.options {
             Options::Counts(_) => "stepper",
             Options::Durations(_) => "slider",

@@ -874,6 +874,10 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("clock.cluster.reversed.count", "{n} received before sent"),
     ("clock.play.size", "Processes"),
     ("clock.play.clock", "Clock"),
+    (
+        "clock.play.clock.about",
+        "Stamps an event with one counter, a counter per process, time plus a counter, or the time of day.",
+    ),
     ("clock.play.clock.0", "Lamport"),
     ("clock.play.clock.1", "vector"),
     ("clock.play.clock.3", "wall"),

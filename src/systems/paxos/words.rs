@@ -654,6 +654,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     // Free play
     ("paxos.free-play.about", "Three acceptors choose one value. P1 begins by proposing Paris."),
     ("paxos.play.votes", "Votes needed"),
+    ("paxos.play.votes.about", "The size of a quorum. Two quorums must share an acceptor, or two values can be chosen."),
     ("paxos.play.votes.0", "majority"),
     ("paxos.play.votes.2", "two"),
     ("paxos.play.mode", "Agree on"),

@@ -1233,7 +1233,8 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     // Free play
     ("raft.free-play.about", "Five servers elect a leader and copy one write to their logs."),
     ("raft.play.pre_vote", "Pre-vote"),
-    ("raft.play.like_etcd", "Like etcd (timers halved)"),
+    ("raft.play.like_etcd", "Like etcd"),
+    ("raft.play.like_etcd.about", "Uses etcd's pre-vote, check quorum and way of reading, with half of its timeouts."),
     ("raft.play.check_quorum", "Check quorum"),
     ("raft.meaning.deleted.title", "Uncommitted entries are deleted"),
     ("raft.meaning.deleted", "{who} {many|loses|lose} what was never committed. The log of the newer leader wins."),

@@ -902,6 +902,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("rpc.play.size", "Clients"),
     ("rpc.play.attempts", "Attempts"),
     ("rpc.play.deduplication", "Detect duplicates"),
+    ("rpc.play.deduplication.about", "A request carries an id, so that the server recognizes a retry and executes it only once."),
     ("rpc.play.timeout_us", "Timeout"),
     ("rpc.meaning.gives-up.title", "The client gives up"),
     ("rpc.meaning.gives-up", "No more retries. The server may still have done the work."),

@@ -653,6 +653,10 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("store.play.size", "Replicas"),
     ("store.play.w", "AP write quorum"),
     ("store.play.conflicts", "AP keeps"),
+    (
+        "store.play.conflicts.about",
+        "After concurrent writes, the available store keeps the latest value, or all of them as siblings.",
+    ),
     ("store.play.conflicts.1", "the latest"),
     ("store.play.conflicts.0", "siblings"),
     ("store.meaning.refused.title", "A request fails"),

@@ -1,4 +1,4 @@
-//! The board of faults: a row for each region.
+//! The board of faults: the switches of the regions.
 
 use super::faults::{Order, orders, probes_of};
 use super::place_name;
@@ -22,7 +22,7 @@ pub(crate) fn spec(run: &dyn Run, lang: Lang) -> Option<BoardSpec<'_>> {
         let links = probes_of(&traffic.checkers, region.node);
         spec.link_switches.push(LinkSwitch { node: region.node, label: "router.switch.unchecked", links });
     }
-    // The rows have the order of the diagram.
+    // The regions have the order of the diagram.
     let regions = eastward(traffic.regions.iter().map(|region| (region.node, region.place)).collect());
     spec.nodes = regions.iter().map(|(node, _)| *node).collect();
     // The map has the figures of the last full second.
