@@ -133,6 +133,15 @@ impl Lab {
         self.get(JsValue::NULL, |opened| opened.playback.challenge())
     }
 
+    /// The plan of a built-in challenge's solution, with its switches and actions; null in any other run.
+    #[wasm_bindgen(js_name = solutionPlan, unchecked_return_type = "Plan | null")]
+    pub fn solution_plan(&self) -> JsValue {
+        self.get(JsValue::NULL, |opened| {
+            let challenge = lesson_for(opened.read(), opened.built_in_id(), None).ok()??;
+            Some(opened.saved(with_own_steps(&challenge.solution()?).ok()?))
+        })
+    }
+
     /// The plan of the lesson's run with the fix, including the actions of its steps; null if it has none. Open it with the same
     /// scenario to get the fix's steps and explanation. A traitor's first turn, and all that follows it, is left to the user.
     #[wasm_bindgen(js_name = fixPlan, unchecked_return_type = "object | null")]
