@@ -81,6 +81,7 @@ forward! {
     fn by_hand() -> Option<bool>;
     fn given() -> Option<GivenRow>;
     fn given_plan(text: &str) -> Result<Plan, Problem>;
+    fn random_given(seed: u64) -> Option<String>;
     fn given_answer(selected: Option<&str>) -> Option<GivenAnswer>;
     fn step_ends() -> Vec<Option<EndRow>>;
     fn steps_done() -> Vec<bool>;

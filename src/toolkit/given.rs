@@ -22,6 +22,9 @@ pub struct Question {
     /// The text with which the form begins.
     #[doc(hidden)]
     pub example: &'static str,
+    /// A text for `read` that depends only on the seed.
+    #[doc(hidden)]
+    pub random: fn(u64) -> String,
     /// Turns typed text into the plan of a playground.
     #[doc(hidden)]
     pub read: fn(&str, Lang) -> Result<Plan, Mistake>,

@@ -13,6 +13,12 @@ impl Lab {
         self.get(JsValue::NULL, |opened| opened.playback.given())
     }
 
+    /// A text for `givenPlan` that depends only on the seed: logs that can really occur, or a diagram. Null if the system has none.
+    #[wasm_bindgen(js_name = randomGiven, unchecked_return_type = "Result<string | null>")]
+    pub fn random_given(&self, #[wasm_bindgen(unchecked_param_type = "number | string")] seed: JsValue) -> JsValue {
+        answer(self.with(|opened, read| Ok(row(&opened.playback.random_given(read.seed(&seed, "seed")?)))))
+    }
+
     /// The plan of a playground that starts from this text. If one line is at fault, the error's `place` is `text:LINE`.
     #[wasm_bindgen(js_name = givenPlan, unchecked_return_type = "Result<Plan>")]
     pub fn given_plan(&self, #[wasm_bindgen(unchecked_param_type = "string")] text: JsValue) -> JsValue {

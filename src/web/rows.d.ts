@@ -845,6 +845,8 @@ export interface FaultSwitch {
   label: string;
   /** Its whole name: `S1: Crashed`. */
   spoken: string;
+  /** A sentence that explains this kind of fault. */
+  about: string;
   /** Whether the fault is active. */
   on: boolean;
   /** The action that turns it on, as scenario files name it. */
@@ -2319,6 +2321,8 @@ export interface SetupControl {
   id: string;
   /** Its name. */
   label: string;
+  /** A sentence that explains it; empty if its name says enough. */
+  about: string;
   /** The form that suits its options. */
   kind: "stepper" | "choice" | "slider";
   /** The labels of its options, in order. */

@@ -13,6 +13,7 @@ mod made_lessons;
 mod pacing;
 mod pictures;
 mod random_play;
+mod random_questions;
 pub(crate) mod ring_and_logs;
 mod service;
 mod suggestions;

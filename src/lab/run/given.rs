@@ -59,6 +59,11 @@ impl OpenRun {
         })
     }
 
+    /// The text of a starting point that depends only on the seed; `None` if the system has none.
+    pub fn random_given(&self, seed: u64) -> Option<String> {
+        Some((self.question()?.random)(seed))
+    }
+
     /// The plan of a playground that starts from this text. An error's place is `text`, or `text:LINE`.
     pub fn given_plan(&self, text: &str) -> Result<Plan, Problem> {
         let lang = self.row_context().lang;

@@ -10,6 +10,7 @@ pub(super) mod answer;
 mod doubts;
 pub(super) mod events;
 mod pairs;
+mod random;
 mod schedule;
 pub(super) mod story;
 mod syntax;
@@ -29,6 +30,7 @@ use serde_json::{Value, json};
 pub(super) static QUESTION: Question = Question {
     view: "clocks",
     example: "P: a b f\nQ: c d e\nR: g h\nb -> d\ne -> h\n",
+    random: random::text,
     read,
     text,
     start_us: |plan| script_of(plan).ok().flatten().map_or(0, |script| script.end_us()),

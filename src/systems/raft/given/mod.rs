@@ -1,7 +1,7 @@
 //! A run that starts from given logs, and the usual questions about them: who can win, and which entries are safe?
 //!
 //! `logs` puts them on the disks. The rest is the [`Question`], which the small modules leave out: `typed` reads a form's text,
-//! `forecast` reasons about logs, `facts` applies that to a run, and `answer` and `picture` tell the result.
+//! `random` writes one, `forecast` reasons about logs, `facts` applies that to a run, and `answer` and `picture` tell the result.
 
 mod answer;
 mod ballots;
@@ -11,6 +11,7 @@ mod headings;
 mod layout;
 pub(super) mod logs;
 mod picture;
+mod random;
 mod rows;
 mod terms;
 mod typed;
@@ -30,6 +31,7 @@ pub static ENGLISH: Texts = Texts(words::TEXTS);
 pub static QUESTION: LogsQuestion = LogsQuestion(Question {
     view: "log",
     example: "S1: 1 1 2 2 2\nS2: 1 1 3\nS3: 1 1 2\nS4: 1\nS5: 1 1",
+    random: random::text,
     read: typed::read,
     text: typed::text,
     start_us: |_| 0,
