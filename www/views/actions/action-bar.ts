@@ -118,7 +118,7 @@ class Actions extends Part {
     const isFeatured = groups.length > 0 && featuresCommands(this.app);
     const hasMenu = groups.length > 0 && !isFeatured;
     const commands = isFeatured && featured.map((group) => ({ id: group.id, label: groupLabel(group) }));
-    this.#extras = () => [...(commands && boards.length === 0 ? this.#otherCommands(commands) : []), ...this.#timeItems()];
+    this.#extras = () => [...(commands && boards.length === 0 ? this.#otherCommands(commands) : []), otherRunsItem(this.app)];
     const lesson = [this.#isBasic, isQuiet(this.app), this.app.run.n];
     const isNew = redraw(
       this,
@@ -210,13 +210,6 @@ class Actions extends Part {
 
   #openMore() {
     openMenu(t("More actions"), this.#underMore(), this.#more);
-  }
-
-  /** The items that the time bar leaves out. */
-  #timeItems(): Item[] {
-    const { app } = this;
-    const offered = this.#isBasic && app.lab?.cursor().at_end === false;
-    return [{ label: t("Fork"), offered, run: () => app.actions.fork() }, otherRunsItem(app)];
   }
 
   /**

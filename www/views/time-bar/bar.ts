@@ -4,7 +4,6 @@
  */
 
 import { Part } from "../../app/elements/part.ts";
-import { isLesson } from "../../app/lesson/quiet.ts";
 import { branchesOf } from "../../app/run/branches.ts";
 import { h, redraw } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
@@ -19,7 +18,7 @@ import { chooseSpeed, drawSpeeds } from "./speed-menu.ts";
 import { timeWindow } from "./window.ts";
 
 /** The buttons that a small window has in a menu. */
-const FOLDED = ".fork:not([hidden]), netsplit-zoom button, netsplit-branches > [data-key=unfold], .kept > button";
+const FOLDED = "netsplit-zoom button, netsplit-branches > [data-key=unfold], .kept > button";
 
 class TimeBar extends Part {
   #play = h("button", {
@@ -39,11 +38,6 @@ class TimeBar extends Part {
     oninput: () => void this.app.time.seekTime(timeWindow(this.app).timeOfValue(Number(this.#range.value))),
     onkeydown: (event: KeyboardEvent) => this.#key(event),
   });
-  #fork = h(
-    "button",
-    { type: "button", class: "fork", "aria-keyshortcuts": singleKey("f"), onclick: () => this.app.actions.fork() },
-    t("Fork"),
-  );
   #undo = h(
     "button",
     { type: "button", key: "undo", "aria-keyshortcuts": "Control+Z", onclick: () => this.app.actions.undo() },
@@ -79,7 +73,6 @@ class TimeBar extends Part {
       this.#speed,
       this.#now,
       h("div", { class: "scrubber", onmousedown: (event: MouseEvent) => this.#seekLabel(event) }, this.#range),
-      this.#fork,
       this.#branches,
       this.#more,
     );
@@ -116,12 +109,6 @@ class TimeBar extends Part {
     openMenu(t("Time"), [...this.querySelectorAll<HTMLButtonElement>(FOLDED)].map(itemFor), this.#more);
   }
 
-  /** Disables a button, and moves its focus to Play. */
-  #disable(button: HTMLButtonElement, isDisabled: boolean) {
-    if (isDisabled && button === document.activeElement) this.#play.focus();
-    button.toggleAttribute("disabled", isDisabled);
-  }
-
   #drawTime() {
     const { lab } = this.app;
     const { playing } = this.app.run;
@@ -131,8 +118,6 @@ class TimeBar extends Part {
     drawSpeeds(this.app, this.#speed);
     const now = time(cursor.at_us);
     if (this.#nowText.data !== now) this.#nowText.data = now;
-    // Fork applies only in the past.
-    this.#disable(this.#fork, cursor.at_end);
     const { from_us, to_us } = this.app.run.limits;
     this.#range.min = String(from_us);
     this.#range.max = String(Math.max(1, Math.min(cursor.end_us, to_us)));
@@ -154,13 +139,12 @@ class TimeBar extends Part {
     if (!lab) return;
     const branches = branchesOf(lab);
     const focused = this.querySelector(":focus");
-    this.#fork.hidden = this.#undo.hidden = !this.app.run.traits.allowsActions;
-    this.#fork.classList.toggle("folded", isLesson(this.app));
-    this.#disable(this.#undo, !this.app.actions.canUndo);
+    this.#undo.hidden = !this.app.run.traits.allowsActions;
+    this.#undo.disabled = !this.app.actions.canUndo;
     if (branches.length < 2) this.#tree?.remove();
     else if (!this.#tree) this.#addTree();
     drawSavedRuns(this.app, this.#kept);
-    // Back can disappear when pressed.
+    // Back and Undo can disappear when pressed.
     if (focused && !this.querySelector(":focus")?.checkVisibility({ visibilityProperty: true })) this.#play.focus();
   }
 

@@ -261,7 +261,7 @@ const button = (text: string, label: string, onclick: () => void) =>
 function offerZoom(app: App) {
   const offer = () => {
     const bar = document.querySelector("netsplit-time");
-    if (bar && !bar.querySelector("netsplit-zoom")) bar.querySelector(".fork")?.after(document.createElement("netsplit-zoom"));
+    if (bar && !bar.querySelector("netsplit-zoom")) bar.querySelector(".scrubber")?.after(document.createElement("netsplit-zoom"));
   };
   app.on(["open"], offer);
 }
