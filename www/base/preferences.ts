@@ -9,7 +9,6 @@ type Values = {
   present: boolean;
   /** The chosen language code, or empty. */
   lang: string;
-  layout: "ring" | "row" | "two-sites";
 };
 
 const PLACE = "netsplit.display";
@@ -20,7 +19,6 @@ const DEFAULTS: Values = {
   stopAtViolation: true,
   present: false,
   lang: "",
-  layout: "ring",
 };
 
 /** The zoom of presentation mode by the window's least size, largest first. At 5/3, the smallest text has 20 px. */

@@ -32,8 +32,8 @@ export class Viewport {
   sender: number | null = null;
   /** The unsent choices of a traitor's turn: a lie for each receiver. */
   choices: Map<number, string> = new Map();
-  /** Positions of dragged nodes, for each layout. */
-  #moved: Record<string, Map<number, [number, number]>> = {};
+  /** Positions of dragged nodes. */
+  moved: Map<number, [number, number]> = new Map();
 
   /** Clears selection, dragged positions and zoom for a new run. */
   reset() {
@@ -44,19 +44,14 @@ export class Viewport {
     this.picked = [];
     this.choosing = false;
     this.sender = null;
-    this.#moved = {};
-  }
-
-  moved(layout: string): Map<number, [number, number]> {
-    return (this.#moved[layout] ??= new Map());
+    this.moved = new Map();
   }
 
   /** Options for the painter. */
-  options(layout: "ring" | "row" | "two-sites") {
+  options() {
     const { zoom, x, y } = this.camera;
-    const moved = [...this.moved(layout)].map(([node, [left, top]]) => [node, left, top] as [number, number, number]);
+    const moved = [...this.moved].map(([node, [left, top]]) => [node, left, top] as [number, number, number]);
     return {
-      layout,
       ...(moved.length ? { moved } : {}),
       ...(this.chosen.size ? { chosen: [...this.chosen] } : {}),
       ...(this.choices.size ? { choices: [...this.choices] } : {}),

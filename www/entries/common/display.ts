@@ -1,4 +1,4 @@
-/** The Display dialog: theme, motion, layout, language and shortcuts. */
+/** The Display dialog: theme, motion, playback, language and shortcuts. */
 
 import { html } from "lit-html";
 import type { App } from "../../app/app.ts";
@@ -26,11 +26,6 @@ export function openDisplay(app: App) {
       ["system", t("System default")],
       ["full", t("Smooth")],
       ["reduced", t("Reduced motion")],
-    ]),
-    choice(settings, "layout", t("Layout"), [
-      ["ring", t("Ring")],
-      ["row", t("Row")],
-      ["two-sites", t("Two sites")],
     ]),
     toggle(t("Single-key shortcuts"), settings.values.shortcuts, (on) => {
       settings.set("shortcuts", on);
@@ -69,7 +64,7 @@ function languages(choose: (code: Lang) => void) {
   return html`<label class="field"><span>${t("Language")}</span><select @change=${change}>${options}</select></label>`;
 }
 
-function choice(settings: Settings, name: "theme" | "motion" | "layout", legend: string, options: [string, string][]) {
+function choice(settings: Settings, name: "theme" | "motion", legend: string, options: [string, string][]) {
   const radio = ([value, label]: [string, string]) => html`
     <label><input type="radio" name=${name} value=${value} .checked=${settings.values[name] === value}
       @change=${() => settings.set(name, value as never)} />${label}</label>`;

@@ -132,15 +132,15 @@ class SlidesDialog {
 
   async #make(job: Job): Promise<string> {
     const { signal } = job.controller;
-    const { view, viewport, layout } = this.look;
-    const { moved, choices } = viewport.options(layout);
+    const { view, viewport } = this.look;
+    const { moved, choices } = viewport.options();
     const history = { model: this.look.model ?? undefined };
     // Later times would tell a future that nobody has played.
     if (this.#range) this.#range.to_us = Math.min(this.#range.to_us, this.#end_us);
     const made = await this.lab.slides({
       ...this.#range,
       view,
-      paint: { layout, moved, choices, history },
+      paint: { moved, choices, history },
       signal,
       onProgress: ({ done, total }) => this.#advance(job, done / total),
     });

@@ -65,7 +65,7 @@ function traitorActions(app: App, id: number): Item[] {
 /** Layout actions, which do not affect the run. */
 function placeActions(app: App, nodes: number[]): Item[] {
   const { viewport } = app.look;
-  const moved = viewport.moved(app.look.layout);
+  const { moved } = viewport;
   const here = nodes.filter((node) => moved.has(node)).length;
   const putBack: (nodes?: number[]) => () => void = (nodes) => () => {
     for (const node of nodes ?? [...moved.keys()]) moved.delete(node);

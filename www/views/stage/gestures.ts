@@ -352,7 +352,7 @@ export class Gestures {
   /** `x` and `y` are fractions of the whole picture. */
   #put(node: number, x: number, y: number) {
     const inside = (part: number) => Math.min(1, Math.max(0, part));
-    this.#viewport.moved(this.#app.look.layout).set(node, [inside(x), inside(y)]);
+    this.#viewport.moved.set(node, [inside(x), inside(y)]);
     this.#app.changed("look");
   }
 

@@ -258,14 +258,13 @@ class Branches extends Part {
 
   #paint(canvas: HTMLCanvasElement, id: number, { width, height, scale }: typeof SMALL) {
     const { lab } = this.app;
-    const { theme, layout } = this.app.look;
+    const { theme } = this.app.look;
     canvas.style.aspectRatio = `${width} / ${height}`;
     const seen = lab?.glance(id, canvas, {
       width: width * scale,
       height: height * scale,
       dpr: devicePixelRatio / scale,
       theme,
-      layout,
       reduced_motion: true,
     });
     return seen?.ok ? seen.value : null;
