@@ -76,7 +76,7 @@ export class App {
   );
   readonly run = new OpenRun(this.frames);
   readonly caption = new Captions(this.frames, this.run);
-  readonly time = new Time(this.frames, this.run, this.caption);
+  readonly time = new Time(this.settings, this.frames, this.run, this.caption);
   readonly actions = new Actions(this.settings, this.frames, this.run, this.caption, this.time);
   readonly walk = new Walk(this.settings, this.frames, this.run, this.caption, this.time, this.actions);
   readonly presenter = new Presenter(this.settings, this.frames, this.run, this.time, this.actions, this.walk);

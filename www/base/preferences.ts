@@ -5,6 +5,8 @@ type Values = {
   motion: "system" | "full" | "reduced";
   shortcuts: boolean;
   stopAtViolation: boolean;
+  /** Whether a playground slows down at key events. */
+  pacing: boolean;
   /** Presentation mode. Never stored. */
   present: boolean;
   /** The chosen language code, or empty. */
@@ -17,6 +19,7 @@ const DEFAULTS: Values = {
   motion: "system",
   shortcuts: true,
   stopAtViolation: true,
+  pacing: true,
   present: false,
   lang: "",
 };

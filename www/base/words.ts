@@ -69,11 +69,21 @@ export function briefSpeed(usPerMs: number) {
 }
 
 /**
- * The speeds to choose from, slowest first.
+ * The speeds that the keys step through, slowest first.
  * @param usPerMs speeds that must be among them
  */
 export function speeds(...usPerMs: number[]): number[] {
   return [...new Set([...LADDER_US_PER_MS, ...usPerMs, FASTEST])].sort((a, b) => a - b);
+}
+
+/**
+ * The speeds of the menu: the scenario's own, a clearly slower and a clearly faster one, real time, full speed, and the present one.
+ * @param pace the scenario's own speed
+ */
+export function offeredSpeeds(usPerMs: number, pace: number): number[] {
+  const slower = LADDER_US_PER_MS.findLast((each) => each <= pace / 2) ?? pace;
+  const faster = LADDER_US_PER_MS.find((each) => each >= pace * 2) ?? pace;
+  return speeds(usPerMs, pace).filter((each) => [usPerMs, pace, slower, faster, 1000, FASTEST].includes(each));
 }
 
 /**

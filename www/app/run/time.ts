@@ -1,6 +1,7 @@
 /** Playing, pausing, stepping and seeking. */
 
 import { t } from "../../base/language.ts";
+import type { Settings } from "../../base/preferences.ts";
 import { duration, nextSpeed, speeds, time } from "../../base/words.ts";
 import type { EventRow } from "../../netsplit.js";
 import type { Frames } from "../frames.ts";
@@ -25,8 +26,6 @@ const second = ({ at_us }: { at_us: number }) => Math.floor(at_us / 1e6);
 export class Time {
   /** The scenario step to play to. One past the last step means the goal. */
   watched: number | null = null;
-  /** Whether a playground slows down at decisive events. */
-  wantsPacing = true;
   /** True from a deliberate pause or step until Play. An action does not resume playback then. */
   isPausedByReader = false;
   /** The target of the queued seek. */
@@ -50,6 +49,7 @@ export class Time {
   readonly waitsOnlyIf: (() => boolean)[] = [];
 
   constructor(
+    private readonly settings: Settings,
     private readonly frames: Frames,
     private readonly run: OpenRun,
     private readonly caption: Captions,
@@ -101,7 +101,7 @@ export class Time {
   }
 
   get isPaced() {
-    if (!this.wantsPacing || !this.run.traits.isLive) return false;
+    if (!this.settings.values.pacing || !this.run.traits.isLive) return false;
     const { speed, by_event } = this.run.need().cursor();
     return !by_event && this.allowsPacingAt(speed);
   }

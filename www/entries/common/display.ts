@@ -32,6 +32,7 @@ export function openDisplay(app: App) {
       // Buttons announce their shortcuts.
       rebuild();
     }),
+    toggle(t("Slow down at key events in a playground"), settings.values.pacing, (on) => settings.set("pacing", on)),
     toggle(t("Pause when a check fails"), settings.values.stopAtViolation, (on) => settings.set("stopAtViolation", on)),
     app.run.questionViews.length > 0
       ? toggle(t("Hide the answers"), app.look.hidesAnswers, (on) => app.look.hideAnswers(on))
