@@ -841,7 +841,7 @@ export interface FaultSwitch {
   kind: string;
   /** The node that has the fault. */
   node: NodeId;
-  /** Its name within the row: `S1` or `Down`. */
+  /** Its name within the row: `S1` or `Crashed`. */
   label: string;
   /** Its whole name: `S1: Crashed`. */
   spoken: string;

@@ -26,9 +26,9 @@ fn run_and_verify_name_a_skipped_request_at_its_line() {
     for command in ["run -", "run - --json", "run - --runs 2", "run - --to jsonl", "verify -"] {
         let Printed { status, errors, .. } = netsplit(command, &text);
         assert_eq!(status, 0, "{errors}");
-        assert!(errors.contains("-:8:1: notice: “Client 1: put x 7”") && errors.contains("The client is down."), "{errors}");
+        assert!(errors.contains("-:8:1: notice: “Client 1: put x 7”") && errors.contains("The client has crashed."), "{errors}");
     }
-    assert!(netsplit("run -", &text).out.contains("A planned request of client 1 is skipped. The client is down."));
+    assert!(netsplit("run -", &text).out.contains("A planned request of client 1 is skipped. The client has crashed."));
 }
 
 #[test]

@@ -329,13 +329,13 @@ fn a_refusal_names_the_state_of_the_node_and_what_helps() {
     lab.act_all(vec![Action::Pause(server), Action::Pause(client)]).expect("they run");
     assert_eq!(
         refusal(&mut lab, Action::Restart { node: server, empty: false }),
-        "The node is paused, not down. Resume it, or crash it first."
+        "The node is paused, not crashed. Resume it, or crash it first."
     );
     assert!(refusal(&mut lab, Action::Pause(server)).starts_with("The node is already paused."));
     assert_eq!(refusal(&mut lab, request()), "The client is paused. Resume it first.");
     lab.act_all(vec![Action::Crash(server), Action::Crash(client)]).expect("they are up");
-    assert_eq!(refusal(&mut lab, Action::Resume(server)), "The node is down. Restart it first.");
-    assert_eq!(refusal(&mut lab, request()), "The client is down. Restart it first.");
+    assert_eq!(refusal(&mut lab, Action::Resume(server)), "The node has crashed. Restart it first.");
+    assert_eq!(refusal(&mut lab, request()), "The client has crashed. Restart it first.");
     lab.seek_event(0);
     lab.work(&mut |_| false);
     assert_eq!(refusal(&mut lab, Action::Resume(server)), "The node is not paused. Pause it first.");

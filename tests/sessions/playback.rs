@@ -148,7 +148,7 @@ fn a_request_reports_its_target_and_its_obstacle() {
     let waits = |shape: &Shape| matches!(&shape.form, Form::Text(text) if text.content == "1 request queued");
     assert!(scene.shapes.iter().any(waits), "it is seen beneath the client");
     for (fault, why) in
-        [(Action::Cut(Cut::Isolate(NodeId(5))), "of the partition."), (Action::Crash(NodeId(0)), "the process is down.")]
+        [(Action::Cut(Cut::Isolate(NodeId(5))), "of the partition."), (Action::Crash(NodeId(0)), "the process has crashed.")]
     {
         let mut lab = quiet();
         lab.act(fault).expect("it can be done");

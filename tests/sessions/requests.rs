@@ -106,7 +106,7 @@ fn a_write_from_the_minority_side_is_never_acknowledged() {
 fn a_route_names_each_obstacle_and_a_client_that_gets_around_it() {
     let warning = |lab: &Playback, client| lab.route(client, S1).expect("a route").warning;
     for (fault, why) in [
-        (Action::Crash(S1), "S1 is down."),
+        (Action::Crash(S1), "S1 has crashed."),
         (Action::Pause(S1), "S1 is paused"),
         (Action::Cut(Cut::OneWay { from: vec![S1], to: vec![CLIENT] }), "S1 will get the request, but its response cannot"),
     ] {

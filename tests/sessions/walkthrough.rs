@@ -4,7 +4,9 @@ use crate::support::lab::{seek, session_of};
 use crate::support::scenarios::{built_in, from_toml, is_walkthrough};
 use crate::support::scenes::texts;
 use netsplit::base::{NodeId, RunSide};
+use netsplit::drawing::geometry::Point;
 use netsplit::drawing::layout::ViewOptions;
+use netsplit::drawing::scene::Form;
 use netsplit::lab::playback::{PauseOn, Playback, SPEED_MAX, WalkthroughRow};
 use netsplit::scenario::{Compiled, file, library, verify};
 use netsplit::sim::plan::{Action, Plan};
@@ -162,16 +164,25 @@ fn the_lease_of_a_crashed_holder_expires() {
     assert!(!shows(&playground, "s left"));
 }
 
+/// Whether a ray to the left crosses an odd number of a polygon's vertical edges.
+fn is_covered(point: Point, corners: &[Point]) -> bool {
+    let is_crossed =
+        |edge: &&[Point]| edge[0].x == edge[1].x && edge[0].x < point.x && (edge[0].y < point.y) != (edge[1].y < point.y);
+    corners.windows(2).filter(is_crossed).count() % 2 == 1
+}
+
 #[test]
-fn a_stop_frames_its_subjects_and_leaves_its_text_to_a_caller_who_shows_it() {
+fn a_stop_dims_all_but_its_subjects_and_leaves_its_text_to_a_caller_who_shows_it() {
     let options = ViewOptions { callout_elsewhere: true, ..ViewOptions::sized(1000.0, 470.0) };
-    let counts = ["none:", "S1", "S1, S2", "node:*"].map(|about| {
+    let lit = ["none:", "S1", "S1, S2", "node:*"].map(|about| {
         let scene = at_stop(&FILE.replace("S1", about), 0).scene("cluster", &options).unwrap();
         assert!(scene.find("callout").is_none());
-        scene.shapes.len()
+        let veil = scene.shapes.last().filter(|shape| shape.area().width == scene.width && shape.opacity < 1.0);
+        let Some(Form::Polygon { points }) = veil.map(|shape| &shape.form) else { return None };
+        let nodes = scene.shapes.iter().filter(|shape| shape.id.as_ref().is_some_and(|id| id.starts_with("node:")));
+        Some(nodes.filter(|node| !is_covered(node.area().middle(), points)).count())
     });
-    // A frame is a shade and an outline.
-    assert_eq!(counts.map(|count| (count - counts[0]) / 2), [0, 1, 2, 4]);
+    assert_eq!(lit, [None, Some(1), Some(2), Some(4)]);
 }
 
 #[test]

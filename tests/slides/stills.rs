@@ -132,7 +132,7 @@ fn the_key_of_a_diagram_names_its_concurrent_pairs() {
 fn every_view_names_a_lessons_outcome_at_its_ending_and_a_failed_check_later() {
     let mut lab = finished("lock/pause-unfenced");
     let ending = lab.story().unwrap().ending.unwrap();
-    for (at_us, verdict) in [(ending.at_us, ending.verdict.as_str()), (ending.at_us + 1_000, "violated")] {
+    for (at_us, verdict) in [(ending.at_us, ending.verdict.as_str()), (ending.at_us + 1_000, "checks failed")] {
         seek(&mut lab, at_us);
         for view in lab.system().view_texts {
             assert!(written(&slide(&mut lab, view.id)).contains(verdict), "{}: {verdict}", view.id);

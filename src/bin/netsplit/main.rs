@@ -53,8 +53,8 @@ Examples:
   netsplit check history.edn                Judge the history of a real system
 
 The npm package has two more programs:
-  npx netsplit-page serve                   Serve the lab and its manual
-  npx netsplit-grade EXERCISE FOLDER        Grade a class
+  npx --no netsplit-page serve              Serve the lab and its manual
+  npx --no netsplit-grade EXERCISE FOLDER   Grade a class
 
 The manual is in docs/, in the source and on the served site. Start with its page reference/command-line.";
 

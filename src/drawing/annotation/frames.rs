@@ -14,7 +14,7 @@ const RING_PADDING: f64 = 9.0;
 const SIDE_MIN: f64 = 24.0;
 const STROKE: f64 = 2.5;
 /// The opacity of the paper that covers all but the subjects. The rest stays legible, because a stop may compare with it.
-const VEIL_OPACITY: f64 = 0.6;
+const VEIL_OPACITY: f64 = 0.55;
 
 /// Draws a frame around each subject.
 pub fn mark(scene: &mut Scene, subjects: &[String]) {

@@ -144,7 +144,8 @@ impl OpenRun {
     pub fn term(&self, term: &str) -> Option<&'static str> {
         let run = self.session.run();
         let prefix = mode_of(run).map_or(run.info().id, |mode| mode.id);
-        words::text(self.row_context().lang, &format!("{prefix}.page.{term}"))
+        let lang = self.row_context().lang;
+        words::text(lang, &format!("{prefix}.page.{term}")).or_else(|| words::text(lang, &format!("page.{term}")))
     }
 
     /// The least and the greatest number of servers that the system allows with the run's settings.

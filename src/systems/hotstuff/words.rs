@@ -235,7 +235,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("hotstuff.mutant.rotates_every_view.name", "A new leader in every view"),
     (
         "hotstuff.mutant.rotates_every_view",
-        "The leader changes with every view, as the paper allows. With one of four replicas crashed, nothing is committed.",
+        "The leader changes with every view, as the paper allows. If one of four replicas crashes, nothing commits.",
     ),
     // Settings
     ("hotstuff.setting.views_per_leader", "Views per leader"),

@@ -82,7 +82,7 @@ test("each fault is listed by name, and the time bar names a failing region", as
   await page.getByRole("tab", { name: "Faults" }).click();
   await page.locator("netsplit-faults").getByText("Ireland is failing").waitFor();
   assert.deepEqual(await page.locator("netsplit-faults li > span").allInnerTexts(), [
-    "Oregon is down.",
+    "Oregon has crashed.",
     "Ireland is failing 100 % of its requests.",
     "The link between Virginia and Tokyo is broken.",
   ]);

@@ -139,7 +139,7 @@ fn the_phases_of_a_failover_add_up_to_the_rto() {
     let writes: Vec<Planned<'_>> = (1..200).map(|second| (second * 1_000 + 500, USERS[0], "put", &[1_u64][..])).collect();
     let mut playback = opened(plan(ONE_WRITER, &writes));
     seek_seconds(&mut playback, 2);
-    click(&mut playback, "Take Virginia down");
+    click(&mut playback, "Crash Virginia");
     seek_seconds(&mut playback, 4);
     click(&mut playback, "Fail over to Ireland");
     seek_seconds(&mut playback, 210);
@@ -167,7 +167,7 @@ fn with_failover() -> Playback {
     let settings = [ONE_WRITER, &[("sessions", 1)]].concat();
     let plan = plan(&settings, &[(5_000, USERS[0], "put", &[1]), (7_000, USERS[0], "put", &[2]), (7_200, USERS[0], "get", &[])]);
     let mut playback = opened(Plan { mutants: vec!["ignores_token".into()], ..plan });
-    ["Take Tokyo down", "Fail over to Ireland", "Bring Tokyo back"].into_iter().for_each(|command| click(&mut playback, command));
+    ["Crash Tokyo", "Fail over to Ireland", "Restart Tokyo"].into_iter().for_each(|command| click(&mut playback, command));
     seek_seconds(&mut playback, 9);
     assert_eq!(writer(&playback), Some(FieldValue::Node(Some(IRELAND))));
     playback

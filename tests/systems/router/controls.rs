@@ -66,7 +66,7 @@ fn blind_checkers_and_broken_links_cost_votes_and_requests() {
 #[test]
 fn other_regions_keep_their_places_and_faults_when_one_is_added_or_removed() {
     let traffic =
-        after(&["Take Tokyo down", "Drain Virginia", "Drain Ireland", "Add a region in Paris", "Remove the region in Virginia"]);
+        after(&["Crash Tokyo", "Drain Virginia", "Drain Ireland", "Add a region in Paris", "Remove the region in Virginia"]);
     let regions: Vec<_> = traffic.regions.iter().map(|at| (PLACES[usize::from(at.place)].name, at.runs, at.is_drained)).collect();
     assert_eq!(regions, [("Ireland", true, true), ("Tokyo", false, false), ("Paris", true, false)]);
     assert_eq!((traffic.checkers.len(), traffic.users[0].node, traffic.regions[2].rate.requests), (4, NodeId(9), 200));

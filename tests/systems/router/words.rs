@@ -167,7 +167,7 @@ fn a_request_that_breaks_a_region_is_described_as_that() {
 #[test]
 fn every_fault_is_named_on_its_card_and_in_the_list() {
     let commands =
-        ["Take Virginia down", "Drain Oregon", "Break the link to Ireland", "Break the link to Ohio", "Blind checker Sydney"];
+        ["Crash Virginia", "Drain Oregon", "Break the link to Ireland", "Break the link to Ohio", "Blind checker Sydney"];
     let mut plan = switched(world(&[("capacity", 160)]), &commands);
     plan.faults.extend([at(1_000, order("fail", "Ireland", &[100])), at(1_000, order("slow", "Tokyo", &[500]))]);
     plan.faults.push(at(1_000, Action::Cut(Cut::Links(vec![(NodeId(0), NodeId(1))]))));
@@ -230,7 +230,7 @@ fn the_cluster_view_uses_the_names_of_the_map() {
 fn german_has_no_english_names_and_declines_the_users() {
     let mut plan = switched(
         world(&[("check_interval_us", 2_000_000), ("ttl_us", 2_000_000)]),
-        &["Take Virginia down", "Break the link to Cape Town"],
+        &["Crash Virginia", "Break the link to Cape Town"],
     );
     plan.faults.extend([at(2_000, order("slow", "Tokyo", &[500])), at(3_000, order("pay", "x", &[5]))]);
     let (run, mut playback) = (run(&plan, 25 * SECOND), playback(&plan, 25, Lang::De));

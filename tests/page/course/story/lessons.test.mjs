@@ -174,7 +174,7 @@ test("a refused request stays in its form, with the reason", async (t) => {
   const form = page.getByRole("dialog");
   await form.getByLabel("Key").fill("y");
   await button(form, "Send").click();
-  assert.equal(await form.getByRole("alert").innerText(), "The client is down. Restart it first.");
+  assert.equal(await form.getByRole("alert").innerText(), "The client has crashed. Restart it first.");
   await form.getByLabel("From").selectOption({ label: "client 2" });
   await button(form, "Send").click();
   await page.locator(".caption-text", { hasText: "put y 1001" }).waitFor();

@@ -135,7 +135,7 @@ test("a playground offers only the views and buttons that it needs, and an addre
   await page.keyboard.press("Escape");
 
   await go(page, "router/play");
-  await button(page, "Take a region down").waitFor();
+  await button(page, "Crash a region").waitFor();
   await page.getByRole("tab", { name: "Cluster" }).click();
   await settled(page);
   assert.doesNotMatch(await page.locator("netsplit-actions").textContent(), /Pay|Fail a region|Cut off checkers/);

@@ -43,7 +43,7 @@ test("each run of a pair has a card with its name", async (t) => {
   const { page } = await lab.visit(t, { calm: true, path: "#store" });
   await toggleDown(page, "R1", "R2");
   await page.locator("[data-harm] > .service-headline", { hasText: "CP: No client is served" }).waitFor();
-  await page.locator(".service-card:not([data-harm])", { hasText: /^AP: .*R1 and R2 are down/ }).waitFor();
+  await page.locator(".service-card:not([data-harm])", { hasText: /^AP: .*R1 and R2 have crashed/ }).waitFor();
 });
 
 test("a pause outlasts faults and writes, and Space plays and pauses after a click", async (t) => {
