@@ -1,5 +1,6 @@
 /** The bundle that `on-demand.ts` loads. Nothing else may import these modules, or the page would wait for them. */
 
+import "../ui/hint.ts";
 import "./time-bar/branch-tree.ts";
 
 export { openPatternEditor } from "./actions/pattern-editor.ts";

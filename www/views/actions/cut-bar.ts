@@ -60,7 +60,7 @@ class CutBar extends Part {
               {
                 type: "button",
                 key: kind,
-                title: shapeHints()[kind],
+                "aria-description": shapeHints()[kind],
                 "aria-pressed": String(kind === cut.kind),
                 onclick: () => preset(this.app, kind),
               },
