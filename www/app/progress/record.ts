@@ -5,6 +5,7 @@ import { isLink } from "../address/address.ts";
 import type { App } from "../app.ts";
 import { idOfRun } from "./own-track.ts";
 import { carryProgressOver, finish } from "./progress.ts";
+import { isShownSolution } from "./shown-solution.ts";
 
 export function recordProgress(app: App) {
   /** The serial numbers of the run that was seen last, and of the run that was recorded last. */
@@ -15,7 +16,7 @@ export function recordProgress(app: App) {
     const { lab, run } = app;
     if (!lab || run.failure || run.busy || run.isPreview || recorded === run.n) return;
     const id = idOfRun(app);
-    const isMet = id !== "" && !app.explorer.found && isAchieved(lab);
+    const isMet = id !== "" && !isShownSolution(app) && !app.explorer.found && isAchieved(lab);
     if (seen !== run.n) {
       seen = run.n;
       if (run.provenance) borrowed = isMet ? id : "";

@@ -2,6 +2,7 @@
 
 import type { App } from "../../app/app.ts";
 import { whereNext } from "../../app/progress/next.ts";
+import { isShownSolution, offersSolution, showSolution } from "../../app/progress/shown-solution.ts";
 import { startOver } from "../../app/run/run-again.ts";
 import { h, redraw } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
@@ -33,7 +34,9 @@ export class ChallengeStory {
       isOpen ? [partList(parts), this.#rules(challenge)] : [],
     );
     redraw(places.result, [app.run.n, sentence, isOpen ? [actions, app.run.playing] : parts], () => [
-      isOpen ? this.#check(challenge) : verdict(challenge),
+      isOpen
+        ? this.#check(challenge)
+        : verdict(isShownSolution(app) && status === "solved" ? shownSolution(challenge) : challenge),
     ]);
     redraw(places.end, [app.run.n, sentence, actions, !isOpen && parts, hints, whereNext(app)], () => {
       if (isOpen) return this.#help(scenario, challenge);
@@ -83,10 +86,18 @@ export class ChallengeStory {
   #help(scenario: ScenarioText, { hints, actions }: Challenge) {
     return [
       this.#told(t("Rules and hints")),
-      hintList(hints),
+      this.#hints(hints),
       actions > 0 && this.#startOver("quiet", t("Start over")),
       this.#skip(scenario),
     ];
+  }
+
+  /** The style sheet shows the button only while all hints are open. */
+  #hints(hints: string[]) {
+    const list = hintList(hints);
+    if (list && offersSolution(this.app) && !isShownSolution(this.app))
+      list.append(h("button", { type: "button", key: "solution", onclick: () => showSolution(this.app) }, t("Show a solution")));
+    return list;
   }
 
   #failed(scenario: ScenarioText, challenge: Challenge) {
@@ -94,7 +105,7 @@ export class ChallengeStory {
     return [
       this.#told(parts.length > 0 ? t("Result and hints") : t("Rules and hints")),
       ...outcome(parts),
-      h("div", { class: "folds" }, hintList(hints), this.#setup(scenario, challenge)),
+      h("div", { class: "folds" }, this.#hints(hints), this.#setup(scenario, challenge)),
       this.isPassedOver(scenario, challenge)
         ? foot(this.#skip(scenario), this.#startOver("", t("Try again")))
         : foot(this.#startOver("primary", t("Try again")), this.#skip(scenario)),
@@ -111,6 +122,8 @@ export class ChallengeStory {
       { type: "button", key: "share", onclick: () => shareParts.use(({ openShare }) => openShare(app)) },
       t("Share your solution as a link"),
     );
+    const afresh = () => app.runs.open({ scenario: scenario.id });
+    const tryIt = h("button", { type: "button", key: "over", onclick: afresh }, t("Try it yourself"));
     return [
       this.#told(t("What happened")),
       ...outcome(challenge.parts),
@@ -122,7 +135,7 @@ export class ChallengeStory {
         isFolded && fold("in-full", t("What happened, in full"), inFull),
         this.#setup(scenario, challenge),
       ),
-      foot(nextLink(app, scenario), share),
+      foot(nextLink(app, scenario), isShownSolution(app) ? tryIt : share),
     ];
   }
 
@@ -143,6 +156,11 @@ export class ChallengeStory {
     return nextLink(this.app, scenario, t("Skip to:"));
   }
 }
+
+const shownSolution = (challenge: Challenge) => ({
+  ...challenge,
+  sentence: t("This is one solution. It does not count as yours."),
+});
 
 /** The result in one line. A strip, which has no room for the list of parts, adds the first reason for a miss. */
 function verdict({ status, sentence, parts }: Challenge) {
