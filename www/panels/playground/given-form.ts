@@ -80,6 +80,22 @@ class GivenForm extends Part {
     typedTexts.set(this.#current, this.#text);
   }
 
+  /** The answers are hidden first, so that not even one frame shows them. */
+  #askRandomly() {
+    const { run, look, caption } = this.app;
+    const [seed = 0] = crypto.getRandomValues(new Uint32Array(1));
+    const text = caption.accept(run.need().randomGiven(seed))?.value;
+    const plan = text ? caption.accept(run.need().givenPlan(text)) : null;
+    if (!text || !plan) return;
+    look.hideAnswers(true);
+    look.select(null);
+    this.#edits++;
+    this.#text = text;
+    this.#error = "";
+    this.#open(plan.value);
+    this.#draw();
+  }
+
   #toggleFaults() {
     this.toggleAttribute("data-faults");
     this.#draw();
@@ -97,7 +113,10 @@ class GivenForm extends Part {
           spellcheck="false" autocapitalize="off" autocomplete="off" wrap="off" .value=${live(this.#text)}
           @input=${(event: Event) => tracked(this.#readAfterPause(event))}></textarea>
         <p id="given-error" role="status">${this.#error}</p>
-        <netsplit-hide-answers></netsplit-hide-answers>
+        <div class="given-row">
+          <button type="button" @click=${() => this.#askRandomly()}>${t("Random question")}</button>
+          <netsplit-hide-answers></netsplit-hide-answers>
+        </div>
         <div class="given-foot">
           <button type="button" class="quiet" aria-expanded=${this.hasAttribute("data-faults")}
             @click=${() => this.#toggleFaults()}>${t("Faults")}</button>
