@@ -7,6 +7,7 @@
 
 import type { App } from "../../app/app.ts";
 import { Part } from "../../app/elements/part.ts";
+import { branchesOf } from "../../app/run/branches.ts";
 import { h, redraw, s, setText } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { time } from "../../base/words.ts";
@@ -174,9 +175,10 @@ class Zoom extends Part {
     this.#scrubber.classList.toggle("with-curve", hasCurve);
     const lift = hasCurve ? Number.parseFloat(getComputedStyle(this.#scrubber).getPropertyValue("--lift")) || 0 : 0;
     const outages = lab.outages(Math.max(0, Math.floor(from)), Math.ceil(scale.to));
-    redraw(this.#marks, [width, to, scale, this.#window.knots, bar, lift, flags, outages], () => [
+    const forks = outages.length > 0 ? branchesOf(lab).flatMap(({ parent, from_us }) => (parent === null ? [] : x(from_us))) : [];
+    redraw(this.#marks, [width, to, scale, this.#window.knots, bar, lift, flags, outages, forks], () => [
       track(bar, scale, width, lift, flags),
-      drawOutages(outages, scale, width),
+      drawOutages(outages, forks, scale, width),
     ]);
     sliders?.draw(this.#marks);
     // Each shape has the hue of its first mark on the track.
@@ -261,7 +263,8 @@ const button = (text: string, label: string, onclick: () => void) =>
 function offerZoom(app: App) {
   const offer = () => {
     const bar = document.querySelector("netsplit-time");
-    if (bar && !bar.querySelector("netsplit-zoom")) bar.querySelector(".scrubber")?.after(document.createElement("netsplit-zoom"));
+    if (bar && !bar.querySelector("netsplit-zoom"))
+      bar.querySelector(".scrubber")?.after(document.createElement("netsplit-zoom"));
   };
   app.on(["open"], offer);
 }
