@@ -1,6 +1,7 @@
 /** A lesson shows few controls, so that its question stands out. The others are under More. */
 
 import { t } from "../../base/language.ts";
+import { isEmbed } from "../../base/storage.ts";
 import type { App } from "../app.ts";
 import { currentEnding } from "./ending.ts";
 
@@ -20,6 +21,10 @@ export function isQuiet(app: App) {
   if (currentEnding(app) || explorer.found || lab.changes().length > 0 || lab.lessonParts()?.is_fix) explored.add(key);
   return !explored.has(key);
 }
+
+/** Whether the page still shows the lesson with which it opens, before its ending. A first visit gets the fewest controls. */
+export const isOpening = (app: App) =>
+  !app.run.scenario || (app.run.scenario.id === document.documentElement.dataset.home && !isEmbed() && isQuiet(app));
 
 /** Whether calling a rule broken would answer the lesson's prediction. */
 export const isOutcomeOpen = (app: App) => app.look.hidesAnswers || (Boolean(app.run.scenario?.prediction) && isQuiet(app));

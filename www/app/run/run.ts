@@ -123,6 +123,11 @@ export class OpenRun {
 
   constructor(private readonly frames: Frames) {}
 
+  /** Whether the run is a playground whose setup the reader may change. */
+  get hasSetup() {
+    return Boolean(this.playground?.controls.length) && this.limits.isFree;
+  }
+
   /** Reads what stays the same throughout a run, until the language changes. */
   describe() {
     const lab = this.need();

@@ -126,8 +126,7 @@ export class Time {
     if (!keepsCaption) this.caption.follow(tick.story);
     if (tick.paused_by) this.caption.catchUp();
     if (tick.paused_by) this.frames.changed("moment", "caption");
-    if (tick.paused_there)
-      this.caption.say(t('A check fails here in "{branch}".', { branch: lab.compared()?.name ?? "" }));
+    if (tick.paused_there) this.caption.say(t('A check fails here in "{branch}".', { branch: lab.compared()?.name ?? "" }));
     else if (tick.paused_by === "violation") this.caption.tellViolation();
     if (tick.paused_by === "violation" && lab.story()?.ending?.event === lab.cursor().event) this.caption.tellPicture();
     if (tick.paused_by === "quiet") this.#tellQuiet();

@@ -1,4 +1,4 @@
-/** `<netsplit-doors>`: the tabs How it works, Lessons and Play of the system on screen. Each is a link with an address. */
+/** `<netsplit-doors>`: the tabs How it works, Lessons and Playground of the system on screen. Each is a link with an address. */
 
 import { html, nothing, render } from "lit-html";
 import { live } from "lit-html/directives/live.js";
@@ -28,7 +28,7 @@ class Tabs extends Part {
           <div role="toolbar" @keydown=${moveInRow} @focusin=${moveTabStop}>
             ${system.walkthrough && this.#runTab("walkthrough", t("How it works"), system.walkthrough)}
             ${this.#tab("lessons", t("Lessons"), linkToLessons(system.system))}
-            ${this.#runTab("play", t("Play#tab"), system.id)}
+            ${this.#runTab("play", t("Playground"), system.id)}
           </div>
         </nav>`,
       this,

@@ -1,4 +1,4 @@
-/** `<netsplit-faults>`: the board with a list of all active faults, and forms for the faults that take numbers. */
+/** `<netsplit-faults>`: forms for the faults that take numbers, below the board unless a playground shows that. */
 
 import { html, render } from "lit-html";
 import { notLoaded } from "../../app/elements/on-demand.ts";
@@ -36,18 +36,19 @@ class Faults extends TabPart {
   /** The actions that a challenge offered then. */
   #offered: string | undefined;
   #hasBoard = true;
+  #board = document.createElement("netsplit-board");
 
   setUp() {
     this.append(this.#notices, this.#forms);
     this.keep([], () => this.#draw());
-    void this.#addBoard();
   }
 
-  async #addBoard() {
-    if (!(await playground.load())) return this.prepend(notLoaded());
-    const board = document.createElement("netsplit-board");
-    board.toggleAttribute("data-complete", true);
-    this.prepend(board);
+  async #placeBoard() {
+    if (this.closest("[data-playground]")) return this.#board.remove();
+    if (this.#board.isConnected) return;
+    this.#board.toggleAttribute("data-complete", true);
+    this.prepend(this.#board);
+    if (!(await playground.load())) this.#board.replaceChildren(notLoaded());
   }
 
   /** Builds the buttons and the groups' headings for the open run. */
@@ -87,6 +88,7 @@ class Faults extends TabPart {
     const { lab } = this.app;
     const { system } = this.app.run;
     if (!lab) return;
+    void this.#placeBoard();
     const offered = this.app.run.limits.challenge?.offers.names.join();
     if (system !== this.#system || offered !== this.#offered) {
       this.#offered = offered;

@@ -72,11 +72,17 @@ class Panel extends Part {
   #names(): [Tab, string][] {
     if (!this.app.run.traits.allowsActions) return readingTabs();
     const byHand = this.app.lab?.byHand();
-    // The code takes the place of a system's rules.
-    const tabs = commonTabs().filter(([id]) =>
-      id === "faults" ? hasFaultsTab(this.app) : id !== "rules" || !this.app.run.program,
-    );
+    const tabs = commonTabs().filter(([id]) => this.#offers(id));
     return byHand || (byHand === false && this.app.look.tab === "messages") ? [["messages", t("Messages")], ...tabs] : tabs;
+  }
+
+  #offers(tab: Tab) {
+    const { run, look } = this.app;
+    if (tab === "faults") return hasFaultsTab(this.app);
+    // The code takes the place of a system's rules.
+    if (tab === "rules") return !run.program;
+    // A playground has the settings in its setup.
+    return tab !== "settings" || !run.hasSetup || look.tab === tab || this.closest("[data-embed]") !== null;
   }
 
   #draw() {

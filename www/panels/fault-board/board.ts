@@ -8,12 +8,13 @@ import { Part } from "../../app/elements/part.ts";
 import { t } from "../../base/language.ts";
 import { singleKey } from "../../base/preferences.ts";
 import type { ActiveFault, FaultBoard, FaultSwitch, FaultSwitchRow, Press } from "../../netsplit.js";
+import "../../ui/hint.ts";
 import { pressQuick } from "../../views/actions/quick.ts";
 import { BoardFocus } from "./board-focus.ts";
 import { BoardSlider } from "./board-slider.ts";
 
-/** The number of labeled switches that always fit beside a node's name. */
-const ROOMY_COLUMNS = 4;
+/** The most letters of a node's name for which the switches share one width. */
+const SHORT_NAME_MAX = 3;
 
 class Board extends Part {
   #focus = new BoardFocus(this);
@@ -39,7 +40,10 @@ class Board extends Part {
     this.toggleAttribute("data-by-node", board.by_node);
     const columns = Math.max(1, ...rows.map(({ switches }) => switches.length));
     this.style.setProperty("--columns", String(columns));
-    this.toggleAttribute("data-crowded", board.by_node && columns > ROOMY_COLUMNS);
+    this.toggleAttribute(
+      "data-long-names",
+      !board.by_node && Boolean(rows[0]?.switches.some(({ label }) => label.length > SHORT_NAME_MAX)),
+    );
     const content = html`
       ${this.#head(board)}
       <div class="board-rows">${rows.map((row) => this.#row(row))}</div>
@@ -72,9 +76,10 @@ class Board extends Part {
   }
 
   #row({ name, switches }: FaultSwitchRow) {
+    const about = this.hasAttribute("data-by-node") ? "" : switches[0]?.about;
     return html`
       <div class="board-row" data-row>
-        <span aria-hidden="true">${name}</span>
+        <span aria-hidden="true" aria-description=${about || nothing}>${name}</span>
         <div class="board-switches">${switches.map((each) => this.#switch(each))}</div>
       </div>`;
   }
@@ -83,7 +88,7 @@ class Board extends Part {
     // Voice control finds a button by its visible text, which may be an abbreviation.
     const name = shown.spoken.includes(shown.label) ? shown.spoken : `${shown.label}, ${shown.spoken}`;
     return html`
-      <button type="button" aria-label=${name} title=${shown.spoken} aria-pressed=${shown.on}
+      <button type="button" aria-label=${name} aria-description=${shown.about || nothing} aria-pressed=${shown.on}
         aria-disabled=${!this.#allows(shown.press)} @click=${() => this.#flip(shown)}>${shown.label}</button>`;
   }
 

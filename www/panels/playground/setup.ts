@@ -1,4 +1,4 @@
-/** `<netsplit-setup>`: the playground's size, traffic and main settings. A change starts a clean run, and offers to repeat the reader's actions. */
+/** `<netsplit-setup>`: the playground's size, traffic and main settings, and below them all others. A change starts a clean run, and offers to repeat the reader's actions. */
 
 import { html, nothing, render } from "lit-html";
 import { keyed } from "lit-html/directives/keyed.js";
@@ -8,7 +8,7 @@ import { changePlayground, repeatActions, replayWith } from "../../app/run/run-a
 import { t } from "../../base/language.ts";
 import { requestFrame, tracked } from "../../base/settled.ts";
 import type { Plan, SetupControl } from "../../netsplit.js";
-import { givenForm } from "../on-demand.ts";
+import { givenForm, panelParts } from "../on-demand.ts";
 
 /** The windows in which the settings fit below the board. */
 const TALL = "(height >= 900px)";
@@ -18,29 +18,45 @@ class Setup extends Part {
   #dragged: { id: string; option: number } | null = null;
   /** The actions that the latest change has dropped, and the serial number of the run that it began. */
   #dropped: { actions: Plan["interventions"]; run: number } | null = null;
+  #showsAll = false;
 
   setUp() {
-    this.on(["open", "settings", "branches"], () => this.#draw());
+    this.on(["open", "settings", "branches", "panel"], () => this.#draw());
     this.#draw();
   }
 
   #draw() {
-    const { playground, limits } = this.app.run;
-    const controls = playground?.controls ?? [];
-    this.hidden = !limits.isFree || controls.length === 0;
+    const controls = this.app.run.playground?.controls ?? [];
+    this.hidden = !this.app.run.hasSetup;
     // A checked radio button that is reused under another name would uncheck the right one.
     const rows = controls.map((control) => keyed(control.id, this.#row(control)));
     // With a projector's large text, the board needs the room.
     const hasRoom = !this.app.settings.values.present && matchMedia(TALL).matches;
-    const names = controls.map(({ label }) => label).join(", ");
     render(
       html`
         <details ?open=${hasRoom}>
-          <summary @click=${() => this.#reveal()}>${t("Setup")} <span class="muted" aria-hidden="true">${names}</span></summary>
+          <summary @click=${() => this.#reveal()}>${t("Setup")}</summary>
           <div class="setup-rows"><h3>${t("Changes here start a new run")}</h3>${rows}${this.#repeatButton()}${this.#givenButton()}</div>
+          ${this.#allSettings()}
         </details>`,
       this,
     );
+  }
+
+  /** An embed has them under Details. So does the page after an old address, or for a single node. */
+  #allSettings() {
+    if (this.app.look.tab === "settings" || this.closest("[data-embed]")) return nothing;
+    return html`
+      <details class="setup-all" .open=${this.#showsAll} @toggle=${(event: ToggleEvent) => this.#showAll(event.newState === "open")}>
+        <summary>${t("All settings")}</summary>
+        ${this.#showsAll && !this.hidden ? html`<netsplit-settings></netsplit-settings>` : nothing}
+      </details>`;
+  }
+
+  #showAll(isShown: boolean) {
+    this.#showsAll = isShown;
+    if (isShown) void panelParts.need();
+    this.#draw();
   }
 
   /** The settings unfold at the lower end of a column that may have to scroll. */
@@ -78,14 +94,14 @@ class Setup extends Part {
   #row(control: SetupControl) {
     const role = control.kind === "choice" ? "radiogroup" : "group";
     return html`
-      <div class="setup-row" role=${role} aria-label=${control.label}>
+      <div class="setup-row" role=${role} aria-label=${control.label} aria-description=${control.about || nothing}>
         <span aria-hidden="true">${control.label}</span>
         ${this.#input(control)}
       </div>`;
   }
 
   #input(control: SetupControl) {
-    // Under Details, the reader may have set a value that is not among the options. No step leads on from there.
+    // Under All settings, the reader may have set a value that is not among the options. No step leads on from there.
     if (control.chosen === null && control.kind !== "choice") return this.#list(control);
     if (control.kind === "stepper") return this.#stepper(control);
     if (control.kind === "slider") return this.#slider(control);

@@ -1,10 +1,10 @@
 /**
  * `<netsplit-actions>`: the toolbar for injecting and repairing faults. Buttons that do not fit its box go under More. In a lesson,
- * so do all but the basic faults and the repairs. A playground has its quick buttons in view, and they stay put whatever happens.
+ * so do all but the basic faults and the repairs. A playground has its quick buttons in view, and its repair while there is a fault.
  */
 
 import { Part } from "../../app/elements/part.ts";
-import { isLesson, isQuiet } from "../../app/lesson/quiet.ts";
+import { isLesson, isOpening, isQuiet } from "../../app/lesson/quiet.ts";
 import { BETRAYALS } from "../../app/run/limits.ts";
 import { h, redraw } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
@@ -36,14 +36,13 @@ const FEATURED_MAX = 2;
 const URGENT = "[data-key=heal], [data-key=restart], [data-key=proof], [data-key=by-hand]:not([aria-pressed=false])";
 /** The buttons that a lesson keeps in view. A view with boards has its basic faults on the first one. */
 const BASIC = `[data-key=crash], [data-key=cut], .first-board, ${URGENT}`;
-/** The buttons that a playground has under More at any width, because its board and its quick buttons do their work. */
-const COVERED = `.first-board, ${["crash", "restart", "heal", "request", "faults", "commands"].map((key) => `[data-key=${key}]`).join()}`;
+/** The buttons that a playground has in view. All others are under More at any width. */
+const PLAYED =
+  "[data-key^=quick-]:not([data-key=quick-over]), [data-key=cut], [data-key=send], [data-key=jump], [data-key=traitor], [data-key=proof], [data-key=by-hand]";
 /** The quick buttons, in the order in which they go under More. */
-const QUICK_ORDER = ["quick-demonstration", "quick-over", "quick-request", "quick-repair", "quick-fault", "quick-trial"];
+const QUICK_ORDER = ["quick-demonstration", "quick-over", "quick-request", "quick-fault", "quick-trial", "quick-repair"];
 /** An embed's board is closed, so its toolbar keeps the partition longer. */
 const EMBED_ORDER = QUICK_ORDER.flatMap((key) => (key === "quick-request" ? ["cut", key] : key));
-/** Narrower windows may have the playground's board out of sight, in pixels. */
-const BOARD_WIDTH_MIN = 1280;
 /** More senders than this are picked only in the picture. */
 const SENDERS_MAX = 6;
 
@@ -57,10 +56,14 @@ function rank(button: HTMLElement) {
 }
 
 function foldedItem(button: HTMLButtonElement): Item {
-  if (!QUICK_ORDER.includes(button.dataset.key ?? "")) return itemFor(button);
+  const note = button.getAttribute("aria-description") ?? "";
+  if (!QUICK_ORDER.includes(button.dataset.key ?? "")) return { ...itemFor(button), note };
   const disabled = button.ariaDisabled === "true";
-  return { label: button.textContent ?? "", disabled, note: disabled ? button.title : "", run: () => button.click() };
+  const offered = !isIdleRepair(button);
+  return { label: button.textContent ?? "", disabled, offered, note: disabled ? button.title : "", run: () => button.click() };
 }
+
+const isIdleRepair = (button: Element) => button.matches("[data-key=quick-repair][aria-disabled=true]");
 
 class Actions extends Part {
   /** The toolbar's single tab stop. Arrow keys reach the other buttons. */
@@ -90,10 +93,10 @@ class Actions extends Part {
     this.classList.toggle("away", cut !== null);
     // Until the lab loads, show the buttons for a healthy cluster; see `entries/lab/early.ts`.
     const census = lab?.census() ?? { cut: false, down: 0 };
-    // A playground always has both repairs, so that a fault does not rebuild its toolbar.
     const { hasQuickButtons } = this.app.run.traits;
-    const hurt = hasQuickButtons || census.cut;
-    const down = hasQuickButtons || census.down > 0;
+    // The board and Repair everything do this in a playground.
+    const hurt = census.cut && (!hasQuickButtons || this.#isLimited);
+    const down = census.down > 0 && this.#isLimited;
     const quick = quickButtons(this.app);
     const focused = this.contains(document.activeElement);
     this.title = this.app.run.isPair ? t("Each action reaches both runs") : "";
@@ -119,7 +122,7 @@ class Actions extends Part {
     const hasMenu = groups.length > 0 && !isFeatured;
     const commands = isFeatured && featured.map((group) => ({ id: group.id, label: groupLabel(group) }));
     this.#extras = () => [...(commands && boards.length === 0 ? this.#otherCommands(commands) : []), otherRunsItem(this.app)];
-    const lesson = [this.#isBasic, isQuiet(this.app), this.app.run.n];
+    const lesson = [this.#isBasic, isQuiet(this.app), isOpening(this.app), this.app.run.n];
     const isNew = redraw(
       this,
       [
@@ -139,7 +142,7 @@ class Actions extends Part {
       ],
       () => [
         isSpent && h("p", { class: "muted" }, t("You have used all your actions. Undo takes one back.")),
-        quick.filter(({ id }) => id !== "over").map((each) => this.#quick(each)),
+        quick.filter(({ id }) => id !== "repair").map((each) => this.#quick(each)),
         hasQuickButtons ? this.#send() : this.#senders(),
         featuresJump(this.app) && this.#button("jump", `${t("Make a clock jump")}…`, () => openJump(this.app)),
         boards.length > 0 ? this.#own(boards) : commands ? this.#commands(commands) : this.#common(hasMenu),
@@ -151,13 +154,13 @@ class Actions extends Part {
           this.#button("restart", t("Restart…"), (at) => openRestart(this.app, at)),
         proof !== "" && this.#button("proof", proof, () => showProof(this.app)),
         this.#more,
-        quick.filter(({ id }) => id === "over").map((each) => this.#quick(each)),
+        quick.filter(({ id }) => id === "repair").map((each) => this.#quick(each)),
       ],
     );
-    this.#byKey("heal")?.toggleAttribute("disabled", !census.cut);
-    this.#byKey("restart")?.toggleAttribute("disabled", census.down === 0);
+    (this.#more.firstChild as Text).data = isOpening(this.app) ? t("More actions") : t("More");
+    const repairBefore = this.#byKey("quick-repair")?.ariaDisabled;
     for (const each of quick) this.#showObstacle(each);
-    if (isNew) this.#fit(focused);
+    if (isNew || repairBefore !== this.#byKey("quick-repair")?.ariaDisabled) this.#fit(focused);
   }
 
   #byKey(key: string) {
@@ -181,11 +184,14 @@ class Actions extends Part {
     return isLesson(this.app) && this.app.run.limits.offersAll;
   }
 
+  /** Whether an embed or a challenge sets the actions. Only then do those of a node's menu and of the Faults tab have buttons, too. */
+  get #isLimited() {
+    return !this.app.run.limits.offersAll || this.closest("[data-embed]") !== null;
+  }
+
   #isAlwaysFolded(button: HTMLButtonElement) {
-    const { run, look, settings } = this.app;
-    if (!run.traits.hasQuickButtons) return this.#isBasic && !button.matches(BASIC);
-    if (button.dataset.key !== "quick-repair") return button.matches(COVERED);
-    return innerWidth >= BOARD_WIDTH_MIN && !look.tab && !settings.values.present && !this.closest("[data-embed]");
+    if (this.app.run.traits.hasQuickButtons) return !button.matches(PLAYED) || isIdleRepair(button);
+    return this.#isBasic && !button.matches(isOpening(this.app) ? URGENT : BASIC);
   }
 
   /** Hides buttons, from the end, until the rest fit. */
@@ -242,19 +248,23 @@ class Actions extends Part {
     return [
       ...commandItems(app).filter((item) => !featured.some(({ id }) => id === item.group)),
       { label: t("Partition…"), offered: !this.#isBasic && this.#offers("cut"), run: () => startCut(app) },
-      { label: t("More faults"), offered: needsFaultsTab(app), run: () => app.look.openPanel("faults") },
+      { label: t("More faults"), offered: this.#isLimited && needsFaultsTab(app), run: () => app.look.openPanel("faults") },
     ];
   }
 
   /** A view's own switches. A system that keeps a history is also explored by single requests. */
   #own(boards: Board[]) {
-    const own = boards.map((board) =>
-      this.app.run.omits(board.id) ? null : this.#button(board.id, `${board.title}…`, () => openBoard(this.app, board)),
-    );
+    const own = boards.map((board) => (this.app.run.omits(board.id) ? null : this.#board(board)));
     own[0]?.classList.add("first-board");
     const crash = this.app.look.view === "cluster" && this.#crash();
     if (this.app.run.traits.hasQuickButtons) return [this.#request(), ...own, crash, this.#cut(), this.#moreFaults()];
     return this.app.run.system?.views.includes("history") ? [this.#request(), ...own] : own;
+  }
+
+  #board(board: Board) {
+    const button = this.#button(board.id, `${board.title}…`, () => openBoard(this.app, board));
+    button.setAttribute("aria-description", board.about);
+    return button;
   }
 
   #offers(...names: string[]) {
@@ -262,11 +272,15 @@ class Actions extends Part {
   }
 
   #moreFaults() {
-    return needsFaultsTab(this.app) && this.#button("faults", t("More faults"), () => this.app.look.openPanel("faults"));
+    return (
+      this.#isLimited &&
+      needsFaultsTab(this.app) &&
+      this.#button("faults", t("More faults"), () => this.app.look.openPanel("faults"))
+    );
   }
 
   #crash() {
-    return this.#offers("crash") && this.#button("crash", t("Crash…"), (at) => openCrash(this.app, at));
+    return this.#isLimited && this.#offers("crash") && this.#button("crash", t("Crash…"), (at) => openCrash(this.app, at));
   }
 
   #cut() {

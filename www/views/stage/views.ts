@@ -1,7 +1,7 @@
 /** `<netsplit-views>`: the view tabs, the properties chip and the Details button. */
 
 import { Part } from "../../app/elements/part.ts";
-import { isQuiet, ruleNotice } from "../../app/lesson/quiet.ts";
+import { isOpening, isQuiet, ruleNotice } from "../../app/lesson/quiet.ts";
 import { h, redraw, setText } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { singleKey } from "../../base/preferences.ts";
@@ -89,6 +89,7 @@ class Views extends Part {
     this.#hiding.hidden = true;
     this.append(this.#chip, this.#hiding, this.#details);
     this.on(["open", "look"], () => this.#drawTabs());
+    this.on(["moment"], () => this.#tabs.hidden && this.#drawTabs(), { slow: true });
     this.on(["open", "moment", "search"], () => this.#drawChips(), { slow: true });
     this.on(["open", "moment"], () => setText(this.#convicted, proofLabel(this.app)), { slow: true });
     this.on(["panel"], () => this.#details.setAttribute("aria-expanded", String(this.app.look.tab !== null)));
@@ -127,8 +128,13 @@ class Views extends Part {
 
   #openMore() {
     const { run, look } = this.app;
-    const others = run.system?.view_texts.filter(({ id }) => run.offersView(id) && !run.playground?.tabs.includes(id)) ?? [];
-    const items = others.map(({ id, name }) => ({ label: name, run: () => look.setView(id) }));
+    const usual = run.playground?.tabs ?? [look.view];
+    const others = run.system?.view_texts.filter(({ id }) => run.offersView(id) && !usual.includes(id)) ?? [];
+    const items = others.map(({ id, name }) => ({
+      label: name,
+      note: run.term(`view.${id}`) ?? "",
+      run: () => look.setView(id),
+    }));
     openMenu(t("More views"), items, this.#more);
   }
 
@@ -137,7 +143,9 @@ class Views extends Part {
     const { view } = this.app.look;
     if (!system) return;
     const tabs = this.#tabbed.flatMap((tab) => system.view_texts.filter(({ id }) => id === tab));
-    this.#more.hidden = tabs.length >= this.#offered.length;
+    // The opening has all its views under More, until the reader chooses one.
+    this.#tabs.hidden = isOpening(this.app) && view === this.app.run.scenario?.view;
+    this.#more.hidden = !this.#tabs.hidden && tabs.length >= this.#offered.length;
     this.#hiding.hidden = !this.app.run.questionViews.includes(view);
     const isNew = redraw(this.#tabs, [tabs, view, this.#hiding.hidden], () =>
       tabs.map(({ id, name }) =>
@@ -150,6 +158,7 @@ class Views extends Part {
             key: id,
             "aria-selected": String(id === view),
             "aria-controls": "stage",
+            "aria-description": this.app.run.term(`view.${id}`),
             tabindex: id === view ? 0 : -1,
             onclick: () => this.app.look.setView(id),
           },
