@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import { contentsOf } from "./contents.mjs";
 import { page } from "./layout.mjs";
 import { render } from "./markdown.mjs";
-import { movedNotice, successorsOf } from "./moved.mjs";
+import { movedNotice, readRedirects, successorsOf } from "./moved.mjs";
 import { pageEntries } from "./page-entries.mjs";
 import { ANIMATION, published } from "./paths.mjs";
 import { sectionsOf } from "./sections.mjs";
@@ -16,6 +16,7 @@ export function writeManual(root, site) {
   const scenarios = scenarioIds(root);
   const documents = documentsOf(root);
   const successors = successorsOf(documents);
+  const allRedirects = readRedirects();
   const searchable = [];
   for (const path of documents) {
     if (!path.endsWith(".md")) {
@@ -24,7 +25,8 @@ export function writeManual(root, site) {
     }
     const { html, pictures } = render(path, String(read(path)), scenarios);
     const sections = sectionsOf(html);
-    publish(site, path, page(path, sections, contents, { successor: successors.get(path) }));
+    const redirects = allRedirects.filter((redirect) => redirect.page === path);
+    publish(site, path, page(path, sections, contents, { successor: successors.get(path), redirects }));
     for (const picture of pictures) publish(site, picture, read(picture));
     searchable.push(...pageEntries(path, sections, contents));
   }

@@ -4,7 +4,8 @@ import { linkFrom, published } from "./paths.mjs";
 
 /** @typedef {import("./sections.mjs").Section} Section */
 /** @typedef {import("./contents.mjs").Group} Group */
-/** @typedef {{ successor?: string, isWhole?: boolean }} Move the page that has taken over some of a page's sections, or all */
+/** @typedef {import("./moved.mjs").Redirect} Redirect */
+/** @typedef {{ successor?: string, isWhole?: boolean, redirects?: Redirect[] }} Move where some of a page's sections are now, or all */
 
 const POLICY =
   "default-src 'none'; script-src 'self'; connect-src 'self'; style-src 'self'; img-src 'self' data:; base-uri 'none'; form-action 'none'";
@@ -37,7 +38,7 @@ ${pageLink(path, { title: "Overview", path: "README.md" })}
 ${sidebarShelf(path, GUIDE, contents)}
 ${OTHER_SHELVES.map((shelf) => foldedShelf(path, shelf, contents)).join("\n")}
 </nav>
-${successorLink(path, move)}
+${successorLink(path, move)}${(move.redirects ?? []).map(redirectLink).join("")}
 <nav id="manual-outline" aria-label="On this page" popover>
 <p>On this page</p>
 <ul>${sections.map(outlineItem).join("")}</ul>
@@ -57,6 +58,11 @@ ${sections.map(sectionHtml).join("")}</main>
 function successorLink(from, { successor, isWhole }) {
   if (!successor) return "";
   return `<a id="manual-successor" href="${linkFrom(from, published(successor))}"${isWhole ? " data-whole" : ""} hidden></a>`;
+}
+
+/** @param {Redirect} redirect */
+function redirectLink({ page, anchor, target }) {
+  return `<a id="${anchor}" href="${linkFrom(page, published(target))}" data-redirect hidden></a>`;
 }
 
 /** A shelf is open on its own pages. @param {string} from @param {string} shelf @param {Group[]} contents */

@@ -11,8 +11,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// The names that all systems share.
 pub(super) fn reference() -> String {
-    // The anchors are published addresses.
-    let link = |info: &SystemInfo| format!("- <a id=\"system-{0}\"></a>[`{0}`](systems/{0}.md#names)\n", info.id);
+    let link = |info: &SystemInfo| format!("- [`{0}`](systems/{0}.md#names)\n", info.id);
     format!(
         "\n## All systems\n\nEach system's page lists its names, settings, properties, broken rules and fields, and links to its [events](events.md):\n\n{}\n\
          In every system, a node has a `role` and a `status`: {}.\n\nEvents of every system: {}.\n",

@@ -79,7 +79,8 @@ test("the manual's links within the site lead to existing files and headings, an
       }
       if (!/\/docs\/.+\.html$/.test(file)) continue;
       pages.add(file);
-      if (heading) assert.ok(texts.get(file).includes(`id="${heading}"`), `${from}: ${url}`);
+      // A link to a redirect would lead nowhere on GitHub.
+      if (heading) assert.match(texts.get(file), new RegExp(`<(h\\d|tr) id="${heading}"`), `${from}: ${url}`);
     }
   }
   assert.ok(pages.size >= 9 && pages.has(`${lab.url}docs/systems/store.html`));
@@ -111,10 +112,13 @@ test("the old address of a page, section or row opens its new place, and Back re
     ["stores.html#requests", "reference/systems/store.html#requests"],
     ["embedding.html#messages", "reference/embedding.html#messages"],
     ["embedding.html#scorm-packages", "embedding.html#scorm-packages"],
+    ["systems/raft.html#the-log-view", "systems/raft.html#what-to-try"],
+    ["scenario-format.html#a-challenge", "reference/assignments.html#a-challenge"],
+    ["scenario-format.html#system-lock", "reference/systems/lock.html#names"],
     ["systems/router.html#settings--ttl_us", "reference/systems/router.html#settings--ttl_us"],
   ]) {
     await page.goto(`${lab.url}docs/${from}`, { waitUntil: "commit" });
-    await page.locator("body:not(:has([data-whole])) :target").waitFor({ state: "attached" });
+    await page.locator("body:not(:has([data-whole])) main :target").waitFor();
     assert.equal(page.url(), `${lab.url}docs/${to}`);
     await page.goBack();
     assert.equal(page.url(), `${lab.url}docs/index.html`);

@@ -1,4 +1,4 @@
-/** Leads a released address to the page that has its subject now. `scripts/manual/moved.mjs` says which page that is. */
+/** Leads a released address to the place that has its subject now. `scripts/manual/moved.mjs` says which place that is. */
 
 export function followMovedAddress() {
   addEventListener("hashchange", follow);
@@ -8,10 +8,11 @@ export function followMovedAddress() {
 function follow() {
   const anchor = location.hash.slice(1);
   const successor = document.querySelector<HTMLAnchorElement>("#manual-successor");
-  const hasPageMoved = successor?.hasAttribute("data-whole");
-  if (!hasPageMoved && (anchor === "" || document.getElementById(anchor))) return;
+  if (successor?.hasAttribute("data-whole")) return location.replace(successor.href + location.hash);
+  if (anchor === "") return;
   // A row's anchor begins with that of its section, which stands in for a row that is gone.
-  const section = document.getElementById(anchor.replace(/--.*/, ""));
-  if (section && !hasPageMoved) section.scrollIntoView();
-  else if (successor) location.replace(successor.href + location.hash);
+  const place = document.getElementById(anchor) ?? document.getElementById(anchor.replace(/--.*/, ""));
+  if (place?.hasAttribute("data-redirect")) location.replace((place as HTMLAnchorElement).href);
+  else if (place && place.id !== anchor) place.scrollIntoView();
+  else if (!place && successor) location.replace(successor.href + location.hash);
 }
