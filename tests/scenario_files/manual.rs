@@ -48,8 +48,8 @@ fn every_system_has_a_page_with_its_checks_its_limits_and_existing_scenarios() {
     for info in systems::systems() {
         let path = guide_path(info.id);
         let text = prose(&path);
-        for heading in ["## What is checked", "## What the model leaves out"] {
-            assert!(text.lines().any(|line| line == heading), "{path} lacks the section {heading}");
+        for (page, heading) in [(&path, "## What the model leaves out"), (&reference_path(info.id), "## What is checked")] {
+            assert!(prose(page).lines().any(|line| line == heading), "{page} lacks the section {heading}");
         }
         let prefix = format!("{}/", info.id);
         let scenarios: Vec<&str> = text.split([' ', '\n', '`']).filter(|word| word.starts_with(&prefix)).collect();

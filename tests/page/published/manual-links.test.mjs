@@ -113,6 +113,7 @@ test("the old address of a page, section or row opens its new place, and Back re
     ["embedding.html#messages", "reference/embedding.html#messages"],
     ["embedding.html#scorm-packages", "embedding.html#scorm-packages"],
     ["systems/raft.html#the-log-view", "systems/raft.html#what-to-try"],
+    ["systems/raft.html#what-is-checked", "reference/systems/raft.html#what-is-checked"],
     ["scenario-format.html#a-challenge", "reference/assignments.html#a-challenge"],
     ["scenario-format.html#system-lock", "reference/systems/lock.html#names"],
     ["systems/router.html#settings--ttl_us", "reference/systems/router.html#settings--ttl_us"],
