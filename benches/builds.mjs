@@ -48,9 +48,7 @@ print(used.ru_utime + used.ru_stime, used.ru_maxrss)`;
 function write(folder, { dependencies, test }) {
   mkdirSync(join(folder, "tests"));
   writeFileSync(join(folder, "tests/one.rs"), test);
-  // Cargo would compile a dependency incrementally only because it comes from a path.
-  const profile = '[profile.dev.package."*"]\nincremental = false';
-  const manifest = `[package]\nname = "one"\nedition = "2024"\n\n[dev-dependencies]\n${dependencies}\n\n${profile}\n`;
+  const manifest = `[package]\nname = "one"\nedition = "2024"\n\n[dev-dependencies]\n${dependencies}\n`;
   writeFileSync(join(folder, "Cargo.toml"), manifest);
   cpSync(join(example, ".cargo"), join(folder, ".cargo"), { recursive: true });
   for (const file of ["Cargo.lock", "rust-toolchain.toml"]) cpSync(join(root, file), join(folder, file));

@@ -1,5 +1,7 @@
-// The manual's table of contents, from the README's table "Manual".
+// The manual's table of contents, from the table in docs/README.md.
+import { posix } from "node:path";
 import { marked } from "marked";
+import { CONTENTS } from "./paths.mjs";
 
 /** @typedef {{ shelf: string, name: string, pages: { title: string, path: string }[] }} Group a row of that table */
 
@@ -7,15 +9,15 @@ export const GUIDE = "Guide";
 /** The sidebar folds these shelves, and the search ranks them last. */
 export const OTHER_SHELVES = ["Reference", "Development"];
 
-/** @param {string} readme @returns {Group[]} */
-export function contentsOf(readme) {
-  const [, manual = ""] = readme.split(/^## Manual$/m);
-  const table = marked.lexer(manual).find(({ type }) => type === "table");
-  if (!table) throw new Error('README.md needs a table of pages under "## Manual"');
+/** @param {string} markdown of the page `CONTENTS` @returns {Group[]} */
+export function contentsOf(markdown) {
+  const table = marked.lexer(markdown).find(({ type }) => type === "table");
+  if (!table) throw new Error(`${CONTENTS} needs a table of pages`);
   const groups = [];
   for (const [subject, list] of table.rows) {
     const links = list.tokens.filter(({ type }) => type === "link");
-    groups.push({ ...placeOf(subject.text), pages: links.map(({ text, href }) => ({ title: text, path: href })) });
+    const pages = links.map(({ text, href }) => ({ title: text, path: posix.join("docs", href) }));
+    groups.push({ ...placeOf(subject.text), pages });
   }
   return groups;
 }

@@ -1,4 +1,4 @@
-// Publishes the README and the documents that it links to as HTML pages in the site's docs/ folder.
+// Publishes the README and the other documents as HTML pages in the site's docs/ folder.
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { contentsOf } from "./contents.mjs";
@@ -6,13 +6,13 @@ import { page } from "./layout.mjs";
 import { render } from "./markdown.mjs";
 import { movedNotice, readRedirects, successorsOf } from "./moved.mjs";
 import { pageEntries } from "./page-entries.mjs";
-import { ANIMATION, published } from "./paths.mjs";
+import { ANIMATION, CONTENTS, published } from "./paths.mjs";
 import { sectionsOf } from "./sections.mjs";
 
 /** @param {string} root the repository @param {string} site the folder that is published */
 export function writeManual(root, site) {
   const read = (/** @type {string} */ path) => readFileSync(join(root, path));
-  const contents = contentsOf(String(read("README.md")));
+  const contents = contentsOf(String(read(CONTENTS)));
   const scenarios = scenarioIds(root);
   const documents = documentsOf(root);
   const successors = successorsOf(documents);
@@ -28,7 +28,7 @@ export function writeManual(root, site) {
     const redirects = allRedirects.filter((redirect) => redirect.page === path);
     publish(site, path, page(path, sections, contents, { successor: successors.get(path), redirects }));
     for (const picture of pictures) publish(site, picture, read(picture));
-    searchable.push(...pageEntries(path, sections, contents));
+    if (path !== CONTENTS) searchable.push(...pageEntries(path, sections, contents));
   }
   for (const [path, successor] of successors) {
     if (documents.includes(path)) continue;

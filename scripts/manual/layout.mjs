@@ -1,6 +1,6 @@
 // The frame around a page of the manual: header, sidebar, outline and search dialog. It can be read without www/entries/manual/.
 import { GUIDE, OTHER_SHELVES, shelfOf } from "./contents.mjs";
-import { linkFrom, published } from "./paths.mjs";
+import { CONTENTS, linkFrom, published } from "./paths.mjs";
 
 /** @typedef {import("./sections.mjs").Section} Section */
 /** @typedef {import("./contents.mjs").Group} Group */
@@ -37,6 +37,7 @@ export function page(path, sections, contents, move) {
 ${pageLink(path, { title: "Overview", path: "README.md" })}
 ${sidebarShelf(path, GUIDE, contents)}
 ${OTHER_SHELVES.map((shelf) => foldedShelf(path, shelf, contents)).join("\n")}
+${pageLink(path, { title: "All pages", path: CONTENTS })}
 </nav>
 ${successorLink(path, move)}${(move.redirects ?? []).map(redirectLink).join("")}
 <nav id="manual-outline" aria-label="On this page" popover>

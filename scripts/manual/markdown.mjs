@@ -24,8 +24,6 @@ export function render(path, markdown, scenarios) {
       const target = posix.join(posix.dirname(path), token.href).replace(ANIMATION, FIRST_FRAME);
       if (target.startsWith(PICTURES)) pictures.push(target);
       token.href = linkFrom(path, published(target));
-      // The site has no sources, so only the link's text stays.
-      if (target.startsWith("src/")) token.type = "text";
     },
   });
   const lab = linkFrom(path, "index.html");

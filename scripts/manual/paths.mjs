@@ -1,6 +1,8 @@
 // Where the repository's documents and their sections are in the site.
 import { posix } from "node:path";
 
+/** The page that lists all others. */
+export const CONTENTS = "docs/README.md";
 /** The tested pictures. The site gets only those that a page shows. */
 export const PICTURES = "tests/golden/";
 /** The README's animation. The site shows its first frame instead, which keeps the offline copies small and the manual still. */
@@ -10,6 +12,7 @@ export const FIRST_FRAME = "docs/page.png";
 /** @param {string} path of a document in the repository, with or without a fragment @returns {string} its path in the site */
 export function published(path) {
   const name = path
+    .replace(CONTENTS, "contents.md")
     .replace(/^docs\//, "")
     .replace(PICTURES, "pictures/")
     .toLowerCase();

@@ -72,7 +72,8 @@ async function film({ system, press, pace }) {
 async function photograph({ system }) {
   await page.locator("#pointer").evaluate((pointer) => (pointer.hidden = true));
   const clip = await page.locator("netsplit-stage canvas").first().boundingBox();
-  save(`play-${system}.png`, await page.screenshot({ clip }));
+  // The film begins with Raft's result.
+  if (system !== "raft") save(`play-${system}.png`, await page.screenshot({ clip }));
   const still = await page.screenshot({ animations: "disabled" });
   await page.locator("#pointer").evaluate((pointer) => (pointer.hidden = false));
   return still;

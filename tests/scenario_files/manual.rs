@@ -44,7 +44,7 @@ fn the_generated_tables_and_the_json_schema_are_current() {
 
 #[test]
 fn every_system_has_a_page_with_its_checks_its_limits_and_existing_scenarios() {
-    let readme = fs::read_to_string("README.md").unwrap();
+    let contents = fs::read_to_string("docs/README.md").unwrap();
     for info in systems::systems() {
         let path = guide_path(info.id);
         let text = prose(&path);
@@ -58,17 +58,17 @@ fn every_system_has_a_page_with_its_checks_its_limits_and_existing_scenarios() {
             assert!(library::find(id).is_some(), "{path}: there is no scenario {id}");
         }
         for path in [path, reference_path(info.id)] {
-            assert!(readme.contains(&format!("({path})")), "README.md does not link to {path}");
+            assert!(contents.contains(&format!("({})", &path["docs/".len()..])), "docs/README.md does not link to {path}");
         }
     }
 }
 
 #[test]
-fn the_commands_that_the_readme_gives_to_learners_and_teachers_succeed() {
-    let readme = fs::read_to_string("README.md").unwrap();
+fn the_first_commands_that_the_guide_gives_to_learners_and_teachers_succeed() {
     let folder = tempfile::TempDir::new().unwrap();
-    for heading in ["\n### Learn\n", "\n### Teach\n"] {
-        let block = readme.split_once(heading).unwrap().1.split("```sh\n").nth(1).unwrap().split("```").next().unwrap();
+    for path in ["docs/install.md", "docs/scenario-format.md", "docs/sharing-lessons.md"] {
+        let page = fs::read_to_string(path).unwrap();
+        let block = page.split("```sh\n").nth(1).unwrap().split("```").next().unwrap();
         let script = format!("netsplit() {{ \"$0\" \"$@\"; }}\n{block}");
         let mut shell = std::process::Command::new("sh");
         let output = shell.args(["-ec", &script, env!("CARGO_BIN_EXE_netsplit")]).current_dir(&folder).output().unwrap();

@@ -32,11 +32,10 @@ async function failure(body, options = {}) {
   assert.fail(`it passed: ${body}`);
 }
 
-test("the README's examples are those of the manual, and the one for Node passes", async () => {
+test("the README's example is that of the manual, and the one for Node passes", async () => {
   const readme = await read("README.md");
   const manual = await read("docs/testing.md");
-  const [, script] = /```js\n(import .*?)```/s.exec(readme);
-  assert.ok(manual.includes(script));
+  const [, script] = /```js\n(import .*?)```/s.exec(manual);
   assert.ok(manual.includes(/```rust\n.*?```/s.exec(readme)[0]));
   await writeFile(join(project, "readme.mjs"), script);
   const options = { cwd: project, env: { PATH: process.env.PATH } };

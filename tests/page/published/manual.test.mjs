@@ -16,7 +16,7 @@ const htmlOf = (path) => readFileSync(join(DIST, "docs", path), "utf8");
 test("every page is in the sidebar, and every heading has an anchor of its own", () => {
   for (const path of PAGES) {
     const html = htmlOf(path);
-    assert.match(html, /aria-current="page"|This page has <a[^>]*>moved/, `README.md does not list ${path}`);
+    assert.match(html, /aria-current="page"|This page has <a[^>]*>moved/, `docs/README.md does not list ${path}`);
     assert.doesNotMatch(html, /<h\d>/, path);
     const ids = html.match(/ id="[^"]*"/g);
     assert.deepEqual(

@@ -50,9 +50,9 @@ test("every exercise of the track is tested, here or as a stage of Raft", () => 
   assert.deepEqual(course().tracks.find(({ id }) => id === "code").lessons, ids);
 });
 
-test("the README's node passes the exercise that it names", async (t) => {
-  const readme = await readFile(new URL("../../../../README.md", import.meta.url), "utf8");
-  const [, scenario, code] = /#(own\/[\w-]+).*?```js\n(.*?)```/s.exec(readme);
+test("the manual's node passes the exercise that it names", async (t) => {
+  const manual = await readFile(new URL("../../../../docs/systems/own.md", import.meta.url), "utf8");
+  const [, scenario, code] = /`(own\/[\w-]+)`[^`]*```js\n(.*?)```/s.exec(manual);
   assert.equal((await judge(open(t, { scenario }), code)).text, "passed");
 });
 
