@@ -20,6 +20,7 @@ export function page(path, sections, contents, move) {
 <html lang="en">
 <meta charset="utf-8" />
 <meta http-equiv="Content-Security-Policy" content="${POLICY}" />
+<meta http-equiv="X-DNS-Prefetch-Control" content="off" />
 <meta name="viewport" content="width=device-width, initial-scale=1" />
 <title>${sections[0].title} · Netsplit manual</title>
 <link rel="icon" href="data:," />

@@ -1,0 +1,46 @@
+#!/usr/bin/env node
+// Takes docs/playground.png from the built page: Raft's playground, with a number on each part that docs/playground.md explains.
+import { fileURLToPath } from "node:url";
+import { launch, serve } from "../../tests/page/support/harness.mjs";
+import { Camera } from "./camera.mjs";
+
+const WINDOW = { width: 1120, height: 700 };
+/** In the order of the legend. */
+const PARTS = ["service", "board", "setup", "views", "stage", "caption", "time"].map((name) => `netsplit-${name}`);
+
+const site = await serve(undefined, undefined, undefined, { compresses: false });
+const browser = await launch(["--disable-lcd-text"]);
+try {
+  const page = await browser.newPage({ serviceWorkers: "block", viewport: WINDOW });
+  await playUntilNewLeader(page);
+  for (const [n, part] of PARTS.entries()) await page.locator(`${part}:visible`).first().evaluate(label, n + 1);
+  await page.screenshot({ path: fileURLToPath(new URL("../../docs/playground.png", import.meta.url)), animations: "disabled" });
+} finally {
+  await browser.close();
+  await site.stop();
+}
+
+/** Cuts the leader off, and leaves the page's clock stopped. */
+async function playUntilNewLeader(page) {
+  const camera = new Camera(page, { x: 0, y: 0 });
+  await page.clock.install();
+  await page.goto(`${site.url}#raft/play`);
+  const cutOff = page.getByRole("button", { name: "S1: Cut off", exact: true });
+  await cutOff.waitFor();
+  await page.clock.pauseAt(Date.now() + 60_000);
+  await cutOff.dispatchEvent("click");
+  await camera.skipUntil(() => page.locator("netsplit-caption", { hasText: "becomes leader" }).isVisible());
+  await camera.skip(5);
+}
+
+/** Runs in the page. It frames the visible part of an element, and puts the number on the frame's upper edge. */
+function label(element, number) {
+  const { left, top, right, bottom } = element.getBoundingClientRect();
+  const frame = document.body.appendChild(document.createElement("div"));
+  frame.style.cssText = `position: fixed; z-index: 1000; border: 2px solid #c2187a; border-radius: 8px;
+    inset: ${top + 1}px ${Math.max(innerWidth - right - 4, 2)}px ${Math.max(innerHeight - bottom, 0) + 1}px ${Math.max(left - 4, 2)}px`;
+  const badge = frame.appendChild(document.createElement("b"));
+  badge.textContent = number;
+  badge.style.cssText = `position: absolute; top: -12px; right: 42%; width: 26px; border-radius: 50%; background: #c2187a; color: #fff;
+    font: bold 17px / 26px sans-serif; text-align: center`;
+}
