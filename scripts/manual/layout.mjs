@@ -8,7 +8,7 @@ import { CONTENTS, linkFrom, published } from "./paths.mjs";
 /** @typedef {{ successor?: string, isWhole?: boolean, redirects?: Redirect[] }} Move where some of a page's sections are now, or all */
 
 const POLICY =
-  "default-src 'none'; script-src 'self'; connect-src 'self'; style-src 'self'; img-src 'self' data:; base-uri 'none'; form-action 'none'";
+  "default-src 'none'; script-src 'self'; connect-src 'self'; style-src 'self'; img-src 'self' data:; frame-src 'self'; base-uri 'none'; form-action 'none'";
 
 /**
  * The sidebar and the outline are popovers, which the style sheet shows as columns where they fit.
