@@ -13,7 +13,11 @@ const browser = await launch(["--disable-lcd-text"]);
 try {
   const page = await browser.newPage({ serviceWorkers: "block", viewport: WINDOW });
   await playUntilNewLeader(page);
-  for (const [n, part] of PARTS.entries()) await page.locator(`${part}:visible`).first().evaluate(label, n + 1);
+  for (const [n, part] of PARTS.entries())
+    await page
+      .locator(`${part}:visible`)
+      .first()
+      .evaluate(label, n + 1);
   await page.screenshot({ path: fileURLToPath(new URL("../../docs/playground.png", import.meta.url)), animations: "disabled" });
 } finally {
   await browser.close();
@@ -30,10 +34,11 @@ async function playUntilNewLeader(page) {
   await page.clock.pauseAt(Date.now() + 60_000);
   await cutOff.dispatchEvent("click");
   await camera.skipUntil(() => page.locator("netsplit-caption", { hasText: "becomes leader" }).isVisible());
-  await camera.skip(5);
+  await page.keyboard.press("k");
+  await camera.skipUntil(() => page.evaluate(() => document.documentElement.hasAttribute("data-settled")));
 }
 
-/** Runs in the page. It frames the visible part of an element, and puts the number on the frame's upper edge. */
+/** Runs in the page. It frames the visible part of an element, and puts the number on the frame's upper left corner. */
 function label(element, number) {
   const { left, top, right, bottom } = element.getBoundingClientRect();
   const frame = document.body.appendChild(document.createElement("div"));
@@ -41,6 +46,6 @@ function label(element, number) {
     inset: ${top + 1}px ${Math.max(innerWidth - right - 4, 2)}px ${Math.max(innerHeight - bottom, 0) + 1}px ${Math.max(left - 4, 2)}px`;
   const badge = frame.appendChild(document.createElement("b"));
   badge.textContent = number;
-  badge.style.cssText = `position: absolute; top: -12px; right: 42%; width: 26px; border-radius: 50%; background: #c2187a; color: #fff;
-    font: bold 17px / 26px sans-serif; text-align: center`;
+  badge.style.cssText = `position: absolute; top: -17px; left: -2px; width: 24px; border-radius: 50%; background: #c2187a; color: #fff;
+    font: bold 16px / 24px sans-serif; text-align: center`;
 }
