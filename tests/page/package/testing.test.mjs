@@ -43,6 +43,18 @@ test("the README's example is that of the manual, and the one for Node passes", 
   assert.match(stdout, /^# pass 1$/m);
 });
 
+test("the README's report is that of its test with the rule that it breaks", async () => {
+  const [, rule, shown] = /`\.broken\("(\w+)"\)`.*?```text\n(.*?)\n```/s.exec(await read("README.md"));
+  const aWriteSurvivesItsLeader = async (cluster) => {
+    await cluster.ask("put z 7");
+    cluster.crash(await cluster.one("leader"));
+    assert.equal((await cluster.ask("get z")).response, "7");
+  };
+  const { message } = await failure(aWriteSurvivesItsLeader, { seeds: 10, broken: [rule] });
+  const inOneLine = (text) => text.replaceAll("\n", " ");
+  for (const part of shown.split("…")) assert.ok(inOneLine(message).includes(inOneLine(part)), `${part} is not in:\n${message}`);
+});
+
 test("the manual's report is a real one", async () => {
   const [, shown] = /```text\n(.*?#v1)/s.exec(await read("docs/testing.md"));
   const loseMajority = (cluster) => {

@@ -80,7 +80,7 @@ test("the manual's links within the site lead to existing files and headings, an
       if (!/\/docs\/.+\.html$/.test(file)) continue;
       pages.add(file);
       // A link to a redirect would lead nowhere on GitHub.
-      if (heading) assert.match(texts.get(file), new RegExp(`<(h\\d|tr) id="${heading}"`), `${from}: ${url}`);
+      if (heading) assert.ok(new RegExp(`<(h\\d|tr) id="${heading}"`).test(texts.get(file)), `${from}: ${url}`);
     }
   }
   assert.ok(pages.size >= 9 && pages.has(`${lab.url}docs/systems/store.html`));
