@@ -1,21 +1,22 @@
-// Publishes the README and the documents that it links to as HTML pages in the site's docs/ folder.
+// Publishes the README and the other documents as HTML pages in the site's docs/ folder.
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { contentsOf } from "./contents.mjs";
 import { page } from "./layout.mjs";
 import { render } from "./markdown.mjs";
-import { movedNotice, successorsOf } from "./moved.mjs";
+import { movedNotice, readRedirects, successorsOf } from "./moved.mjs";
 import { pageEntries } from "./page-entries.mjs";
-import { ANIMATION, published } from "./paths.mjs";
+import { ANIMATION, CONTENTS, published } from "./paths.mjs";
 import { sectionsOf } from "./sections.mjs";
 
 /** @param {string} root the repository @param {string} site the folder that is published */
 export function writeManual(root, site) {
   const read = (/** @type {string} */ path) => readFileSync(join(root, path));
-  const contents = contentsOf(String(read("README.md")));
+  const contents = contentsOf(String(read(CONTENTS)));
   const scenarios = scenarioIds(root);
   const documents = documentsOf(root);
   const successors = successorsOf(documents);
+  const allRedirects = readRedirects();
   const searchable = [];
   for (const path of documents) {
     if (!path.endsWith(".md")) {
@@ -24,9 +25,10 @@ export function writeManual(root, site) {
     }
     const { html, pictures } = render(path, String(read(path)), scenarios);
     const sections = sectionsOf(html);
-    publish(site, path, page(path, sections, contents, { successor: successors.get(path) }));
+    const redirects = allRedirects.filter((redirect) => redirect.page === path);
+    publish(site, path, page(path, sections, contents, { successor: successors.get(path), redirects }));
     for (const picture of pictures) publish(site, picture, read(picture));
-    searchable.push(...pageEntries(path, sections, contents));
+    if (path !== CONTENTS) searchable.push(...pageEntries(path, sections, contents));
   }
   for (const [path, successor] of successors) {
     if (documents.includes(path)) continue;

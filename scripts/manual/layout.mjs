@@ -1,13 +1,14 @@
 // The frame around a page of the manual: header, sidebar, outline and search dialog. It can be read without www/entries/manual/.
 import { GUIDE, OTHER_SHELVES, shelfOf } from "./contents.mjs";
-import { linkFrom, published } from "./paths.mjs";
+import { CONTENTS, linkFrom, published } from "./paths.mjs";
 
 /** @typedef {import("./sections.mjs").Section} Section */
 /** @typedef {import("./contents.mjs").Group} Group */
-/** @typedef {{ successor?: string, isWhole?: boolean }} Move the page that has taken over some of a page's sections, or all */
+/** @typedef {import("./moved.mjs").Redirect} Redirect */
+/** @typedef {{ successor?: string, isWhole?: boolean, redirects?: Redirect[] }} Move where some of a page's sections are now, or all */
 
 const POLICY =
-  "default-src 'none'; script-src 'self'; connect-src 'self'; style-src 'self'; img-src 'self' data:; base-uri 'none'; form-action 'none'";
+  "default-src 'none'; script-src 'self'; connect-src 'self'; style-src 'self'; img-src 'self' data:; frame-src 'self'; base-uri 'none'; form-action 'none'";
 
 /**
  * The sidebar and the outline are popovers, which the style sheet shows as columns where they fit.
@@ -19,6 +20,7 @@ export function page(path, sections, contents, move) {
 <html lang="en">
 <meta charset="utf-8" />
 <meta http-equiv="Content-Security-Policy" content="${POLICY}" />
+<meta http-equiv="X-DNS-Prefetch-Control" content="off" />
 <meta name="viewport" content="width=device-width, initial-scale=1" />
 <title>${sections[0].title} · Netsplit manual</title>
 <link rel="icon" href="data:," />
@@ -36,8 +38,9 @@ export function page(path, sections, contents, move) {
 ${pageLink(path, { title: "Overview", path: "README.md" })}
 ${sidebarShelf(path, GUIDE, contents)}
 ${OTHER_SHELVES.map((shelf) => foldedShelf(path, shelf, contents)).join("\n")}
+${pageLink(path, { title: "All pages", path: CONTENTS })}
 </nav>
-${successorLink(path, move)}
+${successorLink(path, move)}${(move.redirects ?? []).map(redirectLink).join("")}
 <nav id="manual-outline" aria-label="On this page" popover>
 <p>On this page</p>
 <ul>${sections.map(outlineItem).join("")}</ul>
@@ -57,6 +60,11 @@ ${sections.map(sectionHtml).join("")}</main>
 function successorLink(from, { successor, isWhole }) {
   if (!successor) return "";
   return `<a id="manual-successor" href="${linkFrom(from, published(successor))}"${isWhole ? " data-whole" : ""} hidden></a>`;
+}
+
+/** @param {Redirect} redirect */
+function redirectLink({ page, anchor, target }) {
+  return `<a id="${anchor}" href="${linkFrom(page, published(target))}" data-redirect hidden></a>`;
 }
 
 /** A shelf is open on its own pages. @param {string} from @param {string} shelf @param {Group[]} contents */

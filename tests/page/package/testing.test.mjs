@@ -32,16 +32,27 @@ async function failure(body, options = {}) {
   assert.fail(`it passed: ${body}`);
 }
 
-test("the README's examples are those of the manual, and the one for Node passes", async () => {
+test("the README's example is that of the manual, and the one for Node passes", async () => {
   const readme = await read("README.md");
   const manual = await read("docs/testing.md");
-  const [, script] = /```js\n(import .*?)```/s.exec(readme);
-  assert.ok(manual.includes(script));
+  const [, script] = /```js\n(import .*?)```/s.exec(manual);
   assert.ok(manual.includes(/```rust\n.*?```/s.exec(readme)[0]));
   await writeFile(join(project, "readme.mjs"), script);
   const options = { cwd: project, env: { PATH: process.env.PATH } };
   const { stdout } = await promisify(execFile)("node", ["--test-reporter=tap", "readme.mjs"], options);
   assert.match(stdout, /^# pass 1$/m);
+});
+
+test("the README's report is that of its test with the rule that it breaks", async () => {
+  const [, rule, shown] = /`\.broken\("(\w+)"\)`.*?```text\n(.*?)\n```/s.exec(await read("README.md"));
+  const aWriteSurvivesItsLeader = async (cluster) => {
+    await cluster.ask("put z 7");
+    cluster.crash(await cluster.one("leader"));
+    assert.equal((await cluster.ask("get z")).response, "7");
+  };
+  const { message } = await failure(aWriteSurvivesItsLeader, { seeds: 10, broken: [rule] });
+  const inOneLine = (text) => text.replaceAll("\n", " ");
+  for (const part of shown.split("…")) assert.ok(inOneLine(message).includes(inOneLine(part)), `${part} is not in:\n${message}`);
 });
 
 test("the manual's report is a real one", async () => {

@@ -16,7 +16,7 @@ const htmlOf = (path) => readFileSync(join(DIST, "docs", path), "utf8");
 test("every page is in the sidebar, and every heading has an anchor of its own", () => {
   for (const path of PAGES) {
     const html = htmlOf(path);
-    assert.match(html, /aria-current="page"|This page has <a[^>]*>moved/, `README.md does not list ${path}`);
+    assert.match(html, /aria-current="page"|This page has <a[^>]*>moved/, `docs/README.md does not list ${path}`);
     assert.doesNotMatch(html, /<h\d>/, path);
     const ids = html.match(/ id="[^"]*"/g);
     assert.deepEqual(
@@ -34,6 +34,25 @@ test("every scenario id is a link that opens its scenario", async (t) => {
   await page.getByRole("link", { name: "lock/play" }).first().click();
   await page.waitForSelector(":root[data-lab=ready]", { state: "attached" });
   await opens(page, "lock/play");
+});
+
+test("every picture of the four cores runs its scenario when it is pressed, and loads nothing before", async (t) => {
+  for (const system of ["raft", "lock", "clock", "router"]) {
+    const visit = await lab.visit(t, { path: `docs/systems/${system}.html`, size: sizes.laptop, started: false });
+    const { page } = visit;
+    const figures = await page.locator("figure").all();
+    assert.equal(figures.length, await page.locator("main img").count());
+    assert.ok(!visit.requests.some((url) => /embed|\.wasm/.test(url)));
+    await visit.assertAccessible();
+    for (const [n, figure] of figures.entries()) {
+      await (n === 0 ? figure.getByRole("button", { name: "Run it here" }).press("Enter") : figure.getByRole("img").click());
+      assert.ok(await figure.locator("iframe").evaluate((frame) => frame === document.activeElement));
+      const embed = await (await figure.locator("iframe").elementHandle()).contentFrame();
+      await embed.waitForFunction(() => document.querySelector("netsplit-lab")?.app?.run.playing);
+      await opens(embed, await figure.getAttribute("data-scenario"));
+    }
+    await visit.close();
+  }
 });
 
 test("the search finds subjects, settings and mistyped words, by keyboard", async (t) => {
