@@ -82,6 +82,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("lanes.arrow", "From {from} to {to} at {at}"),
     ("lanes.above", "Between {upper} and {lower}"),
     ("view.lanes.name", "Lanes"),
+    ("form.cas", "Compare and set: writes the value only if the key has the expected one."),
     ("page.view.history", "The clients' operations, from request to reply."),
     ("page.view.space-time", "Every event and message, with a line for each node."),
     ("page.view.lanes", "What each node holds over time."),

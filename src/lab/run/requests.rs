@@ -105,7 +105,7 @@ impl OpenRun {
     /// One of the system's texts for the request form of a verb.
     fn form_text(&self, verb: &str, suffix: &str) -> Option<&'static str> {
         let RowContext { lang, names } = self.row_context();
-        words::text(*lang, &format!("{}.form.{verb}{suffix}", names.system))
+        words::text(*lang, &words::own_key(names.system, &format!("form.{verb}{suffix}")))
     }
 
     /// The key that a request form suggests, in order of preference: that of the user's last request if it is a seat such as
