@@ -42,7 +42,11 @@ pub fn read(text: &str) -> Result<Link, LinkError> {
 
 /// Decodes a link's text into its packed form.
 pub fn packed_of(text: &str) -> Result<Vec<u8>, LinkError> {
-    let text = text.trim();
+    // A chat program may take the punctuation of a sentence for a part of the link.
+    let text = match text.trim() {
+        bare if bare.ends_with(&PREFIX[1..]) => bare,
+        text => text.trim_end_matches(['.', ',', ')']),
+    };
     let text = text.find('#').map_or(text, |at| &text[at + 1..]);
     let Some(code) = text.strip_prefix(&PREFIX[1..]) else {
         if let Some(version) = text.strip_prefix('v').and_then(|text| text.split_once('.')?.0.parse::<u32>().ok()) {
