@@ -12,7 +12,8 @@ export class Showing {
 
   constructor(
     private readonly app: App,
-    readonly rehearsal: Rehearsal,
+    /** A change of language replaces it with its translation. */
+    public rehearsal: Rehearsal,
   ) {}
 
   /** @param opening the first caption, which must be true before any step */
@@ -26,8 +27,12 @@ export class Showing {
     const { retell } = app.caption;
     app.caption.retell = (event) => this.#asStep(event) ?? retell(event);
     // A violation may come before the harm that it leads to.
-    app.run.need().pauseOn("violation", false);
+    const passViolations = () => app.lab?.pauseOn("violation", false);
+    passViolations();
+    // A change of any setting, such as the language, applies the reader's choice again.
+    app.settings.addEventListener("change", passViolations);
     this.#restore = () => {
+      app.settings.removeEventListener("change", passViolations);
       app.caption.retell = retell;
       app.lab?.pauseOn("violation", app.settings.values.stopAtViolation);
     };

@@ -4,20 +4,35 @@ import { html, nothing, render } from "lit-html";
 import { live } from "lit-html/directives/live.js";
 import { linkTo } from "../../app/address/address.ts";
 import { Part } from "../../app/elements/part.ts";
-import { t } from "../../base/language.ts";
+import { language, t } from "../../base/language.ts";
 import { unbroken } from "../../base/words.ts";
-import type { Lab, Suggestion } from "../../netsplit.js";
+import type { Lab, Lang, Suggestion } from "../../netsplit.js";
 import { Showing } from "./showing.ts";
 
-class Suggestions extends Part {
-  #system = "";
-  #chosen = 0;
-  #showing: Showing | null = null;
+type Films = {
+  system: string;
+  chosen: number;
+  showing: Showing | null;
   /** What the chosen suggestion has shown: first without its remedy, and then with it. */
-  #results: string[] = [];
+  results: string[];
   /** The lab of the latest film. */
-  #labOfResults: Lab | null = null;
+  labOfResults: Lab | null;
+  /** The language of the results and of the film that is showing. */
+  language: Lang;
+};
 
+const noFilms = (): Films => ({ system: "", chosen: 0, showing: null, results: [], labOfResults: null, language: language() });
+
+/** This outlives the element, which a change of language replaces. */
+let films = noFilms();
+
+function forgetFilmsUnlessShown() {
+  if (document.querySelector("netsplit-suggestion")) return;
+  films.showing?.leave();
+  films = noFilms();
+}
+
+class Suggestions extends Part {
   setUp() {
     this.on(["open"], () => this.#opened());
     this.on(["moment"], () => this.#follow());
@@ -25,58 +40,71 @@ class Suggestions extends Part {
   }
 
   tearDown() {
-    this.#showing?.leave();
+    queueMicrotask(forgetFilmsUnlessShown);
   }
 
   #opened() {
     const system = this.app.run.playground?.system ?? "";
-    if (system !== this.#system) this.#choose(0);
+    if (system !== films.system) this.#choose(0);
     // Results describe the film on screen, and no later run.
-    else if (this.app.lab !== this.#labOfResults) this.#results = [];
-    this.#system = system;
+    else if (this.app.lab !== films.labOfResults) films.results = [];
+    films.system = system;
+    if (films.language !== language()) this.#translate();
     this.#draw();
   }
 
+  /** Only a rehearsal has a film's texts, so each film is rehearsed again. */
+  #translate() {
+    const { run, caption } = this.app;
+    const { showing, results, chosen } = films;
+    const suggestion = run.playground?.demonstrations[chosen];
+    films.language = language();
+    if (!suggestion) return;
+    const rehearse = (hasRemedy: boolean) => caption.accept(run.need().rehearse(suggestion.id, hasRemedy))?.value;
+    films.results = results.map((result, n) => rehearse(n > 0)?.result ?? result);
+    if (showing) showing.rehearsal = rehearse(results.length > 0) ?? showing.rehearsal;
+  }
+
   #choose(index: number) {
-    this.#showing?.leave();
-    this.#showing = null;
-    this.#chosen = index;
-    this.#results = [];
+    films.showing?.leave();
+    films.showing = null;
+    films.chosen = index;
+    films.results = [];
     this.#draw();
   }
 
   #follow() {
-    const showing = this.#showing;
+    const showing = films.showing;
     if (!showing || !this.app.lab) return;
     showing.follow();
     if (showing.state === "done") {
-      this.#results.push(showing.rehearsal.result);
-      if (this.app.run.playground?.demonstrations[this.#chosen]?.remedy) this.dispatchEvent(new Event("needs-panel"));
+      films.results.push(showing.rehearsal.result);
+      if (this.app.run.playground?.demonstrations[films.chosen]?.remedy) this.dispatchEvent(new Event("needs-panel"));
     }
-    if (showing.state === "done" || showing.state === "left") this.#showing = null;
+    if (showing.state === "done" || showing.state === "left") films.showing = null;
     this.#draw();
   }
 
   /** The label of the remedy, once the failure has been shown. */
   #dueRemedy({ remedy }: Suggestion) {
-    return this.#results.length === 1 ? remedy : null;
+    return films.results.length === 1 ? remedy : null;
   }
 
   #show(suggestion: Suggestion) {
     const remedy = this.#dueRemedy(suggestion);
     const rehearsal = this.app.caption.accept(this.app.run.need().rehearse(suggestion.id, remedy !== null));
     if (!rehearsal) return;
-    if (!remedy) this.#results = [];
-    this.#showing?.leave();
-    this.#showing = new Showing(this.app, rehearsal.value);
-    void this.#showing.start(remedy ? `${remedy}.` : suggestion.question);
-    this.#labOfResults = this.app.lab;
+    if (!remedy) films.results = [];
+    films.showing?.leave();
+    films.showing = new Showing(this.app, rehearsal.value);
+    void films.showing.start(remedy ? `${remedy}.` : suggestion.question);
+    films.labOfResults = this.app.lab;
     this.dispatchEvent(new Event("needs-picture"));
   }
 
   #draw() {
     const all = this.app.run.playground?.demonstrations ?? [];
-    const suggestion = all[this.#chosen];
+    const suggestion = all[films.chosen];
     this.hidden = !suggestion || !this.app.run.limits.isFree;
     if (!suggestion) return;
     const label = this.#dueRemedy(suggestion) ?? t("Show me");
@@ -93,15 +121,15 @@ class Suggestions extends Part {
 
   #menu(all: Suggestion[]) {
     const choose = ({ target }: Event) => this.#choose((target as HTMLSelectElement).selectedIndex);
-    const options = all.map(({ title }, n) => html`<option .selected=${live(n === this.#chosen)}>${title}</option>`);
+    const options = all.map(({ title }, n) => html`<option .selected=${live(n === films.chosen)}>${title}</option>`);
     return html`<select aria-label=${t("Try this")} @change=${choose}>${options}</select>`;
   }
 
   #sentences({ question }: Suggestion) {
-    const step = this.#showing?.state === "playing" && this.#showing.step;
+    const step = films.showing?.state === "playing" && films.showing.step;
     if (step) return [step];
-    const [first, second] = this.#results;
-    if (this.#showing || !first) return [question];
+    const [first, second] = films.results;
+    if (films.showing || !first) return [question];
     return second ? [t("Before: {result}", { result: first }), t("Now: {result}", { result: second })] : [first];
   }
 

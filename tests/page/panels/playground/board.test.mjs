@@ -97,6 +97,26 @@ test("Show me plays a failure and then its remedy by keyboard, and the reader ca
   assert.deepEqual(await page.evaluate(() => document.querySelector("netsplit-lab").app.lab.plan().mutants), []);
 });
 
+test("a change of language during or after a film keeps its result and its remedy", async (t) => {
+  const { page } = await lab.visit(t, { path: "#lock/play", size: sizes.laptop, calm: true });
+  const results = page.locator(".suggestion-text");
+  const speak = async (code) => {
+    await page.locator("netsplit-header [data-key=display]").click();
+    await page.getByRole("dialog").getByRole("combobox").selectOption(code);
+    await page.locator(`:root[lang=${code}]`).waitFor();
+    await page.getByRole("dialog", { name: code === "en" ? "Display" : /^(?!Display)/ }).waitFor();
+    await page.keyboard.press("Escape");
+  };
+  await button(page, "Show me").click();
+  await speak("de");
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.time.setSpeed(20_000));
+  await page.locator("netsplit-suggestion button", { hasText: "Fencing" }).waitFor();
+  assert.doesNotMatch(await results.innerText(), /overwrote/);
+  await speak("en");
+  await button(page, "Again with fencing").waitFor();
+  assert.match(await results.innerText(), /overwrote the newer value/);
+});
+
 test("changed settings offer to repeat the reader's faults, and another clock keeps them", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft/play", size: sizes.laptop, calm: true });
   await button(page, "S3: Down").click();
