@@ -58,13 +58,15 @@ test("the search finds subjects, settings and mistyped words, by keyboard", asyn
   await page.locator("tr:target", { hasText: "check_quorum" }).waitFor();
 });
 
-test("the search says when it cannot load, and when nothing matches", async (t) => {
+test("the search says when it cannot load, when nothing matches, and when a match is weak", async (t) => {
   const { page } = await lab.visit(t, { path: "docs/index.html", started: false });
   await page.route("**/search.json", (route) => route.fulfill({ body: "Sign in to the network" }), { times: 1 });
   await page.getByRole("button", { name: "Search" }).click();
   await page.getByRole("status").getByText("could not be loaded").waitFor();
   await page.getByRole("searchbox").fill("<b>xylophone</b>");
   await page.getByRole("status").getByText("Nothing was found for “<b>xylophone</b>”").waitFor();
+  await page.getByRole("searchbox").fill("how to scale a web server");
+  await page.getByRole("status").getByText("No close match was found.").waitFor();
 });
 
 test("the sidebar folds the reference and the pages for contributors, except on their own pages", async (t) => {

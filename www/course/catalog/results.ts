@@ -24,7 +24,8 @@ export function results(host: Host, finder: Finder, query: Query, { cards, label
   const { wasm } = host.app;
   const cardsById = new Map(cards.map((card) => [card.id, card]));
   // The filters describe only scenarios.
-  const entries = finder.find(query.text, ({ id }) => !isFiltered || cardsById.has(id)).map(({ entry }) => entry);
+  const hits = finder.find(query.text, ({ id }) => !isFiltered || cardsById.has(id));
+  const entries = hits.map(({ entry }) => entry);
   const found = entries.flatMap<Card | Entry>((entry) => (isText(entry) ? entry : (cardsById.get(entry.id) ?? [])));
   const items = [...new Set([...found, ...labeled])];
   const playgrounds = wasm.course.playgrounds.filter(({ id }) => entries.some((entry) => entry.id === id));
@@ -44,7 +45,11 @@ export function results(host: Host, finder: Finder, query: Query, { cards, label
       ? html`<section class="interview"><h4>${t("Interview questions")}</h4>${questionList(host, questions)}</section>`
       : null;
   const lists = entries[0]?.kind === "question" ? [interview, grid] : [grid, interview];
-  return { count, content: html`${caveat(query)}${playgroundLinks(host, playgrounds)}${link}${lists}` };
+  const isWeak = labeled.length === 0 && hits[0]?.isWeak === true;
+  return {
+    count,
+    content: html`${caveat(query) ?? (isWeak ? weakMatch() : null)}${playgroundLinks(host, playgrounds)}${link}${lists}`,
+  };
 }
 
 /** What to say about a topic without a lesson. */
@@ -61,6 +66,8 @@ function caveat(query: Query) {
   const words = list(query.unknown.map((text) => t('"{text}"', { text })));
   return html`<p role="status">${t("Nothing was found for {words}. These results match the other words.", { words })}</p>`;
 }
+
+const weakMatch = () => html`<p role="status">${t("No close match was found. These results may not answer your question.")}</p>`;
 
 /** A term's card has its whole definition. A section opens in another tab, so that the run stays. */
 function textCard(entry: Entry, text: unknown) {

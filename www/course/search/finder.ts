@@ -13,8 +13,15 @@ import { GENERIC } from "./vocabulary.ts";
 import { type Matches, SYNONYM, WordIndex } from "./word-index.ts";
 import { sentencesOf, type Word, Words } from "./words.ts";
 
-/** `rank` comes from `Names`, and goes before `score`. */
-export type Hit = { entry: Entry; rank: number[]; score: number; comesLast: boolean };
+export type Hit = {
+  entry: Entry;
+  /** It comes from `Names`, and goes before `score`. */
+  rank: number[];
+  score: number;
+  comesLast: boolean;
+  /** Whether the entry may have the query's words only by chance. This has no effect on the order. */
+  isWeak: boolean;
+};
 
 /** How the search understands what the reader typed. */
 export type Query = {
@@ -56,6 +63,8 @@ const SENTENCE_BONUS = 1;
 /** An entry needs this share of the query, and this share of the best entry's score. */
 const COVERAGE_MIN = 0.35;
 const SCORE_MIN = 0.15;
+/** A hit is weak unless the query names it, or one of its sentences has this share of the query. */
+const SENTENCE_MIN = 0.6;
 /** The limit for hits that the query does not name. */
 const SCORED_MAX = 24;
 
@@ -167,12 +176,14 @@ export class Finder {
     // A lesson can have the words of a missing topic only by chance, whereas the manual may say that it is left out.
     if (gap && !(isInManual(entry) && this.words.mentions(entry.text, gap.phrase))) return null;
     const strength = sum(found.map(({ matches, share }) => share * (matches.get(at) ?? 0)));
-    const bonus = QUOTE_BONUS * shareOf(names.quotedIn(words), found) + SENTENCE_BONUS * this.#bestSentence(entry, found) ** 2;
+    const inOneSentence = this.#bestSentence(entry, found);
+    const bonus = QUOTE_BONUS * shareOf(names.quotedIn(words), found) + SENTENCE_BONUS * inOneSentence ** 2;
     const score = strength * coverage * (1 + bonus) * this.#weightOf(entry);
     const completed = sought.map((each) => each.completed);
-    if (isIdentifierOf(entry, text)) return { entry, score, rank: [TIER.identifier], comesLast: false };
+    if (isIdentifierOf(entry, text)) return { entry, score, rank: [TIER.identifier], comesLast: false, isWeak: false };
     const comesLast = entry.kind === "row" || (entry.kind === "reference" && names.quotedIn(completed).length === 0);
-    return { entry, score, rank: names.rank(completed), comesLast };
+    const rank = names.rank(completed);
+    return { entry, score, rank, comesLast, isWeak: rank.length === 0 && inOneSentence < SENTENCE_MIN };
   }
 
   /** The greatest share of the query that stands in one sentence or name. */

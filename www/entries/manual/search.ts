@@ -68,11 +68,12 @@ class SearchDialog {
     }
     const typed = this.#input.value.trim();
     const query = finder.read(typed);
-    const found = finder.find(typed).map(({ entry }) => entry);
+    const hits = finder.find(typed);
+    const found = hits.map(({ entry }) => entry);
     // A reader of the manual who types a page's title wants that page.
     const pages = found.filter(({ id, title }) => id === "top" && title.toLowerCase() === query.text.toLowerCase());
     const entries = [...new Set([...pages, ...found])];
-    this.#status.textContent = summary(typed, query, entries.length);
+    this.#status.textContent = summary(typed, query, entries.length, pages.length === 0 && hits[0]?.isWeak === true);
     this.#list.replaceChildren(...entries.map((entry) => this.#item(entry, query, finder)));
   }
 
@@ -115,11 +116,12 @@ function placeOf({ kind, title, within }: Entry) {
   return within === title ? null : ` in ${within}`;
 }
 
-function summary(typed: string, { text, unknown, gap }: Query, count: number) {
+function summary(typed: string, { text, unknown, gap }: Query, count: number, isWeak: boolean) {
   if (typed === "") return "Type a question, a subject, a setting or a scenario's id.";
   if (gap) return `The lab does not cover ${gap.topic}.`;
   if (count === 0) return `Nothing was found for “${typed}”.`;
   if (unknown.length > 0) return `Nothing was found for “${unknown.join("”, “")}”. These results match the other words.`;
+  if (isWeak) return "No close match was found. These results may not answer your question.";
   const results = count === 1 ? "1 result" : `${count} results`;
   return text === typed ? results : `${results} for “${text}”`;
 }

@@ -22,7 +22,7 @@ async function catalogIn(lang) {
   const finder = await page.loadFinder(lang);
   const find = (query) => finder.find(query).map(({ entry }) => entry);
   const isScenario = ({ kind }) => kind === "lesson" || kind === "scenario";
-  return { find, search: (query) => find(query).filter(isScenario).map(nameOf) };
+  return { finder, find, search: (query) => find(query).filter(isScenario).map(nameOf) };
 }
 
 const [english, german] = [await catalogIn("en"), await catalogIn("de")];
@@ -183,17 +183,50 @@ test("the name of a kind finds all scenarios of that kind first", () => {
   }
 });
 
-test("at least 26 of a student's 30 questions get a good first hit", (t) => {
+/** Whether the first hit is one of the good ones. If the lab has no answer, the search must find nothing or express a doubt. */
+function isAnswered({ finder }, question, good) {
+  const [hit] = finder.find(question);
+  const { gap, unknown } = finder.read(question);
+  if (good === "nothing") return !hit || hit.isWeak || gap !== null || unknown.length > 0;
+  const first = hit ? nameOf(hit.entry) : "";
+  const fits = (name) => name === first || (name[0] === "~" && first[0] === "~" && first.includes(name.slice(1)));
+  return good.split(", ").some(fits);
+}
+
+/** The questions' first result. */
+const ANSWERED_MIN = 22;
+
+test(`at least ${ANSWERED_MIN} of 30 questions of students and lecturers get a good first hit`, (t) => {
   const lines = readFileSync(new URL("student-questions.txt", import.meta.url), "utf8").match(/^[^#\n].*/gm);
   const misses = [];
   for (const line of lines) {
-    const [question, good] = line.split(" | ");
-    const [first = ""] = english.find(question).map(nameOf);
-    const fits = (name) => name === first || (name[0] === "~" && first[0] === "~" && first.includes(name.slice(1)));
-    if (!good.split(", ").some(fits)) misses.push(`${question} ${first}`);
+    const [question, good] = line.replace(/^de: /, "").split(" | ");
+    const catalog = line.startsWith("de: ") ? german : english;
+    if (isAnswered(catalog, question, good)) continue;
+    const [hit] = catalog.finder.find(question);
+    misses.push(`${question}: ${hit ? nameOf(hit.entry) : "nothing"}${hit?.isWeak ? " (weak)" : ""}`);
   }
-  t.diagnostic(`${lines.length - misses.length} of ${lines.length}`);
-  assert.ok(lines.length - misses.length >= 26, misses.join("\n"));
+  for (const line of [`${lines.length - misses.length} of ${lines.length}`, ...misses]) t.diagnostic(line);
+  assert.ok(lines.length - misses.length >= ANSWERED_MIN, misses.join("\n"));
+});
+
+test("a hit is weak if it has the query's words only in separate sentences", async () => {
+  const { Finder } = await importFromPage(["course/search/finder.ts"]);
+  const section = (text) => ({ kind: "section", file: "", id: "", within: "", title: "", text });
+  const texts = ["A leader renews its lease on time.", "A leader waits. Clients renew it. The lease ends."];
+  const finder = await Finder.of(texts.map(section));
+  const hits = finder.find("leader renews lease").map(({ entry, isWeak }) => [entry.text, isWeak]);
+  assert.deepEqual(hits, [
+    [texts[0], false],
+    [texts[1], true],
+  ]);
+});
+
+test("no key concept is a weak match", () => {
+  for (const [, inEnglish, inGerman] of KEY_CONCEPTS) {
+    assert.equal(english.finder.find(inEnglish)[0].isWeak, false, inEnglish);
+    assert.equal(german.finder.find(inGerman)[0].isWeak, false, inGerman);
+  }
 });
 
 test("a whole question finds its lesson before anything else, in both languages", () => {

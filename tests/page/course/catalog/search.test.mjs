@@ -126,6 +126,18 @@ test("the results include definitions and the manual, and name a word that nothi
   await visit.assertAccessible();
 });
 
+test("a weak match says that it is one, in both languages", async (t) => {
+  for (const [locale, sentence] of [
+    ["en-US", "No close match was found."],
+    ["de-DE", "Es gibt keinen genauen Treffer."],
+  ]) {
+    const page = await openCatalog(t, locale);
+    assert.equal(await layer(page).getByText(sentence).count(), 0);
+    await search(page, "how to scale a web server");
+    await layer(page).getByText(sentence).waitFor();
+  }
+});
+
 test("the search loads on first use, tries again after a failure, and works without the manual", async (t) => {
   const { page } = await lab.visit(t, { path: "#scenarios", calm: true });
   const portal = (route) => route.fulfill({ body: "Sign in to the network" });
