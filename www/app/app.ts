@@ -97,6 +97,7 @@ export class App {
       lab: () => this.recovery.again("address"),
       recording: (left) => reopenRecording(this, left),
       branches: (left) => restoreLeftBranches(this, left),
+      stop: (stop) => this.walk.goTo(stop),
     },
   );
   readonly recovery = new Recovery(this.frames, this.run, this.look, this.address, this.wasm, this.runs, this.navigation);

@@ -1,10 +1,35 @@
-/** Changes the browser's history. Safari throws after 100 changes within some seconds, which a held key can reach. */
+/**
+ * Changes the browser's history. Safari throws after 100 changes within some seconds, which a held key can reach.
+ *
+ * While a menu or dialog is open, the page stands on an *extra entry*: a copy of the current one, which Back can use up. The rest
+ * of the page does not know of it. Whatever it writes there is written again when the extra entry is left.
+ */
+
+import { withoutPunctuation } from "./link-punctuation.ts";
+import { tracked } from "./settled.ts";
+
+type State = object | null;
+type Entry = { state: State; url: string };
+
+/** How the page came to an entry: by Back from the extra entry, by any other navigation, or by a step of its own. */
+type Arrival = "back" | "navigation" | "own";
 
 const RETRY_MS = 1000;
 
 let retry: ReturnType<typeof setTimeout> | undefined;
+/** The extra entry, while the page is on it. `entries` has the page's own entry, and those that it has pushed since. */
+let extra: { id: number; entries: Entry[] } | null = null;
+/** The id of the extra entry that was left last. A page cannot delete an entry, so Forward still leads there. */
+let abandonedId: number | null = null;
+/** What waits until the page's own step back has ended. Null while there is none. */
+let waiting: (() => void)[] | null = null;
 
-function change(method: "pushState" | "replaceState", state: unknown, url?: string | URL) {
+/** An embed shares the history of its host page, so it never adds an entry. */
+export const isEmbed = () => "embed" in document.documentElement.dataset;
+
+const currentEntry = (): Entry => ({ state: { ...history.state, extraId: undefined }, url: location.href });
+
+function change(method: "pushState" | "replaceState", state: State, url?: string | URL) {
   clearTimeout(retry);
   try {
     history[method](state, "", url);
@@ -15,13 +40,105 @@ function change(method: "pushState" | "replaceState", state: unknown, url?: stri
 }
 
 /** Returns false if the browser refuses. */
-export const pushEntry = (state: unknown, url?: string) => change("pushState", state, url);
+export function pushEntry(state: State, url = location.href): boolean {
+  if (!extra && !isEmbed()) return change("pushState", state, url);
+  extra?.entries.push(currentEntry());
+  return replaceEntry(state, url);
+}
 
 /** Returns false if the browser refuses. */
-export const replaceEntry = (state: unknown, url: string | URL) => change("replaceState", state, url);
+export function replaceEntry(state: State, url: string | URL): boolean {
+  if (!extra) return change("replaceState", state, url);
+  const isChanged = change("replaceState", { ...state, extraId: extra.id }, url);
+  extra.entries.splice(-1, 1, currentEntry());
+  return isChanged;
+}
 
 /** For an address that follows what the page already shows. A refused change is repeated until another one replaces it. */
-export function updateEntry(state: unknown, url: string | URL) {
+export function updateEntry(state: State, url: string | URL) {
   const { href } = location;
   if (!replaceEntry(state, url)) retry = setTimeout(() => location.href === href && updateEntry(state, url), RETRY_MS);
+}
+
+/** Navigates to a hash, as a link does. */
+export function visitHash(hash: string) {
+  if (waiting) waiting.push(() => visitHash(hash));
+  else if (extra || isEmbed()) location.replace(new URL(hash, location.href));
+  else location.hash = hash;
+}
+
+/** Goes back by some of the page's own entries. */
+export function goBack(steps = 1) {
+  if (!extra && !waiting) return stepBack(steps);
+  keepExtraEntry(false);
+  waiting?.push(() => goBack(steps));
+}
+
+function stepBack(steps: number) {
+  void tracked(new Promise<void>((arrived) => (waiting = [arrived])));
+  history.go(-steps);
+}
+
+/** Removes the punctuation that a chat program has added to the address. */
+export function tidyAddress() {
+  const hash = withoutPunctuation(location.hash);
+  if (hash !== location.hash) replaceEntry(history.state, new URL(hash, location.href));
+}
+
+/** Adds or leaves the extra entry. It does nothing during a step back, so call it again after each arrival. */
+export function keepExtraEntry(isWanted: boolean) {
+  // In a frame, a step back could move the host page.
+  if (waiting || isEmbed() || window !== top) return;
+  if (isWanted && !extra) addExtraEntry();
+  else if (!isWanted && extra) stepBack(1);
+}
+
+function addExtraEntry() {
+  const id = Math.random();
+  const entry = currentEntry();
+  // Otherwise, leaving the extra entry would undo the scrolling that a menu's item has caused.
+  history.scrollRestoration = "manual";
+  const isMarked = change("replaceState", { ...entry.state, belowExtraId: id });
+  if (isMarked) change("pushState", { ...entry.state, extraId: id });
+  if (history.state?.extraId === id) extra = { id, entries: [entry] };
+}
+
+/** Call this before anything else listens to `popstate`, because it hides the steps to and from the extra entry. */
+export function followArrivals(onArrival: (arrival: Arrival) => void) {
+  // The page may have been reloaded on the extra entry.
+  if (history.state?.extraId) extra = { id: history.state.extraId, entries: [currentEntry()] };
+  tidyAddress();
+  addEventListener("popstate", (event) => {
+    const jobs = waiting;
+    waiting = null;
+    const arrival = arrive(event);
+    for (const job of jobs ?? []) job();
+    onArrival(jobs ? "own" : arrival);
+  });
+}
+
+function arrive(event: PopStateEvent): Arrival {
+  const { extraId, belowExtraId } = event.state ?? {};
+  const left = extra;
+  extra = null;
+  if (left && belowExtraId === left.id) {
+    event.stopImmediatePropagation();
+    abandonedId = left.id;
+    writeAgain(left.entries);
+    return "back";
+  }
+  if (extraId === abandonedId) {
+    event.stopImmediatePropagation();
+    stepBack(1);
+    return "own";
+  }
+  // The reader has typed an address while a dialog was open. The extra entry is then an ordinary one.
+  if (extraId) replaceEntry(currentEntry().state, location.href);
+  tidyAddress();
+  return "navigation";
+}
+
+function writeAgain([own, ...pushed]: Entry[]) {
+  if (own) updateEntry(own.state, own.url);
+  for (const { state, url } of pushed) pushEntry(state, url);
 }

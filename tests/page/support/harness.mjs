@@ -28,6 +28,7 @@ import { promisify } from "node:util";
 import { gzip } from "node:zlib";
 import { findBrowser } from "../../../scripts/testing/browsers.mjs";
 import { limitFrameRate } from "./frame-rate.mjs";
+import { historyAtRest } from "./reading.mjs";
 
 const require = createRequire(import.meta.url);
 // An `import` would first scan Playwright's bundles for exports, which takes half a second in every test file.
@@ -237,10 +238,22 @@ function newLaboratory() {
       if (!options.clock) await page.addInitScript(limitFrameRate);
       await options.prepare?.(visit.page);
       await visit.page.goto(new URL(path, site.url).href);
+      navigateAtRest(page);
       if (started) await visit.started();
       return visit;
     },
   };
+}
+
+/** Lets the browser's buttons wait for the page's own step in the history, as they do in a person's hand. */
+function navigateAtRest(page) {
+  for (const name of ["goto", "reload", "goBack", "goForward"]) {
+    const navigate = page[name].bind(page);
+    page[name] = async (...args) => {
+      await historyAtRest(page);
+      return navigate(...args);
+    };
+  }
 }
 
 /** The bundles of dialogs, tabs and diagrams. */

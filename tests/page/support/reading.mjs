@@ -63,7 +63,20 @@ export async function until(page, read, wanted) {
 export const cursorWhere = (page, wanted) => until(page, () => cursor(page), wanted);
 
 /** @param hash goes there without loading the page again */
-export const go = (page, hash) => page.evaluate((hash) => void (location.hash = hash), hash);
+export async function go(page, hash) {
+  await historyAtRest(page);
+  await page.evaluate((hash) => void (location.hash = hash), hash);
+}
+
+/**
+ * Waits until the page has left the history entry of a menu or dialog that has just closed. That takes a few milliseconds, in
+ * which only a test can navigate.
+ */
+export async function historyAtRest(page) {
+  const isAtRest = () =>
+    !history.state?.extraId || document.querySelector("dialog[open]:not([data-addressed]), [popover=auto]:popover-open") !== null;
+  if (!(await page.evaluate(isAtRest))) await page.waitForFunction(isAtRest);
+}
 
 /** @param scenario waits until it is open */
 export async function opens(page, scenario) {

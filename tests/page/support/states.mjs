@@ -5,7 +5,7 @@
  */
 
 import { playToEnding } from "./drag.mjs";
-import { holdAtStep, opens, pressAction, pressInHeader, pressInTimeBar, settled } from "./reading.mjs";
+import { go, holdAtStep, opens, pressAction, pressInHeader, pressInTimeBar, settled } from "./reading.mjs";
 
 const pressEscape = (page) => page.keyboard.press("Escape");
 
@@ -318,7 +318,7 @@ export const states = [
   {
     name: "notice",
     enter: async (page) => {
-      await page.evaluate(() => void (location.hash = "#raft/split-vote?speed=fast&color=blue"));
+      await go(page, "#raft/split-vote?speed=fast&color=blue");
       await page.locator("netsplit-notice").waitFor();
     },
     leave: async (page) => {
@@ -329,7 +329,7 @@ export const states = [
   {
     name: "two runs",
     enter: async (page) => {
-      await page.evaluate(() => void (location.hash = "#store/one-partition"));
+      await go(page, "#store/one-partition");
       await page.getByRole("button", { name: "AP store", exact: true }).click();
       await page.locator("netsplit-titles [data-focus]", { hasText: "AP store" }).waitFor();
     },
@@ -337,7 +337,7 @@ export const states = [
   {
     name: "invitation to drag",
     enter: async (page) => {
-      await page.evaluate(() => void (location.hash = "#lock/pause-unfenced"));
+      await go(page, "#lock/pause-unfenced");
       await opens(page, "lock/pause-unfenced");
       await playToEnding(page);
       await page.locator("netsplit-flags > .handle").waitFor();
@@ -361,7 +361,7 @@ export const states = [
   {
     name: "regions",
     enter: async (page) => {
-      await page.evaluate(() => void (location.hash = "#region"));
+      await go(page, "#region");
       await page.getByRole("button", { name: "Skew a clock…", exact: true, includeHidden: true }).waitFor({ state: "attached" });
     },
   },
@@ -369,7 +369,7 @@ export const states = [
   {
     name: "paxos",
     enter: async (page) => {
-      await page.evaluate(() => void (location.hash = "#paxos/proposer-crashes"));
+      await go(page, "#paxos/proposer-crashes");
       await page
         .getByRole("button", { name: "Propose a value…", exact: true, includeHidden: true })
         .waitFor({ state: "attached" });
@@ -395,14 +395,14 @@ export const states = [
   {
     name: "slots",
     enter: async (page) => {
-      await page.evaluate(() => void (location.hash = "#paxos/fill-a-hole"));
+      await go(page, "#paxos/fill-a-hole");
       await page.locator("#view-slots[aria-selected=true]").waitFor();
     },
   },
   {
     name: "menu of servers",
     enter: async (page) => {
-      await page.evaluate(() => void (location.hash = "#raft/replace-a-server"));
+      await go(page, "#raft/replace-a-server");
       await page.locator("netsplit-stage [role=option]", { hasText: "S4: spare" }).waitFor({ state: "attached" });
       await pressAction(page, "Servers…");
       await page.getByRole("menu", { name: "Servers" }).waitFor();
@@ -421,7 +421,7 @@ export const states = [
   {
     name: "search result",
     enter: async (page) => {
-      await page.evaluate(() => void (location.hash = "#raft/search-for-two-leaders"));
+      await go(page, "#raft/search-for-two-leaders");
       await page.locator(".steps", { hasText: "Search every order of events" }).waitFor({ state: "attached" });
       await page.evaluate(() => document.querySelector("netsplit-lab").app.searchLesson.press());
       await page.locator(".search-result li button").nth(4).click();
@@ -456,7 +456,7 @@ export const states = [
   {
     name: "flow",
     enter: async (page) => {
-      await page.evaluate(() => void (location.hash = "#bus"));
+      await go(page, "#bus");
       await page.locator("#view-flow[aria-selected=true]").waitFor();
       await page.evaluate(() => document.querySelector("netsplit-lab").app.time.seekTime(1e6));
     },
@@ -482,7 +482,7 @@ export const states = [
   {
     name: "dialog choose a traitor",
     enter: async (page) => {
-      await page.evaluate(() => void (location.hash = "#pbft"));
+      await go(page, "#pbft");
       await pressAction(page, "Choose a traitor…");
       await page.getByRole("radio", { name: /^Show two faces/ }).check();
     },
@@ -523,7 +523,7 @@ export const states = [
   {
     name: "exercise task",
     enter: async (page) => {
-      await page.evaluate(() => void (location.hash = "#own/echo"));
+      await go(page, "#own/echo");
       await page.locator(".exercise-goal").waitFor();
     },
   },

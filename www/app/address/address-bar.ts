@@ -1,10 +1,11 @@
 /** Reads and writes the part of the URL that names the open run and its view. */
 
 import type { Settings } from "../../base/preferences.ts";
-import { pushEntry, replaceEntry, updateEntry } from "../../base/session-history.ts";
+import { isEmbed, pushEntry, replaceEntry, updateEntry } from "../../base/session-history.ts";
 import { isLinkable, type Look } from "../run/look.ts";
 import type { OpenRun } from "../run/run.ts";
 import { formatLook, type LookQuery, type Problem, parseLook } from "./address.ts";
+import { textNow } from "./link.ts";
 
 export const asksToHideAnswers = () => parseLook(location.search).look.answers === "0";
 
@@ -72,6 +73,14 @@ export class AddressBar {
     const state = { ...history.state, ...mark };
     if (search === location.search && state.run === history.state?.run && state.since === history.state?.since) return;
     updateEntry(state, `${location.pathname}${search}${location.hash}`);
+  }
+
+  /** Gives the run that has just opened a new history entry. If it came from a walkthrough, Back returns to that stop. */
+  pushRun() {
+    const link = this.run.kept?.link;
+    if (!link || !this.addressed || isEmbed()) return;
+    replaceEntry({ ...history.state, stop: this.run.playground?.from_stop ?? undefined }, location.href);
+    this.enterLink(textNow(link), { state: null, push: true });
   }
 
   /** Sets the URL to the open run's link. `push` creates a new history entry. */

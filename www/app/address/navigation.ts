@@ -3,7 +3,7 @@
 import { type Module, moduleOf } from "../../base/download/modules.ts";
 import { t } from "../../base/language.ts";
 import type { Settings } from "../../base/preferences.ts";
-import { pushEntry, replaceEntry } from "../../base/session-history.ts";
+import { pushEntry, replaceEntry, visitHash } from "../../base/session-history.ts";
 import { tracked } from "../../base/settled.ts";
 import { refusal } from "../../base/words.ts";
 import type { Frames } from "../frames.ts";
@@ -33,6 +33,7 @@ import {
   parseAddress,
 } from "./address.ts";
 import type { AddressBar } from "./address-bar.ts";
+import { closeMenus, followBackButton } from "./back-button.ts";
 import { packedOf } from "./link.ts";
 import { type Left, leftAt } from "./reload.ts";
 
@@ -44,7 +45,12 @@ type Restore = {
   recording(left: Left): Promise<boolean>;
   /** The branches from before a reload. */
   branches(left: Left): Promise<unknown>;
+  /** The stop of a walkthrough at which the reader left it. */
+  stop(stop: number): void;
 };
+
+/** What `AddressBar` notes in a history entry. */
+type EntryState = { since?: number; run?: number; stop?: number };
 
 export class Navigation {
   /** Shows the second branch of an address beside the first. The entry point provides it. */
@@ -64,10 +70,21 @@ export class Navigation {
     private readonly runs: Runs,
     private readonly restore: Restore,
   ) {
+    followBackButton();
+    this.#closeMenusWithRun();
     // `hashchange` would miss entries whose queries differ.
     addEventListener("popstate", ({ state }) => void tracked(this.#follow(state)));
     // A link to another run must not reload the page, even if the query has changed.
     document.addEventListener("click", (event) => this.#followLink(event));
+  }
+
+  /** A menu's items belong to the run in which it was opened. */
+  #closeMenusWithRun() {
+    let shown: number | null = null;
+    this.frames.on(["open"], () => {
+      if (shown !== null && shown !== this.run.n) closeMenus();
+      if (this.run.lab) shown = this.run.n;
+    });
   }
 
   /** Opens the URL's run, unless `openFirst` opens another, and applies the URL's view settings. */
@@ -94,7 +111,7 @@ export class Navigation {
    * Follows a new history entry or hash. The view settings in the query apply only if this page wrote them for this run,
    * because editing just the hash leaves those of the previous run in place.
    */
-  async #follow(state: { since?: number; run?: number } | null) {
+  async #follow(state: EntryState | null) {
     const { look } = this.address.readLook();
     const { hash } = location;
     const address = this.address.opened;
@@ -106,7 +123,9 @@ export class Navigation {
     if (kept || n === this.run.n) this.address.opened = hash;
     if (n === this.run.n) return void (this.address.hash = hash);
     await (kept ? this.runs.backTo(kept, hash) : this.openAddress());
-    if (state?.since && this.address.addressed && hash === location.hash) await this.#lookAt(look);
+    if (!this.address.addressed || hash !== location.hash) return;
+    if (state?.stop !== undefined) this.restore.stop(state.stop);
+    if (state?.since) await this.#lookAt(look);
   }
 
   /** Applies the view settings that depend on the run. */
@@ -135,7 +154,7 @@ export class Navigation {
   }
 
   #go(hash: string) {
-    if (hash !== location.hash) location.hash = hash;
+    if (hash !== location.hash) visitHash(hash);
     else if (!isOverlay(hash)) void tracked(this.openAddress());
   }
 

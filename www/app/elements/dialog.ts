@@ -8,14 +8,21 @@ import { pageUrl } from "../../base/download/files.ts";
 import { t } from "../../base/language.ts";
 import { icon } from "../../ui/icons.ts";
 import { fragment } from "../../ui/templates.ts";
+import { followLayers } from "../address/back-button.ts";
 import type { App } from "../app.ts";
 import type { LabRoot } from "./root.ts";
 
-/** @param options `layer` makes the dialog cover the page */
+type Options = {
+  /** Whether the dialog covers the page. */
+  layer?: boolean;
+  /** Whether the dialog belongs to the current address. Back then leaves that address, instead of only closing the dialog. */
+  isAddressed?: boolean;
+};
+
 export function openDialog(
   title: string,
   content: (close: () => void) => TemplateResult | (TemplateResult | Node | string)[],
-  { layer = false }: { layer?: boolean } = {},
+  { layer = false, isAddressed = false }: Options = {},
 ) {
   // Avoid a duplicate if the dialog is requested twice.
   for (const open of document.querySelectorAll("dialog")) if (open.querySelector("h2")?.textContent === title) open.close();
@@ -29,6 +36,7 @@ export function openDialog(
   };
   const dialog = appendDialog(title, content(close), close);
   dialog.classList.toggle("layer", layer);
+  dialog.toggleAttribute("data-addressed", isAddressed);
   dialog.addEventListener("close", () => {
     goOn();
     stop?.();
@@ -47,7 +55,7 @@ export function openDialog(
 
 let opened = 0;
 
-/** Adds a closed dialog with its title and close button to the page. */
+/** Adds a closed dialog with its title and close button to the page. The caller must show it at once. */
 export function appendDialog(title: string, content: unknown, close: () => void): HTMLDialogElement {
   const id = `dialog-title-${(opened += 1)}`;
   const body = html`
@@ -62,6 +70,8 @@ export function appendDialog(title: string, content: unknown, close: () => void)
   dialog.setAttribute("aria-labelledby", id);
   render(body, dialog);
   document.querySelector("netsplit-lab")?.append(dialog);
+  queueMicrotask(followLayers);
+  dialog.addEventListener("close", followLayers);
   return dialog;
 }
 

@@ -22,7 +22,7 @@ export async function waitInDialog<T>(job: Promise<T>, download: Download): Prom
       ];
     };
     timer = setTimeout(async () => {
-      openDialog(t("Loading the lab"), content).addEventListener("close", () => done(null));
+      openDialog(t("Loading the lab"), content, { isAddressed: true }).addEventListener("close", () => done(null));
       if (!download.hasFailed) await download.failure();
       // The host may have a newer version by now, whose module does not fit this page.
       await keepOffline();

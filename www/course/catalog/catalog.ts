@@ -13,7 +13,7 @@ import { sentenceOf } from "../../app/elements/notice.ts";
 import { onProgress } from "../../app/progress/progress.ts";
 import { setText } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
-import { pushEntry, replaceEntry, updateEntry } from "../../base/session-history.ts";
+import { goBack, pushEntry, replaceEntry, updateEntry } from "../../base/session-history.ts";
 import { tracked } from "../../base/settled.ts";
 import { courseParts } from "../on-demand.ts";
 import { focusNextRun } from "../run-focus.ts";
@@ -68,7 +68,7 @@ class Catalogue implements Host {
       ${lineIcon(SEARCH_ICON)}${this.#search}
     </form>`;
     const content = html`${this.#status}${form}${this.#wrong}<netsplit-download></netsplit-download>${this.#place}`;
-    this.#dialog = openDialog(t("Course"), () => content, { layer: true });
+    this.#dialog = openDialog(t("Course"), () => content, { layer: true, isAddressed: true });
     const follow = () => (isCatalogue(location.hash) ? this.#read() : this.close());
     addEventListener("popstate", follow);
     const stops = [app.on(["open"], () => this.draw()), onProgress(() => this.draw())];
@@ -144,14 +144,14 @@ class Catalogue implements Host {
   #backToCourse(event: MouseEvent) {
     if (isForBrowser(event)) return;
     event.preventDefault();
-    if (cameFromCourse()) return history.back();
+    if (cameFromCourse()) return goBack();
     replaceEntry(history.state, CATALOGUE);
     this.#read();
   }
 
   #returnToRun() {
     const { opened } = this.app.address;
-    if (history.state?.over === opened) history.go(cameFromCourse() ? -2 : -1);
+    if (history.state?.over === opened) goBack(cameFromCourse() ? 2 : 1);
     else replaceEntry(null, `${location.pathname}${location.search}${opened}`);
   }
 
@@ -161,7 +161,7 @@ class Catalogue implements Host {
     if (!cameFromCourse()) return this.#open(id);
     // Leave the section's history entry first.
     addEventListener("popstate", () => this.#open(id), { once: true });
-    history.back();
+    goBack();
   }
 
   /** Replaces the catalog's history entry, so that Back returns to the previous run. The focus moves to the question. */
