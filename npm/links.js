@@ -1,11 +1,13 @@
 // Converts between runs and the text of links, with the page's own encoder. links.d.ts documents the functions.
 import { Lab } from "../dist/netsplit.js";
 import { packedOf, textOf } from "../www/app/address/link.ts";
+import { withoutPunctuation } from "../www/base/link-punctuation.ts";
 
 export async function openLink(text, options) {
   if (typeof text !== "string") return failure("link-text", "text", "This is not a link to a run.", "Pass the link as a string.");
   // As on the command line, the page's address and the `#` are optional.
-  const packed = await packedOf(`#${text.slice(text.indexOf("#") + 1).trim()}`);
+  const hash = `#${text.slice(text.indexOf("#") + 1).trim()}`;
+  const packed = await packedOf(withoutPunctuation(hash));
   if (!packed.ok) return { ok: false, error: packed.error };
   const opened = Lab.open({ link: packed.value }, options);
   if (!opened.ok) return opened;

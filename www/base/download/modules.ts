@@ -4,6 +4,7 @@
  */
 
 import { h } from "../dom.ts";
+import { withoutPunctuation } from "../link-punctuation.ts";
 import { systemOfLink } from "./link-system.ts";
 
 export type Module = string | null;
@@ -43,7 +44,7 @@ export function firstModule() {
 }
 
 async function chooseFirstModule(): Promise<Module> {
-  const module = await moduleOf(location.hash);
+  const module = await moduleOf(withoutPunctuation(location.hash));
   return module === null || (await isFullStored()) ? null : module;
 }
 

@@ -12,6 +12,7 @@ import { STALL_MS } from "../../base/download/attempt.ts";
 import type { Download } from "../../base/download/download.ts";
 import { IS_ONE_FILE } from "../../base/download/files.ts";
 import { preloadFirstModule } from "../../base/download/modules.ts";
+import { tidyAddress } from "../../base/session-history.ts";
 import { drawPoster } from "./poster.ts";
 import { followSlides } from "./slides.ts";
 
@@ -178,6 +179,7 @@ function nextFailure() {
   return { promise, reject };
 }
 
+tidyAddress();
 const embed = new Embed();
 followWorker();
 void embed.loaded.then(keepOffline);
