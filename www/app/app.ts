@@ -21,7 +21,7 @@
  * | `code` | The user's drafts, and the code that may run |
  */
 
-import { keepInAddress, speak, t } from "../base/language.ts";
+import { speak, t } from "../base/language.ts";
 import { Settings } from "../base/preferences.ts";
 import { tracked, unsettleOnInput } from "../base/settled.ts";
 import type { Lang } from "../netsplit.js";
@@ -155,7 +155,7 @@ export class App {
     if (!(await tracked(speak(code)))) return this.caption.say(t("The language could not be loaded."));
     await tracked(this.wasm.learn());
     this.settings.set("lang", code);
-    keepInAddress();
+    this.address.writeLanguage(code);
     if (!this.lab) return;
     this.lab.setLanguage(code);
     this.run.scenario = toldOf(this.lab);

@@ -14,7 +14,6 @@ import { DownloadError, STALL_MS } from "./download/attempt.ts";
 import { fetchFile } from "./download/files.ts";
 import { firstModule, type Module } from "./download/modules.ts";
 import { stored } from "./preferences.ts";
-import { updateEntry } from "./session-history.ts";
 
 type Texts = { page: Record<string, string>; lab: Record<string, string>; rules: Record<string, string>; isPart?: boolean };
 
@@ -98,13 +97,6 @@ export function nameRegions(root: Element) {
   for (const region of root.querySelectorAll("[data-label]")) {
     region.setAttribute("aria-label", t((region as HTMLElement).dataset.label ?? ""));
   }
-}
-
-/** Keeps the language in the address: `?lang=de`. */
-export function keepInAddress() {
-  const url = new URL(location.href);
-  url.searchParams.set("lang", code);
-  updateEntry(history.state, url);
 }
 
 /** The language from the URL, else the user's setting, else the browser's. */

@@ -80,7 +80,7 @@ function stepBack(steps: number) {
 }
 
 /** Removes the punctuation that a chat program has added to the address. */
-export function tidyAddress() {
+function tidyAddress() {
   const hash = withoutPunctuation(location.hash);
   if (hash !== location.hash) replaceEntry(history.state, new URL(hash, location.href));
 }

@@ -31,6 +31,11 @@ test("a shared run and a playground open after punctuation, in a new tab, in the
   }
 });
 
+test("an embed shows its scenario's poster after punctuation", async (t) => {
+  const { page } = await lab.visit(t, { path: "embed.html#raft/split-vote.", started: false });
+  await page.locator(".poster").getByRole("heading", { name: "A split vote" }).waitFor();
+});
+
 test("a track's link opens after punctuation", async (t) => {
   const { linkOfTrack } = await importFromPage(["app/progress/own-track-link.ts"]);
   const hash = await linkOfTrack({ title: "Week 3", items: ["raft/split-vote"] });

@@ -2,6 +2,7 @@
 
 import type { Settings } from "../../base/preferences.ts";
 import { isEmbed, pushEntry, replaceEntry, updateEntry } from "../../base/session-history.ts";
+import type { Lang } from "../../netsplit.js";
 import { isLinkable, type Look } from "../run/look.ts";
 import type { OpenRun } from "../run/run.ts";
 import { formatLook, type LookQuery, type Problem, parseLook } from "./address.ts";
@@ -73,6 +74,13 @@ export class AddressBar {
     const state = { ...history.state, ...mark };
     if (search === location.search && state.run === history.state?.run && state.since === history.state?.since) return;
     updateEntry(state, `${location.pathname}${search}${location.hash}`);
+  }
+
+  /** Keeps the language in the URL: `?lang=de`. */
+  writeLanguage(code: Lang) {
+    const url = new URL(location.href);
+    url.searchParams.set("lang", code);
+    updateEntry(history.state, url);
   }
 
   /** Gives the run that has just opened a new history entry. If it came from a walkthrough, Back returns to that stop. */

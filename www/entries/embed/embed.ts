@@ -12,13 +12,13 @@ import { STALL_MS } from "../../base/download/attempt.ts";
 import type { Download } from "../../base/download/download.ts";
 import { IS_ONE_FILE } from "../../base/download/files.ts";
 import { preloadFirstModule } from "../../base/download/modules.ts";
-import { tidyAddress } from "../../base/session-history.ts";
+import { withoutPunctuation } from "../../base/link-punctuation.ts";
 import { drawPoster } from "./poster.ts";
 import { followSlides } from "./slides.ts";
 
 export class Embed {
   readonly poster;
-  options = readOptions(location.search, location.hash);
+  options = readOptions(location.search, withoutPunctuation(location.hash));
   /** Null until loaded. */
   app: App | null = null;
   #loading: Promise<App> | null = null;
@@ -179,7 +179,6 @@ function nextFailure() {
   return { promise, reject };
 }
 
-tidyAddress();
 const embed = new Embed();
 followWorker();
 void embed.loaded.then(keepOffline);
