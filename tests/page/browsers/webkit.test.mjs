@@ -94,6 +94,17 @@ describe("in WebKit", { skip }, () => {
     await page.until(() => document.querySelector("netsplit-board [aria-pressed=true]") !== null);
   });
 
+  test("Back closes a dialog, and its close button takes its history entry back", async () => {
+    await openLab("#raft/split-vote");
+    for (const close of [() => page.evaluate(() => history.back()), () => page.click(".dialog-head button")]) {
+      await page.click("netsplit-header [data-key=display]");
+      await page.until(() => Boolean(history.state?.extraId));
+      await close();
+      await page.until(() => !document.querySelector("dialog") && !history.state?.extraId);
+      assert.equal(await page.evaluate(() => location.hash), "#raft/split-vote");
+    }
+  });
+
   test("the catalog opens from its address, which catches up after more changes than WebKit allows", async () => {
     await openLab("#scenarios");
     await page.shown("dialog .entrance");
