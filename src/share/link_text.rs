@@ -42,11 +42,7 @@ pub fn read(text: &str) -> Result<Link, LinkError> {
 
 /// Decodes a link's text into its packed form.
 pub fn packed_of(text: &str) -> Result<Vec<u8>, LinkError> {
-    // A chat program may take the punctuation of a sentence for a part of the link.
-    let text = match text.trim() {
-        bare if bare.ends_with(&PREFIX[1..]) => bare,
-        text => text.trim_end_matches(['.', ',', ')']),
-    };
+    let text = text.trim();
     let text = text.find('#').map_or(text, |at| &text[at + 1..]);
     let Some(code) = text.strip_prefix(&PREFIX[1..]) else {
         if let Some(version) = text.strip_prefix('v').and_then(|text| text.split_once('.')?.0.parse::<u32>().ok()) {
@@ -57,6 +53,7 @@ pub fn packed_of(text: &str) -> Result<Vec<u8>, LinkError> {
         let hint = "A link starts with #v1. followed by letters, digits, - and _.";
         return Err(LinkError::new("link-text", "character 1", "This is not a link to a run.", hint));
     };
+    let code = without_punctuation(code);
     let length = PREFIX.len() + code.len();
     // A link with the wrong length is rejected before the rest of it is decoded.
     let head = code.get(..base64_length(STORED.len() + HEAD)).and_then(|head| unbase64(head).ok());
@@ -81,6 +78,15 @@ pub fn packed_of(text: &str) -> Result<Vec<u8>, LinkError> {
         ),
         _ => LinkError::ask_again("link-damaged", "", format!("This link of {length} characters is damaged.")),
     })
+}
+
+/// A chat program often takes the punctuation after a link for a part of it.
+fn without_punctuation(mut code: &str) -> &str {
+    const MARKS: [&str; 8] = [".", ",", ")", "%29", "%2C", "%2c", "%2E", "%2e"];
+    while let Some(rest) = MARKS.iter().find_map(|mark| code.strip_suffix(mark)) {
+        code = rest;
+    }
+    code
 }
 
 /// The length of the link's text in characters, as recorded in the header; `None` if the header is damaged or has no length.

@@ -1045,7 +1045,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("error.stopped", "The lab has stopped after an error."),
     ("error.stopped.hint", "Open it again from its link to restore the run."),
     ("error.unknown-scenario", "There is no scenario {scenario}."),
-    ("error.unknown-scenario.hint", "The catalog lists the built-in scenarios."),
+    ("error.unknown-scenario.hint", "The Course lists the built-in scenarios."),
     // Properties
     ("monotonicity.name", "Monotonicity"),
     ("monotonicity.about", "A server's term, commit index and applied index never decrease."),

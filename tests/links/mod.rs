@@ -479,7 +479,7 @@ fn a_bad_link_says_what_is_wrong_where_and_what_to_do() {
     let whole = text.len();
     let short = whole - 100;
     refused(&text[..short], "link-truncated", &format!("This link ends after {short} of {whole} characters."));
-    assert_eq!(link_text::packed_of(&format!("{text}),.")), link_text::packed_of(&text));
+    assert_eq!(link_text::packed_of(&format!("{text}%29),.")), link_text::packed_of(&text));
     refused(&format!("{text}AAAA"), "link-damaged", "but has 4 more");
     refused(&text.replacen("#v1.", "#v1.!", 1), "link-text", "Character 5 of this link, `!`");
     refused("#v1.", "link-truncated", "too early");
