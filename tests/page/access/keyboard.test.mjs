@@ -77,8 +77,8 @@ test("the actions are one stop for Tab: arrows walk them, round and round, and T
   assert.equal(await at(), "more");
   assert.equal((await cursor(page)).event, event, "no arrow was the lab's");
   // What comes and goes leaves the toolbar a stop.
-  await page.evaluate(() => document.querySelector("netsplit-lab").app.actions.act({ crash: 0 }));
-  await page.locator("[data-key=restart]").waitFor();
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.actions.act({ cut: { isolate: 0 } }));
+  await page.locator("[data-key=heal]").waitFor();
   assert.equal(await page.locator("netsplit-actions button[tabindex='0']").count(), 1);
   // What was mended last has no button any more; whoever pressed it is still in the toolbar.
   await page.evaluate(() => document.querySelector("netsplit-lab").app.actions.act({ cut: { isolate: 1 } }));
@@ -216,10 +216,7 @@ test("what is gone once it was pressed leaves the focus where one goes on", asyn
   // Nothing more can be undone.
   await press("Undo", "netsplit-time .play");
   await page.keyboard.press("Home");
-  await page.locator(".fork:enabled").waitFor({ state: "attached" });
-  await press("More", "[role=menuitem]");
-  await page.getByRole("menuitem", { name: "Fork" }).press("Enter");
-  await page.locator("netsplit-actions [data-key=more]:focus").waitFor();
+  await page.keyboard.press("f");
 
   await press("Compare…", "[role=menuitem]");
   await page.keyboard.press("Enter");

@@ -223,7 +223,7 @@ test("what a link names is text, never markup", async (t) => {
   });
   await go(page, hash);
   await cursorWhere(page, ({ text }) => text.includes("1.5"));
-  for (const tab of ["Inspect", "Events", "Properties", "Faults", "Rules"]) {
+  for (const tab of ["Inspect", "Events", "Checks", "Faults", "Rules"]) {
     if (tab === "Inspect") await page.getByRole("button", { name: "Details" }).click();
     await page.getByRole("tab", { name: tab }).click();
   }

@@ -168,7 +168,29 @@ export async function still(page, what) {
 /** Presses a button of the toolbar, or its item under More if the row leaves it out. */
 export const pressAction = (page, name) => pressFolded(page, "netsplit-actions", "[data-key=more]", name);
 
-/** The same for a button of the time bar. */
+/** Opens the tab Faults of the Details panel. */
+export async function openFaultsTab(page) {
+  if (await page.locator("netsplit-panel").isHidden()) await page.getByRole("button", { name: "Details", exact: true }).click();
+  await page.getByRole("tab", { name: "Faults", exact: true }).click();
+}
+
+/** Flips a switch of a lesson's board, such as "S2: Crashed", and closes the panel again. */
+export async function flipSwitch(page, name) {
+  await openFaultsTab(page);
+  await page.locator("netsplit-board").getByRole("button", { name }).click();
+  await page.getByRole("button", { name: "Close the details" }).click();
+}
+
+/** Chooses a view, whose tab may be under More views. */
+export async function chooseView(page, name) {
+  await drawn(page);
+  const tab = page.getByRole("tab", { name, exact: true });
+  if (await tab.isVisible()) return tab.click();
+  await page.getByRole("button", { name: "More views" }).click();
+  await page.getByRole("menuitem", { name: new RegExp(`^${name}`) }).click();
+}
+
+/** Like `pressAction`, for a button of the time bar. */
 export const pressInTimeBar = (page, name) => pressFolded(page, "netsplit-time", ".time-more", name);
 
 /** Opens the toolbar's More, and presses an item and then those of the menus that follow. */
@@ -186,7 +208,8 @@ async function pressFolded(page, row, more, name) {
   await drawn(page);
   if (await button.isVisible()) return button.click();
   await page.locator(row).locator(more).click();
-  await page.getByRole("menuitem", { name, exact: true }).click();
+  // An item's name includes its note.
+  await page.getByRole("menuitem", { name, exact: !(await button.getAttribute("aria-description")) }).click();
 }
 
 /** Presses Course, Share, Display or Help, which a small window has in a menu. */

@@ -5,7 +5,18 @@
  */
 
 import { playToEnding } from "./drag.mjs";
-import { go, holdAtStep, opens, pressAction, pressInHeader, pressInTimeBar, settled } from "./reading.mjs";
+import {
+  chooseView,
+  flipSwitch,
+  go,
+  holdAtStep,
+  opens,
+  pressAction,
+  pressInHeader,
+  pressInTimeBar,
+  pressUnderMore,
+  settled,
+} from "./reading.mjs";
 
 const pressEscape = (page) => page.keyboard.press("Escape");
 
@@ -49,7 +60,10 @@ const tab = (name, ready = async () => {}) => ({
   enter: async (page) => {
     if (await page.locator("netsplit-panel").isHidden()) await page.getByRole("button", { name: "Details", exact: true }).click();
     await page.getByRole("tab", { name, exact: true }).click();
-    await page.locator(`netsplit-${name.toLowerCase()} *`).first().waitFor({ state: "attached" });
+    await page
+      .locator(`netsplit-${name === "Checks" ? "properties" : name.toLowerCase()} *`)
+      .first()
+      .waitFor({ state: "attached" });
     await ready(page);
   },
   leave: async (page) => {
@@ -91,7 +105,7 @@ export const states = [
   {
     name: "menu",
     enter: async (page) => {
-      await pressAction(page, "Crash…");
+      await pressUnderMore(page);
       await page.getByRole("menu").waitFor();
     },
     leave: async (page) => {
@@ -130,11 +144,11 @@ export const states = [
   {
     name: "history",
     enter: async (page) => {
-      await page.getByRole("tab", { name: "History" }).click();
+      await chooseView(page, "History");
       await page.locator("netsplit-lanes li").first().waitFor();
     },
     leave: async (page) => {
-      await page.getByRole("tab", { name: "Cluster" }).click();
+      await chooseView(page, "Cluster");
       await page.locator("netsplit-history").waitFor({ state: "detached" });
     },
   },
@@ -159,9 +173,7 @@ export const states = [
       await pressAction(page, "Partition…");
       await page.getByRole("button", { name: "Apply" }).click();
       await page.locator("netsplit-actions").getByRole("button", { name: "Heal the network" }).waitFor();
-      await pressAction(page, "Crash…");
-      await page.getByRole("menuitem", { name: /^S3/ }).click();
-      await page.getByRole("button", { name: "Restart…" }).waitFor();
+      await flipSwitch(page, "S3: Crashed");
       await page.locator(".branches .branch").first().waitFor({ state: "attached" });
     },
   },
@@ -208,7 +220,7 @@ export const states = [
   },
   tab("Inspect", (page) => page.locator("netsplit-inspect dl").first().waitFor()),
   tab("Events", (page) => page.locator("netsplit-events").getByRole("button", { name: "Filter" }).click()),
-  tab("Properties"),
+  tab("Checks"),
   tab("Faults", async (page) => {
     for (const summary of await page.locator("netsplit-faults summary").all()) await summary.click();
     await page.locator("netsplit-faults details[open] select").first().waitFor();
@@ -217,20 +229,20 @@ export const states = [
   {
     name: "space-time",
     enter: async (page) => {
-      await page.getByRole("tab", { name: "Space-time", exact: true }).click();
+      await chooseView(page, "Space-time");
       await page.locator("netsplit-space-time[data-ready]").waitFor();
     },
     leave: async (page) => {
-      await page.getByRole("tab", { name: "Cluster", exact: true }).click();
+      await chooseView(page, "Cluster");
     },
   },
   {
     name: "log",
     enter: async (page) => {
-      await page.getByRole("tab", { name: "Log", exact: true }).click();
+      await chooseView(page, "Log");
     },
     leave: async (page) => {
-      await page.getByRole("tab", { name: "Cluster", exact: true }).click();
+      await chooseView(page, "Cluster");
     },
   },
   {
@@ -414,7 +426,7 @@ export const states = [
   {
     name: "log with a configuration",
     enter: async (page) => {
-      await page.getByRole("tab", { name: "Log", exact: true }).click();
+      await chooseView(page, "Log");
       await page.locator("netsplit-stage [role=option]", { hasText: "configuration" }).first().waitFor({ state: "attached" });
     },
   },
@@ -434,7 +446,7 @@ export const states = [
   },
   { name: "steps of a counterexample", enter: async () => {} },
   {
-    ...tab("Properties", async (page) => {
+    ...tab("Checks", async (page) => {
       await page.getByLabel("Look for").selectOption("?");
       await page.getByRole("textbox", { name: "Condition" }).fill("S9.role = leader");
       await page.getByRole("button", { name: "Start the search" }).click();
@@ -443,7 +455,7 @@ export const states = [
     name: "search with a wrong condition",
   },
   {
-    ...tab("Properties", async (page) => {
+    ...tab("Checks", async (page) => {
       await page.getByLabel("Method").selectOption("guided");
       await page.getByLabel("Look for").selectOption("?");
       await page.getByRole("textbox", { name: "Condition" }).fill("time >= 1 s and not time >= 1 s");

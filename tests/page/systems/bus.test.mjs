@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { laboratory, sizes } from "../support/harness.mjs";
-import { drawn, pressAction, until } from "../support/reading.mjs";
+import { drawn, flipSwitch, pressAction, until } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -132,7 +132,7 @@ test("the order form speaks of the shop, and a cancellation starts with the newe
 test("on a phone, a poison message becomes a dead letter, and takes effect after a fix and a redrive", async (t) => {
   const visit = await visitShop(t, SHOP, { size: sizes.phone });
   const { page } = visit;
-  assert.deepEqual(await toolbar(page), ["Place an order…", "Crash…", "Edit a rule…", "More"]);
+  assert.deepEqual(await toolbar(page), ["Place an order…", "Edit a rule…", "More"]);
   await more(page, "Redrive…");
   await item(page, "Redrive Fraud queue It has no dead letters.").and(page.locator("[aria-disabled=true]")).press("Enter");
   await visit.assertAccessible();
@@ -163,13 +163,7 @@ test("a replay to one rule reaches only its queue, and a crashed bus takes no co
     ["0", "1"],
   );
 
-  await button(page, "Crash…").click();
-  const parts = await page.getByRole("menuitem").allInnerTexts();
-  assert.deepEqual(
-    parts.map((label) => label.split(",")[0]),
-    (await nodesOf(page)).map(({ name }) => name),
-  );
-  await item(page, /^Bus/).click();
+  await flipSwitch(page, /\bBus: Crashed/);
   await more(page, "Replay…");
   await item(page, /^Replay to all rules Bus is/)
     .and(page.locator("[aria-disabled=true]"))

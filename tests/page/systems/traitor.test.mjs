@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../support/harness.mjs";
 import { misplaced } from "../support/layout.mjs";
-import { branches, caption, drawn, pressAction, settled, twin, until } from "../support/reading.mjs";
+import { branches, caption, drawn, openFaultsTab, pressAction, settled, twin, until } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -182,7 +182,7 @@ test("a traitor that stops lying sends its draft, and the request completes", as
     (await read(page, "nodes")).every(({ client, epoch }) => client || epoch === 0),
     "no view change was needed",
   );
-  await pressAction(page, "More faults");
+  await openFaultsTab(page);
   await page.getByText("R0 is a traitor that lies low").last().waitFor();
   await page.evaluate(() => document.querySelector("netsplit-lab").app.look.select("node:0"));
   await page.getByRole("tab", { name: "Inspect" }).click();
@@ -245,7 +245,7 @@ for (const [name, path, width, height, share] of [
   });
 }
 
-test("a behavior is picked by name, and Raft's leader gets two faces under More faults", async (t) => {
+test("a behavior is picked by name, and Raft's leader gets two faces in the tab Faults", async (t) => {
   const pbft = (await cluster(t)).page;
   await chooseTraitor(pbft, /^Equivocate/);
   assert.deepEqual(
@@ -255,7 +255,7 @@ test("a behavior is picked by name, and Raft's leader gets two faces under More 
 
   const { page } = await lab.visit(t, { path: "#raft/leader-crash", calm: true });
   assert.equal(await button(page, "Choose a traitor…").count(), 0);
-  await pressAction(page, "More faults");
+  await openFaultsTab(page);
   await button(page, "Choose a traitor…").click();
   await page.getByRole("radio", { name: /^Show two faces/ }).check();
   await page.getByRole("checkbox", { name: "S4" }).uncheck();

@@ -148,8 +148,8 @@ test("a recording offers nothing that would change it, and the next run does aga
   const { page } = await openRecording(t);
   await button(page, "Show evidence").click();
   await page.locator(".verdicts").waitFor();
-  assert.deepEqual(await page.locator("netsplit-panel [role=tab]").allInnerTexts(), ["Inspect", "Events", "Properties"]);
-  assert.deepEqual(await page.getByRole("button", { name: /Crash|Heal|Fork|Undo|Search|Shortest|Side by/ }).allInnerTexts(), []);
+  assert.deepEqual(await page.locator("netsplit-panel [role=tab]").allInnerTexts(), ["Inspect", "Events", "Checks"]);
+  assert.deepEqual(await page.getByRole("button", { name: /Crash|Heal|Undo|Search|Shortest|Side by/ }).allInnerTexts(), []);
   await page.keyboard.press("f");
   await settled(page);
   assert.match(await caption(page), /cannot be changed/);
@@ -157,7 +157,7 @@ test("a recording offers nothing that would change it, and the next run does aga
   assert.deepEqual(done, [false, false, false]);
   await go(page, "#raft/even-majority");
   await opens(page, "raft/even-majority");
-  await button(page, "Crash…").waitFor();
+  await button(page, "Partition…").waitFor();
 });
 
 test("a recording survives a reload and a link, or says why not", async (t) => {

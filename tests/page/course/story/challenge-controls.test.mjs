@@ -110,7 +110,7 @@ test("each challenge offers only its own actions, and a lesson offers all again"
     "router/challenge-fail-over": [],
     "region/challenge-booking": [],
     "bus/challenge-billing": [],
-    "raft/minority-partition": ["Crash…", "Partition…", "Send a request…", "More faults", "Servers…", "More"],
+    "raft/minority-partition": ["Partition…", "Send a request…", "Servers…", "More"],
   })) {
     await go(page, `#${id}`);
     await opens(page, id);

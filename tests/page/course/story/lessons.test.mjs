@@ -162,6 +162,9 @@ test("free play opens with its nodes started, also after a change of settings", 
     const { running, not_started } = await census(page);
     assert.ok(running > 0 && not_started === 0, system);
   }
+  // Only a challenge or an embed has this button.
+  await go(page, "#raft/challenge-lost-entry");
+  await opens(page, "raft/challenge-lost-entry");
   await call(page, "time", "seekEvent", 0);
   await pressAction(page, "Crash…");
   await page.locator(".caption-text", { hasText: "No node has started yet. Play" }).waitFor();

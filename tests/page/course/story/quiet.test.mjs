@@ -4,14 +4,14 @@ import { test } from "node:test";
 import { follow, hurry, main } from "../../support/course.mjs";
 import { laboratory, sizes } from "../../support/harness.mjs";
 import { isComplete } from "../../support/lesson-layout.mjs";
-import { go, opens, pressAction, pressUnderMore, settled, switchUnderMore } from "../../support/reading.mjs";
+import { flipSwitch, go, opens, pressAction, pressUnderMore, settled, switchUnderMore } from "../../support/reading.mjs";
 
 const lab = laboratory();
 
 const open = async (t, path, size = sizes.laptop) => (await lab.visit(t, { path, size, calm: true })).page;
 const shown = (page, selector) => page.locator(selector).filter({ visible: true }).allInnerTexts();
 const toolbar = (page) => shown(page, "netsplit-actions button");
-const surplus = (page) => shown(page, ".chip, .fork, .kept button, netsplit-switches");
+const surplus = (page) => shown(page, ".chip, .kept button, netsplit-switches");
 
 async function finish(page) {
   while (!(await isComplete(page))) {
@@ -25,7 +25,7 @@ test("switches and passing checks come with the first ending, stay after Undo, a
   const page = await open(t, "#rpc/reply-lost");
   await settled(page);
   const picture = await page.locator("#stage").boundingBox();
-  assert.deepEqual([await toolbar(page), await surplus(page)], [["Crash…", "Partition…", "More"], []]);
+  assert.deepEqual([await toolbar(page), await surplus(page)], [["Partition…", "More"], []]);
   await finish(page);
   for (const part of [".chip", "netsplit-switches"]) assert.ok(await page.locator(part).isVisible(), part);
   assert.deepEqual(await page.locator("#stage").boundingBox(), picture);
@@ -52,14 +52,14 @@ test("a challenge has the way back to a lesson's run under More", async (t) => {
   await opens(page, "rpc/reply-lost");
 });
 
-test("More has the switches, the other faults and Fork, and a moved switch stays in view", async (t) => {
+test("More has the switches and the request, and a moved switch stays in view", async (t) => {
   const page = await open(t, "#rpc/metastable");
   await page.keyboard.press("Home");
   await settled(page);
   await pressUnderMore(page);
   const items = await page.getByRole("menuitem").allInnerTexts();
   assert.match(items[0], /^Retry budget…\s+off$/);
-  assert.deepEqual(items.slice(-3), ["Send a request…", "More faults", "Fork"]);
+  assert.deepEqual(items.at(-1), "Send a request…");
   await page.keyboard.press("Escape");
   await switchUnderMore(page, "Retry budget", "on");
   await page.locator("netsplit-switches").waitFor();
@@ -67,9 +67,8 @@ test("More has the switches, the other faults and Fork, and a moved switch stays
 
 test("a repair and a violation show before the ending, and free play shows everything", async (t) => {
   const page = await open(t, "#raft/leader-crash");
-  await page.getByRole("button", { name: "Crash…" }).click();
-  await page.getByRole("menuitem", { name: /^S2/ }).click();
-  await page.locator("netsplit-actions").getByRole("button", { name: "Restart…" }).waitFor();
+  await flipSwitch(page, "S2: Cut off");
+  await page.locator("netsplit-actions").getByRole("button", { name: "Heal the network" }).waitFor();
 
   await follow(page, null, () => go(page, "#raft/even-majority"));
   await page.evaluate(async () => {
@@ -83,7 +82,7 @@ test("a repair and a violation show before the ending, and free play shows every
 
   await follow(page, null, () => go(page, "#raft"));
   assert.deepEqual((await toolbar(page)).slice(0, 4), ["Crash the leader", "Write", "Force a split vote", "Partition…"]);
-  for (const part of [".chip", ".fork"]) assert.ok(await page.locator(part).isVisible(), part);
+  assert.ok(await page.locator(".chip").isVisible());
 });
 
 test("a request after the ending plays on, and a paused one says how to go on", async (t) => {

@@ -36,7 +36,7 @@ test("a phone's explanation keeps the way on in sight", async (t) => {
   assert.ok(button.y > 0 && button.y + button.height <= story.y + story.height);
 });
 
-test("a cure's chip has only its verdict, and Properties still lists the checks that fail", async (t) => {
+test("a cure's chip has only its verdict, and Checks still lists the checks that fail", async (t) => {
   const { page } = await lab.visit(t, { path: "#lock/pause-unfenced", calm: true });
   await finishFirstRun(page);
   const measured = await page.evaluate(() => document.querySelector("netsplit-lab").app.lab.story().ending.measured);

@@ -34,7 +34,7 @@ test("what has done a step is told, though the story leaves it out", async (t) =
 
 test("a step's action is offered once; until the step is met, one can play on, and undo it", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft/minority-partition", calm: true });
-  await page.getByLabel("Speed").selectOption("1");
+  await page.getByLabel("Speed").selectOption({ index: 1 });
   await filled(page).click();
   await page.getByRole("button", { name: "Stop", exact: true }).click();
   await page.getByRole("button", { name: "Play to the next step" }).waitFor();
@@ -71,7 +71,7 @@ test("while it plays, the caption says who takes over, and stays with it until t
 
 test("who takes over is said also where the next commit comes within the same frame", async (t) => {
   const { page } = await lab.visit(t, { path: "#lock/raft-leader-crash", calm: true });
-  await page.getByLabel("Speed").selectOption("2000");
+  await page.getByLabel("Speed").selectOption({ label: "real time" });
   // The step's button would stop with a caption of the lesson's own.
   await page.evaluate(async () => {
     const { actions, caption, time } = document.querySelector("netsplit-lab").app;

@@ -110,7 +110,7 @@ test("whichever tab is open, the stage keeps its size", async (t) => {
   const stage = () => page.locator("netsplit-stage").boundingBox();
   await page.locator("netsplit-events").waitFor();
   const before = await stage();
-  for (const tab of ["Rules", "Faults", "Properties", "Inspect"]) {
+  for (const tab of ["Rules", "Faults", "Checks", "Inspect"]) {
     await page.getByRole("tab", { name: tab, exact: true }).click();
     await page.locator(`netsplit-${tab.toLowerCase()} *`).first().waitFor({ state: "attached" });
     assert.deepEqual(await stage(), before, tab);

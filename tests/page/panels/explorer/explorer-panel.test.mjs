@@ -1,4 +1,4 @@
-// The search in the Properties tab, and the lesson that teaches it.
+// The search in the Checks tab, and the lesson that teaches it.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { test } from "node:test";

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../../support/harness.mjs";
-import { boxOf, caption, go, opens, settled } from "../../support/reading.mjs";
+import { boxOf, caption, go, opens, pressAction, settled } from "../../support/reading.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
@@ -120,7 +120,7 @@ test("a change of language during or after a film keeps its result and its remed
 test("changed settings offer to repeat the reader's faults, and another clock keeps them", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft/play", size: sizes.laptop, calm: true });
   await button(page, "S3: Crashed").click();
-  await page.locator("netsplit-setup summary").click();
+  await page.locator("netsplit-setup > details > summary").click();
   for (const name of ["Pre-vote", "Check quorum"]) await page.getByRole("radiogroup", { name }).getByLabel("on").check();
   assert.equal(await actionCount(page), 0);
   await button(page, "Repeat my actions").click();
@@ -145,6 +145,6 @@ test("a film opens with its question, holds its last frame, and Start over clear
   await page.waitForFunction(() => !document.querySelector("netsplit-lab").app.run.playing);
   const { at_us, end_us } = await page.evaluate(() => document.querySelector("netsplit-lab").app.lab.cursor());
   assert.deepEqual([at_us, end_us], [1_370_000, 1_370_000]);
-  await button(page, "Start over").click();
+  await pressAction(page, "Start over");
   await results.getByText(question).waitFor();
 });

@@ -143,7 +143,7 @@ test("a playground offers only the views and buttons that it needs, and an addre
   await go(page, "clock/play");
   await page.getByRole("tab", { name: "Clocks" }).waitFor();
   assert.deepEqual(await tabs.allTextContents(), ["Cluster", "Clocks", "Space-time"]);
-  await page.locator("netsplit-setup summary").click();
+  await page.locator("netsplit-setup > details > summary").click();
   await page.getByRole("radio", { name: "hybrid" }).click();
   await page.getByRole("tab", { name: "Intervals" }).waitFor();
 });
@@ -163,7 +163,7 @@ test("a projector gives the picture half of the screen beside the open board, an
     assert.ok(2 * stage.width * stage.height >= size.width * size.height, `${stage.width} x ${stage.height}`);
   }
   assert.equal(await button(page, "Increase").isVisible(), false);
-  await page.locator("netsplit-setup summary").press("Enter");
+  await page.locator("netsplit-setup > details > summary").press("Enter");
   await button(page, "Increase").click();
   await button(page, "S6: Crashed").waitFor();
   assert.ok(await button(page, "Increase").isVisible());

@@ -76,8 +76,8 @@ test("card, caption, callout and speed tell a leader's crash together, until a c
   assert.match(await caption(page), /starts an election/);
   const speed = page.locator("netsplit-time option:checked");
   assert.equal(await speed.textContent(), "1/13, slowed");
-  await page.getByLabel("Speed").selectOption("50");
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.settings.set("pacing", false));
   await callout.waitFor({ state: "detached" });
   await page.locator(".caption-text", { hasText: "becomes leader" }).waitFor({ timeout: 30_000 });
-  assert.equal(await speed.textContent(), "1/20 speed");
+  assert.equal(await speed.textContent(), "1/13 speed");
 });

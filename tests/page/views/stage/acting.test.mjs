@@ -9,6 +9,7 @@ import {
   cursorWhere,
   drawn,
   go,
+  openFaultsTab,
   opens,
   placeOf,
   pressAction,
@@ -179,7 +180,7 @@ async function openFaults(page, title) {
 
 test("every fault of the panel is taken by the lab", async (t) => {
   const { page } = await lab.visit(t, calm);
-  await pressAction(page, "More faults");
+  await openFaultsTab(page);
   for (const group of ["Links", "Slow nodes", "Clocks", "Disks"]) {
     const details = await openFaults(page, group);
     if (group === "Links") await details.getByLabel("Lost (%)").fill("30");
@@ -199,7 +200,7 @@ test("faults and cuts are of the nodes of the open run, and it is said if some w
   );
   await page.locator(".caption-text", { hasText: /S3\b.* Applied 2 of 3 actions\. The rest were rejected\.$/ }).waitFor();
   const names = () => page.evaluate(() => document.querySelector("netsplit-lab").app.run.system.nodes.map(({ name }) => name));
-  await pressAction(page, "More faults");
+  await openFaultsTab(page);
   const choice = (await openFaults(page, "Slow nodes")).locator("select").first();
   const offered = async () => (await choice.locator("option").allInnerTexts()).filter((text) => !text.startsWith("All"));
   assert.deepEqual(await offered(), await names());
@@ -236,7 +237,7 @@ const done = (page) =>
 
 test("faults are for one kind of message, for all servers, and for what comes next", async (t) => {
   const { page } = await lab.visit(t, calm);
-  await pressAction(page, "More faults");
+  await openFaultsTab(page);
   const links = await openFaults(page, "Links");
   await links.locator("select").first().selectOption({ label: "All servers" });
   await links.getByLabel("Applies to").selectOption({ label: "AppendEntriesResponse" });
@@ -271,7 +272,7 @@ test("faults are for one kind of message, for all servers, and for what comes ne
 
 test("what is left blank about links stays as it is, and the fields show what is the case", async (t) => {
   const { page } = await lab.visit(t, calm);
-  await pressAction(page, "More faults");
+  await openFaultsTab(page);
   const links = await openFaults(page, "Links");
   const [from, to, loss] = [links.getByLabel("Min delay (ms)"), links.getByLabel("Max delay (ms)"), links.getByLabel("Lost (%)")];
   const delays = [await from.getAttribute("placeholder"), await to.getAttribute("placeholder")];
@@ -293,7 +294,7 @@ test("what is left blank about links stays as it is, and the fields show what is
 test("figures that cannot be used are said at their field, and nothing is done", async (t) => {
   const visit = await lab.visit(t, calm);
   const { page } = visit;
-  await pressAction(page, "More faults");
+  await openFaultsTab(page);
   const links = await openFaults(page, "Links");
   const change = links.getByRole("button", { name: "Change these links" });
   const loss = links.getByLabel("Lost (%)", { exact: true });
@@ -401,7 +402,7 @@ test("tabs change with something selected while the run plays", async (t) => {
   const { page } = await lab.visit(t);
   await page.evaluate(() => document.querySelector("netsplit-lab").app.look.select("node:0"));
   await page.getByRole("button", { name: "Details" }).click();
-  for (const name of ["Inspect", "Events", "Inspect", "Properties", "Faults", "Inspect", "Rules", "Events"]) {
+  for (const name of ["Inspect", "Events", "Inspect", "Checks", "Faults", "Inspect", "Rules", "Events"]) {
     await page.getByRole("tab", { name, exact: true }).click();
     await page.locator(`netsplit-${name.toLowerCase()}`).waitFor();
   }
@@ -432,7 +433,7 @@ test("a selected message becomes its delivery, and leads to it", async (t) => {
 test("what links do is shown without listing all pairs of nodes", async (t) => {
   const { page } = await lab.visit(t, calm);
   await openCrowd(page, 200);
-  await pressAction(page, "More faults");
+  await openFaultsTab(page);
   const links = await openFaults(page, "Links");
   await links.getByLabel("Min delay (ms)").and(page.locator("[placeholder='1']")).waitFor();
   const added = await page.evaluate(async () => {

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../../support/harness.mjs";
-import { centerOf, cursor, cursorWhere, pause, until } from "../../support/reading.mjs";
+import { centerOf, cursor, cursorWhere, flipSwitch, pause, until } from "../../support/reading.mjs";
 
 const lab = laboratory();
 const there = { calm: true, path: "?view=space-time#raft/leader-crash" };
@@ -181,8 +181,7 @@ test("two branches are compared, and where they part is said", async (t) => {
   const { page } = await lab.visit(t, there);
   await ready(page);
   await page.getByRole("button", { name: "One event back" }).click();
-  await page.getByRole("button", { name: "Crash…", exact: true }).click();
-  await page.getByRole("menuitem", { name: /^S2/ }).click();
+  await flipSwitch(page, "S2: Crashed");
   await diagram(page).getByRole("button", { name: "Tools…" }).click();
   await page.getByRole("menuitem", { name: /^Compare with/ }).click();
   await page

@@ -129,7 +129,7 @@ test("marks and forks outside of the window are not drawn", async (t) => {
   const start = await cursor(page);
   await page.keyboard.press("Shift+ArrowLeft");
   await cursorWhere(page, (at) => at.event < start.event);
-  await pressUnderMore(page, "Fork");
+  await page.keyboard.press("f");
   const forks = page.locator("netsplit-forks text");
   await forks.waitFor();
   await page.evaluate(() => document.querySelector("netsplit-lab").app.actions.act({ clock: { node: 0, act: { jump: 1 } } }));

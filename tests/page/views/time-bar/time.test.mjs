@@ -97,7 +97,7 @@ test("playing goes on from the past through what was played, then further", asyn
   const furthest = await cursor(page);
   for (let n = 0; n < 3; n++) await page.keyboard.press("ArrowLeft");
   await cursorWhere(page, (at) => at.event === furthest.event - 3);
-  await page.getByLabel("Speed").selectOption({ label: "1/2 speed" });
+  await page.getByLabel("Speed").selectOption({ label: "real time" });
   await page.keyboard.press("k");
   await cursorWhere(page, (at) => at.events > furthest.events);
   await pause(page);

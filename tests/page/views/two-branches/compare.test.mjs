@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { isDeepStrictEqual } from "node:util";
 import { laboratory, sizes } from "../../support/harness.mjs";
-import { caption, cursor, cursorWhere, go, twin, until } from "../../support/reading.mjs";
+import { caption, cursor, cursorWhere, flipSwitch, go, twin, until } from "../../support/reading.mjs";
 import { openComparisons } from "../../support/states.mjs";
 
 const lab = laboratory();
@@ -13,8 +13,7 @@ async function branch(page) {
   const { event } = await cursor(page);
   for (let n = 0; n < 5; n++) await page.keyboard.press("ArrowLeft");
   await cursorWhere(page, (at) => at.event === event - 5);
-  await page.getByRole("button", { name: "Crash…", exact: true }).click();
-  await page.getByRole("menuitem", { name: /^S1/ }).click();
+  await flipSwitch(page, "S1: Crashed");
   await page.locator(".branch").nth(1).waitFor({ state: "attached" });
 }
 
@@ -74,12 +73,10 @@ test("what is done by hand is done in both, and where it cannot be, that is said
   const { page } = await lab.visit(t, { calm: true });
   await compare(page);
   await thereIs(page, /^S1.*(leader|follower)/);
-  await page.getByRole("button", { name: "Crash…", exact: true }).click();
-  await page.getByRole("menuitem", { name: /^S2/ }).click();
+  await flipSwitch(page, "S2: Crashed");
   await hereIs(page, /^S2.*(crashed|down)/i);
   await thereIs(page, /^S2.*(crashed|down)/i);
-  await page.getByRole("button", { name: "Restart…" }).click();
-  await page.getByRole("menuitem", { name: "S1", exact: true }).click();
+  await flipSwitch(page, "S1: Crashed");
   await hereIs(page, /^S1.*follower/);
   await page.waitForFunction(() =>
     /Not applied in ".+": The node is running/.test(document.querySelector(".caption-text")?.textContent ?? ""),

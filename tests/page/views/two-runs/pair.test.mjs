@@ -94,7 +94,7 @@ test("an action on the second stage reaches both runs, and Details follow that s
   await page.getByRole("menuitem", { name: "Crash", exact: true }).click();
   for (const run of ["CP", "AP"]) await shows(page, run, /^R\d.*crashed/);
   await button(page, "Details").click();
-  await page.getByRole("tab", { name: "Properties" }).click();
+  await page.getByRole("tab", { name: "Checks" }).click();
   await page.locator("netsplit-properties", { hasText: "Copies converge" }).waitFor();
   await button(page.locator("netsplit-panel"), "CP").click();
   await page.locator("netsplit-properties", { hasText: /linearizab/i, hasNotText: "Copies converge" }).waitFor();
