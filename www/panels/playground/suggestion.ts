@@ -114,7 +114,7 @@ class Suggestions extends Part {
         ${all.length > 1 ? this.#menu(all) : nothing}
         <div class="suggestion-text">${this.#sentences(suggestion).map((text) => html`<p>${unbroken(text)}</p>`)}</div>
         <button type="button" class="primary" @click=${() => this.#show(suggestion)}>${label}</button>
-        ${this.#lessonLink(suggestion.lesson)}`,
+        ${films.results.length > 0 ? this.#lessonLink(suggestion.lesson) : nothing}`,
       this,
     );
   }
