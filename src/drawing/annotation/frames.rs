@@ -8,6 +8,8 @@ use crate::sheet::rounded;
 
 /// The space between a subject and its frame, pixels.
 const PADDING: f64 = 5.0;
+/// The same without a frame. More would leave a bright piece of each band that leads to the subject.
+const LIT_PADDING: f64 = 1.5;
 /// The same for a node, whose timer is a ring around it.
 const RING_PADDING: f64 = 9.0;
 /// The least width and height of a frame, pixels.
@@ -18,7 +20,7 @@ const VEIL_OPACITY: f64 = 0.55;
 
 /// Draws a frame around each subject.
 pub fn mark(scene: &mut Scene, subjects: &[String]) {
-    for frame in frames_of(scene, subjects) {
+    for frame in frames_of(scene, subjects, |scene, shape| frame_around(scene, shape, PADDING)) {
         scene.push(rounded(frame, 12.0).outlined(Role::Ink, STROKE));
     }
 }
@@ -26,7 +28,7 @@ pub fn mark(scene: &mut Scene, subjects: &[String]) {
 /// Dims all of the picture but the subjects. Fading each shape instead would let the lines beneath the nodes show through.
 #[doc(hidden)]
 pub fn dim_around(scene: &mut Scene, subjects: &[String]) {
-    let frames = frames_of(scene, subjects);
+    let frames = frames_of(scene, subjects, lit_around);
     if frames.is_empty() {
         return;
     }
@@ -47,10 +49,10 @@ fn closed_outline(area: Area) -> [Point; 5] {
 }
 
 /// The area around each subject. Subjects that touch share one.
-fn frames_of(scene: &Scene, subjects: &[String]) -> Vec<Area> {
+fn frames_of(scene: &Scene, subjects: &[String], around: fn(&Scene, &Shape) -> Option<Area>) -> Vec<Area> {
     let mut frames: Vec<Area> = Vec::new();
     for shape in subjects.iter().flat_map(|subject| shapes_of(scene, subject)) {
-        let Some(mut frame) = frame_around(scene, shape) else { continue };
+        let Some(mut frame) = around(scene, shape) else { continue };
         while let Some(n) = frames.iter().position(|other| other.overlaps(frame)) {
             frame = frame.union(frames.remove(n));
         }
@@ -75,13 +77,19 @@ fn server_instead<'a>(scene: &'a Scene, subject: &str) -> Option<&'a Shape> {
     scene.find(&format!("node:{server}"))
 }
 
+/// An arrow stays bright over its whole length, while a frame marks only a spot on it.
+fn lit_around(scene: &Scene, shape: &Shape) -> Option<Area> {
+    let frame = frame_around(scene, shape, LIT_PADDING)?;
+    Some(if matches!(shape.form, Form::Line { .. }) { frame.union(shape.area().inset(-PADDING)) } else { frame })
+}
+
 /// A frame that lies inside the picture, and crosses no text on the shape's edge.
-fn frame_around(scene: &Scene, shape: &Shape) -> Option<Area> {
+fn frame_around(scene: &Scene, shape: &Shape, padding: f64) -> Option<Area> {
     let body = area_of(scene, shape)?;
     let has_ring = matches!(shape.form, Form::Circle { .. }) && has_id_or_kind(shape, "node:");
-    let padded = body.inset(if has_ring { -RING_PADDING } else { -PADDING });
+    let padded = body.inset(if has_ring { -RING_PADDING } else { -padding });
     let least = Area::around(body.middle(), SIDE_MIN / 2.0, SIDE_MIN / 2.0);
-    let frame = with_badges(scene, body).inset(-PADDING).union(padded).union(least);
+    let frame = with_badges(scene, body).inset(-padding).union(padded).union(least);
     let left = frame.left.max(STROKE);
     let top = frame.top.max(STROKE);
     let width = frame.right().min(scene.width - STROKE) - left;
