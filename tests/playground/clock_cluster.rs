@@ -84,7 +84,7 @@ fn the_callout_names_the_processes_whose_vectors_are_concurrent() {
         let nodes = lab.session().run().nodes();
         let Some(FieldValue::Nodes(concurrent)) = field(&nodes[0], "clock.field.concurrent") else { return };
         let label = lab.scene("cluster", &options).expect("it exists").label;
-        let named = label.split_once("S1 is concurrent with").map_or("", |(_, rest)| rest);
+        let named = label.split_once("S1's latest event is concurrent with").map_or("", |(_, rest)| rest);
         for node in &nodes[1..] {
             let are_up = nodes[0].status != NodeStatus::Crashed && node.status != NodeStatus::Crashed;
             assert_eq!(named.contains(&format!("S{}", node.id.0 + 1)), are_up && concurrent.contains(&node.id), "{label}");

@@ -89,7 +89,7 @@ fn a_fault_that_does_nothing_is_named_with_its_reason() {
     let cases: [(&str, &[&str], &str); 13] = [
         ("raft", &["restart-empty = 'S2'"], "The node is running."),
         ("store", &["pause = 'S2'", "restart = 'S2'"], "paused, not crashed"),
-        ("commit", &["crash = 'S2'", "crash = 'S2'"], "already down"),
+        ("commit", &["crash = 'S2'", "crash = 'S2'"], "already crashed"),
         ("raft", &["request = { client = 'c1', ask = 'put x' }"], "put takes one number"),
         ("raft", &["drop = 'message 900 from S1 to S2'"], "not in flight"),
         ("raft", &["choose = 'timer heartbeat of S2'"], "not pending"),

@@ -845,13 +845,13 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("bus.meaning.unknown.title", "An unknown outcome"),
     ("bus.meaning.unknown", "Silence tells {me} nothing. The request or only its reply may be lost."),
     ("bus.meaning.charged-again.title", "An order is charged again"),
-    ("bus.meaning.charged-again", "{me} has charged this order before. It did not recognize the copy of the event."),
+    ("bus.meaning.charged-again", "{me} has charged this order before. Once it has saved this charge, that counts too."),
     ("bus.meaning.skipped.title", "A duplicate is skipped"),
     ("bus.meaning.skipped", "The event arrived twice. The inbox keeps the copy from having an effect."),
     // What clients get
     ("bus.service.up", "Orders are accepted"),
     ("bus.service.down", "No order is confirmed"),
-    ("bus.service.stuck", "Events cannot get through"),
+    ("bus.service.stuck", "New events are stuck"),
     ("bus.service.still-accepted", "Orders are still accepted."),
     ("bus.service.outage.stuck", "events held up"),
     // The cluster view

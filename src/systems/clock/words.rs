@@ -859,7 +859,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("clock.cluster.error", "estimate off by {time}"),
     ("clock.cluster.bound", "error bound {time}"),
     ("clock.cluster.others", "{n} others"),
-    ("clock.cluster.concurrent", "{node} is concurrent with {others}."),
+    ("clock.cluster.concurrent", "{node}'s latest event is concurrent with that of {others}."),
     ("clock.cluster.concurrent.vector", "Each is ahead in its own entry."),
     ("clock.cluster.concurrent.unseen", "Neither side has seen the other's latest event."),
     ("clock.cluster.concurrent.counter", "Their timestamps cannot show that."),

@@ -11,6 +11,8 @@ use netsplit_toolkit::service::{Expectation, Phrase, Probe, Quorum, Route, Servi
 /// The number of election timeouts for which a new cluster is not yet expected to have a leader.
 pub const FIRST_ELECTION_TIMEOUTS: u64 = 5;
 
+const HAS_RESENT: &str = "raft.service.has-resent";
+
 pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<Raft>) -> Service {
     let world = live.world();
     let leadership = Leadership::of(probe, members::servers(world).collect());
@@ -23,6 +25,10 @@ pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<Raft>) -> Service {
     } else if service.lacks_cause() {
         let client = service.reason.first().and_then(Phrase::client).and_then(|client| world.core(client).as_client());
         if let Some(reason) = leadership.disruption(probe).or_else(|| retry(client?, leadership.leader?.id())) {
+            // A client that has reached the leader again can write, and only waits for the answer.
+            if let (HAS_RESENT, Some(client)) = (reason.key, reason.client()) {
+                service.headline = Phrase::new("raft.service.still-waits").node("client", client);
+            }
             service.reason = vec![reason];
         }
     }
@@ -42,7 +48,7 @@ pub fn search(probe: &Probe<'_>, client: &Client, leader: NodeId) -> Option<Phra
 /// Says that a client repeats its write. Otherwise a deleted value that returns would seem to have survived.
 fn retry(client: &Client, leader: NodeId) -> Option<Phrase> {
     let open = client.outstanding().filter(|open| open.retries > 0)?;
-    let key = if open.server == leader { "raft.service.has-resent" } else { "raft.service.will-resend" };
+    let key = if open.server == leader { HAS_RESENT } else { "raft.service.will-resend" };
     Some(Phrase::symptom(key).node("client", client.id()).node("leader", leader).literal("write", assignment(&open.request.op)?))
 }
 

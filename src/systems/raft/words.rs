@@ -697,7 +697,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("raft.starts", "{me} starts with an empty disk: no vote and no log entries yet."),
     (
         "raft.restarts",
-        "{me} restarts in term {term} with entries up to {last_index} and has to relearn how far they are committed.",
+        "{me} restarts in term {term} with entries up to {last_index}, and has to learn the latest commit index again.",
     ),
     ("raft.restarts.under.no_persist_vote", "{me} restarts in term {term} and remembers no vote."),
     ("raft.keeps.term", "{me} has saved term {n} to disk and will remember it after a restart."),
@@ -1269,6 +1269,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("raft.service.few-reached", "{client} reaches {n} of {all} {all|server|servers}. A write needs {needed}."),
     ("raft.service.up", "Clients can write"),
     ("raft.service.one-of-two", "Only {other} can write"),
+    ("raft.service.still-waits", "{client} still waits"),
     ("raft.service.down", "No client can write"),
     ("raft.service.intermittent", "Writes may stall"),
     ("raft.service.leads", "{leader} leads and reaches {n} of {all} {all|server|servers}. A write needs {needed}."),

@@ -577,9 +577,12 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("region.meaning.moved.title", "A user changes regions"),
     ("region.meaning.moved", "{me} now uses another copy of the data. It has only what was replicated to it."),
     ("region.meaning.replaced.title", "A write is lost in a conflict"),
-    ("region.meaning.replaced", "The last writer wins. The other value is gone, and no error tells its user."),
+    (
+        "region.meaning.replaced",
+        "The last writer wins. Once {me} has saved this, the other write is lost there without an error.",
+    ),
     ("region.meaning.lagging.title", "Replication lags"),
-    ("region.meaning.lagging", "Writes wait in {me}. Until they arrive, {peer} has older data."),
+    ("region.meaning.lagging", "Writes wait in {me}. Until they arrive, {peer} does not know of them."),
     ("region.meaning.caught-up.title", "Replication catches up"),
     ("region.meaning.caught-up", "The backlog has arrived. {me} kept it until it could be delivered."),
     // What clients get

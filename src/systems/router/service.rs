@@ -68,6 +68,12 @@ fn of_traffic(probe: &Probe<'_>, traffic: &Traffic) -> Service {
         let key = if is_dropped(region) { "router.service.cached" } else { "router.service.latency.why" };
         return Service::new(ServiceState::Up, headline, Phrase::new(key).node("region", region.node));
     }
+    // A new fault shows in the figures only after a full second.
+    let is_failing = |region: &&RegionTraffic| region.fails_percent > 0 && region.rate.requests > 0 && !is_dropped(region);
+    if let (0, Some(region)) = (requests.failed, traffic.regions.iter().find(is_failing)) {
+        let reason = Phrase::new("router.service.errors").node("region", region.node);
+        return Service::new(ServiceState::Up, Phrase::new("router.service.no-recent-failure"), reason);
+    }
     let reason = match traffic.regions.iter().max_by_key(|region| region.rate.errors) {
         Some(region) if u64::from(region.rate.errors) > requests.unresolved => cause(probe, traffic, region),
         _ if requests.failed > 0 => Phrase::new("router.service.unresolved"),

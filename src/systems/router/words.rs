@@ -105,7 +105,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("router.field.payment", "payment"),
     ("router.field.has-key", "idempotency key"),
     // Users
-    ("router.move", "{percent} % of {me} now reach {region} instead of {from}."),
+    ("router.move", "{percent} % of {me} now turn to {region} instead of {from}."),
     ("router.leave", "All requests from {me} now go to {region}, none to {from}."),
     ("router.get-no-reply", "{region} does not reply to {count} {count|request|requests} from {me}."),
     ("router.avoid", "{region} does not reply, so requests from {me} prefer the other addresses for up to {for}."),
@@ -165,12 +165,12 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("router.has-no-drain", "{me} is not draining {region}."),
     // Regions
     ("router.is-full", "{me} is overloaded and rejects {count} {count|request|requests} from {client}."),
-    ("router.starts-failing", "{me} now fails {percent} % of all requests."),
+    ("router.starts-failing", "{me} now fails {percent} % of its requests."),
     ("router.is-repaired", "{me} works normally again."),
     ("router.has-no-errors", "{me} has no injected errors to end."),
     ("router.has-no-delay", "{me} has no added delay to end."),
     ("router.stays-slow", "{me} no longer fails requests, but still takes {by} longer for each."),
-    ("router.keeps-failing", "{me} is no longer slow, but still fails {percent} % of all requests."),
+    ("router.keeps-failing", "{me} is no longer slow, but still fails {percent} % of its requests."),
     ("router.is-slowed", "{me} now takes {by} longer for each request."),
     ("router.loses-payment", "{me} returns an error for payment {n} from {client}, after the charge was made."),
     // The payment service
@@ -782,6 +782,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("router.service.dropped", "DNS has dropped {nodes}, and sends users elsewhere."),
     ("router.service.cached", "DNS has dropped {region}, but some users still have it cached."),
     ("router.service.unnoticed", "{region} is not running, but DNS still finds it healthy."),
+    ("router.service.no-recent-failure", "No failure in the last second"),
     ("router.service.unreachable", "Users cannot reach {region}, but DNS still finds it healthy."),
     ("router.service.errors", "{region} returns errors, but DNS still finds it healthy."),
     ("router.service.overloaded", "{region} is overloaded, at {load} % of its capacity."),

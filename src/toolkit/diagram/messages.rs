@@ -22,6 +22,8 @@ const GLYPHS_PER_LINE: usize = 6;
 const GLYPHS_UP_TO: usize = 150;
 /// Kinds are written for up to this many messages.
 const WRITTEN_UP_TO: usize = 12;
+/// The part of its route at which an unsent message stands, clear of its sender.
+const UNSENT_PART: f64 = 0.15;
 
 /// A message where it is at the cursor.
 struct Placed<'a> {
@@ -95,7 +97,7 @@ fn place<'a>(diagram: &'a Diagram<'_>, content: &dyn Content) -> Vec<Placed<'a>>
         let length = route.from.distance(route.to);
         let end = if message.lost { lost_at(diagram, message, route) } else { 1.0 };
         let progress = diagram.actors().progress(message, receiver, length, traffic[line].waiting, end);
-        let part = if content.is_unsent(message) { 0.0 } else { progress };
+        let part = if content.is_unsent(message) { UNSENT_PART } else { progress };
         traffic[line].all += 1;
         traffic[line].waiting += usize::from(message.waiting);
         let is_dot = !is_pointed_at && (traffic[line].all > GLYPHS_PER_LINE || all.len() >= GLYPHS_UP_TO);

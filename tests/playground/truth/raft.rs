@@ -25,6 +25,7 @@ pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Opti
         "service.slow-votes" => run.leader().is_none() && run.round_trip_us() >= said.duration_us("time"),
         "service.searches" => run.leader() == Some(leader) && super::shared::is_unserved(run, client),
         "service.will-resend" => is_resent,
+        "service.still-waits" => super::shared::is_unserved(run, run.node(said, "client")),
         "service.has-resent" => is_resent && run.field(client, "asked") == Some(&FieldValue::Node(Some(leader))),
         "meaning.deleted" => all_noted("raft.truncates") && run.run.violation_count() == 0,
         "meaning.leader" => run.role(me) == "leader" && run.count_members(|node| leads_same_term(run, node, me)) == 1,

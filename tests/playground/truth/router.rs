@@ -25,7 +25,7 @@ pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Opti
     let needed = region.voters * run.setting("healthy_percent") as usize / 100 + 1;
     let failover = traffic.failover.filter(|failover| failover.region == region.node);
     Some(match key.strip_prefix("router.").unwrap_or(key) {
-        "service.rate.up" => failed == 0 && requests > 0,
+        "service.rate.up" | "service.no-recent-failure" => failed == 0 && requests > 0,
         "service.rate.partial" => (percent(failed)..=percent(failed + doomed) + 1).contains(&said.number("percent")),
         "service.rate.down" => failed + doomed >= requests || regions.iter().all(|region| !region.runs),
         "service.waiting" => requests == 0,
@@ -54,7 +54,10 @@ pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Opti
         "meaning.moving" => is_offered(region) || !has_offer,
         "meaning.overloaded" => region.queue.0 > 0 || region.rate.requests > region.capacity,
         "headline.no-failures" => failed == 0,
-        "headline.errors-in" => region.rate.errors > 0,
+        // A request that cannot be answered has failed, although its timeout is still running.
+        "headline.errors-in" => {
+            region.rate.errors > 0 || (region.rate.requests > 0 && (!run.runs(region.node) || is_cut_off(region)))
+        }
         "headline.lossy" => run.run.links().iter().any(|link| link.loss_ppm != [0; 3]),
         "headline.moving" => failover.is_some_and(|failover| !failover.is_over),
         "headline.moved" => is_removed && failover.is_some_and(|failover| failover.is_over),

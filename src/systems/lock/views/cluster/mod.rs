@@ -39,6 +39,8 @@ use netsplit_words as words;
 
 /// The most characters of a write whose message also names the key.
 const WRITE_LETTERS_MAX: usize = 14;
+/// The height of the label on a paused client's write, pixels.
+const UNSENT_HEIGHT: f64 = 20.0;
 
 /// Redlock nodes talk only to clients. On Raft they also talk to each other, and to a storage that verifies sequencers.
 pub(crate) fn topology(run: &dyn Run) -> Option<Topology> {
@@ -147,18 +149,19 @@ impl Picture<'_> {
         let (Some(client), Some(storage)) = (diagram.body(link.from), diagram.body(link.to)) else { return };
         let Some((id, _)) = self.facts.writes_in_flight.iter().find(|(_, write)| write.token.client == link.from) else { return };
         let value = self.write_text(*id).unwrap_or_default();
-        let is_unsent = self.is_held_by_pause(link.from, link.to);
-        let text = if is_unsent { self.say("unsent", &[("write", &value)]) } else { value };
-        let (width, height) = self.write_size(&text);
-        let parts: &[f64] = if is_unsent { &[0.2, 0.3, 0.4, 0.5] } else { &[0.5] };
-        for part in parts {
-            let on_link = diagram.route_between(client, storage).at(*part);
-            let outward = if on_link.y < storage.area.middle().y { -1.0 } else { 1.0 };
-            let area = Anchor::Middle.area(on_link.by(0.0, outward * (height / 2.0 + 16.0)), width, height);
-            if sheet.is_free(area) {
-                Value::new(&text, self.hue(link.from), ValueState::Followed).draw(sheet, area);
-                return sheet.reserve(area);
-            }
+        let route = diagram.route_between(client, storage);
+        let outward = if route.at(0.5).y < storage.area.middle().y { -1.0 } else { 1.0 };
+        let (width, height) = self.write_size(&value);
+        let mut places =
+            vec![(value.clone(), Anchor::Middle.area(route.at(0.5).by(0.0, outward * (height / 2.0 + 16.0)), width, height))];
+        if self.is_held_by_pause(link.from, link.to) {
+            let text = self.say("unsent", &[("write", &value)]);
+            let width = Text::width_of(&text, UNSENT_HEIGHT * 0.7) + 8.0;
+            places.insert(0, (text, Anchor::End.area(route.at(0.0).by(-18.0, outward * 24.0), width, UNSENT_HEIGHT)));
+        }
+        if let Some((text, area)) = places.into_iter().find(|(_, area)| sheet.is_free(*area)) {
+            Value::new(&text, self.hue(link.from), ValueState::Followed).draw(sheet, area);
+            sheet.reserve(area);
         }
     }
 

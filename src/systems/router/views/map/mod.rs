@@ -20,7 +20,8 @@ mod stage;
 pub mod way;
 
 use crate::conditions;
-use crate::traffic::{Rate, RegionTraffic, Traffic, traffic_of};
+use crate::traffic::{Rate, RegionTraffic, Traffic};
+use crate::{Router, service};
 use faults::Faults;
 use foot::Foot;
 use headline::Headline;
@@ -28,12 +29,14 @@ use netsplit_base::NodeId;
 use netsplit_contract::inspect::{LinkView, NodeStatus};
 use netsplit_contract::run::Run;
 use netsplit_contract::shared_fault;
+use netsplit_contract::system::CheckedWorld;
 use netsplit_drawing::actors::Actors;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::layout::{Naming, Placement, ViewOptions};
 use netsplit_drawing::scene::{Role, Scene};
 use netsplit_drawing::selectable::Selectable;
 use netsplit_drawing::sheet::Sheet;
+use netsplit_toolkit::service::Probe;
 use netsplit_toolkit::{Axis, View, ViewInput};
 use netsplit_words::Names;
 use stage::Stage;
@@ -55,7 +58,9 @@ pub(super) fn with_input(view_input: &ViewInput<'_>, draw: impl FnOnce(&MapInput
     let statuses: Vec<NodeStatus> = nodes.filter_map(|node| run.status(NodeId(node))).collect();
     let links = &shared_fault::remove(run, run.links());
     let draw = |traffic| draw(&MapInput { traffic: &traffic, statuses: &statuses, links, names, now_us, options });
-    traffic_of(run).and_then(draw).unwrap_or_else(|| Scene::new(options.width, options.height, ""))
+    // The map has the same figures as the playground's card.
+    let traffic = CheckedWorld::<Router>::of(run).and_then(|live| service::traffic(&Probe::new(run, live, now_us as u64)));
+    traffic.and_then(draw).unwrap_or_else(|| Scene::new(options.width, options.height, ""))
 }
 
 /// The input of the map.
