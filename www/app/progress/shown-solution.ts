@@ -1,14 +1,15 @@
-/** *Show a solution*. Its run earns no progress, and neither do the runs that a switch, an undo or a reload makes of it. */
+/** *Show a solution*. Its run earns no progress, and neither does its address after a reload or in another tab. */
 
 import { t } from "../../base/language.ts";
 import { isEmbed, Store } from "../../base/storage.ts";
+import type { Plan } from "../../netsplit.js";
 import type { App } from "../app.ts";
 import { restart } from "../run/run-again.ts";
 
-/** The challenges whose solution was shown, and that have not started afresh since, by id. */
-const shown = new Store("sessionStorage", "netsplit.solution.");
-/** The serial numbers of their runs, which may be saved and opened again later. */
-const runs = new Set<number>();
+/** The challenges whose solution the reader has asked for, by id. */
+const asked = new Store("localStorage", "netsplit.solution.");
+/** Whether a run is a shown solution, by its serial number. */
+const runs = new Map<number, boolean>();
 
 /** Any embed may be graded, because its host page gets the result. */
 export const offersSolution = ({ run }: App) => Boolean(run.scenario?.id) && !isEmbed();
@@ -16,17 +17,19 @@ export const offersSolution = ({ run }: App) => Boolean(run.scenario?.id) && !is
 export function showSolution(app: App) {
   const plan = app.run.need().solutionPlan();
   if (!plan || !restart(app, plan, t("This is one solution."))) return;
-  shown.set(app.run.scenario?.id ?? "", "1");
+  asked.set(app.run.scenario?.id ?? "", "1");
+  runs.set(app.run.n, true);
   app.time.playUntilStep(0);
 }
 
 export function isShownSolution({ run }: App) {
-  const id = run.scenario?.id ?? "";
-  if (shown.get(id) !== null) {
-    const challenge = run.lab?.challenge();
-    const isFresh = challenge?.changes === 0 && run.lab?.plan().interventions.length === 0;
-    if (isFresh) shown.set(id, null);
-    else runs.add(run.n);
-  }
-  return runs.has(run.n);
+  if (!run.provenance || runs.has(run.n)) return runs.get(run.n) ?? false;
+  const solution = asked.get(run.scenario?.id ?? "") !== null && run.need().solutionPlan();
+  const isSolution = solution ? attemptOf(solution) === attemptOf(run.need().plan()) : false;
+  runs.set(run.n, isSolution);
+  return isSolution;
 }
+
+/** The parts of a plan that a challenge's switches and actions change. */
+const attemptOf = ({ settings, mutants, second, interventions }: Plan) =>
+  JSON.stringify([settings, mutants, second, interventions]);

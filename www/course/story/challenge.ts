@@ -122,7 +122,7 @@ export class ChallengeStory {
       { type: "button", key: "share", onclick: () => shareParts.use(({ openShare }) => openShare(app)) },
       t("Share your solution as a link"),
     );
-    const afresh = () => app.runs.open({ scenario: scenario.id });
+    const afresh = () => app.navigation.visit(scenario.id);
     const tryIt = h("button", { type: "button", key: "over", onclick: afresh }, t("Try it yourself"));
     return [
       this.#told(t("What happened")),

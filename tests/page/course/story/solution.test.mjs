@@ -42,6 +42,24 @@ test("every built-in challenge plays its solution, and none earns progress, even
   assert.deepEqual(await finished(page), []);
 });
 
+test("the address of a solution that is not played yet earns no progress", async (t) => {
+  const visit = await lab.visit(t, { path: "#lock/challenge-two-holders", calm: true });
+  const { page } = visit;
+  await openHints(page);
+  await solution(page).click();
+  await page.keyboard.press("Home");
+  await page.waitForFunction(() => location.hash.startsWith("#v1."));
+  await settled(page);
+  await page.evaluate(() => sessionStorage.clear());
+  await page.reload();
+  await visit.started();
+  await page.getByRole("button", { name: "Run and check" }).click();
+  await hurry(page);
+  await page.getByText("It does not count as yours").waitFor();
+  await settled(page);
+  assert.deepEqual(await finished(page), []);
+});
+
 test("the reader's own attempt after a solution counts", async (t) => {
   const id = "router/challenge-fail-over";
   const { page } = await lab.visit(t, { path: `#${id}`, calm: true });
@@ -61,7 +79,8 @@ test("the reader's own attempt after a solution counts", async (t) => {
 });
 
 test("an embed does not offer it", async (t) => {
-  const { page } = await lab.visit(t, { path: "embed.html?story=1#router/challenge-fail-over", calm: true });
+  const { page } = await lab.visit(t, { path: "embed.html?story=1#router/challenge-fail-over", calm: true, started: false });
+  await page.locator(".poster-play").click();
   await page.locator(".hints").waitFor({ state: "attached" });
   assert.equal(await page.locator(".hints button").count(), 0);
 });
