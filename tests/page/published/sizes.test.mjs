@@ -40,15 +40,15 @@ function assertWithin(t, budget, files) {
 
 test("the opening takes at most 1.42 MB", async (t) => assertWithin(t, 1_420_000, await filesUntilReady(t, "")));
 
-test("the largest module's system takes at most 1.75 MB in German, as a page and as an embed", async (t) => {
+test("the largest module's system takes at most 1.74 MB in German, as a page and as an embed", async (t) => {
   const systems = readdirSync(join(DIST, "modules")).flatMap((file) => /^(\w+)_bg\.wasm$/.exec(file)?.[1] ?? []);
   const sizes = new Map(systems.map((each) => [each, sizeOf(`modules/${each}_bg.wasm`, `modules/${each}.de.json`)]));
   const [largest] = systems.sort((a, b) => sizes.get(b) - sizes.get(a));
   const { id } = JSON.parse(readFileSync(join(DIST, "data/course/en.json"))).cards.find(({ system }) => system === largest);
-  assertWithin(t, 1_750_000, await filesUntilReady(t, `?lang=de#${id}`));
+  assertWithin(t, 1_740_000, await filesUntilReady(t, `?lang=de#${id}`));
   assertWithin(
     t,
-    1_750_000,
+    1_740_000,
     await filesUntilReady(t, `embed.html?lang=de#${id}`, (page) => page.locator(".poster-play").click()),
   );
 });
