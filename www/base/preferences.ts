@@ -11,6 +11,8 @@ type Values = {
   present: boolean;
   /** The chosen language code, or empty. */
   lang: string;
+  /** Earlier versions offered this choice. It lasts until the reader resets it. */
+  layout: "ring" | "row" | "two-sites";
 };
 
 const PLACE = "netsplit.display";
@@ -22,6 +24,7 @@ const DEFAULTS: Values = {
   pacing: true,
   present: false,
   lang: "",
+  layout: "ring",
 };
 
 /** The zoom of presentation mode by the window's least size, largest first. At 5/3, the smallest text has 20 px. */

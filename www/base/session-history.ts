@@ -12,7 +12,7 @@ type State = object | null;
 type Entry = { state: State; url: string };
 
 /** How the page came to an entry: by Back from the extra entry, by any other navigation, or by a step of its own. */
-type Arrival = "back" | "navigation" | "own";
+type Arrival = "back" | "navigation" | "itself";
 
 const RETRY_MS = 1000;
 
@@ -113,7 +113,7 @@ export function followArrivals(onArrival: (arrival: Arrival) => void) {
     waiting = null;
     const arrival = arrive(event);
     for (const job of jobs ?? []) job();
-    onArrival(jobs ? "own" : arrival);
+    onArrival(jobs ? "itself" : arrival);
   });
 }
 
@@ -130,7 +130,7 @@ function arrive(event: PopStateEvent): Arrival {
   if (extraId === abandonedId) {
     event.stopImmediatePropagation();
     stepBack(1);
-    return "own";
+    return "itself";
   }
   // The reader has typed an address while a dialog was open. The extra entry is then an ordinary one.
   if (extraId) replaceEntry(currentEntry().state, location.href);

@@ -30,6 +30,10 @@ addEventListener("pointerover", ({ target, pointerType }) => {
   hide();
   if (pointerType === "mouse" && target instanceof Element) timer = setTimeout(() => show(target), REST_MS);
 });
+// A finger cannot rest on anything, so a tap on a row's name shows its description.
+addEventListener("click", ({ target }) => {
+  if (target instanceof Element && !target.closest("button, input, label, select")) show(target);
+});
 addEventListener("focusin", ({ target }) => {
   if (target instanceof Element && target.matches(":focus-visible")) show(target);
 });

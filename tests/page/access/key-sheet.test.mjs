@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory } from "../support/harness.mjs";
-import { go, opens } from "../support/reading.mjs";
+import { chooseView, go, opens } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -103,7 +103,7 @@ test("the sheet names every key that the page takes, and no other", async (t) =>
   await page.keyboard.press("d");
   await page.locator("netsplit-panel").waitFor();
   const taken = [...(await takenOn(page, "main")), ...(await takenOn(page, "[role=listbox]"))];
-  await page.getByRole("tab", { name: "Space-time" }).click();
+  await chooseView(page, "Space-time");
   await page.locator("netsplit-space-time[data-ready]").waitFor();
   taken.push(...(await takenOn(page, "netsplit-space-time [role=listbox]")));
   // Trying all keys has forked the run.

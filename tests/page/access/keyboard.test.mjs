@@ -60,10 +60,9 @@ test("the actions are one stop for Tab: arrows walk them, round and round, and T
   await tabTo(page, "netsplit-actions button");
   const walk = [
     ["ArrowLeft", "more"],
-    ["ArrowRight", "crash"],
-    ["End", "more"],
-    ["Home", "crash"],
     ["ArrowRight", "cut"],
+    ["End", "more"],
+    ["Home", "cut"],
     ["ArrowRight", "more"],
   ];
   for (const [key, to] of walk) {

@@ -63,7 +63,7 @@ for (const [where, options, parts] of [
   test(`in ${where}, a stalled download says so, moves nothing, and goes on by itself`, async (t) => {
     const { host, visit, page } = await open(t, { ...options, clock: true });
     await page
-      .locator(options === EMBED ? ".poster img" : "netsplit-actions button")
+      .locator(options === EMBED ? ".poster img" : "netsplit-actions [data-key=more]")
       .first()
       .waitFor();
     const before = await boxes(page, parts);

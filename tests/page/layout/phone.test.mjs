@@ -20,7 +20,7 @@ for (const locale of ["en-US", "de-DE"]) {
     });
     const fits = async () => assert.deepEqual(await misplaced(page, { touch: true }), []);
     await page.locator("netsplit-views [role=tab]").nth(3).waitFor();
-    await page.locator(".chip-words", { hasText: /violated|verletzt/ }).waitFor();
+    await page.locator(".chip-words", { hasText: /No check failed|verletzt/ }).waitFor();
     const list = await box(page, "netsplit-views [role=tablist]");
     for (const tab of await page.locator("netsplit-views [role=tab]").all()) {
       await tab.tap();

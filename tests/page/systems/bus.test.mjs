@@ -132,7 +132,7 @@ test("the order form speaks of the shop, and a cancellation starts with the newe
 test("on a phone, a poison message becomes a dead letter, and takes effect after a fix and a redrive", async (t) => {
   const visit = await visitShop(t, SHOP, { size: sizes.phone });
   const { page } = visit;
-  assert.deepEqual(await toolbar(page), ["Place an order…", "Edit a rule…", "More"]);
+  assert.deepEqual(await toolbar(page), ["Place an order…", "Edit a rule…", "Send a poison message", "More"]);
   await more(page, "Redrive…");
   await item(page, "Redrive Fraud queue It has no dead letters.").and(page.locator("[aria-disabled=true]")).press("Enter");
   await visit.assertAccessible();

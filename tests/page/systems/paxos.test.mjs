@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory } from "../support/harness.mjs";
-import { caption, drawn, flipSwitch, pressAction, settled, twin, until } from "../support/reading.mjs";
+import { caption, drawn, pressAction, settled, twin, until } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -132,7 +132,7 @@ test("messages are dropped, duplicated and delivered with the keyboard, and undo
 test("healing a partition does not end delivery by hand, and a crashed node receives nothing", async (t) => {
   const { page } = await byHand(t);
   await propose(page, "P1");
-  await flipSwitch(page, "A3: Crashed");
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.actions.act({ crash: 2 }));
   await page.locator(".undelivered li", { hasText: "A3 is not running" }).locator("button:disabled").waitFor();
   await button(page, "Partition…").click();
   await button(page, "Apply").click();

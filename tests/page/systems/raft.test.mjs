@@ -107,10 +107,10 @@ test("a snapshot replaces entries in the picture, and shrinks the disk", async (
   assert(Number(field(after, "disk-records")) < Number(field(before, "disk-records")));
 });
 
-test("the Settings panel turns on spares and leases", async (t) => {
+test("All settings turns on spares and leases", async (t) => {
   const { page } = await visitCluster(t);
-  await button(page, "Details").click();
-  await page.getByRole("tab", { name: "Settings" }).click();
+  await page.locator("netsplit-setup > details").evaluate((setup) => (setup.open = true));
+  await page.getByText("All settings").click();
   await page.locator("#setting-spare_servers").fill("5");
   await page.keyboard.press("Enter");
   await page.locator(".setting-refused[role=alert]").waitFor();

@@ -70,7 +70,7 @@ test("each fault is listed by name, and the time bar names a failing region", as
   await pause(page);
   for (const [board, group, name] of [
     ["Fail a region…", "Ireland", "Failing"],
-    ["Fail a region…", "Oregon", "Down"],
+    ["Fail a region…", "Oregon", "Crashed"],
     ["Break a link…", "Virginia", "Tokyo"],
   ]) {
     await pressAction(page, board);

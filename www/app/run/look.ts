@@ -76,6 +76,11 @@ export class Look {
     return this.settings.theme;
   }
 
+  /** How nodes are arranged. */
+  get layout() {
+    return this.settings.values.layout;
+  }
+
   get selectedNode() {
     const [kind, id] = this.selected?.split(":") ?? [];
     return kind === "node" ? Number(id) : null;
@@ -101,6 +106,7 @@ export class Look {
       hover: this.hovered,
       reduced_motion: this.settings.reducedMotion,
       verdicts_elsewhere: true,
+      layout: this.layout,
       ...this.viewport.options(),
       ...(islands ? { islands } : {}),
     };

@@ -38,6 +38,8 @@ export function endingOf(app: App, now: Finished, { above, steps, choices, wayBa
     parts.incident && leftOut(parts.incident),
     convicted && h("div", null, fragment(misbehaviorProof(app, convicted))),
   ];
+  // In a short window, the pinned button would cut this paragraph off.
+  const hasRoom = matchMedia("(height >= 760px), (width < 960px)").matches;
   return [
     h("h3", { tabindex: -1, class: "hidden" }, t("What happened")),
     above,
@@ -46,11 +48,12 @@ export function endingOf(app: App, now: Finished, { above, steps, choices, wayBa
     ...inShort(app, now),
     document.createElement("netsplit-invitation"),
     choices,
-    leftOut(parts),
+    hasRoom && leftOut(parts),
     h(
       "div",
       { class: "folds" },
       playgroundLink(app, scenario),
+      !hasRoom && parts.leaves_out !== "" && fold("left-out", t("Limits of the model"), leftOut(parts)),
       inFull.some(Boolean) && fold("in-full", t("What happened, in full"), inFull),
       first &&
         fold(

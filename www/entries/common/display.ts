@@ -10,6 +10,7 @@ import type { Lang } from "../../netsplit.js";
 
 export function openDisplay(app: App) {
   const { settings } = app;
+  const storedLayout = settings.values.layout;
   const dialog = openDialog(t("Display"), () => [
     languages(async (code) => {
       await app.speak(code);
@@ -27,12 +28,15 @@ export function openDisplay(app: App) {
       ["full", t("Smooth")],
       ["reduced", t("Reduced motion")],
     ]),
+    settings.values.layout === "ring"
+      ? ""
+      : toggle(t("Use the usual layout of the nodes"), false, (on) => settings.set("layout", on ? "ring" : storedLayout)),
     toggle(t("Single-key shortcuts"), settings.values.shortcuts, (on) => {
       settings.set("shortcuts", on);
       // Buttons announce their shortcuts.
       rebuild();
     }),
-    toggle(t("Slow down at key events in a playground"), settings.values.pacing, (on) => settings.set("pacing", on)),
+    toggle(t("Slow down at key events"), settings.values.pacing, (on) => settings.set("pacing", on)),
     toggle(t("Pause when a check fails"), settings.values.stopAtViolation, (on) => settings.set("stopAtViolation", on)),
     app.run.questionViews.length > 0
       ? toggle(t("Hide the answers"), app.look.hidesAnswers, (on) => app.look.hideAnswers(on))

@@ -3,6 +3,7 @@
 import type { LabRoot } from "../../app/elements/root.ts";
 import { h, setText } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
+import { check } from "../../ui/fields.ts";
 import { icon } from "../../ui/icons.ts";
 
 /** The time bar's controls that have no room in the foot. */
@@ -29,7 +30,18 @@ export class More {
   /** Moves controls from their connected parts into the tray. */
   collect(hasTabs: boolean) {
     if (hasTabs) this.tray.append(...this.root.querySelectorAll("netsplit-views [role=tablist]"));
-    this.tray.append(h("div", { class: "embed-pace" }, ...this.root.querySelectorAll(TIME_CONTROLS)));
+    this.tray.append(this.#pacingSwitch(), h("div", { class: "embed-pace" }, ...this.root.querySelectorAll(TIME_CONTROLS)));
+  }
+
+  /** The full lab has this switch under Display. */
+  #pacingSwitch() {
+    const { app } = this.root;
+    const { input, label } = check("pacing", t("Slow down at key events"));
+    input.checked = app.settings.values.pacing;
+    input.onchange = () => app.settings.override("pacing", input.checked);
+    label.hidden = !app.run.traits.isLive;
+    app.on(["open"], () => label.toggleAttribute("hidden", !app.run.traits.isLive));
+    return label;
   }
 
   setOpen(isOpen: boolean) {

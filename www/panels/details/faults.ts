@@ -44,7 +44,8 @@ class Faults extends TabPart {
   }
 
   async #placeBoard() {
-    if (this.closest("[data-playground]")) return this.#board.remove();
+    // A playground's strip folds its own board while the panel is open.
+    if (document.querySelector("netsplit-playground:not([data-strip])")) return this.#board.remove();
     if (this.#board.isConnected) return;
     this.#board.toggleAttribute("data-complete", true);
     this.prepend(this.#board);

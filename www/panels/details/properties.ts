@@ -99,8 +99,7 @@ function evidence(app: App, { witness }: VerdictRow) {
   );
 }
 
-const verdictWord = (status: string) =>
-  ({ holds: t("passes"), violated: t("violated"), unknown: t("unknown") })[status] ?? status;
+const verdictWord = (status: string) => ({ holds: t("passes"), violated: t("fails"), unknown: t("unknown") })[status] ?? status;
 
 // Last, because an element that is already in the page draws at once.
 customElements.define("netsplit-properties", Properties);

@@ -132,7 +132,7 @@ class SlidesDialog {
 
   async #make(job: Job): Promise<string> {
     const { signal } = job.controller;
-    const { view, viewport } = this.look;
+    const { view, viewport, layout } = this.look;
     const { moved, choices } = viewport.options();
     const history = { model: this.look.model ?? undefined };
     // Later times would tell a future that nobody has played.
@@ -140,7 +140,7 @@ class SlidesDialog {
     const made = await this.lab.slides({
       ...this.#range,
       view,
-      paint: { moved, choices, history },
+      paint: { layout, moved, choices, history },
       signal,
       onProgress: ({ done, total }) => this.#advance(job, done / total),
     });

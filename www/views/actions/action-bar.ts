@@ -38,7 +38,7 @@ const URGENT = "[data-key=heal], [data-key=restart], [data-key=proof], [data-key
 const BASIC = `[data-key=crash], [data-key=cut], .first-board, ${URGENT}`;
 /** The buttons that a playground has in view. All others are under More at any width. */
 const PLAYED =
-  "[data-key^=quick-]:not([data-key=quick-over]), [data-key=cut], [data-key=send], [data-key=jump], [data-key=traitor], [data-key=proof], [data-key=by-hand]";
+  "[data-key^=quick-]:not([data-key=quick-over]), .featured, [data-key=cut], [data-key=send], [data-key=jump], [data-key=traitor], [data-key=proof], [data-key=by-hand]";
 /** The quick buttons, in the order in which they go under More. */
 const QUICK_ORDER = ["quick-demonstration", "quick-over", "quick-request", "quick-fault", "quick-trial", "quick-repair"];
 /** An embed's board is closed, so its toolbar keeps the partition longer. */
@@ -239,6 +239,7 @@ class Actions extends Part {
   /** The buttons of a system with featured commands. */
   #commands(featured: { id: string; label: string }[]) {
     const own = featured.map(({ id, label }) => this.#button(id, label, (at) => runGroup(this.app, id, at)));
+    for (const button of own) button.classList.add("featured");
     return [this.#request(), this.#crash(), this.#isBasic && this.#cut(), ...own];
   }
 

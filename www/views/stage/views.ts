@@ -5,6 +5,7 @@ import { isOpening, isQuiet, ruleNotice } from "../../app/lesson/quiet.ts";
 import { h, redraw, setText } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { singleKey } from "../../base/preferences.ts";
+import { requestFrame } from "../../base/settled.ts";
 import type { Lab, RunSummary, VerdictRow } from "../../netsplit.js";
 import { tighten } from "../../ui/fit.ts";
 import { icon } from "../../ui/icons.ts";
@@ -94,14 +95,25 @@ class Views extends Part {
     this.on(["open", "moment"], () => setText(this.#convicted, proofLabel(this.app)), { slow: true });
     this.on(["panel"], () => this.#details.setAttribute("aria-expanded", String(this.app.look.tab !== null)));
     this.onResize(() => this.#fit());
+    // In presentation mode, the header's buttons decide how much room the tabs have.
+    this.onResize(() => requestFrame(() => this.isConnected && this.#fit()), this.#tabs);
   }
 
-  /** Keeps the tabs in one row. As a last resort they scroll, with the selected one in view. */
+  /** Keeps the tabs in one row. As a last resort, those at the end go under More views. */
   #fit() {
     const tabs = this.#tabs;
-    tighten(this, () => tabs.scrollWidth > tabs.clientWidth || this.#chip.scrollHeight > this.#chip.offsetHeight);
-    const selected = tabs.querySelector<HTMLElement>("[aria-selected=true]");
-    if (selected) tabs.scrollLeft = selected.offsetLeft - (tabs.clientWidth - selected.offsetWidth) / 2;
+    const buttons = [...tabs.querySelectorAll("button")];
+    const overflows = ({ scrollWidth, clientWidth }: Element) => scrollWidth > clientWidth;
+    for (const button of buttons) button.hidden = false;
+    this.#more.hidden = !tabs.hidden && buttons.length >= this.#offered.length;
+    tighten(this, () => overflows(tabs) || overflows(this) || this.#chip.scrollHeight > this.#chip.offsetHeight);
+    // An embed has the tabs in its tray, and no menu.
+    if (!this.contains(tabs)) return;
+    for (const button of buttons.reverse()) {
+      if (button.ariaSelected === "true" || !overflows(tabs)) continue;
+      button.hidden = true;
+      this.#more.hidden = false;
+    }
   }
 
   #openChecks() {
@@ -128,8 +140,9 @@ class Views extends Part {
 
   #openMore() {
     const { run, look } = this.app;
-    const usual = run.playground?.tabs ?? [look.view];
-    const others = run.system?.view_texts.filter(({ id }) => run.offersView(id) && !usual.includes(id)) ?? [];
+    const hasTab = (id: string) => this.#tabs.querySelector<HTMLElement>(`#view-${id}`)?.hidden === false;
+    const isShown = (id: string) => (this.#tabs.hidden ? id === look.view : hasTab(id));
+    const others = run.system?.view_texts.filter(({ id }) => run.offersView(id) && !isShown(id)) ?? [];
     const items = others.map(({ id, name }) => ({
       label: name,
       note: run.term(`view.${id}`) ?? "",
@@ -145,9 +158,8 @@ class Views extends Part {
     const tabs = this.#tabbed.flatMap((tab) => system.view_texts.filter(({ id }) => id === tab));
     // The opening has all its views under More, until the reader chooses one.
     this.#tabs.hidden = isOpening(this.app) && view === this.app.run.scenario?.view;
-    this.#more.hidden = !this.#tabs.hidden && tabs.length >= this.#offered.length;
     this.#hiding.hidden = !this.app.run.questionViews.includes(view);
-    const isNew = redraw(this.#tabs, [tabs, view, this.#hiding.hidden], () =>
+    const isNew = redraw(this.#tabs, [tabs, view, this.#hiding.hidden, this.#tabs.hidden, this.#offered], () =>
       tabs.map(({ id, name }) =>
         h(
           "button",

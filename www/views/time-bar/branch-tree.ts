@@ -258,13 +258,14 @@ class Branches extends Part {
 
   #paint(canvas: HTMLCanvasElement, id: number, { width, height, scale }: typeof SMALL) {
     const { lab } = this.app;
-    const { theme } = this.app.look;
+    const { theme, layout } = this.app.look;
     canvas.style.aspectRatio = `${width} / ${height}`;
     const seen = lab?.glance(id, canvas, {
       width: width * scale,
       height: height * scale,
       dpr: devicePixelRatio / scale,
       theme,
+      layout,
       reduced_motion: true,
     });
     return seen?.ok ? seen.value : null;

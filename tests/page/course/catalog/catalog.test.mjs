@@ -259,9 +259,7 @@ test("search and filters are kept in the address, and say what they leave", asyn
   assert.equal(await layer(page).getByLabel("Failed check").inputValue(), "election-safety");
 
   await layer(page).getByRole("searchbox").fill("byzantine");
-  await layer(page)
-    .getByText('No scenario matches "byzantine", property violated and Election Safety.', { exact: true })
-    .waitFor();
+  await layer(page).getByText('No scenario matches "byzantine", check fails and Election Safety.', { exact: true }).waitFor();
   await layer(page).getByRole("button", { name: "Clear the filter" }).click();
   assert.match(page.url(), /#scenarios$/);
   await layer(page).getByRole("heading", { name: "Consensus with Raft" }).waitFor();

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../../support/harness.mjs";
 import { misplaced } from "../../support/layout.mjs";
-import { caption, drawn, go, pressAction, pressInTimeBar, settled } from "../../support/reading.mjs";
+import { caption, drawn, go, opens, pressAction, pressInTimeBar, settled } from "../../support/reading.mjs";
 
 const lab = laboratory();
 

@@ -91,7 +91,7 @@ test("whoever wants it otherwise is not stopped by a violation", async (t) => {
 test("a key leads to the witness from wherever the focus is, and says so where nothing is violated", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft/even-majority?tab=rules", calm: true });
   await page.keyboard.press("w");
-  await page.locator(".caption-text", { hasText: "No property is violated" }).waitFor();
+  await page.locator(".caption-text", { hasText: "No check has failed" }).waitFor();
   await playOut(page);
   const verdict = await caption(page);
   await page.keyboard.press("d");

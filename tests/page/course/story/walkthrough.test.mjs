@@ -63,7 +63,7 @@ test("Break it here opens the board at the same moment, survives a reload, and l
   await choose(page, 7);
   const before = await cursor(page);
   await button(page, "Break it here").click();
-  await page.locator("netsplit-board button").first().waitFor();
+  await page.locator(".board-switches button").first().waitFor();
   await settled(page);
   const { event, at_us, playing } = await cursor(page);
   assert.deepEqual({ event, at_us, playing }, { event: before.event, at_us: before.at_us, playing: false });

@@ -105,7 +105,7 @@ test("Share embeds the start of an untouched playground, and otherwise the run",
   assert.equal(await defaultOpening(page), "start");
   await page.getByRole("button", { name: "Crash the leader" }).click();
   assert.equal(await defaultOpening(page), "here");
-  await page.locator("netsplit-setup details").evaluate((details) => details.toggleAttribute("open", true));
+  await page.locator("netsplit-setup > details").evaluate((details) => details.toggleAttribute("open", true));
   await page.locator("netsplit-setup button[aria-disabled=false]").first().click();
   assert.equal(await defaultOpening(page), "here", "a changed setting without an action");
 });

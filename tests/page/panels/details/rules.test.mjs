@@ -112,7 +112,10 @@ test("whichever tab is open, the stage keeps its size", async (t) => {
   const before = await stage();
   for (const tab of ["Rules", "Faults", "Checks", "Inspect"]) {
     await page.getByRole("tab", { name: tab, exact: true }).click();
-    await page.locator(`netsplit-${tab.toLowerCase()} *`).first().waitFor({ state: "attached" });
+    await page
+      .locator(`netsplit-${tab === "Checks" ? "properties" : tab.toLowerCase()} *`)
+      .first()
+      .waitFor({ state: "attached" });
     assert.deepEqual(await stage(), before, tab);
   }
 });

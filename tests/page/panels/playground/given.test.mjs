@@ -18,7 +18,7 @@ const headline = (page, text) => page.locator(".service-headline", { hasText: ne
 
 /** @param {Page} page */
 async function openForm(page) {
-  await page.locator("netsplit-setup details").evaluate((details) => details.toggleAttribute("open", true));
+  await page.locator("netsplit-setup > details").evaluate((details) => details.toggleAttribute("open", true));
   await page.getByRole("button", { name: /^Start from/ }).click();
   await page.locator("#given-text:focus").waitFor();
   return page.locator("#given-text");

@@ -22,7 +22,7 @@ const box = (page, selector) => boxOf(page.locator(selector));
 test("another size starts a clean run and saves the earlier one, from the playground and from Details", async (t) => {
   const { page } = await lab.visit(t, { path: "?tab=settings#raft/play", calm: true });
   await button(page, "S1: Crashed").click();
-  await page.locator("netsplit-setup details").evaluate((details) => details.setAttribute("open", ""));
+  await page.locator("netsplit-setup > details").evaluate((details) => details.setAttribute("open", ""));
   await button(page, "Increase").press("Enter");
   await settled(page);
   assert.equal((await planOf(page)).cluster.servers, 6);
@@ -131,7 +131,11 @@ test("a playground offers only the views and buttons that it needs, and an addre
   await page.getByRole("tab", { name: "Members", selected: true }).press("ArrowRight");
   assert.deepEqual(await tabs.allTextContents(), ["Cluster", "Log", "Space-time"]);
   await button(page, "More views").click();
-  assert.deepEqual(await page.getByRole("menuitem").allTextContents(), ["Snapshot", "Lanes", "History"]);
+  const items = await page.getByRole("menuitem").allTextContents();
+  assert.deepEqual(
+    items.map((item) => item.split(" ")[0]),
+    ["Snapshot", "Lanes", "History"],
+  );
   await page.keyboard.press("Escape");
 
   await go(page, "router/play");

@@ -404,7 +404,7 @@ test("tabs change with something selected while the run plays", async (t) => {
   await page.getByRole("button", { name: "Details" }).click();
   for (const name of ["Inspect", "Events", "Inspect", "Checks", "Faults", "Inspect", "Rules", "Events"]) {
     await page.getByRole("tab", { name, exact: true }).click();
-    await page.locator(`netsplit-${name.toLowerCase()}`).waitFor();
+    await page.locator(`netsplit-${name === "Checks" ? "properties" : name.toLowerCase()}`).waitFor();
   }
 });
 

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { laboratory } from "../../support/harness.mjs";
-import { settled } from "../../support/reading.mjs";
+import { pressAction, settled } from "../../support/reading.mjs";
 
 const lab = laboratory();
 const STALE_READ = "#raft/local-leader-read";
@@ -79,7 +79,7 @@ test("a reload, a restart and Back keep the answers hidden, and another scenario
   await page.reload();
   await visit.started();
   assert.ok(await isHidden());
-  await page.getByRole("button", { name: "Start over" }).click();
+  await pressAction(page, "Start over");
   await seek(page, 2_000_000);
   assert.ok(await isHidden());
   assert.doesNotMatch(await everything(page), /[[(]\d+,\s?\d+/);

@@ -27,7 +27,7 @@ test("switches break regions, links and checkers by keyboard on a phone", async 
     ["Fail a region…", "Oregon", "Drained"],
     ["Break a link…", "Ireland", "Tokyo"],
     ["Blind a checker…", "checker Sydney", "Blind"],
-    ["Fail a region…", "Virginia", "Down"],
+    ["Fail a region…", "Virginia", "Crashed"],
   ]) {
     await page.locator("dialog").waitFor({ state: "detached" });
     const opener = page.getByRole("button", { name: board }).or(page.getByRole("menuitem", { name: board }));
@@ -35,7 +35,7 @@ test("switches break regions, links and checkers by keyboard on a phone", async 
     await opener.press("Enter");
     await page.getByRole("group", { name: group, exact: true }).getByRole("button", { name, pressed: false }).press("Space");
     assert.equal(await page.locator("[aria-pressed=true]:focus").innerText(), name);
-    if (name === "Down") await visit.assertAccessible();
+    if (name === "Crashed") await visit.assertAccessible();
     await page.keyboard.press("Escape");
   }
   await seek(page, 250);

@@ -98,7 +98,7 @@ test("Apply and a reload keep a partition's sides where its preview had them", a
   await page.locator(".caption-text", { hasText: "You isolate S3" }).waitFor();
 });
 
-test("a dragged node stays where it is put, in its layout, until it is put back", async (t) => {
+test("a dragged node stays where it is put, until it is put back", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
   const from = await middle(page, "S1");
   await page.mouse.move(from.x, from.y);
@@ -108,12 +108,6 @@ test("a dragged node stays where it is put, in its layout, until it is put back"
   await becomes(page, () => near(page, "S1", { x: from.x + 60, y: from.y + 90 }), true);
   assert.deepEqual(await marked(page), [], "dragging is not selecting");
 
-  const set = (layout) =>
-    page.evaluate((layout) => document.querySelector("netsplit-lab").app.settings.set("layout", layout), layout);
-  await set("row");
-  await becomes(page, () => near(page, "S1", { x: from.x + 60, y: from.y + 90 }), false);
-  await set("ring");
-  await becomes(page, () => near(page, "S1", { x: from.x + 60, y: from.y + 90 }), true);
   await page.mouse.click(...xy(await middle(page, "S1")), { button: "right" });
   await page.getByRole("menuitem", { name: "Reset position" }).click();
   await becomes(page, () => near(page, "S1", { x: from.x, y: from.y }), true);

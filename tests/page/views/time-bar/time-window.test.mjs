@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { flags, xOf } from "../../support/drag.mjs";
 import { laboratory } from "../../support/harness.mjs";
-import { cursor, cursorWhere, go, pause, pressUnderMore, settled, until } from "../../support/reading.mjs";
+import { cursor, cursorWhere, go, pause, settled, until } from "../../support/reading.mjs";
 
 const lab = laboratory();
 
