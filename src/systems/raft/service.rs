@@ -27,7 +27,7 @@ pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<Raft>) -> Service {
         if let Some(reason) = leadership.disruption(probe).or_else(|| retry(client?, leadership.leader?.id())) {
             // A client that has reached the leader again can write, and only waits for the answer.
             if let (HAS_RESENT, Some(client)) = (reason.key, reason.client()) {
-                service.headline = Phrase::new("raft.service.still-waits").node("client", client);
+                service.headline = Phrase::new("service.still-waits").node("client", client);
             }
             service.reason = vec![reason];
         }

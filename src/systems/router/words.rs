@@ -106,6 +106,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("router.field.has-key", "idempotency key"),
     // Users
     ("router.move", "{percent} % of {me} now turn to {region} instead of {from}."),
+    ("router.move.play", "More {me} now turn to {region} instead of {from}."),
     ("router.leave", "All requests from {me} now go to {region}, none to {from}."),
     ("router.get-no-reply", "{region} does not reply to {count} {count|request|requests} from {me}."),
     ("router.avoid", "{region} does not reply, so requests from {me} prefer the other addresses for up to {for}."),
@@ -165,6 +166,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("router.has-no-drain", "{me} is not draining {region}."),
     // Regions
     ("router.is-full", "{me} is overloaded and rejects {count} {count|request|requests} from {client}."),
+    ("router.is-full.play", "{me} is overloaded, and rejects some requests from {client}."),
     ("router.starts-failing", "{me} now fails {percent} % of its requests."),
     ("router.is-repaired", "{me} works normally again."),
     ("router.has-no-errors", "{me} has no injected errors to end."),

@@ -16,8 +16,15 @@ const FOLLOWED_MAX: usize = 16;
 const NAMED_MAX: usize = 3;
 /// From this rate of loss, these headlines would replace each other faster than anyone reads.
 const HEAVY_LOSS_PPM: u32 = 100_000;
-const PASSING_HEADLINES: [&str; 6] =
-    ["service.up", "service.down", "service.one", "service.one-of-two", "service.partial", "service.waiting"];
+const PASSING_HEADLINES: [&str; 7] = [
+    "service.still-waits",
+    "service.up",
+    "service.down",
+    "service.one",
+    "service.one-of-two",
+    "service.partial",
+    "service.waiting",
+];
 /// The systems' rules that set the size of a quorum.
 const QUORUM_RULES: [&str; 4] = ["quorum", "prepare_quorum", "majority", "majority_of"];
 

@@ -21,7 +21,12 @@ pub(super) fn draw(labels: &mut Labels, frame: &Frame<'_>, client: &NodeView, re
     let text = format!("{tick}{}", subject(frame, request));
     let hue = if request.is_outdated { Role::Muted } else { request.epoch.map_or(Role::Ink, Role::epoch) };
     let role = if overdue_us(frame, request).is_some() && has_outage(frame) { Role::Violated } else { Role::Muted };
-    states(frame, request).iter().find_map(|state| logs::draw_at_client(labels, frame, client, (&text, hue), (state, role)))
+    let mut states = states(frame, request);
+    // On a side of a partition, the clients stand too close together for an old result and its age.
+    if request.is_outdated && states.len() > 1 && frame.run.is_some_and(|run| !run.cuts().is_empty()) {
+        states.drain(..states.len() - 1);
+    }
+    states.iter().find_map(|state| logs::draw_at_client(labels, frame, client, (&text, hue), (state, role)))
 }
 
 /// The request for which a walkthrough's client waits.

@@ -156,7 +156,7 @@ impl Picture<'_> {
             vec![(value.clone(), Anchor::Middle.area(route.at(0.5).by(0.0, outward * (height / 2.0 + 16.0)), width, height))];
         if self.is_held_by_pause(link.from, link.to) {
             let text = self.say("unsent", &[("write", &value)]);
-            let width = Text::width_of(&text, UNSENT_HEIGHT * 0.7) + 8.0;
+            let width = Text::width_of(&text, UNSENT_HEIGHT * 0.7) * Text::BOLD + 16.0;
             places.insert(0, (text, Anchor::End.area(route.at(0.0).by(-18.0, outward * 24.0), width, UNSENT_HEIGHT)));
         }
         if let Some((text, area)) = places.into_iter().find(|(_, area)| sheet.is_free(*area)) {
