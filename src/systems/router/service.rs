@@ -72,7 +72,7 @@ fn of_traffic(probe: &Probe<'_>, traffic: &Traffic) -> Service {
     let is_failing = |region: &&RegionTraffic| region.fails_percent > 0 && region.rate.requests > 0 && !is_dropped(region);
     if let (0, Some(region)) = (requests.failed, traffic.regions.iter().find(is_failing)) {
         let reason = Phrase::new("router.service.errors").node("region", region.node);
-        return Service::new(ServiceState::Up, Phrase::new("router.service.no-recent-failure"), reason);
+        return Service::new(ServiceState::Up, Phrase::new("router.service.is-failing").node("region", region.node), reason);
     }
     let reason = match traffic.regions.iter().max_by_key(|region| region.rate.errors) {
         Some(region) if u64::from(region.rate.errors) > requests.unresolved => cause(probe, traffic, region),

@@ -784,7 +784,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("router.service.dropped", "DNS has dropped {nodes}, and sends users elsewhere."),
     ("router.service.cached", "DNS has dropped {region}, but some users still have it cached."),
     ("router.service.unnoticed", "{region} is not running, but DNS still finds it healthy."),
-    ("router.service.no-recent-failure", "No failure in the last second"),
+    ("router.service.is-failing", "{region} is failing"),
     ("router.service.unreachable", "Users cannot reach {region}, but DNS still finds it healthy."),
     ("router.service.errors", "{region} returns errors, but DNS still finds it healthy."),
     ("router.service.overloaded", "{region} is overloaded, at {load} % of its capacity."),

@@ -25,7 +25,7 @@ pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Opti
     let needed = region.voters * run.setting("healthy_percent") as usize / 100 + 1;
     let failover = traffic.failover.filter(|failover| failover.region == region.node);
     Some(match key.strip_prefix("router.").unwrap_or(key) {
-        "service.rate.up" | "service.no-recent-failure" => failed == 0 && requests > 0,
+        "service.rate.up" => failed == 0 && requests > 0,
         "service.rate.partial" => (percent(failed)..=percent(failed + doomed) + 1).contains(&said.number("percent")),
         "service.rate.down" => failed + doomed >= requests || regions.iter().all(|region| !region.runs),
         "service.waiting" => requests == 0,
@@ -41,7 +41,7 @@ pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Opti
         "service.cached" => is_removed && region.rate.requests > 0,
         "service.unnoticed" => is_offered(region) && !run.runs(region.node),
         "service.unreachable" => is_offered(region) && is_cut_off(region),
-        "service.errors" => is_offered(region) && region.fails_percent > 0,
+        "service.errors" | "service.is-failing" => is_offered(region) && region.fails_percent > 0,
         "service.overloaded" => region.rate.requests > region.capacity,
         "service.slow" => is_offered(region) && region.slower_us > 0 && region.rate.errors > 0,
         "service.latency" => regions.iter().any(|one| (1..=said.duration_us("time")).contains(&one.slower_us)),
