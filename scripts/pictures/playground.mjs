@@ -28,11 +28,15 @@ try {
 async function playUntilNewLeader(page) {
   const camera = new Camera(page, { x: 0, y: 0 });
   await page.clock.install();
+  // The run then opens paused, so the fault always comes at the same moment.
+  await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto(`${site.url}#raft/play`);
   const cutOff = page.getByRole("button", { name: "S1: Cut off", exact: true });
   await cutOff.waitFor();
   await page.clock.pauseAt(Date.now() + 60_000);
+  await page.emulateMedia({ reducedMotion: "no-preference" });
   await cutOff.dispatchEvent("click");
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.time.play());
   await camera.skipUntil(() => page.locator("netsplit-caption", { hasText: "becomes leader" }).isVisible());
   await page.keyboard.press("k");
   await camera.skipUntil(() => page.evaluate(() => document.documentElement.hasAttribute("data-settled")));
