@@ -33,6 +33,8 @@ async function playUntilNewLeader(page) {
   await page.goto(`${site.url}#raft/play`);
   const cutOff = page.getByRole("button", { name: "S1: Cut off", exact: true });
   await cutOff.waitFor();
+  // After a cut at this moment, only one server stands for election.
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.time.seekTime(955_000));
   await page.clock.pauseAt(Date.now() + 60_000);
   await page.emulateMedia({ reducedMotion: "no-preference" });
   await cutOff.dispatchEvent("click");
@@ -50,6 +52,6 @@ function label(element, number) {
     inset: ${top + 1}px ${Math.max(innerWidth - right - 4, 2)}px ${Math.max(innerHeight - bottom, 0) + 1}px ${Math.max(left - 4, 2)}px`;
   const badge = frame.appendChild(document.createElement("b"));
   badge.textContent = number;
-  badge.style.cssText = `position: absolute; top: -17px; left: -2px; width: 24px; border-radius: 50%; background: #c2187a; color: #fff;
+  badge.style.cssText = `position: absolute; top: -20px; left: -2px; width: 24px; border-radius: 50%; background: #c2187a; color: #fff;
     font: bold 16px / 24px sans-serif; text-align: center`;
 }
