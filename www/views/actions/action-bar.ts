@@ -66,8 +66,8 @@ function foldedItem(button: HTMLButtonElement): Item {
 const isIdleRepair = (button: Element) => button.matches("[data-key=quick-repair][aria-disabled=true]");
 
 class Actions extends Part {
-  /** The toolbar's single tab stop. Arrow keys reach the other buttons. */
-  #stop = "crash";
+  /** The key of the button that had the focus last, which is the toolbar's single tab stop. Arrow keys reach the other buttons. */
+  #stop = "";
   #more = h(
     "button",
     { type: "button", key: "more", "aria-haspopup": "menu", onclick: () => this.#openMore() },
@@ -78,7 +78,10 @@ class Actions extends Part {
   #extras: () => Item[] = () => [];
 
   setUp() {
-    this.addEventListener("focusin", ({ target }) => this.#stopAt(target as HTMLElement));
+    this.addEventListener("focusin", ({ target }) => {
+      this.#stop = (target as HTMLElement).dataset.key ?? "";
+      this.#stopAt(target as HTMLElement);
+    });
     this.addEventListener("keydown", (event) => this.#key(event));
     this.on(["open", "moment", "mode", "look", "search", "settings"], () => this.#draw(), { slow: true });
     this.on(["panel", "settings"], () => this.#fit(this.contains(document.activeElement)));
@@ -340,7 +343,6 @@ class Actions extends Part {
   }
 
   #stopAt(button: HTMLElement | undefined) {
-    this.#stop = button?.dataset.key ?? this.#stop;
     for (const each of this.querySelectorAll("button")) each.tabIndex = each === button ? 0 : -1;
   }
 
