@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../support/harness.mjs";
 import { misplaced } from "../support/layout.mjs";
-import { boxOf, drawn, go, holdAtStep, opens, pressInHeader, pressInTimeBar, settled } from "../support/reading.mjs";
+import { boxOf, chooseView, drawn, go, holdAtStep, opens, pressInHeader, pressInTimeBar, settled } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -19,12 +19,13 @@ for (const locale of ["en-US", "de-DE"]) {
       path: "#rpc",
     });
     const fits = async () => assert.deepEqual(await misplaced(page, { touch: true }), []);
-    await page.locator("netsplit-views [role=tab]").nth(3).waitFor();
+    await page.locator("netsplit-views [role=tab]").nth(3).waitFor({ state: "attached" });
     await page.locator(".chip-words", { hasText: /No check failed|verletzt/ }).waitFor();
-    const list = await box(page, "netsplit-views [role=tablist]");
-    for (const tab of await page.locator("netsplit-views [role=tab]").all()) {
-      await tab.tap();
+    for (const name of await page.locator("netsplit-views [role=tab]").allTextContents()) {
+      await chooseView(page, name);
       await settled(page);
+      const list = await box(page, "netsplit-views [role=tablist]");
+      const tab = page.getByRole("tab", { name, exact: true, selected: true });
       const { left, right } = await tab.evaluate((element) => element.getBoundingClientRect().toJSON());
       assert.ok(left >= list.left - 0.5 && right <= list.right + 0.5, `${await tab.innerText()}: ${left} to ${right}`);
     }

@@ -14,6 +14,13 @@ export async function programOf(code) {
 /** Opens the workbench's Code tab, in a page or a frame. A first visit opens on the task. */
 export const showCode = (page) => page.getByRole("tab", { name: "Code", exact: true }).click();
 
+/** Presses a key in the editor of a page or a frame. The editor may undo a selection that comes in the same instant as the focus. */
+export async function pressInEditor(page, key) {
+  await page.locator(".cm-content").focus();
+  await page.locator(".cm-editor.cm-focused").waitFor();
+  await page.locator(".cm-content").press(key);
+}
+
 /** Types a line into the editor, presses Run, and waits for its output. */
 export async function typeAndRun(page) {
   await showCode(page);

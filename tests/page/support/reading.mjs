@@ -186,7 +186,7 @@ export async function chooseView(page, name) {
   await drawn(page);
   const tab = page.getByRole("tab", { name, exact: true });
   if (await tab.isVisible()) return tab.click();
-  await page.getByRole("button", { name: "More views" }).click();
+  await page.locator(".more-views").click();
   await page.getByRole("menuitem", { name: new RegExp(`^${name}`) }).click();
 }
 

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { laboratory } from "../../support/harness.mjs";
-import { showCode } from "../../support/programs.mjs";
+import { pressInEditor, showCode } from "../../support/programs.mjs";
 import { go, opens, settled } from "../../support/reading.mjs";
 
 const lab = laboratory();
@@ -27,7 +27,7 @@ async function choose(page, ...names) {
 
 async function type(page, text) {
   await showCode(page);
-  await page.locator(".cm-content").press("ControlOrMeta+a");
+  await pressInEditor(page, "ControlOrMeta+a");
   await page.keyboard.insertText(text);
   await settled(page);
 }
@@ -175,7 +175,7 @@ test("a stage has an undo history of its own, and offers the previous stage's ne
   await type(page, "// unfinished");
   await stage("log");
   await notice(page, "This is your code from");
-  await page.locator(".cm-content").press("ControlOrMeta+z");
+  await pressInEditor(page, "ControlOrMeta+z");
   assert.equal(await code(page), "// unfinished");
   await press(page, /^Run$/);
   await stage("election");

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { finished, header } from "../../support/course.mjs";
 import { laboratory, sizes } from "../../support/harness.mjs";
 import { misplaced } from "../../support/layout.mjs";
-import { showCode } from "../../support/programs.mjs";
+import { pressInEditor, showCode } from "../../support/programs.mjs";
 import { caption, cursor, go, opens, placeOf, settled } from "../../support/reading.mjs";
 
 const lab = laboratory();
@@ -35,7 +35,7 @@ async function open(t, path = "#own/broadcast", options = {}) {
 /** @param key selects the place or the text to replace */
 async function write(page, key, text) {
   await showCode(page);
-  await editor(page).press(key);
+  await pressInEditor(page, key);
   await page.keyboard.insertText(text);
   await settled(page);
 }
@@ -324,7 +324,7 @@ test("the editor closes brackets, searches and replaces, and completes the membe
   const visit = await open(t, "?lang=de#own/blank");
   const { page } = visit;
   await showCode(page);
-  for (const key of ["ControlOrMeta+a", "Delete"]) await page.locator(".cm-content").press(key);
+  for (const key of ["ControlOrMeta+a", "Delete"]) await pressInEditor(page, key);
   await page.keyboard.type("console.log(Object.keys(self).sort().join(");
   assert.equal(await code(page), "console.log(Object.keys(self).sort().join())");
 
@@ -396,7 +396,7 @@ test("keys in the editor only edit, Tab can leave it, and Undo survives runs, ta
   assert.ok((await isOpen(page, "Code")) && (await hasFocus(tab(page, "Code"))));
   for (let n = 0; n < 4; n++) await page.keyboard.press("Tab");
   assert.ok(await hasFocus(button(page, "Run the tests")), "Tab passes through");
-  await editor(page).press("ControlOrMeta+End");
+  await pressInEditor(page, "ControlOrMeta+End");
   await page.keyboard.type("// kdf?");
   for (const key of ["ArrowLeft", "Tab", "Escape", "Tab"]) await page.keyboard.press(key);
   await settled(page);
@@ -415,7 +415,7 @@ test("keys in the editor only edit, Tab can leave it, and Undo survives runs, ta
     assert.equal(await page.locator("netsplit-code").isVisible(), id.startsWith("own/"));
     assert.equal(await page.locator("netsplit-story").isVisible(), !id.startsWith("own/"));
   }
-  for (let n = 0; n < 9; n++) await editor(page).press("ControlOrMeta+z");
+  for (let n = 0; n < 9; n++) await pressInEditor(page, "ControlOrMeta+z");
   assert.equal(await code(page), starting);
 });
 

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory } from "../../support/harness.mjs";
 import { ask, frame, hostPage } from "../../support/host-page.mjs";
-import { showCode } from "../../support/programs.mjs";
+import { pressInEditor, showCode } from "../../support/programs.mjs";
 import { caption, go, settled } from "../../support/reading.mjs";
 
 const lab = laboratory();
@@ -47,7 +47,7 @@ async function reload(visit) {
 
 async function type(page, text) {
   await showCode(page);
-  await page.locator(".cm-content").press("ControlOrMeta+a");
+  await pressInEditor(page, "ControlOrMeta+a");
   await page.keyboard.insertText(text);
   await settled(page);
 }
@@ -164,7 +164,7 @@ test("opening, running and editing a link's code leave the reader's own alone", 
   await reload(visit);
   assert.equal(await text(page), "// a copy");
   await press(page, "Back to my code");
-  await page.locator(".cm-content").press("ControlOrMeta+z");
+  await pressInEditor(page, "ControlOrMeta+z");
   assert.equal(await text(page), "// mine");
   await press(page, "Show the shared code");
   assert.equal(await text(page), CODE);

@@ -36,6 +36,7 @@ async function undo(page) {
 /** Applies a partition with these nodes on side A. */
 async function partition(page, ...nodes) {
   await pressAction(page, "Partition…");
+  await page.locator("netsplit-cut-bar [data-key=apply]").waitFor();
   for (const node of await page.locator("netsplit-cut-bar [data-key^=side]").all()) {
     const n = Number((await node.getAttribute("data-key"))?.slice("side".length));
     if (((await node.getAttribute("data-side")) === "0") !== nodes.includes(n)) await node.click();

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory } from "../../support/harness.mjs";
 import { ask, frame, got, hostPage } from "../../support/host-page.mjs";
-import { showCode } from "../../support/programs.mjs";
+import { pressInEditor, showCode } from "../../support/programs.mjs";
 import { answerNumbered } from "../../support/reading.mjs";
 import { solution } from "../../support/solutions.mjs";
 
@@ -29,7 +29,7 @@ test("an exercise is completed only while the editor's code has passed all tests
   assert.ok(first.name && first.reason && first.passed < first.seeds, JSON.stringify(first));
 
   const editor = embed.getByRole("textbox", { name: "The code of every server" });
-  await editor.press("ControlOrMeta+a");
+  await pressInEditor(embed, "ControlOrMeta+a");
   await page.keyboard.insertText(solution("echo"));
   await embed.getByRole("button", { name: "Run the tests" }).click();
   await page.waitForFunction(() => window.got.some(({ type }) => type === "completed"));

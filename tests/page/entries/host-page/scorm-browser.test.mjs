@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { laboratory, ROOT } from "../../support/harness.mjs";
 import { openPlatform, packageOf, RECORD, SCORE, STATUS, STUDENT } from "../../support/platform.mjs";
-import { showCode } from "../../support/programs.mjs";
+import { pressInEditor, showCode } from "../../support/programs.mjs";
 import { answerNumbered, until } from "../../support/reading.mjs";
 import { solution } from "../../support/solutions.mjs";
 
@@ -29,7 +29,7 @@ async function writeDuringOutage({ page, embed, launch }) {
   await launch(ANN);
   await page.evaluate(() => (window.server.replies = Array(1000).fill(503)));
   await showCode(embed);
-  await embed.locator(".cm-content").press("ControlOrMeta+a");
+  await pressInEditor(embed, "ControlOrMeta+a");
   await page.keyboard.insertText(`// By Ann.\n${solution("echo")}`);
 }
 

@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { strFromU8, unzipSync } from "fflate";
 import { laboratory, ROOT } from "../../support/harness.mjs";
 import { openPlatform, packageOf, SCORE, STATUS, STUDENT } from "../../support/platform.mjs";
-import { showCode } from "../../support/programs.mjs";
+import { pressInEditor, showCode } from "../../support/programs.mjs";
 import { answerNumbered, until } from "../../support/reading.mjs";
 import { solution } from "../../support/solutions.mjs";
 
@@ -23,7 +23,7 @@ test("an exercise starts at once without links, scores its gain over the startin
   const editor = embed.getByRole("textbox", { name: "The code of every server" });
   const tryOut = async (code) => {
     await showCode(embed);
-    await editor.press("ControlOrMeta+a");
+    await pressInEditor(embed, "ControlOrMeta+a");
     await page.keyboard.insertText(code);
     await embed.getByRole("button", { name: "Run the tests" }).click();
   };
