@@ -86,14 +86,7 @@ test("free play takes an order, and has the same toolbar in its views", async (t
   for (const view of ["Cluster", "Ledger", "Lanes", "Flow"]) {
     await page.getByRole("tab", { name: view, exact: true }).click();
     await page.getByRole("tab", { name: view, selected: true }).waitFor();
-    assert.deepEqual(await toolbar(page), [
-      "Crash a consumer",
-      "Order",
-      "Edit a rule…",
-      "Send a poison message",
-      "More",
-      "Start over",
-    ]);
+    assert.deepEqual(await toolbar(page), ["Crash a consumer", "Order", "Edit a rule…", "Send a poison message", "More"]);
   }
   await seek(page, 1);
   assert.equal(await valueAt(page, "Shipping", "effects"), "1");
@@ -140,7 +133,7 @@ test("on a phone, a poison message becomes a dead letter, and takes effect after
   await page.keyboard.press("Escape");
   await page.locator("[data-key=more]:focus").waitFor();
 
-  await more(page, "Send a poison message");
+  await pressAction(page, "Send a poison message");
   await says(page, "poison message");
   await seek(page, 200);
   await more(page, "Fix the bug in Fraud check");

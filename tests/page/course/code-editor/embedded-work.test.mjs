@@ -4,7 +4,7 @@ import { execFileSync } from "node:child_process";
 import { test } from "node:test";
 import { BINARY, laboratory, ROOT } from "../../support/harness.mjs";
 import { hostPage } from "../../support/host-page.mjs";
-import { showCode } from "../../support/programs.mjs";
+import { pressInEditor, showCode } from "../../support/programs.mjs";
 
 const lab = laboratory();
 
@@ -16,8 +16,7 @@ test("an author's exercise in a link keeps code across a reload; without downloa
   const press = (name) => embed.getByRole("button", { name, exact: true }).click();
   const editor = embed.getByRole("textbox", { name: "The code of every server" });
   const write = (text) =>
-    editor
-      .press("ControlOrMeta+a")
+    pressInEditor(embed, "ControlOrMeta+a")
       .then(() => editor.press("Delete"))
       .then(() => page.keyboard.insertText(text));
   const toCopy = () => embed.getByRole("dialog", { name: "Keep your code" }).getByRole("textbox").inputValue();

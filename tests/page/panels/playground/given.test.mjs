@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../../support/harness.mjs";
 import { headless } from "../../support/headless.mjs";
-import { caption, placeOf, settled } from "../../support/reading.mjs";
+import { caption, placeOf, pressAction, settled } from "../../support/reading.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
@@ -45,7 +45,7 @@ test("typed logs open paused with their answer, and the election goes as announc
   await visit.assertAccessible();
   await page.getByRole("button", { name: "Let S3 stand for election" }).click();
   await page.locator("netsplit-stage [role=option]", { hasText: /^S3, leader/ }).waitFor({ state: "attached" });
-  await page.getByRole("button", { name: "Start over" }).click();
+  await pressAction(page, "Start over");
   await headline(page, "S2 or S3 can win");
   assert.equal((await cursor(page)).playing, false);
   assert.equal(await field.inputValue(), LOGS);
