@@ -44,7 +44,6 @@ test("a whole path without a pointer: open, crash the leader, step back, fork", 
 test("cutting the network without a pointer", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
   await tabTo(page, "netsplit-actions button");
-  await page.keyboard.press("ArrowRight");
   assert.ok(await page.evaluate(() => document.activeElement?.matches("[data-key=cut]") ?? false));
   await page.keyboard.press("Enter");
   await tabTo(page, "[data-key=isolate]");
