@@ -25,6 +25,7 @@ export async function sortFunctions(path) {
   // wasm-opt sorts only by name, so each function is named after its place.
   for (const [place, n] of order.entries()) functions[n].name = `f${String(place).padStart(7, "0")}`;
   writeFileSync(path, withNames(wasm, functions));
-  const passes = ["--duplicate-function-elimination", "--reorder-functions-by-name", "--strip-debug"];
+  // With a shrink level, it also merges the functions that become equal once their callees are merged.
+  const passes = ["--shrink-level=1", "--duplicate-function-elimination", "--reorder-functions-by-name", "--strip-debug"];
   await promisify(execFile)(WASM_OPT, [...passes, path, "--output", path]);
 }
