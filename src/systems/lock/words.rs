@@ -904,7 +904,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("lock.service.no-storage", "No holder can write"),
     ("lock.service.outage.no-storage", "no writes"),
     ("lock.service.slow", "Too few nodes can answer {client} within its timeout of {time}."),
-    ("lock.service.few-keys", "Its lease lasts another {time}, but {n} of {all} {all|node|nodes} {n|has|have} its key."),
+    ("lock.service.few-keys", "Its lease lasts another {time}, but too few nodes have its key: {n} of {all}."),
     ("lock.service.keys", "It has the keys of {n} of {all} {all|node|nodes}, and relies on them for another {time}."),
     ("lock.service.lease", "Its lease lasts another {time}, unless it is renewed."),
     ("lock.service.expired", "{client}'s lease has expired."),

@@ -41,7 +41,7 @@ pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Opti
         "service.shared" => nodes.iter().all(|node| holds_lock(*node)) && run.run.violation_count() == 0,
         "service.fast-clocks" => nodes.iter().all(|node| run.view(*node).rate_ppm > 0),
         "service.keys" => is_time_left && said.number("n") == keys && said.number("n") >= run.majority(),
-        "service.few-keys" => is_time_left && said.number("n") == keys,
+        "service.few-keys" => is_time_left && said.number("n") == keys && keys < run.majority(),
         "service.lease" => is_time_left,
         "service.holder-paused" => is_time_left && run.is_paused(holder),
         "service.expired" => has_expired_in_pause(client),
