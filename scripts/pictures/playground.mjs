@@ -6,7 +6,7 @@ import { Camera } from "./camera.mjs";
 
 const WINDOW = { width: 1120, height: 700 };
 /** In the order of the legend. */
-const PARTS = ["service", "board", "setup", "views", "stage", "caption", "time"].map((name) => `netsplit-${name}`);
+const PARTS = ["service", "board", "setup", "views", "stage", "actions", "caption", "time"].map((name) => `netsplit-${name}`);
 
 const site = await serve(undefined, undefined, undefined, { compresses: false });
 const browser = await launch(["--disable-lcd-text"]);
@@ -44,7 +44,7 @@ async function playUntilNewLeader(page) {
   await camera.skipUntil(() => page.evaluate(() => document.documentElement.hasAttribute("data-settled")));
 }
 
-/** Runs in the page. It frames the visible part of an element, and puts the number on the frame's upper left corner. */
+/** Runs in the page. It frames the visible part of an element, and puts the number on the frame's upper right corner. */
 function label(element, number) {
   const { left, top, right, bottom } = element.getBoundingClientRect();
   const frame = document.body.appendChild(document.createElement("div"));
@@ -52,6 +52,6 @@ function label(element, number) {
     inset: ${top + 1}px ${Math.max(innerWidth - right - 4, 2)}px ${Math.max(innerHeight - bottom, 0) + 1}px ${Math.max(left - 4, 2)}px`;
   const badge = frame.appendChild(document.createElement("b"));
   badge.textContent = number;
-  badge.style.cssText = `position: absolute; top: -20px; left: -2px; width: 24px; border-radius: 50%; background: #c2187a; color: #fff;
+  badge.style.cssText = `position: absolute; top: -12px; right: -2px; width: 24px; border-radius: 50%; background: #c2187a; color: #fff;
     font: bold 16px / 24px sans-serif; text-align: center`;
 }
