@@ -8,8 +8,8 @@ import { similarOrder } from "./similar-order.mjs";
 import { functionsOf, withNames } from "./wasm-names.mjs";
 
 const WASM_OPT = fileURLToPath(new URL("../../../node_modules/.bin/wasm-opt", import.meta.url));
-/** A stripped module still has the few names that wasm-bindgen adds, in less than this many bytes. */
-const FEW_NAMES = 10_000;
+/** Names take over a quarter of a module. A stripped one has only the few that wasm-bindgen adds, which take far less than this share. */
+const FEW_NAMES = 0.05;
 
 /**
  * Sorts a module's functions, and drops duplicates and names. It then compresses about 10 % better, and no optimization gains more.
@@ -19,7 +19,7 @@ const FEW_NAMES = 10_000;
 export async function sortFunctions(path) {
   const wasm = readFileSync(path);
   const [names] = WebAssembly.Module.customSections(await WebAssembly.compile(wasm), "name");
-  if ((names?.byteLength ?? 0) < FEW_NAMES) return;
+  if ((names?.byteLength ?? 0) < FEW_NAMES * wasm.length) return;
   const functions = await functionsOf(wasm);
   const order = similarOrder(functions.map(({ code }) => code));
   // wasm-opt sorts only by name, so each function is named after its place.
