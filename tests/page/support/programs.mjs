@@ -16,7 +16,8 @@ export const showCode = (page) => page.getByRole("tab", { name: "Code", exact: t
 
 /** Presses a key in the editor of a page or a frame. The editor may undo a selection that comes in the same instant as the focus. */
 export async function pressInEditor(page, key) {
-  await page.locator(".cm-content").focus();
+  // Until a frame has drawn its tab, the editor is inert and takes no focus.
+  await page.locator("[role=tabpanel]:not([inert]) .cm-content").focus();
   await page.locator(".cm-editor.cm-focused").waitFor();
   await page.locator(".cm-content").press(key);
 }

@@ -392,6 +392,7 @@ test("keys in the editor only edit, Tab can leave it, and Undo survives runs, ta
   const before = await cursor(page);
   const hasFocus = (target) => target.evaluate((each) => each.matches(":focus"));
   await tab(page, "Task").click();
+  await settled(page);
   await tab(page, "Task").press("ArrowLeft");
   assert.ok((await isOpen(page, "Code")) && (await hasFocus(tab(page, "Code"))));
   for (let n = 0; n < 4; n++) await page.keyboard.press("Tab");
