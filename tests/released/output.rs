@@ -91,7 +91,8 @@ fn scenarios_and_broken_rules_are_listed_as_they_were() {
 #[test]
 fn a_solution_that_was_handed_in_still_solves_its_challenge() {
     let solved = read("b5056cd", "challenge.jsonl");
-    let tables = [("b5056cd", 10), ("1b2b049", 5), ("1ceee99", 3)].map(|(release, count)| rows(release, "solutions.txt", count));
+    let tables = [("b5056cd", 10), ("1b2b049", 5), ("1ceee99", 3), ("cc01600", 1)]
+        .map(|(release, count)| rows(release, "solutions.txt", count));
     for [challenge, link] in tables.concat() {
         let result = printed(&format!("run --challenge {challenge} --link {link} --json"), 0);
         assert_kept(&solved, &result, &["type", "status"]);

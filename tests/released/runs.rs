@@ -55,6 +55,7 @@ fn the_link_of_every_scenario_gives_its_run_and_its_story() {
         ("1ceee99", "links.txt", 386),
         ("1ceee99", "playground-links.txt", 12),
         ("f137bcb", "links.txt", 9),
+        ("cc01600", "links.txt", 31),
     ] {
         for [scenario, fingerprint, events, text] in rows(release, table, count) {
             let name = &format!("{release}/{table} {scenario}");
@@ -75,7 +76,12 @@ fn the_link_of_every_scenario_gives_its_run_and_its_story() {
 /// The exercises have no such links, because their tests may become stricter.
 #[test]
 fn every_lesson_walkthrough_and_playground_keeps_its_plan() {
-    let tables = [("1ceee99", "links.txt", 386), ("1ceee99", "playground-links.txt", 12), ("f137bcb", "links.txt", 9)];
+    let tables = [
+        ("1ceee99", "links.txt", 386),
+        ("1ceee99", "playground-links.txt", 12),
+        ("f137bcb", "links.txt", 9),
+        ("cc01600", "links.txt", 31),
+    ];
     for [id, _, _, text] in tables.map(|(release, table, count)| rows(release, table, count)).concat() {
         let mut released = link(&id, &text).plan;
         released.interventions.clear();
@@ -134,6 +140,7 @@ fn a_lesson_file_still_passes_and_its_link_gives_its_run_and_its_lesson() {
         ("1b2b049", "b5056cd", 6),
         ("4c4cfcd", "4c4cfcd", 1),
         ("1ceee99", "1ceee99", 5),
+        ("cc01600", "cc01600", 3),
     ] {
         for [file, fingerprint, text] in rows(release, "lessons.txt", count) {
             let (name, row) = (&format!("{release}/{file}"), &format!("{release}/lessons.txt {file}"));
@@ -155,8 +162,21 @@ fn a_lesson_file_still_passes_and_its_link_gives_its_run_and_its_lesson() {
 }
 
 #[test]
+fn a_file_with_films_keeps_their_callouts_and_still_passes() {
+    let (scenario, compiled) = file::read("films.toml", &read("cc01600", "films.toml")).expect("it opens");
+    let report = verify(&compiled).expect("it runs");
+    assert!(report.passed(), "{report:#?}");
+    let film = &scenario.story.as_ref().expect("a story").suggestions[1];
+    assert_eq!(film.callout, "S3 acted last, but has the lowest timestamp. A lower one does not mean an earlier event.");
+    assert_eq!(film.callout_at, "S3");
+    let remedy = film.remedy.as_ref().expect("a remedy");
+    assert_eq!(remedy.callout, "The last events of S2 and S3 are concurrent. Each vector is larger in at least one entry.");
+    assert_eq!(remedy.callout_at, "S3");
+}
+
+#[test]
 fn a_saved_run_gives_its_run_with_and_without_its_version() {
-    for (release, count) in [("c7c1986", 2), ("b5056cd", 4), ("1b2b049", 4), ("1ceee99", 4)] {
+    for (release, count) in [("c7c1986", 2), ("b5056cd", 4), ("1b2b049", 4), ("1ceee99", 4), ("cc01600", 1)] {
         for [file, end_us, fingerprint] in rows(release, "saved-runs.txt", count) {
             let name = format!("{release}/{file}");
             let text = read(release, &file);
