@@ -138,7 +138,7 @@ impl Journal {
         for &slot in world.launched() {
             let Some(flight) = world.kernel().flight(slot) else { continue };
             let link = self.link(flight.id).unwrap_or_else(|at| {
-                self.links.insert(at, (flight.id.place(), Chunked::new()));
+                self.links.insert(at, (link_of(flight.id), Chunked::new()));
                 at
             });
             let sent = &mut self.links[link].1;
@@ -148,12 +148,9 @@ impl Journal {
         }
     }
 
-    /// The position of a message's link. A duplicate that the network made has the number of its original.
+    /// The position of a message's link.
     fn link(&self, id: EventId) -> Result<usize, usize> {
-        let place = id.place();
-        let place =
-            if place.kind() == PlaceKind::Copy { Place::of_link(PlaceKind::Link, place.node(), place.to()) } else { place };
-        self.links.binary_search_by_key(&place, |(place, _)| *place)
+        self.links.binary_search_by_key(&link_of(id), |(place, _)| *place)
     }
 
     /// The last lost message from a server or service to a node that held a value.
@@ -219,4 +216,10 @@ fn count_while(sent: &Chunked<Sent, CHUNK>, passes: impl Fn(&Sent) -> bool) -> u
         if passes(&sent[middle]) { low = middle + 1 } else { high = middle }
     }
     low
+}
+
+/// The link under which a message is recorded. A duplicate that the network made has the link and the number of its original.
+fn link_of(message: EventId) -> Place {
+    let place = message.place();
+    if place.kind() == PlaceKind::Copy { Place::of_link(PlaceKind::Link, place.node(), place.to()) } else { place }
 }

@@ -81,6 +81,25 @@ fn a_forgotten_vote_and_an_early_reply_are_described() {
 }
 
 #[test]
+fn a_stale_read_is_sent_by_its_server() {
+    engine(|start| raft(Variant::ReadsLocally, start));
+    let mut replies = 0;
+    for seed in 1..=12 {
+        let mut plan = busy(seed, isolations().chain(reboot(2_000, 1)));
+        plan.cluster.clients = 3;
+        plan.workload.generator.as_mut().unwrap().keys = 1;
+        (plan.network.default.loss_ppm, plan.network.default.duplicate_ppm) = (50_000, 300_000);
+        let Some(failure) = played(&plan, Lang::En, 6_000).program_failure() else { continue };
+        for step in failure.steps.iter().filter(|step| step.text.contains("the wrong result")) {
+            assert!(step.text.starts_with('n') && step.text.contains(" sent client "), "seed {seed}: {}", step.text);
+            assert_eq!(step.line, Some(70), "seed {seed}");
+            replies += 1;
+        }
+    }
+    assert!(replies > 0);
+}
+
+#[test]
 fn a_state_that_is_malformed_from_the_start_has_no_step() {
     engine(|_| |_: &Value| json!({"show": {"role": "follower", "term": 0, "commit": 0}, "line": 3}));
     assert_log("no-log", &raft_plan("lin-kv", 3), 1, &["shows no log.", "node.show"]);

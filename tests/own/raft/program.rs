@@ -26,6 +26,8 @@ pub(crate) enum Variant {
     ShowsOnlyTerms,
     KeepsCommitSecret,
     RefusesLateWrites,
+    /// Answers a read from its own committed entries, in any role.
+    ReadsLocally,
 }
 
 #[derive(Default)]
@@ -204,12 +206,21 @@ impl Raft {
     }
 
     fn on_request(&mut self, variant: Variant, message: &Value) {
+        if variant == Variant::ReadsLocally && message["body"]["type"] == "read" {
+            let value = self.value_at(self.commit, &message["body"]["key"]);
+            return self.reply(message, json!({"type": "read_ok", "value": value}));
+        }
         if self.role != "leader" || (variant == Variant::RefusesLateWrites && self.now_us > 2_000_000) {
             return self.reply(message, json!({"type": "error", "code": 11}));
         }
         self.log.push(json!({"term": self.term, "op": message["body"]}));
         self.waiting.push((self.log.len(), self.term, message.clone()));
         self.replicate(variant);
+    }
+
+    fn value_at(&self, index: usize, key: &Value) -> Option<Value> {
+        let mut ops = self.log[..index].iter().map(|entry| &entry["op"]);
+        ops.rfind(|op| op["type"] == "write" && op["key"] == *key).map(|op| op["value"].clone())
     }
 
     fn reply(&mut self, request: &Value, mut body: Value) {
@@ -223,8 +234,8 @@ impl Raft {
         self.commit = (self.commit..=self.log.len()).rfind(is_safe).filter(|_| self.role == "leader").unwrap_or(self.commit);
         let done = if variant == Variant::RepliesBeforeCommit { self.log.len() } else { self.commit };
         for (index, term, request) in Vec::from_iter(self.waiting.extract_if(.., |(index, ..)| *index <= done)) {
-            let (op, ops) = (&request["body"], self.log[..index].iter().map(|entry| &entry["op"]));
-            let value = ops.rev().find(|it| it["type"] == "write" && it["key"] == op["key"]).map(|it| it["value"].clone());
+            let op = &request["body"];
+            let value = self.value_at(index, &op["key"]);
             if self.term_at(index) == term {
                 self.reply(&request, json!({"type": format!("{}_ok", op["type"].as_str().unwrap()), "value": value}));
             }
