@@ -663,14 +663,14 @@ fn frequent_events_have_a_sentence_for_each_kind() {
 }
 
 #[test]
-fn a_heartbeat_says_what_it_is_for() {
+fn a_heartbeat_tells_a_belief_because_its_sender_may_have_crashed() {
     let heartbeat =
         Event { sub: 5, detail: 3, ..event(Place::of_node(PlaceKind::Node, NodeId(0)), EventKind::Delivered, EventId::NONE) };
     for system in ["raft", "lock"] {
         let info = netsplit::systems::info(system).expect("it exists");
         let sub = info.messages.iter().position(|kind| kind.name == "Heartbeat").expect("it has heartbeats") as u8;
         let told = event_sentence(Lang::En, &Event { sub, ..heartbeat }, Context::default(), &Names::new(info, names().cluster));
-        assert_eq!(told, "S1 receives a heartbeat: S3 is still leader of term 3, so no election is needed.");
+        assert_eq!(told, "S1 receives a heartbeat, so it believes that S3 still leads term 3.");
     }
 }
 
@@ -696,7 +696,7 @@ fn the_most_important_note_gives_an_events_sentence() {
     assert_eq!(german, "S3 wird Leader von Term 4 mit 3 von 5 Stimmen (S3, S4 und S5).");
     assert_eq!(told(&[leads, counts]).key, "raft.becomes-leader");
     assert_eq!(told(&[counts]).rule, Some("tally"));
-    assert_eq!(told(&[]).text, "S3 learns that S3 accepts it as leader.");
+    assert_eq!(told(&[]).text, "S3 learns that S3 has accepted it as leader.");
 }
 
 #[test]

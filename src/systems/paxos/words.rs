@@ -462,7 +462,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("paxos.called.Heartbeat", "a heartbeat"),
     ("paxos.called.Fetch", "the request for chosen values"),
     ("paxos.called.Chosen", "the result"),
-    ("paxos.hears.Heartbeat", "{me} receives a heartbeat: {peer} still leads ballot {n}."),
+    ("paxos.hears.Heartbeat", "{me} receives a heartbeat, so it believes that {peer} still leads ballot {n}."),
     ("paxos.hears.Accepted", "{me} receives {peer}'s vote in ballot {n}."),
     ("paxos.hears.Reject", "{me} hears that {peer} has rejected ballot {n}."),
     ("paxos.hears.Fetch", "{me} is asked by {peer} for the chosen values from slot {n} onward."),

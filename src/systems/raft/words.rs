@@ -368,7 +368,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("raft.message.ClientResponse", "Response"),
     ("raft.message.ClientRedirect", "Redirect"),
     // Raft: frequent events
-    ("raft.hears.Heartbeat", "{me} receives a heartbeat: {peer} is still leader of term {n}, so no election is needed."),
+    ("raft.hears.Heartbeat", "{me} receives a heartbeat, so it believes that {peer} still leads term {n}."),
     ("raft.hears.AppendEntries", "{me} receives entries up to {n} from {peer} again; they are already in its log."),
     ("raft.hears.AppendEntriesResponse", "{me} learns that {peer} has all entries up to {n}."),
     ("raft.hears.AppendEntriesResponse.under.no_prev_term_check", "{me} believes that {peer} has all entries up to {n}."),
@@ -385,7 +385,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("raft.keeps.entries", "{me} has saved entries up to {n} to disk, so they will survive a crash."),
     ("raft.hears.RequestVoteResponse.none", "{me} learns that {peer} has refused to vote for it."),
     ("raft.hears.PreVoteResponse.none", "{me} learns that {peer} would not vote for it."),
-    ("raft.hears.AppendEntriesResponse.none", "{me} learns that {peer} accepts it as leader."),
+    ("raft.hears.AppendEntriesResponse.none", "{me} learns that {peer} has accepted it as leader."),
     ("raft.called.PreVote", "the pre-vote request"),
     ("raft.called.PreVoteResponse", "the pre-vote response"),
     ("raft.called.RequestVote", "the vote request"),
@@ -395,7 +395,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("raft.called.AppendEntriesResponse", "an acknowledgment"),
     ("raft.called.ClientRequest", "a request"),
     ("raft.called.ClientResponse", "the response"),
-    ("raft.hears.ClientRedirect.none", "{me} learns that {peer} is not the leader and has to try another server."),
+    ("raft.hears.ClientRedirect.none", "{me} is turned away by {peer} and has to try another server."),
     // Raft: elections
     ("raft.times-out-pre", "{me} has heard no heartbeat for {waited} and starts a pre-vote for term {term}."),
     ("raft.times-out-pre.play", "{me} has heard no heartbeat in time and starts a pre-vote."),
@@ -576,7 +576,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     // Raft: the client
     ("raft.client-sends", "{me} sends request {seq} to {server}."),
     ("raft.client-follows-redirect", "{me} follows {from}'s redirect and sends request {seq} to {leader}."),
-    ("raft.client-follows-redirect.you", "{from} is not the leader, so {me} sends your request to {leader} instead."),
+    ("raft.client-follows-redirect.you", "{from} was not the leader, so {me} sends your request to {leader} instead."),
     ("raft.client-backs-off", "{me} waits before retrying request {seq} because {server} could not name a leader."),
     ("raft.client-retries", "{me} has no result yet and resends request {seq} to {server} (attempt {attempt})."),
     ("raft.client-retries.play", "{me} has no result from {previous}, and sends its request again to {server}."),

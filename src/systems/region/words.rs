@@ -218,7 +218,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("region.hears.Replicate", "{me} receives {n} {n|write|writes} from {peer}."),
     ("region.hears.Rebuild", "{me} receives a copy of the database from {peer}."),
     ("region.hears.Replicated", "{me} learns that {peer} has saved its log up to entry {n}."),
-    ("region.hears.Replicated.none", "{me} learns that {peer} is waiting for the first entry of its log."),
+    ("region.hears.Replicated.none", "{me} learns that {peer} has asked for the first entry of its log."),
     ("region.hears.Assign", "{me} hears from the controller which region is the writer."),
     ("region.hears.Assigned", "The controller learns that {peer} has received its decision."),
     ("region.hears.Health", "The controller learns that DNS finds {n} {n|region|regions} healthy."),

@@ -425,7 +425,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("store.hears.Compare", "{me} compares the checksums of its data with those of {peer}."),
     ("store.hears.Exchange", "{me} checks its copies against those of {peer}."),
     ("store.hears.Ping", "{me} tells {peer} that it is reachable."),
-    ("store.hears.Pong", "{me} learns that {peer} is reachable."),
+    ("store.hears.Pong", "{me} gets a reply to its ping, so it considers {peer} reachable."),
     ("store.due.retry", "{me} is still waiting for replies."),
     ("store.due.anti-entropy", "{me} is due for a round of anti-entropy."),
     ("store.keeps.copy", "{me} has saved its new copy."),
