@@ -270,6 +270,8 @@ pub struct MessageView {
     pub due_us: Option<u64>,
     /// True if the link loses it on the way, at `due_us`.
     pub lost: bool,
+    /// True if it cannot arrive unless a fault is repaired first, because its link is cut or its receiver has crashed or halted.
+    pub blocked: bool,
     /// True for a second copy.
     pub copy: bool,
     /// True while it is held, clogged, or waits in a paused or slow node's queue.

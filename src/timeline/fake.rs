@@ -258,6 +258,7 @@ impl Run for Fake {
             sent_us: 0,
             due_us: Some(due_us),
             lost: false,
+            blocked: false,
             copy: false,
             waiting: false,
             delayed: false,

@@ -295,6 +295,8 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     // Messages
     ("message.label", "{message} from {from} to {to}"),
     ("message.due", "arrives at {at}"),
+    ("message.blocked", "will be lost unless a fault is repaired first"),
+    ("message.will-be-lost", "will be lost"),
     ("message.waiting", "waiting"),
     ("message.lost", "lost"),
     ("message.copy", "duplicate"),

@@ -273,8 +273,7 @@ pub fn stamp(fields: &[Field]) -> Option<String> {
     }
 }
 
-/// A message's accessible label: `AppendEntries from S3 to S1, term 4, arrives at 1.204 s`. It does not give away whether the
-/// message will be lost.
+/// A message's accessible label: `AppendEntries from S3 to S1, term 4, arrives at 1.204 s`.
 pub fn message_label(lang: Lang, message: &MessageView, names: &Names) -> String {
     let args = [
         ("message", kind_name(message, names).into()),
@@ -288,11 +287,22 @@ pub fn message_label(lang: Lang, message: &MessageView, names: &Names) -> String
     let flag = |set: bool, key: &str| set.then(|| word(lang, key).to_owned());
     parts.extend(flag(message.copy, "message.copy"));
     parts.extend(flag(message.delayed, "message.delayed"));
-    match message.due_us.filter(|_| !message.waiting) {
-        Some(due) => parts.push(fill(word(lang, "message.due"), &[("at", render::time(lang, due).into())])),
-        None => parts.push(word(lang, "message.waiting").to_owned()),
-    }
+    parts.push(outlook(lang, message));
     parts.join(", ")
+}
+
+/// What will happen to a message in flight.
+fn outlook(lang: Lang, message: &MessageView) -> String {
+    if message.lost {
+        return word(lang, "message.will-be-lost").to_owned();
+    }
+    let Some(due) = message.due_us.filter(|_| !message.waiting) else {
+        return word(lang, "message.waiting").to_owned();
+    };
+    if message.blocked {
+        return word(lang, "message.blocked").to_owned();
+    }
+    fill(word(lang, "message.due"), &[("at", render::time(lang, due).into())])
 }
 
 /// A healthy link: `Link between S1 and S2`.

@@ -106,6 +106,7 @@ impl Moment {
             sent_us: NOW_US - per_cent * 40,
             due_us: Some(NOW_US + (100 - per_cent) * 40),
             lost: false,
+            blocked: false,
             copy: false,
             waiting: false,
             delayed: false,

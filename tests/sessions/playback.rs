@@ -1,7 +1,8 @@
 //! Interactive playback of a session: the Lab handle without its JavaScript.
 
 use crate::support::cases::one_in;
-use crate::support::lab::session_of;
+use crate::support::lab::{lab_at, seek, session_of};
+use crate::support::runs::at;
 use crate::support::scenarios::built_in;
 use netsplit::base::{Level, NodeId};
 use netsplit::contract::inspect::EntryState;
@@ -695,4 +696,26 @@ fn the_example_of_the_manual_ends_with_the_fingerprint_that_it_names() {
     finish(&mut lab);
     let fingerprint = lab.session().fingerprint().to_string();
     assert!(include_str!("../../docs/reference/javascript.md").contains(&fingerprint), "the manual should name {fingerprint}");
+}
+
+#[test]
+fn a_message_is_said_to_arrive_exactly_if_it_does() {
+    let mut plan = plan(1);
+    plan.network.default.loss_ppm = 200_000;
+    plan.faults = vec![at(1_000, Action::Cut(Cut::Isolate(NodeId(1)))), at(1_000, Action::Crash(NodeId(2)))];
+    (plan.network.default.delay_us_min, plan.network.default.delay_us_max) = (30_000, 40_000);
+    let mut lab = lab_at(plan, 0);
+    let mut seen = Vec::new();
+    for at_ms in (1_001..2_000).step_by(20) {
+        seek(&mut lab, at_ms * 1_000);
+        seen.extend(lab.messages());
+    }
+    seek(&mut lab, 3_000_000);
+    for message in &seen {
+        let fate = lab.fate(message.id).expect("it has ended");
+        assert_eq!(message.spoken.contains("arrives at"), !fate.text.contains("lost"), "{}: {}", message.spoken, fate.text);
+    }
+    for ending in [" s", "will be lost", "will be lost unless a fault is repaired first"] {
+        assert!(seen.iter().any(|message| message.spoken.ends_with(ending)), "{ending}");
+    }
 }

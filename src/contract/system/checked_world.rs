@@ -223,6 +223,7 @@ impl<S: System> CheckedWorld<S> {
             sent_us: flight.sent_us,
             due_us: (!waiting).then_some(flight.due_us),
             lost: flight.lost.is_some(),
+            blocked: kernel.is_blocked(flight),
             copy: flight.id.place().kind() != PlaceKind::Link,
             waiting: waiting || clogged,
             delayed: flight.delayed,

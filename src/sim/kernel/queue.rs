@@ -1,5 +1,6 @@
 //! The queue: what happens next, in timed mode or by choice.
 
+use super::flights::Flight;
 use super::items::{GENERATED, SCRIPTED};
 use super::{Armed, Item, Kernel, Process, timer_item};
 use crate::fault_counts::FaultKind;
@@ -328,6 +329,16 @@ impl Kernel {
         }
     }
 
+    /// Whether a message would be lost if it were due now, because its link is cut or its receiver has crashed or halted.
+    pub fn is_blocked(&self, flight: &Flight) -> bool {
+        let process = self.nodes[flight.envelope.to.index()].process;
+        self.is_cut_off(flight) || matches!(process, Process::Crashed | Process::Halted)
+    }
+
+    fn is_cut_off(&self, flight: &Flight) -> bool {
+        !flight.forced && !flight.queued && self.links.is_cut((flight.envelope.from, flight.envelope.to))
+    }
+
     fn take_message(&mut self, slot: u32) -> Item {
         let Some(flight) = self.flights[slot as usize] else { return Item::Lose(slot, Loss::Hand) };
         let to = flight.envelope.to;
@@ -337,11 +348,11 @@ impl Kernel {
         {
             slow.waiting = slow.waiting.saturating_sub(1);
         }
-        let link = (flight.envelope.from, to);
+        let process = state.process;
         match flight.lost {
             Some(reason) => Item::Lose(slot, reason),
-            None if !flight.forced && !flight.queued && self.links.is_cut(link) => Item::Lose(slot, Loss::Cut),
-            None if state.process != Process::Running => Item::Lose(slot, Loss::ReceiverDown),
+            None if self.is_cut_off(&flight) => Item::Lose(slot, Loss::Cut),
+            None if process != Process::Running => Item::Lose(slot, Loss::ReceiverDown),
             None => Item::Deliver(slot),
         }
     }

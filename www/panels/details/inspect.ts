@@ -223,12 +223,12 @@ class Inspect extends TabPart {
 
   #drawMessage(message: MessageRow) {
     render(html`<h3>${messageName(this.app, message)}</h3><p>${message.spoken}</p>`, this.#head);
-    this.#drawActions(["message", message.id], messageActions(this.app, message));
+    this.#drawActions(["message", message.id, message.lost], messageActions(this.app, message));
     const fields = [
       { label: t("Sent"), value: time(message.sent_us) },
       ...(message.due_us === null
         ? []
-        : [{ label: message.lost ? t("Will be lost") : t("Arrives"), value: time(message.due_us) }]),
+        : [{ label: message.lost ? t("Will be lost") : t("Due"), value: time(message.due_us) }]),
       ...message.fields,
     ];
     this.#last = { id: message.id, fields };

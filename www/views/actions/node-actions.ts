@@ -124,7 +124,7 @@ export function messageActions(app: App, message: MessageRow): Item[] {
     actionItem(app, label, { message: { message: message.id, act } });
   return [
     item(t("Deliver now"), "deliver"),
-    item(t("Drop"), "drop"),
+    ...(message.lost ? [] : [item(t("Drop"), "drop")]),
     item(t("Duplicate"), "duplicate"),
     ...DELAYS_US.map((us) => item(t("Delay by {time}", { time: duration(us) }), { delay: us })),
     ...(othersThan(app, message).length && app.run.limits.offers("swap")
