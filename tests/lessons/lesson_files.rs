@@ -3,11 +3,11 @@
 use crate::support::cases::scenario_sample;
 use crate::support::command::netsplit_command;
 use crate::support::lab::session_of;
-use crate::support::scenarios::from_toml;
+use crate::support::scenarios::{built_in, from_toml, plan_of};
 use netsplit::scenario::schema::Scenario;
 use netsplit::scenario::{file, library, verify, write};
 use netsplit::share::{Link, link_text};
-use netsplit::sim::plan::{Action, Intervention, MessageAct, Moment, Plan};
+use netsplit::sim::plan::{Action, Intervention, MessageAct, Moment, Plan, Setting};
 use netsplit::timeline::Session;
 
 const LESSON: &str = r#"start_at = "100 ms" # A private note.
@@ -82,11 +82,56 @@ fn rare_actions_and_large_seeds_are_kept() {
 }
 
 #[test]
-fn a_story_that_no_longer_fits_is_left_out() {
+fn a_run_with_a_broken_rule_keeps_the_texts_and_steps() {
     let (story, compiled) = file::read("drill.toml", LESSON).unwrap();
-    for plan in [Plan::new("raft", 2, 1), Plan { mutants: vec!["no_self_vote".into()], ..compiled.plan }] {
-        let (saved, compiled) = file::read("saved.toml", &write::run(&plan, Some(&story), 0).unwrap()).unwrap();
-        assert_eq!((saved.steps.len(), compiled.plan), (0, plan));
+    let plan = Plan { mutants: vec!["no_self_vote".into()], ..compiled.plan };
+    let text = write::run(&plan, Some(&story), 0).unwrap();
+    let (saved, compiled) = file::read("saved.toml", &text).unwrap();
+    assert_eq!((saved.title, saved.steps, compiled.plan), (story.title, story.steps, plan));
+    assert!(text.starts_with("# The texts and steps were written for other settings."), "{text}");
+    assert!(!text.contains("do not fit"), "{text}");
+}
+
+#[test]
+fn a_step_on_a_server_that_the_run_lacks_becomes_a_comment() {
+    let (story, _) = file::read("drill.toml", LESSON).unwrap();
+    let plan = Plan::new("raft", 2, 1);
+    let text = write::run(&plan, Some(&story), 0).unwrap();
+    let (saved, compiled) = file::read("saved.toml", &text).unwrap();
+    assert_eq!((saved.title, saved.steps.len(), compiled.plan), (story.title, 0, plan));
+    assert!(text.contains("# steps = [\n#   { text = \"Crash S3\""), "{text}");
+}
+
+#[test]
+fn a_setting_that_no_switch_offers_costs_only_the_switches() {
+    let story = library::find("raft/acknowledged-write").unwrap();
+    let mut plan = plan_of("raft/acknowledged-write");
+    plan.settings.push(Setting { name: "election_timeout_us_min".into(), value: 170_000 });
+    let text = write::run(&plan, Some(story), 0).unwrap();
+    let (saved, _) = file::read("saved.toml", &text).unwrap();
+    assert_eq!((&saved.steps, &saved.prediction, &saved.happened), (&story.steps, &story.prediction, &story.happened));
+    assert_eq!(saved.story.unwrap().captions, story.story.as_ref().unwrap().captions);
+    assert!(saved.switches.is_empty() && saved.expect.is_empty());
+    for comment in ["# switches = [", "# results = [", "# expect = [", "# [fix]"] {
+        assert!(text.contains(comment), "{comment} in {text}");
+    }
+}
+
+#[test]
+fn every_lesson_keeps_its_texts_and_steps_after_a_change_of_its_load_or_size() {
+    for story in library::all().iter().filter(|story| !story.steps.is_empty()) {
+        let mut plan = plan_of(&story.id);
+        match &mut plan.workload.generator {
+            Some(generator) => generator.every_us_max *= 2,
+            None => plan.cluster.clients += 1,
+        }
+        // Some modes have a fixed number of clients, and one more client is the fix of some lessons.
+        if write::run(&plan, None, 0).is_err() || built_in(&story.id).for_plan(&plan).lesson.is_fix {
+            continue;
+        }
+        let text = write::run(&plan, Some(story), 0).unwrap_or_else(|error| panic!("{}: {error}", story.id));
+        let (saved, _) = file::read("saved.toml", &text).unwrap();
+        assert_eq!((&saved.question, &saved.steps), (&story.question, &story.steps), "{}", story.id);
     }
 }
 

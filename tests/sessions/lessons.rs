@@ -6,7 +6,7 @@ use crate::support::scenarios::{built_in, plan_of};
 use netsplit::base::{NodeId, RunSide};
 use netsplit::lab::playback::{PauseOn, Playback};
 use netsplit::scenario::verify::with_steps;
-use netsplit::scenario::{Compiled, file, library, verify, write};
+use netsplit::scenario::{Compiled, file, library, verify};
 use netsplit::sim::plan::{Action, NodePlan, Operation, Plan, Setting};
 use netsplit::systems::SYSTEMS;
 use netsplit::systems::corrections::as_of;
@@ -304,14 +304,6 @@ fn a_reader_who_sets_one_old_default_has_changed_a_setting() {
     let mut plan = scenario.plan.clone();
     plan.settings.push(setting("budget_failure_all", 1));
     assert_eq!(changes(&scenario, &plan).len(), 1);
-}
-
-#[test]
-fn a_file_of_a_run_with_other_settings_lacks_the_scenarios_texts() {
-    let (story, mut plan) = (library::find("rpc/metastable"), plan_of("rpc/metastable"));
-    assert!(write::run(&plan, story, 0).expect("it can be saved").contains("metastable failure:"));
-    plan.cluster.clients = 1;
-    assert!(!write::run(&plan, story, 0).expect("it can be saved").contains("metastable failure:"));
 }
 
 #[test]

@@ -9,17 +9,56 @@ use serde::Serialize;
 use serde_json::{Map, Value, json};
 
 pub(super) fn document(scenario: &Scenario, actions: &[Recorded]) -> String {
+    let mut root = as_in_file(scenario);
+    let has_joined_logs = join_logs(&mut root["plan"]);
+    let mut text = keys_and_tables(&root, actions);
+    if !has_joined_logs {
+        text += &design::table("plan", scenario.plan.design.as_ref());
+    }
+    text += &design::table("twin", scenario.twin.as_ref().and_then(|twin| twin.design.as_ref()));
+    text + &design::table("fix.plan", scenario.fix.as_ref().and_then(|fix| fix.plan.design.as_ref()))
+}
+
+/// The parts of `original` that `kept` lacks, as comments. The plan is not one of them.
+pub(super) fn left_out(original: &Scenario, kept: &Scenario) -> String {
+    let mut parts = as_in_file(original);
+    let kept = as_in_file(kept);
+    clear_equal(&mut parts["story"], &kept["story"]);
+    clear_equal(&mut parts, &kept);
+    parts["plan"] = Value::Null;
+    let mut comments = String::new();
+    for line in keys_and_tables(&parts, &[]).lines() {
+        comments += if line.is_empty() { "#" } else { "# " };
+        comments += line;
+        comments.push('\n');
+    }
+    comments
+}
+
+fn clear_equal(table: &mut Value, other: &Value) {
+    let Value::Object(entries) = table else { return };
+    for (key, value) in entries {
+        if *value == other[key.as_str()] {
+            *value = Value::Null;
+        }
+    }
+}
+
+fn as_in_file(scenario: &Scenario) -> Value {
     let mut root = tree(scenario);
     join_prediction(&mut root);
-    let has_joined_logs = join_logs(&mut root["plan"]);
     if let Some(Value::Object(story)) = root.get_mut("story") {
         join_captions(story);
     }
+    root
+}
+
+fn keys_and_tables(root: &Value, actions: &[Recorded]) -> String {
     let is_set = |(key, value): &(&String, &Value)| match value {
         Value::String(text) => !text.is_empty(),
-        _ => *key != "minutes" || scenario.minutes > 0,
+        _ => *key != "minutes" || value.as_u64() != Some(0),
     };
-    let (tables, keys): (Vec<_>, Vec<_>) = entries(&root).filter(is_set).partition(|(_, value)| value.is_object());
+    let (tables, keys): (Vec<_>, Vec<_>) = entries(root).filter(is_set).partition(|(_, value)| value.is_object());
     let mut text: String = keys.into_iter().map(|(key, value)| line(key, value)).collect();
     for (name, table) in tables {
         text += &format!("\n[{name}]\n");
@@ -40,11 +79,7 @@ pub(super) fn document(scenario: &Scenario, actions: &[Recorded]) -> String {
             text += &line("actions", &tree(actions));
         }
     }
-    if !has_joined_logs {
-        text += &design::table("plan", scenario.plan.design.as_ref());
-    }
-    text += &design::table("twin", scenario.twin.as_ref().and_then(|twin| twin.design.as_ref()));
-    text + &design::table("fix.plan", scenario.fix.as_ref().and_then(|fix| fix.plan.design.as_ref()))
+    text
 }
 
 /// Copies given logs to their nodes, as a file has them. Returns whether the design consists of such logs.

@@ -1,21 +1,17 @@
 //! Writes scenario files: a lesson for a link to carry, a run with the user's actions, or those actions as steps.
 
 mod design;
+mod fitting;
 mod layout;
 mod plan;
 #[doc(hidden)]
 pub mod played;
 
-use super::changes::changes;
 use super::diagnostic::Diagnostic;
-use super::fix;
 use super::recorded::Recorded;
-use super::schema::{self, Scenario, Time};
-use super::suggestion::without_suggestions;
-use super::{compile, file, library};
+use super::schema::{Scenario, Time};
+use super::{file, library};
 use netsplit_base::{Fingerprint, sorted};
-use netsplit_contract::inspect::SystemInfo;
-use netsplit_contract::program::with_code;
 use netsplit_sim::plan::Plan;
 use netsplit_timeline::Session;
 use netsplit_toolkit as systems;
@@ -38,8 +34,8 @@ fn unsolved(scenario: &Scenario) -> Scenario {
 
 /// A scenario file that replays a run with the same fingerprint. It lasts at least until `until_us`.
 ///
-/// It has the texts and steps of `story` unless the run has other settings or broken rules. It has the
-/// expectations only if the run is unchanged. Fails if the format cannot express the plan.
+/// It has the texts and steps of `story`. The parts that do not fit the run, such as the expectations after any change, follow as
+/// comments. Fails if the format cannot express the plan.
 pub fn run(plan: &Plan, story: Option<&Scenario>, until_us: u64) -> Result<String, Diagnostic> {
     let info = systems::info(&plan.system).ok_or_else(|| unwritable(&format!("unknown system `{}`", plan.system)))?;
     if !plan.design.as_deref().is_none_or(design::is_writable) {
@@ -54,13 +50,10 @@ pub fn run(plan: &Plan, story: Option<&Scenario>, until_us: u64) -> Result<Strin
         bare.pace = template.pace;
     }
     let actions = writer.actions();
-    let saved = if let Some(story) = story
-        && let Some(lesson) = lesson_for_run(&without_suggestions(story), info, plan, &bare.plan, end_us)
-        && let Ok(saved) = round_trip(&lesson, &actions)
-    {
-        saved
-    } else {
-        round_trip(&bare, &actions)?
+    let lesson = story.and_then(|story| fitting::RunLesson::of(story, info, plan));
+    let saved = match lesson {
+        Some(lesson) => lesson.save(&bare, &actions, end_us)?,
+        None => round_trip(&bare, &actions)?,
     };
     if !is_same_run([plan.clone(), saved.plan], end_us) {
         return Err(unwritable("it would replay differently"));
@@ -81,37 +74,6 @@ fn round_trip(scenario: &Scenario, actions: &[Recorded]) -> Result<SavedFile, Di
         Ok((_, compiled)) => Ok(SavedFile { text, plan: compiled.plan }),
         Err(errors) => Err(unwritable(errors.first().map_or("", |error| &error.message))),
     }
-}
-
-/// The lesson to save with a run: `story`, or its fix if the run is the fixed one. `None` if its texts do not apply to the run.
-/// `written` is `plan` as a file states it.
-fn lesson_for_run(story: &Scenario, info: &SystemInfo, plan: &Plan, written: &schema::Plan, end_us: u64) -> Option<Scenario> {
-    let is_fix = compile(story, info).ok()?.for_plan(plan).lesson.is_fix;
-    let fixed = if is_fix { fix::fixed(story) } else { None };
-    // The fix of a search never reaches its goal, so it is no lesson by itself.
-    if fixed.is_some() && story.search.is_some() {
-        return None;
-    }
-    let story = fixed.as_ref().unwrap_or(story);
-    let original = compile(story, info).ok()?;
-    if original.plan == *plan && original.lesson.end_us == end_us {
-        return Some(story.clone());
-    }
-    let applies = match story.exercise {
-        Some(_) => has_same_tests(&original.plan, plan),
-        None => changes(&original.plan, plan).is_empty() && plan.taken_over_at().is_none(),
-    };
-    if !applies {
-        return None;
-    }
-    // The texts still apply, but the expectations, the twin and the fix were written for the original run.
-    Some(Scenario { plan: written.clone(), expect: Vec::new(), twin: None, fix: None, ..story.clone() })
-}
-
-/// Whether two plans differ only in what the tests of an exercise replace: code, seed, faults and actions.
-fn has_same_tests(a: &Plan, b: &Plan) -> bool {
-    let tested = |plan| Plan { seed: 0, faults: Vec::new(), interventions: Vec::new(), ..with_code(plan, "") };
-    tested(a) == tested(b)
 }
 
 /// Whether a plan and its saved form give the same run up to `end_us`. Saving sorts links and verbs and spells out a second run's
