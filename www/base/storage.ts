@@ -2,6 +2,9 @@
 
 export const isEmbed = () => "embed" in document.documentElement.dataset;
 
+/** Whether the page is an embed whose host keeps the reader's work, so that nothing of it may stay in the browser. */
+export const storesNothing = () => isEmbed() && new URLSearchParams(location.search).get("store") === "0";
+
 export class Store {
   /** The values that could not be stored. Null marks one that could not be removed. */
   #unsaved = new Map<string, string | null>();
@@ -14,7 +17,10 @@ export class Store {
     private readonly area: "localStorage" | "sessionStorage",
     readonly prefix: string,
     private readonly options = { inEmbeds: false },
-  ) {}
+  ) {
+    // The host deletes what an earlier release has stored, but this visit may still need it.
+    if (storesNothing()) for (const key of this.#storedKeys()) this.#unsaved.set(key, this.get(key));
+  }
 
   get(key: string): string | null {
     const unsaved = this.#unsaved.get(key);
@@ -41,7 +47,7 @@ export class Store {
    */
   set(key: string, value: string | null, mayStore = true) {
     this.#unsaved.set(key, value);
-    if (!mayStore) return;
+    if (!mayStore || storesNothing()) return;
     try {
       if (value === null) this.#storage.removeItem(this.prefix + key);
       else this.#storage.setItem(this.prefix + key, value);
@@ -51,9 +57,9 @@ export class Store {
     }
   }
 
-  /** Whether the key's value is only in memory. */
+  /** Whether the key's value is only in memory, and no host keeps it. */
   isUnsaved(key: string) {
-    return this.#unsaved.has(key);
+    return this.#unsaved.has(key) && !storesNothing();
   }
 
   keys() {

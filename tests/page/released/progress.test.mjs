@@ -102,14 +102,15 @@ test("a SCORM record of version 2 has the learner's code and grade", async (t) =
   await sco.getByText("Passed.", { exact: true }).waitFor();
 });
 
-test("a pass and code that only localStorage has are reported, and then survive a new login", async (t) => {
+test("a pass and code that only localStorage has are reported, and then leave the browser", async (t) => {
   const { scenario, values: missed, storage } = SCORM_2.outage;
-  const { sco, embed, launch, logIn, values } = await openPlatform(lab, t, await packageOf({ scenario }));
-  for (const browser of [{ storage }, { storage: null }]) {
-    await launch(missed, browser);
-    await embed.locator(".cm-content").getByText("// Solved during an outage.").waitFor();
-    await sco.getByText("Passed. Your work is saved.").waitFor();
-    assert.equal((await values())[SCORE], "100");
-    await logIn();
-  }
+  const { page, sco, embed, launch, values } = await openPlatform(lab, t, await packageOf({ scenario }));
+  await launch(missed, { storage });
+  await embed.locator(".cm-content").getByText("// Solved during an outage.").waitFor();
+  await sco.getByText("Passed. Your work is saved.").waitFor();
+  assert.equal((await values())[SCORE], "100");
+  const left = () => page.evaluate((keys) => keys.filter((key) => key in localStorage), Object.keys(storage));
+  await until(page, left, (keys) => keys.length === 0);
+  await launch(await values());
+  await embed.locator(".cm-content").getByText("// Solved during an outage.").waitFor();
 });

@@ -41,7 +41,20 @@ export type EmbedOptions = {
 };
 
 /** Parameters that only the embed reads. */
-export const NAMES = ["story", "actions", "from", "to", "views", "parent", "slides", "perform", "picture", "reader", "links"];
+export const NAMES = [
+  "story",
+  "actions",
+  "from",
+  "to",
+  "views",
+  "parent",
+  "slides",
+  "perform",
+  "picture",
+  "reader",
+  "store",
+  "links",
+];
 
 export function readOptions(search: string, hash: string): EmbedOptions {
   const query = new URLSearchParams(search);

@@ -1,5 +1,6 @@
 /** The reader's prediction: when it is asked, and what the reader answered. Answers are kept in the browser. */
 
+import { storesNothing } from "../../base/storage.ts";
 import type { LessonParts, ScenarioText } from "../../netsplit.js";
 import type { App } from "../app.ts";
 import { PREFIX } from "../code/drafts.ts";
@@ -43,6 +44,7 @@ function claimOldAnswer(scenario: ScenarioText): unknown {
 }
 
 function store(all: Record<string, unknown>) {
+  if (storesNothing()) return;
   try {
     localStorage.setItem(PLACE, JSON.stringify(all));
   } catch {

@@ -5,6 +5,7 @@ import { packedOf } from "../../app/address/link.ts";
 import type { App } from "../../app/app.ts";
 import { edited } from "../../app/code/drafts.ts";
 import { answerTo, saveAnswer } from "../../app/lesson/prediction.ts";
+import { storesNothing } from "../../base/storage.ts";
 import type { ScenarioText } from "../../netsplit.js";
 import { Scorer } from "./score.ts";
 import { planOf, runOf, type Start, startOf, type Work, workInLink } from "./work.ts";
@@ -83,6 +84,7 @@ class Assignment {
       work.code = code.text;
       work.editedMs = Number(edited.get(code.drafts.key));
     }
+    if (run.program && storesNothing()) work.replaced = code.drafts.replaced ?? undefined;
     return { score: this.#scorer.score(), prediction, work: JSON.stringify(work) };
   }
 
@@ -121,9 +123,10 @@ class Assignment {
   }
 
   /** The editor gets the newer of the work's code and this browser's draft. The other stays restorable. */
-  #resumeCode({ code, editedMs = Date.now() }: Work) {
+  #resumeCode({ code, replaced, editedMs = Date.now() }: Work) {
     const { drafts } = this.app.code;
     drafts.show("mine");
+    if (typeof replaced === "string") drafts.replaced = replaced;
     this.app.changed("code");
     if (typeof code !== "string" || code === drafts.text) return;
     const draft = drafts.textOf("mine");

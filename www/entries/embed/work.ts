@@ -9,6 +9,8 @@ export type Work = {
   code?: string | undefined;
   /** The time of its last edit, since 1970. A link does not tell it. */
   editedMs?: number | undefined;
+  /** The code that the File menu can restore, if the browser does not store it. */
+  replaced?: string | undefined;
   /** The text of the predicted answer, which survives another order of the answers. */
   answer?: string | undefined;
 };

@@ -5,7 +5,7 @@
  */
 
 import type { Progress } from "../embed/assignment.ts";
-import { LocalCopy, type Places } from "./scorm-copy.ts";
+import { type Copy, LocalCopy, type Places } from "./scorm-copy.ts";
 import { detailFields, gradeFields, isDetour, plainField, RECORD, resultOf, SCORE, STATUS } from "./scorm-fields.ts";
 import type { Platform } from "./scorm-platform.ts";
 import { bestOf, checksum, newerOf, type Result, readRecord, respelled, type Work, writeRecord } from "./scorm-record.ts";
@@ -18,6 +18,8 @@ export type Surroundings = Places & {
 
 /** The length of a record that every platform must store. Many store more. */
 const ROOM_MIN = 4096;
+
+const randomText = (numbers: number) => crypto.getRandomValues(new Uint32Array(numbers)).join("-");
 
 export class Attempt {
   /** A preview reports nothing. A review does, because Moodle calls each visit after a pass or a failure one, and stores it. */
@@ -40,7 +42,9 @@ export class Attempt {
   /** The longest record to offer. */
   #room: number;
   /** The result and the work of the last report that arrived. */
-  #received: { result: Result | null; work: Work | null };
+  #received: Copy;
+  /** The length of a record that the platform is known to keep whole. */
+  readonly #provenRoom: number;
   /** Until the embed has resumed the work, the platform's record stays as it is. */
   #hasResumed = false;
   #isFinished = false;
@@ -62,7 +66,7 @@ export class Attempt {
 
     const id = platform.get("cmi.core.student_id");
     const isNamed = id.trim() !== "";
-    const learner = isNamed ? id : (remote.result?.alias ?? crypto.getRandomValues(new Uint32Array(2)).join("-"));
+    const learner = isNamed ? id : (remote.result?.alias ?? randomText(2));
     this.reader = checksum(learner);
     this.copy = new LocalCopy(around, learner, around.activity);
     const local = this.copy.read();
@@ -75,9 +79,12 @@ export class Attempt {
 
     this.#stored = remote.works;
     const stored = remote.works.at(-1) ?? null;
-    this.work = newerOf(stored, local.work);
+    const spare = remote.result && this.copy.spareWork(remote.result);
+    this.work = newerOf(newerOf(stored, spare), local.work);
+    this.#provenRoom = remote.isDamaged || this.hasFailed ? ROOM_MIN : Math.max(text.length, ROOM_MIN);
     this.hasLostWork = remote.isDamaged && this.work === stored;
-    this.#received = this.hasFailed ? { result: null, work: null } : { result: graded, work: stored };
+    const result = { ...graded, prediction: remote.result?.prediction ?? null };
+    this.#received = this.hasFailed ? { result: null, work: null } : { result, work: stored };
     if (isDetour(platform.get(SCORE))) this.#received.result = null;
 
     // Without a status, a platform counts the visit itself as completion.
@@ -94,6 +101,11 @@ export class Attempt {
     return this.#received.work?.text === this.work?.text;
   }
 
+  /** Whether the platform has confirmed all that the embed has resumed or reported. */
+  get isConfirmed() {
+    return this.#hasResumed && !this.hasFailed && this.isWorkReceived;
+  }
+
   /** Keeps the learner's progress in the browser. The next report takes it to the platform. */
   record({ score, prediction, work: text }: Progress) {
     if (this.mode === "preview") return;
@@ -104,8 +116,9 @@ export class Attempt {
       const savedMs = this.#hasResumed ? Math.max(this.around.nowMs(), beforeMs + 1) : beforeMs;
       this.work = { text, savedMs };
     }
-    this.#hasResumed = true;
     this.#syncCopy();
+    if (this.#hasResumed) this.copy.tellOtherTabs({ result: this.result, work: this.work });
+    this.#hasResumed = true;
   }
 
   /** Sends the result and the work, after any report that is under way. */
@@ -131,10 +144,13 @@ export class Attempt {
     // Only a repeat makes up for an earlier failure.
     if (this.hasFailed && !mayRepeat) return;
     const sent = { result: this.result, work: this.#stored.at(-1) ?? null };
+    const mayBeCut = this.platform.get(RECORD).length > this.#provenRoom;
     this.hasFailed = !isAccepted || !(await this.around.isReachable());
     if (this.hasFailed || this.#isFinished) return;
     this.platform.confirm();
     this.#received = sent;
+    if (this.#hasResumed) this.copy.keepSpare(mayBeCut ? sent.work : null, sent.result);
+    this.#syncCopy();
   }
 
   /** A beacon gets no reply, so it confirms nothing. */
@@ -182,7 +198,9 @@ export class Attempt {
     // A cut may show only at the next visit, so long work follows the last work that is sure to fit.
     const [oldest] = this.#stored;
     const short = oldest && this.#isShort(oldest) ? [oldest] : [];
-    const wanted = this.#isShort(work) ? [work] : [...short, work];
+    const isShort = this.#isShort(work);
+    if (!isShort) this.result.secret ??= randomText(4);
+    const wanted = isShort ? [work] : [...short, work];
     for (const works of [wanted, this.#stored, short, []]) {
       if (!this.#offerText(writeRecord(this.result, works))) continue;
       this.#stored = works;
@@ -205,7 +223,7 @@ export class Attempt {
     const { result, work } = this.copy.read();
     if (result) this.result = bestOf(result, this.result);
     this.work = newerOf(this.work, work);
-    this.copy.write(this.result, this.work);
+    this.copy.write({ result: this.result, work: this.work }, this.#received);
   }
 }
 

@@ -1,5 +1,6 @@
 /**
- * The browser's copy of a learner's record. It keeps what the platform has missed, and a pass for later attempts.
+ * The browser's copy of what the platform has not confirmed. Nothing else stays, so a deleted attempt stays deleted, and the next
+ * user of the computer finds no code.
  *
  * It is in two places. Only the database survives a new login. Only `localStorage` answers at once, which a closing page needs.
  */
@@ -9,11 +10,15 @@ import { bestOf, checksum, newerOf, type Result, readRecord, type Work, writeRec
 
 export type Places = {
   /** May throw, as a browser does that blocks it. */
-  storage(): Pick<Storage, "getItem" | "setItem">;
+  storage(): Pick<Storage, "getItem" | "setItem" | "removeItem">;
   database?: Database;
+  /** Leads to the other open tabs. */
+  channel?: Pick<BroadcastChannel, "postMessage" | "onmessage">;
 };
 
-type Copy = { result: Result | null; work: Work | null };
+export type Copy = { result: Result | null; work: Work | null };
+
+const NO_RESULT: Result = { score: null, hasPassed: false, prediction: null };
 
 export class LocalCopy {
   /** Whether `localStorage` has taken the last write. */
@@ -21,6 +26,8 @@ export class LocalCopy {
   /** Whether the database has taken the last write that has ended. */
   survivesLogin = false;
   readonly #key: string;
+  /** What other tabs have earned. They delete their copy once the platform has it, and this tab must still not lower it. */
+  #heard = "";
 
   constructor(
     private readonly places: Places,
@@ -30,41 +37,100 @@ export class LocalCopy {
     // The key does not show the learner's id. With one checksum, two ids of a large university could collide.
     const reversed = [...learner].reverse().join("");
     this.#key = `netsplit.scorm.${checksum(learner)}.${checksum(reversed)} ${activity}`;
+    if (!places.channel) return;
+    places.channel.onmessage = ({ data }) => {
+      if (data.key === this.#key) this.#heard = textOf(merged(data.text, this.#heard));
+    };
   }
 
   read(): Copy {
-    return merged(this.#load(), this.places.database?.found.get(this.#key) ?? "");
+    const stored = merged(this.#load(this.#key), this.places.database?.found.get(this.#key) ?? "");
+    return merged(this.#heard, textOf(stored));
   }
 
-  write(result: Result, work: Work | null) {
-    const text = textOf({ result, work });
-    this.lastsUntilLogout = this.#store(text);
+  tellOtherTabs(copy: Copy) {
+    this.places.channel?.postMessage({ key: this.#key, text: textOf(copy) });
+  }
+
+  /** Keeps what the platform has not received, and deletes the rest. */
+  write(copy: Copy, received: Copy) {
+    const missing = without(copy, received);
+    this.lastsUntilLogout = this.#store(this.#key, textOf(missing));
     // A full storage may still have room for the result.
-    if (!this.lastsUntilLogout) this.#store(writeRecord(result, []));
-    void this.#updateDatabase(text);
+    if (!this.lastsUntilLogout) this.#store(this.#key, textOf({ ...missing, work: null }));
+    void this.#updateDatabase(textOf(missing), received);
+  }
+
+  /**
+   * A platform may confirm long work and then cut it, which shows only at the next visit. Until then the browser keeps it, scrambled
+   * with a secret from the platform's record.
+   * @param work null deletes it
+   */
+  keepSpare(work: Work | null, { secret }: Result) {
+    const text = work && secret ? scrambled(textOf({ result: null, work }), secret) : "";
+    this.#store(this.#spareKey, text);
+    void this.places.database?.update(this.#spareKey, () => text);
+  }
+
+  /** Null in a new attempt, whose record lacks the secret. */
+  spareWork({ secret }: Result): Work | null {
+    const text = this.#load(this.#spareKey) || this.places.database?.found.get(this.#spareKey);
+    return text && secret ? (readRecord(scrambled(text, secret)).works.at(-1) ?? null) : null;
+  }
+
+  get #spareKey() {
+    return `${this.#key} spare`;
   }
 
   /** A tab from before the last login knows nothing of what later tabs have earned, so it must not overwrite that. */
-  async #updateDatabase(text: string) {
+  async #updateDatabase(text: string, received: Copy) {
     const { database } = this.places;
-    if (database) this.survivesLogin = await database.update(this.#key, (stored) => textOf(merged(text, stored)));
+    if (database)
+      this.survivesLogin = await database.update(this.#key, (stored) => textOf(without(merged(text, stored), received)));
   }
 
-  #load() {
+  #load(key: string) {
     try {
-      return this.places.storage().getItem(this.#key) ?? "";
+      return this.places.storage().getItem(key) ?? "";
     } catch {
       return "";
     }
   }
 
-  #store(text: string) {
+  /** An empty text deletes the key. */
+  #store(key: string, text: string) {
     try {
-      this.places.storage().setItem(this.#key, text);
+      if (text === "") this.places.storage().removeItem(key);
+      else this.places.storage().setItem(key, text);
       return true;
     } catch {
       return false;
     }
+  }
+}
+
+/** The parts of a copy that add something to what the platform has received. */
+function without({ result, work }: Copy, received: Copy): Copy {
+  const gradeOf = ({ score, hasPassed, prediction }: Result) => JSON.stringify([score, hasPassed, prediction]);
+  const known = received.result ?? NO_RESULT;
+  const isResultNew = gradeOf(bestOf(known, result)) !== gradeOf(known);
+  const isWorkNew = work?.text !== received.work?.text && newerOf(work, received.work) === work;
+  return { result: isResultNew ? result : null, work: isWorkNew ? work : null };
+}
+
+/** Scrambling twice gives the text back. It hides work from a look into the storage, but it is no encryption. */
+function scrambled(text: string, secret: string) {
+  const maskAt = (place: number) => Number.parseInt(checksum(`${place} ${secret}`), 36) >>> 25;
+  return [...text].map((letter, place) => String.fromCharCode(letter.charCodeAt(0) ^ maskAt(place))).join("");
+}
+
+/** Deletes the code and predictions that earlier releases stored for a learner beside the copy. */
+export function forgetReader(reader: string) {
+  try {
+    for (const storage of [localStorage, sessionStorage])
+      for (const key of Object.keys(storage)) if (key.startsWith(`netsplit.reader.${reader} `)) storage.removeItem(key);
+  } catch {
+    // A browser that blocks its storage has none of them.
   }
 }
 
@@ -79,8 +145,8 @@ function merged(laterText: string, earlierText: string): Copy {
 }
 
 function textOf({ result, work }: Copy): string {
-  if (!result) return "";
-  return writeRecord(result, work ? [work] : []);
+  if (!result && !work) return "";
+  return writeRecord(result ?? NO_RESULT, work ? [work] : []);
 }
 
 /**

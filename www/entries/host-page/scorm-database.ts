@@ -3,7 +3,7 @@
 export type Database = {
   /** The records at the start of the visit, by key. */
   found: ReadonlyMap<string, string>;
-  /** Replaces a record in one transaction. Returns false if the browser refuses. */
+  /** Replaces a record in one transaction, or deletes it if the new text is empty. Returns false if the browser refuses. */
   update(key: string, change: (text: string) => string): Promise<boolean>;
 };
 
@@ -33,7 +33,9 @@ async function update(key: string, change: (text: string) => string): Promise<bo
   try {
     const table = await begin("readwrite");
     const row = await resultOf<Row | undefined>(table.get(key));
-    table.put({ key, text: change(row?.text ?? "") });
+    const text = change(row?.text ?? "");
+    if (text === "") table.delete(key);
+    else table.put({ key, text });
     return await isCommitted(table.transaction);
   } catch {
     return false;

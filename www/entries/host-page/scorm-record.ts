@@ -18,6 +18,8 @@ export type Result = {
   room?: number;
   /** A random id for a learner whom the platform does not name. */
   alias?: string;
+  /** A random text, without which the browser's spare copy of long work does not open. */
+  secret?: string;
 };
 
 /** `text` comes from the embed. `savedMs` is the time of its last change, since 1970. */

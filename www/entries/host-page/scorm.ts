@@ -4,7 +4,7 @@ import { h, setText } from "../../base/dom.ts";
 import type { Progress } from "../embed/assignment.ts";
 import { ASK_MS, connect, type Message } from "./frame.ts";
 import { Attempt } from "./scorm-attempt.ts";
-import { activityOf } from "./scorm-copy.ts";
+import { activityOf, forgetReader } from "./scorm-copy.ts";
 import { type Database, openDatabase } from "./scorm-database.ts";
 import { findApi, isReachable, Platform } from "./scorm-platform.ts";
 import { gradeStatus, savingStatus, workWarning } from "./scorm-status.ts";
@@ -49,7 +49,10 @@ function start(database: Database) {
   resumedMs = attempt?.work?.savedMs ?? 0;
 
   const url = new URL(`netsplit.html?embed=1&story=1&links=0&picture=none&lang=${language}${address}`, location.href);
-  if (attempt) url.searchParams.set("reader", attempt.reader);
+  if (attempt) {
+    url.searchParams.set("reader", attempt.reader);
+    url.searchParams.set("store", "0");
+  }
   embed = connect(url, document.title, receive);
   // The lower edge of a platform's frame is often out of view.
   document.body.append(h("header", null, h("p", null, status, " ", saving), again, fullScreen), h("main", null, embed.frame));
@@ -76,7 +79,8 @@ function beginAttempt(database: Database) {
   const platform = api && Platform.connect(api);
   if (!platform) return null;
   const activity = activityOf(location.pathname, scenario || document.title);
-  return new Attempt(platform, { activity, storage: () => localStorage, database, isReachable, nowMs: Date.now });
+  const channel = new BroadcastChannel("netsplit.scorm");
+  return new Attempt(platform, { activity, storage: () => localStorage, database, channel, isReachable, nowMs: Date.now });
 }
 
 function receive({ type, id, code, state, progress, resumed }: Message) {
@@ -115,6 +119,7 @@ async function report() {
   clearTimeout(timer);
   unsavedSinceMs = null;
   await attempt.report();
+  if (attempt.isConfirmed) forgetReader(attempt.reader);
   show();
   if (attempt.hasFailed) {
     retryMs = Math.min(retryMs, document.hidden ? HIDDEN_RETRY_MS_MAX : RETRY_MS_MAX);

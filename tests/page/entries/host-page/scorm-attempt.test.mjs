@@ -23,14 +23,30 @@ const newAttempt = (student = "ann", values = {}) => ({ values: { [STUDENT]: stu
 /** @param {Server} server */
 const gradeIn = ({ values }) => [values[STATUS], values[SCORE]];
 
-function newBrowser() {
-  const items = new Map();
-  return () => ({ getItem: (key) => items.get(key) ?? null, setItem: (key, value) => items.set(key, value) });
+function newBrowser(items = new Map()) {
+  return () => ({
+    getItem: (key) => items.get(key) ?? null,
+    setItem: (key, value) => items.set(key, value),
+    removeItem: (key) => items.delete(key),
+  });
 }
 
 /** @param {Map<string, string>} rows */
 function databaseWith(rows) {
-  return { found: new Map(rows), update: async (key, change) => Boolean(rows.set(key, change(rows.get(key) ?? ""))) };
+  const update = async (key, change) => {
+    const text = change(rows.get(key) ?? "");
+    if (text === "") rows.delete(key);
+    else rows.set(key, text);
+    return true;
+  };
+  return { found: new Map(rows), update };
+}
+
+/** The two ends of a channel between tabs. */
+function newChannel() {
+  const first = { postMessage: (data) => second.onmessage?.({ data }) };
+  const second = { postMessage: (data) => first.onmessage?.({ data }) };
+  return [first, second];
 }
 
 function blockedStorage() {
@@ -44,12 +60,13 @@ function blockedStorage() {
 async function enter(
   server,
   storage = newBrowser(),
-  { api = standIn(server, Scorm12API), path = PATH, id = "own/echo", database } = {},
+  { api = standIn(server, Scorm12API), path = PATH, id = "own/echo", database, channel } = {},
 ) {
   const around = {
     activity: activityOf(path, id),
     storage,
     database,
+    channel,
     isReachable: async () => !server.isOffline,
     nowMs: () => nowMs,
   };
@@ -130,13 +147,16 @@ for (const ending of ["stays hidden", "is shown", "is closed"]) {
   });
 }
 
-test("a tab from an earlier login does not overwrite a pass or newer work in the database", async () => {
+test("a tab from an earlier login does not overwrite a missed pass or newer work in the database", async () => {
   const rows = new Map();
   const logIn = (server) => enter(server, newBrowser(), { database: databaseWith(rows) });
   const olderTab = await logIn(newAttempt());
-  await achieve(await logIn(newAttempt()), { score: 100, work: "solved" });
-  olderTab.finish();
   const server = newAttempt();
+  const laterTab = await logIn(server);
+  server.replies = [503];
+  await achieve(laterTab, { score: 100, work: "solved" });
+  await olderTab.report();
+  olderTab.finish();
   const attempt = await logIn(server);
   assert.deepEqual([gradeIn(server), attempt.work.text], [PASSED, "solved"]);
 });
@@ -165,10 +185,14 @@ test("a pass in the record alone restores the grade in another browser", async (
   assert.deepEqual(gradeIn(ungraded), PASSED);
 });
 
-test("a pass goes to no other learner, course or package in the same browser", async () => {
+test("a missed pass goes to no other learner, course or package in the same browser", async () => {
   const browser = newBrowser();
-  for (const student of ["ann", "", "costarring"])
-    await achieve(await enter(newAttempt(student), browser), { score: 100, work: "solved" });
+  for (const student of ["ann", "", "costarring"]) {
+    const server = newAttempt(student);
+    const attempt = await enter(server, browser);
+    server.isOffline = true;
+    await achieve(attempt, { score: 100, work: "solved" });
+  }
   // "liquid" has the checksum of "costarring".
   const others = [["bob"], [""], ["liquid"], ["ann", { path: PATH.replace("17", "18") }], ["ann", { id: "own/lock" }]];
   for (const [student, activity] of others) {
@@ -189,11 +213,12 @@ test("a learner without an id is recognized by the platform's record", async () 
   assert.deepEqual(gradeIn(server), PASSED);
 });
 
-test("worse code, an older tab, a later outage and a new attempt lower nothing", async () => {
+test("worse code, an older tab and a later outage lower nothing", async () => {
   const server = newAttempt();
   const browser = newBrowser();
-  const olderTab = await enter(server, browser);
-  const attempt = await enter(server, browser);
+  const [olderEnd, newerEnd] = newChannel();
+  const olderTab = await enter(server, browser, { channel: olderEnd });
+  const attempt = await enter(server, browser, { channel: newerEnd });
   for (const score of [50, 17]) await achieve(attempt, { score });
   assert.deepEqual(gradeIn(server), ["incomplete", "50"]);
   await achieve(attempt, { score: 100 });
@@ -202,10 +227,45 @@ test("worse code, an older tab, a later outage and a new attempt lower nothing",
   await achieve(attempt, { score: 0, work: "broken" });
   await attempt.report();
   assert.deepEqual(gradeIn(server), PASSED);
+});
 
-  const second = newAttempt();
-  await achieve(await enter(second, browser), { score: 17 });
-  assert.deepEqual(gradeIn(second), PASSED);
+for (const [name, work] of Object.entries({ short: "solved", long: LONG })) {
+  test(`confirmed ${name} work leaves the browser, and a deleted attempt stays deleted`, async () => {
+    const [items, rows] = [new Map(), new Map()];
+    const visit = (server) => enter(server, newBrowser(items), { database: databaseWith(rows) });
+    const server = newAttempt();
+    const attempt = await visit(server);
+    server.isOffline = true;
+    await achieve(attempt, { score: 100, prediction: { chosen: 1, right: 0 }, work });
+    assert.deepEqual([items.size, rows.size], [1, 1]);
+    server.isOffline = false;
+    await attempt.report();
+    attempt.finish();
+    // A scrambled copy of long work stays until a visit has seen that the platform did not cut it.
+    for (const [key, text] of [...items, ...rows]) {
+      assert.ok(work === LONG && key.endsWith(" spare"), key);
+      assert.ok(!server.values[RECORD].includes(text.slice(-40, -20)));
+    }
+
+    const reset = newAttempt();
+    const fresh = await enter(reset, newBrowser(new Map(items)), { database: databaseWith(new Map(rows)) });
+    assert.deepEqual([gradeIn(reset), fresh.work.text], [UNGRADED, "start"]);
+    assert.ok((await visit(server)).work.text === work);
+    assert.deepEqual([items.size, rows.size], [0, 0]);
+  });
+}
+
+test("an edit that the platform has missed returns in a new attempt, but the confirmed pass does not", async () => {
+  const browser = newBrowser();
+  const server = newAttempt();
+  const attempt = await enter(server, browser);
+  await achieve(attempt, { score: 100, work: "solved" });
+  attempt.record({ score: 100, prediction: null, work: "polished" });
+  server.isOffline = true;
+  attempt.finish();
+  const reset = newAttempt();
+  const fresh = await enter(reset, browser);
+  assert.deepEqual([gradeIn(reset), fresh.work.text], [UNGRADED, "polished"]);
 });
 
 test("a mastery score decides the status but not the score, and work in the review that follows counts", async () => {

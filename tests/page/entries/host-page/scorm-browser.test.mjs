@@ -75,6 +75,48 @@ test("a missed pass and its code survive a new login, and reach no other learner
   await embed.locator(".cm-content").getByText("// By Ann.").waitFor();
 });
 
+/** The keys of all that the package has stored. */
+async function storedKeys() {
+  const resultOf = (request) => new Promise((done) => (request.onsuccess = () => done(request.result)));
+  const database = await resultOf(indexedDB.open("netsplit.scorm"));
+  const rows = await resultOf(database.transaction("records").objectStore("records").getAllKeys());
+  database.close();
+  return [...Object.keys(localStorage), ...Object.keys(sessionStorage), ...rows].filter((key) => /scorm|reader/.test(key));
+}
+
+test("confirmed code leaves the computer, replaced code returns from the platform, and a deleted attempt stays deleted", async (t) => {
+  const platform = await openPlatform(lab, t, await packageOf({ scenario: "own/echo" }));
+  const { page, sco, embed, launch, values } = platform;
+  const chooseInFileMenu = async (name) => {
+    await showCode(embed);
+    await embed.getByRole("button", { name: "File", exact: true }).click();
+    await embed.getByRole("menuitem", { name }).click();
+  };
+  const stored = () => page.evaluate(storedKeys);
+  await writeDuringOutage(platform);
+  await embed.getByRole("button", { name: "Run the tests" }).click();
+  await sco.getByText(/^Solved\..*return later in this browser/).waitFor();
+  assert.equal((await stored()).length, 2);
+  await chooseInFileMenu("Back to the starting code");
+  await embed.locator(":root[data-settled]").waitFor({ state: "attached" });
+  await page.evaluate(() => (window.server.replies = []));
+  await sco.getByText("Passed. Your work is saved.").waitFor();
+  await until(page, stored, (keys) => keys.length === 0);
+  await page.evaluate(() => document.querySelector("iframe").remove());
+  assert.deepEqual(await stored(), []);
+  const passed = await values();
+
+  const reset = await returnAs(platform, ANN);
+  assert.deepEqual([reset[STATUS], reset[SCORE]], ["incomplete", undefined]);
+  const texts = await embed.locator("netsplit-lab").evaluate(({ app }) => [app.code.text, app.code.drafts.replaced]);
+  assert.doesNotMatch(texts.join(), /By Ann/);
+
+  await launch(passed);
+  await sco.getByText("Passed. Your work is saved.").waitFor();
+  await chooseInFileMenu("Restore the replaced code");
+  await embed.locator(".cm-content").getByText("// By Ann.").waitFor();
+});
+
 test("a browser without IndexedDB is promised nothing, and tests that end in a hidden tab still earn the pass", async (t) => {
   const platform = await openPlatform(lab, t, await packageOf({ scenario: "own/echo" }));
   const { page, sco, embed, values } = platform;
@@ -93,12 +135,13 @@ test("a browser without IndexedDB is promised nothing, and tests that end in a h
   assert.equal((await values())[STATUS], "passed");
 });
 
-test("a prediction survives a new login, and reaches no other learner", async (t) => {
+test("a missed prediction survives a new login, and reaches no other learner", async (t) => {
   const platform = await openPlatform(lab, t, await packageOf({ lesson: LESSON }));
-  const { page, embed, launch, logIn, values } = platform;
+  const { page, sco, embed, launch, logIn } = platform;
   await launch(ANN);
+  await page.evaluate(() => (window.server.replies = Array(1000).fill(503)));
   await answerNumbered(embed, 1).check();
-  await until(page, values, (saved) => saved[RESPONSE] === "b");
+  await sco.getByText(/The platform does not have your latest work yet\. It is saved only in this browser\./).waitFor();
   await logIn();
   assert.equal((await returnAs(platform, BOB))[RESPONSE], undefined);
   assert.equal((await returnAs(platform, ANN))[RESPONSE], "b");
