@@ -168,5 +168,6 @@ export class App {
     else if (!verdict) this.caption.tellLatest();
     else this.caption.tellViolation();
     if (verdict && verdict.text !== text) this.caption.tellPicture();
+    else if (!verdict) this.actions.retellPress();
   }
 }

@@ -2,6 +2,7 @@
 
 import { h } from "../base/dom.ts";
 import { t } from "../base/language.ts";
+import { isOnDisk } from "../base/shared-url.ts";
 
 export function field(label: string, control: HTMLElement) {
   return h("label", { class: "field" }, h("span", null, label), control);
@@ -23,6 +24,11 @@ export function check(name: string, text: string) {
 export function lineToCopy(text: string): HTMLInputElement {
   const input = h("input", { readonly: true, value: text, onfocus: () => input.select() });
   return input;
+}
+
+/** Says how to open a link from a copy on a disk, which lacks the lab's address. */
+export function linkHint() {
+  return h("p", { hidden: !isOnDisk() }, t("This link works in every copy of the lab. Paste it under Course > Open a link."));
 }
 
 /**

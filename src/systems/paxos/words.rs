@@ -242,7 +242,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
         "FLP: The result of Fischer, Lynch and Paterson that no deterministic protocol always reaches consensus if delays are unbounded and one node may crash.",
     ),
     // Names
-    ("paxos.asked", "The leader"),
+    ("paxos.asked", "The client's guess"),
     ("paxos.unanswered", "After a timeout the client tries the other servers, and one of them may accept the request."),
     ("paxos.epoch.name", "ballot"),
     ("paxos.epoch", "ballot {n}"),

@@ -7,7 +7,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("shelf.byzantine", "Byzantine faults"),
     ("shelf.byzantine.question", "What changes when a node lies?"),
     ("pbft.turn.question", "Your turn: what do you tell each replica?"),
-    ("pbft.asked", "The primary"),
+    ("pbft.asked", "The client's guess"),
     ("pbft.unanswered", "After a timeout the client sends the request to all replicas."),
     ("pbft.epoch.name", "view"),
     ("pbft.epoch", "view {n}"),

@@ -101,7 +101,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("shelf.agree", "Consensus with Raft"),
     ("shelf.agree.question", "How do five servers agree while some of them crash?"),
     ("raft.traitor.unconvicted", "Raft does not sign its messages, so no server can prove that {node} lied."),
-    ("raft.asked", "The leader"),
+    ("raft.asked", "The client's guess"),
     ("raft.unanswered", "After a timeout the client tries the other servers, and one of them may accept the request."),
     ("raft.ask.expected", "Expected value"),
     ("raft.ask.new", "New value"),

@@ -87,3 +87,13 @@ test("a saved run is renamed in the new language", async (t) => {
   await choose(page, "Display", "de");
   await page.locator(".kept", { hasText: "Der Leader stürzt ab" }).waitFor();
 });
+
+test("another language does not reduce a press to its last action", async (t) => {
+  const { page } = await lab.visit(t, { path: "", calm: true });
+  await page.locator("netsplit-lab").evaluate(async ({ app }) => {
+    await app.actions.doStep(0);
+    app.time.pause();
+  });
+  await choose(page, "Display", "de");
+  assert.match(await caption(page), /S1 ist abgestürzt/);
+});

@@ -73,18 +73,36 @@ test("the file saves slides, which link only to a published lab", async (t) => {
   assert.ok(parts["ppt/slides/_rels/slide2.xml.rels"].includes(`"${course.url}netsplit.html?lang=en`));
 });
 
-test("the file's Share dialog has a link that reopens the run, and says where the link works", async (t) => {
+test("the file's links name no folder, and open when they are pasted", async (t) => {
   const { page } = await fromDisk(t, FILE);
+  const press = (name) => page.getByRole("button", { name, exact: true }).click();
+  const field = page.getByRole("textbox", { name: "Link", exact: true });
   await page.locator("button.primary").click();
   await page.locator(".steps li.done").first().waitFor();
-  await page.getByRole("button", { name: "Share", exact: true }).click();
-  await page.getByText("This link names a file on your disk.").waitFor();
+  await press("Share");
+  await page.getByText("This link works in every copy of the lab.").waitFor();
   await page.getByText("You are using the offline copy").waitFor();
-  const link = await page.getByRole("textbox", { name: "Link", exact: true }).inputValue();
-  assert.ok(link.startsWith(`${FILE}#v`), link);
-  await page.goto("about:blank");
-  await page.goto(link);
-  await page.locator(".steps li.done").first().waitFor();
+  const link = await field.inputValue();
+  assert.match(link, /^#v\d/);
+  await press("Make a lesson");
+  await press("Get the link");
+  assert.match(await page.locator(".lesson-result input").inputValue(), /^#v\d/);
+
+  for (const pasted of [link, `https://elsewhere.example/lab/?view=log${link}`]) {
+    await page.goto("about:blank");
+    await page.goto(`${FILE}#scenarios`);
+    await press("Open a link…");
+    await field.fill(pasted);
+    await page.keyboard.press("Enter");
+    await page.locator(".steps li.done").first().waitFor();
+    await page.getByRole("dialog").waitFor({ state: "detached" });
+  }
+  await page.getByRole("tab", { name: "Log", selected: true }).waitFor();
+
+  await go(page, "#scenarios?section=own");
+  await press("Add");
+  await page.getByRole("button", { name: "Copy link" }).waitFor();
+  assert.match(await field.inputValue(), /^#track1\./);
 });
 
 test("Help opens the manual inside the file, with its links and pictures", async (t) => {
@@ -144,7 +162,7 @@ test("in a sandbox on a disk, the embed shows its poster, plays, and explains a 
   assert.equal(await frame.locator("netsplit-notice").count(), 0);
   await frame.getByRole("link", { name: "Open in the full lab" }).click();
   await frame.getByText("This frame is not allowed to open a new tab.").waitFor();
-  assert.ok((await frame.getByRole("textbox", { name: "Link" }).inputValue()).startsWith(`${FILE}#`));
+  assert.ok((await frame.getByRole("textbox", { name: "Link" }).inputValue()).startsWith("#"));
 });
 
 test("in a sandbox, the embed obeys the course page, even if the browser refuses a new query", async (t) => {

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { laboratory } from "../support/harness.mjs";
-import { settled } from "../support/reading.mjs";
+import { go, pressAction, settled } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -85,7 +85,7 @@ test("a played partition becomes a lesson, and trying, reloading or reopening it
   await settled(page);
   await page.reload();
   await page.locator(".crumb").getByText(TITLE).waitFor();
-  await openForm(page);
+  await press(page, "Back to the form");
   assert.equal(await savedFile(page), file);
 
   await press(page, "Get the link");
@@ -123,4 +123,112 @@ test("on a phone, the caption of a lesson that is being tried ends above the tim
   const caption = await page.locator(".caption-text", { hasText: EXPLANATION }).boundingBox();
   const timeBar = await page.locator("netsplit-time").boundingBox();
   assert.ok(caption.y + caption.height <= timeBar.y, JSON.stringify({ caption, timeBar }));
+});
+
+/** Another tab of the same browser. */
+async function newTab(t, page, url) {
+  const tab = await page.context().newPage();
+  t.after(() => tab.close());
+  await tab.goto(url);
+  await tab.locator(":root[data-lab=ready][data-settled]").waitFor({ state: "attached" });
+  return tab;
+}
+
+const act = (page, action, until_us) =>
+  page.locator("netsplit-lab").evaluate(
+    async ({ app }, { action, until_us }) => {
+      app.actions.act(action);
+      app.time.pause();
+      await app.time.seekTime(until_us);
+    },
+    { action, until_us },
+  );
+
+const typed = (page) => page.locator(".lesson-fields :is(input:not([type=radio]), textarea)").evaluateAll(valuesOf);
+const valuesOf = (fields) => fields.map(({ value }) => value).filter(Boolean);
+
+test("a draft belongs to its run: in another tab, in German and after more actions, but not after starting over", async (t) => {
+  const visit = await lab.visit(t, { path: "#raft/play", calm: true });
+  const { page } = visit;
+  await playPartition(page);
+  await openForm(page);
+  await field(page, "Title").fill(TITLE);
+  await field(page, "Before step 1,").fill(CAPTION);
+  await field(page, /^Label of step 1$/).fill(LABEL);
+  await page.keyboard.press("Escape");
+
+  const german = await newTab(t, page, page.url().replace("#", "?lang=de#"));
+  await act(german, { crash: 4 }, 3_000_000);
+  await press(german, "Teilen");
+  await german.getByRole("button", { name: /^Lektion / }).click();
+  await field(german, "Titel").waitFor();
+  assert.deepEqual(await typed(german), [TITLE, CAPTION, LABEL]);
+  await field(german, "Titel").fill("Mit Absturz");
+  await german.close();
+
+  await openForm(page);
+  assert.deepEqual(await typed(page), [TITLE, CAPTION, LABEL]);
+  await page.keyboard.press("Escape");
+  await pressAction(page, "Start over");
+  await settled(page);
+  await act(page, { crash: 3 }, 2_000_000);
+  await openForm(page);
+  assert.deepEqual(await typed(page), []);
+  await page.getByText("Your other drafts (2)").click();
+  await visit.assertAccessible();
+  await page.locator("li", { hasText: "Mit Absturz" }).getByRole("link", { name: "Open its run" }).click();
+  await page.getByRole("dialog").waitFor({ state: "detached" });
+  await settled(page);
+  await openForm(page);
+  assert.deepEqual(await typed(page), ["Mit Absturz", CAPTION, LABEL]);
+});
+
+test("the last release's draft opens, and clearing it can be undone by key and after a reload", async (t) => {
+  const released = {
+    "raft.title": TITLE,
+    "raft.step.0.Cut off S1 and S2": CAPTION,
+    "raft.label.step.0.Cut off S1 and S2": LABEL,
+  };
+  const { page } = await lab.visit(t, { path: "#raft/play", calm: true });
+  await page.evaluate((texts) => {
+    for (const [key, text] of Object.entries(texts)) sessionStorage.setItem(`netsplit.lesson-draft.${key}`, text);
+  }, released);
+  await playPartition(page);
+  await openForm(page);
+  assert.deepEqual(await typed(page), [TITLE, CAPTION, LABEL]);
+  await press(page, "Clear the texts");
+  assert.deepEqual(await typed(page), []);
+  await page.keyboard.press("ControlOrMeta+z");
+  assert.deepEqual(await typed(page), [TITLE, CAPTION, LABEL]);
+
+  await press(page, "Clear the texts");
+  await page.reload();
+  await settled(page);
+  await openForm(page);
+  await press(page, "Restore the replaced text");
+  assert.deepEqual(await typed(page), [TITLE, CAPTION, LABEL]);
+});
+
+test("revising a second lesson leaves the draft of the first alone", async (t) => {
+  const { page } = await lab.visit(t, { path: "#raft/play", calm: true });
+  await playPartition(page);
+  await openForm(page);
+  const links = [];
+  for (const title of ["One", "Two"]) {
+    await field(page, "Title").fill(title);
+    await press(page, "Get the link");
+    links.push(new URL(await field(page, "Link").inputValue()).hash);
+  }
+  for (const [link, before] of [
+    [links[0], "One"],
+    [links[1], "Two"],
+    [links[0], "One, revised"],
+  ]) {
+    await page.keyboard.press("Escape");
+    await go(page, link);
+    await settled(page);
+    await openForm(page);
+    assert.equal(await field(page, "Title").inputValue(), before);
+    await field(page, "Title").fill(`${before}, revised`);
+  }
 });

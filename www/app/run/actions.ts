@@ -69,6 +69,16 @@ export class Actions {
     this.caption.show({ ...current, text: [...told.map(({ text }) => sentence(text)), current.text].join(" ") });
   }
 
+  /** If the caption tells only the last action of a press, it gives way to the lesson's sentence or to a list of all. */
+  retellPress() {
+    const { event } = this.caption.current;
+    if (!event?.key.startsWith("world.")) return;
+    const done = this.doneUntil(event.at_us).filter(({ at_us, missed }) => at_us === event.at_us && !missed);
+    if (done.length < 2) return;
+    const text = this.run.need().story()?.caption ?? done.map(({ text }) => sentence(text)).join(" ");
+    this.caption.show({ ...this.caption.current, text });
+  }
+
   /** Whether a step's button takes its action. */
   isDue(n: number) {
     const story = this.run.need().story();

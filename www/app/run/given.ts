@@ -1,10 +1,26 @@
 /** The answer to the question about a typed starting point, and its sentence in the caption. */
 
+import { t } from "../../base/language.ts";
+import type { Lab } from "../../netsplit.js";
 import type { App } from "../app.ts";
+
+/** The runs whose form has a text with an error, so that their answer belongs to an earlier text. */
+const outdated = new WeakSet<Lab>();
+
+export function markOutdated(app: App, isOutdated: boolean) {
+  const { lab } = app;
+  if (!lab || outdated.has(lab) === isOutdated) return;
+  if (isOutdated) outdated.add(lab);
+  else outdated.delete(lab);
+  app.changed("look");
+}
 
 /** The answer for the selection; null without a starting point, or once the run has left it behind. */
 export function givenAnswer({ lab, run, look }: App) {
-  return lab && run.given && !run.failure ? lab.givenAnswer(look.selection) : null;
+  const answer = lab && run.given && !run.failure ? lab.givenAnswer(look.selection) : null;
+  if (!lab || !answer || !outdated.has(lab)) return answer;
+  const reason = t("The picture still shows the previous question.");
+  return { ...answer, headline: t("Your text has an error"), reason, caption: reason };
 }
 
 /** Tells the answer whenever the run comes to its question, and whenever the reader selects something else. */

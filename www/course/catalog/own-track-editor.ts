@@ -8,10 +8,11 @@ import { canOpen, ITEMS_MAX, type Item, idOf, type OwnTrack, TITLE_MAX, titleOf 
 import { linkOfTrack } from "../../app/progress/own-track-link.ts";
 import { setText } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
+import { sharedUrl } from "../../base/shared-url.ts";
 import { refusal } from "../../base/words.ts";
 import type { ScenarioCard } from "../../netsplit.js";
 import { conditionNotices, readScenarioFile, verifyLesson } from "../../share/open-file/scenario-file.ts";
-import { copy, lineToCopy } from "../../ui/fields.ts";
+import { copy, lineToCopy, linkHint } from "../../ui/fields.ts";
 import { icon } from "../../ui/icons.ts";
 import { button } from "../../ui/templates.ts";
 import { cardsOf, kinds } from "./cards.ts";
@@ -36,6 +37,7 @@ class Editor {
   /** Says what the last command did. */
   #said = Object.assign(document.createElement("p"), { role: "status" });
   #link = lineToCopy("");
+  #hint = linkHint();
   #copied = Object.assign(document.createElement("span"), { role: "status" });
   /** The draft's link. Null if the draft is too large, and empty while it has no items. */
   #hash: string | null = "";
@@ -58,7 +60,7 @@ class Editor {
     const hash = track.items.length > 0 ? await linkOfTrack(track) : "";
     if (JSON.stringify(track) !== JSON.stringify(draft())) return;
     this.#hash = hash;
-    this.#link.value = hash ? `${location.origin}${location.pathname}${hash}` : "";
+    this.#link.value = hash ? sharedUrl(location.pathname + hash) : "";
     this.#draw();
   }
 
@@ -114,9 +116,10 @@ class Editor {
       <div class="row sharing">
         <label class="field">${t("Link")}${this.#link}</label>
         ${button(t("Copy link"), () => copy(this.#link.value, this.#copied, this.#link), { class: "primary" })}
-        <a href=${this.#link.value} target="_blank" rel="noopener">${t("Try it in a new tab")}</a>
+        <a href=${location.pathname + this.#hash} target="_blank" rel="noopener">${t("Try it in a new tab")}</a>
         ${this.#copied}
-      </div>`;
+      </div>
+      ${this.#hint}`;
   }
 
   #add(item: Item) {

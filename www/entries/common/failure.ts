@@ -7,6 +7,7 @@ import type { Failure, Kept } from "../../app/run/run.ts";
 import { redraw } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { fileName, runText, save } from "../../base/run-file.ts";
+import { sharedUrl, withoutFolders } from "../../base/shared-url.ts";
 import { count } from "../../base/words.ts";
 import { button, fieldList, fragment } from "../../ui/templates.ts";
 import "../../app/elements/download-status.ts";
@@ -75,9 +76,10 @@ class FailureScreen extends Part {
 customElements.define("netsplit-failure", FailureScreen);
 
 async function copyReport({ error, kept }: Failure, button: HTMLElement) {
-  const link = kept?.link ? new URL(await textOf(kept.link), location.href).href : null;
+  const link = kept?.link ? sharedUrl(await textOf(kept.link)) : null;
   const stack = error instanceof Error ? error.stack : undefined;
-  const text = JSON.stringify({ ...kept, link, reason: reason(error), stack, browser: navigator.userAgent }, null, 2);
+  const cause = { reason: withoutFolders(reason(error)), stack: stack && withoutFolders(stack) };
+  const text = JSON.stringify({ ...kept, link, ...cause, browser: navigator.userAgent }, null, 2);
   try {
     await navigator.clipboard.writeText(text);
     button.textContent = t("Copied");

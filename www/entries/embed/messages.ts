@@ -13,6 +13,7 @@ import { textOf } from "../../app/address/link.ts";
 import type { App } from "../../app/app.ts";
 import type { OpenRun, Verdict } from "../../app/run/run.ts";
 import { t } from "../../base/language.ts";
+import { sharedUrl } from "../../base/shared-url.ts";
 import { refusal } from "../../base/words.ts";
 import { type Command, type MessageId, readCommand, VERSION } from "./commands.ts";
 import type { Embed } from "./embed.ts";
@@ -148,7 +149,7 @@ async function obey(embed: Embed, command: Command, tell: Tell): Promise<Outcome
     case "link": {
       const link = lab.link();
       return link.ok
-        ? { answer: { link: addressOf(await textOf(link.value)) } }
+        ? { answer: { link: sharedUrl(addressOf(await textOf(link.value))) } }
         : { code: "refused", message: refusal(link.error) };
     }
     case "assign": {

@@ -18,10 +18,11 @@ import { branchRestorer } from "../../app/run/on-demand.ts";
 import { silenceStopped } from "../../app/wasm/core.ts";
 import { followWorker, keepOffline, onNewWorker } from "../../app/wasm/offline.ts";
 import { offerNewVersion } from "../../app/wasm/version.ts";
+import { tracked } from "../../base/settled.ts";
 import { courseParts, glossaryLinks, walkthrough } from "../../course/on-demand.ts";
 import { followLessons } from "../../course/system-tabs/load.ts";
 import { panelParts, playground } from "../../panels/on-demand.ts";
-import { shareParts } from "../../share/on-demand.ts";
+import { shareParts, trials } from "../../share/on-demand.ts";
 import { listenToDrops } from "../../share/open-file/drops.ts";
 import { diagrams, flags, viewParts } from "../../views/on-demand.ts";
 import { offerSecondView } from "../../views/stage/second-view.ts";
@@ -63,7 +64,9 @@ if (root instanceof LabRoot) {
 }
 
 /** Loads what the opening did without, so that nothing waits later and the tab survives a new version. */
-async function loadRest({ wasm }: App) {
+async function loadRest(app: App) {
+  const { wasm } = app;
+  if (trials.get("trial")) void tracked(shareParts.use(({ offerWayBack }) => offerWayBack(app)));
   await new Promise((done) => setTimeout(done, HEAD_START_MS));
   // A failure is reported when the reader needs the file.
   await Promise.all(THE_REST.map((part) => part.load()));

@@ -6,6 +6,7 @@ import type { App } from "../../app/app.ts";
 import { ANY, type Choices, CONDITION, DEPTHS } from "../../app/explorer/choices.ts";
 import type { Explorable } from "../../app/explorer/search.ts";
 import { pageUrl } from "../../base/download/files.ts";
+import { Draft } from "../../base/draft.ts";
 import { t } from "../../base/language.ts";
 import { capitalized, count, time } from "../../base/words.ts";
 
@@ -44,15 +45,26 @@ export function controls(app: App, offer: Offer) {
 export const link = (page: string, text: string) =>
   html`<a href=${pageUrl(`docs/${page}.html`).href} hreflang="en" target="_blank" rel="noopener">${text}</a>`;
 
-function choice<K extends keyof Choices>({ explorer }: App, key: K, label: string, options: [Choices[K], string][]) {
-  const choose = ({ target }: Event) => explorer.choose({ [key]: options[(target as HTMLSelectElement).selectedIndex]?.[0] });
+function choice<K extends keyof Choices>(app: App, key: K, label: string, options: [Choices[K], string][]) {
+  const { explorer } = app;
+  const choose = ({ target }: Event) => {
+    const value = options[(target as HTMLSelectElement).selectedIndex]?.[0];
+    const condition = explorer.choices.condition || (value === CONDITION && draftOf(app).texts.condition) || "";
+    explorer.choose({ condition, [key]: value });
+  };
   const option = ([value, text]: [Choices[K], string]) =>
     html`<option value=${String(value)} .selected=${live(value === explorer.choices[key])}>${text}</option>`;
   return html`<label class="field"><span>${label}</span><select name=${key} @change=${choose}>${options.map(option)}</select></label>`;
 }
 
-function condition({ explorer }: App) {
-  const type = ({ target }: Event) => explorer.choose({ condition: (target as HTMLInputElement).value });
+const draftOf = ({ run }: App) => new Draft(`condition ${run.system?.id}`);
+
+function condition(app: App) {
+  const { explorer } = app;
+  const type = ({ target }: { target: HTMLInputElement }) => {
+    draftOf(app).set("condition", target.value);
+    explorer.choose({ condition: target.value });
+  };
   return html`
     <label class="field">
       <span>${t("Condition")}</span>

@@ -4,6 +4,7 @@ import { html, render } from "lit-html";
 import { IS_ONE_FILE, pageUrl } from "../../base/download/files.ts";
 import { t } from "../../base/language.ts";
 import { isPublished } from "../../base/published.ts";
+import { isOnDisk } from "../../base/shared-url.ts";
 import { field, select } from "../../ui/fields.ts";
 
 /** A copy may have been renamed. */
@@ -24,7 +25,7 @@ export function offlineCopy() {
 /** Share > Embed: whether the snippet names this site, or a copy of the file next to the author's page. */
 export function sourceField() {
   const choices: [string, string][] = [["file", t("Offline copy")]];
-  if (location.protocol !== "file:") choices.unshift(["site", t("This site")]);
+  if (!isOnDisk()) choices.unshift(["site", t("This site")]);
   const source = select("source", choices, choices[0]?.[0] ?? "");
   const hint = Object.assign(document.createElement("p"), { className: "muted", hidden: source.value !== "file" });
   const advice = t("Put {file} in the same folder as your page or slides.", { file: FILE.replaceAll("%20", " ") });

@@ -10,9 +10,10 @@ import { t } from "../../base/language.ts";
 import { fileName, runText, save } from "../../base/run-file.ts";
 import { isSandboxed } from "../../base/sandboxed.ts";
 import { tracked } from "../../base/settled.ts";
+import { sharedUrl } from "../../base/shared-url.ts";
 import { count } from "../../base/words.ts";
 import type { Lab } from "../../netsplit.js";
-import { copyable, lineToCopy } from "../../ui/fields.ts";
+import { copyable, lineToCopy, linkHint } from "../../ui/fields.ts";
 import { type DrawStill, pictureButtons } from "../../ui/picture-buttons.ts";
 import { button } from "../../ui/templates.ts";
 import { embedOptions } from "../embed-snippet/embed-code.ts";
@@ -63,17 +64,14 @@ function linked(app: App, text: string, event: number) {
   const about = app.run.recording
     ? t("The link includes all messages and logs, and opens at event {n}.", { n: count(event) })
     : t("The link includes all your actions and opens at event {n}.", { n: count(event) });
-  const onDisk = t(
-    "This link names a file on your disk. Others can add the part from # onward to the address of their own copy.",
-  );
   // The command line has no engine, and a recording can be too long for an argument.
   const hasCommand = !app.run.program && !app.run.recording;
   return html`
     ${app.run.awaitsRun ? "" : html`<p>${about}</p>`}
     ${app.look.hidesAnswers ? html`<p>${t("The link and the pictures hide the answers. A reader of the link can show them.")}</p>` : ""}
     ${app.run.program ? html`<p>${aboutCode(app)}</p>` : ""}
-    ${copyable(t("Link"), lineToCopy(new URL(text, location.href).href))}
-    ${location.protocol === "file:" ? html`<p>${onDisk}</p>` : ""}
+    ${copyable(t("Link"), lineToCopy(sharedUrl(text)))}
+    ${linkHint()}
     ${hasCommand ? copyable(t("Command"), lineToCopy(`netsplit run --link '${text}'`)) : ""}
     ${embed(app, text)}`;
 }

@@ -2,18 +2,18 @@
 
 import { h } from "../../base/dom.ts";
 import { pageUrl } from "../../base/download/files.ts";
+import { Draft } from "../../base/draft.ts";
 import { t } from "../../base/language.ts";
 import { field } from "../../ui/fields.ts";
 
 const EXAMPLE = "https://course.example/netsplit/";
 const IS_LOCAL = /^(127(\.\d+){3}|0\.0\.0\.0|\[::1\]|(.+\.)?localhost)$/.test(location.hostname);
 
-/** Lasts for this visit. */
-let written = "";
-
 /** @param warning says what happens while the field is empty */
 export function siteField(warning: string, isLocal = IS_LOCAL) {
-  const input = h("input", { type: "url", name: "site", value: written, placeholder: EXAMPLE, spellcheck: "false" });
+  const draft = new Draft("published-site");
+  const input = h("input", { type: "url", name: "site", value: draft.texts.site, placeholder: EXAMPLE, spellcheck: "false" });
+  input.addEventListener("input", () => draft.set("site", input.value));
   const said = h("p", { role: "status", class: "muted" });
   const part = h("div", { hidden: !isLocal }, field(t("Address of the published lab"), input), said);
   return {
@@ -21,7 +21,7 @@ export function siteField(warning: string, isLocal = IS_LOCAL) {
     /** Reads the field, and returns a function that moves a URL of this site to the published one. */
     read(isNeeded: boolean) {
       part.hidden = !isLocal || !isNeeded;
-      written = input.value.trim();
+      const written = input.value.trim();
       const site = folderOf(written);
       const problem = written ? t("Enter a whole address, such as {example}.", { example: EXAMPLE }) : warning;
       const status = site ? "" : problem;

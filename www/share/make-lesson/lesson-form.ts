@@ -1,11 +1,13 @@
 /** The fields of *Make a lesson*. An empty one shows the sentence that the lab will fill in. */
 
 import { h } from "../../base/dom.ts";
+import type { Texts } from "../../base/draft.ts";
 import { t } from "../../base/language.ts";
-import { time } from "../../base/words.ts";
+import { dateTime, time } from "../../base/words.ts";
 import type { MadeLesson, MadeStop } from "../../netsplit.js";
 import { field } from "../../ui/fields.ts";
 import { type LessonDraft, labelField } from "./lesson-draft.ts";
+import { otherDrafts } from "./run-drafts.ts";
 
 /** @param own the lesson without the draft's texts */
 export function lessonFields(draft: LessonDraft, own: MadeLesson) {
@@ -70,6 +72,22 @@ function answerFields(draft: LessonDraft, index: number) {
   });
   const answer = field(t("Answer {n}", { n: index + 1 }), line(draft, name));
   return h("div", null, answer, h("label", { class: "toggle" }, isRight, t("correct")));
+}
+
+/** The drafts of other runs and lessons, so that no text depends on finding its run again. */
+export function otherDraftList(own: LessonDraft, use: (texts: Texts) => void) {
+  const rows = otherDrafts(own.typed).map(({ draft: { texts }, editedMs, link }) => {
+    const title = texts.title || Object.values(texts).find((text) => text.trim());
+    return h(
+      "li",
+      { class: "row" },
+      h("span", null, title, " ", h("small", { class: "muted" }, dateTime(editedMs))),
+      h("button", { type: "button", class: "quiet", onclick: () => use(texts) }, t("Use these texts")),
+      link !== "" && h("a", { href: location.pathname + location.search + link }, t("Open its run")),
+    );
+  });
+  const summary = h("summary", null, t("Your other drafts ({n})", { n: rows.length }));
+  return h("details", { class: "other-drafts", hidden: rows.length === 0 }, summary, h("ul", null, rows));
 }
 
 /** What a begun prediction lacks, and the name of the field to complete. */

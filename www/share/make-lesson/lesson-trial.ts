@@ -2,13 +2,12 @@
 
 import type { App } from "../../app/app.ts";
 import { h } from "../../base/dom.ts";
+import { loadStyles } from "../../base/download/files.ts";
 import { t } from "../../base/language.ts";
-import { Store } from "../../base/storage.ts";
+import { trials } from "../on-demand.ts";
 
 /** The lesson's text, and the author's run. */
 type Trial = { lesson: string; plan: object; scenario: string; event: number; at_us: number; speed: number; view: string };
-
-const store = new Store("sessionStorage", "netsplit.lesson-");
 
 /** The serial number of the author's run. Until a reload, it is among the saved runs, with all its branches. */
 let authorsRun: number | null = null;
@@ -21,16 +20,21 @@ export async function tryLesson(app: App, lesson: object, name: string, onReturn
   authorsRun = app.run.n;
   const wrong = await app.runs.openPlan(lesson, name);
   if (wrong !== null) return wrong;
-  store.set("trial", JSON.stringify({ ...source, lesson: app.run.need().plan().lesson }));
+  trials.set("trial", JSON.stringify({ ...source, lesson: app.run.need().plan().lesson }));
   app.caption.say("");
   showWayBack(app, onReturn);
   return null;
 }
 
+export async function resumeTrial(app: App, onReturn: () => void) {
+  await loadStyles("styles/make-lesson.css");
+  if (openTrial(app) && !document.querySelector(".lesson-trial")) showWayBack(app, onReturn);
+}
+
 /** The trial whose lesson is open, if there is one. */
 function openTrial(app: App): Trial | null {
   try {
-    const trial: Trial = JSON.parse(store.get("trial") ?? "");
+    const trial: Trial = JSON.parse(trials.get("trial") ?? "");
     return trial.lesson === app.lab?.plan().lesson ? trial : null;
   } catch {
     return null;
@@ -59,7 +63,7 @@ export async function leaveTrial(app: App) {
   const trial = openTrial(app);
   if (!trial) return;
   // The author's run may be this very lesson, if it is being revised.
-  store.set("trial", null);
+  trials.set("trial", null);
   const { plan, scenario, event, at_us, speed, view } = trial;
   const saved = app.runs.saved.find(({ n }) => n === authorsRun);
   if (saved) app.runs.backTo(saved);

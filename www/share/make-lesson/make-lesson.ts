@@ -6,17 +6,21 @@ import { viewOfAction } from "../../app/lesson/step-views.ts";
 import type { Tools } from "../../app/wasm/core.ts";
 import { h } from "../../base/dom.ts";
 import { loadStyles } from "../../base/download/files.ts";
+import type { Texts } from "../../base/draft.ts";
 import { t } from "../../base/language.ts";
 import { fileName, nameFromTitle, save } from "../../base/run-file.ts";
 import { tracked } from "../../base/settled.ts";
+import { isOnDisk, sharedUrl } from "../../base/shared-url.ts";
 import { refusal, time } from "../../base/words.ts";
 import type { Lab, LessonForm, MadeLesson } from "../../netsplit.js";
-import { copyable, lineToCopy } from "../../ui/fields.ts";
+import { copyable, lineToCopy, linkHint } from "../../ui/fields.ts";
+import { RestoreText } from "../../ui/restore-text.ts";
 import { savePackage, whyNoPackage } from "../dialog/scorm.ts";
 import { linkToStart } from "../embed-snippet/embed-opening.ts";
 import { LessonDraft } from "./lesson-draft.ts";
-import { lessonFields, predictionGap } from "./lesson-form.ts";
-import { leaveTrial, tryLesson } from "./lesson-trial.ts";
+import { lessonFields, otherDraftList, predictionGap } from "./lesson-form.ts";
+import { leaveTrial, resumeTrial, tryLesson } from "./lesson-trial.ts";
+import { noteEdit } from "./run-drafts.ts";
 
 /** A lesson with its file's name, and with the plan that opens it. */
 type Lesson = MadeLesson & { name: string; plan: object };
@@ -38,11 +42,17 @@ export async function openLessonMaker(app: App) {
   });
 }
 
+/** After a reload, offers the way back from a lesson that is being tried. */
+export const offerWayBack = (app: App) => resumeTrial(app, () => tracked(openLessonMaker(app)));
+
 class LessonMaker {
-  #root = h("div", { class: "lesson-maker" });
+  #restorer = new RestoreText(() => this.#showTexts());
+  #root = h("div", { class: "lesson-maker", onkeydown: this.#restorer.undoByKey });
   #draft: LessonDraft;
   /** The made lesson that is open, if any. */
   #open: MadeLesson | null = null;
+  /** The lesson without the draft's texts. */
+  #own: MadeLesson | null = null;
   /** Whether a made lesson is open with its own run, so that only its texts change. */
   #keepsRun = false;
   #fields = h("div", { class: "lesson-fields", oninput: () => this.#result.replaceChildren() });
@@ -55,16 +65,14 @@ class LessonMaker {
     private readonly lab: Lab,
     private readonly tools: Tools,
   ) {
-    this.#draft = new LessonDraft(lab.plan().system);
-    if (!app.run.isMadeLesson || app.run.awaitsRun) return;
-    const open = lab.reviseLesson();
-    if (open.ok) this.#startFrom(open.value);
+    const open = app.run.isMadeLesson && !app.run.awaitsRun ? lab.reviseLesson() : null;
+    this.#draft = open?.ok ? this.#startFrom(open.value) : LessonDraft.ofRun(app, lab.plan());
   }
 
   #startFrom(open: MadeLesson) {
     this.#open = open;
-    this.#draft = LessonDraft.of(open, this.lab.scenario()?.prediction ?? null);
     this.#keepsRun = !open.differs;
+    return LessonDraft.of(this.app, open, this.lab.scenario()?.prediction ?? null);
   }
 
   /** The author may have left the lesson's run by accident, for example by taking a step late. */
@@ -72,7 +80,7 @@ class LessonMaker {
     const open = this.#open;
     if (!open?.differs) return [];
     const keepRun = () => {
-      this.#startFrom({ ...open, differs: false });
+      this.#draft = this.#startFrom({ ...open, differs: false });
       this.draw();
       this.#fields.querySelector("input")?.focus();
     };
@@ -101,8 +109,11 @@ class LessonMaker {
       return [h("p", null, why), this.#result, h("div", { class: "row" }, plainFile, manual)];
     }
     const own = made.value;
-    const clear = quietButton(this.#draft.isRevision ? t("Restore the saved texts") : t("Clear the texts"), () =>
-      this.#clear(own),
+    this.#own = own;
+    this.#draft.adoptReleased(own);
+    this.#restorer.follow(this.#draft.typed);
+    const clear = quietButton(this.#draft.isRevision ? t("Back to the saved texts") : t("Clear the texts"), () =>
+      this.#replaceTexts({}),
     );
     const about = t("Students repeat your actions and get your run up to {time}. Type over any gray sentence.", {
       time: time(this.lab.cursor().at_us),
@@ -110,10 +121,11 @@ class LessonMaker {
     this.#fields.replaceChildren(...lessonFields(this.#draft, own));
     return [
       h("p", null, this.#keepsRun ? t("These are the texts of the open lesson. Its run stays the same.") : about),
+      otherDraftList(this.#draft, (texts) => this.#useTexts(texts)),
       this.#fields,
       this.#buttons(own),
       this.#result,
-      h("div", { class: "row" }, clear, plainFile, manual),
+      h("div", { class: "row" }, clear, this.#restorer.element, plainFile, manual),
     ];
   }
 
@@ -155,11 +167,9 @@ class LessonMaker {
   async #showLink({ plan }: Lesson) {
     const hash = await this.#linkTo(plan);
     if (hash === "") return;
-    const link = lineToCopy(new URL(location.pathname + hash, location.href).href);
-    this.#say(
-      t("The link holds the whole lesson. The part from # onward works in every copy of the lab."),
-      copyable(t("Link"), link),
-    );
+    const link = copyable(t("Link"), lineToCopy(sharedUrl(location.pathname + hash)));
+    if (isOnDisk()) this.#say(t("The link holds the whole lesson."), link, linkHint());
+    else this.#say(t("The link holds the whole lesson. The part from # onward works in every copy of the lab."), link);
   }
 
   #save({ name, file }: Lesson) {
@@ -186,13 +196,30 @@ class LessonMaker {
 
   #savePlainFile() {
     const written = this.lab.scenarioFile();
-    if (written.ok) save(`${fileName(this.app.run.scenario?.id ?? "")}.toml`, "application/toml", written.value);
-    else this.#say(refusal(written.error));
+    if (!written.ok) return this.#say(refusal(written.error));
+    save(`${fileName(this.app.run.scenario?.id ?? "")}.toml`, "application/toml", written.value);
+    if (this.app.run.scenario?.steps.length && this.lab.changes().length > 0)
+      this.#say(t("The lesson was written for other settings. Check that its texts in the file are still true."));
   }
 
-  #clear(own: MadeLesson) {
-    this.#draft.clear();
-    this.#fields.replaceChildren(...lessonFields(this.#draft, own));
+  #replaceTexts(texts: Texts) {
+    this.#restorer.replace(texts);
+    this.#drawFields();
+  }
+
+  #useTexts(texts: Texts) {
+    this.#replaceTexts(texts);
+    this.#fields.querySelector("input")?.focus();
+  }
+
+  #showTexts() {
+    this.#drawFields();
+    this.#fields.querySelector("input")?.focus();
+  }
+
+  #drawFields() {
+    noteEdit(this.app, this.#draft.typed);
+    if (this.#own) this.#fields.replaceChildren(...lessonFields(this.#draft, this.#own));
     this.#result.replaceChildren();
   }
 

@@ -12,6 +12,7 @@ import { SIZE_MAX, textIn } from "../../base/run-file.ts";
 import { tracked } from "../../base/settled.ts";
 import { isHistory, openExampleHistory, openHistory } from "../../views/history/file.ts";
 import { openPatterns, openTrace } from "../../views/imported-traces/open.ts";
+import { askForLink } from "./open-link.ts";
 import { importProgress } from "./progress-transfer.ts";
 import { isScenario, openScenario } from "./scenario-file.ts";
 
@@ -47,6 +48,7 @@ export function openFile(app: App, close: () => void) {
     "div",
     { class: "open-file" },
     h("button", { type: "button", onclick: () => input.click() }, t("Open a file…")),
+    h("button", { type: "button", class: "quiet", onclick: askForLink }, t("Open a link…")),
     h("button", { type: "button", class: "quiet", onclick: paste }, t("Paste a trace…")),
     h("button", { type: "button", class: "quiet", onclick: example }, t("Check an example history")),
     input,

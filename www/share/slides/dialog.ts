@@ -9,6 +9,7 @@ import { loadStyles } from "../../base/download/files.ts";
 import { t } from "../../base/language.ts";
 import { isSandboxed } from "../../base/sandboxed.ts";
 import { tracked } from "../../base/settled.ts";
+import { isOnDisk } from "../../base/shared-url.ts";
 import { count, refusal } from "../../base/words.ts";
 import type { Cursor, Deck, Lab } from "../../netsplit.js";
 import { button } from "../../ui/templates.ts";
@@ -53,10 +54,9 @@ async function catchUp(copy: Lab, { speed, at_end, end_us, event }: Cursor) {
 class SlidesDialog {
   readonly #content = Object.assign(document.createElement("div"), { className: "slides-content" });
   readonly dialog = openDialog(t("Save as slides"), () => [this.#content]);
-  readonly #site =
-    location.protocol === "file:"
-      ? siteField(t("This lab is a file on your computer. Without a published address, the slides have no links."), true)
-      : siteField(t("This lab runs on your computer. Without a published address, the links work only for you."));
+  readonly #site = isOnDisk()
+    ? siteField(t("This lab is a file on your computer. Without a published address, the slides have no links."), true)
+    : siteField(t("This lab runs on your computer. Without a published address, the links work only for you."));
   /** The first is the title slide. */
   #entries: Entry[] = [];
   /** Null unless the whole run has too many slides. */

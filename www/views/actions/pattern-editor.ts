@@ -2,30 +2,36 @@
 
 import type { App } from "../../app/app.ts";
 import { manualLink, openDialog } from "../../app/elements/dialog.ts";
+import { checksum } from "../../base/checksum.ts";
 import { h, setText } from "../../base/dom.ts";
+import { Draft } from "../../base/draft.ts";
 import { t } from "../../base/language.ts";
-import type { Action, Command, CommandGroup, Lab } from "../../netsplit.js";
+import type { Action, Command, CommandGroup } from "../../netsplit.js";
 import { field, select } from "../../ui/fields.ts";
+import { RestoreText } from "../../ui/restore-text.ts";
 
 type SystemAction = Extract<Action, { system: unknown }>;
 
 /** The errors for which neither the pattern nor the event is invalid. */
 const UNDECIDED = ["unresolved", "unset-field", "too-many-pairs"];
 
-/** The texts that were typed but not applied, by the action that they started from. They outlast the dialog. */
-const draftsOfRun = new WeakMap<Lab, Map<string, string>>();
-
 export async function openPatternEditor(app: App, { title, commands, sample_event }: CommandGroup) {
   const usable = commands.filter(({ enabled }) => enabled);
   if (usable.length === 0) return app.caption.refuse(commands[0]?.note ?? "");
   if (!(await app.wasm.loadTools())) return;
-  const drafts = draftsOf(app.run.need());
   const rule = select(
     "rule",
     usable.map(({ label }, n) => [String(n), label]),
   );
   const current = () => ((usable[rule.selectedIndex] as Command).action as SystemAction).system;
-  const draftKey = () => JSON.stringify(current());
+  // A pattern's draft belongs to the action that it started from.
+  const draftOfRule = () => new Draft(`pattern ${checksum(JSON.stringify(current()))}`);
+  let draft = draftOfRule();
+  const eventDraft = new Draft(`sample-event ${checksum(sample_event ?? "")}`);
+  const restorer = new RestoreText(() => {
+    pattern.focus();
+    load();
+  });
   const pattern = codeArea("pattern", 4);
   const event = codeArea("event", 12);
   const result = h("p", { id: "pattern-result", role: "status" });
@@ -58,21 +64,29 @@ export async function openPatternEditor(app: App, { title, commands, sample_even
     setText(result, text);
   };
   const load = () => {
-    pattern.value = drafts.get(draftKey()) ?? current().text ?? "";
+    pattern.value = draft.texts.pattern ?? current().text ?? "";
     test();
   };
-  rule.addEventListener("change", load);
-  event.addEventListener("input", test);
+  rule.addEventListener("change", () => {
+    draft = draftOfRule();
+    restorer.follow(draft);
+    load();
+  });
+  event.addEventListener("input", () => {
+    eventDraft.set("event", event.value);
+    test();
+  });
   pattern.addEventListener("input", () => {
-    drafts.set(draftKey(), pattern.value);
+    draft.set("pattern", pattern.value);
     test();
   });
   revert.addEventListener("click", () => {
-    drafts.delete(draftKey());
+    restorer.replace();
     pattern.focus();
     load();
   });
-  event.value = fieldPerLine(sample_event ?? "{}");
+  event.value = eventDraft.texts.event || fieldPerLine(sample_event ?? "{}");
+  restorer.follow(draft);
   load();
 
   openDialog(title, (close) => {
@@ -82,14 +96,14 @@ export async function openPatternEditor(app: App, { title, commands, sample_even
       // An action that waits for the compared branch is applied later, and needs the run paused.
       const waits = app.run.comparing?.waits;
       if (!isApplied && !waits) return show("refused", app.caption.current.text);
-      drafts.delete(draftKey());
+      draft.replace();
       close();
       if (waits) app.time.pause();
     };
     return [
       h(
         "form",
-        { class: "pattern-editor", onsubmit },
+        { class: "pattern-editor", onsubmit, onkeydown: restorer.undoByKey },
         field(t("Rule"), rule),
         field(t("Pattern"), pattern),
         result,
@@ -98,6 +112,7 @@ export async function openPatternEditor(app: App, { title, commands, sample_even
           { class: "row" },
           apply,
           revert,
+          restorer.element,
           h("span", { class: "space" }),
           manualLink("reference/patterns", t("About patterns")),
         ),
@@ -106,12 +121,6 @@ export async function openPatternEditor(app: App, { title, commands, sample_even
     ];
   });
   rule.focus();
-}
-
-function draftsOf(lab: Lab) {
-  const drafts = draftsOfRun.get(lab) ?? new Map<string, string>();
-  draftsOfRun.set(lab, drafts);
-  return drafts;
 }
 
 const codeArea = (name: string, rows: number) =>

@@ -4,7 +4,7 @@ import type { App } from "../../app/app.ts";
 import { openDialog } from "../../app/elements/dialog.ts";
 import { h } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
-import type { Ask, AskedNumber } from "../../netsplit.js";
+import type { Ask, AskedNumber, Lab } from "../../netsplit.js";
 import { field, select } from "../../ui/fields.ts";
 
 /** The user's values start high, so that they differ from those the workload writes. */
@@ -24,6 +24,12 @@ function usualClient(app: App, clients: number[]) {
   const running = clients.filter((id) => lab.node(id)?.status === "running");
   const latest = lab.operations(1)[0]?.client ?? -1;
   return running.find((id) => id > latest) ?? running[0] ?? clients[0];
+}
+
+/** The server that leads the newest epoch, unless it is down. A client may not know of it yet. */
+function leaderOf(lab: Lab) {
+  const leaders = lab.nodes().filter(({ role, status }) => role.key.endsWith(".leader") && /running|paused/.test(status));
+  return leaders.sort((a, b) => (b.epoch ?? 0) - (a.epoch ?? 0))[0];
 }
 
 /** The label of the buttons that open the form. */
@@ -84,7 +90,8 @@ export function openRequest(app: App, client?: number) {
   const move = h("input", { type: "checkbox", name: "move", checked: true });
   const moveText = h("span");
   const moveField = h("label", { class: "toggle" }, move, moveText);
-  const ends = () => ({ client: from.selectedOptions[0]?.text ?? "", server: target.selectedOptions[0]?.text ?? "" });
+  const targetName = () => servers.find(({ id }) => String(id) === target.value)?.name ?? "";
+  const ends = () => ({ client: from.selectedOptions[0]?.text ?? "", server: targetName() });
   const routeRow = h("div", { class: "route" }, warning, moveField);
   const route = () => (target.value === "" || to.hidden ? null : app.run.need().route(Number(from.value), Number(target.value)));
   /** The actions that move the client to the server's side, if no client is there. */
@@ -107,10 +114,11 @@ export function openRequest(app: App, client?: number) {
     offerKey();
     drawRoute();
   });
-  target.addEventListener("change", () => {
+  const followTarget = () => {
     if (!isClientChosen) from.value = String(route()?.other_client ?? from.value);
     drawRoute();
-  });
+  };
+  target.addEventListener("change", followTarget);
   move.addEventListener("change", drawRoute);
   const refused = h("p", { class: "setting-refused", role: "alert", hidden: true });
   const ignored = h("p", { class: "setting-refused", role: "status", hidden: true });
@@ -125,17 +133,19 @@ export function openRequest(app: App, client?: number) {
   };
   numbers.addEventListener("input", drawIgnored);
   target.addEventListener("change", drawIgnored);
+  const leader = leaderOf(app.run.need());
+  const leaderOption = leader ? [{ id: leader.id, name: t("The leader ({server})", { server: leader.name }) }] : [];
   const draw = () => {
     const { names_server, numbers: asked, target: hasTarget } = chosen();
     const form = app.run.need().formFor(verb.value);
     about.textContent = form?.about ?? "";
     about.hidden = !form?.about;
     offerKey();
-    const targets = [{ id: "", name: system.asked }, ...servers.filter(({ id }) => form?.targets.includes(id))];
+    const targets = [{ id: "", name: system.asked }, ...leaderOption, ...servers];
     const before = target.value;
-    target.replaceChildren(
-      ...targets.map(({ id, name }) => h("option", { value: String(id), selected: String(id) === before }, name)),
-    );
+    const offered = targets.filter(({ id }) => id === "" || form?.targets.includes(Number(id)));
+    target.replaceChildren(...offered.map(({ id, name }) => h("option", { value: String(id) }, name)));
+    if (offered.some(({ id }) => String(id) === before)) target.value = before;
     const names = app.run.need().serversFor(verb.value);
     const name = names.includes(server.value) ? server.value : names.at(-1);
     server.replaceChildren(...names.map((value) => h("option", { value, selected: value === name }, shown(value))));
@@ -165,6 +175,14 @@ export function openRequest(app: App, client?: number) {
   };
   verb.addEventListener("change", draw);
   draw();
+  // Amid faults, the client's guess may be a server that it cannot reach. A lesson's step may be about just that.
+  const hasObstacle = servers.some(({ id }) => app.run.need().route(Number(from.value), id)?.warning);
+  const offersLeader = leader && target.options[1]?.value === String(leader.id);
+  if (offersLeader && hasObstacle && !app.run.scenario?.steps.length) {
+    target.selectedIndex = 1;
+    followTarget();
+    drawIgnored();
+  }
 
   const verbField = field(term("request.verb") ?? t("Operation"), verb);
   // A system's names for its verbs are longer than the verbs.

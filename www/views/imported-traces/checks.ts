@@ -3,6 +3,7 @@
 import { html } from "lit-html";
 import type { App } from "../../app/app.ts";
 import type { OpenTrace } from "../../app/run/runs.ts";
+import { Draft } from "../../base/draft.ts";
 import { language, t } from "../../base/language.ts";
 import type { PatternField, TraceCheckRow, TraceEventRow } from "../../netsplit.js";
 import { fragment } from "../../ui/templates.ts";
@@ -53,6 +54,8 @@ let drawn = 0;
 
 /** The fields for the user's patterns. The button keeps the focus, and is described by the new result. */
 function wordingForm(app: App, trace: OpenTrace, fields: PatternField[]) {
+  const draft = new Draft("log-wording");
+  const type = ({ target }: { target: HTMLInputElement }) => draft.set(target.name, target.value);
   const submit = (event: SubmitEvent) => {
     event.preventDefault();
     const values = new FormData(event.target as HTMLFormElement);
@@ -62,7 +65,7 @@ function wordingForm(app: App, trace: OpenTrace, fields: PatternField[]) {
   const field = ({ key: name, label, example, problem }: PatternField) => {
     const column = problem?.column ? html`<strong>${t("Column {column}:", { column: problem.column })}</strong> ` : null;
     return html`
-      <label class="field">${label}<input name=${name} data-key=${name} .value=${trace.wording?.[name] ?? ""}
+      <label class="field">${label}<input name=${name} data-key=${name} .value=${trace.wording?.[name] ?? draft.texts[name] ?? ""}
         placeholder=${example} spellcheck="false" autocapitalize="off" autocomplete="off"
         aria-invalid=${problem?.weight === "error"} aria-describedby="${name}-${drawn} result-${drawn}"></label>
       <div id="${name}-${drawn}">
@@ -70,7 +73,7 @@ function wordingForm(app: App, trace: OpenTrace, fields: PatternField[]) {
       </div>`;
   };
   return html`
-    <form class="patterns" @submit=${submit}>
+    <form class="patterns" @submit=${submit} @input=${type}>
       <p>${t("Give a phrase or a regular expression for lines that were not understood.")}</p>
       ${fields.map(field)}
       <div class="row"><button type="submit" data-key="check"

@@ -5,10 +5,12 @@ import { manualLink, openDialog } from "../../app/elements/dialog.ts";
 import type { OpenTrace } from "../../app/run/runs.ts";
 import { Stopped } from "../../app/wasm/core.ts";
 import { h, redraw } from "../../base/dom.ts";
+import { Draft } from "../../base/draft.ts";
 import { language, t } from "../../base/language.ts";
 import { tracked } from "../../base/settled.ts";
 import { count, refusal } from "../../base/words.ts";
 import type { FindingRow, TraceFile } from "../../netsplit.js";
+import { RestoreText } from "../../ui/restore-text.ts";
 import { showTraces } from "./trace.ts";
 
 type Patterns = { parser?: string; delimiter?: string };
@@ -171,9 +173,10 @@ export function findings(found: FindingRow[]) {
 /** Asks for the patterns, and for the log text if there is no file. Validates patterns as the user types. */
 export function openPatterns(app: App, source: { file: Logs; name: string } | null, patterns: Patterns | null = null) {
   const all = presets();
-  const log = h("textarea", { rows: 8, spellcheck: "false", required: true });
+  const draft = new Draft(source ? "trace-patterns" : "pasted-trace");
+  const log = h("textarea", { name: "log", rows: 8, spellcheck: "false", required: true });
   const parser = h("input", {
-    value: patterns?.parser ?? (source ? (all[0]?.[1] ?? "") : ""),
+    name: "parser",
     placeholder: t("Detect the format"),
     spellcheck: "false",
     autocapitalize: "off",
@@ -182,7 +185,7 @@ export function openPatterns(app: App, source: { file: Logs; name: string } | nu
     oninput: () => check(),
   });
   const delimiter = h("input", {
-    value: patterns?.delimiter ?? "",
+    name: "delimiter",
     spellcheck: "false",
     autocapitalize: "off",
     autocomplete: "off",
@@ -195,7 +198,18 @@ export function openPatterns(app: App, source: { file: Logs; name: string } | nu
     tellPattern(app, "parser", parser, wrongParser);
     tellPattern(app, "delimiter", delimiter, wrongDelimiter);
   };
+  const show = () => {
+    log.value = draft.texts.log ?? "";
+    parser.value = draft.texts.parser ?? patterns?.parser ?? (source ? (all[0]?.[1] ?? "") : "");
+    delimiter.value = draft.texts.delimiter ?? patterns?.delimiter ?? "";
+    check();
+    (source ? parser : log).focus();
+  };
+  const restorer = new RestoreText(show);
+  restorer.follow(draft);
   const choose = (pattern: string) => () => {
+    const { parser: typed, ...others } = draft.texts;
+    if (typed) restorer.replace(others);
     parser.value = pattern;
     check();
     parser.focus();
@@ -205,8 +219,11 @@ export function openPatterns(app: App, source: { file: Logs; name: string } | nu
       "form",
       {
         class: "patterns",
+        oninput: ({ target }: { target: HTMLInputElement }) => draft.set(target.name, target.value),
+        onkeydown: restorer.undoByKey,
         onsubmit: (event: Event) => {
           event.preventDefault();
+          draft.replace();
           close();
           const { file, name } = source ?? { file: new Blob([log.value]), name: t("Pasted trace") };
           void openTrace(app, file, name, {
@@ -225,12 +242,11 @@ export function openPatterns(app: App, source: { file: Logs; name: string } | nu
       ),
       h("label", { class: "field" }, t("Delimiter between executions (optional)"), delimiter),
       wrongDelimiter,
-      h("div", { class: "row" }, h("button", { type: "submit" }, t("Open"))),
+      h("div", { class: "row" }, h("button", { type: "submit" }, t("Open")), restorer.element),
       h("p", { class: "manual" }, manualLink("reference/trace-format", t("Trace format"))),
     ),
   ]);
-  check();
-  (source ? parser : log).focus();
+  show();
 }
 
 function tellPattern(app: App, which: "parser" | "delimiter", input: HTMLInputElement, said: HTMLElement) {

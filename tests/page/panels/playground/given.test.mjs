@@ -51,22 +51,51 @@ test("typed logs open paused with their answer, and the election goes as announc
   assert.equal(await field.inputValue(), LOGS);
 });
 
-test("an error keeps the text and the run, and a reload keeps the logs", async (t) => {
+test("an error keeps the text and the run, and withdraws the answer, also after a reload", async (t) => {
   const { page } = await lab.visit(t, { calm: true, path: "#raft/play" });
   const field = await openForm(page);
   await field.fill(LOGS);
   await headline(page, "S2 or S3 can win");
   await field.fill("S1: 1\nS2: 2 1");
-  await page.locator("#given-error", { hasText: /^Line 2: Entry 2 of S2/ }).waitFor();
-  assert.equal(await field.inputValue(), "S1: 1\nS2: 2 1");
+  for (const step of [() => settled(page), () => page.reload()]) {
+    await step();
+    await page.locator("#given-error", { hasText: /^Line 2: Entry 2 of S2/ }).waitFor();
+    assert.equal(await field.inputValue(), "S1: 1\nS2: 2 1");
+    await headline(page, "Your text has an error");
+    await settled(page);
+    assert.equal(await caption(page), "The picture still shows the previous question.");
+  }
+  await field.fill(LOGS);
   await headline(page, "S2 or S3 can win");
-  await page.reload();
-  await headline(page, "S2 or S3 can win");
-  assert.match(await field.inputValue(), /^S1: 2 3 3\n/);
   await settled(page);
   assert.match(await caption(page), /^S1 would get 1 of 3 votes/);
   await page.getByRole("link", { name: "Back to the playground" }).click();
   await page.getByRole("button", { name: "Show me" }).waitFor();
+});
+
+test("a typed question comes back after random ones, and in a new tab", async (t) => {
+  const visit = await lab.visit(t, { calm: true, path: "#raft/play" });
+  const { page } = visit;
+  const field = await openForm(page);
+  const restore = page.getByRole("button", { name: "Restore the replaced text" });
+  const askRandomly = () => page.getByRole("button", { name: "Random question" }).click();
+  await askRandomly();
+  assert.equal(await restore.count(), 0);
+  await field.fill(LOGS);
+  for (const undo of [() => restore.click(), () => page.keyboard.press("ControlOrMeta+z")]) {
+    await askRandomly();
+    await askRandomly();
+    assert.notEqual(await field.inputValue(), LOGS);
+    await visit.assertAccessible();
+    await undo();
+    assert.equal(await page.locator("#given-text:focus").inputValue(), LOGS);
+  }
+
+  const tab = await page.context().newPage();
+  t.after(() => tab.close());
+  await tab.goto(`${lab.url}#raft/play`);
+  assert.equal(await (await openForm(tab)).inputValue(), LOGS);
+  await headline(tab, "S2 or S3 can win");
 });
 
 test("hidden answers stay hidden after an edit and a reload", async (t) => {

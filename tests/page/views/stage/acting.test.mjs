@@ -157,6 +157,23 @@ test("a request to the minority goes at once from that side, and its result name
   await page.locator(".caption-text", { hasText: sent }).waitFor();
 });
 
+test("across a partition, the form's leader is the real one, and the request reaches it", async (t) => {
+  const { page } = await lab.visit(t, { ...calm, path: "#raft/play" });
+  const leader = await page.locator("netsplit-lab").evaluate(async ({ app }) => {
+    const leads = ({ role }) => role.key.endsWith(".leader");
+    const old = app.lab.nodes().find(leads).id;
+    const clients = app.lab.nodes().filter(({ client }) => client);
+    app.actions.act({ cut: { islands: [[old, (old + 1) % 5, ...clients.map(({ id }) => id)]] } });
+    await app.time.seekTime(app.lab.cursor().at_us + 3_000_000);
+    return app.lab.nodes().find((node) => leads(node) && node.id !== old).name;
+  });
+  await page.keyboard.press("Shift+C");
+  const form = page.getByRole("dialog", { name: "Send a request" });
+  assert.equal(await form.locator("[name=target] option:checked").innerText(), `The leader (${leader})`);
+  await form.getByRole("button", { name: "Send" }).click();
+  await page.locator(".caption-text", { hasText: new RegExp(`to ${leader}\\..*to the side of ${leader}\\.`) }).waitFor();
+});
+
 test("the form picks the client on the side of the chosen server", async (t) => {
   const { page } = await lab.visit(t, calm);
   await go(page, "#raft/minority-partition");
