@@ -2,7 +2,7 @@
 
 use crate::support::cases::scenario_sample;
 use crate::support::lab::{seek, session_of};
-use crate::support::scenarios::{built_in, plan_of};
+use crate::support::scenarios::built_in;
 use netsplit::base::{NodeId, RunSide};
 use netsplit::lab::playback::{PauseOn, Playback};
 use netsplit::scenario::verify::with_steps;
