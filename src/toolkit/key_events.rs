@@ -18,8 +18,12 @@ pub struct KeyEventKind {
     pub shape: fn(&Occurrence<'_>) -> Option<String>,
     /// Whether equal events at about the same time share the callout. Its `{who}` then lists their nodes, and `{many}` counts them.
     pub is_shared: bool,
+    /// Whether an event about another subject is news instead of a repeat. `{who}` then lists the subjects of all the event's notes.
+    pub is_per_subject: bool,
     /// The callouts of which one must have come earlier. Without that, the event is routine.
     pub follows: &'static [&'static str],
+    /// Whether the title and the callout are true of a note. An action resets what counts as a repeat, so an event that must be
+    /// told only once needs a condition that only one note meets.
     pub applies: fn(&Occurrence<'_>) -> bool,
 }
 
@@ -35,11 +39,24 @@ pub struct Occurrence<'a> {
 
 impl KeyEventKind {
     pub const fn new(note: &'static str, meaning: &'static str) -> KeyEventKind {
-        KeyEventKind { note, meaning, subject: None, shape: |_| None, is_shared: false, follows: &[], applies: |_| true }
+        KeyEventKind {
+            note,
+            meaning,
+            subject: None,
+            shape: |_| None,
+            is_shared: false,
+            is_per_subject: false,
+            follows: &[],
+            applies: |_| true,
+        }
     }
 
     pub const fn about(self, argument: &'static str) -> KeyEventKind {
         KeyEventKind { subject: Some(argument), ..self }
+    }
+
+    pub const fn for_each(self, argument: &'static str) -> KeyEventKind {
+        KeyEventKind { is_per_subject: true, ..self.about(argument) }
     }
 
     pub const fn at(self, shape: fn(&Occurrence<'_>) -> Option<String>) -> KeyEventKind {

@@ -338,7 +338,7 @@ fn every_key_event_is_a_note_with_a_short_callout_that_uses_its_arguments() {
             let kind = kinds().find(|kind| kind.key == listed.note).expect(listed.note);
             let mut known: BTreeSet<&str> = kind.args.iter().map(|(name, _)| *name).collect();
             assert!(listed.subject.is_none_or(|name| known.contains(name)), "{}", listed.note);
-            known.extend(if listed.is_shared { &["who", "many"][..] } else { &["me"] });
+            known.extend(if listed.is_shared || listed.is_per_subject { &["who", "many"][..] } else { &["me"] });
             for earlier in listed.follows {
                 assert!(events.iter().any(|other| other.meaning == *earlier), "{earlier}");
             }

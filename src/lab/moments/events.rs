@@ -12,8 +12,9 @@ impl OpenRun {
     /// The event's row, with the sentence of its note.
     pub(crate) fn caption_of(&self, key_event: &KeyEvent) -> Option<EventRow> {
         let mut row = EventRow { weighty: true, ..self.event(key_event.position - 1)? };
-        if row.key != key_event.kind.note {
-            let index = row.notes.iter().position(|note| note.key == key_event.kind.note)?;
+        let alike = Vec::from_iter((0..row.notes.len()).filter(|index| row.notes[*index].key == key_event.kind.note));
+        if row.key != key_event.kind.note || alike.len() > 1 {
+            let index = *alike.get(key_event.nth)?;
             let has_own_line = row.has_own_line(index, Level::Everything);
             let note = &row.notes[index];
             row.key = note.key;

@@ -26,10 +26,12 @@ const FRAME_EVENTS: usize = 200;
 pub struct KeyEvent {
     pub(crate) kind: &'static KeyEventKind,
     pub(crate) note: Note,
+    /// The number of earlier notes of its event that have the same key.
+    pub(crate) nth: usize,
     pub(crate) event: Event,
     /// The number of events up to and including it.
     pub(crate) position: u64,
-    /// The nodes of all the events, in order of their ids.
+    /// The nodes of all the events, in order of their ids. See also [`KeyEventKind::is_per_subject`].
     pub(crate) nodes: Vec<NodeId>,
     pub(crate) subject: NodeId,
     /// See [`KeyEventKind::shape`].
@@ -56,6 +58,8 @@ pub(crate) struct Lookahead {
 struct Seen {
     meaning: &'static str,
     run: RunSide,
+    /// Empty unless the kind is told for each subject.
+    subjects: Vec<NodeId>,
     at_us: u64,
 }
 
@@ -161,25 +165,41 @@ impl Lookahead {
         let node = event.node()?;
         let run = part(self.player.run(), event.id.which());
         for kind in key_event_kinds(run.info().id) {
-            let Some(note) = notes.iter().find(|note| note.kind.key == kind.note) else { continue };
-            let occurrence = Occurrence { run, event, node, note, action: self.action.as_ref() };
-            let is_in_turn = kind.follows.is_empty() || self.seen.iter().any(|seen| kind.follows.contains(&seen.meaning));
-            if is_in_turn && (kind.applies)(&occurrence) {
-                return Some(KeyEvent {
-                    kind,
-                    note: *note,
-                    event: *event,
-                    position: self.player.position(),
-                    nodes: vec![node],
-                    subject: kind.subject.and_then(|name| occurrence.named(name)).unwrap_or(node),
-                    shape: (kind.shape)(&occurrence),
-                    next_us: self.unknown_from_us(),
-                    is_sound: run.violation_count() == 0,
-                    open_until_us: event.at_us.saturating_add((SHARED_MS * speed) as u64),
-                });
+            if !kind.follows.is_empty() && !self.seen.iter().any(|seen| kind.follows.contains(&seen.meaning)) {
+                continue;
+            }
+            let mut found: Option<KeyEvent> = None;
+            for (nth, note) in notes.iter().filter(|note| note.kind.key == kind.note).enumerate() {
+                let occurrence = Occurrence { run, event, node, note, action: self.action.as_ref() };
+                if !(kind.applies)(&occurrence) {
+                    continue;
+                }
+                let first = found.get_or_insert_with(|| self.key_event(kind, &occurrence, nth, speed));
+                if kind.is_per_subject {
+                    first.nodes.push(subject_of(kind, &occurrence));
+                }
+            }
+            if found.is_some() {
+                return found;
             }
         }
         None
+    }
+
+    fn key_event(&self, kind: &'static KeyEventKind, occurrence: &Occurrence<'_>, nth: usize, speed: f64) -> KeyEvent {
+        KeyEvent {
+            kind,
+            note: *occurrence.note,
+            nth,
+            event: *occurrence.event,
+            position: self.player.position(),
+            nodes: if kind.is_per_subject { Vec::new() } else { vec![occurrence.node] },
+            subject: subject_of(kind, occurrence),
+            shape: (kind.shape)(occurrence),
+            next_us: self.unknown_from_us(),
+            is_sound: occurrence.run.violation_count() == 0,
+            open_until_us: occurrence.event.at_us.saturating_add((SHARED_MS * speed) as u64),
+        }
     }
 
     /// Joins a key event to an equal one, drops it as a repeat, or else keeps it.
@@ -201,13 +221,19 @@ impl Lookahead {
 
     /// Records an occurrence, and returns the time of the previous one of its kind.
     fn remember(&mut self, key_event: &KeyEvent) -> Option<u64> {
-        let now = Seen { meaning: key_event.kind.meaning, run: key_event.run(), at_us: key_event.event.at_us };
-        if let Some(known) = self.seen.iter_mut().find(|seen| seen.meaning == now.meaning && seen.run == now.run) {
+        let subjects = if key_event.kind.is_per_subject { key_event.nodes.clone() } else { Vec::new() };
+        let now = Seen { meaning: key_event.kind.meaning, run: key_event.run(), subjects, at_us: key_event.event.at_us };
+        let is_equal = |seen: &&mut Seen| seen.meaning == now.meaning && seen.run == now.run && seen.subjects == now.subjects;
+        if let Some(known) = self.seen.iter_mut().find(is_equal) {
             return Some(std::mem::replace(known, now).at_us);
         }
         self.seen.push(now);
         None
     }
+}
+
+fn subject_of(kind: &KeyEventKind, occurrence: &Occurrence<'_>) -> NodeId {
+    kind.subject.and_then(|name| occurrence.named(name)).unwrap_or(occurrence.node)
 }
 
 impl KeyEvent {

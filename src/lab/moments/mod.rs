@@ -94,7 +94,12 @@ impl KeyMoment {
         sentences(self.parts.iter().map(|part| &part.sentence))
     }
 
-    /// The same, with its meaning if it has one subject. Below a picture, there is no room for several meanings.
+    /// What the subject of its title means. It may be empty.
+    pub fn meaning(&self) -> &str {
+        &self.parts[0].meaning
+    }
+
+    /// What happened, with its meaning if it has one subject. Below a picture, there is no room for several meanings.
     pub(crate) fn caption(&self) -> String {
         match &self.parts[..] {
             [only] => sentences([&only.sentence, &only.meaning]),

@@ -19,7 +19,10 @@ pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<Calls>) -> Service {
     let obstacle = |client| probe.obstacle(client, config.asks);
     let hops = 4 * u64::from(config.tiers);
     // An open circuit breaker fails a call at once.
-    let expectation = Expectation { refusal_us: 0, ..Expectation::within(probe, hops, config.work_us.saturating_mul(10)) };
+    let mut expectation = Expectation { refusal_us: 0, ..Expectation::within(probe, hops, 0) };
+    // Work is no wait, however long it takes.
+    let work_us = probe.hop_us().saturating_mul(hops).saturating_add(config.work_us.saturating_mul(10));
+    expectation.patience_us = expectation.patience_us.max(work_us);
     let is_blocked = broken_tier.is_some() || probe.clients().into_iter().any(|client| obstacle(client).is_some());
     if !is_blocked && let Some(service) = by_rate(probe, live.world(), &expectation) {
         return service;

@@ -10,6 +10,10 @@ use netsplit_contract::inspect::OperationView;
 
 /// No answer is overdue sooner, however fast the network is.
 const PATIENCE_US_MIN: u64 = 250 * MS;
+/// The longest wait that a protocol's timers excuse, and the number of messages in a row that it is on a slow network. A long
+/// timeout or backoff must not hide the outage that it causes.
+const TIMERS_US_MAX: u64 = 3 * SECOND;
+const TIMERS_HOPS_MAX: u64 = 16;
 /// The time that a cluster gets to start, before any wait counts.
 const START_US: u64 = SECOND;
 
@@ -37,9 +41,10 @@ enum ClientStatus {
 }
 
 impl Expectation {
-    /// An answer may take as long as this many messages in a row, and `extra_us` more.
-    pub fn within(probe: &Probe<'_>, hops: u64, extra_us: u64) -> Expectation {
-        let patience_us = probe.hop_us().saturating_mul(hops).saturating_add(extra_us).max(PATIENCE_US_MIN);
+    /// An answer may take as long as this many messages in a row, and the protocol's timers may add `timers_us`, up to a limit.
+    pub fn within(probe: &Probe<'_>, hops: u64, timers_us: u64) -> Expectation {
+        let timers_us = timers_us.min(probe.hop_us().saturating_mul(TIMERS_HOPS_MAX).max(TIMERS_US_MAX));
+        let patience_us = probe.hop_us().saturating_mul(hops).saturating_add(timers_us).max(PATIENCE_US_MIN);
         // A request that the client itself rejects takes no time.
         Expectation { patience_us, refusal_us: 1, excused_until_us: 0, may_defy_rules: !probe.plan.mutants.is_empty() }
     }
@@ -114,8 +119,7 @@ fn outage(probe: &Probe<'_>, statuses: &[(NodeId, ClientStatus)]) -> Option<Serv
         }
     }
     // That one client is cut off does not explain why another one is not served. The picture points to those that wait.
-    let (client, reason) =
-        *unserved.iter().min_by_key(|(client, reason)| (reason.key == "service.few-reached", !is_waiting(probe, *client)))?;
+    let (client, reason) = *unserved.iter().min_by_key(|(client, reason)| (reason.is_local, !is_waiting(probe, *client)))?;
     if unserved.len() == statuses.len() {
         return Some(Service::new(ServiceState::Down, Phrase::new("service.down"), reason.clone()));
     }

@@ -9,6 +9,8 @@ pub struct Phrase {
     pub key: &'static str,
     /// Whether it says what clients experience, and leaves the cause open.
     pub(super) is_symptom: bool,
+    /// Whether it says that one client is cut off, which explains nothing about the others.
+    pub(super) is_local: bool,
     args: Vec<(&'static str, Value)>,
 }
 
@@ -23,12 +25,17 @@ enum Value {
 
 impl Phrase {
     pub fn new(key: &'static str) -> Phrase {
-        Phrase { key, is_symptom: false, args: Vec::new() }
+        Phrase { key, is_symptom: false, is_local: false, args: Vec::new() }
     }
 
     /// A reason that does not name a fault, such as a long wait.
     pub fn symptom(key: &'static str) -> Phrase {
         Phrase { is_symptom: true, ..Phrase::new(key) }
+    }
+
+    /// A reason that concerns only one client.
+    pub fn local(key: &'static str) -> Phrase {
+        Phrase { is_local: true, ..Phrase::new(key) }
     }
 
     pub fn number(self, name: &'static str, number: u64) -> Phrase {

@@ -39,7 +39,8 @@ impl Quorum {
         if running.is_empty() {
             return Some(Phrase::new("service.none-running"));
         }
-        self.lack("service.few-running", running.len()).or_else(|| self.lack("service.few-voting", voting(probe, &running)))
+        self.lack(Phrase::new("service.few-running"), running.len())
+            .or_else(|| self.lack(Phrase::new("service.few-voting"), voting(probe, &running)))
     }
 
     /// Why this client cannot get a quorum.
@@ -47,7 +48,7 @@ impl Quorum {
         let mut reached = probe.reached(client, &self.members);
         let direct = voting(probe, &reached);
         if let Route::Direct = self.route {
-            return Some(self.lack("service.few-reached", direct)?.node("client", client));
+            return Some(self.lack(Phrase::local("service.few-reached"), direct)?.node("client", client));
         }
         // A client passes nothing on, so it does not join the sides that it reaches.
         let mut largest = 0;
@@ -58,12 +59,12 @@ impl Quorum {
             largest = largest.max(voting(probe, &side));
             reached.retain(|node| !probe.reaches(entry, *node));
         }
-        let key = if direct > largest { "service.few-connected" } else { "service.few-reached" };
-        Some(self.lack(key, largest)?.node("client", client))
+        let phrase = if direct > largest { Phrase::new("service.few-connected") } else { Phrase::local("service.few-reached") };
+        Some(self.lack(phrase, largest)?.node("client", client))
     }
 
-    fn lack(&self, key: &'static str, count: usize) -> Option<Phrase> {
-        (count < self.needed).then(|| Phrase::new(key).share(count, self.members.len()).number("needed", self.needed as u64))
+    fn lack(&self, phrase: Phrase, count: usize) -> Option<Phrase> {
+        (count < self.needed).then(|| phrase.share(count, self.members.len()).number("needed", self.needed as u64))
     }
 }
 
