@@ -5,6 +5,8 @@ use super::core::config::{Config, Mode, RESEND_US};
 use super::core::node::Node;
 use netsplit_base::NodeId;
 use netsplit_contract::system::CheckedWorld;
+use netsplit_router::core::config::Config as Routing;
+use netsplit_router::core::role::Role;
 use netsplit_sim::World;
 use netsplit_toolkit::service::{Expectation, Phrase, Probe, Quorum, Route, Service};
 
@@ -18,7 +20,8 @@ pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<GlobalTable>) -> Serv
     let obstacle = |user: NodeId| {
         let region = region_of(world, user)?;
         if !probe.reaches(user, region) {
-            return Some(Phrase::new("region.service.stranded").node("client", user).node("region", region));
+            let stranded = Phrase::new("region.service.stranded").node("client", user).node("region", region);
+            return Some(old_answer(probe, world, user).unwrap_or(stranded));
         }
         quorum.obstacle(probe, region)
     };
@@ -27,7 +30,29 @@ pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<GlobalTable>) -> Serv
     if can_read && let Some(reason) = users.iter().find_map(|user| writer_obstacle(probe, world, *user)) {
         return Service::impaired("service.no-writes", "service.outage.partial", reason);
     }
-    Expectation::within(probe, 8, 2 * RESEND_US).judge(probe, quorum.shortage(probe), &obstacle)
+    let mut service = Expectation::within(probe, 8, 2 * RESEND_US).judge(probe, quorum.shortage(probe), &obstacle);
+    if !service.state.is_outage()
+        && let Some(reason) = users.iter().find_map(|user| old_answer(probe, world, *user))
+    {
+        service.reason = vec![reason];
+    }
+    service
+}
+
+/// The unhealthy regions that DNS no longer names. A witness is never named, and without a healthy region all others are.
+pub(super) fn dropped_regions(world: &World<GlobalTable>) -> Vec<NodeId> {
+    let Node::Routing(Role::Dns(dns), _) = world.core(Routing::DNS) else { return Vec::new() };
+    if dns.listed().and(dns.healthy()).is_empty() {
+        return Vec::new();
+    }
+    dns.listed().without(dns.healthy()).iter().map(|region| world.deployment().config.node(region)).collect()
+}
+
+/// Why a user stays with a region that DNS has dropped.
+fn old_answer(probe: &Probe<'_>, world: &World<GlobalTable>, user: NodeId) -> Option<Phrase> {
+    let region = region_of(world, user).filter(|region| dropped_regions(world).contains(region))?;
+    let key = if probe.reaches(user, Routing::DNS) { "region.service.cached" } else { "region.service.no-dns" };
+    Some(Phrase::new(key).node("client", user).node("region", region))
 }
 
 fn region_of(world: &World<GlobalTable>, user: NodeId) -> Option<NodeId> {

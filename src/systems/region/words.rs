@@ -590,6 +590,8 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("region.service.few-running", "Only {n} of {all} {all|region|regions} {n|is|are} running. A request needs {needed}."),
     ("region.service.few-reached", "{client} reaches {n} of {all} {all|region|regions}. A request needs {needed}."),
     ("region.service.stranded", "DNS has sent {client} to {region}, which cannot answer."),
+    ("region.service.cached", "DNS has dropped {region}, but {client} still has it cached."),
+    ("region.service.no-dns", "DNS has dropped {region}, but {client} cannot reach DNS and still goes there."),
     ("region.service.read-only", "{region} accepts no writes while the writer changes."),
     // The cluster view
     ("region.group.users", "Users"),

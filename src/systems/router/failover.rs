@@ -1,9 +1,10 @@
-//! How long users take to leave a region that is down or fails its health checks: first health checks must fail, then cached answers must expire.
+//! How long users take to leave a region that is down or fails its health checks: first health checks must fail, then cached answers
+//! must expire and open connections must close.
 
 use super::core::config::{CheckerConfig, Config, Regions, UsersConfig};
 use super::core::dns::Dns;
 use super::core::policy::{self, Records};
-use super::journal::seconds::fails_checks;
+use super::journal::seconds::{Trouble, fails_checks};
 use super::traffic::RegionTraffic;
 use netsplit_base::NodeId;
 use netsplit_base::time::SECOND;
@@ -23,6 +24,8 @@ pub struct Failover {
     pub limit: Wait,
     /// DNS has noticed, no resolver in use still has the region in its cache, and the last second had no request to it.
     pub is_over: bool,
+    /// The key of the words for what has kept users since DNS noticed: caches, open connections, or both.
+    pub cause: &'static str,
 }
 
 /// The two parts of a failover, rounded to seconds.
@@ -75,7 +78,20 @@ pub(super) fn latest(
         elapsed: Wait::new(noticed_us.unwrap_or(now_us).saturating_sub(since_us), last_us.saturating_sub(since_us)),
         limit: limit(config, region.runs),
         is_over: noticed_us.is_some() && !is_cached(at) && region.rate.requests == 0,
+        cause: cause(&region.trouble),
     })
+}
+
+fn cause(trouble: &Trouble) -> &'static str {
+    let Some(noticed_us) = trouble.out_since_us else { return "router.kept-by.caches" };
+    let looked_up_us = trouble.last_lookup_us.unwrap_or(0);
+    if trouble.last_request_us <= Some(looked_up_us.max(noticed_us)) {
+        "router.kept-by.caches"
+    } else if looked_up_us <= noticed_us {
+        "router.kept-by.connections"
+    } else {
+        "router.kept-by.both"
+    }
 }
 
 /// The worst case for a region that still `runs`, and so accepts connections, or for one that is down.

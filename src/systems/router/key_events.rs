@@ -1,29 +1,100 @@
 //! The events at which the playground slows down.
 
-use super::traffic::{traffic_of, votes_needed};
+use super::Router;
+use super::core::config::Regions;
+use super::core::role::Role;
+use super::stay::{self, Cause};
+use super::traffic::{RegionTraffic, traffic_of, votes_needed};
 use netsplit_base::Note;
 use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
 use netsplit_sim::trace::Event;
 use netsplit_toolkit::key_events::{KeyEventKind, Occurrence};
+use netsplit_toolkit::service::Probe;
 use netsplit_words::render::Arg;
 use netsplit_words::{CaptionFacts, Lang};
 
-const CHANGED_ANSWER: &[&str] = &["router.meaning.taken-out", "router.meaning.put-back"];
+const CHANGED_ANSWER: &[&str] = &[
+    "router.meaning.taken-out",
+    "router.meaning.taken-out-connected",
+    "router.meaning.taken-out-late",
+    "router.meaning.put-back",
+    "router.meaning.put-back-connected",
+];
 
 pub(super) static EVENTS: &[KeyEventKind] = &[
-    KeyEventKind::new("router.check-fails", "router.meaning.suspected").about("region").when(is_still_offered),
+    KeyEventKind::new("router.check-fails", "router.meaning.suspected")
+        .about("region")
+        .when(|check| is_first_failure(check) && is_still_offered(check)),
     KeyEventKind::new("router.finds-none-healthy", "router.meaning.none-healthy").about("region"),
-    KeyEventKind::new("router.takes-out", "router.meaning.taken-out").about("region"),
-    KeyEventKind::new("router.puts-back", "router.meaning.put-back").about("region"),
+    KeyEventKind::new("router.takes-out", "router.meaning.no-fallback").for_each("region").when(lacks_fallback),
+    KeyEventKind::new("router.takes-out", "router.meaning.taken-out-connected")
+        .for_each("region")
+        .when(|drop| has_record(drop) && stay_cause(drop) == Some(Cause::Connection)),
+    KeyEventKind::new("router.takes-out", "router.meaning.taken-out-late")
+        .for_each("region")
+        .when(|drop| has_record(drop) && stay_cause(drop) == Some(Cause::LateCache)),
+    KeyEventKind::new("router.takes-out", "router.meaning.taken-out").for_each("region").when(has_record),
+    KeyEventKind::new("router.puts-back", "router.meaning.put-back-connected")
+        .for_each("region")
+        .when(|change| has_record(change) && keeps_connections(change)),
+    KeyEventKind::new("router.puts-back", "router.meaning.put-back").for_each("region").when(has_record),
+    KeyEventKind::new("router.move", "router.meaning.reconnecting")
+        .after(CHANGED_ANSWER)
+        .when(|shift| is_under_way(shift) && keeps_connections(shift)),
     KeyEventKind::new("router.move", "router.meaning.moving").after(CHANGED_ANSWER).when(is_under_way),
     KeyEventKind::new("router.is-full", "router.meaning.overloaded"),
 ];
 
+/// The region that the note names.
+fn region_of(occurrence: &Occurrence<'_>) -> Option<RegionTraffic> {
+    traffic_of(occurrence.run)?.regions.into_iter().find(|region| Some(region.node) == occurrence.named("region"))
+}
+
+/// Whether no other failed check of this region counts toward a checker's threshold.
+fn is_first_failure(check: &Occurrence<'_>) -> bool {
+    let Some(live) = CheckedWorld::<Router>::of(check.run) else { return false };
+    let config = live.world().deployment().config();
+    let Some(region) = check.named("region").and_then(|node| config.region_at(node)) else { return false };
+    let probe = Probe::new(check.run, live, check.event.at_us);
+    let mut failures = 0;
+    for node in probe.running(&probe.servers()) {
+        if let Role::Checker(checker) = live.world().core(node) {
+            let view = checker.views()[usize::from(region)];
+            failures += if view.is_healthy { view.against } else { 0 };
+        }
+    }
+    failures == 1
+}
+
 /// Whether a failed check leaves its region in DNS for now. A checker may also begin to doubt a region that DNS has dropped already.
 fn is_still_offered(check: &Occurrence<'_>) -> bool {
-    let Some(traffic) = traffic_of(check.run) else { return false };
-    let region = traffic.regions.iter().find(|region| Some(region.node) == check.named("region"));
-    check.number("of") > Some(1) && region.is_some_and(|region| region.is_healthy && !region.is_drained)
+    check.number("of") > Some(1) && region_of(check).is_some_and(|region| region.is_healthy && !region.is_drained)
+}
+
+fn lacks_fallback(occurrence: &Occurrence<'_>) -> bool {
+    region_of(occurrence).is_some_and(|region| region.lacks_fallback)
+}
+
+/// The health of a drained region changes no answer.
+fn has_record(occurrence: &Occurrence<'_>) -> bool {
+    region_of(occurrence).is_some_and(|region| !region.is_drained)
+}
+
+fn stay_cause(occurrence: &Occurrence<'_>) -> Option<Cause> {
+    let live = CheckedWorld::<Router>::of(occurrence.run)?;
+    let region = live.world().deployment().config().region_at(occurrence.named("region")?)?;
+    stay::longest(&Probe::new(occurrence.run, live, occurrence.event.at_us), live.world(), Regions::only(region))
+}
+
+/// Whether the users at whom the event happens keep their connections open. For an event elsewhere, any users count.
+fn keeps_connections(occurrence: &Occurrence<'_>) -> bool {
+    let Some(live) = CheckedWorld::<Router>::of(occurrence.run) else { return false };
+    let config = live.world().deployment().config();
+    match config.users_at(occurrence.node) {
+        Some(at) => config.users[at].connection_us > 0,
+        None => config.users.iter().any(|users| users.connection_us > 0),
+    }
 }
 
 /// The map draws the traffic of the last full second, so it does not yet show the first users that move.

@@ -19,6 +19,7 @@ mod service;
 pub mod setup;
 #[doc(hidden)]
 pub mod show;
+mod stay;
 mod summary;
 mod tolerance;
 mod topology;

@@ -7,7 +7,7 @@ use crate::Router;
 use crate::core::config::{Config, Regions};
 use crate::core::dns::Dns;
 pub use crate::core::places::{Continent, MapPlace, PLACES, SOURCE};
-use crate::core::policy::Policy;
+use crate::core::policy::{self, Policy};
 use crate::core::role::Role;
 use crate::core::rules::Rules;
 use crate::failover::{self, Failover};
@@ -54,6 +54,8 @@ pub struct RegionTraffic {
     pub is_healthy: bool,
     /// An operator has removed it from DNS answers.
     pub is_drained: bool,
+    /// It is unhealthy, but DNS still names it, because the policy has no healthy region for some users.
+    pub lacks_fallback: bool,
     /// For each checker in [`Traffic::checkers`], whether it votes for the region.
     pub health: Vec<bool>,
     /// How many checkers have a vote. One that is not running has none.
@@ -192,6 +194,7 @@ pub fn traffic_of(run: &dyn Run) -> Option<Traffic> {
             runs: runs(node),
             is_healthy: dns.healthy().has(at),
             is_drained: dns.drained().has(at),
+            lacks_fallback: !dns.healthy().has(at) && is_named_to_users(config, dns, at),
             health: votes.iter().map(|vote| vote.is_some_and(|healthy| healthy.has(at))).collect(),
             voters: votes.iter().flatten().count(),
             weight: dns.weights()[usize::from(at)],
@@ -225,6 +228,10 @@ pub fn traffic_of(run: &dyn Run) -> Option<Traffic> {
         checkers: (0..config.checkers.len()).map(checker).collect(),
         users,
     })
+}
+
+fn is_named_to_users(config: &Config, dns: &Dns, region: u8) -> bool {
+    config.users.iter().any(|users| users.requests > 0 && policy::candidates(config, &dns.records(), users.place).has(region))
 }
 
 /// The slowed region with the longest measured latency, and that latency in microseconds; `None` if no slow reply has arrived.

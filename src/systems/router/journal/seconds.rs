@@ -46,6 +46,8 @@ pub struct Trouble {
     pub out_since_us: Option<u64>,
     /// When users last sent requests there.
     pub last_request_us: Option<u64>,
+    /// When a DNS answer last led users there. Later requests went over connections that were open already.
+    pub last_lookup_us: Option<u64>,
 }
 
 /// What health checkers and users have got from a region during its current trouble.
@@ -269,7 +271,13 @@ impl Seconds {
                     self.unresolved[0][at] = self.unresolved[0][at].saturating_add(count);
                     (None, Rate { requests: count, errors: count })
                 }
-                Step::Asks { .. } | Step::Hears { .. } | Step::Uses { .. } => continue,
+                Step::Uses { resolver } => {
+                    if let Some(region) = users.resolvers()[resolver as usize].reached() {
+                        self.troubles[usize::from(region)].last_lookup_us = Some(event.at_us);
+                    }
+                    continue;
+                }
+                Step::Asks { .. } | Step::Hears { .. } => continue,
             };
             self.place_rates[column] = self.place_rates[column].and(rate);
             if let Some(region) = region.map(usize::from) {

@@ -70,6 +70,18 @@ impl Resolver {
         self.answer.filter(|answer| now_us < answer.until_us || now_us == answer.since_us).map(|answer| answer.regions)
     }
 
+    /// The remaining time of a cached answer that names this region, and the whole time for which it is kept; microseconds.
+    pub(crate) fn cache_times_us(&self, region: u8, now_us: u64) -> Option<(u64, u64)> {
+        let answer = self.answer.filter(|answer| answer.regions.has(region) && now_us < answer.until_us)?;
+        Some((answer.until_us - now_us, answer.until_us - answer.since_us))
+    }
+
+    /// The remaining lifetime of an open connection to this region, microseconds.
+    pub(crate) fn connection_left_us(&self, region: u8, now_us: u64) -> Option<u64> {
+        let connection = self.connection.filter(|connection| connection.region == region && now_us < connection.until_us)?;
+        Some(connection.until_us - now_us)
+    }
+
     /// True if it has never received an answer.
     pub(super) fn is_new(&self) -> bool {
         self.answer.is_none()

@@ -125,6 +125,10 @@ impl<'a> Facts<'a> {
         Some(Cache { regions: first.cached(), left_s: left_us.div_ceil(SECOND), resolvers: users.resolvers().len() })
     }
 
+    pub(super) fn relies_on_connections(&self) -> bool {
+        service::relies_on_connections(&self.probe, self.world)
+    }
+
     /// Whether the payment service has a fault or work, or belongs to a playground.
     pub(super) fn needs_payments(&self, run: &dyn Run) -> bool {
         let Role::Payments(payments) = self.world.core(Config::PAYMENTS) else { return false };

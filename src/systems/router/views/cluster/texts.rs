@@ -170,7 +170,8 @@ impl Picture<'_> {
     pub(super) fn dns_lines(&self) -> [Line; 3] {
         if !self.facts.probe.runs(Config::DNS) {
             let nothing = Line::new(Role::Muted, Vec::new());
-            return [self.worded(Role::Ink, "dns.silent", &[]), nothing, self.worded(Role::Muted, "dns.caches-only", &[])];
+            let remark = if self.facts.relies_on_connections() { "dns.connections-only" } else { "dns.caches-only" };
+            return [self.worded(Role::Ink, "dns.silent", &[]), nothing, self.worded(Role::Muted, remark, &[])];
         }
         [self.worded(Role::Ink, "dns.answers", &[]), self.dns_answer(), self.dns_remark()]
     }

@@ -22,7 +22,7 @@ use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::Label;
 use netsplit_drawing::scene::{Anchor, Role};
 use netsplit_drawing::sheet::{Sheet, rounded};
-use netsplit_words::render;
+use netsplit_words::{self as words, render};
 
 /// The least time that a failover's whole bar stands for, seconds. So a faster failover has a shorter bar.
 const FAILOVER_BAR_S: u64 = 165;
@@ -182,7 +182,10 @@ impl Writer<'_> {
         let finding = self.say(finding, &[("region", &self.name(failover.region))]);
         let limit = self.say("limit", &[("n", &self.count(failover.limit.total_s()))]);
         let checks = self.part("checks", failover.elapsed.checks_s, Role::epoch(CHECKS_HUE.into()));
-        let caches = self.part("caches", failover.elapsed.caches_s, Role::epoch(CACHES_HUE.into()));
+        let amount = failover.elapsed.caches_s;
+        let cause = words::word(self.input.options.lang, failover.cause);
+        let label = self.say("caches", &[("n", &self.count(amount)), ("cause", cause)]);
+        let caches = Part { amount, label, role: Role::epoch(CACHES_HUE.into()) };
         Some(Headline {
             figure: self.figure(title, format!("{} s", self.count(failover.elapsed.total_s())), finding, limit),
             parts: vec![checks, caches],
@@ -216,15 +219,19 @@ impl Writer<'_> {
         if self.input.traffic.regions.iter().any(|region| region.is_healthy && !region.is_drained) {
             return None;
         }
-        let traffic = self.traffic();
-        Some(Headline { figure: Figure { remark: self.word("none-healthy"), ..traffic.figure.clone() }, ..traffic })
+        let mut headline = self.traffic();
+        if self.input.traffic.regions.iter().all(|region| !region.is_healthy) {
+            headline.figure.remark = self.word("none-healthy");
+        }
+        Some(headline)
     }
 
     fn votes(&self) -> Option<Headline> {
         let doubted = self.input.traffic.regions.iter().filter(|region| region.votes() < region.voters || !region.is_healthy);
         let region = doubted.min_by_key(|region| (region.is_healthy, region.votes()))?;
         let (votes, voters) = (region.votes() as u64, region.voters as u64);
-        let finding = self.about(if region.is_healthy && !region.is_drained { "kept" } else { "removed" }, region);
+        let is_kept = (region.is_healthy && !region.is_drained) || region.lacks_fallback;
+        let finding = self.about(if is_kept { "kept" } else { "removed" }, region);
         let works = region.runs && region.fails_percent == 0 && region.slower_us == 0;
         let remark = if works { self.word("works") } else { String::new() };
         let title = self.votes_needed.map_or(self.word("votes"), |n| self.say("needed", &[("n", &self.count(n))]));

@@ -74,16 +74,18 @@ pub(crate) fn region(input: &MapInput<'_>, region: &RegionTraffic, status: NodeS
     sentences.extend(share(input, "router.map.says.share", region));
     if let Some(failover) = input.traffic.failover.filter(|failover| failover.region == region.node) {
         let key = if failover.is_over { "router.map.says.moved" } else { "router.map.says.moving" };
-        sentences.extend([wait(input, key, failover.elapsed), wait(input, "router.map.says.limit", failover.limit)]);
+        sentences.push(wait(input, key, failover.elapsed, failover.cause));
+        sentences.push(wait(input, "router.map.says.limit", failover.limit, failover.cause));
     }
     sentences.join(" ")
 }
 
 /// A text about the duration of a failover and its parts.
-fn wait(input: &MapInput<'_>, key: &str, wait: Wait) -> String {
+fn wait(input: &MapInput<'_>, key: &str, wait: Wait, cause: &str) -> String {
     let [checks, caches, total] =
         [wait.checks_s, wait.caches_s, wait.total_s()].map(|seconds| format!("{} s", count(input.options.lang, seconds)));
-    words::format(input.options.lang, key, &[("checks", &*checks), ("caches", &*caches), ("total", &*total)])
+    let cause = words::word(input.options.lang, cause);
+    words::format(input.options.lang, key, &[("checks", &*checks), ("caches", &*caches), ("total", &*total), ("cause", cause)])
 }
 
 /// A region's votes. Unless they are unanimous, the text says how many are needed.
