@@ -1,22 +1,17 @@
 //! The events at which the playground slows down.
 
 use super::Locks;
-use super::checks::clock;
 use super::core::message::Message;
-use super::core::role::Role;
-use netsplit_base::NodeId;
+use super::expiry;
 use netsplit_contract::inspect::NodeStatus;
 use netsplit_contract::system::CheckedWorld;
 use netsplit_toolkit::key_events::{KeyEventKind, Occurrence};
 
 pub(super) static EVENTS: &[KeyEventKind] = &[
-    KeyEventKind::new("lock.asks", "lock.meaning.expired").when(have_keys_expired),
-    KeyEventKind::new("lock.stores", "lock.meaning.expired").when(have_keys_expired),
-    KeyEventKind::new("lock.expires", "lock.meaning.lease-expired").about("client"),
-    KeyEventKind::new("lock.holds", "lock.meaning.next-holder")
-        .after(&["lock.meaning.expired", "lock.meaning.lease-expired"])
-        .when(follows_silent_holder),
-    KeyEventKind::new("lock.rejects", "lock.meaning.rejected"),
+    KeyEventKind::new("lock.stores", "lock.meaning.expired").when(expiry::has_freed_the_lock),
+    KeyEventKind::new("lock.revokes", "lock.meaning.lease-expired").about("client").when(expiry::ends_a_hold),
+    KeyEventKind::new("lock.holds", "lock.meaning.next-holder").when(follows_silent_holder),
+    KeyEventKind::new("lock.rejects", "lock.meaning.rejected").when(|write| write.number("fence") < write.number("greatest")),
     KeyEventKind::new("lock.accepts", "lock.meaning.accepted-late").when(|write| is_harmless(write) && fence(write) > 0),
     KeyEventKind::new("lock.accepts", "lock.meaning.unfenced").when(is_harmless),
     KeyEventKind::new("lock.accepts", "lock.meaning.overtaken").when(overtakes_a_write),
@@ -26,13 +21,12 @@ pub(super) static EVENTS: &[KeyEventKind] = &[
     KeyEventKind::new("raft.becomes-leader", "raft.meaning.leader"),
 ];
 
-/// Whether the previous holder is another client, which does not run or may be cut off.
+/// Whether the lock has expired for its previous holder, another client that does not run or may be cut off.
 fn follows_silent_holder(occurrence: &Occurrence<'_>) -> bool {
     let Some(live) = CheckedWorld::<Locks>::of(occurrence.run) else { return false };
-    let holders = Vec::from_iter(live.checks().leases().beliefs().map(|hold| hold.client));
-    let [.., previous, _] = holders[..] else { return false };
-    let is_silent = occurrence.run.status(previous) != Some(NodeStatus::Running) || !occurrence.run.cuts().is_empty();
-    previous != occurrence.node && is_silent
+    let [.., previous, _] = expiry::holds(live, occurrence)[..] else { return false };
+    let is_silent = occurrence.run.status(previous.client) != Some(NodeStatus::Running) || !occurrence.run.cuts().is_empty();
+    previous.client != occurrence.node && is_silent && expiry::has_expired(live, previous, occurrence.event.at_us)
 }
 
 /// The fencing token of the latest write; 0 without fencing.
@@ -58,33 +52,19 @@ fn is_from_former_holder(occurrence: &Occurrence<'_>) -> bool {
     !holds.any(|hold| Some(hold.client) == occurrence.named("client"))
 }
 
-/// Whether the holder has written while the write of another client is still on its way.
+/// Whether the holder has written while the write of a former holder of that lock is still on its way.
 fn overtakes_a_write(occurrence: &Occurrence<'_>) -> bool {
     let Some(live) = CheckedWorld::<Locks>::of(occurrence.run) else { return false };
     let world = live.world();
-    let mut others = world.kernel().flights().filter(|(_, flight)| Some(flight.envelope.from) != occurrence.named("client"));
-    !is_from_former_holder(occurrence) && others.any(|(slot, _)| matches!(world.payload(slot), Some(Message::Write { .. })))
+    let mut former = expiry::holds(live, occurrence);
+    former.retain(|hold| hold.until_us <= occurrence.event.at_us && Some(hold.client) != occurrence.named("client"));
+    let is_older =
+        |message: &Message| matches!(message, Message::Write { token, .. } if former.iter().any(|hold| hold.token == *token));
+    !is_from_former_holder(occurrence) && world.kernel().flights().filter_map(|(slot, _)| world.payload(slot)).any(is_older)
 }
 
 fn is_write_in_flight(occurrence: &Occurrence<'_>) -> bool {
     let Some(live) = CheckedWorld::<Locks>::of(occurrence.run) else { return false };
     let world = live.world();
     world.kernel().flights().any(|(slot, _)| matches!(world.payload(slot), Some(Message::Write { .. })))
-}
-
-/// Whether the latest holder's keys have run out on a majority of the nodes. No event marks that in Redlock, because a node
-/// keeps an expired key until another one replaces it.
-fn have_keys_expired(occurrence: &Occurrence<'_>) -> bool {
-    let Some(live) = CheckedWorld::<Locks>::of(occurrence.run) else { return false };
-    let Some(hold) = live.checks().leases().beliefs().last() else { return false };
-    let world = live.world();
-    let config = world.deployment().config();
-    let mut expired = 0;
-    for node in (0..config.nodes()).map(NodeId) {
-        let Role::Node(lock) = world.core(node) else { continue };
-        let is_expired = lock.keys().any(|(_, key)| key.token == hold.token && lock.left_us(key, clock(world, node)) == 0);
-        expired += usize::from(is_expired);
-    }
-    let just_replaced = usize::from(occurrence.node.0 < config.nodes());
-    expired > 0 && expired + just_replaced >= config.rules.quorum(config.nodes()) as usize
 }

@@ -6,6 +6,7 @@ mod board;
 #[doc(hidden)]
 pub mod checks;
 pub mod core;
+mod expiry;
 #[doc(hidden)]
 pub mod journal;
 mod key_events;

@@ -1,4 +1,5 @@
 //! Who holds the lock, and whether the others can get it. Waiting for a rightful holder is no outage, even if that one is paused.
+//! Waiting for a lease that nobody uses, or for the lock delay, is one.
 
 use super::Locks;
 use super::core::config::Variant;
@@ -7,11 +8,14 @@ use super::core::message::{Message, Token};
 use super::core::node::LockNode;
 use super::core::role::Role;
 use super::core::session::{Phase, Session};
-use super::journal::leases::Belief;
+use super::journal::history::End;
+use super::journal::leases::{Belief, Leases};
 use netsplit_base::{NodeId, sorted};
 use netsplit_contract::system::CheckedWorld;
 use netsplit_raft::service::Leadership;
 use netsplit_sim::World;
+use netsplit_toolkit::replicated::locks::command::Lease;
+use netsplit_toolkit::replicated::locks::table::Waiter;
 use netsplit_toolkit::service::{Expectation, Phrase, Probe, Quorum, Route, Service, ServiceState};
 
 pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<Locks>) -> Service {
@@ -20,18 +24,10 @@ pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<Locks>) -> Service {
         return service;
     }
     let config = live.world().deployment().config();
-    let leases = live.checks().leases();
-    let mut held_until_us = leases.beliefs().map(|belief| belief.until_us).max();
-    // A crashed holder's keys outlast its belief. Once they expire, the next client still needs time to get its own.
-    if let Some(last) = leases.beliefs().last()
-        && probe.is_down(last.client)
-    {
-        held_until_us = held_until_us.max(Some(last.from_us.saturating_add(config.ttl_us)));
-    }
     let expectation = Expectation {
-        excused_until_us: held_until_us.unwrap_or(0),
+        excused_until_us: taken_until_us(probe, live),
         may_defy_rules: probe.has_broken_quorum(),
-        ..Expectation::within(probe, 16, 3 * config.retry_us_max + config.consensus.lock_delay_us)
+        ..Expectation::within(probe, 16, 3 * config.retry_us_max)
     };
     let mut service = expectation.judge(probe, locking.shortage(), &|client| locking.obstacle(client));
     // The keys of the lock nodes count too.
@@ -67,10 +63,28 @@ pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<Locks>) -> Service {
     service
 }
 
+/// The latest time until which a lock was held or blocked. Only from then on can a waiting client be overdue.
+fn taken_until_us(probe: &Probe<'_>, live: &CheckedWorld<Locks>) -> u64 {
+    let config = live.world().deployment().config();
+    let leases = live.checks().leases();
+    let mut until_us = leases.beliefs().map(|belief| belief.until_us).max();
+    if config.variant == Variant::Raft {
+        let history = &live.checks().history.service;
+        let expired = history.grants.last_ended().filter(|grant| grant.end == End::Expiry);
+        until_us = until_us.max(expired.map(|grant| grant.until_us));
+        until_us = until_us.max(history.delays.last_ended().map(|delay| delay.until_us));
+    } else if let Some(last) = leases.beliefs().last().filter(|last| probe.is_down(last.client)) {
+        // A crashed holder's keys outlast its belief.
+        until_us = until_us.max(Some(last.from_us.saturating_add(config.ttl_us)));
+    }
+    until_us.unwrap_or(0)
+}
+
 /// The locks of a run at one moment.
 struct Locking<'a> {
     probe: &'a Probe<'a>,
     world: &'a World<Locks>,
+    leases: &'a Leases,
     /// The locks that clients believe they hold, oldest first.
     holds: Vec<&'a Belief>,
     quorum: Quorum,
@@ -87,6 +101,7 @@ impl<'a> Locking<'a> {
         Locking {
             probe,
             world,
+            leases: live.checks().leases(),
             holds: live.checks().leases().beliefs().filter(|belief| !probe.has_passed(belief.until_us)).collect(),
             quorum: Quorum { members, needed: config.rules.quorum(config.nodes()) as usize, route: Route::Direct },
             leadership: (config.variant == Variant::Raft).then(|| Leadership::of(probe, servers)),
@@ -171,14 +186,25 @@ impl<'a> Locking<'a> {
 
     fn shortage(&self) -> Option<Phrase> {
         match &self.leadership {
-            Some(leadership) => leadership.shortage(self.probe),
+            Some(leadership) => {
+                let mut shortage = leadership.shortage(self.probe)?;
+                // The lock's own wordings are about Redlock's nodes.
+                shortage.key = match shortage.key {
+                    "service.none-running" => "lock.service.raft.none-running",
+                    "service.few-running" => "lock.service.raft.few-running",
+                    key => key,
+                };
+                Some(shortage)
+            }
             None => self.quorum.shortage(self.probe),
         }
     }
 
     fn obstacle(&self, client: NodeId) -> Option<Phrase> {
         let at_lock = match &self.leadership {
-            Some(leadership) => leadership.obstacle(self.probe, client).or_else(|| self.orphaned_lease(leadership.leader?.id())),
+            Some(leadership) => {
+                self.obstacle_to_commit(leadership, client).or_else(|| self.blocked_queue(leadership.leader?.id(), client))
+            }
             None => self
                 .quorum
                 .obstacle(self.probe, client)
@@ -197,36 +223,76 @@ impl<'a> Locking<'a> {
         (timely.len() < self.quorum.needed).then(|| Phrase::new("lock.service.slow").node("client", client).time(timeout_us))
     }
 
-    /// On Raft, a lock stays with a crashed holder until the leader revokes its lease.
-    fn orphaned_lease(&self, leader: NodeId) -> Option<Phrase> {
-        let replica = replica(self.world, leader).filter(|_| self.holds.is_empty())?;
+    /// On Raft, a client collects no votes. It needs one server that has a majority.
+    fn obstacle_to_commit(&self, leadership: &Leadership<'_>, client: NodeId) -> Option<Phrase> {
+        let obstacle = leadership.obstacle(self.probe, client)?;
+        if !["service.few-reached", "service.few-connected"].contains(&obstacle.key) {
+            return Some(obstacle);
+        }
+        let reached = self.probe.reached(client, &self.quorum.members);
+        let key = if reached.is_empty() { "lock.service.raft.none-reached" } else { "lock.service.raft.minority" };
+        Some(Phrase::local(key).node("client", client).nodes(&reached))
+    }
+
+    /// Whether a client is affected if this lock is blocked. While other locks are in use, it must be waiting for this one.
+    fn needs(&self, client: NodeId, key: u32) -> bool {
+        let is_waiting = self.sessions(client).iter().any(|session| session.key == key && is_asking(session));
+        self.holds.is_empty() || (is_waiting && self.holders_of(key).is_empty())
+    }
+
+    /// On Raft, a lock stays with an absent holder until the leader revokes its lease. Then the lock delay begins.
+    fn blocked_queue(&self, leader: NodeId, client: NodeId) -> Option<Phrase> {
+        let replica = replica(self.world, leader)?;
         let table = replica.table()?;
-        let mut holders = table.names().flat_map(|name| table.queue(name).iter().take(table.holders(name)));
-        let lease = holders.find(|holder| self.probe.is_down(holder.lease.client))?.lease;
-        let left_us = replica.left_us(lease, self.probe.local_time(leader)).unwrap_or(0);
-        Some(Phrase::new("lock.service.orphaned-lease").node("client", lease.client).time(self.probe.true_us(leader, left_us)))
+        let now = self.probe.local_time(leader);
+        for name in table.names().filter(|name| self.needs(client, *name)) {
+            if let Some(left_us) = replica.lessor().delay_left_us(name, self.world.deployment().config(), now) {
+                return Some(Phrase::new("lock.service.delay").time(self.probe.true_us(leader, left_us)));
+            }
+            for &Waiter { lease, .. } in table.queue(name).iter().take(table.holders(name)) {
+                let left_us = self.probe.true_us(leader, replica.left_us(lease, now).unwrap_or(0));
+                if self.probe.is_down(lease.client) {
+                    return Some(Phrase::new("lock.service.orphaned-lease").node("client", lease.client).time(left_us));
+                }
+                if self.is_unused(lease, leader, left_us) {
+                    return Some(Phrase::new("lock.service.unused-lease").node("client", lease.client).time(left_us));
+                }
+            }
+        }
+        None
+    }
+
+    /// Whether a lease has the lock although its client has forgotten it, has given it up, or cannot learn that its turn has come.
+    fn is_unused(&self, lease: Lease, leader: NodeId, left_us: u64) -> bool {
+        let is_known = self.sessions(lease.client).iter().any(|session| session.token.op == lease.op);
+        if is_known && self.probe.runs(lease.client) && self.probe.reaches(lease.client, leader) {
+            return false;
+        }
+        let is_own = |belief: &&Belief| belief.client == lease.client && belief.token.op == lease.op;
+        let Some(belief) = self.leases.beliefs().filter(is_own).last() else { return true };
+        // Every lease outlasts its holder's belief by the drift allowance, and by the commits of its renewal and its expiry.
+        let margin_us = self.world.deployment().config().drift().saturating_add(self.probe.hop_us().saturating_mul(6));
+        self.probe.has_passed(belief.until_us)
+            && self.probe.now_us.saturating_add(left_us) > belief.until_us.saturating_add(margin_us)
     }
 
     /// In Redlock, keys that nobody will delete can deny a client its majority until enough of them expire.
     fn orphaned_keys(&self, client: NodeId) -> Option<Phrase> {
-        if !self.holds.is_empty() {
-            return None;
-        }
         let mut usable = self.probe.reached(client, &self.quorum.members);
         usable.retain(|node| !self.probe.run.abstains(*node));
-        let mut orphans: Vec<(u64, NodeId)> = usable.iter().filter_map(|node| self.orphan_at(*node)).collect();
+        let mut orphans: Vec<(u64, NodeId)> = usable.iter().filter_map(|node| self.orphan_at(*node, client)).collect();
         sorted::sort_by(&mut orphans, Ord::cmp);
         let spare = usable.len().checked_sub(self.quorum.needed)?;
         let (left_us, owner) = orphans.into_iter().nth_back(spare)?;
         Some(Phrase::new("lock.service.orphaned-keys").node("client", owner).time(left_us))
     }
 
-    /// The remaining time and the owner of a key whose client has forgotten it.
-    fn orphan_at(&self, node: NodeId) -> Option<(u64, NodeId)> {
+    /// The remaining time and the owner of a key that this client needs, and that its owner has forgotten.
+    fn orphan_at(&self, node: NodeId, client: NodeId) -> Option<(u64, NodeId)> {
         let lock = self.lock_node(node)?;
         // The keys of every lease outlast it by this much.
         let margin_us = self.world.deployment().config().drift().saturating_add(self.probe.hop_us());
-        for (_, entry) in lock.keys() {
+        for (_, entry) in lock.keys().filter(|(key, _)| self.needs(client, *key)) {
             let left_us = self.probe.true_us(node, lock.left_us(entry, self.probe.local_time(node)));
             let matters_until_us = self.probe.now_us.saturating_add(left_us).saturating_sub(margin_us);
             if !self.probe.has_passed(matters_until_us) && self.is_forgotten(entry.token) {

@@ -111,6 +111,8 @@ note_kinds! {
     RESTARTS_LOGGED_LEASES = "lock.restarts-logged-leases", Story, Some("lease_since"), ["leases": Int, "ttl": DurationUs];
     /// Proposes that a lease has expired.
     EXPIRES = "lock.expires", Story, Some("decides_expiry"), ["client": Node, "ttl": DurationUs];
+    /// Applies the expiry of a lease. A proposal alone ends none, since it may never be committed.
+    REVOKES = "lock.revokes", Everything, Some("decides_expiry"), ["client": Node];
     /// Proposes that a delay is over.
     UNDELAYS = "lock.undelays", Story, None, ["key": Key, "for": DurationUs];
     /// Tells a client that what it waits for is gone.

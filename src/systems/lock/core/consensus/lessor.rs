@@ -71,6 +71,12 @@ impl Lessor {
         self.leases.get(&lease).map(|(_, measured)| measured.since.monotonic_us)
     }
 
+    /// The remaining time of a lock's delay by this server's clock, microseconds; `None` if it measures none.
+    pub(crate) fn delay_left_us(&self, name: u32, config: &Config, now: LocalTime) -> Option<u64> {
+        let (_, measured) = self.delays.get(&name)?;
+        Some(end_us(measured, config.consensus.lock_delay_us).saturating_sub(now.monotonic_us))
+    }
+
     /// Expired leases whose expiry has not been proposed yet, each with its last keep-alive.
     pub(super) fn take_expired(&mut self, config: &Config, now: LocalTime) -> Vec<(Lease, Revision)> {
         let open = self.leases.iter_mut().filter(|(_, (_, measured))| !measured.proposed);

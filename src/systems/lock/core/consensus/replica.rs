@@ -162,6 +162,11 @@ impl Replica {
                 if is_inherited && !inherited.contains(&lease) {
                     inherited.push(lease);
                 }
+            } else if let Some(Command::Expire { lease, .. }) = command
+                && self.lessor.since_us(lease).is_some()
+                && table.life(lease).is_none()
+            {
+                out.note(Note::new(&notes::REVOKES, [lease.client.0.into()]));
             }
         }
         if !inherited.is_empty() {

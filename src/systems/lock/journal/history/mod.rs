@@ -87,6 +87,10 @@ impl<T: Period> Periods<T> {
         self.ended.iter().chain(&self.open).copied().collect()
     }
 
+    pub(crate) fn last_ended(&self) -> Option<&T> {
+        self.ended.back()
+    }
+
     /// Lets `update` change each open period, and files those for which it returns true as ended.
     fn end_if(&mut self, mut update: impl FnMut(&mut T) -> bool) {
         self.ended.extend(self.open.extract_if(.., |period| update(period)));

@@ -51,7 +51,7 @@ pub(crate) fn topology(run: &dyn Run) -> Option<Topology> {
     let mut topology = Topology::default()
         .group("lock.cluster.storage", &storage)
         .group(Topology::CLIENTS, &clients)
-        .group("lock.cluster.nodes", &nodes)
+        .group(if config.variant == Variant::Raft { "lock.cluster.servers" } else { "lock.cluster.nodes" }, &nodes)
         .connect(&clients, &storage)
         .connect(&clients, &nodes);
     if config.variant == Variant::Raft {
@@ -260,7 +260,8 @@ impl Content for Picture<'_> {
         let voters = self.facts.voters_reached_from(side);
         let all = self.facts.nodes.len();
         let verdict = words::word(self.lang(), if 2 * voters > all { "side.majority" } else { "side.minority" });
-        let long = self.say("side", &[("n", &voters.to_string()), ("all", &all.to_string()), ("verdict", verdict)]);
+        let key = if self.facts.is_raft { "side.raft" } else { "side" };
+        let long = self.say(key, &[("n", &voters.to_string()), ("all", &all.to_string()), ("verdict", verdict)]);
         vec![long, verdict.to_owned()]
     }
 
