@@ -235,6 +235,12 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("commit.meaning.locked", "An open transaction stops others. Its lock stays until the decision arrives."),
     // What clients get
     ("commit.service.down", "No transaction commits"),
+    ("commit.service.locked", "A key stays locked"),
+    (
+        "commit.service.in-doubt",
+        "{node} has missed the decision on T{n}, so every transaction on {key} aborts until it learns it.",
+    ),
+    ("commit.service.outage.locked", "key locked"),
     // The cluster view
     ("commit.group.coordinator", "Coordinator"),
     ("commit.group.participants", "Participants"),

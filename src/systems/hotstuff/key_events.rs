@@ -1,12 +1,17 @@
 //! The events at which the playground slows down.
 
-use netsplit_toolkit::key_events::{KeyEventKind, has_reader_acted};
+use netsplit_toolkit::key_events::{KeyEventKind, Occurrence, has_reader_acted};
 
 const TIMEOUT: &[&str] = &["hotstuff.meaning.timeout"];
 
 pub(super) static EVENTS: &[KeyEventKind] = &[
     KeyEventKind::new("hotstuff.times-out", "hotstuff.meaning.timeout").shared(),
-    KeyEventKind::new("hotstuff.proposes", "hotstuff.meaning.resumes").after(TIMEOUT),
-    KeyEventKind::new("hotstuff.proposes-empty", "hotstuff.meaning.resumes").after(TIMEOUT),
+    KeyEventKind::new("hotstuff.proposes", "hotstuff.meaning.resumes").after(TIMEOUT).when(skips_views),
+    KeyEventKind::new("hotstuff.proposes-empty", "hotstuff.meaning.resumes").after(TIMEOUT).when(skips_views),
     KeyEventKind::new("hotstuff.fetches", "hotstuff.meaning.catches-up").when(has_reader_acted),
 ];
+
+/// Whether a proposal follows views without a certified block. If too few replicas time out, the old leader just goes on.
+fn skips_views(proposal: &Occurrence<'_>) -> bool {
+    proposal.number("view") > proposal.number("parent").map(|parent| parent + 1)
+}

@@ -276,10 +276,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("hotstuff.play.view_timeout_us", "Timeout"),
     ("hotstuff.play.views_per_leader", "Views per leader"),
     ("hotstuff.meaning.timeout.title", "A view times out"),
-    (
-        "hotstuff.meaning.timeout",
-        "{who} {many|gives|give} up on the leader. Its remaining views are skipped, and the next in turn leads.",
-    ),
+    ("hotstuff.meaning.timeout", "{who} {many|gives|give} up on the leader. Once a quorum has done so, the next in turn leads."),
     ("hotstuff.meaning.resumes.title", "The next leader takes over"),
     ("hotstuff.meaning.resumes", "{me} continues the chain. It builds on the newest certified block that it knows."),
     ("hotstuff.meaning.catches-up.title", "A block is missing"),

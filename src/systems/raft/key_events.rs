@@ -4,6 +4,7 @@ use super::core::Role;
 use super::{Raft, members};
 use netsplit_contract::system::CheckedWorld;
 use netsplit_toolkit::key_events::{KeyEventKind, Occurrence};
+use netsplit_toolkit::service::Probe;
 
 /// The number of latest operations among which a newer write is searched.
 const OPERATIONS_MAX: usize = 16;
@@ -20,7 +21,7 @@ pub(super) static EVENTS: &[KeyEventKind] = &[
     KeyEventKind::new("raft.steps-down-term", "raft.meaning.deposed").when(has_led),
     KeyEventKind::new("raft.steps-down-quorum", "raft.meaning.no-quorum"),
     KeyEventKind::new("raft.proposes", "raft.meaning.overtaken").at(new_entry).when(is_overtaken),
-    KeyEventKind::new("raft.sends-snapshot", "raft.meaning.snapshot").about("follower"),
+    KeyEventKind::new("raft.sends-snapshot", "raft.meaning.snapshot").about("follower").when(helps_follower),
 ];
 
 fn deleted_entry(occurrence: &Occurrence<'_>) -> Option<String> {
@@ -63,4 +64,13 @@ fn is_overtaken(occurrence: &Occurrence<'_>) -> bool {
     let Some(retried) = own.iter().find(|operation| operation.returned_us.is_none()) else { return false };
     let latest = occurrence.run.operations(OPERATIONS_MAX);
     latest.iter().any(|other| other.outcome == "ok" && other.invoked_us > retried.invoked_us)
+}
+
+/// A leader also sends its snapshot to a follower that cannot get it, or that has those entries and has yet to confirm them.
+fn helps_follower(occurrence: &Occurrence<'_>) -> bool {
+    let Some(live) = CheckedWorld::<Raft>::of(occurrence.run) else { return false };
+    let probe = Probe::new(occurrence.run, live, occurrence.event.at_us);
+    let Some(id) = occurrence.named("follower") else { return false };
+    let Some(follower) = members::servers(live.world()).nth(id.index()) else { return false };
+    probe.reaches(occurrence.node, id) && Some(follower.log().last_index()) < occurrence.number("index")
 }

@@ -909,7 +909,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("rpc.meaning.timeout.title", "An attempt times out"),
     ("rpc.meaning.timeout", "Silence tells {me} nothing. The request or only its reply may be lost."),
     ("rpc.meaning.duplicate.title", "A duplicate is recognized"),
-    ("rpc.meaning.duplicate", "The retry charges nothing. It has the same request id as the first attempt."),
+    ("rpc.meaning.duplicate", "The duplicate charges nothing. The server already knows its request id."),
     // What clients get
     ("rpc.service.sample", "{n} of the last {all} {all|call|calls} succeeded."),
     // The cluster view

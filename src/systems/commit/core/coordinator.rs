@@ -57,6 +57,12 @@ impl Coordinator {
         self.open.get(number).is_some()
     }
 
+    /// Whether a transaction's decision has left, or will never be sent unasked. A commit waits for the disk, and has surely left
+    /// once a participant has acknowledged it.
+    pub(crate) fn has_announced(&self, number: u32) -> bool {
+        self.open.get(number).is_none_or(|open| open.phase == Phase::Committing && !open.answered.is_empty())
+    }
+
     /// Resumes the commits that have not ended. Transactions that were still collecting votes are forgotten, and so aborted.
     pub(super) fn recover(&mut self, log: impl Iterator<Item = Record>, out: &mut Effects<Node>) {
         let mut commits = Vec::new();
